@@ -48,7 +48,7 @@ jobs:
             exit 1
           fi
       - run: cargo xtask release ${{ matrix.options }}
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.system }}
           path: target/assets/${{ github.ref_name }}
@@ -60,7 +60,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v6
+      - uses: actions/download-artifact@v8
         with:
           path: builds
       - name: Merge and verify the checksums

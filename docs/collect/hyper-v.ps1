@@ -33,6 +33,10 @@
         try { $limits = @(Get-SmbBandwidthLimit -CimSession $Node -ErrorAction Stop) } catch { return $null }
         [long] ($limits | Where-Object { "$($_.Category)" -in 'LiveMigration', '2' }).BytesPerSecond
     }
+    # The number of GPU partitions of a node, or null if it is unknown.
+    function Get-PartitionCount([string] $Node) {
+        try { [int] (@(Get-VMHostPartitionableGpu -ComputerName $Node).PartitionCount | Measure-Object -Sum).Sum } catch { $null }
+    }
 
     $help = 'On a node, run as an administrator: powershell.exe -ExecutionPolicy Bypass -File .\hyper-v.ps1'
     try { $nodes = @(Get-ClusterNode) } catch { throw "Cannot read the cluster. $help $_" }
@@ -44,6 +48,8 @@
     $hasProcessors = Test-Cmdlet Get-VMProcessor
     $hasDisks = Test-Cmdlet Get-VHD
     $hasDevices = Test-Cmdlet Get-VMAssignableDevice
+    $hasPartitions = Test-Cmdlet Get-VMGpuPartitionAdapter
+    $hasSans = Test-Cmdlet Get-VMSan
     $inventory = @{
         quorum = @{
             cluster = "$($quorum.Cluster)"; type = "$($quorum.QuorumType)"
@@ -64,6 +70,8 @@
             @{ name = $vmHost.Name; memory = $vmHost.MemoryCapacity; threads = $vmHost.LogicalProcessorCount
                 cores = [int] ($processors | Measure-Object NumberOfCores -Sum).Sum; mhz = $processors[0].MaxClockSpeed
                 networks = @(if ($hasSwitches) { Get-VMSwitch -ComputerName $vmHost.Name | ForEach-Object { $_.Name } })
+                sans = @(if ($hasSans) { Get-VMSan -ComputerName $vmHost.Name | ForEach-Object { $_.Name } })
+                gpuPartitions = Get-PartitionCount $vmHost.Name
                 cpuPercent = ($counters | Where-Object { $_.Name -eq '_Total' }).PercentTotalRunTime
                 availableMiB = ($balancers | Where-Object { $_.Name -eq 'System Balancer' }).AvailableMemory
                 processor = $processors[0].Description; migrations = $vmHost.MaximumVirtualMachineMigrations
@@ -84,6 +92,10 @@
                 paths = @($vm.ConfigurationLocation; $vm.HardDrives | ForEach-Object { $_.Path })
                 networks = @($vm.NetworkAdapters | ForEach-Object { $_.SwitchName })
                 images = @($vm.DvdDrives | ForEach-Object { $_.Path })
+                sans = @($vm.FibreChannelHostBusAdapters | ForEach-Object { $_.SanName })
+                gpuPartitions = @(if ($hasPartitions) {
+                    Get-VMGpuPartitionAdapter -VM $vm | ForEach-Object { @{ live = $_.SupportsOutgoingLiveMigration } }
+                })
                 devices = @(if ($hasDevices) { Get-VMAssignableDevice -VM $vm }).Count }
         })
         groups = @(foreach ($group in Get-ClusterGroup) {

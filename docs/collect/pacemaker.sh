@@ -26,7 +26,7 @@ quorum() {
 }
 
 # Prints the CIB without anything that can contain passwords: alerts, free text, parameter
-# digests, and all resource parameters except the targets and delays of fence devices.
+# digests, and all resource parameters except the targets and delays of fence devices, and migration settings.
 cib() {
     xml=$(cibadmin --query) || return
     printf '%s\n' "$xml" | awk '
@@ -37,12 +37,44 @@ cib() {
         /<resources>/ { resources = 1 }
         /<\/resources>/ { resources = 0 }
         /<nvpair/ && tolower($0) ~ / name="([^"]*[_-])?(passwd|password|secret|token|key)"/ { next }
+        /^ *<nvpair[^<]* name="migrate_options"[^<]*$/ && match($0, / value="[^"]*"/) {
+            before = substr($0, 1, RSTART - 1); after = substr($0, RSTART + RLENGTH)
+            rest = substr($0, RSTART, RLENGTH); flags = ""
+            while (match(rest, /--parallel(-connections[ =]+[0-9]+)?|--tunnelled|rdma:/)) {
+                flags = flags " " substr(rest, RSTART, RLENGTH); rest = substr(rest, RSTART + RLENGTH)
+            }
+            $0 = before " value=\"" flags "\"" after
+        }
         !parameters || /^ *<\/?(instance_attributes|rule)[ >]/ ||
-            /^ *<nvpair[^<]* name="(pcmk_host_(list|map|check)|pcmk_delay_(base|max)|delay|hostlist)"[^<]*$/ {
+            /^ *<nvpair[^<]* name="(pcmk_host_(list|map|check)|pcmk_delay_(base|max)|delay|hostlist|migrate_options|migration_speed)"[^<]*$/ {
             if (!(resources && /<instance_attributes.*<nvpair/)) print
         }
         resources && /<instance_attributes/ && !/\/>$/ { parameters = 1 }
         /<\/instance_attributes>/ { parameters = 0 }'
+}
+
+# Prints each VM's host devices, from the libvirt definition that its parameter "config" names.
+# libvirt migrates USB devices and those with transient teaming (qemuMigrationSrcIsAllowedHostdev).
+devices() {
+    xml=$(cibadmin --query) || return
+    printf '%s\n' "$xml" | awk '
+        function attribute(name) {
+            return match($0, " " name "=\"[^\"]*") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3) : ""
+        }
+        /<primitive / { id = attribute("id") }
+        /<\/primitive>/ { id = "" }
+        id && /<nvpair/ && attribute("name") == "config" { print id, attribute("value") }' |
+        while read -r id file; do
+            [ -f "$file" ] && [ -r "$file" ] || continue
+            awk -v id="$id" -v RS='<' '
+                /^!--/ { comment = 1 }
+                comment { comment = !/-->/; next }
+                /^hostdev[ \t\n]/ || /^interface[^>]* type=.hostdev/ { kind = /type=.usb/ ? "usb" : "hostdev" }
+                kind && /^teaming[^>]* type=.transient/ { kind = "teamed" }
+                kind && /^\/(hostdev|interface)>/ { print id, kind; kind = "" }
+                /^(serial|parallel)[^>]* type=.dev/ { print id, "port" }
+                /^launchSecurity[ \t\n]/ { print id, "launchSecurity" }' "$file"
+        done
 }
 
 # The tool fails if the daemon is not running. The device then has no vote.
@@ -52,6 +84,7 @@ qdevice() {
 
 corosync=${HEADROOM_COROSYNC_CONF:-/etc/corosync/corosync.conf}
 section cib cib
+section devices devices
 section corosync quorum "$corosync"
 if grep -q '^[[:space:]]*device[[:space:]]*{' "$corosync"; then section qdevice qdevice; fi
 

@@ -58,6 +58,7 @@ versions() {
 }
 
 # Prints each guest's id, followed by its disks and devices. Snapshots are skipped.
+# The devices are those of check_local_resources in qemu-server.
 devices() {
     awk '
         FNR == 1 {
@@ -68,10 +69,20 @@ devices() {
             snapshot = 0
         }
         /^\[/ { snapshot = 1 }
-        !snapshot && /^((ide|sata|scsi|virtio|virtiofs|efidisk|tpmstate|hostpci|usb|mp|dev)[0-9]+|rootfs):/ {
+        !snapshot && /^((ide|sata|scsi|virtio|virtiofs|efidisk|tpmstate|hostpci|usb|serial|parallel|mp|dev)[0-9]+|rootfs|hostpci|hostusb|ivshmem|amd-sev|intel-tdx):/ {
             gsub(/,(serial|wwn|mountoptions|mp)=[^,]*/, "")
             print id, $0
         }' "$@"
+}
+
+# Prints the running machine type of each VM with a VNC clipboard, which older types cannot migrate.
+clipboards() {
+    awk '/^\[/ { snapshot[FILENAME] } !(FILENAME in snapshot) && /^vga:.*clipboard=vnc/ { print FILENAME }' "$@" |
+        while read -r file; do
+            node=${file#"$pve"/nodes/} id=${file##*/}
+            status=$(api "/nodes/${node%%/*}/qemu/${id%.conf}/status/current" running-machine 2>/dev/null) || status='{}'
+            printf '{"id":"vm:%s","status":%s}\n' "${id%.conf}" "$status"
+        done
 }
 
 # Prints the name and size of each guest whose node is offline, because the API then lacks them.
@@ -136,6 +147,7 @@ section ha-rules unless "no 'get' handler" api /cluster/ha/rules rule type resou
 section ha-groups unless 'migrated to rules' api /cluster/ha/groups group nodes restricted nofailback
 section scheduler scheduler
 section migration migration
+section limits api /cluster/options bwlimit max_workers
 section pci-mappings pci_mappings
 section versions versions
 section replication api /cluster/replication id target disable remove_job
@@ -152,7 +164,10 @@ set --
 for file in "$pve"/nodes/*/qemu-server/*.conf "$pve"/nodes/*/lxc/*.conf; do
     if [ -e "$file" ]; then set -- "$@" "$file"; fi
 done
-if [ $# -gt 0 ]; then section devices devices "$@"; fi
+if [ $# -gt 0 ]; then
+    section devices devices "$@"
+    section clipboards clipboards "$@"
+fi
 case $inventory in *'"status":"offline"'*) section offline-guests offline_guests "$@" ;; esac
 
 inventory="$inventory

@@ -66,9 +66,23 @@ rule_types() {
 
 # Prints the id of each VM with a PCI device, and the property that identifies the kind of device.
 # For disks and ISO images, it prints the capacity and the id of the datastore.
+# It names each other device that a host or a client provides, and whether vMotion refuses it.
 passthrough() {
     json=$(govc collect -json -type m / config.hardware.device) || return
     printf '%s\n' "$json" | awk -F '"' '
+        function report() {
+            attached = "devicename" in has && has["connected"] !~ /false/
+            for (key in has) if (key ~ /^(macaddress|capacityinkb|hostpointingdevice|systemid|alloweddevice)$/) attached = 0
+            if (attached && "hostname" in has) print vm, "migratable", label
+            else if (attached || has["deviceclass"] ~ /: *"[^"]/ || has["sharedbus"] ~ /virtualSharing/ ||
+                has["migratesupported"] ~ /false/) print vm, "blocking", label
+            split("", has)
+            label = ""
+        }
+        tolower($2) == "obj" || tolower($2) == "key" && $3 ~ /[0-9]/ { report() }
+        END { report() }
+        { has[tolower($2)] = $0 }
+        tolower($2) == "label" { label = $4 }
         tolower($2) == "obj" { header = 1 }
         header && tolower($2) == "value" { vm = $4; header = 0 }
         tolower($2) == "capacityinkb" { gsub(/[^0-9]/, "", $3); print vm, "capacityinkb", $3 }

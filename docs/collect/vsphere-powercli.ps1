@@ -23,6 +23,19 @@
         }
         $Network.Pnic | Where-Object { $_.LinkSpeed -and $switches.Pnic -contains $_.Key } | ForEach-Object { $_.LinkSpeed.SpeedMb }
     }
+    # The devices other than DirectPath I/O that a host or a client provides, or that vMotion refuses.
+    function Get-HostDevice($Devices) {
+        foreach ($device in $Devices) {
+            $backing = $device.Backing
+            $isOtherKind = $device.MacAddress -or $device.CapacityInKB -or $backing.HostPointingDevice -or $backing.SystemId -or $backing.AllowedDevice
+            $isAttached = $null -ne $backing.DeviceName -and -not $isOtherKind -and
+                $device.Connectable.Connected -ne $false -and $device.Connected -ne $false
+            if ($isAttached -or $backing.DeviceClass -or $device.DvxBackingInfo.DeviceClass -or
+                "$($device.SharedBus)" -eq 'virtualSharing' -or $backing.MigrateSupported -eq $false) {
+                @{ name = $device.DeviceInfo.Label; live = [bool] $backing.Hostname }
+            }
+        }
+    }
 
     $networkNames = @{}
     if (Get-Command Get-View -ErrorAction SilentlyContinue) {
@@ -77,7 +90,7 @@
         })
         vms = @(foreach ($vm in Get-VM) {
             $view = $vm.ExtensionData
-            $backings = $view.Config.Hardware.Device | ForEach-Object { $_.Backing }
+            $backings = $view.Config.Hardware.Device | ForEach-Object { $_.Backing; $_.SriovBacking.PhysicalFunctionBacking }
             $images = ($backings | Where-Object { $_.FileName -like '*.iso' }).Datastore.Value
             $disks = ($backings | Where-Object { $_.FileName -notlike '*.iso' }).Datastore.Value
             @{ id = Get-Key $vm $vm.Id; name = $vm.Name; host = Get-Key $vm $vm.VMHost.Id; power = "$($vm.PowerState)"
@@ -90,6 +103,7 @@
                 datastores = @(Get-Key $vm $vm.DatastoreIdList); networks = @($view.Network.Value)
                 imageDatastores = @(Get-Key $vm ($images | Where-Object { $_ -notin $disks }))
                 capacityKiB = [long] ($view.Config.Hardware.Device.CapacityInKB | Measure-Object -Sum).Sum
+                hostDevices = @(Get-HostDevice $view.Config.Hardware.Device)
                 onlyVgpu = -not ($backings | Where-Object { $_.AllowedDevice })
                 fixedDevice = [bool] ($backings | Where-Object { $_.SystemId })
                 pooledDevice = [bool] ($backings | Where-Object { $_.AllowedDevice -or $_.Vgpu }) }

@@ -45,6 +45,8 @@ pub(crate) struct HostRecord {
     pub(crate) platform: HostPlatform,
     pub(crate) totals: HostTotals,
     pub(crate) cpu_load: Option<CpuLoad>,
+    /// The further fields that the collector of its cluster states, even if they are blank.
+    pub(crate) stated_fields: Vec<&'static str>,
     pub(crate) findings: Vec<Finding>,
 }
 
@@ -295,6 +297,7 @@ impl From<HostGroup> for HostRecord {
             platform: HostPlatform::default(),
             totals: HostTotals::default(),
             cpu_load: None,
+            stated_fields: Vec::new(),
             findings: Vec::new(),
         }
     }

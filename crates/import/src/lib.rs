@@ -47,6 +47,7 @@ mod fingerprint;
 mod formats;
 mod headers;
 mod host_evidence;
+mod host_ties;
 mod input;
 mod inventory;
 mod join;

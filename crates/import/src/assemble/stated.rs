@@ -132,6 +132,7 @@ pub(super) fn describe(
     if stated.is_collected {
         fields.push(COLLECTED);
         fields.extend(collected_fields(plan.platform));
+        fields.extend(hosts().flat_map(|host| &host.stated_fields).copied());
         fields.extend(plan.storage.protection.map(|_| "storage.degradedVolumes"));
         stated.checks.extend(CheckKind::ALL);
     }

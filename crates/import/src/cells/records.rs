@@ -90,6 +90,7 @@ pub(crate) fn parse_host(
         platform: HostPlatform::default(),
         totals: HostTotals::default(),
         cpu_load: None,
+        stated_fields: Vec::new(),
         findings: Vec::new(),
     })
 }

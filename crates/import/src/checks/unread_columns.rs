@@ -18,6 +18,7 @@ use crate::headers::column_header::{ColumnHeader, compact};
 use crate::headers::columns::Column;
 use crate::headers::header_row::{Recognized, RowKind};
 use crate::headers::vocabulary::is_one_of;
+use crate::host_ties::{HOST_DEVICES, HostTie, TiedVm};
 use crate::inventory::{Inventory, VmLookup};
 use crate::layout::platform::is_vsphere;
 use crate::layout::split::Table;
@@ -213,15 +214,7 @@ const WARNINGS: &[ColumnWarning] = &[
         keys: DEVICES,
         applies: |cell| has_value(cell) && !is_no(cell),
         shows_values: false,
-        issue: Issue {
-            code: code::RULE_NOT_TAKEN,
-            note: None,
-            text: (
-                "VM uses host devices and can run only on hosts that have them",
-                "VMs use host devices and can run only on hosts that have them",
-            ),
-            action: "Enter the possible owners of each VM, or mark it as bound to its host.",
-        },
+        issue: HOST_DEVICES,
     },
     ColumnWarning {
         keys: "dynamicmemory dynamicmemoryenabled balloon ballooning",
@@ -307,7 +300,7 @@ pub(crate) fn flag(
             };
             for (device, lines) in &passthrough {
                 if lines.contains(&entry.line()) {
-                    forbid_live_migration(inventory, &mut vm_index, &entry, device);
+                    add_device(inventory, &mut vm_index, &entry, device);
                 }
             }
             // A stopped VM whose row was left out has been reported already.
@@ -420,7 +413,7 @@ fn prevents_live_migration(
     }
 }
 
-fn forbid_live_migration(
+fn add_device(
     inventory: &mut Inventory,
     vm_index: &mut Option<VmLookup>,
     entry: &Entry<'_>,
@@ -428,7 +421,7 @@ fn forbid_live_migration(
 ) {
     let index = entry.find_vm(vm_index.get_or_insert_with(|| inventory.index_vms()));
     if let Some(record) = index.and_then(|index| inventory.vms.get_mut(index as usize)) {
-        record.vm.forbid_live_migration(device);
+        record.tie_to_host(HostTie::Blocking(device));
     }
 }
 

@@ -21,6 +21,7 @@ use crate::cells::vm_names::vm_id;
 use crate::facts::{Issue, Origin};
 use crate::formats::kubevirt::{FORMATS, INSTANCES, INSTANCES_OF_VMS, NODES, VMS};
 use crate::headers::columns::Column::*;
+use crate::host_ties::{HostTie, TiedVm};
 use crate::inventory::{HostRecord, Inventory, VmRecord};
 use crate::model::{CheckKind, ClusterManager, HostState, ImportNote, NoteResult, VmOverhead};
 use crate::problems::PlanPart;
@@ -42,16 +43,6 @@ const UNREADABLE_AMOUNT: Issue = Issue {
         "nodes have amounts of allocatable memory that cannot be read",
     ),
     action: "Enter the host reserve.",
-};
-
-const NOT_MIGRATABLE: Issue = Issue {
-    code: code::LOST_MEANING,
-    note: Some((CheckKind::Storage, NoteResult::NotExported)),
-    text: (
-        "VM cannot migrate live, and the export does not show whether other nodes reach its volumes",
-        "VMs cannot migrate live, and the export does not show whether other nodes reach their volumes",
-    ),
-    action: "Mark a VM as bound to its host if it has a local volume.",
 };
 
 const HOST_DISK: Issue = Issue {
@@ -166,10 +157,7 @@ fn read_guest(entry: &Entry<'_>, record: &mut VmRecord) {
             record.flag(&HOST_DISK, "");
         }
     } else if parts("statusconditions").any(|condition| condition == "LiveMigratable:False") {
-        vm.restarts_to_move = true;
-        if vm.highly_available {
-            record.flag(&NOT_MIGRATABLE, "");
-        }
+        record.tie_to_host(HostTie::Unexplained);
     }
 }
 

@@ -190,6 +190,19 @@ fn assert_unconfirmed(plan: &Plan, checks: &[CheckKind]) {
     assert_eq!((summary.status, &*concerns), (SummaryStatus::Unconfirmed, checks), "{summary:#?}");
 }
 
+/// Checks that a VM's restart is unconfirmed, and that exactly these devices block its live migration.
+#[track_caller]
+fn assert_tied(plan: &Plan, name: &str, blockers: &[&str]) {
+    assert_unconfirmed(plan, &[CheckKind::Rules]);
+    assert_eq!(vm(plan, name).limited_by.devices, blockers);
+    assert_eq!(vm(plan, name).restarts_to_move, !blockers.is_empty());
+}
+
+/// The plan after an update from a later inventory.
+fn updated(plan: &Plan, text: &str) -> Plan {
+    test_support::fleet_steps::updated(std::slice::from_ref(plan), text).unwrap().remove(0)
+}
+
 fn vm<'a>(plan: &'a Plan, name: &str) -> &'a VmGroup {
     plan.vms.iter().find(|vm| vm.name == name).unwrap()
 }

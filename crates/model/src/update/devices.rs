@@ -10,6 +10,14 @@ use crate::model::{ImportNote, Plan, VmGroup};
 
 /// Removes the devices that the input states. A VM without any device can migrate live again.
 pub(super) fn update(vm: &mut VmGroup, input: &VmGroup, stated: &Stated) {
+    // A refusal to migrate for an unknown cause binds a VM without HA, until it ends.
+    if vm.restarts_to_move
+        && !input.restarts_to_move
+        && stated.is_collected
+        && stated.has_field("vms[].restartsToMove")
+    {
+        vm.host_bound &= vm.highly_available || vm.is_bound_by_access();
+    }
     if !has_stated_device(vm, stated) {
         return;
     }

@@ -117,6 +117,9 @@ pub(crate) struct CollectedCluster {
     pub(crate) hides_processor: Option<bool>,
     /// The values that the inventory suggests, but does not contain.
     pub(crate) guesses: Vec<Guess>,
+    /// The paths of the fields that this output states even if they are blank, and that the output
+    /// of an earlier collector may not.
+    pub(crate) stated_fields: Vec<&'static str>,
     host_indices: BTreeMap<String, usize>,
     vm_indices: BTreeMap<String, usize>,
     rule_names: BTreeSet<String>,
@@ -141,6 +144,7 @@ impl CollectedCluster {
             has_only_threads: false,
             hides_processor: None,
             guesses: Vec::new(),
+            stated_fields: Vec::new(),
             host_indices: BTreeMap::new(),
             vm_indices: BTreeMap::new(),
             rule_names: BTreeSet::new(),

@@ -1,28 +1,37 @@
-//! Records what a passthrough device means for the restart and the moves of its VM.
+//! Reports the ties of a collected VM to its host.
 
 use super::CollectedCluster;
 use super::cluster::Finding;
-use crate::model::CheckKind;
+use crate::host_ties::{HostTie, TiedVm};
+use crate::model::{CheckKind, VmGroup};
 
-const POOLED_DEVICE: Finding = Finding::blocking(
+const DEVICE: Finding = Finding::blocking(
     CheckKind::Rules,
     "These VMs need a passthrough device that other hosts may lack: {}. Enter their possible owners.",
 );
+const UNEXPLAINED: Finding = Finding::blocking(
+    CheckKind::Rules,
+    "These VMs cannot migrate live, and may have a device that other hosts lack: {}. Check their devices, and enter their possible owners.",
+);
 
-/// A device of a kind that several hosts may have.
-#[derive(Clone, Copy)]
-pub(super) enum PooledDevice<'a> {
-    /// The platform migrates its state with the VM.
-    Migratable,
-    /// The platform refuses a live migration with the device of this name.
-    Blocking(&'a str),
+struct CollectedVm<'a> {
+    cluster: &'a mut CollectedCluster,
+    index: usize,
+}
+
+impl TiedVm for CollectedVm<'_> {
+    fn vm(&mut self) -> &mut VmGroup {
+        &mut self.cluster.plan.vms[self.index]
+    }
+
+    fn question_restart(&mut self, tie: HostTie<'_>) {
+        let finding = if tie == HostTie::Unexplained { UNEXPLAINED } else { DEVICE };
+        self.cluster.flag_vm(finding, self.index);
+    }
 }
 
 impl CollectedCluster {
-    pub(super) fn add_pooled_device(&mut self, index: usize, device: PooledDevice<'_>) {
-        self.flag_vm(POOLED_DEVICE, index);
-        if let PooledDevice::Blocking(name) = device {
-            self.plan.vms[index].forbid_live_migration(name);
-        }
+    pub(super) fn tie_to_host(&mut self, index: usize, tie: HostTie<'_>) {
+        CollectedVm { cluster: self, index }.tie_to_host(tie);
     }
 }

@@ -50,7 +50,8 @@ pub(super) fn inventory(envelope: &Envelope<'_>) -> Result<Value, Problem> {
     });
     let priorities: BTreeMap<&str, &str> = priorities.collect();
     // Each line has a VM's id and the property that marks a passthrough device, as in `vm-42
-    // systemid`. The other properties are `alloweddevice` and `vgpu`. Lines about disks and images have a value too.
+    // systemid`. The other properties are `alloweddevice` and `vgpu`. Lines about disks, images and
+    // other devices have a value too.
     let mut devices: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for (vm, kind) in
         envelope.required("passthrough")?.lines().filter_map(|line| line.split_once(' '))
@@ -263,6 +264,10 @@ fn convert_vm(record: &Value, priority: &str, devices: &[&str]) -> Value {
     let images: Vec<&str> = device_values(devices, "image")
         .filter(|id| device_values(devices, "disk").all(|other| other != *id))
         .collect();
+    let host_devices = ["blocking", "migratable"].into_iter().flat_map(|key| {
+        device_values(devices, key)
+            .map(move |name| json!({"name": name, "live": key == "migratable"}))
+    });
     json!({
         "id": record.text("id"),
         "name": record.text("name"),
@@ -284,6 +289,7 @@ fn convert_vm(record: &Value, priority: &str, devices: &[&str]) -> Value {
         "fixedDevice": has_fixed_device,
         "pooledDevice": devices.contains(&"alloweddevice") || devices.contains(&"vgpu"),
         "onlyVgpu": !devices.contains(&"alloweddevice"),
+        "hostDevices": host_devices.collect::<Vec<_>>(),
         "capacityKiB": capacities.fold(0, u64::saturating_add),
         "imageDatastores": images,
     })

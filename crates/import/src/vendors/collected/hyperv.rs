@@ -14,11 +14,10 @@ use serde_json::Value;
 
 use super::CollectedCluster;
 use super::cluster::{Finding, UNKNOWN_DISKS, UNREAD_RULE, VM_IS_DOWN};
-use super::devices::PooledDevice;
 use super::envelope::Envelope;
 use super::fields::Fields;
 use super::networks::Networks;
-use super::{hyperv_settings, hyperv_volumes};
+use super::{hyperv_devices, hyperv_settings, hyperv_volumes};
 use crate::base::problem::{Place, Problem};
 use crate::inventory::short_name;
 use crate::model::{
@@ -77,6 +76,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
         _ => {}
     }
     hyperv_settings::read(&mut cluster, &inventory);
+    hyperv_devices::read_hosts(&mut cluster, &inventory);
     for free in inventory.list("sharedVolumes").iter().filter_map(|volume| volume.number("free")) {
         cluster.free_space.get_or_insert_default().add_external(DiskSpace::from_bytes(free));
     }
@@ -110,6 +110,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
             cluster.flag_vm(Finding::blocking(CheckKind::Rules, NO_GROUP), index);
         }
         networks.apply(&mut cluster, index, record);
+        hyperv_devices::apply(&mut cluster, index, record, inventory.list("hosts"));
         apply_storage(&mut cluster, index, record, resources);
     }
     for (name, vms) in anti_affinity_classes {
@@ -338,7 +339,7 @@ fn apply_group(cluster: &mut CollectedCluster, index: usize, group: &Value, reso
     }
 }
 
-/// Restricts or flags a VM whose disks, images or devices may be unavailable on other nodes.
+/// Restricts or flags a VM whose disks or images may be unavailable on other nodes.
 fn apply_storage(
     cluster: &mut CollectedCluster,
     index: usize,
@@ -374,10 +375,6 @@ fn apply_storage(
     }
     for path in record.texts("images").into_iter().filter(|path| !is_shared(path)) {
         cluster.flag_local_image(index, path.get(..2).unwrap_or(path));
-    }
-    if record.is_true("devices") {
-        // Source: Microsoft, "Plan for deploying devices using Discrete Device Assignment".
-        cluster.add_pooled_device(index, PooledDevice::Blocking("Discrete Device Assignment"));
     }
 }
 

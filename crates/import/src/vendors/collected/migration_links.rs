@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::CollectedCluster;
 use super::envelope::Envelope;
-use super::fields::Fields;
+use super::fields::{Fields, split_list};
 use crate::base::problem::Problem;
 use crate::model::Transport;
 use crate::units::{BitRate, ByteRate, Percent};
@@ -122,11 +122,31 @@ fn vmotion_links(host: &Value) -> Option<Links> {
     })
 }
 
-/// Reads the migration type, and the adapters of the one node on which the collector ran.
+/// Reads `bwlimit` and `max_workers` of datacenter.cfg(5). Sources: `get_bandwidth_limit` in
+/// pve-storage, and `run_workers` in pve-ha-manager, whose workers both migrate and start guests.
+fn read_proxmox_limits(cluster: &mut CollectedCluster, options: &Value) {
+    let kib_for = |operation: &str| {
+        let mut limits =
+            split_list(options.text("bwlimit")).filter_map(|item| item.split_once('='));
+        limits.find(|(key, _)| *key == operation)?.1.parse::<f64>().ok()
+    };
+    let bytes = kib_for("migration").or(kib_for("default")).map(|kib| (kib * 1024.0) as u64);
+    let plan = &mut cluster.plan;
+    plan.network.bandwidth_cap =
+        bytes.filter(|bytes| *bytes > 0).map(ByteRate::from_bytes_per_second);
+    let workers = options.count("max_workers").filter(|workers| *workers > 0);
+    (plan.network.concurrent, plan.operations.starts_at_once) = (workers, workers);
+    cluster.stated_fields.push("network.bandwidthCapMegabytesPerSecond");
+}
+
+/// Reads the migration settings, and the adapters of the one node on which the collector ran.
 pub(super) fn read_proxmox(
     cluster: &mut CollectedCluster,
     envelope: &Envelope<'_>,
 ) -> Result<(), Problem> {
+    if let Some(options) = envelope.optional_records("limits")?.pop() {
+        read_proxmox_limits(cluster, &options);
+    }
     let Some(migration) = envelope.optional_records("migration")?.pop() else {
         return Ok(());
     };

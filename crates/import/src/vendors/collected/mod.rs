@@ -10,6 +10,7 @@ mod envelope;
 pub(crate) mod fields;
 mod govc;
 mod hyperv;
+mod hyperv_devices;
 mod hyperv_settings;
 mod hyperv_volumes;
 mod merge;

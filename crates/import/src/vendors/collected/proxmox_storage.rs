@@ -13,11 +13,11 @@ use serde_json::Value;
 
 use super::CollectedCluster;
 use super::cluster::{Finding, UNKNOWN_DISKS};
-use super::devices::PooledDevice;
 use super::envelope::Envelope;
 use super::fields::{Fields, of_type};
 use crate::base::problem::Problem;
 use crate::facts::FreeSpace;
+use crate::host_ties::HostTie;
 use crate::model::{AccessKind, CheckKind, HostState, NoteResult, Protection, StorageKind};
 use crate::settings::host::host_reserve;
 use crate::units::{DiskSpace, Memory};
@@ -147,7 +147,25 @@ pub(super) fn read(
         cluster.plan.storage.kind = Some(StorageKind::External);
     }
     reserve_zfs_cache(cluster, &zfs_nodes);
+    read_clipboards(cluster, &envelope.optional_records("clipboards")?);
     Ok(())
+}
+
+/// A VM with a VNC clipboard migrates live only from machine version 10.1, but needs no particular
+/// node. Source: `prepare` in qemu-server's `QemuMigrate.pm`.
+fn read_clipboards(cluster: &mut CollectedCluster, records: &[Value]) {
+    // For example, `pc-q35-9.2+pve1`.
+    let version = |machine: &str| {
+        let (major, rest) = machine.rsplit('-').next()?.split_once('.')?;
+        Some((major.parse::<u32>().ok()?, rest.split(['+', '.']).next()?.parse::<u32>().ok()?))
+    };
+    for record in records {
+        if let Some(index) = cluster.vm_index(record.text("id"))
+            && version(record.field("status").text("running-machine")) < Some((10, 1))
+        {
+            cluster.plan.vms[index].restarts_to_move = true;
+        }
+    }
 }
 
 /// The names of the PCI mappings whose devices can migrate live.
@@ -202,19 +220,22 @@ fn apply_config<'a>(
             .or(option("volume"))
             .or(option("host"))
             .unwrap_or_default();
+        let kind = key.trim_end_matches(|next: char| next.is_ascii_digit());
+        // The kinds of device are those of `check_local_resources` in qemu-server.
         let is_device =
-            ["hostpci", "usb", "dev", "virtiofs"].iter().any(|kind| key.starts_with(kind));
-        // An empty drive, a SPICE USB port and a volume marked as shared need no particular node.
-        if matches!(volume, "none" | "spice") || option("shared") == Some("1") {
+            matches!(kind, "hostpci" | "hostusb" | "usb" | "serial" | "parallel" | "dev");
+        // An empty drive, a SPICE port, a socket and a volume marked as shared need no particular node.
+        if matches!(&*volume.to_ascii_lowercase(), "none" | "spice" | "socket")
+            || option("shared") == Some("1")
+        {
             continue;
         }
-        if option("mapping").is_some() || key.starts_with("virtiofs") {
-            // Source: `check_local_resources` in qemu-server.
-            let is_live = key.starts_with("hostpci")
-                && option("mapping").is_some_and(|name| live_mappings.contains(name));
-            let device =
-                if is_live { PooledDevice::Migratable } else { PooledDevice::Blocking(key) };
-            cluster.add_pooled_device(index, device);
+        let mapping = option("mapping");
+        if mapping.is_some() || matches!(kind, "virtiofs" | "ivshmem" | "amd-sev" | "intel-tdx") {
+            let is_live =
+                kind == "hostpci" && mapping.is_some_and(|name| live_mappings.contains(name));
+            let tie = if is_live { HostTie::Migratable } else { HostTie::Blocking(key) };
+            cluster.tie_to_host(index, tie);
             continue;
         }
         let storage_and_image =

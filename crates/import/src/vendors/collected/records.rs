@@ -51,6 +51,7 @@ impl Inventory {
                     has_cluster_column: true,
                     cores_assumed,
                     evc_enabled: cluster.hides_processor,
+                    stated_fields: cluster.stated_fields.clone(),
                     platform: HostPlatform {
                         from_format: Some(cluster.plan.platform),
                         named: cluster.is_version_known.then_some(cluster.plan.platform),
@@ -170,10 +171,12 @@ fn copy_timing(from: &Plan, plan: &mut Plan) {
     network.links = imported.links.or(network.links);
     network.share = imported.share.or(network.share);
     network.bandwidth_cap = imported.bandwidth_cap.or(network.bandwidth_cap);
+    network.streams = imported.streams.or(network.streams);
     network.stream_limit = imported.stream_limit.or(network.stream_limit);
     network.compression_ratio = imported.compression_ratio.or(network.compression_ratio);
     network.concurrent = imported.concurrent.or(network.concurrent);
     let (imported, operations) = (&from.operations, &mut plan.operations);
+    operations.starts_at_once = imported.starts_at_once.or(operations.starts_at_once);
     operations.heartbeat_seconds = imported.heartbeat_seconds.or(operations.heartbeat_seconds);
     operations.resiliency = imported.resiliency.or(operations.resiliency);
     operations.resiliency_seconds = imported.resiliency_seconds.or(operations.resiliency_seconds);

@@ -14,7 +14,6 @@ use serde_json::Value;
 
 use super::CollectedCluster;
 use super::cluster::{Finding, UNKNOWN_DISKS, UNREAD_RULE};
-use super::devices::PooledDevice;
 use super::fields::Fields;
 use super::migration_links;
 use super::networks::Networks;
@@ -22,6 +21,7 @@ use crate::base::problem::Problem;
 use crate::facts::{
     HOST_MONITORING_OFF, after_failure_by_drs, remove_vsan_copies, withheld_per_host,
 };
+use crate::host_ties::HostTie;
 use crate::model::{
     AccessKind, CheckKind, HostGroup, HostState, ImportNote, NoteResult, PlacementRule, PlatformId,
     Power, Priority, RuleKind, StorageKind, VmGroup,
@@ -271,11 +271,19 @@ fn apply_storage(
     } else if record.is_true("pooledDevice") {
         // vMotion supports a vGPU, but not Dynamic DirectPath I/O.
         let device = if record.is_true("onlyVgpu") {
-            PooledDevice::Migratable
+            HostTie::Migratable
         } else {
-            PooledDevice::Blocking("Dynamic DirectPath I/O")
+            HostTie::Blocking("Dynamic DirectPath I/O")
         };
-        cluster.add_pooled_device(index, device);
+        cluster.tie_to_host(index, device);
+    }
+    for device in record.list("hostDevices") {
+        let name = Some(device.text("name")).filter(|name| !name.is_empty());
+        let blocking = HostTie::Blocking(name.unwrap_or("passthrough"));
+        cluster.tie_to_host(
+            index,
+            if device.is_true("live") { HostTie::Migratable } else { blocking },
+        );
     }
     if record.number("ftRole").is_some() {
         const FAULT_TOLERANT: &str =

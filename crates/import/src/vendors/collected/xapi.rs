@@ -13,12 +13,12 @@ use serde_json::{Map, Value};
 
 use super::CollectedCluster;
 use super::cluster::{Finding, UNKNOWN_DISKS};
-use super::devices::PooledDevice;
 use super::envelope::Envelope;
 use super::fields::{Fields, split_list};
 use super::migration_links;
 use crate::base::problem::Problem;
 use crate::decode::csv::too_many_rows;
+use crate::host_ties::HostTie;
 use crate::model::{
     AccessKind, CheckKind, HostGroup, HostState, NoteResult, PlacementRule, PlatformId,
     PlatformVersion, Power, Priority, StorageKind, VmGroup,
@@ -80,30 +80,69 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
         cluster.add_rule(rule, members);
     }
     apply_storage(&mut cluster, envelope)?;
-    apply_devices(&mut cluster, &vms, &section("vgpus")?);
+    apply_devices(&mut cluster, &vms, envelope)?;
     let interfaces = parse_records(envelope.optional("pifs").unwrap_or_default())?;
     migration_links::read_xapi(&mut cluster, &interfaces);
     Ok(cluster)
 }
 
-/// xapi refuses to migrate a VM with a PCI or USB device, or with most vGPUs, and lists that in the
-/// VM's allowed operations. Source: `check_operation_error` in `xapi_vm_lifecycle.ml`.
-fn apply_devices(cluster: &mut CollectedCluster, vms: &[Value], vgpus: &[Value]) {
-    let with_vgpu: BTreeSet<&str> = vgpus.iter().map(|vgpu| vgpu.text("vm-uuid")).collect();
+/// Applies the devices, and xapi's own decision on a migration, which is among a VM's allowed
+/// operations. Sources: `check_operation_error` in `xapi_vm_lifecycle.ml`, and
+/// `assert_usbs_available` in `xapi_vm_helpers.ml`.
+fn apply_devices(
+    cluster: &mut CollectedCluster,
+    vms: &[Value],
+    envelope: &Envelope<'_>,
+) -> Result<(), Problem> {
+    let users = |text: &str| -> Result<BTreeSet<String>, Problem> {
+        Ok(parse_records(text)?.iter().map(|device| device.text("vm-uuid").to_owned()).collect())
+    };
+    let with_vgpu = users(envelope.required("vgpus")?)?;
+    let with_usb = users(envelope.optional("vusbs").unwrap_or_default())?;
+    let pci_section = envelope.optional("pci-vms");
+    let with_pci = BTreeSet::from_iter(pci_section.unwrap_or_default().split_whitespace());
+    if pci_section.is_some() {
+        cluster.stated_fields.push("vms[].restartsToMove");
+    }
     for record in vms {
-        let Some(index) = cluster.vm_index(record.text("uuid")) else {
+        let id = record.text("uuid");
+        let Some(index) = cluster.vm_index(id) else {
             continue;
         };
         let allows =
             |name| split_list(record.text("allowed-operations")).any(|other| other == name);
-        match (with_vgpu.contains(record.text("uuid")), allows("pool_migrate")) {
-            (true, true) => cluster.add_pooled_device(index, PooledDevice::Migratable),
-            (true, false) => cluster.add_pooled_device(index, PooledDevice::Blocking("vGPU")),
-            // A VM that is off, or busy with another operation, cannot be paused either.
-            (false, false) if allows("pause") => cluster.plan.vms[index].forbid_live_migration(""),
-            (false, _) => {}
+        if with_vgpu.contains(id) {
+            let is_live = allows("pool_migrate");
+            let tie = if is_live { HostTie::Migratable } else { HostTie::Blocking("vGPU") };
+            cluster.tie_to_host(index, tie);
+        }
+        for (has_device, name) in
+            [(with_usb.contains(id), "USB passthrough"), (with_pci.contains(id), "PCI passthrough")]
+        {
+            if has_device {
+                cluster.require_access(index, AccessKind::Device, name, &[]);
+            }
+        }
+        let has_device = with_vgpu.contains(id) || with_usb.contains(id) || with_pci.contains(id);
+        // A VM that is off, or busy with another operation, cannot be paused either.
+        if has_device || allows("pool_migrate") || !allows("pause") {
+            continue;
+        }
+        if pci_section.is_some() && is_refused_without_device(record) {
+            cluster.plan.vms[index].restarts_to_move = true;
+        } else {
+            cluster.tie_to_host(index, HostTie::Unexplained);
         }
     }
+    Ok(())
+}
+
+/// Whether a setting or missing guest tools explain why a VM cannot migrate. Only the priority
+/// `restart` rules out an SR-IOV adapter too (`agility.ml`).
+fn is_refused_without_device(record: &Value) -> bool {
+    let lacks_tools = !matches!(record.text("PV-drivers-detected"), "" | "true");
+    record.text("ha-restart-priority") == "restart"
+        && (lacks_tools || record.is_true("nomigrate") || record.is_true("nested-virt"))
 }
 
 /// Parses lines such as `name-label ( RW): web`. Each record starts with its `uuid`.

@@ -5,6 +5,8 @@
 //!
 //! Source: `pkg/virt-controller/services/renderresources.go` in KubeVirt.
 
+use std::collections::BTreeSet;
+
 use super::{instances, parse_quantity};
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::formats::kubevirt::{NODES, VMS};
@@ -42,6 +44,7 @@ pub(super) fn apply(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
             );
         }
     });
+    limit_connections(inventory, tables);
     for table in tables.iter().filter(|table| table.format == NODES) {
         let (result, text) = if table.entries().all(|node| other_pods_memory(&node).is_some()) {
             (
@@ -55,6 +58,18 @@ pub(super) fn apply(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
             )
         };
         inventory.note(table.origin(), ImportNote::new(CheckKind::Capacity, result, text));
+    }
+}
+
+/// A VM with limited or dedicated CPUs migrates over one connection, and a plan has one number for
+/// all VMs. Source: `configureParallelMigrationThreads` in KubeVirt.
+fn limit_connections(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
+    let limited = rows(tables, VMS).chain(instances(tables)).filter(|entry| {
+        domain_field(entry, "cpudedicatedcpuplacement") == Some("true")
+            || domain_field(entry, "resourceslimitscpu").and_then(millicores) > Some(0)
+    });
+    for origin in BTreeSet::from_iter(limited.map(|entry| entry.table().origin())) {
+        inventory.add_fact(origin, |plan| plan.network.streams = Some(1));
     }
 }
 

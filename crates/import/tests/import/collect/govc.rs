@@ -8,7 +8,7 @@ use headroom::model::CheckKind::{Capacity, Cpu, Ha, Rules, Storage};
 use headroom::model::{AfterFailure, PlatformId, Priority};
 use headroom::units::Memory;
 
-use super::{MockTool, assert_unconfirmed, one_liner, script, vm};
+use super::{MockTool, assert_safe, assert_tied, assert_unconfirmed, one_liner, script, vm};
 
 /// A mock of `govc`. Its `collect` command prints only the requested properties.
 const GOVC: &str = r#"[ -z "${GOVC_HOST:-}" ] || exit 2
@@ -220,4 +220,34 @@ fn the_link_is_the_uplink_of_the_vmotion_adapter() {
     assert_eq!(plan.network.link_speed.unwrap().to_string(), "1 Gbit/s");
     assert_eq!(plan.network.links, Some(1));
     assert!(!plan.has_guessed_link());
+}
+
+#[test]
+fn each_device_of_a_host_is_reported() {
+    let vcenter = MockTool::new("govc-devices", "govc", GOVC, &fixture());
+    let collect = |devices: &[&str]| {
+        let devices = devices.iter().zip(1..).map(|(fields, key)| {
+            format!(r#"{{"key":{key},"deviceInfo":{{"label":"Device {key}"}},{fields}}},"#)
+        });
+        // govc prints one field per line.
+        let lines = devices.collect::<String>().replace('{', "{\n").replace(',', ",\n");
+        let lines = format!("\"val\": [{lines}\"key\": 99,\n\"backing\"");
+        vcenter.collect_plan(&script("vsphere-govc.sh"), &[(r#""backing""#, &lines)])
+    };
+    assert_safe(&collect(&[
+        r#""backing":{"deviceName":"LAN"},"connectable":{"connected":true},"macAddress":"00:50""#,
+        r#""backing":{"deviceName":""},"connectable":{"startConnected":true,"connected":false}"#,
+        r#""backing":{"deviceName":"","hostPointingDevice":"autodetect"}"#,
+        r#""sharedBus":"physicalSharing""#,
+    ]));
+    let blocking = collect(&[
+        r#""backing":{"deviceName":"/dev/char/serial/uart0"},"connectable":{"connected":true}"#,
+        r#""sharedBus":"noSharing""#,
+        r#""sharedBus":"virtualSharing""#,
+        r#""backing":{"vgpu":"grid_a40-8q","migrateSupported":false}"#,
+        r#""backing":{"deviceClass":"com.example.accelerator"}"#,
+    ]);
+    assert_tied(&blocking, "erp", &["Device 1", "Device 3", "Device 4", "Device 5"]);
+    let usb = r#""backing":{"deviceName":"path:1/3","hostname":"localhost"},"connected":true"#;
+    assert_tied(&collect(&[usb]), "erp", &[]);
 }

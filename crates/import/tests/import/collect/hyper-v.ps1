@@ -36,11 +36,18 @@ function Get-VM($ComputerName) {
             MemoryMaximum = 16GB; DynamicMemoryEnabled = $true; IsClustered = $case -ne 'not-clustered'; ComputerName = "HV$number"
             ConfigurationLocation = '\\files\vms'; HardDrives = @(@{ Path = $disk })
             Notes = 'S3CRET'; NetworkAdapters = @(@{ SwitchName = 'LAN' })
+            FibreChannelHostBusAdapters = @(if ($case -like 'san*') { @{ SanName = 'Fabric A' } })
             DvdDrives = @(@{ Path = $(if ($case -eq 'local-image') { 'C:\setup.iso' }) }) }
     }
 }
 function Get-VMSwitch($ComputerName) { if ($case -ne 'network' -or $ComputerName -eq 'hv1') { @{ Name = 'lan'; Notes = 'S3CRET' } } }
 function Get-VMAssignableDevice($VM) { if ($case -eq 'device') { @{ LocationPath = 'PCIROOT(0)' } } }
+function Get-VMSan($ComputerName) { if ($case -eq 'san' -or $ComputerName -eq 'hv1') { @{ Name = 'Fabric A'; Note = 'S3CRET' } } }
+function Get-VMGpuPartitionAdapter($VM) { if ($case -like 'gpu*') { @{ SupportsOutgoingLiveMigration = $case -ne 'gpu-offline' } } }
+function Get-VMHostPartitionableGpu($ComputerName) {
+    if ($case -eq 'gpu-unknown') { Write-Error 'Access denied' }
+    1..$(if ($case -eq 'gpu-full') { 1 } else { 2 }) | ForEach-Object { [pscustomobject]@{ PartitionCount = 1 } }
+}
 function Get-ClusterGroup {
     foreach ($number in 1, 2) {
         [pscustomobject]@{ Name = "Role $number"; State = 'Online'; Description = 'S3CRET'; Priority = 4000 - 1000 * $number; Owners = @("hv$number")

@@ -8,7 +8,7 @@ use headroom::model::CheckKind::{Capacity, Ha, Inventory, Quorum, Restart, Rules
 use headroom::model::{NoteResult, Plan, Scheduler};
 use test_support::pacemaker::{Mix, cib, random_plan};
 
-use super::{MockTool, assert_unsafe, open, replace_text, script, summary, vm};
+use super::{MockTool, assert_tied, assert_unsafe, open, replace_text, script, summary, vm};
 
 const FIXTURE: &str = include_str!("pacemaker.txt");
 const CONSTRAINTS_END: &str = "</constraints>";
@@ -259,5 +259,57 @@ fn plan_round_trips_through_cib() {
         let mut plan = random_plan(seed, Mix { preferences: true, ..Mix::default() });
         plan.policy.scheduler = Some(Scheduler::PacemakerBalanced);
         assert_eq!(preserved_fields(&open(&cib(&plan))), preserved_fields(&plan), "seed {seed}");
+    }
+}
+
+/// Collects the fixture, in which `vm_web` has these parameters and this libvirt definition.
+fn collect_web(test: &str, parameters: &[(&str, &str)], definition: &str) -> String {
+    let pairs = parameters.iter().map(|(name, value)| {
+        format!("<nvpair id=\"w-{name}\" name=\"{name}\" value=\"{value}\"/>\n")
+    });
+    let anchor = r#"<meta_attributes id="wm">"#;
+    let pairs: String = pairs.collect();
+    let set = format!("<instance_attributes id=\"w\">\n{pairs}</instance_attributes>\n{anchor}");
+    let fixture = format!("{}\n@@ web.xml\n{definition}", replace_text(FIXTURE, anchor, &set));
+    let cluster = MockTool::new(test, "cibadmin", &cibadmin(), &fixture);
+    let link = cluster.run(&script("pacemaker.sh"), &fixture, "").1;
+    super::assert_no_secret(&link);
+    link
+}
+
+#[test]
+fn the_devices_in_a_libvirt_definition_are_reported() {
+    let collect = |devices: &str| {
+        let definition = format!("<domain><graphics passwd='S3CRET'/>{devices}</domain>");
+        open(&collect_web("pacemaker-devices", &[("config", "files/web.xml")], &definition))
+    };
+    let pci = "<hostdev mode='subsystem' type='pci'>\n<source/>\n</hostdev>";
+    super::assert_safe(&collect(&format!("<!-- {pci} --><serial type='pty'></serial>")));
+    let sev = "<launchSecurity type='sev'></launchSecurity>";
+    assert_tied(&collect(&format!("{pci}{sev}")), "vm_web", &["hostdev", "launchSecurity"]);
+    assert_tied(&collect("<interface type=\"hostdev\"></interface>"), "vm_web", &["hostdev"]);
+    for device in [
+        "<hostdev mode='subsystem' type='usb'></hostdev>",
+        "<interface type='hostdev'><teaming type='transient'/></interface>",
+        "<serial type='dev'></serial>",
+    ] {
+        assert_tied(&collect(device), "vm_web", &[]);
+    }
+}
+
+#[test]
+fn the_migration_parameters_are_read() {
+    use headroom::model::Transport::{Rdma, Tunnel};
+    for (options, streams, transport) in [
+        ("--parallel --parallel-connections 8 --migrateuri tcp://S3CRET", Some(8), None),
+        ("--parallel-connections=4 --parallel", Some(4), None),
+        ("--parallel", Some(2), None),
+        ("--p2p --tunnelled", None, Some(Tunnel)),
+        ("--migrateuri rdma://S3CRET", None, Some(Rdma)),
+    ] {
+        let parameters = [("migrate_options", options), ("migration_speed", "100")];
+        let network = open(&collect_web("pacemaker-options", &parameters, "")).network;
+        assert_eq!((network.streams, network.transport), (streams, transport), "{options}");
+        assert_eq!(network.bandwidth_cap.unwrap().bytes_per_second(), 100 << 20);
     }
 }

@@ -30,13 +30,23 @@ function Get-VMHost {
             ConnectionState = $(if ($case -eq 'maintenance' -and $number -eq 2) { 'Maintenance' } else { 'Connected' }) }
     }
 }
+$otherDevices = @{
+    'idle-devices' = @{ Backing = @{ DeviceName = 'LAN' }; MacAddress = '00:50:56:00:00:01'; Connectable = @{ Connected = $true } },
+        @{ Backing = @{ DeviceName = '' }; Connectable = @{ Connected = $false } }, @{ SharedBus = 'physicalSharing' },
+        @{ Backing = @{ DeviceName = ''; HostPointingDevice = 'autodetect' } }, @{ Backing = @{ DeviceName = 'vml.02' }; CapacityInKB = 1024 }
+    'serial' = @{ DeviceInfo = @{ Label = 'Serial port 1' }; Backing = @{ DeviceName = '/dev/char/serial/uart0' }; Connectable = @{ Connected = $true } }
+    'usb' = @{ DeviceInfo = @{ Label = 'USB 1' }; Backing = @{ DeviceName = 'path:1/3' }; Connected = $true }
+    'usb-vmotion' = @{ DeviceInfo = @{ Label = 'USB 1' }; Backing = @{ DeviceName = 'path:1/3'; Hostname = 'localhost' }; Connected = $true }
+    'shared-bus' = @{ DeviceInfo = @{ Label = 'SCSI controller 1' }; SharedBus = 'virtualSharing' }
+    'sr-iov' = @{ MacAddress = '00:50:56:00:00:01'; SriovBacking = @{ PhysicalFunctionBacking = @{ SystemId = 'a-b' } } }
+}
 function Get-VM {
     foreach ($number in $numbers) {
         $backing = @{ SystemId = $(if ($case -eq 'device') { 'a-b' }) }
         [pscustomobject]@{ Name = ('erp', 'db')[$number % 2]; Id = "VirtualMachine-vm-$number"; Uid = $uid; PowerState = 'PoweredOn'
             NumCpu = 2; MemoryGB = 8; HARestartPriority = 'ClusterRestartPriority'; VMHost = @{ Id = "HostSystem-host-$number" }
             DatastoreIdList = @('Datastore-datastore-1'); Notes = 'S3CRET'
-            ExtensionData = @{ Network = @([pscustomobject]@{ Value = 'edge-1' }); Summary = @{ Config = @{ MemoryReservation = 1024 } }; Config = @{ Hardware = @{ Device = @(@{ Backing = $backing }) } } } }
+            ExtensionData = @{ Network = @([pscustomobject]@{ Value = 'edge-1' }); Summary = @{ Config = @{ MemoryReservation = 1024 } }; Config = @{ Hardware = @{ Device = @(@{ Backing = $backing }; $otherDevices[$case]) } } } }
     }
 }
 function Get-Datastore {

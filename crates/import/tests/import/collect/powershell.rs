@@ -13,7 +13,9 @@ use headroom::model::{
 use headroom::units::Memory;
 use test_support::powershell;
 
-use super::{assert_safe, assert_unconfirmed, assert_unsafe, one_liner, open, summary, vm};
+use super::{
+    assert_safe, assert_tied, assert_unconfirmed, assert_unsafe, one_liner, open, summary, vm,
+};
 
 /// Maps each case to the collector's output, or to `error` if it throws. A case that starts with
 /// `line-` runs the one-liner `line` instead. Returns `None` if PowerShell is not installed.
@@ -247,4 +249,42 @@ fn vsphere_has_the_uplinks_of_its_vmotion_adapters() {
     let network = open(&links["links"]).network;
     assert_eq!(network.link_speed.unwrap().to_string(), "1 Gbit/s");
     assert_eq!(network.links, Some(2));
+}
+
+#[test]
+fn hyper_v_counts_gpu_partitions_and_virtual_sans() {
+    let cases = ["gpu", "gpu-full", "gpu-offline", "gpu-unknown", "san", "san-on-one", "healthy"];
+    let Some(links) = run("hyper-v.ps1", "hyper-v.ps1", "", &cases) else {
+        return;
+    };
+    for (case, restarts) in [("gpu", false), ("gpu-offline", true)] {
+        let plan = open(&links[case]);
+        assert_safe(&plan);
+        let vm = vm(&plan, "vm1");
+        assert_eq!((plan.hosts[0].gpu_parts, vm.gpu_parts), (Some(2), 1), "{case}");
+        assert_eq!(vm.restarts_to_move, restarts, "{case}");
+    }
+    assert_unsafe(&open(&links["gpu-full"]), Capacity, Fail, "every partition is taken");
+    assert_unconfirmed(&open(&links["gpu-unknown"]), &[Rules]);
+    assert_eq!(open(&links["healthy"]).hosts[0].gpu_parts, None);
+    assert_safe(&open(&links["san"]));
+    assert_unsafe(&open(&links["san-on-one"]), Storage, Fail, "hv2 lacks the SAN");
+}
+
+#[test]
+fn vsphere_reports_each_device_of_a_host() {
+    let cases = ["idle-devices", "serial", "usb", "usb-vmotion", "shared-bus", "sr-iov"];
+    let Some(links) = run("powercli.ps1", "vsphere-powercli.ps1", "", &cases) else {
+        return;
+    };
+    assert_safe(&open(&links["idle-devices"]));
+    assert_unsafe(&open(&links["sr-iov"]), Storage, Fail, "sr-iov");
+    for (case, blockers) in [
+        ("serial", &["Serial port 1"][..]),
+        ("usb", &["USB 1"]),
+        ("usb-vmotion", &[]),
+        ("shared-bus", &["SCSI controller 1"]),
+    ] {
+        assert_tied(&open(&links[case]), "db", blockers);
+    }
 }

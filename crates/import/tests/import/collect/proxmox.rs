@@ -17,7 +17,8 @@ use headroom::{Effort, Memory, Plan};
 use test_support::inventories::open_with_form;
 
 use super::{
-    MockTool, assert_safe, assert_unconfirmed, assert_unsafe, one_liner, replace_text, script, vm,
+    MockTool, assert_safe, assert_tied, assert_unconfirmed, assert_unsafe, one_liner, replace_text,
+    script, updated, vm,
 };
 
 const FIXTURE: &str = include_str!("proxmox.txt");
@@ -444,4 +445,66 @@ fn a_rule_that_avoids_a_node_leaves_the_others() {
     let strict = format!(r#"{soft},"strict":1"#);
     let plan = cluster.collect_plan(&script, &[(DISABLED_PIN_RULE, &strict)]);
     assert_eq!(vm(&plan, "db").possible_owners, ["pve1", "pve3"]);
+}
+
+#[test]
+fn every_local_resource_of_qemu_server_is_reported() {
+    let (cluster, script) = (mock_pvesh("pve-local-resources"), script("proxmox-ve.sh"));
+    let collect =
+        |lines: &str| cluster.collect_plan(&script, &[("scsihw:", &format!("{lines}\nscsihw:"))]);
+    for line in ["serial0: /dev/ttyUSB0", "parallel1: /dev/parport0", "hostusb: 0403:6001"] {
+        let plan = collect(line);
+        assert_unsafe(&plan, Storage, Fail, line);
+        assert!(vm(&plan, "db").is_bound(), "{line}");
+    }
+    let plan = collect("amd-sev: type=std\nintel-tdx: tdx,attestation=1\nivshmem: size=32");
+    assert_tied(&plan, "db", &["amd-sev", "intel-tdx", "ivshmem"]);
+    let plan = collect("serial0: socket\nusb0: host=SPICE\nvga: serial0");
+    assert_safe(&plan);
+    assert!(!vm(&plan, "db").restarts_to_move);
+}
+
+#[test]
+fn a_vnc_clipboard_migrates_live_from_machine_version_10_1() {
+    let (cluster, script) = (mock_pvesh("pve-clipboard"), script("proxmox-ve.sh"));
+    for (machine, is_live) in
+        [("pc-q35-9.2+pve1", false), ("pc-i440fx-10.1+pve0", true), ("", false)]
+    {
+        let status = format!(
+            "@@ nodes/pve1/qemu/100/status/current\n{{\"running-machine\":\"{machine}\"}}\n@@ cluster/options"
+        );
+        let edits =
+            [("scsihw:", "vga: std,clipboard=vnc\nscsihw:"), ("@@ cluster/options", &status)];
+        let plan = cluster.collect_plan(&script, &edits);
+        assert_safe(&plan);
+        assert_eq!(vm(&plan, "db").restarts_to_move, !is_live, "{machine}");
+    }
+}
+
+#[test]
+fn the_bandwidth_limit_and_the_workers_are_read() {
+    let (cluster, script) = (mock_pvesh("pve-limits"), script("proxmox-ve.sh"));
+    let collect = |limit: &str| {
+        let options = format!(r#"{{"bwlimit":"{limit}","max_workers":2,"crs""#);
+        cluster.collect_plan(&script, &[(r#"{"crs""#, &options)])
+    };
+    for (limit, kib) in [
+        ("default=51200,migration=102400", Some(102_400)),
+        ("restore=1,default=51200", Some(51_200)),
+        ("default=51200,migration=0", None),
+        ("restore=51200", None),
+    ] {
+        let plan = collect(limit);
+        let cap = plan.network.bandwidth_cap.map(|cap| cap.bytes_per_second() / 1024);
+        assert_eq!(cap, kib, "{limit}");
+        assert_eq!((plan.network.concurrent, plan.operations.starts_at_once), (Some(2), Some(2)));
+    }
+    // Only a collector that reads the limit can show that it is gone.
+    let limited = collect("migration=102400");
+    for (script, has_cap) in
+        [(script.replace("section limits", ":"), true), (script.clone(), false)]
+    {
+        let plan = updated(&limited, &cluster.run(&script, FIXTURE, "").1);
+        assert_eq!(plan.network.bandwidth_cap.is_some(), has_cap);
+    }
 }

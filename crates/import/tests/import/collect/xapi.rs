@@ -9,7 +9,10 @@ use headroom::assess::checks::CheckState::{Fail, Unconfirmed};
 use headroom::model::CheckKind::{Capacity, Ha, Rules, Storage};
 use headroom::units::Memory;
 
-use super::{MockTool, assert_unconfirmed, assert_unsafe, one_liner, open, script, summary, vm};
+use super::{
+    MockTool, assert_safe, assert_unconfirmed, assert_unsafe, one_liner, open, script, summary,
+    updated, vm,
+};
 
 const FIXTURE: &str = include_str!("xapi.txt");
 
@@ -150,5 +153,35 @@ fn a_vgpu_migrates_live_only_if_xapi_allows_it() {
         );
         assert_eq!(super::vm(&plan, "db").restarts_to_move, !is_live);
         assert_eq!(plan.network.link_speed.unwrap().to_string(), "1 Gbit/s");
+    }
+}
+
+#[test]
+fn a_vm_that_xapi_does_not_migrate_is_safe_only_without_a_device() {
+    let (pool, script) = (MockTool::new("xe-devices", "xe", XE, FIXTURE), script("xcp-ng.sh"));
+    let collect = |script: &str, fields: &str, sections: &str| {
+        let record = format!("( RW): db\n allowed-operations (SRO): pause\n {fields}");
+        let sections = format!("{sections}\n@@ vgpu-list");
+        pool.collect_plan(script, &[("( RW): db", &record), ("@@ vgpu-list", &sections)])
+    };
+    let no_tools = "PV-drivers-detected ( RO): <not in database>";
+    let pci = "other-config (MRW): auto_poweron: true; pci: 0/0000:04:01.0";
+    let usb = "@@ vusb-list\nuuid ( RO): u1\n vm-uuid ( RO): v1";
+    let plan = collect(&script, &format!("{no_tools}\n {pci}"), usb);
+    assert_unsafe(&plan, Storage, Fail, "USB and PCI");
+    assert!(vm(&plan, "db").is_bound());
+    assert_eq!(vm(&plan, "db").limited_by.devices, ["USB passthrough", "PCI passthrough"]);
+
+    let earlier_script = script.replace("section pci-vms", ":");
+    for plan in [collect(&script, "", ""), collect(&earlier_script, no_tools, "")] {
+        assert_unconfirmed(&plan, &[Rules]);
+        assert!(vm(&plan, "db").limited_by.devices.is_empty());
+    }
+    for cause in [no_tools, "nested-virt ( RO): true", "nomigrate ( RO): true"] {
+        let plan = collect(&script, cause, "");
+        assert_safe(&plan);
+        assert!(vm(&plan, "db").restarts_to_move, "{cause}");
+        let repaired = updated(&plan, &pool.run(&script, FIXTURE, "").1);
+        assert!(!vm(&repaired, "db").restarts_to_move, "{cause}");
     }
 }

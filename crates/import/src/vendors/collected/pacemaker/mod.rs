@@ -15,6 +15,7 @@ mod fencing;
 mod graph;
 mod health;
 mod locations;
+mod migration;
 mod owners;
 mod resources;
 mod status;
@@ -114,6 +115,10 @@ pub(super) fn read(
     let status = status.unwrap_or_default();
     let mut configuration =
         read_configuration(&mut cluster, &cib, &options, &nodes, &primitives, &status);
+    migration::read_settings(&mut cluster, &vms);
+    if let Some(text) = envelope.and_then(|envelope| envelope.optional("devices")) {
+        migration::read_devices(&mut cluster, text);
+    }
     memory_key.clone_into(&mut configuration.memory_attribute);
     if let Some(text) = envelope.and_then(|envelope| envelope.optional("corosync")) {
         [configuration.token_milliseconds, configuration.consensus_milliseconds] =

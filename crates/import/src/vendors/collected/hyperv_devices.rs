@@ -1,0 +1,67 @@
+//! Reads the devices of Hyper-V VMs: assigned devices, GPU partitions and virtual Fibre Channel.
+//!
+//! Sources: Microsoft, "Plan for deploying devices using Discrete Device Assignment", "GPU
+//! partitioning", and the references of `Get-VMGpuPartitionAdapter` and `Get-VMSan`.
+
+use serde_json::Value;
+
+use super::CollectedCluster;
+use super::fields::Fields;
+use crate::host_ties::HostTie;
+use crate::inventory::short_name;
+use crate::model::{AccessKind, PlatformId};
+
+const PARTITION: &str = "GPU partition";
+
+/// Enters each host's GPU partitions, if a VM has one and every host reports its number.
+pub(super) fn read_hosts(cluster: &mut CollectedCluster, inventory: &Value) {
+    let (hosts, vms) = (inventory.list("hosts"), inventory.list("vms"));
+    if vms.iter().any(|vm| !vm.field("gpuPartitions").is_null()) {
+        cluster.stated_fields.push("vms[].gpuParts");
+    }
+    if vms.iter().all(|vm| vm.list("gpuPartitions").is_empty())
+        || hosts.iter().any(|host| host.count("gpuPartitions").is_none())
+    {
+        return;
+    }
+    for host in hosts {
+        if let Some(index) = cluster.host_index(&short_name(host.text("name"))) {
+            cluster.plan.hosts[index].gpu_parts = host.count("gpuPartitions");
+        }
+    }
+}
+
+/// Applies the devices in a VM's record.
+pub(super) fn apply(cluster: &mut CollectedCluster, index: usize, record: &Value, hosts: &[Value]) {
+    if record.is_true("devices") {
+        cluster.tie_to_host(index, HostTie::Blocking("Discrete Device Assignment"));
+    }
+    for san in record.texts("sans") {
+        let has_san =
+            |host: &&Value| host.texts("sans").iter().any(|name| name.eq_ignore_ascii_case(san));
+        let ids = hosts.iter().filter(has_san).map(|host| short_name(host.text("name")));
+        let with_san = cluster.host_names(ids);
+        cluster.require_access(index, AccessKind::Device, &format!("virtual SAN {san}"), &with_san);
+    }
+    apply_partitions(cluster, index, record.list("gpuPartitions"));
+}
+
+fn apply_partitions(cluster: &mut CollectedCluster, index: usize, partitions: &[Value]) {
+    if partitions.is_empty() {
+        return;
+    }
+    // Windows Server 2025 is the first version that can migrate a partition.
+    let by_default = cluster.plan.platform == PlatformId::HyperV2025;
+    let is_live = partitions.iter().all(|partition| partition.flag("live").unwrap_or(by_default));
+    if cluster.plan.hosts.iter().all(|host| host.gpu_parts.is_none()) {
+        let tie = if is_live { HostTie::Migratable } else { HostTie::Blocking(PARTITION) };
+        return cluster.tie_to_host(index, tie);
+    }
+    // The capacity check counts the free partitions, so it decides the restart.
+    let vm = &mut cluster.plan.vms[index];
+    vm.gpu_parts = partitions.len() as u32;
+    if !is_live {
+        vm.restarts_to_move = true;
+        vm.limited_by.add(AccessKind::Device, PARTITION);
+    }
+}
