@@ -21,7 +21,7 @@ const NO_EFFECT: &str = "No import note affects the status";
 
 /// The Import notes tab.
 pub fn notes(page: Page<'_>) -> Html {
-    let notes = &page.model.plan().import_notes;
+    let notes = &Vec::from_iter(page.model.plan().findings().cloned());
     let warnings = page.model.import_warnings().map_or(&[][..], |warnings| &warnings[..]);
     let mut open_notes: Vec<(usize, &ImportNote)> = notes.iter().enumerate().collect();
     open_notes.retain(|(_, note)| note.result != NoteResult::Read);
@@ -152,7 +152,7 @@ fn ha_off_item(page: Page<'_>) -> Html {
 }
 
 /// Renders a note with its effect, advice and a button to resolve it. `index` is its position in
-/// the plan's import notes.
+/// the plan's findings.
 fn note(page: Page<'_>, index: usize, note: &ImportNote, warnings: &[String]) -> Html {
     let check = note.check.word().label;
     let (tone, effect) = match note.result {

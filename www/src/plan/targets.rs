@@ -22,7 +22,7 @@ pub fn resolution_link(plan: &Plan, check: &Check) -> Option<Link> {
         CheckState::Unconfirmed => false,
         _ => return None,
     };
-    let mut notes = plan.import_notes.iter();
+    let mut notes = plan.findings();
     if notes.any(|note| note.check == check.kind && note.result != NoteResult::Read) {
         return Some(("Review the import notes", NOTES));
     }

@@ -80,7 +80,7 @@ fn shorten_host_lists(merged: &mut Plan, edited: &Plan) {
 
 /// Merges everything but the hosts and VMs.
 fn merge_settings(plans: [&Plan; 3]) -> Result<Plan, RebaseError> {
-    let [before, after, edited] = plans;
+    let [.., edited] = plans;
     let mut merged = merge_fields(plans.map(|plan| Plan {
         hosts: Vec::new(),
         vms: Vec::new(),
@@ -88,11 +88,7 @@ fn merge_settings(plans: [&Plan; 3]) -> Result<Plan, RebaseError> {
         ..plan.clone()
     }))?;
     // Notes have no names, so they are merged as sets.
-    let (old, new) = (&before.import_notes, &after.import_notes);
-    let kept = edited.import_notes.iter().filter(|note| new.contains(note) || !old.contains(note));
-    let added =
-        new.iter().filter(|note| !old.contains(note) && !edited.import_notes.contains(note));
-    merged.import_notes = kept.chain(added).cloned().collect();
+    merged.merge_notes(plans);
     if merged.policy.scheduler.is_some_and(|mode| !merged.schedulers().contains(&mode)) {
         merged.policy.scheduler = edited.policy.scheduler;
     }

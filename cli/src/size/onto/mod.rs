@@ -110,8 +110,8 @@ fn concerns(problem: &Problem, source: &Plan, fit: &Fit) -> bool {
         return false;
     }
     let is_finding = |note: &ImportNote| note.code == Some(problem.code.0.into());
-    if source.import_notes.iter().any(is_finding) {
-        return fit.plan().import_notes.iter().any(is_finding);
+    if source.findings().any(is_finding) {
+        return fit.plan().findings().any(is_finding);
     }
     // On vSphere, this code reports settings such as vSAN's policy and port groups.
     let is_about_vsphere = problem.code.0 == code::LOST_MEANING

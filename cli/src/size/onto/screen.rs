@@ -57,7 +57,7 @@ pub fn outline(onto: &Onto, analyses: &[Option<Analysis>], with_links: bool) -> 
         0,
         briefs.iter().take(1).flat_map(|brief| &brief.assumptions).filter(is_common),
     );
-    let mut notes = analyses.iter().flatten().flat_map(|analysis| &analysis.plan().import_notes);
+    let mut notes = analyses.iter().flatten().flat_map(|analysis| analysis.plan().findings());
     outline.paragraphs(0, notes.any(ImportNote::is_about_new_storage).then_some(STORAGE_HINT));
     outline.paragraphs(0, [FOOTER]);
     outline

@@ -81,8 +81,7 @@ impl VerifiedHeadroom {
             checks_disk_space: answers.checks_disk_space(),
             disk_budget: cluster.disk_budget,
             shares_disk_space: plan
-                .import_notes
-                .iter()
+                .findings()
                 .any(|note| note.code == Some(code::SHARED_DATASTORE.into())),
             cause,
         })

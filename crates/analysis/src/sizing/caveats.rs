@@ -124,7 +124,7 @@ pub(super) fn vm_changes(sources: &[Plan], hosts: &[HostGroup]) -> Vec<String> {
             "The new hosts are in one location, so anti-affinity rules separate VMs only by host.",
         ),
         note_if_any(
-            &|plan| plan.import_notes.iter().any(lacks_rules),
+            &|plan| plan.findings().any(lacks_rules),
             "The export contains no placement rules. Large anti-affinity rules may need more hosts.",
         ),
         note_if_any(

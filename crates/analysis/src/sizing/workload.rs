@@ -76,7 +76,7 @@ pub(super) fn extract_onto(
         return Err(no_vms());
     }
     let mut gaps: Vec<ImportNote> = Vec::new();
-    for note in sources.iter().flat_map(|source| &source.import_notes) {
+    for note in sources.iter().flat_map(Plan::findings) {
         if caveats::is_gap(note) && !gaps.contains(note) {
             gaps.push(note.clone());
         }
@@ -196,6 +196,7 @@ fn base_plan(source: &Plan, request: &Request) -> Plan {
         drive_letter_per_vm: None,
         ..storage.clone()
     };
+    plan.edit_extras().inherit(source.extras(), "network.");
     plan
 }
 

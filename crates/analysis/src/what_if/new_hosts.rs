@@ -68,10 +68,11 @@ pub(super) fn equip(original: &Plan, edited: &EditedPlan) -> Option<(EditedPlan,
     let policy = EffectivePolicy::from_plan(&edited.plan);
     // Pacemaker follows its own constraints, which a change of the possible owners would not alter.
     let can_change_owners = edited.plan.pacemaker_configuration().is_none();
-    let Plan { vms, import_notes, .. } = &mut equipped.plan;
+    let mut findings = Vec::from_iter(equipped.plan.findings().cloned());
+    let vms = &mut equipped.plan.vms;
     for vm in vms.iter_mut().filter(|vm| is_counted(&policy, vm) && !stays_with_host(vm)) {
         if loses_host(&vm.storage_hosts) && !vm.is_held_by_image() {
-            remove_findings(import_notes, vm);
+            remove_findings(&mut findings, vm);
             extend_access(vm, &added, &mut names);
         }
         if can_change_owners && loses_host(&vm.possible_owners) {
@@ -79,6 +80,7 @@ pub(super) fn equip(original: &Plan, edited: &EditedPlan) -> Option<(EditedPlan,
             names.owners.extend(vm.member_names());
         }
     }
+    equipped.plan.edit_findings(|notes| *notes = findings);
     let mut needs = names.into_needs();
     needs.extend(provide_space(&mut equipped, added.len() as u64).map(Need::Space));
     (!needs.is_empty()).then_some((equipped, needs))

@@ -169,7 +169,7 @@ impl WhatIf {
             all.push(Prerequisite::ShutDownController);
         }
         all.extend(unless_empty(self.left_behind.clone(), Prerequisite::RelocateStopped));
-        let templates = self.original.import_notes.iter().filter(|note| {
+        let templates = self.original.findings().filter(|note| {
             note.code == Some(code::HOST_HAS_TEMPLATES.into())
                 && note.hosts.iter().any(|host| self.request.emptied_for_good.contains(host))
         });

@@ -243,8 +243,7 @@ impl<'a> ChangeSearch<'a> {
         let notes = self
             .edited
             .plan
-            .import_notes
-            .iter()
+            .findings()
             .filter(|note| note.code == Some(code::AWAITS_RESTART.into()));
         for vm in notes.flat_map(|note| &note.vms).filter(|_| !self.request.failed.is_empty()) {
             let is_off = |host| {

@@ -173,7 +173,7 @@ impl Speedups {
 fn trial_plan(plan: &Plan, improvement: Improvement) -> Plan {
     let mut trial = Plan::empty("", plan.platform);
     trial.platform_version = plan.platform_version;
-    trial.set_insecure_migration(plan.has_insecure_migration());
+    trial.edit_extras().inherit(plan.extras(), "network.");
     trial.network.clone_from(&plan.network);
     match improvement {
         Improvement::Link(speed) => trial.set_link_speed(Some(speed)),

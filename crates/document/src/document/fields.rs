@@ -7,6 +7,7 @@
 //!
 //! The doc comments on these types are the descriptions in the published schemas.
 
+mod assumed;
 #[cfg(feature = "schema")]
 mod constraints;
 mod costs;
@@ -20,6 +21,7 @@ mod storage;
 
 use serde::{Deserialize, Serialize};
 
+pub use assumed::Assumed;
 pub use costs::Costs;
 pub use import_note::ImportNote;
 pub use keywords::{
@@ -35,6 +37,7 @@ pub use service::Service;
 pub use storage::{AccessLimits, Disk, Pool, Storage};
 
 use super::number::{DiskMib, Gigabytes, Megabytes, Mhz, Mib, PercentNumber, Ratio, Whole};
+use crate::model::extras::{AUTO_BALANCE, INSECURE_MIGRATION};
 
 /// The value of the `format` field in every plan file.
 pub const FORMAT: &str = "headroom-plan";
@@ -113,6 +116,21 @@ pub struct Document {
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     #[serde(default, skip_serializing_if = "is_default")]
     pub costs: Costs,
+    /// The values in this file that are assumed, and were neither entered nor read.
+    #[cfg_attr(feature = "schema", schemars(extend("since7" = true)))]
+    pub assumed: Option<Assumed>,
+}
+
+impl Document {
+    /// The path of a field in use that earlier versions store as an import note.
+    pub fn replacement_of_note(&self) -> Option<&'static str> {
+        let fields = [
+            self.policy.auto_balance.map(|_| AUTO_BALANCE),
+            self.network.insecure.map(|_| INSECURE_MIGRATION),
+            self.assumed.as_ref().map(|_| "assumed"),
+        ];
+        fields.into_iter().flatten().next()
+    }
 }
 
 /// A host, or a group of identical hosts.
@@ -132,9 +150,10 @@ pub struct Host {
     /// Hardware threads. They cap a VM's vCPUs on every platform except KVM and Ganeti. Default: one or two for each
     /// core.
     pub threads: Option<Whole>,
-    /// Clock of one core in MHz. Default: 2500.
+    /// Clock of one core in MHz. Default: 2500 is assumed.
     #[serde(default = "default_clock")]
-    pub clock_mhz: Mhz,
+    #[cfg_attr(feature = "schema", schemars(with = "Mhz"))]
+    pub clock_mhz: Clock,
     /// Memory that the host and its storage services need, in MiB. Default: the platform's value.
     pub reserve_mib: Option<Mib>,
     /// The chassis, rack or site whose hosts fail together.
@@ -175,6 +194,16 @@ pub struct Host {
     #[cfg_attr(feature = "schema", schemars(extend("since5" = true)))]
     #[serde(default, skip_serializing_if = "is_default")]
     pub failover_only: bool,
+}
+
+/// The clock of a host.
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct Clock {
+    mhz: Mhz,
+    /// Whether the file lacks it.
+    #[serde(skip)]
+    pub is_omitted: bool,
 }
 
 /// A VM, or a group of identical VMs.
@@ -443,6 +472,9 @@ pub struct Policy {
     /// The software that manages a cluster of the platform `kvm-pacemaker`. Default: pacemaker.
     #[cfg_attr(feature = "schema", schemars(extend("since3" = true)))]
     pub manager: Option<ClusterManager>,
+    /// Whether the cluster moves VMs by itself to balance their load, as Hyper-V and Proxmox VE can. Default: false.
+    #[cfg_attr(feature = "schema", schemars(extend("since7" = true)))]
+    pub auto_balance: Option<bool>,
 }
 
 /// Maintenance, failure rates and restart times.
@@ -529,6 +561,7 @@ fn default_true() -> bool {
 }
 
 /// The default CPU clock of a host.
-fn default_clock() -> Mhz {
-    super::number::Scaled(2_500)
+fn default_clock() -> Clock {
+    let mhz = super::number::Scaled(crate::model::HostGroup::DEFAULT_CLOCK.mhz());
+    Clock { mhz, is_omitted: true }
 }

@@ -14,13 +14,14 @@ use super::fields::FORMAT;
 use super::number::serialize_scaled;
 use crate::model::pacemaker::Configuration;
 use crate::model::{
-    Disk, HostGroup, ImportNote, PlacementRule, Plan, Pool, PortRole, Ports, Service, VmGroup,
+    Assumable, Disk, Extras, HostGroup, ImportNote, PlacementRule, Plan, Pool, PortRole, Ports,
+    Service, VmGroup,
 };
 use crate::settings::HasSettings;
 use crate::settings::choices::Choice;
 use crate::settings::fields::Field;
 use crate::settings::value::{Kind, Value};
-use crate::units::{BitRate, DiskSpace};
+use crate::units::{BitRate, DiskSpace, Megahertz, Memory};
 
 /// The plan as a document of the oldest version that has all its fields.
 pub(super) struct Document<'a>(pub &'a Plan);
@@ -31,7 +32,8 @@ enum Entry<'a> {
     Text(&'a str),
     Value(Kind, Value<'a>),
     FaultDomain(&'a str),
-    Hosts(&'a [HostGroup]),
+    /// The hosts of this plan.
+    Hosts(&'a Plan),
     Vms(&'a [VmGroup]),
     Pools(&'a [Pool]),
     Services(&'a [Service]),
@@ -39,6 +41,8 @@ enum Entry<'a> {
     ImportNotes(&'a [ImportNote]),
     Pacemaker(&'a Configuration),
     Roles(&'a [PortRole]),
+    Amounts(&'a [Memory]),
+    Object(&'a [(&'static str, Entry<'a>)]),
 }
 
 /// Values with their dotted paths, such as `policy.tolerate`.
@@ -52,6 +56,9 @@ impl Serialize for Document<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let plan = self.0;
         let version = newest_field(plan).map_or(1, |(_, version)| version);
+        let released_notes = plan.extras().released_notes();
+        let is_released = released_notes.is_some();
+        let notes = released_notes.unwrap_or_else(|| plan.findings().cloned().collect());
         let mut entries = vec![
             ("format", Entry::Text(FORMAT)),
             ("version", Entry::Value(Kind::Whole, Value::Number(version.into()))),
@@ -61,19 +68,67 @@ impl Serialize for Document<'_> {
                 "platformVersion",
                 Entry::Text(plan.effective_version().map_or("", |version| version.key())),
             ),
-            ("hosts", Entry::Hosts(&plan.hosts)),
+            ("hosts", Entry::Hosts(plan)),
             ("vms", Entry::Vms(&plan.vms)),
             ("pools", Entry::Pools(&plan.pools)),
             ("services", Entry::Services(&plan.services)),
             ("rules", Entry::Rules(&plan.rules)),
-            ("importNotes", Entry::ImportNotes(&plan.import_notes)),
+            ("importNotes", Entry::ImportNotes(&notes)),
         ];
         entries.retain(|(_, entry)| !entry.is_empty());
-        entries.extend(setting_entries(plan, &Plan::plain()));
+        let defaults = Plan::plain();
+        entries.extend(Plan::fields().filter_map(|field| match field.path {
+            path if is_released && Extras::has_released_note(path) => None,
+            path @ "network.streamLimitGigabitsPerSecond" if is_released => {
+                let limit = plan.extras().released_stream_limit()?;
+                Some((path, Entry::Value(field.kind, Value::Number(limit.bits_per_second()))))
+            }
+            _ => entry(field, plan, &defaults),
+        }));
         let pacemaker = plan.pacemaker.as_deref().map(Entry::Pacemaker);
         entries.extend(pacemaker.map(|entry| ("pacemaker", entry)));
+        let reserves = plan.extras().assumed_reserves();
+        let assumed = assumed_entries(plan, &reserves);
+        if !is_released && !assumed.is_empty() {
+            entries.push(("assumed", Entry::Object(&assumed)));
+        }
         Object(&entries, 0).serialize(serializer)
     }
+}
+
+/// The members of `assumed`. Each has the name of its field, without the section.
+fn assumed_entries<'a>(plan: &'a Plan, reserves: &'a [Memory]) -> Entries<'a> {
+    let is_assumed = |path| {
+        Assumable::from_path(path).is_some_and(|assumable| plan.extras().is_assumed(assumable))
+    };
+    let mut entries = Vec::new();
+    if is_assumed("platform") {
+        entries.push(("platform", Entry::Text(plan.platform_key())));
+    }
+    if !reserves.is_empty() {
+        entries.push(("reserveMib", Entry::Amounts(reserves)));
+    }
+    for field in Plan::fields().filter(|field| is_assumed(field.path)) {
+        let entry = field.entered(plan).map(|value| Entry::Value(field.kind, value));
+        entries.extend(entry.map(|entry| (last_segment(field.path), entry)));
+    }
+    entries
+}
+
+/// The name of a field without its section.
+pub(super) fn last_segment(path: &str) -> &str {
+    path.rsplit('.').next().unwrap_or(path)
+}
+
+/// Serializes the hosts. A clock that was entered is written even if it equals the default.
+fn hosts<S: Serializer>(plan: &Plan, serializer: S) -> Result<S::Ok, S::Error> {
+    let mut defaults = HostGroup::plain();
+    let mut with_default = plan.hosts.iter().filter(|host| host.clock == defaults.clock);
+    if with_default.any(|host| !plan.extras().is_clock_assumed(host)) {
+        defaults.clock = Megahertz::new(u64::MAX);
+    }
+    let hosts = plan.hosts.iter().map(|host| setting_entries(host, &defaults));
+    serializer.collect_seq(hosts.map(|entries| Group(entries, HostGroup::PREFIX.len())))
 }
 
 /// The path of the field that needs the newest file version, and that version. `None` if version 1
@@ -99,13 +154,18 @@ pub(super) fn newest_field(plan: &Plan) -> Option<(&'static str, u32)> {
         })
     }
     let versions = std::iter::once(("platform", plan.platform_facts().since));
-    let versions = versions.chain(field_versions(std::slice::from_ref(plan)));
+    let released_notes = plan.extras().released_notes();
+    let is_released = released_notes.is_some();
+    let settings = field_versions(std::slice::from_ref(plan));
+    let settings = settings.filter(|(path, _)| !(is_released && Extras::has_released_note(path)));
+    let versions = versions.chain(settings).chain((!is_released).then_some(("assumed", 7)));
+    let notes = released_notes.unwrap_or_default();
     let versions = versions.chain(field_versions(&plan.hosts)).chain(field_versions(&plan.vms));
     let versions =
         versions.chain(field_versions(&plan.pools)).chain(field_versions(&plan.services));
     let versions = versions
         .chain(field_versions(&plan.rules))
-        .chain(field_versions(&plan.import_notes))
+        .chain(field_versions(&notes))
         .chain(plan.effective_version().map(|_| ("platformVersion", 4)))
         .chain(plan.pacemaker.iter().map(|_| ("pacemaker", 4)));
     // Of equal versions, keep the first field. `max_by_key` would return the last.
@@ -213,15 +273,13 @@ impl Entry<'_> {
     fn is_empty(&self) -> bool {
         match self {
             Entry::Text(text) => text.is_empty(),
-            Entry::Hosts(hosts) => hosts.is_empty(),
+            Entry::Hosts(plan) => plan.hosts.is_empty(),
             Entry::Vms(vms) => vms.is_empty(),
             Entry::Pools(pools) => pools.is_empty(),
             Entry::Services(services) => services.is_empty(),
             Entry::Rules(rules) => rules.is_empty(),
             Entry::ImportNotes(notes) => notes.is_empty(),
-            Entry::Value(..) | Entry::FaultDomain(_) | Entry::Roles(_) | Entry::Pacemaker(_) => {
-                false
-            }
+            _ => false,
         }
     }
 }
@@ -249,7 +307,13 @@ impl Serialize for Entry<'_> {
                 serialize_scaled(amount, kind.scale(), serializer)
             }
             Entry::FaultDomain(name) => serializer.collect_map([("faultDomain", name)]),
-            Entry::Hosts(hosts) => groups(hosts, serializer),
+            Entry::Amounts(amounts) => serializer.collect_seq(
+                amounts
+                    .iter()
+                    .map(|amount| Entry::Value(Kind::Memory, Value::Number(amount.kib()))),
+            ),
+            Entry::Object(entries) => Object(entries, 0).serialize(serializer),
+            Entry::Hosts(plan) => hosts(plan, serializer),
             Entry::Vms(vms) => groups(vms, serializer),
             Entry::Pools(pools) => groups(pools, serializer),
             Entry::Services(services) => groups(services, serializer),

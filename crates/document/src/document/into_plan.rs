@@ -10,15 +10,16 @@ use super::fields;
 use super::number::to_base_units;
 use crate::base::problem::{Place, Problem};
 use crate::code;
+use crate::model::extras::{AUTO_BALANCE, INSECURE_MIGRATION};
 use crate::model::{
-    Disk, HostGroup, ImportNote, PlacementRule, Plan, PlatformId, PlatformVersion, Pool, Ports,
-    Service, VmGroup, VmOverhead,
+    Assumable, Disk, HostGroup, ImportNote, PlacementRule, Plan, PlatformId, PlatformVersion, Pool,
+    Ports, Service, VmGroup, VmOverhead,
 };
 use crate::settings::HasSettings;
 use crate::settings::choices::Choice;
 use crate::settings::fields::Field;
 use crate::settings::value::{Kind, Value};
-use crate::units::{BitRate, DiskSpace, excerpt};
+use crate::units::{BitRate, DiskSpace, Memory, excerpt};
 
 /// Converts a parsed plan file of any version into a plan.
 pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem> {
@@ -26,6 +27,7 @@ pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem
     if let Some(key) = &document.platform_version {
         plan.platform_version = Some(platform_version(plan.platform, key)?);
     }
+    let has_clocks = document.hosts.iter().all(|host| !host.clock_mhz.is_omitted);
     let hosts = std::mem::take(&mut document.hosts).into_iter();
     plan.hosts = hosts.map(|host| apply_settings(host, HostGroup::plain())).collect();
     for (index, vm) in std::mem::take(&mut document.vms).into_iter().enumerate() {
@@ -52,7 +54,51 @@ pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem
         ));
     }
     plan.policy.vm_overhead = by_formula.then_some(VmOverhead::Formula);
-    Ok(apply_settings(document, plan))
+    let (assumed, notes) = (document.assumed.take(), std::mem::take(&mut plan.import_notes));
+    let mut plan = apply_settings(document, plan);
+    add_notes(&mut plan, notes);
+    if has_clocks {
+        plan.edit_extras().confirm_clock();
+    }
+    if let Some(assumed) = assumed {
+        mark_assumed(&mut plan, &assumed);
+    }
+    Ok(plan)
+}
+
+/// Adds the import notes. A setting that one of them holds applies unless the file has its field.
+fn add_notes(plan: &mut Plan, notes: Vec<ImportNote>) {
+    let mut released = Plan { import_notes: notes, network: plan.network.clone(), ..Plan::plain() };
+    for path in [AUTO_BALANCE, INSECURE_MIGRATION] {
+        if plan.extras().number(path).is_some() {
+            released.edit_extras().set_number(path, None);
+        }
+    }
+    released.edit_extras().convert_released_notes();
+    plan.network = released.network;
+    plan.import_notes.splice(0..0, released.import_notes);
+}
+
+/// Marks the fields that still have their assumed value.
+fn mark_assumed(plan: &mut Plan, assumed: &fields::Assumed) {
+    if assumed.platform.as_deref() == Some(plan.platform_key()) {
+        plan.edit_extras().assume(Assumable::Platform);
+    }
+    for reserve in assumed.reserve_mib.iter().map(|kib| Memory::from_kib(kib.0)) {
+        if plan.hosts.iter().any(|host| host.reserve == Some(reserve)) {
+            plan.edit_extras().assume_reserve(reserve);
+        }
+    }
+    let (json, mut values) = (serde_json::to_value(assumed).unwrap_or_default(), Plan::plain());
+    for field in Plan::fields() {
+        let Some(assumable) = Assumable::from_path(field.path) else { continue };
+        apply_field(field, &json[super::from_plan::last_segment(field.path)], &mut values);
+        match assumable.value(&values) {
+            None => {}
+            value if value == assumable.value(plan) => plan.edit_extras().assume(assumable),
+            Some(_) => plan.edit_extras().confirm(assumable),
+        }
+    }
 }
 
 /// The platform with this key.

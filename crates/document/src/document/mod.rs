@@ -47,7 +47,7 @@ use crate::settings;
 use crate::units::excerpt;
 
 /// The newest version. [`encode`] writes the oldest one that has all fields of a plan.
-pub const VERSION: u32 = 6;
+pub const VERSION: u32 = 7;
 
 /// Writes a plan file, indented and with the fields in a fixed order.
 pub fn encode(plan: &Plan) -> String {
@@ -144,14 +144,16 @@ fn read(text: &str, version: u32) -> Result<Plan, Problem> {
     check_string_lengths(text)?;
     // `detect_version` has already rejected any text after the document.
     let mut deserializer = serde_json::Deserializer::from_str(text);
-    let document = serde_path_to_error::deserialize(&mut deserializer).map_err(|error| {
-        match duplicate_keys::find_duplicate_key(text) {
-            Some(key) => duplicate_field(&excerpt(&key)),
-            None => field_error(error.path(), error.inner()),
-        }
-    })?;
+    let document: fields::Document =
+        serde_path_to_error::deserialize(&mut deserializer).map_err(|error| {
+            match duplicate_keys::find_duplicate_key(text) {
+                Some(key) => duplicate_field(&excerpt(&key)),
+                None => field_error(error.path(), error.inner()),
+            }
+        })?;
+    let replacement = document.replacement_of_note().map(|path| (path, 7));
     let plan = into_plan::build_plan(document)?;
-    match from_plan::newest_field(&plan) {
+    match replacement.or_else(|| from_plan::newest_field(&plan)) {
         Some((path, needed)) if needed > version => Err(Problem::error(
             code::UNREADABLE_DOCUMENT,
             Place::Text,

@@ -85,7 +85,7 @@ pub fn anonymized_with_prefix(plan: &Plan, vm_prefix: &str) -> Plan {
     }
     let vms = plan.vms.iter().zip(&result.vms);
     let vms = NameMap(vms.map(|(old, new)| (old.name.clone(), new.name.clone())).collect());
-    for note in &mut result.import_notes {
+    for note in result.findings_mut() {
         vms.rename(note.vms.iter_mut());
         hosts.rename(note.hosts.iter_mut());
         rules.rename(note.rules.iter_mut());

@@ -12,6 +12,7 @@
 //! | `5` | likewise, with a plan document of version 4 |
 //! | `6` | likewise, with a plan document of version 5 |
 //! | `7` | likewise, with a plan document of version 6 |
+//! | `8` | likewise, with a plan document of version 7 |
 //!
 //! A payload that starts with `i1` is an [`inventory`] from a cluster's console.
 //!
@@ -99,8 +100,8 @@ fn decode_payload(payload: &str) -> Result<Plan, Problem> {
     let mut characters = payload.chars();
     match characters.next() {
         Some(v1::VERSION) => v1::decode(characters.as_str()),
-        Some(v2::VERSION_2..=v2::VERSION_7) => v2::decode(characters.as_str()),
-        Some(version @ ('8'..='9' | 'A'..='Z')) => Err(newer_version(version)),
+        Some(v2::VERSION_2..=v2::NEWEST) => v2::decode(characters.as_str()),
+        Some(version @ ('9' | 'A'..='Z')) => Err(newer_version(version)),
         _ => Err(not_a_link()),
     }
 }
@@ -155,7 +156,7 @@ fn newer_version(version: char) -> Problem {
         Place::Text,
         format!(
             "The link has version {version}, but this release of Headroom reads only up to version {}.",
-            v2::VERSION_7
+            v2::NEWEST
         ),
         "Reload the web app or update the CLI, then open the link again.",
     )

@@ -5,7 +5,7 @@ use headroom_model::update::groups;
 use super::anonymous::{VM_PREFIX, anonymized, numbered_vm_names};
 use crate::base::Lookup;
 use crate::edit::references::{self, rename};
-use crate::model::{Numbering, Plan, VmGroup};
+use crate::model::{CheckKind, Numbering, Plan, VmGroup};
 
 type Names = Lookup<String, String>;
 
@@ -102,7 +102,8 @@ fn other_names(plan: &mut Plan) -> Vec<&mut String> {
     names.extend(plan.rules.iter_mut().map(|rule| &mut rule.name));
     names.extend(plan.pools.iter_mut().map(|pool| &mut pool.name));
     names.extend(plan.services.iter_mut().map(|service| &mut service.name));
-    names.extend(plan.import_notes.iter_mut().flat_map(|note| &mut note.rules));
+    let about_rules = plan.import_notes.iter_mut().filter(|note| note.check == CheckKind::Rules);
+    names.extend(about_rules.flat_map(|note| &mut note.rules));
     for host in &mut plan.hosts {
         names.extend(host.fault_domain.iter_mut().chain(&mut host.site));
     }
@@ -134,8 +135,8 @@ fn restore_hidden_values(plan: &mut Plan, sent: &Plan, own: &Plan) {
             host.reserve = own.reserve;
         }
     }
-    for (sent, own) in sent.import_notes.iter().zip(&own.import_notes) {
-        if let Some(note) = plan.import_notes.iter_mut().find(|note| *note == sent) {
+    for (sent, own) in sent.findings().zip(own.findings()) {
+        if let Some(note) = plan.findings_mut().find(|note| *note == sent) {
             note.text.clone_from(&own.text);
         }
     }

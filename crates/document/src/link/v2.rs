@@ -1,4 +1,4 @@
-//! Link versions 2 to 7, which contain plan files of versions 1 to 6.
+//! Link versions 2 to 8, which contain plan files of versions 1 to 7.
 //!
 //! All are packed in the same way: the version's digit, then base64url without padding of
 //!
@@ -18,16 +18,8 @@ use crate::{document, link_codec};
 
 /// First character of a payload with a document of version 1.
 pub(super) const VERSION_2: char = '2';
-/// First character of a payload with a document of version 2.
-pub(super) const VERSION_3: char = '3';
-/// First character of a payload with a document of version 3.
-pub(super) const VERSION_4: char = '4';
-/// First character of a payload with a document of version 4.
-pub(super) const VERSION_5: char = '5';
-/// First character of a payload with a document of version 5.
-pub(super) const VERSION_6: char = '6';
-/// First character of a payload with a document of version 6.
-pub(super) const VERSION_7: char = '7';
+/// The same for the newest version. Each link version is one higher than its document's.
+pub(super) const NEWEST: char = (b'1' + document::VERSION as u8) as char;
 
 const CHECKSUM_BYTES: usize = 3;
 /// The field that links omit, because its value is implied.
@@ -38,14 +30,8 @@ pub(super) fn encode(plan: &Plan) -> String {
     if let Some(fields) = document.as_object_mut() {
         fields.remove(IMPLIED_FIELD);
     }
-    let version = match document["version"].as_u64() {
-        Some(1) => VERSION_2,
-        Some(2) => VERSION_3,
-        Some(3) => VERSION_4,
-        Some(4) => VERSION_5,
-        Some(5) => VERSION_6,
-        _ => VERSION_7,
-    };
+    let version = document["version"].as_u64().and_then(|own| char::from_digit(own as u32 + 1, 10));
+    let version = version.unwrap_or(NEWEST);
     let packed = link_codec::pack(&document);
     framing::encode_frame::<CHECKSUM_BYTES>(version, &[packed.len()], &packed)
 }

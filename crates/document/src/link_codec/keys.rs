@@ -268,4 +268,7 @@ pub const KEYS: &[&str] = &[
     "shortestPauseMilliseconds",
     "typicalPauseMilliseconds",
     "longestPauseMilliseconds",
+    "assumed",
+    "insecure",
+    "autoBalance",
 ];

@@ -47,7 +47,7 @@ pub(super) fn move_to_reserves(
     }
 }
 
-/// Raises a host's reserve. In an update, a larger one in the plan stays.
+/// Raises a host's reserve. In an update, a larger one that was entered stays.
 fn raise_reserve(
     plan: &mut Plan,
     position: usize,
@@ -63,6 +63,9 @@ fn raise_reserve(
         host.reserve = Some(amount);
     } else if amount > default {
         let guess = Guess::Reserve { host: host.name.clone(), amount, read: measured.plus(agents) };
+        stated.guess(plan, guess);
+    } else if host.reserve.is_none() && measured > Memory::ZERO {
+        let guess = Guess::DefaultReserve(host.name.clone());
         stated.guess(plan, guess);
     }
 }

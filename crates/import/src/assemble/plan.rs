@@ -104,6 +104,9 @@ pub(crate) fn assemble(
     for guess in guesses(&plan, inventory, &selection).into_iter().chain(vcpu_limit) {
         stated.guess(&mut plan, guess);
     }
+    if stated.fields.contains("hosts[].clockMhz") {
+        plan.edit_extras().confirm_clock();
+    }
     if problems.has(code::HA_IS_OFF) || problems.has(code::RESTART_DISABLED) {
         // Every VM then counts as highly available, whatever its row contains.
         stated.fields.remove("vms[].highlyAvailable");

@@ -666,13 +666,13 @@ problems! {
             "Several clusters mount a datastore, and each counts all of its free space.",
             "Do not add up their headrooms, or enter each cluster's share as storage.spaceGigabytes.";
         INSECURE_MIGRATION = 3450, [Warning],
-            "Proxmox VE migrates in insecure mode, which sends memory unencrypted. Only an import note records this.",
+            "Proxmox VE migrates in insecure mode, which sends memory unencrypted. Plan files before version 7 record this as a note.",
             "Use that mode only on a network that you control.";
         ASSUMED_LINK = 3451, [Warning],
-            "The speed of the migration link is assumed from the hosts' adapters. Only an import note records this.",
+            "The speed of the migration link is assumed from the hosts' adapters. Plan files before version 7 record this as a note.",
             "Enter the link speed.";
         BALANCER_IS_ON = 3460, [Warning],
-            "The cluster balances its VMs automatically. Only an import note records this.",
+            "The cluster balances its VMs automatically. Plan files before version 7 record this as a note.",
             "Turn the balancer off if a fix relies on moves.";
         ASSUMED_VCPUS = 3461, [Warning],
             "Some VMs have no vCPU count. Only an import note has this code.",

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::model::{FailureUnit, Plan, Protection, StorageKind, Witness};
+use crate::model::{Assumable, FailureUnit, Plan, Protection, StorageKind, Witness};
 use crate::settings::pool::EffectivePool;
 
 /// The storage of a cluster as it was built.
@@ -33,13 +33,16 @@ impl BuiltStorage {
         if self.data_locations == 0 {
             return;
         }
-        let changed = BuiltStorage::new(plan);
+        let (changed, was_blank) = (BuiltStorage::new(plan), plan.storage.protection.is_none());
         let fields = std::iter::once(&mut plan.storage.protection)
             .chain(plan.pools.iter_mut().map(|pool| &mut pool.protection));
         for ((field, old), new) in fields.zip(self.protections).zip(changed.protections) {
             if old != new {
                 *field = old;
             }
+        }
+        if was_blank {
+            plan.edit_extras().assume(Assumable::Protection);
         }
         // Two locations are assumed to have a witness, which a larger cluster never had.
         if self.data_locations > 2

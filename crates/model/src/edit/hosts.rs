@@ -2,13 +2,28 @@
 
 use super::BuiltStorage;
 use super::references::remove_subject;
-use crate::model::{HostGroup, HostState, Plan};
+use crate::model::{Assumable, HostGroup, HostState, Plan};
 use crate::units::Memory;
 
 /// Sets the memory and cores, and keeps the number of threads per core.
 pub fn resize_host(host: &mut HostGroup, memory_mib: u32, cores: u32) {
     host.threads = host.threads.map(|threads| (threads / host.cores.max(1)).saturating_mul(cores));
     (host.memory, host.cores) = (Memory::from_mib(memory_mib.into()), cores);
+}
+
+/// Records that the field with this path was entered for the host groups at these positions.
+pub fn confirm_host_field(plan: &mut Plan, path: &str, positions: &[usize]) {
+    if path == Assumable::HostReserve.path() {
+        let hosts = positions.iter().filter_map(|position| plan.hosts.get(*position));
+        for reserve in Vec::from_iter(hosts.filter_map(|host| host.reserve)) {
+            plan.edit_extras().confirm_reserve(reserve);
+        }
+    } else if path == "hosts[].clockMhz" {
+        let mut others = plan.hosts.iter().enumerate().filter(|(at, _)| !positions.contains(at));
+        if others.all(|(_, host)| host.clock != HostGroup::DEFAULT_CLOCK) {
+            plan.edit_extras().confirm_clock();
+        }
+    }
 }
 
 /// Takes hosts out of service. One that is already off stays off.

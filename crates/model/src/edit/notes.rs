@@ -2,12 +2,13 @@
 
 use crate::model::{CheckKind, NoteResult, Plan};
 
-/// Marks a note as dealt with. VMs that it reports as tied to their host can then run anywhere, as after its fix.
+/// Marks the finding at this position as dealt with. VMs that it reports as tied to their host can then run anywhere, as after its fix.
 pub fn resolve_note(plan: &mut Plan, index: usize) {
-    let Some(note) = plan.import_notes.get_mut(index) else {
+    let Some(note) = plan.findings_mut().nth(index) else {
         return;
     };
     note.result = NoteResult::Read;
+    let note = note.clone();
     let is_about_access = note.is_about_local_storage() || note.check == CheckKind::Rules;
     for vm in plan.vms.iter_mut().filter(|vm| is_about_access && note.vms.contains(&vm.name)) {
         if vm.is_bound_by_access() {

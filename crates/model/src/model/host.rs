@@ -60,6 +60,10 @@ pub enum HostState {
 }
 
 impl HostGroup {
+    /// The clock that is assumed unless one is given.
+    #[doc(hidden)]
+    pub const DEFAULT_CLOCK: Megahertz = Megahertz::new(2_500);
+
     /// Creates a single host in service, with the platform's default reserve.
     pub fn new(name: &str, memory: Memory, cores: u32) -> HostGroup {
         HostGroup {
@@ -68,7 +72,7 @@ impl HostGroup {
             memory,
             cores,
             threads: None,
-            clock: Megahertz::new(2_500),
+            clock: HostGroup::DEFAULT_CLOCK,
             reserve: None,
             fault_domain: None,
             site: None,

@@ -8,7 +8,6 @@ use serde::{Deserialize, Serialize};
 const ASSUMED_PLATFORM: u32 = 3412;
 const LOCAL_STORAGE: u32 = 3433;
 const STOPPED_VMS: u32 = 3434;
-const BALANCER_IS_ON: u32 = 3460;
 const ASSUMED_VCPUS: u32 = 3461;
 const NEEDS_INSPECTION: u32 = 3436;
 const WITNESS_IS_DOWN: u32 = 3437;
@@ -157,12 +156,6 @@ impl ImportNote {
     #[doc(hidden)]
     pub fn is_about_local_storage(&self) -> bool {
         self.code == Some(LOCAL_STORAGE)
-    }
-
-    /// Whether the note reports that the cluster balances its VMs automatically.
-    #[doc(hidden)]
-    pub fn is_about_balancer(&self) -> bool {
-        self.code == Some(BALANCER_IS_ON)
     }
 
     /// Whether the note reports VMs without a vCPU count.

@@ -13,7 +13,7 @@ use super::{
 use crate::units::{Memory, Percent};
 
 /// A cluster with its hosts, VMs and availability requirements.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Plan {
     /// The plan's display name.
     pub name: String,
@@ -48,7 +48,8 @@ pub struct Plan {
     pub costs: Costs,
     /// Named affinity and anti-affinity rules.
     pub rules: Vec<PlacementRule>,
-    /// Findings of the import that affect the verdict.
+    /// Findings of the import that affect the verdict, and reserved notes for settings that have no
+    /// field. [`Plan::findings`] omits those.
     pub import_notes: Vec<ImportNote>,
     /// The additional configuration that affects failover in an imported Pacemaker cluster.
     pub pacemaker: Option<Box<super::pacemaker::Configuration>>,
@@ -56,6 +57,57 @@ pub struct Plan {
     pub platform_version: Option<PlatformVersion>,
     /// How results name hosts in their text. It is never stored.
     pub host_labels: super::HostLabels,
+}
+
+/// Reserved notes are compared by their meaning.
+impl PartialEq for Plan {
+    fn eq(&self, other: &Plan) -> bool {
+        let Plan {
+            name,
+            platform,
+            hosts,
+            vms,
+            policy,
+            network,
+            storage,
+            pools,
+            services,
+            operations,
+            probe,
+            second_probe,
+            growth_per_month,
+            readiness,
+            costs,
+            rules,
+            import_notes,
+            pacemaker,
+            platform_version,
+            host_labels,
+        } = self;
+        (name, platform, platform_version, host_labels)
+            == (&other.name, &other.platform, &other.platform_version, &other.host_labels)
+            && (policy, network, storage, operations)
+                == (&other.policy, &other.network, &other.storage, &other.operations)
+            && (probe, second_probe, growth_per_month, readiness, costs)
+                == (
+                    &other.probe,
+                    &other.second_probe,
+                    &other.growth_per_month,
+                    &other.readiness,
+                    &other.costs,
+                )
+            && (hosts, vms, pools, services, rules, pacemaker)
+                == (
+                    &other.hosts,
+                    &other.vms,
+                    &other.pools,
+                    &other.services,
+                    &other.rules,
+                    &other.pacemaker,
+                )
+            && (*import_notes == other.import_notes
+                || self.findings().eq(other.findings()) && self.extras() == other.extras())
+    }
 }
 
 /// The size of a VM that may be added.

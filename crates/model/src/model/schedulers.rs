@@ -1,6 +1,6 @@
 //! The schedulers that each platform offers.
 
-use super::{Plan, PlatformId, Scheduler};
+use super::{Assumable, Plan, PlatformId, Scheduler};
 
 /// The schedulers of a platform, its default first. [`Scheduler::Any`] is valid everywhere.
 pub fn schedulers_of(platform: PlatformId) -> &'static [Scheduler] {
@@ -57,6 +57,7 @@ impl Plan {
         self.platform = platform;
         self.platform_version = self.effective_version();
         self.import_notes.retain(|note| !note.is_platform_guess());
+        self.edit_extras().confirm(Assumable::Platform);
         let offered = self.schedulers();
         self.policy.scheduler.take_if(|scheduler| !offered.contains(scheduler));
     }

@@ -9,6 +9,9 @@ use super::{Origin, Setting};
 use crate::base::form_text::MemoryOwner;
 use crate::model::Plan;
 
+/// The source of a value that the plan contains, but marks as assumed.
+const RECORDED_ASSUMPTION: &str = "assumption: inferred from the inventory or an earlier default";
+
 /// The description of one setting. `Owner` is the model type that stores it, such as a plan, a host
 /// group or a VM group.
 #[derive(Debug, Clone, Copy)]
@@ -287,13 +290,19 @@ impl<Owner> Field<Owner> {
 
     /// The effective value in a plan.
     pub fn effective<'a>(&self, owner: &'a Owner, plan: &Plan) -> Setting<Value<'a>> {
-        self.effective_fn.map_or_else(
+        let mut setting = self.effective_fn.map_or_else(
             || Setting {
                 value: self.entered(owner).unwrap_or(Value::None),
                 origin: Origin::Pinned,
             },
             |effective_fn| effective_fn(owner, plan),
-        )
+        );
+        if let (Origin::Pinned, Value::Number(amount)) = (setting.origin, setting.value)
+            && plan.extras().is_path_assumed(self.path, amount)
+        {
+            setting.origin = Origin::Default { source: RECORDED_ASSUMPTION, verified: false };
+        }
+        setting
     }
 
     /// Whether an empty input selects a default.

@@ -4,10 +4,12 @@
 
 use std::time::Duration;
 
+use super::extra::{self, extra};
 use super::fields::{Field, always, optional, set_optional, setting};
 use super::value::Value;
 use super::{Origin, Setting};
 use crate::base::code;
+use crate::model::extras::INSECURE_MIGRATION;
 use crate::model::platform::{Fact, Platform, StopRule, Streams};
 use crate::model::{INSECURE_STREAM, MigrationMethod, Plan, PlatformId, PortRole, Transport};
 use crate::units::{BitRate, ByteRate, Percent};
@@ -47,6 +49,8 @@ const TEN_GIGABITS: BitRate = BitRate::from_gigabits(10);
 const FAST_LINK: BitRate = BitRate::from_gigabits(25);
 /// The standard Ethernet link speeds, in Gbit/s.
 pub const STANDARD_SPEEDS: [u64; 5] = [1, 10, 25, 40, 100];
+const SECURE: Fact<bool> =
+    Fact::verified(false, "Proxmox VE, datacenter.cfg: the migration type is secure by default");
 const NO_VLAN_TAG: Fact<bool> = Fact::unverified(false, ASSUMED);
 const TCP: Fact<Transport> = Fact::unverified(Transport::Tcp, ASSUMED);
 const NO_CAP: Fact<Option<ByteRate>> = Fact::unverified(None, ASSUMED);
@@ -262,7 +266,7 @@ fn effective_streams(plan: &Plan, links: u32, link_speed: BitRate) -> Setting<u3
 fn effective_stream_limit(plan: &Plan, link_speed: BitRate) -> Setting<Option<BitRate>> {
     let (entered, transport) =
         (plan.network.stream_limit, plan.network.transport.unwrap_or_default());
-    if entered == UNENCRYPTED_STREAM.value && plan.has_insecure_migration() {
+    if entered.is_none() && plan.has_insecure_migration() {
         return UNENCRYPTED_STREAM.into();
     }
     Setting::new(
@@ -359,6 +363,16 @@ fn set_link_speed(plan: &mut Plan, value: Option<Value<'_>>) -> bool {
     is_valid
 }
 
+fn set_insecure(plan: &mut Plan, value: Option<Value<'_>>) -> bool {
+    let mut is_insecure = None;
+    let is_valid = set_optional(&mut is_insecure, value);
+    if is_valid {
+        plan.set_insecure_migration(is_insecure == Some(true));
+        extra::set(plan, INSECURE_MIGRATION, is_insecure);
+    }
+    is_valid
+}
+
 const NETWORK_SECTION: &str = "Migration network";
 const COMPRESSION_SECTION: &str = "Compression";
 const CONVERGENCE_SECTION: &str = "Convergence";
@@ -405,6 +419,12 @@ pub static NETWORK: &[Field<Plan>] = &[
         .report_label("Migration transport")
         .section(NETWORK_SECTION)
         .help("RDMA is not limited by the CPU. An encrypted tunnel is slower than plain TCP."),
+    extra!(bool: INSECURE_MIGRATION, "Insecure migration (unencrypted)")
+        .default(|plan, _| Setting::new(extra::get(plan, INSECURE_MIGRATION), SECURE).into_value())
+        .set_by(set_insecure)
+        .report_label("Insecure migration (unencrypted)")
+        .section(NETWORK_SECTION)
+        .help("Proxmox VE then sends memory without its SSH tunnel."),
     setting!(network.streams: "network.streams", "Connections per migration")
         .report_label("Connections per migration")
         .section(NETWORK_SECTION)

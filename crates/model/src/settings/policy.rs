@@ -1,9 +1,11 @@
 //! The fields and effective settings of the failover policy.
 
 use super::Setting;
+use super::extra::{self, extra};
 use super::fields::{Field, optional, setting, unlisted};
 use super::value::{AsValue, Kind, Value};
 use crate::base::code;
+use crate::model::extras::AUTO_BALANCE;
 use crate::model::platform::Fact;
 use crate::model::{
     AfterFailure, DynamicMemoryCount, FailureOrder, FailureUnit, MemoryBasis, Plan, QuorumRule,
@@ -317,7 +319,13 @@ pub static POLICY: &[Field<Plan>] = &[
             "With this option, one of two votes is a quorum. Two Pacemaker nodes usually have it.",
         )
         .since(3),
+    extra!(bool: AUTO_BALANCE, "Automatic balancing")
+        .default(|plan, _| Setting::new(extra::get(plan, AUTO_BALANCE), NO_BALANCER).into_value())
+        .report_label("Automatic balancing")
+        .help("Hyper-V's VM load balancing, or Proxmox VE's rebalancing. It can undo moves."),
 ];
+
+const NO_BALANCER: Fact<bool> = Fact::unverified(false, "assumption: VMs stay where they are put");
 
 /// A setting for which Headroom assumes no default.
 pub(super) fn specified<T: AsValue>(specified: Option<&T>) -> Setting<Value<'_>> {

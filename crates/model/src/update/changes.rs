@@ -10,10 +10,11 @@ use super::stated::Stated;
 use crate::base::Lookup;
 use crate::base::sorting::sort_by_key;
 use crate::base::words::{counted, list};
-use crate::model::{HostGroup, ImportNote, NoteResult, Plan, RuleKind, VmGroup};
+use crate::model::{Extras, HostGroup, ImportNote, NoteResult, Plan, RuleKind, VmGroup};
 use crate::settings::HasSettings;
 use crate::settings::choices::Choice;
 use crate::settings::fields::Field;
+use crate::settings::value::Value;
 use crate::units::excerpt;
 
 /// Fields that differ in nearly every export.
@@ -165,12 +166,14 @@ fn quoted_list<'a>(names: impl IntoIterator<Item = &'a String>) -> String {
 /// Collects the names for each distinct change.
 struct Changes<'a> {
     stated: &'a Stated,
+    /// The assumptions of the earlier plan.
+    assumed: Option<Extras<'a>>,
     names: Lookup<(ChangeKind, Subject, String), Vec<String>>,
 }
 
 /// The differences between two plans of single hosts and VMs.
 pub(super) fn between(before: &Plan, after: &Plan, stated: &Stated) -> Vec<Change> {
-    let mut changes = Changes { stated, names: Lookup::default() };
+    let mut changes = Changes { stated, assumed: Some(before.extras()), names: Lookup::default() };
     let pairs = Pairs::new(before, after);
     changes.add_cluster(before, after);
     changes.add_rows(
@@ -192,21 +195,23 @@ pub(super) fn between(before: &Plan, after: &Plan, stated: &Stated) -> Vec<Chang
         |_| "Service".to_owned(),
     );
     changes.add_rules(before, after, &pairs);
-    changes.add_findings(ChangeKind::Added, &after.import_notes, &before.import_notes);
-    changes.add_findings(ChangeKind::Removed, &before.import_notes, &after.import_notes);
+    let [old, new] = [before, after].map(|plan| Vec::from_iter(plan.findings().cloned()));
+    changes.add_findings(ChangeKind::Added, &new, &old);
+    changes.add_findings(ChangeKind::Removed, &old, &new);
     changes.into_list()
 }
 
 /// The differences between two states of one VM.
 pub(super) fn of_vm(old: &VmGroup, new: &VmGroup, stated: &Stated) -> Vec<Change> {
-    let mut changes = Changes { stated, names: Lookup::default() };
+    let mut changes = Changes { stated, assumed: None, names: Lookup::default() };
     changes.add_fields(Subject::Vm, Some(&new.name), [old, new], &Fields::new(stated, &[]));
     changes.into_list()
 }
 
 /// Joins the names of equal changes, and sorts the changes by kind.
 pub(super) fn merge(changes: impl IntoIterator<Item = Change>) -> Vec<Change> {
-    let mut merged = Changes { stated: &Stated::default(), names: Lookup::default() };
+    let mut merged =
+        Changes { stated: &Stated::default(), assumed: None, names: Lookup::default() };
     for Change { kind, subject, names, detail } in changes {
         merged.names.entry((kind, subject, detail)).or_default().extend(names);
     }
@@ -230,6 +235,11 @@ impl Changes<'_> {
     /// The kind of a change to a value that the plan had. In a whole plan, every change is deliberate.
     fn replaced(&self) -> ChangeKind {
         if self.stated.is_whole_plan { ChangeKind::Changed } else { ChangeKind::Overwritten }
+    }
+
+    fn was_assumed<T>(&self, field: &Field<T>, old: &T) -> bool {
+        matches!((self.assumed, field.entered(old)), (Some(extras), Some(Value::Number(amount)))
+            if extras.is_path_assumed(field.path, amount))
     }
 
     fn add_cluster(&mut self, before: &Plan, after: &Plan) {
@@ -311,6 +321,7 @@ impl Changes<'_> {
                 _ if is_among(field, &["name"]) => ChangeKind::Renamed,
                 _ if is_among(field, &SIZES) => ChangeKind::Resized,
                 _ if is_among(field, &STATES) || fields.is_blank(field, old) => ChangeKind::Changed,
+                _ if self.was_assumed(field, old) => ChangeKind::Changed,
                 _ if field.path == SERVICE_MEMBERS => ChangeKind::Changed,
                 _ => self.replaced(),
             };

@@ -4,7 +4,7 @@ use super::fields::Fields;
 use super::stated::Stated;
 use crate::edit::conversion;
 use crate::model::{
-    CheckKind, ImportNote, Plan, PlatformId, SharedStorage, StorageKind, Transport,
+    Assumable, CheckKind, ImportNote, Plan, PlatformId, SharedStorage, StorageKind, Transport,
 };
 
 pub(super) fn update(plan: &mut Plan, input: &Plan, stated: &Stated) {
@@ -58,6 +58,7 @@ fn update_platform(plan: &mut Plan, input: &Plan, stated: &Stated) {
         conversion::convert(&before, plan);
     } else if guess.is_none()
         && (plan.platform != input.platform
+            || plan.extras().is_assumed(Assumable::Platform)
             || plan.import_notes.iter().any(ImportNote::is_platform_guess))
     {
         plan.set_platform(input.platform);

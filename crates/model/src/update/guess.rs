@@ -1,10 +1,10 @@
 //! Values that an importer supplies without having read them.
 //!
-//! Invariant: a guess fills only a blank field, so it never replaces an entered value.
+//! Invariant: a guess replaces only an earlier guess, and the plan marks it as assumed.
 
 use serde::{Deserialize, Serialize};
 
-use crate::model::{HostGroup, Plan, QuorumRule, StorageKind, short_name};
+use crate::model::{Assumable, HostGroup, Plan, QuorumRule, StorageKind, short_name};
 use crate::units::{BitRate, CpuRatio, Memory};
 
 /// A better default than the platform's, which an inventory suggests but does not contain.
@@ -28,18 +28,16 @@ pub enum Guess {
         /// The part of it that was read. An earlier reserve below this is outdated.
         read: Memory,
     },
+    /// The host with this name keeps no more than the default reserve.
+    DefaultReserve(String),
 }
 
 impl Guess {
     /// Enters the value if its field is blank, and returns whether it was.
     pub(super) fn fill(&self, plan: &mut Plan) -> bool {
-        match self {
+        let is_filled = match self {
             Guess::LinkSpeed(speed) => {
-                let is_blank = plan.network.ports.is_empty() && plan.network.link_speed.is_none();
-                if is_blank {
-                    plan.guess_link_speed(*speed);
-                }
-                is_blank
+                plan.network.ports.is_empty() && fill(&mut plan.network.link_speed, *speed)
             }
             Guess::Storage(kind) => fill(&mut plan.storage.kind, *kind),
             Guess::NoQuorum => fill(&mut plan.policy.quorum, QuorumRule::NotNeeded),
@@ -48,6 +46,40 @@ impl Guess {
                 host.reserve.take_if(|reserve| *reserve < *read);
                 fill(&mut host.reserve, *amount)
             }),
+            Guess::DefaultReserve(host) => {
+                return find_host(plan, host).is_some_and(|host| host.reserve.is_none());
+            }
+        };
+        match self {
+            _ if !is_filled => {}
+            Guess::Reserve { amount, .. } => assume_reserve(plan, *amount),
+            _ => plan.edit_extras().assume(self.field()),
+        }
+        is_filled
+    }
+
+    /// Clears the field if it has the guess of an earlier import.
+    pub(super) fn withdraw_earlier(&self, plan: &mut Plan) {
+        let is_assumed = match self {
+            Guess::Reserve { host, .. } | Guess::DefaultReserve(host) => {
+                let host = find_host(plan, host).map(|host| host.clone());
+                host.is_some_and(|host| plan.extras().is_reserve_assumed(&host))
+            }
+            _ => plan.extras().is_assumed(self.field()),
+        };
+        if is_assumed {
+            self.withdraw(plan);
+        }
+    }
+
+    /// The field that it fills.
+    pub(super) fn field(&self) -> Assumable {
+        match self {
+            Guess::LinkSpeed(_) => Assumable::LinkSpeed,
+            Guess::Storage(_) => Assumable::StorageKind,
+            Guess::NoQuorum => Assumable::Quorum,
+            Guess::NoCpuOvercommit => Assumable::VcpusPerCore,
+            Guess::Reserve { .. } | Guess::DefaultReserve(_) => Assumable::HostReserve,
         }
     }
 
@@ -58,12 +90,40 @@ impl Guess {
             Guess::Storage(_) => plan.storage.kind = None,
             Guess::NoQuorum => plan.policy.quorum = None,
             Guess::NoCpuOvercommit => plan.policy.vcpus_per_core = None,
-            Guess::Reserve { host, .. } => {
+            Guess::Reserve { host, .. } | Guess::DefaultReserve(host) => {
                 if let Some(host) = find_host(plan, host) {
                     host.reserve = None;
                 }
             }
         }
+    }
+}
+
+/// Marks a reserve that one host has just got, unless that would also mark another host's entry.
+fn assume_reserve(plan: &mut Plan, amount: Memory) {
+    if plan.hosts.iter().filter(|host| host.reserve == Some(amount)).count() == 1 {
+        plan.edit_extras().assume_reserve(amount);
+    }
+}
+
+/// Ends the assumptions about the values that an input has read. It no longer has its guesses.
+pub(super) fn confirm_read_values(plan: &mut Plan, input: &Plan, has_hosts: bool) {
+    for field in Assumable::ALL.into_iter().filter(|field| *field != Assumable::Platform) {
+        if field.value(input).is_some_and(|value| field.value(plan) == Some(value)) {
+            plan.edit_extras().confirm(field);
+        }
+    }
+    if !has_hosts {
+        return;
+    }
+    for reserve in input.hosts.iter().filter_map(|host| host.reserve) {
+        if !input.extras().is_path_assumed(Assumable::HostReserve.path(), reserve.kib()) {
+            plan.edit_extras().confirm_reserve(reserve);
+        }
+    }
+    let mut defaults = input.hosts.iter().filter(|host| host.clock == HostGroup::DEFAULT_CLOCK);
+    if defaults.any(|host| !input.extras().is_clock_assumed(host)) {
+        plan.edit_extras().confirm_clock();
     }
 }
 

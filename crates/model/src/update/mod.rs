@@ -3,7 +3,7 @@
 //! Invariants:
 //! - A field that the input does not state keeps its value.
 //! - Updating twice equals updating once.
-//! - A guess of the importer replaces no value.
+//! - A guess of the importer replaces only an earlier guess.
 //! - A CPU snapshot replaces no higher peak.
 //! - A finding stays unless the input has the data to decide it.
 //!
@@ -39,7 +39,7 @@ pub use totals::{VmSource, VmTotals};
 use crate::base::code;
 use crate::base::problem::{Place, Problem};
 use crate::edit::conversion::adapt_imported_space;
-use crate::model::{ImportNote, Plan};
+use crate::model::{Assumable, ImportNote, Plan};
 use matching::Pairs;
 use omission::Omission;
 
@@ -95,10 +95,19 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
     singles.import_notes.splice(0..0, gaps);
     let resolved = notes::update(&mut plan, &singles, stated, pairs.vms.contains(&None));
     rules::record_imported(&mut plan, before, &singles, &replaced_rules);
+    guess::confirm_read_values(&mut plan, &singles, stated.has_hosts);
+    // The estimate of a reserve includes the VMs that belong to the host.
+    let has_all = stated.has_hosts && stated.has_vms && !stated.is_incomplete;
+    for guess in &stated.guesses {
+        if has_all || guess.field() != Assumable::HostReserve {
+            guess.withdraw_earlier(&mut plan);
+        }
+    }
     for guess in &stated.guesses {
         guess.fill(&mut plan);
         guess.fill(&mut singles);
     }
+    plan.edit_extras().drop_ended();
     adapt_imported_space(before, &singles, &mut plan);
 
     let changes = changes::between(before, &plan, stated);

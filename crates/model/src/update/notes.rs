@@ -16,9 +16,9 @@ pub(super) fn update(
     stated: &Stated,
     adds_vms: bool,
 ) -> Vec<ImportNote> {
-    let earlier = std::mem::take(&mut plan.import_notes);
+    let earlier = Vec::from_iter(plan.findings().cloned());
     let (mut incoming, mut resolved, mut closed_gaps) = (Vec::new(), Vec::new(), Vec::new());
-    for note in &input.import_notes {
+    for note in input.findings() {
         if is_superseded(note) {
             continue;
         }
@@ -34,9 +34,10 @@ pub(super) fn update(
         }
         incoming.push(note);
     }
-    plan.import_notes = earlier;
-    plan.import_notes.retain(|old| still_holds(old, &incoming, &closed_gaps, stated));
-    plan.import_notes.extend(incoming);
+    plan.edit_findings(|notes| {
+        notes.retain(|old| still_holds(old, &incoming, &closed_gaps, stated));
+        notes.extend(incoming);
+    });
     plan.deduplicate_notes();
     resolved
 }
@@ -124,7 +125,7 @@ fn still_holds(
     closed_gaps: &[&ImportNote],
     stated: &Stated,
 ) -> bool {
-    if old.is_platform_guess() || old.is_about_network() {
+    if old.is_platform_guess() {
         return true;
     }
     let is_same_gap = |gap: &&ImportNote| {

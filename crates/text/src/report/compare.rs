@@ -61,7 +61,7 @@ pub fn compare_analyses(analyses: [(&str, Analysis); 2]) -> TextSection {
         Table::new(
             "Import notes that differ",
             ["Note", titles[0], titles[1]],
-            changed_notes(&before.import_notes, &after.import_notes),
+            changed_notes(before, after),
         ),
         Table::new("Settings that differ", ["Setting", titles[0], titles[1]], setting_rows),
     ];
@@ -220,7 +220,8 @@ fn changed_settings(before: &Plan, after: &Plan) -> Vec<Vec<String>> {
 }
 
 /// The import notes that only one of the plans has.
-fn changed_notes(before: &[ImportNote], after: &[ImportNote]) -> Vec<Vec<String>> {
+fn changed_notes(before: &Plan, after: &Plan) -> Vec<Vec<String>> {
+    let [before, after] = &[before, after].map(|plan| Vec::from_iter(plan.findings().cloned()));
     let notes = before.iter().chain(after);
     notes
         .filter(|note| before.contains(note) != after.contains(note))

@@ -7,7 +7,7 @@ use crate::assess::checks::cpu::load_and_capacity;
 use crate::base::words::counted;
 use crate::cluster::Cluster;
 use crate::model::{CheckKind, HostGroup, Plan};
-use crate::units::{Megahertz, Memory, significant};
+use crate::units::{Megahertz, significant};
 
 /// A CPU load above the capacity of all hosts in service.
 #[derive(Clone, Copy)]
@@ -65,18 +65,17 @@ pub(super) fn has_load(plan: &Plan) -> bool {
     plan.running_cpu_load().map(Megahertz::mhz) > Some(0)
 }
 
-/// Names the default clock if the result depends on it. A plan does not record whether it was given.
+/// Names the default clock if it is assumed, and the result depends on it.
 pub(super) fn assumed_clock(plan: &Plan, answers: &Answers) -> Option<String> {
     // An inventory's snapshot is a share of its hosts' capacity, so their clock cancels out.
-    let is_inventory =
-        answers.is_placement_known() || plan.hosts.iter().any(|host| host.processor.is_some());
-    let is_share = is_inventory && plan.policy.cpu_load.is_some() && plan.cpu_peak().is_none();
+    let is_share =
+        plan.is_imported() && plan.policy.cpu_load.is_some() && plan.cpu_peak().is_none();
     if is_share || !has_load(plan) {
         return None;
     }
-    let default = HostGroup::new("", Memory::ZERO, 0).clock;
+    let default = HostGroup::DEFAULT_CLOCK;
     let hosts = Vec::from_iter(hosts_in_service(plan, &answers.cluster));
-    let scope = match hosts.iter().filter(|host| host.clock == default).count() {
+    let scope = match hosts.iter().filter(|host| plan.extras().is_clock_assumed(host)).count() {
         0 => return None,
         all if all == hosts.len() => String::new(),
         some => format!(" of {}", counted(some as u64, "host", "hosts")),

@@ -12,7 +12,7 @@ use crate::analysis::{Analysis, PlacementGoal, Unchanged};
 use crate::assess::checks::{Success, Summary};
 use crate::assess::{Answers, Basis};
 use crate::base::words::{list, vms};
-use crate::model::{ImportNote, Plan, PlatformId};
+use crate::model::{Plan, PlatformId};
 use crate::placement::Answer;
 use crate::settings::choices::Choice;
 
@@ -120,7 +120,7 @@ impl ProposalText {
 /// The setting that keeps moved VMs on their hosts, if the cluster's balancer is on. The inventory
 /// lacks its threshold and the CPU load that also triggers it, so it may undo any move.
 pub fn balancer_instruction(plan: &Plan) -> Option<&'static str> {
-    if !plan.import_notes.iter().any(ImportNote::is_about_balancer) {
+    if !plan.balances_automatically() {
         None
     } else if plan.platform == PlatformId::Proxmox {
         Some(

@@ -72,6 +72,9 @@ pub const IRRELEVANT: &[&str] = &[
     "format",
     "version",
     "name",
+    // They mark values, or qualify advice.
+    "assumed.",
+    "policy.autoBalance",
     // VM metadata, and inputs of the migration and boot time estimates.
     "vms.ids",
     "vms.restartsToMove",

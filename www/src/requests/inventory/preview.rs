@@ -133,7 +133,7 @@ impl ImportPreview {
         let Ok(opened @ Opened { plan, problems, .. }) = opened else {
             return;
         };
-        let findings = plan.import_notes.iter();
+        let findings = plan.findings();
         let findings = findings.filter(|note| note.result != NoteResult::Read);
         self.findings = findings.cloned().collect();
         self.can_import = self.errors.is_empty();

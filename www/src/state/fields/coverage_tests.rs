@@ -23,7 +23,7 @@ use super::{Field, IS_DYNAMIC, SETTINGS, input_paths, rule_inputs};
 use crate::state::Edit;
 use crate::views::readiness::set_answer;
 
-const SCHEMA: &str = include_str!("../../../../docs/schema/plan-v6.schema.json");
+const SCHEMA: &str = include_str!("../../../../docs/schema/plan-v7.schema.json");
 
 /// The fields that identify the file format and its version, which are not editable.
 const FORMAT_FIELDS: [&str; 3] = ["$schema", "format", "version"];
@@ -220,6 +220,8 @@ fn every_field_of_a_document_can_be_edited() {
     schema_paths.retain(|field| !field.starts_with("importNotes[]."));
     // The Pacemaker configuration changes through the hosts, VMs and rules that it refines.
     schema_paths.retain(|field| !field.starts_with("pacemaker."));
+    // An assumption ends with an edit of its field.
+    schema_paths.retain(|field| !field.starts_with("assumed."));
     schema_paths.insert("importNotes[].result".to_owned());
     // Detect a schema that could not be parsed or traversed.
     assert!(schema_paths.len() > 80, "only {} fields found", schema_paths.len());
@@ -230,6 +232,8 @@ fn every_field_of_a_document_can_be_edited() {
         exercise_readiness(&plan, &mut edited);
     }
     edited.retain(|field| !FORMAT_FIELDS.contains(&field.as_str()));
+    // Where an earlier version can hold a setting, it does so as a note.
+    edited.remove("importNotes");
     let missing: Vec<&String> = schema_paths.difference(&edited).collect();
     assert!(missing.is_empty(), "no input edits {missing:?}");
     let unknown: Vec<&String> = edited.difference(&schema_paths).collect();

@@ -324,7 +324,10 @@ impl Field {
                     return Err("Choose a platform from the list.".to_owned());
                 }
             }
-            Field::Host(index, path) => write(path, plan.hosts.get_mut(index), text)?,
+            Field::Host(index, path) => {
+                write(path, plan.hosts.get_mut(index), text)?;
+                headroom_model::edit::confirm_host_field(plan, path, &[index]);
+            }
             Field::Vm(index, IS_DYNAMIC) => {
                 if let Some(group) = plan.vms.get_mut(index) {
                     let is_yes = text == NO_YES[1].key;

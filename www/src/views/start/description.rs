@@ -67,7 +67,6 @@ impl ClusterDescription {
     pub fn starter() -> ClusterDescription {
         let mut form = ClusterDescription {
             platform: Some(PlatformId::HyperV2022),
-            chosen_storage: Some(StorageKind::External),
             vms: vm_rows::presets(["20", "16", "2"]),
             ..ClusterDescription::default()
         };
@@ -106,7 +105,7 @@ impl ClusterDescription {
                 .collect(),
             link: link_field::text(plan),
             tolerate: plan.policy.tolerate,
-            chosen_storage: Some(plan.storage_kind()),
+            chosen_storage: plan.storage.kind,
             drives: plan.storage.drives.map(|drives| drives.to_string()).unwrap_or_default(),
             drive_size: plan.storage.drive_size.map(terabytes).unwrap_or_default(),
             vms: plan
@@ -133,13 +132,13 @@ impl ClusterDescription {
 
     /// The storage types that suit the platform. The first one is the default.
     pub fn storage_choices(&self) -> Vec<StorageKind> {
-        let choices = |platform| typed::storage_choices(platform, self.chosen_storage);
-        self.platform.map(choices).unwrap_or_default()
+        self.platform.map(typed::storage_choices).unwrap_or_default()
     }
 
     /// The chosen storage type if it suits the platform, and otherwise the default.
     pub fn storage(&self) -> Option<StorageKind> {
-        typed::storage(self.platform?, self.chosen_storage)
+        let choices = self.storage_choices();
+        self.chosen_storage.filter(|kind| choices.contains(kind)).or(choices.first().copied())
     }
 
     /// Whether the storage pools the drives of the hosts.
@@ -252,7 +251,7 @@ mod tests {
     }
 
     #[test]
-    fn a_placement_keeps_the_form_until_a_count_changes() {
+    fn vms_keep_their_hosts_while_those_exist() {
         let mut plan = ClusterDescription::starter().plan(None).expect("a plan");
         assert!(typed::is_typed(&plan));
         plan.vms[2].current_hosts = vec!["host04".to_owned()];
@@ -261,6 +260,11 @@ mod tests {
         let edited = form.plan(Some(&plan)).expect("a plan");
         assert_eq!((edited.network.links, edited.hosts[0].cores), (Some(2), 48));
         assert_eq!(edited.vms[2].current_hosts, ["host04"]);
+        form.vms[2][0] = "3".to_owned();
+        assert_eq!(
+            form.plan(Some(&plan)).expect("a plan").vms[2].current_hosts,
+            ["host04", "host04", ""]
+        );
         form.hosts[0][0] = "3".to_owned();
         assert!(form.plan(Some(&plan)).expect("a plan").vms[2].current_hosts.is_empty());
     }

@@ -99,7 +99,11 @@ impl Fields<'_> {
 
     fn storage(&self, selected: StorageKind) -> Html {
         let form = self.content;
-        let option = |kind: StorageKind| html! { <option value={kind.word().key} selected={kind == selected}>{ kind.word().label }</option> };
+        let label = |kind: StorageKind| match kind {
+            StorageKind::NotTold => "Shared storage (assumed)",
+            kind => kind.word().label,
+        };
+        let option = |kind: StorageKind| html! { <option value={kind.word().key} selected={kind == selected}>{ label(kind) }</option> };
         let drives = TextInput::new(
             id::DRIVES,
             "Drives per host",
@@ -117,7 +121,7 @@ impl Fields<'_> {
         html! {
             <>
                 <Dropdown id={id::STORAGE} label="Storage" value={selected.word().key}
-                    onchange={self.edit(|form, key: String| form.chosen_storage = StorageKind::of_key(&key))}>
+                    onchange={self.edit(|form, key: String| form.chosen_storage = StorageKind::of_key(&key).filter(|kind| *kind != StorageKind::NotTold))}>
                     { for form.storage_choices().into_iter().map(option) }
                 </Dropdown>
                 if form.has_drives() {

@@ -139,7 +139,7 @@ impl Action {
             if self.fixes.contains(&Fix::MeasureCpu) {
                 plan.policy.vcpu_target = before.policy.vcpu_target;
             }
-            let notes = plan.import_notes.iter_mut().zip(&before.import_notes);
+            let notes = plan.findings_mut().zip(before.findings());
             for (note, original) in
                 notes.filter(|(_, original)| original.result != NoteResult::Failed)
             {

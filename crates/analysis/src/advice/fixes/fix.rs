@@ -34,8 +34,7 @@ const UNLIMITED_VCPUS_PER_CORE: u64 = 1_000;
 /// Whether VMs or hosts may be missing. Missing vCPU counts alone do not suggest that.
 pub(crate) fn may_lack_inventory(plan: &Plan, summary: &Summary) -> bool {
     let mut doubts = plan
-        .import_notes
-        .iter()
+        .findings()
         .filter(|note| note.check == CheckKind::Inventory && note.result != NoteResult::Read);
     let lacks_only_vcpus = doubts.clone().count() > 0 && doubts.all(ImportNote::is_about_vcpus);
     !summary.state(CheckKind::Inventory).is_acceptable() && !lacks_only_vcpus
@@ -210,7 +209,7 @@ fn add_disk_space(plan: &mut Plan) -> Option<Fix> {
 /// Resolves the note about memory tiering, if the VMs do not fit in DRAM.
 fn confirm_active_memory(plan: &mut Plan, cluster: &Cluster) -> Option<Fix> {
     tiering::check(plan, cluster)?;
-    let note = plan.import_notes.iter_mut().find(|note| note.limits_to_dram())?;
+    let note = plan.findings_mut().find(|note| note.limits_to_dram())?;
     *note = ImportNote::read(note.check);
     Some(Fix::ConfirmActiveMemory)
 }
@@ -218,7 +217,7 @@ fn confirm_active_memory(plan: &mut Plan, cluster: &Cluster) -> Option<Fix> {
 /// Marks the notes that a new import would repeat as read.
 fn inspect_findings(plan: &mut Plan) -> Vec<Fix> {
     let mut fixes = Vec::new();
-    for note in &mut plan.import_notes {
+    for note in plan.findings_mut() {
         if note.is_about_new_storage() && note.result != NoteResult::Read {
             fixes.push(Fix::ConfirmDiskSpace);
             *note = ImportNote::read(note.check);
@@ -249,7 +248,7 @@ pub(super) fn enable_ha(plan: &mut Plan) -> Vec<Fix> {
         let is_open = |note: &&mut ImportNote| {
             note.code == Some(code.into()) && note.result == NoteResult::Failed
         };
-        if let Some(note) = plan.import_notes.iter_mut().find(is_open) {
+        if let Some(note) = plan.findings_mut().find(is_open) {
             *note = ImportNote::read(note.check);
             fixes.push(fix);
         }
@@ -339,9 +338,7 @@ fn resolve_notes(
     is_selected: &dyn Fn(&ImportNote) -> bool,
 ) -> BTreeSet<CheckKind> {
     let mut kinds = BTreeSet::new();
-    for note in
-        plan.import_notes.iter_mut().filter(|note| is_selected(note) && !note.limits_to_dram())
-    {
+    for note in plan.findings_mut().filter(|note| is_selected(note) && !note.limits_to_dram()) {
         kinds.insert(if note.is_about_vcpus() { CheckKind::Cpu } else { note.check });
         *note = ImportNote::read(note.check);
     }

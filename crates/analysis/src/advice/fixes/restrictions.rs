@@ -36,20 +36,20 @@ pub(super) fn release_bound_vms(plan: &mut Plan, goal: Goal) -> Vec<Fix> {
     if groups.is_empty() {
         return Vec::new();
     }
-    let lacks_network: BTreeSet<&String> = groups
+    let lacks_network: BTreeSet<String> = groups
         .iter()
         .map(|group| &plan.vms[*group])
         .filter(|vm| !vm.limited_by.networks.is_empty())
-        .map(|vm| &vm.name)
+        .map(|vm| vm.name.clone())
         .collect();
     // A finding about other VMs, such as those on an inaccessible datastore, outlasts the fix.
-    let unbound: BTreeSet<&String> = plan
+    let unbound: BTreeSet<String> = plan
         .vms
         .iter()
         .filter(|vm| vm.restarts() && !needs_its_host(vm))
-        .map(|vm| &vm.name)
+        .map(|vm| vm.name.clone())
         .collect();
-    for note in &mut plan.import_notes {
+    for note in plan.findings_mut() {
         let is_about_disks =
             note.is_about_local_storage() && !note.vms.iter().any(|vm| unbound.contains(vm));
         let is_about_networks = note.check == CheckKind::Rules

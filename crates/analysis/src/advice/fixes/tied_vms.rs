@@ -99,7 +99,7 @@ pub(super) fn leave_bound_down(plan: &mut Plan, cluster: &Cluster) -> Vec<Fix> {
     }
 
     let left_down: BTreeSet<&String> = by_binding.values().flatten().collect();
-    for note in &mut plan.import_notes {
+    for note in plan.findings_mut() {
         let is_settled = !left_down.is_empty() && note.vms.iter().all(|vm| left_down.contains(vm));
         if note.is_about_local_storage() && is_settled {
             *note = ImportNote::read(note.check);

@@ -4,7 +4,7 @@ use crate::base::code;
 use crate::base::problem::{Place, Problem};
 use crate::edit::conversion::edit_field;
 use crate::edit::names::{isolate_host, isolate_vm, unique_labels};
-use crate::edit::resolve_note;
+use crate::edit::{confirm_host_field, resolve_note};
 use crate::migration::transport::TransportOption;
 use crate::model::{
     HostGroup, ImportNote, NoteResult, PlacementRule, Plan, Pool, Service, VmGroup, member_name,
@@ -110,11 +110,11 @@ impl Assignment {
 
     /// Sets the field, and returns the number of entries that were changed.
     pub fn apply(&self, plan: &mut Plan) -> Result<usize, String> {
-        let earlier: Vec<NoteResult> = plan.import_notes.iter().map(|note| note.result).collect();
+        let earlier: Vec<NoteResult> = plan.findings().map(|note| note.result).collect();
         let changed = self.replay(plan)?;
         if self.path == "importNotes[].result" {
             for (index, earlier) in earlier.into_iter().enumerate() {
-                let result = plan.import_notes.get(index).map(|note| note.result);
+                let result = plan.findings().nth(index).map(|note| note.result);
                 if earlier != NoteResult::Read && result == Some(NoteResult::Read) {
                     resolve_note(plan, index);
                 }
@@ -141,12 +141,15 @@ impl Assignment {
         if self.path == "network.transport" && select_transport(plan, &self.value) {
             return Ok(1);
         }
-        Ok(self.apply_to(&mut plan.hosts)?
+        let hosts = self.selected(&plan.hosts);
+        let changed_hosts = self.apply_to(&mut plan.hosts)?;
+        confirm_host_field(plan, &self.path, &hosts);
+        Ok(changed_hosts
             + self.apply_to(&mut plan.vms)?
             + self.apply_to(&mut plan.pools)?
             + self.apply_to(&mut plan.services)?
             + self.apply_to(&mut plan.rules)?
-            + self.apply_to(&mut plan.import_notes)?
+            + plan.edit_findings(|notes| self.apply_to(notes))?
             + self.apply_to(std::slice::from_mut(plan))?)
     }
 
@@ -204,6 +207,21 @@ impl Assignment {
         Err(format!("No entry is named “{}”. Check the name in “headroom export plan”.", self.name))
     }
 
+    /// The positions of the entries that the name selects.
+    fn selected<T: Entry>(&self, entries: &[T]) -> Vec<usize> {
+        let numbered = self
+            .name
+            .contains('#')
+            .then(|| labels(entries).iter().position(|label| *label == self.name))
+            .flatten();
+        let is_selected = |position: &usize| {
+            self.name.is_empty()
+                || self.name == entries[*position].name()
+                || numbered == Some(*position)
+        };
+        (0..entries.len()).filter(is_selected).collect()
+    }
+
     /// Sets the field in the selected entries, and returns their number. That is 0 if the field
     /// belongs to another type.
     pub(super) fn apply_to<T: Entry>(&self, entries: &mut [T]) -> Result<usize, String> {
@@ -211,16 +229,9 @@ impl Assignment {
             return Ok(0);
         };
         let text = form_text(field, &self.value);
-        let numbered = self
-            .name
-            .contains('#')
-            .then(|| labels(entries).iter().position(|label| *label == self.name))
-            .flatten();
-        let mut selected = entries.iter_mut().enumerate().filter(|(position, entry)| {
-            self.name.is_empty() || self.name == entry.name() || numbered == Some(*position)
-        });
-        let changed =
-            selected.try_fold(0, |count, (_, entry)| field.read(entry, &text).map(|()| count + 1));
+        let mut selected = self.selected(entries).into_iter();
+        let changed = selected
+            .try_fold(0, |count, at| field.read(&mut entries[at], &text).map(|()| count + 1));
         changed.map_err(|error| match field.kind.options() {
             choices if choices.is_empty() || choices.iter().any(|choice| choice.key == text) => {
                 error

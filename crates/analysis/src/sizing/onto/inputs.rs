@@ -127,7 +127,7 @@ fn check_hosts(hosts: &[HostGroup], target: Target) -> Result<(), Problem> {
 /// A source without the VMs that the target already has, and without findings about its own hosts.
 fn arrivals(source: &Plan, target: &Plan) -> Plan {
     let mut plan = source.clone();
-    plan.import_notes.retain(|note| note.part() != Some(PlanPart::Hosts));
+    plan.edit_findings(|notes| notes.retain(|note| note.part() != Some(PlanPart::Hosts)));
     if source == target || is_same_cluster(source, target) {
         let present = BTreeSet::from_iter(target.vms.iter().flat_map(VmGroup::member_names));
         plan.pin_cpu_load();
@@ -152,11 +152,13 @@ fn is_same_cluster(source: &Plan, target: &Plan) -> bool {
 /// Drops the findings about networks that only some hosts have, because those limits are dropped too.
 fn drop_access_findings(plan: &mut Plan) {
     let limited = plan.vms.iter().filter(|vm| vm.is_bound_by_access());
-    let limited = BTreeSet::from_iter(limited.map(|vm| &vm.name));
-    plan.import_notes.retain(|note| {
-        note.check != CheckKind::Rules
-            || note.vms.is_empty()
-            || !note.vms.iter().all(|vm| limited.contains(vm))
+    let limited = BTreeSet::from_iter(limited.map(|vm| vm.name.clone()));
+    plan.edit_findings(|notes| {
+        notes.retain(|note| {
+            note.check != CheckKind::Rules
+                || note.vms.is_empty()
+                || !note.vms.iter().all(|vm| limited.contains(vm))
+        })
     });
 }
 

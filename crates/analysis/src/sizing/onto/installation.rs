@@ -32,7 +32,7 @@ use crate::sizing::trial::keeps_scheduler;
 use crate::sizing::workload::Workload;
 use crate::survival::Health;
 use crate::survival::quorum::Quorum;
-use crate::units::{DiskSpace, Megahertz, Percent};
+use crate::units::{DiskSpace, Percent};
 
 pub(super) fn build(
     inputs: &Inputs,
@@ -51,13 +51,12 @@ pub(super) fn build(
     changes
         .extend(goal.platform_vm.iter().map(|vm| format!("The platform adds the VM {}.", vm.name)));
     plan.vms.extend(goal.platform_vm);
-    plan.import_notes = findings(inputs, workload, request);
+    plan.edit_findings(|notes| *notes = findings(inputs, workload, request));
     set_hosts(&mut plan, inputs);
     keep_location_target(&mut plan, &workload.first_source, inputs);
     options::apply(&mut plan, request);
     let cluster = validated(&plan)?;
-    let assumed_clock = assumed_clock(&plan, model.clock)
-        .filter(|_| details.clock.is_none() && inputs.occupied_owners() == 0);
+    let assumed_clock = assumed_clock(&plan).filter(|_| inputs.occupied_owners() == 0);
     let raw_per_host = complete_storage(&mut plan, &cluster, model);
     if !plan.storage_kind().is_on_hosts() && completed.is_hyperconverged {
         add_storage_finding(&mut plan, "The storage on the hosts needs a replacement.".to_owned());
@@ -94,8 +93,9 @@ fn with_target_settings(inputs: &Inputs, request: &Request, key: &str) -> Reques
 }
 
 /// Names the default clock, if a measured load is compared with it.
-fn assumed_clock(plan: &Plan, default: Megahertz) -> Option<String> {
-    let is_default = plan.hosts.iter().all(|host| host.clock == default);
+fn assumed_clock(plan: &Plan) -> Option<String> {
+    let default = HostGroup::DEFAULT_CLOCK;
+    let is_default = plan.hosts.iter().all(|host| plan.extras().is_clock_assumed(host));
     (is_default && plan.policy.cpu_load.is_some())
         .then(|| format!("The cores count as {default}, which is assumed unless a clock is given."))
 }
@@ -110,9 +110,9 @@ fn owner_has_drives(owner: &Plan) -> bool {
 fn findings(inputs: &Inputs, workload: &Workload, request: &Request) -> Vec<ImportNote> {
     let mut notes = workload.gaps.clone();
     for owner in inputs.owners.iter().filter(|owner| owner.vm_count() == 0) {
-        notes.extend(owner.import_notes.iter().filter(|note| is_gap(note)).cloned());
+        notes.extend(owner.findings().filter(|note| is_gap(note)).cloned());
     }
-    let all_notes = inputs.owners.iter().flat_map(|owner| &owner.import_notes);
+    let all_notes = inputs.owners.iter().flat_map(|owner| owner.findings());
     let mut tiering = all_notes.filter(|note| note.limits_to_dram()).cloned();
     if let Some(mut note) = tiering.next() {
         if inputs.owners.len() > 1 {
@@ -122,15 +122,13 @@ fn findings(inputs: &Inputs, workload: &Workload, request: &Request) -> Vec<Impo
         notes.push(note);
     }
     let shows_rules = |source: &Plan| {
-        let about_rules = source.import_notes.iter().filter(|note| note.check == CheckKind::Rules);
+        let about_rules = source.findings().filter(|note| note.check == CheckKind::Rules);
         about_rules.map(|note| note.result).max() == Some(NoteResult::Read)
     };
     notes
         .extend(inputs.sources.iter().all(shows_rules).then(|| ImportNote::read(CheckKind::Rules)));
-    let of_first = workload.first_source.import_notes.iter();
-    notes.extend(of_first.filter(|note| note.is_about_network()).cloned());
     if !options::names_platform(request) {
-        let of_platform = inputs.platform_source().import_notes.iter();
+        let of_platform = inputs.platform_source().findings();
         notes.extend(of_platform.filter(|note| note.is_platform_guess()).cloned());
     }
     notes
@@ -149,6 +147,11 @@ fn set_hosts(plan: &mut Plan, inputs: &Inputs) {
             names.extend(single_hosts(&host).map(|member| member.name));
             plan.hosts.push(host);
         }
+    }
+    let assumes_clock =
+        |owner: &&Plan| owner.hosts.iter().any(|host| owner.extras().is_clock_assumed(host));
+    if !inputs.owners.iter().any(assumes_clock) {
+        plan.edit_extras().confirm_clock();
     }
     let smallest_raw = inputs.owners.iter().map(|owner| owner.storage.raw).min().flatten();
     plan.storage.raw = smallest_raw.filter(|_| plan.storage_kind().is_on_hosts());
@@ -225,7 +228,9 @@ pub fn storage_name(kind: StorageKind) -> &'static str {
 
 fn add_storage_finding(plan: &mut Plan, text: String) {
     let note = ImportNote::new(CheckKind::Storage, NoteResult::NotExported, text);
-    plan.import_notes.push(ImportNote { code: Some(code::NEW_STORAGE.into()), ..note });
+    plan.edit_findings(|notes| {
+        notes.push(ImportNote { code: Some(code::NEW_STORAGE.into()), ..note })
+    });
 }
 
 /// Adds the platform's witness if quorum survives the failures only with one.

@@ -1,7 +1,7 @@
 //! The parts of a request that apply to given hosts. No default margin becomes a setting.
 
 use crate::base::problem::Problem;
-use crate::model::Plan;
+use crate::model::{HostGroup, Plan};
 use crate::sizing::errors::invalid;
 use crate::sizing::request::{HostDetails, Request, check_values};
 use crate::sizing::workload::demand_policy;
@@ -59,8 +59,12 @@ pub(super) fn apply(plan: &mut Plan, request: &Request) {
         (storage.drives, storage.drive_size) = (details.drives, details.drive_size);
         if details.drive_size.is_some() {
             (storage.raw, storage.space, storage.space_hosts) = (None, None, None);
-            plan.import_notes.retain(|note| !note.is_about_new_storage());
+            plan.edit_findings(|notes| notes.retain(|note| !note.is_about_new_storage()));
         }
+    }
+    if details.clock == Some(HostGroup::DEFAULT_CLOCK) {
+        plan.hosts.iter_mut().for_each(|host| host.clock = HostGroup::DEFAULT_CLOCK);
+        plan.edit_extras().confirm_clock();
     }
     for host in &mut plan.hosts {
         host.reserve = request.host_reserve.or(host.reserve);

@@ -69,7 +69,7 @@ pub(super) fn add_workload(
     if let Some(load) = load {
         plan.set_cpu_load(load, workload.plan.policy.cpu_load_is_peak == Some(true));
     }
-    plan.import_notes.extend(workload.gaps.iter().cloned());
+    plan.edit_findings(|notes| notes.extend(workload.gaps.iter().cloned()));
     plan.deduplicate_notes();
     if request.protection.is_some() {
         edit_field(&mut plan, "storage.protection", |plan| {

@@ -288,10 +288,13 @@ fn from_note(note: &ImportNote) -> Option<Check> {
 }
 
 /// Whether the import read everything that a check needs.
-pub(super) fn was_read(notes: &[ImportNote], kind: CheckKind) -> bool {
+pub(super) fn was_read<'a>(
+    notes: impl IntoIterator<Item = &'a ImportNote>,
+    kind: CheckKind,
+) -> bool {
     let is_read = |note: &ImportNote| {
         let is_caveat = note.is_platform_guess() || note.is_about_stopped_vms();
         note.check == kind && note.result == NoteResult::Read && !is_caveat
     };
-    notes.iter().any(is_read)
+    notes.into_iter().any(is_read)
 }

@@ -50,7 +50,7 @@ pub(super) fn check(answers: &Answers) -> Check {
 
 /// The plan's notes. Those about stopped VMs take effect if the plan counts such VMs.
 pub(super) fn effective_notes(plan: &Plan) -> Vec<ImportNote> {
-    let mut notes = plan.import_notes.clone();
+    let mut notes = Vec::from_iter(plan.findings().cloned());
     // The capacity check evaluates memory tiering itself.
     notes.retain(|note| !note.limits_to_dram());
     for note in &mut notes {
@@ -63,7 +63,7 @@ pub(super) fn effective_notes(plan: &Plan) -> Vec<ImportNote> {
 
 /// The name of the platform, if the import guessed it.
 pub(super) fn guessed_platform(plan: &Plan) -> Option<&'static str> {
-    let is_guessed = plan.import_notes.iter().any(ImportNote::is_platform_guess);
+    let is_guessed = plan.findings().any(ImportNote::is_platform_guess);
     is_guessed.then(|| plan.platform.facts().name)
 }
 

@@ -11,7 +11,7 @@ use super::words::{failure_noun, failures_clause, host_names};
 use super::{Check, CheckState};
 use crate::assess::Answers;
 use crate::base::words::{are, counted, list};
-use crate::model::{CheckKind, FailureUnit, Plan, Protection, StorageKind, VmGroup};
+use crate::model::{Assumable, CheckKind, FailureUnit, Plan, Protection, StorageKind, VmGroup};
 use crate::settings::choices::Choice;
 use crate::survival::Health;
 use crate::survival::storage::{Pool, StorageModel};
@@ -251,7 +251,7 @@ fn is_witness_guessed(plan: &Plan, pool: &Pool) -> bool {
 fn is_protection_guessed(plan: &Plan, pool: &Pool) -> bool {
     let specified = match plan.pool_index(&pool.storage.name) {
         Some(index @ 1..) => plan.pools[index - 1].protection,
-        _ => plan.storage.protection,
+        _ => plan.storage.protection.filter(|_| !plan.extras().is_assumed(Assumable::Protection)),
     };
     specified.is_none() && !pool.is_external() && pool.storage.kind != StorageKind::Replicated
 }

@@ -4,7 +4,7 @@
 //! the speeds of a connection and of its compression, which are what a log measures.
 
 use crate::migration::goodput;
-use crate::model::Plan;
+use crate::model::{Assumable, Plan};
 use crate::settings::EffectiveNetwork;
 use crate::settings::network::STANDARD_SPEEDS;
 use crate::units::{BitRate, ByteRate, Percent};
@@ -15,7 +15,6 @@ const SATURATION_THRESHOLD: f64 = 0.9;
 /// Changes the network so that one migration has this rate.
 pub(super) fn adopt_rate(plan: &mut Plan, rate: ByteRate) {
     raise_assumed_limits(plan, rate);
-    let is_insecure = plan.has_insecure_migration();
     // The number of connections depends on whether they have an entered limit.
     plan.network.stream_limit = Some(BitRate::default());
     let network = EffectiveNetwork::from_plan(plan);
@@ -31,7 +30,6 @@ pub(super) fn adopt_rate(plan: &mut Plan, rate: ByteRate) {
     let bits = per_stream as f64 * 8.0 / ratio.factor().max(1.0);
     plan.network.stream_limit =
         (!is_link_limited(plan, rate)).then_some(BitRate::from_bits_per_second(bits as u64));
-    plan.set_insecure_migration(is_insecure);
 }
 
 /// Raises the assumptions one after another, until the links carry the rate.
@@ -54,7 +52,11 @@ fn raise_assumed_limits(plan: &mut Plan, rate: ByteRate) {
     if before.is_link_assumed() {
         for speed in STANDARD_SPEEDS.into_iter().chain([200, 400]).map(BitRate::from_gigabits) {
             if speed > before.link_speed.value && is_short(plan) {
+                let was_guessed = plan.has_guessed_link();
                 plan.network.link_speed = Some(speed);
+                if was_guessed {
+                    plan.edit_extras().assume(Assumable::LinkSpeed);
+                }
             }
         }
     }
@@ -72,7 +74,6 @@ fn raise_assumed_limits(plan: &mut Plan, rate: ByteRate) {
 fn is_link_limited(plan: &Plan, rate: ByteRate) -> bool {
     let mut default_plan = plan.clone();
     default_plan.network.stream_limit = None;
-    default_plan.set_insecure_migration(plan.has_insecure_migration());
     let network = EffectiveNetwork::from_plan(&default_plan);
     let rate = rate.bytes_per_second() as f64;
     rate >= SATURATION_THRESHOLD * goodput::of_links(&network)

@@ -28,6 +28,9 @@ pub struct Network {
     /// The transport for memory pages. `rdma` is not limited by the CPU, and `tunnel` (SSH or TLS) is slower. Hyper-V
     /// gives SMB and RDMA their own share. Default: TCP.
     pub transport: Option<Transport>,
+    /// Whether Proxmox VE sends memory unencrypted, without its SSH tunnel. Default: false.
+    #[cfg_attr(feature = "schema", schemars(extend("since7" = true)))]
+    pub insecure: Option<bool>,
     /// Connections of one migration; each uses one link. Default: the platform's value.
     pub streams: Option<Whole>,
     /// The maximum throughput of one connection, in Gbit/s (10^9 bits). Default: the platform's value.

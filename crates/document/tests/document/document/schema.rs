@@ -10,13 +10,14 @@ use test_support::arbitrary;
 use test_support::json_schema::schema_violations;
 use test_support::wording;
 
-const SCHEMAS: [&str; 6] = [
+const SCHEMAS: [&str; 7] = [
     include_str!("../../../../../docs/schema/plan-v1.schema.json"),
     include_str!("../../../../../docs/schema/plan-v2.schema.json"),
     include_str!("../../../../../docs/schema/plan-v3.schema.json"),
     include_str!("../../../../../docs/schema/plan-v4.schema.json"),
     include_str!("../../../../../docs/schema/plan-v5.schema.json"),
     include_str!("../../../../../docs/schema/plan-v6.schema.json"),
+    include_str!("../../../../../docs/schema/plan-v7.schema.json"),
 ];
 
 /// The fields and constraints of the versions up to this one never change.
@@ -392,8 +393,10 @@ fn assert_rejected(change: impl Fn(&mut Value)) {
 #[test]
 fn schema_and_decoder_both_reject_invalid_documents() {
     assert_rejected(|document| document["format"] = "other".into());
-    // Version 6 does not exist, and `witnessPlace` needs version 2.
-    assert_rejected(|document| document["version"] = 7.into());
+    // Version 8 does not exist, and `witnessPlace` needs version 2.
+    assert_rejected(|document| document["version"] = 8.into());
+    assert_rejected(|document| document["network"] = json!({"insecure": true}));
+    assert_rejected(|document| document["assumed"] = json!({"platform": "proxmox-ve"}));
     assert_rejected(|document| document["policy"] = json!({"witnessPlace": "elsewhere"}));
     assert_rejected(|document| document["platform"] = "abacus".into());
     assert_rejected(|document| document["memory"] = 1.into());

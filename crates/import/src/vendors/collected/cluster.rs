@@ -358,11 +358,8 @@ impl CollectedCluster {
     }
 
     /// Records that the cluster balances its VMs automatically.
-    pub(crate) fn note_balancer(&mut self, text: &str) {
-        self.plan.import_notes.push(ImportNote {
-            code: Some(code::BALANCER_IS_ON.into()),
-            ..ImportNote::new(CheckKind::Restart, NoteResult::Read, text)
-        });
+    pub(crate) fn note_balancer(&mut self) {
+        self.plan.edit_extras().set_number(headroom_model::model::extras::AUTO_BALANCE, Some(1));
     }
 
     /// Records a finding for a host, VM or rule. All names with the same finding share one note.

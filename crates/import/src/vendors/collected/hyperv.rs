@@ -55,9 +55,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
     cluster.plan.policy.ha_enabled = Some(true);
 
     if settings.is_true("autoBalancer") {
-        const BALANCER: &str =
-            "The cluster balances VMs automatically, so this placement can change.";
-        cluster.note_balancer(BALANCER);
+        cluster.note_balancer();
     }
     let mut networks = Networks::default();
     for node in inventory.list("nodes") {

@@ -13,13 +13,19 @@ mod warnings;
 pub(crate) use space::adapt_imported_space;
 pub use warnings::warnings;
 
-use crate::model::{ImportNote, Plan, PlatformId};
+use crate::model::{Assumable, ImportNote, Plan, PlatformId};
 use crate::settings::host::host_reserve;
 
 /// Drops or converts whatever no longer applies to `plan`, which is `before` with another platform,
 /// storage type or data protection. [`warnings()`] describes the result.
 pub fn convert(before: &Plan, plan: &mut Plan) {
     if before.platform != plan.platform && !has_known_product(before) {
+        return;
+    }
+    if before.platform != plan.platform
+        && before.extras().is_assumed(Assumable::Platform)
+        && plan.unsupported_storage().is_none()
+    {
         return;
     }
     let is_other_product = is_other_product(before.platform, plan.platform);
@@ -49,14 +55,21 @@ pub fn move_to_platform(plan: &mut Plan, key: &str) -> bool {
     is_known
 }
 
-/// Makes an edit of the field with this path, and converts the plan if that changes its storage.
+/// Makes an edit of the field with this path, which ends its assumption. It converts the plan if that
+/// changes its storage.
 pub fn edit_field<T>(plan: &mut Plan, path: &str, edit: impl FnOnce(&mut Plan) -> T) -> T {
     let before = STORAGE_PATHS.contains(&path).then(|| plan.clone());
     let result = edit(plan);
+    // `confirm_host_field` ends the assumptions about single hosts.
+    if let Some(field) = Assumable::from_path(path).filter(|field| *field != Assumable::HostReserve)
+    {
+        plan.edit_extras().confirm(field);
+    }
     if let Some(before) = before {
         convert(&before, plan);
     }
     space::settle(plan);
+    plan.edit_extras().drop_ended();
     result
 }
 

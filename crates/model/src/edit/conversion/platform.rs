@@ -6,9 +6,12 @@ use crate::model::{
     Plan, Platform, Power, VmGroup, Witness,
 };
 
+/// The paths of the extra settings that also apply on another platform.
+const PORTABLE_EXTRAS: &[&str] = &[];
+
 /// Converts a plan that already has its new platform. The storage and the reserves follow later.
 pub(super) fn convert(plan: &mut Plan, is_imported: bool) {
-    plan.set_insecure_migration(false);
+    plan.edit_extras().retain_settings(|path| PORTABLE_EXTRAS.contains(&path));
     let facts = plan.platform_facts();
     let Plan {
         hosts,
@@ -17,8 +20,8 @@ pub(super) fn convert(plan: &mut Plan, is_imported: bool) {
         network,
         operations,
         costs,
-        import_notes,
         pacemaker,
+        import_notes: _,
         name: _,
         platform: _,
         platform_version: _,
@@ -46,7 +49,9 @@ pub(super) fn convert(plan: &mut Plan, is_imported: bool) {
     convert_network(network);
     convert_operations(operations);
     (costs.core_year, *pacemaker) = (None, None);
-    import_notes.retain(|note| still_applies(note, vms, &released));
+    let vms = std::mem::take(vms);
+    plan.edit_findings(|notes| notes.retain(|note| still_applies(note, &vms, &released)));
+    plan.vms = vms;
 }
 
 fn convert_host(host: &mut HostGroup) {
@@ -252,7 +257,6 @@ fn still_applies(note: &ImportNote, vms: &[VmGroup], released: &Interner<String>
     let is_released = !note.vms.is_empty() && note.vms.iter().all(|vm| released.contains(vm));
     match note.check {
         _ if note.code == Some(code::AWAITS_RESTART.into()) => true,
-        _ if note.is_about_network() => true,
         _ if HA_SETTINGS.iter().any(|code| note.code == Some((*code).into())) => false,
         CheckKind::Restart | CheckKind::Quorum => false,
         // Without its finding, a VM that HA does not protect would go unnoticed.

@@ -1,6 +1,6 @@
 //! Drops the settings that belong to the former storage type. The drives stay.
 
-use crate::model::{Plan, Pool, SharedStorage, StorageKind};
+use crate::model::{Assumable, Plan, Pool, SharedStorage, StorageKind};
 
 /// Replaces the storage types that the platform lacks with its own, if it has one.
 pub(super) fn replace_unsupported(plan: &mut Plan) {
@@ -12,6 +12,7 @@ pub(super) fn replace_unsupported(plan: &mut Plan) {
         |kind: Option<StorageKind>| kind.is_some_and(|kind| !facts.has_storage(kind));
     if is_unsupported(plan.storage.kind) {
         plan.storage.kind = own;
+        plan.edit_extras().assume(Assumable::StorageKind);
     }
     for pool in plan.pools.iter_mut().filter(|pool| is_unsupported(pool.kind)) {
         pool.kind = own;

@@ -4,7 +4,9 @@ mod names;
 pub mod parse;
 
 use super::conversion;
-use crate::model::{HostGroup, Plan, PlatformId, StorageKind, VmGroup, VmMemory, fresh_name};
+use crate::model::{
+    Assumable, HostGroup, Plan, PlatformId, StorageKind, VmGroup, VmMemory, fresh_name, member_name,
+};
 use crate::units::Memory;
 use names::{FIRST_HOST, vm_name};
 pub use names::{is_generated_vm_name, is_typed};
@@ -25,13 +27,13 @@ pub struct Size {
 /// A cluster that is described by sizes instead of an inventory.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TypedCluster {
-    /// The key of the platform or its version. `None` keeps that of the plan.
+    /// The key of the platform or its version. `None` keeps that of the plan, or assumes Hyper-V.
     pub platform: Option<&'static str>,
     /// The rows of hosts.
     pub hosts: Vec<Size>,
     /// The rows of VMs.
     pub vms: Vec<Size>,
-    /// The chosen storage type; see [`storage`].
+    /// The chosen storage type. It stays blank unless it is among the [`storage_choices`].
     pub storage: Option<StorageKind>,
 }
 
@@ -45,19 +47,48 @@ impl TypedCluster {
         }
         plan.hosts = host_groups(&self.hosts, &plan.hosts);
         plan.vms = vm_groups(&self.vms, &plan.vms);
-        if base.is_some_and(|base| !has_same_members(base, &plan)) {
-            plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
+        match base {
+            Some(base) => self.keep_placement(base, &mut plan),
+            None if self.platform.is_none() => plan.edit_extras().assume(Assumable::Platform),
+            None => {}
         }
-        let kind = storage(plan.platform, self.storage);
-        if base.map(Plan::storage_kind) != kind || Some(plan.storage_kind()) != kind {
+        let kind = self.storage.filter(|kind| storage_choices(plan.platform).contains(kind));
+        if plan.storage.kind != kind || base.is_some_and(|base| base.storage.kind != kind) {
             conversion::edit_field(&mut plan, "storage.kind", |plan| plan.storage.kind = kind);
         }
         plan
     }
+
+    /// Leaves the VMs of `base` on their hosts. New VMs, and those of a removed host, have none.
+    fn keep_placement(&self, base: &Plan, plan: &mut Plan) {
+        let new_name = |name: &str| {
+            let mut groups = self.hosts.iter().zip(&plan.hosts);
+            groups.find_map(|(size, group)| {
+                let member = base.hosts.get(size.row)?.member(name)?;
+                (member < group.count).then(|| member_name(&group.name, group.count, member))
+            })
+        };
+        for (size, vm) in self.vms.iter().zip(&mut plan.vms) {
+            let Some(old) = base.vms.get(size.row).filter(|old| !old.current_hosts.is_empty())
+            else {
+                continue;
+            };
+            let mut hosts = Vec::from_iter((0..vm.count).map(|member| {
+                let host = old.current_host(member).filter(|_| member < old.count);
+                host.and_then(new_name).unwrap_or_default()
+            }));
+            if hosts.iter().all(String::is_empty) {
+                hosts.clear();
+            } else if old.current_hosts.len() == 1 && hosts.iter().all(|host| *host == hosts[0]) {
+                hosts.truncate(1);
+            }
+            vm.current_hosts = hosts;
+        }
+    }
 }
 
-/// The storage types that suit a platform. The first one is the default.
-pub fn storage_choices(platform: PlatformId, chosen: Option<StorageKind>) -> Vec<StorageKind> {
+/// The storage types that suit a platform. The first one applies if none is chosen.
+pub fn storage_choices(platform: PlatformId) -> Vec<StorageKind> {
     let facts = platform.facts();
     if let Some(implied) = facts.implied_storage {
         return vec![implied.value];
@@ -67,15 +98,7 @@ pub fn storage_choices(platform: PlatformId, chosen: Option<StorageKind>) -> Vec
         PlatformId::Proxmox | PlatformId::KvmPacemaker | PlatformId::XcpNg | PlatformId::Ganeti
     );
     let replicated = replicates.then_some(StorageKind::Replicated);
-    let unspecified = chosen.filter(|kind| *kind == StorageKind::NotTold);
-    [&[StorageKind::External], facts.storages, replicated.as_slice(), unspecified.as_slice()]
-        .concat()
-}
-
-/// The chosen storage type if it suits the platform, and otherwise the default.
-pub fn storage(platform: PlatformId, chosen: Option<StorageKind>) -> Option<StorageKind> {
-    let choices = storage_choices(platform, chosen);
-    chosen.filter(|kind| choices.contains(kind)).or(choices.first().copied())
+    [&[StorageKind::NotTold, StorageKind::External], facts.storages, replicated.as_slice()].concat()
 }
 
 /// Converts the rows to host groups. Each keeps the other settings of the `existing` group at its position.
@@ -115,12 +138,4 @@ pub fn vm_groups(sizes: &[Size], existing: &[VmGroup]) -> Vec<VmGroup> {
         groups.push(VmGroup { count, memory: VmMemory::Static(memory), vcpus: cpus, ..group });
     }
     groups
-}
-
-/// Whether two plans have the same hosts and numbers of VMs, so that a placement applies to both.
-fn has_same_members(left: &Plan, right: &Plan) -> bool {
-    let hosts =
-        |plan: &Plan| Vec::from_iter(plan.hosts.iter().map(|host| (host.name.clone(), host.count)));
-    let counts = |plan: &Plan| Vec::from_iter(plan.vms.iter().map(|vm| vm.count));
-    hosts(left) == hosts(right) && counts(left) == counts(right)
 }

@@ -161,9 +161,7 @@ fn step(action: &Action, step: &Step) -> String {
     let (plan, quorum_after) = (&action.plan, &action.then.answers.ground.quorum);
     let location_count = quorum_after.location_count();
     match step {
-        Step::Witness { .. }
-            if plan.import_notes.iter().any(ImportNote::is_about_failed_witness) =>
-        {
+        Step::Witness { .. } if plan.findings().any(ImportNote::is_about_failed_witness) => {
             "Repair the cluster's witness.".to_owned()
         }
         Step::Witness { kind, is_elsewhere } => {
