@@ -131,8 +131,7 @@ fn options(sections: &[Section]) -> report::Options {
 /// # Ok::<(), headroom::Problem>(())
 /// ```
 pub fn to_text(analysis: &Analysis, sections: &[Section]) -> String {
-    let problems: String =
-        analysis.target_assessment().problems.iter().map(text::problem).collect();
+    let problems: String = analysis.problems().iter().map(text::problem).collect();
     let details = sections.contains(&Section::Details);
     problems + &text::from_analysis(analysis, &options(sections), details)
 }

@@ -89,7 +89,7 @@ fn changed_verdict(plan: &Plan, short: &Plan) -> Option<Message> {
 }
 
 fn summary(plan: &Plan) -> Option<Summary> {
-    Some(headroom::analyze(plan).target_answers()?.summary())
+    Some(headroom::analyze(plan).overview()?.answers().uncounted_summary())
 }
 
 /// The link to a plan, or the reason why it cannot have one.

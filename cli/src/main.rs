@@ -18,6 +18,7 @@ mod format;
 mod input;
 mod learn;
 mod link;
+mod memory;
 mod multi_cluster;
 mod output_files;
 mod overrides;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use headroom::base::code;
 use headroom::base::problem::Place;
-use headroom::model::NoteResult;
+use headroom::model::{MemoryBasis, NoteResult};
 use headroom::units::Megahertz;
 pub use headroom::what_if::Assignment;
 use headroom::{Memory, Opened, Plan, Problem};
@@ -34,6 +34,9 @@ pub struct Overrides {
     pub cpu_peak: Option<Megahertz>,
     #[arg(long, value_name = "KEY=VALUE", value_parser = assignment, help = SET_HELP)]
     pub set: Vec<Assignment>,
+    /// The value of `--memory`, for the commands that save it with their result.
+    #[arg(skip)]
+    pub memory_basis: Option<MemoryBasis>,
     #[command(flatten)]
     pub confirmation: Confirmation,
 }
@@ -55,7 +58,7 @@ impl Overrides {
     /// A copy of a plan with the overrides that fit it.
     pub fn applied_to(&self, plan: &Plan) -> Plan {
         let mut plan = plan.clone();
-        self.set_platform_and_target(&mut plan);
+        self.set_platform_and_policy(&mut plan);
         for assignment in self.assignments() {
             // An assignment may name a host or a VM that this plan lacks.
             let _ = assignment.apply(&mut plan);
@@ -71,7 +74,7 @@ impl Overrides {
     pub fn apply(&self, mut plans: Vec<&mut Opened>) -> Result<(), Message> {
         for opened in &mut plans {
             let before = self.platform.map(|_| opened.plan.clone());
-            self.set_platform_and_target(&mut opened.plan);
+            self.set_platform_and_policy(&mut opened.plan);
             report_conversion(before, opened);
         }
         for assignment in self.assignments() {
@@ -117,11 +120,12 @@ impl Overrides {
         assignments
     }
 
-    fn set_platform_and_target(&self, plan: &mut Plan) {
+    fn set_platform_and_policy(&self, plan: &mut Plan) {
         if let Some((key, _)) = self.platform {
             conversion::move_to_platform(plan, key);
         }
         plan.policy.tolerate = self.tolerate.or(plan.policy.tolerate);
+        plan.policy.memory_basis = self.memory_basis.or(plan.policy.memory_basis);
     }
 }
 

@@ -14,6 +14,7 @@ use crate::assess::clusters;
 use crate::assess::history::{History, without_doubt};
 use crate::assess::requirement::Requirement;
 use crate::format::TextOrJson;
+use crate::memory::MemoryOption;
 use crate::output_files::{Content, Request};
 use crate::overrides::Overrides;
 use crate::save;
@@ -90,6 +91,8 @@ pub struct Arguments {
     #[arg(long)]
     strict: bool,
     #[command(flatten)]
+    memory: MemoryOption,
+    #[command(flatten)]
     overrides: Overrides,
 }
 
@@ -161,7 +164,8 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         let text = "--save and --script name the same file. Choose two files.";
         return Err(Message::error(text).into());
     }
-    let overrides = &arguments.overrides;
+    let overrides =
+        &Overrides { memory_basis: arguments.memory.basis(), ..arguments.overrides.clone() };
     let query = clusters::Query {
         names: arguments.cluster.as_slice(),
         required: arguments.require,

@@ -65,10 +65,12 @@ impl UpdateReview for OwnTarget {
 #[doc(hidden)]
 pub fn requirements_met(plan: &Plan, required: Option<u32>) -> Vec<bool> {
     let analysis = Analysis::for_plan(plan);
-    let Some(answers) = analysis.target_answers() else { return Vec::new() };
+    let Some(answers) = analysis.overview().map(|overview| overview.answers()) else {
+        return Vec::new();
+    };
     let required = required.map(|failures| answers.summary_with_target(plan, failures));
     let mut results = Vec::new();
-    for summary in [answers.summary()].into_iter().chain(required) {
+    for summary in [answers.uncounted_summary()].into_iter().chain(required) {
         results.push(summary.status != SummaryStatus::NotSafe);
         results.extend([false, true].map(|is_strict| summary.unmet(is_strict).next().is_none()));
     }
@@ -168,7 +170,9 @@ fn finish_preview(draft: Draft) -> Preview {
 #[doc(hidden)]
 pub fn add_slot_comparison(outcome: &mut TextSection, reported: &ReportedSlots) {
     let analysis = Analysis::for_plan(&reported.plan).with_brief_extras();
-    let (Some(answers), comparisons) = (analysis.target_answers(), analysis.vendor_rules()) else {
+    let (Some(answers), comparisons) =
+        (analysis.overview().map(|overview| overview.answers()), analysis.vendor_rules())
+    else {
         return;
     };
     let Some(slots) = comparisons.iter().find(|comparison| comparison.rule.key == "vsphere-slots")

@@ -18,6 +18,7 @@ mod pacemaker;
 mod placement_search;
 mod printed_screen;
 mod problems;
+mod purchases;
 mod recommendations;
 mod row_order;
 mod scenarios;

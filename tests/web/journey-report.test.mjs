@@ -82,7 +82,7 @@ test('three clusters are sized together and reported in six steps', async (t) =>
   await page.getByText(/^Option 2: 3 hosts for North \(/).waitFor();
   await page.reload();
   await appStarted(page);
-  await page.getByText(/^Option 1: 3 hosts for North, South and West \(Proxmox/).waitFor();
+  await page.getByText(/^Option 1: 3 hosts for North, South and West, merged \(Proxmox/).waitFor();
   assert.equal(await page.getByLabel('Author').inputValue(), 'Operations');
 
   await page.goBack();

@@ -170,6 +170,9 @@ test('an RVTools export gives a printed comparison of two platforms on the same 
   await choose(page.locator('input[type=file]').first(), 'rvtools.xlsx', rvtools(200, 4));
   await button(page, 'Size a replacement').click();
   await button(page, 'The same').click();
+  await subject(/^Cluster 1 on its 4 hosts/);
+  await box(/^Cluster 2/).check();
+  await subject(/^Merged into one cluster of 5 hosts/);
   await box(/^Cluster 2/).uncheck();
   await box('VMware vSphere 8').uncheck();
   await box('Proxmox VE').check();

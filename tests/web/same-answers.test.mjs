@@ -1,7 +1,7 @@
 // Every view and both reports have the status, the counts and the fix of the overview.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, launchBrowser, openPage, openView, ROUTES, servePage, settled, viewOf } from './harness.mjs';
+import { accessibilityProblems, launchBrowser, openDetails, openPage, openView, partOf, ROUTES, servePage, settled, viewOf } from './harness.mjs';
 import { inOneLine, pdfPages } from './paper.mjs';
 import { sixClusters } from './sample-plans.mjs';
 
@@ -78,6 +78,13 @@ const VIEWS = {
   async checks(page, overview) {
     const sentence = await text(page, '.evidence-count');
     assert.equal(/^[^.]*?(\d+) host/.exec(sentence)?.[1] ?? '0', overview.failures[0], sentence);
+    const platforms = partOf(page, 'Other platforms');
+    await openDetails(platforms);
+    const row = platforms.locator('tr', { has: page.getByRole('rowheader', { name: /\(current\)$/ }) });
+    await row.waitFor();
+    const [status, failures, vms] = await texts(row, 'td');
+    assert.deepEqual([status, failures], [overview.status, overview.failures.join(' → ')]);
+    assert.equal(vms.replace('–', '0').split(' × ')[0], overview.vms.join(' → '));
   },
   async maintenance(page, overview) {
     if (overview.vms.length > 1) assertIncludes(await text(page, '.plan-choice'), overview.fix);

@@ -17,11 +17,11 @@ use headroom::format::import::Opened;
 use headroom::format::report::overview::OverviewReport;
 use headroom::format::report::{self, Options, Report};
 use headroom::format::text::{self, Outline};
-use headroom::model::MemoryBasis;
 use headroom::report::fleet::FleetCluster;
 use headroom::report::{summary, title};
 
 use crate::answer::{Answer, ERROR_STATUS, Message, Output, Refusal, assessment_messages};
+use crate::memory::MemoryOption;
 use crate::output_files::{Content, Request};
 use crate::overrides::Overrides;
 use crate::terminal::progress;
@@ -102,9 +102,8 @@ pub struct Arguments {
     /// With --require, also exit with status 1 if any check is unconfirmed
     #[arg(long, requires = "require")]
     strict: bool,
-    /// Count each VM's configured memory, or its memory in use where the inventory has it
-    #[arg(long, value_enum, value_name = "BASIS")]
-    memory: Option<MemoryOption>,
+    #[command(flatten)]
+    memory: MemoryOption,
     /// Show fixes, headroom and growth; with --details, all further advice
     #[arg(long, help_heading = SECTIONS)]
     advice: bool,
@@ -155,13 +154,6 @@ pub enum Format {
     Junit,
     Prometheus,
     Markdown,
-}
-
-/// The values of `--memory`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
-enum MemoryOption {
-    Configured,
-    Consumed,
 }
 
 impl Arguments {
@@ -280,32 +272,28 @@ impl AssessedPlan {
     fn new(mut opened: Opened, arguments: &Arguments, is_row: bool) -> AssessedPlan {
         let window = &mut opened.plan.operations.window_minutes;
         *window = arguments.window.or(*window);
-        if let Some(memory) = arguments.memory {
-            opened.plan.policy.memory_basis = Some(match memory {
-                MemoryOption::Configured => MemoryBasis::Configured,
-                MemoryOption::Consumed => MemoryBasis::Consumed,
-            });
-        }
+        let basis = &mut opened.plan.policy.memory_basis;
+        *basis = arguments.memory.basis().or(*basis);
         let options = arguments.options();
         let mut analysis =
             report::analysis(&opened.plan, &options).with_import_problems(opened.problems);
         if is_row {
             analysis = analysis.with_brief_extras();
         }
-        let (plan, assessment) = (analysis.plan(), analysis.target_assessment());
-        let required = arguments.require.zip(assessment.answers.as_ref());
+        let (plan, overview) = (analysis.plan(), analysis.overview());
+        let required = arguments.require.zip(overview.map(headroom::Overview::answers));
         let requirement = required
             .map(|(failures, answers)| Requirement::new(plan, answers, failures, arguments.strict));
         let unmet = requirement.as_ref().and_then(Requirement::unmet);
         let caveat = requirement.as_ref().and_then(Requirement::caveat);
         let mut assessed = AssessedPlan {
-            messages: assessment_messages(plan, &assessment.problems)
+            messages: assessment_messages(plan, analysis.problems())
                 .into_iter()
                 .chain(caveat)
                 .collect(),
             requirement,
             unmet: None,
-            status: if assessment.answers.is_some() { 0 } else { ERROR_STATUS },
+            status: if overview.is_some() { 0 } else { ERROR_STATUS },
             analysis,
             options,
             compares_platforms: arguments.platforms,
@@ -325,9 +313,8 @@ impl AssessedPlan {
     /// Whether the result is the number of hosts that a plan without hosts needs. The overview and the
     /// monitoring formats describe existing clusters, so for them such a plan is an error.
     fn reports_hosts_needed(&self, format: Format) -> bool {
-        let assessment = self.analysis.target_assessment();
-        let mut problems = assessment.problems.iter();
-        assessment.answers.is_none()
+        let mut problems = self.analysis.problems().iter();
+        self.analysis.overview().is_none()
             && problems.all(|problem| problem.severity == Severity::Warning)
             && !matches!(format, Format::Junit | Format::Prometheus | Format::Overview)
     }

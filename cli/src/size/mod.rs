@@ -18,6 +18,7 @@ use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
 use crate::assess::clusters::{self, Selection};
 use crate::confirmation::Confirmation;
 use crate::format::TextOrJson;
+use crate::memory::MemoryOption;
 use crate::output_files::{Content, Request, SavedPlans};
 use crate::overrides::{Assignment, Overrides};
 use crate::save;
@@ -66,6 +67,8 @@ pub struct Arguments {
     /// Set a field of the input plans, such as policy.vmOverheadMib=512MiB; repeat it for several
     #[arg(long, value_name = "KEY=VALUE", value_parser = crate::overrides::assignment)]
     set: Vec<Assignment>,
+    #[command(flatten)]
+    memory: MemoryOption,
     #[command(flatten)]
     confirmation: Confirmation,
     #[command(flatten)]
@@ -138,6 +141,7 @@ fn open_inputs(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
         tolerate: None,
         cpu_peak: None,
         set: arguments.set.clone(),
+        memory_basis: arguments.memory.basis(),
         confirmation: arguments.confirmation.clone(),
     };
     if let Some(platform) = arguments.options.platform().filter(|_| arguments.files.is_empty()) {

@@ -252,3 +252,50 @@ fn a_sizing_counts_the_vms_of_a_cluster_without_ha_as_unprotected() {
         typed("--hosts 3,256GiB,32 --vms 9,8GiB,2 --platform vsphere --set policy.haEnabled=false");
     assert_contains(&ask("size --host 256GiB,32", &plan), "including 9 VMs");
 }
+
+#[test]
+fn every_section_has_the_answers_of_the_overview() {
+    let help = run("assess", &["--help"], "").stdout;
+    let (_, sections) = help.split_once("Further answers:").unwrap();
+    let sections = sections.split("Examples:").next().unwrap().lines();
+    let flags = sections.filter_map(|line| line.strip_prefix("      --")?.split(' ').next());
+    let flags = Vec::from_iter(flags.map(|flag| flag.replace("window", "window 8h")));
+    assert!(flags.len() >= 9 && flags.contains(&"platforms".to_owned()), "{flags:?}");
+
+    let plan = typed("--hosts 4,256GiB,32 --vms 20,8GiB,2 --vms 2,64GiB,8 --platform vsphere");
+    let now = &json(&run("assess", &["--format", "overview", "-"], &plan))["now"];
+    let (failures, vms) = (&now["failuresTolerated"], &now["headroom"]["vms"]);
+    assert_eq!(failures, 2, "more than the target");
+    for flag in flags {
+        for details in ["", " --details"] {
+            let text = ask(&format!("assess --{flag}{details}"), &plan);
+            assert_contains(&text, "Safe: Any 2 of 4 hosts can fail");
+            assert!(!text.contains("Any 1 of 4"), "{flag}: {text}");
+            if flag == "platforms" {
+                assert_contains(&text, &format!("Safe {failures} {vms} × 8 GiB"));
+            }
+        }
+    }
+}
+
+#[test]
+fn a_sizing_and_a_what_if_count_consumed_memory_on_request() {
+    let vms = Vec::from_iter((0..12).map(|vm| (16, 2, 1 + vm % 3)));
+    let input = tables(&[(96, 16); 3], &vms);
+    let options = "--platform vsphere --set vms[].memoryInUseMib=4GiB --save -";
+    let plan = run("assess", &Vec::from_iter(options.split(' ').chain(["-"])), &input).stdout;
+    for command in ["size --onto same", "what-if --add-vms 1,1GiB,1"] {
+        let status = |basis| {
+            let words = command.split(' ').chain(["--require", "1", "--memory", basis, "-"]);
+            let words = Vec::from_iter(words);
+            run(words[0], &words[1..], &plan).status
+        };
+        assert_eq!([status("configured"), status("consumed")], [1, 0], "{command}");
+    }
+    let hosts = |basis| {
+        let result =
+            json(&run("size", &["--host", "96GiB,16", "--json", "--memory", basis, "-"], &plan));
+        result["results"][0]["hosts"].as_u64().unwrap()
+    };
+    assert!(hosts("consumed") < hosts("configured"));
+}

@@ -63,7 +63,13 @@ fn merged_clusters_get_a_row_for_each_platform() {
     assert_eq!(output.status, 0, "{}", output.stderr);
     assert_has(
         &output.stdout,
-        &["A and B on their 6 hosts", "Proxmox VE Safe", "2025 Safe", "24 VMs", "Intel and AMD"],
+        &[
+            "Merged into one cluster of 6 hosts from A and B",
+            "Proxmox VE Safe",
+            "2025 Safe",
+            "24 VMs",
+            "Intel and AMD",
+        ],
     );
 }
 
@@ -72,8 +78,12 @@ fn the_target_is_a_cluster_or_a_file() {
     let files = inventory("targets");
     let quote = write_file("onto-quote.csv", "Host,Memory (GiB),Cores\nn1,512,32\nn2,384,32\n");
     for (options, target, heading) in [
-        ("--cluster A --onto", "B", "A on the 3 hosts of B, VMware vSphere 8, 24 VMs Safe"),
-        ("--onto", "b", "A on the 3 hosts of B, VMware vSphere 8, 24 VMs Safe"),
+        (
+            "--cluster A --onto",
+            "B",
+            "A merged into B with its 3 hosts, VMware vSphere 8, 24 VMs Safe",
+        ),
+        ("--onto", "b", "A merged into B with its 3 hosts, VMware vSphere 8, 24 VMs Safe"),
         ("--cluster A --onto", &quote, "A on 2 given hosts, VMware vSphere 8, 20 VMs Safe"),
     ] {
         assert_has(&size(&files, options, &[target]).stdout, &[heading]);

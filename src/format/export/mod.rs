@@ -31,7 +31,7 @@ use svg::svg;
 
 use super::document;
 use crate::analysis::Analysis;
-use crate::assess::{Answers, Assessment};
+use crate::assess::Answers;
 use crate::chart::curves::curves;
 use crate::chart::{Drawing, hosts::hosts};
 use crate::model::Plan;
@@ -40,7 +40,7 @@ use crate::proof::{self, Formula};
 use crate::report::advice::describe;
 use crate::report::blocks::{Block, TextSection};
 use crate::report::{levels, migration, operations, pairs, restarts, summary, title};
-use crate::settings::Effort;
+use crate::settings::{EffectivePolicy, Effort};
 use headroom_analysis::analysis::PlacementGoal;
 use headroom_analysis::analysis::chosen_failure::TABLE_EFFORT;
 use headroom_assess::migration::timeout;
@@ -125,6 +125,7 @@ pub fn exported(plan: &Plan, kind: &str, effort: Effort) -> Option<Exported> {
 }
 
 /// The same as [`exported`], from an existing analysis.
+#[allow(clippy::disallowed_methods, reason = "proofs and levels are about capacity alone")]
 pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
     let plan = analysis.plan();
     let file = |suffix: &str, media_type: &'static str, text: String| Exported {
@@ -143,7 +144,6 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
         let drawing = nth_chart(describe(analysis, topic)?, *index)?;
         return Some(file(&chart_suffix, "image/svg+xml", svg(&drawing, &title(plan))));
     }
-    let assessment = analysis.target_assessment();
     if kind == "report" {
         let sections = summary::sections(analysis);
         let text = markdown(&title(plan), &sections);
@@ -152,7 +152,7 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
     let answers = match kind {
         "formula" | "proof" => analysis.full_answers()?,
         "levels" | "pairs" => analysis.answers_with_levels()?,
-        _ => analysis.target_answers()?,
+        _ => analysis.overview()?.answers(),
     };
     const CSV: &str = "text/csv;charset=utf-8";
     const TEXT: &str = "text/plain;charset=utf-8";
@@ -194,7 +194,7 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
             file(&chart_suffix, "image/svg+xml", svg(&drawing, &title(plan)))
         }
         _ => {
-            let drawing = standalone_chart(kind, plan, assessment, answers)?;
+            let drawing = standalone_chart(kind, plan, analysis.policy(), answers)?;
             file(&chart_suffix, "image/svg+xml", svg(&drawing, &title(plan)))
         }
     })
@@ -222,14 +222,17 @@ pub fn why_none(plan: &Plan, kind: &str, effort: Effort) -> String {
 
 /// The same as [`why_none`], from an existing analysis.
 #[doc(hidden)]
+#[allow(clippy::disallowed_methods, reason = "proofs and levels are about capacity alone")]
 pub fn explain_missing(analysis: &Analysis, kind: &str) -> String {
     if let Some(reason) = unsupported(analysis.plan(), kind) {
         return reason.to_owned();
     }
     let is_proof = matches!(kind, "formula" | "proof");
-    let Some(answers) =
-        (if is_proof { analysis.full_answers() } else { analysis.target_answers() })
-    else {
+    let Some(answers) = (if is_proof {
+        analysis.full_answers()
+    } else {
+        analysis.overview().map(|overview| overview.answers())
+    }) else {
         return "The plan has errors. Run “headroom assess” to list them.".to_owned();
     };
     let explanation = match (kind, proof::refutation(answers).map(|explanation| explanation.reason))
@@ -253,7 +256,7 @@ pub fn explain_missing(analysis: &Analysis, kind: &str) -> String {
 
 /// Renders every move of the rolling update as CSV, and marks migrations that may time out.
 fn update_schedule_csv(analysis: &Analysis) -> Option<String> {
-    let (answers, update) = (analysis.target_answers()?, analysis.rolling_update()?);
+    let (answers, update) = (analysis.overview()?.answers(), analysis.rolling_update()?);
     let cluster = &answers.cluster;
     let may_time_out = timeout::step_check(analysis.plan(), cluster, &answers.migration);
     let rows = operations::rows(cluster, &update.schedule).zip(&update.schedule.steps);
@@ -271,14 +274,11 @@ fn update_schedule_csv(analysis: &Analysis) -> Option<String> {
 fn standalone_chart(
     kind: &str,
     plan: &Plan,
-    assessment: &Assessment,
+    policy: &EffectivePolicy,
     answers: &Answers,
 ) -> Option<Drawing> {
     match kind {
-        "hosts" => {
-            let (policy, placement) = (&assessment.policy, answers.assumed_placement());
-            Some(hosts(plan, policy, answers, placement, None).drawing)
-        }
+        "hosts" => Some(hosts(plan, policy, answers, answers.assumed_placement(), None).drawing),
 
         "pairs" => {
             let is_small = plan.host_count() <= pairs::MAX_HOSTS;

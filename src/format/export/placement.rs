@@ -17,7 +17,7 @@ const HEADERS: [&str; 7] =
 
 /// The proposed placement, or else the current one. `None` if it lacks the capacity for the target.
 pub(super) fn proposed(analysis: &Analysis) -> Option<String> {
-    let (plan, answers) = (analysis.plan(), analysis.target_answers()?);
+    let (plan, answers) = (analysis.plan(), analysis.overview()?.answers());
     let has_capacity =
         |answers: &Answers| answers.capacity_in(&answers.levels).0 == Verdict::Survives;
     match analysis.overview()?.placement_for(PlacementGoal::Rebalance) {
@@ -28,7 +28,7 @@ pub(super) fn proposed(analysis: &Analysis) -> Option<String> {
                 .then(|| write(plan, change.before(), change.answers(), need))
         }
         Err(_) => (answers.basis == Basis::Given && has_capacity(answers))
-            .then(|| write(plan, &answers.summary(), answers, "")),
+            .then(|| write(plan, &answers.uncounted_summary(), answers, "")),
     }
 }
 
@@ -40,7 +40,7 @@ pub(super) fn for_advice(plan: &Plan, change: &Advised) -> String {
 /// `need` is the last cell of each VM that moves.
 fn write(plan: &Plan, before: &Summary, after: &Answers, need: &str) -> String {
     let [status_now, status_planned] =
-        [before.status, after.summary().status].map(|status| status.key());
+        [before.status, after.uncounted_summary().status].map(|status| status.key());
     let rows = table(after, &after.placement, TABLE_EFFORT);
     // The table has a row for each VM that is part of the placement.
     let placed = members(plan).zip(&after.cluster.vms).filter(|(_, vm)| vm.unit.is_some());

@@ -18,9 +18,9 @@ use headroom_text::report::proposal::{ProposalText, UNKNOWN_HOSTS, rejection, st
 /// The moves to the proposed placement. Without any, the header gives the reason.
 pub(super) fn for_placement(analysis: &Analysis, goal: PlacementGoal) -> Option<Runbook> {
     let (answers, purpose) =
-        (analysis.target_answers()?, ProposalText::new(analysis, goal)?.text());
+        (analysis.overview()?.answers(), ProposalText::new(analysis, goal)?.text());
     let Ok(change) = analysis.overview()?.placement_for(goal) else {
-        let summary = answers.summary();
+        let summary = answers.uncounted_summary();
         return Some(empty_runbook(
             analysis.plan(),
             [purpose].into_iter().chain(status_lines(&summary, &summary)),

@@ -203,6 +203,7 @@ pub struct AfterFailure {
 
 impl FailoverCapacity {
     /// Builds the failover capacity section of the report.
+    #[allow(clippy::disallowed_methods, reason = "released fields count capacity alone")]
     pub fn from_answers(answers: &Answers, options: &Options, effort: Effort) -> FailoverCapacity {
         let cluster = &answers.cluster;
         let (basis, placed_by_headroom) = match answers.basis {

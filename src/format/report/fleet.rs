@@ -39,9 +39,9 @@ impl UpdateLine {
     /// Describes the update of `before`. `after` is `None` if the cluster has ceased to exist.
     pub fn new(before: &Plan, after: Option<&Plan>, update: &Update) -> UpdateLine {
         let label = |plan| {
-            Analysis::for_plan(plan)
-                .target_answers()
-                .map_or("No answer".to_owned(), |answers| answers.summary().label)
+            Analysis::for_plan(plan).overview().map_or("No answer".to_owned(), |overview| {
+                overview.answers().uncounted_summary().label
+            })
         };
         let status = match after {
             None => Some("The cluster has ceased to exist.".to_owned()),
@@ -74,7 +74,7 @@ impl UpdateLine {
 /// Whether a longer search could change the summary of these answers. Only outside programs use it.
 #[doc(hidden)]
 pub fn needs_longer_search(answers: &Answers) -> bool {
-    let restart = answers.summary().check(CheckKind::Restart).cloned();
+    let restart = answers.uncounted_summary().check(CheckKind::Restart).cloned();
     answers.is_provisional()
         || answers.capacity_in(&answers.levels).0 == Verdict::Undecided
         || restart

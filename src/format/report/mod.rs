@@ -167,6 +167,7 @@ pub fn analysis(plan: &Plan, options: &Options) -> Analysis<'static> {
 
 /// Assesses a plan for a report. Also returns the assessed plan, whose failure target `options` may
 /// override.
+#[allow(clippy::disallowed_methods, reason = "released fields count capacity alone")]
 pub fn assessment(plan: &Plan, options: &Options) -> (Plan, Assessment) {
     let analysis = analysis(plan, options);
     (analysis.plan().clone(), analysis.full_assessment().clone())
@@ -179,6 +180,7 @@ pub fn from_assessment(plan: &Plan, assessment: &Assessment, options: &Options) 
 }
 
 /// The report of an analysis. `options` selects the sections; the analysis has its own effort.
+#[allow(clippy::disallowed_methods, reason = "released fields count capacity alone")]
 pub fn from_analysis(analysis: &Analysis, options: &Options) -> Report {
     let (plan, assessment) = (analysis.plan(), analysis.full_assessment());
     Report {
@@ -202,6 +204,7 @@ pub fn from_analysis(analysis: &Analysis, options: &Options) -> Report {
 }
 
 /// Builds the result sections, or returns `None` if the plan could not be assessed.
+#[allow(clippy::disallowed_methods, reason = "released fields count capacity alone")]
 fn sections(analysis: &Analysis, options: &Options) -> Option<Sections> {
     let (plan, effort) = (analysis.plan(), analysis.effort());
     let (answers, overview) = (analysis.full_answers()?, analysis.overview()?.with_exact_count());
@@ -215,7 +218,6 @@ fn sections(analysis: &Analysis, options: &Options) -> Option<Sections> {
         migration: Migration::from_answers(plan, answers),
         placement: placement_section(analysis)?,
         checked_moves: options.moves.then(|| CheckedMoves::new(overview)),
-        #[allow(clippy::disallowed_methods, reason = "this released field counts capacity alone")]
         moves: options
             .moves
             .then(|| analysis.moves())
@@ -231,12 +233,12 @@ fn sections(analysis: &Analysis, options: &Options) -> Option<Sections> {
 }
 
 /// The proposed placement and the best-case headroom.
+#[allow(clippy::disallowed_methods, reason = "released fields count capacity alone")]
 fn placement_section(analysis: &Analysis) -> Option<Placement> {
-    let (plan, assessment) = (analysis.plan(), analysis.target_assessment());
-    let answers = analysis.answers_with_best_case()?;
+    let (plan, answers) = (analysis.plan(), analysis.answers_with_best_case()?);
     let mut placement = Placement::new(
         plan,
-        &assessment.policy,
+        analysis.policy(),
         &answers.cluster,
         &answers.planned,
         &answers.headroom,

@@ -62,7 +62,7 @@ impl OverviewReport {
     /// The overview of an analysis.
     pub fn new(name: &str, analysis: &Analysis) -> OverviewReport {
         let overview = analysis.overview();
-        let mut found = analysis.target_assessment().problems.clone();
+        let mut found = analysis.problems().to_vec();
         found.extend_from_slice(overview.map_or(&[], Overview::fix_problems));
         OverviewReport {
             format: FORMAT,

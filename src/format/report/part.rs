@@ -54,9 +54,10 @@ pub fn failover_capacity(plan: &Plan, options: &Options) -> Part<FailoverCapacit
     capacity_part(&super::analysis(plan, options), options)
 }
 
+#[allow(clippy::disallowed_methods, reason = "released fields count capacity alone")]
 fn capacity_part(analysis: &Analysis, options: &Options) -> Part<FailoverCapacity> {
     Part {
-        problems: problems(&analysis.target_assessment().problems, Some(analysis.plan())),
+        problems: problems(analysis.problems(), Some(analysis.plan())),
         answer: analysis
             .answers_with_levels()
             .map(|answers| FailoverCapacity::from_answers(answers, options, analysis.effort())),
@@ -68,10 +69,10 @@ pub fn migration_times(plan: &Plan, options: &Options) -> Part<Migration> {
     // Whether a VM restarts depends on where all of them run.
     let analysis = super::analysis(plan, options);
     Part {
-        problems: problems(&analysis.target_assessment().problems, Some(analysis.plan())),
+        problems: problems(analysis.problems(), Some(analysis.plan())),
         answer: analysis
-            .target_answers()
-            .map(|answers| Migration::from_answers(analysis.plan(), answers)),
+            .overview()
+            .map(|overview| Migration::from_answers(analysis.plan(), overview.answers())),
     }
 }
 
@@ -79,7 +80,7 @@ pub fn migration_times(plan: &Plan, options: &Options) -> Part<Migration> {
 pub fn placement(plan: &Plan, options: &Options) -> Part<Placement> {
     let analysis = super::analysis(plan, options);
     Part {
-        problems: problems(&analysis.target_assessment().problems, Some(analysis.plan())),
+        problems: problems(analysis.problems(), Some(analysis.plan())),
         answer: super::placement_section(&analysis),
     }
 }

@@ -203,8 +203,7 @@ pub(super) fn limit_key(headroom: &VerifiedHeadroom) -> Option<&'static str> {
 impl SummaryHeadroom {
     pub(super) fn new(overview: Overview) -> SummaryHeadroom {
         let analysis = overview.analysis();
-        let (headroom, size) =
-            (overview.headroom(), probe(analysis.plan(), &analysis.target_assessment().policy));
+        let (headroom, size) = (overview.headroom(), probe(analysis.plan(), analysis.policy()));
         SummaryHeadroom {
             vms: headroom.map_or(0, |headroom| headroom.vms),
             memory_mib: Number::mib(size.memory),
@@ -298,6 +297,7 @@ impl FailuresVerdict {
 }
 
 impl Summary {
+    #[allow(clippy::disallowed_methods, reason = "the caller passes the overview's count")]
     pub(in crate::format) fn with_tolerance(
         plan: &crate::model::Plan,
         answers: &Answers,
@@ -314,6 +314,7 @@ impl Summary {
     }
 
     /// The verdict alone. Counting failures needs the plan, so only the target counts here.
+    #[allow(clippy::disallowed_methods, reason = "the released headline states the target")]
     pub fn new(answers: &Answers) -> Summary {
         let summary = answers.summary();
         Summary {

@@ -63,6 +63,10 @@ struct OntoPurchase {
     needs_moves: bool,
     /// The hosts that get the memory, if the others need none.
     upgraded_hosts: Option<Vec<String>>,
+    /// Whether the assumed limit of vCPUs per core stays exceeded with the memory.
+    memory_assumes_enough_cpu: bool,
+    /// The same with the hosts.
+    hosts_assume_enough_cpu: bool,
 }
 
 /// Whether memory suffices to reinstall one host at a time.
@@ -121,7 +125,7 @@ fn result<'a>(
     if let Some((fit, overview)) = fit.zip(overview) {
         let brief = FitBrief::new(fit, overview, AdviceName::Section);
         explanation.push(brief.headline);
-        explanation.extend(brief.lines.into_iter().map(|(_, text)| text));
+        explanation.extend(brief.lines.into_iter().map(|line| line.text));
         assumptions = brief.assumptions;
     }
     let problem = option.fit.as_ref().err().map(std::slice::from_ref);
@@ -146,6 +150,8 @@ fn purchase(purchase: &SmallestPurchase) -> OntoPurchase {
         hosts,
         host_memory_mib: model.map(|host| Number::mib(host.memory)),
         host_cores: model.map(|host| host.cores),
+        memory_assumes_enough_cpu: purchase.memory_assumes_enough_cpu(),
+        hosts_assume_enough_cpu: purchase.hosts_assume_enough_cpu(),
         needs_moves: purchase.needs_moves(),
         upgraded_hosts: purchase.upgraded_hosts().map(<[String]>::to_vec),
     }

@@ -59,6 +59,10 @@ fn checks(outline: &mut Outline, answers: &Answers, summary: &Summary) {
 }
 
 /// Adds the sections on failover capacity, headroom, placement and migration.
+#[allow(
+    clippy::disallowed_methods,
+    reason = "the details add the evidence and the labeled best case"
+)]
 fn sections(outline: &mut Outline, overview: Overview, brief: &Brief) {
     let analysis = overview.analysis();
     let (plan, Some(answers)) = (analysis.plan(), analysis.full_answers()) else {
@@ -71,8 +75,7 @@ fn sections(outline: &mut Outline, overview: Overview, brief: &Brief) {
     failover_capacity(outline, answers, &report::verdict(answers, &answers.levels));
 
     outline.heading("Headroom");
-    let (text, probe) =
-        (headroom_answer(analysis), report::probe(plan, &analysis.target_assessment().policy));
+    let (text, probe) = (headroom_answer(analysis), report::probe(plan, analysis.policy()));
     let sentences = [
         Some(text.text()),
         brief.larger_headroom.clone().filter(|_| overview.headroom().is_some()),

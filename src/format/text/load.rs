@@ -25,7 +25,7 @@ pub(super) fn host_load(outline: &mut Outline, analysis: &Analysis, answers: &An
     if outcome.stops() || outcome.verdict == Verdict::Undecided {
         return;
     }
-    let (plan, policy) = (analysis.plan(), &analysis.target_assessment().policy);
+    let (plan, policy) = (analysis.plan(), analysis.policy());
     let mut bars = hosts(plan, policy, answers, answers.assumed_placement(), Some(outcome)).bars;
     bars.retain(|bar| bar.state == BarState::Serving);
     if bars.is_empty() {

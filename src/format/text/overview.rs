@@ -31,7 +31,7 @@ pub(super) fn status(outline: &mut Outline, summary: &Summary, headline: &str) {
 /// Adds the overview.
 pub(super) fn add(outline: &mut Outline, overview: Overview) {
     let (answers, brief) = (overview.answers(), Brief::new(overview, AdviceName::Option));
-    status(outline, &answers.summary(), &brief.headline.text());
+    status(outline, &answers.uncounted_summary(), &brief.headline.text());
     let concerns = brief
         .concerns
         .iter()

@@ -51,7 +51,8 @@ pub(super) fn selected(
 
 /// Adds the comparison of the plan on every platform.
 pub(super) fn platforms(outline: &mut Outline, analysis: &Analysis) {
-    section(outline, "Other platforms", advice::describe(analysis, "platforms"));
+    let text = advice::platforms(analysis, outline.has_details());
+    section(outline, "Other platforms", text);
 }
 
 fn section(outline: &mut Outline, title: &str, text: Option<TextSection>) {

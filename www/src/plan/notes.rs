@@ -15,6 +15,7 @@ use super::search;
 use crate::browser::dom::pick_files;
 use crate::kit::{Card, Icon, empty_state, icon, sends};
 use crate::page::{Page, Target};
+use crate::report::warning::Warning;
 use crate::state::{Action, Edit, Field};
 
 const NO_EFFECT: &str = "No import note affects the status";
@@ -22,20 +23,20 @@ const NO_EFFECT: &str = "No import note affects the status";
 /// The Import notes tab.
 pub fn notes(page: Page<'_>) -> Html {
     let notes = &Vec::from_iter(page.model.plan().findings().cloned());
-    let warnings = page.model.import_warnings().map_or(&[][..], |warnings| &warnings[..]);
+    let stored = page.model.import_warnings().map_or(&[][..], |warnings| &warnings[..]);
+    let warnings = &Vec::from_iter(stored.iter().map(|text| Warning::decode(text)));
     let mut open_notes: Vec<(usize, &ImportNote)> = notes.iter().enumerate().collect();
     open_notes.retain(|(_, note)| note.result != NoteResult::Read);
     sort_by_key(&mut open_notes, |(_, note)| note.result != NoteResult::Failed);
-    let duplicates_note = |warning: &String| {
-        open_notes.iter().any(|(_, note)| advice_for_note(warning, note).is_some())
-    };
+    let duplicates_note =
+        |warning: &Warning| open_notes.iter().any(|(_, note)| warning.is_source_of(note));
     // An import records that HA is off in the policy, not in a note, so list that separately.
     let is_imported = page.model.plan().is_imported() || !warnings.is_empty();
     let is_ha_off = is_imported && page.model.plan().policy.ha_enabled == Some(false);
-    let is_about_ha = |warning: &String| is_ha_off && warning.starts_with(&format!("E{HA_IS_OFF}"));
+    let is_about_ha = |warning: &Warning| is_ha_off && warning.code == Some(HA_IS_OFF.into());
     let other_warnings =
         warnings.iter().filter(|warning| !duplicates_note(warning) && !is_about_ha(warning));
-    let other_warnings: Vec<&String> = other_warnings.collect();
+    let other_warnings: Vec<&Warning> = other_warnings.collect();
     let finding_count = open_notes.len() as u64 + u64::from(is_ha_off);
     let findings_card = if finding_count > 0 {
         let title = format!(
@@ -70,7 +71,7 @@ pub fn notes(page: Page<'_>) -> Html {
             if !other_warnings.is_empty() {
                 <Card title="Other notes from the import"
                     subtitle="Assumptions and warnings at the time of the import. They are stored in this browser only.">
-                    <ul class="note-list">{ for other_warnings.into_iter().map(|text| warning_item(text)) }</ul>
+                    <ul class="note-list">{ for other_warnings.into_iter().map(warning_item) }</ul>
                 </Card>
             }
         </>
@@ -91,13 +92,6 @@ fn completeness_sentence(notes: &[ImportNote]) -> String {
         other => format!("the {} settings", other.word().phrase),
     });
     format!("The import read {} completely.", list(subjects, 8))
-}
-
-/// Extracts the action from a warning of the form “code: cause action”. Returns `None` unless the
-/// warning has the same cause as `note`.
-fn advice_for_note<'a>(warning: &'a str, note: &ImportNote) -> Option<&'a str> {
-    let (_, action) = warning.split_once(note.finding()?)?;
-    Some(action.trim())
 }
 
 /// Returns `(advice, link text, link target)` for resolving any note about this check.
@@ -153,7 +147,7 @@ fn ha_off_item(page: Page<'_>) -> Html {
 
 /// Renders a note with its effect, advice and a button to resolve it. `index` is its position in
 /// the plan's findings.
-fn note(page: Page<'_>, index: usize, note: &ImportNote, warnings: &[String]) -> Html {
+fn note(page: Page<'_>, index: usize, note: &ImportNote, warnings: &[Warning]) -> Html {
     let check = note.check.word().label;
     let (tone, effect) = match note.result {
         NoteResult::Failed => (Status::Broken, format!("The {check} check fails")),
@@ -166,7 +160,8 @@ fn note(page: Page<'_>, index: usize, note: &ImportNote, warnings: &[String]) ->
         _ => "Part of the export could not be used.",
     });
     let (general_advice, link, target) = resolution(note.check);
-    let specific_advice = warnings.iter().find_map(|warning| advice_for_note(warning, note));
+    let specific_advice =
+        warnings.iter().find(|warning| warning.is_source_of(note)).map(|warning| warning.action);
     let advice = specific_advice.filter(|advice| !advice.is_empty()).unwrap_or(general_advice);
     html! {
         <li>
@@ -182,9 +177,9 @@ fn note(page: Page<'_>, index: usize, note: &ImportNote, warnings: &[String]) ->
     }
 }
 
-/// Renders a warning, with its problem code split off if it has one.
-fn warning_item(warning: &str) -> Html {
-    let code_and_text = warning.split_once(": ").filter(|(code, _)| !code.contains(' '));
-    let (code, text) = code_and_text.unwrap_or(("", warning));
-    html! { <li>{ Icon::Info.html() }<p>{ text.to_owned() }</p><small>{ code.to_owned() }</small></li> }
+/// Renders a warning, with its problem code if it has one.
+fn warning_item(warning: &Warning) -> Html {
+    let text = format!("{} {}", warning.cause, warning.action);
+    let code = warning.code.map(|code| format!("E{code}")).unwrap_or_default();
+    html! { <li>{ Icon::Info.html() }<p>{ text }</p><small>{ code }</small></li> }
 }

@@ -28,6 +28,7 @@ mod scenarios;
 pub mod second_plan;
 pub mod sizing;
 pub mod topic;
+pub mod warning;
 pub mod what_if;
 mod worst_failure;
 
@@ -160,7 +161,7 @@ impl Report {
     /// Like [`Report::new`], but the headline states the target instead of counting the tolerated failures.
     pub fn for_target(analysis: &Analysis, answers: Option<&Answers>) -> Report {
         Report {
-            problems: analysis.target_assessment().problems.iter().map(ProblemText::from).collect(),
+            problems: analysis.problems().iter().map(ProblemText::from).collect(),
             answers: analysis
                 .overview()
                 .zip(answers)
@@ -178,7 +179,7 @@ impl ReportAnswers {
     }
 
     fn new(overview: Overview, answers: &Answers) -> ReportAnswers {
-        let (plan, policy) = (overview.plan(), &overview.analysis().target_assessment().policy);
+        let (plan, policy) = (overview.plan(), overview.analysis().policy());
         let levels = &answers.levels;
         let cluster = &answers.cluster;
         let worst = answers.capacity_in(levels).1.and_then(|level| level.worst.as_ref());

@@ -48,7 +48,7 @@ impl Overview {
             (shown.status().recovers(), brief::placed_plan(overview).is_some());
         let model = headroom_text::report::FailureModel::from_cluster(&answers.cluster);
         let (label, failures) =
-            (answers.summary().label, shown.failures().count().filter(|_| recovers));
+            (answers.uncounted_summary().label, shown.failures().count().filter(|_| recovers));
         let brief = Brief::new(overview, AdviceName::Section);
         let headroom_line = if recovers {
             Some(headroom_answer(shown.analysis()).text())

@@ -85,7 +85,9 @@ impl Recommendation {
     fn new(analysis: &Analysis) -> Option<Recommendation> {
         let text = ProposalText::new(analysis, PlacementGoal::Fewest)?;
         let change = analysis.overview()?.placement().ok();
-        let after = change.map_or(analysis.target_answers()?, |change| change.answers()).summary();
+        let after = change
+            .map_or(analysis.overview()?.answers(), |change| change.answers())
+            .uncounted_summary();
         Some(Recommendation {
             title: text.title,
             explanation: text.explanation,
@@ -101,7 +103,7 @@ impl Recommendation {
 impl PlacementReport {
     /// Compares the current placement with the one that is proposed for `goal`.
     pub fn new(analysis: &Analysis, goal: PlacementGoal) -> Option<PlacementReport> {
-        let answers = analysis.target_answers()?;
+        let answers = analysis.overview()?.answers();
         let has_current = answers.basis != Basis::Planned;
         let fewest = analysis.overview()?.placement();
         let needs_no_move = matches!(fewest, Err(Unchanged::NotNeeded));

@@ -9,16 +9,13 @@ use headroom::settings::choices::Choice;
 use headroom::sizing::{Constraint, Design, Fit, Onto, Resource, Sizing, SizingOption};
 use headroom::units::count;
 use headroom_text::report::brief::AdviceName;
-use headroom_text::report::sizing::onto::{FitBrief, placement_table};
+use headroom_text::report::sizing::onto::{FitBrief, LineKind, placement_table};
 use headroom_text::report::sizing::{
     breakdown_table, demand, needs_table, parameters_table, reasons, title, verdict,
 };
 use serde::{Deserialize, Serialize};
 
 use crate::shared::Shared;
-
-/// The lines about given hosts that are always shown.
-const ACTION_LABELS: [&str; 5] = ["Next step", "Free fix", "Condition", "Set up", "Conversion"];
 
 /// Labels with their texts.
 pub type Labeled = Vec<(String, String)>;
@@ -50,6 +47,8 @@ pub struct SizingAnswer {
     pub tables: Vec<Block>,
     /// Why the real need may be higher.
     pub warnings: Vec<String>,
+    /// The same without the import notes, for a printed report.
+    pub report_warnings: Vec<String>,
     /// Notes on inputs that were assumed or ignored.
     pub assumptions: Vec<String>,
 }
@@ -119,6 +118,7 @@ impl SizingAnswer {
             settings: labeled(settings.collect()),
             tables: tables.map(Block::Table).into(),
             warnings: sizing.warnings.clone(),
+            report_warnings: sizing.report_warnings.clone(),
             assumptions: sizing.assumptions.iter().chain(&design.notes).cloned().collect(),
         }
     }
@@ -128,8 +128,11 @@ impl SizingAnswer {
         let analysis = Analysis::for_plan(fit.plan());
         let overview = analysis.overview()?;
         let brief = FitBrief::beside_table(fit, overview, AdviceName::Section);
-        let (lines, details) =
-            brief.lines.into_iter().partition(|(label, _)| ACTION_LABELS.contains(&label.as_str()));
+        let (mut lines, mut details) = (Vec::new(), Vec::new());
+        for line in brief.lines {
+            let list = if line.kind == LineKind::Step { &mut lines } else { &mut details };
+            list.push((line.label, line.text));
+        }
         let memory =
             overview.memory().percent().map(|percent| memory_used(percent, overview.target()));
         let mut figures =
@@ -149,6 +152,7 @@ impl SizingAnswer {
             settings: Vec::new(),
             tables: Vec::from_iter(placement_table(overview).map(Block::Table)),
             warnings: onto.warnings.clone(),
+            report_warnings: onto.report_warnings.clone(),
             assumptions: brief.assumptions,
         })
     }

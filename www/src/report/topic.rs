@@ -5,6 +5,7 @@ use headroom::report::blocks::{Block, TextSection};
 use headroom::report::pairs::{MAX_HOSTS, Matrix};
 
 /// Returns `None` if the topic is unknown or the plan has errors.
+#[allow(clippy::disallowed_methods, reason = "the levels are evidence, and give no count")]
 pub fn describe_web_topic(analysis: &Analysis, topic: &str) -> Option<TextSection> {
     if topic != "pairs" {
         return None;

@@ -112,6 +112,7 @@ impl WorstFailure {
     }
 
     /// Sets `outcome` and `notes`, and returns the loads to draw.
+    #[allow(clippy::disallowed_methods, reason = "it reads only the checks")]
     fn explain<'a>(
         &mut self,
         failures: &Failures<'a>,
@@ -230,6 +231,7 @@ impl WorstFailure {
 
 /// Explains why a failure is a problem even though its VMs fit. For the worst failure, any failed
 /// check counts as a cause.
+#[allow(clippy::disallowed_methods, reason = "it reads only the checks")]
 fn other_cause_note(
     failures: &Failures,
     outcome: &FailureOutcome,

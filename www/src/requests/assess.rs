@@ -26,7 +26,7 @@ impl WorkerRequest for Assess {
         let (size, is_streamed) = (size(plan), is_streamed(plan));
         let analysis =
             if size <= MAX_SIZE_TO_ANSWER { cache.analysis() } else { cache.provisional() };
-        let answers = analysis.target_answers();
+        let answers = analysis.overview().map(|overview| overview.answers());
         let report = if size <= MAX_SIZE_TO_ANSWER {
             Report::with_overview(analysis, answers)
         } else if size <= MAX_SIZE_TO_COUNT {
@@ -63,6 +63,7 @@ pub enum AnswerPart {
 impl WorkerRequest for StreamAnswers {
     type Response = Option<AnswerPart>;
 
+    #[allow(clippy::disallowed_methods, reason = "the levels are evidence, and give no count")]
     fn handle(
         self,
         cache: &mut WorkerCache,
@@ -74,7 +75,7 @@ impl WorkerRequest for StreamAnswers {
             let report = Report { is_streamed, ..Report::with_overview(analysis, answers) };
             Some(AnswerPart::Report(Box::new(report)))
         };
-        emit(report(analysis.target_answers()));
+        emit(report(analysis.overview().map(|overview| overview.answers())));
         emit(Some(AnswerPart::Tolerance(ToleranceText::new(analysis)?)));
         if variants::may_apply(analysis.plan()) {
             emit(report(analysis.answers_with_levels()));

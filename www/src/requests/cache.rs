@@ -2,7 +2,7 @@
 //! imported.
 
 use headroom::Analysis;
-use headroom::assess::Answers;
+use headroom::Overview;
 use headroom::model::{HostLabels, Plan, PlatformId};
 
 use super::decode;
@@ -60,8 +60,10 @@ impl WorkerCache {
 
     /// The provisional analysis if it has decided the placement and its failures, and otherwise the final one.
     pub fn decided(&mut self) -> &Analysis<'static> {
-        let is_open = |answers: &Answers| answers.is_provisional() || answers.is_over_budget();
-        if self.analysis.is_some() || self.provisional().target_answers().is_some_and(is_open) {
+        let is_open = |overview: Overview| {
+            overview.answers().is_provisional() || overview.answers().is_over_budget()
+        };
+        if self.analysis.is_some() || self.provisional().overview().is_some_and(is_open) {
             return self.analysis();
         }
         self.provisional()

@@ -126,7 +126,7 @@ impl WorkerRequest for CheckReadiness {
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let analysis = cache.analysis();
-        let (plan, answers) = (analysis.plan(), analysis.target_answers()?);
+        let (plan, answers) = (analysis.plan(), analysis.overview()?.answers());
         let mut findings = analysis.readiness().to_vec();
         findings.retain(|finding| finding.check.code != REPEATS_VERDICT);
         sort_by_key(&mut findings, |finding| (finding.level as u8, finding.check.severity));

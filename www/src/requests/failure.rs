@@ -21,7 +21,7 @@ impl WorkerRequest for DrawFailure {
         let analysis = if self.is_pooled { cache.analysis() } else { cache.decided() };
         Some(WorstFailure::new(
             analysis.plan(),
-            &analysis.target_answers()?.failures(),
+            &analysis.overview()?.answers().failures(),
             &self.failed,
         ))
     }
@@ -35,6 +35,6 @@ impl WorkerRequest for ListFailures {
     type Response = Option<FailureScenarios>;
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
-        Some(FailureScenarios::new(&cache.decided().target_answers()?.failures()))
+        Some(FailureScenarios::new(&cache.decided().overview()?.answers().failures()))
     }
 }

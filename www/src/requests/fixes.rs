@@ -77,7 +77,7 @@ impl WorkerRequest for AssessProposal {
                 verified_headroom(analysis.overview().and_then(|overview| overview.headroom()))
                     .number
             }),
-            report: Report::new(analysis, analysis.target_answers()),
+            report: Report::new(analysis, analysis.overview().map(|overview| overview.answers())),
         }
     }
 }

@@ -28,6 +28,7 @@ use super::open::OpenError;
 use super::{WorkerCache, WorkerRequest};
 use crate::report::fixes::Fixes;
 use crate::report::second_plan::Recovery;
+use crate::report::warning::Warning;
 use crate::report::{Report, ReportAnswers};
 use crate::shared::Shared;
 
@@ -60,7 +61,7 @@ impl Member {
 }
 
 fn messages(problems: &[Problem]) -> Vec<String> {
-    problems.iter().map(Problem::to_string).collect()
+    problems.iter().map(Warning::encode).collect()
 }
 
 /// The clusters imported from an inventory export.
@@ -244,7 +245,8 @@ impl WorkerRequest for DescribeCluster {
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let analysis = cache.analysis();
-        Report::with_overview(analysis, analysis.target_answers()).answers
+        Report::with_overview(analysis, analysis.overview().map(|overview| overview.answers()))
+            .answers
     }
 }
 

@@ -25,16 +25,14 @@ impl WorkerRequest for FindMoreHeadroom {
     /// `None` if the plan has errors.
     type Response = Option<MoreHeadroom>;
 
+    #[allow(clippy::disallowed_methods, reason = "the best case is labeled as such")]
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let analysis = cache.analysis();
         let answers = analysis.answers_with_best_case()?;
         let limit = answers.headroom.limit.as_ref();
         Some(MoreHeadroom {
             ways: ways_to_raise_headroom(analysis),
-            best_case: headroom(
-                answers,
-                probe(analysis.plan(), &analysis.target_assessment().policy),
-            ),
+            best_case: headroom(answers, probe(analysis.plan(), analysis.policy())),
             proof: limit.map_or_else(Vec::new, |limit| {
                 refutation_proof(&answers.cluster, limit, usize::MAX)
             }),

@@ -26,7 +26,9 @@ impl WorkerRequest for EstimateVm {
         let analysis = cache.analysis();
         calculate(
             &self.texts,
-            analysis.target_answers().map(|answers| (analysis.plan(), &answers.migration[..])),
+            analysis
+                .overview()
+                .map(|overview| (analysis.plan(), &overview.answers().migration[..])),
         )
     }
 }
@@ -41,7 +43,7 @@ impl WorkerRequest for AllVmTimes {
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let analysis = cache.analysis();
-        all_vms::describe(analysis.plan(), &analysis.target_answers()?.migration)
+        all_vms::describe(analysis.plan(), &analysis.overview()?.answers().migration)
     }
 }
 

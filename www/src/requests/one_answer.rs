@@ -6,13 +6,16 @@ use headroom::advice::fixes::Step;
 use headroom::cluster::HostIndex;
 use headroom::format::report::overview::OverviewReport;
 use headroom::format::report::{self, Options};
-use headroom::format::{export, text};
+use headroom::format::{document, export, text};
+use headroom::report::advice;
+use headroom::report::blocks::{Block, TextSection};
 use headroom::report::compare::compare;
 use headroom::report::fleet::FleetCluster;
 use headroom::what_if::{Change, what_if};
-use headroom::{Analysis, Effort, Plan, SummaryStatus};
+use headroom::{Analysis, Effort, Plan, PlatformId, SummaryStatus};
 use headroom_analysis::analysis::PlacementGoal;
 use headroom_text::report::fleet_line::FleetLine;
+use headroom_text::report::migration::rounded_time;
 use headroom_text::report::proposal::ProposalText;
 use headroom_text::report::tolerance::ToleranceText;
 use headroom_text::report::what_if::{conditions, headline};
@@ -24,6 +27,7 @@ use test_support::ordinary::{Shape, ordinary_plan};
 use super::assess::streamed;
 use super::placement::ComparePlacements;
 use super::run_sync;
+use super::topics::Topic;
 use super::what_if::{AddVms, NewVms, RemoveHosts};
 use crate::report::what_if::departure::DepartureKind;
 
@@ -319,6 +323,60 @@ impl Routes<'_> {
         }
     }
 
+    /// Each row of the other platforms has the overview of the plan that is saved for that platform.
+    fn what_other_platforms_give(&self, section: &TextSection) {
+        let Block::Table(table) = &section.blocks[0] else { panic!("no table") };
+        let others = PlatformId::all().filter(|id| *id != self.plan.platform);
+        let platforms = Vec::from_iter([self.plan.platform].into_iter().chain(others));
+        assert_eq!(table.rows.len(), platforms.len());
+        for (row, platform) in table.rows.iter().zip(platforms) {
+            let saved = document::encode(self.analysis.on_platform(platform).plan());
+            let plan = document::decode(&saved).expect("a plan");
+            let analysis = Analysis::for_plan(&plan);
+            let now = analysis.overview().expect("a valid plan").with_exact_count();
+            let last = now.second_plan().map_or(now, |second| second.overview());
+            let cells = row.texts();
+            let last_figure = |cell: &str| {
+                let figures = cell.split(" × ").next().unwrap_or_default().replace(',', "");
+                figures.rsplit(' ').next().and_then(|figure| figure.parse().ok()).unwrap_or(0)
+            };
+            assert!(cells[1].starts_with(&now.summary().label), "{cells:?}");
+            assert_eq!(
+                [last_figure(&cells[2]), last_figure(&cells[3])],
+                [last.failures().count(), last.headroom().map(|headroom| headroom.vms)]
+                    .map(Option::unwrap_or_default),
+                "{cells:?}"
+            );
+            let slowest = now.migration().slowest().map(|live| rounded_time(live.total()));
+            assert!(slowest.is_none_or(|time| cells[4].starts_with(&time)), "{cells:?}");
+        }
+    }
+
+    /// No topic of the web app or of `--details` states another status or count for the plan as it is.
+    fn what_each_topic_says(&self) {
+        const OF_CHANGED_PLANS: [&str; 6] = ["next", "moves", "start", "balance", "hosts", "off"];
+        let summary = self.overview().with_exact_count().summary();
+        let count = self.overview().with_exact_count().failures().count().unwrap_or(0);
+        for (key, _) in advice::topics(self.plan) {
+            let section = run_sync(Topic(key.to_owned()), self.plan);
+            assert_eq!(section, advice::describe(&self.analysis, key), "{key}");
+            let Some(section) = section else { continue };
+            if key == "platforms" {
+                self.what_other_platforms_give(&section);
+                continue;
+            }
+            let text = text::section_lines(section).join(" ");
+            for label in ["Safe", "Tight", "Unconfirmed", "Not safe"] {
+                for (start, _) in text.match_indices(&format!(" {label}: Any ")) {
+                    let claim = &text[start + 1..];
+                    let is_current =
+                        claim.starts_with(&format!("{}: Any {count} of", summary.label));
+                    assert!(is_current || OF_CHANGED_PLANS.contains(&key), "{key}: {claim}");
+                }
+            }
+        }
+    }
+
     fn what_happens_if_a_host_fails(&self) {
         let answers = self.analysis.answers().expect("a valid plan");
         let result =
@@ -358,6 +416,14 @@ fn every_route_gives_the_same_answer() {
         routes.what_happens_if_a_host_fails();
     };
     let mut failed = seeds(&FAILED_SEEDS, 30);
+    failed.retain(|seed| std::panic::catch_unwind(|| check_all(*seed)).is_err());
+    assert!(failed.is_empty(), "seeds {failed:?}");
+}
+
+#[test]
+fn every_topic_and_every_platform_has_the_answers_of_the_overview() {
+    let mut failed = seeds(&[], 12);
+    let check_all = |seed: u64| Routes::new(&varied_plan(seed)).what_each_topic_says();
     failed.retain(|seed| std::panic::catch_unwind(|| check_all(*seed)).is_err());
     assert!(failed.is_empty(), "seeds {failed:?}");
 }

@@ -8,6 +8,8 @@ use headroom::format::import::{Kind, Opened};
 use headroom::model::{Plan, PlatformId};
 use serde::{Deserialize, Serialize};
 
+use crate::report::warning::Warning;
+
 /// The reason why a file, text or link could not be opened.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OpenError {
@@ -67,7 +69,7 @@ impl OpenResult {
                 Kind::Document | Kind::Link => String::new(),
                 kind => kind.to_string(),
             },
-            warnings: problems.iter().map(Problem::to_string).collect(),
+            warnings: problems.iter().map(Warning::encode).collect(),
             outcome: Ok(opened.plan),
         }
     }

@@ -31,6 +31,10 @@ pub struct Explain(pub String);
 impl WorkerRequest for Explain {
     type Response = Vec<Explanation>;
 
+    #[allow(
+        clippy::disallowed_methods,
+        reason = "derivations show the levels and the labeled best case"
+    )]
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let analysis = cache.analysis();
         let assessment = if self.0 == "headroom" {

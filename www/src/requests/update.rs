@@ -15,6 +15,7 @@ use super::fleet::{Export, Member};
 use super::{WorkerCache, WorkerRequest};
 use crate::example;
 use crate::report::fixes::Fixes;
+use crate::report::warning::Warning;
 use crate::shared::Shared;
 
 /// Finds the plans that the clusters of an input update.
@@ -214,7 +215,7 @@ impl FindUpdates {
         let imported = self.input.members[member].warnings.iter().chain(&self.input.warnings);
         let mut warnings: Vec<_> =
             imported.filter(|text| !result.resolves(text)).cloned().collect();
-        warnings.extend(result.warnings().iter().map(ToString::to_string));
+        warnings.extend(result.warnings().iter().map(Warning::encode));
         warnings
     }
 }
@@ -277,7 +278,7 @@ impl WorkerRequest for AssessUpdate {
 }
 
 fn summary(analysis: &Analysis) -> Result<Summary, String> {
-    let worst = analysis.target_assessment().problems.iter().max_by_key(|problem| problem.severity);
+    let worst = analysis.problems().iter().max_by_key(|problem| problem.severity);
     let summary = analysis.overview().map(|overview| overview.summary());
     summary.ok_or_else(|| worst.map(|problem| problem.cause.clone()).unwrap_or_default())
 }

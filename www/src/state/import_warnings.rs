@@ -8,7 +8,7 @@ use std::rc::Rc;
 use headroom::base::words::counted;
 use headroom::model::Plan;
 
-/// The warnings of one import, each as “code: cause action”.
+/// The warnings of one import, each in the stored form of a [`crate::report::warning::Warning`].
 pub type ImportWarnings = Rc<Vec<String>>;
 
 /// The maximum number of plans whose warnings are stored.

@@ -42,7 +42,11 @@ impl Inputs {
         }
         let mut target =
             (onto != Path::new(SAME)).then(|| target(onto, all.as_ref())).transpose()?;
-        let overrides = Overrides { set: arguments.set.clone(), ..overrides };
+        let overrides = Overrides {
+            set: arguments.set.clone(),
+            memory_basis: arguments.memory.basis(),
+            ..overrides
+        };
         overrides.apply(sources.iter_mut().chain(&mut target).collect())?;
         Ok(Inputs { sources, target })
     }

@@ -122,7 +122,7 @@ fn concerns(problem: &Problem, source: &Plan, fit: &Fit) -> bool {
 
 /// The warnings that `assess` gives for a result, with the options of this command.
 fn plan_warnings(analysis: &Analysis) -> Vec<Message> {
-    let mut others = analysis.target_assessment().problems.clone();
+    let mut others = analysis.problems().to_vec();
     let about_drives = Vec::from_iter(
         others.extract_if(.., |problem| problem.code.0 == code::ASSUMED_CEPH_MEMORY),
     );

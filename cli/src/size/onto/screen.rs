@@ -88,6 +88,6 @@ fn add_answers(outline: &mut Outline, brief: &FitBrief, is_compact: bool) {
     if !is_compact {
         outline.blank();
     }
-    let rows = brief.lines.iter().map(|(label, text)| vec![Cell::from(label), Cell::from(text)]);
+    let rows = brief.lines.iter().map(|line| vec![Cell::from(&line.label), Cell::from(&line.text)]);
     outline.columns(0, &[], &Vec::from_iter(rows));
 }

@@ -13,7 +13,7 @@ use crate::assess::{Answers, Assessment, decide, decide_for_failures};
 use crate::base::problem::Problem;
 use crate::base::sorting::sort_by_key;
 use crate::packing::budget;
-use crate::settings::Effort;
+use crate::settings::{EffectivePolicy, Effort};
 use crate::survival::Level;
 
 /// Where the assessment comes from.
@@ -89,6 +89,18 @@ impl<'a> Analysis<'a> {
     #[doc(hidden)]
     pub fn target_assessment(&self) -> &Assessment {
         self.fixed_assessment().unwrap_or_else(|| self.decided())
+    }
+
+    /// The problems of the import and of the plan, errors first.
+    #[doc(hidden)]
+    pub fn problems(&self) -> &[Problem] {
+        &self.target_assessment().problems
+    }
+
+    /// The plan's policy with its defaults.
+    #[doc(hidden)]
+    pub fn policy(&self) -> &EffectivePolicy {
+        &self.target_assessment().policy
     }
 
     /// The answers of [`Analysis::target_assessment`].

@@ -292,7 +292,6 @@ impl<'a> Analysis<'a> {
     }
 
     /// Alternatives to the current placement, with the failures that each survives.
-    #[allow(clippy::disallowed_methods, reason = "it continues from that result")]
     pub fn placement_choices(&self) -> Option<&PlacementChoices> {
         let (answers, moves) = (self.answers_with_best_case()?, self.moves()?);
         let compute = || PlacementChoices::new(answers, moves, self.effort);
@@ -314,7 +313,6 @@ impl<'a> Analysis<'a> {
 
     /// A free change that raises [`Analysis::headroom`], if one is found.
     #[doc(hidden)]
-    #[allow(clippy::disallowed_methods, reason = "it continues from that result")]
     pub fn headroom_gain(&self) -> Option<&HeadroomGain> {
         let baseline =
             Baseline::new(&self.plan, self.target_answers()?, Effort::thorough(&self.plan));
@@ -325,7 +323,6 @@ impl<'a> Analysis<'a> {
 
     /// The hosts on which more VMs than [`Analysis::headroom`] can be added, if any are found.
     #[doc(hidden)]
-    #[allow(clippy::disallowed_methods, reason = "it continues from that result")]
     pub fn chosen_hosts(&self) -> Option<&ChosenHosts> {
         let (answers, vms) = (self.target_answers()?, self.headroom()?.vms);
         self.results

@@ -1,7 +1,5 @@
 //! The proposed placement as a checked change. Text, scripts, the CSV and the web app all show it.
 
-#![allow(clippy::disallowed_methods, reason = "the overview is built on these results")]
-
 use super::Analysis;
 use crate::advice::change::placed;
 use crate::advice::fixes::no_fix::not_applied;

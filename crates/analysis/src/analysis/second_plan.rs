@@ -2,8 +2,6 @@
 //!
 //! Invariant: those answers are an ordinary [`Analysis`] of the changed plan. They never change the status.
 
-#![allow(clippy::disallowed_methods, reason = "the overview is built on these results")]
-
 use super::Analysis;
 use crate::advice::fixes::{self, Action, Condition, Fix, Recovery};
 use crate::assess::checks::{Summary, SummaryStatus};

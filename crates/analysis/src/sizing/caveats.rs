@@ -10,6 +10,8 @@ use crate::model::{
 use crate::settings::fields::Field;
 use crate::settings::{EffectivePolicy, HasSettings};
 
+const INCOMPLETE_INVENTORY: &str = "The inventory is incomplete, so you may need more hosts.";
+
 /// Whether a note reports VMs, rules or CPU load that are missing from an inventory.
 pub(super) fn is_gap(note: &ImportNote) -> bool {
     match note.check {
@@ -44,19 +46,36 @@ pub(super) fn has_locations(hosts: &[HostGroup], unit: FailureUnit) -> bool {
         || !hosts.is_empty() && hosts.iter().all(|host| host.fails_with(unit).is_some())
 }
 
-/// The reasons why the real need may exceed the result. `kept_unit` is what the result's target counts.
-pub(super) fn warnings(
-    sources: &[Plan],
-    gaps: &[ImportNote],
-    kept_unit: FailureUnit,
-) -> Vec<String> {
+/// The reasons why the real need may exceed the result.
+pub(super) struct Warnings {
+    /// The texts of the import notes about gaps. `None` if the inventory is complete.
+    gaps: Option<Vec<String>>,
+    pub others: Vec<String>,
+}
+
+impl Warnings {
+    /// All warnings.
+    pub fn texts(&self) -> Vec<String> {
+        const RESOLVE: &str = "A saved plan stays unconfirmed until you resolve its import notes.";
+        let incomplete = self.gaps.iter().map(|notes| {
+            let notes = notes.iter().map(String::as_str);
+            Vec::from_iter([INCOMPLETE_INVENTORY].into_iter().chain(notes).chain([RESOLVE]))
+                .join(" ")
+        });
+        incomplete.chain(self.others.iter().cloned()).collect()
+    }
+
+    /// The same without the import notes, for readers who have not seen the import.
+    pub fn without_notes(&self) -> Vec<String> {
+        let incomplete = self.gaps.iter().map(|_| INCOMPLETE_INVENTORY.to_owned());
+        incomplete.chain(self.others.iter().cloned()).collect()
+    }
+}
+
+/// The warnings about these sources. `kept_unit` is what the result's target counts.
+pub(super) fn warnings(sources: &[Plan], gaps: &[ImportNote], kept_unit: FailureUnit) -> Warnings {
     const MAX_NOTES: usize = 3;
-    let incomplete = (!gaps.is_empty()).then(|| {
-        let mut sentences = vec![INCOMPLETE_INVENTORY];
-        sentences.extend(gaps.iter().filter_map(|note| note.text.as_deref()).take(MAX_NOTES));
-        sentences.push("A saved plan stays unconfirmed until you resolve its import notes.");
-        sentences.join(" ")
-    });
+    let notes = gaps.iter().filter_map(|note| note.text.clone()).take(MAX_NOTES);
     let unit = sources.iter().filter_map(|source| source.policy.failure_unit).max();
     let domains = unit.filter(|unit| *unit > kept_unit).map(|unit| {
         let noun = if unit == FailureUnit::Site { "site" } else { "fault domain" };
@@ -68,7 +87,10 @@ pub(super) fn warnings(
     });
     let gpus = running_vms(sources, |vm| vm.gpu_parts > 0)
         .map(|vms| format!("GPUs are not sized, but are needed by {vms}."));
-    [incomplete, domains, gpus].into_iter().flatten().collect()
+    Warnings {
+        gaps: (!gaps.is_empty()).then(|| notes.collect()),
+        others: domains.into_iter().chain(gpus).collect(),
+    }
 }
 
 /// What a sizing of new hosts changes or ignores.
@@ -164,6 +186,3 @@ fn is_imported_vsan(plan: &Plan) -> bool {
     plan.is_imported()
         && matches!(plan.storage_kind(), StorageKind::VsanOriginal | StorageKind::VsanExpress)
 }
-
-/// The first sentence of the warning about gaps in the inventory. The import notes follow it.
-pub const INCOMPLETE_INVENTORY: &str = "The inventory is incomplete, so you may need more hosts.";

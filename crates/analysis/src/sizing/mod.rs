@@ -49,7 +49,6 @@ use crate::model::{Plan, PlatformId, PlatformVersion};
 use crate::packing::budget;
 use crate::settings::{EffectivePolicy, Effort};
 use crate::units::{DiskSpace, Memory};
-pub use caveats::INCOMPLETE_INVENTORY;
 use errors::invalid;
 pub use exclude::hidden_exclusions;
 use request::check_request;
@@ -73,6 +72,9 @@ pub struct Sizing {
     pub options: Vec<SizingOption>,
     /// Why the real need may be higher, such as an incomplete inventory. Show them above the result.
     pub warnings: Vec<String>,
+    /// The same without the import notes, for a printed report.
+    #[doc(hidden)]
+    pub report_warnings: Vec<String>,
     /// Sentences that describe the assumptions and the ignored inputs.
     pub assumptions: Vec<String>,
 }
@@ -173,7 +175,8 @@ pub fn size_with_progress(
         tolerate: policy.tolerate.value,
         options,
         storage: totals::counted_space(&workload.plan, &workload.plan.vms),
-        warnings: workload.warnings,
+        warnings: workload.warnings.texts(),
+        report_warnings: workload.warnings.without_notes(),
         assumptions: workload.assumptions.into_iter().chain(prices).collect(),
     })
 }

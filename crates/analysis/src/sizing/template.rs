@@ -142,11 +142,10 @@ impl Template {
         setting: Setting<T>,
         is_requested: bool,
     ) {
-        // An unverified default is labeled, unless its source already calls it an assumption.
         // `Pinned` means that the value was specified.
         let source = match setting.origin {
-            Origin::Default { source, verified: false } if !source.contains("assum") => {
-                format!("Not verified: {source}")
+            Origin::Default { source, verified: false } => {
+                format!("{} (not verified)", capitalized(source))
             }
             Origin::Default { source, .. } => capitalized(source),
             Origin::Pinned if is_requested => REQUESTED.to_owned(),

@@ -41,7 +41,7 @@ pub(super) struct Workload {
     pub gaps: Vec<ImportNote>,
     /// The names of the anti-affinity rules that have one VM on each present host.
     pub per_host_rules: Vec<String>,
-    pub warnings: Vec<String>,
+    pub warnings: caveats::Warnings,
     pub assumptions: Vec<String>,
 }
 
@@ -86,7 +86,7 @@ pub(super) fn extract_onto(
     let lacks_disk = |vm: &VmGroup| vm.disk.or(vm.disk_used).is_none();
     if counted_space(&plan, &plan.vms).is_some() {
         let without_disk_size = named_vms(plan.vms.iter().filter(|vm| lacks_disk(vm)));
-        warnings.extend(without_disk_size.map(|vms| {
+        warnings.others.extend(without_disk_size.map(|vms| {
             format!("The storage may be too small, because no disk size is known for {vms}.")
         }));
     }

@@ -157,9 +157,7 @@ fn results_table(sides: &[Side; 2], moves: &[Option<MovesText>; 2]) -> Table {
         (VERDICT, |side| Value::Text(verdict_cell(side.overview()))),
         ("Name", |side| Value::Text(side.plan.name.clone().into())),
         ("Platform", |side| Value::Text(side.plan.platform_facts().name.into())),
-        ("Failures to tolerate", |side| {
-            Value::Count(side.analysis.target_assessment().policy.tolerate.value.into())
-        }),
+        ("Failures to tolerate", |side| Value::Count(side.analysis.policy().tolerate.value.into())),
         ("Failures tolerated", |side| {
             match side.overview().and_then(|overview| overview.failures().count()) {
                 Some(tolerated) => Value::Count(tolerated.into()),
@@ -168,7 +166,7 @@ fn results_table(sides: &[Side; 2], moves: &[Option<MovesText>; 2]) -> Table {
         }),
         ("Headroom", |side| {
             let sentence =
-                side.analysis.target_answers().map(|_| headroom_answer(side.analysis).sentence);
+                side.analysis.overview().map(|_| headroom_answer(side.analysis).sentence);
             Value::Text(sentence.unwrap_or("–".to_owned()).into())
         }),
         ("Fix", |side| Value::Text(side.fix().unwrap_or("–".to_owned()).into())),
@@ -180,7 +178,7 @@ fn results_table(sides: &[Side; 2], moves: &[Option<MovesText>; 2]) -> Table {
         ("Cores", |side| Value::Count(sum_over_hosts(side.plan, |host| host.cores.into()))),
         ("VMs", |side| Value::Count(side.plan.vm_count())),
         ("VM memory", |side| {
-            let policy = &side.analysis.target_assessment().policy;
+            let policy = side.analysis.policy();
             let vms = side.plan.vms.iter();
             Value::Memory(weighted_memory_sum(vms.map(|vm| (running_memory(policy, vm), vm.count))))
         }),

@@ -66,6 +66,7 @@ fn explain_downtimes(plan: &Plan, assessment: &Assessment, group: usize) -> Vec<
 }
 
 /// Derives the number of failures that the cluster tolerates.
+#[allow(clippy::disallowed_methods, reason = "its title says that only three checks count")]
 pub fn failover_capacity(
     answers: &Answers,
     levels: &[Level],

@@ -4,6 +4,7 @@
 //! table's values and the sizes of the VMs and hosts, so that a later export can be compared
 //! without the plans.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
@@ -117,13 +118,13 @@ impl FleetCluster {
 
     /// The row of an analysis.
     #[doc(hidden)]
+    #[allow(clippy::disallowed_methods, reason = "a released field has the best case")]
     pub fn new(name: &str, analysis: &Analysis) -> FleetCluster {
         let (plan, overview) =
             (analysis.plan(), analysis.overview().map(Overview::with_exact_count));
         let mut row = FleetCluster::from_overview(name, analysis, overview);
         if let Some(overview) = overview {
-            let (answers, size) =
-                (overview.answers(), probe(plan, &analysis.target_assessment().policy));
+            let (answers, size) = (overview.answers(), probe(plan, analysis.policy()));
             row.highest_requirement_met =
                 overview.tolerance().highest_requirement_met(plan, answers);
             row.headroom =
@@ -138,7 +139,7 @@ impl FleetCluster {
         analysis: &Analysis,
         overview: Option<Overview>,
     ) -> FleetCluster {
-        let (plan, assessment) = (analysis.plan(), analysis.target_assessment());
+        let plan = analysis.plan();
         let hosts = plan.hosts.iter().filter(|host| is_in_service(host));
         let vms = plan.vms.iter();
         let mut row = FleetCluster {
@@ -147,7 +148,7 @@ impl FleetCluster {
                 .collect(),
             vms: vms
                 .map(|vm| {
-                    let memory = running_memory(&assessment.policy, vm);
+                    let memory = running_memory(analysis.policy(), vm);
                     (vm.name.clone(), memory.times(vm.count.into()))
                 })
                 .collect(),
@@ -158,7 +159,7 @@ impl FleetCluster {
                 .collect(),
             host_count: plan.host_count(),
             vm_count: plan.vm_count(),
-            ..FleetCluster::unanswered(name, unassessed_reason(assessment))
+            ..FleetCluster::unanswered(name, unassessed_reason(analysis))
         };
         let Some(overview) = overview else {
             return row;
@@ -283,16 +284,19 @@ impl FleetCluster {
         2 * shared.count() > self.hosts.len()
     }
 
-    /// The sort key that puts the highest risk first.
-    pub(super) fn risk_key(&self) -> (u8, Option<u32>, String) {
-        let rank = match self.status {
-            _ if self.summary_status() == Some(SummaryStatus::NotApplicable) => 4,
-            Status::Broken => 0,
-            Status::Unknown => 1,
-            Status::Tight => 2,
-            Status::Ok => 3,
+    /// The sort key that puts the highest risk first: the worst status, then the fewest tolerated
+    /// failures, then the fullest memory.
+    #[doc(hidden)]
+    pub fn risk_key(&self) -> impl Ord + use<> {
+        let rank: u8 = match self.summary_status() {
+            Some(SummaryStatus::NotSafe) => 0,
+            Some(SummaryStatus::Unconfirmed) => 1,
+            None => 2,
+            Some(SummaryStatus::Tight) => 3,
+            Some(SummaryStatus::Safe) => 4,
+            Some(SummaryStatus::NotApplicable) => 5,
         };
-        (rank, self.survives, self.name.clone())
+        (rank, self.survives, Reverse(self.memory_percent), self.name.clone())
     }
 }
 
@@ -327,8 +331,8 @@ pub const COLUMN_HEADERS: [&str; CSV_HEADERS.len()] = [
 pub const BRIEF_HEADERS: [&str; 6] =
     ["Cluster", "Status", "Can fail", "More VMs", "Full", "Fix or finding"];
 
-fn unassessed_reason(assessment: &Assessment) -> String {
-    let mut problems = assessment.problems.iter();
+fn unassessed_reason(analysis: &Analysis) -> String {
+    let mut problems = analysis.problems().iter();
     let error =
         problems.find(|problem| problem.severity == Severity::Error || problem.code == NO_HOST);
     error.map_or(String::new(), |problem| problem.cause.clone())
@@ -568,7 +572,7 @@ fn inventory_changes(old: &FleetCluster, new: &FleetCluster) -> Vec<String> {
             Some(_) => {}
         }
     }
-    sort_by_key(&mut reductions, |(memory, text)| (std::cmp::Reverse(*memory), text.clone()));
+    sort_by_key(&mut reductions, |(memory, text)| (Reverse(*memory), text.clone()));
     let omitted = reductions.len().saturating_sub(MAX_LISTED);
     let mut phrases: Vec<String> =
         reductions.into_iter().take(MAX_LISTED).map(|(_, text)| text).collect();

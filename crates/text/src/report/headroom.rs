@@ -325,6 +325,6 @@ pub fn best_case_sentence(
     verified: Option<&VerifiedHeadroom>,
 ) -> Option<String> {
     let differs = verified.is_none_or(|verified| verified.vms < answers.headroom.at_least)
-        && answers.summary().status != SummaryStatus::NotApplicable;
+        && answers.uncounted_summary().status != SummaryStatus::NotApplicable;
     differs.then(|| format!("Best case, by capacity alone: {}", headroom(answers, probe).sentence))
 }

@@ -14,6 +14,7 @@ use crate::settings::EffectivePolicy;
 use crate::units::count;
 
 /// Describes the headroom and its limit.
+#[allow(clippy::disallowed_methods, reason = "a cluster that is not rated has only a best case")]
 pub fn headroom_answer(analysis: &Analysis) -> HeadroomText {
     let status = analysis.overview().map(Overview::status);
     if status == Some(SummaryStatus::NotApplicable)

@@ -373,6 +373,7 @@ pub fn drawing(answers: &Answers, levels: &[Level]) -> Drawing {
 }
 
 /// The summary for capacity, quorum and storage, ignoring the other checks.
+#[allow(clippy::disallowed_methods, reason = "it describes the levels of capacity")]
 pub fn takeaway(answers: &Answers, levels: &[Level]) -> String {
     let failure_model = FailureModel::from_cluster(&answers.cluster);
     let tolerated = answers.tolerated_in(levels);

@@ -127,7 +127,7 @@ pub fn fullest_drain(plan: &Plan, answers: &Answers, effort: Effort) -> String {
 
 pub(super) fn describe_fullest_drain(analysis: &Analysis) -> String {
     let (Some(Answers { cluster, .. }), Some(FullestDrain { host, drain, ranges, .. })) =
-        (analysis.target_answers(), analysis.fullest_drain())
+        (analysis.overview().map(|overview| overview.answers()), analysis.fullest_drain())
     else {
         return "No host runs a VM.".to_owned();
     };

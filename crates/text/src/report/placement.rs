@@ -106,7 +106,7 @@ pub fn placement(answers: &Answers) -> PlacementText {
 
 /// The status of the proposed placement. Checks that no placement can change apply to it as they do to the verdict.
 fn status(answers: &Answers, planned: &Placement, reduces_spread: bool) -> Status {
-    let summary = answers.summary();
+    let summary = answers.uncounted_summary();
     if *planned == answers.placement && summary.status != SummaryStatus::NotApplicable {
         return summary.status.tone();
     }
@@ -153,6 +153,7 @@ fn spares_sentence(by_theorem: bool, names: &[String]) -> String {
 }
 
 /// Whether the current placement is incomplete, violates a rule or misses the target.
+#[allow(clippy::disallowed_methods, reason = "it shows no count")]
 fn needs_moves(answers: &Answers) -> bool {
     let is_legal = answers.placement_state().is_legal() && answers.cluster.apart.is_empty();
     let survives = answers.tolerated() >= Some(answers.cluster.failures);

@@ -81,7 +81,7 @@ impl ProposalText {
     }
 
     fn unchanged(answers: &Answers, cause: &Unchanged) -> ProposalText {
-        let summary = answers.summary();
+        let summary = answers.uncounted_summary();
         let status = format!("The status stays {}.", summary.label);
         let is_refuted = matches!(answers.planned, Answer::Impossible(_));
         let (title, explanation) = match cause {
@@ -184,9 +184,8 @@ pub fn empty_hosts_note(before: &Answers, after: &Answers) -> Option<String> {
 pub fn moves_with_status(analysis: &Analysis) -> Option<MovesText> {
     let headline = ProposalText::new(analysis, PlacementGoal::Fewest)?.text();
     let change = analysis.overview()?.placement().ok();
-    let status = change
-        .map_or(analysis.target_answers()?.summary().status, |change| change.after().status)
-        .tone();
+    let status =
+        change.map_or(analysis.overview()?.status(), |change| change.after().status).tone();
     let Some(route) = change.and_then(|change| change.route()) else {
         let notes = change.map(|_| UNKNOWN_HOSTS.to_owned()).into_iter().collect();
         return Some(MovesText {

@@ -102,11 +102,12 @@ pub fn headline(answers: &Answers, compared: &[RuleComparison]) -> String {
 }
 
 /// Warns about a risk other than capacity, which the rules do not check.
+#[allow(clippy::disallowed_methods, reason = "vendors' rules are compared by capacity alone")]
 fn uncovered_risk(answers: &Answers) -> Option<&'static str> {
     match answers.ground.after(answers.cluster.failures).cause() {
         Some(Cause::Votes) => Some("The rules check only capacity, but quorum is at risk here."),
         Some(Cause::Data) => Some("The rules check only capacity, but storage is at risk here."),
-        None => (answers.failures_tolerated(&answers.levels, &answers.summary())
+        None => (answers.failures_tolerated(&answers.levels, &answers.uncounted_summary())
             < answers.tolerated())
         .then_some("That covers capacity, quorum and storage, but another check fails."),
     }

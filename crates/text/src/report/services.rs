@@ -27,7 +27,7 @@ pub fn services(plan: &Plan, answers: &Answers) -> Option<Table> {
 }
 
 pub(super) fn describe_services(analysis: &Analysis) -> Option<Table> {
-    let (plan, answers) = (analysis.plan(), analysis.target_answers()?);
+    let (plan, answers) = (analysis.plan(), analysis.overview()?.answers());
     let has_price = |service: &Service| service.outage_hour.is_some();
     let is_priced = plan.services.iter().any(has_price);
     let total_host_cost = is_priced.then(|| cluster_cost(plan, answers)).flatten();

@@ -47,6 +47,10 @@ pub fn summary(plan: &Plan, assessment: &Assessment, effort: Effort) -> Vec<Sect
 }
 
 /// Like [`summary`], for an existing analysis.
+#[allow(
+    clippy::disallowed_methods,
+    reason = "the report adds the evidence and the labeled best case"
+)]
 pub fn sections(analysis: &Analysis) -> Vec<Section> {
     let (plan, assessment, effort) = (analysis.plan(), analysis.full_assessment(), TABLE_EFFORT);
     let mut sections = Vec::new();
@@ -145,7 +149,7 @@ fn failure_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
 
 fn headroom_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
     let (plan, text) = (analysis.plan(), headroom_answer(analysis));
-    let probe_size = probe(plan, &analysis.target_assessment().policy);
+    let probe_size = probe(plan, analysis.policy());
     let verified = analysis.overview().and_then(Overview::headroom);
     let sentences = [
         Some(text.text()),

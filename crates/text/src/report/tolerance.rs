@@ -25,7 +25,8 @@ pub struct ToleranceText {
 impl ToleranceText {
     /// The exact count, with the status for each number. `None` if the plan has errors.
     pub fn new(analysis: &Analysis) -> Option<ToleranceText> {
-        let (answers, tolerance) = (analysis.target_answers()?, analysis.overview()?.tolerance());
+        let (answers, tolerance) =
+            (analysis.overview()?.answers(), analysis.overview()?.tolerance());
         let (model, count) =
             (FailureModel::from_cluster(&answers.cluster), tolerance.count().unwrap_or(0));
         let is_unconfirmed =

@@ -44,6 +44,7 @@ pub struct VerdictText {
 
 /// Describes the verdict on the tested placement. `levels` has the results computed so far, one for
 /// each number of failures.
+#[allow(clippy::disallowed_methods, reason = "the released headline states the target")]
 pub fn verdict(answers: &Answers, levels: &[Level]) -> VerdictText {
     let summary = answers.summary_in(levels);
     let (capacity, level) = answers.capacity_in(levels);

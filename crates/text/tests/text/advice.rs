@@ -168,7 +168,7 @@ fn platform_comparison_applies_each_platforms_defaults() {
     assert!(table.rows[0].details.is_none());
     let row = |name: &str| table.rows.iter().find(|row| row.texts()[0] == name).unwrap();
     let (current, hyper_v_2008) = (&table.rows[0], row(PlatformId::HyperV2008.facts().name));
-    assert_ne!(current.texts()[2], hyper_v_2008.texts()[2], "the verdict");
+    assert_ne!(current.texts()[1..4], hyper_v_2008.texts()[1..4], "the answers");
     assert!(hyper_v_2008.texts()[4].starts_with("none (quick migration "), "{hyper_v_2008:?}");
     // The details list the facts that differ, and flag unverified ones.
     let details = format!("{:?}", hyper_v_2008.details);
@@ -194,7 +194,7 @@ fn reports_service_features_lost_on_another_platform() {
     let mut rows = table.rows.iter();
     let proxmox = rows.find(|row| row.texts()[0] == "Proxmox VE").unwrap();
     assert_eq!(
-        (proxmox.texts()[1].as_str(), proxmox.texts()[6].as_str()),
+        (proxmox.texts()[1].as_str(), proxmox.texts()[5].as_str()),
         ("Safe, but loses features", "6 processors")
     );
     let details = format!("{:?}", proxmox.details);
@@ -220,7 +220,7 @@ fn platform_whose_limits_are_exceeded_is_not_safe() {
         let row = rows.find(|row| row.texts()[0] == platform.facts().name);
         let row = row.unwrap();
         let loses_affinity = format!("{:?}", row.details).contains("has no affinity rules");
-        (row.texts()[1].clone(), row.texts()[2].clone(), loses_affinity)
+        (row.texts()[1].clone(), row.texts()[6].clone(), loses_affinity)
     };
     let (status, verdict, loses_affinity) = result_on(PlatformId::HyperV2008R2);
     assert_eq!((status.as_str(), loses_affinity), ("Not safe", true));

@@ -26,12 +26,12 @@ pub(in crate::format::export) fn unsupported_reason(plan: &Plan) -> Option<&'sta
 
 /// The script, or `None` if the platform's tool cannot express preferences.
 pub(in crate::format::export) fn script(analysis: &Analysis) -> Option<String> {
-    let (plan, answers) = (analysis.plan(), analysis.target_answers()?);
+    let (plan, answers) = (analysis.plan(), analysis.overview()?.answers());
     let (mut preferences, schedulers) = analysis.preferences_with_schedulers()?;
     let outcome = match analysis.check_preferences(&preferences)?.advise() {
         Ok(change) => status_lines(change.before(), change.after()).to_vec(),
         Err(reason) => {
-            let summary = answers.summary();
+            let summary = answers.uncounted_summary();
             let mut lines = status_lines(&summary, &summary).to_vec();
             if preferences.vm_count() > 0 {
                 lines.push(format!(

@@ -120,8 +120,8 @@ fn build_procedure(current: &Plan, result: &WhatIf, fix: Option<&Action>) -> Pro
         preferences,
         plan: Shared::new(plan.clone()),
         change: ChangeSummary::between(current, plan),
-        before: result.before.summary(),
-        after: answers.summary(),
+        before: result.before.uncounted_summary(),
+        after: answers.uncounted_summary(),
         chart: memory_chart(answers, new_vms, Arrival::Added),
     }
 }

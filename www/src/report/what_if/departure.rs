@@ -130,7 +130,7 @@ fn reads_alike(a: &Summary, b: &Summary) -> bool {
 fn low_priority_vms(result: &WhatIf, event: DepartureKind) -> Vec<ChangeLine> {
     let cluster = &result.after.cluster;
     if event != DepartureKind::Fail
-        || result.after.summary().state(CheckKind::Capacity).is_acceptable()
+        || result.after.uncounted_summary().state(CheckKind::Capacity).is_acceptable()
     {
         return Vec::new();
     }

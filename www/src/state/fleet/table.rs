@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 
 use headroom::SummaryStatus;
 use headroom::base::sorting::sort_by;
+use headroom::report::fleet::FleetCluster;
 
 use super::{ClusterEntry, FleetState};
 
@@ -60,18 +61,9 @@ fn utilization(entry: &ClusterEntry) -> Reverse<Option<u64>> {
     Reverse(entry.rating.as_ref().and_then(|rating| rating.utilization))
 }
 
-/// The sort key that puts the highest risk first.
-pub fn risk_key(entry: &ClusterEntry) -> (u8, Reverse<Option<u64>>) {
-    let rank = match entry.status() {
-        Some(SummaryStatus::NotSafe) => 0,
-        Some(SummaryStatus::Unconfirmed) => 1,
-        None if entry.rating.is_some() => 2,
-        Some(SummaryStatus::Tight) => 3,
-        Some(SummaryStatus::Safe) => 4,
-        Some(SummaryStatus::NotApplicable) => 5,
-        None => 6,
-    };
-    (rank, utilization(entry))
+/// The order of the CLI's table. Clusters that are still being assessed come last.
+pub fn risk_key(entry: &ClusterEntry) -> impl Ord + use<> {
+    (entry.row().is_none(), entry.row().map(FleetCluster::risk_key))
 }
 
 impl FleetState {

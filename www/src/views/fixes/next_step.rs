@@ -68,6 +68,9 @@ pub fn BestFix(props: &BestFixProps) -> Html {
 /// Renders the best fix, its alternatives and the remaining concerns.
 pub fn best(status: SummaryStatus, fixes: &Fixes) -> Html {
     let is_needed = status <= SummaryStatus::Unconfirmed || fixes.has_gaps;
+    if status.recovers() && !is_needed {
+        return optional(fixes);
+    }
     // Alternatives have only a title, so a partial fix would pass for a complete one.
     let listed =
         fixes.options.iter().enumerate().filter(|(rank, fix)| *rank == 0 || fix.status.recovers());
@@ -78,9 +81,7 @@ pub fn best(status: SummaryStatus, fixes: &Fixes) -> Html {
     let notes = fixes.notes.iter().cloned().chain(confirmations);
     html! {
         <>
-            if status.recovers() && !is_needed {
-                <p>{ "Nothing needs fixing." }</p>
-            } else if is_needed && fixes.options.is_empty() {
+            if is_needed && fixes.options.is_empty() {
                 <p>{ "No complete fix was found." }</p>
             }
             if let Some(best) = fixes.options.first() {
@@ -94,6 +95,23 @@ pub fn best(status: SummaryStatus, fixes: &Fixes) -> Html {
                 <p class="soft">{ "Alternatives: " }{ alternatives.join("; ") }{ "." }</p>
             }
             { for notes.take(MAX_EXTRAS).map(|note| html! { <p>{ note }</p> }) }
+        </>
+    }
+}
+
+/// The advice for a cluster that needs none. An improvement is a remark, and not a recommendation.
+fn optional(fixes: &Fixes) -> Html {
+    html! {
+        <>
+            <p>{ "Nothing needs fixing." }</p>
+            if let Some(best) = fixes.options.first() {
+                <p class="soft">
+                    { "Optional: " }{ &best.change.title }{ ". " }
+                    { for best.notes.iter().map(|note| format!("{note} ")) }
+                    { "After this change: " }{ &best.result }{ "." }
+                </p>
+            }
+            { for fixes.notes.iter().take(MAX_EXTRAS).map(|note| html! { <p>{ note }</p> }) }
         </>
     }
 }

@@ -227,7 +227,10 @@ impl SizingForm<'_> {
             Some(("From a file", HostSource::File)),
         ];
         let segment = |(label, hosts): (&str, HostSource)| {
-            self.segment(label, inputs.hosts == hosts, move |inputs| inputs.hosts = hosts)
+            let inventory = self.inventory.clone();
+            self.segment(label, inputs.hosts == hosts, move |inputs| {
+                inputs.select_hosts(hosts, &inventory)
+            })
         };
         let details = match inputs.hosts {
             HostSource::New => self.host_model(),

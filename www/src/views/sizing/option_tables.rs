@@ -2,7 +2,6 @@
 
 use headroom::base::words::counted;
 use headroom::units::count;
-use headroom_analysis::sizing::INCOMPLETE_INVENTORY;
 use yew::prelude::*;
 
 use super::comparison::{self, Column, Named};
@@ -83,14 +82,14 @@ fn answers(options: &[ReportOption]) -> Vec<Named<'_>> {
 /// The warnings, the comparison and the reasons. `remove` receives the index of an option.
 pub fn option_table(options: &[ReportOption], remove: &Callback<usize>) -> Html {
     let answers = answers(options);
-    let warnings = comparison::sentences(&answers, |answer| &answer.warnings);
+    let warnings = comparison::sentences(&answers, |answer| &answer.report_warnings);
     let columns = Vec::from_iter(options.iter().map(|option| column(option, remove)));
     let error = |option: &ReportOption| {
         option.error().map(|text| html! { <p><b>{ &option.name }{ ". " }</b>{ text }</p> })
     };
     html! {
         <div class="card report-options">
-            { for warnings.iter().map(|text| html! { <p class="sizing-warning"><b>{ "Warning: " }</b>{ without_import_notes(text) }</p> }) }
+            { for warnings.iter().map(|text| html! { <p class="sizing-warning"><b>{ "Warning: " }</b>{ text }</p> }) }
             { comparison::tables("Result", &columns) }
             { comparison::lines(&answers) }
             { for options.iter().filter_map(error) }
@@ -151,9 +150,4 @@ fn result_values(option: &ReportOption) -> Option<Labeled> {
         rows.push(("Status", answer.reason.clone()));
     }
     Some([labeled(rows), answer.figures.clone()].concat())
-}
-
-/// Only the author of a report sees the notes of the import.
-fn without_import_notes(warning: &str) -> &str {
-    warning.split_inclusive(INCOMPLETE_INVENTORY).next().unwrap_or_default()
 }

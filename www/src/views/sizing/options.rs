@@ -95,7 +95,8 @@ impl ReportOption {
     pub fn scope(&self, max_names: usize) -> String {
         match &self.request {
             Ok(request) if request.vms.is_none() => {
-                list(request.clusters.iter().map(|plan| &plan.name), max_names)
+                let names = list(request.clusters.iter().map(|plan| &plan.name), max_names);
+                if request.clusters.len() > 1 { format!("{names}, merged") } else { names }
             }
             _ => "the entered VMs".to_owned(),
         }

@@ -59,6 +59,7 @@ use std::rc::Rc;
 use super::recommendation::{Baseline, assess_current};
 use super::shared::SharedSearches;
 use crate::assess::Assessment;
+use crate::assess::checks::cpu::exceeds_default_ratio;
 use crate::base::sorting::sort_by_key;
 use crate::model::Plan;
 use crate::packing::budget;
@@ -140,7 +141,12 @@ pub(crate) fn from_assessment(
         Rc::new(PlanEvaluation::new(plan, assessment.answers?, assessment.problems, effort));
     let mut released = plan.clone();
     restrictions::release_bound_vms(&mut released, search::Goal::All);
-    let confirmations = fix::for_unconfirmed(&mut released, &current, false);
+    let mut confirmations = fix::for_unconfirmed(&mut released, &current, false);
+    if exceeds_default_ratio(plan, &current.answers.cluster) {
+        // The assumed ratio needs a measurement, and not a limit that the cluster would fail.
+        let limits = confirmations.iter_mut().filter(|fix| matches!(fix, Fix::LimitCpu(_)));
+        limits.for_each(|fix| *fix = Fix::MeasureCpu);
+    }
     let to_result = |candidates: &ActionCandidates| RecommendedActions {
         now: current.clone(),
         actions: RecommendedActions::best_actions(&current, candidates),

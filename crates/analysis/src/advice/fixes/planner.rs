@@ -19,6 +19,7 @@ use super::purpose::Fix;
 use super::restart::Method;
 use super::search::Goal;
 use super::{Step, hardware, restart, restrictions, search};
+use crate::assess::checks::cpu::exceeds_default_ratio;
 use crate::assess::checks::{CheckState, SummaryStatus};
 use crate::model::CheckKind;
 use crate::settings::Effort;
@@ -293,6 +294,13 @@ impl<'a> ActionPlanner<'a> {
             let fixes = for_unconfirmed(&mut plan, &start.then, accepts_ratio);
             if accepts_ratio && !fixes.iter().any(|fix| matches!(fix, Fix::AcceptCpuRatio(_))) {
                 return;
+            }
+            // As a limit, the assumed ratio would fail the cluster and call for a purchase.
+            if self.goal == Goal::All
+                && fixes.iter().any(|fix| matches!(fix, Fix::LimitCpu(_)))
+                && exceeds_default_ratio(&start.plan, &start.then.answers.cluster)
+            {
+                continue;
             }
             match self.unapplied.check(Action::from_fixes(
                 start.baseline(self.effort),

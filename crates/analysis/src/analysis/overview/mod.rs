@@ -3,8 +3,6 @@
 //! Invariant: it only reads the caches of its [`Analysis`], so each answer is computed on first use,
 //! and once.
 
-#![allow(clippy::disallowed_methods, reason = "the overview is the route to these results")]
-
 mod domains;
 mod larger_headroom;
 mod moves;

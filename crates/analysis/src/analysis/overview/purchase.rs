@@ -2,8 +2,9 @@
 //!
 //! It tests the candidates of the advice, without its searches for moves and settings.
 //!
-//! Invariant: with either purchase, the capacity, restart and CPU checks are acceptable, and quorum
-//! and the copies of data survive. Disk space is not bought.
+//! Invariant: with either purchase, the capacity and restart checks are acceptable, the measured CPU
+//! load and any entered ratio fit, and quorum and the copies of data survive. Nothing is bought for
+//! the default vCPU-to-core ratio, which is an assumption. Disk space is not bought.
 
 use super::Overview;
 use crate::advice::fixes::hardware::{least_memory, purchases_of};
@@ -11,6 +12,7 @@ use crate::advice::fixes::{Action, HostPurchase, Step};
 use crate::advice::host_classes::{host_classes, most_common_host};
 use crate::advice::recommendation::Assessed;
 use crate::assess::Answers;
+use crate::assess::checks::cpu::{exceeds_default_ratio, lacks_cores};
 use crate::assess::checks::{CheckState, SummaryStatus};
 use crate::capacity::memory_sum::MemorySum;
 use crate::model::{CheckKind, HostGroup, Plan};
@@ -32,6 +34,8 @@ pub struct SmallestPurchase {
     upgraded_hosts: Option<Vec<String>>,
     hosts: Option<HostPurchase>,
     needs: Needs,
+    /// Whether the default vCPU-to-core ratio stays exceeded with the memory.
+    memory_assumes_cpu: bool,
 }
 
 /// What new hosts need to be enough.
@@ -39,6 +43,8 @@ pub struct SmallestPurchase {
 struct Needs {
     moves: bool,
     witness: bool,
+    /// The default vCPU-to-core ratio stays exceeded.
+    enough_cpu: bool,
 }
 
 impl SmallestPurchase {
@@ -72,6 +78,16 @@ impl SmallestPurchase {
     pub fn needs_witness(&self) -> bool {
         self.needs.witness
     }
+
+    /// Whether the assumed limit of vCPUs per core stays exceeded with the additional memory.
+    pub fn memory_assumes_enough_cpu(&self) -> bool {
+        self.memory_assumes_cpu
+    }
+
+    /// The same with the additional hosts.
+    pub fn hosts_assume_enough_cpu(&self) -> bool {
+        self.needs.enough_cpu
+    }
 }
 
 impl<'a> Overview<'a> {
@@ -91,7 +107,7 @@ impl<'a> Overview<'a> {
         if passes(plan, answers) {
             return None;
         }
-        let find = || find(plan, self.analysis.effort.to_decide(plan));
+        let find = || find(plan, answers, self.analysis.effort.to_decide(plan));
         self.analysis.results.smallest_purchase.get_or_init(find).as_ref()
     }
 
@@ -108,7 +124,7 @@ impl<'a> Overview<'a> {
     }
 }
 
-fn find(plan: &Plan, effort: Effort) -> Option<SmallestPurchase> {
+fn find(plan: &Plan, answers: &Answers, effort: Effort) -> Option<SmallestPurchase> {
     let is_enough = |proposed: &Plan| {
         let result = Assessed::quick(proposed, Vec::new(), effort);
         result.is_ok_and(|result| passes(proposed, result.answers()))
@@ -124,6 +140,7 @@ fn find(plan: &Plan, effort: Effort) -> Option<SmallestPurchase> {
         upgraded_hosts,
         hosts,
         needs,
+        memory_assumes_cpu: memory.is_some() && exceeds_default_ratio(plan, &answers.cluster),
     })
 }
 
@@ -158,9 +175,10 @@ fn fewest_of(
         let passes_as_is = passes(&proposed, result.answers());
         let witness = !proposed.assumes_two_node()
             && result.answers().summary().state(CheckKind::Quorum) == CheckState::Assumed;
+        let enough_cpu = exceeds_default_ratio(&proposed, &result.answers().cluster);
         let is_enough = passes_as_is || has_passing_placement(result, effort);
         if is_enough {
-            needs = Needs { moves: !passes_as_is, witness };
+            needs = Needs { moves: !passes_as_is, witness, enough_cpu };
         }
         is_enough
     })?;
@@ -193,7 +211,8 @@ fn passes_totals(plan: &Plan, answers: &Answers) -> bool {
     let lacks_copies = plan.storage_kind().is_on_hosts()
         && fails(CheckKind::Storage)
         && !lacks_disk_space(answers);
-    summary.state(CheckKind::Cpu).is_acceptable()
+    !fails(CheckKind::Cpu)
+        && !lacks_cores(plan, &answers.cluster)
         && answers.cluster.exceeded_limit().is_none()
         && !fails(CheckKind::Quorum)
         && !lacks_copies

@@ -58,7 +58,10 @@ impl<'a> Inputs<'a> {
         let has_arrivals = !arriving.is_empty() || request.totals.is_some();
         let own_names = names(owners.iter().copied());
         let arriving_names = names(arriving.iter()).filter(|_| request.totals.is_none());
-        let title = title(&owners, own_names.as_deref(), arriving_names.as_deref(), has_arrivals);
+        let joining = arriving.iter().filter(|plan| !is_same_cluster(plan, owners[0]));
+        let joining = joining.filter(|plan| plan.host_count() > 0).count();
+        let title =
+            title(&owners, own_names.as_deref(), arriving_names.as_deref(), has_arrivals, joining);
         let occupied = owners.iter().copied().filter(|owner| owner.vm_count() > 0);
         let mut sources = Vec::from_iter(occupied.cloned().chain(arriving));
         if sources.is_empty() {
@@ -185,20 +188,37 @@ fn names<'a>(plans: impl Iterator<Item = &'a Plan>) -> Option<String> {
     Some(list(names.collect::<Option<Vec<_>>>()?, MAX_NAMES)).filter(|names| !names.is_empty())
 }
 
+/// Names the VMs and the hosts, and any merge first. `joining` is the number of clusters whose VMs
+/// leave their own hosts.
 fn title(
     owners: &[&Plan],
     own: Option<&str>,
     arriving: Option<&str>,
     has_arrivals: bool,
+    joining: usize,
 ) -> String {
-    let number = owners.iter().map(|owner| owner.host_count()).sum();
-    let (hosts, vms) = (counted(number, "host", "hosts"), arriving.unwrap_or("The VMs"));
+    let groups = || owners.iter().flat_map(|owner| &owner.hosts);
+    let number: u64 = groups().map(|host| u64::from(host.count)).sum();
+    let in_service: u64 =
+        groups().filter(|host| is_in_service(host)).map(|host| u64::from(host.count)).sum();
+    let share = if in_service < number {
+        format!(" ({} in service)", count(in_service))
+    } else {
+        String::new()
+    };
+    let (hosts, vms) = (counted(number, "host", "hosts") + &share, arriving.unwrap_or("The VMs"));
+    let given = counted(number, "given host", "given hosts") + &share;
+    let occupied = owners.iter().filter(|owner| owner.vm_count() > 0).count();
     match own {
-        Some(own) if has_arrivals => format!("{vms} on the {hosts} of {own}"),
-        None if has_arrivals => {
-            format!("{vms} on {}", counted(number, "given host", "given hosts"))
+        _ if owners.len() > 1 => {
+            let from = own.map(|own| format!(" from {own}")).unwrap_or_default();
+            format!("Merged into one cluster of {hosts}{from}")
         }
-        Some(own) if owners.len() == 1 => format!("{own} on its {hosts}"),
-        _ => format!("{} on their {hosts}", own.unwrap_or("The VMs")),
+        Some(own) if occupied + joining > 1 => format!("{vms} merged into {own} with its {hosts}"),
+        None if occupied + joining > 1 => format!("{vms} merged into one cluster of {given}"),
+        Some(own) if has_arrivals => format!("{vms} on the {hosts} of {own}"),
+        None if has_arrivals => format!("{vms} on {given}"),
+        Some(own) => format!("{own} on its {hosts}"),
+        None => format!("The VMs on their {hosts}"),
     }
 }

@@ -42,12 +42,15 @@ pub enum Target<'a> {
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct Onto {
-    /// The VMs and the hosts, such as "Ash and Fir on their 8 hosts".
+    /// The VMs and the hosts, such as "Merged into one cluster of 8 hosts from Ash and Fir".
     pub title: String,
     /// One entry for each platform.
     pub options: Vec<OntoOption>,
     /// Why the real need may be higher, such as an incomplete inventory.
     pub warnings: Vec<String>,
+    /// The same without the import notes, for a printed report.
+    #[doc(hidden)]
+    pub report_warnings: Vec<String>,
 }
 
 /// The result for one platform.
@@ -156,7 +159,12 @@ pub fn size_onto(plans: &[Plan], target: Target, request: &Request) -> Result<On
     {
         return Err(problem.clone());
     }
-    Ok(Onto { title: inputs.title, options, warnings: workload.warnings })
+    Ok(Onto {
+        title: inputs.title,
+        options,
+        warnings: workload.warnings.texts(),
+        report_warnings: workload.warnings.without_notes(),
+    })
 }
 
 /// The requested platforms, or else the present one in its version.

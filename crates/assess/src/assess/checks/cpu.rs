@@ -122,6 +122,23 @@ pub fn average_ratio_limit(plan: &Plan) -> Option<CpuRatio> {
     plan.policy.vcpu_target.or(default)
 }
 
+/// Whether the cluster has more vCPUs per core than the default ratio, where that applies.
+#[doc(hidden)]
+pub fn exceeds_default_ratio(plan: &Plan, cluster: &Cluster) -> bool {
+    let (vcpus, cores) = vcpus_and_cores(plan, cluster);
+    uses_default_ratio(plan) && vcpus > cores.saturating_mul(MAX_VCPUS_PER_CORE)
+}
+
+/// Whether the measured load, or a ratio that the plan specifies as its target, needs more cores.
+#[doc(hidden)]
+pub fn lacks_cores(plan: &Plan, cluster: &Cluster) -> bool {
+    let (vcpus, cores) = vcpus_and_cores(plan, cluster);
+    let is_above = |target: CpuRatio| vcpus * 1000 > cores.saturating_mul(target.thousandths());
+    let is_overloaded = |(load, capacity)| load > allowed_load(plan, capacity);
+    plan.policy.vcpu_target.is_some_and(is_above)
+        || load_and_capacity(plan, cluster).is_some_and(is_overloaded)
+}
+
 fn has_peak(plan: &Plan) -> bool {
     plan.policy.cpu_load_is_peak == Some(true)
         && plan.cpu_load_of(1).is_some_and(|load| load.mhz() > 0)
@@ -191,7 +208,7 @@ fn check_ratio(plan: &Plan, cluster: &Cluster) -> Check {
             .and(format!("That is above the target of {target}."));
     }
     let Some(limit) = limit else {
-        return if vcpus > cores * MAX_VCPUS_PER_CORE && uses_default_ratio(plan) {
+        return if exceeds_default_ratio(plan, cluster) {
             result(CheckState::Unconfirmed).and(format!(
                 "That is above {MAX_VCPUS_PER_CORE}:1, and the plan sets no limit. Set one to \
                  confirm it."

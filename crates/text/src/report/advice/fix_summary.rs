@@ -120,7 +120,7 @@ pub fn purchase_caution(answers: &Answers) -> Option<String> {
         return Some(format!("{reserve} Enter the real reserve before you buy."));
     }
     MemorySum::new(answers).percent().filter(|percent| *percent <= MAX_PERCENT)?;
-    let summary = answers.summary();
+    let summary = answers.uncounted_summary();
     let vm = summary.concerns().find_map(|check| check.vm.as_ref()).filter(|vm| {
         vm.is_large && vm.lacks.is_some() && summary.state(CheckKind::Rules) != CheckState::Fail
     })?;

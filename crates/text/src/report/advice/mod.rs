@@ -42,6 +42,8 @@ pub use growth::growth;
 #[doc(hidden)]
 pub use hosts::nominal as nominal_memory;
 pub use hosts::{describe_needed, hosts, needed};
+#[doc(hidden)]
+pub use platforms::platforms;
 pub(super) use steps::describe_purchase;
 pub(super) use steps::raised_vms;
 #[doc(hidden)]
@@ -113,6 +115,7 @@ pub fn advice(plan: &Plan, topic: &str, effort: Effort) -> Option<TextSection> {
 }
 
 /// Describes one of the [`topics`]. `None` if the plan has errors, or there is no such topic.
+#[allow(clippy::disallowed_methods, reason = "vendors' rules are compared by capacity alone")]
 pub fn describe(analysis: &Analysis, topic: &str) -> Option<TextSection> {
     let plan = analysis.plan();
     match topic {
@@ -123,7 +126,7 @@ pub fn describe(analysis: &Analysis, topic: &str) -> Option<TextSection> {
         }
         "runway" => describe_runway(analysis),
         "rules" => Some(describe_rules(analysis.answers_with_levels()?, analysis.vendor_rules())),
-        "platforms" => platforms::platforms(analysis),
+        "platforms" => platforms(analysis, true),
         "frontier" => {
             let combinations = analysis.frontier()?;
             let mut points = combinations.points.iter();
@@ -148,7 +151,7 @@ pub fn describe(analysis: &Analysis, topic: &str) -> Option<TextSection> {
         }
         "moves" => moves_section(analysis),
         "start" => Some(start::start(analysis.starts()?)),
-        "readiness" => analysis.target_answers().map(|_| readiness::describe(analysis)),
+        "readiness" => analysis.overview().map(|_| readiness::describe(analysis)),
         "storage" => Some(storage::storage(&check(plan).cluster?)),
         "migration" => migrations::migrations(plan),
         other => operations::describe(analysis, other),

@@ -1,27 +1,23 @@
-//! Compares the plan on every platform.
+//! Compares the plan on every platform. Each row has the figures of that platform's overview.
 //!
 //! Only the platform defaults that the plan does not override differ, so the listed defaults
 //! explain every difference in the results.
 
-use std::time::Duration;
-
-use super::super::FailureModel;
 use super::super::blocks::{Block, Cell, Details, Row, Table, TextSection};
-use super::super::headroom::{tolerance_condition, vm_size};
+use super::super::fleet_line::FleetLine;
 use super::super::platform::{FactText, differing};
 use super::super::rules::answer_text;
 use crate::advice::license_count::{LicenseCount, required_licenses};
 use crate::analysis::Analysis;
-use crate::assess::Assessment;
+use crate::analysis::migration_answer::MigrationAnswer;
+use crate::assess::checks::SummaryStatus;
 use crate::base::problem::Problem;
 use crate::base::words::{counted, list};
 use crate::base::{Status, code};
 use crate::cluster::PlanRules;
-use crate::migration::precopy::Times;
-use crate::migration::{Outcome, VmTimes};
 use crate::model::{Plan, PlatformId, RuleKind};
+use crate::report::migration;
 use crate::report::migration::rounded::time;
-use crate::report::{VerdictText, headroom, migration, probe, verdict};
 use crate::settings::choices::Choice;
 use crate::settings::host::host_reserve;
 use crate::settings::service::{has_unsupported_disk, replica};
@@ -40,62 +36,45 @@ const SIZE_LIMIT_CODES: [u16; 6] = [
 const COLUMNS: [&str; 7] = [
     "Platform",
     "Status",
-    "Verdict",
-    "Best-case headroom",
+    "Can fail",
+    "More VMs",
     "Longest live migration",
-    "Total host reserve",
     "Cores to license",
+    "Fix or finding",
 ];
 
 /// The results for the plan on one platform.
 struct PlatformResult {
     plan: Plan,
-    /// The verdict's status, unless `flag_exceeded_limits` overrides it.
-    status: Status,
-    text: VerdictText,
-    headroom: String,
-    /// The table cell for the longest migration. The headline compares platforms by this text.
+    status: SummaryStatus,
+    label: Cell,
+    failures: Cell,
+    headroom: Cell,
     migration: String,
-    /// The results of the platform's admission rules, if it has any.
-    rules: Option<String>,
-    /// The number of failures to tolerate.
-    failures: u32,
-    /// The lower and upper bound of the headroom.
-    headroom_bounds: (u32, u32),
-    /// The migration sentence for the row's details.
-    migration_summary: String,
+    finding: Cell,
+    /// The headline, the migration times and the platform's admission rules, for the row's details.
+    sentences: Vec<String>,
     problems: Vec<Problem>,
 }
 
 /// Compares the plan on every platform, starting with the current one. `None` if the plan has
-/// errors.
-pub(super) fn platforms(analysis: &Analysis) -> Option<TextSection> {
+/// errors. `is_exact` is for an output that counts failures to the end.
+pub fn platforms(analysis: &Analysis, is_exact: bool) -> Option<TextSection> {
     let plan = analysis.plan();
-    let current = PlatformResult::from_analysis(&analysis.on_platform(plan.platform))?;
+    let current = PlatformResult::new(analysis, is_exact)?;
     let others = PlatformId::all().filter(|id| *id != plan.platform);
-    let others: Vec<PlatformResult> = others
-        .filter_map(|id| PlatformResult::from_analysis(&analysis.on_platform(id)))
-        .map(|other| other.flag_exceeded_limits(&current))
-        .collect();
-    let rows = [&current].into_iter().chain(&others);
-    let caption = format!(
-        "This plan on each platform (headroom in VMs of {}, {})",
-        vm_size(probe(plan, &crate::settings::EffectivePolicy::from_plan(plan))),
-        tolerance_condition(FailureModel::from_plan(plan), current.failures)
-    );
-    let table = Table::new(caption, COLUMNS, rows.map(|result| result.row(&current)));
-    let notes = [
-        "The hardware, the VMs and their rules stay. Settings and storage that belong to the current \
-         platform are replaced.",
-        "These results come from a short search. If one is undecided, select that platform for a full search.",
-    ];
-    let notes = notes.map(|note| Block::Note(note.to_owned()));
+    let others: Vec<PlatformResult> =
+        others.filter_map(|id| PlatformResult::new(&analysis.on_platform(id), is_exact)).collect();
+    let rows = [&current].into_iter().chain(&others).map(|result| result.row(&current));
+    let table = Table::new("This plan on each platform (now → after the fix)", COLUMNS, rows);
+    let note = "The hardware, the VMs and their rules stay. Settings and storage that belong to the \
+                current platform are replaced.";
     Some(TextSection {
         headline: headline(&current, &others),
         blocks: [Block::Table(table)]
             .into_iter()
             .chain(conversion_commands(plan.platform))
-            .chain(notes)
+            .chain([Block::Note(note.to_owned())])
             .collect(),
     })
 }
@@ -138,73 +117,48 @@ fn headline(current: &PlatformResult, others: &[PlatformResult]) -> String {
         }
     };
     format!(
-        "Of the {} platforms other than {}, the verdict differs on {}, the headroom on {}, and the migration \
-         times on {}.",
+        "Of the {} platforms other than {}, the status differs on {}, the tolerated failures on {}, \
+         the headroom on {}, and the migration times on {}.",
         count(others.len() as u64),
         current.name(),
-        count_where(|current, other| current.text.headline != other.text.headline),
-        // The headroom is known to differ only if the two ranges are disjoint.
-        count_where(|current, other| {
-            current.headroom_bounds.1 < other.headroom_bounds.0
-                || other.headroom_bounds.1 < current.headroom_bounds.0
-        }),
+        count_where(|current, other| current.status != other.status),
+        count_where(|current, other| current.failures != other.failures),
+        count_where(|current, other| current.headroom != other.headroom),
         count_where(|current, other| current.migration != other.migration),
     )
 }
 
 impl PlatformResult {
-    fn from_analysis(analysis: &Analysis) -> Option<PlatformResult> {
-        let plan = analysis.plan().clone();
-        let Assessment { problems, policy, .. } = analysis.target_assessment();
-        let answers = analysis.answers_with_best_case()?;
-        let text = verdict(answers, &answers.levels);
+    fn new(analysis: &Analysis, is_exact: bool) -> Option<PlatformResult> {
+        let (plan, overview) = (analysis.plan(), analysis.overview()?);
+        let overview = if is_exact { overview.with_exact_count() } else { overview };
+        let cells = FleetLine::new("", analysis, is_exact).cells();
+        let [_, label, failures, headroom, _, finding] = cells.try_into().ok()?;
+        let mut sentences = vec![overview.summary().headline];
+        sentences.extend(migration::answer::lines(plan, overview.migration()));
+        sentences.push(format!("The hosts reserve {} in total.", total_reserve(plan)));
+        sentences.extend(native_rule_results(analysis));
         Some(PlatformResult {
-            status: text.status,
-            headroom: headroom(answers, probe(&plan, policy)).number,
-            migration: longest_migration(&answers.migration),
-            rules: native_rule_results(analysis),
-            text,
-            failures: answers.cluster.failures,
-            headroom_bounds: (answers.headroom.at_least, answers.headroom.at_most),
-            migration_summary: migration::takeaway(&plan, &answers.migration),
-            plan,
-            problems: problems.clone(),
+            plan: plan.clone(),
+            status: overview.status(),
+            label,
+            failures,
+            headroom,
+            migration: longest_migration(overview.migration()),
+            finding,
+            sentences,
+            problems: analysis.problems().to_vec(),
         })
     }
 
-    /// Marks the plan as unsupported if it exceeds a limit here that it does not exceed on the
-    /// current platform.
-    fn flag_exceeded_limits(self, current: &PlatformResult) -> PlatformResult {
+    /// The first limit that the plan exceeds here, but not on the current platform.
+    fn exceeded_limit(&self, current: &PlatformResult) -> Option<&Problem> {
         let is_existing = |problem: &Problem| {
             let mut existing = current.problems.iter();
             existing.any(|other| other.code == problem.code && other.place == problem.place)
         };
-        let problems = self.problems.iter();
-        let mut new_problems = problems
-            .filter(|problem| SIZE_LIMIT_CODES.contains(&problem.code.0) && !is_existing(problem));
-        let Some(first) = new_problems.next() else {
-            return self;
-        };
-        let more = match new_problems.count() {
-            0 => String::new(),
-            more => {
-                format!(" {} exceeded.", counted(more as u64, "more limit is", "more limits are"))
-            }
-        };
-        PlatformResult {
-            status: Status::Broken,
-            headroom: "–".to_owned(),
-            text: VerdictText {
-                headline: format!("{}{more}", first.cause),
-                short_headline: None,
-                detail: format!(
-                    "The following applies if the limit is ignored. {} {}",
-                    self.text.headline, self.text.detail
-                ),
-                ..self.text.clone()
-            },
-            ..self
-        }
+        let mut problems = self.problems.iter();
+        problems.find(|problem| SIZE_LIMIT_CODES.contains(&problem.code.0) && !is_existing(problem))
     }
 
     fn name(&self) -> &'static str {
@@ -215,23 +169,21 @@ impl PlatformResult {
         let is_current = self.plan.platform == current.plan.platform;
         let name =
             if is_current { format!("{} (current)", self.name()) } else { self.name().to_owned() };
-        let summary = &self.text.summary;
-        let status = match self.status {
-            Status::Ok if !self.lost_features(current).is_empty() => {
-                Cell::with_status("Safe, but loses features", Status::Tight)
-            }
-            Status::Broken => Cell::with_status(Status::Broken.label(), Status::Broken),
-            tone => Cell::with_status(summary.label.as_str(), tone),
+        let status = if self.status.recovers() && !self.lost_features(current).is_empty() {
+            Cell::with_status(format!("{}, but loses features", self.label.text), Status::Tight)
+        } else {
+            self.label.clone()
         };
+        let limit = self.exceeded_limit(current);
         Row {
             cells: vec![
                 name.into(),
                 status,
-                self.text.headline.clone().into(),
-                self.headroom.clone().into(),
+                self.failures.clone(),
+                self.headroom.clone(),
                 self.migration.clone().into(),
-                total_reserve(&self.plan).into(),
                 license_count(&self.plan).into(),
+                limit.map_or_else(|| self.finding.clone(), |limit| limit.cause.clone().into()),
             ],
             details: (!is_current).then(|| self.details(current)),
             ..Row::default()
@@ -274,17 +226,12 @@ impl PlatformResult {
         let differing = differing(current.plan.platform, self.plan.platform);
         let is_new = |problem: &&Problem| !current.problems.contains(problem);
         let new_problems = self.problems.iter().filter(is_new);
-        let sentences = self
-            .lost_features(current)
-            .into_iter()
-            .chain([self.text.detail.clone(), self.migration_summary.clone()]);
+        let sentences = self.lost_features(current).into_iter().chain(self.sentences.clone());
         let problems = new_problems.map(|problem| format!("{} {}", problem.cause, problem.action));
         let headers = ["Property", current.name(), self.name(), "Source"];
         let caption = format!("{} instead of {}", self.name(), current.name());
         let facts = Table::new(caption, headers, differing.iter().map(fact_row));
-        let rules = self.rules.iter().cloned();
-        let notes = sentences.chain(rules).chain(problems);
-        let notes = notes.map(Block::Note);
+        let notes = sentences.chain(problems).map(Block::Note);
         Details {
             summary: format!(
                 "Differences ({})",
@@ -326,33 +273,22 @@ fn fact_row((current, other): &(FactText, FactText)) -> Vec<String> {
     vec![other.subject.to_owned(), value(current), value(other), other.source.to_owned()]
 }
 
-/// Formats the longest total time and the longest downtime, which may belong to different VMs.
-/// If no VM can migrate live, gives the longest downtime of a quick migration.
-fn longest_migration(times: &[VmTimes]) -> String {
-    let live: Vec<Outcome> = times.iter().filter_map(|times| times.live).collect();
-    if live.is_empty() {
-        let quick = times.iter().filter_map(|times| times.quick.ok());
-        let longest = quick.map(|quick| quick.downtime()).max();
-        return longest.map_or_else(
-            || "none".to_owned(),
-            |longest| format!("none (quick migration downtime {})", time(longest)),
-        );
-    }
-    let longest_by = |metric: fn(&Times) -> Duration| {
-        let completed = live.iter().filter_map(Outcome::times);
-        completed.map(|times| metric(&times)).max()
-    };
-    let diverging = live.iter().filter(|outcome| outcome.times().is_none());
-    let diverging = match diverging.count() {
-        0 => String::new(),
-        number => format!("; no convergence for {} of {} sizes", number, live.len()),
-    };
-    match (longest_by(|times| times.total), longest_by(|times| times.downtime)) {
-        (Some(total), Some(downtime)) => {
-            let (total, downtime) = (time(total), time(downtime));
-            format!("{total}, downtime {downtime}{diverging}")
+/// The slowest live migration, or else the longest outage of a guest that moves.
+fn longest_migration(answer: &MigrationAnswer) -> String {
+    let diverging = answer.diverging_vms();
+    match (answer.slowest(), answer.longest_outage()) {
+        (Some(live), _) => {
+            let times = format!("{}, pause {}", time(live.total()), time(live.pause()));
+            match diverging {
+                0 => times,
+                _ => format!("{times}; no convergence for {}", counted(diverging, "VM", "VMs")),
+            }
         }
-        _ => "does not converge".to_owned(),
+        _ if diverging > 0 => "does not converge".to_owned(),
+        (None, Some(outage)) => {
+            format!("none (quick migration downtime {})", time(outage.downtime()))
+        }
+        (None, None) => "none".to_owned(),
     }
 }
 

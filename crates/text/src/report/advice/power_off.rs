@@ -83,7 +83,7 @@ pub fn power_off(
         changed: Some(Box::new(changed_plan.clone())),
         ..Row::from(vec![
             Cell::from(list(&power_off.hosts, MAX_NAMED_HOSTS)),
-            verdict_line(&answers.summary()).into(),
+            verdict_line(&answers.uncounted_summary()).into(),
             yearly_savings(plan, power_off).into(),
         ])
     };

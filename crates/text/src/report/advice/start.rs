@@ -16,7 +16,7 @@ pub fn start(ratings: &HostRatings) -> TextSection {
             "The best host for a new VM of {vm_size} is {}{}. {}",
             best.host,
             consolidation_clause(ratings, best),
-            status_after_change(&best.then.summary())
+            status_after_change(&best.then.uncounted_summary())
         ),
         None if ratings.hosts.is_empty() => format!("No host has capacity for a VM of {vm_size}."),
         None => format!(
@@ -65,7 +65,7 @@ fn consolidation_clause(ratings: &HostRatings, best: &HostRating) -> String {
 }
 
 fn resulting_verdict(rating: &HostRating) -> String {
-    verdict_line(&rating.then.summary())
+    verdict_line(&rating.then.uncounted_summary())
 }
 
 fn format_stars(stars: u32) -> String {

@@ -217,7 +217,7 @@ pub(super) fn domain_lines(overview: Overview, follows_fix: bool) -> Vec<(String
 fn domain_line(overview: Overview, failure: DomainFailure, follows_fix: bool) -> (String, String) {
     let noun = if failure.unit() == FailureUnit::Site { "site" } else { "rack" };
     let (answers, sum) = (failure.overview().answers(), failure.overview().memory());
-    let (summary, total) = (answers.summary(), answers.cluster.failure_units.len());
+    let (summary, total) = (answers.uncounted_summary(), answers.cluster.failure_units.len());
     let then = if follows_fix { " then" } else { "" };
     let result = match summary.status {
         status if status.recovers() => format!("Any 1 of {total} {noun}s can{then} fail."),

@@ -18,7 +18,7 @@ pub fn settings_warning(plan: &Plan) -> Option<&'static str> {
 
 /// Names the VMs whose migration may time out in the rolling update, if there are any.
 pub fn update_warning(analysis: &Analysis) -> Option<String> {
-    let (plan, answers) = (analysis.plan(), analysis.target_answers()?);
+    let (plan, answers) = (analysis.plan(), analysis.overview()?.answers());
     let may_time_out = timeout::step_check(plan, &answers.cluster, &answers.migration);
     let steps = analysis.rolling_update()?.schedule.steps.iter();
     let vms: BTreeSet<_> = steps.filter(|step| may_time_out(step)).map(|step| step.vm).collect();

@@ -48,7 +48,7 @@ pub fn outage(plan: &Plan, answers: &Answers, timelines: &[Timeline]) -> TextSec
 /// Describes the outage after a host failure, until every VM responds again.
 pub fn describe_outage(analysis: &Analysis) -> Option<TextSection> {
     let (plan, answers, timelines) =
-        (analysis.plan(), analysis.target_answers()?, analysis.timelines());
+        (analysis.plan(), analysis.overview()?.answers(), analysis.timelines());
     let cluster = &answers.cluster;
     let detection = Detection::from_plan(plan);
     let Some(worst) = worst(timelines) else {

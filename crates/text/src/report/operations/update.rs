@@ -84,7 +84,7 @@ pub struct RollingUpdateText {
 
 /// Describes the rolling update in named parts.
 pub fn rolling_update(analysis: &Analysis) -> Option<RollingUpdateText> {
-    let (plan, cluster) = (analysis.plan(), &analysis.target_answers()?.cluster);
+    let (plan, cluster) = (analysis.plan(), &analysis.overview()?.answers().cluster);
     let update = analysis.rolling_update()?;
     let maintenance @ Maintenance {
         ranges: update_ranges,
@@ -145,7 +145,7 @@ pub fn rolling_update(analysis: &Analysis) -> Option<RollingUpdateText> {
     }
     blocks.push(method_note(assumptions(update, *main_uncertainty)));
     let findings = [
-        window::assumed_placement(analysis.target_answers()?),
+        window::assumed_placement(analysis.overview()?.answers()),
         shutdown_sentence(&update.schedule),
         window::preparations(cluster, update),
         window::single_moves(cluster, update),

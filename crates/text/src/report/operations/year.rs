@@ -39,7 +39,7 @@ pub fn year(plan: &Plan, answers: &Answers, timelines: &[Timeline]) -> TextSecti
 /// Like [`year`], for an existing analysis. `None` if the plan has errors.
 pub fn describe_year(analysis: &Analysis) -> Option<TextSection> {
     let (plan, answers, timelines) =
-        (analysis.plan(), analysis.target_answers()?, analysis.timelines());
+        (analysis.plan(), analysis.overview()?.answers(), analysis.timelines());
     let year = analysis.year()?;
     let mut blocks = Vec::new();
     let problem = worst(timelines).and_then(|worst| problem(&answers.cluster, &worst.result));

@@ -231,6 +231,7 @@ fn reboot_exposure(result: &WhatIf) -> Option<String> {
 }
 
 /// States that the cluster misses its target while hosts are out of service. `start` ends with an article.
+#[allow(clippy::disallowed_methods, reason = "it only counts below the target")]
 fn exposure(result: &WhatIf, start: &str) -> String {
     let verb = match result.checked().after().status {
         SummaryStatus::Unconfirmed => "may not be",

@@ -18,13 +18,42 @@ use crate::report::headroom::unexpected_limit;
 use crate::report::headroom_answer;
 use crate::sizing::{Fit, Onto};
 
-/// The VMs and the hosts, such as "Ash and Fir on their 8 hosts".
+/// The VMs and the hosts, such as "Ash on its 8 hosts".
 pub fn title(onto: &Onto) -> String {
     onto.title.clone()
 }
 
-const PLACEMENT: &str = "Placement";
-const HEADROOM: &str = "Headroom";
+/// What a [`Line`] is about.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum LineKind {
+    /// Something to do or to accept.
+    Step,
+    /// The VMs that can be added.
+    Headroom,
+    /// Where the VMs run.
+    Placement,
+    /// Any other result.
+    Finding,
+}
+
+/// One answer below the headline.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Line {
+    /// What it is about.
+    pub kind: LineKind,
+    /// A word or two, such as "Memory".
+    pub label: String,
+    /// Its sentences.
+    pub text: String,
+}
+
+impl Line {
+    fn new(kind: LineKind, label: &str, text: String) -> Line {
+        Line { kind, label: label.to_owned(), text }
+    }
+}
 
 /// The answers for one platform.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -41,7 +70,7 @@ pub struct FitBrief {
     /// The VMs that can be added, as a table cell.
     pub headroom: String,
     /// The other answers, each with a label of its own.
-    pub lines: Vec<(String, String)>,
+    pub lines: Vec<Line>,
     /// Sentences about what the answers assume or ignore.
     pub assumptions: Vec<String>,
 }
@@ -54,15 +83,15 @@ impl FitBrief {
 
     fn from_brief(fit: &Fit, overview: Overview, brief: Brief) -> FitBrief {
         let mut lines = problem_lines(fit, overview, &brief);
-        for (label, text) in answer_lines(fit, overview, &brief) {
-            lines.extend(text.map(|text| (label.to_owned(), text)));
+        for (kind, label, text) in answer_lines(fit, overview, &brief) {
+            lines.extend(text.map(|text| Line::new(kind, label, text)));
         }
         let mut assumed =
             assumption_sentences(overview.plan(), overview.answers(), &overview.summary());
         assumed.retain(|sentence| !fit.notes().contains(sentence));
         FitBrief {
             status: overview.status(),
-            label: overview.answers().summary().label,
+            label: overview.answers().uncounted_summary().label,
             headline: if lacks_memory(overview) { brief.memory } else { brief.headline.text() },
             failures: now_and_then(overview, failure_figure),
             headroom: now_and_then(overview, headroom_figure),
@@ -78,12 +107,12 @@ impl FitBrief {
         let limit = passing.headroom().and_then(unexpected_limit);
         let limit = Vec::from_iter(limit.into_iter().chain(brief.larger_headroom.clone()));
         let mut result = FitBrief::from_brief(fit, overview, brief);
-        if let Some(line) = result.lines.iter_mut().find(|(label, _)| label == HEADROOM) {
-            *line = ("Headroom limit".to_owned(), limit.join(" "));
+        if let Some(line) = result.lines.iter_mut().find(|line| line.kind == LineKind::Headroom) {
+            *line = Line::new(LineKind::Headroom, "Headroom limit", limit.join(" "));
         }
-        result.lines.retain(|(_, text)| !text.is_empty());
+        result.lines.retain(|line| !line.text.is_empty());
         if placement_table(overview).is_some() {
-            result.lines.retain(|(label, _)| label != PLACEMENT);
+            result.lines.retain(|line| line.kind != LineKind::Placement);
         }
         result
     }
@@ -103,10 +132,11 @@ fn lacks_memory(overview: Overview) -> bool {
 }
 
 /// The checks that the headline does not explain, and the next step.
-fn problem_lines(fit: &Fit, overview: Overview, brief: &Brief) -> Vec<(String, String)> {
-    let line = |check: &Check, text: &String| (check.label().to_owned(), text.clone());
+fn problem_lines(fit: &Fit, overview: Overview, brief: &Brief) -> Vec<Line> {
+    let line =
+        |check: &Check, text: &String| Line::new(LineKind::Finding, check.label(), text.clone());
     let mut lines: Vec<_> = if lacks_memory(overview) {
-        let summary = overview.answers().summary();
+        let summary = overview.answers().uncounted_summary();
         let is_other =
             |check: &&Check| !matches!(check.kind, CheckKind::Capacity | CheckKind::Restart);
         summary
@@ -118,9 +148,14 @@ fn problem_lines(fit: &Fit, overview: Overview, brief: &Brief) -> Vec<(String, S
         brief.concerns.iter().map(|(check, text)| line(check, text)).collect()
     };
     match sentences::purchase(fit, overview) {
-        Some(purchase) => lines.push(("Next step".to_owned(), purchase)),
+        Some(purchase) => lines.push(Line::new(LineKind::Step, "Next step", purchase)),
         None if placed_plan(overview).is_some() => {}
-        None => lines.extend(brief.next_step.clone()),
+        None => lines.extend(
+            brief
+                .next_step
+                .iter()
+                .map(|(label, text)| Line::new(LineKind::Step, label, text.clone())),
+        ),
     }
     lines
 }
@@ -129,23 +164,26 @@ fn answer_lines<'a>(
     fit: &Fit,
     overview: Overview,
     brief: &'a Brief,
-) -> Vec<(&'a str, Option<String>)> {
+) -> Vec<(LineKind, &'a str, Option<String>)> {
+    use LineKind::{Finding, Headroom, Placement, Step};
     if overview.plan().vms.is_empty() {
         return Vec::new();
     }
     let passing = overview.second_plan().map_or(overview, |second| second.overview());
     let recovers = passing.status().recovers();
     let mut lines = vec![
-        ("Memory", (!lacks_memory(overview)).then(|| brief.memory.clone())),
-        (HEADROOM, recovers.then(|| headroom_line(overview, passing, brief))),
+        (Finding, "Memory", (!lacks_memory(overview)).then(|| brief.memory.clone())),
+        (Headroom, "Headroom", recovers.then(|| headroom_line(overview, passing, brief))),
     ];
-    lines.extend(brief.domains.iter().map(|(label, text)| (label.as_str(), Some(text.clone()))));
+    lines.extend(
+        brief.domains.iter().map(|(label, text)| (Finding, label.as_str(), Some(text.clone()))),
+    );
     lines.extend([
-        (PLACEMENT, sentences::placement(fit, overview, brief).filter(|_| recovers)),
-        ("Margin", sentences::margin(overview).filter(|_| recovers)),
-        ("Set up", sentences::setup(fit, overview)),
-        ("Migration", sentences::mixed_vendors(overview.plan())),
-        ("Conversion", sentences::conversion(fit)),
+        (Placement, "Placement", sentences::placement(fit, overview, brief).filter(|_| recovers)),
+        (Finding, "Margin", sentences::margin(overview).filter(|_| recovers)),
+        (Step, "Set up", sentences::setup(fit, overview)),
+        (Finding, "Migration", sentences::mixed_vendors(overview.plan())),
+        (Step, "Conversion", sentences::conversion(fit)),
     ]);
     lines
 }

@@ -2,6 +2,7 @@
 
 use crate::analysis::overview::{Overview, SmallestPurchase};
 use crate::assess::checks::CheckState;
+use crate::assess::checks::cpu::MAX_VCPUS_PER_CORE;
 use crate::assess::checks::words::memory_rounded_up;
 use crate::base::words::{capitalized, list};
 use crate::model::{CheckKind, Plan, Witness};
@@ -21,6 +22,7 @@ pub(super) fn purchase(fit: &Fit, overview: Overview) -> Option<String> {
     if overview.smallest_purchase().is_some_and(SmallestPurchase::needs_witness) {
         sentences.push(PURCHASE_NEEDS_WITNESS.to_owned());
     }
+    sentences.extend(overview.smallest_purchase().and_then(cpu_condition));
     if !sentences.is_empty() {
         sentences.extend(purchase_caution(
             steps.map_or(overview.answers(), |steps| &steps.then.answers),
@@ -48,6 +50,18 @@ fn hardware(purchase: &SmallestPurchase) -> String {
     let hosts =
         purchase.host_purchase().map(|hosts| format!("buy {}{moves}", describe_purchase(hosts)));
     format!("{}.", capitalized(&Vec::from_iter(memory.into_iter().chain(hosts)).join(", or ")))
+}
+
+/// Says which alternatives stay above the assumed vCPU-to-core ratio.
+fn cpu_condition(purchase: &SmallestPurchase) -> Option<String> {
+    let subject = match (purchase.memory_assumes_enough_cpu(), purchase.hosts_assume_enough_cpu()) {
+        (false, false) => return None,
+        (true, false) if purchase.hosts().is_some() => "More memory",
+        _ => "That",
+    };
+    Some(format!(
+        "{subject} leaves over {MAX_VCPUS_PER_CORE} vCPUs per core, so it is enough if the peak CPU load fits."
+    ))
 }
 
 /// The moves in a running cluster, or the VMs of each host if an even spread does not pass.
@@ -101,7 +115,7 @@ pub(super) fn setup(fit: &Fit, overview: Overview) -> Option<String> {
 
 fn witness(overview: Overview) -> Option<&'static str> {
     let (plan, answers) = (overview.plan(), overview.answers());
-    let is_assumed = answers.summary().state(CheckKind::Quorum) == CheckState::Assumed;
+    let is_assumed = answers.uncounted_summary().state(CheckKind::Quorum) == CheckState::Assumed;
     let is_for_storage = answers.cluster.storage.iter().any(|pool| pool.witness.is_some());
     match plan.policy.witness {
         Some(Witness::QuorumDevice) => Some("a quorum device (QDevice) as a witness"),
