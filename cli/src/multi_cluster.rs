@@ -28,7 +28,7 @@ pub fn fleet_table(lines: &mut [FleetLine]) -> Outline {
     let has_fixes = lines.iter().any(FleetLine::has_second_plan);
     let snapshot = cpu_snapshot_note(lines);
     let notes = [
-        Some("“Full” is the memory in use after the target failures."),
+        Some("“Full” is the share of memory that the VMs need after the target failures."),
         has_fixes
             .then_some("An arrow leads to the figure after the free fix, or under the condition."),
         snapshot.as_deref(),

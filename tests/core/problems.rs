@@ -90,10 +90,12 @@ fn severities_in_source() -> Severities {
     // Settings only name the code of a bound. Validation creates the problem.
     let mut sources = sources();
     sources.retain(|(path, _)| !path.starts_with("crates/model/src/settings/"));
-    // The model is below the catalog, so it repeats the codes of the notes that it creates.
-    let notes = include_str!("../../crates/model/src/model/network_notes.rs");
-    for (name, code) in &constants {
-        if notes.contains(&format!("const {name}: u32 = {code};")) {
+    // The model is below the catalog, so it repeats the codes of the notes that hold settings.
+    let notes = include_str!("../../crates/model/src/model/extras.rs");
+    for code in constants.values() {
+        if notes.contains(&format!(": u32 = {code};"))
+            || notes.contains(&format!(", {code}, CheckKind"))
+        {
             direct.entry(*code).or_default().insert(Severity::Warning);
         }
     }
@@ -126,8 +128,7 @@ fn severities_in_source() -> Severities {
 }
 
 /// The codes that only import notes have.
-const NOTE_CODES: [&str; 4] =
-    ["BALANCER_IS_ON", "NEW_STORAGE", "HOST_HAS_TEMPLATES", "DOWN_WITH_HOST"];
+const NOTE_CODES: [&str; 3] = ["NEW_STORAGE", "HOST_HAS_TEMPLATES", "DOWN_WITH_HOST"];
 
 /// Problems whose severity the importer changes after creating them, which the source scan misses.
 fn reclassified_problems() -> Vec<Problem> {

@@ -79,7 +79,7 @@ test('no form loses an edit that arrives before the next render', async (t) => {
     ['overview', { 'host-size-1-count': '3', 'host-size-2-count': '2', 'size-2-count': '5', 'size-3-count': '2' }],
     ['plan', { 'host-0-hosts---cores': '40', 'host-1-hosts---cores': '56' }],
     ['add', { 'new-vms-0-0': 'web', 'new-vms-0-1': '12', 'growth-memory': '24 GiB', 'growth-vcpus': '6' }],
-    ['migration', { 'estimate-memory': '48', 'estimate-in-use': '20', 'migration-link': '40' }],
+    ['migration', { 'estimate-memory': '48', 'estimate-in-use': '20', 'estimate-link': '40' }],
     ['size', { 'sizing-memory': '640', 'sizing-cores': '56' }],
   ]) {
     await t.test(`several fields of the view “${view}”`, async () => {

@@ -48,7 +48,8 @@ test('the migration times of a cluster', async (t) => {
   await t.test('state the number of links, and follow it', async () => {
     await slowest.getByText('over 2 links of 10 GbE').waitFor();
     const withTwo = await longestTotal();
-    await page.getByLabel('Migration link', { exact: true }).fill('1');
+    await page.locator('#estimate-link').fill('1 × 1');
+    await page.getByRole('button', { name: 'Use for the cluster' }).click();
     await slowest.getByText('over 1 link of 1 GbE').waitFor();
     assert.notEqual(await longestTotal(), withTwo);
     assert.ok((await partOf(page, 'Times per VM').getByRole('row').count()) > 3);
@@ -105,9 +106,15 @@ test('the transport that the overview recommends can be chosen for the cluster',
   const card = page.locator('[aria-label="Migration downtime"]');
   const [, seconds] = /would take (\d+)/.exec(await card.getByText('insecure mode').textContent());
   await openView(page, 'migration');
+  const canUndo = await page.getByRole('button', { name: 'Undo', exact: true }).isEnabled();
   await page.getByLabel('Insecure (unencrypted)').click();
   await page.locator('.migration-effect').getByText(`takes ${seconds} s`).waitFor();
+  assert.equal(await page.getByRole('combobox', { name: 'Transport' }).count(), 0);
+  assert.equal(await page.getByRole('button', { name: 'Undo', exact: true }).isEnabled(), canUndo, 'a trial is no edit');
+  await page.getByRole('button', { name: 'Use for the cluster' }).click();
   await openView(page, 'overview');
   await card.getByText(`moves in ${seconds}`).waitFor();
+  await page.getByRole('link', { name: 'Migration is unencrypted' }).click();
+  await page.waitForFunction(() => document.activeElement.id.includes('insecure'));
   assert.deepEqual(problems, []);
 });

@@ -4,6 +4,7 @@
 mod agreement;
 mod answers;
 mod arguments;
+mod assumptions;
 mod cautions;
 mod checks;
 mod clusters;

@@ -15,7 +15,7 @@ use crate::overview::{
 };
 use crate::settings::choices::Choice;
 use headroom_text::report::advice::{action_sentences, condition};
-use headroom_text::report::brief::assumptions;
+use headroom_text::report::brief::{AssumedValue, Assumption, Assumptions, measured_vms};
 
 const FORMAT: &str = "headroom-overview";
 const SEVERAL_FORMAT: &str = "headroom-overviews";
@@ -138,6 +138,48 @@ struct OverviewAnswers {
     domain_failures: Vec<OverviewDomainFailure>,
     /// What the answers assume, as a sentence. It may be empty.
     assumptions: String,
+    /// The values behind that sentence, and those that other lines name as assumed.
+    assumed_values: Vec<OverviewAssumption>,
+}
+
+/// A value that decides a figure although it was not entered, or that the figures do not show.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+struct OverviewAssumption {
+    /// The path of its field in a plan file, such as `storage.kind`.
+    path: String,
+    /// The value in the unit of that field. `None` if no single value stands in for the blank field.
+    value: Option<FieldValue>,
+    /// Whether the plan specifies it, as it does a transport other than the default.
+    is_entered: bool,
+}
+
+/// The value of a field of a plan file.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(untagged)]
+enum FieldValue {
+    Flag(bool),
+    Number(Number),
+    Key(String),
+}
+
+impl OverviewAssumption {
+    fn new(assumption: &Assumption) -> OverviewAssumption {
+        OverviewAssumption {
+            path: assumption.path.clone(),
+            value: match &assumption.value {
+                AssumedValue::Blank => None,
+                AssumedValue::Flag(flag) => Some(FieldValue::Flag(*flag)),
+                AssumedValue::Amount(amount, scale) => {
+                    Some(FieldValue::Number(Number::from_fraction(*amount, *scale)))
+                }
+                AssumedValue::Key(key) => Some(FieldValue::Key(key.clone())),
+            },
+            is_entered: assumption.is_entered,
+        }
+    }
 }
 
 impl OverviewAnswers {
@@ -145,6 +187,7 @@ impl OverviewAnswers {
         let (summary, failures) = (overview.summary(), overview.failures());
         let domains =
             if overview.second_plan().is_none() { overview.domain_failures() } else { Vec::new() };
+        let assumptions = Assumptions::new(overview.plan(), overview.answers(), &summary);
         OverviewAnswers {
             status: summary.status.key(),
             concerns: summary.concerns().map(SummaryCheck::new).collect(),
@@ -155,7 +198,8 @@ impl OverviewAnswers {
             headroom: OverviewHeadroom::new(overview),
             migration: OverviewMigration::new(overview.migration()),
             domain_failures: domains.into_iter().map(OverviewDomainFailure::new).collect(),
-            assumptions: assumptions(overview.plan(), overview.answers(), &summary),
+            assumptions: assumptions.text(),
+            assumed_values: assumptions.items().iter().map(OverviewAssumption::new).collect(),
             headline: summary.headline,
         }
     }
@@ -175,12 +219,18 @@ struct OverviewMemory {
     full_percent: Option<Number>,
     /// `None` if the memory suffices.
     shortfall_mib: Option<Number>,
+    /// The VMs that count with their consumed memory. All others count with their configured memory.
+    vms_by_consumed_memory: Number,
 }
 
 impl OverviewMemory {
     fn new(overview: Overview) -> OverviewMemory {
         let (sum, cluster) = (overview.memory(), &overview.answers().cluster);
+        let basis = crate::settings::EffectivePolicy::from_plan(overview.plan()).memory_basis.value;
+        let is_consumed = basis == crate::model::MemoryBasis::Consumed;
+        let consumed = if is_consumed { measured_vms(overview.plan()).0 } else { 0 };
         OverviewMemory {
+            vms_by_consumed_memory: Number::count(consumed),
             failed_hosts: sum.failed().into_iter().map(|host| cluster.host_name(host)).collect(),
             needed_mib: Number::mib(sum.needed()),
             remaining_mib: Number::mib(sum.remaining()),

@@ -35,7 +35,7 @@ pub use notes::notes;
 use platform::PlatformChoice;
 use search::search;
 pub use settings::{network, policy, storage};
-pub use targets::resolution_link;
+pub use targets::{assumption_target, resolution_link};
 
 /// The Hosts tab.
 pub fn hosts(page: Page<'_>) -> Html {

@@ -1,6 +1,9 @@
 //! Links each undecided check to the input that would decide it.
 
-use headroom::model::{CheckKind, HostState, NoteResult, Plan, StorageKind, VmGroup, VmMemory};
+use headroom::model::{
+    CheckKind, HostGroup, HostState, NoteResult, Plan, StorageKind, VmGroup, VmMemory,
+};
+use headroom::settings::HasSettings;
 use headroom::units::Percent;
 use headroom::{Check, CheckState};
 
@@ -52,6 +55,36 @@ pub fn resolution_link(plan: &Plan, check: &Check) -> Option<Link> {
         CheckKind::Inventory if plan.is_imported() => ("Review the import", NOTES),
         CheckKind::Inventory => ("Import an export", NOTES),
     })
+}
+
+/// The input for the field with this path, of which the overview names the assumed value.
+pub fn assumption_target(plan: &Plan, path: &str) -> Option<Target> {
+    let host = |is_assumed: &dyn Fn(&HostGroup) -> bool, path| {
+        Some(Target::Field(Field::Host(plan.hosts.iter().position(is_assumed)?, path)))
+    };
+    match path {
+        "platform" => Some(Target::Field(Field::Platform)),
+        "rules" => Some(Target::View("affinity")),
+        "vms[].currentHosts" => Some(Target::View("placement")),
+        "vms[].copiesOn" => Some(assumed_storage_link(plan).1),
+        "vms[].ids" => {
+            let position = plan.vms.iter().position(|vm| vm.ids.is_empty());
+            Some(Target::Field(Field::Vm(position.unwrap_or(0), "vms[].ids")))
+        }
+        "hosts[].reserveMib" => host(&|host| host.reserve.is_none(), "hosts[].reserveMib"),
+        "hosts[].clockMhz" => {
+            host(&|host| plan.extras().is_clock_assumed(host), "hosts[].clockMhz")
+        }
+        "network.linkGigabitsPerSecond"
+            if plan.network.link_speed.is_none() && !plan.network.ports.is_empty() =>
+        {
+            Some(Target::Field(Field::Setting("network.ports")))
+        }
+        _ => {
+            let field = Plan::fields().find(|field| field.path == path)?;
+            Some(Target::Field(Field::Setting(field.path)))
+        }
+    }
 }
 
 fn setting_link(text: &'static str, path: &'static str) -> Link {

@@ -8,7 +8,7 @@ use headroom::Overview;
 use headroom::advice::fixes::{Action, Step};
 use headroom::base::sorting::sort_by_key;
 use headroom::base::words::list;
-use headroom_text::report::brief::{AdviceName, alternative_moves, placement_title};
+use headroom_text::report::brief::{AdviceName, alternative_moves, placement_title, spread_method};
 use serde::{Deserialize, Serialize};
 
 use super::board::{Board, Layout};
@@ -24,6 +24,8 @@ const MAX_NAMES: usize = 8;
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct PlacementAnswer {
     pub title: String,
+    /// The sentences that make an even spread exact. It may be empty.
+    pub method: String,
     /// The moves that would replace the setting of the fix, or that the moves do not suffice.
     pub alternative: Option<String>,
     /// Whether it differs from the placement that the status describes.
@@ -62,6 +64,7 @@ impl PlacementAnswer {
             let alternative = alternative_moves(overview, AdviceName::Section);
             return PlacementAnswer {
                 alternative,
+                method: spread_method(overview),
                 is_proposed: fix.moves_vms(),
                 ..PlacementAnswer::from_board(title, &board, &layout, &moved, is_known)
             };
@@ -79,6 +82,7 @@ impl PlacementAnswer {
         let is_partial = is_proposed && !overview.status_after_moves().recovers();
         PlacementAnswer {
             is_proposed,
+            method: spread_method(overview),
             alternative: is_partial.then(|| "That alone is not enough.".to_owned()),
             ..PlacementAnswer::from_board(title, &board, &layout, &moved.collect(), is_known)
         }
@@ -118,6 +122,7 @@ impl PlacementAnswer {
         let lines = if is_known { Vec::new() } else { lines(whole, &by_host) };
         PlacementAnswer {
             title,
+            method: String::new(),
             alternative: None,
             is_proposed: false,
             board: Shared::new(board),

@@ -111,6 +111,7 @@ struct Results {
     headroom_gain: OnceLock<Option<HeadroomGain>>,
     chosen_hosts: OnceLock<Option<ChosenHosts>>,
     failure_count: OnceLock<FailureCount>,
+    mode_for_other_spreads: OnceLock<Option<crate::model::Scheduler>>,
     tolerance: OnceLock<Tolerance>,
     migration: OnceLock<migration_answer::MigrationAnswer>,
     domain_failures: OnceLock<Vec<Analysis<'static>>>,

@@ -11,9 +11,12 @@ use serde::{Deserialize, Serialize};
 
 use super::utilization::Utilization;
 use crate::assess::Answers;
+use crate::assess::addition::existing_hosts;
 use crate::base::sorting::sort_by_key;
-use crate::cluster::{Dimension, HostIndex};
+use crate::cluster::{Cluster, Dimension, HostIndex, Placement};
+use crate::model::{MemoryBasis, Plan};
 use crate::units::Memory;
+use crate::validate;
 
 /// The memory sum for the failure that leaves the hosts fullest.
 ///
@@ -48,7 +51,20 @@ impl MemorySum {
     /// The sum for any number of failures.
     #[doc(hidden)]
     pub fn after_failures(answers: &Answers, failures: u32) -> MemorySum {
-        let (intact, mut losses) = losses(answers, failures > 0);
+        MemorySum::of_placement(&answers.cluster, answers.assumed_placement(), failures)
+    }
+
+    /// The sum for the plan's target, if the VMs counted with their consumed memory.
+    pub(crate) fn by_consumed_memory(plan: &Plan, answers: &Answers) -> Option<MemorySum> {
+        let mut plan = plan.clone();
+        plan.policy.memory_basis = Some(MemoryBasis::Consumed);
+        let cluster = validate::cluster(&plan)?;
+        let placement = existing_hosts(&answers.cluster, answers.assumed_placement(), &cluster);
+        Some(MemorySum::of_placement(&cluster, &placement, answers.target()))
+    }
+
+    fn of_placement(cluster: &Cluster, placement: &Placement, failures: u32) -> MemorySum {
+        let (intact, mut losses) = losses(cluster, placement, failures > 0);
         let count = losses.len().min(failures as usize);
         sort_by_key(&mut losses, |loss| Reverse((loss.capacity, loss.demand)));
         let mut worst = intact.without(&losses[..count]);
@@ -136,8 +152,11 @@ fn memory(kib: i64) -> Memory {
 
 /// The sum with all hosts up, and the loss of each failure unit. With `may_shed`, the sum omits the
 /// VMs that the policy shuts down after a failure.
-fn losses(answers: &Answers, may_shed: bool) -> (MemorySum, Vec<Loss<'_>>) {
-    let (cluster, placement) = (&answers.cluster, answers.assumed_placement());
+fn losses<'a>(
+    cluster: &'a Cluster,
+    placement: &Placement,
+    may_shed: bool,
+) -> (MemorySum, Vec<Loss<'a>>) {
     let mut intact = MemorySum {
         needed_kib: 0,
         remaining_kib: 0,

@@ -429,6 +429,9 @@ pub(crate) fn from_baseline(
             let filled = ChangeSearch::new(baseline, &request, &edited, edited.plan.clone())?
                 .without_moves()?;
             match (result.passes(), filled.passes()) {
+                (false, true) if exceeds_headroom(baseline, changes) => {
+                    return Ok(WhatIf { new_vm_hosts: NewVmHosts::Chosen, ..filled });
+                }
                 (false, true) => return Ok(filled),
                 (true, true) if filled.new_vm_hosts == NewVmHosts::Emptiest => {}
                 (true, _) => result.new_vm_hosts = NewVmHosts::EvenSpread,
@@ -453,6 +456,16 @@ pub(crate) fn from_baseline(
         || equipped.is_possible()
             && safety(equipped.checked.after()) > safety(plain.checked.after());
     Ok(if is_better { equipped } else { plain })
+}
+
+/// Whether the changes only add VMs of the typical size, and more than the headroom.
+fn exceeds_headroom(baseline: Baseline, changes: &[Change]) -> bool {
+    let Baseline { plan, answers, .. } = baseline;
+    let probe = crate::cluster::probe_vm(plan, &crate::settings::EffectivePolicy::from_plan(plan));
+    matches!(*changes, [Change::AddVms { count, memory_mib, vcpus }]
+        if (u64::from(memory_mib), vcpus) == (probe.memory.kib().div_ceil(1024), probe.vcpus)
+            && answers.summary().status.recovers()
+            && answers.additions_up_to(plan, count) < count)
 }
 
 /// Applies the changes in stages: failures, then drains, then other moves and new VMs.

@@ -224,10 +224,20 @@ impl<'a> Addition<'a> {
         })
     }
 
-    /// Whether one more VM passes if the VMs without a current host are spread evenly again.
-    fn passes_after_spreading(&mut self) -> bool {
-        let assess = |addition: &mut Self| assess_checks(&addition.plan, addition.effort).answers;
-        self.with_budget(assess).is_some_and(|after| self.exceeded_limit(&after).is_none())
+    /// The results with this many more VMs, if those without a current host are spread evenly again.
+    fn after_spreading(&mut self, count: u32) -> Option<Answers> {
+        self.plan.vms.last_mut()?.count = count;
+        self.with_budget(|addition| assess_checks(&addition.plan, addition.effort).answers)
+    }
+
+    /// The limit that this many VMs exceed if they are typed in, which gives a new spread. A test that
+    /// runs out of steps is none.
+    pub(super) fn limit_when_typed(&mut self, count: u32) -> Option<HeadroomLimit> {
+        if self.before.basis != Basis::Planned || count == 0 {
+            return None;
+        }
+        let after = self.after_spreading(count)?;
+        self.exceeded_limit(&after).filter(|limit| !matches!(limit, HeadroomLimit::OverBudget(_)))
     }
 
     /// Where the first VM can be added.
@@ -239,7 +249,9 @@ impl<'a> Addition<'a> {
             return OneMore::OnHost(host);
         }
         let before = self.before;
-        if !before.is_placement_known() && self.passes_after_spreading() {
+        if !before.is_placement_known()
+            && self.after_spreading(1).is_some_and(|after| self.exceeded_limit(&after).is_none())
+        {
             return OneMore::AfterSpreading;
         }
         let HeadroomLimit::OverBudget(check) = limit else {

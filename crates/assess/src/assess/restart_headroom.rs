@@ -3,7 +3,8 @@
 //! The headroom is the count on the emptiest hosts. More may fit on hosts that the placement search
 //! chooses, and a galloping search down from the upper bound finds that count.
 //!
-//! Invariant: a result is zero or a count that passed every check.
+//! Invariant: a result is zero or a count that passed every check. Without a current placement, it
+//! also passed with all VMs spread evenly again.
 
 use super::Answers;
 use super::addition::{Addition, HeadroomLimit};
@@ -21,6 +22,9 @@ use crate::settings::{EffectivePolicy, Effort};
 const MAX_VMS: u32 = 20_000;
 /// The search for chosen hosts tries this many further counts in full after the brief ones.
 const MAX_FULL_SEARCHES: u32 = 8;
+
+/// The search for a count that passes in a new spread takes larger steps after this many.
+const MAX_SINGLE_STEPS: u32 = 24;
 
 /// The headroom that keeps the restart check and the CPU check passing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -74,14 +78,27 @@ impl Answers {
     #[doc(hidden)]
     pub fn count_additions(&self, plan: &Plan, max_vms: u32) -> (u32, Option<HeadroomLimit>) {
         let vms = self.additions_up_to(plan, max_vms);
-        (vms, Addition::new(plan, self, Effort::thorough(plan)).limit(vms + 1))
+        let mut addition = Addition::new(plan, self, Effort::thorough(plan));
+        (vms, addition.limit(vms + 1).or_else(|| addition.limit_when_typed(vms + 1)))
     }
 
     /// The count of [`Answers::count_additions`] alone.
     #[doc(hidden)]
     pub fn additions_up_to(&self, plan: &Plan, max_vms: u32) -> u32 {
-        let max_vms = if self.is_full() { 0 } else { self.max_additions(plan).min(max_vms) };
-        Addition::new(plan, self, Effort::thorough(plan)).count(max_vms)
+        let max = if self.is_full() { 0 } else { self.max_additions(plan) };
+        let mut addition = Addition::new(plan, self, Effort::thorough(plan));
+        let count = addition.count(max.min(max_vms));
+        if addition.limit_when_typed(count).is_none() {
+            return count;
+        }
+        // The headroom is the highest count that also passes in a new spread, which may be above `max_vms`.
+        let mut count = if count == max_vms { addition.count(max) } else { count - 1 };
+        let mut tests = 0u32;
+        while addition.limit_when_typed(count).is_some() {
+            tests += 1;
+            count = count.saturating_sub(tests.saturating_sub(MAX_SINGLE_STEPS).pow(2).max(1));
+        }
+        count.min(max_vms)
     }
 
     /// The host of each VM, if more than `headroom` can be added on hosts that are chosen for them.

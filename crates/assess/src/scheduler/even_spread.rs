@@ -8,9 +8,11 @@
 
 use std::collections::BTreeSet;
 
+use serde::{Deserialize, Serialize};
+
 use super::order::{hosts_by_name, largest_first};
 use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, Dimension, FreeCapacity, HostIndex, Placement, UnitIndex};
+use crate::cluster::{Cluster, Dimension, FreeCapacity, HostIndex, Kind, Placement, UnitIndex};
 
 /// The host that a distribution prefers.
 #[derive(Clone, Copy)]
@@ -74,6 +76,48 @@ pub(super) fn free_capacity<'a>(
 /// not fit.
 pub fn even_spread(cluster: &Cluster) -> Option<Placement> {
     complete_evenly(cluster, &Placement(vec![None; cluster.units.len()]))
+}
+
+/// The shortest description that only the [`even_spread`] of a cluster fits, apart from the order of equal hosts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum Spread {
+    /// Equal VMs on equal hosts.
+    Even,
+    /// Equal hosts have the same number of VMs of each size. Only those of the smallest may differ by one.
+    EachSize,
+    /// Each VM goes to the least full host, from the largest to the smallest.
+    LargestFirst,
+}
+
+impl Spread {
+    pub(crate) fn new(cluster: &Cluster) -> Spread {
+        let hosts =
+            Vec::from_iter(cluster.hosts_in_service().map(|host| cluster.host(host).capacity));
+        let mut sizes = Vec::new();
+        for unit in cluster.unit_indices() {
+            let Kind { running, restarts, .. } = cluster.kind_of(unit);
+            let has_rule = running.allowed.is_some()
+                || !running.exclusions.is_empty()
+                || !cluster.unit(unit).preferred.is_empty();
+            if has_rule {
+                return Spread::LargestFirst;
+            }
+            sizes.push((running.demand, *restarts));
+        }
+        sort_by_key(&mut sizes, |size| *size);
+        let counts = Vec::from_iter(sizes.chunk_by(PartialEq::eq).map(<[_]>::len));
+        match counts.as_slice() {
+            _ if hosts.is_empty() || hosts.iter().any(|host| *host != hosts[0]) => {
+                Spread::LargestFirst
+            }
+            [] | [_] => Spread::Even,
+            [_, larger @ ..] if larger.iter().all(|count| count % hosts.len() == 0) => {
+                Spread::EachSize
+            }
+            _ => Spread::LargestFirst,
+        }
+    }
 }
 
 /// Like [`even_spread`], but the VMs that have a host in `given` keep it.

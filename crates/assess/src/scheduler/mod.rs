@@ -23,6 +23,7 @@ mod guarantee;
 
 pub mod layout;
 mod order;
+mod other_spreads;
 pub mod pacemaker;
 mod prediction;
 mod preferences;
@@ -40,7 +41,7 @@ pub use crate::model::schedulers_of;
 pub(crate) use check::AscendingCheck;
 pub use check::{CheckedPlacement, Evidence, RestartCheck, RestartState};
 pub(crate) use even_spread::complete_evenly;
-pub use even_spread::even_spread;
+pub use even_spread::{Spread, even_spread};
 pub use prediction::{Overcommit, Prediction, PredictionKind, Stranded};
 pub use preferences::{Preference, Preferences, restart_preferences, with_preferences};
 pub use restrictions::Restriction;

@@ -33,11 +33,13 @@ pub(super) fn sorted_hosts(cluster: &Cluster, hosts: &[HostIndex]) -> Vec<HostIn
     sorted(hosts, |host| host_key(cluster.host_name(host)))
 }
 
-/// These units from the largest to the smallest, and then by name.
+/// These units from the largest to the smallest. Of one size, the protected ones come first. Names only
+/// order units that are otherwise equal.
 pub(super) fn largest_first(cluster: &Cluster, units: &[UnitIndex]) -> Vec<UnitIndex> {
     sorted(units, |unit| {
         let names = cluster.unit(unit).vms.iter().map(|vm| NameKey::new(cluster.vm_name(*vm)));
-        (Reverse(cluster.kind_of(unit).running.demand), names.min())
+        let kind = cluster.kind_of(unit);
+        (Reverse(kind.running.demand), !kind.restarts, Reverse(kind.restart.demand), names.min())
     })
 }
 

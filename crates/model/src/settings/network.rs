@@ -424,6 +424,7 @@ pub static NETWORK: &[Field<Plan>] = &[
         .set_by(set_insecure)
         .report_label("Insecure migration (unencrypted)")
         .section(NETWORK_SECTION)
+        .in_main_form()
         .help("Proxmox VE then sends memory without its SSH tunnel."),
     setting!(network.streams: "network.streams", "Connections per migration")
         .report_label("Connections per migration")

@@ -9,6 +9,7 @@ use super::advice::action_title;
 use super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::fleet::{FleetCluster, verdict_change};
 use super::headroom_answer;
+use super::migration::answer::title as migration_title;
 use super::moves::MovesText;
 use super::proposal::moves_with_status;
 use super::words::exact_memory;
@@ -153,7 +154,7 @@ impl Value {
 fn results_table(sides: &[Side; 2], moves: &[Option<MovesText>; 2]) -> Table {
     type Extract = fn(&Side) -> Value;
     const VERDICT: &str = "Verdict";
-    let rows: [(&str, Extract); 13] = [
+    let rows: [(&str, Extract); 14] = [
         (VERDICT, |side| Value::Text(verdict_cell(side.overview()))),
         ("Name", |side| Value::Text(side.plan.name.clone().into())),
         ("Platform", |side| Value::Text(side.plan.platform_facts().name.into())),
@@ -168,6 +169,10 @@ fn results_table(sides: &[Side; 2], moves: &[Option<MovesText>; 2]) -> Table {
             let sentence =
                 side.analysis.overview().map(|_| headroom_answer(side.analysis).sentence);
             Value::Text(sentence.unwrap_or("–".to_owned()).into())
+        }),
+        ("Migration", |side| {
+            let title = |overview: Overview| migration_title(side.plan, overview.migration());
+            Value::Text(side.analysis.overview().map_or("–".to_owned(), title).into())
         }),
         ("Fix", |side| Value::Text(side.fix().unwrap_or("–".to_owned()).into())),
         ("Hosts", |side| Value::Count(side.plan.host_count())),

@@ -58,7 +58,7 @@ impl ProposalText {
             && change.is_even_spread()
             && change.before().status == change.after().status;
         let title = match moves_to(cluster, &proposed).as_slice() {
-            [] if is_as_assumed => "Spread the VMs evenly".to_owned(),
+            [] if is_as_assumed => spread_title(answers).to_owned(),
             [] => "Run the VMs on their proposed hosts".to_owned(),
             [only] => {
                 format!("Move {} to {}", vm_name(cluster, only.vm), cluster.host_label(only.to))
@@ -114,6 +114,14 @@ impl ProposalText {
             _ => ("No safe placement was found", status),
         };
         ProposalText { title: title.to_owned(), explanation }
+    }
+}
+
+/// The even spread as an instruction, without a period.
+pub(super) fn spread_title(answers: &Answers) -> &'static str {
+    match answers.spread() {
+        Some(crate::scheduler::Spread::EachSize) => "Spread each size of VM evenly",
+        _ => "Spread the VMs evenly",
     }
 }
 

@@ -9,7 +9,8 @@ use headroom::model::{PlatformId, WorkloadProfile};
 use headroom::settings::EffectiveNetwork;
 use headroom::settings::choices::Choice;
 use headroom::units::{
-    DiskSpace, excerpt, parse_byte_rate, parse_count, parse_disk_space, parse_links, parse_memory,
+    BitRate, DiskSpace, excerpt, parse_byte_rate, parse_count, parse_disk_space, parse_links,
+    parse_memory,
 };
 use headroom::{EstimateRequest, Memory};
 use headroom_text::report::migration::link_speeds::gigabits;
@@ -93,6 +94,27 @@ pub(super) struct ParsedInputs {
     pub boot_seconds: Option<u32>,
 }
 
+/// The inputs that describe another migration network than the cluster's.
+#[derive(Debug, Clone, Copy, Default, PartialEq)]
+pub struct NetworkTrial {
+    speed: Option<BitRate>,
+    links: Option<u32>,
+    transport: Option<TransportOption>,
+}
+
+impl NetworkTrial {
+    /// Enters them in a plan. An assumed value that the trial has left alone stays assumed.
+    pub fn apply_to(self, plan: &mut Plan) {
+        if let Some(transport) = self.transport {
+            transport.apply_to(plan);
+        }
+        if self.speed.is_some() {
+            plan.set_link_speed(self.speed);
+        }
+        plan.network.links = self.links.or(plan.network.links);
+    }
+}
+
 /// A message for each invalid input.
 pub type InputErrors = Vec<(Input, String)>;
 
@@ -149,6 +171,26 @@ impl InputTexts {
     pub fn with(mut self, input: Input, text: String) -> InputTexts {
         self.0[input as usize] = text;
         self
+    }
+
+    /// The links and the transport, as far as they are valid and differ from those of a plan.
+    pub fn network_trial(&self, plan: &Plan) -> Option<NetworkTrial> {
+        let network = EffectiveNetwork::from_plan(plan);
+        let (count, speed) = parse_links(self.get(Input::Link).trim()).ok()?;
+        let links = match self.get(Input::Links).trim() {
+            "" => count,
+            text => {
+                Some(u8::try_from(parse_count(text).ok()?).ok().filter(|links| *links > 0)?.into())
+            }
+        };
+        let is_offered = |option: &_| TransportOption::offered(plan.platform).contains(option);
+        let transport = TransportOption::from_key(self.get(Input::Transport)).filter(is_offered);
+        let trial = NetworkTrial {
+            speed: (gigabits(speed) != gigabits(network.link_speed.value)).then_some(speed),
+            links: links.filter(|links| *links != network.links.value),
+            transport: transport.filter(|option| *option != TransportOption::from_plan(plan)),
+        };
+        (trial != NetworkTrial::default()).then_some(trial)
     }
 
     pub(super) fn parse(&self) -> Result<ParsedInputs, InputErrors> {

@@ -1,19 +1,18 @@
-//! The migration calculator. Its inputs are stored in the URL, except for a cluster's link, which is the plan's.
+//! The migration calculator. Its inputs are stored in the URL, and only a button changes the plan.
 
 use std::rc::Rc;
 
 use headroom::PlatformId;
 use headroom::base::words::list;
 use headroom::migration::estimate::TransportOption;
-use headroom::model::VmGroup;
+use headroom::model::{Plan, VmGroup};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::form::Form;
 use super::{Page, results};
 use crate::browser::{address, clipboard};
-use crate::kit::link_field::LinkField;
-use crate::kit::{Card, ExplainButton, Icon, empty_state, note, use_request};
+use crate::kit::{Card, ExplainButton, Icon, empty_state, note, sends, use_request};
 use crate::report::migration::calculator::Calculation;
 use crate::report::migration::inputs::{Input, InputErrors, InputTexts};
 use crate::requests::migration::EstimateVm;
@@ -32,15 +31,10 @@ pub fn calculator(page: Page<'_>) -> Html {
         model.route().needs_cluster || model.has_cluster() && model.view_state.params.is_empty();
     let vm = cluster_vm(model).filter(|_| is_in_cluster);
     let cluster_params = vm.map(|vm| InputTexts::params_for(plan, vm));
-    // A released address may have a link speed of its own.
-    let link_field = (cluster_params.is_some() && model.view_state.param("link").is_none()).then(
-        || html! { <LinkField plan={Shared(model.plan().clone())} epoch={model.epoch} dispatch={page.dispatch} /> },
-    );
-    let cluster_transport =
-        vm.map(|_| (TransportOption::from_plan(model.plan()), transport_editor(page)));
+    let cluster = vm.map(|_| Shared(model.plan().clone()));
     html! {
         <>
-            <Calculator view_state={model.view_state.clone()} {platform} {cluster_params} {link_field} {cluster_transport} dispatch={page.dispatch.clone()} />
+            <Calculator view_state={model.view_state.clone()} {platform} {cluster_params} {cluster} dispatch={page.dispatch.clone()} />
             if !model.has_cluster() {
                 <p class="soft no-print">{ page.link("new", html! { "Enter your cluster to check its patch window" }) }</p>
             }
@@ -48,11 +42,18 @@ pub fn calculator(page: Page<'_>) -> Html {
     }
 }
 
-/// Selects a transport in the open plan, as one step that can be undone.
-fn transport_editor(page: Page<'_>) -> Callback<TransportOption> {
-    page.dispatch.reform(|option: TransportOption| {
-        Action::Edit(Edit::Patch(Patch::new(move |plan| option.apply_to(plan))))
-    })
+/// The button that gives the cluster the links and the transport of the calculator, if they differ.
+fn apply_button(plan: &Plan, texts: &InputTexts, dispatch: &Callback<Action>) -> Html {
+    let Some(trial) = texts.network_trial(plan) else {
+        return Html::default();
+    };
+    let edit = Edit::Patch(Patch::new(move |plan| trial.apply_to(plan)));
+    html! {
+        <div class="migration-trial no-print">
+            <p class="caption" role="status">{ "This is a trial. The cluster keeps its own link and transport." }</p>
+            <button type="button" onclick={sends(dispatch, Action::Edit(edit))}>{ "Use for the cluster" }</button>
+        </div>
+    }
 }
 
 /// The slowest VM of the last answers. Until there are any, the largest one takes its place.
@@ -69,10 +70,8 @@ struct CalculatorProps {
     platform: PlatformId,
     /// The inputs for the slowest VM of the open cluster. The URL has only those that differ.
     cluster_params: Option<Vec<(String, String)>>,
-    /// The input for the plan's links, if the calculator uses those.
-    link_field: Option<Html>,
-    /// The open cluster's transport, and the callback that changes it.
-    cluster_transport: Option<(TransportOption, Callback<TransportOption>)>,
+    /// The plan of that cluster.
+    cluster: Option<Shared<Plan>>,
     dispatch: Callback<Action>,
 }
 
@@ -129,10 +128,12 @@ fn Calculator(props: &CalculatorProps) -> Html {
     };
     let params = texts.params().into_iter().map(|(name, value)| format!("&{name}={value}"));
     let fragment = format!("#/calculator{}", params.collect::<String>());
+    let cluster_transport = props.cluster.as_deref().map(TransportOption::from_plan);
+    let button = props.cluster.as_deref().map(|plan| apply_button(plan, &texts, &props.dispatch));
     html! {
         <div class="calc migration-calc">
-            <Form {texts} {assumptions} {errors} {on_change} {is_in_cluster} link_field={props.link_field.clone()}
-                cluster_transport={props.cluster_transport.clone()}>
+            <Form {texts} {assumptions} {errors} {on_change} {is_in_cluster} {cluster_transport}>
+                { for button }
                 if !is_in_cluster { <CopyLink {fragment} /> }
             </Form>
             <div class={classes!("migration-result", response.is_stale.then_some("pending"))} aria-busy={response.is_loading.to_string()}>

@@ -22,10 +22,8 @@ pub struct FormProps {
     pub texts: InputTexts,
     /// Whether the open cluster determines the platform.
     pub is_in_cluster: bool,
-    /// The input for the plan's links, which replaces the calculator's own.
-    pub link_field: Option<Html>,
-    /// The open cluster's transport, and the callback that changes it.
-    pub cluster_transport: Option<(TransportOption, Callback<TransportOption>)>,
+    /// The transport of the open cluster, which applies until another is chosen.
+    pub cluster_transport: Option<TransportOption>,
     /// The effective value of each assumption.
     pub assumptions: Vec<(Input, String)>,
     pub errors: InputErrors,
@@ -72,7 +70,7 @@ pub fn Form(props: &FormProps) -> Html {
                 </div>
                 if is_open {
                     <p class="caption">{ "An empty field uses the value in gray." }</p>
-                    { for props.own_assumptions().map(|input| props.text_field(input)) }
+                    { for Input::ASSUMPTIONS.into_iter().map(|input| props.text_field(input)) }
                 } else {
                     // The key recreates the element when the first values arrive, which avoids a
                     // layout shift.
@@ -179,20 +177,12 @@ impl FormProps {
     }
 
     fn link_speed(&self) -> Html {
-        self.link_field.clone().unwrap_or_else(|| {
-            html! {
-                <div>
-                    { self.text_field(Input::Link) }
-                    { self.presets(Input::Link, "Common link speeds in Gbit/s", &LINK_SPEEDS) }
-                </div>
-            }
-        })
-    }
-
-    /// The assumptions that the calculator can change.
-    fn own_assumptions(&self) -> impl Iterator<Item = Input> {
-        let edits_plan = self.link_field.is_some() && self.texts.get(Input::Links).is_empty();
-        Input::ASSUMPTIONS.into_iter().filter(move |input| !edits_plan || *input != Input::Links)
+        html! {
+            <div>
+                { self.text_field(Input::Link) }
+                { self.presets(Input::Link, "Common link speeds in Gbit/s", &LINK_SPEEDS) }
+            </div>
+        }
     }
 
     fn workload(&self) -> Html {
@@ -217,13 +207,8 @@ impl FormProps {
         let Some((platform, default)) = platform.zip(offered.first()) else {
             return self.message(Input::Transport);
         };
-        let (selected, on_select) = match &self.cluster_transport {
-            Some((current, edit_plan)) if chosen.is_none() => (
-                current,
-                edit_plan.reform(|key| TransportOption::from_key(key).unwrap_or(*default)),
-            ),
-            _ => (chosen.unwrap_or(default), self.setter(Input::Transport, str::to_owned)),
-        };
+        let selected = chosen.or(self.cluster_transport.as_ref()).unwrap_or(default);
+        let on_select = self.setter(Input::Transport, str::to_owned);
         let choices = offered.iter().map(|option| (option.key(), option.label_on(platform)));
         self.radio_group(Input::Transport, selected.key(), choices.collect(), &on_select)
     }
@@ -273,6 +258,6 @@ impl FormProps {
                 self.assumed_value(input).unwrap_or("–").to_owned(),
             )
         };
-        facts(self.own_assumptions().filter(is_listed).map(row))
+        facts(Input::ASSUMPTIONS.into_iter().filter(is_listed).map(row))
     }
 }

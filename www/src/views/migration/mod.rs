@@ -31,7 +31,7 @@ pub fn downtime(page: Page<'_>) -> Html {
     if page.model.answers().is_none() {
         return page.no_results();
     }
-    let paths = ["network.transport", "network.sharePercent"];
+    let paths = ["network.sharePercent"];
 
     let is_calibrating = page.model.view_state.view == "calibrate";
     let button = html! {

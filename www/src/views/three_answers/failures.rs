@@ -2,7 +2,7 @@
 
 use headroom::report::blocks::{Row, Table};
 use headroom::{Check, CheckState};
-use headroom_text::report::brief::{FailureLoad, Headline};
+use headroom_text::report::brief::{Assumptions, FailureLoad, Headline};
 use yew::prelude::*;
 
 use super::cpu_peak::CpuPeakField;
@@ -10,7 +10,8 @@ use super::shown::{Shown, keep_units};
 use crate::browser::dom;
 use crate::kit::check_style;
 use crate::kit::stream::use_overview;
-use crate::plan::resolution_link;
+use crate::page::Target;
+use crate::plan::{assumption_target, resolution_link};
 use crate::report::overview::Overview;
 use crate::routes::MORE_HEADROOM;
 use crate::shared::Shared;
@@ -98,7 +99,7 @@ fn body(shown: Shown<'_>, overview: &Overview) -> Html {
                 }
             </ul>
             <div class="answer-foot">
-                <p class="soft">{ &brief.assumptions }{ " " }{ shown.link("checks", "All checks") }</p>
+                <p class="soft assumptions">{ assumptions(shown, &brief.assumptions) }{ " " }{ shown.link("checks", "All checks") }</p>
                 if let Some(page) = shown.page {
                     <CpuPeakField plan={Shared(page.model.plan().clone())} epoch={page.model.epoch} dispatch={page.dispatch} />
                 }
@@ -106,6 +107,23 @@ fn body(shown: Shown<'_>, overview: &Overview) -> Html {
             </div>
         </>
     }
+}
+
+/// The line of assumptions, in which each links to its field.
+fn assumptions(shown: Shown<'_>, assumptions: &Assumptions) -> Html {
+    let piece = |(text, path): &(String, Option<String>)| {
+        let Some((page, path)) = shown.page.zip(path.as_deref()) else {
+            return html! { text };
+        };
+        match assumption_target(page.model.plan(), path) {
+            Some(Target::View(view)) => page.link(view, html! { text }),
+            Some(Target::Field(field)) => {
+                html! { <a href={page.href("plan")} onclick={page.focus_field(field).reform(|event: MouseEvent| { event.prevent_default(); event })}>{ text }</a> }
+            }
+            None => html! { text },
+        }
+    };
+    assumptions.pieces().iter().map(piece).collect()
 }
 
 /// The headroom and the larger one. A report has no link to the side effects, so it prints them.

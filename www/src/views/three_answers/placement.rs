@@ -16,6 +16,7 @@ pub fn card(shown: Shown<'_>, answer: &PlacementAnswer) -> Html {
     html! {
         <section class={classes!("card", "answer-card", shown.age)} aria-label={shown.landmark("Placement")}>
             <div class="answer-title"><h2 class="big">{ &answer.title }</h2>{ shown.link("placement", "Edit") }</div>
+            if !answer.method.is_empty() { <p class="soft">{ &answer.method }</p> }
             if let Some(text) = &answer.alternative { <p class="soft">{ text }</p> }
             if let Some(text) = answer.spares.as_ref().filter(|_| answer.is_proposed) { <p class="soft">{ text }</p> }
             <div class="board is-compact">{ for answer.hosts.iter().enumerate().map(row) }</div>

@@ -22,7 +22,7 @@ use crate::assess::Answers;
 use crate::assess::checks::{Check, Summary, SummaryStatus};
 use crate::assess::tolerance::Tolerance;
 use crate::capacity::memory_sum::MemorySum;
-use crate::model::Plan;
+use crate::model::{MemoryBasis, Plan, Scheduler};
 
 /// The answers for one plan: the hosts that can fail, the memory sum, the headroom, the migration
 /// times and the moves. The CLI and the web app show these same values.
@@ -135,6 +135,22 @@ impl<'a> Overview<'a> {
     /// The same for any number of failures.
     pub fn memory_after(self, failures: u32) -> MemorySum {
         MemorySum::after_failures(self.answers, failures)
+    }
+
+    /// The sum of [`Overview::memory`] by consumed memory, if the plan could count that instead.
+    #[doc(hidden)]
+    pub fn consumed_memory(self) -> Option<MemorySum> {
+        self.answers.memory_comparison().filter(|both| both.basis == MemoryBasis::Configured)?;
+        MemorySum::by_consumed_memory(self.plan(), self.answers)
+    }
+
+    /// For a plan without hosts for its VMs, the scheduler mode that other even spreads need.
+    #[doc(hidden)]
+    pub fn mode_for_other_spreads(self) -> Option<Scheduler> {
+        let Answers { simulator, cluster, .. } = self.answers;
+        let compute =
+            || self.answers.spread().and_then(|_| simulator.mode_for_other_spreads(cluster));
+        *self.analysis.results.mode_for_other_spreads.get_or_init(compute)
     }
 
     /// How many typical VMs can be added, each to the host with the most free memory. `None` unless

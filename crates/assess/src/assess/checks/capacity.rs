@@ -172,7 +172,10 @@ fn describe_shortage(answers: &Answers, worst: &FailingSet) -> Check {
         ([], Some(shortage)) if is_placed => {
             let host = cluster.host_label(shortage.host);
             let excess = shortfall(shortage.dimension, shortage.missing);
-            return fail(format!("{host} is over capacity before any {further}host fails."))
+            let is_configured = answers.findings.counts_configured_memory
+                && shortage.dimension == Dimension::Memory;
+            let basis = if is_configured { "By configured memory, " } else { "" };
+            return fail(format!("{basis}{host} is over capacity before any {further}host fails."))
                 .with_shortage(format!("It is {excess} short."));
         }
         (_, _) if first_unplaced.is_none() => return refuted(answers),

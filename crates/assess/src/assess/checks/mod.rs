@@ -26,7 +26,7 @@ pub use memory_basis::MemoryComparison;
 #[doc(hidden)]
 pub use restart::{describe_effect, describe_shortfall, impossible_overcommit};
 #[doc(hidden)]
-pub use storage::{decisive_guess, storage_assumptions};
+pub use storage::{StorageGuess, decisive_guess, storage_assumptions};
 pub use summary::{Success, Summary, SummaryStatus, WITH_PROPOSED};
 
 use super::blocking_rules::BlockingRules;
@@ -36,8 +36,8 @@ use crate::base::access_gap::AccessGap;
 use crate::base::code;
 use crate::base::problem::Problem;
 use crate::cluster::{Cluster, HostIndex, Placement};
-use crate::model::{CheckKind, ImportNote, Plan};
-use crate::scheduler::{CheckedPlacement, Evidence, RestartCheck};
+use crate::model::{CheckKind, ImportNote, MemoryBasis, Plan};
+use crate::scheduler::{CheckedPlacement, Evidence, RestartCheck, Spread};
 use crate::settings::Effort;
 use crate::settings::choices::Choice;
 use crate::survival::{Health, Level, Verdict};
@@ -81,6 +81,10 @@ pub struct Findings {
     memory: Option<MemoryComparison>,
     /// The result of an even spread, if it does not pass.
     spread: Option<spread::FailedSpread>,
+    /// The description of that spread.
+    spread_kind: Option<Spread>,
+    /// Whether the VMs count with their configured memory on a platform that could run them with less.
+    counts_configured_memory: bool,
     /// If restarts may break a soft rule of a plan with soft affinity, the rules known to be affected.
     soft_affinity: Option<Vec<String>>,
     /// Where one more VM can be added.
@@ -108,6 +112,8 @@ impl Findings {
             may_enforce_affinity: rules::may_enforce_affinity(plan),
             limits: limits.cloned().collect(),
             assumes_two_node: plan.assumes_two_node(),
+            counts_configured_memory: plan.platform.overcommits_memory()
+                && plan.policy.memory_basis != Some(MemoryBasis::Consumed),
             warnings: problems.iter().map(|problem| problem.code.0).collect(),
             ..Findings::default()
         }
@@ -174,7 +180,7 @@ impl Answers {
         let success = Success {
             result: self.success_headline(failures, is_lower_bound),
             protected: self.partial_protection().filter(|_| failures > 0),
-            is_spread: self.basis == Basis::Planned,
+            spread: self.spread(),
             assumed_hosts: self.assumed_hosts(),
             tight_reason: self.tight_reason(levels).map(str::to_owned),
             platform: self.findings.guessed_platform.map(str::to_owned),
@@ -275,6 +281,8 @@ impl Answers {
     pub(super) fn evaluate_tested_placement(&mut self, plan: &Plan, effort: Effort) {
         (self.findings.spread, self.findings.ha) =
             (None, ha::HaGaps::result(plan, &self.cluster, &self.findings.notes));
+        self.findings.spread_kind =
+            (self.basis == Basis::Planned).then(|| Spread::new(&self.cluster));
         self.findings.exceeds_target = exceeded_target(plan, &self.cluster).is_some();
         self.findings.tiering = tiering::check(plan, &self.cluster);
         self.findings.assumed_reserve = capacity::assumed_reserve(plan, self);
@@ -286,6 +294,13 @@ impl Answers {
             ha::check(plan, &self.cluster, &self.findings.ha),
             cpu::check(plan, &self.cluster),
         ];
+    }
+
+    /// How the VMs are spread, if the plan has no current placement.
+    #[doc(hidden)]
+    pub fn spread(&self) -> Option<Spread> {
+        let spread = || self.findings.spread_kind.unwrap_or_else(|| Spread::new(&self.cluster));
+        (self.basis == Basis::Planned).then(spread)
     }
 
     /// The check that an even spread does not pass, if the plan has no current placement.

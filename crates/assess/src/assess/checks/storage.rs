@@ -224,16 +224,27 @@ fn host_pools(model: &StorageModel) -> impl Iterator<Item = &Pool> {
     model.pools.iter().filter(|pool| pool.storage.is_needed && !pool.is_external())
 }
 
-/// What the check assumes about the storage on the hosts, as phrases.
-pub fn storage_assumptions(plan: &Plan, model: &StorageModel) -> Vec<&'static str> {
+/// Something that the check assumes about the storage on the hosts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum StorageGuess {
+    /// Every host has a replica of each VM.
+    Replicas,
+    /// The data has the default protection.
+    Protection,
+    /// The storage has a witness.
+    Witness,
+}
+
+/// What the check assumes about the storage on the hosts.
+pub fn storage_assumptions(plan: &Plan, model: &StorageModel) -> Vec<StorageGuess> {
     let any_pool =
         |is_guessed: fn(&Plan, &Pool) -> bool| host_pools(model).any(|pool| is_guessed(plan, pool));
-    let phrases = [
-        any_pool(are_replicas_guessed).then_some("a replica of each VM on every host"),
-        any_pool(is_protection_guessed).then_some("the default data protection"),
-        any_pool(is_witness_guessed).then_some("a witness"),
+    let guesses = [
+        any_pool(are_replicas_guessed).then_some(StorageGuess::Replicas),
+        any_pool(is_protection_guessed).then_some(StorageGuess::Protection),
+        any_pool(is_witness_guessed).then_some(StorageGuess::Witness),
     ];
-    phrases.into_iter().flatten().collect()
+    guesses.into_iter().flatten().collect()
 }
 
 fn are_replicas_guessed(plan: &Plan, pool: &Pool) -> bool {

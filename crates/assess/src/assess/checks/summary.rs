@@ -8,8 +8,9 @@ use super::{Check, CheckState, RestartEffect};
 use crate::base::Status;
 use crate::base::words::capitalized;
 use crate::model::CheckKind;
+use crate::scheduler::Spread;
 
-/// The part of a headline that states that the plan has no current placement.
+/// The part of a headline that states that the plan has no current placement, if its VMs are equal.
 pub const WITH_PROPOSED: &str = " with the VMs spread evenly";
 
 /// The overall result for a cluster, ordered from worst to best.
@@ -94,8 +95,8 @@ pub struct Success {
     pub(super) result: String,
     /// The protected and the running VMs, if HA protects only some.
     pub(super) protected: Option<(usize, usize)>,
-    /// Whether the plan has no current placement.
-    pub(super) is_spread: bool,
+    /// How the VMs are spread, if the plan has no current placement.
+    pub(super) spread: Option<Spread>,
     /// The VMs that have no host in a plan that places the others, as a phrase that follows "with".
     pub(super) assumed_hosts: Option<String>,
     /// Why the cluster is tight, as a clause.
@@ -112,7 +113,12 @@ impl Success {
 
     /// The rest of the headline, with its period.
     pub fn ending(&self) -> String {
-        self.ending_with(if self.is_spread { WITH_PROPOSED } else { "" })
+        self.ending_with(match self.spread {
+            None => "",
+            Some(Spread::Even) => WITH_PROPOSED,
+            Some(Spread::EachSize) => " with each size of VM spread evenly",
+            Some(Spread::LargestFirst) => " with the VMs spread evenly, largest first",
+        })
     }
 
     /// The same with another phrase in place of the even spread. It starts with a space.
@@ -161,7 +167,7 @@ impl Summary {
                 Some(check) => check.finding.clone(),
                 None => success.result.clone() + &success.ending(),
             },
-            short_headline: (success.is_spread && status.recovers())
+            short_headline: (success.spread.is_some() && status.recovers())
                 .then(|| success.result.clone() + &success.ending_with("")),
             checks,
             success: status.recovers().then(|| Box::new(success)),

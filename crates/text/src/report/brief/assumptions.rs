@@ -1,48 +1,304 @@
-//! The line that lists what the answers assume.
+//! The line that lists what the answers rest on, with the field that would settle each item.
 
-use crate::assess::Answers;
-use crate::assess::checks::{CheckState, Summary, storage_assumptions};
-use crate::base::words::list;
-use crate::model::{CheckKind, Plan};
+use serde::{Deserialize, Serialize};
+
+use crate::assess::checks::{CheckState, StorageGuess, Summary, storage_assumptions};
+use crate::assess::{Answers, Basis};
+use crate::migration::transport::TransportOption;
+use crate::model::extras::INSECURE_MIGRATION;
+use crate::model::{Assumable, CheckKind, HostGroup, ImportNote, Plan, StorageKind, Witness};
 use crate::report::cpu_capacity::assumed_clock;
 use crate::report::cpu_snapshot;
 use crate::report::migration::answer::assumed_link;
+use crate::report::migration::limit::transport;
+use crate::settings::choices::Choice;
+use crate::settings::host::host_reserve;
+use crate::settings::value::{Kind, Value};
+use crate::settings::{EffectiveNetwork, HasSettings};
+use crate::sizing::storage_name;
+use crate::units::Memory;
 
-/// What the answers assume because the plan does not specify it.
-pub fn assumptions(plan: &Plan, answers: &Answers, summary: &Summary) -> String {
-    assumption_sentences(plan, answers, summary).join(" ")
+/// The value of an [`Assumption`], as a plan file has it.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub enum AssumedValue {
+    /// The field is blank, and no single value stands in for it.
+    Blank,
+    /// A flag.
+    Flag(bool),
+    /// An amount in its smallest unit, and the number of those in the unit of the field.
+    Amount(u64, u64),
+    /// A keyword.
+    Key(String),
 }
 
-/// The sentences of [`assumptions`].
-pub(in crate::report) fn assumption_sentences(
-    plan: &Plan,
-    answers: &Answers,
-    summary: &Summary,
-) -> Vec<String> {
-    let is_assumed = |kind| summary.state(kind) == CheckState::Assumed;
-    let mut phrases = match (is_assumed(CheckKind::Storage), answers.checks_disk_space()) {
-        (true, _) if let Some(model) = &answers.ground.data => storage_assumptions(plan, model),
-        (true, true) => vec!["shared storage"],
-        (true, false) => vec!["enough shared storage"],
-        (false, false) => vec!["enough disk space"],
-        (false, true) => Vec::new(),
-    };
-    let quorum = if plan.assumes_two_node() { "Corosync's two_node option" } else { "a witness" };
-    let link = assumed_link(plan);
-    let others = [
-        is_assumed(CheckKind::Quorum).then_some(quorum),
-        is_assumed(CheckKind::Ha).then_some("HA"),
-        is_assumed(CheckKind::Rules).then_some("no placement rules"),
-        answers.simulator.start_order_assumption(),
-        link.as_deref(),
-    ];
-    phrases.extend(others.into_iter().flatten());
-    // Storage and quorum may rely on the same witness.
-    phrases.dedup();
-    let assumed = (!phrases.is_empty()).then(|| format!("Assumes {}.", list(phrases, usize::MAX)));
-    let snapshot = cpu_snapshot::sentence(plan, &answers.cluster, summary.status);
-    // The headline of a cluster that recovers has these hosts.
-    let hosts = answers.assumed_hosts().filter(|_| summary.success().is_none());
-    let hosts = hosts.map(|phrase| format!("This is with {phrase}. Enter the host of every VM."));
-    hosts.into_iter().chain(assumed).chain(assumed_clock(plan, answers)).chain(snapshot).collect()
+/// A value that decides a figure although it was not entered, or that the figures do not show.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Assumption {
+    /// The path of its field in a plan file.
+    pub path: String,
+    /// The value that the answers use.
+    pub value: AssumedValue,
+    /// Its words in the line. They are empty if another line of the overview has them.
+    pub phrase: String,
+    /// Whether the plan specifies the value.
+    pub is_entered: bool,
+}
+
+/// What the answers rest on.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Assumptions {
+    items: Vec<Assumption>,
+    /// The sentences in pieces, each with the path of the field that it describes, if it has one.
+    pieces: Vec<(String, Option<String>)>,
+}
+
+impl Assumptions {
+    /// Collects them for an assessed plan.
+    pub fn new(plan: &Plan, answers: &Answers, summary: &Summary) -> Assumptions {
+        let mut line = Assumptions::default();
+        line.add_hosts(answers, summary);
+        let first = line.items.len();
+        line.add_platform(plan, summary);
+        line.add_storage(plan, answers, summary);
+        line.add_policy(plan, answers, summary);
+        if let Some(phrase) = assumed_link(plan) {
+            let speed = EffectiveNetwork::from_plan(plan).link_speed.value.bits_per_second();
+            let value = AssumedValue::Amount(speed, Kind::BitRate.scale());
+            line.add(Assumable::LinkSpeed.path(), value, phrase);
+        }
+        line.list_from(first);
+        line.add_transport(plan);
+        if let Some(sentence) = assumed_clock(plan, answers) {
+            let value = AssumedValue::Amount(HostGroup::DEFAULT_CLOCK.mhz(), 1);
+            line.add_sentence("hosts[].clockMhz", value, sentence);
+        }
+        if let Some(sentence) = cpu_snapshot::sentence(plan, &answers.cluster, summary.status) {
+            line.add_sentence("policy.cpuLoadIsPeak", AssumedValue::Flag(false), sentence);
+        }
+        line
+    }
+
+    /// Each item with its path and value.
+    pub fn items(&self) -> &[Assumption] {
+        &self.items
+    }
+
+    /// The line in pieces, each with the path of the field that it describes, if it has one.
+    pub fn pieces(&self) -> &[(String, Option<String>)] {
+        &self.pieces
+    }
+
+    /// The whole line. It may be empty.
+    pub fn text(&self) -> String {
+        self.sentences().join(" ")
+    }
+
+    /// The sentences of the line.
+    pub fn sentences(&self) -> Vec<String> {
+        let sentences = self.pieces.split(|(text, _)| text == SEPARATOR);
+        let sentences = sentences.map(|pieces| pieces.iter().map(|(text, _)| &**text).collect());
+        sentences.filter(|sentence: &String| !sentence.is_empty()).collect()
+    }
+
+    fn add_hosts(&mut self, answers: &Answers, summary: &Summary) {
+        const PATH: &str = "vms[].currentHosts";
+        // The headline of a cluster that recovers has these hosts.
+        match answers.assumed_hosts() {
+            Some(phrase) if summary.success().is_none() => {
+                let sentence = format!("This is with {phrase}. Enter the host of every VM.");
+                self.add_sentence(PATH, AssumedValue::Blank, sentence);
+            }
+            None if answers.basis != Basis::Planned => {}
+            _ => self.add(PATH, AssumedValue::Blank, ""),
+        }
+    }
+
+    fn add_platform(&mut self, plan: &Plan, summary: &Summary) {
+        let is_guessed = plan.findings().any(ImportNote::is_platform_guess);
+        if is_guessed || plan.extras().is_assumed(Assumable::Platform) {
+            let is_in_headline = is_guessed && summary.success().is_some();
+            let name = plan.platform_facts().name;
+            let product = name.split_once(", ").map_or(name, |(product, _)| product);
+            let key = AssumedValue::Key(plan.platform_key().to_owned());
+            self.add("platform", key, if is_in_headline { "" } else { product });
+        }
+    }
+
+    fn add_storage(&mut self, plan: &Plan, answers: &Answers, summary: &Summary) {
+        const KIND: &str = "storage.kind";
+        const SPACE: &str = "storage.spaceGigabytes";
+        let (kind, has_space) = (plan.storage_kind(), answers.checks_disk_space());
+        let is_assumed = summary.state(CheckKind::Storage) == CheckState::Assumed;
+        match plan.platform_facts().implied_storage {
+            _ if plan.extras().is_assumed(Assumable::StorageKind) => {
+                self.add(KIND, key(kind), storage_name(kind));
+            }
+            Some(own) if kind == StorageKind::External => {
+                let own = storage_name(own.value);
+                self.add(KIND, key(kind), format!("a SAN instead of {own}"));
+                self.mark_entered();
+            }
+            _ => {}
+        }
+        match &answers.ground.data {
+            Some(model) if is_assumed => {
+                for guess in storage_assumptions(plan, model) {
+                    match guess {
+                        StorageGuess::Replicas => {
+                            let phrase = "a replica of each VM on every host";
+                            self.add("vms[].copiesOn", AssumedValue::Blank, phrase);
+                        }
+                        StorageGuess::Protection => {
+                            self.add_setting(
+                                plan,
+                                "storage.protection",
+                                "the default data protection",
+                            );
+                        }
+                        StorageGuess::Witness => self.add_setting(plan, WITNESS, "a witness"),
+                    }
+                }
+            }
+            None if is_assumed => {
+                let phrase = if has_space { "shared storage" } else { "enough shared storage" };
+                self.add(KIND, key(StorageKind::External), phrase);
+            }
+            _ => {}
+        }
+        if !has_space {
+            self.add(SPACE, AssumedValue::Blank, if is_assumed { "" } else { "enough disk space" });
+        }
+    }
+
+    fn add_policy(&mut self, plan: &Plan, answers: &Answers, summary: &Summary) {
+        let is_assumed = |kind| summary.state(kind) == CheckState::Assumed;
+        if is_assumed(CheckKind::Quorum) && plan.assumes_two_node() {
+            self.add("policy.twoNode", AssumedValue::Flag(true), "Corosync's two_node option");
+        } else if is_assumed(CheckKind::Quorum) {
+            self.add_setting(plan, WITNESS, "a witness");
+        }
+        if plan.extras().is_assumed(Assumable::Quorum) {
+            self.add_setting(plan, Assumable::Quorum.path(), "no need for quorum");
+        }
+        if plan.extras().is_assumed(Assumable::VcpusPerCore) {
+            self.add_setting(plan, Assumable::VcpusPerCore.path(), "a core for each vCPU");
+        }
+        if is_assumed(CheckKind::Ha) {
+            self.add("policy.haEnabled", AssumedValue::Flag(true), "HA");
+        }
+        if is_assumed(CheckKind::Rules) {
+            self.add("rules", AssumedValue::Blank, "no placement rules");
+        }
+        let scheduler = answers.simulator.effective;
+        if !scheduler.is_stated && scheduler.scheduler.counts_vms() && plan.pacemaker.is_none() {
+            self.add("policy.scheduler", key(scheduler.scheduler), "the default scheduler");
+        }
+        if let Some(phrase) = answers.simulator.start_order_assumption() {
+            self.add("vms[].ids", AssumedValue::Blank, phrase);
+        }
+        self.add_reserves(plan);
+    }
+
+    /// The memory line has the amount.
+    fn add_reserves(&mut self, plan: &Plan) {
+        let mut hosts = plan.hosts.iter().filter(|host| host.count > 0);
+        let reserve = |host: &HostGroup| host_reserve(plan, host).value;
+        let Some(host) = hosts.find(|host| host.reserve.is_none() && reserve(host) > Memory::ZERO)
+        else {
+            return;
+        };
+        let value = if plan.hosts.iter().all(|other| reserve(other) == reserve(host)) {
+            AssumedValue::Amount(reserve(host).kib(), Kind::Memory.scale())
+        } else {
+            AssumedValue::Blank
+        };
+        self.add(Assumable::HostReserve.path(), value, "default reserves");
+    }
+
+    /// Names a transport other than the platform's default.
+    fn add_transport(&mut self, plan: &Plan) {
+        let option = TransportOption::from_plan(plan);
+        if option == TransportOption::from_plan(&Plan::empty("", plan.platform)) {
+            return;
+        }
+        if option == TransportOption::Insecure {
+            let sentence = "Migration is unencrypted (insecure mode).".to_owned();
+            self.add_sentence(INSECURE_MIGRATION, AssumedValue::Flag(true), sentence);
+        } else {
+            let name = transport(plan, option);
+            let value = key(plan.network.transport.unwrap_or_default());
+            self.add_sentence("network.transport", value, format!("Migration uses {name}."));
+        }
+        self.mark_entered();
+    }
+
+    /// Adds an item, unless its field already has one.
+    fn add(&mut self, path: &str, value: AssumedValue, phrase: impl Into<String>) {
+        if self.items.iter().all(|item| item.path != path) {
+            let (path, phrase) = (path.to_owned(), phrase.into());
+            self.items.push(Assumption { path, value, phrase, is_entered: false });
+        }
+    }
+
+    /// Adds an item with the effective value of a setting.
+    fn add_setting(&mut self, plan: &Plan, path: &str, phrase: &str) {
+        let field = Plan::fields().find(|field| field.path == path);
+        let value = match field.map(|field| (field.kind, field.effective(plan, plan).value)) {
+            Some((kind @ Kind::Choice(_), Value::Number(index))) => {
+                AssumedValue::Key(kind.option(index).key.to_owned())
+            }
+            Some((kind, Value::Number(amount))) => AssumedValue::Amount(amount, kind.scale()),
+            _ => AssumedValue::Blank,
+        };
+        // The witness of the storage is not that of the quorum.
+        let is_absent = path == WITNESS && value == key(Witness::None);
+        self.add(path, if is_absent { AssumedValue::Blank } else { value }, phrase);
+    }
+
+    fn add_sentence(&mut self, path: &str, value: AssumedValue, sentence: String) {
+        self.start_sentence();
+        self.pieces.push((sentence.clone(), Some(path.to_owned())));
+        self.add(path, value, sentence);
+    }
+
+    fn mark_entered(&mut self) {
+        if let Some(item) = self.items.last_mut() {
+            item.is_entered = true;
+        }
+    }
+
+    fn start_sentence(&mut self) {
+        if !self.pieces.is_empty() {
+            self.pieces.push((SEPARATOR.to_owned(), None));
+        }
+    }
+
+    /// Adds the sentence that lists the items from this position on.
+    fn list_from(&mut self, first: usize) {
+        let mut listed = self.items[first..].to_vec();
+        listed.retain(|item| !item.phrase.is_empty());
+        if listed.is_empty() {
+            return;
+        }
+        self.start_sentence();
+        let last = listed.len() - 1;
+        for (position, item) in listed.into_iter().enumerate() {
+            let before = match position {
+                0 => "Assumes ",
+                _ if position == last => " and ",
+                _ => ", ",
+            };
+            self.pieces.extend([(before.to_owned(), None), (item.phrase, Some(item.path))]);
+        }
+        self.pieces.push((".".to_owned(), None));
+    }
+}
+
+/// The piece between two sentences.
+const SEPARATOR: &str = " ";
+const WITNESS: &str = "policy.witness";
+
+fn key(choice: impl Choice) -> AssumedValue {
+    AssumedValue::Key(choice.word().key.to_owned())
 }

@@ -4,11 +4,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::analysis::overview::{DomainFailure, Overview};
 use crate::assess::checks::{Check, CheckState, SummaryStatus, words};
-use crate::base::words::{are, capitalized, list};
+use crate::base::words::{are, capitalized, list, vms};
 use crate::capacity::memory_sum::MemorySum;
-use crate::cluster::sizing::{memory_breakdown, vm_overhead};
+use crate::cluster::sizing::{consumed_memory, is_counted, memory_breakdown, vm_overhead};
 use crate::cluster::{Cluster, Dimension};
-use crate::model::{CheckKind, FailureUnit, HostState, MemoryBasis};
+use crate::model::{CheckKind, FailureUnit, HostState, MemoryBasis, Plan};
 use crate::report::FailureModel;
 use crate::settings::EffectivePolicy;
 use crate::settings::choices::Choice;
@@ -126,6 +126,8 @@ pub fn memory_sentences(overview: Overview, has_percent: bool) -> String {
         format!("The VMs need {needed}{}.", demand_notes(overview, &policy, &sum)),
         format!("{remains}{}{result}.", capacity_notes(overview, &policy, &sum)),
     ];
+    let consumed = sum.shortfall().and_then(|_| overview.consumed_memory()?.percent());
+    sentences.extend(consumed.map(|percent| format!("By consumed memory, it is {percent}% full.")));
     sentences.extend(absent_hosts(overview));
     sentences.join(" ")
 }
@@ -142,11 +144,31 @@ fn amounts(sum: &MemorySum) -> [String; 2] {
         .map(|amount| format!("{} {unit}", count(amount)))
 }
 
+/// The counted VMs whose consumed memory is known, and all counted VMs.
+pub fn measured_vms(plan: &Plan) -> (u64, u64) {
+    let policy = EffectivePolicy::from_plan(plan);
+    plan.vms.iter().filter(|vm| is_counted(&policy, vm)).fold((0, 0), |(measured, all), vm| {
+        let count = u64::from(vm.count);
+        (measured + consumed_memory(vm).map_or(0, |_| count), all + count)
+    })
+}
+
 /// Why the need differs from the sum of the VMs' sizes.
 fn demand_notes(overview: Overview, policy: &EffectivePolicy, sum: &MemorySum) -> String {
     let (plan, mut notes) = (overview.plan(), String::new());
-    if policy.memory_basis.value == MemoryBasis::Consumed {
-        notes += " by consumed memory";
+    let (measured, all) = measured_vms(plan);
+    match policy.memory_basis.value {
+        MemoryBasis::Configured if measured == 0 => {}
+        MemoryBasis::Configured => notes += " by configured memory",
+        MemoryBasis::Consumed if measured == 0 => {
+            notes += " by configured memory (no consumed memory is known)";
+        }
+        MemoryBasis::Consumed if measured == all => notes += " by consumed memory",
+        MemoryBasis::Consumed => {
+            let others = vms(all - measured);
+            notes +=
+                &format!(" by consumed memory (configured for {others} without a measurement)");
+        }
     }
     if plan.vms.iter().any(|vm| vm_overhead(plan, policy, vm) > Memory::ZERO) {
         notes += " with overhead";

@@ -9,17 +9,18 @@ mod headline;
 mod memory;
 mod next_step;
 mod placement;
+mod spread;
 
 use serde::{Deserialize, Serialize};
 
-pub(super) use assumptions::assumption_sentences;
-pub use assumptions::assumptions;
+pub use assumptions::{AssumedValue, Assumption, Assumptions};
 pub use clauses::larger_headroom;
 pub(super) use comparison::at_least;
 pub use headline::{Headline, leading_plan, placed_plan};
-pub use memory::{FailureLoad, drawn_loads, memory_sentences};
+pub use memory::{FailureLoad, drawn_loads, measured_vms, memory_sentences};
 pub use next_step::next_step;
 pub use placement::{alternative_moves, hosts_by_size, placement_title};
+pub use spread::spread_method;
 
 use super::blocks::Table;
 use super::{headroom_answer, migration};
@@ -73,8 +74,8 @@ pub struct Brief {
     pub migration: Vec<String>,
     /// The moves that the cluster needs.
     pub placement: String,
-    /// What the answers assume, as a sentence. It may be empty.
-    pub assumptions: String,
+    /// What the answers rest on.
+    pub assumptions: Assumptions,
 }
 
 impl Brief {
@@ -100,7 +101,7 @@ impl Brief {
             domains: memory::domain_lines(passing, second.is_some()),
             migration: migration::answer::lines(overview.plan(), overview.migration()),
             placement: placement::sentence(overview, advice),
-            assumptions: assumptions(overview.plan(), overview.answers(), &summary),
+            assumptions: Assumptions::new(overview.plan(), overview.answers(), &summary),
         }
     }
 }

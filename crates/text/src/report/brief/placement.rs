@@ -1,13 +1,13 @@
 //! The line on where the VMs should run.
 
-use super::AdviceName;
+use super::{AdviceName, spread};
 use crate::advice::fixes::Action;
 use crate::advice::moves::MoveMethod;
 use crate::analysis::overview::{Overview, ProposedMove};
 use crate::assess::Basis;
 use crate::base::words::{counted, list};
 use crate::report::blocks::Cell;
-use crate::report::proposal::{ProposalText, balancer_instruction};
+use crate::report::proposal::{ProposalText, balancer_instruction, spread_title};
 use crate::report::words::{size_counts, unit_name};
 
 /// The most moves that a fix names itself.
@@ -21,7 +21,7 @@ pub fn placement_title(overview: Overview) -> String {
     let answers = overview.answers();
     let title = match overview.second_plan() {
         Some(second) if !second.fix().moves_vms() => match answers.basis {
-            Basis::Planned => "Spread the VMs evenly",
+            Basis::Planned => spread_title(answers),
             _ if answers.placement_passes() || second.gives_up() => "No VM needs to move",
             _ => "With the fix, no VM needs to move",
         },
@@ -33,10 +33,12 @@ pub fn placement_title(overview: Overview) -> String {
 /// The moves of the fix, or those that would replace it.
 pub(super) fn sentence(overview: Overview, advice: AdviceName) -> String {
     let title = placement_title(overview);
+    let instruction = format!("{title}. {}", spread::spread_method(overview));
+    let instruction = instruction.trim_end();
     let is_typed = overview.answers().basis == Basis::Planned;
     match overview.second_plan() {
         None if is_typed && overview.status().recovers() => {
-            format!("{title}. To check today's placement, enter the host of each VM.")
+            format!("{instruction} To check today's placement, enter each VM's host.")
         }
         Some(second) if second.fix().moves_vms() => match overview.moves().as_slice() {
             [] => format!("{title}."),
@@ -49,8 +51,10 @@ pub(super) fn sentence(overview: Overview, advice: AdviceName) -> String {
                 None => format!("See {} for the {} in order.", advice.phrase(), move_count(moves)),
             },
         },
-        _ if let Some(moves) = alternative_moves(overview, advice) => format!("{title}. {moves}"),
-        _ => format!("{title}."),
+        _ if let Some(moves) = alternative_moves(overview, advice) => {
+            format!("{instruction} {moves}")
+        }
+        _ => instruction.to_owned(),
     }
 }
 
@@ -89,15 +93,22 @@ fn move_count(moves: &[ProposedMove]) -> String {
 /// The sizes of the VMs on each host in the placement of a fix. Hosts with the same VMs share a row.
 pub fn hosts_by_size(fix: &Action) -> Vec<Vec<Cell>> {
     let (cluster, placement) = (&fix.then.answers.cluster, &fix.then.answers.placement);
-    let mut sizes = vec![Vec::new(); cluster.hosts.len()];
+    // The protected VMs of each host, and the others.
+    let mut sizes = vec![[Vec::new(), Vec::new()]; cluster.hosts.len()];
     for vm in &cluster.vms {
         if let Some(host) = vm.unit.and_then(|unit| placement.host_of(unit)) {
-            sizes[host].push(fix.plan.vms[vm.group].memory.assigned());
+            sizes[host][usize::from(!vm.restarts)].push(fix.plan.vms[vm.group].memory.assigned());
         }
     }
     let mut rows: Vec<(Vec<String>, String)> = Vec::new();
     for host in cluster.hosts_in_service() {
-        let (label, vms) = (cluster.host_label(host), size_counts(sizes[host].clone(), usize::MAX));
+        let [protected, others] = sizes[host].clone().map(|sizes| size_counts(sizes, usize::MAX));
+        let vms = match sizes[host].each_ref().map(Vec::is_empty) {
+            [_, true] => protected,
+            [true, false] => format!("{others} outside HA"),
+            [false, false] => format!("{protected}; outside HA {others}"),
+        };
+        let label = cluster.host_label(host);
         match rows.iter_mut().find(|(_, other)| *other == vms) {
             Some((hosts, _)) => hosts.push(label),
             None => rows.push((vec![label], vms)),

@@ -54,7 +54,7 @@ pub(super) fn remedy(plan: &Plan, remedy: &MigrationRemedy) -> String {
 }
 
 /// A transport inside a sentence.
-pub(super) fn transport(plan: &Plan, option: TransportOption) -> &'static str {
+pub(in crate::report) fn transport(plan: &Plan, option: TransportOption) -> &'static str {
     match option {
         TransportOption::Insecure => "insecure mode (unencrypted memory)",
         TransportOption::Compression => "compression",

@@ -10,9 +10,7 @@ use crate::base::words::capitalized;
 use crate::model::CheckKind;
 use crate::report::advice::{condition, free_steps_title};
 use crate::report::blocks::Table;
-use crate::report::brief::{
-    AdviceName, Brief, assumption_sentences, at_least, hosts_by_size, placed_plan,
-};
+use crate::report::brief::{AdviceName, Assumptions, Brief, at_least, hosts_by_size, placed_plan};
 use crate::report::cpu_capacity::with_shortage;
 use crate::report::headroom::unexpected_limit;
 use crate::report::headroom_answer;
@@ -87,7 +85,7 @@ impl FitBrief {
             lines.extend(text.map(|text| Line::new(kind, label, text)));
         }
         let mut assumed =
-            assumption_sentences(overview.plan(), overview.answers(), &overview.summary());
+            Assumptions::new(overview.plan(), overview.answers(), &overview.summary()).sentences();
         assumed.retain(|sentence| !fit.notes().contains(sentence));
         FitBrief {
             status: overview.status(),
