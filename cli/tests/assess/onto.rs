@@ -152,3 +152,79 @@ fn bad_input_names_its_remedy() {
         assert_has(&output.stderr, &[remedy]);
     }
 }
+
+/// Old and New each have four VMs of 1,000 GiB. `san` has 500 GiB free, and `mounts` lists its hosts.
+/// Each VM of Old has this share of its disks on `own`, which only Old mounts.
+fn two_clusters(name: &str, mounts: &str, own_percent: u32) -> Vec<String> {
+    let mut hosts = "Host,Cluster,# Cores,# Memory,ESX Version\n".to_owned();
+    let mut vms =
+        "VM,Powerstate,Template,CPUs,Memory,In Use MiB,Cluster rule(s),Cluster rule name(s),\
+                   Path,Cluster,Host\n"
+            .to_owned();
+    let mut disks = "VM,Disk Mode,Capacity MiB,Path\n".to_owned();
+    for cluster in ["Old", "New"] {
+        for number in 0..4 {
+            let (vm, host) = (format!("{cluster}-vm{number}"), format!("{cluster}{number}"));
+            hosts += &format!("{host},{cluster},32,262144,VMware ESXi 8.0.3\n");
+            vms += &format!("{vm},poweredOn,False,2,8192,1024000,,,[san] a.vmx,{cluster},{host}\n");
+            let own = if cluster == "Old" { own_percent } else { 0 };
+            for (store, percent) in [("san", 100 - own), ("own", own)] {
+                if percent > 0 {
+                    disks += &format!("{vm},persistent,{},[{store}] a.vmdk\n", percent * 20_000);
+                }
+            }
+        }
+    }
+    let stores = format!(
+        "Name,Accessible,Capacity MiB,Free MiB,# Hosts,Hosts\n\
+         san,True,9000000,512000,8,\"Old0, Old1, Old2, Old3, {mounts}\"\n\
+         own,True,9000000,512000,4,\"Old0, Old1, Old2, Old3\"\n"
+    );
+    let sheets = [("vHost", hosts), ("vInfo", vms), ("vDisk", disks), ("vDatastore", stores)];
+    sheets.map(|(sheet, text)| write_file(&format!("onto-{name}-{sheet}.csv"), &text)).into()
+}
+
+const ALL_OF_NEW: &str = "New0, New1, New2, New3";
+const MERGE: &str = "--cluster Old --onto New --require 1";
+
+#[test]
+fn only_disks_that_the_target_cannot_reach_need_space() {
+    for (mounts, own_percent, status, phrase) in [
+        (ALL_OF_NEW, 0, 0, "Safe:"),
+        // 400 GiB must move, and 500 are free.
+        (ALL_OF_NEW, 10, 0, "need no new space"),
+        // 1,000 GiB must move.
+        (ALL_OF_NEW, 25, 1, "GB short of space"),
+        ("New0, New1, New2", 0, 1, "TB short of space"),
+    ] {
+        let files = two_clusters("reach", mounts, own_percent);
+        let fleet = write_file("onto-reach.json", "");
+        let mut arguments = Vec::from_iter(files.iter().map(String::as_str));
+        arguments.extend(["--save", &fleet, "--force"]);
+        run_assess(&arguments, "");
+        let [imported, saved] = [&files[..], &[fleet.clone()]].map(|input| size(input, MERGE, &[]));
+        assert_eq!((imported.status, &imported.stdout), (status, &saved.stdout));
+        assert_has(&imported.stdout, &["Old merged into New with its 4 hosts", phrase]);
+    }
+}
+
+#[test]
+fn an_unknown_reach_is_a_condition_and_another_platform_needs_all_the_space() {
+    let files = two_clusters("unknown", ALL_OF_NEW, 0);
+    // Plans of 0.5.0 lack the list of shared datastores.
+    let save = |cluster: &str, options: &[&str]| {
+        let mut arguments = Vec::from_iter(files.iter().map(String::as_str));
+        arguments.extend(["--cluster", cluster, "--save", "-"].iter().chain(options));
+        let mut plan = json(&run_assess(&arguments, ""));
+        plan["storage"].as_object_mut().unwrap().remove("spaceByDatastore");
+        write_file(&format!("onto-unknown-{cluster}.json"), &plan.to_string())
+    };
+    let new = save("New", &[]);
+    let output = size(&[save("Old", &[])], "--require 1 --onto", &[&new]);
+    assert_eq!(output.status, 1);
+    assert_has(&output.stdout, &["Unconfirmed:", "3.76 TB", "Check that every host mounts"]);
+    assert!(!output.stdout.contains("Add disk space"), "{}", output.stdout);
+
+    let output = size(&[save("Old", &["--platform", "proxmox-ve"])], "--onto", &[&new]);
+    assert_has(&output.stdout, &["Not safe:", "3.76 TB short"]);
+}

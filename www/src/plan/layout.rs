@@ -199,6 +199,7 @@ fn applies(field: Field, plan: &Plan) -> bool {
         "policy.twoNode" | "hosts[].votes" => facts.uses_corosync,
         "hosts[].failoverOnly" => facts.move_tool == MoveTool::PowerCli,
         "vms[].ownerPriorities" | "vms[].failback" => plan.platform == PlatformId::Proxmox,
+        "storage.spaceByDatastore" => false,
         "storage.spaceHosts" | "storage.degradedVolumes" => has_kind(StorageKind::is_on_hosts),
         path if path.starts_with("vms[].limitedBy.") => {
             vm.is_some_and(|vm| !vm.storage_hosts.is_empty())

@@ -271,4 +271,5 @@ pub const KEYS: &[&str] = &[
     "assumed",
     "insecure",
     "autoBalance",
+    "spaceByDatastore",
 ];

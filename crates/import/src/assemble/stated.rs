@@ -124,6 +124,8 @@ pub(super) fn describe(
     if vms().all(|record| record.vm.current_host(0).is_none()) {
         fields.retain(|path| *path != "vms[].currentHosts");
     }
+    // New free space replaces the list of shared datastores, also with an empty one.
+    fields.extend(plan.storage.space.map(|_| "storage.spaceByDatastore"));
     fields.extend((!options.name.is_empty()).then_some("name"));
     if inventory.is_ganeti() {
         fields.extend([COLLECTED, "vms[].possibleOwners vms[].copiesOn vms[].localDisks vms[].hostBound vms[].antiAffinity"]);

@@ -1,9 +1,11 @@
 //! Applies the CPU loads, rules, datastores and networks in RVTools and Live Optics exports.
 
 mod access;
+mod datastores;
 mod hosts;
 mod network;
 mod rules;
+mod shared_datastores;
 mod storage;
 
 use std::collections::BTreeMap;

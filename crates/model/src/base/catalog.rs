@@ -683,6 +683,9 @@ problems! {
         NEW_STORAGE = 3471, [Warning],
             "The storage has changed, and its capacity is unknown. Only an import note records this.",
             "Enter the storage type and the drives of the hosts.";
+        UNKNOWN_REACH = 3472, [Warning],
+            "The disks of merged clusters fit only if the target mounts their datastores. Only an import note records this.",
+            "Check that every host mounts them, and mark the import note as resolved.";
     }
 
     "Form input" {

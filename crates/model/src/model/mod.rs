@@ -26,6 +26,7 @@ mod readiness;
 mod rule;
 mod schedulers;
 mod service;
+pub mod shared_datastore;
 mod storage;
 mod vm;
 

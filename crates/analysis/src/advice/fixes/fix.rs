@@ -221,6 +221,9 @@ fn inspect_findings(plan: &mut Plan) -> Vec<Fix> {
         if note.is_about_new_storage() && note.result != NoteResult::Read {
             fixes.push(Fix::ConfirmDiskSpace);
             *note = ImportNote::read(note.check);
+        } else if note.code == Some(code::UNKNOWN_REACH.into()) && note.result != NoteResult::Read {
+            fixes.push(Fix::ConfirmDatastores);
+            *note = ImportNote::read(note.check);
         } else if note.needs_inspection()
             && matches!(note.result, NoteResult::Unread | NoteResult::NotExported)
         {

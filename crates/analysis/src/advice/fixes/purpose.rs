@@ -56,6 +56,8 @@ pub enum Fix {
     ConfirmSiteStorage,
     /// Enter the capacity of the storage that replaces the imported one.
     ConfirmDiskSpace,
+    /// Check that the hosts mount the datastores of the VMs that a merge has added.
+    ConfirmDatastores,
     /// Replace Corosync's `two_node` option with a quorum device.
     ReplaceTwoNode,
     /// Give the other hosts the storage, networks and devices of the VMs with these names.
@@ -138,7 +140,7 @@ pub enum Assumption {
     Protection(Protection),
     /// The storage survives the failure of any site.
     SiteStorage,
-    /// The disks fit in the storage that replaces the imported one.
+    /// The disks fit in new storage, or in that of the cluster that they join.
     DisksFit,
 }
 
@@ -189,6 +191,7 @@ impl Fix {
             | Fix::ConfirmActiveMemory
             | Fix::MeasureCpu
             | Fix::ConfirmDiskSpace
+            | Fix::ConfirmDatastores
             | Fix::Inspect { .. } => Traits { needs_import: true, ..setting },
             Fix::SetScheduler(_)
             | Fix::InstallPreferences(_)
@@ -220,7 +223,7 @@ impl Fix {
             Fix::SupplyInput(_) | Fix::Inspect { .. } => Some(Assumption::NoOtherObstacle),
             Fix::ConfirmProtection(protection) => Some(Assumption::Protection(*protection)),
             Fix::ConfirmActiveMemory => Some(Assumption::EnoughDram),
-            Fix::ConfirmDiskSpace => Some(Assumption::DisksFit),
+            Fix::ConfirmDiskSpace | Fix::ConfirmDatastores => Some(Assumption::DisksFit),
             Fix::ConfirmSiteStorage => Some(Assumption::SiteStorage),
             _ => None,
         }
@@ -284,6 +287,9 @@ impl Fix {
                 "Check that all data is stored with {}, and enter that as the data protection.",
                 protection.word().phrase
             ),
+            Fix::ConfirmDatastores => {
+                "Check that every host mounts the datastores of the arriving VMs.".to_owned()
+            }
             Fix::ConfirmDiskSpace => "Enter the type and the drives of the new storage.".to_owned(),
             Fix::Inspect { check, finding } if finding.is_empty() => format!(
                 "Check the import note about the {} check on the cluster, and remove it if it \

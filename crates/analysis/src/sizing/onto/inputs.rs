@@ -142,7 +142,7 @@ fn arrivals(source: &Plan, target: &Plan) -> Plan {
 
 /// Whether two plans describe one cluster, possibly at different times. Typed plans may share their
 /// host names by chance.
-fn is_same_cluster(source: &Plan, target: &Plan) -> bool {
+pub(super) fn is_same_cluster(source: &Plan, target: &Plan) -> bool {
     let host_names = |plan: &Plan| {
         BTreeSet::from_iter(plan.hosts.iter().flat_map(single_hosts).map(|host| host.name))
     };

@@ -6,6 +6,7 @@
 //! Invariant: no status is decided here. The answers are those of the plan's overview.
 
 mod conversion;
+mod disks;
 mod inputs;
 mod installation;
 mod margins;

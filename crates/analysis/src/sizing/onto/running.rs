@@ -2,6 +2,7 @@
 //!
 //! Invariant: its VMs stay where they are, and only the request changes its settings.
 
+use super::disks::Reach;
 use super::inputs::{Inputs, needs_reinstall};
 use super::{Fit, options, validated};
 use crate::advice::change::placed;
@@ -59,6 +60,7 @@ pub(super) fn add_workload(
 ) -> Result<Fit, Problem> {
     let is_placed = validated(&plan)?.units.iter().all(|unit| unit.home.is_some());
     let load = total_cpu_load(&plan, workload, request);
+    let reach = Reach::new(&plan, &workload.other_sources);
     remove_excluded(&mut plan, request)?;
     let (own_groups, hosts) = (plan.vms.len(), plan.hosts.clone());
     for source in &workload.other_sources {
@@ -77,6 +79,7 @@ pub(super) fn add_workload(
         });
     }
     options::apply(&mut plan, request);
+    let about_disks = reach.apply(&mut plan);
     let cluster = validated(&plan)?;
     if is_placed && plan.vms.len() > own_groups {
         // If no hosts pass, the new VMs get none, and the checks explain what is missing.
@@ -86,7 +89,9 @@ pub(super) fn add_workload(
             plan = placed(&plan, &cluster, &found.placement);
         }
     }
-    let notes = [workload.selection.clone(), vm_changes(&workload.other_sources, &hosts)].concat();
+    let notes =
+        [workload.selection.clone(), about_disks, vm_changes(&workload.other_sources, &hosts)]
+            .concat();
     let adds_vms = plan.vms.len() > own_groups;
     Ok(Fit { plan, adds_vms, keeps_running: true, conversion: None, raw_per_host: None, notes })
 }

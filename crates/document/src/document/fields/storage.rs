@@ -77,6 +77,11 @@ pub struct Storage {
     #[cfg_attr(feature = "schema", schemars(extend("since5" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub degraded_volumes: Vec<String>,
+    /// The datastores that other clusters mount too, each as `ID:GB` with the space that this cluster's VMs use there.
+    /// `:some` follows if not all hosts mount it. A merge needs no new space for disks that the target reaches.
+    #[cfg_attr(feature = "schema", schemars(extend("since7" = true)))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub space_by_datastore: Vec<String>,
 }
 
 /// An additional pool, volume or datastore.

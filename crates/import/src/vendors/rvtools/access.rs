@@ -25,11 +25,15 @@ pub(super) struct HostAccess {
 }
 
 impl HostAccess {
+    /// Whether it belongs to this vCenter, as far as both are known.
+    pub(super) fn is_in(&self, vcenter: &str) -> bool {
+        self.vcenter.is_empty() || vcenter.is_empty() || self.vcenter == vcenter
+    }
+
     /// Whether this resource matches the VM's vCenter and current host. The name alone does not
     /// identify a resource, because names repeat across datacenters and vCenters.
     pub(super) fn applies_to(&self, record: &VmRecord) -> bool {
-        let vcenter = &record.cluster.source;
-        (self.vcenter.is_empty() || vcenter.is_empty() || self.vcenter == *vcenter)
+        self.is_in(&record.cluster.source)
             && (self.hosts.is_empty()
                 || record
                     .vm
@@ -61,10 +65,7 @@ impl ClusterHosts {
     pub(super) fn sharing(&self, access: &HostAccess) -> Vec<Origin> {
         let mut origins = Vec::new();
         for (cluster, hosts) in &self.0 {
-            let is_same_vcenter = access.vcenter.is_empty()
-                || cluster.source.is_empty()
-                || access.vcenter == cluster.source;
-            if is_same_vcenter
+            if access.is_in(&cluster.source)
                 && hosts.iter().filter(|(short, _)| access.hosts.contains(short)).count() > 1
             {
                 origins.push(Origin {

@@ -2,15 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::access::{ClusterHosts, HostAccess, is_connected};
+use super::access::{ClusterHosts, is_connected};
+use super::datastores::{Datastore, Datastores, mebibytes};
+use super::shared_datastores;
 use crate::base::problem::{Place, Problem};
-use crate::cells::mapped_table::{Entry, MappedTable};
+use crate::cells::mapped_table::MappedTable;
 use crate::facts::{FreeSpace, Issue, LOCAL_DISKS, Origin, remove_vsan_copies};
 use crate::formats::rvtools::{CD_DRIVES, DATASTORES, DISKS, VMS};
 use crate::headers::columns::Column;
-use crate::inventory::{Inventory, RestartSetting, VmRecord, short_name};
+use crate::inventory::{Inventory, RestartSetting, VmRecord};
 use crate::model::{AccessKind, CheckKind, NoteResult, StorageKind};
-use crate::units::DiskSpace;
 use crate::values::{self, states};
 use crate::vendors::rows;
 use headroom_document::code;
@@ -63,38 +64,12 @@ const RAW_DISK: Issue = Issue {
     action: "Check that the LUN is presented to all hosts of the cluster.",
 };
 
-/// A row of vDatastore.
-struct Datastore {
-    access: HostAccess,
-    is_local: bool,
-    is_vsan: bool,
-    is_accessible: bool,
-    free: Option<DiskSpace>,
-}
-
-impl Datastore {
-    fn new(entry: &Entry<'_>) -> Datastore {
-        // "# Hosts" and "Hosts" have the same key.
-        let (counts, names): (Vec<_>, Vec<_>) =
-            entry.texts(Column::HostCount).partition(|cell| cell.parse::<u32>().is_ok());
-        let hosts: BTreeSet<_> =
-            names.into_iter().flat_map(values::split_names).map(|host| short_name(&host)).collect();
-        Datastore {
-            free: mebibytes(entry, "free"),
-            is_local: hosts.len() == 1 || counts == ["1"],
-            access: HostAccess { vcenter: entry.text_or_empty(Column::Source), hosts },
-            is_vsan: entry.field("type").is_some_and(|kind| kind.eq_ignore_ascii_case("vsan")),
-            is_accessible: entry.field("accessible").map(states::parse_bool) != Some(Ok(false)),
-        }
-    }
-}
-
 /// Removes the copies from the space of each VM on vSAN. There, `Provisioned MiB` and `In Use MiB`
 /// appear to include the redundant copies, which the storage model adds again.
 fn correct_vsan_disks(
     inventory: &mut Inventory,
     tables: &[MappedTable<'_>],
-    datastores: &BTreeMap<String, Vec<Datastore>>,
+    datastores: &Datastores,
 ) {
     if !datastores.values().flatten().any(|datastore| datastore.is_vsan) {
         return;
@@ -113,7 +88,7 @@ fn correct_vsan_disks(
 
 /// Restricts each VM to the hosts that mount its datastores, and records which clusters use vSAN.
 pub(super) fn apply(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
-    let mut datastores: BTreeMap<String, Vec<Datastore>> = BTreeMap::new();
+    let mut datastores: Datastores = BTreeMap::new();
     for entry in rows(tables, DATASTORES) {
         datastores
             .entry(entry.text_or_empty(Column::Name))
@@ -123,6 +98,7 @@ pub(super) fn apply(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     correct_vsan_disks(inventory, tables, &datastores);
     let cluster_hosts = ClusterHosts::new(inventory);
     record_free_space(inventory, &cluster_hosts, &datastores);
+    shared_datastores::record(inventory, tables, &datastores);
     let mut vsan_clusters = BTreeSet::new();
     // Applies one datastore that a VM needs. `local_issue` is for a local datastore, and
     // `one_host_issue` for a shared one that only one host of the cluster mounts.
@@ -189,21 +165,11 @@ pub(super) fn apply(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     }
 }
 
-/// The value of a column in MiB. `Free %` has the same key as `Free MiB`.
-fn mebibytes(entry: &Entry<'_>, key: &str) -> Option<DiskSpace> {
-    let columns = entry
-        .table()
-        .header
-        .indexes_where(|header| header.key == key && matches!(&*header.unit, "mib" | "mb"));
-    let mib = entry.parse_decimal(entry.cell(*columns.first()?))?;
-    Some(DiskSpace::from_bytes(1 << 20).times(mib as u64))
-}
-
 /// Gives each cluster the free space of the datastores that several of its hosts mount.
 fn record_free_space(
     inventory: &mut Inventory,
     cluster_hosts: &ClusterHosts,
-    datastores: &BTreeMap<String, Vec<Datastore>>,
+    datastores: &Datastores,
 ) {
     let mut by_cluster: BTreeMap<Origin, FreeSpace> = BTreeMap::new();
     let mut sharing = BTreeSet::new();

@@ -69,6 +69,7 @@ pub(super) fn convert(before: &Plan, plan: &mut Plan) {
     (*protection, *fill, *data_reduction, *replication_seconds) = (None, None, None, None);
     (*write, *read, *drive_letter_per_vm, *usable, *place) = (None, None, None, None, None);
     degraded_volumes.clear();
+    plan.set_shared_datastores(&[]);
     for pool in &mut plan.pools {
         // A pool on the drives of the first one changes with it.
         let shares_drives = before.storage_kind().is_on_hosts() && !pool.has_drives();
