@@ -58,7 +58,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
             Message::error("JSON has no changes. Remove --before, or use --format csv.").into()
         );
     }
-    let input = clusters::find(&arguments.files, None, &arguments.overrides)?;
+    let mut input = clusters::find(&arguments.files, None, &arguments.overrides)?;
     let before = (!arguments.before.is_empty())
         .then(|| clusters::find(&arguments.before, None, &arguments.overrides))
         .transpose()?;
@@ -67,6 +67,9 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         let mut answer = crate::assess::json_reports(input.selection);
         update_report.add_to(&mut answer);
         return Ok(answer);
+    }
+    if let Selection::Several(imported) = &mut input.selection {
+        clusters::skip_idle(imported);
     }
     let messages = warnings(&input.selection);
     let before = before.map(|before| assess(before.selection));
@@ -135,12 +138,15 @@ fn each_cluster<T: Send>(
             vec![assess("The plan", &opened.plan)]
         }
         Selection::One(opened) => vec![assess(&opened.plan.name, &opened.plan)],
-        Selection::Several(imported) => in_parallel(imported.clusters, |entry| {
-            let name = entry.cluster.display_label();
-            match entry.opened {
-                Ok(opened) => assess(&name, &opened.plan),
-                Err(problem) => unanswered(&name, problem.cause),
-            }
-        }),
+        Selection::Several(mut imported) => {
+            clusters::skip_idle(&mut imported);
+            in_parallel(imported.clusters, |entry| {
+                let name = entry.cluster.display_label();
+                match entry.opened {
+                    Ok(opened) => assess(&name, &opened.plan),
+                    Err(problem) => unanswered(&name, problem.cause),
+                }
+            })
+        }
     }
 }

@@ -6,6 +6,7 @@
 #![cfg_attr(not(test), deny(clippy::disallowed_methods, clippy::disallowed_types))]
 
 mod answer;
+mod argument_notes;
 mod assess;
 mod compare;
 mod completions;
@@ -24,6 +25,7 @@ mod output_files;
 mod overrides;
 mod platform;
 mod quantity;
+mod readings;
 mod report_file;
 mod save;
 mod serve;
@@ -35,7 +37,7 @@ mod wildcards;
 
 use std::process::ExitCode;
 
-use answer::{Answer, Message, Refusal};
+use answer::{Answer, Refusal};
 use clap::{ArgMatches, CommandFactory, FromArgMatches, Parser};
 use report_file::ReportFile;
 use terminal::{progress, screen, usage};
@@ -106,13 +108,6 @@ impl Command {
     }
 }
 
-/// A note for each `--platform` that leaves the version open.
-fn version_notes(matches: &ArgMatches) -> Vec<Message> {
-    let Some((_, arguments)) = matches.subcommand() else { return Vec::new() };
-    let Ok(Some(values)) = arguments.try_get_raw("platform") else { return Vec::new() };
-    values.filter_map(|value| platform::version_note(value.to_str()?)).collect()
-}
-
 /// The parser of all subcommands and their options.
 fn parser() -> clap::Command {
     Command::command().mut_subcommands(report_file::add_options)
@@ -140,7 +135,7 @@ fn main() -> ExitCode {
             .map(|answer| Answer { messages: answer::condense(answer.messages), ..answer }),
     };
     let mut answer = result.unwrap_or_else(Answer::refused);
-    answer.messages.extend(version_notes(&matches));
+    answer.messages.extend(argument_notes::all(&matches, &answer.output));
     if let Some(file) = report_file {
         file.add_to(&mut answer.save);
     }

@@ -13,6 +13,7 @@ use headroom_text::report::cpu_snapshot::peak_too_low;
 
 use crate::answer::Message;
 use crate::confirmation::Confirmation;
+use crate::readings::Readings;
 use crate::{platform, quantity};
 
 /// The help text of `--set`.
@@ -39,6 +40,8 @@ pub struct Overrides {
     pub memory_basis: Option<MemoryBasis>,
     #[command(flatten)]
     pub confirmation: Confirmation,
+    #[command(flatten)]
+    pub readings: Readings,
 }
 
 /// Parses `KEY=VALUE`. A time may have any unit, as in `operations.windowMinutes=4h`.

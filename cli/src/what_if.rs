@@ -167,6 +167,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let overrides =
         &Overrides { memory_basis: arguments.memory.basis(), ..arguments.overrides.clone() };
     let query = clusters::Query {
+        is_strict: arguments.strict,
         names: arguments.cluster.as_slice(),
         required: arguments.require,
         ..Default::default()

@@ -43,6 +43,7 @@ pub mod ganeti {
 }
 
 use headroom_import::UpdateReview;
+use headroom_model::update::Requirement;
 
 use crate::SummaryStatus;
 use crate::analysis::Analysis;
@@ -55,15 +56,16 @@ use crate::report::rules::calculation_tables;
 pub(crate) struct OwnTarget;
 
 impl UpdateReview for OwnTarget {
-    fn passes(&self, plan: &Plan) -> Vec<bool> {
-        requirements_met(plan, None)
+    fn passes(&self, plan: &Plan) -> Vec<Requirement> {
+        requirements(plan, None, false)
     }
 }
 
 /// Lists whether a plan avoids Not safe, meets a requirement, and meets a strict one. The results for
 /// its own target precede those for `required` failures. The list is empty for an invalid plan.
+/// The strict ones are demanded only with `is_strict`.
 #[doc(hidden)]
-pub fn requirements_met(plan: &Plan, required: Option<u32>) -> Vec<bool> {
+pub fn requirements(plan: &Plan, required: Option<u32>, is_strict: bool) -> Vec<Requirement> {
     let analysis = Analysis::for_plan(plan);
     let Some(answers) = analysis.overview().map(|overview| overview.answers()) else {
         return Vec::new();
@@ -71,8 +73,12 @@ pub fn requirements_met(plan: &Plan, required: Option<u32>) -> Vec<bool> {
     let required = required.map(|failures| answers.summary_with_target(plan, failures));
     let mut results = Vec::new();
     for summary in [answers.uncounted_summary()].into_iter().chain(required) {
-        results.push(summary.status != SummaryStatus::NotSafe);
-        results.extend([false, true].map(|is_strict| summary.unmet(is_strict).next().is_none()));
+        let meets = |is_strict| summary.unmet(is_strict).next().is_none();
+        results.extend([
+            Requirement { is_met: summary.status != SummaryStatus::NotSafe, is_demanded: true },
+            Requirement { is_met: meets(false), is_demanded: true },
+            Requirement { is_met: meets(true), is_demanded: is_strict },
+        ]);
     }
     results
 }

@@ -167,6 +167,7 @@ pub fn size_onto(
 
 /// Opens a plan file, a link or an inventory (`docs/reference/import.md`). In an array, an inventory updates the
 /// plan of its cluster. A doubtful update gives the warning E3441 instead, unless `confirmUpdate` is `true`.
+/// `readAs` settles the columns and tables that would be left over, as in `{ Amount: "count" }`.
 /// The index that `Array.map` passes as the options is ignored.
 ///
 /// # Errors
@@ -178,10 +179,12 @@ pub fn open_text(
         unchecked_param_type = "string | Uint8Array | (string | Uint8Array | PlanDocument)[]"
     )]
     text: &JsValue,
-    #[wasm_bindgen(unchecked_optional_param_type = "{ confirmUpdate?: boolean } | number")]
+    #[wasm_bindgen(
+        unchecked_optional_param_type = "{ confirmUpdate?: boolean, readAs?: Record<string, 'count' | 'memory' | 'total' | 'each' | 'vms' | 'hosts' | 'ignore'> } | number"
+    )]
     options: &JsValue,
 ) -> Result<JsValue, JsValue> {
-    let options = values::import_options(options);
+    let options = values::import_options(options)?;
     let opened = import::decode_files(values::files(text)?)
         .and_then(|input| headroom_import::open_decoded(input, &options, None));
     values::object(&report::opened(&opened.map_err(values::error)?))
@@ -199,10 +202,12 @@ pub fn open_clusters(
         unchecked_param_type = "string | Uint8Array | (string | Uint8Array | PlanDocument)[]"
     )]
     text: &JsValue,
-    #[wasm_bindgen(unchecked_optional_param_type = "{ confirmUpdate?: boolean } | number")]
+    #[wasm_bindgen(
+        unchecked_optional_param_type = "{ confirmUpdate?: boolean, readAs?: Record<string, 'count' | 'memory' | 'total' | 'each' | 'vms' | 'hosts' | 'ignore'> } | number"
+    )]
     options: &JsValue,
 ) -> Result<JsValue, JsValue> {
-    let options = values::import_options(options);
+    let options = values::import_options(options)?;
     let imported = import::decode_files(values::files(text)?)
         .and_then(|input| headroom_import::open_each_decoded(input, &options));
     values::object(&report::opened_clusters(&imported.map_err(values::error)?))

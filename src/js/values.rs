@@ -3,6 +3,7 @@
 //! Input goes through `JSON.stringify` and the strict decoder for files. Values that JSON cannot represent, such as
 //! `NaN` or a function, are rejected by name instead of being dropped. Output uses `serde-wasm-bindgen`.
 
+use headroom_import::Reading;
 use js_sys::{Error, JSON, Reflect, Uint8Array};
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
@@ -31,11 +32,29 @@ pub fn options(value: &JsValue) -> Result<Options, JsValue> {
 }
 
 /// The options of an import. Any other value selects the defaults, so that `array.map(openText)` works.
-pub fn import_options(value: &JsValue) -> crate::format::import::Options {
-    let field = value.is_object().then(|| Reflect::get(value, &"confirmUpdate".into()).ok());
+pub fn import_options(value: &JsValue) -> Result<crate::format::import::Options, JsValue> {
+    let field =
+        |name: &str| value.is_object().then(|| Reflect::get(value, &name.into()).ok()).flatten();
     let mut options = crate::format::import::Options::default();
-    options.confirms_update = field.flatten().and_then(|field| field.as_bool()) == Some(true);
-    options.with_review(crate::format::import::OwnTarget)
+    options.confirms_update =
+        field("confirmUpdate").and_then(|field| field.as_bool()) == Some(true);
+    let given = field("readAs").filter(|given| !given.is_undefined() && !given.is_null());
+    let readings = given.as_ref().map(readings).transpose()?.unwrap_or_default();
+    Ok(options.with_review(crate::format::import::OwnTarget).with_readings(readings))
+}
+
+/// The value of `readAs`, an object with the meaning of each name.
+fn readings(value: &JsValue) -> Result<Vec<Reading>, JsValue> {
+    const ACTION: &str = "Pass an object such as { Amount: \"count\" } as readAs.";
+    let invalid = |cause: String| {
+        let cause = format!("The option readAs is invalid. {cause}");
+        error(Problem::error(crate::base::code::UNREADABLE_INPUT, Place::Text, cause, ACTION))
+    };
+    let meanings: std::collections::BTreeMap<String, String> =
+        serde_json::from_str(&stringify(value, ACTION)?)
+            .map_err(|_| invalid("Its values must be strings.".to_owned()))?;
+    let parse = |(name, meaning)| Reading::parse(&format!("{name}={meaning}")).map_err(invalid);
+    meanings.iter().map(parse).collect()
 }
 
 /// The input of an estimate, given as an object.

@@ -52,6 +52,7 @@ const LAYERS: [(&str, &[&str]); 7] = [
             "values",
             "formats",
             "layout",
+            "readings",
             "review",
             "options",
             "inventory",

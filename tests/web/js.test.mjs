@@ -278,6 +278,15 @@ test('a doubtful update is applied only if it is confirmed', () => {
   assert.equal(core.openText(input, { confirmUpdate: true }).plan.vms.length, 1);
 });
 
+test('readAs settles a column that may have counts, also for later updates', () => {
+  const table = (count) => `Host,Memory (GiB),Cores\nash,64,8\nelm,64,8\n\nVM,Amount,Memory (GiB),vCPUs\nweb,${count},4,2\n`;
+  const vms = ({ plan }) => plan.vms.reduce((sum, vm) => sum + (vm.count ?? 1), 0);
+  assert.ok(core.openText(table(3)).problems.some(({ code }) => code === 'E3480'));
+  const opened = core.openText(table(3), { readAs: { Amount: 'count' } });
+  assert.deepEqual([vms(opened), vms(core.openText([opened.plan, table(4)]))], [3, 4]);
+  assert.throws(() => core.openText(table(3), { readAs: { Amount: 'many' } }), { code: 'E3601' });
+});
+
 test('text of any kind is opened', async () => {
   const plan = plain([9, 9], [[4, 0]]);
   const same = (opened, kind) => assert.deepEqual([opened.kind, opened.plan, opened.problems], [kind, plan, []]);

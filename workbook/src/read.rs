@@ -10,7 +10,7 @@
 
 use calamine::{Cell, DataRef, Reader, Xlsx, XlsxCellReader, XlsxError};
 use headroom_document::limits;
-use headroom_import::{Progress, Row, Sheet, columns_read, may_be_header_row};
+use headroom_import::{Progress, Row, Sheet, columns_read, has_size_headers, may_be_header_row};
 use headroom_model::base::problem::Problem;
 
 use crate::archive;
@@ -23,8 +23,8 @@ const MAX_HEADER_SEARCH_ROWS: usize = 20;
 
 /// Reads the sheets of a workbook or of a zip archive of CSV files.
 ///
-/// A worksheet without a recognized header is reduced to one row and marked as unread. If no sheet
-/// is recognized, all sheets are read in full.
+/// A worksheet without a recognized header is marked as unread, and is reduced to one row unless its
+/// headers name sizes. If no sheet is recognized, all sheets are read in full.
 pub fn read(bytes: &[u8]) -> Result<Vec<Sheet>, Problem> {
     read_with_progress(bytes, &mut Progress::new(&mut |_| {}))
 }
@@ -185,7 +185,7 @@ fn read_sheet(
     let mut buffer = RowBuffer::default();
     while let Some(next_cell) = read_row(&mut cells, &builder, &mut buffer)? {
         if !builder.add_row(&buffer)? {
-            return Ok(Some(builder.header_only()));
+            return Ok(Some(builder.skipped()));
         }
         report_progress();
         buffer.reset(next_cell.get_position().0);
@@ -194,7 +194,7 @@ fn read_sheet(
     // The last row is still in the buffer.
     let is_wanted =
         builder.add_row(&buffer)? && (builder.is_recognized || !builder.skip_unrecognized);
-    Ok(Some(if is_wanted { builder.sheet } else { builder.header_only() }))
+    Ok(Some(if is_wanted { builder.sheet } else { builder.skipped() }))
 }
 
 /// Reads the rest of a row into `buffer`. Returns the first cell of the next row, or `None` at the
@@ -224,6 +224,8 @@ struct SheetBuilder {
     max_bytes: usize,
     /// Whether a known header has been found.
     is_recognized: bool,
+    /// The position of the first unknown header row that names sizes.
+    size_header: Option<usize>,
     /// Whether each column of the current table is read. `None` reads all columns.
     column_mask: Option<Vec<bool>>,
     /// The zero-based index of the last row that was added.
@@ -239,6 +241,7 @@ impl SheetBuilder {
             skip_unrecognized,
             max_bytes,
             is_recognized: false,
+            size_header: None,
             column_mask: None,
             last_row: None,
             limit_error: None,
@@ -280,7 +283,11 @@ impl SheetBuilder {
         self.limit_error = self.limit_error.or(buffer.limit_error);
         // The sheet may still be skipped, so the limits do not apply yet.
         if self.skip_unrecognized && !self.is_recognized {
-            return Ok(self.sheet.row_count() < MAX_HEADER_SEARCH_ROWS);
+            let (rows, bytes) = (self.sheet.row_count(), self.sheet.size());
+            if self.limit_error.is_some() || rows > limits::ROWS || bytes > self.max_bytes {
+                self.size_header = None;
+            }
+            return Ok(self.size_header.is_some() || rows < MAX_HEADER_SEARCH_ROWS);
         }
         if let Some(limit_error) = self.limit_error {
             return Err(oversized(limit_error));
@@ -307,6 +314,9 @@ impl SheetBuilder {
         let used_columns = columns_read(&row);
         let is_header = used_columns.is_some() || may_be_header_row(&row);
         self.is_recognized |= used_columns.is_some();
+        if !self.is_recognized && self.size_header.is_none() && has_size_headers(&row) {
+            self.size_header = Some(self.sheet.row_count());
+        }
         if is_header {
             self.column_mask = used_columns.and_then(|columns| {
                 let last_column = *columns.iter().max()?;
@@ -316,9 +326,17 @@ impl SheetBuilder {
         is_header
     }
 
-    /// Reduces a skipped sheet to the widest of its first rows, which is most likely its headers.
-    fn header_only(&self) -> Sheet {
+    /// Reduces a skipped sheet to its table of sizes, or else to the widest of its first rows, which
+    /// is most likely its headers.
+    fn skipped(&self) -> Sheet {
         let mut sheet = unread_sheet(&self.sheet.name);
+        if let Some(header) = self.size_header {
+            for row in self.sheet.rows().skip(header) {
+                row.cells().for_each(|cell| sheet.push(cell));
+                sheet.end_row(row.line());
+            }
+            return sheet;
+        }
         let mut rows = self.sheet.rows().take(MAX_HEADER_SEARCH_ROWS);
         let first = rows.next();
         let width = |row: &Row<'_>| row.cells().filter(|cell| !cell.is_empty()).count();

@@ -7,6 +7,7 @@
 
 #![allow(clippy::unwrap_used)] // A test may fail loudly.
 
+mod leftovers;
 mod support;
 
 use headroom::format::import::{

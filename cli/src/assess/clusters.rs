@@ -4,13 +4,16 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use headroom::base::code;
+use headroom::base::problem::Place;
 use headroom::format::import::{
-    Cluster, Content, DecodedInput, File, ImportedClusters, Opened, Options, decode_files,
-    requirements_met,
+    Cluster, ClusterOpened, Content, DecodedInput, File, ImportedClusters, Opened, Options,
+    decode_files, requirements,
 };
+use headroom::model::{HostState, ImportNote};
 use headroom::{Plan, Problem};
 use headroom_document::plans::{FleetFile, StoredCluster, remove_from_report};
 use headroom_import::{ClusterOrigin, Doubt, UpdateReview, join};
+use headroom_model::update::Requirement;
 
 use super::history::{History, mark_doubt, mark_unrefreshed};
 use crate::answer::{Message, Refusal, messages, refusal};
@@ -34,8 +37,8 @@ impl Input {
         Ok(self)
     }
 
-    /// With `--strict`, an update of only hosts or only VMs leaves the inventory unconfirmed.
-    /// Otherwise it is a way to edit a plan.
+    /// With `--strict`, an update of only hosts leaves the inventory unconfirmed. So does one of only
+    /// VMs, unless they show the hosts. Otherwise it is a way to edit a plan.
     pub fn with_strictness(mut self, is_strict: bool) -> Input {
         if is_strict {
             self.mark_each(mark_unrefreshed);
@@ -101,6 +104,27 @@ impl Selection {
     }
 }
 
+/// Leaves out the clusters that have neither VMs nor a host in service, if there are others. A host
+/// that is being installed or retired forms such a cluster.
+pub fn skip_idle(imported: &mut ImportedClusters) {
+    let is_idle = |entry: &ClusterOpened| {
+        entry.opened.as_ref().is_ok_and(|Opened { plan, .. }| {
+            plan.vm_count() == 0
+                && plan.hosts.iter().all(|host| host.state != HostState::InService)
+                && !plan.findings().any(ImportNote::reports_missing_vms)
+        })
+    };
+    if imported.clusters.iter().all(is_idle) {
+        return;
+    }
+    for entry in imported.clusters.extract_if(.., |entry| is_idle(entry)) {
+        let name = entry.cluster.display_label();
+        let cause = format!("{name} has no VMs and no host in service, so it is not assessed.");
+        let problem = Problem::warning(code::NO_HOST, Place::Plan, cause, "No action is needed.");
+        imported.problems.push(problem);
+    }
+}
+
 /// The only cluster in these files, or the one with this name.
 pub fn find_one(
     files: &[PathBuf],
@@ -129,6 +153,8 @@ pub struct Query<'a> {
     pub removed: &'a [String],
     /// The value of `--require`, which an update must not meet by leaving out VMs.
     pub required: Option<u32>,
+    /// Whether that requirement is strict.
+    pub is_strict: bool,
     /// Whether a single table of no known format lists VMs.
     pub expects_vms: bool,
 }
@@ -137,11 +163,12 @@ pub struct Query<'a> {
 struct Review {
     overrides: Overrides,
     required: Option<u32>,
+    is_strict: bool,
 }
 
 impl UpdateReview for Review {
-    fn passes(&self, plan: &Plan) -> Vec<bool> {
-        requirements_met(&self.overrides.applied_to(plan), self.required)
+    fn passes(&self, plan: &Plan) -> Vec<Requirement> {
+        requirements(&self.overrides.applied_to(plan), self.required, self.is_strict)
     }
 
     fn confirms(&self, cluster: &Cluster) -> bool {
@@ -181,11 +208,17 @@ impl Query<'_> {
                 return Ok(Input { selection: Selection::One(opened), history });
             }
         };
-        let review = Review { overrides: overrides.clone(), required: self.required };
-        let mut options = Options::default().with_review(review);
+        let review = Review {
+            overrides: overrides.clone(),
+            required: self.required,
+            is_strict: self.is_strict,
+        };
+        let mut options =
+            Options::default().with_review(review).with_readings(overrides.readings.all());
         options.platform = overrides.platform.map(|(_, base)| base);
         options.expects_vms = self.expects_vms;
-        let joined = join(&sources, &options).map_err(refusal)?;
+        let mut joined = join(&sources, &options).map_err(refusal)?;
+        overrides.readings.advise(&mut joined);
         let mut imported = joined.imported;
         (history.origins, history.merged, history.report) =
             (joined.origins, joined.merged, joined.report);

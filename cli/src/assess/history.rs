@@ -8,6 +8,7 @@ use headroom::model::{ImportNote, NoteResult};
 use headroom_document::plans::Collection;
 use headroom_import::{ClusterOrigin, Doubt, MergedCluster};
 use headroom_model::model::PlanPart;
+use headroom_model::update::Update;
 
 use crate::answer::Message;
 
@@ -68,14 +69,15 @@ impl History {
     }
 }
 
-/// The hosts or the VMs of an updated plan, if the input has no table of them.
+/// The hosts or the VMs of an updated plan, if the input does not show them.
 pub fn unrefreshed_part(plan: &Plan, origin: &ClusterOrigin) -> Option<PlanPart> {
     let stated = origin.stated.as_ref().filter(|_| origin.update.is_some())?;
     if !stated.has_vms && !plan.vms.is_empty() {
         return Some(PlanPart::Vms);
     }
     let has_sized_hosts = plan.hosts.iter().any(|host| host.memory.kib() > 0);
-    (!stated.has_hosts && has_sized_hosts).then_some(PlanPart::Hosts)
+    let has_hosts = stated.has_hosts || origin.update.as_ref().is_some_and(Update::shows_hosts);
+    (!has_hosts && has_sized_hosts).then_some(PlanPart::Hosts)
 }
 
 /// Adds a finding to a plan that may be out of date, so that it meets no requirement.

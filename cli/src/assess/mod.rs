@@ -203,6 +203,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         names: &arguments.cluster,
         removed: &arguments.remove_cluster,
         required: arguments.require,
+        is_strict: arguments.strict,
         ..Query::default()
     };
     let input = arguments.typed.input(&query, &arguments.files, overrides)?;

@@ -12,6 +12,7 @@ use headroom::format::text::Outline;
 use headroom::report::fleet::{Fleet, FleetCluster};
 use headroom_text::report::fleet_line::FleetLine;
 
+use super::clusters::skip_idle;
 use super::formats::{self, ClusterResult};
 use super::{Arguments, AssessedPlan, Format, requirement};
 use crate::answer::{Answer, ERROR_STATUS, Message, Output, messages};
@@ -86,7 +87,8 @@ impl Finished {
 
 /// Assesses every cluster. Text output has a table row for each, or a section if an option needs
 /// one. The highest exit status applies.
-pub fn assess_all(imported: ImportedClusters, arguments: &Arguments) -> Answer {
+pub fn assess_all(mut imported: ImportedClusters, arguments: &Arguments) -> Answer {
+    skip_idle(&mut imported);
     let (mut reports, mut failing, mut unassessed) = (Vec::new(), Vec::new(), Vec::new());
     let (mut cluster_results, mut labeled_messages) = (Vec::new(), Vec::new());
     let (mut overviews, mut lines) = (Vec::new(), Vec::new());

@@ -21,6 +21,7 @@ use crate::format::TextOrJson;
 use crate::memory::MemoryOption;
 use crate::output_files::{Content, Request, SavedPlans};
 use crate::overrides::{Assignment, Overrides};
+use crate::readings::Readings;
 use crate::save;
 use crate::terminal::progress;
 use options::Options;
@@ -71,6 +72,8 @@ pub struct Arguments {
     memory: MemoryOption,
     #[command(flatten)]
     confirmation: Confirmation,
+    #[command(flatten)]
+    readings: Readings,
     #[command(flatten)]
     options: Options,
 }
@@ -143,6 +146,7 @@ fn open_inputs(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
         set: arguments.set.clone(),
         memory_basis: arguments.memory.basis(),
         confirmation: arguments.confirmation.clone(),
+        readings: arguments.readings.clone(),
     };
     if let Some(platform) = arguments.options.platform().filter(|_| arguments.files.is_empty()) {
         let mut empty =

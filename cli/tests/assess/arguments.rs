@@ -178,3 +178,24 @@ fn only_details_warn_of_templates() {
     assert!(!run_assess(&arguments, vms).stderr.contains(&code));
     assert!(run_assess(&[&arguments[..], &["--details"]].concat(), vms).stderr.contains(&code));
 }
+
+#[test]
+fn an_ambiguous_argument_gets_a_warning() {
+    let report = crate::support::write_file("ambiguous-report.pdf", "");
+    for (option, value, warning) in [
+        ("--cpu-peak", "150.000MHz", Some("enter 150000 MHz")),
+        ("--cpu-peak", "150.5GHz", None),
+        ("--link-speed", "10x2", Some("enter 2x10")),
+        ("--link-speed", "4x1", None),
+        ("--output", &*report, Some("plain text")),
+    ] {
+        let typed = ["--hosts", "3,256GiB,32", "--vms", "4,8GiB,2", "--platform", "hyper-v-2025"];
+        let output = crate::support::run_assess(&[&typed[..], &[option, value]].concat(), "");
+        assert_eq!(
+            (output.status, output.stderr.contains("warning:")),
+            (0, warning.is_some()),
+            "{output:?}"
+        );
+        assert!(output.stderr.contains(warning.unwrap_or_default()), "{output:?}");
+    }
+}

@@ -103,7 +103,63 @@ fn an_emptied_host_is_doubtful_only_if_that_makes_the_cluster_pass() {
     }
     job.assert_passes(&larger_hosts, &[]);
     let drained = without(&full, &["db,", "web,"]).replace("1,a3", "1,a1");
-    Job::new("host", &full, &[]).assert_passes(&drained, &[]);
+    Job::new("host", &full, &[]).assert_doubts(&drained, &[], "lacks web and db");
+}
+
+#[test]
+fn removing_running_vms_is_doubtful_only_if_a_failing_cluster_passes() {
+    let full = export(&SMALL.replace(",4,", ",40,"), BETA);
+    let cut = without(&full, &["log,", "ci,"]);
+    let job = Job::new("cut-short", &full, &[]);
+    job.assert_doubts(&cut, &[], "lacks ci and log");
+    job.assert_passes(&cut, &["--confirm-update=Alpha"]);
+    // The cluster passes before and after, but would fail with both VMs.
+    job.assert_passes(&cut.replace("dns,", "ntp,"), &[]);
+}
+
+#[test]
+fn an_empty_host_outside_any_cluster_stops_no_job() {
+    let table = |spare: &str| {
+        let hosts = "Host,Memory (GiB),Cores,Cluster,Maintenance\n\
+                     a1,100,32,Alpha,no\na2,100,32,Alpha,no\na3,100,32,Alpha,no\n";
+        let rows = SMALL.replace(' ', "\n");
+        format!("{hosts}{spare}\nVM,Memory (GiB),vCPUs,Host\n{rows}\n")
+    };
+    let job =
+        Job::new("spare", &table("a4,100,32,Alpha,no\n"), &["--set", "hosts[a4].reserveMib=9GiB"]);
+    for spare in ["a4,100,32,,yes\n", "a4,100,32,,yes\nn5,100,32,,no\n", "", "n5,100,32,Alpha,no\n"]
+    {
+        job.assert_passes(&table(spare), &["--strict", "--format", "junit"]);
+        assert_eq!(run("fleet", &[&job.0], "").status, 0);
+    }
+}
+
+#[test]
+fn an_update_remembers_how_a_column_is_read() {
+    let table = |count: u32| {
+        format!(
+            "{}\nRole,Amount,Memory (GiB),vCPUs\nweb,{count},4,1\ndb,1,8,2\n",
+            without(HOSTS, &["Beta"])
+        )
+    };
+    let output = run_assess(&["-", "--require", "1"], &table(5));
+    assert!(output.status == 1 && output.stderr.contains("--read-as Amount=count"), "{output:?}");
+    let output = run("size", &["-", "--host", "256GiB,32"], &table(5));
+    assert!(output.stdout.contains("“Amount”"), "{output:?}");
+    let job = Job::new("reading", &table(5), &["--read-as", "Amount=count"]);
+    let output = job.assert_passes(&table(7), &["--strict", "--read-as", "Amuont=ignore"]);
+    assert!(output.stdout.contains("8 VMs") && output.stderr.contains("Amuont"), "{output:?}");
+    assert!(job.assert_passes(&table(9), &["--strict"]).stdout.contains("10 VMs"));
+}
+
+#[test]
+fn an_update_of_only_vms_is_strict_enough_if_they_run_on_all_hosts() {
+    let full = without(&export(SMALL, ""), &["Beta"]);
+    let (job, vms) = (Job::new("only-vms", &full, &[]), without(&full, &["Cores", ",100,"]));
+    job.assert_passes(&vms, &["--strict"]);
+    for partial in [vms.replace("a3", "a1"), vms.replace("log,4,1,a3", "log,4,1,a9")] {
+        assert_eq!(job.update(&partial, &["--strict"]).status, 1, "{partial}");
+    }
 }
 
 #[test]
@@ -157,7 +213,8 @@ fn the_refusal_to_save_names_each_doubtful_cluster() {
 
 #[test]
 fn an_update_of_one_half_fails_only_a_strict_requirement() {
-    let fleet = export(SMALL, BETA);
+    // The VMs do not show the host a3, which runs none.
+    let fleet = export(&SMALL.replace("a3", "a1"), BETA);
     for full in [without(&fleet, &["Beta"]), fleet] {
         let job = Job::new("half", &full, &[]);
         let stored = job.text();
@@ -541,7 +598,8 @@ fn an_empty_json_list_is_called_empty() {
     }
 }
 
-/// Each night adds, deletes and moves VMs. The cluster is so full that its status keeps changing.
+/// Each night adds, deletes and moves VMs. The cluster is so full that its status keeps changing. Only
+/// an update that ends a failure may need a confirmation.
 fn run_thirty_nights(seed: u64) {
     let mut random = Random::new(seed);
     let mut vms = Vec::from_iter((0..24).map(|id| (id, id % 3)));
@@ -550,6 +608,7 @@ fn run_thirty_nights(seed: u64) {
         export(&String::from_iter(rows), BETA)
     };
     let job = Job::new("thirty", &text(&vms), &["--set", "vms[shop].priority=high"]);
+    let mut is_failing = run_assess(&[&job.0, "--require", "1"], "").status != 0;
     for night in 0..30 {
         for _ in 0..random.below(3) {
             let position = random.below(vms.len() as u64) as usize;
@@ -561,7 +620,11 @@ fn run_thirty_nights(seed: u64) {
         let drained = random.below(12);
         let hosts = (0..3).filter(|host| *host != drained).cycle();
         vms.iter_mut().zip(hosts).for_each(|(vm, host)| vm.1 = host);
-        let output = job.update(&text(&vms), &[]);
+        let mut output = job.update(&text(&vms), &[]);
+        if is_failing && output.stderr.contains("would improve only") {
+            output = job.assert_passes(&text(&vms), &["--confirm-update"]);
+        }
+        is_failing = output.status != 0;
         let fresh = run_assess(&["-", "--platform", "hyper-v-2025", "--require", "1"], &text(&vms));
         let is_applied = output.stderr.contains("saved:") && output.status == fresh.status;
         assert!(is_applied, "seed {seed}, night {night}: {output:?}");

@@ -36,6 +36,17 @@ pub fn columns_read(row: &Row<'_>) -> Option<Vec<usize>> {
     Some(indexes)
 }
 
+/// Whether an unrecognized header row names memory or vCPUs. The import then needs the rows below it,
+/// to see whether they list machines. The sheets of RVTools never do.
+pub fn has_size_headers(row: &Row<'_>) -> bool {
+    values::has_no_amount(row) && {
+        let header = HeaderRow::new(row);
+        header.non_empty_count() > 1
+            && !header.has_key("visdkserver")
+            && !header.size_columns().is_empty()
+    }
+}
+
 /// Whether a row contains no number, and so may be a header row or a note.
 pub fn may_be_header_row(row: &Row<'_>) -> bool {
     values::has_no_amount(row)

@@ -4,11 +4,12 @@
 //!
 //! 1. Collector output and Proxmox VE configuration files.
 //! 2. MediaWiki tables, which start with `{` and so must precede JSON.
-//! 3. JSON, as a plan file or as tables.
-//! 4. Links.
-//! 5. Ganeti cluster data.
-//! 6. Labeled lines, then tables with borders.
-//! 7. Delimited text, which is the fallback.
+//! 3. A page of prose with tables of hosts or VMs, unless it has a link to a plan.
+//! 4. JSON, as a plan file or as tables.
+//! 5. Links.
+//! 6. Ganeti cluster data.
+//! 7. Labeled lines, then tables with borders.
+//! 8. Delimited text, which is the fallback.
 //!
 //! Formats without a cell delimiter use `','` as their `separator`.
 
@@ -75,7 +76,7 @@ pub enum DecodedInput {
 }
 
 /// The decoded inventory files, before their tables are interpreted.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct Sources {
     pub(crate) sheets: Vec<Source>,
     /// A valid Ganeti cluster, as (file name, text).
@@ -241,7 +242,7 @@ impl Sources {
 }
 
 /// Gives each table of a sheet one named row for each host, VM or group.
-fn normalize_layout(sheet: Sheet) -> Sheet {
+pub(crate) fn normalize_layout(sheet: Sheet) -> Sheet {
     size_tables::normalize(samples::summarize_by_server(transposed::normalize_orientation(sheet)))
 }
 
@@ -324,6 +325,13 @@ pub(crate) fn decode_str(
     if let Some(converted) = console::convert_mediawiki(text) {
         return decode_str(name, &converted, on_progress);
     }
+    let mut bordered = console::parse_bordered(text);
+    if let Some(page) = bordered.take_if(|tables| tables.is_mostly_prose)
+        && page.sheet.rows().any(|row| is_inventory_header(&row))
+        && link::split(text).is_empty()
+    {
+        return Ok(from_sheets(name, vec![page.sheet], ',', Layout::Page));
+    }
     if let Some(joined) =
         nested::join_json_lines(trimmed).or_else(|| api_responses::flatten(trimmed))
     {
@@ -370,8 +378,8 @@ pub(crate) fn decode_str(
     if let Some(sheets) = labeled::parse(name, text)? {
         return Ok(from_sheets(name, sheets, ',', Layout::Records));
     }
-    if let Some(sheet) = console::parse_bordered(text) {
-        return Ok(from_sheets(name, vec![sheet], ',', Layout::Text));
+    if let Some(tables) = bordered {
+        return Ok(from_sheets(name, vec![tables.sheet], ',', Layout::Text));
     }
     decode_delimited(name, text, on_progress)
 }
@@ -591,6 +599,11 @@ fn parse_header(line: &str) -> Option<HeaderRow> {
     Some(HeaderRow::new(&sheet.rows().next()?))
 }
 
+/// Whether a row is the header of a table with sizes.
+fn is_inventory_header(row: &Row<'_>) -> bool {
+    row.cells().count() > 1 && has_no_amount(row) && !HeaderRow::new(row).size_columns().is_empty()
+}
+
 fn may_be_inventory(header: &HeaderRow) -> bool {
     is_known(header)
         || header.recognize() == Recognized::Ambiguous
@@ -601,7 +614,7 @@ fn from_sheets(name: &str, sheets: Vec<Sheet>, separator: char, layout: Layout) 
     let sources = sheets.into_iter().map(|sheet| Source {
         file: name.to_owned(),
         decimal: match layout {
-            Layout::Text => DecimalSeparator::detect(separator, &sheet),
+            Layout::Text | Layout::Page => DecimalSeparator::detect(separator, &sheet),
             _ => DecimalSeparator::Point,
         },
         sheet: match layout {

@@ -10,10 +10,13 @@ use crate::cluster::{ClusterName, Clusters};
 use crate::facts::{Fact, Finding, UnlistedVm};
 use crate::headers::columns::Column;
 use crate::headers::header_row::RowKind;
+use crate::headers::meaning::Meaning;
 use crate::host_evidence::{CpuLoad, HostPlatform, HostTotals};
 pub(crate) use crate::model::short_name;
 use crate::model::{HostGroup, HostState, PlacementRule, PlatformId, Priority, VmGroup, Witness};
+use crate::options::Options;
 use crate::problems::Problems;
+use crate::readings::{Questions, Subject};
 use crate::units::Memory;
 use crate::values::states::SpecialState;
 
@@ -229,6 +232,8 @@ pub(crate) struct Inventory {
     pub(crate) vcpu_rows: Vec<VmRecord>,
     /// Ignored columns that may show which hosts are in service.
     pub(crate) ambiguous_columns: Vec<AmbiguousColumn>,
+    /// The columns and tables that need a reading, or have one.
+    pub(crate) questions: Questions,
     /// The error to return if no hosts and no VMs are found.
     pub(crate) refusal: Option<Problem>,
 }
@@ -270,6 +275,21 @@ impl Inventory {
                 ..TableRecord::default()
             });
         }
+    }
+
+    /// Leaves the inventory unconfirmed with a warning, unless the user ignores the column or the table.
+    pub(crate) fn ask(
+        &mut self,
+        name: &str,
+        subject: Subject,
+        warning: Problem,
+        options: &Options,
+    ) {
+        if options.reading(name) == Some(Meaning::Ignore) {
+            return self.questions.settle(name, subject, Meaning::Ignore);
+        }
+        self.questions.open(name, subject, warning.clone());
+        self.problems.push(warning);
     }
 
     /// Records an unreadable table. `error` applies if nothing else is imported, and `warning`

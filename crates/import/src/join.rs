@@ -18,6 +18,7 @@ use crate::inventory::Inventory;
 use crate::model::{Plan, PlatformId};
 use crate::options::{ClusterSelection, Options};
 use crate::progress::Progress;
+use crate::readings::Question;
 use crate::report::{Kind, Opened};
 use crate::units::excerpt;
 use crate::values::names::UniqueNames;
@@ -32,6 +33,8 @@ pub struct Joined {
     pub merged: Vec<MergedCluster>,
     /// The inputs of the stored client report, for the resulting clusters.
     pub report: Vec<(String, String)>,
+    /// The columns and tables of the inventory that need a reading, or have one.
+    pub questions: Vec<Question>,
 }
 
 /// The parts of an input that one cluster comes from.
@@ -80,13 +83,22 @@ pub fn join(sources: &Sources, options: &Options) -> Result<Joined, Problem> {
         if sources.problems.iter().any(|problem| NO_DATA_CODES.contains(&problem.code.0)) {
             origins.iter_mut().for_each(|origin| origin.doubt = Some(Doubt::NotDescribed));
         }
-        return Ok(Joined { imported: stored, origins, merged: Vec::new(), report });
+        return Ok(Joined {
+            imported: stored,
+            origins,
+            merged: Vec::new(),
+            report,
+            questions: Vec::new(),
+        });
     }
+    let plans = stored.clusters.iter().flat_map(|entry| &entry.opened).map(|opened| &opened.plan);
+    let options = &options.remembering(plans);
     let inventory = Inventory::from_sources(sources, options, &mut Progress::new(&mut |_| {}));
+    let questions = inventory.questions.0.clone();
     let (imported, extents) = assemble_each(inventory, options)?;
     let (pairings, updates) = update_plans(&stored.clusters, &imported.clusters, &extents, options);
     stored.problems = imported.problems;
-    let mut joined = Joined { imported: stored, origins, merged: Vec::new(), report };
+    let mut joined = Joined { imported: stored, origins, merged: Vec::new(), report, questions };
     let mut positions = Vec::new();
     for (input, (entry, stated)) in imported.clusters.into_iter().zip(extents).enumerate() {
         let update = updates.iter().find(|update| update.input == Some(input));
@@ -232,6 +244,7 @@ impl Joined {
     fn finish_undescribed(&mut self, updates: Vec<ClusterUpdate>, positions: &[usize]) {
         let mut updates: Vec<_> =
             updates.into_iter().filter(|update| update.input.is_none()).collect();
+        let stored_count = self.origins.iter().filter(|origin| origin.stored.is_some()).count();
         for (position, entry) in self.imported.clusters.iter_mut().enumerate() {
             let origin = &mut self.origins[position];
             if origin.stated.is_some() || origin.doubt.is_some() {
@@ -240,7 +253,12 @@ impl Joined {
             let label = entry.cluster.display_label();
             let mut cause =
                 format!("The inventory does not describe {label}, so that plan is unchanged.");
-            origin.doubt = Some(Doubt::NotDescribed);
+            // An empty host outside any cluster may be retired at any time.
+            let is_spare = |Opened { plan, .. }: &Opened| {
+                stored_count > 1 && plan.host_count() == 1 && plan.vm_count() == 0
+            };
+            let is_spare = entry.opened.as_ref().is_ok_and(is_spare);
+            origin.doubt = (!is_spare).then_some(Doubt::NotDescribed);
             let update = updates.extract_if(.., |update| update.plan == Some(position)).next();
             if let (Some(ClusterUpdate { result, merged_into, .. }), Ok(opened)) =
                 (update, &mut entry.opened)

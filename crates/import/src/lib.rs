@@ -15,7 +15,7 @@
 //! | `values` | The text of a cell becomes a number, a state or a name. |
 //! | `formats` | A header row is matched against the export formats of each tool. |
 //! | `layout` | Sheets, JSON and labeled lines become tables. |
-//! | `review`, `options`, `inventory` | The user's choices, and the records. |
+//! | `readings`, `review`, `options`, `inventory` | The user's choices, and the records. |
 //! | `cells` | One row becomes a host, VM or cluster record. |
 //! | `clusters`, `transforms` | Records are assigned to clusters, merged and joined. |
 //! | `vendors` | Code for a specific tool completes records, or reads input that is not tabular. |
@@ -59,6 +59,7 @@ mod preview;
 mod problems;
 mod progress;
 mod read;
+mod readings;
 mod report;
 mod review;
 mod transforms;
@@ -70,11 +71,12 @@ use headroom_model::{base, edit, model, settings, units};
 pub use assemble::current_plan::without_example_data;
 pub use assemble::per_cluster::{ClusterOpened, ImportedClusters};
 pub use cluster::{Cluster, ClusterKind};
-pub use column_filter::{columns_read, may_be_header_row};
+pub use column_filter::{columns_read, has_size_headers, may_be_header_row};
 pub use decode::csv;
 pub use decode::sheet::{Row, Sheet};
 pub use decode::text::{DecodedText, decode_text};
 pub use formats::markdown::formats_markdown as formats_described;
+pub use headers::meaning::Meaning;
 pub use input::{Content, DecodedInput, File, Sources, decode_files, decode_files_with_progress};
 pub use join::{ClusterOrigin, Doubt, Joined, MergedCluster, join};
 #[doc(hidden)]
@@ -92,6 +94,7 @@ pub use preview::form::{Choice, Controls, Input};
 pub use preview::slots::ReportedSlots;
 pub use problems::{is_informational, leaves_rows_out};
 pub use progress::Progress;
+pub use readings::{Question, READING_FIELD, Reading};
 pub use report::{Kind, Opened};
 pub use review::UpdateReview;
 pub use vendors::ganeti;

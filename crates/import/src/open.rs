@@ -70,7 +70,7 @@ pub fn open_with_progress(
     if sources.has_plans() {
         return only_cluster(open_each(sources, options)?, options);
     }
-    let inventory = Inventory::from_sources(sources, options, progress);
+    let inventory = Inventory::from_sources(sources, &options.remembering(current), progress);
     assemble_into(&inventory, options, current)
 }
 

@@ -9,7 +9,9 @@ use std::sync::Arc;
 use crate::cluster::Cluster;
 use crate::headers::columns::{CHOICES, Column};
 use crate::headers::header_row::RowKind;
-use crate::model::PlatformId;
+use crate::headers::meaning::Meaning;
+use crate::model::{Plan, PlatformId};
+use crate::readings::{READING_FIELD, Reading};
 use crate::review::{SharedReview, UpdateReview};
 
 /// Options that control which records are imported, and how.
@@ -47,6 +49,8 @@ pub struct Options {
     pub confirms_update: bool,
     pub(crate) review: Option<SharedReview>,
     tables: Vec<TableMapping>,
+    /// The first reading for a name applies.
+    readings: Vec<Reading>,
 }
 
 /// The cluster to import. None is chosen by default, because VMs restart only within their own
@@ -90,6 +94,7 @@ pub(crate) struct ParseOptions {
     expand_ranges: bool,
     expects_vms: bool,
     tables: Vec<TableMapping>,
+    readings: Vec<Reading>,
 }
 
 impl Options {
@@ -100,6 +105,7 @@ impl Options {
             expand_ranges: self.expand_ranges,
             expects_vms: self.expects_vms,
             tables: self.tables.clone(),
+            readings: self.readings.clone(),
         }
     }
 }
@@ -124,6 +130,7 @@ impl Default for Options {
             confirms_update: false,
             review: None,
             tables: Vec::new(),
+            readings: Vec::new(),
         }
     }
 }
@@ -136,6 +143,34 @@ impl Options {
     #[doc(hidden)]
     pub fn with_review(&self, review: impl UpdateReview + 'static) -> Options {
         Options { review: Some(SharedReview(Arc::new(review))), ..self.clone() }
+    }
+
+    /// These options with more readings. They yield to those that the options already have.
+    #[doc(hidden)]
+    pub fn with_readings(&self, readings: impl IntoIterator<Item = Reading>) -> Options {
+        let mut options = self.clone();
+        readings.into_iter().for_each(|reading| options.add_reading(reading));
+        options
+    }
+
+    fn add_reading(&mut self, reading: Reading) {
+        if self.reading(&reading.name).is_none() {
+            self.readings.push(reading);
+        }
+    }
+
+    /// These options with the readings that some plans remember.
+    pub(crate) fn remembering<'a>(&self, plans: impl IntoIterator<Item = &'a Plan>) -> Options {
+        self.with_readings(plans.into_iter().flat_map(Reading::of_plan))
+    }
+
+    pub(crate) fn has_readings(&self) -> bool {
+        !self.readings.is_empty()
+    }
+
+    /// The meaning of the column or the table with this name.
+    pub(crate) fn reading(&self, name: &str) -> Option<Meaning> {
+        self.readings.iter().find(|reading| reading.concerns(name)).map(|reading| reading.meaning)
     }
 
     /// Parses URL-encoded form fields. An empty string gives the defaults.
@@ -198,9 +233,13 @@ impl Options {
     }
 
     /// `table-<fingerprint>` sets the row kind, and `column-<fingerprint>-<index>` a column's
-    /// meaning. The first value wins.
+    /// meaning. `read-as-<name>` is a reading. The first value wins.
     fn apply_mapping_field(&mut self, name: &str, value: &str) {
-        if let Some(fingerprint) = name.strip_prefix("table-") {
+        if let Some(name) = name.strip_prefix(READING_FIELD) {
+            if let Ok(reading) = Reading::parse(&format!("{name}={value}")) {
+                self.add_reading(reading);
+            }
+        } else if let Some(fingerprint) = name.strip_prefix("table-") {
             if self.table_mapping(fingerprint).is_none() {
                 self.tables.push(TableMapping {
                     fingerprint: fingerprint.to_owned(),

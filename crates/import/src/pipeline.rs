@@ -19,6 +19,7 @@ use crate::model::{CheckKind, NoteResult};
 use crate::options::Options;
 use crate::problems::Problems;
 use crate::progress::{Progress, RowProgress};
+use crate::read::readings::chosen_kind;
 use crate::report::into_warning;
 use crate::report::unknown_table_error;
 use crate::transforms::{physical, rules};
@@ -52,7 +53,11 @@ const TRANSFORMS: &[Transform] = &[
                 platform::Detected::Unknown => (None, None),
             };
     },
-    |inventory, input| inventory.record_unread_sheets(input.sources),
+    |inventory, input| {
+        let PipelineInput { sources, tables, mapped_tables, options, .. } = input;
+        let leftovers = inventory.check_leftover_tables(sources, tables, mapped_tables, options);
+        inventory.record_unread_sheets(sources, &leftovers);
+    },
     |inventory, input| inventory.virtualize_physical_servers(input.tables),
     |inventory, input| inventory.handle_ranges(input.mapped_tables, input.options.expand_ranges),
     // Before duplicates, which are found by the name of their cluster.
@@ -136,7 +141,10 @@ impl Inventory {
         progress: &mut Progress<'_>,
     ) -> Inventory {
         let mut inventory = Inventory { file_names: sources.file_names(), ..Inventory::default() };
-        let mut tables = collect_tables(sources, &mut inventory.problems);
+        let marked = inventory.mark_sources(sources, options);
+        let sources = marked.as_ref().unwrap_or(sources);
+        let mut tables = collect_tables(sources, options, &mut inventory.problems);
+        inventory.choose_tables(&mut tables, options);
         if let [table] = tables.as_mut_slice()
             && options.expects_vms
             && sources.collected.is_empty()
@@ -177,7 +185,11 @@ impl Inventory {
 }
 
 /// The tables in all sheets that are read.
-fn collect_tables<'a>(sources: &'a Sources, problems: &mut Problems) -> Vec<Table<'a>> {
+fn collect_tables<'a>(
+    sources: &'a Sources,
+    options: &Options,
+    problems: &mut Problems,
+) -> Vec<Table<'a>> {
     for problem in &sources.problems {
         problems.push(problem.clone());
     }
@@ -194,6 +206,9 @@ fn collect_tables<'a>(sources: &'a Sources, problems: &mut Problems) -> Vec<Tabl
     let sheets = sources.sheets.iter().filter(|source| {
         !source.is_unread() && !nutanix_collector::is_summary(source, &sources.sheets)
     });
-    let tables = sheets.flat_map(|source| split::find_tables(source, problems)).collect();
+    let mut tables = Vec::from_iter(sheets.flat_map(|source| split::find_tables(source, problems)));
+    for table in &mut tables {
+        table.row_kind = chosen_kind(&table.source.sheet.name, options).or(table.row_kind);
+    }
     mixed::classify_tables(tables, problems)
 }

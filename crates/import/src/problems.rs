@@ -81,6 +81,7 @@ pub(crate) fn unconfirmed_check(code: u16) -> Option<CheckKind> {
         | code::ASSUMED_VCPUS
         | code::DOUBTFUL_HOST
         | code::INCOMPLETE
+        | code::LEFTOVER_COLUMN
         | code::SEVERAL_IN_NAME
         | code::UNCLEAR_CLUSTERS => Some(CheckKind::Inventory),
         _ => None,
@@ -254,6 +255,20 @@ impl Problems {
     /// Withdraws the problems with these codes, for example after a table is reinterpreted.
     pub(crate) fn withdraw(&mut self, codes: &[u16]) {
         self.entries.retain(|entry| !codes.contains(&entry.problem.code.0));
+    }
+
+    /// Withdraws the problems with this cause.
+    pub(crate) fn withdraw_cause(&mut self, cause: &str) {
+        self.entries.retain(|entry| entry.problem.cause != cause);
+    }
+
+    /// Moves the problems that were reported after `later` before those after `mark`.
+    pub(crate) fn move_before(&mut self, later: usize, mark: usize) {
+        let count = self.entries.len().saturating_sub(later);
+        if let Some(entries) = self.entries.get_mut(mark..).filter(|entries| entries.len() >= count)
+        {
+            entries.rotate_right(count);
+        }
     }
 
     /// Withdraws the problems with this code that concern `part`.

@@ -4,6 +4,8 @@ use std::fmt;
 use std::panic::RefUnwindSafe;
 use std::sync::Arc;
 
+use headroom_model::update::Requirement;
+
 use crate::base::problem::Problem;
 use crate::cluster::Cluster;
 use crate::model::Plan;
@@ -11,7 +13,7 @@ use crate::model::Plan;
 /// The requirements and the confirmations of an update.
 pub trait UpdateReview: Send + Sync + RefUnwindSafe {
     /// Lists whether a plan meets each requirement. The list is empty for an invalid plan.
-    fn passes(&self, plan: &Plan) -> Vec<bool>;
+    fn passes(&self, plan: &Plan) -> Vec<Requirement>;
 
     /// Whether the user has confirmed the update of this cluster.
     fn confirms(&self, _cluster: &Cluster) -> bool {

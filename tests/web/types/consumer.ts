@@ -97,7 +97,7 @@ export async function main(bytes: Uint8Array<ArrayBuffer>): Promise<void> {
   try {
     const again: PlanDocument = decodeLink(encodeLink(openText(bytes).plan));
     console.log(again.name, openText('text').problems[0]?.cause);
-    console.log(['text'].map(openText).length, openText([again, 'text'], { confirmUpdate: true }).kind);
+    console.log(['text'].map(openText).length, openText([again, 'text'], { confirmUpdate: true, readAs: { Amount: 'count' } }).kind);
   } catch (thrown) {
     console.log((thrown as HeadroomError).code);
   }

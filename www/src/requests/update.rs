@@ -2,7 +2,7 @@
 
 use headroom::base::sorting::sort_by_key;
 use headroom::format::document;
-use headroom::format::import::{requirements_met, without_example_data};
+use headroom::format::import::{requirements, without_example_data};
 use headroom::format::report::fleet::UpdateLine;
 use headroom::model::Plan;
 use headroom::units::{Memory, count};
@@ -189,7 +189,8 @@ impl FindUpdates {
                 member: update.input,
                 merged_into: update.merged_into,
                 evidence: update.evidence,
-                omission: result.doubtful_omission(&before, &|plan| requirements_met(plan, None)),
+                omission: result
+                    .doubtful_omission(&before, &|plan| requirements(plan, None, false)),
                 warnings: member.map(|member| self.warnings(member, &result)),
                 id,
                 before,

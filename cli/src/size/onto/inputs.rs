@@ -8,6 +8,7 @@ use headroom::Opened;
 use crate::answer::{Message, Refusal, refusal};
 use crate::assess::clusters::{Query, Selection, index_by_name};
 use crate::overrides::Overrides;
+use crate::readings::Readings;
 use crate::size::Arguments;
 use crate::wildcards;
 
@@ -26,12 +27,17 @@ impl Inputs {
     /// Reads the files, and resolves the value of `--onto`.
     pub fn open(arguments: &Arguments, onto: &Path) -> Result<Inputs, Refusal> {
         let confirmation = arguments.confirmation.clone();
-        let overrides = Overrides { confirmation, ..Overrides::default() };
+        let overrides = Overrides {
+            confirmation,
+            readings: arguments.readings.clone(),
+            ..Overrides::default()
+        };
         let (mut sources, mut all) = (Vec::new(), None);
         if !arguments.files.is_empty() {
             let expects_vms =
                 arguments.options.request()?.totals.is_none() && onto != Path::new(SAME);
-            let query = Query { expects_vms, required: arguments.require, ..Query::default() };
+            let (required, is_strict) = (arguments.require, arguments.strict);
+            let query = Query { expects_vms, required, is_strict, ..Query::default() };
             let input = query.find(&arguments.files, &overrides)?.with_strictness(arguments.strict);
             let doubt = input.history.unconfirmed_update();
             if let Some(error) = doubt.filter(|_| arguments.save.is_some()) {
@@ -40,8 +46,14 @@ impl Inputs {
             sources = selected(&input.selection, &arguments.cluster)?;
             all = Some(input.selection);
         }
-        let mut target =
-            (onto != Path::new(SAME)).then(|| target(onto, all.as_ref())).transpose()?;
+        let mut target = (onto != Path::new(SAME))
+            .then(|| target(onto, all.as_ref(), &arguments.readings))
+            .transpose()?;
+        if let Some(target) = target.as_mut().filter(|_| !sources.is_empty()) {
+            let mut problems =
+                Vec::from_iter(sources.iter_mut().map(|opened| &mut opened.problems));
+            arguments.readings.merge_warnings(&mut problems, &mut target.problems);
+        }
         let overrides = Overrides {
             set: arguments.set.clone(),
             memory_basis: arguments.memory.basis(),
@@ -87,7 +99,8 @@ fn cluster(all: &Selection, position: usize) -> Result<Opened, Refusal> {
 }
 
 /// The cluster of the input with this name, or the only cluster in this file.
-fn target(onto: &Path, all: Option<&Selection>) -> Result<Opened, Refusal> {
+fn target(onto: &Path, all: Option<&Selection>, readings: &Readings) -> Result<Opened, Refusal> {
+    let open_file = |path: &Path| open_file(path, readings);
     let name = onto.to_string_lossy();
     let is_file = name == "-" || onto.exists() && !onto.is_dir();
     let Some(all) = all else { return open_file(onto) };
@@ -107,8 +120,9 @@ fn target(onto: &Path, all: Option<&Selection>) -> Result<Opened, Refusal> {
     }
 }
 
-fn open_file(path: &Path) -> Result<Opened, Refusal> {
-    let selection = Query::default().find(&[path.to_owned()], &Overrides::default())?.selection;
+fn open_file(path: &Path, readings: &Readings) -> Result<Opened, Refusal> {
+    let overrides = Overrides { readings: readings.clone(), ..Overrides::default() };
+    let selection = Query::default().find(&[path.to_owned()], &overrides)?.selection;
     if let Selection::One(opened) = selection {
         return Ok(*opened);
     }

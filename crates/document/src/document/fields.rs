@@ -87,6 +87,10 @@ pub struct Document {
     #[cfg_attr(feature = "schema", schemars(extend("since3" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub import_notes: Vec<ImportNote>,
+    /// How imports read the columns and sheets that they would leave over, each as `NAME=MEANING`.
+    #[cfg_attr(feature = "schema", schemars(extend("since7" = true)))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub read_as: Vec<String>,
     /// The other settings of an imported Pacemaker cluster that affect a failover.
     #[cfg_attr(feature = "schema", schemars(extend("since4" = true)))]
     pub pacemaker: Option<super::pacemaker::Pacemaker>,

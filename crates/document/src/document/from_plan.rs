@@ -12,6 +12,7 @@ use serde::{Serialize, Serializer};
 
 use super::fields::FORMAT;
 use super::number::serialize_scaled;
+use crate::model::extras::READ_AS;
 use crate::model::pacemaker::Configuration;
 use crate::model::{
     Assumable, Disk, Extras, HostGroup, ImportNote, PlacementRule, Plan, Pool, PortRole, Ports,
@@ -76,6 +77,8 @@ impl Serialize for Document<'_> {
             ("importNotes", Entry::ImportNotes(&notes)),
         ];
         entries.retain(|(_, entry)| !entry.is_empty());
+        let readings = plan.extras().values(READ_AS).map(Value::Names);
+        entries.extend(readings.map(|names| (READ_AS, Entry::Value(Kind::Names, names))));
         let defaults = Plan::plain();
         entries.extend(Plan::fields().filter_map(|field| match field.path {
             path if is_released && Extras::has_released_note(path) => None,
@@ -158,6 +161,7 @@ pub(super) fn newest_field(plan: &Plan) -> Option<(&'static str, u32)> {
     let is_released = released_notes.is_some();
     let settings = field_versions(std::slice::from_ref(plan));
     let settings = settings.filter(|(path, _)| !(is_released && Extras::has_released_note(path)));
+    let versions = versions.chain(plan.extras().values(READ_AS).map(|_| (READ_AS, 7)));
     let versions = versions.chain(settings).chain((!is_released).then_some(("assumed", 7)));
     let notes = released_notes.unwrap_or_default();
     let versions = versions.chain(field_versions(&plan.hosts)).chain(field_versions(&plan.vms));

@@ -10,7 +10,7 @@ use super::fields;
 use super::number::to_base_units;
 use crate::base::problem::{Place, Problem};
 use crate::code;
-use crate::model::extras::{AUTO_BALANCE, INSECURE_MIGRATION};
+use crate::model::extras::{AUTO_BALANCE, INSECURE_MIGRATION, READ_AS};
 use crate::model::{
     Assumable, Disk, HostGroup, ImportNote, PlacementRule, Plan, PlatformId, PlatformVersion, Pool,
     Ports, Service, VmGroup, VmOverhead,
@@ -55,8 +55,10 @@ pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem
     }
     plan.policy.vm_overhead = by_formula.then_some(VmOverhead::Formula);
     let (assumed, notes) = (document.assumed.take(), std::mem::take(&mut plan.import_notes));
+    let readings = std::mem::take(&mut document.read_as);
     let mut plan = apply_settings(document, plan);
     add_notes(&mut plan, notes);
+    plan.edit_extras().set_values(READ_AS, &readings);
     if has_clocks {
         plan.edit_extras().confirm_clock();
     }

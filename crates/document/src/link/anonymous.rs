@@ -16,6 +16,7 @@ use headroom_model::update::groups;
 use crate::base::sorting::sort_by_key;
 use crate::edit::references;
 use crate::model::bounds::{MAX_HOSTS, MAX_VMS};
+use crate::model::extras::READ_AS;
 use crate::model::pacemaker::{CPU_ATTRIBUTE, Configuration, MEMORY_ATTRIBUTES};
 use crate::model::{
     HostGroup, NameKey, Plan, PlatformId, host_key, member_name, parse_accepted_risk,
@@ -36,6 +37,7 @@ pub fn anonymized_with_prefix(plan: &Plan, vm_prefix: &str) -> Plan {
     let plan = singles.as_ref().unwrap_or(plan);
     let mut result = plan.clone();
     result.name.clear();
+    result.edit_extras().set_values(READ_AS, &[]);
     result.hosts = hosts_for_renaming(plan);
     let hosts = rename_hosts(&mut result);
     rename_vms(&mut result, vm_prefix);

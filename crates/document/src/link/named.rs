@@ -5,6 +5,7 @@ use headroom_model::update::groups;
 use super::anonymous::{VM_PREFIX, anonymized, numbered_vm_names};
 use crate::base::Lookup;
 use crate::edit::references::{self, rename};
+use crate::model::extras::READ_AS;
 use crate::model::{CheckKind, Numbering, Plan, VmGroup};
 
 type Names = Lookup<String, String>;
@@ -134,6 +135,9 @@ fn restore_hidden_values(plan: &mut Plan, sent: &Plan, own: &Plan) {
         {
             host.reserve = own.reserve;
         }
+    }
+    if plan.extras().values(READ_AS).is_none() {
+        plan.edit_extras().set_values(READ_AS, own.extras().values(READ_AS).unwrap_or_default());
     }
     for (sent, own) in sent.findings().zip(own.findings()) {
         if let Some(note) = plan.findings_mut().find(|note| *note == sent) {

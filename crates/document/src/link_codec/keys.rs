@@ -272,4 +272,5 @@ pub const KEYS: &[&str] = &[
     "insecure",
     "autoBalance",
     "spaceByDatastore",
+    "readAs",
 ];

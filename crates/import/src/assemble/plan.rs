@@ -114,7 +114,9 @@ pub(crate) fn assemble(
     stated.has_empty_table |= stated::NO_DATA_CODES.into_iter().any(|code| problems.has(code));
     stated.has_product = evidence.has_product() || inventory.is_ganeti();
     add_notes(&mut plan, import_kind(inventory), &problems);
+    notes::add_host_usage(&mut plan, &selection, stated.has_vms);
     stated::apply_findings(&mut stated, &plan);
+    inventory.questions.store(&mut plan);
     if stated.checks.contains(&CheckKind::Rules) {
         plan.set_imported_rules(plan.rule_names());
     }

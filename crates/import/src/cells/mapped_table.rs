@@ -140,16 +140,36 @@ impl<'a> MappedTable<'a> {
         self.columns.iter().any(|mapped| mapped.column == column)
     }
 
+    /// The index of the preferred column with this meaning.
+    pub(crate) fn index_of(&self, column: Column) -> Option<usize> {
+        self.columns.iter().find(|mapped| mapped.column == column).map(|mapped| mapped.index)
+    }
+
+    /// The meanings of the column with this index.
+    pub(crate) fn meanings(&self, index: usize) -> impl Iterator<Item = Column> {
+        self.columns.iter().filter(move |mapped| mapped.index == index).map(|mapped| mapped.column)
+    }
+
+    /// Whether the user has given this column its meaning.
+    fn is_chosen(&self, index: usize) -> bool {
+        self.header.columns().nth(index).is_some_and(|header| header.chosen.is_some())
+    }
+
+    /// Whether the user has chosen a count column. All count columns then add up.
+    pub(crate) fn has_chosen_count(&self) -> bool {
+        self.columns
+            .iter()
+            .any(|mapped| mapped.column == Column::Count && self.is_chosen(mapped.index))
+    }
+
     /// Whether the host's column precedes the name, as in a list that is grouped by host.
     pub(crate) fn leads_with_host(&self) -> bool {
-        let position = |column| {
-            self.columns.iter().find(|mapped| mapped.column == column).map(|mapped| mapped.index)
-        };
-        position(Column::CurrentHost).is_some_and(|host| Some(host) < position(Column::Name))
+        let name = self.index_of(Column::Name);
+        self.index_of(Column::CurrentHost).is_some_and(|host| Some(host) < name)
     }
 
     /// Whether the rows have no host or VM names, and so are groups with a count.
-    fn lists_groups(&self) -> bool {
+    pub(crate) fn lists_groups(&self) -> bool {
         self.has(Column::Count)
             && self.header.has_key("hosts, vms")
             && self.header.raw().next() == Some(GENERATED_NAME)
@@ -196,7 +216,7 @@ impl<'a> MappedTable<'a> {
             return Some(Column::Count);
         }
         let has_other_meaning = match column {
-            Column::Count => self.is_row_numbering(index, are_hosts),
+            Column::Count => !self.is_chosen(index) && self.is_row_numbering(index, are_hosts),
             // “Unit” may be a business unit or a position in a rack.
             Column::Unit => !cells.clone().all(is_unit),
             // A “Cores/Threads” column with values such as 16/32 is not a ratio.
@@ -468,7 +488,15 @@ impl<'a> Entry<'a> {
             let finding = "the count is empty, so the row counts as one machine.".to_owned();
             problems.push_row(self.problem(code::EMPTY_CELL, finding, FILL_CELL), None);
         }
-        let parsed = self.text(Column::Count).map(values::parse_count_cell).transpose();
+        let adds_up = self.table.has_chosen_count();
+        let mut cells = self.texts(Column::Count).take(if adds_up { usize::MAX } else { 1 });
+        let parsed = cells.try_fold(None, |sum: Option<u32>, cell| {
+            if adds_up && states::means_none(cell) {
+                return Ok(sum);
+            }
+            let count = values::parse_count_cell(values::without_pieces(cell))?;
+            Ok::<_, String>(Some(count.saturating_add(sum.unwrap_or(0))))
+        });
         parsed
             .unwrap_or_else(|cause| {
                 let finding = format!("the count cannot be read. {cause}");

@@ -1,6 +1,7 @@
 //! Accesses cells by the meaning of their column, and parses one row into a record.
 
 pub(crate) mod cpu_load;
+pub(crate) mod group_totals;
 pub(crate) mod host_notes;
 pub(crate) mod mapped_table;
 pub(crate) mod processors;

@@ -11,7 +11,7 @@ use crate::headers::header_row::RowKind;
 use crate::input::Sources;
 use crate::inventory::{Inventory, short_name};
 use crate::layout::captions;
-use crate::layout::source::Source;
+use crate::layout::source::{Layout, Source};
 use crate::layout::split::Table;
 use crate::problems::Problems;
 use crate::units::excerpt;
@@ -19,6 +19,9 @@ use headroom_document::code;
 
 /// Larger sheets are not searched, because they are unlikely to have handwritten notes.
 const MAX_ROWS: usize = 20_000;
+
+/// In a page of prose, a longer line is no footer such as “Page 1 of 3”.
+const MAX_FOOTER_WORDS: usize = 7;
 
 impl Inventory {
     /// Warns about lines outside the tables that name a host or VM, or that indicate a truncated
@@ -39,7 +42,9 @@ impl Inventory {
                 let words = line.split(|c: char| !(c.is_alphanumeric() || "-_.".contains(c)));
                 let words = words.map(|word| short_name(word.trim_end_matches('.')));
                 let mut mentioned = words.filter(|word| names.contains(word));
-                if indicates_truncation(&line) {
+                let is_paragraph = source.layout == Layout::Page
+                    && line.split_whitespace().count() > MAX_FOOTER_WORDS;
+                if !is_paragraph && indicates_truncation(&line) {
                     problems.warn_input(
                         code::INCOMPLETE,
                         format!(
@@ -71,7 +76,7 @@ fn is_caption(line: &str) -> bool {
 }
 
 /// The rows of a sheet that belong to no table and have at most two non-empty cells.
-fn free_text_lines(source: &Source, tables: &[Table<'_>]) -> Vec<String> {
+pub(super) fn free_text_lines(source: &Source, tables: &[Table<'_>]) -> Vec<String> {
     let source_tables = tables.iter().filter(|table| std::ptr::eq(table.source, source));
     let table_lines: BTreeSet<usize> = source_tables
         .flat_map(|table| table.rows.iter().map(|row| row.line()).chain([table.line]))
@@ -79,8 +84,10 @@ fn free_text_lines(source: &Source, tables: &[Table<'_>]) -> Vec<String> {
     if table_lines.len() > MAX_ROWS {
         return Vec::new();
     }
+    // An unread sheet has no tables, so only its header counts.
+    let max_rows = if source.sheet.is_unread { 1 } else { MAX_ROWS };
     let other_rows =
-        source.sheet.rows().take(MAX_ROWS).filter(|row| !table_lines.contains(&row.line()));
+        source.sheet.rows().take(max_rows).filter(|row| !table_lines.contains(&row.line()));
     let lines = other_rows.filter_map(|row| {
         let cells: Vec<&str> = row.cells().map(str::trim).filter(|cell| !cell.is_empty()).collect();
         let header = crate::headers::header_row::HeaderRow::new(&row);

@@ -1,6 +1,7 @@
 //! Steps that inspect the inventory and report what is missing or ambiguous.
 
 pub(crate) mod free_text;
+pub(crate) mod leftover_tables;
 pub(crate) mod missing;
 pub(crate) mod row_states;
 pub(crate) mod storage_reach;

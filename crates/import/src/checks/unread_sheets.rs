@@ -1,5 +1,6 @@
 //! Reports the sheets and tables that were not imported, with the reason.
 
+use super::leftover_tables::SKIP_REASON;
 use crate::base::problem::{Place, Problem, Severity};
 use crate::base::words::counted;
 use crate::decode::sheet::Row;
@@ -58,8 +59,8 @@ fn lists_components(headers: &Row<'_>) -> bool {
 
 impl Inventory {
     /// Records the skipped sheets. Each sheet that lacks just one column gets its own warning, and
-    /// the rest share one.
-    pub(crate) fn record_unread_sheets(&mut self, sources: &Sources) {
+    /// the rest share one, apart from the `leftovers`, which have a question.
+    pub(crate) fn record_unread_sheets(&mut self, sources: &Sources, leftovers: &[&Source]) {
         let mut unrelated_sheets = Vec::new();
         let unread = sources.sheets.iter();
         for source in unread.filter(|source| source.is_unread()) {
@@ -69,6 +70,16 @@ impl Inventory {
                     &source.location(),
                     &mut self.problems,
                 );
+            }
+            if leftovers.iter().any(|leftover| std::ptr::eq(*leftover, source)) {
+                let (location, rows) = (source.location(), source.sheet.row_count() - 1);
+                self.tables.push(TableRecord {
+                    location,
+                    rows,
+                    skip_reason: SKIP_REASON,
+                    ..TableRecord::default()
+                });
+                continue;
             }
             let near_match = find_near_match(source);
             self.tables.push(TableRecord {
@@ -157,7 +168,9 @@ impl Inventory {
         }
         let is_unrecognized = |table: &TableRecord| {
             table.mapping.as_ref().is_some_and(|mapping| {
-                mapping.kind.is_none() && options.table_mapping(&mapping.fingerprint).is_none()
+                mapping.kind.is_none()
+                    && table.skip_reason.is_empty()
+                    && options.table_mapping(&mapping.fingerprint).is_none()
             })
         };
         for file in

@@ -12,31 +12,68 @@ use headroom_document::code;
 /// The cell separators of a table with drawn borders.
 const CELL_BORDERS: [char; 3] = ['│', '┃', '|'];
 
-/// Parses a table with drawn borders. Returns `None` if the text is not one.
-pub(crate) fn parse_bordered(text: &str) -> Option<Sheet> {
-    let mut sheet = Sheet::default();
-    let is_border_char = |c: char| matches!(c, '|' | '+' | '\u{2500}'..='\u{257f}');
-    let is_table_line = |line: &&str| line.starts_with(is_border_char);
-    let lines = || text.lines().map(str::trim);
-    let table_lines = lines().filter(is_table_line).count();
-    let other_lines = lines().filter(|line| !line.is_empty()).count() - table_lines;
-    // A table needs a header, a border and a row, and must make up at least half of the text.
-    if table_lines < 3 || other_lines > table_lines {
+/// The tables with drawn borders in a text. Each other line is a row with one cell.
+pub(crate) struct BorderedTables {
+    pub(crate) sheet: Sheet,
+    /// Whether most lines belong to no table.
+    pub(crate) is_mostly_prose: bool,
+}
+
+/// Whether a line is the row of dashes below a Markdown header that has no outer borders.
+fn is_open_rule(line: &str) -> bool {
+    line.starts_with(['-', ':'])
+        && line.contains('|')
+        && line.chars().all(|c| matches!(c, '-' | ':' | '|' | ' '))
+}
+
+/// Each trimmed line, and whether it belongs to a table.
+fn classify_lines(text: &str) -> Vec<(&str, bool)> {
+    let mut lines: Vec<(&str, bool)> = Vec::new();
+    let mut is_open_table = false;
+    for line in text.lines().map(str::trim) {
+        is_open_table &= line.contains('|');
+        if let Some((header, is_table)) = lines.last_mut().filter(|_| is_open_rule(line)) {
+            is_open_table = header.contains('|');
+            *is_table |= is_open_table;
+        }
+        let has_border = line.starts_with(|c| matches!(c, '|' | '\u{2500}'..='\u{257f}'))
+            || line.starts_with('+') && !line.starts_with("+ ");
+        lines.push((line, has_border || is_open_table));
+    }
+    lines
+}
+
+/// Parses the tables with drawn borders. Returns `None` if the text has none.
+pub(crate) fn parse_bordered(text: &str) -> Option<BorderedTables> {
+    if !text.contains(CELL_BORDERS) {
         return None;
     }
-    for (number, line) in (1..).zip(lines()) {
-        if !is_table_line(&line) {
-            // A Markdown heading, or the footer of a database client.
-            let caption = line.trim_matches(['#', '*', ' ']);
-            if !caption.is_empty() {
+    let (mut sheet, lines) = (Sheet::default(), classify_lines(text));
+    let table_lines = lines.iter().filter(|(_, is_table)| *is_table).count();
+    let other_lines = lines.iter().filter(|(line, _)| !line.is_empty()).count() - table_lines;
+    // A table needs a header, a border and a row.
+    if table_lines < 3 {
+        return None;
+    }
+    let (is_mostly_prose, mut follows_table) = (other_lines > table_lines, false);
+    for (number, (line, is_table)) in (1..).zip(lines) {
+        // Without a gap, a paragraph would be a row of the table above.
+        if std::mem::replace(&mut follows_table, is_table) && !is_table && is_mostly_prose {
+            sheet.end_row(number);
+        }
+        if !is_table {
+            // A heading, a paragraph, or the footer of a database client.
+            let caption = line.trim_matches(['#', '*', '=', ' ']);
+            if !caption.is_empty() && !caption.starts_with("```") {
                 sheet.push(caption);
             }
             sheet.end_row(number);
             continue;
         }
-        let Some(delimiter) = line.chars().next().filter(|first| CELL_BORDERS.contains(first))
-        else {
-            continue;
+        let delimiter = match line.chars().next() {
+            Some(first) if CELL_BORDERS.contains(&first) => first,
+            Some('+' | '\u{2500}'..='\u{257f}') | None => continue,
+            Some(_) => '|',
         };
         // Jira separates header cells with `||`.
         let line = if line.starts_with("||") { line.replace("||", "|") } else { line.to_owned() };
@@ -51,7 +88,7 @@ pub(crate) fn parse_bordered(text: &str) -> Option<Sheet> {
         sheet.end_row(number);
     }
     let has_columns = sheet.rows().any(|row| row.cells().count() > 1);
-    (has_columns && sheet.row_count() > 1).then_some(sheet)
+    (has_columns && sheet.row_count() > 1).then_some(BorderedTables { sheet, is_mostly_prose })
 }
 
 /// Removes Markdown's bold, code and link markup from a cell.
@@ -61,14 +98,14 @@ fn without_markup(cell: &str) -> &str {
     link.and_then(|link| link.split_once("](")).map_or(cell, |(text, _)| text)
 }
 
-/// Converts a MediaWiki table to lines of `|`-separated cells. Returns `None` for any other text.
+/// Converts MediaWiki tables to lines of `|`-separated cells. Returns `None` if the text has none.
 ///
 /// In MediaWiki, rows start with `|-`, headers with `!` and cells with `|`. A line may have several
 /// cells.
 pub(crate) fn convert_mediawiki(text: &str) -> Option<String> {
     let mut output = String::new();
     let mut row: Vec<&str> = Vec::new();
-    if !text.trim_start().starts_with("{|") {
+    if !(text.contains("{|") && text.lines().any(|line| line.trim_start().starts_with("{|"))) {
         return None;
     }
     for line in text.lines().map(str::trim) {

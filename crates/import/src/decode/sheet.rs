@@ -12,7 +12,8 @@ use serde::{Deserialize, Serialize};
 pub struct Sheet {
     /// The sheet's name in its file; empty if it has none.
     pub name: String,
-    /// Whether the sheet was skipped as unrecognized, and so contains at most its header row.
+    /// Whether the sheet was skipped as unrecognized, and so starts with its header row. It has
+    /// further rows only if those headers name sizes.
     pub is_unread: bool,
     /// The concatenated text of all cells.
     text: String,

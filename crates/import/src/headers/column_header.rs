@@ -14,6 +14,7 @@ use std::sync::LazyLock;
 
 use crate::base::Lookup;
 use crate::headers::columns::split_commas;
+use crate::headers::meaning::Meaning;
 use crate::headers::vocabulary::{WORDS, contains, has_part, is_one_of};
 
 /// The parsed header of one column.
@@ -27,6 +28,10 @@ pub(crate) struct ColumnHeader {
     words: Vec<&'static str>,
     /// The unit, such as `gib`, `mb` or `ghz`; empty if there is none.
     pub(crate) unit: String,
+    /// Whether it has a word such as “total”. Beside a count, its values are the sums of their rows.
+    pub(crate) is_total: bool,
+    /// The meaning that a mark gives it.
+    pub(crate) chosen: Option<Meaning>,
 }
 
 /// Units that can end a header, longest first.
@@ -47,6 +52,28 @@ const MAX_HEADER_LEN: usize = 64;
 
 impl ColumnHeader {
     pub(crate) fn new(raw: &str) -> ColumnHeader {
+        if let Some((header, meaning)) = Meaning::split_mark(raw) {
+            return ColumnHeader::unmarked(header).with_mark(raw, meaning);
+        }
+        ColumnHeader::unmarked(raw)
+    }
+
+    fn with_mark(mut self, raw: &str, meaning: Meaning) -> ColumnHeader {
+        match meaning {
+            Meaning::Count if self.words.contains(&"count") => {}
+            Meaning::Count => (self.words, self.is_total) = (vec!["count"], false),
+            Meaning::Memory => self.words = vec!["memory"],
+            _ => self.is_total = meaning == Meaning::Total,
+        }
+        ColumnHeader { raw: raw.trim().to_owned(), chosen: Some(meaning), ..self }
+    }
+
+    /// Orders the columns for one size. The user's choice comes first, and a total last.
+    pub(crate) fn precedence(&self) -> u8 {
+        if self.chosen == Some(Meaning::Memory) { 0 } else { 1 + u8::from(self.is_total) }
+    }
+
+    fn unmarked(raw: &str) -> ColumnHeader {
         let (key, unit) = key_and_unit(raw);
         // “Memory %” is not a size, and “No.” is not a count.
         let mut words = if raw.contains('%') || is_one_of(&key, ROW_NUMBER_KEYS) {
@@ -54,6 +81,8 @@ impl ColumnHeader {
         } else {
             segment_words(&key)
         };
+        let is_total = words.contains(&"total");
+        words.retain(|word| *word != "total");
         // Only dynamic memory has a minimum and a maximum, so “dynamic” is redundant.
         if words.contains(&"dynamic") && (words.contains(&"minimum") || words.contains(&"maximum"))
         {
@@ -77,12 +106,11 @@ impl ColumnHeader {
         };
         words.extend(implied_word);
         // “Total VM” and “# VM” count VMs, and do not name one.
-        let is_total = has_part(&key, "total totaal gesamt") || raw.trim_start().starts_with('#');
-        if is_total && matches!(words.as_slice(), ["vm"]) {
+        if (is_total || raw.trim_start().starts_with('#')) && matches!(words.as_slice(), ["vm"]) {
             words.push("count");
         }
         words.sort_unstable();
-        ColumnHeader { raw: raw.trim().to_owned(), words, key, unit }
+        ColumnHeader { raw: raw.trim().to_owned(), words, key, unit, is_total, chosen: None }
     }
 
     /// Whether the header matches one of these comma-separated phrases, such as `memory, host
@@ -194,6 +222,13 @@ fn key_and_unit(raw: &str) -> (String, String) {
     // “GB RAM” is “RAM GB”.
     if parts.len() > 1 && parts.first().is_some_and(|first| UNITS.contains(first)) {
         parts.rotate_left(1);
+    }
+    // “RAM (GB) total” is “RAM total GB”.
+    if let [_, .., unit, last] = parts.as_mut_slice()
+        && is_unit(unit)
+        && (*last == "each" || MEANINGS.get(&*last) == Some(&"total"))
+    {
+        std::mem::swap(unit, last);
     }
     let (unit, parts) = match parts.split_last() {
         Some((last, rest)) if !rest.is_empty() && is_one_of(last, STANDALONE_UNITS) => {

@@ -264,14 +264,16 @@ impl HeaderRow {
         row
     }
 
-    /// The index of the first column other than a count, if its header is unrecognized or generic.
+    /// The index of the first column other than a count or a row number, if its header is unrecognized or generic.
     /// Name columns have too many possible headers to list.
     fn guess_name_column(&self) -> Option<usize> {
         const NON_NAME_KEYS: &str =
-            "id nr no pos ip ipaddress ipadresse os date datum serial serialnumber uuid vmid";
-        let headers = self.headers.iter().enumerate();
-        let mut headers =
-            headers.filter(|(_, header)| !(header.raw.is_empty() || header.matches("count")));
+            "id ip ipaddress ipadresse os date datum serial serialnumber uuid vmid";
+        const NUMBER_KEYS: &str = "nr no n nº num lfdnr pos lp 序号 番号";
+        let is_number = |header: &ColumnHeader| {
+            header.key.is_empty() || header.is_one_of(NUMBER_KEYS) || header.matches("count")
+        };
+        let mut headers = self.headers.iter().enumerate().filter(|(_, header)| !is_number(header));
         let (index, first) = headers.next()?;
         let is_generic = first.is_unknown() || first.matches("model, type, type vm, host type");
         let is_name = is_generic && !first.is_one_of(NON_NAME_KEYS);
@@ -330,8 +332,8 @@ impl HeaderRow {
         if let Some((kind, word)) = kind_from_count {
             let is_name = |header: &ColumnHeader| {
                 header.unit.is_empty()
-                    && !header
-                        .matches("host count, vm count, memory, core, cpu, vcpu, thread, socket")
+                    && !header.matches(SIZES)
+                    && !header.matches("count, host count, vm count")
             };
             let mut row = self.clone();
             row.set_meaning(self.headers.iter().position(is_name)?, word);
@@ -349,6 +351,18 @@ impl HeaderRow {
         let mut row = self.clone();
         row.set_meaning(index, word);
         Some((row, kind))
+    }
+
+    /// A copy for rows that the user has declared to be of this `kind`. Unless the headers have a name
+    /// column, the first one without a meaning becomes that.
+    pub(crate) fn with_chosen_kind(&self, kind: RowKind) -> HeaderRow {
+        let mut row = HeaderRow::from_headers(self.raw().map(ColumnHeader::new).collect());
+        let word = if kind == RowKind::Vms { "vm" } else { "host" };
+        match row.find_phrase("name").or_else(|| row.guess_name_column()) {
+            Some(index) => row.set_meaning(index, word),
+            None => row = row.with_row_kind(kind),
+        }
+        row
     }
 
     /// The index of the first column that matches one of these phrases.
@@ -597,6 +611,11 @@ impl HeaderRow {
         split_commas(ONLY_HOSTS).any(|phrase| phrase != "core" && self.has(phrase))
     }
 }
+
+/// The headers of the sizes of one machine.
+const SIZES: &str = "\
+    memory, core, cpu, vcpu, thread, socket, host memory per, memory per vm, core host per, \
+    per vcpu vm, cpu per vm";
 
 /// The columns that can supply a host's core count.
 const CORES: &[Column] = &[Column::Cores, Column::Cpus, Column::Threads];

@@ -4,4 +4,6 @@ pub(crate) mod column_header;
 pub(crate) mod columns;
 pub(crate) mod extra_columns;
 pub(crate) mod header_row;
+pub(crate) mod hints;
+pub(crate) mod meaning;
 pub(crate) mod vocabulary;

@@ -33,14 +33,17 @@ pub(crate) fn contains(text: &str, part: &str) -> bool {
 /// The vocabulary, as entries of the form `canonical words: spelling spelling …;`.
 ///
 /// The canonical words are those used in `columns`. Spellings are lowercase, without accents and
-/// spaces. The entry without a canonical word lists filler words, which are ignored.
+/// spaces. The entry without a canonical word lists filler words, which are ignored. `total`
+/// becomes a flag of the header, and is no word of a phrase.
 pub(crate) const WORDS: &str = "
     unit: unit units einheit einheiten unite unites unidad unita eenheid jednostka;
-    : be/ total ht size capacity physical usable physische physischer antal installed installiert
+    : be/ ht size capacity physical usable physische physischer antal installed installiert
         installierter installee instalada instalado installata zainstalowana geinstalleerd each
-        totaal jeweils amount of the is for de la le du des del der die das di do da von den l gesamt
-        gesamter totale totaler taille grosse tamano dimensione общий всего объем размер 总 大小
-        容量;
+        jeweils amount of the is for de la le du des del der die das di do da von den l
+        taille grosse tamano dimensione объем размер 大小 容量;
+    total: total totals totaal totale totaler totales totali totais totaux totalt gesamt gesamter gesamte
+        insgesamt sum summe somme suma overall combined aggregate razem lacznie celkem toplam σ общий
+        общая всего итого 总 总计 合计 合計 総;
     memory: systemram systemmemory memory ram mem vram vmem memorysize speicher arbeitsspeicher hauptspeicher memoire
         memoirevive memoirephysique memoriafisica memoria geheugen werkgeheugen pamiec память памяти озу minne pamet
         hukommelse muisti bellek 内存 記憶體 メモリ メモリー 메모리;

@@ -13,6 +13,14 @@ pub(crate) fn single_cell(row: &HeaderRow) -> Option<&str> {
     }
 }
 
+/// Whether a row is a sentence that is too long for a caption.
+pub(crate) fn is_sentence(row: &HeaderRow) -> bool {
+    const MAX_CAPTION_WORDS: usize = 7;
+    single_cell(row).is_some_and(|line| {
+        !line.ends_with(':') && line.split_whitespace().count() > MAX_CAPTION_WORDS
+    })
+}
+
 /// The cluster that a caption row names, if any.
 pub(crate) fn cluster(row: &HeaderRow) -> Option<String> {
     parse_cluster_name(single_cell(row)?)

@@ -18,7 +18,7 @@ use crate::base::words::counted;
 use crate::decode::sheet::Row;
 use crate::formats;
 use crate::headers::column_header::{ColumnHeader, compact};
-use crate::headers::columns::{Column, VM_NAMES};
+use crate::headers::columns::{Column, HOST_NAMES, VM_NAMES};
 use crate::headers::header_row::{Recognized, RowKind};
 use crate::layout::platform;
 use crate::layout::row_kinds::split_by_row_kind;
@@ -136,15 +136,23 @@ fn skip_planned_tables(tables: &mut Vec<Table<'_>>, problems: &mut Problems) {
 }
 
 /// Skips tables of devices if there is a real host table. A table of switches resembles a host
-/// table, because it has columns for memory and for the connected host.
+/// table, because it has columns for memory and for the connected host. One that does not name such
+/// equipment may list VMs, so it stays as an unrecognized table.
 fn skip_device_tables(tables: &mut Vec<Table<'_>>, problems: &mut Problems) {
     let is_host_table = has_row_kind(RowKind::Hosts);
     let lists_devices =
         |table: &Table<'_>| !table.has_vendor_format() && table.header.lists_host_components();
     if tables.iter().any(|table| is_host_table(table) && !lists_devices(table)) {
-        let device_tables =
-            tables.extract_if(.., |table| is_host_table(table) && lists_devices(table));
-        device_tables.for_each(|table| problems.push(table.skipped_warning()));
+        tables.retain_mut(|table| {
+            if !(is_host_table(table) && lists_devices(table)) {
+                return true;
+            }
+            match table.header.find_phrase(HOST_NAMES).filter(|_| !table.is_unrelated()) {
+                Some(index) => table.header = table.header.ignoring_column(index),
+                None => problems.push(table.skipped_warning()),
+            }
+            table.is_unrecognized()
+        });
     }
 }
 

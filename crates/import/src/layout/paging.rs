@@ -16,7 +16,7 @@ use crate::units::excerpt;
 use headroom_document::code;
 
 /// A file that contains only part of a list.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct Page {
     file: String,
     /// The reported total minus the entries in the file.

@@ -87,7 +87,16 @@ impl SizeTable {
         }
         let header = Some(HeaderRow::new(row)).filter(is_header)?;
         let headers = Vec::from_iter(header.columns());
-        let roles = Vec::from_iter(header.columns().map(role));
+        // Of “RAM per host” and “Total RAM”, the first is the size.
+        let is_outranked = |own: &ColumnHeader| {
+            headers
+                .iter()
+                .any(|other| role(other) == role(own) && other.precedence() < own.precedence())
+        };
+        let roles = header
+            .columns()
+            .map(|own| role(own).filter(|role| *role == Role::Count || !is_outranked(own)));
+        let roles = Vec::from_iter(roles);
         // A row with an unreadable cell does not show all columns. It is reported later.
         let candidates = rows
             .iter()
@@ -116,25 +125,33 @@ impl SizeTable {
             let may_be_hosts = has_cores && columns.name.is_some() && caption != Some(RowKind::Vms);
             (!may_be_hosts).then_some(RowKind::Vms)?
         } else {
-            let suggests_hosts = has_cores && (names_models || columns.name.is_none());
+            // A quote lists the model and its CPUs.
+            let is_quote = header.find_phrase("model, host model").and(header.find_phrase("cpu"));
+            let suggests_hosts =
+                has_cores && (names_models || columns.name.is_none()) || is_quote.is_some();
             caption.or(suggests_hosts.then_some(RowKind::Hosts))?
         };
         Some(SizeTable { columns, kind, needs_suffix: names_overlap(columns, &rows) })
     }
 
     fn write_header(&self, cells: &[&str], line: usize, sheet: &mut Sheet) {
-        let [name, _, memory, cpus] = self.columns.read(cells);
-        let is_known = ColumnHeader::new(memory).matches("memory");
+        let [name, own_count, memory, cpus] = self.columns.read(cells);
+        let memory_header = ColumnHeader::new(memory);
+        let is_known = memory_header.matches("memory") || memory_header.is_total;
+        let cpus_header = ColumnHeader::new(cpus);
+        let keeps_cpus = cpus.is_empty() || cpus_header.is_total || cpus_header.chosen.is_some();
         let memory = match memory_unit(memory) {
             Some(unit) if !is_known => format!("Memory ({unit})"),
             _ => memory.to_owned(),
         };
         let (count, cpus) = match self.kind {
             RowKind::Hosts => ("Hosts", cpus),
-            _ => ("VMs", if cpus.is_empty() { "" } else { "vCPUs" }),
+            _ => ("VMs", if keeps_cpus { cpus } else { "vCPUs" }),
         };
+        let mark = ColumnHeader::new(own_count).chosen;
+        let count = mark.map_or(count.to_owned(), |meaning| meaning.mark(count));
         self.write(
-            [if name.is_empty() { GENERATED_NAME } else { name }, count, &memory, cpus],
+            [if name.is_empty() { GENERATED_NAME } else { name }, &count, &memory, cpus],
             cells,
             line,
             sheet,

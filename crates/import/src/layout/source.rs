@@ -5,7 +5,7 @@ use crate::units::excerpt;
 use crate::values::DecimalSeparator;
 
 /// A sheet with its file name and formatting.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct Source {
     pub(crate) file: String,
     pub(crate) sheet: Sheet,
@@ -21,6 +21,8 @@ pub(crate) struct Source {
 pub(crate) enum Layout {
     /// Lines of text. Blank lines are kept as rows.
     Text,
+    /// Lines of text that are mostly prose, such as a wiki page.
+    Page,
     /// A workbook sheet. Blank rows appear only as gaps in the row numbers.
     Workbook,
     /// Records with fields, such as JSON objects. They always form one table.

@@ -20,12 +20,13 @@ use crate::formats::{self, Format, is_known};
 use crate::headers::column_header::{ColumnHeader, is_unit};
 use crate::headers::columns::split_commas;
 use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
+use crate::headers::hints;
 use crate::layout::orphan_rows::{OrphanRow, warn_about_orphan_rows};
 use crate::layout::source::{Layout, Source};
 use crate::layout::{captions, side_by_side, size_tables};
 use crate::problems::Problems;
 use crate::units::excerpt;
-use crate::values::{DecimalSeparator, has_no_amount};
+use crate::values::{DecimalSeparator, has_no_amount, is_amount};
 use headroom_document::code;
 
 /// A header and the rows below it. During splitting, a caption or note is also a `Table`, with its
@@ -52,6 +53,8 @@ pub(crate) struct Table<'a> {
     pub(crate) is_planned: bool,
     /// Headers of columns that another table of the same rows reads, or that distinguish the tables.
     pub(crate) read_elsewhere: Vec<String>,
+    /// Whether a reading has set `row_kind`.
+    pub(crate) is_chosen: bool,
 }
 
 /// Returns the tables of a sheet and reports its orphan rows.
@@ -145,6 +148,14 @@ impl CaptionContext {
 
     /// Starts a table in this context. Its header may itself be the caption of the next table.
     fn start_table<'a>(&mut self, source: &'a Source, header: HeaderRow, line: usize) -> Table<'a> {
+        // A paragraph leaves the heading above it in effect.
+        if source.layout == Layout::Page && captions::is_sentence(&header) {
+            return CaptionContext::default().table(source, header, line);
+        }
+        self.table(source, header, line)
+    }
+
+    fn table<'a>(&mut self, source: &'a Source, header: HeaderRow, line: usize) -> Table<'a> {
         if let Some(cluster) = captions::cluster(&header) {
             self.cluster = cluster;
         }
@@ -166,6 +177,7 @@ impl CaptionContext {
             follows_table: false,
             subheadings: Vec::new(),
             read_elsewhere: Vec::new(),
+            is_chosen: false,
         }
     }
 }
@@ -317,6 +329,34 @@ impl<'a> Table<'a> {
         self.header.has_memory() && self.header.lists_single_vms()
     }
 
+    /// The columns with amounts under a header for memory or vCPUs.
+    pub(crate) fn size_columns(&self) -> Vec<usize> {
+        let mut columns = self.header.size_columns();
+        columns.retain(|index| self.rows.iter().any(|row| is_amount(row.cell(*index))));
+        columns
+    }
+
+    /// Whether the table has no known format, and its headers do not show what its rows are.
+    pub(crate) fn is_unrecognized(&self) -> bool {
+        !matches!(self.recognized(), Recognized::As(_)) && !self.has_vendor_format()
+    }
+
+    /// The first header that is not empty.
+    pub(crate) fn first_header(&self) -> &str {
+        self.header.raw().find(|header| !header.is_empty()).unwrap_or_default()
+    }
+
+    /// Whether the table's caption, sheet or first header shows that it lists other equipment, or
+    /// the prices of sizes.
+    pub(crate) fn is_unrelated(&self) -> bool {
+        let titles = [self.source.sheet.name.as_str(), &self.caption];
+        let has_vcpus = self.header.columns().any(ColumnHeader::suggests_vcpus);
+        let has_count = self.header.find_phrase("count, vm count, host count").is_some();
+        let mut names = titles.into_iter().chain([self.first_header()]);
+        !has_vcpus && names.any(|name| hints::EQUIPMENT.is_in(name))
+            || !has_count && titles.iter().any(|title| hints::PRICE.is_in(title))
+    }
+
     /// Whether data rows are expected to contain numbers. Tables of rules and of supplementary
     /// facts may contain only text.
     fn rows_have_amounts(&self) -> bool {
@@ -384,6 +424,7 @@ impl<'a> Table<'a> {
             host: self.host.clone(),
             is_planned: self.is_planned,
             read_elsewhere: self.read_elsewhere.clone(),
+            is_chosen: self.is_chosen,
         }
     }
 

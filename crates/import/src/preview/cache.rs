@@ -36,7 +36,7 @@ impl InventoryCache {
         current: Option<&Plan>,
         progress: &mut Progress<'_>,
     ) -> Draft {
-        preview_inventory(self.inventory(options, progress), options, current)
+        preview_inventory(self.inventory(&options.remembering(current), progress), options, current)
     }
 
     /// Imports a plan with these options.
@@ -49,7 +49,7 @@ impl InventoryCache {
         if self.sources.has_plans() {
             return only_cluster(self.open_each(options)?, options);
         }
-        assemble_into(self.inventory(options, progress), options, current)
+        assemble_into(self.inventory(&options.remembering(current), progress), options, current)
     }
 
     /// Imports the inventory's own plan with what it states, so that the caller can choose the plan to update.
@@ -58,7 +58,11 @@ impl InventoryCache {
         options: &Options,
         current: Option<&Plan>,
     ) -> Result<(Opened, Stated), Problem> {
-        assemble_for(self.inventory(options, &mut Progress::new(&mut |_| {})), options, current)
+        assemble_for(
+            self.inventory(&options.remembering(current), &mut Progress::new(&mut |_| {})),
+            options,
+            current,
+        )
     }
 
     /// Imports each cluster as a separate plan, and empties the cache.

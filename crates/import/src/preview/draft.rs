@@ -12,6 +12,7 @@ use crate::base::problem::Problem;
 use crate::base::words::{counted, list, vms};
 use crate::headers::columns::CHOICES;
 use crate::headers::header_row::RowKind;
+use crate::headers::meaning::Meaning;
 use crate::input::Sources;
 use crate::inventory::{GenericMapping, Inventory, TableRecord, VmRole};
 use crate::model::{Plan, Power};
@@ -21,6 +22,7 @@ use crate::preview::form::{Choice, Controls, Input, owned_options};
 use crate::preview::slots::{self, ReportedSlots};
 use crate::problems::is_informational;
 use crate::progress::Progress;
+use crate::readings::{Question, READING_FIELD, Subject};
 use crate::report::Opened;
 use crate::units::{Memory, excerpt};
 use headroom_document::code;
@@ -66,6 +68,9 @@ impl Preview {
 /// The maximum number of tables for which a column mapping is offered.
 const MAX_MAPPINGS: usize = 5;
 
+/// The maximum number of columns and tables for which a reading is offered.
+const MAX_QUESTIONS: usize = 20;
+
 /// The maximum number of tables that the preview lists.
 const MAX_TABLES: usize = 50;
 
@@ -81,7 +86,7 @@ pub fn preview_with_progress(
     current: Option<&Plan>,
     progress: &mut Progress<'_>,
 ) -> Draft {
-    let inventory = Inventory::from_sources(sources, options, progress);
+    let inventory = Inventory::from_sources(sources, &options.remembering(current), progress);
     preview_inventory(&inventory, options, current)
 }
 
@@ -116,6 +121,7 @@ fn form_controls(
     if inventory.clusters.has_multiple() {
         groups.push(Controls::expanded("Cluster", cluster_inputs(inventory, &options.cluster)));
     }
+    groups.extend(inventory.questions.0.iter().take(MAX_QUESTIONS).map(question_controls));
     groups.push(Controls::expanded("Import options", option_inputs(inventory, options)));
     groups.push(Controls::expanded("Hosts", host_inputs(inventory, options, current)));
     let tables = inventory.tables.iter();
@@ -124,6 +130,25 @@ fn form_controls(
     groups.extend(mappings.take(MAX_MAPPINGS));
     groups.retain(|controls| !controls.inputs.is_empty());
     groups
+}
+
+/// A radio button for each meaning of a column or a table. The group is closed once it has one.
+fn question_controls(question: &Question) -> Controls {
+    let name = excerpt(&question.name);
+    let radio_button = |meaning: &Meaning| Input {
+        name: format!("{READING_FIELD}{}", question.name),
+        label: meaning.label().to_owned(),
+        choice: Choice::Either(meaning.key().to_owned(), question.answer == Some(*meaning)),
+    };
+    Controls {
+        legend: match question.subject {
+            Subject::Table => format!("The table “{name}”"),
+            Subject::Rows => format!("The rows in “{name}”"),
+            _ => format!("The column “{name}”"),
+        },
+        inputs: question.meanings().iter().map(radio_button).collect(),
+        closed: question.answer.is_some(),
+    }
 }
 
 /// An input for each cluster, and one for all clusters as if they were one.

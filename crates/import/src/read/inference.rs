@@ -282,37 +282,28 @@ pub(crate) fn warn_about_possible_clusters(
     }
 }
 
-/// The words with which a header names a total.
-const TOTAL: &str = "gesamt total summe sum insgesamt overall";
-
-/// Warns if a row describes several hosts and a header such as “Total RAM” may mean their combined
-/// memory.
-pub(crate) fn warn_about_total_memory(
+/// Unmaps the columns that yield to another one for the same size, as “Total RAM” does to “RAM per host”.
+pub(crate) fn prefer_single_sizes(
     table: &Table<'_>,
-    mapping: &[(Column, usize)],
-    problems: &mut Problems,
+    kind: RowKind,
+    mapping: &mut Vec<(Column, usize)>,
 ) {
-    let index_of =
-        |wanted| mapping.iter().find(|(column, _)| *column == wanted).map(|(_, index)| *index);
-    let (Some(count), Some(memory)) = (index_of(Column::Count), index_of(Column::Memory)) else {
+    let (headers, all) = (Vec::from_iter(table.header.columns()), mapping.clone());
+    let has = |wanted| all.iter().any(|(column, _)| *column == wanted);
+    // In the row of a single host, “Total memory” is the installed memory.
+    if kind != RowKind::Vms && !has(Column::Count) {
         return;
-    };
-    let has_multiple_hosts =
-        |row: &Row<'_>| row.cell(count).trim().parse().is_ok_and(|count: u32| count > 1);
-    if let Some(header) = table.header.columns().nth(memory)
-        && header.has_part(TOTAL)
-        && table.rows.iter().any(has_multiple_hosts)
-    {
-        problems.warn_input(
-            code::DOUBTFUL_HOST,
-            format!(
-                "Some rows describe several hosts, and “{}” may be their total memory. It is \
-                 counted as the memory of each host.",
-                excerpt(&header.raw)
-            ),
-            "Enter the memory of one host, and rename the column to “Memory per host”.",
-        );
     }
+    let precedence = |index: usize| headers.get(index).map(|header| header.precedence());
+    let has_sockets = has(Column::CoresPerSocket) && (has(Column::Sockets) || has(Column::Cpus));
+    mapping.retain(|&(column, index)| {
+        let is_total = headers.get(index).is_some_and(|header| header.is_total);
+        let mut rivals = all.iter().filter(|(other, _)| *other == column);
+        let is_outranked = rivals.any(|(_, other)| precedence(*other) < precedence(index));
+        let is_size = column == Column::Memory || has(Column::Count) && column.is_numeric();
+        !(is_size && column != Column::Count && is_outranked
+            || column == Column::Cores && is_total && has_sockets)
+    });
 }
 
 /// Warns if a column mixes hypervisors with operating systems that may not run VMs.
@@ -430,8 +421,7 @@ pub(crate) fn remap_cores_of_vms(
         return;
     };
     let header = table.header.columns().nth(cores);
-    let Some(header) =
-        header.filter(|header| header.matches("core, core vm") && !header.has_part(TOTAL))
+    let Some(header) = header.filter(|header| header.matches("core, core vm") && !header.is_total)
     else {
         return;
     };

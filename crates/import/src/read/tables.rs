@@ -141,7 +141,9 @@ impl Inventory {
         steps: &mut RowProgress<'_, '_>,
     ) {
         let fingerprint = table.header.fingerprint();
+        // The preview's form may still have the mapping from before a reading.
         let choice = options.table_mapping(&fingerprint);
+        let choice = choice.filter(|choice| !table.is_chosen || choice.kind == table.row_kind);
         let recognized = table.recognized();
         let source = table.source;
         let is_metadata = source.layout == Layout::Records && !has_entries(&source.sheet);
@@ -153,7 +155,7 @@ impl Inventory {
             (None, Recognized::As(kind)) => Some(kind),
             (None, _) => None,
         };
-        let (mapping, ignored) = self.map_generic_columns(table, kind, choice);
+        let (mapping, mut ignored) = self.map_generic_columns(table, kind, choice);
         self.tables.push(TableRecord {
             location: table.source.location(),
             description: kind.map_or(String::new(), |kind| describe_kind(kind).to_owned()),
@@ -174,19 +176,31 @@ impl Inventory {
             }
             return;
         };
-        if !ignored.is_empty() {
-            self.problems.warn_input(
-                code::IGNORED_COLUMNS,
-                format!("These columns are ignored: {}.", list_names(&ignored)),
-                "If a column contains data that the plan needs, rename it.",
-            );
-        }
+        let mark = self.problems.mark();
         // A generic table has no format name and no default memory unit, so both are empty.
         let body = table.body(table.rows.clone());
         let mut mapped =
             MappedTable::new(&table.header, kind, "", mapping, "", body, &mut self.problems);
         mapped.number = self.tables.len();
+        let (first, position) = ((self.hosts.len(), self.vms.len()), mapped_tables.len());
         self.read_generic_rows(mapped, mapped_tables, steps);
+        if let Some(mapped) = mapped_tables.get(position) {
+            let rows_mark = self.problems.mark();
+            self.divide_totals(table, mapped, first, options);
+            let leftovers = self.check_leftover_columns(table, mapped, first, options);
+            ignored.retain(|header| !leftovers.contains(header));
+            let part = if kind == RowKind::Vms { PlanPart::Vms } else { PlanPart::Hosts };
+            self.problems.attribute_to_part(rows_mark, part);
+        }
+        if !ignored.is_empty() {
+            let last = self.problems.mark();
+            self.problems.warn_input(
+                code::IGNORED_COLUMNS,
+                format!("These columns are ignored: {}.", list_names(&ignored)),
+                "If a column contains data that the plan needs, rename it.",
+            );
+            self.problems.move_before(last, mark);
+        }
     }
 
     /// Returns the meaning and index of each mapped column, and the headers of the ignored ones.
@@ -212,11 +226,13 @@ impl Inventory {
             self.ambiguous_columns.extend(inference::find_ambiguous_flag(table, &mapping));
             inference::warn_if_ha_off(table, &mut self.problems);
             inference::warn_about_possible_clusters(table, &mapping, &mut self.problems);
-            inference::warn_about_total_memory(table, &mapping, &mut self.problems);
             inference::warn_about_non_hypervisors(table, &mut self.problems);
         }
         if kind == Some(RowKind::Vms) && choice.is_none() {
             inference::remap_cores_of_vms(table, &mut mapping, &mut self.problems);
+        }
+        if let Some(kind) = kind {
+            inference::prefer_single_sizes(table, kind, &mut mapping);
         }
         (mapping, ignored)
     }

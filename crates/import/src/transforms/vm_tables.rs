@@ -124,6 +124,9 @@ impl Inventory {
             let mut tables = tables.iter().filter_map(|number| mapped_tables.get(number));
             tables.any(|table| columns.iter().any(|&column| table.has(column)))
         };
+        let has_generated_name = |row: &VmRecord| {
+            mapped_tables.get(&row.table_number).is_some_and(|table| table.lists_groups())
+        };
         let mut matcher = VmMatcher::new(self);
         let mut rows = std::mem::take(&mut self.vms);
         // A tool's row has the id and the details that other tables refer to, so it is the one that stays.
@@ -136,8 +139,9 @@ impl Inventory {
             let matching =
                 candidates.iter_mut().take(MAX_NAMESAKES).filter_map(|(index, tables)| {
                     let existing = &self.vms[*index];
-                    let is_same =
-                        !tables.contains(&row.table_number) && matcher.is_same(existing, &row);
+                    let is_same = !tables.contains(&row.table_number)
+                        && !has_generated_name(&row)
+                        && matcher.is_same(existing, &row);
                     is_same
                         .then(|| (matcher.host(existing).zip(matcher.host(&row)), *index, tables))
                 });

@@ -320,6 +320,18 @@ pub(crate) fn parse_count_cell(cell: &str) -> Result<u32, String> {
     u32::try_from(value).map_err(|_| format!("“{}” is too large.", excerpt(cell)))
 }
 
+/// A number of machines without a sign or a word for pieces, as in `4x` and `4 pcs`.
+pub(crate) fn without_pieces(cell: &str) -> &str {
+    const PIECES: &str = "x pc pcs stk stuck szt vm vms шт 台";
+    let cell = cell.trim().trim_start_matches(TIMES_SIGNS).trim_start();
+    let word = cell.trim_start_matches(|c: char| c.is_ascii_digit());
+    if word.trim() == "×" || is_one_of(&compact(word), PIECES) {
+        &cell[..cell.len() - word.len()]
+    } else {
+        cell
+    }
+}
+
 /// Reduces a size to its value and unit: `16 x 32 GB DDR4` becomes `512GB`.
 pub(crate) fn normalize_amount(cell: &str) -> Cow<'_, str> {
     if is_digits(cell) {

@@ -23,6 +23,7 @@ mod helpers;
 mod hidden_risks;
 mod import_notes;
 mod languages;
+mod leftovers;
 mod local_resources;
 mod malformed_input;
 mod merging;

@@ -686,6 +686,12 @@ problems! {
         UNKNOWN_REACH = 3472, [Warning],
             "The disks of merged clusters fit only if the target mounts their datastores. Only an import note records this.",
             "Check that every host mounts them, and mark the import note as resolved.";
+        LEFTOVER_COLUMN = 3480, [Warning],
+            "A column that may contain counts or sizes is not read, or a total does not divide evenly.",
+            "Choose its meaning in the import preview or with --read-as.";
+        HOST_USAGE = 3481, [Warning],
+            "The hosts report their memory in use, but VMs are missing. Only an import note records this.",
+            "Import a complete list of the VMs.";
     }
 
     "Form input" {

@@ -21,6 +21,8 @@ const ASSUMED_LINK: u32 = 3451;
 pub const INSECURE_MIGRATION: &str = "network.insecure";
 /// The path of the setting for a balancer that moves VMs by itself.
 pub const AUTO_BALANCE: &str = "policy.autoBalance";
+/// The path of the meanings that the user gave to columns and sheets, each as `NAME=MEANING`.
+pub const READ_AS: &str = "readAs";
 
 /// The settings that are a note in plan files before version 7, if they are on.
 const RELEASED_FLAGS: [(&str, u32, CheckKind); 2] =

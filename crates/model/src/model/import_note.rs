@@ -13,6 +13,8 @@ const NEEDS_INSPECTION: u32 = 3436;
 const WITNESS_IS_DOWN: u32 = 3437;
 const MEMORY_TIERING: u32 = 3446;
 const NEW_STORAGE: u32 = 3471;
+const INCOMPLETE: u32 = 3427;
+const HOST_USAGE: u32 = 3481;
 
 /// A check of the verdict.
 #[derive(
@@ -181,6 +183,20 @@ impl ImportNote {
     #[doc(hidden)]
     pub fn is_about_new_storage(&self) -> bool {
         self.code == Some(NEW_STORAGE)
+    }
+
+    /// Whether the note reports the memory in use on the hosts. It matters only while VMs are missing.
+    #[doc(hidden)]
+    pub fn is_about_host_usage(&self) -> bool {
+        self.code == Some(HOST_USAGE)
+    }
+
+    /// Whether the note reports that the inventory lacks VMs, and is not resolved.
+    #[doc(hidden)]
+    pub fn reports_missing_vms(&self) -> bool {
+        self.code == Some(INCOMPLETE)
+            && self.result != NoteResult::Read
+            && self.part() != Some(PlanPart::Hosts)
     }
 
     /// Whether the note reports a witness that exists, but is not online.

@@ -3,6 +3,7 @@
 use super::fields::Fields;
 use super::stated::Stated;
 use crate::edit::conversion;
+use crate::model::extras::READ_AS;
 use crate::model::{
     Assumable, CheckKind, ImportNote, Plan, PlatformId, SharedStorage, StorageKind, Transport,
 };
@@ -21,7 +22,24 @@ pub(super) fn update(plan: &mut Plan, input: &Plan, stated: &Stated) {
         excluded.push("storage.kind");
     }
     update_pools(plan, input, stated);
+    update_readings(plan, input);
     Fields::new(stated, &excluded).copy(input, plan);
+}
+
+/// Adds the meanings that the input has given to columns and sheets. The others stay for later inputs.
+fn update_readings(plan: &mut Plan, input: &Plan) {
+    let Some(new) = input.extras().values(READ_AS) else { return };
+    let name = |reading: &String| reading.rsplit_once('=').map(|(name, _)| name.to_lowercase());
+    let mut readings = plan.extras().values(READ_AS).unwrap_or_default().to_vec();
+    for reading in new {
+        match readings.iter_mut().find(|old| name(old) == name(reading)) {
+            Some(old) => old.clone_from(reading),
+            None => readings.push(reading.clone()),
+        }
+    }
+    if plan.extras().values(READ_AS) != Some(&readings[..]) {
+        plan.edit_extras().set_values(READ_AS, &readings);
+    }
 }
 
 /// Clears what belongs to a transport that the input replaces. Returns a field that the plan keeps.

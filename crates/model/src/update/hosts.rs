@@ -5,7 +5,7 @@ use super::matching::{Pairs, unpaired};
 use super::stated::Stated;
 use crate::base::{Interner, Lookup};
 use crate::edit::{BuiltStorage, references, remove_host};
-use crate::model::{HostGroup, Plan, Power};
+use crate::model::{HostGroup, HostState, Plan, Power};
 use crate::units::Memory;
 
 /// Gives each host one name in both plans. Only a collector's spelling replaces that of the plan.
@@ -54,6 +54,22 @@ pub(super) fn update(plan: &mut Plan, input: &Plan, pairs: &Pairs, stated: &Stat
         }
     }
     clear_unknown_hosts(plan)
+}
+
+/// Whether the input's VMs run on all hosts that the plan has in service, and name no other host.
+pub(super) fn are_shown_by_vms(plan: &Plan, input: &Plan) -> bool {
+    let known: Interner<&String> = plan.hosts.iter().map(|host| &host.name).collect();
+    let mut occupied = Interner::default();
+    for vm in &input.vms {
+        let is_running = vm.power == Power::Running;
+        match vm.current_hosts.first().filter(|host| !host.is_empty()) {
+            Some(host) if known.contains(&host) => occupied.extend(is_running.then_some(host)),
+            None if !is_running => {}
+            _ => return false,
+        }
+    }
+    let mut in_service = plan.hosts.iter().filter(|host| host.state == HostState::InService);
+    in_service.all(|host| occupied.contains(&&host.name))
 }
 
 /// The reserve that every host has. A new or renamed host gets it too.

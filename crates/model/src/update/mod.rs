@@ -27,6 +27,8 @@ mod totals;
 mod transfers;
 mod vms;
 
+use std::cell::LazyCell;
+
 use serde::{Deserialize, Serialize};
 
 pub use changes::{Change, ChangeKind, KeptSettings, Subject};
@@ -61,10 +63,23 @@ pub struct Update {
     is_unconfirmed: bool,
     /// The findings of the input that the user has already resolved.
     resolved: Vec<ImportNote>,
-    /// The removed VMs that may still exist.
+    /// The removed VMs that are suspect.
     omission: Option<Box<Omission>>,
+    /// All removed VMs that were running.
+    removal: Option<Box<Omission>>,
+    /// Whether the hosts of the input's VMs are those that the plan has in service.
+    shows_hosts: bool,
     /// Why the removal of hosts needs confirmation.
     host_doubt: Option<String>,
+}
+
+/// The result of a plan for one requirement.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Requirement {
+    /// Whether the plan meets it.
+    pub is_met: bool,
+    /// Whether a cluster fails without it. A strict requirement counts only on request.
+    pub is_demanded: bool,
 }
 
 /// Takes what `input` states, and keeps everything else of `current`.
@@ -114,7 +129,10 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
     let is_unconfirmed = notes::has_open_finding(before, &singles);
     let host_doubt = missing_hosts::doubt([before, &plan], &singles, stated, is_unconfirmed);
     let kept = changes::kept(&plan, &singles, stated);
-    let omission = Omission::find(current, [before, &plan], &singles, stated).map(Box::new);
+    let (removed, versions) = (omission::removed_vms(before, &plan), [before, &plan]);
+    let omission = Omission::suspects(&removed, current, versions, &singles, stated).map(Box::new);
+    let removal = Omission::running(&removed, versions).map(Box::new);
+    let shows_hosts = hosts::are_shown_by_vms(&plan, &singles);
     groups::rejoin(&mut plan, input, current);
     Update {
         plan,
@@ -125,6 +143,8 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
         is_unconfirmed,
         resolved,
         omission,
+        removal,
+        shows_hosts,
         host_doubt,
     }
 }
@@ -158,35 +178,50 @@ impl Update {
             is_unconfirmed: false,
             resolved: Vec::new(),
             omission: None,
+            removal: None,
+            shows_hosts: false,
             host_doubt: None,
         }
     }
 
     /// Explains that hosts with running VMs or entered settings are missing, that running VMs with
     /// entered rules are, or that the cluster starts to pass only because VMs are missing that may still exist.
-    /// `passes` lists whether a plan meets each requirement, and nothing for an invalid plan.
+    /// `passes` lists the results of a plan for each requirement, and nothing for an invalid plan.
     pub fn doubtful_omission(
         &self,
         before: &Plan,
-        passes: &dyn Fn(&Plan) -> Vec<bool>,
+        passes: &dyn Fn(&Plan) -> Vec<Requirement>,
     ) -> Option<String> {
-        if self.host_doubt.is_some() {
-            return self.host_doubt.clone();
-        }
-        let omission = self.omission.as_ref()?;
-        if omission.loses_rule {
+        const OPENING: &str = "The result would improve only because the input lacks";
+        if self.host_doubt.is_some() || self.omission.as_ref().is_some_and(|vms| vms.loses_rule) {
             return self.suspect_removal();
         }
-        let after = passes(&self.plan);
-        if !after.contains(&true) {
-            return None;
+        self.omission.as_ref().or(self.removal.as_ref())?;
+        let (after, earlier) = (passes(&self.plan), LazyCell::new(|| passes(before)));
+        let is_met = |results: &[Requirement], index: usize| {
+            results.get(index).is_some_and(|result| result.is_met)
+        };
+        // Whether one of these requirements would be unmet if the plan still had the VMs.
+        let decides = |vms: &Omission, indexes: &[usize]| {
+            !indexes.is_empty() && {
+                let restored = passes(&vms.restored);
+                let restored = if restored.is_empty() { &*earlier } else { &restored };
+                indexes.iter().any(|index| !is_met(restored, *index))
+            }
+        };
+        let mut met = Vec::from_iter((0..after.len()).filter(|index| after[*index].is_met));
+        if let Some(suspects) = self.omission.as_ref().filter(|vms| decides(vms, &met)) {
+            return Some(suspects.sentences(OPENING));
         }
-        let restored = Some(passes(&omission.restored)).filter(|met| !met.is_empty());
-        let restored = restored.unwrap_or_else(|| passes(before));
-        let is_gained =
-            |(index, is_met): (usize, &bool)| *is_met && restored.get(index) != Some(&true);
-        let gains = after.iter().enumerate().any(is_gained);
-        gains.then(|| omission.sentences("The result would improve only because the input lacks"))
+        let removal = self.removal.as_ref()?;
+        met.retain(|index| after[*index].is_demanded && !is_met(&earlier, *index));
+        decides(removal, &met).then(|| removal.sentences(OPENING))
+    }
+
+    /// Whether the input's VMs confirm the plan's hosts: each VM's host is in the plan, and each
+    /// host in service runs one of them.
+    pub fn shows_hosts(&self) -> bool {
+        self.shows_hosts
     }
 
     /// Describes the removed hosts or VMs that may still exist, whatever their effect.

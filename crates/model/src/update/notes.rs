@@ -34,9 +34,15 @@ pub(super) fn update(
         }
         incoming.push(note);
     }
+    let has_vms = !plan.vms.is_empty();
     plan.edit_findings(|notes| {
-        notes.retain(|old| still_holds(old, &incoming, &closed_gaps, stated));
+        notes.retain(|old| {
+            !old.is_about_host_usage() && still_holds(old, &incoming, &closed_gaps, stated)
+        });
         notes.extend(incoming);
+        if has_vms && !notes.iter().any(ImportNote::reports_missing_vms) {
+            notes.retain(|note| !note.is_about_host_usage());
+        }
     });
     plan.deduplicate_notes();
     resolved

@@ -1,8 +1,9 @@
 //! Finds the removed VMs that an incomplete input may only have left out.
 //!
-//! These are all VMs of a host, with or without that host, and VMs with settings that no later input
-//! can restore. Their removal is doubtful if it makes the cluster pass. It is always doubtful if a
-//! running VM takes a placement rule with it, because the VM could return and break that rule unnoticed.
+//! Any removal of running VMs is doubtful if it makes a failing cluster pass. Some VMs are *suspect*:
+//! all VMs of a host, with or without that host, and VMs with settings that no later input can restore.
+//! Their removal is also doubtful if it keeps a cluster passing. It is always doubtful if a running VM
+//! takes a placement rule with it, because the VM could return and break that rule unnoticed.
 
 use std::collections::BTreeSet;
 
@@ -34,26 +35,38 @@ pub(super) struct Omission {
 }
 
 impl Omission {
-    /// Compares plans of single hosts and VMs. Unlike `before`, `stored` still has the VMs that have
-    /// moved to other clusters.
-    pub(super) fn find(
+    /// The removed VMs that need capacity. The plans have single hosts and VMs.
+    pub(super) fn running(removed: &[&VmGroup], [before, after]: [&Plan; 2]) -> Option<Omission> {
+        let mut running = removed.to_vec();
+        running.retain(|vm| vm.power == Power::Running || after.policy.count_stopped == Some(true));
+        (!running.is_empty()).then(|| Omission {
+            hosts: Vec::new(),
+            vms: running.iter().map(|vm| vm.name.clone()).collect(),
+            settings: Vec::new(),
+            loses_rule: false,
+            restored: restore(&running, before, after),
+        })
+    }
+
+    /// The removed VMs that are suspect. Unlike `before`, `stored` still has the VMs that have moved
+    /// to other clusters.
+    pub(super) fn suspects(
+        removed: &[&VmGroup],
         stored: &Plan,
         [before, after]: [&Plan; 2],
         input: &Plan,
         stated: &Stated,
     ) -> Option<Omission> {
-        let removed = unpaired(&Pairs::new(before, after).vms, before.vms.len());
-        let removed: Vec<&VmGroup> = removed.into_iter().map(|vm| &before.vms[vm]).collect();
         if removed.is_empty() {
             return None;
         }
-        let hosts = emptied_hosts(stored, &removed);
+        let hosts = emptied_hosts(stored, removed);
         let (mut omitted, mut by_settings) = (Vec::new(), Lookup::<_, Vec<&String>>::default());
         let stated_rules = rules::stated_names(before, input, stated);
         let states_owners = stated.has_field("vms[].possibleOwners")
             || input.vms.iter().any(|vm| !vm.possible_owners.is_empty());
         let mut loses_rule = false;
-        for (vm, mut settings) in removed.iter().zip(entered_fields(&removed, input, stated)) {
+        for (vm, mut settings) in removed.iter().zip(entered_fields(removed, input, stated)) {
             let rules = entered_rules(vm, &stated_rules, stated);
             let has_rule = !rules.is_empty() || !states_owners && !vm.possible_owners.is_empty();
             loses_rule |= has_rule && vm.power == Power::Running;
@@ -89,6 +102,12 @@ impl Omission {
         }
         text
     }
+}
+
+/// The VMs that an update has removed.
+pub(super) fn removed_vms<'a>(before: &'a Plan, after: &Plan) -> Vec<&'a VmGroup> {
+    let removed = unpaired(&Pairs::new(before, after).vms, before.vms.len());
+    removed.into_iter().map(|vm| &before.vms[vm]).collect()
 }
 
 /// The hosts whose VMs were all removed.

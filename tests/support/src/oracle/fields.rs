@@ -74,6 +74,7 @@ pub const IRRELEVANT: &[&str] = &[
     "name",
     // They mark values, or qualify advice.
     "assumed.",
+    "readAs",
     "policy.autoBalance",
     "storage.spaceByDatastore",
     // VM metadata, and inputs of the migration and boot time estimates.

@@ -6,6 +6,7 @@ use headroom::base::words::counted;
 use headroom::format::import::{Choice, Input};
 use headroom::model::{ImportNote, NoteResult};
 use headroom::settings::choices::Choice as _;
+use headroom_import::READING_FIELD;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -96,10 +97,12 @@ pub fn finding(note: &ImportNote) -> Html {
     }
 }
 
-/// A group of inputs. Only a column mapping has a visible legend, and an optional one is folded.
+/// A group of inputs. Only a column mapping or a reading has a visible legend, and an optional mapping
+/// is folded.
 fn group(preview: &ImportPreview, group: &InputGroup, is_optional: bool) -> Html {
     let (legend, inputs) = (&group.controls.legend, &group.controls.inputs);
     let is_mapping = inputs.iter().any(|input| input.name.starts_with("table-"));
+    let is_reading = inputs.iter().any(|input| input.name.starts_with(READING_FIELD));
     let field = |control: &Input| {
         let error = preview.errors.iter().find(|(name, _)| *name == control.name);
         input(control, error.map(|(_, error)| error.as_str()))
@@ -110,7 +113,7 @@ fn group(preview: &ImportPreview, group: &InputGroup, is_optional: bool) -> Html
     }
     html! {
         <fieldset key={legend.as_str()}>
-            <legend class={(!is_mapping).then_some("hidden")}>{ legend }</legend>
+            <legend class={(!is_mapping && !is_reading).then_some("hidden")}>{ legend }</legend>
             { fields }
         </fieldset>
     }
@@ -125,7 +128,7 @@ fn input(input: &Input, error: Option<&str>) -> Html {
                 _ => "radio",
             };
             return html! {
-                <label class="choice" key={input.name.as_str()}>
+                <label class="choice" key={format!("{name}={value}")}>
                     <input type={kind} {name} value={value.clone()} checked={*is_set} />{ &input.label }
                 </label>
             };

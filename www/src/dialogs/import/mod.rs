@@ -20,6 +20,7 @@ use headroom::base::words::counted;
 use headroom::format::import::without_example_data;
 use headroom::model::Plan;
 use headroom::report::blocks::TextSection;
+use headroom_import::Reading;
 use headroom_model::update::Stated;
 use js_sys::Array;
 use matching::{UpdateSearch, single_cluster};
@@ -257,8 +258,11 @@ impl ImportState {
     /// Sends the sources to the worker.
     fn read_files(self: &Rc<Self>, worker: &InventoryWorker) {
         let revision = self.props.revision.as_ref();
+        // The files may update any of the user's clusters, so the readings of all apply.
+        let plans = self.props.own_clusters.iter().map(|(_, plan)| &**plan);
+        let readings = plans.flat_map(Reading::of_plan).map(|reading| reading.form_field());
         let request = ReadFiles {
-            saved_mappings: storage::column_mappings(),
+            saved_mappings: String::from_iter(readings) + &storage::column_mappings(),
             has_user_plan: self.user_plan.is_some(),
             form: revision.map(|revision| revision.form.to_string()),
         };

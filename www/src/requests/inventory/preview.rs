@@ -19,6 +19,7 @@ use headroom::model::{ImportNote, NoteResult, Plan};
 use headroom::report::blocks::TextSection;
 use headroom::settings::value::Kind;
 use headroom::units::Memory;
+use headroom_import::READING_FIELD;
 use serde::{Deserialize, Serialize};
 
 use crate::requests::tables::{EACH_CLUSTER, ImportCache};
@@ -125,7 +126,10 @@ fn opened_plans(imported: &ImportedClusters) -> impl Iterator<Item = &Opened> {
 impl ImportPreview {
     /// Whether the user should check which column has which value.
     pub(super) fn has_guessed_mapping(&self) -> bool {
-        self.groups.iter().any(|group| group.is_question && mapped_kind(&group.controls).is_some())
+        self.groups.iter().any(|InputGroup { controls, is_question }| {
+            *is_question && mapped_kind(controls).is_some()
+                || is_reading(controls) && !controls.closed
+        })
     }
 
     /// Completes the preview of a single plan. After an error, `can_import` stays false.
@@ -224,7 +228,11 @@ fn input_groups(all_controls: Vec<Controls>, cluster_count: usize) -> Vec<InputG
         }
         let is_unmapped = mapped_kind(&controls).is_some() && !controls.closed;
         groups.push(InputGroup {
-            is_question: is_cluster || has_host_choice || is_unmapped || requires_input(&controls),
+            is_question: is_cluster
+                || has_host_choice
+                || is_unmapped
+                || is_reading(&controls)
+                || requires_input(&controls),
             controls,
         });
     }
@@ -259,11 +267,17 @@ fn mapped_kind(controls: &Controls) -> Option<&str> {
     }
 }
 
+/// Whether a group chooses the meaning of a column or a table that would be left over.
+fn is_reading(controls: &Controls) -> bool {
+    controls.inputs.iter().any(|input| input.name.starts_with(READING_FIELD))
+}
+
 /// Whether the results would be meaningless without input from the user, because host sizes are
-/// missing or a column mapping was guessed.
+/// missing, a column mapping was guessed, or something is left over.
 fn requires_input(controls: &Controls) -> bool {
     let mut inputs = controls.inputs.iter();
     inputs.any(|input| [HOST_MEMORY, HOST_CORES].contains(&input.name.as_str()))
+        || (!controls.closed && is_reading(controls))
         || (!controls.closed && mapped_kind(controls).is_some_and(|kind| kind != "none"))
 }
 
@@ -291,6 +305,13 @@ mod tests {
         let result = preview("Cluster,VM,Memory (GiB),vCPUs,Host\nA,mail,4,2,a1\nB,web,4,2,b1\n");
         assert_eq!(result.separate_clusters, Some(2));
         assert_eq!(questions(&result), ["Cluster", "Hosts", "Platform"]);
+    }
+
+    #[test]
+    fn a_column_that_may_have_counts_is_a_question() {
+        let result = preview("VM,Amount,Memory (GiB),vCPUs\nweb,10,4,2\ndb,2,16,4\n");
+        assert_eq!(questions(&result), ["The column “Amount”", "Platform"]);
+        assert!(result.has_guessed_mapping() && result.findings.len() == 1, "{result:?}");
     }
 
     #[test]

@@ -5,8 +5,9 @@ use super::{Check, CheckState};
 use crate::assess::Answers;
 use crate::base::code;
 use crate::base::words::{counted, vms};
-use crate::model::{CheckKind, ImportNote, NoteResult, Plan};
+use crate::model::{CheckKind, HostState, ImportNote, NoteResult, Plan};
 use crate::settings::EffectivePolicy;
+use crate::units::Memory;
 
 pub(super) fn check(answers: &Answers) -> Check {
     if answers.findings.has_warning(code::NO_FAULT_DOMAINS) && answers.target() > 0 {
@@ -58,7 +59,33 @@ pub(super) fn effective_notes(plan: &Plan) -> Vec<ImportNote> {
             note.result = NoteResult::Unread;
         }
     }
+    let usage = notes.extract_if(.., |note| note.is_about_host_usage()).last();
+    if let Some(used) = usage.as_ref().and_then(ImportNote::finding) {
+        add_host_usage(&mut notes, plan, used);
+    }
     notes
+}
+
+/// Gives the one sum that is known while VMs are missing. `used` is the sentence on the hosts' memory
+/// in use.
+fn add_host_usage(notes: &mut Vec<ImportNote>, plan: &Plan, used: &str) {
+    let (mut installed, mut largest) = (Memory::ZERO, Memory::ZERO);
+    for host in plan.hosts.iter().filter(|host| host.state == HostState::InService) {
+        installed = installed.plus(host.memory.times(host.count.into()));
+        largest = largest.max(host.memory);
+    }
+    let remaining = installed.minus(largest);
+    let sum =
+        format!("{}, and {remaining} remain without the largest.", used.trim_end_matches('.'));
+    let code = Some(code::INCOMPLETE.into());
+    if let Some(note) = notes.iter_mut().find(|note| note.reports_missing_vms()) {
+        note.text = Some(note.text.take().map_or(sum.clone(), |text| format!("{text} {sum}")));
+    } else if plan.vms.is_empty() && notes.iter().all(|note| note.code != code) {
+        let text = format!("{sum} The inventory lists no VMs.");
+        let note = ImportNote::new(CheckKind::Inventory, NoteResult::Unread, text);
+        notes.retain(|note| *note != ImportNote::read(CheckKind::Inventory));
+        notes.push(ImportNote { code, ..note });
+    }
 }
 
 /// The name of the platform, if the import guessed it.

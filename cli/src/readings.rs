@@ -1,0 +1,70 @@
+//! The option `--read-as`.
+
+use headroom::Problem;
+use headroom::base::code;
+use headroom::base::problem::Place;
+use headroom_import::{Joined, Question, Reading};
+use headroom_model::base::words::alternatives;
+
+/// The meanings of the columns and the sheets that an import would leave over.
+#[derive(clap::Args, Clone, Default)]
+pub struct Readings {
+    /// Read a column as count, memory, total or each, or a sheet as vms or hosts, or ignore either; a saved plan remembers it
+    #[arg(long, value_name = "NAME=MEANING", value_parser = Reading::parse)]
+    read_as: Vec<Reading>,
+}
+
+impl Readings {
+    /// The readings in order of precedence, so the last option comes first.
+    pub fn all(&self) -> impl Iterator<Item = Reading> {
+        self.read_as.iter().rev().cloned()
+    }
+
+    /// Makes the warnings about open questions name this option, and warns about its unused values.
+    pub fn advise(&self, joined: &mut Joined) {
+        let Joined { imported, questions, .. } = joined;
+        let opened = imported.clusters.iter_mut().flat_map(|entry| &mut entry.opened);
+        for problem in opened.flat_map(|opened| &mut opened.problems).chain(&mut imported.problems)
+        {
+            if let Some(question) = questions.iter().find(|question| question.has_warning(problem))
+            {
+                problem.action = options_for(question);
+            }
+        }
+        for reading in &self.read_as {
+            if !questions.iter().any(|question| reading.concerns(question.name())) {
+                imported.problems.push(unused_warning(reading));
+            }
+        }
+    }
+
+    /// Leaves one warning about each value that neither of two inputs has used.
+    pub fn merge_warnings(&self, first: &mut [&mut Vec<Problem>], second: &mut Vec<Problem>) {
+        for warning in self.read_as.iter().map(unused_warning) {
+            if second.extract_if(.., |problem| *problem == warning).count() == 0 {
+                first
+                    .iter_mut()
+                    .for_each(|problems| problems.retain(|problem| *problem != warning));
+            }
+        }
+    }
+}
+
+fn unused_warning(reading: &Reading) -> Problem {
+    let cause = format!(
+        "--read-as has no effect on “{}”, because no such column or sheet is left over.",
+        reading.name
+    );
+    Problem::warning(code::IGNORED_COLUMNS, Place::Text, cause, "Check the name.")
+}
+
+/// The sentence with each option that settles a question.
+fn options_for(question: &Question) -> String {
+    let is_safe = |sign: char| !"\"$`\\!%".contains(sign) && !sign.is_control();
+    let name = Some(question.name()).filter(|name| name.chars().all(is_safe)).unwrap_or("NAME");
+    let quote = if name.chars().all(|sign| sign.is_ascii_alphanumeric()) { "" } else { "\"" };
+    let options = question.meanings().iter();
+    let options =
+        options.map(|meaning| format!("--read-as {quote}{name}={}{quote}", meaning.key()));
+    format!("Add {}.", alternatives(&Vec::from_iter(options)))
+}

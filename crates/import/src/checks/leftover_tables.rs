@@ -1,0 +1,261 @@
+//! Asks about the tables, sheets and lines that have sizes, but are not read.
+//!
+//! Invariant: such a table confirms the inventory only if its sums match the machines that were read,
+//! its title shows that it is unrelated, or a reading ignores it.
+//!
+//! A file with a tool's export is exempt, because tools repeat their data in many forms.
+
+use std::collections::BTreeSet;
+
+use super::free_text::free_text_lines;
+use crate::base::problem::{Place, Problem};
+use crate::base::words::counted;
+use crate::cells::mapped_table::MappedTable;
+use crate::decode::sheet::Row;
+use crate::headers::column_header::{ColumnHeader, folded};
+use crate::headers::columns::Column;
+use crate::headers::header_row::RowKind;
+use crate::input::Sources;
+use crate::inventory::Inventory;
+use crate::layout::labels::parse_label;
+use crate::layout::source::{Layout, Source};
+use crate::layout::split::{Table, find_tables};
+use crate::model::Power;
+use crate::options::Options;
+use crate::problems::Problems;
+use crate::readings::{Subject, column_name};
+use crate::units::{Memory, excerpt, read_decimal};
+use crate::values::{self, is_amount};
+use headroom_document::code;
+
+/// The name for the reading of the lines outside the tables.
+const TEXT: &str = "Text";
+
+/// Why a table with a question is not read.
+pub(super) const SKIP_REASON: &str = "may list hosts or VMs";
+
+impl Inventory {
+    /// Asks about everything with sizes that is left over. Returns the unread sheets among it.
+    pub(crate) fn check_leftover_tables<'a>(
+        &mut self,
+        sources: &'a Sources,
+        tables: &[Table<'_>],
+        mapped_tables: &[MappedTable<'_>],
+        options: &Options,
+    ) -> Vec<&'a Source> {
+        let exports = tables.iter().filter(|table| table.has_vendor_format());
+        let exports: BTreeSet<&str> = exports.map(|table| table.source.file.as_str()).collect();
+        let mut sheets = Vec::new();
+        for source in sources.sheets.iter().filter(|source| !exports.contains(&*source.file)) {
+            if source.sheet.is_unread {
+                let has_question = self.check_unread_sheet(source, mapped_tables, options);
+                sheets.extend(has_question.then_some(source));
+                continue;
+            }
+            let own =
+                Vec::from_iter(tables.iter().filter(|table| std::ptr::eq(table.source, source)));
+            for table in &own {
+                let is_read =
+                    mapped_tables.iter().any(|mapped| std::ptr::eq(mapped.header, &table.header));
+                if table.is_unrecognized() && !is_read {
+                    self.check_skipped_table(table, own.len() == 1, options);
+                }
+            }
+            self.check_lines(source, tables, options);
+        }
+        sheets
+    }
+
+    /// Replaces the warning about a table that was skipped, if it has sizes.
+    fn check_skipped_table(&mut self, table: &Table<'_>, is_alone: bool, options: &Options) {
+        // The objects of a JSON file describe many things that have memory.
+        let may_be_machines = table.source.layout != Layout::Records || table.may_list_more_vms();
+        if !may_be_machines || table.size_columns().is_empty() {
+            return;
+        }
+        let skipped = table.skipped_warning();
+        self.problems.withdraw_cause(&skipped.cause);
+        if !self.may_list_machines(table) {
+            return self.problems.push(skipped);
+        }
+        let (location, sheet) = (table.source.location(), &table.source.sheet.name);
+        let records = self.tables.iter_mut().filter(|record| record.location == location);
+        for record in records.filter(|record| record.description.is_empty()) {
+            record.skip_reason = SKIP_REASON;
+        }
+        let (name, subject) = if is_alone && !sheet.is_empty() {
+            (sheet.clone(), sheet_phrase(table.source))
+        } else {
+            let prefix = table.message_prefix();
+            let subject = format!("{prefix}The table at row {}", table.line);
+            (column_name(table.first_header(), 0), subject)
+        };
+        self.ask(&name, Subject::Table, table_warning(&subject, table.rows.len()), options);
+    }
+
+    /// Returns whether the sheet needs a reading.
+    fn check_unread_sheet(
+        &mut self,
+        source: &Source,
+        mapped_tables: &[MappedTable<'_>],
+        options: &Options,
+    ) -> bool {
+        let mut tables = find_tables(source, &mut Problems::default());
+        // A table of VMs without memory has its own finding.
+        tables.retain(|table| table.is_unrecognized() && self.may_list_machines(table));
+        let rows: usize = tables.iter().map(|table| table.rows.len()).sum();
+        let (name, phrase) = (&source.sheet.name, sheet_phrase(source));
+        if rows > 0 {
+            self.ask(name, Subject::Table, table_warning(&phrase, rows), options);
+            return true;
+        }
+        let continues = |row: Row<'_>| mapped_tables.iter().any(|mapped| continues(mapped, &row));
+        let is_continuation = source.sheet.rows().next().is_some_and(continues);
+        if is_continuation {
+            let cause =
+                format!("{phrase} has rows like those of the VMs, but no header, and is left out.");
+            let action = "Add the header to that sheet, or ignore it.";
+            let warning = Problem::warning(code::INCOMPLETE, Place::Text, cause, action);
+            self.ask(name, Subject::Rows, warning, options);
+        }
+        is_continuation
+    }
+
+    /// Asks about a line of prose that gives the size of a VM, or starts a table without borders.
+    fn check_lines(&mut self, source: &Source, tables: &[Table<'_>], options: &Options) {
+        if source.layout != Layout::Page {
+            return;
+        }
+        if let Some(line) = free_text_lines(source, tables).iter().find(|line| has_sizes(line)) {
+            let cause = format!(
+                "{}The text outside the tables may list more hosts or VMs, as in “{}”.",
+                source.message_prefix(),
+                excerpt(line)
+            );
+            let action = "Put them in a table with borders, or ignore the text.";
+            let warning = Problem::warning(code::INCOMPLETE, Place::Text, cause, action);
+            self.ask(TEXT, Subject::Rows, warning, options);
+        }
+    }
+
+    fn may_list_machines(&self, table: &Table<'_>) -> bool {
+        let columns = table.size_columns();
+        !columns.is_empty()
+            && !table.is_planned
+            && !table.is_unrelated()
+            && !self.is_summary(table, &columns)
+            && (table.may_list_more_vms() || !self.has_all_names(table))
+    }
+
+    /// Whether each row names a host or a VM that was read, so that the table only adds details.
+    fn has_all_names(&self, table: &Table<'_>) -> bool {
+        let hosts = self.hosts.iter().map(|row| row.host.name.to_lowercase());
+        let vms = self.vms.iter().map(|row| row.vm.name.to_lowercase());
+        let names: BTreeSet<String> = hosts.chain(vms).collect();
+        let first = table.header.raw().position(|header| !header.is_empty()).unwrap_or(0);
+        table.header.find_phrase("count, vm count, host count").is_none()
+            && table.rows.iter().all(|row| names.contains(&row.cell(first).trim().to_lowercase()))
+    }
+
+    /// Whether a memory column adds up to the memory of all hosts, all VMs or the running VMs, and a
+    /// count column to their number.
+    fn is_summary(&self, table: &Table<'_>, columns: &[usize]) -> bool {
+        /// GiB in each unit that a summary may use.
+        const UNITS: [f64; 3] = [1.0, 1.0 / 1024.0, 1024.0];
+        const TOLERANCE: f64 = 0.005;
+        let gib = |memory: Memory| memory.mib() / 1024.0;
+        let hosts = self.hosts.iter().map(|row| (row.host.count, gib(row.host.memory)));
+        let vms = |is_running_only: bool| {
+            let vms = self.vms.iter().map(|row| &row.vm);
+            let vms = vms.filter(move |vm| !is_running_only || vm.power == Power::Running);
+            totals(vms.map(|vm| (vm.count, gib(vm.memory.assigned()))))
+        };
+        let known = [totals(hosts), vms(false), vms(true)];
+        let rows = data_rows(table);
+        let number = |row: &Row<'_>, index: usize| {
+            let cell = row.cell(index).trim().trim_end_matches(|c: char| !c.is_ascii_digit());
+            let text =
+                values::normalize_number(cell, "", table.source.decimal, table.source.separator);
+            read_decimal(&text.text).map_or(0.0, |number| number.to_f64())
+        };
+        let count = table.header.find_phrase("count, vm count, host count");
+        let machines = count.map(|count| rows.iter().map(|row| number(row, count)).sum::<f64>());
+        let is_memory = |index: &&usize| {
+            table.header.columns().nth(**index).is_some_and(|header| !header.suggests_vcpus())
+        };
+        columns.iter().filter(is_memory).any(|&index| {
+            let weight = |row: &Row<'_>| count.map_or(1.0, |count| number(row, count));
+            let plain: f64 = rows.iter().map(|row| number(row, index)).sum();
+            let weighted: f64 = rows.iter().map(|row| number(row, index) * weight(row)).sum();
+            known.iter().any(|(number, memory)| {
+                let matches = |sum: f64| {
+                    UNITS.iter().any(|unit| (sum * unit - memory).abs() < memory * TOLERANCE)
+                };
+                machines.is_none_or(|machines| machines == *number)
+                    && (matches(plain) || matches(weighted))
+            })
+        })
+    }
+}
+
+/// The number and the memory of some groups of machines.
+fn totals(groups: impl Iterator<Item = (u32, f64)>) -> (f64, f64) {
+    groups.fold((0.0, 0.0), |(number, memory), (count, each)| {
+        (number + f64::from(count), memory + f64::from(count) * each)
+    })
+}
+
+/// The rows other than totals, unless the table has only those.
+fn data_rows<'a>(table: &Table<'a>) -> Vec<Row<'a>> {
+    let is_total = |row: &Row<'_>| {
+        let first = row.cells().map(str::trim).find(|cell| !cell.is_empty()).unwrap_or_default();
+        parse_label(first).is_some_and(|label| label.is_unambiguous)
+    };
+    let rows = Vec::from_iter(table.rows.iter().copied().filter(|row| !is_total(row)));
+    if rows.is_empty() { table.rows.clone() } else { rows }
+}
+
+/// Whether a row has a name and amounts in the same columns as a generic table of VMs.
+fn continues(mapped: &MappedTable<'_>, row: &Row<'_>) -> bool {
+    let cell = |column| mapped.index_of(column).map(|index| row.cell(index).trim());
+    mapped.kind == RowKind::Vms
+        && mapped.format.is_empty()
+        && row.cells().count() <= mapped.header.raw().count()
+        && cell(Column::Name).is_some_and(|name| !name.is_empty() && !is_amount(name))
+        && [Column::Memory, Column::Vcpus]
+            .into_iter()
+            .all(|column| cell(column).is_some_and(is_amount))
+}
+
+/// Whether a line has a number of vCPUs and an amount of memory, or is a header with sizes.
+fn has_sizes(line: &str) -> bool {
+    let text = folded(line);
+    let follows_number = |word: &str| {
+        let mut starts = text.match_indices(word).map(|(start, _)| text[..start].trim_end());
+        starts.any(|before| before.ends_with(|c: char| c.is_ascii_digit()))
+    };
+    let is_size =
+        follows_number("vcpu") && ["gb", "gib", "go", "mb"].into_iter().any(follows_number);
+    let cells = line.split(['\t', ',', ';']).flat_map(|cell| cell.split("  "));
+    let headers =
+        Vec::from_iter(cells.filter(|cell| !cell.trim().is_empty()).map(ColumnHeader::new));
+    let has = |phrases| headers.iter().any(|header| header.matches(phrases));
+    let is_header = has("memory, host memory, vm memory") && has("name, vm, host, vcpu, core, cpu");
+    is_size && !text.contains("total") || is_header && !line.ends_with('.')
+}
+
+fn sheet_phrase(source: &Source) -> String {
+    match source.file.as_str() {
+        "" => format!("The sheet “{}”", excerpt(&source.sheet.name)),
+        file => format!("The sheet “{}” of {}", excerpt(&source.sheet.name), excerpt(file)),
+    }
+}
+
+fn table_warning(subject: &str, rows: usize) -> Problem {
+    let rows = counted(rows as u64, "row", "rows");
+    let cause =
+        format!("{subject} may list more VMs or hosts, but is left out ({rows} with sizes).");
+    let action =
+        "Read it as VMs or hosts, or ignore it. A first header “VM” or “Host” also settles this.";
+    Problem::warning(code::INCOMPLETE, Place::Text, cause, action)
+}

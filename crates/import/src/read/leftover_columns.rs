@@ -1,0 +1,262 @@
+//! Asks about the columns of a generic table that look like counts or sizes, but are not read.
+//!
+//! Invariant: a table with such a column confirms the inventory only if a reading ignores the column.
+//!
+//! Only the rows that became hosts or VMs are evidence, so a row of totals is not.
+
+use std::collections::BTreeSet;
+
+use crate::base::problem::{Place, Problem};
+use crate::cells::group_totals::GroupTotals;
+use crate::cells::mapped_table::{Entry, MappedTable};
+use crate::headers::column_header::ColumnHeader;
+use crate::headers::columns::{Column, HOST_NAMES, POWER_COLUMNS, SERVER_NAMES, VM_NAMES};
+use crate::headers::header_row::RowKind;
+use crate::headers::hints::IDENTIFIER;
+use crate::inventory::Inventory;
+use crate::layout::split::Table;
+use crate::options::Options;
+use crate::problems::Problems;
+use crate::readings::{Subject, column_name};
+use crate::report::list_names;
+use crate::units::excerpt;
+use crate::values::{self, states};
+use headroom_document::code;
+
+/// A table with the rows that became records.
+struct ReadRows<'a> {
+    mapped: &'a MappedTable<'a>,
+    entries: Vec<Entry<'a>>,
+}
+
+impl Inventory {
+    /// Asks about each column that is left over, and returns their headers. `first` has the positions of
+    /// the table's first host and first VM.
+    pub(super) fn check_leftover_columns<'a>(
+        &mut self,
+        table: &Table<'_>,
+        mapped: &MappedTable<'a>,
+        (first_host, first_vm): (usize, usize),
+        options: &Options,
+    ) -> Vec<&'a str> {
+        let hosts = self.hosts.iter().skip(first_host).map(|record| record.line);
+        let vms = self.vms.iter().skip(first_vm).map(|record| record.line);
+        let lines: BTreeSet<usize> = hosts.chain(vms).collect();
+        let entries = mapped.entries().filter(|entry| lines.contains(&entry.line())).collect();
+        let rows = ReadRows { mapped, entries };
+        let (may_have_counts, mut headers) = (rows.may_be_groups(), Vec::new());
+        let noun = if mapped.kind == RowKind::Vms { "VM" } else { "host" };
+        for (index, header) in mapped.header.columns().enumerate() {
+            let (subject, cause, action) = if may_have_counts && rows.may_be_count(index, header) {
+                let effect = if mapped.has(Column::Count) {
+                    "is not counted".to_owned()
+                } else {
+                    format!("each row is read as one {noun}")
+                };
+                let cause = format!("may have the number of {noun}s, but {effect}");
+                (Subject::Count, cause, "Read it as the count, or ignore it.")
+            } else if rows.may_be_memory(index, header) {
+                let cause =
+                    format!("may have the memory of the {noun}s, but another column is read");
+                (Subject::Memory, cause, "Read it as the memory, or ignore it.")
+            } else {
+                continue;
+            };
+            if table.read_elsewhere.contains(&header.raw) {
+                continue;
+            }
+            let name = column_name(&header.raw, index);
+            self.ask(&name, subject, warning(table, &name, &cause, action), options);
+            headers.push(header.raw.as_str());
+        }
+        headers
+    }
+
+    /// Divides the totals of the table's records by their counts, and reports that.
+    pub(super) fn divide_totals(
+        &mut self,
+        table: &Table<'_>,
+        mapped: &MappedTable<'_>,
+        (first_host, first_vm): (usize, usize),
+        options: &Options,
+    ) {
+        let mut totals = GroupTotals::new(mapped);
+        self.hosts.iter_mut().skip(first_host).for_each(|row| totals.divide_host(&mut row.host));
+        self.vms.iter_mut().skip(first_vm).for_each(|row| totals.divide_vm(&mut row.vm));
+        let mut divided = Vec::new();
+        for (index, header) in mapped.header.columns().enumerate() {
+            if header.chosen.is_some() || !totals.divided.contains(&index) {
+                continue;
+            }
+            if totals.uneven.contains(&index) {
+                let name = column_name(&header.raw, index);
+                let cause =
+                    "does not divide evenly by the count, so the machines of a row may differ";
+                let action =
+                    "List each size in its own row, or read the column as a total or as each size.";
+                self.ask(&name, Subject::Total, warning(table, &name, cause, action), options);
+            } else {
+                divided.push(header.raw.as_str());
+            }
+        }
+        if !divided.is_empty() {
+            let cause = format!(
+                "{}These columns are read as totals, and divided by the count: {}.",
+                table.message_prefix(),
+                list_names(&divided)
+            );
+            let action = "If a column has the size of one machine, remove “total” from its header.";
+            self.problems.warn_input(code::LOST_MEANING, cause, action);
+        }
+    }
+}
+
+fn warning(table: &Table<'_>, name: &str, predicate: &str, action: &str) -> Problem {
+    let cause = format!("{}The column “{}” {predicate}.", table.message_prefix(), excerpt(name));
+    Problem::warning(code::LEFTOVER_COLUMN, Place::Text, cause, action)
+}
+
+impl ReadRows<'_> {
+    /// The cells of a column that have a value.
+    fn cells(&self, index: usize) -> impl Iterator<Item = &str> {
+        let cells = self.entries.iter().map(move |entry| entry.cell(index));
+        cells.filter(|cell| !states::means_none(cell))
+    }
+
+    /// The whole numbers of a column. It is empty if most cells have something else.
+    fn numbers(&self, index: usize) -> Vec<u32> {
+        let parse = |cell| {
+            let cell = values::without_pieces(cell);
+            // A leading zero marks a code.
+            let is_number = !cell.contains(|c: char| c.is_alphabetic() || c == '/')
+                && (cell == "0" || !cell.starts_with('0'));
+            values::parse_count_cell(cell).ok().filter(|_| is_number)
+        };
+        let numbers = Vec::from_iter(self.cells(index).filter_map(parse));
+        if 2 * numbers.len() >= self.cells(index).count() { numbers } else { Vec::new() }
+    }
+
+    /// Whether a row may stand for several machines. One with a host, a state or an ID does not.
+    fn may_be_groups(&self) -> bool {
+        const HOST_STATES: [Column; 3] =
+            [Column::ReportedState, Column::HostState, Column::Maintenance];
+        let singles = POWER_COLUMNS.iter().chain(&[Column::CurrentHost, Column::VmId]);
+        let has_values =
+            |column: &Column| self.entries.iter().any(|entry| entry.text(*column).is_some());
+        let has_ids = |(index, header): (usize, &ColumnHeader)| {
+            let ids: BTreeSet<&str> = self.cells(index).collect();
+            IDENTIFIER.is_in(&header.raw)
+                && ids.len() == self.entries.len()
+                && !is_numbering(&self.numbers(index), header)
+        };
+        !singles.chain(&HOST_STATES).any(has_values)
+            && !self.mapped.header.columns().enumerate().any(has_ids)
+            && (self.mapped.kind == RowKind::Vms || self.names_models())
+    }
+
+    /// Whether the rows of a host table are named like models, and not like single hosts.
+    fn names_models(&self) -> bool {
+        let Some(index) = self.mapped.index_of(Column::Name) else { return false };
+        let number = |name: &str| {
+            let digits = name.chars().filter(char::is_ascii_digit);
+            String::from_iter(digits).parse::<u64>().ok()
+        };
+        let numbers = Vec::from_iter(self.cells(index).map(number));
+        let is_series = numbers.windows(2).any(
+            |pair| matches!(pair, [Some(first), Some(second)] if first.abs_diff(*second) == 1),
+        );
+        let has_model_numbers = numbers.iter().all(|number| *number >= Some(100));
+        !is_series && (has_model_numbers || !self.has_name_header(index))
+    }
+
+    /// Whether a header is a word for a name, and was not only taken for one.
+    fn has_name_header(&self, index: usize) -> bool {
+        let header = ColumnHeader::new(self.mapped.header.raw().nth(index).unwrap_or_default());
+        [HOST_NAMES, VM_NAMES, SERVER_NAMES, "name"].iter().any(|names| header.matches(names))
+    }
+
+    fn may_be_count(&self, index: usize, header: &ColumnHeader) -> bool {
+        const YEARS: std::ops::RangeInclusive<u32> = 1990..=2100;
+        /// Assumption: no row of a typed list stands for more machines.
+        const MAX_COUNT: u32 = 20_000;
+        /// Several rows that all have this many machines are unlikely.
+        const LARGE: u32 = 1_000;
+        let mapped = self.mapped;
+        let is_second_count =
+            mapped.index_of(Column::Count) != Some(index) && !mapped.has_chosen_count();
+        let is_unread = mapped.meanings(index).all(|column| match column {
+            Column::Name => !self.has_name_header(index) || mapped.index_of(column) != Some(index),
+            Column::Count => is_second_count && !self.repeats_count(index),
+            _ => false,
+        });
+        let is_plausible = if mapped.has(Column::Count) && !mapped.has_chosen_count() {
+            header.suggests_count() && !header.is_total
+        } else {
+            header.allows_count()
+        };
+        // A host table may report the VMs on each host.
+        if !is_unread || !is_plausible || mapped.kind != RowKind::Vms && header.has_part("vm guest")
+        {
+            return false;
+        }
+        let numbers = self.numbers(index);
+        numbers.iter().max().is_some_and(|max| (2..=MAX_COUNT).contains(max))
+            && !numbers.iter().all(|number| YEARS.contains(number))
+            && (numbers.len() < 3 || numbers.iter().any(|number| *number < LARGE))
+            && !is_numbering(&numbers, header)
+    }
+
+    /// Whether a column has the same cells as the count that is read.
+    fn repeats_count(&self, index: usize) -> bool {
+        let count = self.mapped.index_of(Column::Count);
+        count.is_some_and(|count| self.cells(count).eq(self.cells(index)))
+    }
+
+    fn may_be_memory(&self, index: usize, header: &ColumnHeader) -> bool {
+        let is_vms = self.mapped.kind == RowKind::Vms;
+        let used = self.mapped.index_of(Column::Memory);
+        let is_chosen = |used| {
+            self.mapped.header.columns().nth(used).is_some_and(|used| used.precedence() == 0)
+        };
+        if self.mapped.meanings(index).count() > 0 {
+            return false;
+        }
+        if header.is_total && header.matches("memory") {
+            return used.is_some_and(|used| !is_chosen(used) && !self.is_product(index, used));
+        }
+        is_vms
+            && !header.has_meaning()
+            && header.suggests_memory()
+            && self.cells(index).any(|cell| cell != "0" && values::is_amount(cell))
+    }
+
+    /// Whether each total is the count times the memory of one machine, in any unit.
+    fn is_product(&self, total: usize, each: usize) -> bool {
+        const UNIT_FACTORS: [f64; 3] = [1.0, 1024.0, 1.0 / 1024.0];
+        const TOLERANCE: f64 = 0.05;
+        self.entries.iter().all(|entry| {
+            let number = |index| {
+                entry.parse_decimal(
+                    entry.cell(index).trim_end_matches(|c: char| !c.is_ascii_digit()),
+                )
+            };
+            let count = entry.machine_count(&mut Problems::default());
+            number(total).zip(number(each)).is_none_or(|(total, each)| {
+                let product = each * f64::from(count);
+                UNIT_FACTORS
+                    .iter()
+                    .any(|factor| (total * factor - product).abs() <= product * TOLERANCE)
+            })
+        })
+    }
+}
+
+/// Whether numbers run 1, 2, 3. Under a header such as “No.”, a longer list may start later, or have
+/// a few gaps.
+fn is_numbering(numbers: &[u32], header: &ColumnHeader) -> bool {
+    const MIN_LONG: usize = 5;
+    let steps = Vec::from_iter(numbers.windows(2).map(|pair| pair[1].saturating_sub(pair[0])));
+    let gaps = steps.iter().filter(|step| **step != 1).count();
+    let is_long = numbers.len() >= MIN_LONG && header.suggests_row_numbers() && !steps.contains(&0);
+    !steps.is_empty() && (gaps == 0 && numbers[0] <= 1 || is_long && 4 * gaps <= steps.len())
+}

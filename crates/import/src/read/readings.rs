@@ -1,0 +1,113 @@
+//! Applies the user's readings to the sheets, and then to their tables.
+
+use crate::decode::sheet::{Row, Sheet};
+use crate::formats;
+use crate::headers::header_row::{HeaderRow, RowKind};
+use crate::headers::meaning::Meaning;
+use crate::input::{Sources, normalize_layout};
+use crate::inventory::Inventory;
+use crate::layout::source::{Layout, Source};
+use crate::layout::split::Table;
+use crate::options::Options;
+use crate::readings::{Subject, column_name};
+use crate::values::has_no_amount;
+
+/// The row kind that a reading gives to the table with this name.
+pub(crate) fn chosen_kind(name: &str, options: &Options) -> Option<RowKind> {
+    match options.reading(name)? {
+        Meaning::Vms => Some(RowKind::Vms),
+        Meaning::Hosts => Some(RowKind::Hosts),
+        _ => None,
+    }
+}
+
+impl Inventory {
+    /// The sources with marks in the chosen headers, and with the chosen sheets no longer unread.
+    /// Returns `None` if no reading changes them.
+    pub(crate) fn mark_sources(&mut self, sources: &Sources, options: &Options) -> Option<Sources> {
+        let mut marked: Option<Sources> = None;
+        for (index, source) in sources.sheets.iter().enumerate().filter(|_| options.has_readings())
+        {
+            if let Some(sheet) = self.mark_sheet(source, options) {
+                marked.get_or_insert_with(|| sources.clone()).sheets[index].sheet = sheet;
+            }
+        }
+        marked
+    }
+
+    fn mark_sheet(&mut self, source: &Source, options: &Options) -> Option<Sheet> {
+        let old = &source.sheet;
+        let is_chosen = old.row_count() > 1 && chosen_kind(&old.name, options).is_some();
+        let has_marks = || old.rows().any(|row| !marks(&row, options).is_empty());
+        if !(if old.is_unread { is_chosen } else { has_marks() }) {
+            return None;
+        }
+        let mut sheet = Sheet::new(&old.name);
+        for row in old.rows() {
+            let mut cells = Vec::from_iter(row.cells().map(str::to_owned));
+            for (index, meaning) in marks(&row, options) {
+                let name = column_name(&cells[index], index);
+                let subject = match meaning {
+                    Meaning::Count => Subject::Count,
+                    Meaning::Memory => Subject::Memory,
+                    _ => Subject::Total,
+                };
+                self.questions.settle(&name, subject, meaning);
+                cells[index] = meaning.mark(&name);
+            }
+            cells.iter().for_each(|cell| sheet.push(cell));
+            sheet.end_row(row.line());
+        }
+        Some(if source.layout == Layout::Records { sheet } else { normalize_layout(sheet) })
+    }
+
+    /// Gives the unrecognized tables their chosen kind, and removes those that are ignored.
+    pub(crate) fn choose_tables(&mut self, tables: &mut Vec<Table<'_>>, options: &Options) {
+        if !options.has_readings() {
+            return;
+        }
+        tables.retain_mut(|table| table.has_vendor_format() || self.choose_table(table, options));
+    }
+
+    /// Applies the reading of a table's sheet or first header. Returns whether the table stays.
+    fn choose_table(&mut self, table: &mut Table<'_>, options: &Options) -> bool {
+        let is_open = table.is_unrecognized() && !table.size_columns().is_empty();
+        let mut names = vec![table.source.sheet.name.clone()];
+        names.extend(is_open.then(|| column_name(table.first_header(), 0)));
+        for name in names {
+            match (options.reading(&name), chosen_kind(&name, options)) {
+                (Some(Meaning::Ignore), _) if is_open => {
+                    self.questions.settle(&name, Subject::Table, Meaning::Ignore);
+                    self.record_ignored_rows(table.source.location(), table.rows.len());
+                    return false;
+                }
+                (Some(meaning), Some(kind)) => {
+                    self.questions.settle(&name, Subject::Table, meaning);
+                    if is_open {
+                        table.header = table.header.with_chosen_kind(kind);
+                        (table.row_kind, table.is_chosen) = (Some(kind), true);
+                    }
+                    break;
+                }
+                _ => {}
+            }
+        }
+        true
+    }
+}
+
+/// The index and the meaning of each chosen column, if the row is the header of a generic table.
+fn marks(row: &Row<'_>, options: &Options) -> Vec<(usize, Meaning)> {
+    let mut marks = Vec::new();
+    if !has_no_amount(row) || row.cells().filter(|cell| !cell.trim().is_empty()).count() < 2 {
+        return marks;
+    }
+    for (index, cell) in row.cells().enumerate() {
+        let meaning = options.reading(&column_name(cell, index));
+        marks.extend(meaning.filter(|meaning| meaning.is_mark()).map(|meaning| (index, meaning)));
+    }
+    if !marks.is_empty() && !formats::matching_formats(&HeaderRow::new(row)).is_empty() {
+        marks.clear();
+    }
+    marks
+}

@@ -1,0 +1,251 @@
+//! Tests that an import confirms the inventory only if no count or size is left over. The inputs are
+//! model-written.
+
+use headroom::base::code;
+use headroom::format::import::{Choice, Opened, Options, detect_and_open_text, preview};
+use headroom::format::{document, link};
+use headroom::model::Plan;
+use headroom::{SummaryStatus, analyze};
+use test_support::inventories::{open_with_form, plan_lines, sources};
+
+use crate::helpers::{is_incomplete, open};
+
+const HOSTS: &str = "Host,RAM (GB),Cores\nhv1,512,32\nhv2,512,32\n\n";
+
+fn read_as(text: &str, form: &str) -> Opened {
+    open_with_form(&[("list", text)], form)
+}
+
+/// The hosts and the VMs of a plan, as the titles in `typed_lists.txt` state them.
+fn totals(plan: &Plan) -> String {
+    let hosts = plan.hosts.iter().map(|host| u64::from(host.count) * (host.memory.kib() >> 20));
+    let vms = plan.vms.iter().map(|vm| u64::from(vm.count) * (vm.memory.assigned().kib() >> 20));
+    let (hosts, vms): (u64, u64) = (hosts.sum(), vms.sum());
+    format!("{} hosts {hosts} GiB, {} VMs {vms} GiB", plan.host_count(), plan.vm_count())
+}
+
+#[test]
+fn no_typed_list_is_silently_misread() {
+    let (mut right, mut needless, mut questioned, mut refused) = (0, vec![], vec![], vec![]);
+    for list in include_str!("typed_lists.txt").split("=== ").skip(1) {
+        let (title, text) = list.split_once('\n').unwrap();
+        let (name, expected) = title.trim().split_once(": ").unwrap();
+        let Ok(opened) = detect_and_open_text(text, None) else {
+            refused.push(name);
+            continue;
+        };
+        match (totals(&opened.plan) == expected, is_incomplete(&opened)) {
+            (true, false) => right += 1,
+            (true, true) => needless.push(name),
+            (false, true) => questioned.push(name),
+            (false, false) => panic!("{name}: {}\n{:#?}", totals(&opened.plan), opened.problems),
+        }
+    }
+    println!(
+        "{right} right\nneedless: {needless:?}\nquestioned: {questioned:?}\nrefused: {refused:?}"
+    );
+    assert_eq!(right + needless.len() + questioned.len() + refused.len(), 40);
+    assert!(needless.len() <= 2 && refused.len() <= 2, "{needless:?} {refused:?}");
+}
+
+#[test]
+fn a_reading_uses_or_ignores_a_possible_count() {
+    for (table, name) in [
+        ("Role,Amount,RAM (GB),vCPU\nweb,10,16,2\ndb,1,64,8", "Amount"),
+        ("Stückzahl,Role,RAM (GB),vCPU\n10,web,16,2\n1,db,64,8", "Stückzahl"),
+        ("Qtd,RAM (GB),vCPU\n10,16,2\n1,64,8", "Qtd"),
+        ("#,VM,RAM (GB),vCPU\n10x,web,16,2\n,db,64,8", "%23"),
+        ("VM,,RAM (GB),vCPU\nweb,10,16,2\ndb,1,64,8", "Column+2"),
+        ("VM,Many,Total RAM (GB),Total vCPU\nweb,10,160,20\ndb,1,64,8\nTotal,11,224,28", "many"),
+    ] {
+        let text = format!("{HOSTS}{table}");
+        assert!(
+            open(&text).problems.iter().any(|problem| problem.code.0 == code::LEFTOVER_COLUMN),
+            "{table}"
+        );
+        let used = read_as(&text, &format!("read-as-{name}=count"));
+        assert_eq!(totals(&used.plan), "2 hosts 1024 GiB, 11 VMs 224 GiB", "{table}");
+        let ignored = read_as(&text, &format!("read-as-{name}=ignore"));
+        assert_eq!(ignored.plan.vm_count(), 2, "{table}");
+        assert!(!is_incomplete(&used) && !is_incomplete(&ignored), "{table}");
+    }
+}
+
+#[test]
+fn chosen_counts_add_up() {
+    let text = "Role,vCPU,RAM (GB),Prod,Test\nweb,2,8,6,2\ndb,8,24,2,-\napi,4,12,4,3";
+    assert!(is_incomplete(&read_as(text, "read-as-Prod=count")));
+    let both = read_as(text, "read-as-Prod=count&read-as-Test=count");
+    assert!(both.plan.vm_count() == 17 && !is_incomplete(&both), "{:#?}", both.problems);
+}
+
+#[test]
+fn other_numbers_pass() {
+    for (header, cells) in [
+        ("No.", ["1", "2", "3"]),
+        ("Asset tag", ["71", "12", "33"]),
+        ("Preis", ["20", "5", "90"]),
+        ("Since", ["2021", "2019", "2024"]),
+        ("Created", ["2021-03-01", "2019-01-09", "2024-07-30"]),
+        ("Notes", ["2 users", "", "see ticket 7"]),
+        ("Host,Users", ["hv1,7", "hv2,3", "hv1,9"]),
+        ("State,Users", ["on,7", "on,3", "off,9"]),
+        ("VMID,Users", ["100,7", "104,3", "107,9"]),
+        ("Peak RAM (GB)", ["3", "6", "7"]),
+    ] {
+        let [a, b, c] = cells;
+        let opened =
+            open(&format!("{HOSTS}VM,RAM (GB),vCPU,{header}\na,8,2,{a}\nb,8,2,{b}\nc,8,2,{c}"));
+        assert!(!is_incomplete(&opened), "{header}: {:#?}", opened.problems);
+    }
+}
+
+#[test]
+fn a_second_size_needs_a_reading() {
+    for (header, name) in
+        [("RAM after upgrade (GB)", "RAM+after+upgrade+(GB)"), ("Total RAM (GB)", "Total+RAM+(GB)")]
+    {
+        let text = format!("VM,RAM (GB),vCPU,{header}\na,8,2,24\nb,8,2,8");
+        assert!(is_incomplete(&open(&text)), "{header}");
+        for (meaning, gib) in [("memory", 32), ("ignore", 16)] {
+            let opened = read_as(&text, &format!("read-as-{name}={meaning}"));
+            assert_eq!(totals(&opened.plan), format!("0 hosts 0 GiB, 2 VMs {gib} GiB"));
+            assert!(!is_incomplete(&opened), "{header}: {:#?}", opened.problems);
+        }
+    }
+}
+
+#[test]
+fn totals_beside_a_count_are_divided() {
+    let expected = |hosts: &str| format!("{hosts}\n\nRole,Qty,vCPU,RAM (GB)\nweb,10,2,8");
+    let expected = open(&expected("Hosts,RAM (GB),Cores\n4,256,16")).plan;
+    for hosts in [
+        "Hosts,RAM per host (GB),Total cores\n4,256,64",
+        "Hosts,Total RAM (GB),RAM per host (GB),Total cores,Cores per host\n4,1024,256,64,16",
+        "Hosts,RAM gesamt (GB),Kerne gesamt\n4,1024,64",
+    ] {
+        for vms in ["Total vCPU,Total RAM (GB)\nweb,10,20,80", "vCPU,RAM (GB) total\nweb,10,2,80"] {
+            let opened = open(&format!("{hosts}\n\nRole,Qty,{vms}"));
+            assert_eq!(plan_lines(&opened.plan), plan_lines(&expected), "{hosts} {vms}");
+            assert!(
+                opened.plan.host_count() == 4 && !is_incomplete(&opened),
+                "{:#?}",
+                opened.problems
+            );
+        }
+    }
+    let uneven = "Team,VMs,vCPU,Total RAM (GB)\nsales,7,2,100";
+    assert!(is_incomplete(&open(uneven)));
+    for (meaning, mib) in [("total", 14_629), ("each", 102_400)] {
+        let opened = read_as(uneven, &format!("read-as-Total+RAM+(GB)={meaning}"));
+        assert_eq!(
+            (opened.plan.vms[0].memory.assigned().kib() >> 10, is_incomplete(&opened)),
+            (mib, false)
+        );
+    }
+}
+
+#[test]
+fn the_preview_settles_a_question_with_one_input() {
+    let text = format!("{HOSTS}VM,RAM (GB),vCPU\ndc,8,2\n\nApplication,RAM (GB),vCPU\nerp,64,8");
+    let sources = sources(&[("list", &text)]).unwrap();
+    let mut form = String::new();
+    // The dialog submits every input, also the mapping from before the click.
+    for (click, vms) in [("vms", 2), ("ignore", 1), ("vms", 2)] {
+        let controls = preview(&sources, &Options::from_form(&form), None).controls;
+        form = "form=1".to_owned();
+        for input in controls.into_iter().flat_map(|group| group.inputs) {
+            match input.choice {
+                Choice::One(_, value) => form += &format!("&{}={value}", input.name),
+                Choice::Either(value, _) if value == click => {
+                    form += &format!("&{}={value}", input.name)
+                }
+                _ => {}
+            }
+        }
+        let opened = read_as(&text, &form);
+        assert!(
+            opened.plan.vm_count() == vms && !is_incomplete(&opened),
+            "{form}: {:#?}",
+            opened.problems
+        );
+    }
+}
+
+#[test]
+fn a_plan_remembers_its_readings() {
+    let table = |count: u32| {
+        format!("{HOSTS}VM,Amount,Users,RAM (GB),vCPU\nweb,{count},9,16,2\ndb,1,4,64,8")
+    };
+    let plan = read_as(&table(10), "read-as-Amount=count&read-as-Users=ignore").plan;
+    for stored in [document::decode(&document::encode(&plan)), link::decode(&link::encode(&plan))] {
+        let updated = detect_and_open_text(&table(12), Some(&stored.unwrap())).unwrap();
+        assert!(
+            updated.plan.vm_count() == 13 && !is_incomplete(&updated),
+            "{:#?}",
+            updated.problems
+        );
+    }
+    assert!(!document::encode(&link::anonymized(&plan)).contains("Amount"));
+}
+
+#[test]
+fn tables_are_found_in_a_page_of_prose() {
+    let prose =
+        "We moved here in spring, and the target was to retire the old hardware soon.\n".repeat(12);
+    let markdown =
+        |rows: &str| format!("| {} |\n", rows.replace(',', " | ").replace('\n', " |\n| "));
+    let open_borders = |rows: &str| rows.replace(',', " | ") + "\n";
+    let drawn = |rows: &str| {
+        format!(
+            "```\n┌─┐\n│ {} │\n└─┘\n```\n",
+            rows.replace("---,---,---\n", "").replace(',', " │ ").replace('\n', " │\n│ ")
+        )
+    };
+    for format in [&markdown as &dyn Fn(&str) -> String, &open_borders, &drawn] {
+        let hosts = format("Node,Cores,RAM\n---,---,---\npve1,8,64 GB\npve2,8,64 GB");
+        let vms = format("Name,vCPU,RAM\n---,---,---\ndns,2,4 GB\ngit,4,16 GB");
+        let page = format!(
+            "[Home](index.md)\n\n# Lab\n\nOwner: IT\n{prose}\n{hosts}{prose}\n## Guests\n\n{prose}\n{vms}\n{prose}"
+        );
+        let opened = open(&page);
+        assert_eq!(totals(&opened.plan), "2 hosts 128 GiB, 2 VMs 20 GiB", "{page}");
+        assert!(!is_incomplete(&opened), "{:#?}", opened.problems);
+        assert!(opened.problems.iter().any(|problem| problem.code.0 == code::LEFT_OUT_ROWS));
+        for more in ["- erp has 8 vCPUs and 32 GB.", "Name    vCPU    RAM\nerp     8       32"] {
+            let page = format!("{page}\n{more}");
+            assert!(
+                is_incomplete(&open(&page))
+                    && !is_incomplete(&read_as(&page, "read-as-Text=ignore"))
+            );
+        }
+    }
+}
+
+#[test]
+fn hosts_with_their_memory_in_use_get_one_sum() {
+    const SUM: &str = "The hosts use 550 GiB, and 512 GiB remain without the largest.";
+    let hosts = "Host,RAM (GB),Cores,Memory used (GB),# VMs\na,256,32,200,2\nb,256,32,150,1\nc,384,32,200,1\n\n";
+    let summary = |plan: &Plan| analyze(plan).overview().unwrap().summary();
+    let plan = open(hosts).plan;
+    for plan in [&plan, &open(&format!("{hosts}VM,RAM (GB),vCPU\nweb,8,2")).plan] {
+        let summary = summary(plan);
+        assert!(summary.status == SummaryStatus::Unconfirmed && summary.unmet(false).count() > 0);
+        assert!(summary.headline.contains(SUM), "{}", summary.headline);
+    }
+    let vms = "VM,RAM (GB),vCPU\nw,100,2\nx,100,2\ny,100,2\nz,100,2";
+    let completed = detect_and_open_text(vms, Some(&plan)).unwrap().plan;
+    let refreshed = detect_and_open_text(hosts, Some(&completed)).unwrap().plan;
+    for plan in [completed, refreshed] {
+        assert!(!document::encode(&plan).contains("hosts use"));
+    }
+}
+
+#[test]
+fn a_quote_lists_hosts() {
+    let plan = open("Model,Qty,CPU,RAM\nR660,3,2 x Xeon 6430 32C,512 GB").plan;
+    assert_eq!(
+        (totals(&plan).as_str(), plan.hosts[0].cores),
+        ("3 hosts 1536 GiB, 0 VMs 0 GiB", 64)
+    );
+}

@@ -1,0 +1,168 @@
+//! Tests that a typed workbook never passes with other VMs than it lists. The inputs are model-written.
+
+use headroom::format::import::{Content, DecodedInput, File, Opened, Options, decode_files, open};
+use headroom::model::{CheckKind, NoteResult};
+use headroom_workbook::read;
+use test_support::oracle::{self, Random};
+
+use crate::support::workbook;
+
+const HOSTS: &str = "Host,RAM (GB),Cores\nhv1,512,32\nhv2,512,32";
+const VMS: &str = "VM,vCPU,RAM (GB)\ndc,2,8\nfiles,4,16";
+
+/// Imports sheets of comma-separated cells, with the options of a form.
+fn import(sheets: &[(&str, &str)], form: &str) -> Option<Opened> {
+    let cells = |text| Vec::from_iter(str::lines(text).map(|line| Vec::from_iter(line.split(','))));
+    let cells = Vec::from_iter(sheets.iter().map(|(_, text)| cells(*text)));
+    let rows =
+        Vec::from_iter(cells.iter().map(|rows| Vec::from_iter(rows.iter().map(Vec::as_slice))));
+    let sheets =
+        Vec::from_iter(sheets.iter().zip(&rows).map(|((name, _), rows)| (*name, &rows[..])));
+    let content = Content::Sheets(read(&workbook(&sheets)).unwrap());
+    let DecodedInput::Sources(sources) =
+        decode_files(vec![File { name: String::new(), content }]).ok()?
+    else {
+        unreachable!("sheets are tables")
+    };
+    open(&sources, &Options::from_form(form), None).ok()
+}
+
+fn is_confirmed(opened: &Opened) -> bool {
+    opened
+        .plan
+        .findings()
+        .all(|note| (note.check, note.result) != (CheckKind::Inventory, NoteResult::Unread))
+}
+
+/// The vCPUs and the GiB of each VM, in ascending order.
+fn sizes(opened: &Opened) -> Vec<(u64, u64)> {
+    let mut sizes = Vec::new();
+    for vm in &opened.plan.vms {
+        sizes
+            .extend((0..vm.count).map(|_| (u64::from(vm.vcpus), vm.memory.assigned().kib() >> 20)));
+    }
+    sizes.sort_unstable();
+    sizes
+}
+
+fn pick<'a>(random: &mut Random, words: &'a str) -> &'a str {
+    let words = Vec::from_iter(words.split('|'));
+    words[random.below(words.len() as u64) as usize]
+}
+
+/// A table of these (name, count, vCPUs, GiB) rows with a random layout.
+fn table(random: &mut Random, rows: &[(&str, u64, u64, u64)]) -> String {
+    const COUNTS: &str =
+        "Amount|#|No.|Machines|Qté|Stückzahl|Qtd|Кол-во|台数|Units|Number|Total|Needed|x||VMs";
+    const TOTALS: &str = "Total vCPU,Total RAM (GB)|vCPU gesamt,RAM (GB) gesamt|Sum of vCPU,Sum of Memory (GB)|\
+                          vCPU,RAM totale (GB)";
+    // Row numbers cannot be told from such counts.
+    let is_numbering = rows.windows(2).all(|pair| pair[0].1 < pair[1].1);
+    let count = match random.below(3) {
+        _ if is_numbering && rows.len() > 1 => "Qty".to_owned(),
+        0 => "Qty".to_owned(),
+        1 => pick(random, COUNTS).to_owned(),
+        _ => String::from_iter((0..6).map(|_| char::from(b'a' + random.below(26) as u8))),
+    };
+    let sizes = if random.below(2) == 0 { pick(random, TOTALS) } else { "vCPU,RAM (GB)" };
+    let name = pick(random, "VM|Name|Server|Role|Application|Dienst|");
+    let position = random.below(3);
+    let line = |name_cell: &str, count: &str, sizes: &str| {
+        let mut cells = Vec::from_iter((!name.is_empty()).then_some(name_cell));
+        cells.push(sizes);
+        cells.insert((position as usize).min(cells.len()), count);
+        cells.join(",") + "\n"
+    };
+    let mut text = line(name, &count, sizes);
+    for (name, count, vcpus, gib) in rows {
+        let memory_factor = if sizes.ends_with(",RAM (GB)") { 1 } else { *count };
+        let cpu_factor = if sizes.starts_with("vCPU,") { 1 } else { *count };
+        text += &line(
+            name,
+            &count.to_string(),
+            &format!("{},{}", vcpus * cpu_factor, gib * memory_factor),
+        );
+    }
+    text
+}
+
+#[test]
+fn another_layout_gives_the_same_vms_or_is_not_confirmed() {
+    let (mut same, mut unconfirmed) = (0, 0);
+    for seed in oracle::cases(if oracle::is_full() { 5_000 } else { 150 }) {
+        let mut random = Random::new(seed);
+        let names = ["web", "db", "cache", "mail"].into_iter().take(2 + random.below(3) as usize);
+        let rows =
+            Vec::from_iter(names.map(|name| {
+                (name, 1 + random.below(12), 1 << random.below(4), 2 << random.below(5))
+            }));
+        let mut expected = Vec::new();
+        for (_, count, vcpus, gib) in &rows {
+            expected.extend((0..*count).map(|_| (*vcpus, *gib)));
+        }
+        expected.sort_unstable();
+        let (first, moved) = rows.split_at(1 + random.below(rows.len() as u64) as usize);
+        let (first, second) = (table(&mut random, first), table(&mut random, moved));
+        let mut sheets = vec![("Hosts", HOSTS), ("Office", first.as_str())];
+        sheets.extend((!moved.is_empty()).then_some(("Branch", second.as_str())));
+        match import(&sheets, "").filter(is_confirmed) {
+            Some(opened) => {
+                assert_eq!(
+                    sizes(&opened),
+                    expected,
+                    "seed {seed}: {sheets:?}\n{:#?}",
+                    opened.problems
+                );
+                same += 1;
+            }
+            None => unconfirmed += 1,
+        }
+    }
+    println!("{same} have the same VMs, and {unconfirmed} are not confirmed");
+    assert!(same > 0 && unconfirmed > 0);
+}
+
+#[test]
+fn a_sheet_with_sizes_needs_a_reading() {
+    for (sheet, vms) in [
+        ("Application,vCPU,RAM (GB)\nreports,8,128\nlake,8,96", 4),
+        ("Linux servers\nDienst,RAM (GB),vCPU\nreports,128,8", 3),
+        ("Role,Qty,vCPU,RAM (GB)\ncontroller,2,4,16\nworker,6,8,64", 10),
+        ("Service,Host,RAM (GB),CPU count (virtual)\nreports,hv1,128,8", 3),
+    ] {
+        let sheets = [("Hosts", HOSTS), ("VMs", VMS), ("Linux", sheet)];
+        let opened = import(&sheets, "").unwrap();
+        assert!(!is_confirmed(&opened), "{sheet}");
+        assert!(
+            opened
+                .plan
+                .findings()
+                .any(|note| note.finding().is_some_and(|text| text.contains("Linux")))
+        );
+        let ignored = import(&sheets, "read-as-Linux=ignore").unwrap();
+        assert!(is_confirmed(&ignored) && ignored.plan.vm_count() == 2, "{sheet}");
+        assert_eq!(import(&sheets, "read-as-Linux=vms").unwrap().plan.vm_count(), vms, "{sheet}");
+    }
+    assert!(!is_confirmed(
+        &import(&[("Hosts", HOSTS), ("VMs", VMS), ("More", "erp,8,64")], "").unwrap()
+    ));
+}
+
+#[test]
+fn summaries_and_unrelated_sheets_pass() {
+    for (name, sheet) in [
+        ("Teams", "Team,vCPU,RAM (GB)\nIT,2,8\nSales,4,16\nTotal,6,24"),
+        ("Sums", "Hosts,RAM (GB),Cores\n2,1024,64"),
+        ("Contacts", "Person,Extension\nhelp desk,200"),
+        ("Laptops", "User,Model,RAM (GB)\nfront desk,T14,16"),
+        ("Prices", "Size,vCPU,RAM (GB),Monthly\nsmall,2,4,20"),
+        ("Planned", "Application,vCPU,RAM (GB)\nshop,4,32"),
+    ] {
+        let opened = import(&[("Hosts", HOSTS), ("VMs", VMS), (name, sheet)], "").unwrap();
+        assert!(
+            is_confirmed(&opened) && opened.plan.vm_count() == 2,
+            "{name}: {:#?}",
+            opened.problems
+        );
+    }
+}
