@@ -6,7 +6,7 @@ use super::{drain, placement};
 use headroom_analysis::advice::recommendation::Checked;
 use headroom_analysis::advice::transition::{check_fix, check_proposal};
 use headroom_model::edit::names::members;
-use headroom_text::report::advice::action_sentences;
+use headroom_text::report::advice::FixText;
 
 use super::{Exported, commands, file_name, from_analysis, steps};
 use crate::advice::fixes::Action;
@@ -66,10 +66,12 @@ pub fn for_fix(plan: &Plan, fix: &Action, kind: &str, effort: Effort) -> Option<
     match kind {
         "moves" | "fewest-moves" => {
             let change = check_fix(plan, fix, effort)?;
+            let text = FixText::with_commands(fix);
             let mut purpose = vec![
-                "These are the moves of a fix. The status after it needs all its steps:".to_owned(),
+                "These are the moves of a fix. The status after it needs all its steps.".to_owned(),
+                format!("{}.", text.title),
             ];
-            purpose.extend(action_sentences(fix));
+            purpose.extend(text.lines());
             move_script(plan, &change, steps::for_advice(&change, purpose))
         }
         "restart-preferences" => preferences_between(plan, &fix.plan, effort),

@@ -14,7 +14,7 @@ use crate::overview::{
     SlowestMigration,
 };
 use crate::settings::choices::Choice;
-use headroom_text::report::advice::{action_sentences, condition};
+use headroom_text::report::advice::{FixStep, FixText, condition};
 use headroom_text::report::brief::{AssumedValue, Assumption, Assumptions, measured_vms};
 
 const FORMAT: &str = "headroom-overview";
@@ -451,19 +451,47 @@ impl OverviewPlacement {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 struct OverviewFix {
-    /// The instructions in order, with their side effects.
+    /// The fix in a few words.
+    title: String,
+    /// The text of `instructions`, followed by that of `conditions`.
     steps: Vec<String>,
+    /// The changes to the real cluster, in a safe order.
+    instructions: Vec<OverviewInstruction>,
+    /// What to accept or to verify. The `changes` record these in the plan only.
+    conditions: Vec<String>,
     /// The same as changes, which a what-if accepts.
     changes: Vec<ClusterChange>,
 }
 
 impl OverviewFix {
     fn new(action: &Action) -> OverviewFix {
+        let text = FixText::with_commands(action);
+        let instruction = |step: &FixStep| OverviewInstruction {
+            precaution: step.precaution.clone(),
+            text: step.instruction.clone(),
+            side_effect: step.effect.clone(),
+        };
         OverviewFix {
-            steps: action_sentences(action),
+            steps: text.sentences(),
+            instructions: text.steps.iter().map(instruction).collect(),
+            conditions: text.conditions.iter().map(FixStep::text).collect(),
+            title: text.title,
             changes: ClusterChange::list(&action.changes),
         }
     }
+}
+
+/// One setting, or one set of moves.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+struct OverviewInstruction {
+    /// A test to run first.
+    precaution: Option<String>,
+    /// What to do.
+    text: String,
+    /// What this step alone does to running VMs.
+    side_effect: Option<String>,
 }
 
 /// The plan that reaches `safe` or `tight` by a free fix, or else under a condition.

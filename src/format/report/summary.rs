@@ -16,7 +16,7 @@ use crate::survival::Verdict;
 use crate::units::Memory;
 use headroom_assess::assess::addition::HeadroomLimit;
 use headroom_assess::assess::tolerance::{Tolerance, ToleranceRow};
-use headroom_text::report::advice::action_sentences;
+use headroom_text::report::advice::FixText;
 use headroom_text::report::advice::condition;
 
 /// The verdict for the plan's target.
@@ -99,15 +99,21 @@ pub struct AfterFix {
     pub vms: u32,
     /// Whether the search ran out of steps, so that more VMs may fit.
     pub over_budget: bool,
+    /// The fix in a few words.
+    pub title: String,
+    /// The changes to the real cluster in a safe order, each with its side effect.
+    pub steps: Vec<String>,
 }
 
 impl AfterFix {
     pub(super) fn new(overview: Overview) -> Option<AfterFix> {
         let second = overview.second_plan().filter(|second| !second.gives_up())?;
         let (fix, after) = (second.fix(), second.overview());
-        let headroom = after.headroom()?;
+        let (headroom, text) = (after.headroom()?, FixText::with_commands(fix));
         Some(AfterFix {
-            fix: action_sentences(fix).join(" "),
+            fix: text.sentences().join(" "),
+            steps: text.steps.iter().map(|step| step.text()).collect(),
+            title: text.title,
             changes: ClusterChange::list(&fix.changes),
             condition: second.condition().map(condition::clause),
             status: after.status().key(),

@@ -78,6 +78,7 @@ fn answer_rows(brief: &Brief) -> Vec<Vec<Cell>> {
 pub(super) fn next_step(outline: &mut Outline, answers: &Answers, brief: &Brief) {
     if let Some((label, text)) = &brief.next_step {
         outline.labeled(format!("{label}:").into(), text);
+        outline.paragraphs(1, brief.fix_lines());
     }
     if answers.fits_only_by_consumed_memory() {
         outline.paragraphs(

@@ -78,7 +78,9 @@ fn all_advice(outline: &mut Outline, analysis: &Analysis) {
 
     if let Some(fixes) = analysis.fixes(&mut |_| {}) {
         outline.heading("Next steps");
-        outline.blocks(1, &advice::numbered_fixes(fixes));
+        for (depth, block) in advice::numbered_fixes(fixes) {
+            outline.blocks(1 + depth, &[block]);
+        }
         let problems = analysis.advice_problems().iter();
         outline
             .paragraphs(1, problems.map(|problem| format!("{} {}", problem.cause, problem.action)));

@@ -8,7 +8,7 @@ use headroom::model::Plan;
 use headroom_text::report::advice::fix_summary::{
     duration_sentence, limitation_notes, result_label,
 };
-use headroom_text::report::advice::{action_notes, action_title, fix_sentence};
+use headroom_text::report::advice::{FixText, fix_sentence};
 use headroom_text::report::change::ChangeSummary;
 use serde::{Deserialize, Serialize};
 
@@ -39,8 +39,8 @@ pub struct FixOption {
     pub is_free: bool,
     /// Whether the fix is an improvement that the status does not require.
     pub is_optional: bool,
-    /// The side effects, and the instructions that the title only counts.
-    pub notes: Vec<String>,
+    /// The steps with their side effects, and the conditions.
+    pub text: FixText,
     /// A sentence with the total migration time, if any.
     pub duration: Option<String>,
     /// The status after the change.
@@ -82,12 +82,13 @@ impl FixOption {
             _ if action.gives_up() => "Accepts a risk",
             _ => "Infrastructure work",
         };
+        let text = FixText::new(action);
         FixOption {
             change: ChangeSummary::between(plan, proposed.as_ref().unwrap_or(&action.plan))
-                .titled(action_title(action)),
+                .titled(text.title.clone()),
             cost: cost.to_owned(),
             is_free: action.is_free(),
-            notes: action_notes(action),
+            text,
             is_optional: action.is_optional(current),
             duration: duration_sentence(action),
             status: if is_predicted { &action.then } else { current }.summary.status,

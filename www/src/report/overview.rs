@@ -1,7 +1,7 @@
 //! The overview's answers that follow the verdict.
 
 use headroom::Analysis;
-use headroom_text::report::advice::action_notes;
+use headroom_text::report::advice::FixText;
 use headroom_text::report::brief::{self, AdviceName, Brief, FailureLoad};
 use headroom_text::report::{HeadroomText, headroom_answer};
 use serde::{Deserialize, Serialize};
@@ -80,7 +80,7 @@ impl Overview {
                 second.is_some() && leading.is_none(),
                 None,
             ),
-            side_effects: change.map(action_notes).unwrap_or_default(),
+            side_effects: change.map(|change| FixText::new(change).lines()).unwrap_or_default(),
             second_plan: SecondPlan::new(overview).map(Shared::new),
             placement: PlacementAnswer::new(overview),
         })

@@ -27,6 +27,7 @@ use std::cell::LazyCell;
 
 use crate::advice::change::is_in_service;
 use crate::advice::fixes::Action;
+use crate::advice::fixes::needed::only_needed;
 use crate::advice::fixes::no_fix::UnappliedFixes;
 use crate::advice::fixes::restart::Method;
 use crate::advice::moves::passages::Passages;
@@ -274,7 +275,10 @@ impl WhatIf {
                 .into_iter()
                 .filter(|method| *method != Method::Moves || !self.after.is_placement_known());
             let unapplied = UnappliedFixes::default();
-            let search = || methods.find_map(|method| unapplied.check(method.fix(baseline, None)));
+            let search = || {
+                let fix = methods.find_map(|method| unapplied.check(method.fix(baseline, None)))?;
+                Some(only_needed(baseline, fix))
+            };
             self.remedy = budget::shared(effort, search).map(Box::new);
             self.request.warnings.extend(unapplied.into_warnings());
         }

@@ -6,6 +6,7 @@ mod advice;
 mod conditions;
 mod internals;
 mod lasting_fix;
+mod needed_steps;
 mod one_assessment;
 mod outage;
 mod proof;

@@ -18,6 +18,7 @@ mod by_site;
 pub mod checks;
 mod completion;
 mod decide;
+pub mod exhausted_rules;
 mod extras;
 mod failure;
 pub mod failure_count;

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use super::advice::action_title;
+use super::advice::FixText;
 use super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::fleet::{FleetCluster, verdict_change};
 use super::headroom_answer;
@@ -96,7 +96,7 @@ impl Side<'_> {
 
     /// The steps to the second plan, which moves alone may not reach.
     fn fix(&self) -> Option<String> {
-        Some(format!("{}.", action_title(self.overview()?.second_plan()?.fix())))
+        Some(FixText::new(self.overview()?.second_plan()?.fix()).paragraph())
     }
 }
 

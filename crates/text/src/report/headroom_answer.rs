@@ -1,6 +1,6 @@
 //! The complete answer to how many VMs can be added: the number, its limit and the ways to raise it.
 
-use super::advice::action_sentences;
+use super::advice::FixText;
 use super::blocks::{Block, TextSection};
 use super::headroom::{HeadroomText, headroom, probe, verified_headroom};
 use super::moves::moves;
@@ -63,7 +63,7 @@ pub fn ways_to_raise_headroom(analysis: &Analysis) -> Vec<Block> {
         blocks.push(Block::Note(format!(
             "A free change raises the headroom to {}. {}",
             count(gain.vms.into()),
-            action_sentences(&gain.action).join(" ")
+            FixText::with_commands(&gain.action).paragraph()
         )));
         blocks.extend(move_table(&gain.action));
     }

@@ -1,8 +1,8 @@
 //! Arranges the text of the other [`crate::report`] modules into the sections of the full report.
 
-use super::advice::action_notes;
+use super::advice::FixText;
 use super::blocks::{Block, Cell, Row, Table};
-use super::brief::{AdviceName, Brief, memory_sentences};
+use super::brief::{AdviceName, Brief, memory_sentences, next_step};
 use super::proposal::moves_with_status;
 use super::tolerance::ToleranceText;
 use super::{best_case_sentence, headroom_answer, headroom_evidence};
@@ -90,15 +90,17 @@ fn verdict_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
     let mut blocks = notes([format!("{}: {}", summary.label, summary.headline)]);
     if let Some(overview) = overview.filter(|_| !answers.cluster.vms.is_empty()) {
         let brief = Brief::new(overview, AdviceName::Section);
-        blocks.extend(notes(brief.next_step.map(|(label, text)| format!("{label}: {text}"))));
+        let step = next_step(overview, None).map(|(label, text)| format!("{label}: {text}"));
+        blocks.extend(notes(step));
+        let fix = overview.second_plan().map(|second| second.fix()).or(overview.free_steps());
+        let fix = fix.filter(|_| brief.fix.is_some());
+        blocks.extend(notes(fix.into_iter().flat_map(|fix| FixText::with_commands(fix).lines())));
         blocks.extend(brief.comparison.map(Block::Table));
         blocks.extend(notes([memory_sentences(overview, true)]));
         if brief.larger_headroom.is_some() || overview.second_plan().is_some() {
             blocks.extend(notes(brief.headroom.into_iter().chain(brief.larger_headroom)));
         }
         blocks.extend(notes(brief.domains.into_iter().map(|(_, text)| text)));
-        let fix = overview.second_plan().map(|second| second.fix()).or(overview.free_steps());
-        blocks.extend(notes(fix.into_iter().flat_map(action_notes)));
     }
     blocks.push(Block::Table(checks_table(&text.summary)));
     let has_proof = text.why.is_some();

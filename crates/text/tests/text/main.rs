@@ -8,6 +8,7 @@
 mod advice;
 mod compare;
 mod consistency;
+mod fix_text;
 mod fleet;
 mod moves;
 mod operations;

@@ -5,17 +5,17 @@ use headroom::advice::RecommendedActions;
 use headroom::advice::fixes::{Action, Fix};
 use headroom::assess::Answers;
 use headroom::assess::checks::SummaryStatus;
-use headroom::base::words::{counted, vms};
 use headroom::cluster::VmIndex;
 use headroom::model::Plan;
 use headroom::report::blocks::Table;
 use headroom::what_if::WhatIf;
-use headroom_text::report::advice::{action_notes, fix_sentence};
+use headroom_text::report::advice::{FixStep, FixText};
 use headroom_text::report::change::{ChangeSummary, restart_hosts_table};
 use headroom_text::report::proposal::empty_hosts_note;
 use headroom_text::report::what_if::headlines::{Headline, answer};
 use headroom_text::report::what_if::instructions::{
-    Instruction, assumed_placement_note, create_vms_instruction, move_instructions,
+    Instruction, assumed_placement_note, create_vms_instruction, fix_instructions,
+    move_instructions,
 };
 use serde::{Deserialize, Serialize};
 
@@ -88,32 +88,18 @@ fn build_procedure(current: &Plan, result: &WhatIf, fix: Option<&Action>) -> Pro
     };
     let first_new_vm = result.before.cluster.vms.len() as u32;
     let new_vms = (first_new_vm..answers.cluster.vms.len() as u32).map(VmIndex);
-    let mut steps = move_instructions(result);
-    steps.push(create_vms_instruction(answers, new_vms.clone()));
-    let mut preferences = None;
-    for restart_fix in fix.iter().flat_map(|fix| &fix.fixes) {
-        steps.push(match restart_fix {
-            Fix::InstallPreferences(count) => {
-                preferences = Some(Shared::new(restart_hosts_table(&result.plan, plan)));
-                Instruction::new(
-                    format!(
-                        "Set {}",
-                        counted(*count as u64, "restart preference", "restart preferences")
-                    ),
-                    "Without this step, the scheduler may choose the wrong hosts after a failure.",
-                )
-            }
-            Fix::RaisePriority(names) => Instruction::new(
-                format!("Raise the restart priority of {}", vms(names.len() as u64)),
-                &fix_sentence(restart_fix),
-            ),
-            _ => Instruction::new("Change the HA settings".to_owned(), &fix_sentence(restart_fix)),
-        });
-    }
+    let names = Vec::from_iter(new_vms.clone().map(|vm| answers.cluster.vm_name(vm)));
+    let [before, after] = fix.map(|fix| fix_instructions(fix, &names)).unwrap_or_default();
+    let created = vec![create_vms_instruction(answers, new_vms.clone())];
+    let steps = [move_instructions(result), before, created, after].concat();
+    let has_preferences =
+        fix.iter().flat_map(|fix| &fix.fixes).any(|fix| matches!(fix, Fix::InstallPreferences(_)));
+    let preferences = has_preferences.then(|| Shared::new(restart_hosts_table(&result.plan, plan)));
+    let conditions = fix.map(|fix| FixText::new(fix).conditions).unwrap_or_default();
     Procedure {
         cautions: assumed_placement_note(result)
             .into_iter()
-            .chain(fix.into_iter().flat_map(action_notes))
+            .chain(conditions.iter().map(FixStep::text))
             .chain(empty_hosts_note(&result.before, answers))
             .collect(),
         steps,

@@ -39,8 +39,8 @@ fn fix_details(entry: &ClusterEntry) -> Option<Block> {
     let moves = step.moves.as_deref().cloned().map(Block::Table);
     let best = fixes.options.first()?;
     let lines = best.change.lines.iter().map(|line| format!("{}: {}", line.subject, line.detail));
-    let notes = lines
-        .chain(best.notes.iter().cloned())
+    let notes = (best.text.lines().into_iter())
+        .chain(lines)
         .chain([format!("After this change: {}.", best.result)])
         .chain(fixes.notes.iter().chain(&fixes.confirmations).cloned());
     Some(Block::details(

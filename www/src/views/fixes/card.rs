@@ -12,7 +12,7 @@ use headroom::base::words::counted;
 use headroom::model::HostState;
 use yew::prelude::*;
 
-use super::change::{lines, script_buttons};
+use super::change::{fix_steps, lines, script_buttons};
 use super::search::use_fixes;
 use super::what_if::what_if;
 use crate::kit::{Card, note, sends};
@@ -173,8 +173,8 @@ fn expanded_fix(props: &FixCardProps, remedy: &FixOption) -> Html {
                 <h3>{ &change.title }</h3>
                 <span class={classes!("pill", remedy.is_free.then_some("ok"))}>{ &remedy.cost }</span>
             </div>
+            { fix_steps(&remedy.text) }
             { lines(&change.lines) }
-            { for remedy.notes.iter().map(|text| html! { <p>{ text }</p> }) }
             <p class="caption">{ for remedy.duration.iter() }{ " After this change: " }{ &remedy.result }{ "." }</p>
             <div class="inline no-print">
                 if let Some(proposed) = &remedy.plan {
@@ -195,7 +195,7 @@ pub fn compact_fix(remedy: &FixOption, current: &ShownPlan, dispatch: &Callback<
         <div class="fix">
             <div>
                 <h3>{ title }</h3>
-                { for remedy.notes.iter().map(|text| html! { <p class="caption">{ text }</p> }) }
+                { fix_steps(&remedy.text) }
                 <p class="caption">{ "After this change: " }{ &remedy.result }</p>
             </div>
             if let Some(onclick) = on_preview(remedy, current, dispatch) {

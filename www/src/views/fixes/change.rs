@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use headroom::model::Plan;
+use headroom_text::report::advice::{FixStep, FixText};
 use headroom_text::report::change::{ChangeLine, ChangeSummary};
 use yew::prelude::*;
 
@@ -19,6 +20,29 @@ pub fn lines(lines: &[ChangeLine]) -> Html {
         if !lines.is_empty() {
             <ul class="change-lines">{ for lines.iter().map(line) }</ul>
         }
+    }
+}
+
+/// Renders what follows the title of a fix: its numbered steps, each with its side effect, and its
+/// conditions.
+pub fn fix_steps(text: &FixText) -> Html {
+    let aside = |text: &String| html! { <span class="soft">{ text.clone() }</span> };
+    let step = |step: &FixStep| {
+        html! {
+            <li>
+                { for step.precaution.iter().map(aside) }{ " " }
+                { &step.instruction }{ " " }
+                { for step.effect.iter().map(aside) }
+            </li>
+        }
+    };
+    html! {
+        <>
+            if !text.numbered().is_empty() {
+                <ol class="fix-steps" aria-label="Steps">{ for text.numbered().iter().map(step) }</ol>
+            }
+            { for text.remarks().into_iter().map(|text| html! { <p class="fix-remark">{ text }</p> }) }
+        </>
     }
 }
 

@@ -5,7 +5,7 @@ use headroom_text::report::change::ChangeSummary;
 use yew::prelude::*;
 
 use super::before_after::pending_message;
-use super::change::lines;
+use super::change::{fix_steps, lines};
 use super::search::use_fixes;
 use crate::page::Page;
 use crate::report::ReportAnswers;
@@ -22,16 +22,17 @@ pub fn next_step(page: Page<'_>, answers: &ReportAnswers) -> Html {
         return html! { <BestFix status={answers.verdict.summary.status} /> };
     };
     match &proposal.preview {
-        Some(preview) => change_summary(&preview.change, "Proposed, not done yet"),
+        Some(preview) => change_summary(&preview.change, "Proposed, not done yet", Html::default()),
         None => pending_message(proposal),
     }
 }
 
-fn change_summary(change: &ChangeSummary, label: &str) -> Html {
+fn change_summary(change: &ChangeSummary, label: &str, steps: Html) -> Html {
     let (shown, omitted) = change.lines.split_at(change.lines.len().min(MAX_LINES));
     html! {
         <div class="next-step">
             <div class="fix-title"><h3>{ &change.title }</h3><span class="pill info">{ label.to_owned() }</span></div>
+            { steps }
             { lines(shown) }
             if change.is_unordered {
                 <p class="caption">{ "This summary does not give the order of the moves." }</p>
@@ -85,11 +86,8 @@ pub fn best(status: SummaryStatus, fixes: &Fixes) -> Html {
                 <p>{ "No complete fix was found." }</p>
             }
             if let Some(best) = fixes.options.first() {
-                { change_summary(&best.change, if is_needed { &best.cost } else { "Optional" }) }
-                <p>
-                    { for best.notes.iter().map(|note| format!("{note} ")) }
-                    { "After this change: " }{ &best.result }{ "." }
-                </p>
+                { change_summary(&best.change, if is_needed { &best.cost } else { "Optional" }, fix_steps(&best.text)) }
+                <p>{ "After this change: " }{ &best.result }{ "." }</p>
             }
             if !alternatives.is_empty() {
                 <p class="soft">{ "Alternatives: " }{ alternatives.join("; ") }{ "." }</p>
@@ -107,7 +105,7 @@ fn optional(fixes: &Fixes) -> Html {
             if let Some(best) = fixes.options.first() {
                 <p class="soft">
                     { "Optional: " }{ &best.change.title }{ ". " }
-                    { for best.notes.iter().map(|note| format!("{note} ")) }
+                    { for best.text.lines().iter().map(|note| format!("{note} ")) }
                     { "After this change: " }{ &best.result }{ "." }
                 </p>
             }

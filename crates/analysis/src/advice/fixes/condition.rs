@@ -4,11 +4,12 @@
 use super::action::Action;
 use super::purpose::{Assumption, Binding, Fix};
 
-/// The condition under which a cluster recovers. It has at least one assumption or tie.
+/// The condition under which a cluster recovers. It has at least one assumption, tie or version.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Condition {
     assumptions: Vec<Assumption>,
     ties: Vec<(Tie, Vec<String>)>,
+    version: Option<&'static str>,
     hosts: usize,
 }
 
@@ -37,6 +38,11 @@ impl Condition {
         &self.ties
     }
 
+    /// The earliest release with which the fix works, if the plan does not show that the cluster has it.
+    pub fn version(&self) -> Option<&str> {
+        self.version
+    }
+
     /// The number of hosts in service.
     pub fn hosts(&self) -> usize {
         self.hosts
@@ -52,7 +58,22 @@ impl Fix {
     /// Whether it is a part of a condition, and repairs nothing.
     #[doc(hidden)]
     pub fn is_condition(&self) -> bool {
-        self.assumption().is_some() || self.tie().is_some()
+        self.assumption().is_some() || self.tie().is_some() || self.version().is_some()
+    }
+
+    /// Whether it changes only the plan, and so is no step for the real cluster.
+    #[doc(hidden)]
+    pub fn edits_only_plan(&self) -> bool {
+        let is_limit =
+            matches!(self, Fix::LimitCpu(_) | Fix::LimitCpuByLoad(_) | Fix::AcceptCpuRatio(_));
+        is_limit || self.is_condition() || *self == Fix::RemoveOvercommit
+    }
+
+    fn version(&self) -> Option<&'static str> {
+        match self {
+            Fix::ConfirmVersion(release) => Some(*release),
+            _ => None,
+        }
     }
 
     fn tie(&self) -> Option<(Tie, Vec<String>)> {
@@ -76,10 +97,8 @@ impl Action {
         }
         let ties: Vec<_> = self.fixes.iter().filter_map(Fix::tie).collect();
         let hosts = self.then.answers.cluster.hosts_in_service().count();
-        (!assumptions.is_empty() || !ties.is_empty()).then_some(Condition {
-            assumptions,
-            ties,
-            hosts,
-        })
+        let version = self.fixes.iter().find_map(Fix::version);
+        let has_condition = self.fixes.iter().any(Fix::is_condition);
+        has_condition.then_some(Condition { assumptions, ties, version, hosts })
     }
 }

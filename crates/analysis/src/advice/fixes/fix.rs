@@ -42,10 +42,26 @@ pub(crate) fn may_lack_inventory(plan: &Plan, summary: &Summary) -> bool {
 
 /// Changes the plan for each failed check that has a direct fix.
 pub(super) fn for_failed(plan: &mut Plan, current: &PlanEvaluation, goal: Goal) -> Vec<Fix> {
+    let fixes = restore_ha(plan, current);
+    remove_obstacles(plan, current, goal, fixes)
+}
+
+/// Returns the hosts that protected VMs need, and enables HA.
+pub(super) fn restore_ha(plan: &mut Plan, current: &PlanEvaluation) -> Vec<Fix> {
     let mut fixes = Vec::from_iter(restore_hosts(plan, &current.answers.cluster));
     if current.summary.state(CheckKind::Ha) == CheckState::Fail {
         fixes.extend(enable_ha(plan));
     }
+    fixes
+}
+
+/// Appends the direct fixes for what keeps protected VMs from restarting.
+pub(super) fn remove_obstacles(
+    plan: &mut Plan,
+    current: &PlanEvaluation,
+    goal: Goal,
+    mut fixes: Vec<Fix>,
+) -> Vec<Fix> {
     fixes.extend(release_bound_vms(plan, goal));
     if goal == Goal::All {
         fixes.extend(add_disk_space(plan));

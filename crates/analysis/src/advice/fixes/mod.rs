@@ -7,7 +7,7 @@
 //! is enough. For a cluster that meets its target, the search looks at one more failure.
 //!
 //! Invariant: an action is listed only if no check of the verdict fails afterward and none gets
-//! worse, so it contains every step that this takes.
+//! worse, so it contains every step that this takes, and no other.
 //!
 //! [`Step`] and [`Fix`] record the purpose of each part of an action, from which its cost and its
 //! wording follow. [`Action::changes`] is the only record of its effect. Each search records
@@ -25,6 +25,7 @@
 //! | `hardware` | More memory or more hosts, with no other change |
 //! | `effect` | The cluster manager's immediate reaction, which must not interrupt a VM |
 //! | `action`, `planner` | The combination of all these into actions |
+//! | `needed` | The last pass, which removes each step that the result does not need |
 //! | `recovery`, `lasting` | The choice of the action that leads to the second plan |
 //! | `condition`, `tied_vms` | Assumptions, and VMs that may stay down with their hosts |
 //! | `sacrifice` | What keeps an action from being free |
@@ -39,6 +40,7 @@ mod fix;
 pub(crate) mod hardware;
 mod lasting;
 pub(crate) mod more_vms;
+pub(crate) mod needed;
 pub(crate) mod no_fix;
 mod planner;
 mod purpose;
@@ -206,7 +208,12 @@ impl RecommendedActions {
             // While the plan has deficiencies, omit purchases that only tolerate an extra failure.
             let helps =
                 is_settled || action.then.improves_on(current) || action.purchase_size().1 == 0;
-            adds_something && helps || is_leading(action)
+            // Dropping a rule is the last resort.
+            let is_free_fix = |other: &&Rc<Action>| other.is_free() && !other.is_optional(current);
+            let is_avoidable = action.steps.iter().any(|step| matches!(step, Step::Lift(_)))
+                && (candidates.iter().filter(is_free_fix))
+                    .any(|other| other.then.concern_counts() <= action.then.concern_counts());
+            adds_something && helps && !is_avoidable || is_leading(action)
         };
         let mut actions: Vec<Rc<Action>> = candidates.iter().filter(is_useful).cloned().collect();
         let recovers = current.summary.status.recovers();

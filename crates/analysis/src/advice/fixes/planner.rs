@@ -14,6 +14,7 @@ use super::action::Action;
 use super::evaluation::PlanEvaluation;
 use super::fix::{for_failed, for_unconfirmed, may_lack_inventory};
 use super::more_vms;
+use super::needed::only_needed;
 use super::no_fix::{NoFix, UnappliedFixes};
 use super::purpose::Fix;
 use super::restart::Method;
@@ -263,7 +264,9 @@ impl<'a> ActionPlanner<'a> {
             let next = restrictions::close_gaps(action.baseline(self.effort), self.goal);
             action = self.extended(action, next);
         }
-        if !action.then.answers.placement_passes() && self.goal == Goal::All {
+        // The second plan already lets such VMs stay down, if that is enough.
+        let is_open = self.goal == Goal::All && !self.candidates.has_second_plan;
+        if !action.then.answers.placement_passes() && is_open {
             let next = restrictions::leave_down(action.baseline(self.effort));
             action = self.extended(action, next);
         }
@@ -338,8 +341,6 @@ impl<'a> ActionPlanner<'a> {
 
     /// Keeps a free action if it repairs a check, and leaves fewer concerns than any so far.
     fn record_free_steps(&mut self, action: &Action) {
-        let edits_only_plan =
-            |fix: &Fix| fix.is_condition() || is_load_limit(fix) || matches!(fix, Fix::LimitCpu(_));
         let best = self.candidates.free_steps.as_ref();
         let is_best =
             best.is_none_or(|best| action.then.concern_counts() < best.then.concern_counts());
@@ -350,7 +351,7 @@ impl<'a> ActionPlanner<'a> {
         };
         let repairs =
             action.then.repairs_check_of(self.current) || action.fixes.contains(&Fix::EnableHa);
-        if is_best && repairs && !action.fixes.iter().any(edits_only_plan) && is_harmless() {
+        if is_best && repairs && !action.fixes.iter().any(Fix::edits_only_plan) && is_harmless() {
             self.candidates.free_steps = Some(action.clone());
         }
     }
@@ -374,6 +375,10 @@ impl<'a> ActionPlanner<'a> {
         }
         let candidates = &mut self.candidates;
         if action.is_fix_for(self.baseline) {
+            // A free action is shortened only once it is chosen, and has its condition.
+            if self.goal == Goal::All {
+                action = only_needed(self.baseline, action);
+            }
             let is_same = |existing: &Rc<Action>| {
                 existing.cost() == action.cost() && existing.plan == action.plan
             };

@@ -4,7 +4,7 @@
 
 use super::step::Cost;
 use crate::base::access_gap::AccessGap;
-use crate::base::words::{list, vms};
+use crate::base::words::{alternatives, list, vms};
 use crate::model::{CheckKind, Protection, Scheduler};
 use crate::settings::choices::Choice;
 use crate::units::{CpuRatio, DiskSpace, Memory, excerpt, significant};
@@ -64,7 +64,7 @@ pub enum Fix {
     ShareAccess(Vec<String>),
     /// Give the other hosts one network or datastore, or remove an image or device.
     ProvideAccess(AccessGap),
-    /// Turn off the restart of VMs that a rule keeps on one host each.
+    /// Accept that VMs which a rule keeps on one host each stay down with their hosts.
     LeaveDown {
         /// The name of the rule.
         rule: String,
@@ -88,7 +88,7 @@ pub enum Fix {
         /// The finding, or an empty string if a link omitted it.
         finding: String,
     },
-    /// Turn off the restart of VMs that need their own hosts.
+    /// Accept that VMs which need their own hosts stay down with them.
     LeaveBoundDown {
         /// What they need.
         #[doc(hidden)]
@@ -110,6 +110,8 @@ pub enum Fix {
         /// The amount for each of them.
         memory: Memory,
     },
+    /// Verify that the cluster runs this release or a later one, which another part needs.
+    ConfirmVersion(&'static str),
 }
 
 /// What binds a VM to its hosts.
@@ -185,6 +187,7 @@ impl Fix {
             | Fix::AddMonitors(_)
             | Fix::RepairVolumes(_)
             | Fix::ConfirmProtection(_)
+            | Fix::ConfirmVersion(_)
             | Fix::ReplaceTwoNode => setting,
             Fix::CorrectFinding(_)
             | Fix::SupplyInput(_)
@@ -266,16 +269,18 @@ impl Fix {
             Fix::ShareAccess(vms) => format!(
                 "Make the storage, networks and devices of {} available on the other hosts. For \
                  a datastore, mount it there or move the files to shared storage.",
-                names(vms)
+                all_names(vms)
             ),
             Fix::ProvideAccess(gap) => gap.instruction(),
-            Fix::LeaveDown { rule, vms } => format!(
-                "Turn off the HA restart of {}, which the rule “{}” keeps on one host each.",
-                names(vms),
-                excerpt(rule)
-            ),
-            Fix::LeaveBoundDown { vms, .. } => {
-                format!("Turn off the HA restart of {}.", all_names(vms))
+            Fix::LeaveDown { vms, .. } | Fix::LeaveBoundDown { vms, .. } => {
+                let subject = match vms.len() {
+                    ..=3 => alternatives(&Vec::from_iter(vms.iter().map(label))),
+                    _ => format!("each of {}", all_names(vms)),
+                };
+                format!("Accept that {subject} stays down until its host returns.")
+            }
+            Fix::ConfirmVersion(release) => {
+                format!("Check that the cluster has {release} or later.")
             }
             Fix::AddMonitors(hosts) => format!(
                 "Run a Ceph monitor on {}.",
@@ -314,26 +319,26 @@ impl Fix {
                 "Import the cluster again with the information that the {} check lacks.",
                 kind.word().phrase
             ),
-            Fix::LimitCpu(limit) => format!("Limit the vCPU-to-core ratio to {}:1.", ratio(limit)),
+            Fix::LimitCpu(limit) => format!(
+                "Measure the peak CPU load, or keep to {} vCPUs per core after a failure.",
+                ratio(limit)
+            ),
             Fix::AcceptCpuRatio(limit) => format!(
-                "If measured CPU load allows it, accept the vCPU-to-core ratio by setting a \
-                 limit of {}:1.",
+                "If the measured CPU load allows it, accept up to {} vCPUs per core in the plan.",
                 ratio(limit)
             ),
             Fix::SetScheduler(mode) => scheduler_instruction(*mode),
             Fix::RestrictToDisks(count) => format!(
-                "Restrict {} to the nodes that have the disks, with strict HA rules (headroom \
-                 export restart-preferences).",
+                "Restrict {} to the nodes that have the disks, with strict HA rules.",
                 vms(*count as u64)
             ),
             Fix::LimitCpuByLoad(_) => {
                 "Lower the CPU load or add hosts, until the measured load fits.".to_owned()
             }
             Fix::MeasureCpu => "Measure the peak CPU load, and enter it.".to_owned(),
-            Fix::InstallPreferences(count) => format!(
-                "Install restart preferences for {} (headroom export restart-preferences).",
-                vms(*count as u64)
-            ),
+            Fix::InstallPreferences(count) => {
+                format!("Install restart preferences for {}.", vms(*count as u64))
+            }
             Fix::RaisePriority(vms) => {
                 format!("Give {} a high restart priority.", all_names(vms))
             }
@@ -343,7 +348,7 @@ impl Fix {
                 format!("Add {memory} of memory to {each}{}.", all_names(hosts))
             }
             Fix::ShareDisks(vms) => {
-                format!("Give {} shared storage and no host devices.", names(vms))
+                format!("Give {} shared storage and no host devices.", all_names(vms))
             }
             Fix::RemoveOvercommit => "Remove the memory overcommit from the plan.".to_owned(),
             Fix::HardenRules(rules) => format!(

@@ -3,7 +3,8 @@
 //! The search for free actions runs on the plan as it is. If none recovers, it runs again after
 //! each concession, which lets tied VMs stay down or assumes that the CPU suffices.
 //!
-//! Invariant: the action buys nothing, and gives up at most the restart of a few tied VMs.
+//! Invariant: the action buys nothing, and gives up at most the restart of tied VMs. Each of
+//! its steps is needed.
 
 use std::cmp::Reverse;
 
@@ -14,7 +15,7 @@ use super::evaluation::PlanEvaluation;
 use super::no_fix::UnappliedFixes;
 use super::purpose::Fix;
 use super::search::Goal;
-use super::{fix, lasting, more_vms, planner, tied_vms};
+use super::{fix, lasting, more_vms, needed, planner, tied_vms};
 use crate::assess::Assessment;
 use crate::assess::checks::SummaryStatus;
 use crate::base::problem::Problem;
@@ -55,10 +56,20 @@ impl Recovery {
                 PlanEvaluation::new(plan, answers.clone(), assessment.problems.clone(), effort);
             let baseline = Baseline::new(plan, &current.answers, effort);
             let free = by_free_steps(baseline, &current, shared, &unapplied);
-            if free.action.is_some() || fix::may_lack_inventory(plan, &current.summary) {
-                return free;
-            }
-            after_concession(baseline, &current, &unapplied).unwrap_or(free)
+            let found = if free.action.is_some() || fix::may_lack_inventory(plan, &current.summary)
+            {
+                free
+            } else {
+                after_concession(baseline, &current, &unapplied).unwrap_or(free)
+            };
+            let shorten = |action| needed::only_needed(baseline, action);
+            let last_pass = || Recovery {
+                action: found.action.map(shorten),
+                by_moves: found.by_moves.map(shorten),
+                ..found
+            };
+            // The search may have used up its steps.
+            budget::separate(budget::limit(effort), last_pass).0
         };
         let found = budget::separate(budget::limit(effort), search).0;
         Recovery { problems: unapplied.into_warnings(), ..found }
@@ -136,20 +147,30 @@ fn concession(
     shares_access: bool,
 ) -> (Vec<Fix>, Plan) {
     let (mut plan, cluster) = (baseline.plan.clone(), &current.answers.cluster);
-    let mut fixes = if shares_access {
-        fix::for_failed(&mut plan, current, Goal::Free)
-    } else {
-        fix::enable_ha(&mut plan)
-    };
-    fixes.extend(tied_vms::leave_bound_down(&mut plan, cluster));
-    fixes.extend(tied_vms::leave_separated_down(&mut plan, cluster));
+    let mut fixes =
+        if shares_access { fix::restore_ha(&mut plan, current) } else { fix::enable_ha(&mut plan) };
+    // A VM that its rule keeps down anyway gains nothing from shared disks, so it keeps its own.
+    let mut released = plan.clone();
+    if shares_access {
+        fix::remove_obstacles(&mut released, current, Goal::Free, Vec::new());
+    }
+    tied_vms::leave_bound_down(&mut released, cluster);
+    let mut ties = tied_vms::leave_separated_down(&mut plan, &released, cluster);
+    if shares_access {
+        tied_vms::settle_findings(&mut plan, &ties);
+        fixes = fix::remove_obstacles(&mut plan, current, Goal::Free, fixes);
+    }
+    ties.extend(tied_vms::leave_bound_down(&mut plan, cluster));
+    tied_vms::settle_findings(&mut plan, &ties);
+    fixes.extend(tied_vms::protect_others(&mut plan, &ties).filter(|fix| !fixes.contains(fix)));
+    fixes.extend(ties);
     fixes.extend(fix::assume_enough_cpu(&mut plan, cluster));
     (fixes, plan)
 }
 
 /// Adds the free steps that a concession needs. `None` if the cluster does not recover then.
 fn complete(baseline: Baseline, start: Action, unapplied: &UnappliedFixes) -> Option<Recovery> {
-    if !tied_vms::are_few(baseline.plan, start.condition()?.tied_vms().len() as u64) {
+    if !tied_vms::are_few(baseline.plan, &start.fixes) {
         return None;
     }
     let (action, by_moves) = if start.then.summary.status.recovers() {

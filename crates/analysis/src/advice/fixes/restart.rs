@@ -33,6 +33,9 @@ const SINGLE_VM_ROUNDS: usize = 3;
 /// The number of further rounds, which raise all VMs that are at least as large as a stranded one.
 const SIZE_ROUNDS: usize = 9;
 
+/// The first release with the dynamic scheduler. Source: pve-ha-manager, debian/changelog.
+const DYNAMIC_SINCE: &str = "pve-ha-manager 5.2.0";
+
 /// The scheduler modes that account for the size of VMs.
 pub(crate) const SIZE_AWARE: [Scheduler; 3] =
     [Scheduler::ProxmoxStatic, Scheduler::PacemakerBalanced, Scheduler::PacemakerUtilization];
@@ -46,16 +49,19 @@ pub(crate) enum Method {
     Preferences,
     ModeWithPlacement,
     ModeWithPriorities,
+    /// A mode that only some versions have. It comes last, because it has a condition.
+    NewerMode,
 }
 
 impl Method {
-    pub(crate) const ALL: [Method; 6] = [
+    pub(crate) const ALL: [Method; 7] = [
         Method::Mode,
         Method::Priorities,
         Method::Moves,
         Method::Preferences,
         Method::ModeWithPlacement,
         Method::ModeWithPriorities,
+        Method::NewerMode,
     ];
 
     /// The action after which the restart check passes, if this method finds one.
@@ -81,6 +87,7 @@ impl Method {
             Method::Preferences => install_preferences(baseline),
             Method::ModeWithPlacement => mode_with_placement(baseline),
             Method::ModeWithPriorities => mode_with_priorities(baseline),
+            Method::NewerMode => newer_mode(baseline),
         })?;
         if passes(&action) && action.is_fix_for(baseline) {
             Ok(action)
@@ -140,14 +147,14 @@ fn mode_with_priorities(baseline: Baseline) -> Result<Action, NoFix> {
 }
 
 /// The modes to choose from. A platform with a single scheduler has no setting for it. A mode that
-/// ignores memory is never offered, because it passes only by chance.
+/// ignores memory is never offered, because it passes only by chance. See also [`newer_mode`].
 fn offered_modes(plan: &Plan) -> Vec<Scheduler> {
     let mut modes = plan.schedulers().to_vec();
     modes.retain(|mode| *mode != Scheduler::Any);
     if modes.len() < 2 {
         return Vec::new();
     }
-    modes.retain(|mode| !mode.counts_vms());
+    modes.retain(|mode| !mode.counts_vms() && *mode != Scheduler::ProxmoxDynamic);
     modes
 }
 
@@ -165,6 +172,25 @@ fn switch_mode(baseline: Baseline) -> Result<Action, NoFix> {
         }
     }
     Err(NoFix::NotFound)
+}
+
+/// The dynamic mode of Proxmox VE, on condition that the version has it. With a known version, it
+/// passes only where the static mode does.
+fn newer_mode(baseline: Baseline) -> Result<Action, NoFix> {
+    let (Baseline { plan, answers, .. }, mode) = (baseline, Scheduler::ProxmoxDynamic);
+    let passes = |mode| {
+        answers.simulator.with_scheduler(mode).passes(&answers.cluster, answers.assumed_placement())
+    };
+    if !plan.schedulers().contains(&mode)
+        || plan.effective_version().is_some()
+        || passes(Scheduler::ProxmoxStatic)
+        || !passes(mode)
+    {
+        return Err(NoFix::NotFound);
+    }
+    let mut action = set_mode(baseline, mode)?;
+    action.fixes.push(Fix::ConfirmVersion(DYNAMIC_SINCE));
+    Ok(action)
 }
 
 /// The action that sets a scheduler mode.

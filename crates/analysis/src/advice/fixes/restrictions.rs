@@ -100,6 +100,6 @@ pub(super) fn close_gaps(baseline: Baseline, goal: Goal) -> Result<Action, NoFix
 /// Lets the VMs of each rule with one VM per host stay down with their hosts.
 pub(super) fn leave_down(baseline: Baseline) -> Result<Action, NoFix> {
     let mut plan = baseline.plan.clone();
-    let fixes = leave_separated_down(&mut plan, &baseline.answers.cluster);
+    let fixes = leave_separated_down(&mut plan, baseline.plan, &baseline.answers.cluster);
     Action::from_fixes(baseline, fixes, &plan)
 }

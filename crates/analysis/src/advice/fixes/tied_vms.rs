@@ -2,17 +2,22 @@
 //!
 //! Invariant: only VMs for which the target failures can leave no permitted host are affected. A
 //! shortage of capacity ties no VM.
+//!
+//! The plan records such a VM as not highly available. The real cluster keeps HA on for it.
 
-use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::purpose::{Binding, Fix};
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, PlanRules};
-use crate::model::{FailureUnit, ImportNote, Plan, Power, Priority, RuleKind, VmGroup};
+use crate::assess::exhausted_rules::{exhausted_rules, remaining_places};
+use crate::cluster::Cluster;
+use crate::model::{CheckKind, FailureUnit, ImportNote, Plan, Power, Priority, VmGroup};
+use crate::units::Memory;
 
-/// Tied VMs are few if there is at most one for each host, or one in this many.
-const FEW_DIVISOR: u64 = 4;
+/// Bound VMs are few if there are at most this many for each host.
+const FEW_PER_HOST: u64 = 2;
+
+/// They are also few if they take at most this fraction of the hosts' memory.
+const FEW_MEMORY_DIVISOR: u64 = 4;
 
 /// Whether the VM cannot leave its host without losing a device, as far as the plan shows.
 pub(super) fn may_need_device(vm: &VmGroup) -> bool {
@@ -33,13 +38,18 @@ fn is_running(vm: &VmGroup) -> bool {
     vm.count > 0 && vm.power == Power::Running
 }
 
-/// Turns off the restart of the VMs whose anti-affinity rule leaves no host for them.
-pub(super) fn leave_separated_down(plan: &mut Plan, cluster: &Cluster) -> Vec<Fix> {
+/// Lets the VMs stay down whose anti-affinity rule leaves no host for them. `released` is the plan
+/// as it would be without their other ties.
+pub(super) fn leave_separated_down(
+    plan: &mut Plan,
+    released: &Plan,
+    cluster: &Cluster,
+) -> Vec<Fix> {
     let mut fixes = Vec::new();
-    for (rule, groups) in exhausted_rules(plan, cluster) {
+    for (rule, groups) in exhausted_rules(released, cluster) {
         let mut vms = Vec::new();
         for group in groups {
-            if plan.vms[group].restarts() {
+            if released.vms[group].restarts() && plan.vms[group].highly_available {
                 plan.vms[group].highly_available = false;
                 vms.extend(plan.vms[group].member_names());
             }
@@ -51,41 +61,7 @@ pub(super) fn leave_separated_down(plan: &mut Plan, cluster: &Cluster) -> Vec<Fi
     fixes
 }
 
-/// The hard anti-affinity rules with more running VMs than places that remain after the target
-/// failures, each with the positions of its VM groups.
-fn exhausted_rules(plan: &Plan, cluster: &Cluster) -> Vec<(String, Vec<usize>)> {
-    let mut found = Vec::new();
-    for rule in &PlanRules::from_plan(plan).all {
-        let is_affected = rule.by == FailureUnit::Host || rule.by == cluster.failure_unit;
-        if !rule.is_hard || rule.kind != RuleKind::AntiAffinity || !is_affected {
-            continue;
-        }
-        let mut groups = rule.groups.clone();
-        groups.retain(|group| is_running(&plan.vms[*group]));
-        let members: Vec<&VmGroup> = groups.iter().map(|group| &plan.vms[*group]).collect();
-        let vms: usize = members.iter().map(|vm| vm.count as usize).sum();
-        if vms > 1 && vms > remaining_places(cluster, &members, rule.by) {
-            found.push((rule.name.to_owned(), groups));
-        }
-    }
-    found
-}
-
-/// The fewest hosts, or larger places, that may run any of these VMs after the target failures.
-fn remaining_places(cluster: &Cluster, vms: &[&VmGroup], place: FailureUnit) -> usize {
-    let lists: Vec<_> = vms.iter().map(|vm| vm.usable_hosts()).collect();
-    let is_permitted =
-        |host| lists.iter().any(|list| list.is_empty() || list.contains(&cluster.host_name(host)));
-    let mut places = Vec::new();
-    for unit in &cluster.failure_units {
-        let hosts = unit.hosts.iter().filter(|host| is_permitted(**host)).count();
-        places.push(if place == FailureUnit::Host { hosts } else { hosts.min(1) });
-    }
-    sort_by_key(&mut places, |places| Reverse(*places));
-    places.iter().skip(cluster.failures as usize).sum()
-}
-
-/// Turns off the restart of the VMs that need their own hosts, and resolves the findings about them.
+/// Lets the VMs stay down that need their own hosts.
 pub(super) fn leave_bound_down(plan: &mut Plan, cluster: &Cluster) -> Vec<Fix> {
     let mut by_binding: BTreeMap<Binding, Vec<String>> = BTreeMap::new();
     for group in 0..plan.vms.len() {
@@ -97,15 +73,53 @@ pub(super) fn leave_bound_down(plan: &mut Plan, cluster: &Cluster) -> Vec<Fix> {
             plan.vms[group].highly_available = false;
         }
     }
+    by_binding.into_iter().map(|(binding, vms)| Fix::LeaveBoundDown { binding, vms }).collect()
+}
 
-    let left_down: BTreeSet<&String> = by_binding.values().flatten().collect();
+/// The names of the VMs that these fixes let stay down.
+pub(super) fn left_down(fixes: &[Fix]) -> BTreeSet<&String> {
+    let names = fixes.iter().filter_map(|fix| match fix {
+        Fix::LeaveDown { vms, .. } | Fix::LeaveBoundDown { vms, .. } => Some(vms),
+        _ => None,
+    });
+    names.flatten().collect()
+}
+
+/// Resolves the findings about disks, devices and networks that concern only VMs which stay down.
+pub(super) fn settle_findings(plan: &mut Plan, fixes: &[Fix]) {
+    let left_down = left_down(fixes);
+    let has_bound_vm = fixes.iter().any(|fix| matches!(fix, Fix::LeaveBoundDown { .. }));
+    let limited = plan.vms.iter().filter(|vm| !vm.limited_by.networks.is_empty());
+    let limited: BTreeSet<String> = limited.map(|vm| vm.name.clone()).collect();
+    let lacks_network = |name: &String| limited.contains(name);
     for note in plan.findings_mut() {
-        let is_settled = !left_down.is_empty() && note.vms.iter().all(|vm| left_down.contains(vm));
-        if note.is_about_local_storage() && is_settled {
+        let is_settled = match note.vms.as_slice() {
+            [] => note.is_about_local_storage() && has_bound_vm,
+            vms => {
+                vms.iter().all(|vm| left_down.contains(vm))
+                    && (note.is_about_local_storage()
+                        || note.check == CheckKind::Rules && vms.iter().all(lacks_network))
+            }
+        };
+        if is_settled {
             *note = ImportNote::read(note.check);
         }
     }
-    by_binding.into_iter().map(|(binding, vms)| Fix::LeaveBoundDown { binding, vms }).collect()
+}
+
+/// Enables HA for the VMs that are not tied, if it would otherwise protect none.
+pub(super) fn protect_others(plan: &mut Plan, fixes: &[Fix]) -> Option<Fix> {
+    if plan.vms.iter().any(|vm| is_running(vm) && vm.restarts()) {
+        return None;
+    }
+    let (left_down, mut fix) = (left_down(fixes), None);
+    for vm in plan.vms.iter_mut().filter(|vm| is_running(vm) && vm.could_restart()) {
+        if !vm.member_names().any(|name| left_down.contains(&name)) {
+            (vm.highly_available, vm.priority) = (true, vm.priority.min(Priority::Low));
+            fix = Some(Fix::ProtectVms);
+        }
+    }
+    fix
 }
 
 /// What the VM needs, if the target failures can leave no host that has it.
@@ -126,9 +140,17 @@ fn binding(cluster: &Cluster, vm: &VmGroup) -> Option<Binding> {
     }
 }
 
-/// Whether this many tied VMs are a small part of the cluster.
-pub(super) fn are_few(plan: &Plan, tied: u64) -> bool {
-    let running: u64 =
-        plan.vms.iter().filter(|vm| is_running(vm)).map(|vm| u64::from(vm.count)).sum();
-    tied < running && tied <= plan.host_count().max(running / FEW_DIVISOR)
+/// Whether the VMs that need their own hosts are a small part of the cluster. The limit depends only
+/// on the hosts, so that removing a VM never exceeds it. A rule keeps one of its VMs running, so
+/// those do not count.
+pub(super) fn are_few(plan: &Plan, fixes: &[Fix]) -> bool {
+    let bound = fixes.iter().filter(|fix| matches!(fix, Fix::LeaveBoundDown { .. }));
+    let bound: Vec<Fix> = bound.cloned().collect();
+    let names = left_down(&bound);
+    let groups = plan.vms.iter().filter(|vm| vm.member_names().any(|name| names.contains(&name)));
+    let used = groups.map(|vm| vm.memory.assigned().times(vm.count.into()));
+    let installed = plan.hosts.iter().map(|host| host.memory.times(host.count.into()));
+    names.len() as u64 <= FEW_PER_HOST * plan.host_count()
+        || used.fold(Memory::ZERO, Memory::plus).times(FEW_MEMORY_DIVISOR)
+            <= installed.fold(Memory::ZERO, Memory::plus)
 }

@@ -6,6 +6,7 @@
 //!
 //! `Check::and` appends a sentence. `Check::worst_of` combines two results, the worse one first.
 
+use super::rules::describe_blocked_restart;
 use super::words::{
     any_of, by_size, failed_clause, failures_clause, max_vcpus, memory_rounded_up, order_suffix,
     shortfall, vm_names, vms_of,
@@ -14,7 +15,7 @@ use super::{Check, CheckState, LimitingVm, RestartEffect, describe_effect};
 use crate::assess::{Answers, Basis};
 use crate::base::code;
 use crate::base::problem::Problem;
-use crate::base::words::{are, verb};
+use crate::base::words::{are, capitalized, verb};
 use crate::cluster::{Cluster, Dimension, VmIndex};
 use crate::model::{CheckKind, Plan};
 use crate::packing::bounds::Reason;
@@ -39,7 +40,10 @@ pub(super) fn check(answers: &Answers, levels: &[Level]) -> Check {
     let worst = level.and_then(|level| level.worst.as_ref());
     let fit = match (verdict, worst) {
         (Verdict::Survives, _) => pass(answers),
-        (Verdict::Fails, Some(worst)) if worst.reason.is_some() => describe_failure(answers, worst),
+        (Verdict::Fails, _) if let Some(check) = &answers.findings.oversized => check.clone(),
+        (Verdict::Fails, Some(worst)) if worst.reason.is_some() => {
+            with_blocking_rule(answers, worst, describe_failure(answers, worst))
+        }
         (Verdict::Fails, _) => refuted(answers),
         (Verdict::Undecided, _) => undecided(answers),
     };
@@ -56,6 +60,37 @@ pub(super) fn check(answers: &Answers, levels: &[Level]) -> Check {
     let results =
         already_down(&answers.cluster).into_iter().chain([fit]).chain(tiering).chain(limit);
     results.reduce(Check::worst_of).unwrap_or_else(|| undecided(answers))
+}
+
+/// The failed result if a running VM needs more memory than any host in service offers.
+pub(super) fn oversized_vm(plan: &Plan, cluster: &Cluster) -> Option<Check> {
+    let capacity = |host| cluster.host(host).capacity[Dimension::Memory];
+    let offered = cluster.hosts_in_service().map(capacity).max()?;
+    let needed = |vm: &VmIndex| cluster.vms[*vm].claim.demand[Dimension::Memory];
+    let running = (0..).map(VmIndex).zip(&cluster.vms).filter(|(_, vm)| vm.unit.is_some());
+    let vms: Vec<VmIndex> = running.map(|(vm, _)| vm).filter(|vm| needed(vm) > offered).collect();
+    let largest = vms.iter().copied().rev().max_by_key(needed)?;
+    let (names, size) = (vm_names(cluster, &vms), plan.vms[cluster.vms[largest].group].memory);
+    let (finding, subject) = match (vms.len(), by_size(cluster, &vms)) {
+        (1, None) => (format!("{names} ({}) fits on no host.", size.assigned()), "It"),
+        (1, Some(_)) => (format!("{} fits on no host.", capitalized(&names)), "It"),
+        (_, None) => (format!("{names} fit on no host."), "The largest"),
+        (_, Some(_)) => (format!("{} fit on no host.", capitalized(&names)), "The largest"),
+    };
+    let shortage = format!(
+        "{subject} needs {} more than any host offers, counting its overhead and the host's reserve.",
+        memory_rounded_up(needed(&largest) - offered)
+    );
+    let vm = Some(LimitingVm::new(cluster, largest, Some(Dimension::Memory)));
+    Some(Check { vm, ..fail(finding).with_shortage(shortage) })
+}
+
+/// Names the rule in the finding, if that is what keeps VMs down.
+fn with_blocking_rule(answers: &Answers, worst: &FailingSet, check: Check) -> Check {
+    match describe_blocked_restart(answers, worst) {
+        Some(finding) if check.effect == Some(RestartEffect::VmsDown) => Check { finding, ..check },
+        _ => check,
+    }
 }
 
 /// The sentences on how memory is counted. There are none if only a restriction blocks the restart.

@@ -3,6 +3,7 @@
 use super::words::vm_names;
 use super::{Check, CheckState};
 use crate::assess::RestartBlocker;
+use crate::assess::exhausted_rules::exhausted_rules;
 use crate::cluster::{Cluster, VmIndex};
 use crate::model::{CheckKind, ImportNote, NoteResult, Plan, Priority};
 
@@ -17,7 +18,7 @@ pub(in crate::assess) struct HaGaps {
 
 impl HaGaps {
     pub(super) fn result(plan: &Plan, cluster: &Cluster, notes: &[ImportNote]) -> HaGaps {
-        let (mut stuck, all_unprotected) = unprotected_vms(cluster);
+        let (mut stuck, all_unprotected) = unprotected_vms(plan, cluster);
         // The nodes of a guest cluster are bound to their hosts by design.
         let protects_none =
             all_unprotected && !stuck.iter().all(|vm| plan.vms[cluster.vms[*vm].group].is_bound());
@@ -44,12 +45,25 @@ impl HaGaps {
 }
 
 /// Returns the running VMs that HA does not restart, and whether that includes every running VM.
-fn unprotected_vms(cluster: &Cluster) -> (Vec<VmIndex>, bool) {
+/// The latter does not apply to VMs that [only back each other up](are_redundant).
+fn unprotected_vms(plan: &Plan, cluster: &Cluster) -> (Vec<VmIndex>, bool) {
     let running = (0..).map(VmIndex).zip(&cluster.vms).filter(|(_, vm)| !vm.is_stopped);
     let unprotected = running.clone().filter(|(_, vm)| !vm.restarts && !vm.sheddable);
     let unprotected: Vec<VmIndex> = unprotected.map(|(index, _)| index).collect();
     let all_unprotected = !unprotected.is_empty() && unprotected.len() == running.count();
-    (unprotected, all_unprotected)
+    let protects_none = all_unprotected && !are_redundant(plan, cluster, &unprotected);
+    (unprotected, protects_none)
+}
+
+/// Whether a rule keeps some of these VMs on one host each, and all others are bound to their hosts.
+/// HA could then restart none of them, while one VM of each rule keeps running.
+fn are_redundant(plan: &Plan, cluster: &Cluster, vms: &[VmIndex]) -> bool {
+    let rules = exhausted_rules(plan, cluster);
+    let is_separated = |group: &usize| rules.iter().any(|(_, groups)| groups.contains(group));
+    let is_bound =
+        |group: &usize| plan.vms[*group].is_bound() || plan.vms[*group].has_only_local_disks();
+    let mut groups = vms.iter().map(|vm| cluster.vms[*vm].group);
+    !rules.is_empty() && groups.all(|group| is_separated(&group) || is_bound(&group))
 }
 
 pub(super) fn check(plan: &Plan, cluster: &Cluster, gaps: &HaGaps) -> Check {
@@ -66,7 +80,7 @@ pub(super) fn check(plan: &Plan, cluster: &Cluster, gaps: &HaGaps) -> Check {
             "No VM is protected by HA, so none restarts after a host failure.",
         );
     }
-    let (unprotected, all_unprotected) = unprotected_vms(cluster);
+    let (unprotected, all_unprotected) = unprotected_vms(plan, cluster);
     if all_unprotected && plan.services.is_empty() {
         return result(
             CheckState::Unconfirmed,
@@ -95,8 +109,8 @@ pub(super) fn check(plan: &Plan, cluster: &Cluster, gaps: &HaGaps) -> Check {
             vm_names(cluster, &stuck)
         ))
         .and(
-            "Move them to shared storage and devices, or set highlyAvailable to false to accept \
-             the outage.",
+            "Move them to shared storage and devices. To accept the outage, set highlyAvailable \
+             to false in the plan, and leave HA on in the cluster.",
         );
     }
     let (state, enabled) = match plan.policy.ha_enabled {

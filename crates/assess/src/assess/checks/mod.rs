@@ -93,6 +93,8 @@ pub struct Findings {
     exceeds_target: bool,
     /// The result for VMs that fit only with memory tiering.
     tiering: Option<Check>,
+    /// The result for a VM that is larger than every host.
+    oversized: Option<Check>,
     /// The missing objects with which the worst failure would be survived.
     pub(super) access_gaps: Vec<AccessGap>,
     /// The hosts whose failure a rule or a missing object blocks, if a shortage hides that, with those rules.
@@ -154,6 +156,12 @@ impl Answers {
     #[doc(hidden)]
     pub fn summary_with_count(&self, failures: u32, is_lower_bound: bool) -> Summary {
         self.summary_stating(&self.levels, failures, is_lower_bound)
+    }
+
+    /// The largest VM that fits on no host.
+    #[doc(hidden)]
+    pub fn oversized_vm(&self) -> Option<&LimitingVm> {
+        self.findings.oversized.as_ref()?.vm.as_ref()
     }
 
     /// The sentence about a default host reserve, if that exceeds the missing memory.
@@ -285,6 +293,7 @@ impl Answers {
             (self.basis == Basis::Planned).then(|| Spread::new(&self.cluster));
         self.findings.exceeds_target = exceeded_target(plan, &self.cluster).is_some();
         self.findings.tiering = tiering::check(plan, &self.cluster);
+        self.findings.oversized = capacity::oversized_vm(plan, &self.cluster);
         self.findings.assumed_reserve = capacity::assumed_reserve(plan, self);
         self.findings.soft_affinity = rules::affinity_broken_by_failure(plan, self, effort);
         self.findings.precomputed = vec![

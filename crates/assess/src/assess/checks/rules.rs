@@ -1,16 +1,16 @@
 //! The `rules` check: the placement rules are known, and the hard ones can be kept.
 
 use super::check::was_read;
-use super::words::{failed_clause, max_vcpus, vm_name};
+use super::words::{self, failed_clause, max_vcpus, vm_name};
 use super::{Check, CheckState};
-use crate::assess::blocking_rules::VmRule;
+use crate::assess::blocking_rules::{BlockingRules, VmRule};
 use crate::assess::{Answers, Basis, soft_affinity};
 use crate::base::words::list;
 use crate::cluster::{Clash, Cluster, VmIndex};
 use crate::model::{CheckKind, FailureUnit, Plan, PlatformId};
 use crate::settings::Effort;
 use crate::settings::choices::Choice;
-use crate::survival::{Level, Verdict};
+use crate::survival::{FailingSet, Level, Verdict};
 use crate::units::excerpt;
 
 pub(super) fn check(answers: &Answers, levels: &[Level]) -> Check {
@@ -158,17 +158,48 @@ fn describe_blocking_rules(answers: &Answers, levels: &[Level]) -> Option<String
     let (Verdict::Fails, Some(level)) = answers.capacity_in(levels) else {
         return None;
     };
+    let worst = level.worst.as_ref();
+    if let Some(finding) = worst.and_then(|worst| describe_blocked_restart(answers, worst)) {
+        return Some(finding);
+    }
     let (failed, blocking) = match &answers.findings.conflict {
         Some((failed, blocking)) => (failed, blocking),
-        None => (&level.worst.as_ref()?.hosts, &answers.blame_for_loss),
+        None => (&worst?.hosts, &answers.blame_for_loss),
     };
-    let rules = blocking.rules.iter().filter_map(|rule| match rule {
-        VmRule::AntiAffinity(name) => Some(format!("the anti-affinity rule “{}”", excerpt(name))),
-        VmRule::Affinity(name) => Some(format!("the affinity rule “{}”", excerpt(name))),
-        VmRule::PossibleOwners(_) => Some("a list of possible owners".to_owned()),
-        VmRule::HostBound | VmRule::CopiesOn | VmRule::VmsPerHost => None,
-    });
-    let rules = list(rules, 3);
     let failed = failed_clause(&answers.cluster, failed);
-    (!rules.is_empty()).then(|| format!("If {failed}, a restart is blocked by {rules}."))
+    Some(format!("If {failed}, a restart is blocked by {}.", rule_names(blocking)?))
+}
+
+/// Names the VMs that stay down in the `worst` failure, if only rules keep them down. The capacity
+/// check has the same finding.
+pub(super) fn describe_blocked_restart(answers: &Answers, worst: &FailingSet) -> Option<String> {
+    let cluster = &answers.cluster;
+    let has_no_host = worst.shortage.is_none() && !worst.left_over.is_empty();
+    if !has_no_host || worst.hosts.is_empty() || answers.findings.conflict.is_some() {
+        return None;
+    }
+    Some(format!(
+        "If {}, {} cannot restart because of {}.",
+        failed_clause(cluster, &worst.hosts),
+        words::vm_names(cluster, &words::vms_of(cluster, &worst.left_over)),
+        rule_names(&answers.blame_for_loss)?
+    ))
+}
+
+fn rule_names(blocking: &BlockingRules) -> Option<String> {
+    let (mut separating, mut others) = (Vec::new(), Vec::new());
+    for rule in &blocking.rules {
+        match rule {
+            VmRule::AntiAffinity(name) => separating.push(format!("“{}”", excerpt(name))),
+            VmRule::Affinity(name) => others.push(format!("the affinity rule “{}”", excerpt(name))),
+            VmRule::PossibleOwners(_) => others.push("a list of possible owners".to_owned()),
+            VmRule::HostBound | VmRule::CopiesOn | VmRule::VmsPerHost => {}
+        }
+    }
+    others.dedup();
+    if !separating.is_empty() {
+        let noun = if separating.len() == 1 { "rule" } else { "rules" };
+        others.insert(0, format!("the anti-affinity {noun} {}", list(separating, 3)));
+    }
+    (!others.is_empty()).then(|| list(others, 3))
 }

@@ -427,7 +427,7 @@ impl CollectedCluster {
             &self.single_host_vms,
             code::LOCAL_STORAGE,
             "These protected VMs use a disk or device that only one host can reach",
-            "Move the disks to shared storage or replicate them, or remove the VMs from HA.",
+            "Move the disks to shared storage or replicate them, or accept that the VMs stay down with their host.",
         );
         self.limited_disks_warning = warning(
             &self.limited_access_vms,

@@ -12,6 +12,8 @@ const MAX_NAMES: usize = 3;
 pub fn clause(condition: &Condition) -> String {
     let mut clauses = Vec::from_iter(condition.gives_up().then(|| tied_clause(condition)));
     clauses.extend(condition.assumptions().iter().copied().map(assumed_clause));
+    clauses
+        .extend(condition.version().map(|release| format!("the cluster has {release} or later")));
     format!("if {}", list(clauses, usize::MAX))
 }
 
@@ -19,6 +21,8 @@ pub fn clause(condition: &Condition) -> String {
 /// assumption, the title refers to a sentence with its [`cause`] or [`clause`].
 pub fn column_title(condition: &Condition) -> String {
     match (condition.gives_up(), condition.assumptions()) {
+        (false, []) => capitalized(&clause(condition)),
+        _ if condition.version().is_some() => "Under these conditions".to_owned(),
         (true, []) => "If that is acceptable".to_owned(),
         (false, [_]) => capitalized(&clause(condition)),
         _ => "Under these conditions".to_owned(),
@@ -27,19 +31,47 @@ pub fn column_title(condition: &Condition) -> String {
 
 /// The sentence that explains why VMs stay down. `None` if the condition has only assumptions.
 pub fn cause(condition: &Condition) -> Option<String> {
-    Some(match condition.ties() {
-        [] => return None,
-        [(Tie::AntiAffinity(rule), members)] => {
-            let (rule, number) = (excerpt(rule), members.len());
-            let effect = if number == condition.hosts() {
-                format!(" on {number} hosts, so one stays down when its host fails")
-            } else {
-                ", and the failures can leave no host for one of them".to_owned()
-            };
-            format!("The rule “{rule}” keeps {} apart{effect}.", vms(number as u64))
+    let (mut rules, mut bound, mut bindings) = (Vec::new(), Vec::new(), Vec::new());
+    for (tie, members) in condition.ties() {
+        match tie {
+            Tie::AntiAffinity(rule) => rules.push((format!("“{}”", excerpt(rule)), members.len())),
+            Tie::Host(binding) => {
+                bound.extend(members.iter().map(|name| label(name)));
+                bindings.push(*binding);
+            }
         }
-        [(Tie::Host(binding), _)] => bound_sentence(&labels(condition), *binding),
-        _ => bound_sentence(&labels(condition), Binding::Other),
+    }
+    let mut sentences = Vec::from_iter(rule_sentence(&rules, condition.hosts()));
+    match bindings[..] {
+        [] => {}
+        [binding] => sentences.push(bound_sentence(&bound, binding)),
+        _ => sentences.push(bound_sentence(&bound, Binding::Other)),
+    }
+    (!sentences.is_empty()).then(|| sentences.join(" "))
+}
+
+/// `rules` has the quoted name of each rule, and its number of VMs.
+fn rule_sentence(rules: &[(String, usize)], hosts: usize) -> Option<String> {
+    let fills_hosts = rules.iter().all(|(_, members)| *members == hosts);
+    let names = list(rules.iter().map(|(name, _)| name), MAX_NAMES);
+    Some(match rules {
+        [] => return None,
+        [_] if fills_hosts => format!(
+            "The rule {names} keeps {} apart on {hosts} hosts, so one stays down when its host fails.",
+            vms(hosts as u64)
+        ),
+        [(_, members)] => format!(
+            "The rule {names} keeps {} apart, and the failures can leave no host for one of them.",
+            vms(*members as u64)
+        ),
+        _ if fills_hosts => format!(
+            "The rules {names} each keep {} apart on {hosts} hosts, so one of each stays down when \
+             its host fails.",
+            vms(hosts as u64)
+        ),
+        _ => format!(
+            "The rules {names} keep their VMs apart, and the failures can leave no host for some."
+        ),
     })
 }
 
@@ -70,8 +102,11 @@ fn tied_clause(condition: &Condition) -> String {
 }
 
 fn labels(condition: &Condition) -> Vec<String> {
-    let label = |name: &str| excerpt(if name.trim().is_empty() { "Unnamed VM" } else { name });
     condition.tied_vms().into_iter().map(label).collect()
+}
+
+fn label(name: &str) -> String {
+    excerpt(if name.trim().is_empty() { "Unnamed VM" } else { name })
 }
 
 fn assumed_clause(assumption: Assumption) -> String {

@@ -12,7 +12,7 @@ use crate::base::words::{counted, list, vms};
 use crate::capacity::memory_sum::MemorySum;
 use crate::cluster::probe_vm;
 use crate::model::{CheckKind, PlatformId};
-use crate::report::advice::action_sentences;
+use crate::report::advice::FixText;
 use crate::report::migration::rounded_time;
 use crate::report::verdict;
 use crate::settings::EffectivePolicy;
@@ -75,7 +75,7 @@ pub fn limitation_notes(advice: &RecommendedActions) -> Vec<String> {
     if let Some(partial) = &advice.partial {
         notes.push(format!(
             "{} That helps, but it is not enough. {}",
-            action_sentences(partial).join(" "),
+            FixText::new(partial).paragraph(),
             partial.then.summary.headline
         ));
     } else if !current.summary.status.recovers() {
@@ -116,6 +116,9 @@ pub(super) fn purchase_note(advice: &RecommendedActions) -> Option<String> {
 pub fn purchase_caution(answers: &Answers) -> Option<String> {
     /// Below this share of memory in use, a shortage comes from single VMs and not from the total.
     const MAX_PERCENT: u64 = 85;
+    if let Some(vm) = answers.oversized_vm() {
+        return Some(format!("Check whether {} can be smaller before you buy.", vm.name));
+    }
     if let Some(reserve) = answers.decisive_reserve() {
         return Some(format!("{reserve} Enter the real reserve before you buy."));
     }

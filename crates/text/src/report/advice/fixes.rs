@@ -7,12 +7,13 @@
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::super::verdict;
 use super::fix_summary::{headroom_sentence, purchase_note, reservation_note, result_label};
+use super::fix_text::FixText;
 use super::move_steps::action_move_details;
 use super::outcome::{status_cell, verdict_line};
-use super::steps::{fix, sentences};
+use super::steps::fix;
 use crate::advice::RecommendedActions;
 use crate::advice::fixes::step::Cost;
-use crate::advice::fixes::{Action, Deficiency, PlanEvaluation, Step};
+use crate::advice::fixes::{Action, Condition, Deficiency, PlanEvaluation, Step};
 use crate::assess::checks::SummaryStatus;
 use crate::base::words::counted;
 use crate::report::advice::method_note;
@@ -23,40 +24,54 @@ pub fn recommendations(recommendations: &RecommendedActions) -> TextSection {
 }
 
 /// The recommended actions as a short numbered list, each with its result. The first also lists its moves.
+/// Each block has its level of indentation.
 #[doc(hidden)]
-pub fn numbered_fixes(recommendations: &RecommendedActions) -> Vec<Block> {
+pub fn numbered_fixes(recommendations: &RecommendedActions) -> Vec<(usize, Block)> {
     let (current, mut blocks) = (&*recommendations.now, Vec::new());
     if recommendations
         .actions
         .iter()
         .all(|action| action.is_optional(current) && !action.then.improves_on(current))
     {
-        blocks.push(Block::Note(if current.is_settled() && current.limits.is_empty() {
-            match current.summary.status {
-                SummaryStatus::Tight => "No action is needed to tolerate the target failures.",
-                _ => "No action is needed.",
-            }
-            .to_owned()
-        } else {
-            headline_without_fix(recommendations)
-        }));
+        blocks.push((
+            0,
+            Block::Note(if current.is_settled() && current.limits.is_empty() {
+                match current.summary.status {
+                    SummaryStatus::Tight => "No action is needed to tolerate the target failures.",
+                    _ => "No action is needed.",
+                }
+                .to_owned()
+            } else {
+                headline_without_fix(recommendations)
+            }),
+        ));
     }
     for (number, action) in (1..).zip(&recommendations.actions) {
         let prefix = if action.is_optional(current) { "Optional: " } else { "" };
-        let is_conditional = action.needs_import() && !action.completes_inventory();
-        let condition = if is_conditional { ", if this reveals no other constraint" } else { "" };
-        let (steps, result) = (sentences(action).join(" "), result_label(action));
-        let mut text = vec![format!("{number}. {prefix}{steps} Result: {result}{condition}.")];
-        text.extend(readiness_gain(action, current));
-        text.extend(headroom_sentence(action));
-        blocks.push(Block::Note(text.join(" ")));
+        let condition = result_condition(action);
+        let (text, result) = (FixText::with_commands(action), result_label(action));
+        let mut result = vec![format!("Result: {result}{condition}.")];
+        result.extend(readiness_gain(action, current));
+        result.extend(headroom_sentence(action));
+        if text.numbered().is_empty() {
+            let line = format!("{number}. {prefix}{} {}", text.paragraph(), result.join(" "));
+            blocks.push((0, Block::Note(line)));
+        } else {
+            let line = format!("{number}. {prefix}{}. {}", text.title, result.join(" "));
+            blocks.push((0, Block::Note(line)));
+            blocks.extend(text.lines().into_iter().map(|line| (1, Block::Note(line))));
+        }
         if number == 1 && !action.is_optional(current) {
-            blocks
-                .extend(action_move_details(action).into_iter().flat_map(|details| details.blocks));
+            let moves = action_move_details(action).into_iter().flat_map(|details| details.blocks);
+            blocks.extend(moves.map(|block| (0, block)));
         }
     }
-    blocks.extend(notes(recommendations).into_iter().map(Block::Note));
+    blocks.extend(notes(recommendations).into_iter().map(|note| (0, Block::Note(note))));
     blocks
+}
+
+fn paragraph(action: &Action) -> String {
+    FixText::with_commands(action).paragraph()
 }
 
 /// The readiness check that an optional action makes pass, which its result does not show.
@@ -105,7 +120,7 @@ fn describe_actions(recommendations: &RecommendedActions, is_final: bool) -> Tex
                 } else {
                     "No action is needed."
                 };
-                format!("{state} {prefix}{}", sentences(best).join(" "))
+                format!("{state} {prefix}{}", paragraph(best))
             } else {
                 format!("{} {prefix}{}", headline_without_fix(recommendations), with_status(best))
             }
@@ -125,7 +140,7 @@ fn describe_actions(recommendations: &RecommendedActions, is_final: bool) -> Tex
             // Only a new import may clear the findings of an import.
             changed: (is_final && !action.needs_import()).then(|| Box::new(action.plan.clone())),
             ..row(
-                format!("{number}. {}", sentences(action).join(" ")),
+                format!("{number}. {}", paragraph(action)),
                 if action.completes_inventory() { current } else { &action.then },
                 describe_result(action, is_final),
             )
@@ -205,7 +220,7 @@ fn headline_without_fix(recommendations: &RecommendedActions) -> String {
     match (&recommendations.partial, current.summary.status) {
         (Some(partial), _) => parts.push(format!(
             "No complete fix was found. {} That is not enough by itself. {}",
-            sentences(partial).join(" "),
+            paragraph(partial),
             partial.then.summary.headline
         )),
         (None, SummaryStatus::NotSafe) if exceeds_limit => {
@@ -230,13 +245,25 @@ fn headline_without_fix(recommendations: &RecommendedActions) -> String {
 
 /// Describes an action and its result, such as `Add a disk as witness. The status is then Safe.`
 pub(in crate::report) fn with_status(action: &Action) -> String {
-    let (steps, label) = (sentences(action).join(" "), &action.then.summary.label);
+    let (steps, label) = (paragraph(action), &action.then.summary.label);
     if action.completes_inventory() {
         format!("{steps} The status is not known until then.")
-    } else if action.needs_import() {
-        format!("{steps} The status is then {label}, if this reveals no other constraint.")
     } else {
-        format!("{steps} The status is then {label}.")
+        format!("{steps} The status is then {label}{}.", result_condition(action))
+    }
+}
+
+/// The clause that follows the status after an action, if that status is not certain.
+fn result_condition(action: &Action) -> String {
+    let condition = action.condition();
+    match condition.as_ref().and_then(|condition| condition.version()) {
+        _ if action.completes_inventory() => String::new(),
+        _ if action.needs_import() => ", if this reveals no other constraint".to_owned(),
+        Some(release) => format!(", with {release} or later"),
+        None if condition.as_ref().is_some_and(Condition::gives_up) => {
+            ", if that is acceptable".to_owned()
+        }
+        None => String::new(),
     }
 }
 

@@ -5,6 +5,7 @@ mod balance;
 pub mod condition;
 mod effect;
 pub mod fix_summary;
+mod fix_text;
 mod fixes;
 mod frontier;
 mod growth;
@@ -18,6 +19,7 @@ mod power_off;
 mod side_effects;
 mod start;
 mod steps;
+mod titles;
 
 mod spare_value;
 
@@ -35,6 +37,11 @@ use crate::validate::check;
 
 pub use super::proposal::{balancer_instruction, moves_with_status};
 pub use effect::effect;
+#[doc(hidden)]
+pub use fix_text::{
+    FixStep, FixText, free_steps_title, sentences as action_sentences, title as action_title,
+};
+pub(super) use fix_text::{Source, ordered_steps};
 pub(super) use fixes::with_status as action_with_status;
 pub use fixes::{numbered_fixes, recommendations};
 pub use frontier::frontier;
@@ -45,12 +52,9 @@ pub use hosts::{describe_needed, hosts, needed};
 #[doc(hidden)]
 pub use platforms::platforms;
 pub(super) use steps::describe_purchase;
-pub(super) use steps::raised_vms;
 #[doc(hidden)]
-pub use steps::{
-    fix as fix_sentence, free_steps_title, notes as action_notes, sentences as action_sentences,
-    title as action_title,
-};
+pub use steps::fix as fix_sentence;
+pub(super) use steps::raised_vms;
 
 /// Topics that have their own options, and that [`all`] therefore omits.
 pub const STANDALONE_TOPICS: [&str; 5] = ["rules", "platforms", "night", "outage", "year"];

@@ -23,10 +23,17 @@ pub(super) fn move_instruction(relocation: &PlacementChange) -> String {
         return named_moves(&relocation.cluster, &steps);
     }
 
-    let mut units: Vec<UnitIndex> = steps.iter().map(|step| step.unit).collect();
+    format!("Move {}.", vms(moved_vms(relocation).unwrap_or(0)))
+}
+
+/// The number of VMs that move. `None` if their current hosts are unknown.
+pub(super) fn moved_vms(relocation: &PlacementChange) -> Option<u64> {
+    let moves = relocation.moves.as_ref()?;
+    let mut units: Vec<UnitIndex> =
+        moves.steps.iter().chain(&moves.stuck).map(|step| step.unit).collect();
     sort_by(&mut units, Ord::cmp);
     units.dedup();
-    format!("Move {}.", vms(vms_of(&relocation.cluster, &units, true)))
+    Some(vms_of(&relocation.cluster, &units, true))
 }
 
 /// Refers to the proposed placement, for VMs whose current hosts are unknown.

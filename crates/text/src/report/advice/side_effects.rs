@@ -14,27 +14,31 @@ use crate::report::quorum::PURCHASE_NEEDS_WITNESS;
 use crate::report::words::{unit_name, vm_name};
 use crate::settings::choices::Choice;
 
-fn uses_pacemaker(plan: &Plan) -> bool {
+pub(super) fn uses_pacemaker(plan: &Plan) -> bool {
     plan.schedulers().contains(&Scheduler::PacemakerDefault)
 }
 
-/// Whether the action changes something that Pacemaker reacts to by itself. Scripts check their own changes.
+/// Whether Pacemaker reacts to a fix by itself. Scripts check their own changes.
+pub(super) fn fix_triggers_scheduler(fix: &Fix) -> bool {
+    matches!(
+        fix,
+        Fix::SetScheduler(_)
+            | Fix::RaisePriority(_)
+            | Fix::EnableHa
+            | Fix::ProtectVms
+            | Fix::RestoreHosts { .. }
+    )
+}
+
+/// The same for a step.
+pub(super) fn step_triggers_scheduler(step: &Step) -> bool {
+    matches!(step, Step::Return(_) | Step::Lift(_) | Step::Mend(SettingChange::KeepApart(_)))
+}
+
 fn triggers_scheduler(action: &Action) -> bool {
-    let fix_triggers = |fix: &Fix| {
-        matches!(
-            fix,
-            Fix::SetScheduler(_)
-                | Fix::RaisePriority(_)
-                | Fix::EnableHa
-                | Fix::ProtectVms
-                | Fix::RestoreHosts { .. }
-        )
-    };
-    let step_triggers = |step: &Step| {
-        matches!(step, Step::Return(_) | Step::Lift(_) | Step::Mend(SettingChange::KeepApart(_)))
-    };
     uses_pacemaker(&action.plan)
-        && (action.fixes.iter().any(fix_triggers) || action.steps.iter().any(step_triggers))
+        && (action.fixes.iter().any(fix_triggers_scheduler)
+            || action.steps.iter().any(step_triggers_scheduler))
 }
 
 /// Returns [a check to run before the action, Pacemaker's reaction after it].
@@ -47,9 +51,10 @@ pub(super) fn for_action(action: &Action) -> [Option<String>; 2] {
         Some(format!("{} to {}", vm_name(cluster, *vm), cluster.host_label((*host)?)))
     });
     let after = match list(migrations, 6).as_str() {
-        "" => {
-            triggers_scheduler(action).then(|| "Pacemaker then stops and moves no VM.".to_owned())
-        }
+        "" => triggers_scheduler(action).then(|| {
+            let further = if action.moves_vms() { " further" } else { "" };
+            format!("Pacemaker then stops and moves no{further} VM.")
+        }),
         migrations => Some(format!("Pacemaker then migrates {migrations}.")),
     };
     [None, after]
@@ -65,11 +70,11 @@ fn dry_run_instructions(action: &Action) -> String {
     });
     match strategy {
         Some(strategy) => format!(
-            "Run “cibadmin --query >copy.xml && CIB_file=copy.xml crm_attribute --name placement-strategy --update {strategy} && {SIMULATE}”. {CONDITION} \
+            "First run “cibadmin --query >copy.xml && CIB_file=copy.xml crm_attribute --name placement-strategy --update {strategy} && {SIMULATE}”. {CONDITION} \
              Each VM needs its memory as a utilization attribute, and each node needs every attribute that a VM has."
         ),
         None => format!(
-            "Run “cibadmin --query >copy.xml”, make the following change with “pcs -f copy.xml”, and run “{SIMULATE}”. {CONDITION}"
+            "First run “cibadmin --query >copy.xml”, make this change with “pcs -f copy.xml”, and run “{SIMULATE}”. {CONDITION}"
         ),
     }
 }
@@ -84,17 +89,14 @@ pub(super) fn for_fix(plan: &Plan, fix: &Fix) -> Option<String> {
         (Fix::AddMemoryTo { .. }, _) => {
             "Each upgraded host must be shut down, with any VM that fits on no other host."
         }
-        (Fix::LeaveDown { .. }, _) => {
-            "Each then stays down with its host, so only the others provide redundancy."
-        }
-        (Fix::LeaveBoundDown { .. }, _) => "Such a VM then stays down with its host.",
+        (Fix::LeaveDown { .. } | Fix::LeaveBoundDown { .. }, _) => "Leave HA on.",
         (Fix::AutomateDrs, _) => {
             "DRS then migrates running VMs by itself, and frees capacity after a failover. Your vSphere license must include it."
         }
         (Fix::ShareDisks(_), _) => "Removing a device requires a shutdown of its VM.",
         (Fix::ReplaceTwoNode, _) => "This can require stopping the cluster and its VMs.",
         (Fix::SetScheduler(_), PlatformId::Proxmox) => {
-            "This moves no running guest, unless automatic rebalancing is on."
+            "The setting itself moves no guest, unless automatic rebalancing is on."
         }
         (Fix::ProtectVms, PlatformId::Proxmox) => {
             "HA starts a stopped guest unless you add it with --state stopped."

@@ -4,13 +4,11 @@
 //! enabling HA). Its `plan` already contains all of them, and `then` is that plan's evaluation. The
 //! number passed to `list` limits how many items are named.
 
-use super::super::proposal::balancer_instruction;
 use super::super::quorum::{independent_location, witness};
 use super::super::reason::rule;
 use super::super::storage::{ADD_WITNESS, separate_copies_advice};
 use super::hosts::{host_size, list_locations};
 use super::move_steps::move_instruction;
-use super::side_effects;
 use crate::advice::change::sites_of_last;
 use crate::advice::fixes::{Action, Fix, HostPurchase, SettingChange, Step};
 use crate::assess::checks::words::generated_size;
@@ -21,37 +19,8 @@ use crate::settings::choices::Choice;
 use crate::units::{DiskSpace, excerpt};
 use crate::validate::pool_display_name;
 
-/// The most instructions that the title of a free action spells out.
-const MAX_TITLE_PARTS: usize = 3;
-
-/// One part of an action.
-struct Part {
-    instruction: String,
-    /// Its effect on running VMs.
-    effect: Option<String>,
-    is_condition: bool,
-}
-
-/// The parts in execution order: early fixes, steps, late fixes.
-fn parts(action: &Action) -> Vec<Part> {
-    let fixes = |is_late: bool| {
-        let selected = action.fixes.iter().filter(move |part| part.comes_last() == is_late);
-        selected.map(|part| Part {
-            instruction: fix_in_plan(&action.plan, part),
-            is_condition: part.is_condition(),
-            effect: side_effects::for_fix(&action.plan, part),
-        })
-    };
-    let steps = action.steps.iter().map(|part| Part {
-        instruction: step(action, part),
-        is_condition: false,
-        effect: side_effects::for_step(action, part),
-    });
-    fixes(false).chain(steps).chain(fixes(true)).collect()
-}
-
 /// The instruction for a fix, in the terms of the changed plan.
-fn fix_in_plan(plan: &Plan, part: &Fix) -> String {
+pub(super) fn fix_in_plan(plan: &Plan, part: &Fix) -> String {
     match part {
         Fix::RaisePriority(names) => {
             format!("Give {} a high restart priority.", raised_vms(plan, names))
@@ -95,69 +64,13 @@ fn priority_by_size(plan: &Plan, names: &[String]) -> Option<String> {
     Some(list(smaller, usize::MAX))
 }
 
-/// Returns the instruction for each part of an action in order, with its effect on running VMs.
-pub fn sentences(action: &Action) -> Vec<String> {
-    let [before, after] = side_effects::for_action(action);
-    let mut sentences = Vec::from_iter(before);
-    sentences.extend(
-        parts(action)
-            .into_iter()
-            .filter_map(|part| join_sentences(Some(part.instruction), part.effect)),
-    );
-    // The closing side effect joins the last entry, so that it is not an instruction of its own.
-    let last = join_sentences(sentences.pop(), after);
-    sentences.extend(last);
-    sentences
-}
-
-/// The instructions alone, without the last period. Those beyond the first few are counted, unless
-/// that could hide a purchase or a risk.
-pub fn title(action: &Action) -> String {
-    join_instructions(action, parts(action))
-}
-
-/// The [`title`] without the parts of the action's condition. `None` if it has no others.
-pub fn free_steps_title(action: &Action) -> Option<String> {
-    let mut parts = parts(action);
-    parts.retain(|part| !part.is_condition);
-    (!parts.is_empty()).then(|| join_instructions(action, parts))
-}
-
-fn join_instructions(action: &Action, parts: Vec<Part>) -> String {
-    let titled = title_part_count(action, parts.len());
-    let mut instructions: Vec<String> = parts.into_iter().map(|part| part.instruction).collect();
-    let omitted = instructions.split_off(titled).len() as u64;
-    instructions.extend(
-        (omitted > 0).then(|| format!("Make {}", counted(omitted, "more change", "more changes"))),
-    );
-    instructions.join(" ").trim_end_matches('.').to_owned()
-}
-
-fn title_part_count(action: &Action, parts: usize) -> usize {
-    if action.is_free() && parts > MAX_TITLE_PARTS { MAX_TITLE_PARTS - 1 } else { parts }
-}
-
-/// What [`sentences`] has beyond the [`title`]: the side effects, and the instructions that it only counts.
-pub fn notes(action: &Action) -> Vec<String> {
-    let ([before, after], parts) = (side_effects::for_action(action), parts(action));
-    let titled = title_part_count(action, parts.len());
-    let rest = parts.into_iter().enumerate().filter_map(|(position, part)| {
-        join_sentences((position >= titled).then_some(part.instruction), part.effect)
-    });
-    before.into_iter().chain(rest).chain(after).collect()
-}
-
-fn join_sentences(instruction: Option<String>, effect: Option<String>) -> Option<String> {
-    instruction.into_iter().chain(effect).reduce(|first, second| format!("{first} {second}"))
-}
-
 /// The instruction for a fix.
 pub fn fix(fix: &Fix) -> String {
     fix.instruction()
 }
 
 /// The instruction for a step.
-fn step(action: &Action, step: &Step) -> String {
+pub(super) fn step(action: &Action, step: &Step) -> String {
     let (plan, quorum_after) = (&action.plan, &action.then.answers.ground.quorum);
     let location_count = quorum_after.location_count();
     match step {
@@ -183,10 +96,7 @@ fn step(action: &Action, step: &Step) -> String {
             });
             format!("Return {} to service.", list(names, 3))
         }
-        Step::Move(relocation) => match balancer_instruction(plan) {
-            Some(setting) => format!("{setting} {}", move_instruction(relocation)),
-            None => move_instruction(relocation),
-        },
+        Step::Move(relocation) => move_instruction(relocation),
         Step::StorageElsewhere(pools) => {
             let names = list(pools.iter().map(|index| pool_display_name(plan, *index)), 3);
             let subject = match pools.len() {

@@ -4,7 +4,7 @@ use super::AdviceName;
 use crate::advice::fixes::{Action, Fix};
 use crate::analysis::overview::{LargerHeadroom, Overview};
 use crate::model::Scheduler;
-use crate::report::advice::{action_notes, raised_vms};
+use crate::report::advice::{FixText, raised_vms};
 use crate::report::words::host_counts;
 use crate::settings::choices::Choice;
 use crate::units::count;
@@ -25,7 +25,9 @@ pub fn larger_headroom(
         None => hosts_clause(overview, larger, advice),
     };
     let caution = match larger.change().zip(advice) {
-        Some((change, advice)) if change.steps.is_empty() && !action_notes(change).is_empty() => {
+        Some((change, advice))
+            if change.steps.is_empty() && FixText::new(change).has_side_effects() =>
+        {
             format!(" See {} first.", advice.phrase())
         }
         _ => String::new(),

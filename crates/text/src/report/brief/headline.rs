@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::clauses::scheduler_clause;
-use crate::advice::fixes::{Fix, Step};
+use crate::advice::fixes::{Condition, Fix, Step, Tie};
 use crate::analysis::overview::{Overview, SecondPlan};
 use crate::assess::Basis;
 use crate::assess::checks::{Check, CheckState, RestartEffect, Summary};
@@ -96,7 +96,14 @@ fn is_caused_by_tie(overview: Overview, check: &Check) -> bool {
     };
     let fix = second.fix();
     let is_only_cause = fix.steps.is_empty() && fix.fixes.iter().all(Fix::is_condition);
-    check.state == CheckState::Fail && is_only_cause
+    // A doubt about local disks is beside the point if a rule keeps the same VMs down.
+    let is_rule = |condition: &Condition| {
+        let mut ties = condition.ties().iter();
+        condition.assumptions().is_empty()
+            && condition.version().is_none()
+            && ties.all(|(tie, _)| matches!(tie, Tie::AntiAffinity(_)))
+    };
+    is_only_cause && (check.state == CheckState::Fail || second.condition().is_some_and(is_rule))
 }
 
 /// A line for each cause, apart from what the headline states.

@@ -22,6 +22,7 @@ pub use next_step::next_step;
 pub use placement::{alternative_moves, hosts_by_size, placement_title};
 pub use spread::spread_method;
 
+use super::advice::FixText;
 use super::blocks::Table;
 use super::{headroom_answer, migration};
 use crate::analysis::overview::Overview;
@@ -56,6 +57,8 @@ pub struct Brief {
     pub concerns: Vec<(Check, String)>,
     /// The label and the text of what to do next.
     pub next_step: Option<(String, String)>,
+    /// The steps and the conditions of the fix that `next_step` names.
+    pub fix: Option<FixText>,
     /// The figures now and in the second plan.
     pub comparison: Option<Table>,
     /// The memory use after some numbers of failures, if the cluster recovers.
@@ -79,6 +82,11 @@ pub struct Brief {
 }
 
 impl Brief {
+    /// The lines that follow the text of `next_step`.
+    pub fn fix_lines(&self) -> Vec<String> {
+        self.fix.as_ref().map(FixText::lines).unwrap_or_default()
+    }
+
     /// Words all answers of an overview.
     pub fn new(overview: Overview, advice: AdviceName) -> Brief {
         let (summary, second) = (overview.summary(), overview.second_plan());
@@ -89,6 +97,7 @@ impl Brief {
             headline: Headline::new(overview),
             concerns: headline::concerns(overview, &summary),
             next_step: next_step(overview, Some(advice)),
+            fix: next_step::fix_text(overview, advice),
             comparison: second.and_then(|second| comparison::table(overview, second)),
             memory: memory_sentences(overview, loads.is_empty()),
             loads,

@@ -6,55 +6,70 @@ use crate::analysis::overview::{Overview, SecondPlan};
 use crate::assess::checks::SummaryStatus;
 use crate::model::{ImportNote, Plan, Witness};
 use crate::report::advice::fix_summary::purchase_caution;
-use crate::report::advice::{action_notes, action_title, condition, free_steps_title};
+use crate::report::advice::{FixText, condition};
 
 const NEXT_STEP: &str = "Next step";
 
 /// The label and the text. Without `advice`, the text does not refer to it.
 pub fn next_step(overview: Overview, advice: Option<AdviceName>) -> Option<(String, String)> {
     let (label, text) = match overview.second_plan() {
-        // The finding is already on the screen.
-        Some(second)
-            if second.fix().steps.is_empty()
-                && matches!(second.fix().fixes[..], [Fix::Inspect { .. }]) =>
-        {
-            (
-                NEXT_STEP,
-                "Check this on the cluster, and remove its import note if it blocks no restart."
-                    .to_owned(),
-            )
-        }
+        Some(second) if is_inspection(second.fix()) => (
+            NEXT_STEP,
+            "Check this on the cluster, and remove its import note if it blocks no restart."
+                .to_owned(),
+        ),
         Some(second) => second_plan_step(second, advice),
         None => (NEXT_STEP, other_step(overview, advice)?),
     };
     Some((label.to_owned(), text))
 }
 
-fn second_plan_step(second: SecondPlan, advice: Option<AdviceName>) -> (&'static str, String) {
-    let fix = second.fix();
-    let (label, title) = match (free_steps_title(fix), second.condition()) {
-        (None, Some(condition)) if second.gives_up() => {
-            return (
-                "Condition",
-                format!("The cluster recovers {}.", condition::clause(condition)),
-            );
-        }
-        (Some(steps), _) if second.gives_up() => ("Free fix", steps),
-        (Some(_), _) => ("Free fix", action_title(fix)),
-        // The title of a column has no space for several assumptions.
-        (None, Some(condition)) if condition.assumptions().len() > 1 => {
-            let clause = condition::clause(condition);
-            ("Condition", format!("The cluster recovers {clause}. {}", action_title(fix)))
-        }
-        (None, _) => (NEXT_STEP, action_title(fix)),
+/// The steps and the conditions of the fix, unless [`next_step`] has them all. Tests to run first
+/// are left to the advice.
+pub(super) fn fix_text(overview: Overview, advice: AdviceName) -> Option<FixText> {
+    let fix = overview.second_plan().map(SecondPlan::fix).or_else(|| overview.free_steps())?;
+    let mut text = match advice {
+        AdviceName::Option => FixText::with_commands(fix),
+        AdviceName::Section => FixText::new(fix),
     };
-    (label, with_caution(&title, fix, advice))
+    text.steps.iter_mut().for_each(|step| step.precaution = None);
+    (!is_inspection(fix) && !is_acceptance(fix, &text)).then_some(text)
 }
 
-fn with_caution(title: &str, action: &Action, advice: Option<AdviceName>) -> String {
-    match advice.filter(|_| !action_notes(action).is_empty()) {
-        Some(advice) => format!("{title}. See {} for its side effects.", advice.phrase()),
-        None => format!("{title}."),
+/// Whether it only asks to verify a finding, which is already on the screen.
+fn is_inspection(fix: &Action) -> bool {
+    fix.steps.is_empty() && matches!(fix.fixes[..], [Fix::Inspect { .. }])
+}
+
+/// Whether it only lets some VMs stay down.
+fn is_acceptance(fix: &Action, text: &FixText) -> bool {
+    text.steps.is_empty() && text.conditions.len() == 1 && fix.gives_up()
+}
+
+fn second_plan_step(second: SecondPlan, advice: Option<AdviceName>) -> (&'static str, String) {
+    let text = FixText::new(second.fix());
+    match second.condition() {
+        _ if !text.steps.is_empty() => ("Free fix", with_caution(&text, advice)),
+        _ if is_acceptance(second.fix(), &text) => ("Condition", text.sentences().join(" ")),
+        // The title of a column has no space for several conditions.
+        Some(condition) if second.gives_up() || condition.assumptions().len() > 1 => {
+            ("Condition", format!("The cluster recovers {}.", condition::clause(condition)))
+        }
+        _ => (NEXT_STEP, format!("{}.", text.title)),
+    }
+}
+
+/// The title, and where to find what the overview leaves out. The terminal lists the steps itself.
+fn with_caution(text: &FixText, advice: Option<AdviceName>) -> String {
+    let omitted = match advice {
+        Some(AdviceName::Option) if text.has_precaution() => "a test to run first",
+        Some(AdviceName::Section) if !text.numbered().is_empty() => "its steps",
+        Some(AdviceName::Section) if text.has_side_effects() => "its side effects",
+        _ => "",
+    };
+    match advice.filter(|_| !omitted.is_empty()) {
+        Some(advice) => format!("{}. See {} for {omitted}.", text.title, advice.phrase()),
+        None => format!("{}.", text.title),
     }
 }
 
@@ -79,7 +94,7 @@ fn other_step(overview: Overview, advice: Option<AdviceName>) -> Option<String> 
 fn partial_steps(overview: Overview, advice: Option<AdviceName>) -> String {
     let (steps, problems) = (overview.free_steps(), overview.fix_problems());
     let mut sentences =
-        Vec::from_iter(steps.map(|steps| with_caution(&action_title(steps), steps, advice)));
+        Vec::from_iter(steps.map(|steps| with_caution(&FixText::new(steps), advice)));
     sentences.extend(problems.iter().map(ToString::to_string));
     if overview.may_lack_inventory() {
         sentences.push("Complete or correct the inventory, then assess it again.".to_owned());

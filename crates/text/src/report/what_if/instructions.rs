@@ -6,12 +6,14 @@ use serde::{Deserialize, Serialize};
 
 use super::cautions::caused_cpu_shortage;
 use super::{names, new_hosts};
+use crate::advice::fixes::{Action, Fix};
 use crate::advice::moves::{Move, MoveMethod};
 use crate::assess::{Answers, Basis};
 use crate::base::words::{capitalized, list, vms};
 use crate::cluster::{HostIndex, VmIndex};
 use crate::migration::schedule::ShutdownReason;
 use crate::model::VmGroup;
+use crate::report::advice::{Source, ordered_steps};
 use crate::report::change::ChangeLine;
 use crate::report::migration::rounded_time;
 use crate::report::passages::{method, preparation_clause, preparation_reason};
@@ -232,6 +234,25 @@ pub fn assumed_placement_note(result: &WhatIf) -> Option<String> {
     (!result.is_placement_known()).then(|| {
         format!("{assumption} Enter or import the host of each VM to get steps for your cluster.")
     })
+}
+
+/// The steps of a fix that protect new VMs before they exist, and those that need them. `new_vms`
+/// has their names.
+pub fn fix_instructions(fix: &Action, new_vms: &[String]) -> [Vec<Instruction>; 2] {
+    let (mut before, mut after) = (Vec::new(), Vec::new());
+    for (source, step) in ordered_steps(fix) {
+        let needs_new_vms = match source {
+            Source::Fix(Fix::InstallPreferences(_) | Fix::RestrictToDisks(_)) => true,
+            Source::Fix(Fix::RaisePriority(names)) => names.iter().any(|vm| new_vms.contains(vm)),
+            _ => false,
+        };
+        let note = Vec::from_iter(step.precaution.into_iter().chain(step.effect)).join(" ");
+        let instruction =
+            Instruction::new(step.instruction.trim_end_matches('.').to_owned(), &note);
+        let list = if needs_new_vms { &mut after } else { &mut before };
+        list.push(instruction);
+    }
+    [before, after]
 }
 
 /// The step that creates the new VMs, with a line for each of their hosts.

@@ -10,7 +10,9 @@ use crate::base::words::capitalized;
 use crate::model::CheckKind;
 use crate::report::advice::{condition, free_steps_title};
 use crate::report::blocks::Table;
-use crate::report::brief::{AdviceName, Assumptions, Brief, at_least, hosts_by_size, placed_plan};
+use crate::report::brief::{
+    AdviceName, Assumptions, Brief, at_least, hosts_by_size, next_step, placed_plan,
+};
 use crate::report::cpu_capacity::with_shortage;
 use crate::report::headroom::unexpected_limit;
 use crate::report::headroom_answer;
@@ -148,12 +150,9 @@ fn problem_lines(fit: &Fit, overview: Overview, brief: &Brief) -> Vec<Line> {
     match sentences::purchase(fit, overview) {
         Some(purchase) => lines.push(Line::new(LineKind::Step, "Next step", purchase)),
         None if placed_plan(overview).is_some() => {}
-        None => lines.extend(
-            brief
-                .next_step
-                .iter()
-                .map(|(label, text)| Line::new(LineKind::Step, label, text.clone())),
-        ),
+        None => lines.extend(next_step(overview, None).map(|(label, text)| {
+            Line::new(LineKind::Step, &label, [vec![text], brief.fix_lines()].concat().join(" "))
+        })),
     }
     lines
 }

@@ -7,7 +7,7 @@ use crate::assess::checks::words::memory_rounded_up;
 use crate::base::words::{capitalized, list};
 use crate::model::{CheckKind, Plan, Witness};
 use crate::report::advice::fix_summary::purchase_caution;
-use crate::report::advice::{action_title, describe_purchase};
+use crate::report::advice::{FixText, describe_purchase};
 use crate::report::brief::{Brief, hosts_by_size};
 use crate::report::quorum::PURCHASE_NEEDS_WITNESS;
 use crate::settings::choices::Choice;
@@ -35,7 +35,7 @@ pub(super) fn purchase(fit: &Fit, overview: Overview) -> Option<String> {
         });
     }
     sentences.first()?;
-    sentences.splice(0..0, steps.map(|steps| format!("{}.", action_title(steps))));
+    sentences.splice(0..0, steps.map(|steps| FixText::new(steps).paragraph()));
     Some(sentences.join(" "))
 }
 

@@ -1,0 +1,240 @@
+//! [`FixText`], the form in which every output shows a fix: a title, numbered steps and conditions.
+//!
+//! Invariant: a step that protects comes before a step that adds load or risk, and each side effect
+//! belongs to one step.
+
+use serde::{Deserialize, Serialize};
+
+use super::super::proposal::balancer_instruction;
+use super::side_effects::{self, uses_pacemaker};
+use super::steps::{fix_in_plan, step as step_instruction};
+use super::titles;
+use crate::advice::fixes::{Action, Binding, Fix, SettingChange, Step};
+
+/// A longer instruction is too long for a title.
+const MAX_TITLE_LENGTH: usize = 90;
+
+/// The words for a fix.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct FixText {
+    /// The steps in a few words, or else the conditions. It has no period.
+    pub title: String,
+    /// The changes to the real cluster, in a safe order.
+    pub steps: Vec<FixStep>,
+    /// What to accept or to verify. These change only the plan.
+    pub conditions: Vec<FixStep>,
+}
+
+/// One setting, one set of moves, or one condition.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct FixStep {
+    /// A test to run first.
+    pub precaution: Option<String>,
+    /// What to do.
+    pub instruction: String,
+    /// What this step alone does to running VMs.
+    pub effect: Option<String>,
+}
+
+impl FixStep {
+    /// All its sentences.
+    pub fn text(&self) -> String {
+        let sentences = self.precaution.iter().chain([&self.instruction]).chain(&self.effect);
+        Vec::from_iter(sentences.cloned()).join(" ")
+    }
+
+    fn add_effect(&mut self, sentence: &str) {
+        let earlier = self.effect.take().map_or_else(String::new, |effect| effect + " ");
+        self.effect = Some(earlier + sentence);
+    }
+}
+
+/// What a step or a condition stands for.
+#[derive(Clone, Copy)]
+pub(in crate::report) enum Source<'a> {
+    /// Turning off the balancer, which keeps the moves in effect.
+    Balancer(&'static str),
+    Fix(&'a Fix),
+    Step(&'a Step),
+}
+
+impl FixText {
+    /// Words an action.
+    pub fn new(action: &Action) -> FixText {
+        FixText::from_steps(action, ordered_steps(action))
+    }
+
+    /// The same with the CLI commands that write the scripts of its steps.
+    pub fn with_commands(action: &Action) -> FixText {
+        let mut steps = ordered_steps(action);
+        let has_script = |source: &Source| {
+            matches!(source, Source::Fix(Fix::InstallPreferences(_) | Fix::RestrictToDisks(_)))
+        };
+        if let Some((_, step)) = steps.iter_mut().rfind(|(source, _)| has_script(source)) {
+            step.add_effect("“headroom export restart-preferences” writes the script.");
+        }
+        FixText::from_steps(action, steps)
+    }
+
+    fn from_steps(action: &Action, steps: Vec<(Source, FixStep)>) -> FixText {
+        let merged = merged_conditions(action);
+        let conditions =
+            merged.iter().map(|fix| (Source::Fix(fix), word(action, Source::Fix(fix))));
+        let conditions = Vec::from_iter(conditions);
+        let titled = if steps.is_empty() { &conditions } else { &steps };
+        let title = match titled.as_slice() {
+            [(_, only)] if only.instruction.chars().count() <= MAX_TITLE_LENGTH => {
+                only.instruction.trim_end_matches('.').to_owned()
+            }
+            parts => titles::title(action, parts.iter().map(|(source, _)| *source)),
+        };
+        let [steps, conditions] =
+            [steps, conditions].map(|parts| parts.into_iter().map(|(_, step)| step).collect());
+        FixText { title, steps, conditions }
+    }
+
+    fn is_title(&self, step: &FixStep) -> bool {
+        step.instruction.strip_suffix('.') == Some(&self.title)
+    }
+
+    /// The steps to list under the title. There are none if the title is the only step.
+    pub fn numbered(&self) -> &[FixStep] {
+        match self.steps.as_slice() {
+            [only] if self.is_title(only) => &[],
+            steps => steps,
+        }
+    }
+
+    /// What follows those steps: the rest of a step that is the title, and the conditions.
+    pub fn remarks(&self) -> Vec<String> {
+        let unlisted = self.steps.iter().filter(|_| self.numbered().is_empty());
+        let mut remarks = Vec::new();
+        for step in unlisted.chain(&self.conditions) {
+            if self.is_title(step) {
+                remarks.extend(step.precaution.iter().chain(&step.effect).cloned());
+            } else {
+                remarks.push(step.text());
+            }
+        }
+        remarks
+    }
+
+    /// The lines under the title: one for each numbered step, and one for the remarks.
+    pub fn lines(&self) -> Vec<String> {
+        let steps = (1..).zip(self.numbered());
+        let steps = steps.map(|(number, step)| format!("Step {number}: {}", step.text()));
+        let remarks = Some(self.remarks().join(" ")).filter(|text| !text.is_empty());
+        steps.chain(remarks).collect()
+    }
+
+    /// The title and its lines, for a table cell or a sentence.
+    pub fn paragraph(&self) -> String {
+        [vec![format!("{}.", self.title)], self.lines()].concat().join(" ")
+    }
+
+    /// The text of each step, followed by that of each condition.
+    pub fn sentences(&self) -> Vec<String> {
+        self.steps.iter().chain(&self.conditions).map(FixStep::text).collect()
+    }
+
+    /// Whether a step has a test to run first.
+    pub fn has_precaution(&self) -> bool {
+        self.steps.iter().any(|step| step.precaution.is_some())
+    }
+
+    /// Whether a step has a side effect or a test to run first.
+    pub fn has_side_effects(&self) -> bool {
+        self.has_precaution() || self.steps.iter().any(|step| step.effect.is_some())
+    }
+}
+
+/// The text of each step of an action in order, followed by that of each condition.
+pub fn sentences(action: &Action) -> Vec<String> {
+    FixText::with_commands(action).sentences()
+}
+
+/// The title of an action, without a period.
+pub fn title(action: &Action) -> String {
+    FixText::new(action).title
+}
+
+/// The same, but `None` if the action has only conditions.
+pub fn free_steps_title(action: &Action) -> Option<String> {
+    let text = FixText::new(action);
+    (!text.steps.is_empty()).then_some(text.title)
+}
+
+/// The steps in order, with Pacemaker's dry run and its reaction.
+pub(in crate::report) fn ordered_steps(action: &Action) -> Vec<(Source<'_>, FixStep)> {
+    let mut steps =
+        Vec::from_iter(order(action).into_iter().map(|source| (source, word(action, source))));
+    let is_trigger = |source: &Source| match source {
+        Source::Fix(fix) => side_effects::fix_triggers_scheduler(fix),
+        Source::Step(step) => side_effects::step_triggers_scheduler(step),
+        Source::Balancer(_) => false,
+    };
+    let [dry_run, reaction] = side_effects::for_action(action);
+    if let Some((_, step)) = steps.iter_mut().find(|(source, _)| is_trigger(source)) {
+        step.precaution = dry_run;
+    }
+    if let Some(((_, last), reaction)) = steps.last_mut().zip(reaction) {
+        last.add_effect(&reaction);
+    }
+    steps
+}
+
+/// The balancer stops first. A witness precedes HA, which fences a host that has lost quorum. Restart
+/// settings precede the moves, except on Pacemaker, which applies them to running VMs at once.
+fn order(action: &Action) -> Vec<Source<'_>> {
+    let keeps_quorum = |step: &&Step| {
+        matches!(
+            step,
+            Step::Witness { .. } | Step::ThirdPlace | Step::Mend(SettingChange::HostsVote)
+        )
+    };
+    let (quorum, others) =
+        action.steps.split_at(action.steps.iter().take_while(keeps_quorum).count());
+    let is_early = |fix: &&Fix| match fix {
+        Fix::SetScheduler(_) | Fix::RaisePriority(_) => !uses_pacemaker(&action.plan),
+        _ => !fix.comes_last(),
+    };
+    let (early, late): (Vec<&Fix>, Vec<&Fix>) =
+        action.fixes.iter().filter(|fix| !fix.edits_only_plan()).partition(is_early);
+    let balancer = balancer_instruction(&action.plan).filter(|_| action.moves_vms());
+    let mut sources = Vec::from_iter(balancer.map(Source::Balancer));
+    sources.extend(quorum.iter().map(Source::Step));
+    sources.extend(early.into_iter().map(Source::Fix));
+    sources.extend(others.iter().map(Source::Step));
+    sources.extend(late.into_iter().map(Source::Fix));
+    sources
+}
+
+/// The parts that change only the plan. The VMs that may stay down share the first.
+fn merged_conditions(action: &Action) -> Vec<Fix> {
+    let (mut vms, mut others) = (Vec::new(), Vec::new());
+    for fix in action.fixes.iter().filter(|fix| fix.edits_only_plan()) {
+        match fix {
+            Fix::LeaveDown { vms: names, .. } | Fix::LeaveBoundDown { vms: names, .. } => {
+                vms.extend_from_slice(names);
+            }
+            _ => others.push(fix.clone()),
+        }
+    }
+    let tie = (!vms.is_empty()).then_some(Fix::LeaveBoundDown { binding: Binding::Other, vms });
+    tie.into_iter().chain(others).collect()
+}
+
+fn word(action: &Action, source: Source) -> FixStep {
+    let (instruction, effect) = match source {
+        Source::Balancer(instruction) => (instruction.to_owned(), None),
+        Source::Fix(fix) => {
+            (fix_in_plan(&action.plan, fix), side_effects::for_fix(&action.plan, fix))
+        }
+        Source::Step(step) => {
+            (step_instruction(action, step), side_effects::for_step(action, step))
+        }
+    };
+    FixStep { precaution: None, instruction, effect }
+}

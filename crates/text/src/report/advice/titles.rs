@@ -1,0 +1,122 @@
+//! The title of a fix that has several steps, or one with a long instruction.
+
+use super::fix_text::Source;
+use super::move_steps::moved_vms;
+use crate::advice::fixes::{Action, Fix, HostPurchase, SettingChange, Step};
+use crate::base::words::{capitalized, counted, list, vms};
+use crate::model::AccessKind;
+use crate::settings::choices::Choice;
+
+/// The most phrases in the title of a free fix.
+const MAX_PHRASES: usize = 3;
+
+/// Joins a phrase for each kind of step. Those beyond the first few are left out, unless that could
+/// hide a purchase or a risk.
+pub(super) fn title<'a>(action: &Action, sources: impl Iterator<Item = Source<'a>>) -> String {
+    let mut phrases = Vec::new();
+    for source in sources {
+        let phrase = match source {
+            Source::Balancer(_) => "turn off the balancer".to_owned(),
+            Source::Fix(fix) => fix_phrase(fix),
+            Source::Step(step) => step_phrase(step),
+        };
+        if !phrases.contains(&phrase) {
+            phrases.push(phrase);
+        }
+    }
+    if action.is_free() && phrases.len() > MAX_PHRASES {
+        phrases.truncate(MAX_PHRASES - 1);
+        phrases.push("make further changes".to_owned());
+    }
+    capitalized(&list(phrases, usize::MAX))
+}
+
+fn fix_phrase(fix: &Fix) -> String {
+    let phrase = match fix {
+        Fix::EnableHa | Fix::ProtectVms | Fix::EnableHostMonitoring => "enable HA",
+        Fix::RestoreHosts { .. } => "return hosts to service",
+        Fix::AwaitRebuild(_) | Fix::RepairVolumes(_) => "let the storage rebuild",
+        Fix::CorrectFinding(_) => "correct the import's findings",
+        Fix::SetScheduler(mode) => {
+            // The key starts with the product, and the rest is that product's own name for the mode.
+            let key = mode.word().key;
+            let name = key.split_once('-').map_or(key, |(_, name)| name);
+            return format!("set the scheduler to {name}");
+        }
+        Fix::InstallPreferences(_) => "install restart preferences",
+        Fix::RestrictToDisks(_) => "keep VMs with their disks",
+        Fix::RaisePriority(names) => {
+            return format!("raise the restart priority of {}", vms(names.len() as u64));
+        }
+        Fix::AddMemory(memory) => return format!("add {memory} to each host"),
+        Fix::AddMemoryTo { hosts, memory, .. } => {
+            let each = if hosts.len() > 1 { "each of " } else { "" };
+            return format!(
+                "add {memory} to {each}{}",
+                counted(hosts.len() as u64, "host", "hosts")
+            );
+        }
+        Fix::ProvideAccess(gap) => match gap.kind() {
+            Some(AccessKind::Network) => "add missing networks",
+            Some(AccessKind::Image) => "eject ISO images",
+            Some(AccessKind::Device) => "remove devices",
+            _ => "put VMs on shared storage",
+        },
+        Fix::ShareDisks(_) | Fix::ShareAccess(_) => "free VMs from their hosts",
+        Fix::HardenRules(_) => "make soft rules mandatory",
+        Fix::ReplaceTwoNode => "add a quorum device",
+        Fix::AddMonitors(_) => "add Ceph monitors",
+        Fix::AddDiskSpace(_) => "add disk space",
+        Fix::AutomateDrs => "fully automate DRS",
+        Fix::LeaveDown { vms: names, .. } | Fix::LeaveBoundDown { vms: names, .. } => {
+            return format!("accept that {} can stay down", vms(names.len() as u64));
+        }
+        Fix::MeasureCpu | Fix::LimitCpu(_) | Fix::LimitCpuByLoad(_) | Fix::AcceptCpuRatio(_) => {
+            "check the CPU load"
+        }
+        Fix::ConfirmActiveMemory => "check the active memory",
+        Fix::ConfirmSiteStorage | Fix::ConfirmDiskSpace | Fix::ConfirmProtection(_) => {
+            "confirm the storage"
+        }
+        Fix::SupplyInput(_) => "import what is missing",
+        Fix::Inspect { .. } => "check the import's findings",
+        _ => "correct the plan",
+    };
+    phrase.to_owned()
+}
+
+fn step_phrase(step: &Step) -> String {
+    let hosts = |bought: &[HostPurchase]| {
+        counted(bought.iter().map(HostPurchase::hosts).sum(), "host", "hosts")
+    };
+    let phrase = match step {
+        Step::Witness { .. } => "add a witness",
+        Step::ThirdPlace | Step::DataWitnessElsewhere => "put the witness in another location",
+        Step::Return(_) => "return hosts to service",
+        Step::Move(moved) => match moved_vms(moved) {
+            Some(number) => return format!("move {}", vms(number)),
+            None => "place the VMs as proposed",
+        },
+        Step::Protect(protection) => {
+            return format!("change the data protection to {}", protection.word().phrase);
+        }
+        Step::KeepCopiesApart(_) => "separate the copies of the data",
+        Step::StorageElsewhere(_) => "move the storage to another location",
+        Step::Settle { code, .. } => return format!("meet readiness check {code}"),
+        Step::Mend(SettingChange::HostsVote) => "change the quorum mode",
+        Step::Mend(SettingChange::LinkSpeed(_)) => "upgrade the storage network",
+        Step::Mend(SettingChange::SharedDisk(..)) => "change the shared disks",
+        Step::Mend(SettingChange::KeepApart(_)) => "add anti-affinity rules",
+        Step::Mend(SettingChange::PatchSafely) => "patch fewer hosts simultaneously",
+        Step::BuyLater { month, bought } => {
+            return format!("buy {} before month {month}", hosts(bought));
+        }
+        Step::Buy(bought) => return format!("buy {}", hosts(bought)),
+        Step::Enlarge { month: Some(month), .. } | Step::AddDrives { month: Some(month), .. } => {
+            return format!("add disk space before month {month}");
+        }
+        Step::Enlarge { .. } | Step::AddDrives { .. } => "add disk space",
+        Step::Lift(_) => "remove a placement rule",
+    };
+    phrase.to_owned()
+}
