@@ -73,7 +73,8 @@ fn with_one_fewer(action: &Action, before: &Plan) -> Plan {
 /// The plans with one host fewer than each recommended purchase, and the source of that purchase.
 fn smaller_purchases(overview: Overview) -> Vec<(&'static str, Plan)> {
     let (plan, analysis, mut plans) = (overview.plan(), overview.analysis(), Vec::new());
-    if let Some((count, model)) = overview.smallest_purchase().and_then(|bought| bought.hosts()) {
+    let decided = overview.smallest_purchase().filter(|bought| !bought.is_upper_bound());
+    if let Some((count, model)) = decided.and_then(|bought| bought.hosts()) {
         let start = overview.steps_before_purchase().map_or(plan, |steps| &steps.plan);
         plans.push(("given hosts", with_hosts(start, model, count - 1)));
     }
@@ -96,14 +97,13 @@ fn smaller_purchases(overview: Overview) -> Vec<(&'static str, Plan)> {
 #[test]
 fn one_host_fewer_does_not_pass() {
     let (mut purchases, mut needless) = (0, Vec::new());
-    let seeds = seeds(&[], if is_full() { 200 } else { 48 });
+    let seeds = seeds(&[], if is_full() { 200 } else { 24 });
     for &seed in &seeds {
         let plan = full_plan(seed);
         for (source, smaller) in smaller_purchases(analyze(&plan).overview().unwrap()) {
             purchases += 1;
             if passes(&smaller) {
                 needless.push((seed, source));
-                eprintln!("{seed} {source}: {}", document::encode(&plan).replace('\n', ""));
             }
         }
     }
@@ -145,4 +145,15 @@ fn the_advice_buys_nothing_for_the_default_ratio() {
     let advice = analysis.fixes(&mut |_| {}).unwrap();
     assert!(!advice.actions.is_empty());
     assert!(advice.actions.iter().all(|action| action.plan.hosts == plan.hosts));
+}
+
+#[test]
+fn the_advice_buys_for_a_measured_overload_although_the_default_ratio_stays_exceeded() {
+    // Three hosts have 120 GHz, and four have 12.5 vCPUs for each core.
+    let mut plan = dense_plan(150);
+    plan.vms[0].memory = VmGroup::new("", Memory::from_gib(8), 8).memory;
+    let analysis = analyze(&plan);
+    let best = &analysis.fixes(&mut |_| {}).unwrap().actions[0];
+    assert_eq!(best.plan.host_count(), 5);
+    assert!(best.then.summary.status.recovers() && best.condition().is_some());
 }

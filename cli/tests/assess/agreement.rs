@@ -122,12 +122,14 @@ fn a_vm_that_needs_its_host_is_not_said_to_restart() {
 }
 
 #[test]
-fn the_advice_prefers_the_host_that_also_has_enough_cores() {
-    // After a failure, 240 vCPUs need 30 cores. Only a second host of 16 gives them.
+fn the_assumed_ratio_does_not_choose_the_purchase() {
+    // After a failure, 240 vCPUs need 30 cores at 8:1. Only a second host of 16 would give them.
     let vms = Vec::from_iter((0..30).map(|vm| (12, 8, 1 + vm % 2)));
     let input = tables(&[(256, 16), (256, 14)], &vms);
     let text = ask("assess --advice --platform vsphere", &input);
-    assert_contains(&text, "1. Buy 1 host of 256 GiB and 16 cores. Result: Tight.");
+    let position = |part| text.find(part).unwrap_or_else(|| panic!("{part}: {text}"));
+    assert!(position("Add 128 GiB") < position("Buy 1 host of 256 GiB and 14 cores"), "{text}");
+    assert_contains(&text, "Measure the peak CPU load");
 }
 
 #[test]
@@ -232,7 +234,7 @@ fn a_headline_does_not_count_only_the_vm_that_overcommits() {
 fn the_advice_repeats_no_doubt_that_its_best_fix_removes() {
     let vms = Vec::from_iter((0..30).map(|vm| (12, 8, 1 + vm % 2)));
     let text = ask("assess --advice --platform vsphere", &tables(&[(256, 16); 2], &vms));
-    assert_contains(&text, "1. Buy 1 host");
+    assert_contains(&text, "Buy 1 host");
     assert!(!text.contains("Some checks are unconfirmed"), "{text}");
 }
 

@@ -161,7 +161,7 @@ fn two_clusters(name: &str, mounts: &str, own_percent: u32) -> Vec<String> {
         "VM,Powerstate,Template,CPUs,Memory,In Use MiB,Cluster rule(s),Cluster rule name(s),\
                    Path,Cluster,Host\n"
             .to_owned();
-    let mut disks = "VM,Disk Mode,Capacity MiB,Path\n".to_owned();
+    let mut disks = "VM,Disk Path,Disk Mode,Capacity MiB,Path\n".to_owned();
     for cluster in ["Old", "New"] {
         for number in 0..4 {
             let (vm, host) = (format!("{cluster}-vm{number}"), format!("{cluster}{number}"));
@@ -170,7 +170,8 @@ fn two_clusters(name: &str, mounts: &str, own_percent: u32) -> Vec<String> {
             let own = if cluster == "Old" { own_percent } else { 0 };
             for (store, percent) in [("san", 100 - own), ("own", own)] {
                 if percent > 0 {
-                    disks += &format!("{vm},persistent,{},[{store}] a.vmdk\n", percent * 20_000);
+                    disks +=
+                        &format!("{vm},/data,persistent,{},[{store}] a.vmdk\n", percent * 20_000);
                 }
             }
         }

@@ -67,6 +67,10 @@ struct OntoPurchase {
     memory_assumes_enough_cpu: bool,
     /// The same with the hosts.
     hosts_assume_enough_cpu: bool,
+    /// Whether the hosts are enough only with another scheduler mode or other free settings.
+    needs_settings: bool,
+    /// Whether it is undecided if fewer hosts are enough.
+    hosts_are_upper_bound: bool,
 }
 
 /// Whether memory suffices to reinstall one host at a time.
@@ -152,6 +156,8 @@ fn purchase(purchase: &SmallestPurchase) -> OntoPurchase {
         host_cores: model.map(|host| host.cores),
         memory_assumes_enough_cpu: purchase.memory_assumes_enough_cpu(),
         hosts_assume_enough_cpu: purchase.hosts_assume_enough_cpu(),
+        needs_settings: purchase.needs_scheduler().is_some() || purchase.needs_other_changes(),
+        hosts_are_upper_bound: purchase.is_upper_bound(),
         needs_moves: purchase.needs_moves(),
         upgraded_hosts: purchase.upgraded_hosts().map(<[String]>::to_vec),
     }

@@ -275,3 +275,12 @@ fn clusters_that_mount_one_datastore_are_marked() {
     assert!(shares_space("e1, e2, e3, f1, f2"));
     assert!(!shares_space("e1, e2, e3"));
 }
+
+#[test]
+fn a_mount_point_does_not_hide_the_datastore_of_a_disk() {
+    let plans = plans(&[(
+        "Path,VM ID\ndb,False,persistent,[san] data.vmdk",
+        "Disk Path,Path,VM ID\ndb,False,persistent,/data,[own] data.vmdk",
+    )]);
+    assert_eq!(summary(&plans[0]).state(Storage), Fail);
+}

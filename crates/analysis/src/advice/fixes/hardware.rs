@@ -16,12 +16,12 @@ use super::no_fix::NoFix;
 use super::purpose::Fix;
 use super::step::{HostPurchase, Step};
 use crate::assess::checks::SummaryStatus;
-use crate::assess::checks::cpu::{uses_default_ratio, vcpus_and_cores, vcpus_by_load};
+use crate::assess::checks::cpu::lacks_cores;
 use crate::edit::names::single_hosts;
 use crate::model::{CheckKind, FailureUnit, HostGroup, HostState, Plan};
 use crate::settings::{EffectivePolicy, Effort};
 use crate::units::Memory;
-use crate::validate::max_hosts;
+use crate::validate::{self, max_hosts};
 
 /// The most hosts that are proposed.
 const MAX_HOSTS: u32 = 3;
@@ -39,10 +39,10 @@ fn is_needed(current: &PlanEvaluation) -> bool {
     !is_misplaced && CHECKS.iter().any(|check| !current.summary.state(*check).is_acceptable())
 }
 
-fn passes(plan: &Plan, proposed: &Plan, checks: &[CheckKind], effort: Effort) -> bool {
+fn passes(plan: &Plan, proposed: &Plan, effort: Effort) -> bool {
     Assessed::quick(plan, record::settings(plan, proposed), effort).is_ok_and(|result| {
         result.summary().status != SummaryStatus::NotSafe
-            && checks.iter().all(|check| result.summary().state(*check).is_acceptable())
+            && CHECKS.iter().all(|check| result.summary().state(*check).is_acceptable())
     })
 }
 
@@ -89,7 +89,7 @@ pub(super) fn add_memory(
     current: &PlanEvaluation,
     effort: Effort,
 ) -> Result<Action, NoFix> {
-    let find = || least_memory(plan, |proposed| passes(plan, proposed, &CHECKS, effort));
+    let find = || least_memory(plan, |proposed| passes(plan, proposed, effort));
     let upgrade = is_needed(current).then(find).flatten().ok_or(NoFix::NotFound)?;
     let fix = match upgrade.host_names(plan) {
         Some(hosts) => Fix::AddMemoryTo { hosts, memory: upgrade.added },
@@ -105,7 +105,7 @@ pub(super) fn add_memory(
 /// The least memory per host with which a plan passes a test. It then leaves out each size of host
 /// that needs none, the largest first. Equal hosts stay equal.
 pub(crate) fn least_memory(plan: &Plan, passes: impl Fn(&Plan) -> bool) -> Option<MemoryUpgrade> {
-    let installed = most_common_host(plan)?.memory;
+    let installed = Memory::from_gib(size_gib(&most_common_host(plan)?));
     let mut amounts = UPGRADES_GIB.map(Memory::from_gib).to_vec();
     amounts.retain(|added| *added <= installed && added.times(8) >= installed);
     let too_small = amounts
@@ -129,40 +129,33 @@ pub(super) fn add_hosts(
     current: &PlanEvaluation,
     effort: Effort,
 ) -> Result<Action, NoFix> {
-    buy_hosts(plan, current, &CHECKS, MAX_HOSTS, effort)
+    if !is_needed(current) {
+        return Err(NoFix::NotFound);
+    }
+    buy_hosts(plan, current, effort, |_| true)
 }
 
-/// The same for a purchase that also makes the CPU check pass. `for_memory` is the number of hosts
-/// that another fix buys. The default vCPU-to-core ratio is an assumption, so it adds none to them.
+/// The same for a purchase that also carries the measured CPU load, and any entered ratio.
 pub(super) fn add_hosts_with_cpu(
     plan: &Plan,
     current: &PlanEvaluation,
-    for_memory: u64,
     effort: Effort,
 ) -> Result<Action, NoFix> {
-    let is_measured = vcpus_by_load(plan, &current.answers.cluster)
-        .is_some_and(|max_vcpus| max_vcpus < vcpus_and_cores(plan, &current.answers.cluster).0);
-    let limit = if uses_default_ratio(plan) && !is_measured {
-        for_memory.min(MAX_HOSTS.into()) as u32
-    } else {
-        MAX_HOSTS
-    };
-    let checks = [CheckKind::Capacity, CheckKind::Restart, CheckKind::Cpu];
-    buy_hosts(plan, current, &checks, limit, effort)
+    buy_hosts(plan, current, effort, |proposed| {
+        validate::cluster(proposed).is_some_and(|cluster| !lacks_cores(proposed, &cluster))
+    })
 }
 
 fn buy_hosts(
     plan: &Plan,
     current: &PlanEvaluation,
-    checks: &[CheckKind],
-    limit: u32,
     effort: Effort,
+    has_cores: impl Fn(&Plan) -> bool,
 ) -> Result<Action, NoFix> {
-    let candidates = purchases_up_to(plan, limit).filter(|_| is_needed(current));
-    let step = candidates.map(Step::Buy).find(|step| {
+    let step = purchases(plan).map(Step::Buy).find(|step| {
         let mut proposed = plan.clone();
         step.apply(&mut proposed);
-        passes(plan, &proposed, checks, effort)
+        has_cores(&proposed) && passes(plan, &proposed, effort)
     });
     let step = step.ok_or(NoFix::NotFound)?;
     Action::from_steps(Baseline::new(plan, &current.answers, effort), vec![step])
@@ -171,15 +164,10 @@ fn buy_hosts(
 /// Candidate purchases of the most common host class, the smallest first. If sites or fault domains
 /// fail, each gets the same number.
 pub(super) fn purchases(plan: &Plan) -> impl Iterator<Item = Vec<HostPurchase>> {
-    purchases_up_to(plan, MAX_HOSTS)
+    most_common_host(plan).into_iter().flat_map(|class| purchases_of(plan, class, MAX_HOSTS))
 }
 
-/// The same with up to `limit` hosts for each domain.
-fn purchases_up_to(plan: &Plan, limit: u32) -> impl Iterator<Item = Vec<HostPurchase>> {
-    most_common_host(plan).into_iter().flat_map(move |class| purchases_of(plan, class, limit))
-}
-
-/// The same for any class.
+/// The same for any class, with up to `limit` hosts for each domain.
 pub(crate) fn purchases_of(
     plan: &Plan,
     class: HostGroup,

@@ -12,15 +12,16 @@ use super::super::recommendation::{Baseline, Change, Rejection};
 use super::super::shared::SharedSearches;
 use super::action::Action;
 use super::evaluation::PlanEvaluation;
-use super::fix::{for_failed, for_unconfirmed, may_lack_inventory};
+use super::fix::{assume_enough_cpu, for_failed, for_unconfirmed, may_lack_inventory};
 use super::more_vms;
 use super::needed::only_needed;
 use super::no_fix::{NoFix, UnappliedFixes};
 use super::purpose::Fix;
 use super::restart::Method;
 use super::search::Goal;
+use super::step::Cost;
 use super::{Step, hardware, restart, restrictions, search};
-use crate::assess::checks::cpu::exceeds_default_ratio;
+use crate::assess::checks::cpu::{exceeds_default_ratio, lacks_cores};
 use crate::assess::checks::{CheckState, SummaryStatus};
 use crate::model::CheckKind;
 use crate::settings::Effort;
@@ -242,19 +243,34 @@ impl<'a> ActionPlanner<'a> {
         self.add_cpu(start);
     }
 
-    /// Offers an action with enough hosts for the CPU too, if every fix so far leaves that in doubt.
+    /// Offers hosts for a measured CPU overload that every fix so far leaves. They follow a fix without
+    /// a purchase, if there is one.
     fn add_cpu(&mut self, start: &Action) {
         let fixes = &self.candidates.fixes;
-        if fixes.iter().any(|fix| fix.then.summary.state(CheckKind::Cpu).is_acceptable()) {
+        if fixes.is_empty() || !fixes.iter().all(|fix| is_short_of_cores(fix)) {
             return;
         }
-        let bought = fixes.iter().map(|fix| fix.purchase_size().1).filter(|hosts| *hosts > 0);
-        if let Some(hosts) = bought.min() {
-            let found = hardware::add_hosts_with_cpu(&start.plan, &start.then, hosts, self.effort);
-            if let Some(action) = self.unapplied.check(found) {
-                self.record(start.followed_by(action));
-            }
+        let free =
+            fixes.iter().find(|fix| fix.is_free() && !fix.is_optional(self.current)).cloned();
+        let start = free.as_deref().unwrap_or(start);
+        let found = hardware::add_hosts_with_cpu(&start.plan, &start.then, self.effort);
+        if let Some(action) = self.unapplied.check(found) {
+            self.record(start.followed_by(action));
         }
+    }
+
+    /// Makes the assumed vCPU-to-core ratio a condition of a purchase, so that it favors no larger one.
+    fn with_cpu_condition(&self, action: Action) -> Action {
+        let is_open = action.cost() == Some(Cost::Purchase)
+            && action.then.summary.status == SummaryStatus::Unconfirmed
+            && !is_short_of_cores(&action);
+        if !is_open {
+            return action;
+        }
+        let mut plan = action.plan.clone();
+        let fixes = Vec::from_iter(assume_enough_cpu(&mut plan, &action.then.answers.cluster));
+        let condition = Action::from_fixes(action.baseline(self.effort), fixes, &plan);
+        self.extended(action, condition)
     }
 
     /// Offers the fixes for restarts that a restriction blocks, with whatever else the plan then needs.
@@ -367,12 +383,11 @@ impl<'a> ActionPlanner<'a> {
         }
         if action.fixes.iter().any(is_load_limit) && action.is_fix_for(self.baseline) {
             match self.unapplied.check(without_load_limit(self.baseline, action)) {
-                Some(real) if real.then.summary.state(CheckKind::Cpu).is_acceptable() => {
-                    action = real
-                }
+                Some(real) if !is_short_of_cores(&real) => action = real,
                 _ => return,
             }
         }
+        action = self.with_cpu_condition(action);
         let candidates = &mut self.candidates;
         if action.is_fix_for(self.baseline) {
             // A free action is shortened only once it is chosen, and has its condition.
@@ -435,6 +450,10 @@ fn needs_restart_fix(evaluation: &PlanEvaluation) -> bool {
 
 fn has_capacity(evaluation: &PlanEvaluation) -> bool {
     evaluation.summary.state(CheckKind::Capacity).is_acceptable()
+}
+
+fn is_short_of_cores(action: &Action) -> bool {
+    lacks_cores(&action.plan, &action.then.answers.cluster)
 }
 
 fn is_load_limit(fix: &Fix) -> bool {

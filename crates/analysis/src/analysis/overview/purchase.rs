@@ -1,6 +1,7 @@
 //! The least hardware for a cluster that has no second plan.
 //!
-//! It tests the candidates of the advice, without its searches for moves and settings.
+//! It tests the candidates of the advice. New hosts are enough if the cluster passes with them, as
+//! it is or after a free fix.
 //!
 //! Invariant: with either purchase, the capacity and restart checks are acceptable, the measured CPU
 //! load and any entered ratio fit, and quorum and the copies of data survive. Nothing is bought for
@@ -8,14 +9,15 @@
 
 use super::Overview;
 use crate::advice::fixes::hardware::{least_memory, purchases_of};
-use crate::advice::fixes::{Action, HostPurchase, Step};
+use crate::advice::fixes::{Action, Fix, HostPurchase, Step, Tie};
 use crate::advice::host_classes::{host_classes, most_common_host};
 use crate::advice::recommendation::Assessed;
+use crate::analysis::Analysis;
 use crate::assess::Answers;
 use crate::assess::checks::cpu::{exceeds_default_ratio, lacks_cores};
 use crate::assess::checks::{CheckState, SummaryStatus};
 use crate::capacity::memory_sum::MemorySum;
-use crate::model::{CheckKind, HostGroup, Plan};
+use crate::model::{CheckKind, HostGroup, Plan, Scheduler};
 use crate::packing::budget;
 use crate::settings::Effort;
 use crate::sizing::first_passing;
@@ -26,6 +28,9 @@ const MAX_HOSTS: u32 = 64;
 
 /// The most host models that are tried in addition to the most common one.
 const MAX_OTHER_MODELS: usize = 3;
+
+/// The most searches for a free fix, for each host model.
+const MAX_FIX_SEARCHES: u32 = 6;
 
 /// More memory and more hosts, as alternatives. It has at least one of them.
 #[derive(Debug, Clone, PartialEq)]
@@ -42,7 +47,13 @@ pub struct SmallestPurchase {
 #[derive(Debug, Clone, Copy, Default, PartialEq)]
 struct Needs {
     moves: bool,
+    /// Another scheduler mode.
+    scheduler: Option<Scheduler>,
+    /// Any other free change, such as a higher restart priority.
+    other_changes: bool,
     witness: bool,
+    /// One host fewer was rejected without a search for a free fix.
+    is_upper_bound: bool,
     /// The default vCPU-to-core ratio stays exceeded.
     enough_cpu: bool,
 }
@@ -72,6 +83,21 @@ impl SmallestPurchase {
     /// Whether those hosts are enough only with a planned placement.
     pub fn needs_moves(&self) -> bool {
         self.needs.moves
+    }
+
+    /// The scheduler mode that those hosts need, if it differs from the plan's.
+    pub fn needs_scheduler(&self) -> Option<Scheduler> {
+        self.needs.scheduler
+    }
+
+    /// Whether those hosts need another free change, which the second plan with them names.
+    pub fn needs_other_changes(&self) -> bool {
+        self.needs.other_changes
+    }
+
+    /// Whether it is undecided if fewer hosts are enough.
+    pub fn is_upper_bound(&self) -> bool {
+        self.needs.is_upper_bound
     }
 
     /// Whether those hosts keep quorum only with a witness that the plan does not name.
@@ -107,7 +133,7 @@ impl<'a> Overview<'a> {
         if passes(plan, answers) {
             return None;
         }
-        let find = || find(plan, answers, self.analysis.effort.to_decide(plan));
+        let find = || find(plan, answers, self.analysis.effort);
         self.analysis.results.smallest_purchase.get_or_init(find).as_ref()
     }
 
@@ -125,11 +151,12 @@ impl<'a> Overview<'a> {
 }
 
 fn find(plan: &Plan, answers: &Answers, effort: Effort) -> Option<SmallestPurchase> {
+    let brief = effort.to_decide(plan);
     let is_enough = |proposed: &Plan| {
-        let result = Assessed::quick(proposed, Vec::new(), effort);
+        let result = Assessed::quick(proposed, Vec::new(), brief);
         result.is_ok_and(|result| passes(proposed, result.answers()))
     };
-    let limit = budget::limit(effort);
+    let limit = budget::limit(brief);
     let (upgrade, _) = budget::separate(limit, || least_memory(plan, is_enough));
     let memory = upgrade.as_ref().map(|upgrade| upgrade.added);
     let upgraded_hosts = upgrade.and_then(|upgrade| upgrade.host_names(plan));
@@ -166,29 +193,73 @@ fn fewest_of(
     effort: Effort,
 ) -> Option<(HostPurchase, Needs)> {
     let mut candidates = Vec::from_iter(purchases_of(plan, model, limit));
-    let (last, mut needs) = (candidates.len().checked_sub(1)? as u32, Needs::default());
+    let last = candidates.len().checked_sub(1)? as u32;
+    let (mut needs, mut searches, mut unsearched) = (Needs::default(), 0, Vec::new());
+    let brief = effort.to_decide(plan);
     // The last candidate that passes is the result.
     let position = first_passing(0, last, |position| {
         let mut proposed = plan.clone();
         Step::Buy(candidates[position as usize].clone()).apply(&mut proposed);
-        let Ok(result) = Assessed::quick(&proposed, Vec::new(), effort) else { return false };
-        let passes_as_is = passes(&proposed, result.answers());
-        let witness = !proposed.assumes_two_node()
-            && result.answers().summary().state(CheckKind::Quorum) == CheckState::Assumed;
-        let enough_cpu = exceeds_default_ratio(&proposed, &result.answers().cluster);
-        let is_enough = passes_as_is || has_passing_placement(result, effort);
-        if is_enough {
-            needs = Needs { moves: !passes_as_is, witness, enough_cpu };
-        }
-        is_enough
+        let Ok(result) = Assessed::quick(&proposed, Vec::new(), brief) else { return false };
+        let answers = result.answers();
+        let as_is = Needs::new(&proposed, answers);
+        let found = if passes(&proposed, answers) {
+            Some(as_is)
+        } else if MemorySum::new(answers).shortfall().is_some()
+            || lacks_cores(&proposed, &answers.cluster)
+        {
+            None
+        } else if has_passing_placement(result, brief) {
+            Some(Needs { moves: true, ..as_is })
+        } else if searches < MAX_FIX_SEARCHES {
+            searches += 1;
+            after_free_fix(&proposed, effort)
+        } else {
+            unsearched.push(position + 1);
+            None
+        };
+        needs = found.unwrap_or(needs);
+        found.is_some()
     })?;
+    needs.is_upper_bound = unsearched.contains(&position);
     Some((candidates.swap_remove(position as usize).pop()?, needs))
+}
+
+impl Needs {
+    /// What a plan assumes as it is.
+    fn new(plan: &Plan, answers: &Answers) -> Needs {
+        let assumes_quorum = answers.summary().state(CheckKind::Quorum) == CheckState::Assumed;
+        Needs {
+            witness: assumes_quorum && !plan.assumes_two_node(),
+            enough_cpu: exceeds_default_ratio(plan, &answers.cluster),
+            ..Needs::default()
+        }
+    }
+}
+
+/// The free changes with which a plan passes. Only a VM that needs its own host may stay down.
+fn after_free_fix(plan: &Plan, effort: Effort) -> Option<Needs> {
+    let analysis = Analysis::new(plan, effort);
+    let overview = analysis.overview()?;
+    let fix = overview.second_plan().map(|second| second.fix()).or(overview.free_steps())?;
+    let gives_up_rule = fix.condition().is_some_and(|condition| {
+        condition.ties().iter().any(|(tie, _)| matches!(tie, Tie::AntiAffinity(_)))
+    });
+    let is_named = |part: &Fix| part.is_condition() || matches!(part, Fix::SetScheduler(_));
+    let scheduler = fix.plan.policy.scheduler;
+    (passes(&fix.plan, &fix.then.answers) && !gives_up_rule).then(|| Needs {
+        moves: fix.moves_vms(),
+        scheduler: scheduler.filter(|_| scheduler != plan.policy.scheduler),
+        other_changes: !fix.fixes.iter().all(is_named)
+            || fix.steps.iter().any(|step| !matches!(step, Step::Move(_))),
+        ..Needs::new(plan, overview.answers())
+    })
 }
 
 /// Whether an assessment without the hosts of the movable VMs proposes a placement that passes.
 fn has_passing_placement(tested: Assessed, effort: Effort) -> bool {
     let Assessed { mut plan, answers, .. } = tested;
-    if MemorySum::new(&answers).shortfall().is_some() || !passes_totals(&plan, &answers) {
+    if !passes_totals(&plan, &answers) {
         return false;
     }
     for vm in plan.vms.iter_mut().filter(|vm| !vm.is_bound()) {

@@ -47,3 +47,9 @@ pub(super) fn mebibytes(entry: &Entry<'_>, key: &str) -> Option<DiskSpace> {
     let mib = entry.parse_decimal(entry.cell(*columns.first()?))?;
     Some(DiskSpace::from_bytes(1 << 20).times(mib as u64))
 }
+
+/// The datastore of a disk, or of an image that is listed as "ISO [datastore] file". In newer
+/// exports, `Disk Path` has the guest's mount points instead.
+pub(super) fn datastore_of(entry: &Entry<'_>) -> Option<String> {
+    entry.texts(Column::Path).find_map(|path| values::datastore(path.trim_start_matches("ISO")))
+}

@@ -2,17 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::datastores::{Datastore, Datastores, mebibytes};
+use super::datastores::{Datastore, Datastores, datastore_of, mebibytes};
 use crate::cells::mapped_table::MappedTable;
 use crate::cluster::ClusterName;
 use crate::facts::Origin;
 use crate::fingerprint::fingerprint;
 use crate::formats::rvtools::DISKS;
-use crate::headers::columns::Column;
 use crate::inventory::{Inventory, short_name};
 use crate::model::HostState;
 use crate::units::DiskSpace;
-use crate::values;
 use crate::vendors::rows;
 use headroom_model::model::shared_datastore::SharedDatastore;
 
@@ -72,7 +70,7 @@ fn add_used_space(
 ) {
     let mut disks: BTreeMap<_, Vec<(String, u64)>> = BTreeMap::new();
     inventory.edit_vms(rows(tables, DISKS), |entry, record| {
-        let name = entry.text(Column::Path).and_then(values::datastore).unwrap_or_default();
+        let name = datastore_of(entry).unwrap_or_else(|| record.datastore.clone());
         let bytes = mebibytes(entry, "capacity").map_or(0, DiskSpace::bytes);
         disks.entry((record.table_number, record.line)).or_default().push((name, bytes.max(1)));
     });

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::access::{ClusterHosts, is_connected};
-use super::datastores::{Datastore, Datastores, mebibytes};
+use super::datastores::{Datastore, Datastores, datastore_of, mebibytes};
 use super::shared_datastores;
 use crate::base::problem::{Place, Problem};
 use crate::cells::mapped_table::MappedTable;
@@ -12,7 +12,7 @@ use crate::formats::rvtools::{CD_DRIVES, DATASTORES, DISKS, VMS};
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, RestartSetting, VmRecord};
 use crate::model::{AccessKind, CheckKind, NoteResult, StorageKind};
-use crate::values::{self, states};
+use crate::values::states;
 use crate::vendors::rows;
 use headroom_document::code;
 use headroom_model::update::Guess;
@@ -141,9 +141,7 @@ pub(super) fn apply(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
         } else {
             [&LOCAL_DISKS, &MOUNTED_ON_ONE_HOST]
         };
-        // An image is listed as "ISO [datastore] file".
-        let path = entry.text(Column::Path).unwrap_or_default().trim_start_matches("ISO");
-        if let Some(name) = values::datastore(path).filter(|name| *name != record.datastore) {
+        if let Some(name) = datastore_of(entry).filter(|name| *name != record.datastore) {
             require(record, &name, issues);
         }
         if (record.vm.highly_available || record.restart == RestartSetting::Disabled)

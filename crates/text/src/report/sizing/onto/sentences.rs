@@ -46,10 +46,20 @@ fn hardware(purchase: &SmallestPurchase) -> String {
         Some(hosts) => format!("each of {}", list(hosts.iter().cloned(), usize::MAX)),
     };
     let memory = purchase.memory_per_host().map(|memory| format!("add {memory} to {upgraded}"));
-    let moves = if purchase.needs_moves() { ", which needs a planned placement" } else { "" };
+    let needs = [
+        purchase.needs_moves().then_some("a planned placement"),
+        purchase.needs_scheduler().map(|mode| mode.word().phrase),
+        purchase.needs_other_changes().then_some("the free fix that the cluster then gets"),
+    ];
+    let needs = list(needs.into_iter().flatten(), usize::MAX);
+    let needs = if needs.is_empty() { needs } else { format!(", which needs {needs}") };
     let hosts =
-        purchase.host_purchase().map(|hosts| format!("buy {}{moves}", describe_purchase(hosts)));
-    format!("{}.", capitalized(&Vec::from_iter(memory.into_iter().chain(hosts)).join(", or ")))
+        purchase.host_purchase().map(|hosts| format!("buy {}{needs}", describe_purchase(hosts)));
+    let doubt = if purchase.is_upper_bound() { " Fewer hosts might be enough." } else { "" };
+    format!(
+        "{}.{doubt}",
+        capitalized(&Vec::from_iter(memory.into_iter().chain(hosts)).join(", or "))
+    )
 }
 
 /// Says which alternatives stay above the assumed vCPU-to-core ratio.
