@@ -206,8 +206,11 @@ fn the_memory_sum_names_what_it_counts() {
     let configured = screen(&plan(json!(16_384)));
     assert!(configured.contains("GiB by configured memory"), "{configured}");
     assert!(configured.contains("By consumed memory, it is"), "{configured}");
-    assert!(consumed(plan(json!(16_384))).contains("configured for 1 VM without a measurement"));
     assert!(
-        consumed(plan(Value::Null)).contains("by configured memory (no consumed memory is known)")
+        consumed(plan(json!(16_384))).contains("configured memory for 1 VM without a measurement")
+    );
+    let unmeasured = consumed(plan(Value::Null));
+    assert!(
+        unmeasured.contains("by configured memory") && unmeasured.contains("no consumed memory")
     );
 }

@@ -126,6 +126,16 @@ pub fn memory_sentences(overview: Overview, has_percent: bool) -> String {
         format!("The VMs need {needed}{}.", demand_notes(overview, &policy, &sum)),
         format!("{remains}{}{result}.", capacity_notes(overview, &policy, &sum)),
     ];
+    if policy.memory_basis.value == MemoryBasis::Consumed {
+        sentences.extend(match measured_vms(overview.plan()) {
+            (measured, all) if measured == all => None,
+            (0, _) => Some("The plan has no consumed memory to count.".to_owned()),
+            (measured, all) => Some(format!(
+                "It counts configured memory for {} without a measurement.",
+                vms(all - measured)
+            )),
+        });
+    }
     let consumed = sum.shortfall().and_then(|_| overview.consumed_memory()?.percent());
     sentences.extend(consumed.map(|percent| format!("By consumed memory, it is {percent}% full.")));
     sentences.extend(absent_hosts(overview));
@@ -156,22 +166,14 @@ pub fn measured_vms(plan: &Plan) -> (u64, u64) {
 /// Why the need differs from the sum of the VMs' sizes.
 fn demand_notes(overview: Overview, policy: &EffectivePolicy, sum: &MemorySum) -> String {
     let (plan, mut notes) = (overview.plan(), String::new());
-    let (measured, all) = measured_vms(plan);
-    match policy.memory_basis.value {
-        MemoryBasis::Configured if measured == 0 => {}
-        MemoryBasis::Configured => notes += " by configured memory",
-        MemoryBasis::Consumed if measured == 0 => {
-            notes += " by configured memory (no consumed memory is known)";
-        }
-        MemoryBasis::Consumed if measured == all => notes += " by consumed memory",
-        MemoryBasis::Consumed => {
-            let others = vms(all - measured);
-            notes +=
-                &format!(" by consumed memory (configured for {others} without a measurement)");
-        }
+    let (measured, _) = measured_vms(plan);
+    if policy.memory_basis.value == MemoryBasis::Consumed && measured > 0 {
+        notes += " by consumed memory";
+    } else if policy.memory_basis.value == MemoryBasis::Consumed || measured > 0 {
+        notes += " by configured memory";
     }
     if plan.vms.iter().any(|vm| vm_overhead(plan, policy, vm) > Memory::ZERO) {
-        notes += " with overhead";
+        notes += if notes.is_empty() { " with overhead" } else { ", with overhead" };
     }
     if sum.not_restarted() > Memory::ZERO {
         notes += &format!(", apart from {} that may stay down", sum.not_restarted());
