@@ -18,9 +18,10 @@ pub fn spread_method(overview: Overview) -> String {
     let has_equal_hosts = sizes.next().is_none_or(|first| sizes.all(|size| size == first));
     let is_uniform = spread != Spread::LargestFirst
         && cluster.units.len() % cluster.hosts_in_service().count().max(1) == 0;
-    let by_name = answers.simulator.effective.scheduler.counts_vms() && !is_uniform;
     let mut protection = cluster.unit_indices().map(|unit| cluster.kind_of(unit).restarts);
     let is_mixed = protection.next().is_some_and(|first| protection.any(|other| other != first));
+    // Such a scheduler breaks its ties by name, and so do new VMs. Equally full hosts may differ in both.
+    let by_name = (answers.simulator.effective.scheduler.counts_vms() || is_mixed) && !is_uniform;
     let mut sentences = Vec::from_iter(
         [
             (spread == Spread::LargestFirst)
