@@ -418,7 +418,9 @@ impl CheckRun<'_> {
             } else {
                 engine.judge_with(bounds, &failed, is_sequence, self.budget)
             };
-            if let (Judgment::Succeeds, Some(symmetry)) = (&judgment, &mut symmetry) {
+            if let (false, Judgment::Succeeds, Some(symmetry)) =
+                (is_cleared, &judgment, &mut symmetry)
+            {
                 symmetry.add_success(&failed);
             }
             self.record_settled(engine, judgment, &[]);

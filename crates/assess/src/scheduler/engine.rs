@@ -21,7 +21,7 @@ use super::layout::Layout;
 use super::pacemaker::{self, Cib, Settings, Strategy};
 use super::prediction::Prediction;
 use super::proxmox::{Manager, Score};
-use super::symmetry::Symmetry;
+use super::symmetry::{Blocks, Symmetry};
 use super::xapi;
 use crate::cluster::{FailureUnit, HostIndex, Size, UnitIndex, VmIndex};
 use crate::model::Scheduler;
@@ -156,13 +156,21 @@ pub struct Engine<'a> {
     /// `cib` in each further start order, built on first use.
     reordered: Vec<OnceCell<Cib<'a>>>,
     models: Vec<SchedulerModel>,
+    /// The runs of equal VMs in the start order, found on first use.
+    blocks: OnceCell<Blocks>,
 }
 
 impl<'a> Engine<'a> {
     /// Prepares the models that the scheduler of this layout may follow.
     pub fn new(layout: Layout<'a>) -> Engine<'a> {
-        let mut engine =
-            Engine { layout, cib: None, settled: None, reordered: Vec::new(), models: Vec::new() };
+        let mut engine = Engine {
+            layout,
+            cib: None,
+            settled: None,
+            reordered: Vec::new(),
+            models: Vec::new(),
+            blocks: OnceCell::new(),
+        };
         engine.build_models();
         engine
     }
@@ -274,6 +282,13 @@ impl<'a> Engine<'a> {
 
     /// The hosts that are interchangeable in failures of up to `max_failed` hosts, if there are any.
     pub fn symmetry(&self, max_failed: usize) -> Option<Symmetry> {
+        // Pacemaker's running VMs must all stay, because their order differs from host to host.
+        let weighs_memory = self.balances_memory()
+            || self.layout.simulator.effective.scheduler == Scheduler::PacemakerBalanced
+                && self.is_covered_by_guarantee();
+        if weighs_memory {
+            return Symmetry::by_name(&self.layout, &self.blocks);
+        }
         let ignores_names = match self.models.first()? {
             SchedulerModel::Any => true,
             SchedulerModel::Xapi => xapi::ignores_names(&self.layout, max_failed),

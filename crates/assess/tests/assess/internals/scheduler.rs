@@ -540,6 +540,74 @@ fn equivalent_failures_of_an_xcp_ng_pool_have_one_result() {
     assert!(cleared > 0 && failing > 0);
 }
 
+/// A typed cluster that is nearly full after two failures. Some have unequal hosts, a rule or VMs outside HA.
+fn typed_cluster(random: &mut Random) -> Plan {
+    let (platform, scheduler) = pick(
+        random,
+        &[
+            (PlatformId::Proxmox, Scheduler::ProxmoxStatic),
+            (PlatformId::Proxmox, Scheduler::ProxmoxDynamic),
+            (PlatformId::KvmPacemaker, Scheduler::PacemakerBalanced),
+        ],
+    );
+    let mut plan = Plan::empty("", platform);
+    (plan.policy.scheduler, plan.policy.tolerate) = (Some(scheduler), Some(2));
+    let count = 5 + random.below(6) as u32;
+    let name = pick(random, &["host01", "host7"]);
+    plan.hosts.push(HostGroup { count, ..HostGroup::new(name, Memory::from_gib(128), 16) });
+    if random.chance(40) {
+        let (gib, cores) = pick(random, &[(192, 16), (128, 32), (96, 16)]);
+        let name = pick(random, &["a1", "z1"]);
+        plan.hosts
+            .push(HostGroup { count: 2, ..HostGroup::new(name, Memory::from_gib(gib), cores) });
+    }
+    let mut left = (plan.host_count() - 2) * (85 + random.below(40));
+    for (name, gib, percent) in
+        [("m01", pick(random, &[24, 48]), 30), ("z01", 12, 30), ("a01", 8, 100)]
+    {
+        let count = left * if percent < 100 { random.below(percent) } else { percent } / 100 / gib;
+        left -= count * gib;
+        let vm = VmGroup::new(name, Memory::from_gib(gib), pick(random, &[2, 4, 8]));
+        plan.vms.extend((count > 0).then_some(VmGroup { count: count as u32, ..vm }));
+    }
+    if random.chance(30) {
+        let vm = VmGroup::new("dc1", Memory::from_gib(8), 2);
+        plan.vms.push(VmGroup { count: 2, anti_affinity: Some("dc".to_owned()), ..vm });
+    }
+    if random.chance(30) {
+        let vm = VmGroup::new("test1", Memory::from_gib(8), 2);
+        plan.vms.push(VmGroup { count: 1 + random.below(8) as u32, highly_available: false, ..vm });
+    }
+    plan
+}
+
+#[test]
+fn equal_failures_of_a_typed_cluster_have_one_result() {
+    let (mut cleared, mut failing) = (0, 0);
+    for seed in cases(300) {
+        let plan = typed_cluster(&mut Random::new(seed << 1));
+        let cluster = headroom_solver::validate::cluster(&plan).unwrap();
+        let Some(placement) = headroom_assess::scheduler::even_spread(&cluster) else { continue };
+        let simulator = Simulator::new(&plan, &cluster);
+        let engine = Engine::new(Layout::new(&simulator, &cluster, &placement));
+        let Some(mut symmetry) = engine.symmetry(2) else { continue };
+        let mut unsuccessful = Vec::new();
+        for failed in (1..=2).flat_map(|size| Sets::new(&cluster.failure_units, size)) {
+            cleared += u32::from(symmetry.clears(&failed));
+            match engine.judge(&failed, false, &mut Budget::default()) {
+                Judgment::Succeeds => symmetry.add_success(&failed),
+                _ => unsuccessful.push(failed),
+            }
+        }
+        assert_eq!(simulator.passes(&cluster, &placement), unsuccessful.is_empty(), "seed {seed}");
+        for failed in unsuccessful {
+            assert!(!symmetry.clears(&failed), "seed {seed}: {failed:?}");
+            failing += 1;
+        }
+    }
+    assert!(cleared > 0 && failing > 0, "{cleared} cleared, {failing} failing");
+}
+
 /// Adds memory until the recovery is just confirmed, and then replays orders that aim at each host.
 #[test]
 fn a_pass_of_a_counting_scheduler_holds_in_other_orders() {
