@@ -10,7 +10,8 @@ use yew::prelude::*;
 
 use crate::browser::worker::{self, WorkerResponse, send_pooled};
 use crate::kit::stream::{StreamKey, StreamedAnswers};
-use crate::requests::assess::{AnswerPart, Assess, StreamAnswers};
+use crate::report::Report;
+use crate::requests::assess::{Assess, StreamAnswers};
 use crate::routes::Section;
 use crate::shared::{ByIdentity, ShownPlan};
 use crate::state::{Action, Model};
@@ -102,27 +103,24 @@ impl AssessmentQueue {
 /// Requests the final answers for the last error-free plan from a pool worker.
 #[hook]
 fn use_stream(model: &Model, dispatch: &Callback<Action>) -> StreamedAnswers {
-    let answers = use_reducer(StreamedAnswers::default);
+    let failed = use_state(|| None::<StreamKey>);
     let key = StreamKey {
         plan: ShownPlan(model.assessed_plan().clone()),
         retry_count: model.retry_count,
     };
-    // The overview needs no exact count of failures.
-    let is_needed = model.answers().is_some()
-        && (model.report().is_streamed || !model.route().is_first_screen());
-    let (dispatch, store) = (dispatch.clone(), answers.dispatcher());
+    let is_needed = model.answers().is_some() && model.report().is_streamed;
+    let (dispatch, set_failed) = (dispatch.clone(), failed.setter());
     use_effect_with((key.clone(), is_needed), move |(key, is_needed)| {
         let (key, plan) = (key.clone(), key.plan.0.clone());
-        let on_response = move |response| match response {
-            WorkerResponse::Partial(Some(AnswerPart::Report(report))) => {
+        let on_response = move |response: WorkerResponse<Option<Box<Report>>>| match response {
+            WorkerResponse::Partial(Some(report)) => {
                 dispatch.emit(Action::Assessed(key.plan.0.clone(), Rc::new(*report)));
             }
-            WorkerResponse::Partial(Some(part)) => store.dispatch((key.clone(), Some(part))),
             WorkerResponse::Partial(None) | WorkerResponse::Final(Some(_)) => {}
-            WorkerResponse::Final(None) => store.dispatch((key.clone(), None)),
+            WorkerResponse::Final(None) => set_failed.set(Some(key.clone())),
         };
         let job = is_needed.then(|| send_pooled(StreamAnswers, Some(&plan), on_response));
         move || drop(job)
     });
-    StreamedAnswers::clone(&answers).with_overview(key, model.report().overview())
+    StreamedAnswers::new(key, model.report().overview(), (*failed).clone())
 }

@@ -46,22 +46,13 @@ fn is_streamed(plan: &Plan) -> bool {
     size(plan) > MAX_SIZE_TO_ANSWER || variants::may_apply(plan)
 }
 
-/// Requests the final answers for a plan. Each is a partial response, the cheapest first, and the
-/// final response is `None`.
+/// Requests the final answers for a plan. Each report is a partial response that replaces the one
+/// before, and the final response is `None`.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 pub struct StreamAnswers;
 
-/// A partial response to [`StreamAnswers`].
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub enum AnswerPart {
-    /// It replaces the earlier report.
-    Report(Box<Report>),
-    /// The exact count of failures.
-    Tolerance(ToleranceText),
-}
-
 impl WorkerRequest for StreamAnswers {
-    type Response = Option<AnswerPart>;
+    type Response = Option<Box<Report>>;
 
     #[allow(clippy::disallowed_methods, reason = "the levels are evidence, and give no count")]
     fn handle(
@@ -72,11 +63,9 @@ impl WorkerRequest for StreamAnswers {
         let analysis = cache.analysis();
         let report = |answers| {
             let is_streamed = is_streamed(analysis.plan());
-            let report = Report { is_streamed, ..Report::with_overview(analysis, answers) };
-            Some(AnswerPart::Report(Box::new(report)))
+            Some(Box::new(Report { is_streamed, ..Report::with_overview(analysis, answers) }))
         };
         emit(report(analysis.overview().map(|overview| overview.answers())));
-        emit(Some(AnswerPart::Tolerance(ToleranceText::new(analysis)?)));
         if variants::may_apply(analysis.plan()) {
             emit(report(analysis.answers_with_levels()));
         }
@@ -84,18 +73,28 @@ impl WorkerRequest for StreamAnswers {
     }
 }
 
-/// The parts of [`StreamAnswers`] for a plan: the last report, the overview and the exact count.
+/// Requests the exact count of failures, which can take seconds. The overview does not show it.
+#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
+pub struct CountFailures;
+
+impl WorkerRequest for CountFailures {
+    /// `None` if the plan has errors.
+    type Response = Option<ToleranceText>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        ToleranceText::new(cache.analysis())
+    }
+}
+
+/// The last report of [`StreamAnswers`] for a plan, its overview, and the exact count.
 #[cfg(test)]
 pub fn streamed(plan: &Plan) -> (Report, crate::report::overview::Overview, ToleranceText) {
     let mut cache = WorkerCache::default();
     cache.set_plan(Some(&super::encode(plan)));
-    let (mut report, mut tolerance) = (None, None);
-    StreamAnswers.handle(&mut cache, &mut |part| match part {
-        Some(AnswerPart::Report(part)) => report = Some(*part),
-        Some(AnswerPart::Tolerance(part)) => tolerance = Some(part),
-        None => {}
-    });
-    let report = report.expect("a report");
+    let mut report = None;
+    StreamAnswers.handle(&mut cache, &mut |part| report = part);
+    let tolerance = CountFailures.handle(&mut cache, &mut |_| {});
+    let report = *report.expect("a report");
     let overview = report.overview().expect("an overview").0.as_ref().clone();
     (report, overview, tolerance.expect("a count"))
 }

@@ -176,6 +176,7 @@ request_set! {
     /// Requests for the verdict, the overview and links.
     UsualRequests, Usual of MainModule:
     assess::Assess,
+    assess::CountFailures,
     assess::StreamAnswers,
     fixes::AssessProposal,
     fixes::FindFixes,

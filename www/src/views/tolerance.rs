@@ -2,17 +2,17 @@
 
 use yew::prelude::*;
 
-use crate::kit::pill;
-use crate::kit::stream::use_tolerance;
+use crate::kit::{pill, use_request};
+use crate::requests::assess::CountFailures;
 use headroom::report::blocks::Row;
 
 /// The verdict for each number of failures.
 #[component]
 pub fn ToleranceTable() -> Html {
-    let request = use_tolerance();
+    let request = use_request(CountFailures);
     html! {
         <div class={classes!("tolerance", "with-progress", request.classes())}>
-            if let Some(text) = request.value.as_deref() {
+            if let Some(text) = request.value.as_deref().and_then(Option::as_ref) {
                 <table aria-label={text.table.caption.clone()}><tbody>{ for text.table.rows.iter().map(row) }</tbody></table>
             }
             { request.status_line() }
@@ -23,8 +23,8 @@ pub fn ToleranceTable() -> Html {
 /// The count, and the status for one failure more.
 #[component]
 pub fn ToleranceSentence() -> Html {
-    let request = use_tolerance();
-    match request.value.as_deref() {
+    let request = use_request(CountFailures);
+    match request.value.as_deref().and_then(Option::as_ref) {
         Some(text) if !request.is_stale => html! { text.text() },
         _ => html! { <div class={request.classes()}>{ request.status_line() }</div> },
     }
