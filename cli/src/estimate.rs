@@ -43,8 +43,8 @@ pub struct Arguments {
     /// cache. The default is general
     #[arg(long, value_name = "NAME", value_parser = suggesting(workload_keys(), parse_workload), hide_possible_values = true)]
     workload: Option<WorkloadProfile>,
-    /// On Hyper-V, one of compression (default), tcp, smb and rdma (SMB Direct). On KVM, tcp (default), tunnel or
-    /// rdma. On Proxmox VE, tcp (default, through SSH) or insecure, which sends memory unencrypted
+    /// On Hyper-V, one of compression (default), tcp, smb and rdma (SMB Direct). On KVM, tcp (default), parallel
+    /// (multifd), tunnel or rdma. On Proxmox VE, tcp (default, through SSH) or insecure, which sends memory unencrypted
     #[arg(long, value_name = "NAME", value_parser = suggesting(TRANSPORTS.into(), parse_transport), hide_possible_values = true)]
     transport: Option<TransportOption>,
     /// The number of migration links per host (default: 1)
@@ -93,7 +93,8 @@ pub struct Arguments {
     format: TextOrJson,
 }
 
-const TRANSPORTS: [&str; 6] = ["tcp", "compression", "smb", "rdma", "tunnel", "insecure"];
+const TRANSPORTS: [&str; 7] =
+    ["tcp", "compression", "smb", "rdma", "tunnel", "insecure", "parallel"];
 
 fn parse_transport(name: &str) -> Result<TransportOption, String> {
     TransportOption::from_key(name).ok_or_else(|| format!("Use one of: {}.", TRANSPORTS.join(", ")))

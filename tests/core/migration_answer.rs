@@ -76,7 +76,8 @@ fn follow<'a>(request: &EstimateRequest, text: &'a str) -> Option<(EstimateReque
     let (before, after) = text.split_once(" it would take ")?;
     let (change, mut changed) = (before.rsplit(". ").next()?, *request);
     match change {
-        "With SMB Direct" | "With RDMA" => changed.transport = Some(TransportOption::Rdma),
+        "With SMB Direct on RDMA adapters" => changed.transport = Some(TransportOption::Rdma),
+        "With 8 connections (multifd)" => changed.transport = Some(TransportOption::Parallel),
         "With SMB" => changed.transport = Some(TransportOption::Smb),
         "With plain TCP" => changed.transport = Some(TransportOption::Tcp),
         "With compression" => changed.transport = Some(TransportOption::Compression),
@@ -148,7 +149,8 @@ fn an_estimate_is_short_and_has_the_remedy_of_a_cluster() {
 #[test]
 fn remedies_have_the_names_of_their_platform() {
     for (platform, expected) in [
-        (PlatformId::HyperV2022, "Compression is the assumed limit. With SMB Direct"),
+        (PlatformId::HyperV2022, "Compression is the assumed limit. With SMB it"),
+        (PlatformId::KvmPacemaker, "With 8 connections (multifd) it"),
         (PlatformId::Proxmox, "The SSH tunnel is the assumed limit. With insecure mode"),
     ] {
         let text =

@@ -52,7 +52,7 @@ pub(crate) struct EstimateInput {
     /// The rate at which a host reads and writes the storage.
     storage_megabytes_per_second: Option<f64>,
     /// The transport, among those that the platform offers.
-    #[cfg_attr(feature = "schema", schemars(extend("enum" = ["tcp", "compression", "smb", "rdma", "tunnel", "insecure", null])))]
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = ["tcp", "compression", "smb", "rdma", "tunnel", "insecure", "parallel", null])))]
     transport: Option<String>,
 }
 

@@ -191,3 +191,44 @@ fn an_earlier_collectors_output_names_what_it_lacks() {
         assert!(!warns(&current) && warns(&current.replace("#section revision\n2\n", "")));
     }
 }
+
+#[test]
+fn a_rule_that_avoids_a_host_allows_a_new_one() {
+    use super::site::Collector::Pacemaker;
+    let mut site = Site::new(3, 0);
+    site.add_vm("db", 100, "h1");
+    site.add_vm("mail", 60, "h2");
+    let inventory = |site: &Site, collector, is_avoiding: bool| {
+        let mut site = site.clone();
+        let (affinity, nodes, drs_type, drs_hosts) = if is_avoiding {
+            ("negative", "h3", "MustNotRunOn", json!(["h3"]))
+        } else {
+            ("positive", "h1,h2", "MustRunOn", json!(["h1", "h2"]))
+        };
+        site.proxmox_rules.push(json!({
+            "rule": "r", "type": "node-affinity", "affinity": affinity, "nodes": nodes, "strict": 1, "resources": "vm:100",
+        }));
+        let drs = json!([{"name": "r", "enabled": true, "type": drs_type, "vms": ["db"], "hosts": drs_hosts}]);
+        let ban = if is_avoiding {
+            r#"<rsc_location id="r" rsc="db" node="h3" score="-INFINITY"/>"#
+        } else {
+            r##"<rsc_location id="r" rsc="db"><rule score="-INFINITY"><expression attribute="#uname" operation="ne" value="h1"/><expression attribute="#uname" operation="ne" value="h2"/></rule></rsc_location>"##
+        };
+        site.inventory(collector)
+            .replace(r#""haEnabled""#, &format!(r#""rules":{drs},"haEnabled""#))
+            .replace("</resources>", &format!("</resources><constraints>{ban}</constraints>"))
+    };
+    for collector in [Proxmox, PowerCli, Pacemaker] {
+        for is_avoiding in [true, false] {
+            let plan = open(&inventory(&site, collector, is_avoiding)).plan;
+            let plan = document::decode(&document::encode(&plan)).unwrap();
+            let larger = headroom::advice::change::with_hosts(&plan, &plan.hosts[0], 1);
+            let passes = |plan: &Plan| {
+                let analysis = Analysis::new(plan, Effort::THOROUGH);
+                analysis.overview().unwrap().status() != SummaryStatus::NotSafe
+            };
+            assert_eq!((passes(&plan), passes(&larger)), (false, is_avoiding), "{collector:?}");
+            assert!(!larger.vms[0].possible_owners.contains(&"h3".to_owned()));
+        }
+    }
+}

@@ -2,4 +2,5 @@
 
 mod changes;
 mod facts;
+mod remedies;
 pub mod site;

@@ -496,12 +496,13 @@ pub fn probes() -> impl Strategy<Value = ProbeVm> {
 }
 
 fn access_limits() -> impl Strategy<Value = AccessLimits> {
-    (proptest::array::uniform4(vec(names(), 0..2)), proptest::bool::weighted(0.1)).prop_map(
-        |(lists, is_compatible)| {
+    let avoided = proptest::option::weighted(0.1, names());
+    (proptest::array::uniform4(vec(names(), 0..2)), proptest::bool::weighted(0.1), avoided)
+        .prop_map(|(lists, is_compatible, avoided)| {
             let mut limits = AccessLimits::default();
+            limits.avoided_hosts.extend(avoided);
             limits.processor_compatibility = is_compatible;
             [limits.networks, limits.datastores, limits.images, limits.devices] = lists;
             limits
-        },
-    )
+        })
 }

@@ -90,6 +90,7 @@ fn vm_detail_sections() -> Sections<Path> {
         "vms[].preferredOwners",
         "vms[].ownerPriorities",
         "vms[].failback",
+        "vms[].avoidedHosts",
         "vms[].hostBound",
         "vms[].processorCompatibility",
         "vms[].antiAffinity",
@@ -203,6 +204,10 @@ fn applies(field: Field, plan: &Plan) -> bool {
         "storage.spaceHosts" | "storage.degradedVolumes" => has_kind(StorageKind::is_on_hosts),
         path if path.starts_with("vms[].limitedBy.") => {
             vm.is_some_and(|vm| !vm.storage_hosts.is_empty())
+        }
+        "vms[].avoidedHosts" => vm.is_some_and(|vm| !vm.limited_by.avoided_hosts.is_empty()),
+        path if path.starts_with("network.smb") || path.starts_with("network.tcp") => {
+            plan.platform.is_windows()
         }
         "vms[].processorCompatibility" => plan.policy.processor_compatibility == Some(false),
         "hosts[].cephMonitor" => has_kind(|kind| kind == StorageKind::Ceph),

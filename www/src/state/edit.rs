@@ -196,12 +196,14 @@ fn add_host(plan: &mut Plan) {
     };
     host.name = unused_host_name(plan, &host);
     plan.hosts.push(host);
+    headroom_model::edit::admit_hosts(plan, plan.hosts.len() - 1..usize::MAX);
 }
 
 fn duplicate_host(plan: &mut Plan, index: usize) {
     if let Some(mut host) = plan.hosts.get(index).cloned() {
         host.name = unused_host_name(plan, &host);
         plan.hosts.insert(index + 1, host);
+        headroom_model::edit::admit_hosts(plan, index + 1..index + 2);
     }
 }
 

@@ -10,15 +10,15 @@ use crate::assess::Answers;
 use crate::cluster::HostIndex;
 use crate::cluster::{Cluster, Placement};
 use crate::edit::BuiltStorage;
-use crate::edit::{mean_disks, move_to};
+use crate::edit::{admit_hosts, mean_disks, move_to};
 use crate::model::{
     Disk, FailureUnit, HostGroup, HostState, NEW_HOST_PREFIX, PlacementRule, Plan, ProbeVm,
     RuleKind, VmGroup,
 };
 use crate::settings::EffectivePolicy;
 
-/// The plan with `count` more hosts like `template`. They are not added to the possible owners of
-/// any VM.
+/// The plan with `count` more hosts like `template`. They are added to the owners of a VM only if
+/// its rule merely avoids other hosts.
 ///
 /// If hosts fail independently, each new host joins the location with the least memory. It gets a
 /// fault domain of its own if an anti-affinity rule separates VMs by fault domain. If fault domains
@@ -44,7 +44,7 @@ pub fn with_hosts(plan: &Plan, template: &HostGroup, count: u32) -> Plan {
     };
     let needs_domains =
         plan.vms.iter().any(vm_needs_domains) || plan.rules.iter().any(rule_needs_domains);
-    let storage = BuiltStorage::new(plan);
+    let (storage, first) = (BuiltStorage::new(plan), plan.hosts.len());
     let mut plan = plan.clone();
     for location in locations.into_iter().filter(|location| location.added > 0) {
         plan.hosts.push(HostGroup {
@@ -59,6 +59,7 @@ pub fn with_hosts(plan: &Plan, template: &HostGroup, count: u32) -> Plan {
         });
     }
     storage.restore(&mut plan);
+    admit_hosts(&mut plan, first..usize::MAX);
     plan
 }
 
@@ -156,7 +157,7 @@ pub fn with_hosts_in(
     domains: &[(String, u32)],
 ) -> Plan {
     let is_site = unit == FailureUnit::Site;
-    let storage = BuiltStorage::new(plan);
+    let (storage, first) = (BuiltStorage::new(plan), plan.hosts.len());
     let mut plan = plan.clone();
     for (domain, count) in domains.iter().filter(|(_, count)| *count > 0) {
         let mut groups = plan.hosts.iter();
@@ -180,6 +181,7 @@ pub fn with_hosts_in(
         });
     }
     storage.restore(&mut plan);
+    admit_hosts(&mut plan, first..usize::MAX);
     plan
 }
 

@@ -75,7 +75,9 @@ pub(super) fn equip(original: &Plan, edited: &EditedPlan) -> Option<(EditedPlan,
             remove_findings(&mut findings, vm);
             extend_access(vm, &added, &mut names);
         }
-        if can_change_owners && loses_host(&vm.possible_owners) {
+        let is_admitted = !vm.limited_by.avoided_hosts.is_empty()
+            && added.iter().all(|host| vm.possible_owners.contains(host));
+        if can_change_owners && loses_host(&vm.possible_owners) && !is_admitted {
             extend_hosts(&mut vm.possible_owners, &added);
             names.owners.extend(vm.member_names());
         }

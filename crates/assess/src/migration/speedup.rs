@@ -73,6 +73,8 @@ pub(super) enum Improvement {
 pub struct MigrationRemedy {
     improvement: Improvement,
     total: Duration,
+    /// Whether it is only a setting, and needs no other hardware.
+    is_free: bool,
 }
 
 impl MigrationRemedy {
@@ -122,6 +124,8 @@ impl Speedups {
         vm: &VmGroup,
         changed: &dyn Fn(Improvement) -> Plan,
     ) -> Option<Speedups> {
+        // Source: Microsoft, "Partition and assign GPUs to a virtual machine".
+        let can_use_smb = vm.gpu_parts == 0;
         let (environment, vm) =
             (Environment::from_plan(plan), VmInputs::from_group(vm, plan.platform));
         let current = outcome(&environment.live(&vm)?);
@@ -134,7 +138,8 @@ impl Speedups {
             let shorter = shorter_time(&current, &outcome(&after(improvement).live(&vm)?))?;
             let is_worthwhile = improvement != Improvement::Transport(TransportOption::Insecure)
                 || total.saturating_sub(shorter) >= MIN_UNENCRYPTED_GAIN;
-            is_worthwhile.then_some(MigrationRemedy { improvement, total: shorter })
+            let is_free = matches!(improvement, Improvement::Transport(option) if !option.may_need_adapters(plan));
+            is_worthwhile.then_some(MigrationRemedy { improvement, total: shorter, is_free })
         };
 
         let links = faster_links(environment.network.link_speed.value);
@@ -148,8 +153,9 @@ impl Speedups {
                 other_limit(plan, &links.last().copied().map_or(environment, after), &vm, total)
             }
         };
+        let options = TransportOption::alternatives(plan).into_iter();
         let transports =
-            TransportOption::alternatives(plan).into_iter().map(Improvement::Transport);
+            options.filter(|option| can_use_smb || !option.uses_smb()).map(Improvement::Transport);
         Some(Speedups {
             limit,
             is_limit_assumed: is_assumed(limit, &environment),
@@ -157,10 +163,12 @@ impl Speedups {
         })
     }
 
-    /// The change that helps most.
+    /// The setting that helps most, or else the purchase that does.
     pub fn best(&self) -> Option<MigrationRemedy> {
-        let mut best = *self.remedies.first()?;
-        for remedy in &self.remedies {
+        let has_free = self.remedies.iter().any(|remedy| remedy.is_free);
+        let mut candidates = self.remedies.iter().filter(|remedy| remedy.is_free == has_free);
+        let mut best = *candidates.next()?;
+        for remedy in candidates {
             if remedy.total.div_duration_f64(best.total) < TIE_SHARE {
                 best = *remedy;
             }
@@ -175,6 +183,7 @@ fn trial_plan(plan: &Plan, improvement: Improvement) -> Plan {
     trial.platform_version = plan.platform_version;
     trial.edit_extras().inherit(plan.extras(), "network.");
     trial.network.clone_from(&plan.network);
+    trial.policy.manager = plan.policy.manager;
     match improvement {
         Improvement::Link(speed) => trial.set_link_speed(Some(speed)),
         Improvement::Transport(option) => option.apply_to(&mut trial),
@@ -220,6 +229,9 @@ fn other_limit(
         _ => network.transport.value == Transport::Tunnel,
     };
     match goodput::bottleneck(network) {
+        Bottleneck::Link if network.has_smb_limit() && network.share.value < Percent::HUNDRED => {
+            MigrationLimit::Cap
+        }
         Bottleneck::Link => MigrationLimit::Overhead,
         Bottleneck::Connections if has_tunnel && network.stream_limit.is_default() => {
             MigrationLimit::Tunnel
@@ -237,7 +249,7 @@ fn is_assumed(limit: MigrationLimit, environment: &Environment) -> bool {
         MigrationLimit::LinkShare => network.share.is_default(),
         MigrationLimit::Connection | MigrationLimit::Tunnel => network.stream_limit.is_default(),
         MigrationLimit::Compression => network.compression_speed.is_default(),
-        MigrationLimit::Cap => network.bandwidth_cap.is_default(),
+        MigrationLimit::Cap => network.bandwidth_cap.is_default() && !network.has_smb_limit(),
         MigrationLimit::Storage if storage.read.value < storage.write.value => {
             storage.read.is_default()
         }

@@ -1,8 +1,11 @@
 //! The transports that an administrator can select for live migration.
 
-use crate::model::{Plan, PlatformId, Transport};
-use crate::settings::EffectiveNetwork;
+use crate::model::{ClusterManager, Plan, PlatformId, Transport};
+use crate::settings::{EffectiveNetwork, smb};
 use crate::units::Percent;
+
+/// The connections of [`TransportOption::Parallel`]. KubeVirt uses as many.
+pub const PARALLEL_STREAMS: u32 = 8;
 
 /// A transport as the platform's settings name it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -20,15 +23,17 @@ pub enum TransportOption {
     Tunnel,
     /// Proxmox VE's insecure mode, which sends memory unencrypted.
     Insecure,
+    /// TCP over eight connections, which QEMU calls multifd.
+    Parallel,
 }
 
-use TransportOption::{Compression, Insecure, Rdma, Smb, Tcp, Tunnel};
+use TransportOption::{Compression, Insecure, Parallel, Rdma, Smb, Tcp, Tunnel};
 
 impl TransportOption {
     /// The options of a platform, with its default first. Empty if it offers no choice.
     pub fn offered(platform: PlatformId) -> &'static [TransportOption] {
         match platform {
-            PlatformId::KvmPacemaker => &[Tcp, Tunnel, Rdma],
+            PlatformId::KvmPacemaker => &[Tcp, Tunnel, Rdma, Parallel],
             PlatformId::Proxmox => &[Tcp, Insecure],
             _ if platform.is_windows() && platform.facts().compression.value > Percent::HUNDRED => {
                 &[Compression, Tcp, Smb, Rdma]
@@ -39,7 +44,7 @@ impl TransportOption {
 
     /// The option with this key.
     pub fn from_key(key: &str) -> Option<TransportOption> {
-        [Tcp, Compression, Smb, Rdma, Tunnel, Insecure]
+        [Tcp, Compression, Smb, Rdma, Tunnel, Insecure, Parallel]
             .into_iter()
             .find(|option| option.key().eq_ignore_ascii_case(key))
     }
@@ -53,6 +58,7 @@ impl TransportOption {
             Rdma => "rdma",
             Tunnel => "tunnel",
             Insecure => "insecure",
+            Parallel => "parallel",
         }
     }
 
@@ -65,6 +71,7 @@ impl TransportOption {
             Rdma => "RDMA",
             Tunnel => "TCP in a tunnel",
             Insecure => "Insecure (unencrypted)",
+            Parallel => "Parallel TCP (multifd)",
         }
     }
 
@@ -86,6 +93,11 @@ impl TransportOption {
         match network.transport.value {
             _ if plan.has_insecure_migration() => Insecure,
             Transport::Tcp if compresses && plan.platform.is_windows() => Compression,
+            Transport::Tcp
+                if network.streams.value > 1 && plan.platform == PlatformId::KvmPacemaker =>
+            {
+                Parallel
+            }
             Transport::Tunnel if plan.platform != PlatformId::Proxmox => Tunnel,
             Transport::Tcp | Transport::Tunnel => Tcp,
             Transport::Smb => Smb,
@@ -93,32 +105,58 @@ impl TransportOption {
         }
     }
 
-    /// The other options to try, with RDMA first because its rate rests on no assumed limit.
-    /// There are none after a measurement, which does not carry over to another transport.
+    /// The options that the cluster could select instead. There are none after a measurement, which
+    /// does not carry over to another transport.
     pub(super) fn alternatives(plan: &Plan) -> Vec<TransportOption> {
         let network = EffectiveNetwork::from_plan(plan);
         if !network.stream_limit.is_default() {
             return Vec::new();
         }
         let current = TransportOption::from_plan(plan);
-        let offered = TransportOption::offered(plan.platform).iter().copied();
-        let mut others = Vec::from_iter(offered.rev().filter(|option| *option != current));
         // An SMB limit protects storage traffic, and TCP would bypass it.
-        let uses_smb = |option: &TransportOption| matches!(option, Smb | Rdma);
-        if plan.platform.is_windows()
-            && uses_smb(&current)
-            && network.share.value < Percent::HUNDRED
-        {
-            others.retain(uses_smb);
-        }
-        others
+        let must_use_smb = plan.platform.is_windows()
+            && current.uses_smb()
+            && (network.has_smb_limit() || network.share.value < Percent::HUNDRED);
+        // KubeVirt chooses the connections itself, and only these managers have a setting for them.
+        let can_add_streams = matches!(
+            plan.foreign_manager(),
+            None | Some(ClusterManager::Ovirt | ClusterManager::OpenStack)
+        );
+        let is_usable = |option: &TransportOption| match option {
+            Parallel => {
+                can_add_streams && current != Tunnel && network.streams.value < PARALLEL_STREAMS
+            }
+            _ if *option == current => false,
+            // SMB uses RDMA by itself if the adapters support it.
+            Smb => smb::has_rdma(plan) != Some(true),
+            // Few KVM clusters can use RDMA, and parallel connections are faster there.
+            Rdma => plan.platform.is_windows() && smb::has_rdma(plan) != Some(false),
+            _ => !must_use_smb,
+        };
+        // Of equally fast options, the first is advised.
+        TransportOption::offered(plan.platform).iter().rev().copied().filter(is_usable).collect()
+    }
+
+    pub(super) fn uses_smb(self) -> bool {
+        matches!(self, Smb | Rdma)
+    }
+
+    /// Whether it needs adapters that the cluster is not known to have.
+    #[doc(hidden)]
+    pub fn may_need_adapters(self, plan: &Plan) -> bool {
+        self == Rdma && smb::has_rdma(plan) != Some(true)
     }
 
     /// Selects this option in a plan.
     #[doc(hidden)]
     pub fn apply_to(self, plan: &mut Plan) {
+        if self == Parallel {
+            plan.network.streams = Some(PARALLEL_STREAMS);
+        } else if TransportOption::from_plan(plan) == Parallel {
+            plan.network.streams = Some(1);
+        }
         plan.network.transport = Some(match self {
-            Tcp | Compression | Insecure => Transport::Tcp,
+            Tcp | Compression | Insecure | Parallel => Transport::Tcp,
             Smb => Transport::Smb,
             Rdma => Transport::Rdma,
             Tunnel => Transport::Tunnel,

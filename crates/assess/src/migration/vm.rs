@@ -222,6 +222,12 @@ impl Environment {
     pub fn with_links(mut self, speed: BitRate) -> Environment {
         let network = &mut self.network;
         network.link_speed.value = speed;
+        if let Some(limit) = network.bandwidth_cap.value
+            && network.has_smb_limit()
+            && network.share.is_default()
+        {
+            network.share = crate::settings::smb::share(limit, network.links.value, speed).into();
+        }
         if network.streams.is_default() && self.platform.adds_streams {
             let (transport, links) = (network.transport.value, network.links.value);
             network.streams = default_streams(self.platform, transport, links, speed).into();

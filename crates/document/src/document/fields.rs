@@ -319,6 +319,11 @@ pub struct Vm {
     #[cfg_attr(feature = "schema", schemars(extend("since6" = true)))]
     #[serde(default, skip_serializing_if = "is_default")]
     pub processor_compatibility: bool,
+    /// The hosts that an imported rule avoids. If `possibleOwners` or `preferredOwners` lists exactly all others, a
+    /// host that Headroom adds joins that list.
+    #[cfg_attr(feature = "schema", schemars(extend("since7" = true)))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub avoided_hosts: Vec<String>,
     /// Whether its disks are on its host's local storage. A migration copies them. Without `copiesOn`, the VM cannot restart on another host.
     #[cfg_attr(feature = "schema", schemars(extend("since3" = true)))]
     #[serde(default, skip_serializing_if = "is_default")]

@@ -273,4 +273,10 @@ pub const KEYS: &[&str] = &[
     "autoBalance",
     "spaceByDatastore",
     "readAs",
+    "smbLinks",
+    "smbLinkGigabitsPerSecond",
+    "tcpLinkGigabitsPerSecond",
+    "smbDirect",
+    "smbLimitMegabytesPerSecond",
+    "avoidedHosts",
 ];

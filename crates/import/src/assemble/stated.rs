@@ -54,7 +54,7 @@ const HOST_COLUMNS: [(&str, &[Column]); 2] = [
 ];
 
 /// The fields that every collector states.
-const COLLECTED: &str = "hosts[].state vms[].currentHosts vms[].power vms[].highlyAvailable vms[].preferredOwners policy.autoBalance";
+const COLLECTED: &str = "hosts[].state vms[].currentHosts vms[].power vms[].highlyAvailable vms[].preferredOwners vms[].avoidedHosts policy.autoBalance";
 /// The fields about the hosts that have a VM's storage, networks and devices.
 const ACCESS: &str = "vms[].storageHosts vms[].localDisks vms[].limitedBy.networks vms[].limitedBy.datastores vms[].limitedBy.images vms[].limitedBy.devices";
 

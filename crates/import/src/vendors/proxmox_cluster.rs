@@ -73,6 +73,7 @@ fn complete(inventory: &mut Inventory, guests: &MappedTable<'_>, tables: &[&Mapp
             record.vm.power = vm.power;
             if !cluster.plan.hosts.is_empty() {
                 record.vm.possible_owners.clone_from(&vm.possible_owners);
+                record.vm.limited_by.avoided_hosts.clone_from(&vm.limited_by.avoided_hosts);
                 record.vm.storage_hosts.clone_from(&vm.storage_hosts);
                 record.vm.owner_priorities.clone_from(&vm.owner_priorities);
                 record.vm.preferred_owners.clone_from(&vm.preferred_owners);

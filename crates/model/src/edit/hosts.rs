@@ -1,9 +1,32 @@
-//! Resizes hosts, takes them out of service and removes them.
+//! Admits and resizes hosts, takes them out of service and removes them.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
 
 use super::BuiltStorage;
 use super::references::remove_subject;
-use crate::model::{Assumable, HostGroup, HostState, Plan};
+use crate::model::{Assumable, HostGroup, HostState, Plan, member_name};
 use crate::units::Memory;
+
+/// Adds the new host groups at these positions to each list of owners that only avoids other hosts.
+pub fn admit_hosts(plan: &mut Plan, added: Range<usize>) {
+    for vm in plan.vms.iter_mut().filter(|vm| !vm.limited_by.avoided_hosts.is_empty()) {
+        let (mut old, mut new) = (Vec::new(), Vec::new());
+        for (position, host) in plan.hosts.iter().enumerate() {
+            let names = (0..host.count).map(|member| member_name(&host.name, host.count, member));
+            let allowed = names.filter(|name| !vm.limited_by.avoided_hosts.contains(name));
+            if added.contains(&position) { new.extend(allowed) } else { old.extend(allowed) }
+        }
+        for owners in [&mut vm.possible_owners, &mut vm.preferred_owners] {
+            if !owners.is_empty() && BTreeSet::from_iter(&*owners) == BTreeSet::from_iter(&old) {
+                owners.extend_from_slice(&new);
+            }
+        }
+        if let Some(lowest) = vm.owner_priorities.last().cloned() {
+            vm.owner_priorities.resize(vm.preferred_owners.len(), lowest);
+        }
+    }
+}
 
 /// Sets the memory and cores, and keeps the number of threads per core.
 pub fn resize_host(host: &mut HostGroup, memory_mib: u32, cores: u32) {

@@ -13,7 +13,7 @@ pub mod typed;
 mod vms;
 
 pub use defaults::BuiltStorage;
-pub use hosts::{confirm_host_field, remove_host, resize_host, set_state};
+pub use hosts::{admit_hosts, confirm_host_field, remove_host, resize_host, set_state};
 pub use moves::{move_member, move_to};
 pub use notes::resolve_note;
 pub use vms::{mean_disks, new_vms, remove_vm, resize_vm};

@@ -11,6 +11,7 @@ pub fn hosts(vm: &mut VmGroup) -> impl Iterator<Item = &mut String> {
         &mut vm.preferred_owners,
         &mut vm.copies_on,
         &mut vm.storage_hosts,
+        &mut vm.limited_by.avoided_hosts,
     ]
     .into_iter()
     .flatten()

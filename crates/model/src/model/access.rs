@@ -18,6 +18,8 @@ pub struct AccessLimits {
     pub devices: Vec<String>,
     /// Whether the VM's own processor compatibility mode hides the CPU features that some hosts lack.
     pub processor_compatibility: bool,
+    /// The hosts that a rule avoids. Its possible or preferred owners are all others, also new ones.
+    pub avoided_hosts: Vec<String>,
 }
 
 /// The kind of an object in [`AccessLimits`].

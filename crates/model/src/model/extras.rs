@@ -19,6 +19,10 @@ const ASSUMED_LINK: u32 = 3451;
 
 /// The path of the setting for Proxmox VE's insecure mode.
 pub const INSECURE_MIGRATION: &str = "network.insecure";
+/// The path of the speed of Hyper-V's SMB adapters, if it differs from the link speed.
+pub const SMB_LINK_SPEED: &str = "network.smbLinkGigabitsPerSecond";
+/// The same for the link that its other transports use.
+pub const TCP_LINK_SPEED: &str = "network.tcpLinkGigabitsPerSecond";
 /// The path of the setting for a balancer that moves VMs by itself.
 pub const AUTO_BALANCE: &str = "policy.autoBalance";
 /// The path of the meanings that the user gave to columns and sheets, each as `NAME=MEANING`.
@@ -465,10 +469,14 @@ impl Plan {
         self.extras().is_assumed(Assumable::LinkSpeed)
     }
 
-    /// Enters or clears the link speed, which ends any guess.
+    /// Enters or clears the link speed, which ends any guess. An entered speed is that of every transport.
     #[doc(hidden)]
     pub fn set_link_speed(&mut self, speed: Option<BitRate>) {
         self.edit_extras().confirm(Assumable::LinkSpeed);
         self.network.link_speed = speed;
+        if speed.is_some() {
+            self.edit_extras()
+                .retain_settings(|path| ![SMB_LINK_SPEED, TCP_LINK_SPEED].contains(&path));
+        }
     }
 }

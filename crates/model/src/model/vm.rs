@@ -289,8 +289,10 @@ impl VmGroup {
     pub fn remove_access_limits(&mut self) {
         self.share_access();
         self.storage_hosts.clear();
-        let processor_compatibility = self.limited_by.processor_compatibility;
-        self.limited_by = AccessLimits { processor_compatibility, ..AccessLimits::default() };
+        let AccessLimits { processor_compatibility, avoided_hosts, .. } =
+            std::mem::take(&mut self.limited_by);
+        self.limited_by =
+            AccessLimits { processor_compatibility, avoided_hosts, ..AccessLimits::default() };
     }
 
     /// Records a device with which the VM cannot migrate live. Its name is empty if it is unknown.

@@ -21,6 +21,7 @@ pub mod ranges;
 mod readiness;
 mod rule;
 pub mod service;
+pub mod smb;
 mod storage;
 #[doc(hidden)]
 pub mod storage_memory;

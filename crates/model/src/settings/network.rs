@@ -6,12 +6,15 @@ use std::time::Duration;
 
 use super::extra::{self, extra};
 use super::fields::{Field, always, optional, set_optional, setting};
+use super::smb::{self, SMB_DIRECT, SMB_LIMIT, SMB_LINK_SPEED, SMB_LINKS, TCP_LINK_SPEED};
 use super::value::Value;
 use super::{Origin, Setting};
 use crate::base::code;
 use crate::model::extras::INSECURE_MIGRATION;
-use crate::model::platform::{Fact, Platform, StopRule, Streams};
-use crate::model::{INSECURE_STREAM, MigrationMethod, Plan, PlatformId, PortRole, Transport};
+use crate::model::platform::{Fact, MoveTool, Platform, StopRule, Streams};
+use crate::model::{
+    ClusterManager, INSECURE_STREAM, MigrationMethod, Plan, PlatformId, PortRole, Transport,
+};
 use crate::units::{BitRate, ByteRate, Percent};
 
 const LINK_SPEED: Fact<BitRate> =
@@ -34,6 +37,14 @@ const FAST_STREAM: Fact<Option<BitRate>> = Fact::unverified(
 const UNENCRYPTED_STREAM: Fact<Option<BitRate>> = Fact::unverified(
     Some(INSECURE_STREAM),
     "assumption: without the SSH tunnel, a connection reaches QEMU's median on fast networks",
+);
+const QEMU_RDMA_STREAM: Fact<Option<BitRate>> = Fact::unverified(
+    Some(BitRate::from_gigabits(13)),
+    "assumption: the mean of 9 and 17 Gbit/s, from the two migrations on 40 Gbit/s in QEMU's rdma.txt",
+);
+const KUBEVIRT_STREAMS: Fact<u32> = Fact::verified(
+    8,
+    "KubeVirt 1.5, configureParallelMigrationThreads: 8 unless the VM's CPUs are limited or dedicated",
 );
 const SMB_STREAMS_PER_LINK: Fact<u32> = Fact::verified(
     4,
@@ -141,7 +152,10 @@ impl EffectiveNetwork {
         // RDMA runs as SMB Direct, so the SMB limit applies to it too.
         let share = match transport {
             Transport::Tcp | Transport::Tunnel => platform.migration_share,
-            Transport::Smb | Transport::Rdma => platform.smb_share,
+            Transport::Smb | Transport::Rdma => smb::known_limit(plan)
+                .map_or(platform.smb_share, |limit| {
+                    smb::share(limit, links.value, link_speed.value)
+                }),
         };
         let compression = match transport {
             Transport::Tcp | Transport::Tunnel => platform.compression,
@@ -171,7 +185,10 @@ impl EffectiveNetwork {
             transport: Setting::new(network.transport, TCP),
             streams: effective_streams(plan, links.value, link_speed.value),
             stream_limit: effective_stream_limit(plan, link_speed.value),
-            bandwidth_cap: Setting::new(network.bandwidth_cap.map(Some), cap),
+            bandwidth_cap: Setting::new(
+                network.bandwidth_cap.map(Some),
+                smb::cap(plan).unwrap_or(cap),
+            ),
             compression_ratio: Setting::new(network.compression_ratio, compression),
             compression_speed: Setting::new(network.compression_speed, compression_speed),
             delta_ratio: Setting::new(network.delta_ratio, NO_COMPRESSION),
@@ -219,6 +236,12 @@ impl EffectiveNetwork {
         self.stream_limit.origin == Setting::from(UNENCRYPTED_STREAM).origin
     }
 
+    /// Whether the bandwidth cap is Hyper-V's SMB limit.
+    #[doc(hidden)]
+    pub fn has_smb_limit(&self) -> bool {
+        self.bandwidth_cap.origin == Origin::Default { source: smb::LIMIT_SOURCE, verified: true }
+    }
+
     /// The platform's stop rule with the plan's overrides.
     pub fn stop_rule(&self, rule: StopRule) -> StopRule {
         StopRule {
@@ -248,7 +271,11 @@ fn effective_links(plan: &Plan) -> (Setting<u32>, Setting<BitRate>) {
         (None, Some((_, Some(port_speed)))) => Fact::verified(port_speed, FROM_PORTS).into(),
         (entered, _) => Setting::new(entered, speed),
     };
-    (Setting::new(network.links, links), speed)
+    let (own_links, own_speed) = smb::links(plan);
+    (
+        Setting::new(network.links, own_links.unwrap_or(links)),
+        own_speed.map_or(speed, Setting::from),
+    )
 }
 
 fn effective_streams(plan: &Plan, links: u32, link_speed: BitRate) -> Setting<u32> {
@@ -257,6 +284,10 @@ fn effective_streams(plan: &Plan, links: u32, link_speed: BitRate) -> Setting<u3
     // A measured limit covers all SMB connections of a link.
     let default = if is_multichannel && network.stream_limit.is_none() {
         SMB_STREAMS_PER_LINK.with(SMB_STREAMS_PER_LINK.value.saturating_mul(links))
+    } else if plan.foreign_manager() == Some(ClusterManager::KubeVirt)
+        && transport == Transport::Tcp
+    {
+        KUBEVIRT_STREAMS
     } else {
         default_streams(plan.platform_facts(), transport, links, link_speed)
     };
@@ -317,6 +348,7 @@ pub fn default_stream_limit(
     link_speed: BitRate,
 ) -> Fact<Option<BitRate>> {
     match transport {
+        Transport::Rdma if platform.move_tool == MoveTool::Libvirt => QEMU_RDMA_STREAM,
         // RDMA bypasses the socket copies that limit a TCP connection.
         Transport::Rdma => NO_LIMIT,
         Transport::Tunnel => platform.tunnel.with(Some(platform.tunnel.value.usual)),
@@ -374,6 +406,7 @@ fn set_insecure(plan: &mut Plan, value: Option<Value<'_>>) -> bool {
 }
 
 const NETWORK_SECTION: &str = "Migration network";
+const SMB_SECTION: &str = "Hyper-V transports";
 const COMPRESSION_SECTION: &str = "Compression";
 const CONVERGENCE_SECTION: &str = "Convergence";
 const SWITCHOVER_SECTION: &str = "Setup and switchover";
@@ -445,6 +478,27 @@ pub static NETWORK: &[Field<Plan>] = &[
     .help("The configured limit. It applies while the VM is running.")
     .none_labels("not limited", "none")
     .min(1, code::ZERO_BANDWIDTH),
+    extra!(u32: SMB_LINKS, "SMB adapters")
+        .section(SMB_SECTION)
+        .placeholder("unknown")
+        .help("The number of links if SMB is selected, unless Links has a value.")
+        .min(1, code::ZERO_BANDWIDTH),
+    extra!(BitRate: SMB_LINK_SPEED, "Link speed with SMB")
+        .section(SMB_SECTION)
+        .placeholder("link speed")
+        .min(1, code::ZERO_BANDWIDTH),
+    extra!(BitRate: TCP_LINK_SPEED, "Link speed without SMB")
+        .section(SMB_SECTION)
+        .placeholder("link speed")
+        .min(1, code::ZERO_BANDWIDTH),
+    extra!(bool: SMB_DIRECT, "RDMA adapters")
+        .section(SMB_SECTION)
+        .placeholder("unknown")
+        .help("Whether SMB can use SMB Direct."),
+    extra!(ByteRate: SMB_LIMIT, "SMB bandwidth limit")
+        .section(SMB_SECTION)
+        .placeholder("unknown")
+        .help("The limit for all SMB live migrations of a host. Enter 0 if there is none."),
     setting!(network.compression_ratio: "network.compressionRatioPercent", "Compression ratio")
         .report_label("Compression ratio")
         .section(COMPRESSION_SECTION)

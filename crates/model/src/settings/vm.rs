@@ -209,6 +209,10 @@ pub static VM: &[Field<VmGroup>] = &[
     )
     .help("It migrates between CPU generations, even if the cluster's mode is off.")
     .since(6),
+    always!(VmGroup, limited_by.avoided_hosts: "vms[].avoidedHosts", "Hosts that a rule avoids")
+        .placeholder("none")
+        .help("If its possible or preferred owners are all other hosts, a new host joins them.")
+        .since(7),
     always!(VmGroup, local_disks: "vms[].localDisks", "Local disks")
         .help(
             "A migration copies them. Without a replica, the VM cannot restart on another \

@@ -7,6 +7,8 @@ use crate::model::extras::READ_AS;
 use crate::model::{
     Assumable, CheckKind, ImportNote, Plan, PlatformId, SharedStorage, StorageKind, Transport,
 };
+use crate::settings::smb;
+use crate::units::Percent;
 
 pub(super) fn update(plan: &mut Plan, input: &Plan, stated: &Stated) {
     if stated.has_field("name") || stated.has_name && !plan.has_own_name() {
@@ -44,6 +46,14 @@ fn update_readings(plan: &mut Plan, input: &Plan) {
 
 /// Clears what belongs to a transport that the input replaces. Returns a field that the plan keeps.
 fn update_transport(plan: &mut Plan, input: &Plan) -> Option<&'static str> {
+    // A ratio of 1:1 stands for Hyper-V's plain TCP. The input states it again if that remains.
+    if input.platform.is_windows() && input.network.transport.is_some() {
+        plan.network.compression_ratio.take_if(|ratio| *ratio == Percent::HUNDRED);
+    }
+    // Earlier releases stored the SMB limit as a share.
+    if smb::known_limit(input).is_some() && input.network.transport != Some(Transport::Tcp) {
+        plan.network.share = None;
+    }
     match (plan.network.transport, input.network.transport?) {
         // A measured connection limit stays as long as the migration type does.
         _ if input.platform == PlatformId::Proxmox => {
@@ -55,8 +65,9 @@ fn update_transport(plan: &mut Plan, input: &Plan) -> Option<&'static str> {
             Some("network.transport")
         }
         (Some(Transport::Smb | Transport::Rdma), Transport::Tcp) => {
-            // The SMB limit does not apply to other transports.
+            // Neither the SMB limit nor the number of SMB adapters applies to other transports.
             plan.network.share = None;
+            plan.network.links.take_if(|_| smb::has_rdma(input).is_some());
             None
         }
         _ => None,

@@ -4,7 +4,7 @@ use super::fields::Fields;
 use super::matching::{Pairs, unpaired};
 use super::stated::Stated;
 use crate::base::{Interner, Lookup};
-use crate::edit::{BuiltStorage, references, remove_host};
+use crate::edit::{BuiltStorage, admit_hosts, references, remove_host};
 use crate::model::{HostGroup, HostState, Plan, Power};
 use crate::units::Memory;
 
@@ -49,6 +49,7 @@ pub(super) fn update(plan: &mut Plan, input: &Plan, pairs: &Pairs, stated: &Stat
         if count > 0 && plan.hosts.len() > count && !stated.is_collected {
             storage.restore(plan);
         }
+        admit_hosts(plan, count..plan.hosts.len());
         for name in &removed {
             remove_host(plan, name);
         }

@@ -84,6 +84,7 @@ pub const IRRELEVANT: &[&str] = &[
     "vms.workload.",
     "vms.contact",
     "vms.limitedBy.",
+    "vms.avoidedHosts",
     // The budget affects how many results are undecided, but never changes a decided one.
     "policy.searchBudget",
     // Quorum is checked separately from placement.

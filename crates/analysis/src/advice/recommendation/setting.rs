@@ -273,7 +273,10 @@ fn select_transport(plan: &mut Plan, key: &str) -> bool {
         return false;
     };
     let needs_other_fields = plan.has_insecure_migration()
-        || matches!(option, TransportOption::Insecure | TransportOption::Compression);
+        || matches!(
+            option,
+            TransportOption::Insecure | TransportOption::Compression | TransportOption::Parallel
+        );
     let applies = needs_other_fields && TransportOption::offered(plan.platform).contains(&option);
     if applies {
         option.apply_to(plan);

@@ -112,13 +112,16 @@ pub(super) fn required_transport(
     vm: &VmGroup,
 ) -> Option<(TransportOption, BitRate)> {
     let mut sufficient = Vec::new();
-    for option in TransportOption::alternatives(&request.plan()) {
+    let options = TransportOption::alternatives(&request.plan()).into_iter();
+    // `required` has tried more connections.
+    for option in options.filter(|option| *option != TransportOption::Parallel) {
         let results = compare(&request.with_transport(option), vm);
         if let Some(speed) = slowest_sufficient(request, &results, |range| Some(range.likely)) {
             sufficient.push((option, speed));
         }
     }
-    sufficient.into_iter().min_by_key(|(_, speed)| *speed)
+    let plan = request.plan();
+    sufficient.into_iter().min_by_key(|(option, speed)| (*speed, option.may_need_adapters(&plan)))
 }
 
 /// The slowest speed at which the selected value of each range is within its limit.

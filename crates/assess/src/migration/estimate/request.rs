@@ -120,7 +120,8 @@ impl EstimateRequest {
     }
 
     pub(super) fn with_transport(&self, option: TransportOption) -> EstimateRequest {
-        EstimateRequest { transport: Some(option), ..*self }
+        let streams = self.streams.filter(|_| option != TransportOption::Parallel);
+        EstimateRequest { transport: Some(option), streams, ..*self }
     }
 
     /// The speed of the links that one migration uses.
@@ -162,7 +163,6 @@ impl EstimateRequest {
         let network = &mut plan.network;
         network.link_speed = self.link_speed.or(network.link_speed);
         network.links = self.links.or(network.links);
-        network.streams = self.streams.or(network.streams);
         network.downtime_limit = self.downtime_limit.or(network.downtime_limit);
         network.setup = self.setup.or(network.setup);
         if self.storage.is_some() {
@@ -174,6 +174,7 @@ impl EstimateRequest {
         if let Some(transport) = self.transport {
             transport.apply_to(&mut plan);
         }
+        plan.network.streams = self.streams.or(plan.network.streams);
         if let Some(rate) = self.throughput {
             // The number of connections depends on whether they have an entered limit.
             plan.network.stream_limit = Some(BitRate::default());

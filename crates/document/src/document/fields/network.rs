@@ -38,6 +38,22 @@ pub struct Network {
     /// The bandwidth limit of one migration while its VM runs, in MB/s (10^6 bytes). QEMU ignores it in the final
     /// pass. Default: none, or 32 MiB/s on Ganeti.
     pub bandwidth_cap_megabytes_per_second: Option<Megabytes>,
+    /// On Hyper-V, the number of adapters that SMB uses. `links` takes precedence.
+    #[cfg_attr(feature = "schema", schemars(extend("since7" = true)))]
+    pub smb_links: Option<Whole>,
+    /// On Hyper-V, the link speed if SMB is selected, in Gbit/s. Default: `linkGigabitsPerSecond`.
+    #[cfg_attr(feature = "schema", schemars(extend("since7" = true)))]
+    pub smb_link_gigabits_per_second: Option<Gigabits>,
+    /// On Hyper-V, the link speed if another transport is selected, in Gbit/s. Default: `linkGigabitsPerSecond`.
+    #[cfg_attr(feature = "schema", schemars(extend("since7" = true)))]
+    pub tcp_link_gigabits_per_second: Option<Gigabits>,
+    /// On Hyper-V, whether the SMB adapters support RDMA. It decides which transport is advised. Default: unknown.
+    #[cfg_attr(feature = "schema", schemars(extend("since7" = true)))]
+    pub smb_direct: Option<bool>,
+    /// On Hyper-V, the SMB limit for all live migrations of a host, in MB/s (10^6 bytes), or 0 for none. Default: the
+    /// platform's share.
+    #[cfg_attr(feature = "schema", schemars(extend("since7" = true)))]
+    pub smb_limit_megabytes_per_second: Option<Megabytes>,
     /// The compression ratio in percent; 200 is 2:1. Default: the platform's value.
     pub compression_ratio_percent: Option<PercentNumber>,
     /// Memory that one connection compresses in a second, in MB/s (10^6 bytes). Default: 500, or 1,250 if the

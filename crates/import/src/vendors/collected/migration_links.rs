@@ -10,7 +10,9 @@ use super::envelope::Envelope;
 use super::fields::{Fields, split_list};
 use crate::base::problem::Problem;
 use crate::model::Transport;
-use crate::units::{BitRate, ByteRate, Percent};
+use crate::settings::extra;
+use crate::settings::smb::{SMB_DIRECT, SMB_LIMIT, SMB_LINK_SPEED, SMB_LINKS, TCP_LINK_SPEED};
+use crate::units::{BitRate, ByteRate};
 use headroom_model::update::Guess;
 
 /// Drivers report higher values for an unknown speed.
@@ -51,37 +53,33 @@ fn speed(megabits: u64) -> Option<BitRate> {
     (1..=MAX_MEGABITS).contains(&megabits).then(|| BitRate::from_megabits(megabits))
 }
 
-/// Reads the adapters and the SMB limit. The plan must already have the hosts' transport.
+/// Reads the adapters of both kinds of transport, and the SMB limit. The plan must already have the
+/// hosts' transport.
 pub(super) fn read_hyper_v(cluster: &mut CollectedCluster, hosts: &[Value]) {
+    let by_host = |uses_smb| Vec::from_iter(hosts.iter().map(|host| hyper_v_links(host, uses_smb)));
     let uses_smb = cluster.plan.network.transport == Some(Transport::Smb);
-    let by_host: Vec<_> = hosts.iter().map(|host| hyper_v_links(host, uses_smb)).collect();
-    let links = enter_speed(cluster, &by_host);
-    if !uses_smb {
-        return;
+    enter_speed(cluster, &by_host(uses_smb));
+    let [tcp_links, smb_links] = [false, true]
+        .map(|uses_smb| by_host(uses_smb).into_iter().reduce(|a, b| Some(a?.least(b?))).flatten());
+    let plan = &mut cluster.plan;
+    if let Some((tcp, smb)) = tcp_links.zip(smb_links) {
+        cluster.stated_fields.extend([SMB_LINKS, SMB_LINK_SPEED, TCP_LINK_SPEED]);
+        let (path, other) = if uses_smb { (TCP_LINK_SPEED, tcp) } else { (SMB_LINK_SPEED, smb) };
+        extra::set(plan, path, (tcp.speed != smb.speed).then_some(other.speed));
+        extra::set(plan, SMB_DIRECT, Some(smb.has_rdma));
+        if uses_smb {
+            plan.network.links = Some(smb.count);
+            plan.network.transport =
+                Some(if smb.has_rdma { Transport::Rdma } else { Transport::Smb });
+        } else {
+            extra::set(plan, SMB_LINKS, Some(smb.count));
+        }
     }
     // A limit of zero means that the host has none.
     let limits: Vec<u64> = hosts.iter().filter_map(|host| host.number("smbLimit")).collect();
-    let limit = limits.iter().copied().filter(|bytes| *bytes > 0).min();
-    let network = &mut cluster.plan.network;
-    let Some(links) = links else {
-        network.bandwidth_cap = limit.map(ByteRate::from_bytes_per_second);
-        return;
-    };
-    network.links = Some(links.count);
-    if links.has_rdma {
-        network.transport = Some(Transport::Rdma);
-    }
-    network.share = match limit {
-        Some(bytes) => Some(share_of(links, bytes)),
-        None => (limits.len() == hosts.len()).then_some(Percent::HUNDRED),
-    };
-}
-
-/// The SMB limit as a share of the links, because all migrations of a host divide it.
-fn share_of(links: Links, bytes_per_second: u64) -> Percent {
-    let all_bits = links.speed.bits_per_second().saturating_mul(links.count.into());
-    let hundredths = bytes_per_second.saturating_mul(8 * 10_000) / all_bits.max(1);
-    Percent::from_hundredths(hundredths.clamp(1, 10_000))
+    let lowest = limits.iter().copied().filter(|bytes| *bytes > 0).min();
+    let limit = lowest.or(limits.first().copied().filter(|_| limits.len() == hosts.len()));
+    extra::set(plan, SMB_LIMIT, limit.map(ByteRate::from_bytes_per_second));
 }
 
 /// SMB Multichannel uses all of the best adapters. TCP uses the first network of the cluster's order.

@@ -304,12 +304,14 @@ pub(crate) fn add_rule(cluster: &mut CollectedCluster, rule: &Value) {
         // A rule that avoids some nodes is one for all others.
         ("node-affinity", "negative") => {
             let avoided = split_list(rule.text("nodes")).filter_map(|item| item.split(':').next());
-            let nodes = cluster.other_hosts(&cluster.host_names(avoided)).join(",");
+            let avoided = Vec::from_iter(avoided.map(str::to_owned));
+            let nodes = cluster.other_hosts(&cluster.host_names(&avoided)).join(",");
             if nodes.is_empty() {
                 return cluster.flag(UNREAD_RULE, name);
             }
             for index in members {
                 apply_nodes(cluster, index, &nodes, rule.is_true("strict"));
+                cluster.plan.vms[index].limited_by.avoided_hosts.clone_from(&avoided);
             }
             return;
         }

@@ -169,7 +169,6 @@ fn copy_timing(from: &Plan, plan: &mut Plan) {
     network.transport = imported.transport.or(network.transport);
     network.link_speed = imported.link_speed.into_iter().chain(network.link_speed).min();
     network.links = imported.links.or(network.links);
-    network.share = imported.share.or(network.share);
     network.bandwidth_cap = imported.bandwidth_cap.or(network.bandwidth_cap);
     network.streams = imported.streams.or(network.streams);
     network.stream_limit = imported.stream_limit.or(network.stream_limit);

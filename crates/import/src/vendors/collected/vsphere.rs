@@ -8,7 +8,7 @@
 //! Source: the vSphere Web Services API reference (`ClusterConfigInfoEx`, `ComputeResourceSummary`,
 //! `HostListSummary`, `VirtualMachineSummary`).
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
@@ -149,6 +149,7 @@ fn read_cluster(
     for rule in hard.into_iter().chain(soft) {
         add_rule(&mut cluster, rule, config);
     }
+    record_avoided_hosts(&mut cluster, config);
     set_reserves(&mut cluster, config);
     for datastore in datastores.values() {
         if let Some(free) = datastore.number("free")
@@ -299,6 +300,30 @@ fn apply_storage(
 
 fn is_vsan(datastore: &Value) -> bool {
     datastore.text("type").eq_ignore_ascii_case("vsan")
+}
+
+/// Records the hosts that a VM avoids, unless a rule also names hosts for it. A new host is in no
+/// host group, so only such a VM may run there. Mandatory rules take precedence.
+fn record_avoided_hosts(cluster: &mut CollectedCluster, config: &Value) {
+    let mut by_vm: BTreeMap<usize, Vec<&Value>> = BTreeMap::new();
+    for rule in config
+        .list("rules")
+        .iter()
+        .filter(|rule| rule.is_true("enabled") && rule.text("type").ends_with("RunOn"))
+    {
+        for index in rule.texts("vms").into_iter().filter_map(|id| cluster.vm_index(id)) {
+            by_vm.entry(index).or_default().push(rule);
+        }
+    }
+    for (index, mut rules) in by_vm {
+        if rules.iter().any(|rule| rule.text("type").starts_with("Must")) {
+            rules.retain(|rule| rule.text("type").starts_with("Must"));
+        }
+        if rules.iter().all(|rule| rule.text("type").ends_with("NotRunOn")) {
+            let ids = BTreeSet::from_iter(rules.iter().flat_map(|rule| rule.texts("hosts")));
+            cluster.plan.vms[index].limited_by.avoided_hosts = cluster.host_names(ids);
+        }
+    }
 }
 
 /// Applies a DRS rule. VM-to-VM rules become placement rules, and VM-to-host rules become possible

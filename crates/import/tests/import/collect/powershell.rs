@@ -10,6 +10,7 @@ use headroom::model::CheckKind::{Capacity, Cpu, Ha, Inventory, Quorum, Rules, St
 use headroom::model::{
     AfterFailure, HostState, Plan, PlatformId, Priority, Protection, Transport, Witness,
 };
+use headroom::settings::EffectiveNetwork;
 use headroom::units::Memory;
 use test_support::powershell;
 
@@ -233,10 +234,11 @@ fn hyper_v_has_its_adapters_its_smb_limit_and_its_devices() {
         return;
     };
     for (case, share) in [("links", "20%"), ("links-unlimited", "100%")] {
-        let network = open(&links[case]).network;
+        let plan = open(&links[case]);
+        let network = &plan.network;
         assert_eq!((network.transport, network.links), (Some(Transport::Rdma), Some(2)));
         assert_eq!(network.link_speed.unwrap().to_string(), "25 Gbit/s");
-        assert_eq!(network.share.unwrap().to_string(), share);
+        assert_eq!(EffectiveNetwork::from_plan(&plan).share.value.to_string(), share);
     }
     assert!(vm(&open(&links["device"]), "vm1").restarts_to_move);
 }

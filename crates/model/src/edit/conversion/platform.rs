@@ -81,8 +81,14 @@ fn convert_host(host: &mut HostGroup) {
 /// Frees a VM that only port groups and ISO images limit, because the new platform has its own.
 /// Returns whether it did.
 fn release(vm: &mut VmGroup) -> bool {
-    let AccessLimits { networks, images, datastores, devices, processor_compatibility: _ } =
-        &vm.limited_by;
+    let AccessLimits {
+        networks,
+        images,
+        datastores,
+        devices,
+        processor_compatibility: _,
+        avoided_hosts: _,
+    } = &vm.limited_by;
     let is_released =
         datastores.is_empty() && devices.is_empty() && !(networks.is_empty() && images.is_empty());
     if is_released {

@@ -2,15 +2,21 @@
 
 use super::rounded::time;
 use crate::migration::speedup::{MigrationLimit, MigrationRemedy, Speedups};
-use crate::migration::transport::TransportOption;
-use crate::model::{Plan, PlatformId};
-use crate::settings::EffectiveNetwork;
+use crate::migration::transport::{PARALLEL_STREAMS, TransportOption};
+use crate::model::{ClusterManager, Plan, PlatformId};
+use crate::settings::{EffectiveNetwork, smb};
 use crate::units::BitRate;
 
 /// The limit, unless it is the link, and the change that helps most.
 pub fn limit_and_remedy(plan: &Plan, speedups: &Speedups) -> String {
-    let best = speedups.best().map(|best| remedy(plan, &best));
+    let best = speedups.best().map(|best| remedy(plan, &best)).or_else(|| unused_smb_limit(plan));
     Vec::from_iter(limit(plan, speedups).into_iter().chain(best)).join(" ")
+}
+
+/// The SMB limit of a cluster that uses another transport.
+fn unused_smb_limit(plan: &Plan) -> Option<String> {
+    let limit = smb::limit(plan).filter(|_| !EffectiveNetwork::from_plan(plan).has_smb_limit())?;
+    Some(format!("SMB is limited to {limit}."))
 }
 
 /// The same for an output that already has the time at the link speed `shown`.
@@ -33,6 +39,12 @@ fn limit(plan: &Plan, speedups: &Speedups) -> Option<String> {
         MigrationLimit::Tunnel if plan.platform == PlatformId::Proxmox => "The SSH tunnel",
         MigrationLimit::Tunnel => "The encrypted tunnel",
         MigrationLimit::Compression => "Compression",
+        MigrationLimit::Cap if !speedups.is_limit_assumed => {
+            let network = EffectiveNetwork::from_plan(plan);
+            let kind = if network.has_smb_limit() { "SMB" } else { "configured" };
+            let rate = network.bandwidth_cap.value?;
+            return Some(format!("The {kind} bandwidth limit of {rate} decides the time."));
+        }
         MigrationLimit::Cap => "The bandwidth cap",
         MigrationLimit::Storage => "The storage",
         _ => return Some("A faster link would save under 10%.".to_owned()),
@@ -53,13 +65,24 @@ pub(super) fn remedy(plan: &Plan, remedy: &MigrationRemedy) -> String {
     }
 }
 
-/// A transport inside a sentence.
-pub(in crate::report) fn transport(plan: &Plan, option: TransportOption) -> &'static str {
+/// A transport inside a sentence, with what it needs if the cluster may lack that.
+pub(in crate::report) fn transport(plan: &Plan, option: TransportOption) -> String {
     match option {
-        TransportOption::Insecure => "insecure mode (unencrypted memory)",
-        TransportOption::Compression => "compression",
-        TransportOption::Tcp => "plain TCP",
-        _ => option.label_on(plan.platform),
+        TransportOption::Insecure => "insecure mode (unencrypted memory)".to_owned(),
+        TransportOption::Compression => "compression".to_owned(),
+        TransportOption::Tcp => "plain TCP".to_owned(),
+        TransportOption::Parallel => {
+            let since = match plan.foreign_manager() {
+                Some(ClusterManager::Ovirt) => ", from oVirt 4.5",
+                Some(ClusterManager::OpenStack) => ", from OpenStack 2026.1",
+                _ => "",
+            };
+            format!("{PARALLEL_STREAMS} connections (multifd{since})")
+        }
+        _ if option.may_need_adapters(plan) => {
+            format!("{} on RDMA adapters", option.label_on(plan.platform))
+        }
+        _ => option.label_on(plan.platform).to_owned(),
     }
 }
 

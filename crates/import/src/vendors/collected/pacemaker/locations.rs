@@ -97,6 +97,13 @@ pub(super) fn apply_constraints(
     }
 }
 
+/// Whether each location constraint concerns only the node that it names, and so no new one.
+pub(super) fn name_their_nodes(cib: &Element) -> bool {
+    cib.select("configuration/constraints/rsc_location").iter().all(|constraint| {
+        !constraint.get("node").is_empty() && constraint.get("resource-discovery") != "exclusive"
+    })
+}
+
 /// Bans the nodes that are unhealthy or on which a resource has failed, and adds the promotion scores.
 pub(super) fn apply_status(
     graph: &mut ResourceGraph<'_>,

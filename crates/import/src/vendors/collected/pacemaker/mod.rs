@@ -235,6 +235,9 @@ fn read_configuration(
     constraints::read(cluster, &graph, cib, &mut configuration);
     // Owners and fencing read the scores, so they must follow the steps above.
     owners::apply(cluster, &mut graph, &mut configuration);
+    if !is_opt_in && locations::name_their_nodes(cib) {
+        owners::record_avoided_hosts(cluster, &graph);
+    }
     Fencing::new(cib, options, nodes, primitives, &graph).apply(cluster, &mut configuration.nodes);
     configuration.resources = graph.resources;
     for clone in configuration.unstable_clones() {

@@ -101,6 +101,16 @@ pub(super) fn apply(
     }
 }
 
+/// Records the hosts from which a VM itself is banned, unless a dependency rules out others.
+pub(super) fn record_avoided_hosts(cluster: &mut CollectedCluster, graph: &ResourceGraph<'_>) {
+    for (position, vm) in &graph.vms {
+        let owners = &cluster.plan.vms[*vm].possible_owners;
+        if !owners.is_empty() && graph.resources[*position].indirect_bans.is_empty() {
+            cluster.plan.vms[*vm].limited_by.avoided_hosts = cluster.other_hosts(owners);
+        }
+    }
+}
+
 /// The score on a host, with stickiness.
 fn total_score(resource: &Resource, host: &String) -> i32 {
     let stickiness = if resource.hosts.contains(host) { resource.stickiness.max(0) } else { 0 };
