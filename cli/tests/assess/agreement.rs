@@ -272,7 +272,8 @@ fn every_section_has_the_answers_of_the_overview() {
         for details in ["", " --details"] {
             let text = ask(&format!("assess --{flag}{details}"), &plan);
             assert_contains(&text, "Safe: Any 2 of 4 hosts can fail");
-            assert!(!text.contains("Any 1 of 4"), "{flag}: {text}");
+            let about_this_platform = text.split("Other platforms").next().unwrap();
+            assert!(!about_this_platform.contains("Any 1 of 4"), "{flag}: {text}");
             if flag == "platforms" {
                 assert_contains(&text, &format!("Safe {failures} {vms} × 8 GiB"));
             }

@@ -191,7 +191,8 @@ const MERGE: &str = "--cluster Old --onto New --require 1";
 #[test]
 fn only_disks_that_the_target_cannot_reach_need_space() {
     for (mounts, own_percent, status, phrase) in [
-        (ALL_OF_NEW, 0, 0, "Safe:"),
+        // The free space stays, but is too small for another VM.
+        (ALL_OF_NEW, 0, 0, "537 GB is free"),
         // 400 GiB must move, and 500 are free.
         (ALL_OF_NEW, 10, 0, "need no new space"),
         // 1,000 GiB must move.

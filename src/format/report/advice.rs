@@ -259,7 +259,7 @@ impl Advice {
             optional: fixes.is_some_and(|fixes| action.is_optional(&fixes.now)),
         });
         let power_off = analysis.hosts_off().and_then(|power_off| {
-            let summary = power_off.then.as_ref()?.1.summary();
+            let summary = power_off.then.as_ref()?.1.uncounted_summary();
             Some(RecommendedAction {
                 steps: vec![describe(analysis, "off")?.headline],
                 status: summary.status.key(),
