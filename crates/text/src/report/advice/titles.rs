@@ -1,6 +1,7 @@
 //! The title of a fix that has several steps, or one with a long instruction.
 
 use super::fix_text::Source;
+use super::hosts::nominal;
 use super::move_steps::moved_vms;
 use crate::advice::fixes::{Action, Fix, HostPurchase, SettingChange, Step};
 use crate::base::words::{capitalized, counted, list, vms};
@@ -87,7 +88,11 @@ fn fix_phrase(fix: &Fix) -> String {
 
 fn step_phrase(step: &Step) -> String {
     let hosts = |bought: &[HostPurchase]| {
-        counted(bought.iter().map(HostPurchase::hosts).sum(), "host", "hosts")
+        let hosts = counted(bought.iter().map(HostPurchase::hosts).sum(), "host", "hosts");
+        match bought {
+            [only] => format!("{hosts} of {}", nominal(only.like.memory)),
+            _ => hosts,
+        }
     };
     let phrase = match step {
         Step::Witness { .. } => "add a witness",
