@@ -181,7 +181,15 @@ impl Action {
             first.places.clone_from(&second.places);
             steps.pop();
         }
-        let mut fixes = [self.fixes.clone(), next.fixes].concat();
+        let (mut fixes, mut changes) = (self.fixes.clone(), self.changes.clone());
+        // A later scheduler mode replaces an earlier one.
+        if next.fixes.iter().any(|fix| matches!(fix, Fix::SetScheduler(_))) {
+            fixes.retain(|fix| !matches!(fix, Fix::SetScheduler(_) | Fix::ConfirmVersion(_)));
+            changes.retain(
+                |change| !matches!(change, Change::Set { key, .. } if key == "policy.scheduler"),
+            );
+        }
+        fixes.extend(next.fixes);
         if let [.., Fix::RaisePriority(first), Fix::RaisePriority(second)] = fixes.as_mut_slice() {
             first.append(second);
             fixes.pop();
@@ -189,7 +197,7 @@ impl Action {
         Action {
             steps,
             fixes,
-            changes: [self.changes.clone(), next.changes].concat(),
+            changes: [changes, next.changes].concat(),
             sacrifice: self.sacrifice.max(next.sacrifice),
             ..next
         }

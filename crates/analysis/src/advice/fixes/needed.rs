@@ -131,6 +131,10 @@ fn changes_of_step(plan: &Plan, action: &Action, step: &Step) -> Option<Effect> 
             let is_move = |change: &Change| matches!(change, Change::MoveVm { .. });
             (moves.count() == 1 && !has_preferences).then_some(Effect::Kind(is_move))
         }
+        // The new restriction overwrites the old one in the plan, but not in the cluster.
+        Step::Lift(_) if action.fixes.iter().any(|fix| matches!(fix, Fix::RestrictToDisks(_))) => {
+            None
+        }
         // These add capacity.
         Step::Return(_)
         | Step::Buy(_)

@@ -141,7 +141,7 @@ impl<'a> ActionPlanner<'a> {
         }
         self.remove_restrictions(&start);
         self.continue_from(&start);
-        let mut last = Rc::new(start);
+        let mut last = Rc::new(start.clone());
         for _ in 0..MAX_CONTINUATIONS {
             let is_new = |partial: &Rc<Action>| {
                 partial.plan != last.plan && self.candidates.fixes.is_empty()
@@ -151,6 +151,24 @@ impl<'a> ActionPlanner<'a> {
             };
             self.continue_from(&partial);
             last = partial;
+        }
+        self.close_all_gaps(&start);
+    }
+
+    /// Starts again with every object on every host, if no fix recovers because the scheduler picks
+    /// a host that lacks one.
+    fn close_all_gaps(&mut self, start: &Action) {
+        let fixes = &self.candidates.fixes;
+        let misplaces = |fix: &Rc<Action>| {
+            fix.then.answers.restart.finding.iter().any(|finding| !finding.misplaced.is_empty())
+        };
+        if fixes.iter().any(misplaces)
+            && !fixes.iter().any(|fix| fix.then.summary.status.recovers())
+            && let Some(next) = self
+                .unapplied
+                .check(restrictions::close_all_gaps(start.baseline(self.effort), self.goal))
+        {
+            self.continue_from(&start.followed_by(next));
         }
     }
 

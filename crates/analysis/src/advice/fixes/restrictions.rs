@@ -75,21 +75,30 @@ fn provide_access(plan: &mut Plan, groups: &[usize]) -> Vec<Fix> {
     fixes.collect()
 }
 
+fn limited_groups(plan: &Plan, goal: Goal) -> Vec<usize> {
+    protected_groups(plan, goal, |vm| !vm.storage_hosts.is_empty())
+}
+
+fn close(baseline: Baseline, groups: &[usize]) -> Result<Action, NoFix> {
+    let mut plan = baseline.plan.clone();
+    let fixes = provide_access(&mut plan, groups);
+    Action::from_fixes(baseline, fixes, &plan)
+}
+
+/// Provides every missing object.
+pub(super) fn close_all_gaps(baseline: Baseline, goal: Goal) -> Result<Action, NoFix> {
+    close(baseline, &limited_groups(baseline.plan, goal))
+}
+
 /// Provides one missing object if that lets every VM restart, and otherwise all of them if that helps.
 pub(super) fn close_gaps(baseline: Baseline, goal: Goal) -> Result<Action, NoFix> {
-    let close = |groups: &[usize]| {
-        let mut plan = baseline.plan.clone();
-        let fixes = provide_access(&mut plan, groups);
-        Action::from_fixes(baseline, fixes, &plan)
-    };
-    let groups = protected_groups(baseline.plan, goal, |vm| !vm.storage_hosts.is_empty());
-    let all = close(&groups)?;
+    let (groups, all) = (limited_groups(baseline.plan, goal), close_all_gaps(baseline, goal)?);
     if !all.then.answers.placement_passes() {
         return (!baseline.answers.access_gaps().is_empty()).then_some(all).ok_or(NoFix::NotFound);
     }
     let gaps = AccessGap::find(baseline.plan, groups);
     for gap in gaps.iter().filter(|_| gaps.len() > 1).take(MAX_SINGLE_GAPS) {
-        let single = close(gap.groups())?;
+        let single = close(baseline, gap.groups())?;
         if single.then.answers.placement_passes() {
             return Ok(single);
         }
