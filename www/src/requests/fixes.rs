@@ -155,7 +155,7 @@ mod tests {
         for (plan, title) in [
             (misplaced, "Move vm1 from node2 to node3"),
             (full, "Add 32 GiB of memory to each host"),
-            (without_ha, "Enable HA for the cluster. Add 32 GiB of memory to each host"),
+            (without_ha, "Enable HA and add 32 GiB to each host"),
             (pair, "Add a quorum device"),
         ] {
             let fixes = run_sync(FindFixes, &plan);

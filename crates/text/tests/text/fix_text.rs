@@ -1,10 +1,12 @@
 //! A fix is a title and steps in a safe order, and a headline names its cause.
 
 use headroom::model::{AccessKind, CheckKind, ImportNote, NoteResult, PlatformId, PlatformVersion};
+use headroom::what_if::Change;
 use headroom::{Plan, SummaryStatus, analyze};
 use headroom_model::base::code;
 use headroom_text::report::advice::{FixText, condition};
 use headroom_text::report::brief::{AdviceName, Brief};
+use headroom_text::report::what_if::instructions::remedy_instructions;
 use test_support::simple::simple_plan;
 
 /// Two vSphere hosts of 128 GiB with VMs of 8 GiB. Each rule separates two of the first VMs.
@@ -133,4 +135,20 @@ fn a_mode_that_needs_a_version_names_it() {
         plan.platform_version = PlatformVersion::from_key(version);
         assert_eq!(conditions_of_dynamic(&plan), []);
     }
+}
+
+#[test]
+fn the_setting_that_protects_new_vms_comes_before_them() {
+    let vms = [&[(48, 0), (48, 1)][..], &[(4, 2); 12]].concat();
+    let plan = Plan { platform: PlatformId::Proxmox, ..simple_plan(&[128; 3], &vms) };
+    let (analysis, mut settings) = (analyze(&plan), 0);
+    for count in 1..12 {
+        let change = Change::AddVms { count, memory_mib: 8192, vcpus: 1 };
+        let result = analysis.what_if(&[change], &[]).unwrap();
+        let [before, after] = remedy_instructions(&result);
+        settings += before.iter().filter(|step| step.title.contains("scheduler mode")).count();
+        assert!(after.iter().all(|step| step.title.starts_with("Install restart preferences")));
+        assert!(before.iter().chain(&after).all(|step| !step.text().contains("headroom export")));
+    }
+    assert!(settings > 0);
 }

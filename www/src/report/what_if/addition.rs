@@ -14,8 +14,8 @@ use headroom_text::report::change::{ChangeSummary, restart_hosts_table};
 use headroom_text::report::proposal::empty_hosts_note;
 use headroom_text::report::what_if::headlines::{Headline, answer};
 use headroom_text::report::what_if::instructions::{
-    Instruction, assumed_placement_note, create_vms_instruction, fix_instructions,
-    move_instructions,
+    Instruction, assumed_placement_note, create_vms_instruction, move_instructions,
+    remedy_instructions,
 };
 use serde::{Deserialize, Serialize};
 
@@ -88,8 +88,7 @@ fn build_procedure(current: &Plan, result: &WhatIf, fix: Option<&Action>) -> Pro
     };
     let first_new_vm = result.before.cluster.vms.len() as u32;
     let new_vms = (first_new_vm..answers.cluster.vms.len() as u32).map(VmIndex);
-    let names = Vec::from_iter(new_vms.clone().map(|vm| answers.cluster.vm_name(vm)));
-    let [before, after] = fix.map(|fix| fix_instructions(fix, &names)).unwrap_or_default();
+    let [before, after] = remedy_instructions(result);
     let created = vec![create_vms_instruction(answers, new_vms.clone())];
     let steps = [move_instructions(result), before, created, after].concat();
     let has_preferences =

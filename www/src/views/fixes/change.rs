@@ -39,7 +39,7 @@ pub fn fix_steps(text: &FixText) -> Html {
     html! {
         <>
             if !text.numbered().is_empty() {
-                <ol class="fix-steps" aria-label="Steps">{ for text.numbered().iter().map(step) }</ol>
+                <ol class="fix-steps">{ for text.numbered().iter().map(step) }</ol>
             }
             { for text.remarks().into_iter().map(|text| html! { <p class="fix-remark">{ text }</p> }) }
         </>

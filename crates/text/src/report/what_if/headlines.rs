@@ -7,6 +7,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::cautions::{self, caused_cpu_shortage};
+use super::instructions::remedy_instructions;
 use crate::advice::moves::MoveMethod;
 use crate::assess::Answers;
 use crate::assess::checks::SummaryStatus;
@@ -130,7 +131,9 @@ fn status_headline(result: &WhatIf) -> Headline {
             &obstacle_reason(result, obstacle),
         ),
         (None, Some(fix)) => {
-            let reason = [required_work(result), Some(action_with_status(fix))];
+            let comes_first = !result.added.is_empty() && remedy_instructions(result)[1].is_empty();
+            let order = comes_first.then(|| "Make this change before you add the VMs.".to_owned());
+            let reason = [required_work(result), Some(action_with_status(fix)), order];
             Headline::new(Status::Tight, "Only with another change.", "", &join(reason))
         }
         _ if after.concerns().next().is_none() => {

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::cautions::caused_cpu_shortage;
 use super::{names, new_hosts};
-use crate::advice::fixes::{Action, Fix};
+use crate::advice::fixes::Fix;
 use crate::advice::moves::{Move, MoveMethod};
 use crate::assess::{Answers, Basis};
 use crate::base::words::{capitalized, list, vms};
@@ -236,9 +236,14 @@ pub fn assumed_placement_note(result: &WhatIf) -> Option<String> {
     })
 }
 
-/// The steps of a fix that protect new VMs before they exist, and those that need them. `new_vms`
-/// has their names.
-pub fn fix_instructions(fix: &Action, new_vms: &[String]) -> [Vec<Instruction>; 2] {
+/// The steps of the remedy that protect the new VMs before they exist, and those that need them.
+pub fn remedy_instructions(result: &WhatIf) -> [Vec<Instruction>; 2] {
+    let Some(fix) = result.remedy() else {
+        return Default::default();
+    };
+    let (cluster, existing) = (&fix.then.answers.cluster, result.before.cluster.vms.len());
+    let new_vms = (existing as u32..cluster.vms.len() as u32).map(VmIndex);
+    let new_vms = Vec::from_iter(new_vms.map(|vm| cluster.vm_name(vm)));
     let (mut before, mut after) = (Vec::new(), Vec::new());
     for (source, step) in ordered_steps(fix) {
         let needs_new_vms = match source {
