@@ -5,8 +5,7 @@ use headroom::model::{Scheduler, member_name};
 use headroom::{HostGroup, Memory, Plan, SummaryStatus, VmGroup, analyze};
 use headroom_model::edit::typed::{Size, TypedCluster};
 use headroom_text::report::brief::{AdviceName, Brief};
-use test_support::clusters::seeds;
-use test_support::oracle::Random;
+use test_support::oracle::{Random, sample};
 
 const PLATFORMS: [&str; 6] =
     ["hyper-v-2022", "vsphere-8", "proxmox-ve", "kvm-pacemaker", "xcp-ng", "nutanix-ahv"];
@@ -129,7 +128,7 @@ fn broken_promises(promised: (SummaryStatus, u32, u32), real: &Plan) -> Vec<Stri
 #[test]
 fn the_answers_hold_for_every_cluster_that_fits_the_words() {
     let (mut faults, mut by_memory, mut runs) = (Vec::new(), Vec::new(), [0, 0]);
-    for seed in seeds(&[], CLUSTERS) {
+    for seed in sample(CLUSTERS) {
         let (plan, random) = (cluster(seed), &mut Random::new(seed + 1_000));
         let analysis = analyze(&plan);
         let now = analysis.overview().unwrap();

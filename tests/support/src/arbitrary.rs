@@ -18,6 +18,8 @@ use headroom::model::{
 };
 use headroom::settings::choices::Choice;
 use headroom::units::{BitRate, ByteRate, CpuRatio, DiskSpace, Megahertz, Memory, Percent};
+use headroom_model::model::Assumable;
+use headroom_model::model::extras::{AUTO_BALANCE, INSECURE_MIGRATION};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -25,6 +27,25 @@ use proptest::sample::select;
 
 /// Any plan with a few hosts and VMs.
 pub fn plans() -> impl Strategy<Value = Plan> {
+    let extras = (option::of(any::<bool>()), option::of(any::<bool>()), any::<u8>());
+    (plans_without_extras(), option::of(extras)).prop_map(|(mut plan, extras)| {
+        let Some((insecure, balances, assumed)) = extras else { return plan };
+        let reserve = plan.hosts.first().and_then(|host| host.reserve);
+        let mut extras = plan.edit_extras();
+        extras.set_number(INSECURE_MIGRATION, insecure.map(u64::from));
+        extras.set_number(AUTO_BALANCE, balances.map(u64::from));
+        for (bit, field) in Assumable::ALL.into_iter().enumerate() {
+            match (field, reserve) {
+                _ if assumed >> bit & 1 == 0 => {}
+                (Assumable::HostReserve, Some(reserve)) => extras.assume_reserve(reserve),
+                _ => extras.assume(field),
+            }
+        }
+        plan
+    })
+}
+
+fn plans_without_extras() -> impl Strategy<Value = Plan> {
     (
         names(),
         platforms(),

@@ -1,6 +1,7 @@
 //! The content of the cluster form, and the plan that it describes.
 
 use headroom::model::{Plan, PlatformId, PlatformVersion, Scheduler, StorageKind, VmGroup};
+use headroom::settings::choices::Choice;
 use headroom::units::{DiskSpace, parse_disk_space};
 use headroom_model::edit::references;
 use headroom_model::edit::typed::{self, TypedCluster};
@@ -128,6 +129,11 @@ impl ClusterDescription {
     pub fn set_platform(&mut self, key: &str) {
         self.version = PlatformVersion::from_key(key);
         self.platform = PlatformId::from_key(key).or(self.version.map(PlatformVersion::base));
+    }
+
+    /// Selects a storage type by its key. The assumed one stays blank.
+    pub fn choose_storage(&mut self, key: &str) {
+        self.chosen_storage = StorageKind::of_key(key).filter(|kind| *kind != StorageKind::NotTold);
     }
 
     /// The storage types that suit the platform. The first one is the default.

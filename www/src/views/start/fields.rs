@@ -121,7 +121,7 @@ impl Fields<'_> {
         html! {
             <>
                 <Dropdown id={id::STORAGE} label="Storage" value={selected.word().key}
-                    onchange={self.edit(|form, key: String| form.chosen_storage = StorageKind::of_key(&key).filter(|kind| *kind != StorageKind::NotTold))}>
+                    onchange={self.edit(|form, key: String| form.choose_storage(&key))}>
                     { for form.storage_choices().into_iter().map(option) }
                 </Dropdown>
                 if form.has_drives() {

@@ -10,8 +10,7 @@ mod pasting;
 mod row;
 pub(super) mod vm_rows;
 
-use headroom::model::{Plan, PlatformId, StorageKind};
-use headroom::settings::choices::Choice;
+use headroom::model::{Plan, PlatformId};
 use yew::prelude::*;
 
 use super::Page;
@@ -34,7 +33,7 @@ pub fn typed_before_start() -> Option<Action> {
     let mut form = ClusterDescription::starter();
     form.set_platform(&value_of(&format!("#{}", id::PLATFORM))?);
     form.link = value_of(&format!("#{}", link_field::ID))?;
-    form.chosen_storage = StorageKind::of_key(&value_of(&format!("#{}", id::STORAGE))?);
+    form.choose_storage(&value_of(&format!("#{}", id::STORAGE))?);
     form.tolerate =
         value_of(&format!("#{}", id::TARGET))?.parse().ok().filter(|failures| *failures != 1);
     for (table, rows) in [(vm_rows::HOSTS, &mut form.hosts), (vm_rows::VMS, &mut form.vms)] {

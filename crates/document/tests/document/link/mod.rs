@@ -309,6 +309,10 @@ fn links_of_released_versions_still_open() {
             include_str!("../../../../../tests/links/v7-processors.txt"),
             include_str!("../../../../../tests/links/v7-processors.json"),
         ),
+        (
+            include_str!("../../../../../tests/links/v8-assumed.txt"),
+            include_str!("../../../../../tests/links/v8-assumed.json"),
+        ),
     ];
     for (payload, plan) in golden {
         let expected = document::decode(plan).unwrap();
