@@ -59,6 +59,7 @@ const LAYERS: [(&str, &[&str]); 7] = [
             "cells",
             "clusters",
             "transforms",
+            "host_ties",
             "vendors",
             "input",
             "read",

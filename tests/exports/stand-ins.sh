@@ -159,6 +159,8 @@ xe() {
   host-evacuate:) [ -z "$(each_vm xe_blocker "$uuid")" ] && echo "xe $*" >>"$LAB/log" && each_vm evacuate "${uuid#u-}" ;;
   host-param-get:*=name-label) echo "${uuid#u-}" ;;
   host-param-get:*=enabled) if is_up "${uuid#u-}"; then echo true; else echo false; fi ;;
+  vusb-list:*) echo "${USB-}" ;;
+  vm-param-get:*=other-config) [ -n "${PCI-}" ] && echo "$PCI" ;;
   vm-param-get:*=power-state) load "$uuid" && if [ "$state" = stopped ]; then echo halted; else echo "$state"; fi ;;
   vm-param-get:*=current-operations) load "$uuid" && echo "${moving:+pool_migrate}" ;;
   vm-param-get:*) load "$uuid" && echo "u-$host" ;;

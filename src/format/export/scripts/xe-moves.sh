@@ -34,7 +34,14 @@ check_target() {
 
 can_move() { :; }
 
-check_move() { :; }
+# A USB or PCI device belongs to one host, so the VM would stay down.
+check_move() {
+  [ "$mode" = restart ] || return 0
+  devices=$(xe vusb-list vm-uuid="$vm" --minimal 2>/dev/null) || devices=''
+  address=$(xe vm-param-get uuid="$vm" param-name=other-config param-key=pci 2>/dev/null) || address=''
+  case $address in */*:*) devices=$address ;; esac
+  [ -z "$devices" ] || stop "The VM has a USB or PCI device of $from, and may not start on $to. Move it by hand."
+}
 
 migrate() {
   case $mode in

@@ -163,6 +163,14 @@ fn names_cannot_inject_shell_commands() {
 }
 
 #[test]
+fn xapi_leaves_a_vm_with_a_device_of_its_host_running() {
+    for device in ["USB=u1", "PCI=0/0000:04:01.0"] {
+        let script = move_web_script(XcpNg, Mode::StartedAnew);
+        Lab::new().run(&script, device).assert_stopped("USB or PCI device", 0);
+    }
+}
+
+#[test]
 fn each_method_has_its_command() {
     use Mode::{Quick, Restarted, StartedAnew, Stopped};
     let check = |platform, mode, guest: &str, log: &[&str]| {
