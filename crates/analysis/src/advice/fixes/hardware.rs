@@ -7,7 +7,7 @@
 use std::collections::BTreeSet;
 
 use super::super::change::is_in_service;
-use super::super::host_classes::most_common_host;
+use super::super::host_classes::{host_classes, most_common_host};
 use super::super::recommendation::Baseline;
 use super::super::recommendation::{Assessed, record};
 use super::action::Action;
@@ -17,6 +17,7 @@ use super::purpose::Fix;
 use super::step::{HostPurchase, Step};
 use crate::assess::checks::SummaryStatus;
 use crate::assess::checks::cpu::lacks_cores;
+use crate::base::sorting::sort_by_key;
 use crate::edit::names::single_hosts;
 use crate::model::{CheckKind, FailureUnit, HostGroup, HostState, Plan};
 use crate::settings::{EffectivePolicy, Effort};
@@ -44,6 +45,13 @@ fn passes(plan: &Plan, proposed: &Plan, effort: Effort) -> bool {
         result.summary().status != SummaryStatus::NotSafe
             && CHECKS.iter().all(|check| result.summary().state(*check).is_acceptable())
     })
+}
+
+impl HostPurchase {
+    /// A sort key: the fewest hosts first, and then the smallest.
+    pub(crate) fn size(&self) -> (u32, Memory, u32) {
+        (self.count, self.like.memory, self.like.cores)
+    }
 }
 
 /// The same amount of additional memory for some or all hosts in service.
@@ -105,9 +113,11 @@ pub(super) fn add_memory(
 /// The least memory per host with which a plan passes a test. It then leaves out each size of host
 /// that needs none, the largest first. Equal hosts stay equal.
 pub(crate) fn least_memory(plan: &Plan, passes: impl Fn(&Plan) -> bool) -> Option<MemoryUpgrade> {
-    let installed = Memory::from_gib(size_gib(&most_common_host(plan)?));
+    let installed = most_common_host(plan)?.memory;
+    // Platforms report a few percent less memory than is installed.
+    let most = installed.kib().saturating_add(installed.kib() / 24);
     let mut amounts = UPGRADES_GIB.map(Memory::from_gib).to_vec();
-    amounts.retain(|added| *added <= installed && added.times(8) >= installed);
+    amounts.retain(|added| added.kib() <= most && added.times(8) >= installed);
     let too_small = amounts
         .partition_point(|added| !passes(&MemoryUpgrade::of_all_hosts(*added).applied_to(plan)));
     let mut upgrade = MemoryUpgrade::of_all_hosts(*amounts.get(too_small)?);
@@ -132,27 +142,33 @@ pub(super) fn add_hosts(
     if !is_needed(current) {
         return Err(NoFix::NotFound);
     }
-    buy_hosts(plan, current, effort, |_| true)
+    buy_hosts(plan, current, purchases(plan), effort, |_| true)
 }
 
-/// The same for a purchase that also carries the measured CPU load, and any entered ratio.
+/// The same for hosts of any class that also carry the measured CPU load, and any entered ratio.
 pub(super) fn add_hosts_with_cpu(
     plan: &Plan,
     current: &PlanEvaluation,
     effort: Effort,
 ) -> Result<Action, NoFix> {
-    buy_hosts(plan, current, effort, |proposed| {
+    let classes = host_classes(plan).into_iter();
+    let mut candidates =
+        Vec::from_iter(classes.flat_map(|class| purchases_of(plan, class, MAX_HOSTS)));
+    sort_by_key(&mut candidates, |bought| bought.first().map(HostPurchase::size));
+    buy_hosts(plan, current, candidates.into_iter(), effort, |proposed| {
         validate::cluster(proposed).is_some_and(|cluster| !lacks_cores(proposed, &cluster))
     })
 }
 
+/// The first candidate that is enough.
 fn buy_hosts(
     plan: &Plan,
     current: &PlanEvaluation,
+    candidates: impl Iterator<Item = Vec<HostPurchase>>,
     effort: Effort,
     has_cores: impl Fn(&Plan) -> bool,
 ) -> Result<Action, NoFix> {
-    let step = purchases(plan).map(Step::Buy).find(|step| {
+    let step = candidates.map(Step::Buy).find(|step| {
         let mut proposed = plan.clone();
         step.apply(&mut proposed);
         has_cores(&proposed) && passes(plan, &proposed, effort)

@@ -173,14 +173,13 @@ fn find(plan: &Plan, answers: &Answers, effort: Effort) -> Option<SmallestPurcha
 
 /// The purchase, and what else it needs. As in the advice, the fewest hosts win, and then the smallest.
 fn fewest_hosts(plan: &Plan, effort: Effort) -> Option<(HostPurchase, Needs)> {
-    let size = |bought: &HostPurchase| (bought.count, bought.like.memory, bought.like.cores);
     let common = most_common_host(plan)?;
     let others = host_classes(plan).into_iter().filter(|model| *model != common);
     let mut best = fewest_of(plan, common.clone(), MAX_HOSTS, effort)?;
     for model in others.take(MAX_OTHER_MODELS) {
         let is_smaller = (model.memory, model.cores) < (best.0.like.memory, best.0.like.cores);
         let found = fewest_of(plan, model, best.0.count - u32::from(!is_smaller), effort);
-        best = found.filter(|found| size(&found.0) < size(&best.0)).unwrap_or(best);
+        best = found.filter(|found| found.0.size() < best.0.size()).unwrap_or(best);
     }
     Some(best)
 }

@@ -92,10 +92,15 @@ fn a_high_cpu_ratio_is_lowered_or_accepted() {
     plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("h1", Memory::from_gib(256), 4) });
     plan.vms.push(VmGroup { count: 48, ..VmGroup::new("vm1", Memory::from_gib(2), 2) });
     let next = assert_fixable(&plan, SummaryStatus::Unconfirmed, &["peak CPU load"]);
-    // 96 vCPUs need three hosts of 32, and one may fail.
-    assert_eq!(next.actions[1].plan.host_count(), 4);
+    assert!(next.actions.iter().all(|action| action.plan.hosts == plan.hosts));
     let accept = [Fix::AcceptCpuRatio(CpuRatio::new(13))];
     assert!(next.actions.iter().any(|action| action.fixes == accept));
+
+    // At an entered 8:1, 96 vCPUs need three hosts of 32, and one may fail.
+    let mut entered = plan.clone();
+    entered.policy.vcpu_target = Some(CpuRatio::new(8));
+    let analysis = headroom::analyze(&entered);
+    assert_eq!(analysis.fixes(&mut |_| {}).unwrap().actions[0].plan.host_count(), 4);
 
     // From 24 VMs, growth passes 8:1 with the 33rd, long before memory is full.
     (plan.vms[0].count, plan.growth_per_month) = (24, Some(Percent::new(10)));

@@ -18,7 +18,9 @@ use crate::units::significant;
 /// The free steps, and the smallest purchase after them.
 pub(super) fn purchase(fit: &Fit, overview: Overview) -> Option<String> {
     let steps = overview.steps_before_purchase();
-    let mut sentences = Vec::from_iter(overview.smallest_purchase().map(hardware));
+    let mut sentences = Vec::from_iter(
+        overview.smallest_purchase().map(|bought| hardware(bought, steps.is_some())),
+    );
     if overview.smallest_purchase().is_some_and(SmallestPurchase::needs_witness) {
         sentences.push(PURCHASE_NEEDS_WITNESS.to_owned());
     }
@@ -39,7 +41,7 @@ pub(super) fn purchase(fit: &Fit, overview: Overview) -> Option<String> {
     Some(sentences.join(" "))
 }
 
-fn hardware(purchase: &SmallestPurchase) -> String {
+fn hardware(purchase: &SmallestPurchase, follows_steps: bool) -> String {
     let upgraded = match purchase.upgraded_hosts() {
         None => "each host".to_owned(),
         Some([host]) => host.clone(),
@@ -56,10 +58,9 @@ fn hardware(purchase: &SmallestPurchase) -> String {
     let hosts =
         purchase.host_purchase().map(|hosts| format!("buy {}{needs}", describe_purchase(hosts)));
     let doubt = if purchase.is_upper_bound() { " Fewer hosts might be enough." } else { "" };
-    format!(
-        "{}.{doubt}",
-        capitalized(&Vec::from_iter(memory.into_iter().chain(hosts)).join(", or "))
-    )
+    let options = Vec::from_iter(memory.into_iter().chain(hosts)).join(", or ");
+    let sentence = if follows_steps { format!("Then {options}") } else { capitalized(&options) };
+    format!("{sentence}.{doubt}")
 }
 
 /// Says which alternatives stay above the assumed vCPU-to-core ratio.
