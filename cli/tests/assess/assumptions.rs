@@ -45,7 +45,7 @@ fn export(name: &str, reserve_mib: u32, megabits: u32) -> Vec<String> {
         (
             "vCluster",
             format!(
-                "Name,NumHosts,numEffectiveHosts,TotalMemory,Effective Memory,HA enabled\nMill,3,3,786432,{effective},True\n"
+                "Name,NumHosts,numEffectiveHosts,TotalMemory,Effective Memory,HA enabled,Failover Level\nMill,3,3,786432,{effective},True,1\n"
             ),
         ),
     ];
@@ -202,7 +202,7 @@ fn the_memory_sum_names_what_it_counts() {
             "vms": [{"name": "a1", "count": 4, "memoryMib": 32_768, "vcpus": 2, "memoryInUseMib": in_use},
                 {"name": "b", "memoryMib": 8_192, "vcpus": 2}]})
     };
-    let consumed = |plan: Value| screen(&saved(&["-", "--memory", "consumed"], &plan.to_string()));
+    let consumed = |plan: Value| screen(&saved(&["-", "--set", "policy.memoryBasis=consumed"], &plan.to_string()));
     let configured = screen(&plan(json!(16_384)));
     assert!(configured.contains("GiB by configured memory"), "{configured}");
     assert!(configured.contains("By consumed memory, it is"), "{configured}");
