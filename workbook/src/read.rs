@@ -10,7 +10,9 @@
 
 use calamine::{Cell, DataRef, Reader, Xlsx, XlsxCellReader, XlsxError};
 use headroom_document::limits;
-use headroom_import::{Progress, Row, Sheet, columns_read, has_size_headers, may_be_header_row};
+use headroom_import::{
+    Progress, Row, Sheet, columns_read, has_size_headers, is_row_of_vcpus, may_be_header_row,
+};
 use headroom_model::base::problem::Problem;
 
 use crate::archive;
@@ -224,7 +226,7 @@ struct SheetBuilder {
     max_bytes: usize,
     /// Whether a known header has been found.
     is_recognized: bool,
-    /// The position of the first unknown header row that names sizes.
+    /// The position of the first row of an unrecognized table with sizes.
     size_header: Option<usize>,
     /// Whether each column of the current table is read. `None` reads all columns.
     column_mask: Option<Vec<bool>>,
@@ -314,8 +316,9 @@ impl SheetBuilder {
         let used_columns = columns_read(&row);
         let is_header = used_columns.is_some() || may_be_header_row(&row);
         self.is_recognized |= used_columns.is_some();
-        if !self.is_recognized && self.size_header.is_none() && has_size_headers(&row) {
-            self.size_header = Some(self.sheet.row_count());
+        if !self.is_recognized && self.size_header.is_none() {
+            let header = has_size_headers(&row).then_some(self.sheet.row_count());
+            self.size_header = header.or_else(|| is_row_of_vcpus(&row).then_some(0));
         }
         if is_header {
             self.column_mask = used_columns.and_then(|columns| {

@@ -4,6 +4,7 @@ use crate::cells::{cpu_load, totals};
 use crate::checks::unread_columns;
 use crate::decode::sheet::Row;
 use crate::formats;
+use crate::headers::column_header::ColumnHeader;
 use crate::headers::header_row::{HeaderRow, RowKind};
 use crate::layout::{platform, size_tables};
 use crate::values;
@@ -45,6 +46,13 @@ pub fn has_size_headers(row: &Row<'_>) -> bool {
             && !header.has_key("visdkserver")
             && !header.size_columns().is_empty()
     }
+}
+
+/// Whether a row has the vCPUs of several machines after its label, as in a transposed table.
+pub fn is_row_of_vcpus(row: &Row<'_>) -> bool {
+    let mut cells = row.cells().filter(|cell| !cell.is_empty());
+    cells.next().is_some_and(|label| ColumnHeader::new(label).matches("vcpu, cpu"))
+        && cells.filter(|cell| values::is_amount(cell)).count() > 1
 }
 
 /// Whether a row contains no number, and so may be a header row or a note.

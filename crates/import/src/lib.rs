@@ -71,7 +71,7 @@ use headroom_model::{base, edit, model, settings, units};
 pub use assemble::current_plan::without_example_data;
 pub use assemble::per_cluster::{ClusterOpened, ImportedClusters};
 pub use cluster::{Cluster, ClusterKind};
-pub use column_filter::{columns_read, has_size_headers, may_be_header_row};
+pub use column_filter::{columns_read, has_size_headers, is_row_of_vcpus, may_be_header_row};
 pub use decode::csv;
 pub use decode::sheet::{Row, Sheet};
 pub use decode::text::{DecodedText, decode_text};

@@ -52,8 +52,7 @@ fn pick<'a>(random: &mut Random, words: &'a str) -> &'a str {
 
 /// A table of these (name, count, vCPUs, GiB) rows with a random layout.
 fn table(random: &mut Random, rows: &[(&str, u64, u64, u64)]) -> String {
-    const COUNTS: &str =
-        "Amount|#|No.|Machines|Qté|Stückzahl|Qtd|Кол-во|台数|Units|Number|Total|Needed|x||VMs";
+    const COUNTS: &str = "Amount|#|No.|Machines|Qté|Stückzahl|Qtd|Кол-во|台数|Units|Number|Total|Needed|Instance|Running|x||VMs";
     const TOTALS: &str = "Total vCPU,Total RAM (GB)|vCPU gesamt,RAM (GB) gesamt|Sum of vCPU,Sum of Memory (GB)|\
                           vCPU,RAM totale (GB)";
     // Row numbers cannot be told from such counts.
@@ -128,6 +127,8 @@ fn a_sheet_with_sizes_needs_a_reading() {
         ("Application,vCPU,RAM (GB)\nreports,8,128\nlake,8,96", 4),
         ("Linux servers\nDienst,RAM (GB),vCPU\nreports,128,8", 3),
         ("Role,Qty,vCPU,RAM (GB)\ncontroller,2,4,16\nworker,6,8,64", 10),
+        ("Name,erp,crm\nvCPU,4,4\nRAM (GB),64,32", 4),
+        ("Application,Cores,Max RAM (GB)\nerp,4,64", 3),
         ("Service,Host,RAM (GB),CPU count (virtual)\nreports,hv1,128,8", 3),
     ] {
         let sheets = [("Hosts", HOSTS), ("VMs", VMS), ("Linux", sheet)];

@@ -15,7 +15,7 @@ use crate::decode::sheet::Row;
 use crate::headers::column_header::{ColumnHeader, folded};
 use crate::headers::columns::Column;
 use crate::headers::header_row::RowKind;
-use crate::input::Sources;
+use crate::input::{Sources, normalize_layout};
 use crate::inventory::Inventory;
 use crate::layout::labels::parse_label;
 use crate::layout::source::{Layout, Source};
@@ -100,9 +100,14 @@ impl Inventory {
         mapped_tables: &[MappedTable<'_>],
         options: &Options,
     ) -> bool {
-        let mut tables = find_tables(source, &mut Problems::default());
+        let mut readable = source.clone();
+        readable.sheet.is_unread = false;
+        readable.sheet = normalize_layout(readable.sheet);
+        let mut tables = find_tables(&readable, &mut Problems::default());
         // A table of VMs without memory has its own finding.
-        tables.retain(|table| table.is_unrecognized() && self.may_list_machines(table));
+        tables.retain(|table| {
+            (table.is_unrecognized() || table.header.has_memory()) && self.may_list_machines(table)
+        });
         let rows: usize = tables.iter().map(|table| table.rows.len()).sum();
         let (name, phrase) = (&source.sheet.name, sheet_phrase(source));
         if rows > 0 {

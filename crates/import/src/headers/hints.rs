@@ -3,7 +3,7 @@
 //! These hints never map a column. They only decide whether leaving it unread needs a confirmation,
 //! so a word that is missing here causes a needless question, and never a wrong result.
 
-use crate::headers::column_header::{ColumnHeader, folded};
+use crate::headers::column_header::{ColumnHeader, folded, is_unit};
 use crate::headers::header_row::HeaderRow;
 use crate::headers::vocabulary::{has_part, is_one_of};
 
@@ -118,10 +118,15 @@ impl ColumnHeader {
 impl HeaderRow {
     /// The columns that may have the memory or the vCPUs of machines.
     pub(crate) fn size_columns(&self) -> Vec<usize> {
+        const MEMORY: &str =
+            "vm memory, host memory, memory per vm, host memory per, maximum memory";
+        // Beside CPUs, a bare unit such as “GB” is likely the memory.
+        let has_cpus = self.find_phrase("cpu, core").is_some();
         self.indexes_where(|header| {
             header.suggests_memory()
                 || header.suggests_vcpus()
-                || header.matches("vm memory, host memory, memory per vm, host memory per")
+                || header.matches(MEMORY)
+                || has_cpus && is_unit(&header.raw)
         })
     }
 }

@@ -141,8 +141,14 @@ impl ReadRows<'_> {
         const HOST_STATES: [Column; 3] =
             [Column::ReportedState, Column::HostState, Column::Maintenance];
         let singles = POWER_COLUMNS.iter().chain(&[Column::CurrentHost, Column::VmId]);
-        let has_values =
-            |column: &Column| self.entries.iter().any(|entry| entry.text(*column).is_some());
+        // Under “Running”, numbers above 1 are no states.
+        let has_values = |column: &Column| {
+            self.mapped.index_of(*column).is_some_and(|index| {
+                let counts = self.mapped.header.find_phrase("running") == Some(index)
+                    && self.numbers(index).iter().any(|number| *number > 1);
+                !counts && self.cells(index).next().is_some()
+            })
+        };
         let has_ids = |(index, header): (usize, &ColumnHeader)| {
             let ids: BTreeSet<&str> = self.cells(index).collect();
             IDENTIFIER.is_in(&header.raw)
@@ -175,6 +181,12 @@ impl ReadRows<'_> {
         [HOST_NAMES, VM_NAMES, SERVER_NAMES, "name"].iter().any(|names| header.matches(names))
     }
 
+    /// Whether a column has numbers that are too small for IDs, which start at 100 on Proxmox VE.
+    fn has_small_numbers(&self, index: usize) -> bool {
+        const MIN_ID: u32 = 100;
+        self.numbers(index).iter().any(|number| *number < MIN_ID)
+    }
+
     fn may_be_count(&self, index: usize, header: &ColumnHeader) -> bool {
         const YEARS: std::ops::RangeInclusive<u32> = 1990..=2100;
         /// Assumption: no row of a typed list stands for more machines.
@@ -185,7 +197,9 @@ impl ReadRows<'_> {
         let is_second_count =
             mapped.index_of(Column::Count) != Some(index) && !mapped.has_chosen_count();
         let is_unread = mapped.meanings(index).all(|column| match column {
-            Column::Name => !self.has_name_header(index) || mapped.index_of(column) != Some(index),
+            Column::Name => !self.has_name_header(index) || self.has_small_numbers(index),
+            Column::Container | Column::Contact => true,
+            Column::Power => header.matches("running"),
             Column::Count => is_second_count && !self.repeats_count(index),
             _ => false,
         });

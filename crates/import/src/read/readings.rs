@@ -2,7 +2,7 @@
 
 use crate::decode::sheet::{Row, Sheet};
 use crate::formats;
-use crate::headers::header_row::{HeaderRow, RowKind};
+use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
 use crate::headers::meaning::Meaning;
 use crate::input::{Sources, normalize_layout};
 use crate::inventory::Inventory;
@@ -66,11 +66,17 @@ impl Inventory {
         if !options.has_readings() {
             return;
         }
-        tables.retain_mut(|table| table.has_vendor_format() || self.choose_table(table, options));
+        let sources = Vec::from_iter(tables.iter().map(|table| table.source));
+        tables.retain_mut(|table| {
+            let is_alone =
+                sources.iter().filter(|other| std::ptr::eq(**other, table.source)).count() == 1;
+            table.has_vendor_format() || self.choose_table(table, is_alone, options)
+        });
     }
 
     /// Applies the reading of a table's sheet or first header. Returns whether the table stays.
-    fn choose_table(&mut self, table: &mut Table<'_>, options: &Options) -> bool {
+    /// A table that is alone in its sheet takes the chosen kind whatever its headers suggest.
+    fn choose_table(&mut self, table: &mut Table<'_>, is_alone: bool, options: &Options) -> bool {
         let is_open = table.is_unrecognized() && !table.size_columns().is_empty();
         let mut names = vec![table.source.sheet.name.clone()];
         names.extend(is_open.then(|| column_name(table.first_header(), 0)));
@@ -83,7 +89,7 @@ impl Inventory {
                 }
                 (Some(meaning), Some(kind)) => {
                     self.questions.settle(&name, Subject::Table, meaning);
-                    if is_open {
+                    if is_open || is_alone && table.recognized() != Recognized::As(kind) {
                         table.header = table.header.with_chosen_kind(kind);
                         (table.row_kind, table.is_chosen) = (Some(kind), true);
                     }
