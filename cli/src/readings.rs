@@ -3,7 +3,7 @@
 use headroom::Problem;
 use headroom::base::code;
 use headroom::base::problem::Place;
-use headroom_import::{Joined, Question, Reading};
+use headroom_import::{Joined, Meaning, Question, Reading};
 use headroom_model::base::words::alternatives;
 
 /// The meanings of the columns and the sheets that an import would leave over.
@@ -29,6 +29,15 @@ impl Readings {
             if let Some(question) = questions.iter().find(|question| question.has_warning(problem))
             {
                 problem.action = options_for(question);
+            }
+        }
+        // The only table that may list VMs was not recognized.
+        let table = questions.iter().find(|question| question.meanings().contains(&Meaning::Vms));
+        for entry in &mut imported.clusters {
+            if let (Err(error), Some(table)) = (&mut entry.opened, table)
+                && error.code.0 == code::UNREAD_LIST
+            {
+                error.action = options_for(table);
             }
         }
         for reading in &self.read_as {

@@ -608,6 +608,7 @@ fn may_be_inventory(header: &HeaderRow) -> bool {
     is_known(header)
         || header.recognize() == Recognized::Ambiguous
         || size_tables::is_header(header)
+        || header.with_first_column_as_name().is_some()
 }
 
 fn from_sheets(name: &str, sheets: Vec<Sheet>, separator: char, layout: Layout) -> DecodedInput {

@@ -128,9 +128,9 @@ impl ReadRows<'_> {
         let parse = |cell| {
             let cell = values::without_pieces(cell);
             // A leading zero marks a code.
-            let is_number = !cell.contains(|c: char| c.is_alphabetic() || c == '/')
+            let is_number = !cell.contains(|c: char| c.is_alphabetic() && c != 'E' || c == '/')
                 && (cell == "0" || !cell.starts_with('0'));
-            values::parse_count_cell(cell).ok().filter(|_| is_number)
+            self.entries.first()?.parse_integer(cell).filter(|_| is_number)
         };
         let numbers = Vec::from_iter(self.cells(index).filter_map(parse));
         if 2 * numbers.len() >= self.cells(index).count() { numbers } else { Vec::new() }
