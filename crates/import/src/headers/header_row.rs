@@ -374,7 +374,7 @@ impl HeaderRow {
     ///
     /// 1. A VM name (“VM”), or a name next to a host (“Name, Host”), means VMs.
     /// 2. A host name means hosts, unless the other columns describe VMs (“Host, Template”).
-    /// 3. A plain “Name” depends on the other columns. “vCPU” means VMs and “Cores” means hosts.
+    /// 3. A plain “Name” depends on the other columns. “VMID” or “vCPU” means VMs, and “Cores” hosts.
     ///    With both or neither, a table with memory is ambiguous.
     /// 4. Without any name, VM sizes (“VM memory, vCPU”) mean VMs.
     pub(crate) fn recognize(&self) -> Recognized {
@@ -389,6 +389,9 @@ impl HeaderRow {
             let are_vms =
                 !has_host_columns && (self.has("template, id vm") || self.lists_unnamed_vms());
             return Recognized::As(if are_vms { RowKind::Vms } else { RowKind::Hosts });
+        }
+        if has_name && self.has_key("vmid, ctid") {
+            return Recognized::As(RowKind::Vms);
         }
         if has_name {
             let has_vm_columns = self.has(ONLY_VMS);

@@ -90,7 +90,8 @@ pub(crate) const WORDS: &str = "
         naam nazwa namn nazev navn имя название 名称 名 名前;
     count: anz stk stuck menge pcs pieces copies kopien replicas szt sztuk ks howmany count
         number numberof noof num quantity quantite qty nr anzahl nombrede cantidad aantal numero nde nº nºde
-        nb nbde nbre nbrede nrof quantidade quantita liczba ilosc количество число 数量 数;
+        nb nbde nbre nbrede nrof quantidade quantita liczba ilosc количество число 数量 数
+        qte stuckzahl qtd qtde pocet колво 台数;
     used: used usage inuse enuso inuso emuso consumed demand active belegt belegter verwendet
         verwendeter genutzt genutzter utilise utilisee usada usado utilizada utilizzata gebruikt
         uzywana используемая используется 已用 使用中;

@@ -104,7 +104,7 @@ fn flags_input_that_may_hide_vms_or_rules() {
 fn flags_input_that_may_overstate_host_capacity() {
     const VMS: &str = "\nVM;vCPU;RAM (GB);Host\nv1;2;16;a\nv2;2;16;b\n";
     for hosts in [
-        "Model;Count;RAM total (GB);Cores\nDL380;2;256;64\n",
+        "Model;Count;RAM total (GB);Cores\nDL380;3;256;64\n",
         "Host;RAM (GB);Cores;OS\na;128;32;ESXi 8\nb;128;32;ESXi 8\nc;128;32;Ubuntu 22.04\n",
     ] {
         assert!(is_flagged(&format!("{hosts}{VMS}")), "{hosts}");

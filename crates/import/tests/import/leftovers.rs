@@ -52,8 +52,8 @@ fn no_typed_list_is_silently_misread() {
 fn a_reading_uses_or_ignores_a_possible_count() {
     for (table, name) in [
         ("Role,Amount,RAM (GB),vCPU\nweb,10,16,2\ndb,1,64,8", "Amount"),
-        ("Stückzahl,Role,RAM (GB),vCPU\n10,web,16,2\n1,db,64,8", "Stückzahl"),
-        ("Qtd,RAM (GB),vCPU\n10,16,2\n1,64,8", "Qtd"),
+        ("Määrä,Role,RAM (GB),vCPU\n10,web,16,2\n1,db,64,8", "Määrä"),
+        ("Adet,RAM (GB),vCPU\n10,16,2\n1,64,8", "Adet"),
         ("#,VM,RAM (GB),vCPU\n10x,web,16,2\n,db,64,8", "%23"),
         ("VM,,RAM (GB),vCPU\nweb,10,16,2\ndb,1,64,8", "Column+2"),
         ("VM,Many,Total RAM (GB),Total vCPU\nweb,10,160,20\ndb,1,64,8\nTotal,11,224,28", "many"),
