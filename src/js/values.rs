@@ -50,11 +50,15 @@ fn readings(value: &JsValue) -> Result<Vec<Reading>, JsValue> {
         let cause = format!("The option readAs is invalid. {cause}");
         error(Problem::error(crate::base::code::UNREADABLE_INPUT, Place::Text, cause, ACTION))
     };
-    let meanings: std::collections::BTreeMap<String, String> =
-        serde_json::from_str(&stringify(value, ACTION)?)
-            .map_err(|_| invalid("Its values must be strings.".to_owned()))?;
-    let parse = |(name, meaning)| Reading::parse(&format!("{name}={meaning}")).map_err(invalid);
-    meanings.iter().map(parse).collect()
+    let object = value.dyn_ref::<js_sys::Object>();
+    let object = object.ok_or_else(|| invalid("It is not an object.".to_owned()))?;
+    let mut readings = Vec::new();
+    for name in js_sys::Object::keys(object).iter() {
+        let meaning = Reflect::get(value, &name)?.as_string().unwrap_or_default();
+        let text = format!("{}={meaning}", name.as_string().unwrap_or_default());
+        readings.push(Reading::parse(&text).map_err(invalid)?);
+    }
+    Ok(readings)
 }
 
 /// The input of an estimate, given as an object.

@@ -93,7 +93,9 @@ impl ColumnHeader {
     /// Whether the header leaves open that its whole numbers are counts.
     pub(crate) fn allows_count(&self) -> bool {
         let is_other = [IDENTIFIER, PRICE, ATTRIBUTE].iter().any(|topic| topic.is_in(&self.raw));
-        self.unit.is_empty() && !self.raw.contains('%') && (!is_other || self.suggests_count())
+        // An ordinary word may end in the letters of a unit.
+        let has_unit = !self.unit.is_empty() && !self.raw.chars().skip(1).all(char::is_lowercase);
+        !has_unit && !self.raw.contains('%') && (!is_other || self.suggests_count())
     }
 
     /// Whether the header is usual above row numbers.
