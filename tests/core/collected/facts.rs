@@ -102,7 +102,7 @@ fn one_local_image_delays_the_headroom_until_it_is_ejected() {
 fn a_rule_with_one_vm_per_host_needs_no_purchase() {
     let mut plan = Site::new(4, 8).collect(PowerCli);
     separate(&mut plan, 4);
-    assert!(fixes(&plan)[0].starts_with("Turn off the HA restart of app1"));
+    assert!(fixes(&plan)[0].starts_with("Accept that each of app1"));
     let mut request = Request::default();
     request.hosts.push(HostModel { memory: Memory::from_gib(512), cores: 32 });
     let design =

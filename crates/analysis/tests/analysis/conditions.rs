@@ -3,6 +3,7 @@
 use headroom::advice::fixes::{Fix, Step};
 use headroom::model::{
     AccessKind, CheckKind, HostState, ImportNote, NoteResult, PlatformId, Protection, StorageKind,
+    VmMemory,
 };
 use headroom::units::{CpuRatio, DiskSpace, Megahertz};
 use headroom::{CheckState, Memory, Plan, SummaryStatus, analyze};
@@ -111,9 +112,12 @@ fn a_list_without_vcpus_is_answered_by_memory() {
 
 #[test]
 fn only_a_few_pinned_vms_make_a_condition() {
-    for (pinned, has_condition) in [(1, true), (3, true), (7, false)] {
+    // Few is two for each host, or a quarter of the hosts' 384 GiB.
+    for (pinned, gib, has_condition) in [(1, 8, true), (6, 20, true), (7, 8, true), (7, 16, false)]
+    {
         let mut plan = roomy(3);
         for vm in &mut plan.vms[..pinned] {
+            vm.memory = VmMemory::Static(Memory::from_gib(gib));
             vm.possible_owners.clone_from(&vm.current_hosts);
         }
         assert_eq!(condition_of(&plan).is_some(), has_condition, "{pinned}");

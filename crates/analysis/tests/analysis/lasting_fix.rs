@@ -8,7 +8,7 @@ use headroom::what_if::Change;
 use headroom::{Analysis, Memory, Plan, VmGroup, analyze};
 use headroom_analysis::analysis::PlacementGoal;
 use headroom_model::base::code;
-use headroom_text::report::advice::action_title;
+use headroom_text::report::advice::{FixText, action_title};
 use headroom_text::report::proposal::ProposalText;
 use test_support::clusters::seeds;
 use test_support::oracle::Random;
@@ -68,7 +68,7 @@ fn moves_name_the_setting_of_an_active_balancer() {
     });
     let analysis = analyze(&plan);
     let proposal = ProposalText::new(&analysis, PlacementGoal::Fewest).unwrap().text();
-    for text in [action_title(analysis.free_fix().unwrap()), proposal] {
+    for text in [FixText::new(analysis.free_fix().unwrap()).paragraph(), proposal] {
         assert!(text.contains("AutoBalancerMode 0"), "{text}");
     }
 }
@@ -87,8 +87,8 @@ fn many_priorities_are_described_completely() {
     }
     action.fixes = vec![Fix::RaisePriority(names)];
     assert_eq!(
-        action_title(&action),
-        "Give v0 and the 10 VMs of 32 GiB or more with HA and the default priority a high restart priority"
+        FixText::new(&action).paragraph(),
+        "Give v0 and the 10 VMs of 32 GiB or more with HA and the default priority a high restart priority."
     );
 }
 

@@ -10,7 +10,7 @@ use headroom::model::{
 use headroom::{Analysis, CheckState, Plan, SummaryStatus, analyze};
 use headroom_analysis::analysis::PlacementGoal;
 use headroom_assess::assess::addition::with_probes;
-use headroom_text::report::advice::action_title;
+use headroom_text::report::advice::action_sentences;
 use serde_json::Value;
 use test_support::clusters::{seeds, varied_plan};
 use test_support::oracle::Random;
@@ -188,8 +188,8 @@ fn an_overloaded_host_does_not_hide_a_missing_network() {
     }
     let analysis = analyze(&plan);
     assert_eq!(analysis.summary().unwrap().state(CheckKind::Rules), CheckState::Fail);
-    let title = action_title(analysis.free_fix().unwrap());
-    assert!(title.starts_with("Add port group DMZ to h2 and h3. Move v"), "{title}");
+    let steps = action_sentences(analysis.free_fix().unwrap()).join(" ");
+    assert!(steps.starts_with("Add port group DMZ to h2 and h3. Move v"), "{steps}");
 }
 
 #[test]

@@ -87,9 +87,10 @@ fn adds_a_fault_domain_if_existing_ones_cannot_suffice() {
     let (below, above, domains) = purchase_bounds(&plan);
     assert_eq!((below, above), (Some(0), Some(1)));
     assert_eq!(domains.last(), Some(&(new_domain(&domains), 1)));
-    let first = &recommend_actions(&plan, Effort::THOROUGH).unwrap().actions[0];
-    assert!(matches!(first.steps.as_slice(), [Step::Buy(_)]));
-    assert!(first.then.is_settled());
+    let actions = recommend_actions(&plan, Effort::THOROUGH).unwrap().actions;
+    assert!(actions[0].steps.is_empty() && actions[0].condition().unwrap().gives_up());
+    assert!(matches!(actions[1].steps.as_slice(), [Step::Buy(_)]));
+    assert!(actions[1].then.is_settled());
 }
 
 /// With a witness at a third site, either site may fail only if both have equal votes. Against 1 or

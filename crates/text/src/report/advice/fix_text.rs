@@ -99,15 +99,12 @@ impl FixText {
         step.instruction.strip_suffix('.') == Some(&self.title)
     }
 
-    /// The steps to list under the title. There are none if the title is the only step.
+    /// The steps to number under the title. A single step needs no number.
     pub fn numbered(&self) -> &[FixStep] {
-        match self.steps.as_slice() {
-            [only] if self.is_title(only) => &[],
-            steps => steps,
-        }
+        if self.steps.len() > 1 { &self.steps } else { &[] }
     }
 
-    /// What follows those steps: the rest of a step that is the title, and the conditions.
+    /// What follows those steps: a single step and the conditions, without repeating the title.
     pub fn remarks(&self) -> Vec<String> {
         let unlisted = self.steps.iter().filter(|_| self.numbered().is_empty());
         let mut remarks = Vec::new();
@@ -129,8 +126,11 @@ impl FixText {
         steps.chain(remarks).collect()
     }
 
-    /// The title and its lines, for a table cell or a sentence.
+    /// The whole fix for a table cell or a sentence. A single step needs no title there.
     pub fn paragraph(&self) -> String {
+        if self.numbered().is_empty() {
+            return self.sentences().join(" ");
+        }
         [vec![format!("{}.", self.title)], self.lines()].concat().join(" ")
     }
 
