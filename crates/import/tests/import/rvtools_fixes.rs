@@ -29,7 +29,8 @@ fn follow(export: &mut Export, instruction: &str, moves: &[(String, String)]) {
             export.cluster.set("A", "DRS default VM behavior", "fullyAutomated")
         }
         ["Give", .., "high", "restart", "priority"] => set_vms(PRIORITY, "high"),
-        ["Turn", "off", "the", "HA", "restart", ..] => set_vms(PRIORITY, "disabled"),
+        // This is no step for the real cluster. It only gives the export the same accounting.
+        ["Accept", "that", ..] => set_vms(PRIORITY, "disabled"),
         ["Move", "the", "disks", ..] => set_vms("Path", "[san] a.vmx"),
         ["Attach", "datastore", "pair", "to", host] => {
             export.datastores.set("pair", "Hosts", format!("e1, e2, {host}"))
@@ -172,7 +173,7 @@ fn a_rule_with_one_vm_on_each_host() {
         export.vms.set(vm, "Cluster rule(s)", "Anti Affinity");
         export.vms.set(vm, "Cluster rule name(s)", "proxies");
     }
-    check(export, &["Turn off the HA restart"]);
+    check(export, &["stays down until its host returns. Leave HA on."]);
 }
 
 #[test]

@@ -139,16 +139,19 @@ fn a_mode_that_needs_a_version_names_it() {
 
 #[test]
 fn the_setting_that_protects_new_vms_comes_before_them() {
-    let vms = [&[(48, 0), (48, 1)][..], &[(4, 2); 12]].concat();
-    let plan = Plan { platform: PlatformId::Proxmox, ..simple_plan(&[128; 3], &vms) };
-    let (analysis, mut settings) = (analyze(&plan), 0);
-    for count in 1..12 {
+    let remedy = |hosts: &[u64], vms: &[(u64, usize)], count| {
+        let plan = Plan { platform: PlatformId::Proxmox, ..simple_plan(hosts, vms) };
         let change = Change::AddVms { count, memory_mib: 8192, vcpus: 1 };
-        let result = analysis.what_if(&[change], &[]).unwrap();
-        let [before, after] = remedy_instructions(&result);
-        settings += before.iter().filter(|step| step.title.contains("scheduler mode")).count();
-        assert!(after.iter().all(|step| step.title.starts_with("Install restart preferences")));
-        assert!(before.iter().chain(&after).all(|step| !step.text().contains("headroom export")));
-    }
-    assert!(settings > 0);
+        let result = analyze(&plan).what_if(&[change], &[]).unwrap();
+        remedy_instructions(&result)
+            .map(|steps| Vec::from_iter(steps.iter().map(|step| step.text())))
+    };
+    let vms = [(16, 0), (8, 1), (48, 2), (8, 0), (48, 1), (48, 2)];
+    let [before, after] = remedy(&[192, 128, 128], &vms, 8);
+    assert!(before[0].starts_with("Set the HA scheduler mode to static") && after.is_empty());
+
+    // Restart preferences need the VMs that they are for.
+    let [before, after] = remedy(&[128; 3], &[(64, 0), (8, 1), (8, 1), (8, 2), (8, 2)], 16);
+    assert!(before.is_empty() && after[0].starts_with("Install restart preferences"));
+    assert!(!after[0].contains("headroom export"));
 }

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::super::proposal::balancer_instruction;
 use super::side_effects::{self, uses_pacemaker};
-use super::steps::{fix_in_plan, step as step_instruction};
+use super::steps::{Source, fix_in_plan, step as step_instruction};
 use super::titles;
 use crate::advice::fixes::{Action, Binding, Fix, SettingChange, Step};
 
@@ -49,15 +49,6 @@ impl FixStep {
         let earlier = self.effect.take().map_or_else(String::new, |effect| effect + " ");
         self.effect = Some(earlier + sentence);
     }
-}
-
-/// What a step or a condition stands for.
-#[derive(Clone, Copy)]
-pub(in crate::report) enum Source<'a> {
-    /// Turning off the balancer, which keeps the moves in effect.
-    Balancer(&'static str),
-    Fix(&'a Fix),
-    Step(&'a Step),
 }
 
 impl FixText {

@@ -37,11 +37,11 @@ use crate::validate::check;
 
 pub use super::proposal::{balancer_instruction, moves_with_status};
 pub use effect::effect;
+pub(super) use fix_text::ordered_steps;
 #[doc(hidden)]
 pub use fix_text::{
     FixStep, FixText, free_steps_title, sentences as action_sentences, title as action_title,
 };
-pub(super) use fix_text::{Source, ordered_steps};
 pub(super) use fixes::with_status as action_with_status;
 pub use fixes::{numbered_fixes, recommendations};
 pub use frontier::frontier;
@@ -51,6 +51,7 @@ pub use hosts::nominal as nominal_memory;
 pub use hosts::{describe_needed, hosts, needed};
 #[doc(hidden)]
 pub use platforms::platforms;
+pub(super) use steps::Source;
 pub(super) use steps::describe_purchase;
 #[doc(hidden)]
 pub use steps::fix as fix_sentence;

@@ -19,6 +19,15 @@ use crate::settings::choices::Choice;
 use crate::units::{DiskSpace, excerpt};
 use crate::validate::pool_display_name;
 
+/// What a step or a condition stands for.
+#[derive(Clone, Copy)]
+pub(in crate::report) enum Source<'a> {
+    /// Turning off the balancer, which keeps the moves in effect.
+    Balancer(&'static str),
+    Fix(&'a Fix),
+    Step(&'a Step),
+}
+
 /// The instruction for a fix, in the terms of the changed plan.
 pub(super) fn fix_in_plan(plan: &Plan, part: &Fix) -> String {
     match part {

@@ -1,8 +1,8 @@
 //! The title of a fix that has several steps, or one with a long instruction.
 
-use super::fix_text::Source;
 use super::hosts::nominal;
 use super::move_steps::moved_vms;
+use super::steps::Source;
 use crate::advice::fixes::{Action, Fix, HostPurchase, SettingChange, Step};
 use crate::base::words::{capitalized, counted, list, vms};
 use crate::model::AccessKind;

@@ -181,7 +181,7 @@ fn a_strategy_is_recommended_only_if_it_stops_no_vm() {
         None
     );
     plan.pacemaker = None;
-    assert!(advice(&plan).unwrap().starts_with("Run “cibadmin --query"));
+    assert!(advice(&plan).unwrap().starts_with("First run “cibadmin --query"));
 }
 
 #[test]
