@@ -27,7 +27,7 @@ use crate::units::Memory;
 const MAX_HOSTS: u32 = 64;
 
 /// The most host models that are tried in addition to the most common one.
-const MAX_OTHER_MODELS: usize = 3;
+const MAX_OTHER_MODELS: usize = 7;
 
 /// The most searches for a free fix, for each host model.
 const MAX_FIX_SEARCHES: u32 = 6;

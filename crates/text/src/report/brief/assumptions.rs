@@ -101,13 +101,18 @@ impl Assumptions {
         sentences.filter(|sentence: &String| !sentence.is_empty()).collect()
     }
 
+    /// The same for VMs that are yet to arrive, and so have no hosts to enter.
+    pub(in crate::report) fn sentences_for_sizing(&self) -> Vec<String> {
+        self.sentences().into_iter().filter(|sentence| sentence != ENTER_HOSTS).collect()
+    }
+
     fn add_hosts(&mut self, answers: &Answers, summary: &Summary) {
         const PATH: &str = "vms[].currentHosts";
         // The headline of a cluster that recovers has these hosts.
         match answers.assumed_hosts() {
             Some(phrase) if summary.success().is_none() => {
-                let sentence = format!("This is with {phrase}. Enter the host of every VM.");
-                self.add_sentence(PATH, AssumedValue::Blank, sentence);
+                self.add_sentence(PATH, AssumedValue::Blank, format!("This is with {phrase}."));
+                self.add_sentence(PATH, AssumedValue::Blank, ENTER_HOSTS.to_owned());
             }
             None if answers.basis != Basis::Planned => {}
             _ => self.add(PATH, AssumedValue::Blank, ""),
@@ -297,6 +302,7 @@ impl Assumptions {
 
 /// The piece between two sentences.
 const SEPARATOR: &str = " ";
+const ENTER_HOSTS: &str = "Enter the host of every VM.";
 const WITNESS: &str = "policy.witness";
 
 fn key(choice: impl Choice) -> AssumedValue {

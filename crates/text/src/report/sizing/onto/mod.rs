@@ -11,7 +11,7 @@ use crate::model::CheckKind;
 use crate::report::advice::{condition, free_steps_title};
 use crate::report::blocks::Table;
 use crate::report::brief::{
-    AdviceName, Assumptions, Brief, at_least, hosts_by_size, next_step, placed_plan,
+    AdviceName, Brief, at_least, hosts_by_size, next_step, placed_plan,
 };
 use crate::report::cpu_capacity::with_shortage;
 use crate::report::headroom::unexpected_limit;
@@ -86,8 +86,7 @@ impl FitBrief {
         for (kind, label, text) in answer_lines(fit, overview, &brief) {
             lines.extend(text.map(|text| Line::new(kind, label, text)));
         }
-        let mut assumed =
-            Assumptions::new(overview.plan(), overview.answers(), &overview.summary()).sentences();
+        let mut assumed = brief.assumptions.sentences_for_sizing();
         assumed.retain(|sentence| !fit.notes().contains(sentence));
         FitBrief {
             status: overview.status(),
