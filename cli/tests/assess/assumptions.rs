@@ -202,7 +202,9 @@ fn the_memory_sum_names_what_it_counts() {
             "vms": [{"name": "a1", "count": 4, "memoryMib": 32_768, "vcpus": 2, "memoryInUseMib": in_use},
                 {"name": "b", "memoryMib": 8_192, "vcpus": 2}]})
     };
-    let consumed = |plan: Value| screen(&saved(&["-", "--set", "policy.memoryBasis=consumed"], &plan.to_string()));
+    let consumed = |plan: Value| {
+        screen(&saved(&["-", "--set", "policy.memoryBasis=consumed"], &plan.to_string()))
+    };
     let configured = screen(&plan(json!(16_384)));
     assert!(configured.contains("GiB by configured memory"), "{configured}");
     assert!(configured.contains("By consumed memory, it is"), "{configured}");

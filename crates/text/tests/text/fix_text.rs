@@ -47,7 +47,7 @@ fn rules_get_their_answers_however_few_other_vms_run() {
     for vms in [4, 5, 10] {
         let plan = with_pairs(vms, &["dc", "sql"]);
         assert_eq!(analyze(&plan).overview().unwrap().status(), SummaryStatus::NotSafe);
-        assert!(brief(&plan).headline.text().starts_with("The rules “dc” and “sql” each keep"));
+        assert!(brief(&plan).headline.text().starts_with("The rules “dc” and “sql” each separate"));
         // One VM of each pair stays down.
         assert_eq!(second_headroom(&plan) as usize, 128 / 8 - (vms - 2), "{vms} VMs");
     }

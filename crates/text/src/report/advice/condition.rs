@@ -65,7 +65,7 @@ fn rule_sentence(rules: &[(String, usize)], hosts: usize) -> Option<String> {
             vms(*members as u64)
         ),
         _ if fills_hosts => format!(
-            "The rules {names} each keep {} apart on {hosts} hosts, so one of each stays down when \
+            "The rules {names} each separate {} on {hosts} hosts, so one of each stays down when \
              its host fails.",
             vms(hosts as u64)
         ),

@@ -10,9 +10,7 @@ use crate::base::words::capitalized;
 use crate::model::CheckKind;
 use crate::report::advice::{condition, free_steps_title};
 use crate::report::blocks::Table;
-use crate::report::brief::{
-    AdviceName, Brief, at_least, hosts_by_size, next_step, placed_plan,
-};
+use crate::report::brief::{AdviceName, Brief, at_least, hosts_by_size, next_step, placed_plan};
 use crate::report::cpu_capacity::with_shortage;
 use crate::report::headroom::unexpected_limit;
 use crate::report::headroom_answer;
