@@ -101,6 +101,15 @@ fn another_layout_gives_the_same_vms_or_is_not_confirmed() {
         }
         expected.sort_unstable();
         let (first, moved) = rows.split_at(1 + random.below(rows.len() as u64) as usize);
+        // A sheet with the same sums as the other is a summary.
+        let sums = |rows: &[(&str, u64, u64, u64)]| {
+            rows.iter().fold([0; 3], |[vms, vcpus, gib], row| {
+                [vms + row.1, vcpus + row.1 * row.2, gib + row.1 * row.3]
+            })
+        };
+        if sums(first) == sums(moved) {
+            continue;
+        }
         let (first, second) = (table(&mut random, first), table(&mut random, moved));
         let mut sheets = vec![("Hosts", HOSTS), ("Office", first.as_str())];
         sheets.extend((!moved.is_empty()).then_some(("Branch", second.as_str())));
@@ -147,6 +156,14 @@ fn a_sheet_with_sizes_needs_a_reading() {
     assert!(!is_confirmed(
         &import(&[("Hosts", HOSTS), ("VMs", VMS), ("More", "erp,8,64")], "").unwrap()
     ));
+}
+
+#[test]
+fn a_last_column_without_a_header_may_have_counts() {
+    let sheets = [("Hosts", HOSTS), ("VMs", "VM,vCPU,RAM (GB)\nweb,2,8,6\ndb,4,16,2")];
+    assert!(!is_confirmed(&import(&sheets, "").unwrap()));
+    let opened = import(&sheets, "read-as-Column+4=count").unwrap();
+    assert!(is_confirmed(&opened) && opened.plan.vm_count() == 8, "{:#?}", opened.problems);
 }
 
 #[test]

@@ -162,52 +162,74 @@ impl Inventory {
             && table.rows.iter().all(|row| names.contains(&row.cell(first).trim().to_lowercase()))
     }
 
-    /// Whether a memory column adds up to the memory of all hosts, all VMs or the running VMs, and a
-    /// count column to their number.
+    /// Whether a table adds up to all hosts, all VMs or the running VMs.
     fn is_summary(&self, table: &Table<'_>, columns: &[usize]) -> bool {
-        /// GiB in each unit that a summary may use.
-        const UNITS: [f64; 3] = [1.0, 1.0 / 1024.0, 1024.0];
-        const TOLERANCE: f64 = 0.005;
-        let gib = |memory: Memory| memory.mib() / 1024.0;
-        let hosts = self.hosts.iter().map(|row| (row.host.count, gib(row.host.memory)));
+        let hosts = self.hosts.iter().map(|row| (row.host.count, row.host.memory, 0));
         let vms = |is_running_only: bool| {
             let vms = self.vms.iter().map(|row| &row.vm);
             let vms = vms.filter(move |vm| !is_running_only || vm.power == Power::Running);
-            totals(vms.map(|vm| (vm.count, gib(vm.memory.assigned()))))
+            Sums::new(vms.map(|vm| (vm.count, vm.memory.assigned(), vm.vcpus)))
         };
-        let known = [totals(hosts), vms(false), vms(true)];
-        let rows = data_rows(table);
-        let number = |row: &Row<'_>, index: usize| {
-            let cell = row.cell(index).trim().trim_end_matches(|c: char| !c.is_ascii_digit());
-            let text =
-                values::normalize_number(cell, "", table.source.decimal, table.source.separator);
-            read_decimal(&text.text).map_or(0.0, |number| number.to_f64())
-        };
-        let count = table.header.find_phrase("count, vm count, host count");
-        let machines = count.map(|count| rows.iter().map(|row| number(row, count)).sum::<f64>());
-        let is_memory = |index: &&usize| {
-            table.header.columns().nth(**index).is_some_and(|header| !header.suggests_vcpus())
-        };
-        columns.iter().filter(is_memory).any(|&index| {
-            let weight = |row: &Row<'_>| count.map_or(1.0, |count| number(row, count));
-            let plain: f64 = rows.iter().map(|row| number(row, index)).sum();
-            let weighted: f64 = rows.iter().map(|row| number(row, index) * weight(row)).sum();
-            known.iter().any(|(number, memory)| {
-                let matches = |sum: f64| {
-                    UNITS.iter().any(|unit| (sum * unit - memory).abs() < memory * TOLERANCE)
-                };
-                machines.is_none_or(|machines| machines == *number)
-                    && (matches(plain) || matches(weighted))
-            })
-        })
+        [Sums::new(hosts), vms(false), vms(true)]
+            .iter()
+            .any(|sums| sums.match_table(table, columns))
     }
 }
 
-/// The number and the memory of some groups of machines.
-fn totals(groups: impl Iterator<Item = (u32, f64)>) -> (f64, f64) {
-    groups.fold((0.0, 0.0), |(number, memory), (count, each)| {
-        (number + f64::from(count), memory + f64::from(count) * each)
-    })
+/// The sums over some machines.
+#[derive(Default)]
+struct Sums {
+    machines: f64,
+    gib: f64,
+    /// Zero for hosts.
+    vcpus: f64,
+}
+
+impl Sums {
+    /// Adds up groups, each with its count, memory and vCPUs.
+    fn new(groups: impl Iterator<Item = (u32, Memory, u32)>) -> Sums {
+        let mut sums = Sums::default();
+        for (count, memory, vcpus) in groups {
+            sums.machines += f64::from(count);
+            sums.gib += f64::from(count) * memory.mib() / 1024.0;
+            sums.vcpus += f64::from(count) * f64::from(vcpus);
+        }
+        sums
+    }
+
+    /// Whether the table has this memory, and these vCPUs and this count if it may state them. `sizes`
+    /// are its columns with memory or vCPUs.
+    fn match_table(&self, table: &Table<'_>, sizes: &[usize]) -> bool {
+        /// GiB in each unit that a summary may use.
+        const UNITS: [f64; 3] = [1.0, 1.0 / 1024.0, 1024.0];
+        const TOLERANCE: f64 = 0.005;
+        let (rows, header, source) = (data_rows(table), &table.header, table.source);
+        let number = |row: &Row<'_>, index: usize| {
+            let cell = row.cell(index).trim().trim_end_matches(|c: char| !c.is_ascii_digit());
+            let text = values::normalize_number(cell, "", source.decimal, source.separator);
+            read_decimal(&text.text).map_or(0.0, |number| number.to_f64())
+        };
+        let count = header.find_phrase("count, vm count, host count");
+        let sum = |index: usize| rows.iter().map(|row| number(row, index)).sum::<f64>();
+        // A size is either that of each machine, or the total of its row.
+        let adds_up = |index: usize, unit: f64, expected: f64| {
+            let weight = |row: &Row<'_>| count.map_or(1.0, |count| number(row, count));
+            let weighted = rows.iter().map(|row| number(row, index) * weight(row)).sum::<f64>();
+            [sum(index), weighted]
+                .iter()
+                .any(|sum| (sum * unit - expected).abs() < expected * TOLERANCE)
+        };
+        let vcpu_columns = header.indexes_where(ColumnHeader::suggests_vcpus);
+        let (vcpus, memory): (Vec<usize>, Vec<usize>) =
+            sizes.iter().partition(|index| vcpu_columns.contains(index));
+        let mut counts =
+            header.indexes_where(|header| !header.has_meaning() && header.allows_count());
+        counts.retain(|index| !sizes.contains(index) && sum(*index) > 0.0);
+        let counts = count.map_or(counts, |count| vec![count]);
+        memory.iter().any(|index| UNITS.iter().any(|unit| adds_up(*index, *unit, self.gib)))
+            && (counts.is_empty() || counts.iter().any(|index| sum(*index) == self.machines))
+            && (vcpus.is_empty() || vcpus.iter().any(|index| adds_up(*index, 1.0, self.vcpus)))
+    }
 }
 
 /// The rows other than totals, unless the table has only those.

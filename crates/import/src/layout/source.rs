@@ -45,6 +45,12 @@ impl Source {
         }
     }
 
+    /// The number of columns below a header row. A workbook omits the empty headers at its end.
+    pub(crate) fn width_below(&self, headers: usize) -> usize {
+        let rows = self.sheet.rows().filter(|_| self.layout == Layout::Workbook);
+        rows.map(|row| row.cells().count()).fold(headers, usize::max)
+    }
+
     /// The file and sheet as a message prefix, or empty if they have no name.
     pub(crate) fn message_prefix(&self) -> String {
         match self.location().as_str() {

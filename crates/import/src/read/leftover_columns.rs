@@ -46,7 +46,9 @@ impl Inventory {
         let rows = ReadRows { mapped, entries };
         let (may_have_counts, mut headers) = (rows.may_be_groups(), Vec::new());
         let noun = if mapped.kind == RowKind::Vms { "VM" } else { "host" };
-        for (index, header) in mapped.header.columns().enumerate() {
+        let (named, unnamed) = (Vec::from_iter(mapped.header.columns()), ColumnHeader::new(""));
+        for index in 0..table.source.width_below(named.len()) {
+            let header = named.get(index).copied().unwrap_or(&unnamed);
             let (subject, cause, action) = if may_have_counts && rows.may_be_count(index, header) {
                 let effect = if mapped.has(Column::Count) {
                     "is not counted".to_owned()
@@ -67,7 +69,7 @@ impl Inventory {
             }
             let name = column_name(&header.raw, index);
             self.ask(&name, subject, warning(table, &name, &cause, action), options);
-            headers.push(header.raw.as_str());
+            headers.extend(named.get(index).map(|&header| header.raw.as_str()));
         }
         headers
     }

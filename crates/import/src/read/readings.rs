@@ -36,16 +36,17 @@ impl Inventory {
     }
 
     fn mark_sheet(&mut self, source: &Source, options: &Options) -> Option<Sheet> {
-        let old = &source.sheet;
+        let (old, width) = (&source.sheet, source.width_below(0));
         let is_chosen = old.row_count() > 1 && chosen_kind(&old.name, options).is_some();
-        let has_marks = || old.rows().any(|row| !marks(&row, options).is_empty());
+        let has_marks = || old.rows().any(|row| !marks(&row, width, options).is_empty());
         if !(if old.is_unread { is_chosen } else { has_marks() }) {
             return None;
         }
         let mut sheet = Sheet::new(&old.name);
         for row in old.rows() {
             let mut cells = Vec::from_iter(row.cells().map(str::to_owned));
-            for (index, meaning) in marks(&row, options) {
+            for (index, meaning) in marks(&row, width, options) {
+                cells.resize(cells.len().max(index + 1), String::new());
                 let name = column_name(&cells[index], index);
                 let subject = match meaning {
                     Meaning::Count => Subject::Count,
@@ -103,13 +104,13 @@ impl Inventory {
 }
 
 /// The index and the meaning of each chosen column, if the row is the header of a generic table.
-fn marks(row: &Row<'_>, options: &Options) -> Vec<(usize, Meaning)> {
+fn marks(row: &Row<'_>, width: usize, options: &Options) -> Vec<(usize, Meaning)> {
     let mut marks = Vec::new();
     if !has_no_amount(row) || row.cells().filter(|cell| !cell.trim().is_empty()).count() < 2 {
         return marks;
     }
-    for (index, cell) in row.cells().enumerate() {
-        let meaning = options.reading(&column_name(cell, index));
+    for index in 0..row.cells().count().max(width) {
+        let meaning = options.reading(&column_name(row.cell(index), index));
         marks.extend(meaning.filter(|meaning| meaning.is_mark()).map(|meaning| (index, meaning)));
     }
     if !marks.is_empty() && !formats::matching_formats(&HeaderRow::new(row)).is_empty() {
