@@ -23,7 +23,7 @@ use super::step::Cost;
 use super::{Step, hardware, restart, restrictions, search};
 use crate::assess::checks::cpu::{exceeds_default_ratio, lacks_cores};
 use crate::assess::checks::{CheckState, SummaryStatus};
-use crate::model::CheckKind;
+use crate::model::{CheckKind, Scheduler};
 use crate::settings::Effort;
 use crate::survival::Verdict;
 
@@ -153,6 +153,22 @@ impl<'a> ActionPlanner<'a> {
             last = partial;
         }
         self.close_all_gaps(&start);
+        self.switch_mode_first(&start);
+    }
+
+    /// Starts again with a scheduler that weighs memory, if no fix recovers with the default one of
+    /// Proxmox VE. It passes with many more placements.
+    fn switch_mode_first(&mut self, start: &Action) {
+        let fixes = &self.candidates.fixes;
+        if start.then.answers.simulator.effective.scheduler == Scheduler::ProxmoxBasic
+            && fixes.iter().any(|fix| needs_restart_fix(&fix.then))
+            && !fixes.iter().any(|fix| fix.then.summary.status.recovers())
+            && let Some(next) = self
+                .unapplied
+                .check(restart::set_mode(start.baseline(self.effort), Scheduler::ProxmoxStatic))
+        {
+            self.continue_from(&start.followed_by(next));
+        }
     }
 
     /// Starts again with every object on every host, if no fix recovers because the scheduler picks
