@@ -237,6 +237,16 @@ impl WhatIf {
         self.remedy.as_deref()
     }
 
+    /// The hosts of [`WhatIf::added`], after any moves of the remedy.
+    #[doc(hidden)]
+    pub fn added_with_remedy(&self) -> Vec<(String, String)> {
+        let Some(fix) = self.remedy().filter(|fix| fix.moves_vms()) else {
+            return self.added.clone();
+        };
+        let mut hosts = new_vm_hosts(&fix.then.answers, 0);
+        hosts.split_off(hosts.len().saturating_sub(self.added.len()))
+    }
+
     /// Where the new VMs must run.
     #[doc(hidden)]
     pub fn new_vm_hosts(&self) -> NewVmHosts {

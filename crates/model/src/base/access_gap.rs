@@ -109,8 +109,9 @@ impl AccessGap {
         )
     }
 
-    /// The instruction that closes the gap.
+    /// The instruction that closes the gap. It names every host and VM to change.
     pub fn instruction(&self) -> String {
+        let names = |names: &[String]| list(names.iter().map(|name| excerpt(name)), usize::MAX);
         let (object, vms) = (self.object_phrase(), names(&self.vms));
         let hosts = if self.hosts.is_empty() {
             "the hosts that lack it".to_owned()

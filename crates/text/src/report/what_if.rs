@@ -90,7 +90,8 @@ fn new_vms_clause(result: &WhatIf) -> String {
 /// The label of each host that gets new VMs, with their number.
 fn new_vms_by_host(result: &WhatIf) -> Vec<(String, u32)> {
     let mut counts = std::collections::BTreeMap::new();
-    for (_, host) in &result.added {
+    let added = result.added_with_remedy();
+    for (_, host) in &added {
         counts.entry(result.plan.host_index(host)).or_insert((host, 0)).1 += 1;
     }
     counts.into_values().map(|(host, vms)| (result.plan.host_label(host).to_owned(), vms)).collect()
@@ -109,7 +110,7 @@ fn new_vms_table(result: &WhatIf) -> Option<Block> {
         Table::new(
             CAPTION,
             ["VM", "Host"],
-            result.added.iter().map(|(vm, host)| vec![vm.clone(), host.clone()]),
+            result.added_with_remedy().into_iter().map(|(vm, host)| vec![vm, host]),
         )
     };
     (!result.added.is_empty()).then_some(Block::Table(table))

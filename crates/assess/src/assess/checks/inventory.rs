@@ -63,6 +63,10 @@ pub(super) fn effective_notes(plan: &Plan) -> Vec<ImportNote> {
     if let Some(used) = usage.as_ref().and_then(ImportNote::finding) {
         add_host_usage(&mut notes, plan, used);
     }
+    if plan.balances_automatically() {
+        let text = "The cluster balances VMs automatically, so this placement can change.";
+        notes.push(ImportNote::new(CheckKind::Restart, NoteResult::Read, text));
+    }
     notes
 }
 
