@@ -20,6 +20,8 @@ use headroom::model::{
 };
 use headroom::report::advice::effect;
 use headroom::units::{ByteRate, Memory, Percent};
+use headroom_model::model::Assumable;
+use headroom_model::model::extras::AUTO_BALANCE;
 use proptest::prelude::*;
 use serde_json::Value;
 
@@ -113,11 +115,11 @@ fn collect_differences(left: &Value, right: &Value, path: &str, paths: &mut BTre
 
 fn changed_fields(before: &Plan, after: &Plan) -> BTreeSet<String> {
     let mut paths = BTreeSet::new();
-    let [before, after] = [before, after].map(document::to_value);
-    // The version follows from the other fields.
-    let [before, after] = [before, after].map(|mut document| {
-        document["version"] = 1.into();
-        document
+    // Only version 7 has a field for every setting, and this value needs that version.
+    let [before, after] = [before, after].map(|plan| {
+        let mut plan = plan.clone();
+        plan.edit_extras().set_number(AUTO_BALANCE, Some(0));
+        document::to_value(&plan)
     });
     collect_differences(&before, &after, "", &mut paths);
     paths
@@ -159,8 +161,14 @@ proptest! {
     #[test]
     fn values_round_trip_through_the_form(plan in arbitrary::plans()) {
         prop_assume!(!plan.vms.is_empty());
+        // An entered link speed is no assumption.
+        let mut plan = plan;
+        plan.edit_extras().confirm(Assumable::LinkSpeed);
         // Clear the fields that the form covers. Submitting the original form must restore them.
         let mut cleared = plan.clone();
+        for field in headroom::settings::NETWORK.iter().filter(|field| field.path.contains(".smb")) {
+            field.enter(&mut cleared, None);
+        }
         cleared.network = MigrationNetwork {
             concurrent: plan.network.concurrent,
             vm_ports: plan.network.vm_ports,

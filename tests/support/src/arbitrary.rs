@@ -20,6 +20,9 @@ use headroom::settings::choices::Choice;
 use headroom::units::{BitRate, ByteRate, CpuRatio, DiskSpace, Megahertz, Memory, Percent};
 use headroom_model::model::Assumable;
 use headroom_model::model::extras::{AUTO_BALANCE, INSECURE_MIGRATION};
+use headroom_model::settings::smb::{
+    SMB_DIRECT, SMB_LIMIT, SMB_LINK_SPEED, SMB_LINKS, TCP_LINK_SPEED,
+};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -27,13 +30,19 @@ use proptest::sample::select;
 
 /// Any plan with a few hosts and VMs.
 pub fn plans() -> impl Strategy<Value = Plan> {
-    let extras = (option::of(any::<bool>()), option::of(any::<bool>()), any::<u8>());
+    let (flag, rate) = (|| option::of(any::<bool>()), || option::weighted(0.3, 0u64..1 << 40));
+    let smb = (option::weighted(0.3, 0u64..9), rate(), rate(), option::of(0u64..2), rate());
+    let extras = (flag(), flag(), any::<u8>(), smb);
     (plans_without_extras(), option::of(extras)).prop_map(|(mut plan, extras)| {
-        let Some((insecure, balances, assumed)) = extras else { return plan };
+        let Some((insecure, balances, assumed, smb)) = extras else { return plan };
         let reserve = plan.hosts.first().and_then(|host| host.reserve);
         let mut extras = plan.edit_extras();
         extras.set_number(INSECURE_MIGRATION, insecure.map(u64::from));
         extras.set_number(AUTO_BALANCE, balances.map(u64::from));
+        let paths = [SMB_LINKS, SMB_LINK_SPEED, TCP_LINK_SPEED, SMB_DIRECT, SMB_LIMIT];
+        for (path, number) in paths.into_iter().zip(<[Option<u64>; 5]>::from(smb)) {
+            extras.set_number(path, number);
+        }
         for (bit, field) in Assumable::ALL.into_iter().enumerate() {
             match (field, reserve) {
                 _ if assumed >> bit & 1 == 0 => {}

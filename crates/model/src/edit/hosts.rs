@@ -17,12 +17,14 @@ pub fn admit_hosts(plan: &mut Plan, added: Range<usize>) {
             let allowed = names.filter(|name| !vm.limited_by.avoided_hosts.contains(name));
             if added.contains(&position) { new.extend(allowed) } else { old.extend(allowed) }
         }
+        let preferred = vm.preferred_owners.len();
         for owners in [&mut vm.possible_owners, &mut vm.preferred_owners] {
             if !owners.is_empty() && BTreeSet::from_iter(&*owners) == BTreeSet::from_iter(&old) {
                 owners.extend_from_slice(&new);
             }
         }
-        if let Some(lowest) = vm.owner_priorities.last().cloned() {
+        let is_extended = vm.preferred_owners.len() > preferred;
+        if let Some(lowest) = vm.owner_priorities.last().cloned().filter(|_| is_extended) {
             vm.owner_priorities.resize(vm.preferred_owners.len(), lowest);
         }
     }

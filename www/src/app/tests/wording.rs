@@ -24,7 +24,7 @@ fn views_without_results_prompt_for_hosts_and_vms() {
 fn summary_reports_state_a_finding_only_once() {
     let mut plan = all_vms_on_one_host();
     plan.vms[0].count = 14;
-    let message = "node1 is over capacity";
+    let message = "By configured memory, node1 is over capacity";
     for view in ["short", "present"] {
         let html = render_view(&plan, view);
         let main = html.split("<main").nth(1).expect("a view");
