@@ -30,8 +30,7 @@ pub fn with_file_names(files: &[String]) -> Vec<(&str, &str)> {
 /// The results of the plan's import notes for one check, except for the note about a guessed
 /// platform.
 pub fn note_results(plan: &Plan, check: CheckKind) -> Vec<NoteResult> {
-    let notes =
-        plan.import_notes.iter().filter(|note| note.check == check && !note.is_platform_guess());
+    let notes = plan.findings().filter(|note| note.check == check && !note.is_platform_guess());
     notes.map(|note| note.result).collect()
 }
 

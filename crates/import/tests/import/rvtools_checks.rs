@@ -282,5 +282,6 @@ fn a_mount_point_does_not_hide_the_datastore_of_a_disk() {
         "Path,VM ID\ndb,False,persistent,[san] data.vmdk",
         "Disk Path,Path,VM ID\ndb,False,persistent,/data,[own] data.vmdk",
     )]);
-    assert_eq!(summary(&plans[0]).state(Storage), Fail);
+    assert!(plans[0].vms[0].is_bound());
+    assert_eq!(summary(&plans[0]).state(Storage), Unconfirmed);
 }

@@ -1,6 +1,7 @@
 //! Follows the headroom as an administrator would, one VM at a time.
 
 use headroom::advice::change::placed;
+use headroom::assess::Basis;
 use headroom::cluster::{Dimension, HostIndex};
 use headroom::model::{PlatformId, Priority, Scheduler};
 use headroom::report::advice::action_sentences;
@@ -51,8 +52,16 @@ fn follow_headroom(plan: &Plan, label: &str) -> bool {
     for step in 1..=headroom.vms + 1 {
         current = with_vm_on(&current, &analysis, emptiest_host(&current));
         if step <= headroom.vms || !headroom.is_over_budget {
+            // In a plan without hosts for its VMs, the headroom must also pass when it is typed in.
+            let passes_typed_in = || {
+                let (size, mut typed) = (headroom.size, plan.clone());
+                let vm = VmGroup::new("new-vm1", size.memory, size.vcpus);
+                typed.vms.push(VmGroup { count: step, ..vm });
+                passes(&typed)
+            };
+            let is_typed_in = step >= headroom.vms && answers.basis == Basis::Planned;
             assert_eq!(
-                passes(&current),
+                passes(&current) && (!is_typed_in || passes_typed_in()),
                 step <= headroom.vms,
                 "{label}: VM {step} of {}",
                 headroom.vms
