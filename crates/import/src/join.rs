@@ -174,7 +174,7 @@ fn reason_to_doubt(
     let before = &stored.opened.as_ref().ok()?.plan;
     match review {
         Some(review) => update.result.doubtful_omission(before, &|plan| review.passes(plan)),
-        None => update.result.suspect_removal(),
+        None => update.result.suspect_removal().or_else(|| update.result.running_removal()),
     }
 }
 

@@ -139,7 +139,7 @@ impl Default for Options {
 const MAX_SAVED_BYTES: usize = 20_000;
 
 impl Options {
-    /// These options with a review of updates. Without one, every suspect removal of VMs is doubtful.
+    /// These options with a review of updates. Without one, every removal of running VMs is doubtful.
     #[doc(hidden)]
     pub fn with_review(&self, review: impl UpdateReview + 'static) -> Options {
         Options { review: Some(SharedReview(Arc::new(review))), ..self.clone() }

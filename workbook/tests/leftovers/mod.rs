@@ -184,3 +184,14 @@ fn summaries_and_unrelated_sheets_pass() {
         );
     }
 }
+
+#[test]
+fn sizes_under_no_known_header_need_a_reading() {
+    for sheet in ["Dienst,Bedarf\nerp,4 vCPU / 64 GB", "Usługa,Moc,Ilość\nerp,4 vCPU,64 GB"] {
+        let sheets = [("Hosts", HOSTS), ("VMs", VMS), ("More", sheet)];
+        assert!(!is_confirmed(&import(&sheets, "").unwrap()), "{sheet}");
+        assert!(is_confirmed(&import(&sheets, "read-as-More=ignore").unwrap()), "{sheet}");
+    }
+    let notes = ("Notes", "Topic,Text\nBackup,Needs 500 GB\nSum,6 vCPU and 24 GB in total");
+    assert!(is_confirmed(&import(&[("Hosts", HOSTS), ("VMs", VMS), notes], "").unwrap()));
+}

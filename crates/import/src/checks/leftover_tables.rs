@@ -70,7 +70,14 @@ impl Inventory {
     fn check_skipped_table(&mut self, table: &Table<'_>, is_alone: bool, options: &Options) {
         // The objects of a JSON file describe many things that have memory.
         let may_be_machines = table.source.layout != Layout::Records || table.may_list_more_vms();
-        if !may_be_machines || table.size_columns().is_empty() {
+        if !may_be_machines {
+            return;
+        }
+        if table.size_columns().is_empty() {
+            let subject =
+                format!("{}The table at row {}", table.source.message_prefix(), table.line);
+            let name = column_name(table.first_header(), 0);
+            self.check_cells(&name, &subject, table.rows.iter().copied(), options);
             return;
         }
         let skipped = table.skipped_warning();
@@ -123,7 +130,24 @@ impl Inventory {
             let warning = Problem::warning(code::INCOMPLETE, Place::Text, cause, action);
             self.ask(name, Subject::Rows, warning, options);
         }
-        is_continuation
+        is_continuation || self.check_cells(name, &phrase, source.sheet.rows(), options)
+    }
+
+    /// Asks about rows whose cells give the size of a VM under no known header. Returns whether it did.
+    fn check_cells<'a>(
+        &mut self,
+        name: &str,
+        subject: &str,
+        rows: impl Iterator<Item = Row<'a>>,
+        options: &Options,
+    ) -> bool {
+        let mut lines = rows.map(|row| Vec::from_iter(row.cells()).join(" "));
+        let Some(line) = lines.find(|line| gives_vm_size(line)) else { return false };
+        let cause = format!("{subject} may list more VMs, as in “{}”.", excerpt(line.trim()));
+        let action = "Give it the columns “VM”, “vCPUs” and “Memory”, or ignore it.";
+        let warning = Problem::warning(code::INCOMPLETE, Place::Text, cause, action);
+        self.ask(name, Subject::Rows, warning, options);
+        true
     }
 
     /// Asks about a line of prose that gives the size of a VM, or starts a table without borders.
@@ -254,21 +278,26 @@ fn continues(mapped: &MappedTable<'_>, row: &Row<'_>) -> bool {
             .all(|column| cell(column).is_some_and(is_amount))
 }
 
-/// Whether a line has a number of vCPUs and an amount of memory, or is a header with sizes.
-fn has_sizes(line: &str) -> bool {
+/// Whether a line has a number of vCPUs and an amount of memory, and is no total.
+fn gives_vm_size(line: &str) -> bool {
     let text = folded(line);
     let follows_number = |word: &str| {
         let mut starts = text.match_indices(word).map(|(start, _)| text[..start].trim_end());
         starts.any(|before| before.ends_with(|c: char| c.is_ascii_digit()))
     };
-    let is_size =
-        follows_number("vcpu") && ["gb", "gib", "go", "mb"].into_iter().any(follows_number);
+    follows_number("vcpu")
+        && ["gb", "gib", "go", "mb"].into_iter().any(follows_number)
+        && !text.contains("total")
+}
+
+/// Whether a line gives the size of a VM, or is a header with sizes.
+fn has_sizes(line: &str) -> bool {
     let cells = line.split(['\t', ',', ';']).flat_map(|cell| cell.split("  "));
     let headers =
         Vec::from_iter(cells.filter(|cell| !cell.trim().is_empty()).map(ColumnHeader::new));
     let has = |phrases| headers.iter().any(|header| header.matches(phrases));
     let is_header = has("memory, host memory, vm memory") && has("name, vm, host, vcpu, core, cpu");
-    is_size && !text.contains("total") || is_header && !line.ends_with('.')
+    gives_vm_size(line) || is_header && !line.ends_with('.')
 }
 
 fn sheet_phrase(source: &Source) -> String {

@@ -249,3 +249,16 @@ fn a_quote_lists_hosts() {
         ("3 hosts 1536 GiB, 0 VMs 0 GiB", 64)
     );
 }
+
+/// The web app's inventory worker has no solver.
+#[test]
+fn without_a_review_any_removal_of_a_running_vm_is_doubtful() {
+    let hosts = "Host,Memory (GiB),Cores\nn1,64,16\nn2,64,16\n";
+    let vms = "VM,Memory (GiB),vCPUs,Host\na,8,2,n1\nb,8,2,n2\nc,8,2,n1\nd,8,2,n2\ne,40,2,n1\n";
+    let plan = document::encode(&open_with_form(&[("hosts", hosts), ("vms", vms)], "").plan);
+    for (later, is_doubtful) in [(vms, false), (&vms.replace("e,40,2,n1\n", ""), true)] {
+        let sources = sources(&[("plan.json", &plan), ("hosts", hosts), ("vms", later)]).unwrap();
+        let joined = headroom_import::join(&sources, &Default::default()).unwrap();
+        assert_eq!(joined.origins[0].doubt.is_some(), is_doubtful, "{later}");
+    }
+}

@@ -230,6 +230,11 @@ impl Update {
         self.host_doubt.clone().or(vms)
     }
 
+    /// Describes all removed VMs that need capacity, whatever their effect.
+    pub fn running_removal(&self) -> Option<String> {
+        self.removal.as_ref().map(|removal| removal.sentences("The input lacks"))
+    }
+
     /// Replaces the warnings of the import that the plan resolves with those about the update.
     pub fn revise_warnings(&self, problems: &mut Vec<Problem>) {
         problems.retain(|problem| !self.resolves(&problem.to_string()));
