@@ -204,7 +204,8 @@ fn only_disks_that_the_target_cannot_reach_need_space() {
         let mut arguments = Vec::from_iter(files.iter().map(String::as_str));
         arguments.extend(["--save", &fleet, "--force"]);
         run_assess(&arguments, "");
-        let [imported, saved] = [&files[..], &[fleet.clone()]].map(|input| size(input, MERGE, &[]));
+        let [imported, saved] =
+            [&files[..], std::slice::from_ref(&fleet)].map(|input| size(input, MERGE, &[]));
         assert_eq!((imported.status, &imported.stdout), (status, &saved.stdout));
         assert_has(&imported.stdout, &["Old merged into New with its 4 hosts", phrase]);
     }
