@@ -125,7 +125,7 @@ test('the form offers the storage of its platform, marks bad input, and provides
 
   await field(page, 'Platform').selectOption('vsphere-8');
   await field(page, 'Storage').waitFor();
-  assert.deepEqual(await storageTypes(page), ['SAN or NAS', 'vSAN OSA', 'vSAN ESA', 'Nutanix']);
+  assert.deepEqual(await storageTypes(page), ['Shared storage (assumed)', 'SAN or NAS', 'vSAN OSA', 'vSAN ESA', 'Nutanix']);
   assert.equal(await field(page, 'Drives per host').count(), 0);
   await field(page, 'Platform').selectOption('azure-local');
   await field(page, 'Drives per host').waitFor();

@@ -157,13 +157,16 @@ test('the CPU peak and one link field edit the plan, and imported names stay out
   await snapshot.waitFor();
   assert.equal(await peak.inputValue(), '');
 
-  const field = page.getByLabel('Migration link', { exact: true });
+  const field = page.getByRole('textbox', { name: 'Migration link' });
   await page.getByPlaceholder('10 (assumed)', { exact: true }).fill('2.5');
   await page.getByText(/At 10\sGbit\/s it would take/).waitFor();
 
   await openView(page, 'migration');
   assert.equal(await field.inputValue(), '2.5');
   await field.fill('2x25G');
+  await page.getByText('This is a trial.').waitFor();
+  await page.getByText('over one link of 2.5 GbE').waitFor();
+  await page.getByRole('button', { name: 'Use for the cluster' }).click();
   await page.getByText('over 2 links of 25 GbE').waitFor();
   await settled(page);
   const [, total] = /Takes about (.*?) in total/.exec(await page.locator('.time-card').first().textContent());
