@@ -165,7 +165,7 @@ test('the CPU peak and one link field edit the plan, and imported names stay out
   assert.equal(await field.inputValue(), '2.5');
   await field.fill('2x25G');
   await page.getByText('This is a trial.').waitFor();
-  await page.getByText('over one link of 2.5 GbE').waitFor();
+  await page.getByText('over 1 link of 2.5 GbE').waitFor();
   await page.getByRole('button', { name: 'Use for the cluster' }).click();
   await page.getByText('over 2 links of 25 GbE').waitFor();
   await settled(page);

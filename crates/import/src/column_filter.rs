@@ -6,6 +6,7 @@ use crate::decode::sheet::Row;
 use crate::formats;
 use crate::headers::column_header::ColumnHeader;
 use crate::headers::header_row::{HeaderRow, RowKind};
+use crate::headers::hints::gives_vm_size;
 use crate::layout::{platform, size_tables};
 use crate::values;
 
@@ -48,11 +49,13 @@ pub fn has_size_headers(row: &Row<'_>) -> bool {
     }
 }
 
-/// Whether a row has the vCPUs of several machines after its label, as in a transposed table.
+/// Whether a row has the vCPUs of several machines after its label, as in a transposed table, or a
+/// size with its units.
 pub fn is_row_of_vcpus(row: &Row<'_>) -> bool {
     let mut cells = row.cells().filter(|cell| !cell.is_empty());
     cells.next().is_some_and(|label| ColumnHeader::new(label).matches("vcpu, cpu"))
         && cells.filter(|cell| values::is_amount(cell)).count() > 1
+        || gives_vm_size(&Vec::from_iter(row.cells()).join(" "))
 }
 
 /// Whether a row contains no number, and so may be a header row or a note.

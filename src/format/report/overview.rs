@@ -157,7 +157,7 @@ struct OverviewAssumption {
 
 /// The value of a field of a plan file.
 #[derive(Debug, Clone, PartialEq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(untagged)]
 enum FieldValue {
     Flag(bool),

@@ -143,6 +143,7 @@ fn effective_value<Owner>(
         Value::Text(text) if is_specified => Amount::Text(text.to_owned()),
         Value::Names(names) => Amount::Names(names.to_vec()),
         Value::Ports(entries) => Amount::Names(entries.iter().map(ports::text).collect()),
+        Value::None if field.kind == Kind::Names => Amount::Names(Vec::new()),
         // `none[0]` is the label that forms show for an absent value.
         Value::None if field.kind == Kind::Text && !field.none[0].is_empty() => {
             Amount::Text(field.none[0].to_owned())

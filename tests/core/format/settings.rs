@@ -166,7 +166,7 @@ proptest! {
         plan.edit_extras().confirm(Assumable::LinkSpeed);
         // Clear the fields that the form covers. Submitting the original form must restore them.
         let mut cleared = plan.clone();
-        for field in headroom::settings::NETWORK.iter().filter(|field| field.path.contains(".smb")) {
+        for field in headroom::settings::NETWORK.iter().filter(|field| field.path.contains(".smb") || field.path.contains(".tcp")) {
             field.enter(&mut cleared, None);
         }
         cleared.network = MigrationNetwork {

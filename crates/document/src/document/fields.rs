@@ -207,7 +207,7 @@ pub struct Clock {
     mhz: Mhz,
     /// Whether the file lacks it.
     #[serde(skip)]
-    pub is_omitted: bool,
+    pub(super) is_omitted: bool,
 }
 
 /// A VM, or a group of identical VMs.

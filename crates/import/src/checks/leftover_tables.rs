@@ -12,9 +12,10 @@ use crate::base::problem::{Place, Problem};
 use crate::base::words::counted;
 use crate::cells::mapped_table::MappedTable;
 use crate::decode::sheet::Row;
-use crate::headers::column_header::{ColumnHeader, folded};
+use crate::headers::column_header::ColumnHeader;
 use crate::headers::columns::Column;
 use crate::headers::header_row::RowKind;
+use crate::headers::hints::gives_vm_size;
 use crate::input::{Sources, normalize_layout};
 use crate::inventory::Inventory;
 use crate::layout::labels::parse_label;
@@ -276,18 +277,6 @@ fn continues(mapped: &MappedTable<'_>, row: &Row<'_>) -> bool {
         && [Column::Memory, Column::Vcpus]
             .into_iter()
             .all(|column| cell(column).is_some_and(is_amount))
-}
-
-/// Whether a line has a number of vCPUs and an amount of memory, and is no total.
-fn gives_vm_size(line: &str) -> bool {
-    let text = folded(line);
-    let follows_number = |word: &str| {
-        let mut starts = text.match_indices(word).map(|(start, _)| text[..start].trim_end());
-        starts.any(|before| before.ends_with(|c: char| c.is_ascii_digit()))
-    };
-    follows_number("vcpu")
-        && ["gb", "gib", "go", "mb"].into_iter().any(follows_number)
-        && !text.contains("total")
 }
 
 /// Whether a line gives the size of a VM, or is a header with sizes.

@@ -132,3 +132,15 @@ impl HeaderRow {
         })
     }
 }
+
+/// Whether a line has a number of vCPUs and an amount of memory, and is no total.
+pub(crate) fn gives_vm_size(line: &str) -> bool {
+    let text = folded(line);
+    let follows_number = |word: &str| {
+        let mut starts = text.match_indices(word).map(|(start, _)| text[..start].trim_end());
+        starts.any(|before| before.ends_with(|c: char| c.is_ascii_digit()))
+    };
+    follows_number("vcpu")
+        && ["gb", "gib", "go", "mb"].into_iter().any(follows_number)
+        && !text.contains("total")
+}
