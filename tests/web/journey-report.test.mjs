@@ -123,7 +123,7 @@ test('an open cluster', async (t) => {
     assert.match(inventory, /Name Count Memory vCPUs Runs on/);
     assert.deepEqual(vms.filter(({ name }) => !inventory.includes(name)), []);
     await openView(page, 'calculator');
-    assert.match(await print(page, 'Depot'), /Migration link 10 \(assumed\) Gbit/);
+    assert.match(await print(page, 'Depot'), /This assumes a 10\sGbit\/s link/);
     await openView(page, 'size');
     const sizing = await print(page, 'Depot');
     for (const part of [/For 80 VMs with 640 GiB/, /Must survive the failure of 1 host/, /Storage Default/]) assert.match(sizing, part);

@@ -78,6 +78,7 @@ const VIEWS = {
   async checks(page, overview) {
     const sentence = await text(page, '.evidence-count');
     assert.equal(/^[^.]*?(\d+) host/.exec(sentence)?.[1] ?? '0', overview.failures[0], sentence);
+    await openView(page, 'rules');
     const platforms = partOf(page, 'Other platforms');
     await openDetails(platforms);
     const row = platforms.locator('tr', { has: page.getByRole('rowheader', { name: /\(current\)$/ }) });

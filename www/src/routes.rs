@@ -187,7 +187,7 @@ pub static ROUTES: &[Route] = {
         Route::new(CALCULATOR, Migration, "Calculator")
             .heading(
                 "How long is a VM down when it moves?",
-                "Try any VM on any platform. Only the link speed is saved in your cluster.",
+                "Try any VM, link and transport. Your cluster changes only if you choose so.",
             )
             .letter('b')
             .standalone(),

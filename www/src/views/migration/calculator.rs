@@ -6,6 +6,7 @@ use headroom::PlatformId;
 use headroom::base::words::list;
 use headroom::migration::estimate::TransportOption;
 use headroom::model::{Plan, VmGroup};
+use headroom_text::report::migration::answer::assumed_link;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -43,9 +44,11 @@ pub fn calculator(page: Page<'_>) -> Html {
 }
 
 /// The button that gives the cluster the links and the transport of the calculator, if they differ.
+/// Otherwise, says if those of the cluster are assumed.
 fn apply_button(plan: &Plan, texts: &InputTexts, dispatch: &Callback<Action>) -> Html {
     let Some(trial) = texts.network_trial(plan) else {
-        return Html::default();
+        let note = |link| html! { <p class="caption">{ format!("This assumes {link}.") }</p> };
+        return assumed_link(plan).map(note).unwrap_or_default();
     };
     let edit = Edit::Patch(Patch::new(move |plan| trial.apply_to(plan)));
     html! {
