@@ -169,7 +169,7 @@ test('dragged VMs survive edits, another view, a new visit and a link, and undo 
   await has(page, 5);
   await button(page, 'Use this placement').click();
   await openView(page, 'overview');
-  await page.getByText('Your placement applies until').waitFor();
+  await page.getByText('Your VMs keep their hosts').waitFor();
   await has(page, 5);
   assert.deepEqual(problems, []);
 });

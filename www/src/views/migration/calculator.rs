@@ -135,8 +135,7 @@ fn Calculator(props: &CalculatorProps) -> Html {
     let button = props.cluster.as_deref().map(|plan| apply_button(plan, &texts, &props.dispatch));
     html! {
         <div class="calc migration-calc">
-            <Form {texts} {assumptions} {errors} {on_change} {is_in_cluster} {cluster_transport}>
-                { for button }
+            <Form {texts} {assumptions} {errors} {on_change} {is_in_cluster} {cluster_transport} network_note={button.unwrap_or_default()}>
                 if !is_in_cluster { <CopyLink {fragment} /> }
             </Form>
             <div class={classes!("migration-result", response.is_stale.then_some("pending"))} aria-busy={response.is_loading.to_string()}>

@@ -24,6 +24,8 @@ pub struct FormProps {
     pub is_in_cluster: bool,
     /// The transport of the open cluster, which applies until another is chosen.
     pub cluster_transport: Option<TransportOption>,
+    /// Says how the link and the transport relate to those of that cluster.
+    pub network_note: Html,
     /// The effective value of each assumption.
     pub assumptions: Vec<(Input, String)>,
     pub errors: InputErrors,
@@ -60,6 +62,7 @@ pub fn Form(props: &FormProps) -> Html {
             { props.text_field(Input::InUse) }
             { props.link_speed() }
             { props.transport() }
+            { props.network_note.clone() }
             { props.workload() }
             <div class="migration-assumptions">
                 <div class="inline">

@@ -64,7 +64,7 @@ pub fn ClusterForm(props: &ClusterFormProps) -> Html {
                     { "You can also " }<button type="button" class="plain" onclick={open_empty(content.platform, &props.dispatch)}>{ "start an empty plan" }</button>{ "." }
                 </p>
             } else if draft.plan.iter().flat_map(|plan| &plan.vms).any(|vm| !vm.current_hosts.is_empty()) {
-                <small>{ "Your placement applies until you change a count." }</small>
+                <small>{ "Your VMs keep their hosts. Those of new VMs are assumed." }</small>
             }
         </section>
     }
