@@ -55,8 +55,9 @@ pub struct BestFixProps {
 pub fn BestFix(props: &BestFixProps) -> Html {
     let search = use_fixes();
     let fixes = search.fixes.as_ref().filter(|_| search.is_done);
+    // The key recreates the element, because reused nodes would count as a layout shift.
     html! {
-        <div class={(!search.is_done).then_some("is-awaited")}>
+        <div key={search.is_done.to_string()} class={(!search.is_done).then_some("is-awaited")}>
             if let Some(fixes) = fixes {
                 { best(props.status, fixes) }
             } else {
@@ -103,11 +104,7 @@ fn optional(fixes: &Fixes) -> Html {
         <>
             <p>{ "Nothing needs fixing." }</p>
             if let Some(best) = fixes.options.first() {
-                <p class="soft">
-                    { "Optional: " }{ &best.change.title }{ ". " }
-                    { for best.text.lines().iter().map(|note| format!("{note} ")) }
-                    { "After this change: " }{ &best.result }{ "." }
-                </p>
+                <p class="soft">{ format!("Optional: {} After this change: {}.", best.text.paragraph(), best.result) }</p>
             }
             { for fixes.notes.iter().take(MAX_EXTRAS).map(|note| html! { <p>{ note }</p> }) }
         </>
