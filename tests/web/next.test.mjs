@@ -73,6 +73,9 @@ test('Back keeps the edits of a shared plan', async (t) => {
   await page.waitForFunction((before) => location.hash !== before, before);
   await page.goBack();
   await viewOf(page, 'overview').waitFor();
-  assert.deepEqual([await page.locator('.menu > summary').innerText(), await nameInAddress()], ['Edited', 'Edited']);
+  assert.equal(await page.locator('.menu > summary').innerText(), 'Edited');
+  // The browser restores the entry's old address, which the app replaces after it has drawn the view.
+  for (let turn = 0; turn < 300 && (await nameInAddress()) !== 'Edited'; turn += 1) await page.waitForTimeout(100);
+  assert.equal(await nameInAddress(), 'Edited');
   assert.deepEqual(problems, []);
 });
