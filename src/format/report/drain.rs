@@ -83,7 +83,7 @@ pub fn estimate(plan: &Plan, environment: &Environment, on_host: &[(usize, u64)]
         };
         let vm = VmInputs::from_group(group, plan.platform);
         quick_vms.push((environment.quick_among(&vm, concurrent).ok(), count));
-        match environment.live_among(&vm, concurrent) {
+        match environment.for_vm(plan, group).live_among(&vm, concurrent) {
             Some(migration) => live_vms.push((migration, count)),
             None => unsupported_count = unsupported_count.saturating_add(count),
         }

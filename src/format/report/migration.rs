@@ -139,7 +139,7 @@ impl Migration {
         let mut known: BTreeMap<CacheKey, Bands> = BTreeMap::new();
         let mut bands = |group: &VmGroup| {
             let entry = known.entry(cache_key(plan, group));
-            entry.or_insert_with(|| Bands::new(&environment, group)).clone()
+            entry.or_insert_with(|| Bands::new(&environment.for_vm(plan, group), group)).clone()
         };
         Migration {
             vms: plan
@@ -154,6 +154,7 @@ impl Migration {
                     live: times.live.as_ref().map(|live| {
                         Live::new(live, || {
                             let migration = environment
+                                .for_vm(plan, group)
                                 .live(&VmInputs::from_group(group, environment.platform.id));
                             migration.map_or(Remedy::default(), |migration| remedy(&migration))
                         })

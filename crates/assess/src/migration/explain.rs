@@ -63,7 +63,7 @@ pub fn quick(plan: &Plan, group: usize) -> Option<Explanation> {
 /// Explains the total time and downtime of live migration.
 pub fn live(plan: &Plan, group: usize) -> Option<Explanation> {
     let group = plan.vms.get(group)?;
-    let environment = Environment::from_plan(plan);
+    let environment = Environment::from_plan(plan).for_vm(plan, group);
     let vm = VmInputs::from_group(group, plan.platform);
     let migration = environment.live(&vm)?;
     let mut inputs = vm_inputs(plan, group, &migration);

@@ -44,9 +44,12 @@ impl Impact {
 pub fn vms_at_risk(plan: &Plan) -> Vec<(&VmGroup, Impact)> {
     let environment = Environment::from_plan(plan);
     let (sampler, bad_case) = (LiveSampler::new(&environment), Case::bad());
-    let judge = |group| match times_in_case(&environment, group, &bad_case) {
+    let judge = |group| match times_in_case(&environment.for_vm(plan, group), group, &bad_case) {
         Some(times) if times.downtime < HARMLESS_PAUSE => Impact::Nothing,
-        _ => sampler.finishing_ranges(group).as_ref().map_or(Impact::Nothing, Impact::new),
+        _ => {
+            let ranges = sampler.for_vm(plan, group).finishing_ranges(group);
+            ranges.as_ref().map_or(Impact::Nothing, Impact::new)
+        }
     };
     let (mut known, mut at_risk) = (BTreeMap::new(), Vec::new());
     for group in plan.vms.iter().filter(|group| group.count > 0 && group.power == Power::Running) {

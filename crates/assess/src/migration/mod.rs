@@ -122,14 +122,14 @@ impl StaysDown {
 /// ```
 pub fn migration_times(plan: &Plan) -> Vec<VmTimes> {
     let environment = Environment::from_plan(plan);
-    let mut distinct_inputs: Interner<VmInputs> = Interner::default();
+    let mut distinct_inputs: Interner<(VmInputs, bool)> = Interner::default();
     let mut cached_times: Vec<VmTimes> = Vec::new();
     let mut group_times = Vec::with_capacity(plan.vms.len());
     for group in &plan.vms {
         let vm = VmInputs::from_group(group, plan.platform);
-        let (index, is_new) = distinct_inputs.insert_full(vm);
+        let (index, is_new) = distinct_inputs.insert_full((vm, group.gpu_parts > 0));
         if is_new {
-            cached_times.push(vm_times(&environment, &vm));
+            cached_times.push(vm_times(&environment.for_vm(plan, group), &vm));
         }
         let mut times = cached_times[index];
         if group.power != Power::Running && times.unplanned.is_ok() {

@@ -7,6 +7,7 @@
 //!
 //! Invariant: the samples are fixed, so equal inputs give equal ranges.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
@@ -29,6 +30,7 @@ pub struct MigrationRanges {
 /// Samples the live migration times of a plan's VMs.
 ///
 /// Inputs that all VMs share, such as the goodput, are calculated once per sample.
+#[derive(Clone)]
 pub struct LiveSampler {
     environment: Environment,
     /// The shared inputs of each sample, as a migration without a VM.
@@ -40,6 +42,16 @@ impl LiveSampler {
     pub fn new(environment: &Environment) -> LiveSampler {
         let templates = Case::draws().map(|case| environment.in_case(case).migration_template());
         LiveSampler { environment: *environment, templates: templates.collect() }
+    }
+
+    /// The sampler for [`Environment::for_vm`].
+    pub(super) fn for_vm(&self, plan: &Plan, group: &VmGroup) -> Cow<'_, LiveSampler> {
+        let environment = self.environment.for_vm(plan, group);
+        if environment.network == self.environment.network {
+            Cow::Borrowed(self)
+        } else {
+            Cow::Owned(LiveSampler::new(&environment))
+        }
     }
 
     /// The ranges for a VM of this group, or `None` if it does not converge with the likely values.
@@ -182,7 +194,7 @@ pub struct RangeSampler<'a> {
 }
 
 /// A VM's inputs, flags for those that the plan specifies, and its workload profile.
-pub type CacheKey = (VmInputs, [bool; 5], u8);
+pub type CacheKey = (VmInputs, [bool; 6], u8);
 
 /// A key that is equal for VMs with equal ranges.
 pub fn cache_key(plan: &Plan, group: &VmGroup) -> CacheKey {
@@ -193,6 +205,7 @@ pub fn cache_key(plan: &Plan, group: &VmGroup) -> CacheKey {
         workload.dirty_rate.is_some(),
         workload.boot_seconds.is_some(),
         group.disk_write_rate.is_some(),
+        group.gpu_parts > 0,
     ];
     (VmInputs::from_group(group, plan.platform), is_specified, workload.profile as u8)
 }
@@ -213,14 +226,16 @@ impl<'a> RangeSampler<'a> {
     #[doc(hidden)]
     pub fn drained(&mut self, group: &VmGroup) -> Option<Range> {
         let downtime = self.downtime(group);
-        drain_downtime(&self.environment, group, downtime.live, || downtime.quick)
+        drain_downtime(&self.environment.for_vm(self.plan, group), group, downtime.live, || {
+            downtime.quick
+        })
     }
 
     /// The downtime ranges for a VM of this group of the plan.
     pub fn downtime(&mut self, group: &VmGroup) -> Downtime {
         let key = cache_key(self.plan, group);
         *self.cache.entry(key).or_insert_with(|| Downtime {
-            live: self.live.ranges(group),
+            live: self.live.for_vm(self.plan, group).ranges(group),
             quick: quick(&self.environment, group),
             outage: range(self.plan, group),
         })

@@ -8,7 +8,7 @@ use std::time::Duration;
 use super::goodput::{self, Bottleneck};
 use super::precopy::{Outcome, outcome};
 use super::transport::TransportOption;
-use super::vm::{Environment, VmInputs};
+use super::vm::{Environment, VmInputs, network_plan};
 use crate::model::{Plan, PlatformId, Transport, VmGroup};
 use crate::settings::EffectiveNetwork;
 use crate::settings::network::STANDARD_SPEEDS;
@@ -124,15 +124,14 @@ impl Speedups {
         vm: &VmGroup,
         changed: &dyn Fn(Improvement) -> Plan,
     ) -> Option<Speedups> {
-        // Source: Microsoft, "Partition and assign GPUs to a virtual machine".
-        let can_use_smb = vm.gpu_parts == 0;
-        let (environment, vm) =
-            (Environment::from_plan(plan), VmInputs::from_group(vm, plan.platform));
+        let (group, vm) = (vm, VmInputs::from_group(vm, plan.platform));
+        let environment = Environment::from_plan(plan).for_vm(plan, group);
         let current = outcome(&environment.live(&vm)?);
         let total = current.times()?.total;
-        let after = |improvement| Environment {
-            network: EffectiveNetwork::from_plan(&changed(improvement)),
-            ..environment
+        let after = |improvement| {
+            let changed = changed(improvement);
+            Environment { network: EffectiveNetwork::from_plan(&changed), ..environment }
+                .for_vm(&changed, group)
         };
         let attempt = |improvement| {
             let shorter = shorter_time(&current, &outcome(&after(improvement).live(&vm)?))?;
@@ -153,9 +152,8 @@ impl Speedups {
                 other_limit(plan, &links.last().copied().map_or(environment, after), &vm, total)
             }
         };
-        let options = TransportOption::alternatives(plan).into_iter();
         let transports =
-            options.filter(|option| can_use_smb || !option.uses_smb()).map(Improvement::Transport);
+            TransportOption::alternatives(plan).into_iter().map(Improvement::Transport);
         Some(Speedups {
             limit,
             is_limit_assumed: is_assumed(limit, &environment),
@@ -177,13 +175,9 @@ impl Speedups {
     }
 }
 
-/// The changed network in a plan without hosts and VMs, which would be costly to copy.
+/// The plan's network after a change.
 fn trial_plan(plan: &Plan, improvement: Improvement) -> Plan {
-    let mut trial = Plan::empty("", plan.platform);
-    trial.platform_version = plan.platform_version;
-    trial.edit_extras().inherit(plan.extras(), "network.");
-    trial.network.clone_from(&plan.network);
-    trial.policy.manager = plan.policy.manager;
+    let mut trial = network_plan(plan);
     match improvement {
         Improvement::Link(speed) => trial.set_link_speed(Some(speed)),
         Improvement::Transport(option) => option.apply_to(&mut trial),

@@ -1,6 +1,6 @@
 //! The transports that an administrator can select for live migration.
 
-use crate::model::{ClusterManager, Plan, PlatformId, Transport};
+use crate::model::{ClusterManager, Plan, PlatformId, Transport, VmGroup};
 use crate::settings::{EffectiveNetwork, smb};
 use crate::units::Percent;
 
@@ -105,6 +105,14 @@ impl TransportOption {
         }
     }
 
+    /// The option that a VM uses whichever is selected. Hyper-V falls back to compression for a GPU
+    /// partition. Source: Microsoft, "Partition and assign GPUs to a virtual machine".
+    #[doc(hidden)]
+    pub fn forced_for(platform: PlatformId, vm: &VmGroup) -> Option<TransportOption> {
+        (vm.gpu_parts > 0 && TransportOption::offered(platform).contains(&Compression))
+            .then_some(Compression)
+    }
+
     /// The options that the cluster could select instead. There are none after a measurement, which
     /// does not carry over to another transport.
     pub(super) fn alternatives(plan: &Plan) -> Vec<TransportOption> {
@@ -137,7 +145,7 @@ impl TransportOption {
         TransportOption::offered(plan.platform).iter().rev().copied().filter(is_usable).collect()
     }
 
-    pub(super) fn uses_smb(self) -> bool {
+    fn uses_smb(self) -> bool {
         matches!(self, Smb | Rdma)
     }
 

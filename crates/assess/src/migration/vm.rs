@@ -7,6 +7,7 @@ use super::disks::{DiskCopy, VmDisks};
 use super::goodput;
 use super::precopy::{FinalCopyEstimate, Migration};
 use super::quick::{Obstacle, Quick};
+use super::transport::TransportOption;
 use crate::migration::Detection;
 use crate::model::platform::{LiveOverhead, MigrationLoop, MoveTool, Platform, SavedState};
 use crate::model::{Plan, PlatformId, StorageKind, VmGroup};
@@ -198,6 +199,16 @@ impl VmInputs {
     }
 }
 
+/// A plan with only the network of this one. Its hosts and VMs would be costly to copy.
+pub(super) fn network_plan(plan: &Plan) -> Plan {
+    let mut copy = Plan::empty("", plan.platform);
+    copy.platform_version = plan.platform_version;
+    copy.edit_extras().inherit(plan.extras(), "network.");
+    copy.network.clone_from(&plan.network);
+    copy.policy.manager = plan.policy.manager;
+    copy
+}
+
 /// The position of the downtime limit within one of QEMU's slices. It is arbitrary, so it is
 /// sampled uniformly.
 fn slice_fraction(case: &Case) -> Percent {
@@ -215,6 +226,17 @@ impl Environment {
             is_replicated: plan.storage_kind() == StorageKind::Replicated,
             replication: replication_seconds(plan).map(|time| Duration::from_secs(time.into())),
         }
+    }
+
+    /// The plan's environment for one of its VMs, which may be unable to use the selected transport.
+    #[must_use]
+    pub fn for_vm(self, plan: &Plan, vm: &VmGroup) -> Environment {
+        let Some(transport) = TransportOption::forced_for(plan.platform, vm) else { return self };
+        let mut trial = network_plan(plan);
+        if TransportOption::from_plan(plan) != transport {
+            transport.apply_to(&mut trial);
+        }
+        Environment { network: EffectiveNetwork::from_plan(&trial), ..self }
     }
 
     /// The environment with links of this speed. The connection defaults follow it, because hosts

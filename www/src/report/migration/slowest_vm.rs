@@ -88,7 +88,7 @@ fn faster_speed(plan: &Plan) -> Option<BitRate> {
 }
 
 fn live_ranges(plan: &Plan, vm: &VmGroup) -> Option<MigrationRanges> {
-    LiveSampler::new(&Environment::from_plan(plan)).finishing_ranges(vm)
+    LiveSampler::new(&Environment::from_plan(plan).for_vm(plan, vm)).finishing_ranges(vm)
 }
 
 /// Compares the plan's link with the next faster one or, if that gains nothing, the next slower one.

@@ -128,7 +128,7 @@ impl<'a> DowntimeModel<'a> {
         for node in &placed.nodes {
             groups.entry(node.group).or_insert_with(|| {
                 let group = &placed.plan.vms[node.group];
-                let migration = ranges::drained(&environment, group);
+                let migration = ranges::drained(&environment.for_vm(placed.plan, group), group);
                 GroupDowntime {
                     boot: Range::from_fn(|case| boot(placed.plan.platform, group, case)),
                     round_trip: migration

@@ -14,6 +14,7 @@ use crate::base::Interner;
 use crate::cluster::{Cluster, VmIndex};
 use crate::migration::mobility::{Mobility, MoveKind, QuickReason};
 use crate::migration::precopy::outcome;
+use crate::migration::transport::TransportOption;
 use crate::migration::{VmInputs, goodput};
 use crate::model::Plan;
 use crate::settings::ranges::Case;
@@ -48,6 +49,8 @@ pub(super) struct StagedMove {
 pub(super) struct MoveModel<'a> {
     cluster: &'a Cluster,
     environment: Environment,
+    /// The environment of the VMs that cannot use the selected transport.
+    fallback: Environment,
     shapes: Vec<Shape>,
     /// The index in `shapes` for each VM group.
     shape_by_group: Vec<u32>,
@@ -58,6 +61,7 @@ pub(super) struct MoveModel<'a> {
 struct Shape {
     inputs: VmInputs,
     mobility: Mobility,
+    falls_back: bool,
 }
 
 /// The index of the last stage. In a live migration, it begins once all memory is copied.
@@ -67,17 +71,28 @@ const EMPTY_STAGE: Stage = Stage::Wait(Duration::ZERO);
 impl<'a> MoveModel<'a> {
     /// Creates the model for a plan, with the input values of this case.
     pub(super) fn from_plan(plan: &Plan, cluster: &'a Cluster, case: &Case) -> MoveModel<'a> {
-        let environment = Environment::from_plan(plan).in_case(case);
+        let falls_back = |group| TransportOption::forced_for(plan.platform, group).is_some();
+        let usual = Environment::from_plan(plan);
+        let environment = usual.in_case(case);
+        let fallback = plan.vms.iter().find(|group| falls_back(group));
+        let fallback = fallback.map_or(environment, |vm| usual.for_vm(plan, vm).in_case(case));
         let mut shapes = Interner::default();
         let shape_by_group = plan.vms.iter().map(|group| {
             let shape = Shape {
                 inputs: VmInputs::from_group(group, plan.platform).in_case(group, case),
                 mobility: Mobility::in_drain(group, plan.platform),
+                falls_back: falls_back(group),
             };
             shapes.insert_full(shape).0 as u32
         });
         let shape_by_group = shape_by_group.collect();
-        MoveModel { cluster, environment, shape_by_group, shapes: shapes.into_iter().collect() }
+        MoveModel {
+            cluster,
+            environment,
+            fallback,
+            shape_by_group,
+            shapes: shapes.into_iter().collect(),
+        }
     }
 
     /// Lets the VMs that the platform's drain would save migrate live.
@@ -124,7 +139,7 @@ impl<'a> MoveModel<'a> {
 
     fn choose_move(&self, shape: &Shape, concurrency: u32) -> Option<StagedMove> {
         let inputs = &shape.inputs;
-        let live = self.live(inputs, concurrency);
+        let live = self.live(shape, concurrency);
         let finishes_live =
             inputs.can_move_live(self.environment.platform).then_some(live.is_some());
         let obstacle = self.environment.quick_among(inputs, concurrency).err();
@@ -147,11 +162,12 @@ impl<'a> MoveModel<'a> {
         })
     }
 
-    fn live(&self, inputs: &VmInputs, concurrency: u32) -> Option<StagedMove> {
-        let migration = self.environment.live_among(inputs, concurrency)?;
-        let copy = self.environment.disk_copy(inputs, concurrency);
+    fn live(&self, shape: &Shape, concurrency: u32) -> Option<StagedMove> {
+        let environment = if shape.falls_back { &self.fallback } else { &self.environment };
+        let migration = environment.live_among(&shape.inputs, concurrency)?;
+        let copy = environment.disk_copy(&shape.inputs, concurrency);
         let concurrency = u64::from(concurrency.max(1));
-        let network = &self.environment.network;
+        let network = &environment.network;
         let total_goodput = goodput::together(network, concurrency);
         let share = ByteRate::from_bytes_per_second(total_goodput.bytes_per_second() / concurrency);
         let times = outcome(&migration).times()?;

@@ -108,7 +108,7 @@ impl ScheduleRanges {
         for step in outbound_steps.filter(|step| step.way == MoveKind::Live) {
             let group = &plan.vms[cluster.vms[step.vm].group];
             let sum = &mut min_times[step.from.position()];
-            *sum = sum.saturating_add(shortest_time(&environment, group));
+            *sum = sum.saturating_add(shortest_time(&environment.for_vm(plan, group), group));
         }
         for (lane, drain_range) in likely.lanes.iter().zip(&mut self.emptying) {
             for range in [drain_range, &mut self.total] {

@@ -101,3 +101,32 @@ fn a_measured_throughput_caps_faster_links_unless_it_saturated_its_link() {
         assert_eq!(live_ranges(&fast).total.likely < live_ranges(&slow).total.likely, is_faster);
     }
 }
+
+#[test]
+fn a_gpu_partition_migrates_with_compression_whichever_transport_is_selected() {
+    use headroom::model::{HostGroup, Plan, Transport};
+
+    let mut plan = Plan::empty("", PlatformId::HyperV2025);
+    plan.hosts.push(HostGroup {
+        count: 2,
+        gpu_parts: Some(4),
+        ..HostGroup::new("hv", Memory::from_gib(512), 32)
+    });
+    plan.vms.push(VmGroup { gpu_parts: 1, ..VmGroup::new("cad", Memory::from_gib(64), 4) });
+    plan.vms.push(VmGroup::new("sql", Memory::from_gib(64), 4));
+    plan.network.link_speed = Some(BitRate::from_gigabits(100));
+    let totals = |plan: &Plan| {
+        let times = headroom::migration::migration_times(plan);
+        Vec::from_iter(times.iter().map(|times| times.live.unwrap().times().unwrap().total))
+    };
+    let compressed = totals(&plan);
+    assert_eq!(compressed[0], compressed[1]);
+
+    plan.network.transport = Some(Transport::Rdma);
+    let direct = totals(&plan);
+    assert_eq!(direct[0], compressed[0]);
+    assert!(direct[1] < compressed[1], "{direct:?}");
+    let analysis = headroom::analyze(&plan).unwrap();
+    let slowest = analysis.overview().migration().slowest().unwrap().clone();
+    assert_eq!((slowest.vm().name(), slowest.total()), ("cad", compressed[0]));
+}

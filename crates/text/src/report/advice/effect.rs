@@ -18,8 +18,9 @@ pub fn effect(before: &Plan, after: &Plan, selected_groups: &[usize]) -> TextSec
     let environments = [Environment::from_plan(before), Environment::from_plan(after)];
     let slowest_first = slowest(&migration_times(after));
     let live = slowest_first.iter().filter_map(|index| after.vms.get(*index));
-    let live =
-        live.filter_map(|group| environments[1].live(&VmInputs::from_group(group, after.platform)));
+    let live = live.filter_map(|group| {
+        environments[1].for_vm(after, group).live(&VmInputs::from_group(group, after.platform))
+    });
     let headline = headline(&environments[1], live);
     let slowest_overall = slowest_first.first();
     let slowest_selected =
@@ -31,8 +32,12 @@ pub fn effect(before: &Plan, after: &Plan, selected_groups: &[usize]) -> TextSec
     {
         let old_and_new = [before, after].map(|plan| plan.vms.get(*index));
         if let [Some(old), Some(new)] = old_and_new {
-            rows.push(row(excerpt(&old.name), &environments[0], old));
-            rows.push(row("with these settings".to_owned(), &environments[1], new));
+            rows.push(row(excerpt(&old.name), &environments[0].for_vm(before, old), old));
+            rows.push(row(
+                "with these settings".to_owned(),
+                &environments[1].for_vm(after, new),
+                new,
+            ));
         }
     }
     if rows.is_empty() {
@@ -51,8 +56,8 @@ pub fn effect(before: &Plan, after: &Plan, selected_groups: &[usize]) -> TextSec
     );
     let times_sentence = slowest_overall.and_then(|index| {
         let [old, new] = [before, after].map(|plan| plan.vms.get(*index));
-        let old = ranges::live(&environments[0], old?);
-        Some(describe_times(new?, old, ranges::live(&environments[1], new?)?))
+        let old = ranges::live(&environments[0].for_vm(before, old?), old?);
+        Some(describe_times(new?, old, ranges::live(&environments[1].for_vm(after, new?), new?)?))
     });
     TextSection {
         headline: [Some(headline), times_sentence]

@@ -34,6 +34,7 @@ const COLUMNS: [&str; 7] = [
 pub(super) fn migrations(plan: &Plan) -> Option<TextSection> {
     check(plan).cluster?;
     let environment = Environment::from_plan(plan);
+    let for_vm = |group| environment.for_vm(plan, group);
     let times = migration_times(plan);
     let slowest_first = slowest(&times);
     if slowest_first.is_empty() {
@@ -43,7 +44,7 @@ pub(super) fn migrations(plan: &Plan) -> Option<TextSection> {
         .iter()
         .filter_map(|group_index| Some((*group_index, plan.vms.get(*group_index)?)));
     let rows = groups.clone().take(MAX_GROUPS);
-    let rows = rows.map(|(group_index, group)| row(plan, &environment, group_index, group));
+    let rows = rows.map(|(group_index, group)| row(plan, &for_vm(group), group_index, group));
     let table = Table::new("Time for one VM migrating alone, slowest first", COLUMNS, rows);
     let mut blocks = vec![Block::Table(table)];
     blocks.extend(effects::moves_warning(plan, &times).map(Block::Note));
@@ -52,14 +53,13 @@ pub(super) fn migrations(plan: &Plan) -> Option<TextSection> {
         blocks.push(Block::Note(format!("{omitted} faster groups are not shown.")));
     }
     let slowest_group = groups.clone().next();
-    blocks.extend(slowest_group.and_then(|(_, group)| stop_rule_comparison(&environment, group)));
+    blocks.extend(slowest_group.and_then(|(_, group)| stop_rule_comparison(&for_vm(group), group)));
     let slowest_group = groups.clone().next();
-    blocks.extend(slowest_group.and_then(|(_, group)| measurement_hint(&environment, group)));
+    blocks.extend(slowest_group.and_then(|(_, group)| measurement_hint(&for_vm(group), group)));
     blocks.push(Block::Note(evidence::basis(Basis::new(&environment))));
     blocks.push(Block::Note(RANGES_NOTE.to_owned()));
-    let live = groups.filter_map(|(_, group)| {
-        environment.live(&VmInputs::from_group(group, environment.platform.id))
-    });
+    let live = groups
+        .filter_map(|(_, group)| for_vm(group).live(&VmInputs::from_group(group, plan.platform)));
     Some(TextSection { headline: headline(&environment, live), blocks })
 }
 

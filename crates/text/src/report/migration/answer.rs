@@ -24,7 +24,8 @@ pub fn lines(plan: &Plan, answer: &MigrationAnswer) -> Vec<String> {
 /// The same with the ranges of the two times.
 pub(super) fn lines_with_ranges(plan: &Plan, answer: &MigrationAnswer) -> Vec<String> {
     if let Some(vm) = answer.slowest().map(SlowestMigration::vm)
-        && let Some(live) = ranges::live(&Environment::from_plan(plan), &plan.vms[vm.position()])
+        && let group = &plan.vms[vm.position()]
+        && let Some(live) = ranges::live(&Environment::from_plan(plan).for_vm(plan, group), group)
     {
         let title = live_clause(plan, vm, &with_range(&live.total), &with_range(&live.downtime));
         return paragraphs(plan, answer, &title);
