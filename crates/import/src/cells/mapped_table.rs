@@ -484,8 +484,8 @@ impl<'a> Entry<'a> {
     /// The number of machines in the row. An unreadable count refuses the whole table, because any
     /// number of machines could be missing.
     pub(crate) fn machine_count(&self, problems: &mut Problems) -> u32 {
-        if self.text(Column::Count).is_none() && self.table.lists_groups() {
-            let finding = "the count is empty, so the row counts as one machine.".to_owned();
+        if self.text(Column::Count).is_none() && (self.table.lists_groups() || self.lacks_count()) {
+            let finding = "the count is missing, so the row counts as one machine.".to_owned();
             problems.push_row(self.problem(code::EMPTY_CELL, finding, FILL_CELL), None);
         }
         let adds_up = self.table.has_chosen_count();
@@ -506,6 +506,11 @@ impl<'a> Entry<'a> {
                 None
             })
             .unwrap_or(1)
+    }
+
+    /// Whether the cell of the count has a placeholder, such as “n/a”.
+    fn lacks_count(&self) -> bool {
+        self.table.index_of(Column::Count).is_some_and(|index| !self.cell(index).trim().is_empty())
     }
 
     /// An amount of memory.

@@ -44,6 +44,7 @@ impl Inventory {
         let lines: BTreeSet<usize> = hosts.chain(vms).collect();
         let entries = mapped.entries().filter(|entry| lines.contains(&entry.line())).collect();
         let rows = ReadRows { mapped, entries };
+        self.report_empty_counts(table, &rows);
         let (may_have_counts, mut headers) = (rows.may_be_groups(), Vec::new());
         let noun = if mapped.kind == RowKind::Vms { "VM" } else { "host" };
         let (named, unnamed) = (Vec::from_iter(mapped.header.columns()), ColumnHeader::new(""));
@@ -72,6 +73,24 @@ impl Inventory {
             headers.extend(named.get(index).map(|&header| header.raw.as_str()));
         }
         headers
+    }
+
+    /// Names the rows whose count is empty. People leave it out for a single machine, so they pass.
+    fn report_empty_counts(&mut self, table: &Table<'_>, rows: &ReadRows<'_>) {
+        let Some(index) = rows.mapped.index_of(Column::Count) else { return };
+        let is_empty = |entry: &&Entry<'_>| {
+            entry.cell(index).trim().is_empty() && entry.text(Column::Count).is_none()
+        };
+        let empty = rows.entries.iter().filter(is_empty);
+        let names = Vec::from_iter(empty.filter_map(|entry| entry.text(Column::Name)));
+        if !names.is_empty() && !rows.mapped.lists_groups() {
+            let cause = format!(
+                "{}These rows have no count, and are read as one machine each: {}.",
+                table.message_prefix(),
+                list_names(&names)
+            );
+            self.problems.warn_input(code::LOST_MEANING, cause, "Enter the count if it is not 1.");
+        }
     }
 
     /// Divides the totals of the table's records by their counts, and reports that.

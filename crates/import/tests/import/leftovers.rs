@@ -262,3 +262,13 @@ fn without_a_review_any_removal_of_a_running_vm_is_doubtful() {
         assert_eq!(joined.origins[0].doubt.is_some(), is_doubtful, "{later}");
     }
 }
+
+#[test]
+fn a_missing_count_is_named_and_a_placeholder_is_not_confirmed() {
+    for (count, is_unconfirmed) in [("", false), ("n/a", true)] {
+        let opened = open(&format!("{HOSTS}VM,Count,RAM (GB),vCPU\nweb,6,8,2\ndc,{count},4,2\n"));
+        assert_eq!((opened.plan.vm_count(), is_incomplete(&opened)), (7, is_unconfirmed));
+        let is_named = |cause: &str| cause.contains("count") && cause.contains("one machine");
+        assert!(opened.problems.iter().any(|problem| is_named(&problem.cause)), "{count}");
+    }
+}
