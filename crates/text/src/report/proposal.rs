@@ -12,7 +12,7 @@ use crate::analysis::{Analysis, PlacementGoal, Unchanged};
 use crate::assess::checks::{Success, Summary};
 use crate::assess::{Answers, Basis};
 use crate::base::words::{list, vms};
-use crate::model::{Plan, PlatformId};
+use crate::model::{AfterFailure, Plan, PlatformId};
 use crate::placement::Answer;
 use crate::settings::choices::Choice;
 
@@ -128,7 +128,11 @@ pub(super) fn spread_title(answers: &Answers) -> &'static str {
 /// The setting that keeps moved VMs on their hosts, if the cluster's balancer is on. The inventory
 /// lacks its threshold and the CPU load that also triggers it, so it may undo any move.
 pub fn balancer_instruction(plan: &Plan) -> Option<&'static str> {
-    if !plan.balances_automatically() {
+    if has_automated_drs(plan) {
+        Some(
+            "Add a “should run on” VM-Host rule for each VM that moves, because DRS could undo the moves.",
+        )
+    } else if !plan.balances_automatically() {
         None
     } else if plan.platform == PlatformId::Proxmox {
         Some(
@@ -139,6 +143,12 @@ pub fn balancer_instruction(plan: &Plan) -> Option<&'static str> {
             "Turn off VM load balancing (AutoBalancerMode 0), which could undo the moves.";
         plan.platform.is_windows().then_some(setting)
     }
+}
+
+/// Whether DRS moves the plan's VMs by itself.
+pub(super) fn has_automated_drs(plan: &Plan) -> bool {
+    plan.platform.is_same_product(PlatformId::Vsphere8)
+        && plan.policy.after_failure == Some(AfterFailure::Rearrange)
 }
 
 /// States the status before and after a change, and the first concern that remains.

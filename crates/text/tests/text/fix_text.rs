@@ -117,6 +117,16 @@ fn a_witness_comes_before_ha_and_the_balancer_stops_before_the_moves() {
 }
 
 #[test]
+fn a_rule_keeps_drs_from_undoing_the_moves() {
+    let vms = [(40, 0), (40, 0), (8, 1)];
+    let mut plan = Plan { platform: PlatformId::Vsphere8, ..simple_plan(&[64; 4], &vms) };
+    plan.policy.after_failure = Some(headroom::model::AfterFailure::Rearrange);
+    let lines = first_fix(&plan).lines();
+    assert!(lines[0].starts_with("Step 1: Add a “should run on” VM-Host rule"), "{lines:?}");
+    assert!(lines[1].starts_with("Step 2: Move v"), "{lines:?}");
+}
+
+#[test]
 fn a_mode_that_needs_a_version_names_it() {
     let vms = [(32, 2), (16, 0), (48, 1), (32, 0), (8, 2), (16, 2), (48, 0)];
     let mut plan = Plan { platform: PlatformId::Proxmox, ..simple_plan(&[126; 3], &vms) };

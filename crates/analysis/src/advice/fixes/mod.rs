@@ -208,9 +208,13 @@ impl RecommendedActions {
             // While the plan has deficiencies, omit purchases that only tolerate an extra failure.
             let helps =
                 is_settled || action.then.improves_on(current) || action.purchase_size().1 == 0;
-            // Dropping a rule is the last resort.
+            // Dropping a rule is the last resort, and a purchase that settles nothing must beat the free steps.
+            let is_costly = action.steps.iter().any(|step| matches!(step, Step::Lift(_)))
+                || !action.is_free()
+                    && !action.gives_up()
+                    && !action.then.summary.status.recovers();
             let is_free_fix = |other: &&Rc<Action>| other.is_free() && !other.is_optional(current);
-            let is_avoidable = action.steps.iter().any(|step| matches!(step, Step::Lift(_)))
+            let is_avoidable = is_costly
                 && (candidates.iter().filter(is_free_fix))
                     .any(|other| other.then.concern_counts() <= action.then.concern_counts());
             adds_something && helps && !is_avoidable || is_leading(action)

@@ -6,6 +6,7 @@ use super::steps::Source;
 use crate::advice::fixes::{Action, Fix, HostPurchase, SettingChange, Step};
 use crate::base::words::{capitalized, counted, list, vms};
 use crate::model::AccessKind;
+use crate::report::proposal::has_automated_drs;
 use crate::settings::choices::Choice;
 
 /// The most phrases in the title of a free fix.
@@ -17,6 +18,7 @@ pub(super) fn title<'a>(action: &Action, sources: impl Iterator<Item = Source<'a
     let mut phrases = Vec::new();
     for source in sources {
         let phrase = match source {
+            Source::Balancer(_) if has_automated_drs(&action.plan) => "add DRS rules".to_owned(),
             Source::Balancer(_) => "turn off the balancer".to_owned(),
             Source::Fix(fix) => fix_phrase(fix),
             Source::Step(step) => step_phrase(step),
