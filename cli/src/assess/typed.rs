@@ -89,7 +89,8 @@ fn assumed_platform(plan: &Plan) -> Problem {
     )
 }
 
-fn parse_hosts(text: &str) -> Result<Size, String> {
+/// Parses `COUNT,MEMORY,CORES`.
+pub fn parse_hosts(text: &str) -> Result<Size, String> {
     parse_size(text, MemoryOwner::Host, "cores", "4,256GiB,32")
 }
 

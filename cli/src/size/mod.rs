@@ -32,6 +32,7 @@ Examples:
   headroom size plan.json --host 512GiB,32 --growth 10 --years 3 --save new.json
   headroom size rvtools.xlsx --cluster Prod --onto same --platform proxmox --platform hyper-v
   headroom size rvtools.xlsx --cluster Prod --onto quote.csv --require 1
+  headroom size plan.json --onto 4,768GiB,48 --onto 6,384GiB,32
   headroom size --totals \"60,480GiB,120,54TB\" --platform proxmox-ve --host 512GiB,32 --drives \"6,3.84TB\"
 
 The earlier spelling --json still works.";
@@ -46,10 +47,10 @@ pub struct Arguments {
     /// Use only this cluster of an inventory; repeat it to merge several [default: all]
     #[arg(long, value_name = "NAME", requires = "files")]
     cluster: Vec<String>,
-    /// Check given hosts instead of counting new ones: “same”, a cluster of the input, or a file
-    #[arg(long, value_name = "same|CLUSTER|FILE")]
-    onto: Option<PathBuf>,
-    /// With --onto, exit with status 1 unless any K hosts can fail on every platform
+    /// Check given hosts instead of counting new ones: “same”, a cluster of the input, a file, or a size such as 4,768GiB,48; repeat it to compare several
+    #[arg(long, value_name = "same|CLUSTER|FILE|COUNT,MEMORY,CORES")]
+    onto: Vec<PathBuf>,
+    /// With --onto, exit with status 1 unless any K hosts can fail in every option
     #[arg(long, value_name = "K", requires = "onto", value_parser = crate::quantity::hosts)]
     require: Option<u32>,
     /// With --require, also exit with status 1 if any check is unconfirmed
@@ -81,8 +82,8 @@ pub struct Arguments {
 /// Sizes the cluster.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     arguments.format.check_link(arguments.link)?;
-    if let Some(hosts) = &arguments.onto {
-        return onto::run(arguments, hosts);
+    if !arguments.onto.is_empty() {
+        return onto::run(arguments);
     }
     if arguments.save.is_some() && arguments.options.combinations() > 1 {
         let text = "--save writes one result. Specify a single --host and a single --platform.";

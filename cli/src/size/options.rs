@@ -1,5 +1,7 @@
 //! The options of `size` that describe the new cluster.
 
+use std::ops::Range;
+
 use clap::builder::PossibleValuesParser;
 use headroom::model::Protection;
 use headroom::settings::choices::Choice;
@@ -24,7 +26,7 @@ pub struct Options {
     /// A host model, such as 512GiB,32; repeat it to compare several
     #[arg(long, help_heading = HOSTS, required_unless_present = "onto", value_name = "MEMORY,CORES", value_parser = parse_host, allow_hyphen_values = true)]
     host: Vec<HostModel>,
-    /// The clock speed of a core, such as 2.8GHz; once, or for each --host
+    /// The clock speed of a core, such as 2.8GHz; once, or for each --host or --onto
     #[arg(long, help_heading = HOSTS, value_name = "SPEED", value_parser = quantity::frequency)]
     clock: Vec<Megahertz>,
     /// A platform, such as proxmox or hyper-v-2025; repeat it to compare several [default: the present platform]
@@ -59,7 +61,7 @@ pub struct Options {
     /// The data protection
     #[arg(long, help_heading = STORAGE, value_name = "KEY", value_parser = PossibleValuesParser::new(Protection::ALL.iter().map(|one| one.word().key)))]
     protection: Option<String>,
-    /// The data drives of a host, such as "8,3.84TB"; once, or for each --host
+    /// The data drives of a host, such as "8,3.84TB"; once, or for each --host or --onto
     #[arg(long, help_heading = STORAGE, value_name = "COUNT[,SIZE]", value_parser = parse_drives)]
     drives: Vec<(u32, Option<DiskSpace>)>,
     /// The disk space that counts [default: used, where it is known]
@@ -94,7 +96,7 @@ pub struct Options {
     #[arg(long, help_heading = MARGINS, value_name = "N", value_parser = quantity::count)]
     min_hosts: Option<u32>,
 
-    /// The price of a host; once, or for each --host
+    /// The price of a host; once, or for each --host or --onto
     #[arg(long, help_heading = PRICES, value_name = "PRICE", value_parser = parse_price)]
     host_price: Vec<u32>,
     /// The yearly price of a licensed core, rounded up to a whole number, for all platforms or for one; repeat it for several
@@ -116,28 +118,43 @@ impl Options {
         self.host.len().max(1) * self.platform.len().max(1)
     }
 
-    /// The first option that does not apply to given hosts.
-    pub fn only_for_new_hosts(&self) -> Option<&'static str> {
+    /// The first option that does not apply to given hosts. Prices do if `shows_costs`.
+    pub fn only_for_new_hosts(&self, shows_costs: bool) -> Option<&'static str> {
         let options = [
             ("--host", !self.host.is_empty()),
             ("--min-hosts", self.min_hosts.is_some()),
-            ("--host-price", !self.host_price.is_empty()),
-            ("--core-price", !self.core_price.is_empty()),
+            ("--host-price", !self.host_price.is_empty() && !shows_costs),
+            ("--core-price", !self.core_price.is_empty() && !shows_costs),
         ];
         options.into_iter().find_map(|(name, is_given)| is_given.then_some(name))
     }
 
     /// Builds the sizing request. Fails if a repeated option is ambiguous.
     pub fn request(&self) -> Result<Request, Message> {
+        self.request_for(0..self.host.len().max(1), (self.host.len(), "--host"))
+    }
+
+    /// The request for one of `count` values of `--onto`.
+    pub fn onto_request(&self, index: usize, count: usize) -> Result<Request, Message> {
+        self.request_for(index..index + 1, (count, "--onto"))
+    }
+
+    /// Whether the VMs are given as totals.
+    pub fn has_totals(&self) -> bool {
+        self.totals.is_some()
+    }
+
+    /// The request with the details of some of the hosts. `hosts` has their number and their option.
+    fn request_for(&self, indices: Range<usize>, hosts: (usize, &str)) -> Result<Request, Message> {
         let mut request = Request::default();
         request.hosts.clone_from(&self.host);
-        for index in 0..self.host.len().max(1) {
+        for index in indices {
             let mut details = HostDetails::default();
-            let drives = self.for_host(index, "--drives", &self.drives)?;
+            let drives = for_host(index, hosts, "--drives", &self.drives)?;
             details.drives = drives.map(|(count, _)| count);
             details.drive_size = drives.and_then(|(_, size)| size);
-            details.clock = self.for_host(index, "--clock", &self.clock)?;
-            details.price = self.for_host(index, "--host-price", &self.host_price)?;
+            details.clock = for_host(index, hosts, "--clock", &self.clock)?;
+            details.price = for_host(index, hosts, "--host-price", &self.host_price)?;
             request.host_details.push(details);
         }
         for (key, _) in &self.platform {
@@ -178,23 +195,23 @@ impl Options {
         }
         Ok(request)
     }
+}
 
-    /// The value of an option for the host model at `index`. The option may be given once for all
-    /// models, or once for each. Returns `None` if it is absent.
-    fn for_host<T: Copy>(
-        &self,
-        index: usize,
-        name: &str,
-        values: &[T],
-    ) -> Result<Option<T>, Message> {
-        if values.len() > 1 && values.len() != self.host.len() {
-            return Err(Message::error(format!(
-                "{name} is given {} times. Give it once, or once for each --host.",
-                values.len()
-            )));
-        }
-        Ok(values.get(index).or(values.first()).copied())
+/// The value of an option for the hosts at `index`. The option may be given once for all hosts, or
+/// once for each. Returns `None` if it is absent.
+fn for_host<T: Copy>(
+    index: usize,
+    (count, hosts_option): (usize, &str),
+    name: &str,
+    values: &[T],
+) -> Result<Option<T>, Message> {
+    if values.len() > 1 && values.len() != count {
+        return Err(Message::error(format!(
+            "{name} is given {} times. Give it once, or once for each {hosts_option}.",
+            values.len()
+        )));
     }
+    Ok(values.get(index).or(values.first()).copied())
 }
 
 /// Parses `MEMORY,CORES`.

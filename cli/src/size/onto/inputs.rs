@@ -1,12 +1,16 @@
 //! Opens the VMs and the hosts of `size --onto`.
 
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use headroom::Opened;
+use headroom::format::import::Kind;
+use headroom::sizing::HostModel;
+use headroom_analysis::sizing::typed_hosts;
 
 use crate::answer::{Message, Refusal, refusal};
 use crate::assess::clusters::{Query, Selection, index_by_name};
+use crate::assess::typed::parse_hosts;
 use crate::overrides::Overrides;
 use crate::readings::Readings;
 use crate::size::Arguments;
@@ -19,13 +23,13 @@ const SAME: &str = "same";
 pub struct Inputs {
     /// The selected clusters.
     pub sources: Vec<Opened>,
-    /// The cluster with the hosts, unless those are the sources' own.
-    pub target: Option<Opened>,
+    /// For each `--onto`, the cluster with the hosts, unless those are the sources' own.
+    pub targets: Vec<Option<Opened>>,
 }
 
 impl Inputs {
-    /// Reads the files, and resolves the value of `--onto`.
-    pub fn open(arguments: &Arguments, onto: &Path) -> Result<Inputs, Refusal> {
+    /// Reads the files, and resolves each value of `--onto`.
+    pub fn open(arguments: &Arguments) -> Result<Inputs, Refusal> {
         let confirmation = arguments.confirmation.clone();
         let overrides = Overrides {
             confirmation,
@@ -34,8 +38,8 @@ impl Inputs {
         };
         let (mut sources, mut all) = (Vec::new(), None);
         if !arguments.files.is_empty() {
-            let expects_vms =
-                arguments.options.request()?.totals.is_none() && onto != Path::new(SAME);
+            let expects_vms = !arguments.options.has_totals()
+                && arguments.onto.iter().any(|onto| onto != Path::new(SAME));
             let (required, is_strict) = (arguments.require, arguments.strict);
             let query = Query { expects_vms, required, is_strict, ..Query::default() };
             let input = query.find(&arguments.files, &overrides)?.with_strictness(arguments.strict);
@@ -46,10 +50,14 @@ impl Inputs {
             sources = selected(&input.selection, &arguments.cluster)?;
             all = Some(input.selection);
         }
-        let mut target = (onto != Path::new(SAME))
-            .then(|| target(onto, all.as_ref(), &arguments.readings))
-            .transpose()?;
-        if let Some(target) = target.as_mut().filter(|_| !sources.is_empty()) {
+        let open_target = |onto: &PathBuf| {
+            let open = || target(onto, all.as_ref(), &arguments.readings);
+            (onto != Path::new(SAME)).then(open).transpose()
+        };
+        let mut targets: Vec<_> =
+            arguments.onto.iter().map(open_target).collect::<Result<_, _>>()?;
+        let has_sources = !sources.is_empty();
+        for target in targets.iter_mut().flatten().filter(|_| has_sources) {
             let mut problems =
                 Vec::from_iter(sources.iter_mut().map(|opened| &mut opened.problems));
             arguments.readings.merge_warnings(&mut problems, &mut target.problems);
@@ -59,8 +67,8 @@ impl Inputs {
             memory_basis: arguments.memory.basis(),
             ..overrides
         };
-        overrides.apply(sources.iter_mut().chain(&mut target).collect())?;
-        Ok(Inputs { sources, target })
+        overrides.apply(sources.iter_mut().chain(targets.iter_mut().flatten()).collect())?;
+        Ok(Inputs { sources, targets })
     }
 }
 
@@ -98,11 +106,18 @@ fn cluster(all: &Selection, position: usize) -> Result<Opened, Refusal> {
     }
 }
 
-/// The cluster of the input with this name, or the only cluster in this file.
+/// The cluster of the input with this name, the only cluster in this file, or hosts of this size.
 fn target(onto: &Path, all: Option<&Selection>, readings: &Readings) -> Result<Opened, Refusal> {
     let open_file = |path: &Path| open_file(path, readings);
     let name = onto.to_string_lossy();
     let is_file = name == "-" || onto.exists() && !onto.is_dir();
+    let is_size = name.contains(',') && name.starts_with(|first: char| first.is_ascii_digit());
+    if is_size && !is_file && all.is_none_or(|all| position(all, &name).is_err()) {
+        let size = parse_hosts(&name)
+            .map_err(|fix| Message::error(format!("--onto {name} is invalid. {fix}")))?;
+        let plan = typed_hosts(size.count, HostModel { memory: size.memory, cores: size.cpus });
+        return Ok(Opened { plan, problems: Vec::new(), kind: Kind::Document });
+    }
     let Some(all) = all else { return open_file(onto) };
     match position(all, &name) {
         Ok(_) if is_file && onto.components().count() == 1 => Err(Message::error(format!(
@@ -113,7 +128,7 @@ fn target(onto: &Path, all: Option<&Selection>, readings: &Readings) -> Result<O
         Ok(position) => cluster(all, position),
         Err(_) if wildcards::is_pattern(onto) => open_file(onto),
         Err(error) => Err(Message::error(format!(
-            "--onto takes “{SAME}”, a cluster or a file, and there is no such file. {}",
+            "--onto takes “{SAME}”, a cluster, a file or a size such as 4,768GiB,48, and there is no such file. {}",
             error.text
         ))
         .into()),

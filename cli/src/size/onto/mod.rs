@@ -3,13 +3,12 @@
 mod inputs;
 mod screen;
 
-use std::path::Path;
-
 use headroom::base::code;
 use headroom::format::sizing::onto::{analyses, from_analyses};
 use headroom::model::ImportNote;
-use headroom::sizing::{Fit, Target, size_onto};
+use headroom::sizing::{self, Fit, Onto, OntoOption, Target, size_onto};
 use headroom::{Analysis, Plan, PlatformId, Problem};
+use headroom_analysis::sizing::Price;
 
 use super::Arguments;
 use crate::answer::{Answer, Message, Output, Refusal, assessment_messages, messages, refusal};
@@ -32,34 +31,41 @@ const SETUP_CODES: [u16; 9] = [
     code::BALANCER_IS_ON,
 ];
 
-/// Builds and assesses a plan for each platform. `hosts` is the value of `--onto`.
-pub fn run(arguments: &Arguments, hosts: &Path) -> Result<Answer, Refusal> {
-    check_options(arguments, hosts)?;
-    let (request, inputs) = (arguments.options.request()?, Inputs::open(arguments, hosts)?);
+/// Builds and assesses a plan for each value of `--onto` and each platform.
+pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
+    check_options(arguments)?;
+    let count = arguments.onto.len();
+    let requests = (0..count).map(|index| arguments.options.onto_request(index, count));
+    let (requests, inputs) = (requests.collect::<Result<Vec<_>, _>>()?, Inputs::open(arguments)?);
     let plans = Vec::from_iter(inputs.sources.iter().map(|source| source.plan.clone()));
-    let target =
-        inputs.target.as_ref().map_or(Target::Same, |target| Target::Cluster(&target.plan));
     progress::stage("Assessing the hosts");
-    let onto = size_onto(&plans, target, &request).map_err(refusal)?;
-    let analyses = analyses(&onto);
+    let mut results = Vec::new();
+    for (target, request) in inputs.targets.iter().zip(&requests) {
+        let target = target.as_ref().map_or(Target::Same, |target| Target::Cluster(&target.plan));
+        results.push(size_onto(&plans, target, &request.without_prices()).map_err(refusal)?);
+    }
+    let analyses = Vec::from_iter(results.iter().map(analyses));
+    let options = choices(&inputs, &requests, &results, &analyses);
     let mut answer = Answer::new(if arguments.format.is_json() {
-        Output::Json(from_analyses(&onto, &analyses).to_json())
+        Output::Json(to_json(&results, &analyses))
     } else {
-        Output::Text(screen::outline(&onto, &analyses, arguments.link))
+        let today =
+            plans.first().filter(|plan| count > 1 && plans.len() == 1 && plan.host_count() > 0);
+        Output::Text(screen::outline(today, &options, arguments.link))
     });
-    let fits = Vec::from_iter(onto.options.iter().flat_map(|option| &option.fit));
+    let fits = Vec::from_iter(options.iter().flat_map(|choice| &choice.option.fit));
     let mut warnings = import_warnings(&inputs, &fits);
-    warnings.extend(analyses.iter().flatten().flat_map(plan_warnings));
+    warnings.extend(options.iter().flat_map(|choice| choice.analysis).flat_map(plan_warnings));
     warnings.extend(dropped_assignments(arguments, &fits));
     for warning in warnings {
         if !answer.messages.contains(&warning) {
             answer.messages.push(warning);
         }
     }
-    for (option, analysis) in onto.options.iter().zip(&analyses) {
-        if let Some(message) = requirement(arguments, analysis.as_ref()) {
+    for choice in &options {
+        if let Some(message) = requirement(arguments, choice.analysis) {
             answer.status = answer.status.max(message.is_error.into());
-            let clusters = (analyses.len() > 1).then(|| option.platform.name.to_owned());
+            let clusters = (options.len() > 1).then(|| choice.name.clone());
             answer.messages.push(Message { clusters, ..message });
         }
     }
@@ -70,18 +76,69 @@ pub fn run(arguments: &Arguments, hosts: &Path) -> Result<Answer, Refusal> {
     Ok(answer)
 }
 
-fn check_options(arguments: &Arguments, hosts: &Path) -> Result<(), Message> {
-    if let Some(option) = arguments.options.only_for_new_hosts() {
+/// One value of `--onto` on one platform.
+struct Choice<'a> {
+    /// Its platform, or its number if the hosts differ.
+    name: String,
+    onto: &'a Onto,
+    option: &'a OntoOption,
+    analysis: Option<&'a Analysis<'a>>,
+    price: Option<Price>,
+}
+
+fn choices<'a>(
+    inputs: &Inputs,
+    requests: &[sizing::Request],
+    results: &'a [Onto],
+    analyses: &'a [Vec<Option<Analysis<'a>>>],
+) -> Vec<Choice<'a>> {
+    let mut choices = Vec::new();
+    for (index, onto) in results.iter().enumerate() {
+        let are_new = inputs.targets[index].as_ref().is_some_and(|hosts| hosts.plan.vms.is_empty());
+        for (option, analysis) in onto.options.iter().zip(&analyses[index]) {
+            let name = match results.len() {
+                1 => option.platform.name.to_owned(),
+                _ => format!("Option {}", choices.len() + 1),
+            };
+            let plan = option.fit.as_ref().ok().map(|fit| std::slice::from_ref(fit.plan()));
+            let price = plan.and_then(|plan| Price::new(plan, &requests[index], are_new));
+            choices.push(Choice { name, onto, option, analysis: analysis.as_ref(), price });
+        }
+    }
+    choices
+}
+
+/// The report of a single `--onto`, or an array of such reports.
+fn to_json(results: &[Onto], analyses: &[Vec<Option<Analysis>>]) -> String {
+    let reports = results.iter().zip(analyses);
+    let reports =
+        Vec::from_iter(reports.map(|(onto, analyses)| from_analyses(onto, analyses).to_json()));
+    match &reports[..] {
+        [only] => only.clone(),
+        _ => format!(
+            "[\n{}\n]\n",
+            Vec::from_iter(reports.iter().map(|text| text.trim_end())).join(",\n")
+        ),
+    }
+}
+
+fn check_options(arguments: &Arguments) -> Result<(), Message> {
+    let is_comparison = arguments.onto.len() * arguments.options.combinations() > 1;
+    let shows_costs = is_comparison && !arguments.format.is_json();
+    if let Some(option) = arguments.options.only_for_new_hosts(shows_costs) {
         return Err(Message::error(format!(
             "{option} is for hosts to buy, and --onto for given hosts. Remove one of them."
         )));
     }
     let Some(path) = &arguments.save else { return Ok(()) };
-    if arguments.options.combinations() > 1 {
-        return Err(Message::error("--save writes one result. Specify a single --platform."));
+    if is_comparison {
+        let option = if arguments.onto.len() > 1 { "--onto" } else { "--platform" };
+        return Err(Message::error(format!(
+            "--save writes one result. Specify a single {option}."
+        )));
     }
     // The result has the hosts of an input, and would pass for its next version.
-    let inputs = wildcards::expand(&[&arguments.files[..], &[hosts.to_owned()]].concat());
+    let inputs = wildcards::expand(&[&arguments.files[..], &arguments.onto].concat());
     let is_input = inputs.iter().any(|input| save::is_same_file(input, path));
     if !arguments.force && path.is_file() && is_input {
         return Err(Message::error(format!(
@@ -95,7 +152,7 @@ fn check_options(arguments: &Arguments, hosts: &Path) -> Result<(), Message> {
 /// The problems of the imports that concern a result.
 fn import_warnings(inputs: &Inputs, fits: &[&Fit]) -> Vec<Message> {
     let mut problems = Vec::new();
-    for opened in inputs.sources.iter().chain(&inputs.target) {
+    for opened in inputs.sources.iter().chain(inputs.targets.iter().flatten()) {
         let applies =
             |problem: &&Problem| fits.iter().any(|fit| concerns(problem, &opened.plan, fit));
         problems.extend(opened.problems.iter().filter(applies).cloned());

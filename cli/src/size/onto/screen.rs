@@ -1,42 +1,53 @@
-//! The text of `size --onto`. Several platforms get one row each, above their answers.
+//! The text of `size --onto`. Several options get one column each, above their answers.
 
-use headroom::Analysis;
 use headroom::base::words::vms;
 use headroom::format::text::Outline;
 use headroom::model::ImportNote;
 use headroom::report::blocks::Cell;
-use headroom::sizing::{Onto, OntoOption};
+use headroom::sizing::Request;
+use headroom::{Analysis, Plan};
+use headroom_analysis::sizing::Price;
 use headroom_text::report::brief::AdviceName;
 use headroom_text::report::sizing::onto::FitBrief;
+use headroom_text::report::sizing::options::{FAILURES, LABELS, OptionFigures};
 
-const HEADERS: [&str; 4] = ["Platform", "Status", "Can fail", "Headroom"];
+use super::Choice;
+
+/// The most options that fit side by side in a terminal.
+const MAX_COLUMNS: usize = 3;
 const STORAGE_HINT: &str =
     "Enter the drives of each host with --drives COUNT,SIZE, or add --storage external.";
 const FOOTER: &str =
     "For --details or --advice, save a result with --save and run “headroom assess”.";
 
-/// Builds the text output. `analyses` has an entry for each option.
-pub fn outline(onto: &Onto, analyses: &[Option<Analysis>], with_links: bool) -> Outline {
+/// Builds the text output. `today` is the cluster with which the options are compared.
+pub fn outline(today: Option<&Plan>, choices: &[Choice], with_links: bool) -> Outline {
     let mut outline = Outline::new(true);
-    let options = onto.options.iter().zip(analyses);
-    let results = Vec::from_iter(
-        options.map(|(option, analysis)| (option, brief(option, analysis.as_ref()))),
-    );
-    for warning in &onto.warnings {
-        outline.labeled("Warning:".into(), warning);
+    let mut warnings = Vec::new();
+    for warning in choices.iter().flat_map(|choice| &choice.onto.warnings) {
+        if !warnings.contains(&warning) {
+            outline.labeled("Warning:".into(), warning);
+            warnings.push(warning);
+        }
     }
-    let is_comparison = results.len() > 1;
+    let is_comparison = choices.len() > 1;
+    let has_same_hosts = choices.iter().all(|choice| std::ptr::eq(choice.onto, choices[0].onto));
     if is_comparison {
-        outline.heading(&onto.title);
-        outline.blank();
-        let rows =
-            Vec::from_iter(results.iter().map(|(option, brief)| row(option, brief.as_ref())));
-        outline.columns(0, &HEADERS.map(str::to_owned), &rows);
+        if has_same_hosts {
+            outline.heading(&choices[0].onto.title);
+        }
+        add_table(&mut outline, today, choices, has_same_hosts);
     }
-    let briefs = Vec::from_iter(results.iter().flat_map(|(_, brief)| brief));
-    let is_common = |text: &&String| briefs.iter().all(|brief| brief.assumptions.contains(text));
-    for (option, brief) in &results {
-        let mut heading = Vec::from_iter((!is_comparison).then(|| onto.title.clone()));
+    let briefs = Vec::from_iter(choices.iter().map(brief));
+    let is_common =
+        |text: &&String| briefs.iter().flatten().all(|brief| brief.assumptions.contains(text));
+    for (choice, brief) in choices.iter().zip(&briefs) {
+        let (option, title) = (choice.option, &choice.onto.title);
+        let mut heading = Vec::from_iter(match (is_comparison, has_same_hosts) {
+            (false, _) => Some(title.clone()),
+            (true, false) => Some(format!("{}: {title}", choice.name)),
+            (true, true) => None,
+        });
         heading.push(option.platform.name.to_owned());
         heading.extend(option.fit.iter().map(|fit| vms(fit.plan().vm_count())));
         outline.heading(&heading.join(", "));
@@ -53,30 +64,67 @@ pub fn outline(onto: &Onto, analyses: &[Option<Analysis>], with_links: bool) -> 
         }
     }
     outline.blank();
-    outline.paragraphs(
-        0,
-        briefs.iter().take(1).flat_map(|brief| &brief.assumptions).filter(is_common),
-    );
-    let mut notes = analyses.iter().flatten().flat_map(|analysis| analysis.plan().findings());
+    let assumptions = briefs.iter().flatten().take(1).flat_map(|brief| &brief.assumptions);
+    outline.paragraphs(0, assumptions.filter(is_common));
+    let analyses = choices.iter().flat_map(|choice| choice.analysis);
+    let mut notes = analyses.flat_map(|analysis| analysis.plan().findings());
     outline.paragraphs(0, notes.any(ImportNote::is_about_new_storage).then_some(STORAGE_HINT));
     outline.paragraphs(0, [FOOTER]);
     outline
 }
 
-fn brief(option: &OntoOption, analysis: Option<&Analysis>) -> Option<FitBrief> {
-    Some(FitBrief::new(option.fit.as_ref().ok()?, analysis?.overview()?, AdviceName::Option))
+fn brief(choice: &Choice) -> Option<FitBrief> {
+    let (fit, overview) = (choice.option.fit.as_ref().ok()?, choice.analysis?.overview()?);
+    Some(FitBrief::new(fit, overview, AdviceName::Option))
 }
 
-fn row(option: &OntoOption, brief: Option<&FitBrief>) -> Vec<Cell> {
-    let Some(brief) = brief else {
-        return [option.platform.name, "No result", "–", "–"].map(Cell::from).to_vec();
-    };
-    vec![
-        option.platform.name.into(),
-        Cell::with_status(&brief.label, brief.status.tone()),
-        brief.failures.as_str().into(),
-        brief.headroom.as_str().into(),
-    ]
+/// The header of a column, the name of its platform, and its figures.
+type Column<'a> = (&'a str, &'a str, Option<OptionFigures>);
+
+fn add_table(
+    outline: &mut Outline,
+    today: Option<&Plan>,
+    choices: &[Choice],
+    is_by_platform: bool,
+) {
+    let mut columns: Vec<Column> = Vec::from_iter(today.map(|plan| {
+        let price = Price::new(std::slice::from_ref(plan), &Request::default(), false);
+        let analysis = Analysis::for_plan(plan);
+        let figures = analysis.overview().map(|overview| OptionFigures::new(overview, price));
+        ("Today", plan.platform_facts().name, figures)
+    }));
+    columns.extend(choices.iter().map(|choice| {
+        let overview = choice.analysis.and_then(Analysis::overview);
+        let figures = overview.map(|overview| OptionFigures::new(overview, choice.price));
+        (choice.name.as_str(), choice.option.platform.name, figures)
+    }));
+    let width = columns.len().div_ceil(columns.len().div_ceil(MAX_COLUMNS));
+    for columns in columns.chunks(width) {
+        let row = |label: &str, cell: &dyn Fn(&Column) -> Option<Cell>| {
+            let cells = Vec::from_iter(columns.iter().map(cell));
+            let has_values = cells.iter().any(Option::is_some);
+            let cells = cells.into_iter().map(|cell| cell.unwrap_or_else(|| "–".into()));
+            has_values.then(|| Vec::from_iter([Cell::from(label)].into_iter().chain(cells)))
+        };
+        let platforms = row("Platform", &|column| (!is_by_platform).then(|| column.1.into()));
+        let figures = LABELS.map(|label| row(label, &|column| cell(column.2.as_ref(), label)));
+        let headers = [""].into_iter().chain(columns.iter().map(|column| column.0));
+        outline.blank();
+        outline.columns(
+            0,
+            &Vec::from_iter(headers.map(str::to_owned)),
+            &Vec::from_iter([platforms].into_iter().chain(figures).flatten()),
+        );
+    }
+}
+
+fn cell(figures: Option<&OptionFigures>, label: &str) -> Option<Cell> {
+    let Some(figures) = figures else { return (label == FAILURES).then(|| "No result".into()) };
+    let (_, text) = figures.rows.iter().find(|(own, _)| own == label)?;
+    Some(match label {
+        FAILURES => Cell::with_status(format!("{}: {text}", figures.label), figures.status.tone()),
+        _ => text.into(),
+    })
 }
 
 fn add_answers(outline: &mut Outline, brief: &FitBrief, is_compact: bool) {

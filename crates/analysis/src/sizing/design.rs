@@ -6,6 +6,7 @@ use super::breakdown::{Line, breakdown};
 use super::errors::no_vms;
 use super::limit::{Limit, Resource, demand};
 use super::needs::{Constraint, Need};
+use super::prices::{cost, licensed_cores};
 use super::request::Request;
 use super::search::ClusterSize;
 use super::split::size_clusters;
@@ -16,7 +17,6 @@ use super::trial::TrialOutcome;
 use super::verify::verify;
 use super::workload::Workload;
 use crate::advice::recommendation::Assessed;
-use crate::advice::spare_value::{hypervisor_cores, windows_cores};
 use crate::assess::blocking_rules::VmRule;
 use crate::assess::checks::cpu::{SnapshotMargin, load_and_capacity, vcpus_and_cores};
 use crate::assess::checks::{CheckState, Summary};
@@ -26,9 +26,9 @@ use crate::base::sorting::sort_by_key;
 use crate::base::words::{counted, list};
 use crate::capacity::memory_sum::MemorySum;
 use crate::cluster::Dimension;
-use crate::model::{CheckKind, Plan, PlatformId, Protection, Scheduler, StorageKind};
+use crate::model::{CheckKind, Plan, Protection, Scheduler, StorageKind};
+use crate::settings::Effort;
 use crate::settings::host::host_reserve;
-use crate::settings::{EffectiveCosts, Effort};
 use crate::units::{CpuRatio, DiskSpace, Percent, excerpt};
 
 /// The recommended hosts.
@@ -172,7 +172,10 @@ impl Design {
             .filter_map(|cluster| load_and_capacity(cluster.plan(), &cluster.answers().cluster));
         let (needs, limit) =
             (merged_needs(&results), results.first().ok_or_else(no_vms)?.limit.clone());
-        let licensed_cores = licensed_cores(&template.plan, hosts);
+        let licensed_cores = licensed_cores(
+            &template.plan,
+            template.plan.hosts.iter().take(1).map(|host| (host.cores, hosts as u32)),
+        );
         let without_rules = without_per_host_rules(&template, workload, hosts, effort);
         Ok(Design {
             summary: worst.summary().clone(),
@@ -199,7 +202,12 @@ impl Design {
                 .min(),
             storage: storage(&template.plan, &verdicts),
             licensed_cores,
-            cost: cost(&template.plan, request, hosts, licensed_cores),
+            cost: cost(
+                request,
+                template.plan.platform,
+                (hosts, template.plan.hosts.first().and_then(|host| host.price)),
+                licensed_cores,
+            ),
             scheduler: all_clusters().find_map(|cluster| cluster.plan().policy.scheduler),
             needs_witness: all_clusters().any(needs_witness),
             parameters: template.parameters,
@@ -276,32 +284,6 @@ fn storage(template: &Plan, clusters: &[Assessed]) -> StorageDesign {
             .clone()
             .any(|pool| pool.usable(0).is_some() && pool.usable(1).is_none()),
     }
-}
-
-fn licensed_cores(plan: &Plan, hosts: u64) -> u64 {
-    let cores = plan.hosts.first().map_or(0, |host| host.cores);
-    let sockets = EffectiveCosts::from_plan(plan).processors.value;
-    if plan.platform.is_windows() && plan.platform != PlatformId::AzureLocal {
-        return windows_cores(cores, sockets) * hosts;
-    }
-    hypervisor_cores(plan.platform_facts().licensed_cores.value, cores, sockets, hosts as u32)
-}
-
-/// The price of the hosts and licenses. `None` if a price is missing that other options have,
-/// because this one would seem cheaper than it is.
-fn cost(plan: &Plan, request: &Request, hosts: u64, cores: u64) -> Option<u64> {
-    let (host_price, core_price) =
-        (plan.hosts.first()?.price, request.core_price_on(plan.platform));
-    let is_host_price_missing =
-        host_price.is_none() && request.host_details.iter().any(|details| details.price.is_some());
-    let is_core_price_missing = core_price.is_none() && !request.core_prices.is_empty();
-    host_price.or(core_price).filter(|_| !is_host_price_missing && !is_core_price_missing)?;
-    let subtotal =
-        |price: Option<u32>, number: u64| number.saturating_mul(price.unwrap_or(0).into());
-    Some(subtotal(host_price, hosts).saturating_add(subtotal(
-        core_price,
-        cores * u64::from(request.license_years.unwrap_or(1)),
-    )))
 }
 
 fn needs_witness(verdict: &Assessed) -> bool {

@@ -17,6 +17,7 @@ mod growth;
 mod limit;
 mod needs;
 mod onto;
+mod prices;
 mod request;
 mod restart;
 mod search;
@@ -36,7 +37,9 @@ pub use limit::{Limit, Resource};
 pub use needs::{Constraint, Need};
 pub use onto::{
     Conversion, Fit, Margin, Onto, OntoOption, Target, exceeded_margins, size_onto, storage_name,
+    typed_hosts,
 };
+pub use prices::Price;
 pub use request::{HYPERCONVERGED, HostDetails, HostModel, Request, STORAGE_KINDS};
 pub use template::Parameter;
 pub use totals::Totals;

@@ -91,6 +91,10 @@ pub struct Document {
     #[cfg_attr(feature = "schema", schemars(extend("since7" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub read_as: Vec<String>,
+    /// The options of the web app's sizing, each as `NAME=VALUE;NAME=VALUE` with the inputs of its address.
+    #[cfg_attr(feature = "schema", schemars(extend("since7" = true)))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub sizing_options: Vec<String>,
     /// The other settings of an imported Pacemaker cluster that affect a failover.
     #[cfg_attr(feature = "schema", schemars(extend("since4" = true)))]
     pub pacemaker: Option<super::pacemaker::Pacemaker>,

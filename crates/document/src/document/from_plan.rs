@@ -12,7 +12,7 @@ use serde::{Serialize, Serializer};
 
 use super::fields::FORMAT;
 use super::number::serialize_scaled;
-use crate::model::extras::READ_AS;
+use crate::model::extras::{READ_AS, SIZING_OPTIONS};
 use crate::model::pacemaker::Configuration;
 use crate::model::{
     Assumable, Disk, Extras, HostGroup, ImportNote, PlacementRule, Plan, Pool, PortRole, Ports,
@@ -23,6 +23,9 @@ use crate::settings::choices::Choice;
 use crate::settings::fields::Field;
 use crate::settings::value::{Kind, Value};
 use crate::units::{BitRate, DiskSpace, Megahertz, Memory};
+
+/// The lists of version 7 that are no settings.
+const TEXT_LISTS: [&str; 2] = [READ_AS, SIZING_OPTIONS];
 
 /// The plan as a document of the oldest version that has all its fields.
 pub(super) struct Document<'a>(pub &'a Plan);
@@ -77,8 +80,10 @@ impl Serialize for Document<'_> {
             ("importNotes", Entry::ImportNotes(&notes)),
         ];
         entries.retain(|(_, entry)| !entry.is_empty());
-        let readings = plan.extras().values(READ_AS).map(Value::Names);
-        entries.extend(readings.map(|names| (READ_AS, Entry::Value(Kind::Names, names))));
+        for path in TEXT_LISTS {
+            let texts = plan.extras().values(path).map(Value::Names);
+            entries.extend(texts.map(|texts| (path, Entry::Value(Kind::Names, texts))));
+        }
         let defaults = Plan::plain();
         entries.extend(Plan::fields().filter_map(|field| match field.path {
             path if is_released && Extras::has_released_note(path) => None,
@@ -161,7 +166,8 @@ pub(super) fn newest_field(plan: &Plan) -> Option<(&'static str, u32)> {
     let is_released = released_notes.is_some();
     let settings = field_versions(std::slice::from_ref(plan));
     let settings = settings.filter(|(path, _)| !(is_released && Extras::has_released_note(path)));
-    let versions = versions.chain(plan.extras().values(READ_AS).map(|_| (READ_AS, 7)));
+    let lists = TEXT_LISTS.into_iter().filter(|path| plan.extras().values(path).is_some());
+    let versions = versions.chain(lists.map(|path| (path, 7)));
     let versions = versions.chain(settings).chain((!is_released).then_some(("assumed", 7)));
     let notes = released_notes.unwrap_or_default();
     let versions = versions.chain(field_versions(&plan.hosts)).chain(field_versions(&plan.vms));

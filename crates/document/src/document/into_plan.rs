@@ -56,9 +56,11 @@ pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem
     plan.policy.vm_overhead = by_formula.then_some(VmOverhead::Formula);
     let (assumed, notes) = (document.assumed.take(), std::mem::take(&mut plan.import_notes));
     let readings = std::mem::take(&mut document.read_as);
+    let options = std::mem::take(&mut document.sizing_options);
     let mut plan = apply_settings(document, plan);
     add_notes(&mut plan, notes);
     plan.edit_extras().set_values(READ_AS, &readings);
+    plan.set_sizing_options(&options);
     if has_clocks {
         plan.edit_extras().confirm_clock();
     }

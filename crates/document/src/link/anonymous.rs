@@ -31,6 +31,11 @@ pub fn anonymized(plan: &Plan) -> Plan {
     anonymized_with_prefix(plan, VM_PREFIX)
 }
 
+/// Whether a saved sizing option excludes VMs by name, or has the hosts of a file.
+pub(super) fn has_names(option: &str) -> bool {
+    option.split(';').any(|input| input.starts_with("exclude=") || input.starts_with("hostfile="))
+}
+
 /// Like [`anonymized`], with a prefix that distinguishes the VMs of several clusters.
 pub fn anonymized_with_prefix(plan: &Plan, vm_prefix: &str) -> Plan {
     let singles = has_interleaved_vms(plan).then(|| groups::split(plan));
@@ -38,6 +43,8 @@ pub fn anonymized_with_prefix(plan: &Plan, vm_prefix: &str) -> Plan {
     let mut result = plan.clone();
     result.name.clear();
     result.edit_extras().set_values(READ_AS, &[]);
+    let options = plan.sizing_options().iter().filter(|option| !has_names(option));
+    result.set_sizing_options(&Vec::from_iter(options.cloned()));
     result.hosts = hosts_for_renaming(plan);
     let hosts = rename_hosts(&mut result);
     rename_vms(&mut result, vm_prefix);

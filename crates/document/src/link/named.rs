@@ -136,6 +136,10 @@ fn restore_hidden_values(plan: &mut Plan, sent: &Plan, own: &Plan) {
             host.reserve = own.reserve;
         }
     }
+    let mut options = plan.sizing_options().iter().chain(own.sizing_options());
+    if options.any(|option| super::anonymous::has_names(option)) {
+        plan.set_sizing_options(own.sizing_options());
+    }
     if plan.extras().values(READ_AS).is_none() {
         plan.edit_extras().set_values(READ_AS, own.extras().values(READ_AS).unwrap_or_default());
     }

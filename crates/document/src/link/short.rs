@@ -67,6 +67,7 @@ pub fn without_names(plan: &Plan) -> Plan {
         ..plan.clone()
     };
     reduced.edit_extras().set_values(crate::model::extras::READ_AS, &[]);
+    reduced.set_sizing_options(&[]);
     for name in references::locations(&mut reduced) {
         let is_domain = plan.hosts.iter().any(|group| group.is_in(name));
         let host = new_names.get(name).filter(|_| !is_domain).cloned();

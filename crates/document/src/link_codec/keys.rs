@@ -279,4 +279,5 @@ pub const KEYS: &[&str] = &[
     "smbDirect",
     "smbLimitMegabytesPerSecond",
     "avoidedHosts",
+    "sizingOptions",
 ];

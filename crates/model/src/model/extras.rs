@@ -27,6 +27,8 @@ pub const TCP_LINK_SPEED: &str = "network.tcpLinkGigabitsPerSecond";
 pub const AUTO_BALANCE: &str = "policy.autoBalance";
 /// The path of the meanings that the user gave to columns and sheets, each as `NAME=MEANING`.
 pub const READ_AS: &str = "readAs";
+/// The path of the options in the web app's sizing, each as `NAME=VALUE;NAME=VALUE`.
+pub const SIZING_OPTIONS: &str = "sizingOptions";
 
 /// The settings that are a note in plan files before version 7, if they are on.
 const RELEASED_FLAGS: [(&str, u32, CheckKind); 2] =
@@ -434,6 +436,20 @@ impl Plan {
         let kept = edited.iter().filter(|note| new.contains(note) || !old.contains(note));
         let added = new.iter().filter(|note| !old.contains(note) && !edited.contains(note));
         self.import_notes = kept.chain(added).cloned().collect();
+    }
+
+    /// The saved options of the web app's sizing. No answer for this plan depends on them.
+    #[doc(hidden)]
+    pub fn sizing_options(&self) -> &[String] {
+        self.extras().values(SIZING_OPTIONS).unwrap_or_default()
+    }
+
+    /// Replaces those options.
+    #[doc(hidden)]
+    pub fn set_sizing_options(&mut self, options: &[String]) {
+        if self.sizing_options() != options {
+            self.edit_extras().set_values(SIZING_OPTIONS, options);
+        }
     }
 
     /// Whether the plan has the findings of an import.

@@ -75,6 +75,7 @@ pub const IRRELEVANT: &[&str] = &[
     // They mark values, or qualify advice.
     "assumed.",
     "readAs",
+    "sizingOptions",
     "policy.autoBalance",
     "storage.spaceByDatastore",
     // VM metadata, and inputs of the migration and boot time estimates.

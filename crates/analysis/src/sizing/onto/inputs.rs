@@ -12,7 +12,8 @@ use crate::edit::conversion::{has_known_product, is_other_product};
 use crate::edit::names::{single_hosts, single_vms};
 use crate::model::bounds::{MAX_HOSTS, MAX_VMS};
 use crate::model::{
-    CheckKind, HostGroup, HostState, PlacementRule, Plan, PlanPart, PlatformId, RuleKind, VmGroup,
+    Assumable, CheckKind, HostGroup, HostState, PlacementRule, Plan, PlanPart, PlatformId,
+    RuleKind, VmGroup,
 };
 use crate::sizing::errors::{invalid, no_vms, too_many_vms};
 use crate::sizing::request::Request;
@@ -87,7 +88,8 @@ impl<'a> Inputs<'a> {
     /// The plan whose platform applies unless the request names one. A bare list of hosts has none.
     pub fn platform_source(&self) -> &Plan {
         let owner = self.owners[0];
-        if has_known_product(owner) { owner } else { &self.sources[0] }
+        let is_typed = owner.vms.is_empty() && owner.extras().is_assumed(Assumable::Platform);
+        if has_known_product(owner) && !is_typed { owner } else { &self.sources[0] }
     }
 }
 

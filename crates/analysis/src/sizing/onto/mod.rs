@@ -18,10 +18,11 @@ pub use installation::storage_name;
 pub use margins::{Margin, exceeded_margins};
 
 use super::errors::no_vms;
-use super::request::Request;
+use super::request::{HostModel, Request};
 use super::workload::{self, Workload};
 use crate::base::problem::{Problem, Severity};
 use crate::cluster::Cluster;
+use crate::edit::typed::{Size, TypedCluster};
 use crate::model::{Plan, Platform, PlatformId, PlatformVersion};
 use crate::packing::budget;
 use crate::settings::Effort;
@@ -166,6 +167,14 @@ pub fn size_onto(plans: &[Plan], target: Target, request: &Request) -> Result<On
         warnings: workload.warnings.texts(),
         report_warnings: workload.warnings.without_notes(),
     })
+}
+
+/// A plan with only these hosts, as a [`Target`]. It has no platform of its own.
+#[doc(hidden)]
+pub fn typed_hosts(count: u32, model: HostModel) -> Plan {
+    let hosts = vec![Size { row: 0, count, memory: model.memory, cpus: model.cores }];
+    let cluster = TypedCluster { platform: None, hosts, vms: Vec::new(), storage: None };
+    Plan { name: String::new(), ..cluster.plan(None) }
 }
 
 /// The requested platforms, or else the present one in its version.

@@ -35,6 +35,7 @@ pub(super) fn names_platform(request: &Request) -> bool {
 
 /// Sets the values that the request specifies, apart from the storage type and its protection.
 pub(super) fn apply(plan: &mut Plan, request: &Request) {
+    plan.set_sizing_options(&[]);
     let (details, demand) = (details(request), demand_policy(&plan.policy, request));
     let has_drives = details.drives.is_some() && plan.storage_kind().is_on_hosts();
     let policy = &mut plan.policy;

@@ -7,7 +7,8 @@ use crate::model::{
 };
 
 /// The paths of the extra settings that also apply on another platform.
-const PORTABLE_EXTRAS: &[&str] = &[crate::model::extras::READ_AS];
+const PORTABLE_EXTRAS: &[&str] =
+    &[crate::model::extras::READ_AS, crate::model::extras::SIZING_OPTIONS];
 
 /// Converts a plan that already has its new platform. The storage and the reserves follow later.
 pub(super) fn convert(plan: &mut Plan, is_imported: bool) {

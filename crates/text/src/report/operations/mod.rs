@@ -8,7 +8,7 @@ mod ranges;
 mod safety;
 mod steps;
 mod tolerance;
-mod update;
+pub(super) mod update;
 mod window;
 mod year;
 

@@ -199,7 +199,7 @@ fn assumptions(update: &RollingUpdate, uncertainty: Option<UncertainInput>) -> S
 }
 
 /// States how many VMs are shut down while their host is patched. `None` if there are none.
-fn shutdown_sentence(schedule: &Schedule) -> Option<String> {
+pub(in crate::report) fn shutdown_sentence(schedule: &Schedule) -> Option<String> {
     let steps = schedule.steps.iter().filter(|step| is_shutdown(step));
     let down: BTreeSet<VmIndex> = steps.map(|step| step.vm).collect();
     match down.len() as u64 {

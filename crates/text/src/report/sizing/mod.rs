@@ -5,6 +5,7 @@
 //! `limit` is the result with one host fewer, and its `needs` are the host counts by constraint.
 
 pub mod onto;
+pub mod options;
 mod tables;
 
 pub use tables::{breakdown_table, needs_table, parameters_table};

@@ -195,7 +195,7 @@ fn headroom_line(overview: Overview, passing: Overview, brief: &Brief) -> String
 }
 
 /// For example, `if the disks fit`.
-fn second_plan_clause(overview: Overview) -> Option<String> {
+pub(super) fn second_plan_clause(overview: Overview) -> Option<String> {
     let second = overview.second_plan()?;
     Some(match (second.condition().map(condition::clause), free_steps_title(second.fix())) {
         _ if placed_plan(overview).is_some() => "with the proposed placement".to_owned(),
@@ -206,7 +206,7 @@ fn second_plan_clause(overview: Overview) -> Option<String> {
 }
 
 /// A figure, followed by that of the second plan.
-fn now_and_then(overview: Overview, figure: fn(Overview) -> String) -> String {
+pub(super) fn now_and_then(overview: Overview, figure: fn(Overview) -> String) -> String {
     match overview.second_plan().zip(second_plan_clause(overview)) {
         Some((second, clause)) => {
             format!("{} ({} {clause})", figure(overview), figure(second.overview()))
@@ -215,12 +215,12 @@ fn now_and_then(overview: Overview, figure: fn(Overview) -> String) -> String {
     }
 }
 
-fn failure_figure(overview: Overview) -> String {
+pub(super) fn failure_figure(overview: Overview) -> String {
     let failures = overview.failures();
     at_least(failures.count().unwrap_or(0), failures.is_lower_bound())
 }
 
-fn headroom_figure(overview: Overview) -> String {
+pub(super) fn headroom_figure(overview: Overview) -> String {
     let Some(headroom) = overview.headroom() else { return "0".to_owned() };
     let noun = if headroom.vms == 1 { "VM" } else { "VMs" };
     format!(

@@ -1,0 +1,84 @@
+//! The licensed cores and the cost of a set of hosts.
+
+use super::request::Request;
+use crate::advice::spare_value::{hypervisor_cores, windows_cores};
+use crate::model::platform::LicensedCores;
+use crate::model::{Plan, PlatformId};
+use crate::settings::EffectiveCosts;
+
+/// What the hosts of an option cost.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Price {
+    /// The cores to license, with the platform's minimums.
+    pub licensed_cores: u64,
+    /// The price of the hosts and the licenses, as far as the request has them.
+    pub cost: Option<u64>,
+    /// Whether the cost omits hosts that must be bought.
+    pub omits_hosts: bool,
+    /// Whether it omits the licenses.
+    pub omits_licenses: bool,
+}
+
+impl Price {
+    /// Prices the hosts of some clusters on one platform. `are_new` is false for hosts that the user owns.
+    pub fn new(clusters: &[Plan], request: &Request, are_new: bool) -> Option<Price> {
+        let (first, hosts) = (clusters.first()?, clusters.iter().flat_map(|plan| &plan.hosts));
+        let licensed_cores = licensed_cores(first, hosts.map(|host| (host.cores, host.count)));
+        let host_price = request.host_details.first().and_then(|details| details.price);
+        let bought = clusters.iter().filter(|_| are_new).map(Plan::host_count).sum();
+        let has_price = request.core_price_on(first.platform).is_some() || are_new;
+        Some(Price {
+            licensed_cores,
+            cost: cost(request, first.platform, (bought, host_price), licensed_cores)
+                .filter(|_| has_price),
+            omits_hosts: are_new && host_price.is_none(),
+            omits_licenses: request.core_price_on(first.platform).is_none(),
+        })
+    }
+}
+
+/// The cores to license on a plan's platform. Each group has the cores of a host, and a count.
+pub(super) fn licensed_cores(plan: &Plan, groups: impl Iterator<Item = (u32, u32)>) -> u64 {
+    let sockets = EffectiveCosts::from_plan(plan).processors.value;
+    if plan.platform.is_windows() && plan.platform != PlatformId::AzureLocal {
+        return groups.map(|(cores, count)| windows_cores(cores, sockets) * u64::from(count)).sum();
+    }
+    let rule = plan.platform_facts().licensed_cores.value;
+    // The minimum order applies to all hosts together.
+    let per_host = LicensedCores { in_all: 0, ..rule };
+    let cores = groups.map(|(cores, count)| hypervisor_cores(per_host, cores, sockets, count));
+    cores.sum::<u64>().max(rule.in_all.into())
+}
+
+/// The price of the hosts and licenses. `None` if a price is missing that other options have,
+/// because this one would seem cheaper than it is.
+pub(super) fn cost(
+    request: &Request,
+    platform: PlatformId,
+    (hosts, host_price): (u64, Option<u32>),
+    cores: u64,
+) -> Option<u64> {
+    let core_price = request.core_price_on(platform);
+    let is_host_price_missing =
+        host_price.is_none() && request.host_details.iter().any(|details| details.price.is_some());
+    let is_core_price_missing = core_price.is_none() && !request.core_prices.is_empty();
+    host_price.or(core_price).filter(|_| !is_host_price_missing && !is_core_price_missing)?;
+    let subtotal =
+        |price: Option<u32>, number: u64| number.saturating_mul(price.unwrap_or(0).into());
+    let licenses = subtotal(core_price, cores * u64::from(request.license_years.unwrap_or(1)));
+    Some(subtotal(host_price, hosts).saturating_add(licenses))
+}
+
+impl Request {
+    /// The request for [`size_onto`](super::size_onto), which takes no prices.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_prices(&self) -> Request {
+        let mut request = self.clone();
+        request.host_details.iter_mut().for_each(|details| details.price = None);
+        request.core_prices.clear();
+        (request.core_price, request.license_years) = (None, None);
+        request
+    }
+}
