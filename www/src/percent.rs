@@ -31,6 +31,11 @@ pub fn parse_option(text: &str) -> Vec<(String, String)> {
     pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
 }
 
+/// The inverse of [`parse_option`].
+pub fn format_option(params: &[(String, String)]) -> String {
+    Vec::from_iter(params.iter().map(|(name, value)| format!("{name}={value}"))).join(";")
+}
+
 #[cfg(test)]
 mod tests {
     use super::{escape, unescape};

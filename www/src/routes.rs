@@ -163,7 +163,7 @@ pub static ROUTES: &[Route] = {
         Route::new("size", Section::Sizing, "Size new hosts")
             .heading(
                 "How many hosts do I need?",
-                "Try new hosts, or those that you have, on any platform. Nothing here changes your cluster.",
+                "Compare hosts and platforms side by side. Leave a count empty, and Headroom finds it.",
             )
             .letter('n')
             .standalone(),

@@ -86,6 +86,10 @@ fn tabs(page: Page<'_>, current: &Route) -> Html {
     if current.section.routes().count() < 2 {
         return Html::default();
     }
+    let has_notes = page.model.plan().is_imported()
+        || page.model.import_warnings().is_some_and(|warnings| !warnings.is_empty());
+    let has_content =
+        |route: &&Route| route.key != "plan/notes" || has_notes || route.key == current.key;
     let tab = |route: &Route| {
         let (key, name, is_current) = (route.key, route.title, route.key == current.key);
         html! {
@@ -95,7 +99,7 @@ fn tabs(page: Page<'_>, current: &Route) -> Html {
     };
     html! {
         <nav class="tabs" aria-label="Tabs" data-arrows="true" onkeydown={|event: KeyboardEvent| on_arrow_key(&event)}>
-            { for current.section.routes().map(tab) }
+            { for current.section.routes().filter(has_content).map(tab) }
         </nav>
     }
 }

@@ -21,6 +21,11 @@ impl FormErrors {
         self.0.push((id.to_owned(), message.into()));
     }
 
+    /// The same errors for inputs with other ids.
+    pub fn renamed(self, new_id: impl Fn(String) -> String) -> FormErrors {
+        FormErrors(self.0.into_iter().map(|(id, message)| (new_id(id), message)).collect())
+    }
+
     /// The id of the first invalid input.
     pub fn first_id(&self) -> Option<&str> {
         self.0.first().map(|(id, _)| id.as_str())
@@ -41,6 +46,12 @@ impl FormErrors {
     pub fn message(&self, id: &str) -> Html {
         let element = |message: &str| html! { <p class="entry-error" id={self.message_id(id)} role="alert">{ message.to_owned() }</p> };
         self.get(id).map(element).unwrap_or_default()
+    }
+}
+
+impl FromIterator<FormErrors> for FormErrors {
+    fn from_iter<T: IntoIterator<Item = FormErrors>>(lists: T) -> FormErrors {
+        FormErrors(lists.into_iter().flat_map(|errors| errors.0).collect())
     }
 }
 
@@ -86,6 +97,11 @@ impl<'a> TextInput<'a> {
     pub fn labeled(self, errors: &FormErrors) -> Html {
         let message = errors.message(self.id);
         html! { <div class="entry">{ self.control("label", errors) }{ message }</div> }
+    }
+
+    /// The input below its label. The caller shows its error.
+    pub fn without_error(self, errors: &FormErrors) -> Html {
+        html! { <div class="entry">{ self.control("label", errors) }</div> }
     }
 
     /// The input for a table row. Only screen readers get its label, and the row shows its error.

@@ -5,19 +5,20 @@
 use std::cmp::Reverse;
 
 use headroom::base::sorting::sort_by_key;
-use headroom::cluster::{Cluster, Dimension, HostIndex, Placement};
+use headroom::cluster::{Cluster, Dimension, HostIndex, Placement, VmIndex};
 use headroom::model::Plan;
 use headroom::units::{Memory, count};
 use headroom_text::report::words::size_counts;
 use serde::{Deserialize, Serialize};
 
-use super::load::gib;
+/// One GiB in KiB.
+const GIB: i64 = 1 << 20;
 
 /// The most VM groups that get a column of counts.
 const MAX_COLUMNS: usize = 6;
 
 /// The hosts and the blocks of a cluster.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Board {
     pub hosts: Vec<BoardHost>,
     pub blocks: Vec<VmBlock>,
@@ -85,11 +86,6 @@ impl Layout {
 
 impl Board {
     pub fn new(plan: &Plan, cluster: &Cluster) -> Board {
-        let hosts = cluster.host_indices().map(|host| BoardHost {
-            label: cluster.host_label(host),
-            usable_kib: cluster.host(host).capacity[Dimension::Memory],
-            is_in_service: cluster.host(host).in_service,
-        });
         let blocks = cluster.unit_indices().map(|unit| VmBlock {
             name: cluster.unit_name(unit),
             sizes: cluster
@@ -100,7 +96,23 @@ impl Board {
                 .collect(),
             kib: cluster.kind_of(unit).running.demand[Dimension::Memory],
         });
-        Board { hosts: hosts.collect(), blocks: blocks.collect(), columns: columns(plan, cluster) }
+        Board { hosts: hosts(cluster), blocks: blocks.collect(), columns: columns(plan, cluster) }
+    }
+
+    /// A board with a block for each VM. Those that restart take the memory of a restart.
+    pub fn with_single_vms(
+        plan: &Plan,
+        cluster: &Cluster,
+        restarts: impl Fn(VmIndex) -> bool,
+    ) -> Board {
+        let blocks = (0..).map(VmIndex).zip(&cluster.vms).map(|(index, vm)| {
+            let demand =
+                if restarts(index) && vm.restarts { vm.to_restart } else { vm.claim.demand };
+            let kib = demand[Dimension::Memory];
+            let size = plan.vms.get(vm.group).map(|group| group.memory.assigned());
+            VmBlock { name: cluster.vm_name(index), sizes: Vec::from_iter(size), kib }
+        });
+        Board { hosts: hosts(cluster), blocks: blocks.collect(), columns: Vec::new() }
     }
 
     /// The blocks of each host, the largest first. A further list at the end has those without a host.
@@ -124,12 +136,6 @@ impl Board {
         blocks.iter().map(|block| self.blocks[*block].kib).sum()
     }
 
-    /// The memory of a whole bar, which fits every host and its blocks.
-    pub fn scale<'a>(&self, by_host: impl Iterator<Item = &'a Vec<usize>>) -> i64 {
-        let usable = self.hosts.iter().map(|host| host.usable_kib);
-        usable.chain(by_host.map(|blocks| self.used_kib(blocks))).fold(1, i64::max)
-    }
-
     /// The memory in use, as in "89 of 240 GiB".
     pub fn usage(&self, host: usize, blocks: &[usize]) -> String {
         let used = count(gib(self.used_kib(blocks)));
@@ -147,6 +153,20 @@ impl Board {
         let sizes = blocks.iter().flat_map(|block| self.blocks[*block].sizes.clone());
         size_counts(sizes.collect(), max_sizes)
     }
+}
+
+/// The nearest whole number of GiB.
+pub fn gib(kib: i64) -> u64 {
+    (kib.max(0).saturating_add(GIB / 2) / GIB) as u64
+}
+
+fn hosts(cluster: &Cluster) -> Vec<BoardHost> {
+    let hosts = cluster.host_indices().map(|host| BoardHost {
+        label: cluster.host_label(host),
+        usable_kib: cluster.host(host).capacity[Dimension::Memory],
+        is_in_service: cluster.host(host).in_service,
+    });
+    hosts.collect()
 }
 
 fn columns(plan: &Plan, cluster: &Cluster) -> Vec<(String, Vec<usize>)> {

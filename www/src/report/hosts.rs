@@ -8,7 +8,8 @@ use headroom::report::words::exact_memory;
 use headroom::units::{Memory, Percent, count};
 use headroom_analysis::capacity::load::Loads;
 
-use super::load::{BarState, bar_state, gib};
+use super::board::gib;
+use super::board_view::{RowState, row_state};
 
 /// Explains why usable and installed memory differ, with amounts if they are equal on all hosts.
 pub(super) fn host_reserve_sentence(plan: &Plan, cluster: &Cluster) -> String {
@@ -35,11 +36,11 @@ pub(super) fn load_table(plan: &Plan, cluster: &Cluster, loads: &Loads) -> Table
         let (host, host_load) = (cluster.host(index), &loads.hosts[index]);
         let installed = plan.hosts[host.group].memory;
         let usable = Memory::from_kib(host.capacity[Dimension::Memory].max(0) as u64);
-        let (state, shows_reserve) = match bar_state(loads, index) {
-            BarState::Serving => ("in service", true),
-            BarState::Failed => ("failed", true),
-            BarState::Stopped => ("VMs stop", true),
-            BarState::Maintenance => ("not in service", false),
+        let (state, shows_reserve) = match row_state(loads, index) {
+            RowState::Serving => ("in service", true),
+            RowState::Failed | RowState::Down => ("failed", true),
+            RowState::Stopped => ("VMs stop", true),
+            RowState::Maintenance => ("not in service", false),
         };
         let mut cells = vec![
             cluster.host_label(index),

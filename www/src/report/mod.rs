@@ -14,12 +14,12 @@
 //! | [`topic`] | Results for one view, built when it opens |
 
 pub mod board;
+pub mod board_view;
 pub mod fixes;
 pub mod grouped;
 mod host_numbers;
 mod hosts;
 pub mod key_figures;
-pub mod load;
 pub mod migration;
 pub mod overview;
 pub mod placement;
@@ -30,7 +30,7 @@ pub mod sizing;
 pub mod topic;
 pub mod warning;
 pub mod what_if;
-mod worst_failure;
+pub(crate) mod worst_failure;
 
 use headroom::assess::{Answers, Basis};
 use headroom::base::problem::{Problem, Severity};
@@ -51,7 +51,6 @@ use crate::shared::Shared;
 
 pub use headroom::report::input::InputPlace;
 pub use headroom_text::report::failure::finding::Finding;
-pub use load::{BarState, LoadBar, LoadChart, Segment};
 pub use scenarios::{FailureScenario, FailureScenarios};
 pub use worst_failure::{ChartNote, WorstFailure};
 

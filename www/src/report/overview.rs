@@ -16,8 +16,6 @@ pub struct Overview {
     pub brief: Brief,
     /// The next step for a report, in which the advice follows it directly.
     pub step_above_advice: Option<(String, String)>,
-    /// Whether the answers hold only for the placement or the scheduler that the headline names.
-    pub is_conditional: bool,
     /// Whether the shown placement is the only condition.
     pub is_placed: bool,
     /// The status in a few words, with the count of failures.
@@ -61,11 +59,9 @@ impl Overview {
         Some(Overview {
             brief,
             step_above_advice: brief::next_step(overview, None),
-            is_conditional: leading.is_some(),
             is_placed,
             short_status: match failures.map(|count| (count, model.counted(count.into()))) {
-                Some((_, units)) if is_placed => format!("{units}, if placed"),
-                Some((_, units)) if leading.is_some() => format!("{units}, if set"),
+                Some(_) if leading.is_some() => label,
                 Some((_, units)) if model.has_domain_failures() => format!("{label}: {units}"),
                 Some((count, _)) => format!("{label}: N+{count}"),
                 None => label,

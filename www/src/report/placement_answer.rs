@@ -1,17 +1,16 @@
 //! The overview's answer on where the VMs should run. It shows the placement after the free fix, if
 //! there is one.
 
-use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use headroom::Overview;
 use headroom::advice::fixes::{Action, Step};
-use headroom::base::sorting::sort_by_key;
 use headroom::base::words::list;
 use headroom_text::report::brief::{AdviceName, alternative_moves, placement_title, spread_method};
 use serde::{Deserialize, Serialize};
 
 use super::board::{Board, Layout};
+use super::board_view::BoardView;
 use crate::shared::Shared;
 
 /// The most hosts that are drawn.
@@ -31,22 +30,11 @@ pub struct PlacementAnswer {
     /// Whether it differs from the placement that the status describes.
     pub is_proposed: bool,
     /// The drawn hosts and their VMs.
-    pub board: Shared<Board>,
-    pub hosts: Vec<HostContent>,
-    /// A sentence on which hosts are drawn. Empty if all are.
-    pub selection: String,
+    pub board: Shared<BoardView>,
     /// A sentence on the hosts in service that get no VMs, if there are any.
     pub spares: Option<String>,
     /// Hosts with the sizes of their VMs, for a report. Empty if the plan has a placement of its own.
     pub lines: Vec<String>,
-}
-
-/// The blocks of one host of the board.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct HostContent {
-    pub blocks: Vec<usize>,
-    /// Those that run on another host today.
-    pub arrivals: Vec<usize>,
 }
 
 impl PlacementAnswer {
@@ -97,28 +85,9 @@ impl PlacementAnswer {
         is_known: bool,
     ) -> PlacementAnswer {
         let by_host = whole.blocks_by_host(layout);
-        let mut shown = Vec::from_iter(0..whole.hosts.len());
-        let mut selection = String::new();
-        if shown.len() > MAX_HOSTS {
-            sort_by_key(&mut shown, |host| {
-                let used = whole.used_kib(&by_host[*host]).saturating_mul(100);
-                Reverse(used / whole.hosts[*host].usable_kib.max(1))
-            });
-            selection = format!("These are the fullest of {} hosts.", shown.len());
-            shown.truncate(MAX_HOSTS);
-        }
-
-        let mut board = Board { hosts: Vec::new(), blocks: Vec::new(), columns: Vec::new() };
-        let mut hosts = Vec::new();
-        for host in shown {
-            let first = board.blocks.len();
-            board.hosts.push(whole.hosts[host].clone());
-            board.blocks.extend(by_host[host].iter().map(|block| whole.blocks[*block].clone()));
-            let blocks = Vec::from_iter(first..board.blocks.len());
-            let mut arrivals = blocks.clone();
-            arrivals.retain(|block| moved.contains(&board.blocks[*block].name));
-            hosts.push(HostContent { blocks, arrivals });
-        }
+        let has_moved = |block: usize| moved.contains(&whole.blocks[block].name);
+        let mut board = BoardView::from_layout(Shared::new(whole.clone()), layout, has_moved);
+        board.keep_most_relevant(MAX_HOSTS);
         let lines = if is_known { Vec::new() } else { lines(whole, &by_host) };
         PlacementAnswer {
             title,
@@ -126,8 +95,6 @@ impl PlacementAnswer {
             alternative: None,
             is_proposed: false,
             board: Shared::new(board),
-            hosts,
-            selection,
             spares: spares(whole, &by_host),
             lines,
         }

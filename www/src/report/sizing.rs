@@ -1,15 +1,15 @@
-//! View data for the sizing of one platform, on new hosts or on given ones.
+//! View data for one option of a sizing, on new hosts or on given ones.
 
 use headroom::Analysis;
-use headroom::assess::checks::SummaryStatus;
-use headroom::base::words::counted;
 use headroom::model::Plan;
 use headroom::report::blocks::Block;
 use headroom::settings::choices::Choice;
-use headroom::sizing::{Constraint, Design, Fit, Onto, Resource, Sizing, SizingOption};
+use headroom::sizing::{Constraint, Design, Fit, Onto, Request, Resource, Sizing, SizingOption};
 use headroom::units::count;
+use headroom_analysis::sizing::Price;
 use headroom_text::report::brief::AdviceName;
 use headroom_text::report::sizing::onto::{FitBrief, LineKind, placement_table};
+use headroom_text::report::sizing::options::{OptionFigures, workload};
 use headroom_text::report::sizing::{
     breakdown_table, demand, needs_table, parameters_table, reasons, title, verdict,
 };
@@ -20,23 +20,24 @@ use crate::shared::Shared;
 /// Labels with their texts.
 pub type Labeled = Vec<(String, String)>;
 
-/// The result for one platform.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+/// The result for one option.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct SizingAnswer {
-    /// What all platforms share: the demand of the VMs, or the VMs and their given hosts.
+    /// The VMs and their demand.
+    pub demand: String,
+    /// That, or the VMs and their given hosts.
     pub subject: String,
     /// The platform, and the model of new hosts.
     pub title: String,
-    pub status: SummaryStatus,
-    /// The name of the status, such as "Safe".
-    pub label: String,
+    /// The figures of its overview. With several clusters, they are those of the first.
+    pub overview: Option<OptionFigures>,
     /// What sets the count of new hosts, or the headline for given ones.
     pub reason: String,
     /// `None` for given hosts.
     pub purchase: Option<Purchase>,
     /// A plan for each cluster that the hosts form.
     pub clusters: Vec<Shared<Plan>>,
-    /// Short values, for a table.
+    /// Further short values, for a table.
     pub figures: Labeled,
     /// Sentences. A label may repeat.
     pub lines: Labeled,
@@ -57,12 +58,6 @@ pub struct SizingAnswer {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Purchase {
     pub hosts: u64,
-    /// The fewest hosts without any margin.
-    pub bare_minimum: Option<u64>,
-    /// The price of all hosts and licenses.
-    pub cost: Option<u64>,
-    /// Whether they also need external storage, which the cost omits.
-    pub needs_san: bool,
     /// The hosts that each resource needs by itself.
     pub minimums: Vec<Minimum>,
 }
@@ -80,39 +75,35 @@ pub struct Minimum {
 
 impl SizingAnswer {
     /// Describes the recommended new hosts.
-    pub fn from_design(sizing: &Sizing, option: &SizingOption, design: &Design) -> SizingAnswer {
+    pub fn from_design(
+        sizing: &Sizing,
+        option: &SizingOption,
+        design: &Design,
+        request: &Request,
+    ) -> SizingAnswer {
         let summary = verdict(design);
         let minimums = design.needs.iter().map(|need| Minimum {
             resource: need.constraint.label().to_owned(),
             hosts: need.hosts,
             is_limit: design.needs.iter().all(|other| other.hosts <= need.hosts),
         });
-        let (mut figures, mut lines) = (figures(sizing, design), reasons(design));
-        match summary.success() {
-            Some(success) => {
-                figures.insert(0, ("With the VMs spread evenly", success.result().to_owned()))
-            }
-            None => lines.insert(0, ("Status", summary.headline.clone())),
+        let mut lines = reasons(design);
+        if summary.success().is_none() {
+            lines.insert(0, ("Status", summary.headline));
         }
         let settings =
             design.parameters.iter().map(|setting| (setting.label, setting.value.clone()));
         let tables =
             [needs_table(design), breakdown_table(design), parameters_table(&design.parameters)];
         SizingAnswer {
+            demand: demand(sizing),
             subject: demand(sizing),
             title: title(option),
-            status: summary.status,
-            label: summary.label,
+            overview: design_figures(design, request),
             reason: set_by(design),
-            purchase: Some(Purchase {
-                hosts: design.hosts(),
-                bare_minimum: design.bare_minimum,
-                cost: design.cost,
-                needs_san: !design.storage.kind.is_on_hosts(),
-                minimums: minimums.collect(),
-            }),
+            purchase: Some(Purchase { hosts: design.hosts(), minimums: minimums.collect() }),
             clusters: design.clusters.iter().map(named_by_platform).collect(),
-            figures: labeled(figures),
+            figures: labeled(figures(sizing, design)),
             lines: labeled(lines),
             details: Vec::new(),
             settings: labeled(settings.collect()),
@@ -124,7 +115,7 @@ impl SizingAnswer {
     }
 
     /// Describes the overview of the VMs on given hosts. Returns `None` if their plan has errors.
-    pub fn from_fit(onto: &Onto, fit: &Fit) -> Option<SizingAnswer> {
+    pub fn from_fit(onto: &Onto, fit: &Fit, price: Option<Price>) -> Option<SizingAnswer> {
         let analysis = Analysis::for_plan(fit.plan());
         let overview = analysis.overview()?;
         let brief = FitBrief::beside_table(fit, overview, AdviceName::Section);
@@ -133,20 +124,18 @@ impl SizingAnswer {
             let list = if line.kind == LineKind::Step { &mut lines } else { &mut details };
             list.push((line.label, line.text));
         }
-        let memory =
-            overview.memory().percent().map(|percent| memory_used(percent, overview.target()));
-        let mut figures =
-            vec![("Hosts that can fail", brief.failures), ("Headroom", brief.headroom)];
-        figures.extend(memory);
+        if !brief.status.recovers() {
+            lines.insert(0, ("Status".to_owned(), brief.headline.clone()));
+        }
         Some(SizingAnswer {
+            demand: workload(fit.plan()),
             subject: onto.title.clone(),
             title: fit.plan().platform_facts().name.to_owned(),
-            status: brief.status,
-            label: brief.label,
+            overview: Some(OptionFigures::new(overview, price)),
             reason: brief.headline,
             purchase: None,
             clusters: vec![named_by_platform(fit.plan())],
-            figures: labeled(figures),
+            figures: Vec::new(),
             lines,
             details,
             settings: Vec::new(),
@@ -156,6 +145,30 @@ impl SizingAnswer {
             assumptions: brief.assumptions,
         })
     }
+
+    /// Describes a cluster as it is. Returns `None` if it has errors.
+    pub fn from_plan(plan: &Plan, request: &Request) -> Option<SizingAnswer> {
+        let (analysis, price) =
+            (Analysis::for_plan(plan), Price::new(std::slice::from_ref(plan), request, false));
+        Some(SizingAnswer {
+            subject: workload(plan),
+            title: plan.platform_facts().name.to_owned(),
+            overview: Some(OptionFigures::new(analysis.overview()?, price)),
+            ..SizingAnswer::default()
+        })
+    }
+}
+
+/// The figures of new hosts. Their count and their price cover all clusters.
+fn design_figures(design: &Design, request: &Request) -> Option<OptionFigures> {
+    let analysis = Analysis::for_plan(design.clusters.first()?);
+    let price = Price::new(&design.clusters, request, true);
+    let mut figures = OptionFigures::new(analysis.overview()?, price);
+    if let (Some((_, hosts)), 2..) = (figures.rows.first_mut(), design.clusters.len()) {
+        let (total, clusters) = (count(design.hosts()), design.clusters.len());
+        *hosts = format!("{total} in {clusters} clusters. The first has {hosts}.");
+    }
+    Some(figures)
 }
 
 /// Takes ownership of the labels.
@@ -165,11 +178,9 @@ pub fn labeled(rows: Vec<(&str, String)>) -> Labeled {
 
 fn named_by_platform(plan: &Plan) -> Shared<Plan> {
     let name = format!("{} on {}", plan.name, plan.platform_facts().name);
-    Shared::new(Plan { name, ..plan.clone() })
-}
-
-fn memory_used(percent: u64, failures: u32) -> (&'static str, String) {
-    ("Memory used", format!("{percent}% after {}", counted(failures.into(), "failure", "failures")))
+    let mut plan = Plan { name, ..plan.clone() };
+    plan.set_sizing_options(&[]);
+    Shared::new(plan)
 }
 
 fn figures(sizing: &Sizing, design: &Design) -> Vec<(&'static str, String)> {
@@ -185,13 +196,13 @@ fn figures(sizing: &Sizing, design: &Design) -> Vec<(&'static str, String)> {
         None => kind.to_owned(),
     };
     let tenths = design.vcpus_per_core.thousandths().div_ceil(100);
-    let mut rows = vec![memory_used(design.memory_percent, sizing.tolerate)];
+    let mut rows = vec![("Host count", set_by(design))];
+    rows.extend(design.bare_minimum.map(|hosts| ("Hosts without any margin", count(hosts))));
     if let Some(load) = design.cpu_load {
         rows.push(("CPU load", format!("{}%", load.hundredths().div_ceil(100))));
     }
     rows.extend([
         ("vCPUs per core", format!("{}.{}", tenths / 10, tenths % 10)),
-        ("Licensed cores", count(design.licensed_cores)),
         ("Storage", storage),
         ("Space to buy", space),
     ]);

@@ -1,4 +1,4 @@
-//! View data for the overview's chart of one failure, by default the worst.
+//! View data for the board after one failure, by default the worst.
 
 use headroom::assess::checks::words::failed_clause;
 use headroom::assess::{FailureResult, Failures};
@@ -18,17 +18,17 @@ use headroom_text::report::failure::sentences::{
 };
 use serde::{Deserialize, Serialize};
 
+use super::board_view::{Arrival, BoardView};
 use super::host_numbers::{host_numbers, hosts_from_numbers};
 use super::hosts::host_reserve_sentence;
-use super::load::{Arrival, LoadChart, load_chart, scale_end};
 use super::scenarios::FailureScenarios;
+use crate::shared::Shared;
 
-/// The largest cluster for which the chart shows all hosts.
-const MAX_HOSTS: usize = 12;
-/// The number of hosts that the chart shows for a larger cluster.
-const RELEVANT_HOSTS: usize = 8;
+/// The note for a scheduler whose start order the plan does not specify.
+pub const UNKNOWN_ORDER: &str =
+    "The start order is unknown. This is the one that decides the status.";
 
-/// The load chart and the explanation of one failure.
+/// The board and the explanation of one failure.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct WorstFailure {
     /// The 1-based numbers of the failed hosts. Empty if the chart shows the current state.
@@ -37,15 +37,13 @@ pub struct WorstFailure {
     /// The effect on the VMs, in sentences.
     pub outcome: String,
     pub is_beyond_target: bool,
-    pub chart: LoadChart,
+    pub board: Shared<BoardView>,
     /// Why usable and installed memory differ.
     pub reserve_note: String,
     /// Causes and risks that the chart cannot show.
     pub notes: Vec<ChartNote>,
     /// The failures to choose from.
     pub scenarios: FailureScenarios,
-    /// Whether the chart shows no failure by default.
-    pub starts_without_failure: bool,
 }
 
 /// A note below the chart.
@@ -69,8 +67,8 @@ impl WorstFailure {
     /// Describes the failure of the `chosen` hosts (1-based numbers).
     ///
     /// If none are chosen, describes the worst failure. The default is the current state instead if
-    /// the cluster already has a problem or its failure target is zero.
-    pub fn new(plan: &Plan, failures: &Failures, chosen: &[u32]) -> WorstFailure {
+    /// the cluster already has a problem or its failure target is zero. The board has at most `max_hosts`.
+    pub fn new(plan: &Plan, failures: &Failures, chosen: &[u32], max_hosts: usize) -> WorstFailure {
         let cluster = failures.cluster();
         let can_fail_over = cluster.hosts.len() > 1 && !cluster.vms.is_empty();
         let scenarios = if can_fail_over {
@@ -89,36 +87,34 @@ impl WorstFailure {
             title: "Memory before any failure".to_owned(),
             outcome: String::new(),
             is_beyond_target: failures.is_beyond_target(failed),
-            chart: LoadChart::default(),
+            board: Shared::default(),
             reserve_note: host_reserve_sentence(plan, cluster),
             notes: Vec::new(),
             scenarios,
-            starts_without_failure,
         };
-        let loads = if failed.is_empty() {
+        let (loads, cause) = if failed.is_empty() {
             let loads = Loads::current(cluster, failures.placement);
             view.outcome = existing_problem(failures)
                 .unwrap_or_else(|| fullest_host_sentence(cluster, &loads));
-            loads
+            (loads, None)
         } else {
             view.title = format!("What happens if {}", failed_clause(cluster, failed));
             view.explain(failures, failed, *failed == worst)
         };
-        view.chart = load_chart(&loads, scale_end(&loads), Arrival::Restarted);
-        if view.chart.bars.len() > MAX_HOSTS {
-            view.chart.keep_most_relevant(RELEVANT_HOSTS);
-        }
+        let mut board = BoardView::from_loads(plan, &loads, Arrival::Restarted, cause);
+        board.keep_most_relevant(max_hosts);
+        view.board = Shared::new(board);
         view
     }
 
-    /// Sets `outcome` and `notes`, and returns the loads to draw.
+    /// Sets `outcome` and `notes`, and returns the loads to draw with the cause if no VM can restart.
     #[allow(clippy::disallowed_methods, reason = "it reads only the checks")]
     fn explain<'a>(
         &mut self,
         failures: &Failures<'a>,
         failed: &[HostIndex],
         is_worst: bool,
-    ) -> Loads<'a> {
+    ) -> (Loads<'a>, Option<&'static str>) {
         let result = evaluate_failure(failures, failed);
         let (outcome, loads) = (&result.expected, Loads::expected(failures, &result));
         let text = failure(failures.cluster(), failures.placement, outcome);
@@ -141,7 +137,10 @@ impl WorstFailure {
                 "More memory would not help.",
                 reason.unwrap_or(text.sentence),
             ));
-            return loads;
+            return (
+                loads,
+                Some(if kind == CheckKind::Quorum { "No quorum" } else { "No storage" }),
+            );
         }
         if result.blocker.is_some() {
             let down = counted(result.down.len() as u64, "VM stays", "VMs stay");
@@ -157,7 +156,7 @@ impl WorstFailure {
                 Verdict::Undecided => "Even with HA enabled, some VMs may not fit.",
             };
             self.notes.push(ChartNote::new("HA does not protect these VMs.", advice.to_owned()));
-            return loads;
+            return (loads, Some("No HA restart"));
         }
         let mut sentences = vec![restarts_sentence(failures, outcome)];
         let caveat = match (result.verdict, result.is_overcommitted) {
@@ -175,7 +174,10 @@ impl WorstFailure {
         if failures.cluster().failure_order == FailureOrder::OneAfterAnother
             && failures.units(failed).len() > 1
         {
-            sentences.push("The chart shows a simultaneous failure.".to_owned());
+            sentences.push("The board shows a simultaneous failure.".to_owned());
+        }
+        if result.predicted.is_some() && failures.answers.simulator.assumes_start_order() {
+            sentences.push(UNKNOWN_ORDER.to_owned());
         }
         let all_recover =
             self.scenarios.list.iter().all(|scenario| scenario.finding().tone == Status::Ok);
@@ -198,7 +200,7 @@ impl WorstFailure {
             (Verdict::Survives, _) => other_cause_note(failures, outcome, is_worst && is_certain),
         };
         self.notes.extend(cause.into_iter().chain(scheduler_note));
-        loads
+        (loads, None)
     }
 
     /// A note about a failure in which the VMs would fit but the scheduler misplaces them. Prefers

@@ -1,17 +1,26 @@
 //! Worker requests for the worst failure and the list of failures.
 
+use headroom::Analysis;
+use headroom::advice::change::placed;
 use serde::{Deserialize, Serialize};
 
 use super::{WorkerCache, WorkerRequest};
+use crate::report::board::{Board, Layout};
+use crate::report::board_view::BoardView;
 use crate::report::{FailureScenarios, WorstFailure};
+use crate::shared::Shared;
 
-/// Requests the chart of one failure in the tested placement.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+/// Requests the board after one failure.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct DrawFailure {
     /// The numbers of the failed hosts, from 1. An empty list selects the worst failure.
     pub failed: Vec<u32>,
     /// Whether the request goes to a pool worker, which has no provisional analysis.
     pub is_pooled: bool,
+    /// The placement before the failure, instead of the tested one.
+    pub layout: Option<Shared<Layout>>,
+    /// The most hosts to draw.
+    pub max_hosts: u32,
 }
 
 impl WorkerRequest for DrawFailure {
@@ -19,11 +28,49 @@ impl WorkerRequest for DrawFailure {
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let analysis = if self.is_pooled { cache.analysis() } else { cache.decided() };
-        Some(WorstFailure::new(
-            analysis.plan(),
-            &analysis.overview()?.answers().failures(),
-            &self.failed,
-        ))
+        let draw = |analysis: &Analysis| {
+            let failures = analysis.overview()?.answers().failures();
+            Some(WorstFailure::new(
+                analysis.plan(),
+                &failures,
+                &self.failed,
+                self.max_hosts as usize,
+            ))
+        };
+        let answers = analysis.overview()?.answers();
+        match self.layout.as_ref().map(|layout| layout.placement()) {
+            Some(placement) if placement != *answers.assumed_placement() => {
+                // A layout may be older than the plan.
+                let is_valid = placement.0.len() == answers.cluster.units.len()
+                    && placement
+                        .0
+                        .iter()
+                        .flatten()
+                        .all(|host| host.position() < answers.cluster.hosts.len());
+                let plan =
+                    is_valid.then(|| placed(analysis.plan(), &answers.cluster, &placement))?;
+                draw(&Analysis::for_plan(&plan))
+            }
+            _ => draw(analysis),
+        }
+    }
+}
+
+/// Requests the board of the tested placement.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DrawPlacement;
+
+impl WorkerRequest for DrawPlacement {
+    type Response = Option<BoardView>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let analysis = cache.analysis();
+        let answers = analysis.overview()?.answers();
+        let board = Shared::new(Board {
+            columns: Vec::new(),
+            ..Board::new(analysis.plan(), &answers.cluster)
+        });
+        Some(BoardView::from_layout(board, &Layout::new(answers.assumed_placement()), |_| false))
     }
 }
 

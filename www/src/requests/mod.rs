@@ -182,6 +182,7 @@ request_set! {
     fixes::FindFixes,
     fleet::FindNextStep,
     failure::DrawFailure,
+    failure::DrawPlacement,
     failure::ListFailures,
     fleet::RateCluster,
     fleet::RateFleet,

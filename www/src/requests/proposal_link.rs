@@ -73,7 +73,10 @@ impl WorkerRequest for ToSharedLink {
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(String)) -> String {
         let current = cache.plan();
         let prepare = |plan: &Plan, other: &Plan| {
-            if self.with_names { plan.clone() } else { anonymized_like(plan, other) }
+            if self.with_names {
+                return plan.clone();
+            }
+            super::share::with_hidden_options(plan, anonymized_like(plan, other))
         };
         let Some(proposed) = &self.proposed else {
             return link::encode(&prepare(&current, &current));

@@ -10,7 +10,7 @@ use super::fleet::Export;
 use super::fleet_file::to_link;
 use super::proposal_link::ToSharedLink;
 use super::{WorkerCache, WorkerRequest};
-use crate::percent::{escape, parse_option, unescape};
+use crate::percent::{escape, format_option, parse_option, unescape};
 use crate::shared::Shared;
 
 /// The inputs of a view or a report, as names and values.
@@ -82,14 +82,27 @@ fn hide_fleet_names(fleet: &mut Export) -> Vec<HiddenCluster> {
 fn hide_names(params: &mut Params, clusters: &[HiddenCluster]) {
     params.retain(|(name, _)| !FREE_TEXT.contains(&name.as_str()));
     for (_, option) in params.iter_mut().filter(|(name, _)| name == "option") {
-        let mut inputs = parse_option(option);
-        translate_exclusions(&mut inputs, clusters);
-        hide_target_names(&mut inputs);
-        *option =
-            Vec::from_iter(inputs.iter().map(|(name, value)| format!("{name}={value}"))).join(";");
+        *option = hidden_option(option, clusters);
     }
     translate_exclusions(params, clusters);
     hide_target_names(params);
+}
+
+fn hidden_option(option: &str, clusters: &[HiddenCluster]) -> String {
+    let mut inputs = parse_option(option);
+    translate_exclusions(&mut inputs, clusters);
+    hide_target_names(&mut inputs);
+    format_option(&inputs)
+}
+
+/// Gives the anonymized copy of a plan the plan's sizing options, with the names of the copy.
+pub(super) fn with_hidden_options(plan: &Plan, mut hidden: Plan) -> Plan {
+    if !plan.sizing_options().is_empty() {
+        let cluster = [(1, [plan.clone(), hidden.clone()].map(Shared::new))];
+        let options = plan.sizing_options().iter().map(|option| hidden_option(option, &cluster));
+        hidden.set_sizing_options(&Vec::from_iter(options));
+    }
+    hidden
 }
 
 /// Anonymizes the plan with the hosts from a file. One that cannot be read is left out.

@@ -4,6 +4,7 @@ use headroom::format::link;
 use headroom::model::{Plan, PlatformId, Protection, VmGroup};
 use headroom::sizing::{HostDetails, HostModel, Request, Target, Totals, size, size_onto};
 use headroom::units::{CpuRatio, DiskSpace, Megahertz, Memory, Percent};
+use headroom_analysis::sizing::{Price, typed_hosts};
 use serde::{Deserialize, Serialize};
 
 use super::open::OpenError;
@@ -61,6 +62,10 @@ pub enum NumericInput {
 pub enum Hosts {
     /// As many of this model as the VMs need.
     New { memory: Memory, cores: u32 },
+    /// This many of this model.
+    Typed { count: u32, memory: Memory, cores: u32 },
+    /// The first cluster as it is, whatever the other inputs are.
+    Unchanged,
     /// Those that run the VMs today.
     Same,
     /// Those of this cluster.
@@ -109,6 +114,17 @@ impl WorkerRequest for SizeCluster {
         let request = self.core_request();
         match &self.hosts {
             Hosts::New { .. } => count_hosts(&plans, &request),
+            Hosts::Typed { count, memory, cores } => {
+                let hosts = typed_hosts(*count, HostModel { memory: *memory, cores: *cores });
+                fit_onto(&plans, Target::Cluster(&hosts), &request)
+            }
+            Hosts::Unchanged => {
+                let answer = plans.first().and_then(|plan| SizingAnswer::from_plan(plan, &request));
+                answer.ok_or_else(|| OpenError {
+                    cause: "The cluster has errors.".to_owned(),
+                    action: "Correct them under Inventory.".to_owned(),
+                })
+            }
             Hosts::Same => fit_onto(&plans, Target::Same, &request),
             Hosts::Cluster(plan) => fit_onto(&plans, Target::Cluster(plan), &request),
             Hosts::Linked(payload) => {
@@ -125,17 +141,38 @@ fn count_hosts(plans: &[Plan], request: &Request) -> Result<SizingAnswer, OpenEr
     let option = sizing.options.first().ok_or_else(OpenError::worker_failed)?;
     let design = option.design.as_ref();
     let design = design.map_err(|problem| OpenError::from_problem(problem.clone()))?;
-    Ok(SizingAnswer::from_design(&sizing, option, design))
+    Ok(SizingAnswer::from_design(&sizing, option, design, request))
 }
 
 fn fit_onto(plans: &[Plan], target: Target, request: &Request) -> Result<SizingAnswer, OpenError> {
-    let onto = size_onto(plans, target, request).map_err(OpenError::from_problem)?;
+    let onto =
+        size_onto(plans, target, &request.without_prices()).map_err(OpenError::from_problem)?;
     let option = onto.options.first().ok_or_else(OpenError::worker_failed)?;
     let fit = option.fit.as_ref().map_err(|problem| OpenError::from_problem(problem.clone()))?;
-    SizingAnswer::from_fit(&onto, fit).ok_or_else(OpenError::worker_failed)
+    let are_new = matches!(target, Target::Cluster(hosts) if hosts.vms.is_empty());
+    let price = Price::new(std::slice::from_ref(fit.plan()), request, are_new);
+    SizingAnswer::from_fit(&onto, fit, price).ok_or_else(OpenError::worker_failed)
 }
 
 impl SizeCluster {
+    /// The request for a cluster as it is today, with the price of its licenses.
+    pub fn unchanged(plan: Shared<Plan>, numbers: Vec<(NumericInput, u64)>) -> SizeCluster {
+        SizeCluster {
+            vms: None,
+            platform: plan.platform_key().to_owned(),
+            clusters: vec![plan],
+            hosts: Hosts::Unchanged,
+            failures: 0,
+            storage: String::new(),
+            protection: None,
+            count_provisioned: None,
+            exclude: Vec::new(),
+            growth: Percent::default(),
+            years: 0,
+            numbers,
+        }
+    }
+
     /// The value of a number, if it was entered.
     pub fn number(&self, input: NumericInput) -> Option<u64> {
         let entry = self.numbers.iter().find(|(number, _)| *number == input);

@@ -1,17 +1,17 @@
 //! Worker requests that run the core's what-if for new VMs, and for hosts that leave the cluster.
 
 use headroom::base::problem::Problem;
-use headroom::cluster::{HostIndex, VmIndex};
+use headroom::cluster::HostIndex;
 use headroom::model::Plan;
 use headroom::what_if::Change;
 use headroom_analysis::analysis::addition::search_fixes;
-use headroom_analysis::what_if::locations::{Location, recover_from};
+use headroom_analysis::what_if::locations::{Location, predict_locations, recover_from};
 use serde::{Deserialize, Serialize};
 
 use super::{WorkerCache, WorkerRequest};
 use crate::report::what_if::addition::Addition;
 use crate::report::what_if::departure::{Departure, DepartureKind};
-use crate::report::what_if::locations::{VmLocation, affected_vms};
+use crate::report::what_if::locations::prediction;
 
 fn message(problem: Problem) -> String {
     format!("{} {}", problem.cause, problem.action)
@@ -82,42 +82,41 @@ impl WorkerRequest for RemoveHosts {
         let changes: Vec<Change> = names.iter().cloned().map(change).collect();
         let mut result = cache.analysis().what_if(&changes, &[]).map_err(message)?;
         let failed: Vec<HostIndex> = self.hosts.iter().map(|host| HostIndex(host - 1)).collect();
-        let mut locations = match self.event {
-            DepartureKind::Fail => affected_vms(&plan, &result, &failed),
-            DepartureKind::Drain | DepartureKind::Retire => Vec::new(),
-        };
-        if result.is_placement_known() && self.apply_corrections(&mut locations) {
-            let actual = locations
-                .iter()
-                .map(|location| to_indices(&plan, location))
-                .collect::<Result<Vec<_>, _>>()?;
-            result =
-                recover_from(&plan, &result.before.cluster, &failed, &actual).map_err(message)?;
+        let mut board = None;
+        if self.event == DepartureKind::Fail {
+            let mut locations = predict_locations(&plan, &result, &failed);
+            let can_correct = result.is_placement_known();
+            let is_corrected = can_correct && self.apply_corrections(&plan, &mut locations)?;
+            let board = board.insert(prediction(&plan, &result.before, &failed, locations.clone()));
+            if can_correct {
+                board.ensure_down_row();
+            }
+            if is_corrected {
+                let cluster = &result.before.cluster;
+                result = recover_from(&plan, cluster, &failed, &locations).map_err(message)?;
+            }
         }
         let labels: Vec<String> =
             names.iter().map(|name| plan.host_label(name).to_owned()).collect();
-        Ok(Departure::new(&result, self.event, &labels, locations))
+        Ok(Departure::new(&result, self.event, &labels, board))
     }
 }
 
 impl RemoveHosts {
-    /// Applies the corrections, and returns whether they change anything.
-    fn apply_corrections(&self, locations: &mut [VmLocation]) -> bool {
+    /// Applies the corrections, and returns whether they change anything. Fails if the plan lacks a host.
+    fn apply_corrections(&self, plan: &Plan, locations: &mut [Location]) -> Result<bool, String> {
         let mut is_changed = false;
-        for location in locations {
-            if let Some((_, host)) = self.corrections.iter().find(|(vm, _)| *vm == location.vm) {
+        for (vm, location) in locations {
+            if let Some((_, host)) = self.corrections.iter().find(|(other, _)| *other == vm.0 + 1) {
                 let host = host.filter(|host| !self.hosts.contains(host));
-                is_changed |= std::mem::replace(&mut location.host, host) != host;
+                let host =
+                    host.map(|number| host_name(plan, number).map(|_| HostIndex(number - 1)));
+                let host = host.transpose()?;
+                is_changed |= std::mem::replace(location, host) != host;
             }
         }
-        is_changed
+        Ok(is_changed)
     }
-}
-
-/// Converts the 1-based numbers of a location. Fails if the plan has no such host.
-fn to_indices(plan: &Plan, location: &VmLocation) -> Result<Location, String> {
-    let host_index = |number| host_name(plan, number).map(|_| HostIndex(number - 1));
-    Ok((VmIndex(location.vm - 1), location.host.map(host_index).transpose()?))
 }
 
 fn host_name(plan: &Plan, number: u32) -> Result<String, String> {

@@ -11,8 +11,8 @@ use super::import_warnings::ImportWarnings;
 use super::patch::Patch;
 use super::place::Id;
 use super::{
-    Edit, Field, FleetAction, Notice, NoticeButton, ProposalAction, ProposedChange, ViewState,
-    Visit,
+    Edit, Field, FleetAction, Model, Notice, NoticeButton, ProposalAction, ProposedChange,
+    ViewState, Visit,
 };
 use crate::report::Report;
 use crate::requests::open::{OpenError, OpenResult, PlanReadResult};
@@ -26,6 +26,8 @@ pub enum Action {
     EditForm(Patch<FormDraft>),
     /// Edits the inputs that the open view keeps in the URL.
     EditView(Patch<ViewState>),
+    /// Reduces the actions that a function derives from the current state.
+    Derive(Patch<(Rc<Model>, Vec<Action>)>),
     /// Edits the proposed change, which is empty if there is no proposal.
     EditChange(Patch<ProposedChange>),
     /// Opens the preview of a change, unless the plan has changed since the advice was calculated.
@@ -106,6 +108,13 @@ impl Action {
     /// An action that applies `change` to the current view state.
     pub fn edit_view(change: impl Fn(&mut ViewState) + 'static) -> Action {
         Action::EditView(Patch::new(change))
+    }
+
+    /// An action that stands for those which `actions` returns for the current state.
+    pub fn derive(actions: impl Fn(&Model) -> Vec<Action> + 'static) -> Action {
+        Action::Derive(Patch::new(move |(model, derived): &mut (Rc<Model>, Vec<Action>)| {
+            *derived = actions(model);
+        }))
     }
 
     /// An action that opens a new plan and shows a confirmation with an Undo button.

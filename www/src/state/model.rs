@@ -203,6 +203,11 @@ impl Model {
             {
                 ViewSubject::Fleet
             }
+            ("size", None) if param("option").is_some() => {
+                let mut values = self.view_state.params.iter().map(|(_, value)| value);
+                let uses_plan = values.any(|option| option.starts_with("vms=cluster"));
+                if uses_plan { ViewSubject::Plan } else { ViewSubject::Inputs }
+            }
             ("size", None) if param("rows").is_none() => ViewSubject::Plan,
             _ => ViewSubject::Inputs,
         }

@@ -158,9 +158,9 @@ fn toolbar(page: Page<'_>, appendices: &[Appendix]) -> Html {
                 <button type="button" onclick={sends(page.open, Opened::Exports)}>{ "Export files…" }</button>
                 { include_checkbox("Include details", has_details, sends(page.dispatch, toggle_details)) }
             </div>
-            <div class="inline" role="group" aria-label="Appendices">
-                <b>{ "Appendices" }</b>{ for appendices.iter().map(appendix) }
-            </div>
+            <sizing::Group title="Appendices" is_used={view_state.param(APPENDIX_PARAM).is_some()}>
+                <div class="inline" role="group" aria-label="Appendices">{ for appendices.iter().map(appendix) }</div>
+            </sizing::Group>
         </div>
     }
 }

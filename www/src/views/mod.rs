@@ -3,6 +3,7 @@
 //! Results that are quick to calculate arrive with the plan's assessment. Everything else is a
 //! [`topic`] or another worker request, calculated when its view opens.
 
+mod board;
 pub mod checks;
 mod cluster_page;
 mod cluster_report;

@@ -1,9 +1,7 @@
-//! The first screen: the cluster form, the three answers, the worst failure and the fixes.
+//! The first screen: the cluster form, the three answers and the fixes.
 
-use headroom::SummaryStatus;
 use yew::prelude::*;
 
-use super::failure::worst_failure;
 use super::fixes::fixes;
 use super::start::{self, ClusterDescription, ClusterForm};
 use super::three_answers::{self, Shown};
@@ -27,8 +25,7 @@ pub fn overview(page: Page<'_>) -> Html {
                 <div class="three-answers">{ if is_new { introduction(page) } else { answers(page, has_form) } }</div>
             </div>
             if let Some(answers) = model.answers().filter(|_| !is_new) {
-                <div class={classes!("split", verdict::age_class(model), (answers.verdict.summary.status <= SummaryStatus::Unconfirmed).then_some("needs-fix"))}>
-                    { worst_failure(page, answers) }
+                <div class={classes!("stack", "advice", verdict::age_class(model))}>
                     if model.freshness() == Freshness::Outdated {
                         <Card title="The advice is outdated"><p class="soft">{ "Correct the input to see what needs fixing." }</p></Card>
                     } else {

@@ -36,6 +36,8 @@ pub struct HostLoad {
     pub vms: u64,
     /// The number of VMs in `restarted`.
     pub restarted_vms: u64,
+    /// The VMs in `running`, and those in `restarted`.
+    pub members: [Vec<VmIndex>; 2],
 }
 
 impl HostLoad {
@@ -117,6 +119,26 @@ impl<'a> Loads<'a> {
         Loads::with_changes(cluster, placement, changes)
     }
 
+    /// The loads after a failure, with these VMs on a new host. One without a host stays down.
+    pub fn after_restarts(
+        cluster: &'a Cluster,
+        placement: &Placement,
+        failed: &[HostIndex],
+        moves: Vec<(VmIndex, Option<HostIndex>)>,
+    ) -> Loads<'a> {
+        let down =
+            Vec::from_iter(moves.iter().filter(|(_, host)| host.is_none()).map(|(vm, _)| *vm));
+        let units = down
+            .iter()
+            .filter(|vm| cluster.vms[**vm].restarts)
+            .filter_map(|vm| cluster.vms[*vm].unit);
+        let misfit =
+            units.max_by_key(|unit| cluster.kind_of(*unit).restart.demand[Dimension::Memory]);
+        let changes =
+            PlacementChanges { failed: failed.to_vec(), cluster_stops: false, moves, down, misfit };
+        Loads::with_changes(cluster, placement, changes)
+    }
+
     /// The loads after applying `changes` to `placement`.
     fn with_changes(
         cluster: &'a Cluster,
@@ -134,14 +156,13 @@ impl<'a> Loads<'a> {
         let mut free = FreeCapacity::empty(cluster, cluster.exclusion_is_hard)
             .after_failure_of(&changes.failed);
         for ((index, vm), target) in (0..).map(VmIndex).zip(&cluster.vms).zip(targets) {
-            let Some(current_host) = current_host_of(index) else {
-                continue;
-            };
-            let host_failed = has_failed(&current_host);
+            let current_host = current_host_of(index);
+            let host_failed = current_host.as_ref().is_some_and(has_failed);
             // A failed host keeps the load of the VMs that it ran.
-            if host_failed || target.is_none() {
-                hosts[current_host].running += vm.claim.demand;
-                hosts[current_host].vms += 1;
+            if let Some(host) = current_host.filter(|_| host_failed || target.is_none()) {
+                hosts[host].running += vm.claim.demand;
+                hosts[host].vms += 1;
+                hosts[host].members[0].push(index);
             }
             let mut claim = vm.claim.clone();
             if let Some(Some(target)) = target {
@@ -150,10 +171,9 @@ impl<'a> Loads<'a> {
                 }
                 hosts[target].restarted += claim.demand;
                 hosts[target].restarted_vms += 1;
+                hosts[target].members[1].push(index);
             }
-            if let Some(host) =
-                target.unwrap_or(Some(current_host)).filter(|host| !has_failed(host))
-            {
+            if let Some(host) = target.unwrap_or(current_host).filter(|host| !has_failed(host)) {
                 free.put(&claim, host, 1);
             }
         }
@@ -180,20 +200,9 @@ impl<'a> Loads<'a> {
         self.cluster.host(host).capacity[Dimension::Memory]
     }
 
-    /// The VMs of the misfit, if this host is their closest fit.
-    pub fn misfit_on(&self, host: HostIndex) -> Option<&[VmIndex]> {
-        let (vms, shortage) = self.misfit.as_ref()?;
-        (shortage.host == host).then_some(vms)
-    }
-
-    /// The memory in KiB that these VMs need to run, or to restart if a host has failed.
-    pub fn memory_demand(&self, down: &[VmIndex]) -> i64 {
-        let demand = |vm: &VmIndex| {
-            let vm = &self.cluster.vms[*vm];
-            let size = if self.changes.failed.is_empty() { vm.claim.demand } else { vm.to_restart };
-            size[Dimension::Memory]
-        };
-        down.iter().map(demand).fold(0, i64::saturating_add)
+    /// Whether a VM ran on a failed host, and so needs the memory of a restart.
+    pub fn is_restarted(&self, vm: VmIndex) -> bool {
+        self.failed().iter().any(|host| self.hosts[*host].members[0].binary_search(&vm).is_ok())
     }
 
     /// The first limit that a host exceeds, and by how much.
@@ -222,11 +231,11 @@ impl<'a> Loads<'a> {
             && !self.changes.cluster_stops
     }
 
-    /// The VMs without a host, except for those of the misfit.
-    pub fn unplaced_vms(&self) -> Vec<VmIndex> {
-        let misfit_vms = self.misfit.as_ref().map_or(&[][..], |(vms, _)| vms);
-        let down = self.changes.down.iter().copied();
-        down.filter(|vm| !misfit_vms.contains(vm)).collect()
+    /// The VMs that must run and have no host. Those of the misfit come first.
+    pub fn down_vms(&self) -> Vec<VmIndex> {
+        let misfit = self.misfit.as_ref().map_or(&[][..], |(vms, _)| vms);
+        let others = self.changes.down.iter().filter(|vm| !misfit.contains(vm));
+        misfit.iter().chain(others).copied().collect()
     }
 
     /// The share of a host's usable memory that is in use, as a rounded percentage.

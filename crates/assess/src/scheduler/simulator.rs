@@ -252,7 +252,8 @@ impl Simulator {
     }
 
     /// Whether the order in which the scheduler takes the VMs is missing from the plan.
-    pub(crate) fn assumes_start_order(&self) -> bool {
+    #[doc(hidden)]
+    pub fn assumes_start_order(&self) -> bool {
         let has_order = !matches!(
             self.effective.scheduler,
             Scheduler::Any | Scheduler::Xapi | Scheduler::FewestGroups

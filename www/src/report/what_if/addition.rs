@@ -19,9 +19,9 @@ use headroom_text::report::what_if::instructions::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::chart::memory_chart;
+use super::board::board_after;
+use crate::report::board_view::{Arrival, BoardView};
 use crate::report::fixes::FixOption;
-use crate::report::load::{Arrival, LoadChart};
 use crate::shared::Shared;
 
 /// The maximum number of alternatives to offer.
@@ -51,7 +51,7 @@ pub struct Procedure {
     pub change: ChangeSummary,
     pub before: Summary,
     pub after: Summary,
-    pub chart: LoadChart,
+    pub board: Shared<BoardView>,
 }
 
 impl Addition {
@@ -107,6 +107,6 @@ fn build_procedure(current: &Plan, result: &WhatIf, fix: Option<&Action>) -> Pro
         change: ChangeSummary::between(current, plan),
         before: result.before.uncounted_summary(),
         after: answers.uncounted_summary(),
-        chart: memory_chart(answers, new_vms, Arrival::Added),
+        board: board_after(plan, answers, new_vms, Arrival::Added),
     }
 }

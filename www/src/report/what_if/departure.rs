@@ -13,9 +13,10 @@ use headroom_text::report::what_if::instructions::{Instruction, assumed_placemen
 use headroom_text::report::what_if::maintenance_mode::departure_instructions;
 use serde::{Deserialize, Serialize};
 
-use super::chart::memory_chart;
-use super::locations::VmLocation;
-use crate::report::load::{Arrival, LoadChart};
+use super::board::board_after;
+use crate::report::board_view::{Arrival, BoardView};
+use crate::report::worst_failure::UNKNOWN_ORDER;
+use crate::shared::Shared;
 
 /// How hosts leave the cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -35,12 +36,14 @@ pub struct Departure {
     pub steps: Vec<Instruction>,
     /// The script of the steps, if it would run any command.
     pub script: Option<String>,
-    /// The VMs that a failure affects.
-    pub locations: Vec<VmLocation>,
+    /// Where the VMs run after a failure, before any step.
+    pub prediction: Option<Shared<BoardView>>,
+    /// A sentence on the start order, if that is unknown.
+    pub order_note: Option<String>,
     /// Whether the plan specifies the host of every VM.
     pub is_placement_known: bool,
-    /// The memory after the steps, if every VM then runs.
-    pub chart: Option<LoadChart>,
+    /// Where they run after the steps, if every VM then does.
+    pub board: Option<Shared<BoardView>>,
     /// The status of the cluster after the steps and during a reboot, as `(title, summary)` pairs.
     pub risks: Vec<(String, Summary)>,
     /// The running VMs of low priority, with their memory and host.
@@ -53,7 +56,7 @@ impl Departure {
         result: &WhatIf,
         event: DepartureKind,
         hosts: &[String],
-        locations: Vec<VmLocation>,
+        prediction: Option<BoardView>,
     ) -> Departure {
         let hosts = name_list(hosts);
         let moved = result.steps.iter().flat_map(|steps| {
@@ -71,9 +74,13 @@ impl Departure {
             steps: departure_instructions(result),
             script: what_if_script(result)
                 .filter(|_| event != DepartureKind::Fail || leading_move_count(result) > 0),
-            locations,
+            order_note: (prediction.is_some() && result.before.simulator.assumes_start_order())
+                .then(|| UNKNOWN_ORDER.to_owned()),
+            prediction: prediction.map(Shared::new),
             is_placement_known: result.is_placement_known(),
-            chart: result.is_possible().then(|| memory_chart(&result.after, moved, Arrival::Moved)),
+            board: result
+                .is_possible()
+                .then(|| board_after(&result.plan, &result.after, moved, Arrival::Moved)),
             risks: risks(result, event, &hosts),
             low_priority: low_priority_vms(result, event),
         }

@@ -1,36 +1,28 @@
-//! View data for where VMs run after HA has reacted to a failure, before any manual steps.
+//! The board after HA has reacted to a failure, before any manual steps.
 
+use headroom::assess::Answers;
 use headroom::cluster::HostIndex;
-use headroom::model::{Plan, Priority};
-use headroom::what_if::WhatIf;
-use headroom_analysis::what_if::locations::{Location, predict_locations};
-use serde::{Deserialize, Serialize};
+use headroom::model::Plan;
+use headroom_analysis::analysis::chosen_failure::evaluate_failure;
+use headroom_analysis::capacity::load::Loads;
+use headroom_analysis::what_if::locations::Location;
 
-/// A VM that a failure affects.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct VmLocation {
-    /// The 1-based number of the VM in the plan.
-    pub vm: u32,
-    pub name: String,
-    /// Its memory, and its priority if that is high.
-    pub detail: String,
-    /// The 1-based number of its host, or `None` if the VM is down.
-    pub host: Option<u32>,
-}
+use crate::report::board_view::{Arrival, BoardView};
 
-/// Describes the predicted location of each VM that the failure affects.
-pub fn affected_vms(plan: &Plan, result: &WhatIf, failed: &[HostIndex]) -> Vec<VmLocation> {
-    let cluster = &result.before.cluster;
-    let describe = |(index, host): Location| {
-        let vm = &cluster.vms[index];
-        let memory = plan.vms.get(vm.group)?.memory.assigned();
-        let priority = if vm.priority == Priority::High { ", high priority" } else { "" };
-        Some(VmLocation {
-            vm: index.0 + 1,
-            name: cluster.vm_name(index),
-            detail: format!("{memory}{priority}"),
-            host: host.map(|host| host.0 + 1),
-        })
+/// Draws the affected VMs in these locations. Each block has the position of its VM.
+pub fn prediction(
+    plan: &Plan,
+    before: &Answers,
+    failed: &[HostIndex],
+    locations: Vec<Location>,
+) -> BoardView {
+    let result = evaluate_failure(&before.failures(), failed);
+    let cause = if result.expected.stops() {
+        Some("The cluster stops")
+    } else {
+        result.blocker.is_some().then_some("No HA restart")
     };
-    predict_locations(plan, result, failed).into_iter().filter_map(describe).collect()
+    let loads =
+        Loads::after_restarts(&before.cluster, before.assumed_placement(), failed, locations);
+    BoardView::from_loads(plan, &loads, Arrival::Restarted, cause)
 }

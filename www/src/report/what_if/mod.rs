@@ -8,6 +8,6 @@
 //! | [`chart`] | The memory chart of both answers |
 
 pub mod addition;
-mod chart;
+mod board;
 pub mod departure;
 pub mod locations;

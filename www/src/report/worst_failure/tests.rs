@@ -4,7 +4,7 @@ use headroom::model::{FailureUnit, Scheduler, VmOverhead, Witness};
 use headroom::{HostGroup, Memory, Plan, PlatformId, Status, VmGroup};
 
 use super::WorstFailure;
-use crate::report::BarState;
+use crate::report::RowState;
 use crate::requests::assess::Assess;
 use crate::requests::failure::DrawFailure;
 use crate::requests::run_sync;
@@ -31,28 +31,27 @@ fn cluster(platform: PlatformId, hosts: &[(u64, &[u64])]) -> Plan {
 
 /// Requests the chart for these 1-based host numbers, or the default chart if `failed` is empty.
 fn draw_failure(plan: &Plan, failed: &[u32]) -> WorstFailure {
-    let request = DrawFailure { failed: failed.to_vec(), is_pooled: false };
+    let request =
+        DrawFailure { failed: failed.to_vec(), is_pooled: false, layout: None, max_hosts: 8 };
     run_sync(request, plan).expect("a valid plan")
 }
 
 fn bar_values(failure: &WorstFailure) -> Vec<&str> {
-    failure.chart.bars.iter().map(|bar| bar.value.as_str()).collect()
+    failure.board.rows.iter().map(|row| row.value.as_str()).collect()
 }
 
 #[test]
-fn the_vm_that_does_not_fit_is_drawn_on_its_closest_host() {
+fn a_vm_that_stays_down_is_marked_with_what_it_lacks() {
     let plan = cluster(
         PlatformId::HyperV2022,
         &[(100, &[60]), (100, &[30, 25]), (100, &[25, 25]), (100, &[30, 30])],
     );
     let worst = draw_failure(&plan, &[]);
     assert_eq!(worst.title, "What happens if h1 fails");
-    assert_eq!(bar_values(&worst), ["Failed", "45 GiB", "10 GiB short", "40 GiB"]);
-    let bar = &worst.chart.bars[2];
-    let misfit = bar.misfit.as_ref().expect("the VM");
-    assert_eq!((bar.name.as_str(), misfit.text().as_str()), ("h3", "vm1-1 · 60 GiB"));
-    assert!((misfit.width / bar.limit - 0.6).abs() < 1e-4);
-    assert_eq!(worst.chart.unplaced, None);
+    let values = ["Failed", "45 GiB free", "50 GiB free", "40 GiB free", "10 GiB short on h3"];
+    assert_eq!(bar_values(&worst), values);
+    let [down] = worst.board.rows[4].blocks[..] else { panic!("one VM") };
+    assert_eq!(worst.board.board.blocks[down].label(), "vm1-1 (60 GiB)");
     let failing =
         worst.scenarios.list.iter().filter(|scenario| scenario.finding().tone == Status::Broken);
     assert_eq!(failing.map(|scenario| scenario.hosts.clone()).collect::<Vec<_>>(), [[1]]);
@@ -63,9 +62,9 @@ fn the_vm_that_does_not_fit_is_drawn_on_its_closest_host() {
 fn unequal_hosts_have_their_own_limits_and_the_largest_is_the_tightest_failure() {
     let plan = cluster(PlatformId::HyperV2022, &[(100, &[20]), (200, &[10]), (100, &[10])]);
     let worst = draw_failure(&plan, &[]);
-    assert_eq!((worst.failed, worst.chart.limit), (vec![2], None));
-    let limits: Vec<f32> = worst.chart.bars.iter().map(|bar| bar.limit).collect();
-    assert_eq!(limits, [0.5, 1.0, 0.5]);
+    assert_eq!(worst.failed, [2]);
+    let limits = Vec::from_iter(worst.board.board.hosts.iter().map(|host| host.usable_kib >> 20));
+    assert_eq!(limits, [100, 200, 100]);
     assert!(worst.outcome.contains("tightest"), "{}", worst.outcome);
 }
 
@@ -77,13 +76,13 @@ fn nothing_restarts_without_quorum_or_without_ha() {
     let mut no_ha = cluster(PlatformId::HyperV2022, &hosts);
     no_ha.policy.ha_enabled = Some(false);
     for (plan, cause, survivor) in
-        [(no_witness, "Quorum", BarState::Stopped), (no_ha, "HA", BarState::Serving)]
+        [(no_witness, "Quorum", RowState::Stopped), (no_ha, "HA", RowState::Serving)]
     {
         let worst = draw_failure(&plan, &[]);
         assert!(worst.outcome.contains(cause), "{}", worst.outcome);
-        assert!(worst.chart.bars.iter().any(|bar| bar.state == survivor));
-        assert!(worst.chart.bars.iter().all(|bar| bar.restarted.is_none()));
-        assert!(worst.chart.unplaced.is_some());
+        assert!(worst.board.rows.iter().any(|row| row.state == survivor));
+        assert!(worst.board.rows.iter().all(|row| row.arrivals.is_empty()));
+        assert_eq!(worst.board.rows[2].state, RowState::Down);
         assert_eq!(worst.scenarios.list[0].finding().tone, Status::Broken);
     }
 }
@@ -161,8 +160,8 @@ fn a_large_cluster_shows_the_failed_and_the_closest_host() {
     hosts[40] = (100, &[70]);
     hosts[50] = (100, &[25, 25]);
     let worst = draw_failure(&cluster(PlatformId::HyperV2022, &hosts), &[]);
-    assert_eq!((worst.chart.bars.len(), worst.chart.omitted), (8, 56));
-    assert_eq!(bar_values(&worst)[6..], ["Failed", "20 GiB short"]);
+    assert_eq!((worst.board.rows.len(), worst.board.omitted), (9, 56));
+    assert_eq!(bar_values(&worst)[6..], ["40 GiB free", "Failed", "20 GiB short on h51"]);
 }
 
 #[test]
@@ -173,8 +172,8 @@ fn chart_shortfall_matches_the_verdict() {
     );
     let summary = run_sync(Assess, &plan).answers.expect("a valid plan").verdict.summary;
     let worst = draw_failure(&plan, &[]);
-    let bar = worst.chart.bars.iter().find(|bar| bar.is_short).expect("a host");
-    let expected = format!("{}, is {}", bar.name, bar.value);
+    let (lack, host) = worst.board.rows[4].value.split_once(" on ").expect("a host");
+    let expected = format!("{host}, is {lack}");
     assert!(summary.checks[0].detail.contains(&expected), "{expected}: {summary:?}");
 }
 
@@ -192,7 +191,7 @@ fn the_views_agree_whichever_check_fails() {
             case.problem.is_some(),
             "{kind:?}"
         );
-        let has_restarts = worst.chart.bars.iter().any(|bar| bar.restarted.is_some());
+        let has_restarts = worst.board.rows.iter().any(|row| !row.arrivals.is_empty());
         let analysis = headroom::Analysis::new(plan, headroom::Effort::THOROUGH);
         let has_times = headroom_analysis::outage::timeline::worst(analysis.timelines())
             .is_some_and(|timeline| timeline.recovery_milestones().is_some());

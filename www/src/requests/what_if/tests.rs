@@ -92,7 +92,7 @@ fn rejects_a_duplicate_vm_name() {
 fn an_offline_host_gets_the_same_steps_as_a_failed_one() {
     let mut plan = cluster(PlatformId::HyperV2022, &[(48, 1), (24, 2), (24, 3)]);
     let failed = remove_hosts(&plan, DepartureKind::Fail, &[1], &[]);
-    assert_eq!((failed.steps.len(), failed.locations[0].host), (2, None));
+    assert_eq!((failed.steps.len(), down_and_restarted(&failed).0 > 0), (2, true));
     assert!(failed.steps.iter().all(|step| step.time.is_some()));
     plan.hosts[0].state = HostState::Offline;
     assert_eq!(remove_hosts(&plan, DepartureKind::Fail, &[1], &[]).steps, failed.steps);
@@ -116,10 +116,10 @@ fn no_restart_is_promised_without_ha_or_quorum() {
     plan.policy.witness = Some(Witness::None);
     let stopped = remove_hosts(&plan, DepartureKind::Fail, &[1, 2], &[]);
     assert_eq!((stopped.headline.tone, stopped.steps.len()), (Status::Broken, 0));
-    assert!(stopped.locations.iter().all(|vm| vm.host.is_none()));
+    assert!(matches!(down_and_restarted(&stopped), (1.., 0)));
     plan.policy.ha_enabled = Some(false);
     let manual = remove_hosts(&plan, DepartureKind::Fail, &[1], &[]);
-    assert_eq!((manual.locations[0].host, manual.steps.len()), (None, 1));
+    assert_eq!((down_and_restarted(&manual).0 > 0, manual.steps.len()), (true, 1));
 }
 
 #[test]
@@ -144,4 +144,11 @@ fn an_overcommitted_cluster_gets_the_shortfall_of_all_hosts() {
     let plan = cluster(PlatformId::Proxmox, &[(24, 1), (24, 1), (50, 2), (50, 3)]);
     let headline = remove_hosts(&plan, DepartureKind::Fail, &[1], &[]).headline;
     assert!(headline.reason.contains("20 GiB short"), "{headline:?}");
+}
+
+/// The numbers of VMs that the prediction leaves down, and that it restarts.
+fn down_and_restarted(departure: &Departure) -> (usize, usize) {
+    let rows = departure.prediction.iter().flat_map(|board| &board.rows);
+    let down = rows.clone().filter(|row| row.host.is_none()).map(|row| row.blocks.len());
+    (down.sum(), rows.map(|row| row.arrivals.len()).sum())
 }

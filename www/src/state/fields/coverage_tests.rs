@@ -222,8 +222,9 @@ fn every_field_of_a_document_can_be_edited() {
     schema_paths.retain(|field| !field.starts_with("pacemaker."));
     // An assumption ends with an edit of its field.
     schema_paths.retain(|field| !field.starts_with("assumed."));
-    // The import dialog sets the readings.
-    schema_paths.retain(|field| !field.starts_with("readAs"));
+    // The import dialog sets the readings, and the sizing its options.
+    schema_paths
+        .retain(|field| !field.starts_with("readAs") && !field.starts_with("sizingOptions"));
     schema_paths.insert("importNotes[].result".to_owned());
     // Detect a schema that could not be parsed or traversed.
     assert!(schema_paths.len() > 80, "only {} fields found", schema_paths.len());

@@ -59,6 +59,11 @@ impl Reducible for Model {
             Action::Edit(edit) => model.edit(&edit),
             Action::EditForm(patch) => return self.edit_form(&patch),
             Action::EditView(patch) => return self.edit_view(&patch),
+            Action::Derive(patch) => {
+                let mut derivation = (self, Vec::new());
+                patch.apply(&mut derivation);
+                return derivation.1.into_iter().fold(derivation.0, Model::reduce);
+            }
             Action::EditChange(patch) => return self.edit_change(&patch),
             Action::Record(change) => {
                 if model.check_is_current(&change) {

@@ -9,7 +9,7 @@ use crate::page::Page;
 use crate::report::ReportAnswers;
 use crate::requests::migration::PatchWindow;
 use crate::shared::ShownPlan;
-use crate::views::failure::FailureChart;
+use crate::views::failure::FailureBoard;
 use crate::views::fixes::{changed_vms, failure_after_change};
 use crate::views::plan_choice::{PlanChoice, offered};
 use crate::views::report_layout::bullets;
@@ -43,7 +43,7 @@ pub fn details(page: Page<'_>, answers: &ReportAnswers) -> Html {
 #[component]
 fn WorstFailure() -> Html {
     let plan = use_context::<ShownPlan>();
-    html! { if let Some(ShownPlan(plan)) = plan { <div class="card"><FailureChart {plan} /></div> } }
+    html! { if let Some(ShownPlan(plan)) = plan { <div class="card"><FailureBoard {plan} /></div> } }
 }
 
 #[component]

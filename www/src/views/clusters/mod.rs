@@ -49,7 +49,7 @@ pub fn clusters(page: Page<'_>) -> Html {
                         </button>
                     }
                     <button type="button" onclick={|_| pick_files()}>{ Icon::Add.html() }{ "Import" }</button>
-                    <button type="button" onclick={sends(page.dispatch, Action::Navigate(sizing::fleet_view_state(&clusters.report_settings)))}>{ "Size a replacement" }</button>
+                    <button type="button" onclick={sends(page.dispatch, Action::Navigate(sizing::fleet_view_state()))}>{ "Size a replacement" }</button>
                     <button type="button" class="primary" onclick={page.go_to(CLIENT_REPORT)}>{ Icon::Report.html() }{ "Client report" }</button>
                 </div>
             </div>

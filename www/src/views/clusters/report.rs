@@ -17,8 +17,7 @@ use crate::views::fixes::{BestFix, best_fix};
 use crate::views::report_layout::{
     PrintButton, bullets, include_checkbox, letterhead, report_section,
 };
-use crate::views::sizing::options::{ReportOption, use_options};
-use crate::views::sizing::{self, Inventory, option_assumptions, option_table};
+use crate::views::sizing::{self, Column, Inventory, option_assumptions, option_table};
 
 const TITLE_KEY: &str = "title";
 const AUTHOR_KEY: &str = "author";
@@ -76,7 +75,9 @@ impl ReportProps {
 #[component]
 fn Report(props: &ReportProps) -> Html {
     let clusters = &props.clusters;
-    let (options, jobs) = use_options(&clusters.report_settings, &props.inventory);
+    let saved = sizing::options_in(&clusters.report_settings);
+    let (options, jobs) =
+        sizing::use_results(sizing::saved_columns(&saved, &props.inventory, false));
     let undescribed = clusters.undescribed_plans().len();
     let pending = clusters.pending_count()
         + undescribed
@@ -118,7 +119,7 @@ fn toolbar(props: &ReportProps, is_pending: bool) -> Html {
             <div class="entries">{ input(TITLE_KEY, "Title", DEFAULT_TITLE) }{ input(AUTHOR_KEY, "Author", "Optional") }</div>
             <div class="inline">
                 <PrintButton disabled={is_pending} />
-                <button type="button" onclick={navigate(sizing::fleet_view_state(&props.clusters.report_settings))}>{ "Add a replacement option" }</button>
+                <button type="button" onclick={navigate(sizing::fleet_view_state())}>{ "Edit the replacement options" }</button>
                 <button type="button" onclick={navigate(ViewState::default().with_view("clusters"))}>{ "Back to the table" }</button>
                 { include_checkbox("Technical appendices", has_appendix, toggle) }
             </div>
@@ -127,18 +128,14 @@ fn toolbar(props: &ReportProps, is_pending: bool) -> Html {
 }
 
 /// Renders the printable part of the report.
-fn document(props: &ReportProps, options: &[ReportOption]) -> Html {
+fn document(props: &ReportProps, options: &[Column]) -> Html {
     let clusters = &props.clusters;
     let title = Some(setting(clusters, TITLE_KEY).trim()).filter(|title| !title.is_empty());
     let byline = match setting(clusters, AUTHOR_KEY).trim() {
         "" => "Prepared with Headroom".to_owned(),
         author => format!("Prepared by {author}"),
     };
-    let remove = props.edit_settings(|settings, index: usize| {
-        if index < settings.len() {
-            settings.remove(index);
-        }
-    });
+    let remove = props.edit_settings(sizing::remove_option);
     let pages: Html = findings::by_risk(clusters).into_iter().filter_map(cluster_card).collect();
     let assumptions = html! { <><div class="card">{ bullets(findings::assumptions(clusters)) }</div>{ option_assumptions(options) }</> };
     html! {
@@ -184,7 +181,7 @@ fn cluster_card(entry: &ClusterEntry) -> Option<Html> {
     })
 }
 
-fn appendices(clusters: &FleetState, options: &[ReportOption]) -> Html {
+fn appendices(clusters: &FleetState, options: &[Column]) -> Html {
     let checks = findings::check_tables(clusters)
         .map(|table| html! { <DataTable table={Shared::new(table)} /> });
     let fixes = findings::by_risk(clusters).into_iter().filter_map(findings::recommended_fix);

@@ -1,12 +1,11 @@
-//! Host failures: the overview's worst failure, and the table of scenarios.
+//! Host failures: the boards that show one, and the table of scenarios.
 
-mod bars;
-mod card;
+mod boards;
 mod notes;
 mod request;
 mod scenarios;
 
-pub use bars::{load_chart, load_legend, omitted_note};
-pub use card::{FailureChart, worst_failure};
-pub use request::Revision;
+pub use boards::{FailureBoard, SimulationBoard};
+pub use notes::{outcome, restore_button};
+pub use request::{Revision, use_reply};
 pub use scenarios::ScenarioTable;

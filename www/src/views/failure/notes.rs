@@ -2,15 +2,16 @@
 
 use yew::prelude::*;
 
-use crate::kit::sends;
+use crate::kit::{note, sends};
+use crate::report::{ChartNote, WorstFailure};
 use crate::state::{Action, ViewState};
 
-/// A link that simulates the failure of these hosts in the full view.
-pub fn failure_link(dispatch: &Callback<Action>, failed: &[u32], text: Html) -> Html {
+/// A link that simulates the failure of these hosts in the full view, whose address is `view`.
+pub fn failure_link(view: &str, dispatch: &Callback<Action>, failed: &[u32], text: Html) -> Html {
     let numbers: Vec<String> = failed.iter().map(u32::to_string).collect();
     let href = match failed {
-        [] => "#/down".to_owned(),
-        _ => format!("#/down&failed={}", numbers.join(",")),
+        [] => view.to_owned(),
+        _ => format!("{view}&failed={}", numbers.join(",")),
     };
     let view_state =
         ViewState { view: "down".to_owned(), failed: failed.to_vec(), ..ViewState::default() };
@@ -22,6 +23,23 @@ pub fn failure_link(dispatch: &Callback<Action>, failed: &[u32], text: Html) -> 
         }
     });
     html! { <a {href} {onclick}>{ text }</a> }
+}
+
+/// What the board shows, in words. `link` gives the link that follows a note about some hosts.
+pub fn outcome(failure: &WorstFailure, link: &dyn Fn(&[u32]) -> Html) -> Html {
+    let message = |message: &ChartNote| {
+        let text = html! { <><b>{ &message.lead }</b>{ " " }{ &message.text }</> };
+        note(text, if message.failed.is_empty() { Html::default() } else { link(&message.failed) })
+    };
+    html! {
+        <div class="failure-outcome">
+            <div role="status">
+                <p><b>{ &failure.title }</b>{ " " }if failure.is_beyond_target { { beyond_target_pill() } }</p>
+                <p>{ &failure.outcome }{ " " }<span class="soft">{ &failure.reserve_note }</span></p>
+            </div>
+            { for failure.notes.iter().map(message) }
+        </div>
+    }
 }
 
 /// The button that ends the simulation.

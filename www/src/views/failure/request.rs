@@ -29,6 +29,7 @@ impl Revision {
 /// The latest reply, which stays available while a newer request runs.
 pub struct Reply<T> {
     pub value: Option<Shared<T>>,
+    is_wanted: bool,
     pub is_working: bool,
     /// Whether the value is about an earlier plan.
     pub is_outdated: bool,
@@ -37,6 +38,9 @@ pub struct Reply<T> {
 impl<T> Reply<T> {
     /// Renders the progress or the error. It is visible only while there is no value.
     pub fn status_line(&self) -> Html {
+        if !self.is_wanted {
+            return Html::default();
+        }
         let text = match (&self.value, self.is_working) {
             (_, true) => html! { "Calculating…" },
             (None, false) => html! { <WorkerError /> },
@@ -54,14 +58,18 @@ impl<T> Reply<T> {
 }
 
 /// What a reply depends on.
-type Inputs<Q> = (Q, Option<ShownPlan>, Option<Revision>, Option<Retry>);
+type Inputs<Q> = (Option<Q>, Option<ShownPlan>, Option<Revision>, Option<Retry>);
 
-/// Sends a request whenever it, its plan or the revision changes.
+/// Sends a request whenever it, its plan or the revision changes. Without one, there is no value.
 ///
 /// With a revision, the request goes to the worker that calculated the verdict, so that the two
 /// results agree. Without one, it goes to a pool worker.
 #[hook]
-pub fn use_reply<Q, T>(request: Q, plan: Option<ShownPlan>, revision: Option<Revision>) -> Reply<T>
+pub fn use_reply<Q, T>(
+    request: Option<Q>,
+    plan: Option<ShownPlan>,
+    revision: Option<Revision>,
+) -> Reply<T>
 where
     Q: WorkerRequest<Response = Option<T>> + Routed<Module = MainModule> + Clone + PartialEq,
     T: 'static,
@@ -80,15 +88,20 @@ where
         };
         let (request, plan, revision, _) = inputs;
         let (request, plan) = (request.clone(), plan.as_ref().map(|plan| &plan.0));
-        let job = if revision.is_some() {
-            worker::send(request, plan, receive);
-            None
-        } else {
-            Some(send_pooled(request, plan, move |response| {
+        let job = match request {
+            None => {
+                receive(None);
+                None
+            }
+            Some(request) if revision.is_some() => {
+                worker::send(request, plan, receive);
+                None
+            }
+            Some(request) => Some(send_pooled(request, plan, move |response| {
                 if let WorkerResponse::Final(reply) = response {
                     receive(reply);
                 }
-            }))
+            })),
         };
         move || {
             is_active.set(false);
@@ -96,7 +109,8 @@ where
         }
     });
     Reply {
-        value: latest.as_ref().and_then(|(_, value)| value.clone()),
+        is_wanted: inputs.0.is_some(),
+        value: latest.as_ref().and_then(|(_, value)| value.clone()).filter(|_| inputs.0.is_some()),
         is_outdated: latest.as_ref().is_some_and(|(sent_inputs, _)| sent_inputs.1 != inputs.1),
         is_working: latest.as_ref().is_none_or(|(sent_inputs, _)| *sent_inputs != inputs),
     }

@@ -19,6 +19,8 @@ const MAX_ROWS: usize = 12;
 #[derive(Properties, PartialEq)]
 pub struct TableProps {
     pub revision: Revision,
+    /// The address of the view for a failed host.
+    pub href: String,
     pub dispatch: Callback<Action>,
 }
 
@@ -26,7 +28,7 @@ pub struct TableProps {
 #[component]
 pub fn ScenarioTable(props: &TableProps) -> Html {
     let plan = use_context::<ShownPlan>();
-    let reply = use_reply(ListFailures, plan, Some(props.revision.clone()));
+    let reply = use_reply(Some(ListFailures), plan, Some(props.revision.clone()));
     let Some(scenarios) = &reply.value else {
         return reply.status_line();
     };
@@ -35,7 +37,7 @@ pub fn ScenarioTable(props: &TableProps) -> Html {
     let row = |scenario: &FailureScenario| {
         html! {
             <tr>
-                <th scope="row">{ failure_link(&props.dispatch, &scenario.hosts, html! { scenario.names.join(" + ") }) }</th>
+                <th scope="row">{ failure_link(&props.href, &props.dispatch, &scenario.hosts, html! { scenario.names.join(" + ") }) }</th>
                 { cell(&scenario.best_case) }
                 { cell(&scenario.scheduler) }
             </tr>

@@ -11,7 +11,7 @@ use crate::page::Page;
 use crate::report::ReportAnswers;
 use crate::requests::fixes::ProposalPreview;
 use crate::state::{Action, Proposal, ProposalAction};
-use crate::views::failure::FailureChart;
+use crate::views::failure::FailureBoard;
 
 /// Renders the Preview view, with the what-if controls if the URL selects them.
 pub fn preview(page: Page<'_>) -> Html {
@@ -96,7 +96,7 @@ pub fn failure_after_change(proposal: &Proposal, current: &ReportAnswers) -> Htm
     });
     html! {
         <Card title="A failure after this change">
-            <FailureChart plan={proposal.plan.clone()} failed={failed.collect::<Vec<u32>>()} proposed={preview.new_hosts.clone()} />
+            <FailureBoard plan={proposal.plan.clone()} failed={failed.collect::<Vec<u32>>()} proposed={preview.new_hosts.clone()} />
         </Card>
     }
 }

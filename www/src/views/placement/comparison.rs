@@ -28,6 +28,8 @@ enum Tab {
 pub struct PlacementComparisonProps {
     pub proposal: Option<OpenProposal>,
     pub fixes_link: Html,
+    /// The 1-based numbers of the hosts whose failure is shown.
+    pub failed: Vec<u32>,
     pub dispatch: Callback<Action>,
 }
 
@@ -103,7 +105,7 @@ pub fn PlacementComparison(props: &PlacementComparisonProps) -> Html {
             </section>
             <Card title="VMs on each host" actions={html! { if !is_report { { segmented("Placement shown", tabs.into_iter().map(segment)) } } }}>
                 <PlacementBoard board={report.board.clone()} layout={layout.clone()} current={report.is_known.then(|| report.current.clone())}
-                    onchange={(!is_report).then_some(onchange)} />
+                    failed={props.failed.clone()} onchange={(!is_report).then_some(onchange)} dispatch={&props.dispatch} />
                 if draft.is_none() {
                     <details open={is_report}>
                         <summary>{ "All VMs by name" }</summary>

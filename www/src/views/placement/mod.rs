@@ -2,7 +2,6 @@
 
 mod board;
 mod comparison;
-mod host_row;
 mod moves;
 mod own;
 mod result;
@@ -14,7 +13,6 @@ use crate::kit::CollapsibleCard;
 use crate::kit::answer::blocks;
 use crate::shared::Shared;
 use comparison::PlacementComparison;
-pub(super) use host_row::HostRow;
 use own::OpenProposal;
 
 /// Renders the placements and, if none works, the proof of that.
@@ -30,7 +28,7 @@ pub fn placement(page: Page<'_>) -> Html {
     });
     html! {
         <>
-            <PlacementComparison {proposal} {fixes_link} dispatch={page.dispatch} />
+            <PlacementComparison {proposal} {fixes_link} failed={page.model.view_state.failed.clone()} dispatch={page.dispatch} />
             if !answers.refutation.is_empty() {
                 <CollapsibleCard title="Why no placement works" subtitle="A proof that you can check by hand.">
                     { blocks(&answers.refutation) }

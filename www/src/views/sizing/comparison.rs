@@ -1,4 +1,4 @@
-//! Compares platforms, or the options of a report. Figures are side by side, and a sentence that
+//! Lays out a comparison of options. Figures are side by side, and a sentence that
 //! several share appears once.
 
 use yew::prelude::*;
@@ -7,42 +7,50 @@ use crate::kit::answer::blocks;
 use crate::report::grouped::{grouped, with_prefixes};
 use crate::report::sizing::{Labeled, SizingAnswer};
 
-/// The most columns that fit side by side on a phone or a printed page.
+/// The most columns that fit side by side on a screen or a printed page.
 const MAX_COLUMNS: usize = 4;
 
-/// An answer, with the name of its platform or option.
+/// An answer, with the name of its option.
 pub type Named<'a> = (String, &'a SizingAnswer);
 
-/// The header and the values of a column.
-pub type Column = (Html, Labeled);
+/// One column of a table.
+pub struct Cells {
+    pub header: Html,
+    /// The label and the content of each cell.
+    pub values: Vec<(String, Html)>,
+    /// Whether the values are outdated.
+    pub is_pending: bool,
+}
 
 /// As few tables as the columns need, with a row for each label.
-pub fn tables(corner: &'static str, columns: &[Column]) -> Html {
+pub fn tables(corner: &'static str, columns: &[Cells]) -> Html {
     let table_count = columns.len().div_ceil(MAX_COLUMNS).max(1);
     let width = columns.len().div_ceil(table_count).max(1);
     columns.chunks(width).map(|columns| table(corner, columns)).collect()
 }
 
-fn table(corner: &'static str, columns: &[Column]) -> Html {
+fn table(corner: &'static str, columns: &[Cells]) -> Html {
     let row = |label: &String| {
-        let cells = columns.iter().map(|(_, values)| {
-            let entry = values.iter().find(|(key, _)| key == label);
-            html! { <td>{ entry.map_or("–", |(_, value)| value) }</td> }
+        let cells = columns.iter().map(|column| {
+            let value = column.values.iter().find(|(key, _)| key == label).map(|(_, value)| value.clone());
+            let class = classes!(column.is_pending.then_some("is-pending"), value.is_none().then_some("is-empty"));
+            // On a phone, the columns are stacked and each cell shows its label.
+            html! { <td {class} data-label={label.clone()}><div>{ value.unwrap_or_else(|| html! { "–" }) }</div></td> }
         });
-        html! { <tr><th scope="row">{ label }</th>{ for cells }</tr> }
+        html! { <tr key={label.as_str()}><th scope="row">{ label }</th>{ for cells }</tr> }
     };
     let headers =
-        columns.iter().map(|(header, _)| html! { <th scope="col">{ header.clone() }</th> });
+        columns.iter().map(|column| html! { <th scope="col">{ column.header.clone() }</th> });
     html! {
         <table class="sizing-table">
-            <thead><tr><th scope="col">{ corner }</th>{ for headers }</tr></thead>
-            <tbody>{ for labels(columns.iter().map(|(_, values)| values)).into_iter().map(row) }</tbody>
+            <thead><tr><th scope="col"><span class="hidden">{ corner }</span></th>{ for headers }</tr></thead>
+            <tbody>{ for labels(columns.iter().map(|column| &column.values)).into_iter().map(row) }</tbody>
         </table>
     }
 }
 
 /// Every label once. One that earlier lists lack follows its predecessor in its own list.
-fn labels<'a>(lists: impl Iterator<Item = &'a Labeled>) -> Vec<&'a String> {
+fn labels<'a, T: 'a>(lists: impl Iterator<Item = &'a Vec<(String, T)>>) -> Vec<&'a String> {
     let mut labels = Vec::new();
     for list in lists {
         let mut next = 0;

@@ -5,10 +5,7 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::browser::{address, clipboard};
-use crate::dialogs::share::{Content, Share};
-use crate::kit::sends;
 use crate::kit::{Dialog, Icon};
-use crate::shared::ShownPlan;
 use crate::state::ViewState;
 use crate::state::{Action, Notice};
 
@@ -17,32 +14,15 @@ use crate::state::{Action, Notice};
 pub struct CopyLinkProps {
     /// The inputs of the calculator.
     pub params: Vec<(String, String)>,
-    /// The plan with the VMs, which the link includes.
-    pub source: Option<ShownPlan>,
-
-    pub disabled: bool,
     pub dispatch: Callback<Action>,
 }
 
-/// A button that shares a cluster, or copies a link with only the inputs. If the browser has no clipboard, a dialog shows the link.
+/// A button that copies a link with only the inputs. If the browser has no clipboard, a dialog shows the link.
 #[component]
 pub fn CopyLink(props: &CopyLinkProps) -> Html {
     let fallback_link = use_state(|| None::<String>);
-    let is_sharing = use_state(|| false);
     let view_state =
         ViewState { params: props.params.clone(), ..ViewState::default().with_view("size") };
-    if let Some(ShownPlan(plan)) = &props.source {
-        let setter = is_sharing.setter();
-        let set_sharing = Callback::from(move |is_open| setter.set(is_open));
-        return html! {
-            <>
-                <button type="button" class="no-print" disabled={props.disabled} onclick={sends(&set_sharing, true)}>{ Icon::Link.html() }{ "Get a link" }</button>
-                if *is_sharing {
-                    <Share content={Content::Plan(plan.clone().into(), None)} {view_state} dispatch={&props.dispatch} on_close={sends(&set_sharing, false)} />
-                }
-            </>
-        };
-    }
     let (dispatch, setter) = (props.dispatch.clone(), fallback_link.setter());
     let onclick = move |_: MouseEvent| {
         let (link, dispatch, setter) =
@@ -62,7 +42,7 @@ pub fn CopyLink(props: &CopyLinkProps) -> Html {
     let select = |event: FocusEvent| event.target_unchecked_into::<HtmlTextAreaElement>().select();
     html! {
         <>
-            <button type="button" class="no-print" disabled={props.disabled} {onclick}>{ Icon::Link.html() }{ "Copy link" }</button>
+            <button type="button" class="no-print" {onclick}>{ Icon::Link.html() }{ "Copy link" }</button>
             if let Some(link) = (*fallback_link).clone() {
                 <Dialog title="Copy link" {on_close}>
                     <label for="sizing-link">{ "The browser could not copy the link. Copy it from here." }</label>

@@ -1,70 +1,93 @@
-//! The card with the inputs of the sizing calculator.
+//! The inputs that the options of a sizing share.
 //!
 //! The form does not store the inputs. Each edit emits a patch of `SizingInputs`, whose
 //! texts the `request` module validates. An optional input is named by its URL parameter, and an
 //! empty text selects its default. Numeric inputs appear in the order of `SPECS`.
 
 use headroom::base::words::{counted, vms};
-use headroom::model::{Plan, PlatformId, Protection};
+use headroom::model::{Plan, Protection};
 use headroom::settings::choices::Choice;
 use headroom::sizing::{HYPERCONVERGED, STORAGE_KINDS};
-use headroom::units::Memory;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::group::Group;
-use super::host_file::HostFile;
-use super::host_source::HostSource;
 use super::inventory::Inventory;
 use super::numbers::{CORE_PRICE, NumberSpec, SPECS, core_price_param, input_id};
+use super::option_inputs::OptionInputs;
 use super::request::{
-    DEFAULT_STORAGE, HOST_SIZES, PlatformChoice, SizingInputs, VmSource, id, param,
-    platform_choices, sample_rows,
+    DEFAULT_STORAGE, PlatformChoice, SizingInputs, VmSource, id, param, platform_choices,
+    sample_rows,
 };
-use crate::kit::inputs::{FormErrors, TextInput, host_memory};
+use crate::kit::inputs::{FormErrors, TextInput};
 use crate::kit::{Segment, patches, segmented};
 use crate::requests::size::NumericInput;
 use crate::shared::Shared;
 use crate::state::{Action, Patch};
 use crate::views::start::vm_rows;
 
-/// The platforms that always have a checkbox.
-const COMMON_PLATFORMS: [PlatformId; 6] = [
-    PlatformId::HyperV2025,
-    PlatformId::AzureLocal,
-    PlatformId::Vsphere8,
-    PlatformId::XcpNg,
-    PlatformId::Proxmox,
-    PlatformId::NutanixAhv,
-];
-
 /// The state that the sections of the form are rendered from.
-struct SizingForm<'a> {
+pub struct SizingForm<'a> {
     inputs: &'a SizingInputs,
+    /// The options that have these inputs.
+    options: Vec<&'a OptionInputs<'a>>,
     inventory: &'a Inventory,
-    errors: &'a FormErrors,
+    errors: FormErrors,
     onchange: &'a Callback<Patch<SizingInputs>>,
     dispatch: &'a Callback<Action>,
 }
 
-/// Renders the form.
-pub fn card(
-    inputs: &SizingInputs,
-    inventory: &Inventory,
+/// Renders a `<select>`. The label has its text and its class, and each option a key and a text.
+pub fn select<'o>(
+    id: &str,
+    (label, class): (&'static str, &'static str),
+    options: impl IntoIterator<Item = (&'o str, &'o str)>,
+    value: &str,
+    onchange: &Callback<String>,
     errors: &FormErrors,
-    onchange: &Callback<Patch<SizingInputs>>,
-    dispatch: &Callback<Action>,
 ) -> Html {
-    let form = SizingForm { inputs, inventory, errors, onchange, dispatch };
+    let onchange =
+        onchange.reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value());
+    // A browser ignores `selected` on an option that the user has chosen before, so the key replaces that option.
+    let option = |(key, text): (&str, &str)| {
+        let selected = key == value;
+        html! { <option key={format!("{key} {selected}")} value={key.to_owned()} {selected}>{ text.to_owned() }</option> }
+    };
     html! {
-        <section class="card stack sizing-inputs" aria-label="Inputs">
-            { form.vms() }{ form.hosts() }{ form.platforms() }{ form.target() }{ form.number_inputs(&[NumericInput::Ratio]) }{ form.storage() }{ form.growth() }
-            <div>{ form.storage_details() }{ form.margins() }if inputs.hosts == HostSource::New { { form.prices() } }</div>
-        </section>
+        <div class="entry">
+            <label {class} for={id.to_owned()}>{ label }</label>
+            <select id={id.to_owned()} {onchange} aria-describedby={errors.message_id(id)}>{ for options.into_iter().map(option) }</select>
+            { errors.message(id) }
+        </div>
     }
 }
 
-impl SizingForm<'_> {
+impl<'a> SizingForm<'a> {
+    /// The form for the option at the position `selected`.
+    pub fn new(
+        all: &'a [OptionInputs<'a>],
+        selected: usize,
+        onchange: &'a Callback<Patch<SizingInputs>>,
+    ) -> SizingForm<'a> {
+        let OptionInputs { inputs, inventory, dispatch, .. } = all[selected];
+        let options =
+            Vec::from_iter(all.iter().filter(|other| other.inputs.shares_inputs_with(inputs)));
+        // Some inputs apply only to some of the options.
+        let errors = options.iter().map(|option| option.errors.clone()).collect();
+        SizingForm { inputs, options, inventory, errors, onchange, dispatch }
+    }
+
+    /// Renders the card, with or without the section for the VMs.
+    pub fn card(&self, has_vms: bool) -> Html {
+        html! {
+            <section class="card stack sizing-inputs" aria-label="Inputs">
+                if has_vms { { self.vms() } }
+                { self.target() }{ self.number_inputs(&[NumericInput::Ratio]) }{ self.storage() }{ self.growth() }
+                <div>{ self.storage_details() }{ self.margins() }{ self.prices() }</div>
+            </section>
+        }
+    }
+
     fn edit<T: Clone + 'static>(
         &self,
         change: impl Fn(&mut SizingInputs, T) + 'static,
@@ -105,14 +128,14 @@ impl SizingForm<'_> {
     fn number_input(&self, spec: &NumberSpec, name: &str, label: &str) -> Html {
         let id = input_id(name);
         let input = TextInput::new(&id, label, self.inputs.get(name), self.setter(name));
-        input.unit(spec.unit()).placeholder(spec.placeholder).labeled(self.errors)
+        input.unit(spec.unit()).placeholder(spec.placeholder).labeled(&self.errors)
     }
 
-    /// Renders the inputs for those `numbers` that apply to the selected VM source.
+    /// Renders the inputs for those `numbers` that apply to some option.
     fn number_inputs(&self, numbers: &[NumericInput]) -> Html {
-        let specs = SPECS
-            .iter()
-            .filter(|spec| numbers.contains(&spec.number) && self.inputs.uses(spec.number));
+        let is_used = |number| self.options.iter().any(|option| option.inputs.uses(number));
+        let specs =
+            SPECS.iter().filter(|spec| numbers.contains(&spec.number) && is_used(spec.number));
         specs.map(|spec| self.number_input(spec, spec.param, spec.label)).collect()
     }
 
@@ -131,25 +154,11 @@ impl SizingForm<'_> {
         value: &str,
         onchange: &Callback<String>,
     ) -> Html {
-        let id = input_id(name);
-        let onchange = onchange
-            .reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value());
-        // A browser ignores `selected` on an option that the user has chosen before, so the key replaces that option.
-        let option = |(key, text): (&str, &str)| {
-            let selected = key == value;
-            html! { <option key={format!("{key} {selected}")} value={key.to_owned()} {selected}>{ text.to_owned() }</option> }
-        };
-        html! {
-            <div class="entry">
-                <label class="label" for={id.clone()}>{ label }</label>
-                <select id={id.clone()} {onchange} aria-describedby={self.errors.message_id(&id)}>{ for options.into_iter().map(option) }</select>
-                { self.errors.message(&id) }
-            </div>
-        }
+        select(&input_id(name), (label, "label"), options, value, onchange, &self.errors)
     }
 
     /// Renders the choice of the VM source, and the inputs of that source.
-    fn vms(&self) -> Html {
+    pub fn vms(&self) -> Html {
         use NumericInput::{TotalDisk, TotalLoad, TotalMemory, TotalVcpus, TotalVms};
         let inputs = self.inputs;
         let segment = |(label, source): (&str, VmSource)| {
@@ -177,11 +186,11 @@ impl SizingForm<'_> {
                     { self.clusters() }
                 }
                 if inputs.source == VmSource::Rows {
-                    { vm_rows::VMS.table(&inputs.rows, self.errors, &self.edit(|inputs, rows: Patch<_>| rows.apply(&mut inputs.rows)), self.dispatch) }
+                    { vm_rows::VMS.table(&inputs.rows, &self.errors, &self.edit(|inputs, rows: Patch<_>| rows.apply(&mut inputs.rows)), self.dispatch) }
                 }
                 <div class="sizing-fields">
                     if inputs.source.is_inventory() {
-                        { exclude.for_text().placeholder("Such as test-*, old-db").labeled(self.errors) }
+                        { exclude.for_text().placeholder("Such as test-*, old-db").labeled(&self.errors) }
                     } else {
                         { self.number_inputs(&[TotalVms, TotalVcpus, TotalMemory, TotalDisk, TotalLoad]) }
                     }
@@ -213,128 +222,6 @@ impl SizingForm<'_> {
             <fieldset class="sizing-clusters" aria-label="Clusters to replace" aria-describedby={self.errors.message_id(id::SOURCE)}>
                 <div>{ for self.inventory.fleet.iter().map(checkbox) }</div>
                 <button type="button" class="plain" {onclick}>{ label }</button>
-            </fieldset>
-        }
-    }
-
-    /// Renders the choice of the hosts, and the inputs of that choice.
-    fn hosts(&self) -> Html {
-        let inputs = self.inputs;
-        let choices = [
-            Some(("New", HostSource::New)),
-            inputs.source.is_inventory().then_some(("The same", HostSource::Same)),
-            self.target_number().map(|number| ("Of a cluster", HostSource::Cluster(number))),
-            Some(("From a file", HostSource::File)),
-        ];
-        let segment = |(label, hosts): (&str, HostSource)| {
-            let inventory = self.inventory.clone();
-            self.segment(label, inputs.hosts == hosts, move |inputs| {
-                inputs.select_hosts(hosts, &inventory)
-            })
-        };
-        let details = match inputs.hosts {
-            HostSource::New => self.host_model(),
-            HostSource::Same => Html::default(),
-            HostSource::Cluster(number) => self.target_cluster(number),
-            HostSource::File => html! {
-                <HostFile has_file={!inputs.get(param::HOST_FILE).is_empty()} onchange={self.setter(param::HOST_FILE)} />
-            },
-        };
-        html! {
-            <div class="sizing-hosts">{ self.choice(id::HOSTS, "Hosts", choices.into_iter().flatten().map(segment)) }{ details }</div>
-        }
-    }
-
-    /// The selected target, or else preferably one whose own VMs are not being sized.
-    fn target_number(&self) -> Option<usize> {
-        let sources = self.inputs.plans(self.inventory);
-        let best = self.inventory.targets.iter().min_by_key(|(number, plan)| {
-            (self.inputs.hosts != HostSource::Cluster(*number), sources.contains(plan))
-        });
-        best.map(|(number, _)| *number)
-    }
-
-    fn target_cluster(&self, selected: usize) -> Html {
-        let targets = self.inventory.targets.iter().map(|(number, plan)| {
-            (
-                number.to_string(),
-                format!("{}, {}", plan.name, counted(plan.host_count(), "host", "hosts")),
-            )
-        });
-        let targets = Vec::from_iter(targets);
-        let onchange = self.edit(|inputs, key: String| {
-            inputs.hosts = HostSource::from_key(&key).unwrap_or(inputs.hosts);
-        });
-        let options = targets.iter().map(|(key, label)| (key.as_str(), label.as_str()));
-        self.select("target", "Cluster with the hosts", options, &selected.to_string(), &onchange)
-    }
-
-    fn host_model(&self) -> Html {
-        let inputs = self.inputs;
-        let memory = TextInput::new(
-            id::MEMORY,
-            "Memory per host",
-            &inputs.memory,
-            self.edit(|inputs, text| inputs.memory = text),
-        );
-        let cores = TextInput::new(
-            id::CORES,
-            "Cores per host",
-            &inputs.cores,
-            self.edit(|inputs, text| inputs.cores = text),
-        );
-        let preset = |gib: u64| {
-            let label = match gib % 1024 {
-                0 => format!("{} TiB", gib / 1024),
-                _ => gib.to_string(),
-            };
-            let is_selected = host_memory(&inputs.memory) == Ok(Memory::from_gib(gib));
-            self.segment(&label, is_selected, move |inputs| inputs.memory = gib.to_string())
-        };
-        html! {
-            <div class="sizing-host">
-                <div class="entries">{ memory.unit("GiB").labeled(self.errors) }{ cores.labeled(self.errors) }</div>
-                { segmented("Common host sizes", HOST_SIZES.map(preset)) }
-            </div>
-        }
-    }
-
-    /// Renders checkboxes for the common, selected and current platforms, and a menu for the
-    /// others.
-    fn platforms(&self) -> Html {
-        let is_selected = |key: &str| self.inputs.platforms.iter().any(|selected| selected == key);
-        let cluster_platform = self.inventory.cluster.as_deref().map(Plan::platform_key);
-        let (listed, others): (Vec<_>, Vec<_>) = platform_choices().partition(|&(key, _)| {
-            COMMON_PLATFORMS.iter().any(|common| common.facts().key == key)
-                || is_selected(key)
-                || cluster_platform == Some(key)
-        });
-        let checkbox = |(key, facts): PlatformChoice| {
-            let checked = is_selected(key);
-            let onchange = self.edit(move |inputs, _: Event| {
-                toggle(&mut inputs.platforms, key.to_owned());
-            });
-            html! { <label {key} class="sizing-platform"><input type="checkbox" {checked} {onchange} />{ facts.name }</label> }
-        };
-        let add = self.edit(|inputs, key| inputs.platforms.push(key)).reform(|event: Event| {
-            let select = event.target_unchecked_into::<HtmlSelectElement>();
-            let key = select.value();
-            // Return the menu to its prompt.
-            select.set_value("");
-            key
-        });
-        let option = |&(key, facts): &PlatformChoice| html! { <option {key} value={key}>{ facts.name }</option> };
-        html! {
-            <fieldset aria-describedby={self.errors.message_id(id::PLATFORMS)}>
-                <legend class="label">{ "Platforms to compare" }</legend>
-                <div>{ for listed.into_iter().map(checkbox) }</div>
-                if !others.is_empty() {
-                    <select class="no-print" aria-label="Add another platform" onchange={add}>
-                        <option value="" selected={true}>{ "Add another platform…" }</option>
-                        <>{ for others.iter().map(option) }</>
-                    </select>
-                }
-                { self.errors.message(id::PLATFORMS) }
             </fieldset>
         }
     }
@@ -423,10 +310,17 @@ impl SizingForm<'_> {
     }
 
     fn prices(&self) -> Html {
-        let (platforms, numbers) = (
-            self.inputs.selected_platforms(),
-            [NumericInput::HostPrice, NumericInput::LicenseYears],
-        );
+        let today = self.inputs.plans(self.inventory);
+        let is_compared = |(key, _): &PlatformChoice| {
+            self.options.iter().any(|option| option.inputs.platform == *key)
+                || matches!(&today[..], [plan] if plan.platform_key() == *key)
+        };
+        let platforms = Vec::from_iter(platform_choices().filter(is_compared));
+        let numbers = [NumericInput::LicenseYears];
+        let bought =
+            self.options.iter().filter(|option| option.inputs.uses(NumericInput::HostPrice));
+        let has_host_price =
+            bought.clone().any(|option| !option.inputs.get(param::HOST_PRICE).is_empty());
         let has_price =
             |(key, _): &PlatformChoice| !self.inputs.get(&core_price_param(key)).is_empty();
         let price = |&(key, facts): &PlatformChoice| {
@@ -434,15 +328,16 @@ impl SizingForm<'_> {
             html! { <div {key} class="is-wide">{ self.number_input(&CORE_PRICE, &core_price_param(key), &label) }</div> }
         };
         html! {
-            <Group title="Prices" is_used={self.has_any_value(&numbers) || platforms.iter().any(has_price)}>
-                { self.number_inputs(&numbers) }
+            <Group title="Prices" is_used={has_host_price || self.has_any_value(&numbers) || platforms.iter().any(has_price)}>
+                <>{ for bought.map(|option| html! { <div key={option.position} class="is-wide">{ option.host_price() }</div> }) }</>
                 <>{ for platforms.iter().map(price) }</>
+                { self.number_inputs(&numbers) }
             </Group>
         }
     }
 
     fn growth(&self) -> Html {
-        let (inputs, errors) = (self.inputs, self.errors);
+        let (inputs, errors) = (self.inputs, &self.errors);
         let growth = TextInput::new(
             id::GROWTH,
             "Yearly growth",

@@ -61,7 +61,10 @@ pub fn HostFile(props: &HostFileProps) -> Html {
 /// Encodes the plan of the files.
 fn encode(result: OpenResult, on_done: Callback<Outcome>) {
     let plan = match result.outcome {
-        Ok(plan) => Rc::new(plan),
+        Ok(mut plan) => {
+            plan.set_sizing_options(&[]);
+            Rc::new(plan)
+        }
         Err(error) => return on_done.emit(Err(format!("{} {}", error.cause, error.action))),
     };
     let request = WriteLink { fleet: None, proposed: None, with_names: true, params: Vec::new() };

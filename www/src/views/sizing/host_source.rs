@@ -1,8 +1,12 @@
 //! The choice of the hosts, and its value in the URL.
 
+/// The parameter `onto` of typed hosts with a count.
+pub const TYPED: &str = "typed";
+
 /// Where the hosts come from.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum HostSource {
+    /// A typed size, with or without a count.
     New,
     /// The hosts that run the VMs today.
     Same,
@@ -15,7 +19,7 @@ impl HostSource {
     /// Reads the parameter `onto`.
     pub fn from_key(key: &str) -> Option<HostSource> {
         match key {
-            "" => Some(HostSource::New),
+            "" | TYPED => Some(HostSource::New),
             "same" => Some(HostSource::Same),
             "file" => Some(HostSource::File),
             _ => key.parse().ok().map(HostSource::Cluster),

@@ -7,7 +7,8 @@ use headroom::model::Plan;
 use crate::shared::Shared;
 use crate::state::Model;
 
-/// The open cluster and the open fleet.
+/// The open cluster and the open fleet. The plans lack their saved options, so that an edit of one
+/// option leaves the requests of the others unchanged.
 #[derive(Clone, Default, PartialEq)]
 pub struct Inventory {
     /// The open cluster, if it has VMs.
@@ -16,32 +17,37 @@ pub struct Inventory {
     pub fleet: Vec<(usize, Shared<Plan>)>,
     /// Likewise, those that have hosts.
     pub targets: Vec<(usize, Shared<Plan>)>,
+    /// The position of the open cluster, if it belongs to the fleet.
+    pub open_number: Option<usize>,
 }
 
 impl Inventory {
     /// Collects the open clusters.
     pub fn new(model: &Model) -> Inventory {
         let entries = model.clusters.iter().flat_map(|fleet| &fleet.entries);
-        let plans = (1..)
-            .zip(entries)
-            .filter_map(|(number, entry)| Some((number, Shared(entry.plan.clone()?))));
+        let plans =
+            (1..).zip(entries).filter_map(|(number, entry)| Some((number, entry.plan.as_ref()?)));
         let has_vms = model.has_cluster() && !model.plan().vms.is_empty();
+        let open = plans.clone().find(|(_, plan)| has_vms && Rc::ptr_eq(plan, model.plan()));
+        let plans = plans.map(|(number, plan)| (number, without_options(plan)));
         Inventory {
-            cluster: has_vms.then(|| Shared(model.plan().clone())),
+            cluster: has_vms.then(|| without_options(model.plan())),
             fleet: plans.clone().filter(|(_, plan)| !plan.vms.is_empty()).collect(),
             targets: plans.filter(|(_, plan)| !plan.hosts.is_empty()).collect(),
+            open_number: open.map(|(number, _)| number),
         }
-    }
-
-    /// The position of the open cluster, if it belongs to the fleet.
-    pub fn open_number(&self) -> Option<usize> {
-        let open = self.cluster.as_ref()?;
-        let member = self.fleet.iter().find(|(_, plan)| Rc::ptr_eq(&open.0, &plan.0));
-        member.map(|(number, _)| *number)
     }
 
     /// The positions of the clusters in `fleet`.
     pub fn cluster_numbers(&self) -> Vec<usize> {
         self.fleet.iter().map(|(number, _)| *number).collect()
     }
+}
+
+fn without_options(plan: &Rc<Plan>) -> Shared<Plan> {
+    let mut plan = plan.clone();
+    if !plan.sizing_options().is_empty() {
+        Rc::make_mut(&mut plan).set_sizing_options(&[]);
+    }
+    Shared(plan)
 }

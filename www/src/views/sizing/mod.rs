@@ -1,8 +1,10 @@
-//! The sizing calculator, which counts the hosts that a workload needs on each platform, or tests
-//! it on given hosts. Its inputs are stored in the URL, and it never edits the plan.
+//! The sizing, which compares options side by side. An option has hosts and a platform, and the
+//! options share their VMs, growth and margins. They never change an answer for the open cluster.
 
+mod columns;
 mod comparison;
 mod copy_link;
+mod figures;
 mod form;
 mod group;
 mod host_file;
@@ -10,142 +12,151 @@ mod host_source;
 mod inventory;
 mod jobs;
 mod numbers;
+mod option_inputs;
 mod option_tables;
-pub mod options;
 mod reasons;
 mod request;
-mod totals;
+mod results;
+mod store;
 
 use yew::prelude::*;
 
 use super::Page;
-use crate::shared::ShownPlan;
-use crate::state::{Action, Patch, ViewState};
+use crate::kit::{Icon, sends};
+use crate::state::{Action, Patch};
+pub use columns::{Column, use_results};
 use copy_link::CopyLink;
-use host_source::HostSource;
+use form::SizingForm;
+pub use group::Group;
 pub use inventory::Inventory;
-use jobs::{Job, LatestResults};
-pub use option_tables::{option_assumptions, option_summary, option_table, replacement};
-use request::{SizingInputs, VmSource};
+use option_inputs::OptionInputs;
+pub use option_tables::{
+    option_assumptions, option_summary, option_table, remove_option, replacement, saved_columns,
+};
+use request::SizingInputs;
+use store::Store;
+pub use store::{fleet_view_state, options_in};
 
-/// The sizing calculator.
+/// The most options that a user can add. Saved ones all open.
+const MAX_OPTIONS: usize = 6;
+
+/// The sizing.
 pub fn sizing(page: Page<'_>) -> Html {
+    let (inventory, store) = (Inventory::new(page.model), Store::of_view(page.model));
     html! {
-        <Calculator inventory={Inventory::new(page.model)} has_fleet={page.model.clusters.is_some()}
-            view_state={page.model.view_state.clone()} dispatch={page.dispatch.clone()} />
+        <Sizing options={store::shown_options(page.model, &inventory)} {inventory} {store}
+            is_saved={!store.saved(page.model).is_empty()} dispatch={page.dispatch.clone()} />
     }
-}
-
-/// The state that opens the calculator for the fleet. It reuses the inputs of the last fleet option
-/// in the `report` settings, or else selects every cluster.
-pub fn fleet_view_state(report: &[(String, String)]) -> ViewState {
-    let source = ("vms".to_owned(), "fleet".to_owned());
-    let stored = report.iter().filter(|(name, _)| name == options::OPTION_KEY);
-    let options = stored.map(|(_, text)| crate::percent::parse_option(text));
-    let last = options.filter(|params| params.contains(&source)).reduce(with_earlier_platforms);
-    ViewState {
-        params: last.unwrap_or_else(|| vec![source]),
-        ..ViewState::default().with_view("size")
-    }
-}
-
-/// The later of two options. If they differ only in their platforms, it gets those of both.
-fn with_earlier_platforms(
-    earlier: Vec<(String, String)>,
-    mut later: Vec<(String, String)>,
-) -> Vec<(String, String)> {
-    let pairs = || earlier.iter().zip(&later);
-    if pairs().all(|(old, new)| old == new || old.0 == "platforms" && new.0 == old.0) {
-        for (old, new) in earlier.iter().zip(&mut later).filter(|(old, new)| old != new) {
-            new.1 = format!("{},{}", old.1, new.1);
-        }
-    }
-    later
 }
 
 #[derive(Properties, PartialEq)]
-struct CalculatorProps {
+struct SizingProps {
+    /// There is at least one.
+    options: Vec<SizingInputs>,
     inventory: Inventory,
-    has_fleet: bool,
-    view_state: ViewState,
+    store: Store,
+    /// Whether the plan or the fleet has saved options.
+    is_saved: bool,
     dispatch: Callback<Action>,
 }
 
 #[component]
-fn Calculator(props: &CalculatorProps) -> Html {
-    let results = use_reducer(LatestResults::default);
+fn Sizing(props: &SizingProps) -> Html {
+    let SizingProps { options, inventory, dispatch, .. } = props;
+    let (columns, jobs) = use_results(Column::for_options(options, inventory, true));
+    // Saved options may differ in their VMs and margins. The form edits those of one, and of its equals.
+    let chosen = use_state(|| usize::MAX);
+    let selected = (*chosen).min(options.len() - 1);
     let shows_reasons = use_mut_ref(|| false);
-    let inventory = &props.inventory;
-    let inputs = SizingInputs::from_params(&props.view_state.params, inventory);
-    let source = inventory
-        .cluster
-        .clone()
-        .map(|plan| ShownPlan(plan.0))
-        .filter(|_| inputs.source == VmSource::Cluster);
-    let (requests, errors) = inputs.requests(inventory);
-    let onchange = {
-        let inventory = inventory.clone();
-        props.dispatch.reform(move |patch: Patch<SizingInputs>| {
-            let inventory = inventory.clone();
-            Action::edit_view(move |view| {
-                let mut inputs = SizingInputs::from_params(&view.params, &inventory);
-                patch.apply(&mut inputs);
-                if inputs.hosts.is_in_fleet() {
-                    inputs.refer_to_fleet(&inventory);
-                }
-                view.params = inputs.params();
-            })
+    // The reasons wait for every result, so that a late one does not shift the others.
+    *shows_reasons.borrow_mut() |= !columns.iter().any(Column::is_pending);
+
+    let errors = Vec::from_iter(
+        (0..).zip(options).map(|(position, option)| option.request(inventory, position).1),
+    );
+    let own_inputs = Vec::from_iter((0..).zip(options).map(|(position, inputs)| OptionInputs {
+        position,
+        inputs,
+        inventory,
+        errors: &errors[position],
+        dispatch,
+    }));
+    let onchange = dispatch.reform(move |patch: Patch<SizingInputs>| {
+        store::edit(move |options, _| {
+            let Some(shown) = options.get(selected).cloned() else { return };
+            let sharing = options.iter_mut().filter(|option| option.shares_inputs_with(&shown));
+            sharing.for_each(|option| patch.apply(option));
         })
+    });
+    let form = SizingForm::new(&own_inputs, selected, &onchange);
+    let header = |column: &Column| match column.position {
+        Some(position) => {
+            let chosen = chosen.setter();
+            let has_own_inputs = !options[position].shares_inputs_with(&options[selected]);
+            let choose = has_own_inputs.then(|| Callback::from(move |_| chosen.set(position)));
+            option_header(props, column, &own_inputs[position], choose)
+        }
+        None => {
+            html! { <><p>{ &column.name }</p><p class="soft">{ for column.sizing().map(|answer| &answer.title) }</p></> }
+        }
     };
-    let dispatcher = results.dispatcher();
-    let on_result = Callback::from(move |result| dispatcher.dispatch(result));
-    let job = |request: &crate::requests::size::SizeCluster| {
-        html! { <Job key={request.platform.clone()} request={request.clone()} on_result={&on_result} /> }
-    };
-    let columns = results.columns(&inputs.selected_platforms(), &requests);
-    // Show the reasons only once every platform has a result, so that a late one does not shift the
-    // others.
-    *shows_reasons.borrow_mut() |= columns.iter().all(|column| column.outcome.is_some());
-    let is_valid = errors.first_id().is_none();
-    let add = options::add_to_report(&inputs, inventory, props.has_fleet, &props.dispatch);
-    let actions = html! {
-        <>
-            // A fleet is shared from the top bar.
-            if inputs.source != VmSource::Fleet && !inputs.hosts.is_in_fleet() {
-                <CopyLink params={inputs.params()} {source}
-                    disabled={!is_valid} dispatch={&props.dispatch} />
-            }
-            if let Some(onclick) = add {
-                <button type="button" class="primary" disabled={!is_valid} {onclick}>{ "Add to report" }</button>
-            }
-        </>
-    };
+    // Without a cluster, the VMs are the first input.
+    let starts_with_vms = inventory.cluster.is_none() && inventory.fleet.is_empty();
     html! {
-        <div class={classes!("calc", "sizing", (inputs.hosts != HostSource::New).then_some("has-given-hosts"))}>
-            { form::card(&inputs, inventory, &errors, &onchange, &props.dispatch) }
-            { totals::cards(&columns, is_valid, actions, &props.dispatch) }
-            if is_valid && *shows_reasons.borrow() {
-                { reasons::cards(&columns) }
-            }
-            <>{ for requests.iter().map(job) }</>
+        <div class="stack sizing">
+            <div>if starts_with_vms { <section class="card sizing-inputs is-first" aria-label="VMs">{ form.vms() }</section> }</div>
+            { results::card(&columns, &header, actions(props), dispatch) }
+            <div class="calc">
+                { form.card(!starts_with_vms) }
+                if *shows_reasons.borrow() { { reasons::cards(&columns) } }
+            </div>
+            <>{ jobs }</>
         </div>
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
+fn actions(props: &SizingProps) -> Html {
+    let add = store::edit(|options, _| {
+        options.extend(options.last().cloned().filter(|_| options.len() < MAX_OPTIONS));
+    });
+    html! {
+        <>
+            // A plan or a fleet is shared from the top bar.
+            if props.store == Store::Address {
+                <CopyLink params={store::as_params(&props.options)} dispatch={&props.dispatch} />
+            }
+            <button type="button" class="primary no-print" disabled={props.options.len() >= MAX_OPTIONS} onclick={sends(&props.dispatch, add)}>
+                { Icon::Add.html() }{ "Add an option" }
+            </button>
+        </>
+    }
+}
 
-    #[test]
-    fn a_further_option_starts_with_all_platforms_of_the_last() {
-        let option = |platform: &str, cores: u32| {
-            (
-                options::OPTION_KEY.to_owned(),
-                format!("vms=fleet;platforms={platform};cores={cores}"),
-            )
-        };
-        let report = [option("xcp-ng", 16), option("proxmox-ve", 32), option("vsphere-8", 32)];
-        let params = fleet_view_state(&report).params;
-        assert_eq!((&*params[1].1, &*params[2].1), ("proxmox-ve,vsphere-8", "32"));
+/// The name and the inputs of an option. `choose` shows its VMs and margins, if the form has others.
+fn option_header(
+    props: &SizingProps,
+    column: &Column,
+    inputs: &OptionInputs,
+    choose: Option<Callback<MouseEvent>>,
+) -> Html {
+    let position = inputs.position;
+    let remove = store::edit(move |options, _| {
+        if position < options.len() {
+            options.remove(position);
+        }
+    });
+    html! {
+        <div class="sizing-option" role="group" aria-label={column.name.clone()}>
+            <p class="sizing-name">
+                { &column.name }
+                if props.options.len() > 1 || props.is_saved {
+                    <button type="button" class="plain no-print" aria-label={format!("Remove {}", column.name)} onclick={sends(&props.dispatch, remove)}>{ "Remove" }</button>
+                }
+            </p>
+            { inputs.html() }
+            if let Some(onclick) = choose {
+                <button type="button" class="plain no-print" {onclick}>{ "Show its own VMs and margins" }</button>
+            }
+        </div>
     }
 }

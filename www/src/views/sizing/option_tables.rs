@@ -1,52 +1,73 @@
-//! The replacement options of a report, side by side.
+//! The saved options in a report, side by side. They are calculated again for the current VMs.
 
 use headroom::base::words::counted;
-use headroom::units::count;
 use yew::prelude::*;
 
-use super::comparison::{self, Column, Named};
+use super::columns::{Column, use_results};
+use super::comparison::{self, Cells};
+use super::figures::{self, answers};
 use super::inventory::Inventory;
-use super::options::{ReportOption, use_options};
-use super::totals::total;
+use super::request::SizingInputs;
+use super::store::{OPTION_KEY, options_in};
 use crate::kit::{Card, sends};
 use crate::page::Page;
-use crate::report::sizing::{Labeled, labeled};
-use crate::requests::size::NumericInput;
-use crate::state::{Action, ViewState};
+use crate::state::{Action, Edit, Patch};
 use crate::views::report_layout::{bullets, report_section};
 
 /// The most clusters that the summary of an option names.
 const MAX_NAMES: usize = 3;
 
-/// Renders the options in the URL as a section of the cluster's report.
+/// Renders the options of the plan and of the address as a section of the cluster's report.
 pub fn replacement(page: Page<'_>) -> Html {
-    html! { <Replacement inventory={Inventory::new(page.model)} view_state={page.model.view_state.clone()} dispatch={page.dispatch.clone()} /> }
+    let mut options = page.model.plan().sizing_options().to_vec();
+    options.extend(options_in(&page.model.view_state.params));
+    html! { <Replacement inventory={Inventory::new(page.model)} {options} dispatch={page.dispatch.clone()} /> }
 }
 
 #[derive(Properties, PartialEq)]
 struct ReplacementProps {
     inventory: Inventory,
-    view_state: ViewState,
+    options: Vec<String>,
     dispatch: Callback<Action>,
 }
 
 #[component]
 fn Replacement(props: &ReplacementProps) -> Html {
-    let (options, jobs) = use_options(&props.view_state.params, &props.inventory);
-    let params = props.view_state.params.clone();
-    let remove = props.dispatch.reform(move |index: usize| {
-        let option = params.get(index).cloned();
-        Action::edit_view(move |view| view.params.retain(|param| Some(param) != option.as_ref()))
+    let (columns, jobs) = use_results(saved_columns(&props.options, &props.inventory, true));
+    let remove = props.dispatch.reform(|position: usize| {
+        Action::derive(move |model| {
+            let mut saved = model.plan().sizing_options().to_vec();
+            let Some(in_address) = position.checked_sub(saved.len()) else {
+                saved.remove(position);
+                let patch =
+                    Patch::new(move |plan: &mut headroom::Plan| plan.set_sizing_options(&saved));
+                return vec![Action::Edit(Edit::Patch(patch))];
+            };
+            vec![Action::edit_view(move |view| remove_option(&mut view.params, in_address))]
+        })
     });
     html! {
-        if !options.is_empty() {
-            { report_section("Replacement options", html! { <>{ option_table(&options, &remove) }{ option_assumptions(&options) }{ jobs }</> }) }
+        if !columns.is_empty() {
+            { report_section("Replacement options", html! { <>{ option_table(&columns, &remove) }{ option_assumptions(&columns) }{ jobs }</> }) }
         }
     }
 }
 
+/// Removes the option at this position from some parameters or settings.
+pub fn remove_option(params: &mut Vec<(String, String)>, position: usize) {
+    let mut positions = 0..;
+    params.retain(|(name, _)| name != OPTION_KEY || positions.next() != Some(position));
+}
+
+/// A column for each saved option. See [`Column::for_options`].
+pub fn saved_columns(options: &[String], inventory: &Inventory, has_today: bool) -> Vec<Column> {
+    let options =
+        options.iter().filter_map(|text| SizingInputs::from_option(text, inventory).pop());
+    Column::for_options(&Vec::from_iter(options), inventory, has_today)
+}
+
 /// A sentence for each option, for the first page of a report.
-pub fn option_summary(options: &[ReportOption]) -> Html {
+pub fn option_summary(options: &[Column]) -> Html {
     html! {
         if !options.is_empty() {
             <p>{ "The replacement options are:" }</p>
@@ -59,7 +80,7 @@ pub fn option_summary(options: &[ReportOption]) -> Html {
 }
 
 /// Returns `None` while the option is being calculated.
-fn summary_sentence(option: &ReportOption) -> Option<String> {
+fn summary_sentence(option: &Column) -> Option<String> {
     let Some(answer) = option.sizing() else {
         return option.error().map(|_| format!("{} has no result.", option.name));
     };
@@ -70,84 +91,66 @@ fn summary_sentence(option: &ReportOption) -> Option<String> {
             format!("{name}: {hosts} for {} ({title}).", option.scope(MAX_NAMES))
         }
         None => {
-            format!("{name}: {} ({title}). {}: {}", answer.subject, answer.label, answer.reason)
+            let status = &answer.overview.as_ref()?.label;
+            format!("{name}: {} ({title}). {status}: {}", answer.subject, answer.reason)
         }
     })
 }
 
-fn answers(options: &[ReportOption]) -> Vec<Named<'_>> {
-    options.iter().filter_map(|option| Some((option.name.clone(), option.sizing()?))).collect()
-}
-
-/// The warnings, the comparison and the reasons. `remove` receives the index of an option.
-pub fn option_table(options: &[ReportOption], remove: &Callback<usize>) -> Html {
-    let answers = answers(options);
+/// The warnings, the comparison and the reasons. `remove` receives the position of an option.
+pub fn option_table(columns: &[Column], remove: &Callback<usize>) -> Html {
+    let answers = answers(columns);
     let warnings = comparison::sentences(&answers, |answer| &answer.report_warnings);
-    let columns = Vec::from_iter(options.iter().map(|option| column(option, remove)));
-    let error = |option: &ReportOption| {
-        option.error().map(|text| html! { <p><b>{ &option.name }{ ". " }</b>{ text }</p> })
+    let error = |column: &Column| {
+        column.error().map(|text| html! { <p><b>{ &column.name }{ ". " }</b>{ text }</p> })
     };
     html! {
         <div class="card report-options">
             { for warnings.iter().map(|text| html! { <p class="sizing-warning"><b>{ "Warning: " }</b>{ text }</p> }) }
-            { comparison::tables("Result", &columns) }
+            { figures::table(columns, &|column| (header(column, remove), None)) }
             { comparison::lines(&answers) }
-            { for options.iter().filter_map(error) }
+            { for columns.iter().filter_map(error) }
         </div>
     }
 }
 
-fn column(option: &ReportOption, remove: &Callback<usize>) -> Column {
-    let header = html! {
+fn header(column: &Column, remove: &Callback<usize>) -> Html {
+    html! {
         <>
-            { &option.name }
-            if let Some(answer) = option.sizing() {
-                <p class="big">{ total(answer) }</p><p>{ &answer.title }</p>
+            <p class="sizing-name">
+                { &column.name }
+                if let Some(position) = column.position {
+                    <button type="button" class="plain" aria-label={format!("Remove {}", column.name)} onclick={sends(remove, position)}>{ "Remove" }</button>
+                }
+            </p>
+            if let Some(answer) = column.sizing().filter(|_| !column.is_pending()) {
+                <p class="soft">{ &answer.title }</p>
             } else {
-                <p class="state">{ if option.is_pending() { "Calculating…" } else { "No result" } }</p>
+                <p class="state soft">{ if column.is_pending() { "Calculating…" } else { "No result" } }</p>
             }
-            <button type="button" class="plain" aria-label={format!("Remove {}", option.name)} onclick={sends(remove, option.index)}>{ "Remove" }</button>
         </>
-    };
-    (header, result_values(option).unwrap_or_default())
+    }
 }
 
 /// Renders the assumptions and the settings of the options.
-pub fn option_assumptions(options: &[ReportOption]) -> Html {
-    let answers = answers(options);
+pub fn option_assumptions(columns: &[Column]) -> Html {
+    let answers = answers(columns);
     let with_settings = answers.iter().filter(|(_, answer)| !answer.settings.is_empty());
-    let columns = with_settings.map(|(name, answer)| (html! { name }, answer.settings.clone()));
+    let settings = with_settings.map(|(name, answer)| Cells {
+        header: html! { name },
+        values: answer
+            .settings
+            .iter()
+            .map(|(label, text)| (label.clone(), html! { text }))
+            .collect(),
+        is_pending: false,
+    });
     html! {
         if !answers.is_empty() {
             <Card title="Sizing assumptions" class="report-options">
                 { bullets(comparison::sentences(&answers, |answer| &answer.assumptions)) }
-                { comparison::tables("Setting", &Vec::from_iter(columns)) }
+                { comparison::tables("Setting", &Vec::from_iter(settings)) }
             </Card>
         }
     }
-}
-
-/// The values in an option's column. The cost names the items that it excludes.
-fn result_values(option: &ReportOption) -> Option<Labeled> {
-    let (request, answer) = (option.request.as_ref().ok()?, option.sizing()?);
-    let mut rows = vec![
-        ("Workload", answer.subject.clone()),
-        ("Host failures to survive", count(request.failures.into())),
-    ];
-    if let Some(purchase) = &answer.purchase {
-        rows.insert(0, ("Sized for", option.scope(usize::MAX)));
-        rows.extend([("Status", answer.label.clone()), ("Host count", answer.reason.clone())]);
-        rows.extend(purchase.bare_minimum.map(|hosts| ("Hosts without any margin", count(hosts))));
-        let unpriced = [
-            (request.number(NumericInput::HostPrice).is_none(), " + hosts"),
-            (request.number(NumericInput::CorePrice).is_none(), " + licenses"),
-            (purchase.needs_san, " + SAN"),
-        ];
-        let unpriced: String =
-            unpriced.into_iter().filter_map(|(applies, text)| applies.then_some(text)).collect();
-        rows.extend(purchase.cost.map(|cost| ("Cost", count(cost) + &unpriced)));
-    } else {
-        rows.push(("Status", answer.reason.clone()));
-    }
-    Some([labeled(rows), answer.figures.clone()].concat())
 }

@@ -1,10 +1,10 @@
-//! The cards below the results: the comparison, each resource's minimum, and the assumptions.
+//! The cards below the options: their sentences, each resource's minimum, and the assumptions.
 
 use headroom::units::count;
 use yew::prelude::*;
 
-use super::comparison::{self, Named};
-use super::jobs::PlatformColumn;
+use super::columns::Column;
+use super::{comparison, figures};
 use crate::kit::Card;
 use crate::kit::answer::{Details, shared_blocks};
 use crate::report::grouped::grouped;
@@ -14,22 +14,15 @@ use crate::views::report_layout::bullets;
 /// The maximum number of intervals on the axis.
 const MAX_TICKS: u64 = 6;
 
-/// The cards below the totals.
-pub fn cards(columns: &[PlatformColumn<'_>]) -> Html {
-    let is_pending = columns.iter().any(|column| column.is_pending);
-    let answers: Vec<Named<'_>> = columns
-        .iter()
-        .filter_map(|column| Some((column.name.to_owned(), column.sizing()?)))
-        .collect();
-    let figures = answers.iter().map(|(name, answer)| (html! { name }, answer.figures.clone()));
+/// The cards below the options.
+pub fn cards(columns: &[Column]) -> Html {
+    let (is_pending, answers) = (columns.iter().any(Column::is_pending), figures::answers(columns));
     let assumptions = comparison::sentences(&answers, |answer| &answer.assumptions);
     html! {
         <div class={classes!("stack", "sizing-reasons", is_pending.then_some("is-pending"))}>
             { errors_card(columns) }
-            if !answers.is_empty() {
-                <section class="card" aria-label="Comparison">
-                    { comparison::tables("Platform", &Vec::from_iter(figures)) }{ comparison::lines(&answers) }
-                </section>
+            if answers.iter().any(|(_, answer)| !answer.lines.is_empty() || !answer.details.is_empty()) {
+                <Card title="What each option needs">{ comparison::lines(&answers) }</Card>
             }
             { for chart_card(columns) }
             if !assumptions.is_empty() {
@@ -39,14 +32,14 @@ pub fn cards(columns: &[PlatformColumn<'_>]) -> Html {
     }
 }
 
-fn errors_card(columns: &[PlatformColumn<'_>]) -> Html {
-    let mut errors = Vec::new();
-    for column in columns {
-        if let Some(Err(error)) = column.outcome {
-            errors.push((column.name.to_owned(), format!("{} {}", error.cause, error.action)));
-        }
-    }
-    let texts = grouped(errors.iter().map(|(name, text)| (name, text)), columns.len());
+fn errors_card(columns: &[Column]) -> Html {
+    let errors = Vec::from_iter(
+        columns.iter().filter_map(|column| Some((column.name.clone(), column.refusal()?))),
+    );
+    let texts = grouped(
+        errors.iter().map(|(name, text)| (name, text)),
+        columns.iter().filter_map(|column| column.position).count(),
+    );
     html! {
         if !texts.is_empty() {
             <Card title="Why is there no result?">{ for texts.iter().map(|text| html! { <p class="error">{ text }</p> }) }</Card>
@@ -55,8 +48,9 @@ fn errors_card(columns: &[PlatformColumn<'_>]) -> Html {
 }
 
 /// The hosts that each resource needs, if the hosts are new.
-fn chart_card(columns: &[PlatformColumn<'_>]) -> Option<Html> {
-    let totals = columns.iter().filter_map(|column| Some(column.purchase()?.hosts));
+fn chart_card(columns: &[Column]) -> Option<Html> {
+    let totals =
+        columns.iter().filter_map(|column| Some(column.sizing()?.purchase.as_ref()?.hosts));
     let axis = Axis::up_to(totals.max()?);
     let legend = html! {
         <ul class="sizing-legend caption">
@@ -66,7 +60,7 @@ fn chart_card(columns: &[PlatformColumn<'_>]) -> Option<Html> {
     Some(html! {
         <Card title="What sets the host count?" subtitle="Hosts per resource, including spares and margins." actions={legend}>
             { axis.labels() }
-            { for columns.iter().filter_map(|column| platform_chart(column, axis)) }
+            { for columns.iter().filter_map(|column| option_chart(column, axis)) }
         </Card>
     })
 }
@@ -103,11 +97,12 @@ impl Axis {
     }
 }
 
-fn platform_chart(column: &PlatformColumn<'_>, axis: Axis) -> Option<Html> {
-    let (answer, purchase) = (column.sizing()?, column.purchase()?);
+fn option_chart(column: &Column, axis: Axis) -> Option<Html> {
+    let answer = column.sizing()?;
+    let purchase = answer.purchase.as_ref()?;
     Some(html! {
         <div class="sizing-minimums">
-            <h3>{ column.name }</h3>
+            <h3>{ &column.name }{ ": " }{ &answer.title }</h3>
             <ul>{ for purchase.minimums.iter().map(|minimum| bar(minimum, purchase.hosts, axis)) }</ul>
             <Details summary="Calculation, overheads and settings" content={shared_blocks(&answer.tables)} />
         </div>

@@ -1,14 +1,15 @@
-//! The inputs of the sizing calculator: their defaults, URL encoding and validation.
+//! The inputs of one option of the sizing: their defaults, URL encoding and validation.
 //!
 //! The URL contains each input as it was typed, so an invalid value in a link appears in its field
 //! with an error.
 //!
 //! `from_params` derives defaults from the `Inventory`, which is the open cluster and the *fleet*
-//! of imported clusters, and overrides them from the URL. `params` is its inverse. `requests`
-//! parses the texts into one worker request per platform.
+//! of imported clusters, and overrides them from the URL. It gives one option for each platform.
+//! `params` is its inverse, and `request` parses the texts into a worker request.
 
 use std::collections::BTreeMap;
 
+use headroom::model::bounds::MAX_HOSTS;
 use headroom::model::platform::Platform;
 use headroom::model::{FailureUnit, Plan, PlatformId, Protection};
 use headroom::settings::EffectivePolicy;
@@ -16,11 +17,11 @@ use headroom::settings::choices::Choice;
 use headroom::sizing::Request;
 use headroom::units::{Memory, Percent, excerpt, parse_percent};
 
-use super::host_source::HostSource;
+use super::host_source::{HostSource, TYPED};
 use super::inventory::Inventory;
 use super::numbers::{CORE_PRICE, SPECS, core_price_param, input_id};
 use crate::kit::inputs::{self, FormErrors};
-use crate::percent::{escape, escape_row, unescape, unescape_cells};
+use crate::percent::{escape, escape_row, parse_option, unescape, unescape_cells};
 use crate::requests::size::{Hosts, NumericInput, SizeCluster};
 use crate::shared::Shared;
 use crate::views::start::vm_rows::{self, MAX_ROWS, Row, TABLE_ID};
@@ -29,6 +30,7 @@ use crate::views::start::vm_rows::{self, MAX_ROWS, Row, TABLE_ID};
 pub mod id {
     pub const SOURCE: &str = "sizing-source";
     pub const HOSTS: &str = "sizing-onto";
+    pub const COUNT: &str = "sizing-count";
     pub const MEMORY: &str = "sizing-memory";
     pub const CORES: &str = "sizing-cores";
     pub const PLATFORMS: &str = "sizing-platforms";
@@ -36,6 +38,15 @@ pub mod id {
     pub const STORAGE: &str = "sizing-storage";
     pub const GROWTH: &str = "sizing-growth";
     pub const YEARS: &str = "sizing-years";
+    pub const HOST_PRICE: &str = "sizing-hostprice";
+
+    /// The inputs that each option has for itself.
+    pub const OWN: [&str; 6] = [HOSTS, COUNT, MEMORY, CORES, PLATFORMS, HOST_PRICE];
+
+    /// The id of such an input in the option at this position.
+    pub fn in_option(id: &str, position: usize) -> String {
+        format!("{id}-{}", position + 1)
+    }
 }
 
 /// The URL parameters of the optional inputs that are not numbers.
@@ -43,15 +54,22 @@ pub mod param {
     pub const EXCLUDE: &str = "exclude";
     /// The link payload of the hosts from a file.
     pub const HOST_FILE: &str = "hostfile";
+    /// The number of typed hosts. Without it, they are counted.
+    pub const COUNT: &str = "count";
+    pub const HOST_PRICE: &str = "hostprice";
     pub const PROTECTION: &str = "protection";
     pub const DISK_SPACE: &str = "space";
 }
 
 /// Common amounts of host memory, in GiB.
-pub const HOST_SIZES: [u64; 5] = [256, 512, 768, 1024, 2048];
+const HOST_SIZES: [u64; 5] = [256, 512, 768, 1024, 2048];
 /// The key that selects the open cluster's storage on its own platform, and the platform's default
 /// storage elsewhere.
 pub const DEFAULT_STORAGE: &str = "default";
+
+/// The parameters that each option has for itself.
+const OWN_PARAMS: [&str; 7] =
+    ["onto", param::COUNT, "memory", "cores", "platforms", param::HOST_FILE, param::HOST_PRICE];
 
 const MAX_FAILURES: u32 = 32;
 const MAX_YEARS: u32 = 30;
@@ -113,8 +131,8 @@ pub struct SizingInputs {
     /// The memory per host, in GiB unless the text has a unit.
     pub memory: String,
     pub cores: String,
-    /// Platform keys.
-    pub platforms: Vec<String>,
+    /// The key of the platform or its version. Empty if the URL has no known one.
+    pub platform: String,
     /// The number of host failures to survive.
     pub failures: String,
     /// `DEFAULT_STORAGE`, or one of `Request::storage_keys`.
@@ -131,7 +149,7 @@ pub struct SizingInputs {
 impl SizingInputs {
     /// The default inputs. If clusters are open, the defaults use their VMs, their platforms, their
     /// highest failure target and a host at least as large as their largest.
-    fn new(inventory: &Inventory, prefers_fleet: bool) -> SizingInputs {
+    fn new(inventory: &Inventory, prefers_fleet: bool) -> (SizingInputs, Vec<String>) {
         let (source, plans): (VmSource, Vec<&Plan>) = match &inventory.cluster {
             Some(plan) if !prefers_fleet || inventory.fleet.is_empty() => {
                 (VmSource::Cluster, vec![plan])
@@ -161,36 +179,51 @@ impl SizingInputs {
             let keys = platform_choices().map(|(key, _)| key);
             keys.filter(|key| plans.iter().any(|plan| current_version(plan) == *key)).collect()
         };
-        SizingInputs {
+        let inputs = SizingInputs {
             source,
             clusters: inventory.cluster_numbers(),
             rows: sample_rows(),
             hosts: HostSource::New,
             memory: memory.unwrap_or(largest.next_multiple_of(1024)).to_string(),
             cores: cores.unwrap_or(0).max(MIN_DEFAULT_CORES).to_string(),
-            platforms: platforms.into_iter().map(str::to_owned).collect(),
+            platform: String::new(),
             failures: failures.unwrap_or(1).to_string(),
             storage: DEFAULT_STORAGE.to_owned(),
             growth: "0".to_owned(),
             years: "3".to_owned(),
             optional: BTreeMap::new(),
             url_errors: FormErrors::default(),
-        }
+        };
+        (inputs, platforms.into_iter().map(str::to_owned).collect())
     }
 
-    /// Reads the URL parameters. Missing ones get their defaults.
-    pub fn from_params(params: &[(String, String)], inventory: &Inventory) -> SizingInputs {
+    /// Reads a saved option.
+    pub fn from_option(text: &str, inventory: &Inventory) -> Vec<SizingInputs> {
+        let params = parse_option(text);
+        let mut options = SizingInputs::from_params(&params, inventory);
+        // A truncated option would silently get defaults. Every option has `years`, as its last input.
+        for option in options.iter_mut().filter(|_| params.iter().all(|(name, _)| name != "years"))
+        {
+            option.url_errors.add(id::HOSTS, "This option is incomplete. Check its inputs.");
+        }
+        options
+    }
+
+    /// Reads the URL parameters, as an option for each platform. Missing ones get their defaults.
+    pub fn from_params(params: &[(String, String)], inventory: &Inventory) -> Vec<SizingInputs> {
         let param = |name: &str| {
             let entry = params.iter().find(|(key, _)| key == name);
             entry.map(|(_, value)| value.as_str())
         };
-        let mut inputs = SizingInputs::new(inventory, param("vms") == Some("fleet"));
+        let (mut inputs, mut platforms) =
+            SizingInputs::new(inventory, param("vms") == Some("fleet"));
         for (name, text) in inputs.text_fields() {
             if let Some(value) = param(name) {
                 *text = unescape(value);
             }
         }
-        let text_params = [param::EXCLUDE, param::HOST_FILE, param::PROTECTION, param::DISK_SPACE];
+        let text_params =
+            [param::COUNT, param::EXCLUDE, param::HOST_FILE, param::PROTECTION, param::DISK_SPACE];
         let names = SPECS.iter().map(|spec| spec.param).chain(text_params).map(str::to_owned);
         for name in names.chain(platform_choices().map(|(key, _)| core_price_param(key))) {
             inputs.set(&name, unescape(param(&name).unwrap_or_default()));
@@ -207,7 +240,7 @@ impl SizingInputs {
             ),
         }
         if let Some(keys) = param("platforms") {
-            inputs.read_platforms(keys);
+            platforms = read_platforms(keys);
         }
         if let Some(rows) = param("rows") {
             inputs.read_rows(rows);
@@ -239,12 +272,40 @@ impl SizingInputs {
                 ),
             ),
         }
-        inputs
+        platforms.into_iter().map(|key| inputs.clone().with_platform(key)).collect()
+    }
+
+    fn with_platform(mut self, key: String) -> SizingInputs {
+        if platform_choices().any(|(known_key, _)| known_key == key) {
+            self.platform = key;
+        } else if !key.is_empty() {
+            let message = format!(
+                "The address has the unknown platform “{}”. Select one here.",
+                excerpt(&key)
+            );
+            self.url_errors.add(id::PLATFORMS, message);
+        }
+        self
+    }
+
+    /// Whether another option has the same VMs, growth and margins.
+    pub fn shares_inputs_with(&self, other: &SizingInputs) -> bool {
+        let shared = |inputs: &SizingInputs| {
+            let mut params = inputs.params();
+            params.retain(|(name, _)| !OWN_PARAMS.contains(&name.as_str()));
+            params
+        };
+        shared(self) == shared(other)
+    }
+
+    /// Whether the hosts are typed without a count, which the sizing then finds.
+    pub fn is_sized(&self) -> bool {
+        self.hosts == HostSource::New && self.get(param::COUNT).trim().is_empty()
     }
 
     /// Identifies the open cluster by its position, as the fleet's links and its report need.
     pub fn refer_to_fleet(&mut self, inventory: &Inventory) {
-        if let (VmSource::Cluster, Some(number)) = (self.source, inventory.open_number()) {
+        if let (VmSource::Cluster, Some(number)) = (self.source, inventory.open_number) {
             (self.source, self.clusters) = (VmSource::Fleet, vec![number]);
         }
     }
@@ -277,7 +338,7 @@ impl SizingInputs {
         let has_all = inventory.fleet.iter().all(|(number, _)| self.clusters.contains(number));
         if hosts == HostSource::Same && self.hosts != hosts && has_all {
             let first = inventory.fleet.iter().min_by_key(|(_, plan)| plan.host_count() < 2);
-            let number = inventory.open_number().or(first.map(|(number, _)| *number));
+            let number = inventory.open_number.or(first.map(|(number, _)| *number));
             self.clusters = Vec::from_iter(number);
         }
         self.hosts = hosts;
@@ -290,10 +351,8 @@ impl SizingInputs {
                 self.source == VmSource::Totals
             }
             NumericInput::TotalDisk | NumericInput::TotalLoad => !self.source.is_inventory(),
-            NumericInput::MinHosts
-            | NumericInput::HostPrice
-            | NumericInput::CorePrice
-            | NumericInput::LicenseYears => self.hosts == HostSource::New,
+            NumericInput::MinHosts => self.is_sized(),
+            NumericInput::HostPrice => matches!(self.hosts, HostSource::New | HostSource::File),
             _ => true,
         }
     }
@@ -332,22 +391,6 @@ impl SizingInputs {
                         excerpt(text)
                     ),
                 ),
-            }
-        }
-    }
-
-    fn read_platforms(&mut self, keys: &str) {
-        self.platforms.clear();
-        let keys = unescape(keys);
-        for key in keys.split(',').filter(|key| !key.is_empty()).map(str::to_owned) {
-            if platform_choices().all(|(known_key, _)| known_key != key) {
-                let message = format!(
-                    "The address has the unknown platform “{}”. Select the platforms here.",
-                    excerpt(&key)
-                );
-                self.url_errors.add(id::PLATFORMS, message);
-            } else if !self.platforms.contains(&key) {
-                self.platforms.push(key);
             }
         }
     }
@@ -395,8 +438,10 @@ impl SizingInputs {
             let rows = self.rows.iter().map(escape_row);
             params.push(("rows", rows.collect::<Vec<_>>().join(",")));
         }
-        params.extend(self.hosts.key().map(|key| ("onto", key)));
-        params.push(("platforms", self.platforms.join(",")));
+        // Releases that know no count reject these hosts, instead of counting them.
+        let typed = (self.hosts == HostSource::New && !self.is_sized()).then(|| TYPED.to_owned());
+        params.extend(self.hosts.key().or(typed).map(|key| ("onto", key)));
+        params.push(("platforms", self.platform.clone()));
         params.extend(self.clone().text_fields().map(|(name, text)| (name, escape(text))));
         let is_used = |name: &str| match name {
             param::EXCLUDE => self.source.is_inventory(),
@@ -408,25 +453,32 @@ impl SizingInputs {
         params.into_iter().map(|(name, value)| (name.to_owned(), value)).collect()
     }
 
-    /// The selected platforms.
-    pub fn selected_platforms(&self) -> Vec<PlatformChoice> {
-        self.platforms
-            .iter()
-            .filter_map(|key| platform_choices().find(|(known_key, _)| known_key == key))
-            .collect()
-    }
-
-    /// Returns a request for each platform, and the validation errors. If there is an error, there
-    /// are no requests.
-    pub fn requests(&self, inventory: &Inventory) -> (Vec<SizeCluster>, FormErrors) {
+    /// Returns the request unless there is an error, and the errors for the option at this position.
+    pub fn request(
+        &self,
+        inventory: &Inventory,
+        position: usize,
+    ) -> (Option<SizeCluster>, FormErrors) {
         let mut errors = self.url_errors.clone();
-        let requests = self.parse(inventory, &mut errors).filter(|_| errors.first_id().is_none());
-        (requests.unwrap_or_default(), errors)
+        let request = self.parse(inventory, &mut errors).filter(|_| errors.first_id().is_none());
+        let own_id = |id: String| {
+            if id::OWN.contains(&id.as_str()) { id::in_option(&id, position) } else { id }
+        };
+        (request, errors.renamed(own_id))
     }
 
-    /// Builds the requests, and adds to `errors`. The result can be `Some` despite an error, so the
+    /// The inputs that price the licenses on a platform, as far as they are valid.
+    pub fn license_prices(&self, platform: &str) -> Vec<(NumericInput, u64)> {
+        let mut numbers = self.parse_numbers(platform, &mut FormErrors::default());
+        numbers.retain(|(input, _)| {
+            matches!(input, NumericInput::CorePrice | NumericInput::LicenseYears)
+        });
+        numbers
+    }
+
+    /// Builds the request, and adds to `errors`. The result can be `Some` despite an error, so the
     /// caller must check both.
-    fn parse(&self, inventory: &Inventory, errors: &mut FormErrors) -> Option<Vec<SizeCluster>> {
+    fn parse(&self, inventory: &Inventory, errors: &mut FormErrors) -> Option<SizeCluster> {
         let clusters = self.plans(inventory);
         if self.source == VmSource::Fleet && clusters.is_empty() {
             errors.add(id::SOURCE, "Select at least one cluster.");
@@ -438,8 +490,8 @@ impl SizingInputs {
             VmSource::Totals => Some(Vec::new()),
         };
         let hosts = self.parse_hosts(inventory, errors);
-        if self.platforms.is_empty() {
-            errors.add(id::PLATFORMS, "Select at least one platform.");
+        if self.platform.is_empty() {
+            errors.add(id::PLATFORMS, "Select a platform.");
         }
         let invalid_message = |noun: &str, text: &str| {
             format!("The address has the invalid {noun} “{}”. Select one here.", excerpt(text))
@@ -468,39 +520,38 @@ impl SizingInputs {
                 errors.add(&input_id(name), invalid_message("value", self.get(name)));
             }
         }
-        let numbers = self.parse_numbers(errors);
-        let request = |(platform, _): PlatformChoice| {
-            let (mut numbers, name) = (numbers.clone(), core_price_param(platform));
-            if self.uses(NumericInput::CorePrice) && !self.get(&name).trim().is_empty() {
-                numbers.push((
-                    NumericInput::CorePrice,
-                    errors.check(&input_id(&name), CORE_PRICE.parse(self.get(&name)))?,
-                ));
-            }
-            Some(SizeCluster {
-                vms: vms.clone(),
-                clusters: clusters.clone(),
-                platform: platform.to_owned(),
-                hosts: hosts.clone()?,
-                failures: failures?,
-                storage: self.storage.clone(),
-                protection,
-                count_provisioned,
-                exclude: self.exclusions(),
-                growth: growth?.unwrap_or_default(),
-                years: years?,
-                numbers,
-            })
-        };
-        self.selected_platforms().into_iter().map(request).collect()
+        let numbers = self.parse_numbers(&self.platform, errors);
+        Some(SizeCluster {
+            vms,
+            clusters,
+            platform: self.platform.clone(),
+            hosts: hosts?,
+            failures: failures?,
+            storage: self.storage.clone(),
+            protection,
+            count_provisioned,
+            exclude: self.exclusions(),
+            growth: growth?.unwrap_or_default(),
+            years: years?,
+            numbers,
+        })
     }
 
     fn parse_hosts(&self, inventory: &Inventory, errors: &mut FormErrors) -> Option<Hosts> {
         let hosts = match self.hosts {
             HostSource::New => {
+                let count = (!self.is_sized()).then(|| {
+                    errors.check(
+                        id::COUNT,
+                        inputs::integer(self.get(param::COUNT), 1..=MAX_HOSTS as u32),
+                    )
+                });
                 let memory = errors.check(id::MEMORY, inputs::host_memory(&self.memory));
                 let cores = errors.check(id::CORES, inputs::cpu_count(&self.cores));
-                Ok(Hosts::New { memory: memory?, cores: cores? })
+                Ok(match count {
+                    None => Hosts::New { memory: memory?, cores: cores? },
+                    Some(count) => Hosts::Typed { count: count?, memory: memory?, cores: cores? },
+                })
             }
             HostSource::Same if self.source.is_inventory() => Ok(Hosts::Same),
             HostSource::Same => Err("Entered VMs have no hosts yet. Select other hosts."),
@@ -522,7 +573,7 @@ impl SizingInputs {
 
     /// Parses the numeric inputs that are filled in or required. A drive size requires a drive
     /// count.
-    fn parse_numbers(&self, errors: &mut FormErrors) -> Vec<(NumericInput, u64)> {
+    fn parse_numbers(&self, platform: &str, errors: &mut FormErrors) -> Vec<(NumericInput, u64)> {
         let mut numbers = Vec::new();
         for spec in SPECS.iter().filter(|spec| self.uses(spec.number)) {
             let text = self.get(spec.param).trim();
@@ -534,8 +585,25 @@ impl SizingInputs {
                 numbers.extend(value.map(|value| (spec.number, value)));
             }
         }
+        let name = core_price_param(platform);
+        if !self.get(&name).trim().is_empty() {
+            let price = errors.check(&input_id(&name), CORE_PRICE.parse(self.get(&name)));
+            numbers.extend(price.map(|price| (NumericInput::CorePrice, price)));
+        }
         numbers
     }
+}
+
+/// The distinct keys in a comma-separated list. An empty list gives one empty key.
+fn read_platforms(keys: &str) -> Vec<String> {
+    let mut platforms = Vec::new();
+    for key in unescape(keys).split(',').filter(|key| !key.is_empty()).map(str::to_owned) {
+        if !platforms.contains(&key) {
+            platforms.push(key);
+        }
+    }
+    platforms.resize(platforms.len().max(1), String::new());
+    platforms
 }
 
 /// The rows that the calculator starts with.
@@ -562,7 +630,7 @@ mod tests {
         let pairs = query.split('&').filter_map(|part| part.split_once('='));
         let params: Vec<_> =
             pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
-        SizingInputs::from_params(&params, inventory)
+        SizingInputs::from_params(&params, inventory).pop().unwrap()
     }
 
     #[test]
@@ -574,9 +642,9 @@ mod tests {
         };
         let inventory = Inventory { fleet: [1, 2, 4].map(cluster).into(), ..Inventory::default() };
         let clusters_and_target = |query| {
-            let (requests, errors) = parse_query(query, &inventory).requests(&inventory);
-            assert_eq!(requests.is_empty(), errors.get(id::SOURCE).is_some());
-            requests.first().map(|request| (request.clusters.len(), request.failures))
+            let (request, errors) = parse_query(query, &inventory).request(&inventory, 0);
+            assert_eq!(request.is_none(), errors.get(id::SOURCE).is_some());
+            request.map(|request| (request.clusters.len(), request.failures))
         };
         // Each cluster's target equals its number, so the highest is 4. There is no cluster 3.
         assert_eq!(clusters_and_target(""), Some((3, 4)));
@@ -602,7 +670,7 @@ mod tests {
 
     #[test]
     fn inputs_round_trip_through_the_url_whatever_cluster_is_open() {
-        let mut inputs = SizingInputs::new(&Inventory::default(), false);
+        let mut inputs = parse_query("count=4", &Inventory::default());
         inputs.memory = "1,5 TiB & #é".to_owned();
         inputs.hosts = HostSource::Cluster(2);
         inputs.growth = "10%".to_owned();
@@ -610,7 +678,7 @@ mod tests {
         inputs.rows[1] = ["1,000", "a:b", ""].map(str::to_owned);
         for cluster in [None, Some(Shared::new(example::plan()))] {
             let inventory = Inventory { cluster, ..Inventory::default() };
-            assert_eq!(SizingInputs::from_params(&inputs.params(), &inventory), inputs);
+            assert_eq!(SizingInputs::from_params(&inputs.params(), &inventory), [inputs.clone()]);
         }
     }
 
@@ -632,6 +700,7 @@ mod tests {
             ("onto=file", id::HOSTS),
             ("onto=other", id::HOSTS),
             ("cores=0", id::CORES),
+            ("count=0", id::COUNT),
             ("platforms=proxmox-ve,unknown", id::PLATFORMS),
             ("platforms=", id::PLATFORMS),
             ("failures=-1", id::FAILURES),
@@ -649,8 +718,9 @@ mod tests {
             ("rows=5:8", "size-1-vcpus"),
         ] {
             let inventory = Inventory::default();
-            let (requests, errors) = parse_query(query, &inventory).requests(&inventory);
-            assert_eq!((requests.len(), errors.first_id()), (0, Some(input)), "{query}");
+            let (request, errors) = parse_query(query, &inventory).request(&inventory, 0);
+            let place = errors.first_id().map(|id| id.trim_end_matches("-1"));
+            assert_eq!((request, place), (None, Some(input)), "{query}");
         }
     }
 }

@@ -2,8 +2,11 @@
 //!
 //! Invariant: all cards are drawn from one report, so they always describe the same plan.
 
+mod assumptions;
 mod cpu_peak;
 mod failures;
+mod fix;
+mod memory;
 mod migration;
 mod placement;
 mod shown;
@@ -11,6 +14,7 @@ mod shown;
 use yew::prelude::*;
 
 pub use failures::Progress;
+pub use memory::memory_bar;
 pub use shown::Shown;
 
 /// The cards. `insert`, such as errors or advice, follows the first one.
@@ -21,7 +25,8 @@ pub fn cards(shown: Shown<'_>, insert: Html) -> Html {
             { insert }
             if let Some((overview, downtime)) = shown.overview().zip(shown.answers.downtime.as_ref()) {
                 { migration::card(shown, downtime) }
-                { placement::card(shown, &overview.placement) }
+                { placement::card(shown, overview) }
+                { assumptions::line(shown, &overview.brief.assumptions) }
             }
         </>
     }

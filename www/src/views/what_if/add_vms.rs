@@ -104,7 +104,7 @@ fn AdditionResult(props: &AdditionResultProps) -> Html {
                         </fieldset>
                     }
                 </section>
-                { for procedure.map(|procedure| memory_card("Memory with the new VMs", &procedure.chart)) }
+                { for procedure.map(|procedure| memory_card("Memory with the new VMs", &procedure.board)) }
                 if !addition.alternatives.is_empty() {
                     <Card title={alternatives_title} subtitle="Each preview includes the new VMs.">
                         <fieldset class="fix-list" disabled={request.is_stale}>

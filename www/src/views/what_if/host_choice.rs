@@ -96,31 +96,42 @@ pub fn with_offline(mut choice: RemoveHosts, hosts: &[Host]) -> RemoveHosts {
     choice
 }
 
-/// Renders the event and host selectors. Any change drops the corrections, which apply to only one
-/// failure.
+/// Any change of the selection drops the corrections, which apply to only one failure.
+fn selection_edits(
+    hosts: &[Host],
+    onchange: &Callback<Patch<RemoveHosts>>,
+) -> Callback<Patch<RemoveHosts>> {
+    let numbers = 1..=hosts.len() as u32;
+    patches(onchange, move |choice, patch: Patch<RemoveHosts>| {
+        patch.apply(choice);
+        choice.hosts.retain(|host| numbers.contains(host));
+        choice.corrections.clear();
+    })
+}
+
+/// A callback that selects a host by its number, or deselects it.
+pub fn toggle(hosts: &[Host], onchange: &Callback<Patch<RemoveHosts>>) -> Callback<u32> {
+    patches(&selection_edits(hosts, onchange), |choice, host: u32| {
+        if choice.hosts.contains(&host) {
+            choice.hosts.retain(|other| *other != host);
+        } else {
+            choice.hosts.push(host);
+        }
+    })
+}
+
+/// Renders the event and host selectors.
 pub fn controls(
     choice: &RemoveHosts,
     hosts: &[Host],
     onchange: &Callback<Patch<RemoveHosts>>,
 ) -> Html {
     let event = choice.event;
-    let numbers = 1..=hosts.len() as u32;
-    let onchange = patches(onchange, move |choice, patch: Patch<RemoveHosts>| {
-        patch.apply(choice);
-        choice.hosts.retain(|host| numbers.contains(host));
-        choice.corrections.clear();
-    });
+    let (toggle, onchange) = (toggle(hosts, onchange), selection_edits(hosts, onchange));
     let segments = EVENTS.map(|(option, _, label, _)| Segment {
         label: html! { label },
         is_selected: option == event,
         onclick: patches(&onchange, move |choice, _| choice.event = option),
-    });
-    let toggle = patches(&onchange, |choice, host: u32| {
-        if choice.hosts.contains(&host) {
-            choice.hosts.retain(|other| *other != host);
-        } else {
-            choice.hosts.push(host);
-        }
     });
     let is_locked = |host: &Host| host.is_offline && event == DepartureKind::Fail;
     let is_selected = |host: &Host| is_locked(host) || choice.hosts.contains(&host.number);

@@ -1,6 +1,7 @@
 //! The view “Host down or drained”, which also retires hosts.
 
-use crate::views::failure::{Revision, ScenarioTable};
+use crate::views::board::{BoardEdit, HostBoard};
+use crate::views::failure::{Revision, ScenarioTable, use_reply};
 use crate::views::tolerance::ToleranceTable;
 use crate::views::topic::Topic;
 use headroom::base::words::counted;
@@ -8,24 +9,22 @@ use headroom::format::export::commands::file_extension;
 use headroom::model::CheckKind;
 use headroom::{Check, Summary};
 use wasm_bindgen_futures::spawn_local;
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use super::host_choice::{self, Host};
+use super::host_choice;
 use super::parts::{headline, memory_card, result_panel, steps};
 use crate::kit::{
     Card, CollapsibleCard, check_state, facts, patches, sends, status_pill, use_request,
 };
 use crate::page::{Opened, Page};
+use crate::report::board_view::BoardView;
 use crate::report::what_if::departure::{Departure, DepartureKind};
-use crate::report::what_if::locations::VmLocation;
+use crate::requests::failure::DrawPlacement;
 use crate::requests::plan_io::Exported;
 use crate::requests::what_if::RemoveHosts;
+use crate::shared::{Shared, ShownPlan};
 use crate::state::Action;
 use crate::views::fixes::{ScriptButton, ScriptSource, copy_or_save, lines};
-
-/// The number of VMs whose location is shown at first.
-const INITIAL_LOCATION_ROWS: usize = 8;
 
 /// Renders the host selector, and the steps for the selected hosts.
 pub fn view(page: Page<'_>) -> Html {
@@ -37,6 +36,7 @@ pub fn view(page: Page<'_>) -> Html {
         (host_choice::hosts(plan), host_choice::from_view_state(&page.model.view_state));
     let onchange = page.dispatch.reform(host_choice::edit);
     let controls = host_choice::controls(&choice, &hosts, &onchange);
+    let on_fail = host_choice::toggle(&hosts, &onchange);
     let request = host_choice::with_offline(choice, &hosts);
     let oncorrect = patches(&onchange, |choice, (vm, host): (u32, Option<u32>)| {
         choice.corrections.retain(|(other, _)| *other != vm);
@@ -48,18 +48,38 @@ pub fn view(page: Page<'_>) -> Html {
             { released_section(page) }
             { controls }
             if request.hosts.is_empty() {
-                <section class="card sim-panel"><ScenarioTable revision={Revision::new(answers)} dispatch={page.dispatch} /></section>
+                <CurrentBoard {on_fail} />
+                <section class="card sim-panel"><ScenarioTable revision={Revision::new(answers)} href={page.href("down")} dispatch={page.dispatch} /></section>
             } else {
-                <DepartureResult {request} {hosts} {oncorrect} extension={file_extension(plan.platform)} dispatch={page.dispatch} open={page.open} />
+                <DepartureResult {request} {on_fail} {oncorrect} extension={file_extension(plan.platform)} dispatch={page.dispatch} open={page.open} />
             }
         </>
     }
 }
 
 #[derive(Properties, PartialEq)]
+struct CurrentBoardProps {
+    on_fail: Callback<u32>,
+}
+
+/// The VMs before any host leaves.
+#[component]
+fn CurrentBoard(props: &CurrentBoardProps) -> Html {
+    let plan = use_context::<ShownPlan>();
+    let reply = use_reply(Some(DrawPlacement), plan, None);
+    html! {
+        <Card title="VMs on each host">
+            if let Some(view) = reply.value.clone() { <HostBoard {view} is_compact=true on_fail={&props.on_fail} /> }
+            { reply.status_line() }
+        </Card>
+    }
+}
+
+#[derive(Properties, PartialEq)]
 struct DepartureResultProps {
     request: RemoveHosts,
-    hosts: Vec<Host>,
+    /// Receives a host that the user fails or restores.
+    on_fail: Callback<u32>,
     /// Receives a VM and the host on which it actually runs, or `None` if it is down.
     oncorrect: Callback<(u32, Option<u32>)>,
     /// The file name extension of the platform's scripts.
@@ -71,7 +91,6 @@ struct DepartureResultProps {
 #[component]
 fn DepartureResult(props: &DepartureResultProps) -> Html {
     let request = use_request(props.request.clone());
-    let row_limit = use_state(|| INITIAL_LOCATION_ROWS);
     result_panel(&request, |result: &Departure| {
         let has_steps = !result.steps.is_empty();
         let title = if result.event == DepartureKind::Fail { "Do this now" } else { "Steps" };
@@ -86,16 +105,16 @@ fn DepartureResult(props: &DepartureResultProps) -> Html {
         html! {
             <>
                 <section id="answer" class="card">{ headline(&result.headline) }if !has_steps { { instructions.clone() } }</section>
+                <>{ for result.prediction.iter().map(|board| prediction_card(props, result, board)) }</>
                 <div class="host-down">
                     <div class="stack">
                         if has_steps { <Card {title} class="is-answer">{ instructions }</Card> }
-                        { result.chart.as_ref().map_or_else(|| low_priority_card(result), |chart| memory_card(chart_title, chart)) }
+                        if let Some(board) = result.board.as_ref().filter(|_| has_steps || result.prediction.is_none()) {
+                            { memory_card(chart_title, board) }
+                        }
+                        { low_priority_card(result) }
                     </div>
-                    <div class="stack">
-                        if !result.locations.is_empty() { { locations_card(props, result, &row_limit) } }
-                        { for result.risks.iter().map(|(title, summary)| risk_card(title, summary)) }
-                        if result.chart.is_some() { { low_priority_card(result) } }
-                    </div>
+                    <div class="stack">{ for result.risks.iter().map(|(title, summary)| risk_card(title, summary)) }</div>
                 </div>
             </>
         }
@@ -126,57 +145,29 @@ fn buttons(props: &DepartureResultProps, result: &Departure) -> Html {
     }
 }
 
-/// The affected VMs, each with a menu that corrects its location.
-fn locations_card(
+/// The board after the failure. A drag corrects the location of a VM.
+fn prediction_card(
     props: &DepartureResultProps,
     result: &Departure,
-    row_limit: &UseStateHandle<usize>,
+    board: &Shared<BoardView>,
 ) -> Html {
-    let row = |location: &VmLocation| {
-        let vm = location.vm;
-        let onchange = props.oncorrect.reform(move |event: web_sys::Event| {
-            (vm, event.target_unchecked_into::<HtmlSelectElement>().value().parse().ok())
-        });
-        let remaining_hosts =
-            props.hosts.iter().filter(|host| !props.request.hosts.contains(&host.number));
-        // Browsers ignore `selected` after a manual choice, so the key recreates an option when
-        // that changes.
-        let option = |host: Option<u32>, text: String| {
-            let (value, selected) =
-                (host.map(|host| host.to_string()).unwrap_or_default(), host == location.host);
-            html! { <option key={format!("{value} {selected}")} value={value.clone()} {selected}>{ text }</option> }
-        };
-        let options =
-            remaining_hosts.map(|host| option(Some(host.number), format!("On {}", host.label)));
-        html! {
-            <li key={vm}>
-                <span><b>{ &location.name }</b>{ " " }<small>{ &location.detail }</small></span>
-                <select class={location.host.is_none().then_some("broken")} aria-label={format!("Location of {}", location.name)}
-                    disabled={!result.is_placement_known} {onchange}>
-                    { for [option(None, "Down".to_owned())].into_iter().chain(options) }
-                </select>
-            </li>
-        }
-    };
-    let hidden = result.locations.len().saturating_sub(**row_limit) as u64;
-    let show_more = {
-        let row_limit = row_limit.clone();
-        Callback::from(move |_: MouseEvent| row_limit.set(*row_limit * 4))
-    };
-    let subtitle = if result.is_placement_known {
-        "This is a prediction. Correct it before you follow any step."
+    let oncorrect = props.oncorrect.clone();
+    let on_edit = result.is_placement_known.then(|| {
+        Callback::from(move |edit| {
+            if let BoardEdit::Move(vm, host) = edit {
+                oncorrect.emit((vm as u32 + 1, host.map(|host| host as u32 + 1)));
+            }
+        })
+    });
+    let basis = if result.is_placement_known {
+        "This is a prediction. Drag a VM to correct it before you follow any step."
     } else {
         "This is a prediction for an even spread of the VMs."
     };
+    let subtitle = format!("{basis} {}", result.order_note.as_deref().unwrap_or_default());
     html! {
         <Card title="Where are the VMs now?" {subtitle}>
-            <ul class="vm-locations">{ for result.locations.iter().take(**row_limit).map(row) }</ul>
-            if hidden > 0 {
-                <div class="row-buttons">
-                    <button type="button" onclick={show_more}>{ "Show more" }</button>
-                    <small>{ counted(hidden, "VM is not shown.", "VMs are not shown.") }</small>
-                </div>
-            }
+            <HostBoard view={board.clone()} {on_edit} on_fail={&props.on_fail} />
         </Card>
     }
 }
@@ -186,7 +177,7 @@ fn low_priority_card(result: &Departure) -> Html {
     let number = result.low_priority.len() as u64;
     html! {
         if number > 0 {
-            <CollapsibleCard title="If you must free memory" open={result.chart.is_none()}
+            <CollapsibleCard title="If you must free memory" open={result.board.is_none()}
                 subtitle={counted(number, "running VM has low priority.", "running VMs have low priority.")}>
                 { lines(&result.low_priority) }
             </CollapsibleCard>

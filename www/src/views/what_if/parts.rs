@@ -1,6 +1,5 @@
-//! Renders the headline, the numbered steps and the memory chart of a what-if analysis.
+//! Renders the headline, the numbered steps and the board of a what-if analysis.
 
-use crate::views::failure::omitted_note;
 use headroom_text::report::change::ChangeLine;
 use headroom_text::report::what_if::headlines::Headline;
 use headroom_text::report::what_if::instructions::Instruction;
@@ -8,8 +7,9 @@ use yew::prelude::*;
 
 use super::command::Command;
 use crate::kit::{Card, RequestState, note};
-use crate::report::LoadChart;
-use crate::views::failure::{load_chart, load_legend};
+use crate::report::board_view::BoardView;
+use crate::shared::Shared;
+use crate::views::board::HostBoard;
 
 /// A result, its progress or its error. An outdated result is dimmed.
 pub fn result_panel<T>(
@@ -67,8 +67,7 @@ pub fn steps(cautions: &[String], steps: &[Instruction]) -> Html {
     }
 }
 
-/// A card that charts the memory use of each host.
-pub fn memory_card(title: &'static str, chart: &LoadChart) -> Html {
-    let omitted = omitted_note(chart);
-    html! { <Card {title}>{ load_chart(chart, &[]) }{ load_legend(chart, &omitted) }</Card> }
+/// A card with the VMs of each host.
+pub fn memory_card(title: &'static str, board: &Shared<BoardView>) -> Html {
+    html! { <Card {title}><HostBoard view={board.clone()} is_compact=true /></Card> }
 }

@@ -59,16 +59,10 @@ fn second_plan_step(second: SecondPlan, advice: Option<AdviceName>) -> (&'static
     }
 }
 
-/// The title, and where to find what the overview leaves out. The terminal lists the steps itself.
+/// The title, and where to find the test that the overview leaves out of the steps.
 fn with_caution(text: &FixText, advice: Option<AdviceName>) -> String {
-    let omitted = match advice {
-        Some(AdviceName::Option) if text.has_precaution() => "a test to run first",
-        Some(AdviceName::Section) if !text.numbered().is_empty() => "its steps",
-        Some(AdviceName::Section) if text.has_side_effects() => "its side effects",
-        _ => "",
-    };
-    match advice.filter(|_| !omitted.is_empty()) {
-        Some(advice) => format!("{}. See {} for {omitted}.", text.title, advice.phrase()),
+    match advice.filter(|_| text.has_precaution()) {
+        Some(advice) => format!("{}. See {} for a test to run first.", text.title, advice.phrase()),
         None => format!("{}.", text.title),
     }
 }

@@ -1,25 +1,28 @@
-//! The memory chart of a what-if.
+//! The board after a what-if.
 
 use headroom::assess::Answers;
 use headroom::cluster::VmIndex;
+use headroom::model::Plan;
 use headroom_analysis::capacity::load::Loads;
 
-use crate::report::load::{Arrival, LoadChart, load_chart, scale_end};
+use crate::report::board_view::{Arrival, BoardView};
+use crate::shared::Shared;
 
-/// The maximum number of hosts in the chart.
-const MAX_BARS: usize = 12;
+/// The maximum number of hosts on the board.
+const MAX_HOSTS: usize = 12;
 
-/// The memory of each host, with some VMs highlighted.
-pub(super) fn memory_chart(
+/// The VMs of each host, of which some are highlighted.
+pub(super) fn board_after(
+    plan: &Plan,
     answers: &Answers,
     highlighted: impl Iterator<Item = VmIndex>,
     arrival: Arrival,
-) -> LoadChart {
+) -> Shared<BoardView> {
     let (cluster, placement) = (&answers.cluster, answers.assumed_placement());
     let moves = highlighted
         .filter_map(|vm| Some((vm, placement.host_of(cluster.vms.get(vm.position())?.unit?))));
     let loads = Loads::after_moves(cluster, placement, moves.collect());
-    let mut chart = load_chart(&loads, scale_end(&loads), arrival);
-    chart.keep_most_relevant(MAX_BARS);
-    chart
+    let mut board = BoardView::from_loads(plan, &loads, arrival, None);
+    board.keep_most_relevant(MAX_HOSTS);
+    Shared::new(board)
 }

@@ -1,0 +1,130 @@
+//! The board, which draws the VMs of each host to scale: in a placement, and after a failure.
+
+mod editor;
+mod host_row;
+
+use headroom::base::words::{counted, vms};
+use yew::prelude::*;
+
+use crate::report::board_view::{BoardRow, BoardView};
+use crate::shared::Shared;
+use crate::state::Action;
+pub use editor::BoardEdit;
+use editor::{Editor, number_at};
+use host_row::HostRow;
+
+/// The number of hosts that are drawn before the user requests all.
+const INITIAL_HOSTS: usize = 64;
+
+#[derive(Properties, PartialEq, Clone)]
+pub struct HostBoardProps {
+    pub view: Shared<BoardView>,
+    /// Whether it has lower rows, without counts and names.
+    #[prop_or_default]
+    pub is_compact: bool,
+    /// Receives the 1-based number of the host that the user fails or restores.
+    #[prop_or_default]
+    pub on_fail: Option<Callback<u32>>,
+    #[prop_or_default]
+    pub on_edit: Option<Callback<BoardEdit>>,
+    /// The names of the hosts that do not exist yet.
+    #[prop_or_default]
+    pub proposed: Vec<String>,
+    /// Further content for the line below the rows.
+    #[prop_or_default]
+    pub children: Html,
+}
+
+#[component]
+pub fn HostBoard(props: &HostBoardProps) -> Html {
+    let (view, is_editable) = (&props.view, props.on_edit.is_some());
+    let editor = Editor {
+        view: view.clone(),
+        on_edit: props.on_edit.clone(),
+        selection: use_state_eq(|| None),
+        is_dragging: use_state_eq(|| false),
+        query: use_state(String::new),
+    };
+    let shows_all = use_state(|| !is_editable && props.on_fail.is_none());
+    let (scale, selected) = (view.scale(), editor.selected().map(|(block, _)| block));
+    let row = |(position, row): (usize, &BoardRow)| {
+        let key = row.host.map_or_else(|| row.label.clone(), |host| host.to_string());
+        let selected = selected.filter(|block| row.blocks.contains(block));
+        html! {
+            <HostRow {key} board={view.board.clone()} row={row.clone()} {position} {selected} {scale} can_fail={props.on_fail.is_some()}
+                movable={is_editable.then(|| view.movable(row).to_vec())} is_proposed={props.proposed.contains(&row.label)} />
+        }
+    };
+    let is_shown = |(position, row): &(usize, &BoardRow)| {
+        *shows_all || *position < INITIAL_HOSTS || row.host.is_none()
+    };
+    let shown = Vec::from_iter(view.rows.iter().enumerate().filter(is_shown));
+    let on_fail = props.on_fail.clone();
+    let onclick = move |event: MouseEvent| {
+        if let Some((on_fail, host)) = on_fail.as_ref().zip(number_at(&event, "data-fail")) {
+            on_fail.emit(host as u32);
+        }
+    };
+    let class = classes!(
+        "board",
+        props.is_compact.then_some("is-compact"),
+        (shown.len() > 16).then_some("is-dense"),
+        editor.is_dragging.then_some("is-dragging")
+    );
+    html! {
+        <div>
+            <div {class} {onclick} onkeydown={editor.handler(Editor::on_key)} oninput={editor.handler(Editor::set_count)}
+                onmousedown={editor.handler(Editor::press)} onmouseup={editor.handler(Editor::release)} onmouseleave={editor.handler(Editor::release)}>
+                <>if !props.is_compact { { head(view) } }</>
+                <>{ for shown.iter().copied().map(row) }</>
+            </div>
+            if shown.len() < view.rows.len() {
+                <button type="button" class="plain" onclick={move |_| shows_all.set(true)}>{ "Show all hosts" }</button>
+            }
+            { note(props) }
+            if is_editable { { editor.toolbar() } }
+        </div>
+    }
+}
+
+fn head(view: &BoardView) -> Html {
+    html! {
+        <div class="board-row is-head" aria-hidden="true">
+            <span>{ "Host" }</span>
+            <div class="board-counts">{ for view.board.columns.iter().map(|(name, _)| html! { <span>{ name }</span> }) }</div>
+            <div class="board-bar" />
+            <span>{ "Memory" }</span>
+        </div>
+    }
+}
+
+/// The legend, the hosts that are left out, and how to fail one.
+fn note(props: &HostBoardProps) -> Html {
+    let view = &props.view;
+    let blocks = view.rows.iter().flat_map(|row| &row.arrivals);
+    let arrivals: usize = blocks.map(|block| view.board.blocks[*block].sizes.len()).sum();
+    // Hosts that are left out may have arrivals too.
+    let subject = if view.omitted > 0 { "VMs".to_owned() } else { vms(arrivals as u64) };
+    html! {
+        <small class="board-note">
+            if arrivals > 0 { <span><i>{ "+" }</i>{ format!("{subject} {}.", view.arrival.phrase()) }</span> }
+            if view.omitted > 0 { <span>{ counted(view.omitted as u64, "more host is", "more hosts are") }{ " not shown." }</span> }
+            if props.on_fail.is_some() { <span class="no-print">{ "Select a host to fail it." }</span> }
+            { props.children.clone() }
+        </small>
+    }
+}
+
+/// An action that fails or restores a host. `shown` has the failed hosts while the address has none.
+pub fn toggle_failure(host: u32, shown: Vec<u32>) -> Action {
+    Action::derive(move |model| {
+        let current = &model.view_state.failed;
+        let mut failed = if current.is_empty() { shown.clone() } else { current.clone() };
+        if failed.contains(&host) {
+            failed.retain(|other| *other != host);
+        } else {
+            failed.push(host);
+        }
+        vec![Action::SetFailedHosts(failed)]
+    })
+}

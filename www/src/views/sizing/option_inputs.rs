@@ -1,0 +1,153 @@
+//! The inputs above an option's column: its hosts and its platform.
+
+use headroom::base::words::counted;
+use yew::prelude::*;
+
+use super::form::select;
+use super::host_file::HostFile;
+use super::host_source::HostSource;
+use super::inventory::Inventory;
+use super::request::{SizingInputs, id, param, platform_choices};
+use super::store;
+use crate::kit::inputs::{FormErrors, TextInput};
+use crate::state::Action;
+
+/// The state that the inputs of one option are rendered from.
+pub struct OptionInputs<'a> {
+    pub position: usize,
+    pub inputs: &'a SizingInputs,
+    pub inventory: &'a Inventory,
+    pub errors: &'a FormErrors,
+    pub dispatch: &'a Callback<Action>,
+}
+
+impl OptionInputs<'_> {
+    /// Renders the inputs.
+    pub fn html(&self) -> Html {
+        let details = match self.inputs.hosts {
+            HostSource::New => self.size(),
+            HostSource::Same | HostSource::Cluster(_) => Html::default(),
+            HostSource::File => html! {
+                <HostFile has_file={!self.inputs.get(param::HOST_FILE).is_empty()} onchange={self.setter(param::HOST_FILE)} />
+            },
+        };
+        html! { <>{ self.hosts() }<div>{ details }</div>{ self.platform() }</> }
+    }
+
+    /// The input for the price of one of its hosts.
+    pub fn host_price(&self) -> Html {
+        let (id, label) =
+            (self.id(id::HOST_PRICE), format!("Price per host, option {}", self.position + 1));
+        let input = TextInput::new(
+            &id,
+            &label,
+            self.inputs.get(param::HOST_PRICE),
+            self.setter(param::HOST_PRICE),
+        );
+        input.placeholder("None").labeled(self.errors)
+    }
+
+    fn id(&self, id: &str) -> String {
+        id::in_option(id, self.position)
+    }
+
+    fn edit(
+        &self,
+        change: impl Fn(&mut SizingInputs, String) + Copy + 'static,
+    ) -> Callback<String> {
+        let position = self.position;
+        self.dispatch.reform(move |text: String| {
+            store::edit(move |options, _| {
+                options
+                    .get_mut(position)
+                    .into_iter()
+                    .for_each(|option| change(option, text.clone()));
+            })
+        })
+    }
+
+    fn setter(&self, name: &'static str) -> Callback<String> {
+        self.edit(move |inputs, text| inputs.set(name, text))
+    }
+
+    fn hosts(&self) -> Html {
+        let key = |hosts: HostSource| hosts.key().unwrap_or_default();
+        let mut choices = vec![(key(HostSource::New), "New hosts".to_owned())];
+        if self.inputs.source.is_inventory() || self.inputs.hosts == HostSource::Same {
+            choices.push((key(HostSource::Same), "The same hosts".to_owned()));
+        }
+        choices.extend(self.inventory.targets.iter().map(|(number, plan)| {
+            let hosts = counted(plan.host_count(), "host", "hosts");
+            (key(HostSource::Cluster(*number)), format!("The {hosts} of {}", plan.name))
+        }));
+        choices.push((key(HostSource::File), "Hosts from a file".to_owned()));
+        let position = self.position;
+        let onchange = self.dispatch.reform(move |key: String| {
+            store::edit(move |options, inventory| {
+                let Some(before) = options.get(position).cloned() else { return };
+                options[position]
+                    .select_hosts(HostSource::from_key(&key).unwrap_or(before.hosts), inventory);
+                // The choice may narrow the clusters, which the options share.
+                let clusters = options[position].clusters.clone();
+                for option in options.iter_mut().filter(|option| option.shares_inputs_with(&before))
+                {
+                    option.clusters.clone_from(&clusters);
+                }
+            })
+        });
+        let choices = choices.iter().map(|(key, label)| (key.as_str(), label.as_str()));
+        select(
+            &self.id(id::HOSTS),
+            ("Hosts", "hidden"),
+            choices,
+            &key(self.inputs.hosts),
+            &onchange,
+            self.errors,
+        )
+    }
+
+    fn size(&self) -> Html {
+        let ids = [id::COUNT, id::MEMORY, id::CORES].map(|id| self.id(id));
+        let count = TextInput::new(
+            &ids[0],
+            "Count",
+            self.inputs.get(param::COUNT),
+            self.setter(param::COUNT),
+        );
+        let memory = TextInput::new(
+            &ids[1],
+            "Memory",
+            &self.inputs.memory,
+            self.edit(|inputs, text| inputs.memory = text),
+        );
+        let cores = TextInput::new(
+            &ids[2],
+            "Cores",
+            &self.inputs.cores,
+            self.edit(|inputs, text| inputs.cores = text),
+        );
+        html! {
+            <>
+                <div class="sizing-size">
+                    { for [count.placeholder("Auto"), memory.unit("GiB"), cores].map(|input| input.without_error(self.errors)) }
+                </div>
+                <>{ for ids.iter().map(|id| self.errors.message(id)) }</>
+            </>
+        }
+    }
+
+    fn platform(&self) -> Html {
+        let missing = self.inputs.platform.is_empty().then_some(("", "Select a platform"));
+        let choices =
+            missing.into_iter().chain(platform_choices().map(|(key, facts)| (key, facts.name)));
+        let onchange = self.edit(|inputs, key| inputs.platform = key);
+        select(
+            &self.id(id::PLATFORMS),
+            ("Platform", "hidden"),
+            choices,
+            &self.inputs.platform,
+            &onchange,
+            self.errors,
+        )
+    }
+}
