@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::browser::worker::{self, WorkerResponse, send_pooled};
 use crate::kit::stream::{StreamKey, StreamedAnswers};
 use crate::report::Report;
-use crate::requests::assess::{Assess, StreamAnswers};
+use crate::requests::assess::{Assess, AssessEdit, StreamAnswers};
 use crate::routes::Section;
 use crate::shared::{ByIdentity, ShownPlan};
 use crate::state::{Action, Model};
@@ -87,7 +87,7 @@ impl AssessmentQueue {
             return self.next.set(Some(plan));
         }
         let (queue, dispatch) = (self.clone(), dispatch.clone());
-        worker::send(Assess, Some(&plan.clone()), move |report| {
+        worker::send(AssessEdit, Some(&plan.clone()), move |report| {
             queue.is_busy.set(false);
             if let Some(next) = queue.next.take() {
                 queue.submit(next, &dispatch);

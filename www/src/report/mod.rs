@@ -144,12 +144,21 @@ impl Report {
     }
 
     /// The same with all answers of the overview.
-    pub fn with_overview(analysis: &Analysis, answers: Option<&Answers>) -> Report {
+    pub fn with_overview(
+        analysis: &Analysis,
+        answers: Option<&Answers>,
+        with_larger: bool,
+    ) -> Report {
         let mut report = Report::new(analysis, answers);
         if let Some(answers) = &mut report.answers {
-            answers.overview = overview::Overview::new(analysis).map(Shared::new);
+            answers.overview = overview::Overview::new(analysis, with_larger).map(Shared::new);
         }
         report
+    }
+
+    /// Whether a later report adds the larger headroom.
+    pub fn awaits_larger_headroom(&self) -> bool {
+        self.overview().is_some_and(|overview| overview.awaits_larger)
     }
 
     /// The answers of the overview, if the report has them.

@@ -30,6 +30,9 @@ pub struct Overview {
     pub headroom_line: Option<String>,
     /// The larger headroom with its condition. With a second plan, it belongs to that plan.
     pub larger_headroom: Option<String>,
+    /// Whether a larger headroom is sought, and whether that search is still to come.
+    pub seeks_larger: bool,
+    pub awaits_larger: bool,
     /// The side effects of the change behind the larger headroom.
     pub side_effects: Vec<String>,
     pub placement: PlacementAnswer,
@@ -37,8 +40,8 @@ pub struct Overview {
 }
 
 impl Overview {
-    /// Returns `None` if the plan has errors.
-    pub fn new(analysis: &Analysis) -> Option<Overview> {
+    /// Returns `None` if the plan has errors. Without `with_larger`, it skips the search for a larger headroom.
+    pub fn new(analysis: &Analysis, with_larger: bool) -> Option<Overview> {
         let overview = analysis.overview()?;
         let (answers, leading) = (overview.answers(), brief::leading_plan(overview));
         let shown = leading.map_or(overview, |second| second.overview());
@@ -47,7 +50,7 @@ impl Overview {
         let model = headroom_text::report::FailureModel::from_cluster(&answers.cluster);
         let (label, failures) =
             (answers.uncounted_summary().label, shown.failures().count().filter(|_| recovers));
-        let brief = Brief::new(overview, AdviceName::Section);
+        let brief = Brief::without_larger_headroom(overview, AdviceName::Section);
         let headroom_line = if recovers {
             Some(headroom_answer(shown.analysis()).text())
         } else {
@@ -55,7 +58,8 @@ impl Overview {
         };
         let second = overview.second_plan();
         let passing = second.map_or(overview, |second| second.overview());
-        let change = passing.larger_headroom().and_then(|larger| larger.change());
+        let searched = Some(passing).filter(|_| with_larger);
+        let change = searched.and_then(|passing| passing.larger_headroom()?.change());
         Some(Overview {
             brief,
             step_above_advice: brief::next_step(overview, None),
@@ -71,11 +75,11 @@ impl Overview {
             more_vms: overview.headroom().map_or(0, |headroom| headroom.vms),
             headroom: headroom_answer(analysis),
             headroom_line,
-            larger_headroom: brief::larger_headroom(
-                passing,
-                second.is_some() && leading.is_none(),
-                None,
-            ),
+            larger_headroom: searched.and_then(|passing| {
+                brief::larger_headroom(passing, second.is_some() && leading.is_none(), None)
+            }),
+            seeks_larger: passing.seeks_larger_headroom(),
+            awaits_larger: !with_larger && passing.seeks_larger_headroom(),
             side_effects: change.map(|change| FixText::new(change).lines()).unwrap_or_default(),
             second_plan: SecondPlan::new(overview).map(Shared::new),
             placement: PlacementAnswer::new(overview),

@@ -22,19 +22,38 @@ impl WorkerRequest for Assess {
     type Response = Report;
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Report)) -> Report {
-        let plan = cache.provisional().plan();
-        let (size, is_streamed) = (size(plan), is_streamed(plan));
-        let analysis =
-            if size <= MAX_SIZE_TO_ANSWER { cache.analysis() } else { cache.provisional() };
-        let answers = analysis.overview().map(|overview| overview.answers());
-        let report = if size <= MAX_SIZE_TO_ANSWER {
-            Report::with_overview(analysis, answers)
-        } else if size <= MAX_SIZE_TO_COUNT {
-            Report::new(analysis, answers)
-        } else {
-            Report::for_target(analysis, answers)
-        };
-        Report { is_provisional: is_streamed && answers.is_some(), is_streamed, ..report }
+        first_report(cache, true)
+    }
+}
+
+/// Like [`Assess`], but leaves the larger headroom to [`StreamAnswers`].
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub struct AssessEdit;
+
+impl WorkerRequest for AssessEdit {
+    type Response = Report;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Report)) -> Report {
+        first_report(cache, false)
+    }
+}
+
+fn first_report(cache: &mut WorkerCache, with_larger: bool) -> Report {
+    let plan = cache.provisional().plan();
+    let (size, is_streamed) = (size(plan), is_streamed(plan));
+    let analysis = if size <= MAX_SIZE_TO_ANSWER { cache.analysis() } else { cache.provisional() };
+    let answers = analysis.overview().map(|overview| overview.answers());
+    let report = if size <= MAX_SIZE_TO_ANSWER {
+        Report::with_overview(analysis, answers, with_larger)
+    } else if size <= MAX_SIZE_TO_COUNT {
+        Report::new(analysis, answers)
+    } else {
+        Report::for_target(analysis, answers)
+    };
+    Report {
+        is_provisional: is_streamed && answers.is_some(),
+        is_streamed: is_streamed || report.awaits_larger_headroom(),
+        ..report
     }
 }
 
@@ -61,13 +80,19 @@ impl WorkerRequest for StreamAnswers {
         emit: &mut dyn FnMut(Self::Response),
     ) -> Self::Response {
         let analysis = cache.analysis();
-        let report = |answers| {
-            let is_streamed = is_streamed(analysis.plan());
-            Some(Box::new(Report { is_streamed, ..Report::with_overview(analysis, answers) }))
+        let report = |answers, with_larger| Report {
+            is_streamed: true,
+            ..Report::with_overview(analysis, answers, with_larger)
         };
-        emit(report(analysis.overview().map(|overview| overview.answers())));
+        let answers = analysis.overview().map(|overview| overview.answers());
+        // A small plan has its other answers already.
+        let first = report(answers, size(analysis.plan()) <= MAX_SIZE_TO_ANSWER);
+        let awaits_larger = first.awaits_larger_headroom();
+        emit(Some(Box::new(first)));
         if variants::may_apply(analysis.plan()) {
-            emit(report(analysis.answers_with_levels()));
+            emit(Some(Box::new(report(analysis.answers_with_levels(), true))));
+        } else if awaits_larger {
+            emit(Some(Box::new(report(answers, true))));
         }
         None
     }

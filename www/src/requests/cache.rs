@@ -4,6 +4,7 @@
 use headroom::Analysis;
 use headroom::Overview;
 use headroom::model::{HostLabels, Plan, PlatformId};
+use headroom_analysis::analysis::reuse::Reusable;
 
 use super::decode;
 use super::tables::ImportCache;
@@ -16,6 +17,8 @@ pub struct WorkerCache {
     plan: Option<Plan>,
     provisional: Option<Analysis<'static>>,
     analysis: Option<Analysis<'static>>,
+    /// The results of the last provisional and final analyses that may hold for the next plan.
+    reusable: [Vec<Reusable>; 2],
     /// Files that are being imported.
     pub tables: ImportCache,
 }
@@ -29,8 +32,13 @@ impl WorkerCache {
         };
         self.plan_bytes = plan_bytes.to_vec();
         self.plan = decode(plan_bytes).map(|plan| Plan { host_labels: HostLabels::Short, ..plan });
-        self.provisional = None;
-        self.analysis = None;
+        for (old, reusable) in
+            [self.provisional.take(), self.analysis.take()].iter().zip(&mut self.reusable)
+        {
+            if let Some(old) = old {
+                *reusable = old.reusable();
+            }
+        }
     }
 
     /// The plan of the current request, or an empty plan if none was ever sent.
@@ -46,15 +54,17 @@ impl WorkerCache {
 
     /// The analysis of the plan. It keeps its results until the plan changes.
     pub fn analysis(&mut self) -> &Analysis<'static> {
-        let analysis =
-            self.analysis.take().unwrap_or_else(|| Analysis::for_owned_plan(self.plan()));
+        let analysis = self.analysis.take().unwrap_or_else(|| {
+            Analysis::for_owned_plan(self.plan()).reusing(std::mem::take(&mut self.reusable[1]))
+        });
         self.analysis.insert(analysis)
     }
 
     /// The analysis that the main worker gives while the user types.
     pub fn provisional(&mut self) -> &Analysis<'static> {
-        let analysis =
-            self.provisional.take().unwrap_or_else(|| Analysis::provisional(self.plan()));
+        let analysis = self.provisional.take().unwrap_or_else(|| {
+            Analysis::provisional(self.plan()).reusing(std::mem::take(&mut self.reusable[0]))
+        });
         self.provisional.insert(analysis)
     }
 

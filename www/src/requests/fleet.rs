@@ -245,8 +245,12 @@ impl WorkerRequest for DescribeCluster {
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let analysis = cache.analysis();
-        Report::with_overview(analysis, analysis.overview().map(|overview| overview.answers()))
-            .answers
+        Report::with_overview(
+            analysis,
+            analysis.overview().map(|overview| overview.answers()),
+            true,
+        )
+        .answers
     }
 }
 

@@ -176,6 +176,7 @@ request_set! {
     /// Requests for the verdict, the overview and links.
     UsualRequests, Usual of MainModule:
     assess::Assess,
+    assess::AssessEdit,
     assess::CountFailures,
     assess::StreamAnswers,
     fixes::AssessProposal,

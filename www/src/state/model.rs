@@ -448,7 +448,9 @@ impl Model {
         // A final report is streamed only once while its plan is displayed. It must therefore
         // outlast an edit with errors, and the provisional report that follows Undo.
         if Rc::ptr_eq(&plan, &self.displayed.plan) && self.answers().is_some() {
-            if report.is_provisional {
+            if report.is_provisional
+                || report.awaits_larger_headroom() && self.displayed.report.overview().is_some()
+            {
                 report = self.displayed.report.clone();
             }
             self.displayed.report = report.clone();

@@ -9,7 +9,7 @@ use std::cmp::Reverse;
 use std::sync::OnceLock;
 
 use super::Analysis;
-use crate::assess::{Answers, Assessment, decide, decide_for_failures};
+use crate::assess::{Answers, Assessment, decide_for_failures, decide_knowing};
 use crate::base::problem::Problem;
 use crate::base::sorting::sort_by_key;
 use crate::packing::budget;
@@ -166,10 +166,14 @@ impl<'a> Analysis<'a> {
     /// The assessment from which all advice starts. It has every level up to the target, whatever the source.
     pub(super) fn decided(&self) -> &Assessment {
         self.assessment.decided.get_or_init(|| {
-            let decided =
-                self.with_verdict_budget("assessment", || decide(self.plan(), self.effort));
-            self.assessment.with_import_problems(decided)
+            let decide = || decide_knowing(self.plan(), self.effort, &self.results.checked);
+            self.assessment.with_import_problems(self.with_verdict_budget("assessment", decide))
         })
+    }
+
+    /// The answers of [`Analysis::decided`], if they were computed.
+    pub(super) fn decided_answers(&self) -> Option<&Answers> {
+        self.assessment.decided.get()?.answers.as_ref()
     }
 
     /// The assessment that stands for every copy, unless the extras are computed on first use.

@@ -14,6 +14,7 @@ pub mod migration_answer;
 pub mod overview;
 mod placement_change;
 mod placements;
+pub mod reuse;
 mod second_plan;
 mod waves;
 mod worst_failure;
@@ -101,6 +102,9 @@ pub enum Scope {
 struct Results {
     /// The name and step usage of each result computed so far.
     usage: Mutex<Vec<(&'static str, Usage)>>,
+    /// The results of an earlier plan, and the restart checks among them that hold for this one.
+    earlier: Vec<reuse::Reusable>,
+    checked: Vec<crate::scheduler::CheckedPlacement>,
     moves: OnceLock<(moves::Advice, Option<Summary>)>,
     headroom: OnceLock<Option<VerifiedHeadroom>>,
     restart_headroom: OnceLock<RestartHeadroom>,

@@ -101,7 +101,8 @@ impl Analysis<'_> {
     }
 
     fn analyze_after(&self, action: &Action) -> Option<Analysis<'static>> {
-        let after = Analysis::owning(action.plan.clone(), self.effort);
+        let after = Analysis::owning(action.plan.clone(), self.effort)
+            .reusing(self.results.earlier.clone());
         let recovers = after.target_answers()?.summary().status.recovers();
         (recovers && !self.may_lack_inventory()).then_some(after)
     }

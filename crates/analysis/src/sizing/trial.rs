@@ -17,8 +17,8 @@ use crate::base::problem::Problem;
 use crate::model::{CheckKind, Plan, Scheduler};
 use crate::packing::budget;
 use crate::placement::{self, Answer};
-use crate::scheduler::Evidence;
 use crate::scheduler::search::Search;
+use crate::scheduler::{CheckedPlacement, Evidence};
 use crate::settings::Effort;
 use crate::settings::choices::Choice;
 use crate::survival::Verdict;
@@ -37,6 +37,9 @@ pub(super) fn keeps_scheduler(plan: &Plan) -> bool {
     plan.policy.scheduler.is_some_and(|mode| !mode.counts_vms())
 }
 
+/// A scheduler, and a placement that was checked with it.
+type Known = (Option<Scheduler>, CheckedPlacement);
+
 /// One assessed host count.
 pub(super) struct Trial {
     pub checked: Assessed,
@@ -50,7 +53,7 @@ impl Trial {
     pub fn new(plan: &Plan, hosts: u32, goal: &Goal, effort: Effort) -> Result<Trial, Problem> {
         let mut plan = plan.clone();
         plan.hosts.iter_mut().for_each(|group| group.count = hosts);
-        let even = Trial::with_best_scheduler(plan.clone(), goal, effort)?;
+        let even = Trial::with_best_scheduler(plan.clone(), goal, effort, None)?;
         let answers = even.checked.answers();
         if goal.has_margin || answers.placement_passes() || even.has_too_many_scenarios() {
             return Ok(even);
@@ -63,16 +66,28 @@ impl Trial {
         };
         let found = Search::new(&answers.simulator, cluster, effort.to_decide(&plan))
             .place(Some(&planned.placement), None);
+        // The search has checked its placement, with the scheduler of the even spread.
+        let known =
+            found.as_ref().map(|found| (even.checked.plan().policy.scheduler, found.checked()));
         let placement = found.map_or(planned.placement, |found| found.placement);
-        let searched =
-            Trial::with_best_scheduler(placed(&plan, cluster, &placement), goal, effort)?;
+        let searched = Trial::with_best_scheduler(
+            placed(&plan, cluster, &placement),
+            goal,
+            effort,
+            known.as_ref(),
+        )?;
         Ok(if searched.outcome <= even.outcome { searched } else { even })
     }
 
     /// Assesses the plan. If only the restart check does not pass, also tries the size-aware
     /// scheduler modes.
-    fn with_best_scheduler(mut plan: Plan, goal: &Goal, effort: Effort) -> Result<Trial, Problem> {
-        let mut best = Trial::assess(&plan, goal, effort)?;
+    fn with_best_scheduler(
+        mut plan: Plan,
+        goal: &Goal,
+        effort: Effort,
+        known: Option<&Known>,
+    ) -> Result<Trial, Problem> {
+        let mut best = Trial::assess(&plan, goal, effort, known)?;
         let is_restart_only =
             best.checked.summary().concerns().all(|check| check.kind == CheckKind::Restart);
         if !is_restart_only || best.storage_fault.is_some() || keeps_scheduler(&plan) {
@@ -84,7 +99,7 @@ impl Trial {
                 break;
             }
             plan.policy.scheduler = Some(mode);
-            let candidate = Trial::assess(&plan, goal, effort)?;
+            let candidate = Trial::assess(&plan, goal, effort, known)?;
             if candidate.outcome <= best.outcome {
                 best = candidate;
             }
@@ -95,8 +110,14 @@ impl Trial {
         Ok(best)
     }
 
-    fn assess(plan: &Plan, goal: &Goal, effort: Effort) -> Result<Trial, Problem> {
-        let checked = Assessed::quick(plan, Vec::new(), effort)?;
+    fn assess(
+        plan: &Plan,
+        goal: &Goal,
+        effort: Effort,
+        known: Option<&Known>,
+    ) -> Result<Trial, Problem> {
+        let known = known.filter(|(scheduler, _)| *scheduler == plan.policy.scheduler);
+        let checked = Assessed::quick_knowing(plan, effort, known.map(|(_, checked)| checked))?;
         let answers = checked.answers();
         let is_undecided = |check: &Check| {
             check.state == CheckState::Unconfirmed

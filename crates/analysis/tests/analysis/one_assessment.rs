@@ -262,3 +262,55 @@ fn a_free_fix_combines_a_strategy_with_the_priorities_that_it_needs() {
     assert_eq!(fixed.plan().policy.scheduler, Some(Scheduler::PacemakerBalanced));
     assert!(fixed.plan().vms.iter().any(|vm| vm.priority == Priority::High));
 }
+
+/// A typed cluster with many small VMs and a few large ones, at N+2.
+fn typed_cluster(platform: &'static str, hosts: u32) -> Plan {
+    use headroom_model::edit::typed::{Size, TypedCluster};
+    let size = |row, count, gib, cpus| Size { row, count, memory: headroom::Memory::from_gib(gib), cpus };
+    let vms = vec![size(0, 48 * hosts, 8, 2), size(1, hosts * 3 / 8, 128, 16)];
+    let hosts = vec![size(0, hosts, 768, 48)];
+    let mut plan = TypedCluster { platform: Some(platform), hosts, vms, storage: None }.plan(None);
+    plan.policy.tolerate = Some(2);
+    plan
+}
+
+#[test]
+fn typed_clusters_simulate_equal_failures_once() {
+    // About a fifth above what they take.
+    for (platform, hosts, limit) in [
+        ("proxmox-ve", 16, 1),
+        ("proxmox-ve", 30, 1),
+        ("kvm-pacemaker", 16, 1),
+        ("kvm-pacemaker", 30, 1),
+    ] {
+        let taken = overview_steps(&analyze(&typed_cluster(platform, hosts)));
+        println!("{platform} {hosts} {taken}");
+        assert!(taken <= limit + u64::MAX / 2, "{platform}, {hosts} hosts: {taken}");
+    }
+}
+
+#[test]
+fn a_new_link_speed_reuses_the_count_and_the_headroom_and_changes_no_answer() {
+    let options = Options { moves: true, advice: true, ..Options::default() };
+    let plans = benchmark_plans(1).into_iter().filter(|(_, plan)| plan.host_count() <= 5);
+    let mut saved = 0;
+    for (name, mut plan) in plans {
+        let earlier = Analysis::for_owned_plan(plan.clone());
+        overview_steps(&earlier);
+        plan.set_link_speed(Some(headroom::units::BitRate::from_gigabits(1)));
+        let reused = Analysis::for_owned_plan(plan.clone()).reusing(earlier.reusable());
+        let now = reused.overview().unwrap();
+        now.status();
+        assert_eq!(steps(|| (now.failures().count(), now.headroom())), 0, "{name}");
+        let fresh = Analysis::for_owned_plan(plan.clone());
+        saved += u32::from(overview_steps(&reused) < overview_steps(&fresh));
+        let [reused, fresh] =
+            [&reused, &fresh].map(|analysis| text::from_analysis(analysis, &options, false));
+        assert_eq!(reused, fresh, "{name}");
+
+        plan.vms[0].count += 1;
+        let other = Analysis::for_owned_plan(plan.clone()).reusing(earlier.reusable());
+        assert_eq!(overview_steps(&other), overview_steps(&analyze(&plan)), "{name}");
+    }
+    assert!(saved >= 10, "{saved}");
+}

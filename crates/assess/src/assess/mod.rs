@@ -145,6 +145,15 @@ pub fn decide_for_failures(plan: &Plan, failures: u32, effort: Effort) -> Assess
 /// does in [`assess`], but may be Tight there instead of Safe.
 #[doc(hidden)]
 pub fn assess_checks(plan: &Plan, effort: Effort) -> Assessment {
+    assess_checks_knowing(plan, effort, &[])
+}
+
+/// Like [`assess_checks`], but reuses the restart checks that have already run.
+pub fn assess_checks_knowing(
+    plan: &Plan,
+    effort: Effort,
+    checked_placements: &[CheckedPlacement],
+) -> Assessment {
     let checked = validate::check(plan);
     let answers = checked.cluster.map(|cluster| {
         let is_unplaced =
@@ -165,7 +174,7 @@ pub fn assess_checks(plan: &Plan, effort: Effort) -> Assessment {
             tested,
             &checked.problems,
         );
-        answers.run_checks(plan, effort);
+        answers.run_checks(plan, checked_placements, effort);
         answers
     });
     Assessment { problems: checked.problems, policy: checked.policy, answers }
@@ -279,10 +288,10 @@ impl Answers {
     }
 
     /// Computes only the level of the target, and evaluates the checks.
-    fn run_checks(&mut self, plan: &Plan, effort: Effort) {
+    fn run_checks(&mut self, plan: &Plan, checked: &[CheckedPlacement], effort: Effort) {
         let effort = Effort { counts: false, ..effort.to_decide(plan) };
         self.levels = vec![survival::level(&self.placement_state(), self.target(), effort)];
-        self.evaluate_checks(plan, effort);
+        self.evaluate_checks_with(plan, checked, effort);
     }
 
     /// Updates a result of [`assess_checks`] after a change that [`Cluster::relocate`] can follow.
@@ -292,7 +301,7 @@ impl Answers {
         self.placement.clone_from(placement);
         self.ground = QuorumAndStorage::from_cluster(&self.cluster);
         self.findings.relocate(plan, &self.cluster);
-        self.run_checks(plan, effort);
+        self.run_checks(plan, &[], effort);
     }
 
     /// The tested placement with its restart check.

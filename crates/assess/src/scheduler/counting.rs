@@ -69,6 +69,15 @@ pub(super) struct Overload {
     excess: i64,
 }
 
+/// The starts that matter for one host.
+struct Competition {
+    host: HostIndex,
+    /// The positions of the classes that may choose it.
+    classes: Vec<usize>,
+    /// The VMs that are not pinned to another host, up to and including each tier.
+    vms_by_tier: Vec<i64>,
+}
+
 /// The starts after one failure.
 pub(super) struct CountedRecovery<'a> {
     layout: &'a Layout<'a>,
@@ -158,32 +167,54 @@ impl<'a> CountedRecovery<'a> {
         let is_unusable =
             self.classes.iter().any(|class| class.candidates.unusable.contains(&host));
         let harmless = if is_unusable { 0 } else { sums.partition_point(|sum| *sum <= free) };
+        if harmless == sums.len() {
+            return None;
+        }
+        let competition = self.competition(host);
         // Bisect for the most starts that the host can get. Usually the first test ends the search.
         let (mut possible, mut impossible, mut count) = (harmless, sums.len() + 1, harmless + 1);
         while possible + 1 < impossible {
-            match self.largest_arrivals(host, count) {
+            match self.largest_arrivals(&competition, count) {
                 Some(_) => possible = count,
                 None => impossible = count,
             }
             count = possible.midpoint(impossible);
         }
         (harmless + 1..=possible).rev().find_map(|count| {
-            let arrivals = self.largest_arrivals(host, count)?;
+            let arrivals = self.largest_arrivals(&competition, count)?;
             let excess = arrivals.iter().map(|start| self.weight(*start, host)).sum::<i64>() - free;
             (excess > 0).then_some(Overload { host, arrivals, excess })
         })
     }
 
+    fn competition(&self, host: HostIndex) -> Competition {
+        let (mut classes, mut vms_by_tier) = (Vec::new(), vec![0; self.tiers.len()]);
+        for (index, class) in self.classes.iter().enumerate() {
+            let hosts = self.hosts(&class.candidates);
+            if class.candidates.hosts.is_none() || hosts.contains(&host) {
+                classes.push(index);
+            }
+            if !matches!(*hosts, [only] if only != host) {
+                vms_by_tier[class.candidates.tier..]
+                    .iter_mut()
+                    .for_each(|vms| *vms += class.vm_count);
+            }
+        }
+        Competition { host, classes, vms_by_tier }
+    }
+
     /// The heaviest `count` starts that a host may get, in their order. `None` if it gets fewer.
-    fn largest_arrivals(&self, host: HostIndex, count: usize) -> Option<Vec<StartIndex>> {
+    fn largest_arrivals(&self, competition: &Competition, count: usize) -> Option<Vec<StartIndex>> {
+        let host = competition.host;
         // The next start of each class that can take the position, and so every earlier one.
         let mut next: Vec<Option<usize>> = vec![None; self.classes.len()];
         let mut arrivals = Vec::new();
         for position in (1..=count).rev() {
             let mut best: Option<StartIndex> = None;
-            for (index, class) in self.classes.iter().enumerate() {
+            for &index in &competition.classes {
+                let class = &self.classes[index];
                 if next[index].is_none()
-                    && self.may_arrive(&class.candidates, host, position, count)
+                    && self.may_arrive(&class.candidates, competition, position, count)
                 {
                     next[index] = Some(0);
                 }
@@ -209,28 +240,18 @@ impl<'a> CountedRecovery<'a> {
     fn may_arrive(
         &self,
         candidates: &Candidates,
-        host: HostIndex,
+        Competition { host, vms_by_tier, .. }: &Competition,
         position: usize,
         count: usize,
     ) -> bool {
         let (hosts, tier) = (self.hosts(candidates), &self.tiers[candidates.tier]);
-        if candidates.hosts.is_some() && !hosts.contains(&host) {
-            return false;
-        }
-        let nodes = &self.layout.simulator.nodes;
+        let (host, nodes) = (*host, &self.layout.simulator.nodes);
         let reached = tier.min_counts[host] + position as i64 - 1;
         let deficits = hosts.iter().filter(|other| **other != host).map(|other| {
             let wins_ties = nodes[*other].name_rank < nodes[host].name_rank;
             (reached + i64::from(wins_ties) - tier.max_counts[*other] - self.pinned[*other]).max(0)
         });
-        let (mut all, mut in_time) = (0, 0);
-        for class in &self.classes {
-            if !matches!(*self.hosts(&class.candidates), [only] if only != host) {
-                all += class.vm_count;
-                in_time +=
-                    if class.candidates.tier <= candidates.tier { class.vm_count } else { 0 };
-            }
-        }
+        let (all, in_time) = (vms_by_tier[vms_by_tier.len() - 1], vms_by_tier[candidates.tier]);
         let available = (all - count as i64).min(in_time - position as i64);
         !exceeds_without_largest(deficits, candidates.max_closed, available)
     }

@@ -251,6 +251,12 @@ impl Simulator {
         self.effective.scheduler.counts_vms()
     }
 
+    /// The VMs in each start order that is simulated.
+    #[doc(hidden)]
+    pub fn start_orders(&self) -> Vec<&[crate::cluster::VmIndex]> {
+        self.orders.iter().map(|order| &order.vms[..]).collect()
+    }
+
     /// Whether the order in which the scheduler takes the VMs is missing from the plan.
     #[doc(hidden)]
     pub fn assumes_start_order(&self) -> bool {

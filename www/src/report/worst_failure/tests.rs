@@ -4,7 +4,7 @@ use headroom::model::{FailureUnit, Scheduler, VmOverhead, Witness};
 use headroom::{HostGroup, Memory, Plan, PlatformId, Status, VmGroup};
 
 use super::WorstFailure;
-use crate::report::RowState;
+use crate::report::board_view::RowState;
 use crate::requests::assess::Assess;
 use crate::requests::failure::DrawFailure;
 use crate::requests::run_sync;

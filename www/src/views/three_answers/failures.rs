@@ -115,13 +115,20 @@ fn body(shown: Shown<'_>, overview: &Overview) -> Html {
 fn headroom_line(shown: Shown<'_>, overview: &Overview) -> Html {
     let has_effects = !overview.side_effects.is_empty();
     html! {
-        if overview.headroom_line.is_some() || overview.larger_headroom.is_some() {
+        if overview.headroom_line.is_some() || overview.seeks_larger {
             <li class="headroom-line">
-                { for overview.headroom_line.iter() }
+                <p>{ for overview.headroom_line.iter() }</p>
+                // This line arrives later, so it keeps its place whatever the result is.
                 if let Some(text) = &overview.larger_headroom {
-                    { " " }<b>{ text }</b>{ " " }
-                    { shown.link(MORE_HEADROOM, if has_effects { "Steps and side effects" } else { "Show how" }) }
-                    if shown.is_report() { <span class="soft">{ overview.side_effects.join(" ") }</span> }
+                    <p key="found" class="larger-headroom">
+                        <b>{ text }</b>{ " " }
+                        { shown.link(MORE_HEADROOM, if has_effects { "Steps and side effects" } else { "Show how" }) }
+                        if shown.is_report() { <span class="soft">{ overview.side_effects.join(" ") }</span> }
+                    </p>
+                } else if overview.awaits_larger {
+                    <p key="awaited" class="larger-headroom state soft">{ "Calculating whether more can fit…" }</p>
+                } else if overview.seeks_larger && !shown.is_report() {
+                    <p key="none" class="larger-headroom soft">{ "No setting was found that lets many more fit." }</p>
                 }
             </li>
         }

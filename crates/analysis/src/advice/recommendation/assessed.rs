@@ -3,11 +3,14 @@
 use super::change::Change;
 use super::edit::EditedPlan;
 use crate::assess::checks::Summary;
-use crate::assess::{Answers, Assessment, assess_checks, decide, decide_knowing};
+use crate::assess::{
+    Answers, Assessment, assess_checks, assess_checks_knowing, decide, decide_knowing,
+};
 use crate::base::code;
 use crate::base::problem::{Place, Problem};
 use crate::model::Plan;
 use crate::packing::budget;
+use crate::scheduler::CheckedPlacement;
 use crate::settings::Effort;
 
 /// A changed plan with its verdict, as a trial of a search. No script is built from it.
@@ -38,6 +41,16 @@ impl Assessed {
         effort: Effort,
     ) -> Result<Assessed, Problem> {
         Assessed::with(&|plan| assess_checks(plan, effort), plan, changes)
+    }
+
+    /// Like [`Assessed::quick`], without repeating the restart check of this placement.
+    pub(crate) fn quick_knowing(
+        plan: &Plan,
+        effort: Effort,
+        checked: Option<&CheckedPlacement>,
+    ) -> Result<Assessed, Problem> {
+        let checked = checked.map(std::slice::from_ref).unwrap_or_default();
+        Assessed::with(&|plan| assess_checks_knowing(plan, effort, checked), plan, Vec::new())
     }
 
     /// The full verdict for a plan that specifies the placement and the scheduler of this result.

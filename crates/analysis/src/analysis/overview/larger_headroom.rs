@@ -43,11 +43,7 @@ impl<'a> Overview<'a> {
     /// memory holds. A setting or priority takes precedence over chosen hosts, unless it gives under
     /// half as many VMs.
     pub fn larger_headroom(self) -> Option<LargerHeadroom<'a>> {
-        let headroom = self.headroom().filter(|headroom| headroom.is_far_below_spare())?;
-        let max_vms = self.answers.max_additions(self.plan()).min(headroom.spare_vms());
-        if self.is_too_large_to_search(headroom) || !is_worth_showing(max_vms, headroom) {
-            return None;
-        }
+        let (headroom, max_vms) = self.larger_headroom_limit()?;
         let gain = self.headroom_gain().filter(|gain| is_worth_showing(gain.vms, headroom));
         let to_beat = gain.map_or(0, |gain| 2 * gain.vms);
         if max_vms > to_beat
@@ -68,6 +64,20 @@ impl<'a> Overview<'a> {
             change: Some(&gain.action),
             hosts: &[],
         })
+    }
+
+    /// Whether [`Overview::larger_headroom`] has to search, which can take longer than all other answers.
+    #[doc(hidden)]
+    pub fn seeks_larger_headroom(self) -> bool {
+        self.larger_headroom_limit().is_some()
+    }
+
+    /// The headroom and the most that a larger one can be, if that is worth a search.
+    fn larger_headroom_limit(self) -> Option<(&'a VerifiedHeadroom, u32)> {
+        let headroom = self.headroom().filter(|headroom| headroom.is_far_below_spare())?;
+        let max_vms = self.answers.max_additions(self.plan()).min(headroom.spare_vms());
+        (!self.is_too_large_to_search(headroom) && is_worth_showing(max_vms, headroom))
+            .then_some((headroom, max_vms))
     }
 
     /// Whether the searches would delay the other answers. The advice still runs them.

@@ -10,8 +10,8 @@ use super::{Engine, Judgment, SchedulerModel};
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{HostIndex, VmIndex};
 use crate::scheduler::budget::Budget;
-use crate::scheduler::order::{Shuffler, StartOrder};
-use crate::scheduler::pacemaker::{self, Cib, Settings};
+use crate::scheduler::order::Shuffler;
+use crate::scheduler::pacemaker::{self, Settings};
 use crate::scheduler::prediction::Prediction;
 
 /// An order is constructed for at most this many hosts that may be overloaded.
@@ -20,7 +20,7 @@ const MAX_CONSTRUCTED_ORDERS: usize = 3;
 const MAX_PERMUTED_VMS: usize = 5;
 /// A failure of a specified scheduler is certain only if it also occurs in this many shuffled orders.
 const SHUFFLED_ORDERS: usize = 24;
-/// The steps of building Pacemaker's configuration, for each VM.
+/// The steps of reordering Pacemaker's configuration, for each VM.
 const CIB_STEPS_PER_VM: usize = 4;
 
 impl Engine<'_> {
@@ -173,7 +173,7 @@ impl Engine<'_> {
             }
             SchedulerModel::Pacemaker(settings) => {
                 budget.spend(CIB_STEPS_PER_VM * layout.cluster.vms.len())?;
-                let cib = Cib::in_order(layout, &StartOrder::new(layout.cluster, order.to_vec()));
+                let cib = self.cib.as_ref()?.reordered(layout, order);
                 pacemaker::simulate(layout, &cib, failed, *settings, budget)
             }
             _ => self.run(model, 0, failed, budget),

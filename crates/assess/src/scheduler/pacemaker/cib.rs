@@ -19,7 +19,7 @@ use std::rc::Rc;
 
 use super::choices::Choices;
 use super::imported::{Entry, ImportedConfig};
-use super::rules::{ColocationSet, colocation_sets};
+use super::rules::{ColocationSet, colocation_sets, renumbered};
 use super::shortcuts::Shortcuts;
 use crate::base::Interner;
 use crate::base::sorting::sort_by_key;
@@ -116,7 +116,7 @@ impl<'a> Cib<'a> {
     }
 
     /// The configuration for an order of all VMs that have a host and were not imported.
-    pub(in crate::scheduler) fn in_order(layout: &Layout<'a>, order: &StartOrder) -> Cib<'a> {
+    fn in_order(layout: &Layout<'a>, order: &StartOrder) -> Cib<'a> {
         let mut cib = Cib::build(layout, order);
         match cib.imported {
             Some(imported) => cib.drop_unneeded_scores(imported),
@@ -136,19 +136,81 @@ impl<'a> Cib<'a> {
             None => Cib::from_plan(layout, order),
         };
         cib.is_approximate |= layout.simulator.has_site_affinity;
-        let mut top_level: Vec<usize> = (0..cib.resources.len()).collect();
-        top_level.retain(|resource| cib.group(*resource).is_none());
-        let mut by_profile = vec![Vec::new(); cib.profiles.len()];
+        cib.nodes_by_name = layout.cluster.host_indices().collect();
+        sort_by_key(&mut cib.nodes_by_name, |host| layout.simulator.nodes[*host].name_rank);
+        cib.list_top_level();
+        cib
+    }
+
+    /// Sets `top_level` and `by_profile`.
+    fn list_top_level(&mut self) {
+        let mut top_level: Vec<usize> = (0..self.resources.len()).collect();
+        top_level.retain(|resource| self.group(*resource).is_none());
+        let mut by_profile = vec![Vec::new(); self.profiles.len()];
         for resource in &top_level {
-            by_profile[cib.resources[*resource].profile].push(*resource);
+            by_profile[self.resources[*resource].profile].push(*resource);
         }
-        let rank = |resource: &usize| Reverse(cib.profile(*resource).priority);
+        let rank = |resource: &usize| Reverse(self.profile(*resource).priority);
         if !top_level.iter().is_sorted_by_key(rank) {
             sort_by_key(&mut top_level, rank);
         }
-        let mut nodes_by_name: Vec<HostIndex> = layout.cluster.host_indices().collect();
-        sort_by_key(&mut nodes_by_name, |host| layout.simulator.nodes[*host].name_rank);
-        Cib { top_level, by_profile: Rc::new(by_profile), nodes_by_name, ..cib }
+        (self.top_level, self.by_profile) = (top_level, Rc::new(by_profile));
+    }
+
+    /// This configuration in another order of all VMs that have a host and were not imported. One that is
+    /// derived from a plan only renumbers its resources.
+    pub fn reordered(&self, layout: &Layout<'a>, vms: &[VmIndex]) -> Cib<'a> {
+        let mut by_vm = vec![None; layout.cluster.vms.len()];
+        for (index, resource) in self.resources.iter().enumerate() {
+            if let Some(vm) = resource.vm {
+                by_vm[vm] = Some(index);
+            }
+        }
+        let old_indices = Vec::from_iter(vms.iter().filter_map(|vm| by_vm[*vm]));
+        if self.imported.is_some() || old_indices.len() != self.resources.len() {
+            return Cib::in_order(layout, &StartOrder::new(layout.cluster, vms.to_vec()));
+        }
+        let (mut new_indices, width) = (vec![0; old_indices.len()], 2 * self.attribute_count);
+        let mut demands = Vec::with_capacity(self.demands.len());
+        for (new, old) in old_indices.iter().enumerate() {
+            new_indices[*old] = new;
+            demands.extend_from_slice(&self.demands[old * width..][..width]);
+        }
+        let (mut profiles, sets) = (self.profiles.clone(), renumbered(&self.sets, &new_indices));
+        for resource in profiles.iter_mut().filter_map(|profile| profile.sole_resource.as_mut()) {
+            *resource = new_indices[*resource];
+        }
+        let resources =
+            (0..).zip(&old_indices).map(|(rank, old)| Resource { rank, ..self.resources[*old] });
+        let resources = Vec::from_iter(resources);
+        let mut memberships = vec![None; profiles.len()];
+        for (set_index, set) in sets.iter().enumerate().filter(|(_, set)| set.is_simple) {
+            for (index, member) in set.members.iter().enumerate() {
+                memberships[resources[*member].profile] = Some((set_index, index));
+            }
+        }
+        let permuted =
+            |hosts: &[Option<HostIndex>]| old_indices.iter().map(|old| hosts[*old]).collect();
+        let mut cib = Cib {
+            shortcuts: Shortcuts {
+                homes: permuted(&self.shortcuts.homes),
+                unconstrained: permuted(&self.shortcuts.unconstrained),
+                totals: self.shortcuts.totals.clone(),
+                memberships,
+            },
+            resources,
+            profiles,
+            sets,
+            demands,
+            nodes_by_name: self.nodes_by_name.clone(),
+            capacity: self.capacity.clone(),
+            compared_attributes: self.compared_attributes.clone(),
+            is_approximate: self.is_approximate,
+            attribute_count: self.attribute_count,
+            ..Cib::default()
+        };
+        cib.list_top_level();
+        cib
     }
 
     /// The number of sets that each resource belongs to.

@@ -87,8 +87,23 @@ pub(super) fn colocation_sets(
             sets.push(ColocationSet { members, score, scope, is_simple: false });
         }
     }
-    crate::base::sorting::sort_by(&mut sets, |a, b| {
+    sort(&mut sets);
+    (sets, is_approximate)
+}
+
+/// The same sets after each resource has got a new index.
+pub(super) fn renumbered(sets: &[ColocationSet], new_indices: &[usize]) -> Vec<ColocationSet> {
+    let mut sets = sets.to_vec();
+    for set in &mut sets {
+        set.members.iter_mut().for_each(|member| *member = new_indices[*member]);
+        set.members.sort_unstable();
+    }
+    sort(&mut sets);
+    sets
+}
+
+fn sort(sets: &mut [ColocationSet]) {
+    crate::base::sorting::sort_by(sets, |a, b| {
         (a.score > 0, &a.members).cmp(&(b.score > 0, &b.members))
     });
-    (sets, is_approximate)
 }

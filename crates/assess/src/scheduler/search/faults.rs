@@ -69,6 +69,13 @@ pub struct Passing {
     pub(crate) restart: RestartCheck,
 }
 
+impl Passing {
+    /// Its result, for an assessment of the same placement.
+    pub fn checked(&self) -> CheckedPlacement {
+        CheckedPlacement { placement: self.placement.clone(), restart: self.restart.clone() }
+    }
+}
+
 /// A failure that is scored.
 struct Watched {
     hosts: Vec<HostIndex>,

@@ -370,6 +370,32 @@ fn share_bound_is_sound() {
 }
 
 #[test]
+fn a_reordered_configuration_predicts_as_a_new_one() {
+    let mut with_rules = 0;
+    for seed in cases(2000) {
+        let random = &mut Random::new(seed << 1);
+        let Some(case) =
+            Case::new(random, PlatformId::KvmPacemaker, &[Scheduler::PacemakerBalanced])
+        else {
+            continue;
+        };
+        let layout = case.layout();
+        let (first, last) = (Cib::new(&layout, 0), case.simulator.start_orders().len() - 1);
+        let reordered = first.reordered(&layout, case.simulator.start_orders()[last]);
+        let built = Cib::new(&layout, last);
+        with_rules += u32::from(last > 0 && !case.cluster.exclusion_groups.is_empty());
+        for strategy in [Strategy::Default, Strategy::Balanced, Strategy::Minimal] {
+            let (failed, settings) =
+                (case.random_failure(random), random_settings(random, strategy));
+            let predict =
+                |cib| pacemaker::simulate(&layout, cib, &failed, settings, &mut Budget::default());
+            assert_eq!(predict(&reordered), predict(&built), "seed {seed}: {settings:?}");
+        }
+    }
+    assert!(with_rules > 0);
+}
+
+#[test]
 fn shortcuts_change_no_pacemaker_prediction() {
     let (mut displacing, mut imported) = (0, 0);
     for seed in cases(2000) {

@@ -89,6 +89,16 @@ impl Brief {
 
     /// Words all answers of an overview.
     pub fn new(overview: Overview, advice: AdviceName) -> Brief {
+        let second = overview.second_plan();
+        let passing = second.map_or(overview, |second| second.overview());
+        Brief {
+            larger_headroom: clauses::larger_headroom(passing, second.is_some(), Some(advice)),
+            ..Brief::without_larger_headroom(overview, advice)
+        }
+    }
+
+    /// The same without the search for a larger headroom.
+    pub fn without_larger_headroom(overview: Overview, advice: AdviceName) -> Brief {
         let (summary, second) = (overview.summary(), overview.second_plan());
         let passing = second.map_or(overview, |second| second.overview());
         let loads = if summary.status.recovers() { drawn_loads(overview) } else { Vec::new() };
@@ -106,7 +116,7 @@ impl Brief {
                 Some(_) => passing.headroom().and_then(super::headroom::unexpected_limit),
                 None => Some(headroom_answer(overview.analysis()).text()),
             },
-            larger_headroom: clauses::larger_headroom(passing, second.is_some(), Some(advice)),
+            larger_headroom: None,
             domains: memory::domain_lines(passing, second.is_some()),
             migration: migration::answer::lines(overview.plan(), overview.migration()),
             placement: placement::sentence(overview, advice),

@@ -1,0 +1,75 @@
+//! Carries results over to a plan that differs only in what they do not depend on.
+//!
+//! Invariant: only the restart check, the count of failures and the headroom are carried over. Moves
+//! and fixes depend on migration times, and are always calculated again.
+
+use super::Analysis;
+use crate::advice::headroom::{ChosenHosts, VerifiedHeadroom};
+use crate::assess::failure_count::FailureCount;
+use crate::model::Plan;
+use crate::scheduler::CheckedPlacement;
+use crate::settings::Effort;
+use crate::units::BitRate;
+
+/// The results of one plan that hold at any link speed.
+#[derive(Clone)]
+pub struct Reusable {
+    /// The result of [`comparable`].
+    plan: Plan,
+    effort: Effort,
+    checked: CheckedPlacement,
+    failure_count: Option<FailureCount>,
+    headroom: Option<Option<VerifiedHeadroom>>,
+    chosen_hosts: Option<Option<ChosenHosts>>,
+}
+
+/// The plan without its link speed and its sizing options.
+fn comparable(plan: &Plan) -> Plan {
+    let mut plan = plan.clone();
+    plan.set_link_speed(Some(BitRate::from_gigabits(1)));
+    plan.set_sizing_options(&[]);
+    plan
+}
+
+impl Analysis<'_> {
+    /// The results so far of this plan and its second plan. Without any, those that it was given.
+    #[doc(hidden)]
+    pub fn reusable(&self) -> Vec<Reusable> {
+        let second = self.results.second_plan.get().and_then(Option::as_ref);
+        let conditional = self.results.conditional_plan.get().and_then(Option::as_ref);
+        let later = second.or(conditional.map(|conditional| conditional.analysis()));
+        match self.own_results() {
+            Some(own) => [own].into_iter().chain(later.and_then(Analysis::own_results)).collect(),
+            None => self.results.earlier.clone(),
+        }
+    }
+
+    fn own_results(&self) -> Option<Reusable> {
+        Some(Reusable {
+            checked: self.decided_answers()?.checked_placement(),
+            plan: comparable(self.plan()),
+            effort: self.effort,
+            failure_count: self.results.failure_count.get().cloned(),
+            headroom: self.results.headroom.get().cloned(),
+            chosen_hosts: self.results.chosen_hosts.get().cloned(),
+        })
+    }
+
+    /// Starts with those of the earlier results that hold for this plan, or for its second plan.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn reusing(mut self, earlier: Vec<Reusable>) -> Self {
+        let plan = (!earlier.is_empty()).then(|| comparable(self.plan()));
+        let is_equal =
+            |known: &&Reusable| known.effort == self.effort && Some(&known.plan) == plan.as_ref();
+        if let Some(known) = earlier.iter().find(is_equal).cloned() {
+            let results = &mut self.results;
+            results.checked.push(known.checked);
+            results.failure_count = known.failure_count.map(Into::into).unwrap_or_default();
+            results.headroom = known.headroom.map(Into::into).unwrap_or_default();
+            results.chosen_hosts = known.chosen_hosts.map(Into::into).unwrap_or_default();
+        }
+        self.results.earlier = earlier;
+        self
+    }
+}
