@@ -118,7 +118,7 @@ test('without a mouse one gets to everything in a few steps', async (t) => {
     }
     return assert.fail(`${selector} is more than ${most} steps away`);
   };
-  await page.locator('#worst-failure .load-row').first().waitFor();
+  await page.locator('#worst-failure .board-row').first().waitFor();
   assert.equal(await tabTo('.skip', 1), 1);
   await press(page, 'Enter');
   assert.equal(await page.evaluate(() => document.activeElement.id), 'answers');

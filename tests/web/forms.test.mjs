@@ -80,7 +80,7 @@ test('no form loses an edit that arrives before the next render', async (t) => {
     ['plan', { 'host-0-hosts---cores': '40', 'host-1-hosts---cores': '56' }],
     ['add', { 'new-vms-0-0': 'web', 'new-vms-0-1': '12', 'growth-memory': '24 GiB', 'growth-vcpus': '6' }],
     ['migration', { 'estimate-memory': '48', 'estimate-in-use': '20', 'estimate-link': '40' }],
-    ['size', { 'sizing-memory': '640', 'sizing-cores': '56' }],
+    ['size', { 'sizing-count-1': '9', 'sizing-memory-1': '640', 'sizing-cores-1': '56', 'sizing-growth': '5' }],
   ]) {
     await t.test(`several fields of the view “${view}”`, async () => {
       await openView(page, view);
@@ -91,6 +91,16 @@ test('no form loses an edit that arrives before the next render', async (t) => {
       for (const [id, text] of Object.entries(texts)) assert.equal(await page.locator(`#${id}`).inputValue(), text, id);
     });
   }
+
+  await t.test('keystrokes in a new option on that slow CPU', async () => {
+    await page.getByRole('button', { name: 'Add an option' }).click();
+    await page.locator('#sizing-count-2').selectText();
+    await session.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
+    await typeSteadily(session, '12\t1536\t128');
+    await session.send('Emulation.setCPUThrottlingRate', { rate: 1 });
+    await page.getByText('12 × 1,536 GiB, 128 cores').or(page.getByText('12 × 1.5 TiB, 128 cores')).first().waitFor();
+    assert.deepEqual(await valuesOf(page, '.sizing-size input'), ['9', '640', '56', '12', '1536', '128']);
+  });
   assert.deepEqual(problems, []);
 });
 

@@ -1,4 +1,4 @@
-// The overview's failure card, and the choice of a failure.
+// A failure on the overview's board, and the choice of a failure.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { accessibilityProblems, launchBrowser, openPage, servePage, verdictOf } from './harness.mjs';
@@ -27,15 +27,19 @@ test('the overview draws the worst failure to scale', async (t) => {
   await context.addInitScript((plan) => localStorage.setItem('headroom.plan.v1', plan), JSON.stringify(clusterAtRisk('hyper-v-2022')));
   const { page, problems } = await openPage(context, await servePage(t));
   const card = page.locator('#worst-failure');
-  await heading(page, 'What happens if pve-01 fails');
-  const closest = card.getByRole('listitem').filter({ hasText: /GiB short/ });
-  assert.equal(await closest.locator('.load-name').innerText(), 'pve-03');
-  assert.equal(await closest.locator('.load-value').innerText(), '7 GiB short');
-  const [track, misfit] = [await closest.locator('.load-track').boundingBox(), await closest.locator('.load-misfit').boundingBox()];
-  assert.ok(Math.abs(misfit.width / track.width - 0.7) < 0.03, 'db takes 70 of 100 GiB');
-  assert.ok(misfit.x + misfit.width > track.x + track.width, 'it crosses the limit');
+  await card.getByRole('button', { name: 'Show the worst failure' }).click();
+  await card.getByRole('button', { name: 'Fail pve-01', pressed: true }).waitFor();
+  const down = card.locator('.board-row.is-down');
+  assert.equal(await down.locator('> :last-child').innerText(), '7 GiB short on pve-03');
+  const [track, vm] = [await card.locator('.track').last().boundingBox(), await down.locator('.vm').boundingBox()];
+  assert.ok(Math.abs(vm.width / track.width - 0.7) < 0.03, 'db takes 70 of 100 GiB');
 
-  await card.getByRole('button', { name: 'pve-01: 1 VM does not fit', pressed: true }).waitFor();
+  await card.getByRole('button', { name: 'Restore all hosts' }).click();
+  await down.waitFor({ state: 'detached' });
+  await card.getByRole('button', { name: 'Fail pve-04' }).press('Enter');
+  await card.getByText('3 VMs restarted here.').waitFor();
+  assert.equal(await card.locator('.is-moved').count(), 3);
+  assert.deepEqual(await accessibilityProblems(page), []);
   assert.deepEqual(problems, []);
 });
 
@@ -47,9 +51,11 @@ test('the overview draws the predicted restarts of a scheduler that overcommits'
   await page.locator('.verdict').getByText('If pve-01 fails, HA restarts db, but pve-02 is overcommitted by 8 GiB').waitFor();
   await page.locator('.next-step-line').waitFor();
   assert.equal(await page.locator('[data-check="restart"]').count(), 0, 'one cause has one line');
+  await card.getByRole('button', { name: 'Show the worst failure' }).click();
   await card.getByText('pve-02 is also at risk').waitFor();
-  await card.getByRole('button', { name: /^pve-02: May overcommit/ }).click();
-  await heading(page, 'What happens if pve-02 fails');
+  await card.getByRole('button', { name: 'Restore all hosts' }).click();
+  await card.getByRole('button', { name: 'Fail pve-02', pressed: false }).click();
+  await card.getByText('If pve-02 fails').waitFor();
   await card.getByText('Its only VM restarts. This outcome is possible, not certain.').waitFor();
   await card.getByText(/^\d+ GiB over$/).waitFor();
   await card.getByRole('link', { name: 'What to do' }).click();

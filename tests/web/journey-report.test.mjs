@@ -6,6 +6,7 @@ import { accessibilityProblems, appStarted, journey, launchBrowser, openPage, op
 import { inOneLine, pdfPages } from './paper.mjs';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
+const hostsOfOptions = (page) => page.locator('td[data-label=Hosts] b').allTextContents();
 const upload = (page, name, text) => page.locator('.menu input[type=file]').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
 
 /** Four clusters of three 128 GiB hosts, with VMs of 16 GiB. North cannot lose a host. */
@@ -34,7 +35,7 @@ async function print(page, subject) {
   return inOneLine(pages);
 }
 
-test('three clusters are sized together and reported in six steps', async (t) => {
+test('three clusters are sized together and reported in eight steps', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
   await upload(page, 'sites.csv', fleet());
   await page.getByRole('heading', { name: '1 of 4 clusters is not safe' }).waitFor();
@@ -45,15 +46,17 @@ test('three clusters are sized together and reported in six steps', async (t) =>
   const user = journey();
   await user.click(button(page, 'Size a replacement'));
   await user.click(page.getByRole('checkbox', { name: /^Lab/ }));
-  await user.click(page.getByRole('checkbox', { name: 'Proxmox VE' }));
+  await user.click(button(page, 'Add an option'));
+  await user.select(page.locator('#sizing-platforms-2'), 'proxmox-ve');
   await page.getByText('For 33 VMs with 528 GiB and 66 vCPUs').waitFor();
   // 528 GiB need two hosts of 512 GiB, and one more may fail.
-  assert.deepEqual(await page.locator('.sizing-total .hero').allTextContents(), ['3 hosts', '3 hosts']);
+  assert.deepEqual(await hostsOfOptions(page), ['3 × 512 GiB, 32 cores', '3 × 512 GiB, 32 cores']);
   await assertUsable(page);
-  await user.click(button(page, 'Add to report'));
+  await user.click(page.getByRole('link', { name: /^All clusters/ }).first());
+  await user.click(button(page, 'Client report'));
   await user.fill(page.getByLabel('Title'), '<b>Review</b> & plan');
   await user.fill(page.getByLabel('Author'), 'Operations');
-  assert.equal(user.steps, 6);
+  assert.equal(user.steps, 8);
 
   await settled(page);
   await assertUsable(page);
@@ -66,26 +69,26 @@ test('three clusters are sized together and reported in six steps', async (t) =>
     /Option 2: 3 hosts for North, South and West/,
     /Not safe: .* The VMs need .* GiB short/,
     /Advice Add 32 GiB of memory to each host Purchase .* After this change: Tight/,
-    /Option 1 3 hosts .* Option 2 3 hosts Proxmox/,
+    /Option 1 .* Option 2 Proxmox.* Hosts 3 × 512 GiB/,
   ]) assert.match(text, part);
   assert.equal(text.split('storage performance are not sized').length, 2, 'an assumption appears once');
   assert.doesNotMatch(text, /Appendix|Calculating|Remove/);
 
   await button(page, 'Remove Option 1').click();
-  await button(page, 'Add a replacement option').click();
+  await page.getByText(/^Option 1: 3 hosts for North, South and West, merged \(Proxmox/).waitFor();
+  await button(page, 'Edit the replacement options').click();
   await button(page, 'Select all').click();
   await button(page, 'Select none').click();
   await page.getByRole('alert').getByText('Select at least one cluster.').waitFor();
-  assert.equal(await button(page, 'Add to report').isDisabled(), true);
   await page.getByRole('checkbox', { name: /^North/ }).check();
-  await button(page, 'Add to report').click();
-  await page.getByText(/^Option 2: 3 hosts for North \(/).waitFor();
+  await page.goBack();
+  await page.getByText(/^Option 1: 3 hosts for North \(/).waitFor();
   await page.reload();
   await appStarted(page);
-  await page.getByText(/^Option 1: 3 hosts for North, South and West, merged \(Proxmox/).waitFor();
+  await page.getByText(/^Option 1: 3 hosts for North \(Proxmox/).waitFor();
   assert.equal(await page.getByLabel('Author').inputValue(), 'Operations');
 
-  await page.goBack();
+  await button(page, 'Edit the replacement options').click();
   await page.getByRole('button', { name: /^Open as a plan/ }).first().click();
   await verdictOf(page).getByText(/Any 1 of 3 hosts can fail/).waitFor();
   assert.match(await page.locator('header.top').innerText(), /New cluster on .*3 hosts · 18 VMs/s);
@@ -93,7 +96,8 @@ test('three clusters are sized together and reported in six steps', async (t) =>
 });
 
 test('an open cluster', async (t) => {
-  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
+  const served = await servePage(t);
+  const { page, problems } = await openPage(await launchBrowser(t), served, { hash: '' });
   const vms = Array.from({ length: 80 }, (_, at) => ({ name: `app-${at}-x`, memoryMib: 8192, vcpus: 2 }));
   const hosts = [{ name: 'hv1', count: 8, memoryMib: 262_144, cores: 32 }];
   await upload(page, 'plan.json', JSON.stringify({ format: 'headroom-plan', version: 1, name: 'Depot', platform: 'hyper-v-2022', hosts, vms }));
@@ -130,22 +134,23 @@ test('an open cluster', async (t) => {
   });
 
   await t.test('has its sizing in its own report', async () => {
-    assert.equal(await page.locator('.sizing-total .hero').textContent(), '3 hosts');
-    await button(page, 'Add to report').click();
-    await partOf(page, 'Replacement options').getByRole('columnheader', { name: 'Option 1 3 hosts' }).waitFor();
+    await page.locator('#sizing-cores-1').fill('48');
+    await openView(page, 'short');
+    await partOf(page, 'Replacement options').getByText('3 × 512 GiB, 48 cores').waitFor();
   });
 
   await t.test('is shared without the names of excluded VMs', async () => {
     await openView(page, 'size');
     await page.getByLabel('Exclude VMs by name').fill('app-7-x');
-    await button(page, 'Add to report').click();
-    await page.waitForURL(/option=.*app-7-x/);
-    await partOf(page, 'Replacement options').getByRole('columnheader', { name: 'Option 2 3 hosts' }).waitFor();
+    await page.getByText('For 79 VMs').waitFor();
     await page.evaluate(() => { navigator.clipboard.writeText = async (text) => { globalThis.copied = text; }; });
     await button(page, 'Share').click();
     await page.getByLabel('Hide names').check();
     await button(page, 'Copy the link').click();
-    assert.doesNotMatch(await (await page.waitForFunction(() => globalThis.copied)).jsonValue(), /app-7-x/);
+    const { hash } = new URL(await (await page.waitForFunction(() => globalThis.copied)).jsonValue());
+    const { page: recipient } = await openPage(await launchBrowser(t), served, { hash });
+    await recipient.getByText('For 79 VMs').waitFor();
+    assert.match(await recipient.getByLabel('Exclude VMs by name').inputValue(), /^vm\d+$/);
   });
   assert.deepEqual(problems, []);
 });

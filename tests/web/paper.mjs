@@ -20,6 +20,8 @@ export const inOneLine = (pages) => pages.map(({ text }) => text).join('\n').rep
 /** Adds every appendix to the open report. */
 export async function includeAppendices(page) {
   const boxes = page.getByRole('group', { name: 'Appendices' }).getByRole('checkbox');
-  await boxes.first().waitFor();
+  const folded = page.locator('details:not([open]) > summary', { hasText: 'Appendices' });
+  await boxes.first().or(folded).waitFor();
+  if (await folded.count()) await folded.click();
   for (const box of await boxes.all()) await box.check();
 }

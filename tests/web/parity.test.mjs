@@ -5,11 +5,9 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, test } from 'node:test';
+import { buildCli, built, captured } from './cli.mjs';
 import { loadCore, repository, sample } from './harness.mjs';
 import { ganetiText, plain, plans } from './js-plans.mjs';
-
-const built = join(process.env.CARGO_TARGET_DIR ?? join(repository, 'target'), 'debug');
-const captured = { cwd: repository, encoding: 'utf8', maxBuffer: 1 << 28 };
 
 /** The report options, and their CLI flags. */
 const SECTIONS = {
@@ -37,8 +35,7 @@ let core;
 let inventories;
 before(async () => {
   core = await loadCore();
-  // With an example selected, Cargo uses the features of the tests and reuses their build.
-  execFileSync('cargo', ['build', '--quiet', '--workspace', '--bin', 'headroom', '--example', 'inventory-samples'], captured);
+  buildCli();
   const samples = JSON.parse(execFileSync(join(built, 'examples/inventory-samples'), captured));
   inventories = [...new Set(samples), ganetiText, list('examples/inventories').map(read).join('\n')];
 });

@@ -177,7 +177,7 @@ test('dragged VMs survive edits, another view, a new visit and a link, and undo 
 test('one of 8,000 VMs on 64 hosts is found and moved, and the move is previewed', FULL_ONLY, async (t) => {
   const vms = Array.from({ length: 8_000 }, (_, index) => [2 + (index % 5), index % 64]);
   const { page, problems } = await openBoard(t, plain(Array(64).fill(768), vms));
-  assert.equal(await page.locator('.board [data-host]').count(), 64);
+  assert.equal(await page.locator('.board [data-row]').count(), 64);
   await page.getByLabel('Find a VM').fill('v641');
   const start = Date.now();
   await page.getByLabel('Its host').selectOption({ label: 'h60' });

@@ -23,16 +23,16 @@ const assertIncludes = (whole, part) => assert.ok(whole.includes(part), `“${pa
 
 /** The statements of the three cards, without their controls and the references to the advice, which reports omit. */
 async function cards(scope) {
-  const parts = await texts(scope, '.verdict-card h2, .second-plan, .memory-sum, .next-step-line p, .answer-card h2, .answer-card .board');
-  const lines = scope.locator('.headroom-line, .verdict-card .answer-foot p');
-  return [...parts.map((part) => part.replace(/ See the advice for [^.]+\./g, '')), ...(await lines.evaluateAll((all) => all.map((line) => line.firstChild.textContent)))];
+  const parts = await texts(scope, '.verdict-card h2, .second-plan, .failure-loads > :first-child, .answer-card h2, .answer-card .board');
+  const lines = await texts(scope, '.headroom-line > p:first-child, .larger-headroom > b');
+  return [...parts.map((part) => part.replace(/ See the advice for [^.]+\./g, '')), ...lines];
 }
 
 /** The overview's answers. `failures` and `vms` have a second figure if there is a second plan. */
 async function readOverview(page) {
   const [headline, table] = [await text(page, '.verdict'), await texts(page, '.second-plan tbody td')];
   const [headroom] = await texts(page, '.headroom-line');
-  const [step = ''] = await texts(page, '.next-step-line p');
+  const step = (await texts(page, '.next-step-line :is(p, li)')).join(' ');
   const leads = headline.endsWith('as below.');
   const single = (figure = '0') => (leads ? ['0', figure] : [figure]);
   const advice = await texts(page, '#fixes .is-best h3');
@@ -41,7 +41,7 @@ async function readOverview(page) {
     failures: table.length > 0 ? table.slice(0, 2) : single(/Any (\d+) of/.exec(headline)?.[1]),
     vms: table.length > 0 ? table.slice(2) : single(/^\d+/.exec(headroom)?.[0]),
     memory: (await page.locator('.failure-loads svg').first().getAttribute('aria-label')).replace(' full', ''),
-    fix: /^Condition: Accept that (.+?) stays down/.exec(step)?.[1] ?? /^(?:Free fix|Condition): ([^.]+)/.exec(step)?.[1] ?? advice[0] ?? 'Nothing needs fixing',
+    fix: /^Condition:? Accept that (.+?) stays down/.exec(step)?.[1] ?? /^(?:Free fix|Condition):? (?!Run the VMs as)([^.]+)/.exec(step)?.[1] ?? advice[0] ?? 'Nothing needs fixing',
     advice,
     leads,
     cards: await cards(page),
@@ -161,10 +161,15 @@ test('every view and both reports match the overview', async (t) => {
   assert.deepEqual(problems, []);
 });
 
-/** The failure chart starts from the placement that the card above it draws. */
+/** A failure starts from the placement that the board has drawn. */
 async function assertOnePlacement(page) {
   await settled(page);
-  const gibs = async (selector) => (await texts(page, selector)).map((label) => /(\d+)(?: of \d+)? GiB/.exec(label)[1]);
-  const drawn = await gibs('#worst-failure :is(.load-amount, .load-muted)');
-  assert.deepEqual(drawn.toSorted(), (await gibs('.answer-card .board-row > :last-child')).toSorted());
+  const board = page.locator('#worst-failure');
+  const own = () => board.locator('.board-bar').evaluateAll((bars) => bars.map((bar) => bar.querySelectorAll('.vm:not(.is-moved) title')).map((titles) => [...titles].map((title) => title.textContent)));
+  const before = await own();
+  await board.getByRole('button', { name: /^Fail / }).first().click();
+  await board.locator('.is-failed').waitFor();
+  assert.deepEqual(await own(), before);
+  await board.getByRole('button', { name: 'Restore all hosts' }).click();
+  await board.locator('.is-failed').waitFor({ state: 'detached' });
 }

@@ -6,7 +6,7 @@ import { launchBrowser, openField, openPage, openView, OPTIMIZED_ONLY, servePage
 /** Bytes before the start page is painted, compressed with brotli: the document, which holds its style and one script. */
 const PAINTED = 30_000;
 /** Bytes that somebody has loaded who has edited the plan. */
-const EDITING = 1_900_000;
+const EDITING = 2_000_000;
 
 test(`the first paint takes at most ${PAINTED / 1000} KB, and who edits loads at most ${EDITING / 1000} KB`, OPTIMIZED_ONLY, async (t) => {
   const served = await servePage(t);

@@ -121,7 +121,6 @@ test('the cards change together, and outdated ones are marked and keep their pla
       const counts = [
         /of (\d+) hosts/.exec(current('.verdict')?.textContent)?.[1],
         current('[aria-label=Placement]')?.querySelectorAll('.board-row').length,
-        current('#worst-failure .failure-picker')?.querySelectorAll('button').length,
         current('.verdict-card') && document.querySelector('#host-size-1-count').getAttribute('data-typed'),
       ];
       globalThis.states.add(`${cards.length} cards, ${new Set(counts.filter(Boolean).map(Number)).size <= 1 ? 'one plan' : counts}`);

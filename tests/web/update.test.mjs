@@ -177,7 +177,8 @@ async function assertSameNumbers(t, { page, served }, views) {
     await page.evaluate((hash) => { location.hash = hash; }, `${address}&/${view}`);
     if (view.endsWith('years=2')) {
       await numbers(page);
-      await button(page, 'Add to report').click();
+      await button(page, 'Add an option').click();
+      await page.getByRole('group', { name: 'Option 2' }).waitFor();
     }
     const expected = await numbers(page);
     for (const hidesNames of [false, true]) {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { launchBrowser, openPage, servePage, verdictOf } from './harness.mjs';
+import { launchBrowser, openPage, servePage, settled, verdictOf } from './harness.mjs';
 import { plain } from './js-plans.mjs';
 
 test('the checks show why capacity fails, and a button counts consumed memory instead', async (t) => {
@@ -58,4 +58,34 @@ test('a link without names keeps a “Not safe” verdict', async (t) => {
   assert.equal(await recipient.page.locator('.verdict .word').textContent(), 'Not safe');
   assert.doesNotMatch(await recipient.page.locator('body').innerText(), /payroll/);
   assert.deepEqual([...problems, ...recipient.problems], []);
+});
+
+/** Thirty small clusters on six platforms. Each has a misplaced VM, no HA, or a VM that is tied to its host. */
+function clustersWithFixes() {
+  const platforms = ['hyper-v-2022', 'vsphere-8', 'proxmox-ve', 'xcp-ng', 'kvm-pacemaker', 'nutanix-ahv'];
+  const spread = (hosts, count) => plain(Array(hosts).fill(128), Array.from({ length: count }, (_, at) => [4 + (at % 3) * 4, at % hosts]));
+  const tie = (plan) => ({ ...plan, vms: plan.vms.with(0, { ...plan.vms[0], possibleOwners: ['h0'] }) });
+  const withoutHa = (plan) => ({ ...plan, policy: { ...plan.policy, haEnabled: false } });
+  const misplaced = plain([128, 128, 128, 128], [[96, 0], [40, 1], [40, 2], [40, 3]]);
+  const kinds = [misplaced, tie(spread(4, 12)), withoutHa(spread(3, 9)), withoutHa(misplaced), withoutHa(tie(spread(5, 20)))];
+  return platforms.flatMap((platform) => kinds.map((plan, at) => ({ ...plan, version: 3, platform, name: `${platform}-${at}` })));
+}
+
+test('a verdict with a fix or a condition starts with its status, and has a median of at most 90 words', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
+  const [card, words] = [page.locator('.verdict-card:not(.pending, .stale)'), []];
+  for (const plan of clustersWithFixes()) {
+    await page.locator('.menu input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(plan)) });
+    await page.locator('.top').getByText(plan.name, { exact: true }).first().waitFor();
+    await card.locator('.next-step-line').waitFor();
+    await settled(page);
+    const text = await card.innerText();
+    assert.match(text, /^(Not safe|Unconfirmed)/, plan.name);
+    assert.equal(await card.locator('button.primary').count(), 1, plan.name);
+    words.push(text.match(/\S*[\p{L}\d]\S*/gu).length);
+  }
+  words.sort((first, second) => first - second);
+  t.diagnostic(`words: ${words}`);
+  assert.ok((words[14] + words[15]) / 2 <= 90, `${words}`);
+  assert.deepEqual(problems, []);
 });

@@ -54,7 +54,7 @@ for (const [what, options, status, prepare] of [
       expect(scrolling.length === 0, `scrolls sideways: ${scrolling}`);
       const height = await page.evaluate(() => document.documentElement.scrollHeight);
       expect(options.viewport.width < 1024 || height <= options.viewport.height, `${height} pixels high`);
-      const countRows = () => page.locator('main :is(tr, .row, .lane, .load-row)').count();
+      const countRows = () => page.locator('main :is(tr, .row, .lane, .board-row)').count();
       const rows = await countRows();
       expect(key === 'report' || rows <= 600, `${rows} rows`);
       if (options.colorScheme === 'dark' && key in ROUTES) {

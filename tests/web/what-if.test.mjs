@@ -167,8 +167,13 @@ test('everyday tasks', async (t) => {
       location.hash = location.hash.replace(/\/overview.*/, '/down&failed=1');
     });
     await answer(page, 'HA restarts every VM.');
-    await page.getByLabel('Location of v0').selectOption('Down');
+    const [down, arrival] = [page.locator('.board-row.is-down .board-bar'), page.locator('.board-row:not(.is-down) [data-block]')];
+    await arrival.dragTo(down);
     await answer(page, 'v0 is down. Start it.');
+    await down.press('ArrowLeft');
+    await page.keyboard.press('ArrowUp');
+    await answer(page, 'HA restarts every VM.');
+    await page.locator('.board-row', { hasText: 'h3' }).getByText('+ v0').waitFor();
     for (const [action, text, risk, last] of [
       ['Drain it', 'drain', 'With h0 drained or rebooting', 'Afterward, return h0 to service'],
       ['Retire it', 'retire', 'Without h0', 'Then remove h0 from the cluster'],
@@ -193,7 +198,8 @@ test('everyday tasks', async (t) => {
     const plan = { ...plain([64, 64, 64], [[48, 0], [20, 1], [24, 2], [8, 0]]), version: 2 };
     plan.hosts[0].state = 'offline';
     await open('Offline', plan);
-    await page.locator('#worst-failure .load-row', { hasText: 'h1' }).getByText('4 GiB short', { exact: true }).waitFor();
+    await button(page, 'Show the worst failure').click();
+    await page.locator('#worst-failure .is-down').getByText('4 GiB short on h1').waitFor();
     await link(page, 'Get the recovery steps').click();
     await answer(page, '2 VMs are down.');
     assert.equal((await steps(page)).filter((step) => /^Start v[03] /.test(step)).length, 2);

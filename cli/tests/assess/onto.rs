@@ -57,7 +57,44 @@ fn vms_that_do_not_fit_are_a_result_with_a_purchase() {
 }
 
 #[test]
-fn merged_clusters_get_a_row_for_each_platform() {
+fn typed_hosts_are_compared_side_by_side() {
+    let files = inventory("typed");
+    let options = "--cluster A --onto 2,512GiB,32 --onto 2,256GiB,32";
+    let output = size(&files, options, &["--host-price", "900", "--host-price", "500"]);
+    assert_eq!(output.status, 0, "{}", output.stderr);
+    assert_has(
+        &output.stdout,
+        &[
+            "Today Option 1 Option 2",
+            "2 × 512 GiB, 32 cores 2 × 256 GiB, 32 cores",
+            "Safe: 1 of 2 Not safe: 0 of 2",
+            "Licensed cores 96 (the minimum) 72 (the minimum) 72 (the minimum)",
+            "129% of 251 GiB",
+            "251 GiB remain",
+            "1,800",
+            "1,000",
+        ],
+    );
+
+    let required = size(&files, options, &["--require", "1", "--json"]);
+    assert_eq!(required.status, 1);
+    assert_has(&required.stderr, &["Option 2"]);
+    for (position, hosts) in ["2,512GiB,32", "2,256GiB,32"].into_iter().enumerate() {
+        let single = size(&files, "--cluster A --require 1 --json --onto", &[hosts]);
+        assert_eq!(
+            (single.status as usize, &json(&single)),
+            (position, &json(&required)[position])
+        );
+    }
+
+    let saved = size(&files, options, &["--save", &write_file("onto-typed.json", "")]);
+    assert_eq!(saved.status, 2);
+    assert_has(&saved.stderr, &["Specify a single --onto"]);
+    assert_has(&size(&files, "--cluster A --onto", &["2,lots"]).stderr, &["4,256GiB,32"]);
+}
+
+#[test]
+fn merged_clusters_get_a_column_for_each_platform() {
     let options = "--onto same --platform proxmox-ve --platform hyper-v-2025 --require 1 --strict";
     let output = size(&inventory("merged"), options, &[]);
     assert_eq!(output.status, 0, "{}", output.stderr);
@@ -65,8 +102,8 @@ fn merged_clusters_get_a_row_for_each_platform() {
         &output.stdout,
         &[
             "Merged into one cluster of 6 hosts from A and B",
-            "Proxmox VE Safe",
-            "2025 Safe",
+            "Proxmox VE Hyper-V, Windows Server 2025",
+            "Hosts that can fail Safe:",
             "24 VMs",
             "Intel and AMD",
         ],

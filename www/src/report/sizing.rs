@@ -196,8 +196,8 @@ fn figures(sizing: &Sizing, design: &Design) -> Vec<(&'static str, String)> {
         None => kind.to_owned(),
     };
     let tenths = design.vcpus_per_core.thousandths().div_ceil(100);
-    let mut rows = vec![("Host count", set_by(design))];
-    rows.extend(design.bare_minimum.map(|hosts| ("Hosts without any margin", count(hosts))));
+    let mut rows =
+        Vec::from_iter(design.bare_minimum.map(|hosts| ("Hosts without margins", count(hosts))));
     if let Some(load) = design.cpu_load {
         rows.push(("CPU load", format!("{}%", load.hundredths().div_ceil(100))));
     }

@@ -26,7 +26,7 @@ use crate::shared::Shared;
 
 /// The note for a scheduler whose start order the plan does not specify.
 pub const UNKNOWN_ORDER: &str =
-    "The start order is unknown. This is the one that decides the status.";
+    "The start order is unknown, so the board shows the one that decides the status.";
 
 /// The board and the explanation of one failure.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]

@@ -266,7 +266,8 @@ fn a_free_fix_combines_a_strategy_with_the_priorities_that_it_needs() {
 /// A typed cluster with many small VMs and a few large ones, at N+2.
 fn typed_cluster(platform: &'static str, hosts: u32) -> Plan {
     use headroom_model::edit::typed::{Size, TypedCluster};
-    let size = |row, count, gib, cpus| Size { row, count, memory: headroom::Memory::from_gib(gib), cpus };
+    let size =
+        |row, count, gib, cpus| Size { row, count, memory: headroom::Memory::from_gib(gib), cpus };
     let vms = vec![size(0, 48 * hosts, 8, 2), size(1, hosts * 3 / 8, 128, 16)];
     let hosts = vec![size(0, hosts, 768, 48)];
     let mut plan = TypedCluster { platform: Some(platform), hosts, vms, storage: None }.plan(None);
@@ -278,14 +279,13 @@ fn typed_cluster(platform: &'static str, hosts: u32) -> Plan {
 fn typed_clusters_simulate_equal_failures_once() {
     // About a fifth above what they take.
     for (platform, hosts, limit) in [
-        ("proxmox-ve", 16, 1),
-        ("proxmox-ve", 30, 1),
-        ("kvm-pacemaker", 16, 1),
-        ("kvm-pacemaker", 30, 1),
+        ("proxmox-ve", 16, 7_300_000),
+        ("proxmox-ve", 30, 80_000_000),
+        ("kvm-pacemaker", 16, 5_700_000),
+        ("kvm-pacemaker", 30, 8_400_000),
     ] {
         let taken = overview_steps(&analyze(&typed_cluster(platform, hosts)));
-        println!("{platform} {hosts} {taken}");
-        assert!(taken <= limit + u64::MAX / 2, "{platform}, {hosts} hosts: {taken}");
+        assert!(taken <= limit, "{platform}, {hosts} hosts: {taken}");
     }
 }
 

@@ -426,6 +426,11 @@ impl<'a> Entry<'a> {
         self.row.cells().map(str::trim).find(|cell| !cell.is_empty())
     }
 
+    /// The number of cells that are not empty.
+    pub(crate) fn filled_cells(&self) -> usize {
+        self.row.cells().filter(|cell| !cell.trim().is_empty()).count()
+    }
+
     /// All non-empty cells with this meaning.
     pub(crate) fn texts(&self, column: Column) -> impl Iterator<Item = &'a str> {
         self.cells(column).map(|(cell, _)| cell)

@@ -6,7 +6,7 @@
 //! | Starts with such a word (“Max”, “sum-web”), or is empty | its values match, it has no descriptive cells, and no host or VM follows |
 //!
 //! Any other row is a host or a VM. Three cases are flagged: a row named like a total whose values
-//! do not match, a last host that is exactly the sum of those above, and a VM without a host below
+//! do not match, a last row that is exactly the sum of those above, and a VM without a host below
 //! the grand total.
 //!
 //! A row has an *identity* if it has a descriptive cell other than its name, such as a host or a
@@ -33,6 +33,9 @@ use crate::report::{first_few, list_names};
 use crate::units::excerpt;
 use headroom_document::code;
 
+/// A longer table is an export.
+const MAX_TYPED_ROWS: usize = 200;
+
 /// The numeric cells of a row, with memory in KiB. `None` means that a cell has no value.
 #[derive(Debug, Clone, Copy)]
 struct RowValues {
@@ -46,7 +49,7 @@ struct RowValues {
 struct LabeledRows<'a> {
     entries: Vec<Entry<'a>>,
     labels: Vec<Option<SummaryLabel>>,
-    /// Empty for a VM table in which no row has a label.
+    /// Empty for a long VM table in which no row has a label.
     values: Vec<RowValues>,
     /// Whether each row has a descriptive cell other than its name.
     has_identity: Vec<bool>,
@@ -70,7 +73,7 @@ pub(crate) fn find_total_rows(
     };
     let last_row_warning = match kind {
         RowKind::Hosts => rows.check_last_row(table),
-        _ => None,
+        _ => rows.check_last_vm(table),
     };
     let (mut skipped, mut ambiguous) = (Vec::new(), Vec::new());
     let mut is_below_total = false;
@@ -142,8 +145,10 @@ impl<'a> LabeledRows<'a> {
             row_label(entry).or(is_host.then_some(UNNAMED))
         };
         let labels: Vec<Option<SummaryLabel>> = entries.iter().map(label_for).collect();
-        // Without any label, a VM table has no totals to verify.
-        let needs_values = kind == RowKind::Hosts || labels.iter().any(Option::is_some);
+        // Without any label, only the last row of a typed list can have totals.
+        let needs_values = kind == RowKind::Hosts
+            || labels.iter().any(Option::is_some)
+            || entries.len() <= MAX_TYPED_ROWS;
         let values = entries.iter().filter(|_| needs_values).map(|entry| {
             let columns = [Column::Memory, Column::Assigned, Column::Startup];
             let mut memory = columns.into_iter();
@@ -323,6 +328,40 @@ impl<'a> LabeledRows<'a> {
             ),
             "Remove the row if it is a total.",
         ))
+    }
+
+    /// Checks whether the last row of a VM list is a total under an unknown word.
+    ///
+    /// Its memory and vCPUs must be exactly the sums of at least three rows. A real VM can match by
+    /// chance, so the row is labeled only if it has fewer cells than every other. Else this returns a warning.
+    fn check_last_vm(&mut self, table: &MappedTable<'_>) -> Option<Problem> {
+        let (entry, entries_above) = self.entries.split_last()?;
+        let (candidate, rows_above) = self.values.split_last()?;
+        let is_sum = |value_of: fn(&RowValues) -> Option<f64>| {
+            let values = rows_above.iter().map(|row| Some(value_of(row)? * row.count));
+            are_present_and_equal(value_of(candidate), values.sum())
+        };
+        let name = entry.text(Column::Name)?;
+        let may_be_total = rows_above.len() > 2
+            && self.labels.iter().all(Option::is_none)
+            && !self.has_identity(rows_above.len())
+            && !name.contains(|c: char| c.is_ascii_digit());
+        if !(may_be_total && is_sum(|row| row.memory) && is_sum(|row| row.cpus)) {
+            return None;
+        }
+        if entries_above.iter().all(|other| other.filled_cells() > entry.filled_cells()) {
+            *self.labels.last_mut()? = Some(UNNAMED);
+            return None;
+        }
+        let cause = format!(
+            "{}Row {} ({}) may be a total, because its memory and vCPUs equal the sum of all rows \
+             above it. It is counted as a VM.",
+            table.message_prefix(),
+            entry.line(),
+            excerpt(name)
+        );
+        let (place, action) = (Place::Row(entry.line()), "Remove the row if it is a total.");
+        Some(Problem::warning(code::DOUBTFUL_TOTAL, place, cause, action))
     }
 
     /// Warns about rows below the numbered hosts that may be summaries, such as “Left after one failure”

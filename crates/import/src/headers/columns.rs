@@ -258,7 +258,7 @@ pub(crate) const HOST_COLUMNS: ColumnPatterns = &[
     (Count, "count, host count"),
     (
         Memory,
-        "host memory per, memory, host memory, configured memory, maximum memory, current \
+        "host memory per, memory per server, memory, host memory, configured memory, maximum memory, current \
              memory, old memory, memory used per maximum, memory used per",
     ),
     (Cores, "core host per, core, cpu core, core host, core per thread"),
@@ -287,7 +287,7 @@ pub(crate) const VM_COLUMNS: ColumnPatterns = &[
     (Count, "count, vm count"),
     (
         Memory,
-        "memory per vm, memory, vm memory, configured memory, maximum memory, current memory, \
+        "memory per vm, memory per server, memory, vm memory, configured memory, maximum memory, current memory, \
              new memory, planned memory, memory used per maximum, memory used per, \
              memory used per configured, memory used per assigned",
     ),

@@ -275,7 +275,8 @@ impl HeaderRow {
         };
         let mut headers = self.headers.iter().enumerate().filter(|(_, header)| !is_number(header));
         let (index, first) = headers.next()?;
-        let is_generic = first.is_unknown() || first.matches("model, type, type vm, host type");
+        let is_generic =
+            first.is_unknown() || first.matches("model, type, type vm, host type, server type");
         let is_name = is_generic && !first.is_one_of(NON_NAME_KEYS);
         is_name.then_some(index)
     }
@@ -618,6 +619,7 @@ impl HeaderRow {
 /// The headers of the sizes of one machine.
 const SIZES: &str = "\
     memory, core, cpu, vcpu, thread, socket, host memory per, memory per vm, core host per, \
+    memory per server, \
     per vcpu vm, cpu per vm";
 
 /// The columns that can supply a host's core count.

@@ -120,8 +120,7 @@ impl ColumnHeader {
 impl HeaderRow {
     /// The columns that may have the memory or the vCPUs of machines.
     pub(crate) fn size_columns(&self) -> Vec<usize> {
-        const MEMORY: &str =
-            "vm memory, host memory, memory per vm, host memory per, maximum memory";
+        const MEMORY: &str = "vm memory, host memory, memory per vm, memory per server, host memory per, maximum memory";
         // Beside CPUs, a bare unit such as “GB” is likely the memory.
         let has_cpus = self.find_phrase("cpu, core").is_some();
         self.indexes_where(|header| {

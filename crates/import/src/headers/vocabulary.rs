@@ -52,7 +52,7 @@ pub(crate) const WORDS: &str = "
         festplatte festplatten speicherplatz plattenplatz disque disques disquedur stockage
         disco discos discoduro dischi almacenamiento armazenamento archiviazione schijf schijven
         schijfruimte opslag dysk dyski диск диски дисков 磁盘 硬盘 ディスク;
-    cpu: ncpu ncpus cpu cpus processor processors proc procs prozessor prozessoren processeur processeurs
+    cpu: ncpu ncpus cpu cpus processor processors proc procs prozessor prozessoren processoren processeur processeurs
         procesador procesadores processore processori processador processadores procesor
         procesory процессор процессоры процессоров цп 处理器 プロセッサ;
     vcpu: nvcpu nvcpus cpuvirtuelles cpuvirtuels cpusvirtuelles cpusvirtuels coeursvirtuels nucleosvirtuales
@@ -83,7 +83,7 @@ pub(crate) const WORDS: &str = "
     server: server machine macchina maquina computer serwer rechner serveur servidor сервер 服务器
         サーバー サーバ;
     vm: vm virtualmachine virtualserver guest guestvm gast gaste vmguest instance virtuellemaschine
-        machinevirtuelle maquinavirtual macchinavirtuale virtuelemachine maszynawirtualna
+        machinevirtuelle maquinavirtual macchinavirtuale virtuelemachine virtuellmaskin virtuelmaskine maszynawirtualna
         maszynywirtualnej maszyna maszyny виртуальнаямашина вм 虚拟机 虛擬機器 仮想マシン;
     vm count: vms virtualmachines guests instances instanzen instancias istanze desktops;
     name: name titel fqdn label namelabel displayname bezeichnung nom nombre nombredela nombredel nome

@@ -9,6 +9,7 @@ use crate::formats;
 use crate::headers::column_header::{ColumnHeader, is_unit};
 use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
 use crate::layout::captions::parse_row_kind;
+use crate::layout::labels::parse_label;
 use crate::model::member_index;
 use crate::values::{has_no_amount, is_amount, parse_count_cell};
 
@@ -39,7 +40,9 @@ pub(crate) fn is_bare_row(row: &Row<'_>) -> bool {
 fn role(header: &ColumnHeader) -> Option<Role> {
     if header.matches("count, host count, vm count") {
         Some(Role::Count)
-    } else if header.matches("memory, vm memory, host memory, memory per vm, host memory per") {
+    } else if header.matches(
+        "memory, vm memory, host memory, memory per vm, host memory per, memory per server",
+    ) {
         Some(Role::Memory)
     } else if header.matches("vcpu, core, cpu") {
         Some(Role::Cpus)
@@ -164,7 +167,12 @@ impl SizeTable {
         let [name, count, memory, cpus] = self.columns.read(&cells);
 
         let mut name = name.to_owned();
-        if self.columns.name.is_none() || self.needs_suffix && !name.is_empty() {
+        let is_total = |cell: &&str| parse_label(cell).is_some_and(|label| label.is_unambiguous);
+        let total = filled_cells(row).first().copied().filter(is_total);
+        if let Some(label) = total.filter(|_| self.columns.name.is_none()) {
+            // A generated name would hide that the row may have the totals.
+            label.trim().clone_into(&mut name);
+        } else if self.columns.name.is_none() || self.needs_suffix && !name.is_empty() {
             let stem = match self.kind {
                 _ if !name.is_empty() => format!("{name}-"),
                 RowKind::Hosts => "host".to_owned(),

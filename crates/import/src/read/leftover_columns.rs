@@ -263,6 +263,19 @@ impl ReadRows<'_> {
             && !header.has_meaning()
             && header.suggests_memory()
             && self.cells(index).any(|cell| cell != "0" && values::is_amount(cell))
+            && !used.is_some_and(|used| self.restates_memory(index, used))
+    }
+
+    /// Whether a column and the memory that is read agree, as a row's total and its share for one machine.
+    fn restates_memory(&self, index: usize, used: usize) -> bool {
+        let reads_total = self.mapped.header.columns().nth(used).is_some_and(|used| used.is_total);
+        let (total, each) = if reads_total { (used, index) } else { (index, used) };
+        self.mapped.has(Column::Count)
+            && self
+                .entries
+                .iter()
+                .all(|entry| [total, each].into_iter().all(|index| number(entry, index).is_some()))
+            && self.is_product(total, each)
     }
 
     /// Whether each total is the count times the memory of one machine, in any unit.
@@ -270,13 +283,8 @@ impl ReadRows<'_> {
         const UNIT_FACTORS: [f64; 3] = [1.0, 1024.0, 1.0 / 1024.0];
         const TOLERANCE: f64 = 0.05;
         self.entries.iter().all(|entry| {
-            let number = |index| {
-                entry.parse_decimal(
-                    entry.cell(index).trim_end_matches(|c: char| !c.is_ascii_digit()),
-                )
-            };
             let count = entry.machine_count(&mut Problems::default());
-            number(total).zip(number(each)).is_none_or(|(total, each)| {
+            number(entry, total).zip(number(entry, each)).is_none_or(|(total, each)| {
                 let product = each * f64::from(count);
                 UNIT_FACTORS
                     .iter()
@@ -284,6 +292,11 @@ impl ReadRows<'_> {
             })
         })
     }
+}
+
+/// The number in a cell, without its unit.
+fn number(entry: &Entry<'_>, index: usize) -> Option<f64> {
+    entry.parse_decimal(entry.cell(index).trim_end_matches(|c: char| !c.is_ascii_digit()))
 }
 
 /// Whether numbers run 1, 2, 3. Under a header such as “No.”, a longer list may start later, or have

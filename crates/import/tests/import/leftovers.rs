@@ -72,6 +72,48 @@ fn a_reading_uses_or_ignores_a_possible_count() {
 }
 
 #[test]
+fn totals_that_agree_with_the_sizes_raise_no_doubt() {
+    for table in [
+        "Role,Qty,vCPU,RAM (GB),Footprint RAM (GB)\nweb,10,2,16,160\ndb,1,8,64,64",
+        "Role,Qty,vCPU,Unitary RAM (GB),Total RAM (GB)\nweb,10,2,16,160\ndb,1,8,64,64",
+        "Servertyp;Anzahl;vCPU;RAM (GB);RAM gesamt (GB)\nweb;10;2;16;160\ndb;1;8;64;64\nSumme;11;;;224",
+        "Servertyp;Anzahl;vCPU;RAM (GB)\nweb;10;2;16\ndb;1;8;64\nSumme;11;28;224",
+    ] {
+        let separator = if table.contains(';') { ";" } else { "," };
+        let text = HOSTS.replace(',', separator) + table;
+        let opened = open(&text);
+        assert_eq!(totals(&opened.plan), "2 hosts 1024 GiB, 11 VMs 224 GiB", "{table}");
+        assert!(!is_incomplete(&opened), "{table}: {:#?}", opened.problems);
+        if table.contains("160") {
+            assert!(is_incomplete(&open(&text.replace("160", "320"))), "{table}");
+        }
+    }
+}
+
+#[test]
+fn a_total_under_an_unknown_word_is_left_out_or_named() {
+    let list =
+        "VM,vCPU,RAM (GB),Purpose\ndc,2,6,Logon\nerp,6,32,Books\nfile,2,8,Shares\nKokku,10,46,";
+    let without = open(&format!("{HOSTS}{list}"));
+    assert_eq!(totals(&without.plan), "2 hosts 1024 GiB, 3 VMs 46 GiB");
+    let with = open(&format!("{HOSTS}{list}Mail"));
+    assert_eq!(totals(&with.plan), "2 hosts 1024 GiB, 4 VMs 92 GiB");
+    assert!(with.problems.iter().any(|problem| problem.code.0 == code::DOUBTFUL_TOTAL));
+}
+
+#[test]
+fn a_server_type_names_vms_with_their_memory_per_server() {
+    let list = "Server type,Qty,vCPU,RAM per server (GB)\nweb,10,2,16\ndb,1,8,64";
+    for list in [list.to_owned(), list.replace("Qty", "Adet")] {
+        let opened = read_as(
+            &format!("{HOSTS}{list}"),
+            if list.contains("Adet") { "read-as-Adet=count" } else { "" },
+        );
+        assert_eq!(totals(&opened.plan), "2 hosts 1024 GiB, 11 VMs 224 GiB", "{list}");
+    }
+}
+
+#[test]
 fn chosen_counts_add_up() {
     let text = "Role,vCPU,RAM (GB),Prod,Test\nweb,2,8,6,2\ndb,8,24,2,-\napi,4,12,4,3";
     assert!(is_incomplete(&read_as(text, "read-as-Prod=count")));

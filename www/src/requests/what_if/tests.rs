@@ -2,6 +2,7 @@
 
 use headroom::SummaryStatus;
 use headroom::base::Status;
+use headroom::cluster::VmIndex;
 use headroom::model::{HostGroup, HostState, PlatformId, VmGroup, VmOverhead, Witness};
 use headroom::units::Memory;
 

@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use super::columns::Column;
 use super::comparison::{self, Cells, Named};
+use crate::report::sizing::{Labeled, SizingAnswer};
 use crate::requests::size::Hosts;
 use crate::views::three_answers::memory_bar;
 
@@ -35,11 +36,9 @@ pub fn table(
             if let Some(figures) = &answer.overview {
                 let is_cheapest = cheapest.is_some() && column.position == cheapest;
                 values.extend(figures.rows.iter().map(|(label, text)| {
-                    (label.clone(), cell(figures, label, text, scale, is_cheapest))
+                    (label.clone(), cell(answer, figures, (label, text), scale, is_cheapest))
                 }));
             }
-            values
-                .extend(answer.figures.iter().map(|(label, text)| (label.clone(), html! { text })));
         } else if column.is_pending() {
             // The rows keep their place while they are calculated.
             let labels = LABELS.into_iter().filter(|label| *label != COST);
@@ -51,10 +50,36 @@ pub fn table(
     comparison::tables("Result", &Vec::from_iter(cells))
 }
 
-fn cell(figures: &OptionFigures, label: &str, text: &str, scale: u64, is_cheapest: bool) -> Html {
+/// A table of further texts, with a column for each option that has some.
+pub fn text_table(
+    columns: &[Column],
+    corner: &'static str,
+    select: fn(&SizingAnswer) -> &Labeled,
+) -> Html {
+    let answers = answers(columns).into_iter().filter(|(_, answer)| !select(answer).is_empty());
+    let cells = answers.map(|(name, answer)| Cells {
+        header: html! { name },
+        values: select(answer)
+            .iter()
+            .map(|(label, text)| (label.clone(), html! { text }))
+            .collect(),
+        is_pending: false,
+    });
+    comparison::tables(corner, &Vec::from_iter(cells))
+}
+
+fn cell(
+    answer: &SizingAnswer,
+    figures: &OptionFigures,
+    (label, text): (&str, &str),
+    scale: u64,
+    is_cheapest: bool,
+) -> Html {
     let text = text.to_owned();
     match (label, &figures.load) {
-        (HOSTS, _) => html! { <b>{ text }</b> },
+        (HOSTS, _) => {
+            html! { <><b>{ text }</b>if answer.purchase.is_some() { <small>{ &answer.reason }</small> }</> }
+        }
         (FAILURES, _) => html! {
             <p class="sizing-status"><b class={figures.status.tone().key()}>{ &figures.label }{ ":" }</b>{ " " }{ text }</p>
         },

@@ -97,7 +97,7 @@ fn Sizing(props: &SizingProps) -> Html {
             option_header(props, column, &own_inputs[position], choose)
         }
         None => {
-            html! { <><p>{ &column.name }</p><p class="soft">{ for column.sizing().map(|answer| &answer.title) }</p></> }
+            html! { <><p class="sizing-name">{ &column.name }</p><p class="soft">{ for column.sizing().map(|answer| &answer.title) }</p></> }
         }
     };
     // Without a cluster, the VMs are the first input.

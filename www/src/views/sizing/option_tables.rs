@@ -4,7 +4,7 @@ use headroom::base::words::counted;
 use yew::prelude::*;
 
 use super::columns::{Column, use_results};
-use super::comparison::{self, Cells};
+use super::comparison;
 use super::figures::{self, answers};
 use super::inventory::Inventory;
 use super::request::SizingInputs;
@@ -108,6 +108,7 @@ pub fn option_table(columns: &[Column], remove: &Callback<usize>) -> Html {
         <div class="card report-options">
             { for warnings.iter().map(|text| html! { <p class="sizing-warning"><b>{ "Warning: " }</b>{ text }</p> }) }
             { figures::table(columns, &|column| (header(column, remove), None)) }
+            { figures::text_table(columns, "New hosts", |answer| &answer.figures) }
             { comparison::lines(&answers) }
             { for columns.iter().filter_map(error) }
         </div>
@@ -135,21 +136,11 @@ fn header(column: &Column, remove: &Callback<usize>) -> Html {
 /// Renders the assumptions and the settings of the options.
 pub fn option_assumptions(columns: &[Column]) -> Html {
     let answers = answers(columns);
-    let with_settings = answers.iter().filter(|(_, answer)| !answer.settings.is_empty());
-    let settings = with_settings.map(|(name, answer)| Cells {
-        header: html! { name },
-        values: answer
-            .settings
-            .iter()
-            .map(|(label, text)| (label.clone(), html! { text }))
-            .collect(),
-        is_pending: false,
-    });
     html! {
         if !answers.is_empty() {
             <Card title="Sizing assumptions" class="report-options">
                 { bullets(comparison::sentences(&answers, |answer| &answer.assumptions)) }
-                { comparison::tables("Setting", &Vec::from_iter(settings)) }
+                { figures::text_table(columns, "Setting", |answer| &answer.settings) }
             </Card>
         }
     }

@@ -22,7 +22,9 @@ pub fn cards(columns: &[Column]) -> Html {
         <div class={classes!("stack", "sizing-reasons", is_pending.then_some("is-pending"))}>
             { errors_card(columns) }
             if answers.iter().any(|(_, answer)| !answer.lines.is_empty() || !answer.details.is_empty()) {
-                <Card title="What each option needs">{ comparison::lines(&answers) }</Card>
+                <Card title="What each option needs">
+                    { figures::text_table(columns, "New hosts", |answer| &answer.figures) }{ comparison::lines(&answers) }
+                </Card>
             }
             { for chart_card(columns) }
             if !assumptions.is_empty() {

@@ -67,15 +67,18 @@ pub fn Progress() -> Html {
 fn body(shown: Shown<'_>, overview: &Overview) -> Html {
     let brief = &overview.brief;
     let sum = html! { <p class="soft">{ keep_units(&overview.memory) }</p> };
+    // Beside the figures of a fix, the calculation is folded, and so are the findings that its steps repair.
+    let is_folded = brief.comparison.is_some() && !shown.is_report();
+    let has_steps = is_folded && brief.fix.as_ref().is_some_and(|fix| !fix.steps.is_empty());
+    let concerns = || brief.concerns.iter().map(|(check, text)| concern(shown, check, text));
     let figures = html! {
         <>
+            { for concerns().filter(|_| has_steps) }
             { headroom_line(shown, overview) }
             { for overview.loads.iter().filter_map(obstacle_line) }
             { for brief.domains.iter().map(|(_, text)| html! { <li class="domain-line">{ text }</li> }) }
         </>
     };
-    // Beside the figures of a fix, the calculation is folded.
-    let is_folded = brief.comparison.is_some() && !shown.is_report();
     let loads = &overview.loads
         [..if is_folded { overview.loads.len().min(1) } else { overview.loads.len() }];
     let [shown_sum, shown_figures] =
@@ -91,13 +94,13 @@ fn body(shown: Shown<'_>, overview: &Overview) -> Html {
             <ul class="verdict-lines">
                 { for shown_figures }
                 { for headline_link(shown, overview) }
-                { for brief.concerns.iter().map(|(check, text)| concern(shown, check, text)) }
+                { for concerns().filter(|_| !has_steps) }
                 { for brief.failures.iter().filter(|_| shown.answers.target_and_max_failures.0 > 1).map(|text| html! { <li>{ text }</li> }) }
             </ul>
             { fix::next_step(shown, overview) }
             <div class="verdict-more">
                 if is_folded {
-                    <details><summary>{ "Memory and headroom" }</summary>{ sum }<ul class="verdict-lines">{ figures }</ul></details>
+                    <details><summary>{ "Reasons and calculation" }</summary>{ sum }<ul class="verdict-lines">{ figures }</ul></details>
                 }
             </div>
             if let Some(page) = shown.page {

@@ -127,6 +127,6 @@ fn a_gpu_partition_migrates_with_compression_whichever_transport_is_selected() {
     assert_eq!(direct[0], compressed[0]);
     assert!(direct[1] < compressed[1], "{direct:?}");
     let analysis = headroom::analyze(&plan);
-    let slowest = analysis.overview().migration().slowest().unwrap().clone();
+    let slowest = analysis.overview().unwrap().migration().slowest().unwrap().clone();
     assert_eq!((slowest.vm().name(), slowest.total()), ("cad", compressed[0]));
 }

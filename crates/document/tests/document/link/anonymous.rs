@@ -31,6 +31,29 @@ fn removes_all_names_and_free_text() {
 }
 
 #[test]
+fn sizing_options_are_stored_and_hidden_with_their_plan() {
+    let mut plan = Plan::empty("", PlatformId::Proxmox);
+    plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("pve1", Memory::from_gib(64), 8) });
+    plan.vms.push(VmGroup::new("secret", Memory::from_gib(1), 1));
+    let without_options = plan.clone();
+    let options = ["count=4;memory=768;years=3", "exclude=secret;years=3"].map(str::to_owned);
+    plan.set_sizing_options(&options);
+
+    assert!(document::encode(&plan).contains(r#""version": 7"#));
+    assert_eq!(document::decode(&document::encode(&plan)).as_ref(), Ok(&plan));
+    assert_eq!(link::decode(&link::encode(&plan)).as_ref(), Ok(&plan));
+    let hidden = link::anonymized(&plan);
+    assert_eq!(hidden.sizing_options(), &options[..1]);
+    assert_eq!(
+        headroom_document::link::restore_names(&hidden, &plan).unwrap().sizing_options(),
+        options
+    );
+
+    plan.set_sizing_options(&[]);
+    assert_eq!(document::encode(&plan), document::encode(&without_options));
+}
+
+#[test]
 fn hosts_keep_their_positions_and_the_order_of_their_names() {
     let mut plan = Plan::empty("", PlatformId::Proxmox);
     plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("pve8", Memory::from_gib(64), 8) });

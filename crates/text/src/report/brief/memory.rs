@@ -109,7 +109,7 @@ fn obstacle(check: &Check) -> String {
 /// The memory that the VMs need, and what the target failures leave.
 pub fn memory_sentences(overview: Overview, has_percent: bool) -> String {
     let (sum, policy) = (overview.memory(), EffectivePolicy::from_plan(overview.plan()));
-    let [needed, remaining] = amounts(&sum);
+    let [needed, remaining] = memory_amounts(&sum);
     let remains = match overview.target() {
         0 => format!("The hosts have {remaining}"),
         _ => format!(
@@ -143,7 +143,7 @@ pub fn memory_sentences(overview: Overview, has_percent: bool) -> String {
 }
 
 /// The need and the remainder. With a shortfall, they are rounded so that it is their difference.
-fn amounts(sum: &MemorySum) -> [String; 2] {
+pub(crate) fn memory_amounts(sum: &MemorySum) -> [String; 2] {
     let Some(missing) = sum.shortfall() else {
         return [sum.needed(), sum.remaining()].map(|memory| memory.to_string());
     };

@@ -17,6 +17,7 @@ pub use assumptions::{AssumedValue, Assumption, Assumptions};
 pub use clauses::larger_headroom;
 pub(super) use comparison::at_least;
 pub use headline::{Headline, leading_plan, placed_plan};
+pub(crate) use memory::memory_amounts;
 pub use memory::{FailureLoad, drawn_loads, measured_vms, memory_sentences};
 pub use next_step::next_step;
 pub use placement::{alternative_moves, hosts_by_size, placement_title};

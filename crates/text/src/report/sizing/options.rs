@@ -7,7 +7,7 @@ use crate::analysis::overview::Overview;
 use crate::assess::checks::{SummaryStatus, words};
 use crate::base::words::{counted, vms};
 use crate::model::Plan;
-use crate::report::brief::{FailureLoad, drawn_loads};
+use crate::report::brief::{FailureLoad, drawn_loads, memory_amounts};
 use crate::report::migration::rounded_time;
 use crate::report::operations::update::shutdown_sentence;
 use crate::sizing::Price;
@@ -61,7 +61,7 @@ impl OptionFigures {
             Some(now_and_then(overview, headroom_figure)),
             overview.migration().slowest().map(|vm| rounded_time(vm.total())),
             patch_time(overview),
-            price.map(|price| count(price.licensed_cores)),
+            price.map(|price| licensed_cores(plan, price)),
             price.and_then(|price| cost(plan, price)),
         ];
         let rows = LABELS.into_iter().zip(texts);
@@ -115,9 +115,9 @@ fn failures(overview: Overview) -> String {
 }
 
 fn memory(load: &FailureLoad) -> String {
-    let remaining = count(load.sum.remaining().gib().round() as u64);
+    let [_, remaining] = memory_amounts(&load.sum);
     let shortfall = load.sum.shortfall().map(|_| format!(", {}", load.margin)).unwrap_or_default();
-    format!("{}% of {remaining} GiB if {}{shortfall}", load.percent, load.failed)
+    format!("{}% of {remaining} if {}{shortfall}", load.percent, load.failed)
 }
 
 /// A schedule means nothing for VMs that do not all run.
@@ -126,6 +126,13 @@ fn patch_time(overview: Overview) -> Option<String> {
     let schedule = &overview.analysis().rolling_update()?.schedule;
     let time = rounded_time(schedule.total);
     Some(shutdown_sentence(schedule).map_or_else(|| time.clone(), |down| format!("{time}. {down}")))
+}
+
+/// Names the license's minimum if it exceeds the hosts' cores.
+fn licensed_cores(plan: &Plan, price: Price) -> String {
+    let cores = plan.hosts.iter().map(|host| u64::from(host.cores) * u64::from(host.count));
+    let remark = if price.licensed_cores > cores.sum() { " (the minimum)" } else { "" };
+    count(price.licensed_cores) + remark
 }
 
 /// The cost, with the items that it omits.
