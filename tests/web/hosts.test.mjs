@@ -37,6 +37,8 @@ test('the overview draws the worst failure to scale', async (t) => {
   await card.getByRole('button', { name: 'Restore all hosts' }).click();
   await down.waitFor({ state: 'detached' });
   await card.getByRole('button', { name: 'Fail pve-04' }).press('Enter');
+  await card.getByText('4 VMs restarted here.').waitFor();
+  await card.getByRole('button', { name: 'Now', exact: true }).click();
   await card.getByText('3 VMs restarted here.').waitFor();
   assert.equal(await card.locator('.is-moved').count(), 3);
   assert.deepEqual(await accessibilityProblems(page), []);
@@ -55,7 +57,8 @@ test('the overview draws the predicted restarts of a scheduler that overcommits'
   await card.getByText('pve-02 is also at risk').waitFor();
   await card.getByRole('button', { name: 'Restore all hosts' }).click();
   await card.getByRole('button', { name: 'Fail pve-02', pressed: false }).click();
-  await card.getByText('If pve-02 fails').waitFor();
+  await card.getByRole('button', { name: 'Now', exact: true }).click();
+  await card.getByText('What happens if pve-02 fails').waitFor();
   await card.getByText('Its only VM restarts. This outcome is possible, not certain.').waitFor();
   await card.getByText(/^\d+ GiB over$/).waitFor();
   await card.getByRole('link', { name: 'What to do' }).click();

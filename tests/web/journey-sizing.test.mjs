@@ -100,7 +100,7 @@ test('four large hosts stand beside six small ones after two clicks, and stay wi
   assert.deepEqual(shown.map(({ name }) => name), ['Today', 'Option 1', 'Option 2']);
   assert.deepEqual(await accessibilityProblems(page), []);
 
-  await page.waitForFunction(() => storedPlan()?.includes('count=6;') && storedPlan().includes('384;cores=32'));
+  await page.waitForFunction(() => /memory=384;cores=32[^"]*count=6/.test(storedPlan()));
   const today = await stored(page);
   const table = headroom(['size', '-', '--onto', '4,768GiB,48', '--onto', '6,384GiB,32'], today).replace(/\s+/g, ' ');
   for (const label of ['Hosts that can fail', 'Headroom', 'Slowest migration', 'Patching all hosts', 'Licensed cores']) {
@@ -168,7 +168,7 @@ test('1 TiB hosts are counted for Azure Local and Proxmox VE in five steps, and 
 
   const recipient = await openPage(await launchBrowser(t), served, { hash: await copyLink(page) });
   assert.deepEqual(await totals(recipient.page), grown);
-  await recipient.page.locator('#sizing-memory-1').fill('24');
+  await recipient.page.locator('#sizing-memory-2').fill('24');
   await settled(recipient.page);
   const refusal = await partOf(recipient.page, 'Why is there no result?').innerText();
   assert.match(refusal, /too small for \d+ VMs/);
@@ -293,20 +293,20 @@ test('an RVTools export gives a printed comparison of two platforms on the same 
 test('all saved options of a fleet open, each with its own clusters, growth and margins', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
   const plans = ['East', 'West'].map((name, at) => JSON.stringify({ ...plan, name, vms: plan.vms.slice(at, at + 1) }));
-  const inputs = (at) => `vms=fleet;clusters=${(at % 2) + 1};memory=512;cores=48;platforms=vsphere-8;failures=${(at % 3) + 1};storage=default;growth=${at * 5};years=1`;
+  const inputs = (at) => `vms=fleet;clusters=${(at % 2) + 1};memory=512;cores=48;platforms=vsphere-8;failures=${(at % 3) + 1};storage=default;growth=${at * 5 + 5};years=1`;
   const report = Array.from({ length: 8 }, (_, at) => ['option', inputs(at)]);
   const buffer = Buffer.from(JSON.stringify({ format: 'headroom-fleet', version: 1, plans, report }));
   await page.locator('.menu input[type=file]').setInputFiles({ name: 'fleet.json', mimeType: 'application/json', buffer });
   await button(page, 'Size a replacement').click();
   const core = await loadCore();
-  const sized = (at) => core.size(JSON.parse(plans[at % 2]), { hosts: [{ memoryMib: 512 * 1024, cores: 48 }], tolerate: (at % 3) + 1, growthPercent: at * 5, years: 1 });
+  const sized = (at) => core.size(JSON.parse(plans[at % 2]), { hosts: [{ memoryMib: 512 * 1024, cores: 48 }], tolerate: (at % 3) + 1, growthPercent: at * 5 + 5, years: 1 });
   const counts = async () => (await columns(page)).map(({ Hosts }) => Number.parseInt(Hosts, 10));
   const expected = report.map((_, at) => sized(at).results[0].hosts);
   assert.deepEqual(await counts(), expected);
   assert.equal(await button(page, 'Add an option').isDisabled(), true);
 
   await option(page, 2).getByRole('button', { name: 'Show its own VMs and margins' }).click();
-  assert.equal(await field(page, 'Yearly growth').inputValue(), '5');
+  assert.equal(await field(page, 'Yearly growth').inputValue(), '10');
   await button(page, '3 hosts').click();
   assert.deepEqual(await counts(), expected.with(1, expected[1] + 1));
   assert.deepEqual(problems, []);

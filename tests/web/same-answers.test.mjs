@@ -133,6 +133,8 @@ test('every view and both reports match the overview', async (t) => {
       assert.deepEqual([overview.status, overview.failures], expected);
       assert.doesNotMatch(overview.cards[0], /list:|check is unconfirmed/);
       if (name === 'Typed') await assertOnePlacement(page);
+      await page.getByRole('button', { name: 'Show the worst failure' }).click();
+      await page.locator('.failure-outcome').waitFor();
       await forEachPlan(page, overview, () => settled(page));
 
       for (const key of Object.keys(ROUTES).filter((route) => !['overview', 'clusters', 'new'].includes(route))) {

@@ -172,7 +172,7 @@ test('everyday tasks', async (t) => {
     await answer(page, 'v0 is down. Start it.');
     await down.press('ArrowLeft');
     await page.keyboard.press('ArrowUp');
-    await answer(page, 'HA restarts every VM.');
+    await answer(page, 'No VM is down.');
     await page.locator('.board-row', { hasText: 'h3' }).getByText('+ v0').waitFor();
     for (const [action, text, risk, last] of [
       ['Drain it', 'drain', 'With h0 drained or rebooting', 'Afterward, return h0 to service'],
@@ -230,7 +230,7 @@ test('everyday tasks', async (t) => {
     const [verdict, fixes] = [await page.locator('.check').boundingBox(), await page.locator('#fixes').boundingBox()];
     assert.equal(Math.round(fixes.y - verdict.y - verdict.height), 16);
     await page.setViewportSize(DESKTOP);
-    await card.getByRole('link', { name: 'All checks', exact: true }).click();
+    await page.getByRole('link', { name: 'All checks', exact: true }).click();
     await page.locator('.all-checks').waitFor();
     assert.equal(await page.locator('[data-check]:visible').count(), 8);
   });

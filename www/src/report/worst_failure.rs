@@ -176,7 +176,11 @@ impl WorstFailure {
         {
             sentences.push("The board shows a simultaneous failure.".to_owned());
         }
-        if result.predicted.is_some() && failures.answers.simulator.assumes_start_order() {
+        let cluster = failures.cluster();
+        let lost =
+            cluster.vms.iter().filter(|vm| vm.home.is_some_and(|home| failed.contains(&home)));
+        let has_order = result.predicted.is_some() && lost.count() != 1;
+        if has_order && failures.answers.simulator.assumes_start_order() {
             sentences.push(UNKNOWN_ORDER.to_owned());
         }
         let all_recover =

@@ -41,6 +41,7 @@ pub mod fixes;
 pub mod fleet;
 pub mod fleet_file;
 pub mod growth;
+mod hidden_names;
 pub mod inventory;
 pub mod migration;
 #[cfg(test)]

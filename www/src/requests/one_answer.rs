@@ -89,9 +89,9 @@ impl Routes<'_> {
             assert!(cells[2].text.ends_with(&format!(" {}", after["failuresTolerated"])));
         }
         let larger = &if after.is_null() { now } else { after }["headroom"]["larger"]["vms"];
-        assert_eq!(larger.is_null(), web.brief.larger_headroom.is_none());
+        assert_eq!(larger.is_null(), web.larger_headroom.is_none());
         if let Some((figure, _)) =
-            web.brief.larger_headroom.as_ref().and_then(|text| text.split_once(" fit if"))
+            web.larger_headroom.as_ref().and_then(|text| text.split_once(" fit if"))
         {
             assert!(figure.replace(',', "").starts_with(&larger.to_string()));
             self.assert_printed(&format!("{figure} fit if"));

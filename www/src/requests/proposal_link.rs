@@ -20,6 +20,7 @@ use headroom::units::Memory;
 use headroom_text::report::change::hosts_of;
 use serde::{Deserialize, Serialize};
 
+use super::hidden_names::with_hidden_options;
 use super::open::OpenError;
 use super::{WorkerCache, WorkerRequest};
 use crate::shared::Shared;
@@ -76,7 +77,7 @@ impl WorkerRequest for ToSharedLink {
             if self.with_names {
                 return plan.clone();
             }
-            super::share::with_hidden_options(plan, anonymized_like(plan, other))
+            with_hidden_options(plan, anonymized_like(plan, other))
         };
         let Some(proposed) = &self.proposed else {
             return link::encode(&prepare(&current, &current));

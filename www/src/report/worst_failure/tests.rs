@@ -94,7 +94,7 @@ fn lost_storage_stops_the_vms_of_the_other_hosts() {
     assert_eq!(storage.apply(&mut plan), Ok(()));
     let pair = draw_failure(&plan, &[1, 2]);
     assert!(pair.outcome.starts_with("Storage"), "{}", pair.outcome);
-    assert_eq!(bar_values(&pair), ["Failed", "Failed", "VMs stop"]);
+    assert_eq!(bar_values(&pair), ["Failed", "Failed", "VMs stop", "No storage"]);
 }
 
 #[test]
@@ -104,7 +104,7 @@ fn a_limit_other_than_memory_is_named() {
     let ratio = Field::Setting("policy.vcpusPerCore");
     assert_eq!(Edit::Text(ratio, "1".to_owned()).apply(&mut plan), Ok(()));
     let worst = draw_failure(&plan, &[]);
-    assert!(bar_values(&worst).contains(&"4 vCPUs short"), "{:?}", bar_values(&worst));
+    assert!(bar_values(&worst).contains(&"4 vCPUs short on h2"), "{:?}", bar_values(&worst));
     assert!(worst.notes[0].text.contains("vCPU"), "{:?}", worst.notes);
 }
 
@@ -116,7 +116,7 @@ fn overloaded_cluster_is_shown_without_a_failure() {
         current.failed.is_empty() && current.outcome.starts_with("h1 is over capacity"),
         "{current:?}"
     );
-    assert_eq!(bar_values(&current), ["12 GiB over", "90 GiB", "90 GiB"]);
+    assert_eq!(bar_values(&current), ["12 GiB over", "90 GiB free", "90 GiB free"]);
     assert!(
         current.scenarios.list.iter().all(|scenario| scenario.finding().tone == Status::Broken)
     );

@@ -8,13 +8,12 @@ use headroom::base::words::{counted, vms};
 use headroom::model::{Plan, Protection};
 use headroom::settings::choices::Choice;
 use headroom::sizing::{HYPERCONVERGED, STORAGE_KINDS};
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::group::Group;
 use super::inventory::Inventory;
 use super::numbers::{CORE_PRICE, NumberSpec, SPECS, core_price_param, input_id};
-use super::option_inputs::OptionInputs;
+use super::option_inputs::{OptionInputs, select};
 use super::request::{
     DEFAULT_STORAGE, PlatformChoice, SizingInputs, VmSource, id, param, platform_choices,
     sample_rows,
@@ -35,31 +34,6 @@ pub struct SizingForm<'a> {
     errors: FormErrors,
     onchange: &'a Callback<Patch<SizingInputs>>,
     dispatch: &'a Callback<Action>,
-}
-
-/// Renders a `<select>`. The label has its text and its class, and each option a key and a text.
-pub fn select<'o>(
-    id: &str,
-    (label, class): (&'static str, &'static str),
-    options: impl IntoIterator<Item = (&'o str, &'o str)>,
-    value: &str,
-    onchange: &Callback<String>,
-    errors: &FormErrors,
-) -> Html {
-    let onchange =
-        onchange.reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value());
-    // A browser ignores `selected` on an option that the user has chosen before, so the key replaces that option.
-    let option = |(key, text): (&str, &str)| {
-        let selected = key == value;
-        html! { <option key={format!("{key} {selected}")} value={key.to_owned()} {selected}>{ text.to_owned() }</option> }
-    };
-    html! {
-        <div class="entry">
-            <label {class} for={id.to_owned()}>{ label }</label>
-            <select id={id.to_owned()} {onchange} aria-describedby={errors.message_id(id)}>{ for options.into_iter().map(option) }</select>
-            { errors.message(id) }
-        </div>
-    }
 }
 
 impl<'a> SizingForm<'a> {

@@ -1,9 +1,9 @@
 //! The inputs above an option's column: its hosts and its platform.
 
 use headroom::base::words::counted;
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use super::form::select;
 use super::host_file::HostFile;
 use super::host_source::HostSource;
 use super::inventory::Inventory;
@@ -149,5 +149,30 @@ impl OptionInputs<'_> {
             &onchange,
             self.errors,
         )
+    }
+}
+
+/// Renders a `<select>`. The label has its text and its class, and each option a key and a text.
+pub fn select<'o>(
+    id: &str,
+    (label, class): (&'static str, &'static str),
+    options: impl IntoIterator<Item = (&'o str, &'o str)>,
+    value: &str,
+    onchange: &Callback<String>,
+    errors: &FormErrors,
+) -> Html {
+    let onchange =
+        onchange.reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value());
+    // A browser ignores `selected` on an option that the user has chosen before, so the key replaces that option.
+    let option = |(key, text): (&str, &str)| {
+        let selected = key == value;
+        html! { <option key={format!("{key} {selected}")} value={key.to_owned()} {selected}>{ text.to_owned() }</option> }
+    };
+    html! {
+        <div class="entry">
+            <label {class} for={id.to_owned()}>{ label }</label>
+            <select id={id.to_owned()} {onchange} aria-describedby={errors.message_id(id)}>{ for options.into_iter().map(option) }</select>
+            { errors.message(id) }
+        </div>
     }
 }
