@@ -163,6 +163,22 @@ fn turning_on_ha_is_named_whatever_else_is_wrong() {
 }
 
 #[test]
+fn the_free_steps_of_an_overloaded_cluster_are_all_needed() {
+    let mut plan = roomy(3);
+    overload_cpu(&mut plan);
+    plan.vms[0].limit_access(AccessKind::Network, "dmz", vec!["h0".to_owned()]);
+    plan.vms[1].limit_access(
+        AccessKind::Network,
+        "backup",
+        ["h1", "h2"].map(str::to_owned).to_vec(),
+    );
+    plan.vms[0].bind_by_access();
+    let analysis = analyze(&plan);
+    let title = action_title(analysis.free_steps().unwrap());
+    assert!(title.contains("dmz") && !title.contains("backup"), "{title}");
+}
+
+#[test]
 fn a_witness_is_named_although_memory_is_short() {
     let mut plan = simple_plan(&[64; 2], &[(40, 0), (40, 1)]);
     plan.platform = PlatformId::Proxmox;

@@ -121,9 +121,11 @@ fn a_rule_keeps_drs_from_undoing_the_moves() {
     let vms = [(40, 0), (40, 0), (8, 1)];
     let mut plan = Plan { platform: PlatformId::Vsphere8, ..simple_plan(&[64; 4], &vms) };
     plan.policy.after_failure = Some(headroom::model::AfterFailure::Rearrange);
+    plan.policy.ha_enabled = Some(false);
     let lines = first_fix(&plan).lines();
-    assert!(lines[0].starts_with("Step 1: Add a “should run on” VM-Host rule"), "{lines:?}");
-    assert!(lines[1].starts_with("Step 2: Move v"), "{lines:?}");
+    assert!(lines[0].starts_with("Step 1: Enable HA"), "{lines:?}");
+    assert!(lines[1].starts_with("Step 2: Add a “should run on” VM-Host rule"), "{lines:?}");
+    assert!(lines[2].starts_with("Step 3: Move v"), "{lines:?}");
 }
 
 #[test]

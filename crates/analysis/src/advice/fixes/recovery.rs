@@ -66,6 +66,7 @@ impl Recovery {
             let last_pass = || Recovery {
                 action: found.action.map(shorten),
                 by_moves: found.by_moves.map(shorten),
+                free_steps: found.free_steps.map(shorten),
                 ..found
             };
             // The search may have used up its steps.

@@ -5,7 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::super::proposal::balancer_instruction;
+use super::super::proposal::{balancer_instruction, has_automated_drs};
 use super::side_effects::{self, uses_pacemaker};
 use super::steps::{Source, fix_in_plan, step as step_instruction};
 use super::titles;
@@ -194,11 +194,15 @@ fn order(action: &Action) -> Vec<Source<'_>> {
     let (early, late): (Vec<&Fix>, Vec<&Fix>) =
         action.fixes.iter().filter(|fix| !fix.edits_only_plan()).partition(is_early);
     let balancer = balancer_instruction(&action.plan).filter(|_| action.moves_vms());
-    let mut sources = Vec::from_iter(balancer.map(Source::Balancer));
-    sources.extend(quorum.iter().map(Source::Step));
+    let mut sources = Vec::from_iter(quorum.iter().map(Source::Step));
     sources.extend(early.into_iter().map(Source::Fix));
     sources.extend(others.iter().map(Source::Step));
     sources.extend(late.into_iter().map(Source::Fix));
+    // DRS follows a new rule at once, so the hosts must be ready for the VMs.
+    let first_move =
+        sources.iter().position(|source| matches!(source, Source::Step(Step::Move(_))));
+    let position = first_move.filter(|_| has_automated_drs(&action.plan)).unwrap_or(0);
+    sources.splice(position..position, balancer.map(Source::Balancer));
     sources
 }
 
