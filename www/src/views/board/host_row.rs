@@ -144,12 +144,17 @@ fn mark(props: &HostRowProps, group: &[usize], start: f64, width: f64) -> Html {
     let is_arrival = props.row.arrivals.contains(&index);
     let is_movable = props.movable.as_ref().is_some_and(|blocks| blocks.contains(&index));
     let tone = match props.width(block.kib) {
-        _ if is_movable && props.selected == Some(index) => "is-selected",
-        _ if is_arrival => "is-moved",
         12.0.. => "is-huge",
         MIN_LABELED_WIDTH.. => "is-large",
         _ => "is-small",
     };
+    let is_selected = is_movable && props.selected == Some(index);
+    let class = classes!(
+        "vm",
+        tone,
+        is_arrival.then_some("is-moved"),
+        is_selected.then_some("is-selected")
+    );
     let size = significant(block.memory().gib());
     let (text, title) = match group.len() {
         1 => (size, block.label()),
@@ -167,7 +172,7 @@ fn mark(props: &HostRowProps, group: &[usize], start: f64, width: f64) -> Html {
     let (y, height) = if is_arrival { ("15%", "70%") } else { ("0", "100%") };
     html! {
         <>
-            <rect class={classes!("vm", tone)} data-block={is_movable.then(|| index.to_string())}
+            <rect {class} data-block={is_movable.then(|| index.to_string())}
                 x={percent(start)} {y} width={percent(width)} {height} rx="3"><title>{ title }</title></rect>
             if has_label {
                 <text x={percent(start + width / 2.0)} y="50%">
@@ -176,6 +181,8 @@ fn mark(props: &HostRowProps, group: &[usize], start: f64, width: f64) -> Html {
                     }
                     <tspan>{ text }</tspan>
                 </text>
+            } else if is_arrival && width >= DIGIT_WIDTH {
+                <text x={percent(start + width / 2.0)} y="50%">{ "+" }</text>
             }
         </>
     }
