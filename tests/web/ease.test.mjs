@@ -126,7 +126,7 @@ test('without a mouse one gets to everything in a few steps', async (t) => {
   await viewOf(page, 'hosts').waitFor();
   t.diagnostic(`${await tabTo('[aria-label="Hosts that are down"] button', 8)} steps to the hosts`);
   await press(page, 'Tab', 'Enter');
-  await page.getByRole('button', { name: 'hv02', pressed: true }).waitFor();
+  await page.getByRole('button', { name: 'hv02', exact: true, pressed: true }).waitFor();
   await press(page, 'Enter');
   await page.getByText('The cluster recovers in every case').waitFor();
   await press(page, 'g', 'p');

@@ -63,7 +63,7 @@ test('the overview draws the predicted restarts of a scheduler that overcommits'
   await card.getByText(/^\d+ GiB over$/).waitFor();
   await card.getByRole('link', { name: 'What to do' }).click();
   await hashIs(page, '#/down&failed=2');
-  await page.getByRole('button', { name: 'pve-02', pressed: true }).click();
+  await page.getByRole('button', { name: 'pve-02', exact: true, pressed: true }).click();
   await page.getByRole('row', { name: /^pve-02 All VMs fit May overcommit/ }).waitFor();
   assert.deepEqual(problems, []);
 });
@@ -72,7 +72,7 @@ test('a failure is chosen from the scenarios or by host, and the address follows
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '#/hosts' });
   await page.getByText('The cluster recovers in every case').waitFor();
   await page.getByRole('link', { name: 'hv10', exact: true }).click();
-  await page.getByRole('button', { name: 'hv10', pressed: true }).waitFor();
+  await page.getByRole('button', { name: 'hv10', exact: true, pressed: true }).waitFor();
   await heading(page, 'Where are the VMs now?');
 
   await page.getByRole('button', { name: 'hv11', exact: true }).press('Enter');

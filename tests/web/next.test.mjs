@@ -23,7 +23,7 @@ test('each view has an address, and Back leads from view to view without undoing
   // Whoever opens the address sees the same.
   const other = (await openPage(context, served, { hash: '#/outage&failed=10,11' })).page;
   await viewOf(other, 'outage').getByText('In the worst host failure').first().waitFor({ timeout: 30_000 });
-  await other.getByRole('button', { name: 'hv11', pressed: true }).waitFor();
+  await other.getByRole('button', { name: 'hv11', exact: true, pressed: true }).waitFor();
   // Letters lead to views as well.
   await page.locator('main').focus();
   await page.keyboard.press('g');

@@ -138,7 +138,7 @@ test('dragged VMs survive edits, another view, a new visit and a link, and undo 
   await page.getByLabel('VM size 1: Count').fill('9');
   await page.locator('.top').getByText('9 VMs').waitFor();
   await openView(page, 'placement');
-  const has = (tab, number) => tab.locator(`#board-bar-1[aria-label="host02: ${number} × 16 GiB"]`).waitFor();
+  const has = (tab, number) => tab.locator(`.board-bar[aria-label="host02: ${number} × 16 GiB"]`).waitFor();
   for (const number of [4, 5]) {
     await page.locator('#board-bar-0 .vm').first().dragTo(page.locator('#board-bar-1'));
     await has(page, number);
@@ -187,6 +187,13 @@ test('one of 8,000 VMs on 64 hosts is found and moved, and the move is previewed
   t.diagnostic(`drawn after ${drawn} ms, status after ${Date.now() - start} ms`);
   await button(page, 'Preview this change').click();
   await page.locator('#view.is-preview').getByText('h1 → h60').first().waitFor();
+
+  await openView(page, 'down');
+  const failing = Date.now();
+  await button(page, 'Fail h1').click();
+  await page.getByText('125 VMs restarted here.').waitFor({ timeout: 120_000 });
+  t.diagnostic(`failure drawn after ${Date.now() - failing} ms`);
+  assert.ok((await page.locator('.board .vm').count()) < 1_000, 'equal VMs are grouped');
   assert.deepEqual(problems, []);
 });
 

@@ -50,7 +50,8 @@ fn has_errors(page: Page<'_>) -> bool {
 fn introduction(page: Page<'_>) -> Html {
     let model = page.model;
     let Some(answers) = model.starter.as_ref().and_then(|report| report.answers.as_ref()) else {
-        return html! { <p class="state soft" role="status">{ "Calculating…" }</p> };
+        // Without a key, this element would become the line of assumptions, and so move.
+        return html! { <p key="loading" class="state soft" role="status">{ "Calculating…" }</p> };
     };
     let age = (!model.view_state.params.is_empty()).then_some("stale");
     three_answers::cards(Shown { answers, age, page: None, has_form: true }, Html::default())

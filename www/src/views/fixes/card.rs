@@ -178,7 +178,7 @@ fn expanded_fix(props: &FixCardProps, remedy: &FixOption) -> Html {
             <p class="caption">{ for remedy.duration.iter() }{ " After this change: " }{ &remedy.result }{ "." }</p>
             <div class="inline no-print">
                 if let Some(proposed) = &remedy.plan {
-                    <button type="button" class="primary" onclick={on_preview(remedy, &props.plan, &props.dispatch)}>{ "Preview this fix" }</button>
+                    <button type="button" onclick={on_preview(remedy, &props.plan, &props.dispatch)}>{ "Preview this fix" }</button>
                     { script_buttons(change, [&props.plan.0, &proposed.0]) }
                 } else {
                     { props.links.clone() }
