@@ -35,7 +35,8 @@ fn table(corner: &'static str, columns: &[Cells]) -> Html {
             let value = column.values.iter().find(|(key, _)| key == label).map(|(_, value)| value.clone());
             let class = classes!(column.is_pending.then_some("is-pending"), value.is_none().then_some("is-empty"));
             // On a phone, the columns are stacked and each cell shows its label.
-            html! { <td {class} data-label={label.clone()}><div>{ value.unwrap_or_else(|| html! { "–" }) }</div></td> }
+            // The key replaces a placeholder, which would otherwise count as moved.
+            html! { <td {class} data-label={label.clone()}><div key={column.is_pending.to_string()}>{ value.unwrap_or_else(|| html! { "–" }) }</div></td> }
         });
         html! { <tr key={label.as_str()}><th scope="row">{ label }</th>{ for cells }</tr> }
     };

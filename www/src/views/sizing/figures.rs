@@ -42,7 +42,7 @@ pub fn table(
         } else if column.is_pending() {
             // The rows keep their place while they are calculated.
             let labels = LABELS.into_iter().filter(|label| *label != COST);
-            values.extend(labels.map(|label| (label.to_owned(), html! { "…" })));
+            values.extend(labels.map(|label| (label.to_owned(), placeholder(column, label))));
         }
         values.extend(footer);
         Cells { header, values, is_pending: column.is_pending() }
@@ -88,6 +88,17 @@ fn cell(
             html! { <>{ text }{ " " }<span class="pill info">{ "Cheapest" }</span></> }
         }
         _ => html! { text },
+    }
+}
+
+/// A cell that is still being calculated. It has the height of its result.
+fn placeholder(column: &Column, label: &str) -> Html {
+    let is_sized =
+        column.request.as_ref().is_ok_and(|request| matches!(request.hosts, Hosts::New { .. }));
+    match label {
+        HOSTS => html! { <><b>{ "…" }</b>if is_sized { <small>{ "\u{a0}" }</small> }</> },
+        FAILURES => html! { <p class="sizing-status">{ "…" }</p> },
+        _ => html! { "…" },
     }
 }
 

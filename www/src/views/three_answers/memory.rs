@@ -25,7 +25,7 @@ pub fn bars(loads: &[FailureLoad]) -> Html {
 
 /// One bar without text, on a scale that ends at `scale` KiB.
 pub fn memory_bar(load: &FailureLoad, scale: u64) -> Html {
-    html! { <div class="board failure-loads is-single"><div class={is_over(load).then_some("is-over")}>{ bar(load, scale, false) }</div></div> }
+    html! { <div key={scale} class="board failure-loads is-single"><div class={is_over(load).then_some("is-over")}>{ bar(load, scale, false) }</div></div> }
 }
 
 fn is_over(load: &FailureLoad) -> bool {
