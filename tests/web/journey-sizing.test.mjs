@@ -31,7 +31,7 @@ async function columns(page) {
   const read = (tables) => tables.flatMap((table) => [...table.rows[0].cells].slice(1).map((header) => ({
     name: header.querySelector('.sizing-name').firstChild.textContent,
     platform: header.querySelector('[id^=sizing-platforms]')?.selectedOptions[0].text,
-    ...Object.fromEntries([...table.tBodies[0].rows].map(({ cells }) => [cells[0].innerText, cells[header.cellIndex].innerText.trim()])),
+    ...Object.fromEntries([...table.tBodies[0].rows].map(({ cells }) => [cells[0].textContent, cells[header.cellIndex].textContent.trim()])),
   })));
   return page.locator('.sizing-options table').evaluateAll(read);
 }
