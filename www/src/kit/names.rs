@@ -41,7 +41,7 @@ impl<'a> CommonAffixes<'a> {
 }
 
 /// Whether a host is named by its IPv4 address, no part of which may be dropped.
-pub fn is_ipv4_address(name: &str) -> bool {
+fn is_ipv4_address(name: &str) -> bool {
     name.parse::<std::net::Ipv4Addr>().is_ok()
 }
 

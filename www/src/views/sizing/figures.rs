@@ -17,11 +17,11 @@ pub fn answers(columns: &[Column]) -> Vec<Named<'_>> {
     options.filter_map(|column| Some((column.name.clone(), column.sizing()?))).collect()
 }
 
-/// The table. `frame` gives the header of a column, and any cell below its figures.
-pub fn table(
-    columns: &[Column],
-    frame: &dyn Fn(&Column) -> (Html, Option<(String, Html)>),
-) -> Html {
+/// The header of a column, and any labeled cell below its figures.
+type Frame = (Html, Option<(String, Html)>);
+
+/// The table.
+pub fn table(columns: &[Column], frame: &dyn Fn(&Column) -> Frame) -> Html {
     let figures = || columns.iter().filter_map(|column| column.sizing()?.overview.as_ref());
     let remaining = figures().filter_map(|figures| figures.load.as_ref());
     let scale =
