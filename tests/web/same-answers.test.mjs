@@ -128,6 +128,7 @@ test('every view and both reports match the overview', async (t) => {
       await row(name).locator('.fleet-name').click();
       await page.locator('.answer-card:not(.pending)').first().waitFor();
       await page.locator('#fixes:not(.is-searching)').waitFor();
+      await settled(page);
       const overview = await readOverview(page);
       overviews[name] = overview;
       assert.deepEqual([overview.status, overview.failures], expected);
