@@ -31,7 +31,7 @@ async function read(page, selector, pattern) {
   for (let attempt = 0; attempt < 600 && !pattern.test(text); attempt += 1) {
     await setTimeout(100);
     text = await page.evaluate((selector) => {
-      const isBusy = document.querySelector('.pending') || document.body.textContent.includes('Calculating…');
+      const isBusy = document.querySelector('.pending') || document.body.textContent.includes('Calculating');
       return isBusy || !('started' in document.documentElement.dataset) ? '' : document.querySelector(selector)?.textContent ?? '';
     }, selector);
   }
