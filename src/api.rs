@@ -1,10 +1,11 @@
 //! The entry points of the library: read a plan, analyze it, and render the result.
 
-use crate::analysis::Analysis;
-use crate::base::problem::Problem;
+use headroom_analysis::analysis::Analysis;
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
+
 use crate::format::import::{self, ImportedClusters, Opened};
 use crate::format::{report, text};
-use crate::model::Plan;
 
 /// Reads a plan file, a share link, or an inventory of one cluster.
 ///

@@ -6,9 +6,8 @@ pub use self::smallest::smallest_host;
 /// Modified copies of a plan.
 pub mod change {
     use headroom_analysis::advice::change::*;
-
-    use crate::model::{HostGroup, Plan};
-    use crate::units::Memory;
+    use headroom_model::model::{HostGroup, Plan};
+    use headroom_model::units::Memory;
 
     /// Adds one copy of the `template` host with this much memory.
     #[doc(hidden)]
@@ -28,9 +27,8 @@ pub mod moves {
 /// The smallest additional host that makes a cluster safe.
 pub mod smallest {
     use headroom_analysis::advice::smallest::*;
-
-    use crate::model::{HostGroup, Plan};
-    use crate::settings::Effort;
+    use headroom_model::model::{HostGroup, Plan};
+    use headroom_model::settings::Effort;
 
     /// Finds the least memory that one more host needs; `None` if no host can be added.
     #[doc(hidden)]

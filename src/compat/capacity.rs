@@ -4,7 +4,7 @@ pub use self::restart::{LeftOver, Restart, Restarts};
 pub use self::situation::{Placement, Situation};
 pub use crate::survival::Verdict;
 
-use crate::cluster::HostIndex;
+use headroom_solver::cluster::HostIndex;
 
 aliases! {
     Effort = settings::Effort;
@@ -35,8 +35,9 @@ pub mod deeper {
 pub mod restart {
     pub use crate::survival::Restart;
 
+    use headroom_solver::cluster::HostIndex;
+
     use super::Situation;
-    use crate::cluster::HostIndex;
     use crate::packing::Lot;
 
     aliases! {
@@ -56,9 +57,9 @@ pub mod restart {
 pub mod rules {
     pub use crate::rules::{Agreement, Figure, Guarantee, RULES, Says, Why};
 
-    use crate::assess::Answers;
-    use crate::cluster::Cluster;
-    use crate::model::Plan;
+    use headroom_assess::assess::Answers;
+    use headroom_model::model::Plan;
+    use headroom_solver::cluster::Cluster;
 
     aliases! {
         Compared = rules::RuleComparison;
@@ -81,7 +82,8 @@ pub mod rules {
 pub mod situation {
     pub use crate::cluster::Placement;
 
-    use crate::cluster::KindIndex;
+    use headroom_solver::cluster::KindIndex;
+
     use crate::packing::Lot;
 
     aliases! {

@@ -63,10 +63,9 @@ pub mod hosts {
 
 /// The chart of survived failures.
 pub mod levels {
+    use headroom_solver::survival::{Level, Verdict};
+    use headroom_text::chart::AXIS_LENGTH;
     use headroom_text::chart::levels::*;
-
-    use crate::chart::AXIS_LENGTH;
-    use crate::survival::{Level, Verdict};
 
     /// The heights of the survived, undecided and failed parts of one level's bar.
     #[doc(hidden)]

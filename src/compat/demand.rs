@@ -1,10 +1,10 @@
 //! Host capacity and VM demand. Now `cluster::sizing`.
 
-use crate::base::explain::{Explanation, Input};
-use crate::cluster::Size;
-use crate::model::{HostGroup, Plan, VmGroup, VmMemory};
-use crate::settings::Setting;
-use crate::units::Memory;
+use headroom_model::base::explain::{Explanation, Input};
+use headroom_model::model::{HostGroup, Plan, VmGroup, VmMemory};
+use headroom_model::settings::Setting;
+use headroom_model::units::Memory;
+use headroom_solver::cluster::Size;
 
 aliases! {
     HostRoom = cluster::sizing::MemoryBreakdown;

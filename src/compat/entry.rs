@@ -2,7 +2,7 @@
 
 #![deprecated = "use `headroom::settings::fields` and `headroom::base::form_text`"]
 
-use crate::units::{QuantityError, parse_count};
+use headroom_model::units::{QuantityError, parse_count};
 
 forward! {
     fn names(text: &str) -> Vec<String> = base::form_text::names;

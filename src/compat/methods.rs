@@ -1,8 +1,8 @@
 //! Deprecated method names of earlier releases. Each forwards to its replacement.
 
 use headroom_assess::assess::Answers;
-use headroom_assess::migration::VmTimes;
 use headroom_import::{Cluster, Sources};
+use headroom_migration::VmTimes;
 use headroom_model::base::problem::Problem;
 use headroom_model::model::Plan;
 use headroom_model::settings::{EffectivePolicy, Effort};

@@ -1,14 +1,15 @@
 //! Re-exports the migration model, and adds its names from earlier releases.
 
-use headroom_assess::migration::*;
+use headroom_migration::*;
 
 #[doc(hidden)]
 pub use self::quick::NoThroughput;
 #[doc(hidden)]
 pub use crate::settings::{NetworkInForce, StorageInForce};
 
+use headroom_model::model::Plan;
+
 use crate::format::report::drain::{Drains, estimate};
-use crate::model::Plan;
 
 #[doc(hidden)]
 pub use self::drain::Drain;
@@ -29,10 +30,11 @@ pub fn drain_times(plan: &Plan, on_host: &[(usize, u64)]) -> HostDrain {
 #[doc(hidden)]
 #[deprecated = "use `headroom::migration::schedule::drain_host`"]
 pub mod drain {
+    use headroom_migration::Quick;
+    use headroom_migration::precopy::Migration;
+    use headroom_model::units::ByteRate;
+
     use crate::format::report::drain;
-    use crate::migration::Quick;
-    use crate::migration::precopy::Migration;
-    use crate::units::ByteRate;
 
     /// The estimate for one migration method.
     pub type Drain = drain::Drain;
@@ -54,10 +56,9 @@ pub mod drain {
 
 /// Ranges of migration times.
 pub mod band {
-    use headroom_assess::migration::ranges::*;
-
-    use crate::migration::{Environment, range};
-    use crate::model::{Plan, VmGroup};
+    use headroom_migration::ranges::*;
+    use headroom_migration::{Environment, range};
+    use headroom_model::model::{Plan, VmGroup};
 
     /// The ranges for live migration, quick migration and a host failure.
     #[doc(hidden)]
@@ -70,10 +71,10 @@ pub mod band {
 
 /// The throughput available to migrations.
 pub mod goodput {
-    use headroom_assess::migration::goodput::*;
+    use headroom_migration::goodput::*;
+    use headroom_model::units::{BitRate, ByteRate};
 
     use crate::settings::NetworkInForce;
-    use crate::units::{BitRate, ByteRate};
 
     /// The goodput of one migration if the links had this speed.
     #[doc(hidden)]
@@ -106,9 +107,9 @@ pub mod goodput {
 /// Changes that make a live migration converge.
 pub mod help {
     #[doc(hidden)]
-    pub use headroom_assess::migration::convergence::Change as Way;
+    pub use headroom_migration::convergence::Change as Way;
 
-    use crate::migration::{Environment, VmInputs};
+    use headroom_migration::{Environment, VmInputs};
 
     forward! { fn ways(environment: &Environment, vm: &VmInputs) -> Vec<Way> = migration::help::changes; }
 }
@@ -122,7 +123,7 @@ pub mod network {
 /// Saved-state migration.
 pub mod quick {
     #[doc(hidden)]
-    pub use headroom_assess::migration::quick::Obstacle as NoThroughput;
+    pub use headroom_migration::quick::Obstacle as NoThroughput;
 }
 
 /// Schedules for draining and patching hosts.
@@ -137,12 +138,12 @@ pub mod workload {
     use std::sync::LazyLock;
     use std::time::Duration;
 
-    use crate::migration::dirtying::{Pattern, Writer};
-    use crate::model::platform::Fact;
-    use crate::model::{PlatformId, VmGroup, Workload, WorkloadProfile};
-    use crate::settings::choices::Choice;
-    use crate::settings::{Origin, Setting, workload};
-    use crate::units::{ByteRate, Memory, Percent};
+    use headroom_migration::dirtying::{Pattern, Writer};
+    use headroom_model::model::platform::Fact;
+    use headroom_model::model::{PlatformId, VmGroup, Workload, WorkloadProfile};
+    use headroom_model::settings::choices::Choice;
+    use headroom_model::settings::{Origin, Setting, workload};
+    use headroom_model::units::{ByteRate, Memory, Percent};
 
     /// The defaults of a workload profile.
     #[derive(Debug, Clone, Copy, PartialEq)]

@@ -7,8 +7,8 @@ pub use crate::migration::{Detection, GuestFailover, Outage, START_UP, range, re
 #[doc(hidden)]
 pub use crate::settings::OperationsInForce;
 
-use crate::model::{Operations, Plan, PlatformId};
-use crate::settings::Setting;
+use headroom_model::model::{Operations, Plan, PlatformId};
+use headroom_model::settings::Setting;
 
 /// The operations settings that do not depend on the platform, with their defaults filled in.
 #[doc(hidden)]
@@ -46,9 +46,10 @@ impl Habits {
 pub mod timeline {
     use std::time::Duration;
 
+    use headroom_model::model::VmGroup;
+
     use crate::compat::migration::workload::WorkloadInForce;
     use crate::compat::ranges::{End, scaled};
-    use crate::model::VmGroup;
 
     /// The best, likely or worst boot time of a VM while no other VM is booting.
     #[doc(hidden)]

@@ -10,8 +10,8 @@ pub use crate::packing::{assign, bounds, exact, fitting, portfolio, prices};
 pub mod packing {
     pub use crate::packing::{Need, Order};
 
-    use crate::cluster::FreeCapacity;
-    use crate::packing::Fit;
+    use headroom_solver::cluster::FreeCapacity;
+    use headroom_solver::packing::Fit;
 
     aliases! {
         Lot = packing::Batch;
@@ -46,6 +46,6 @@ pub mod packing {
             Rule::WorstFit => Fit::Worst,
             Rule::DotProduct => Fit::DotProduct,
         };
-        crate::packing::pack(free, weights, batches, need, fit)
+        headroom_solver::packing::pack(free, weights, batches, need, fit)
     }
 }

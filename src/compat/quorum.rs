@@ -5,10 +5,10 @@
 
 pub use crate::survival::quorum::Chance;
 
-use crate::cluster::Cluster;
-use crate::model::{QuorumRule, Witness};
-use crate::settings::EffectivePolicy;
-use crate::survival::quorum::{self, LostVotes};
+use headroom_model::model::{QuorumRule, Witness};
+use headroom_model::settings::EffectivePolicy;
+use headroom_solver::cluster::Cluster;
+use headroom_solver::survival::quorum::{self, LostVotes};
 
 forward! { fn survivors_needed(votes: u32) -> u32 = survival::quorum::survivors_needed; }
 

@@ -8,9 +8,9 @@ use std::time::Duration;
 
 pub use crate::settings::ranges::Unsure;
 
-use crate::settings::Setting;
-use crate::settings::priors::INPUT_COUNT;
-use crate::units::{ByteRate, Percent, seconds};
+use headroom_model::settings::Setting;
+use headroom_model::settings::priors::INPUT_COUNT;
+use headroom_model::units::{ByteRate, Percent, seconds};
 
 aliases! { Range = settings::ranges::Range; }
 

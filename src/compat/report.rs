@@ -13,9 +13,9 @@ pub mod blocks {
 
 /// Text about host load.
 pub mod hosts {
-    use crate::assess::{Answers, FailureOutcome};
-    use crate::chart::hosts::{HostBar, HostChart};
-    use crate::units::significant;
+    use headroom_assess::assess::{Answers, FailureOutcome};
+    use headroom_model::units::significant;
+    use headroom_text::chart::hosts::{HostBar, HostChart};
 
     /// Memory used and available, such as `312 of 384 GiB`.
     #[doc(hidden)]
@@ -38,7 +38,7 @@ pub mod levels {
     #[doc(hidden)]
     pub use crate::chart::levels::Survived;
 
-    use crate::survival::{Level, Verdict};
+    use headroom_solver::survival::{Level, Verdict};
 
     /// The maximum number of hosts that can fail. Considers capacity only, not quorum or storage.
     #[doc(hidden)]
@@ -51,14 +51,15 @@ pub mod levels {
 
 /// Text about migration times.
 pub mod migration {
-    use crate::assess::Answers;
-    use crate::base::words::{verb, vms};
+    use headroom_assess::assess::Answers;
+    use headroom_model::base::words::{verb, vms};
+    use headroom_model::model::{Plan, WorkloadProfile};
+    use headroom_model::settings::choices::Choice;
+    use headroom_model::settings::ranges::UncertainInput;
+    use headroom_model::units::duration;
+
     use crate::compat::migration::HostDrain;
     use crate::format::report::drain::estimate_each;
-    use crate::model::{Plan, WorkloadProfile};
-    use crate::settings::choices::Choice;
-    use crate::settings::ranges::UncertainInput;
-    use crate::units::duration;
 
     /// The name of each host in service, with the estimated times to empty it.
     #[doc(hidden)]
@@ -101,7 +102,7 @@ pub mod migration {
 
 /// Text about the moves that make a cluster safe.
 pub mod moves {
-    /// The column headers for [`crate::report::moves::MoveRow`].
+    /// The column headers for [`headroom_text::report::moves::MoveRow`].
     #[doc(hidden)]
     #[deprecated = "the last column is now called Downtime"]
     pub const COLUMNS: [&str; 6] = ["Step", "VM", "From", "To", "Time", "Blackout"];

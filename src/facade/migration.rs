@@ -1,6 +1,6 @@
 //! Models of migration time and downtime.
 
-pub use headroom_assess::migration::{
+pub use headroom_migration::{
     Detection, Environment, GuestFailover, Obstacle, Outage, Outcome, Point, Quick, START_UP,
     StaysDown, VmInputs, VmTimes, boot, migration_times, range, restart, sweep,
 };
@@ -12,7 +12,7 @@ pub use crate::compat::migration::*;
 
 /// Ranges of migration times, by sampling, with a one-at-a-time sensitivity analysis.
 pub mod ranges {
-    pub use headroom_assess::migration::ranges::{
+    pub use headroom_migration::ranges::{
         Case, Downtime, LiveSampler, MigrationRanges, Range, RangeSampler, UncertainInput, drained,
         live, most_influential_input, quick,
     };
@@ -20,7 +20,7 @@ pub mod ranges {
     #[doc(hidden)]
     pub use crate::compat::migration::band::*;
     #[doc(hidden)]
-    pub use headroom_assess::migration::ranges::{
+    pub use headroom_migration::ranges::{
         Downtime as Away, LiveSampler as Live, MigrationRanges as Band, RangeSampler as Bands,
         UncertainInput as Unsure, most_influential_input as matters_most,
     };
@@ -28,34 +28,35 @@ pub mod ranges {
 
 /// The evidence on which a live migration estimate rests.
 pub mod basis {
-    pub use headroom_assess::migration::basis::Basis;
+    pub use headroom_migration::basis::Basis;
 }
 
 /// Models u(T), the amount of distinct memory that a guest dirties in a time T.
 pub mod dirtying {
-    pub use headroom_assess::migration::dirtying::{Pattern, Writer};
+    pub use headroom_migration::dirtying::{Pattern, Writer};
 }
 
 /// Models the copy of local disks that precedes the copy of memory.
 pub mod disks {
-    pub use headroom_assess::migration::disks::{DiskCopy, VmDisks};
+    pub use headroom_migration::disks::{DiskCopy, VmDisks};
 }
 
 /// Estimates the migration times of one VM without a cluster, using the functions of `assess`.
 pub mod estimate {
-    pub use headroom_assess::migration::estimate::{
-        Estimate, EstimateRequest, LinkResult, RequiredLink, Scenario, TransportOption, estimate,
+    pub use headroom_migration::estimate::{
+        Estimate, EstimateRequest, LinkResult, RequiredLink, Scenario, estimate,
     };
+    pub use headroom_model::settings::transport::TransportOption;
 }
 
 /// Derivations of a VM's migration times: formulas, inputs and sources.
 pub mod explain {
-    pub use headroom_assess::migration::explain::{live, quick};
+    pub use headroom_migration::explain::{live, quick};
 }
 
 /// Calculates goodput, the bytes of memory that the migration links transfer per second.
 pub mod goodput {
-    pub use headroom_assess::migration::goodput::{
+    pub use headroom_migration::goodput::{
         alone, efficiency, efficiency_of, shared, together, uncapped,
     };
 
@@ -65,7 +66,7 @@ pub mod goodput {
 
 /// Finds the changes that would make a live migration converge, and their thresholds.
 pub mod convergence {
-    pub use headroom_assess::migration::convergence::{Change, changes};
+    pub use headroom_migration::convergence::{Change, changes};
 
     #[doc(hidden)]
     pub use crate::compat::migration::help::*;
@@ -73,12 +74,12 @@ pub mod convergence {
 
 /// Calibrates the migration model from logs of past migrations.
 pub mod calibration {
-    pub use headroom_assess::migration::calibration::{
+    pub use headroom_migration::calibration::{
         Calibration, LoggedMigration, find_vm_group, learn, total, with_vm_names,
     };
 
     #[doc(hidden)]
-    pub use headroom_assess::migration::calibration::{
+    pub use headroom_migration::calibration::{
         Calibration as Learned, LoggedMigration as Logged, find_vm_group as group_with,
         with_vm_names as named,
     };
@@ -86,25 +87,23 @@ pub mod calibration {
 
 /// Finds the measurement that would narrow the range of a live migration's total time most.
 pub mod narrowing {
-    pub use headroom_assess::migration::narrowing::Narrowing;
+    pub use headroom_migration::narrowing::Narrowing;
 }
 
 /// Inputs and results of the pre-copy models of live migration.
 pub mod precopy {
-    pub use headroom_assess::migration::precopy::{
+    pub use headroom_migration::precopy::{
         FinalCopyEstimate, Limit, MAX_ROUNDS, Migration, Outcome, Remedy, Round, SLOWED_RATE,
         Stall, StallReason, Times, outcome, remedy, rounds,
     };
 
     #[doc(hidden)]
-    pub use headroom_assess::migration::precopy::{
-        FinalCopyEstimate as Rest, MAX_ROUNDS as MOST_ROUNDS,
-    };
+    pub use headroom_migration::precopy::{FinalCopyEstimate as Rest, MAX_ROUNDS as MOST_ROUNDS};
 }
 
 /// Models quick migration, which saves, moves and restores the state of a VM.
 pub mod quick {
-    pub use headroom_assess::migration::quick::{Obstacle, Quick};
+    pub use headroom_migration::quick::{Obstacle, Quick};
 
     #[doc(hidden)]
     pub use crate::compat::migration::quick::*;
@@ -149,8 +148,8 @@ pub mod schedule {
 
 /// The pre-copy stop rules of hypervisors and their managers, for comparing platforms.
 pub mod stop_rules {
-    pub use headroom_assess::migration::stop_rules::{KNOWN_RULES, KnownRule, RuleOutcome};
+    pub use headroom_migration::stop_rules::{KNOWN_RULES, KnownRule, RuleOutcome};
 
     #[doc(hidden)]
-    pub use headroom_assess::migration::stop_rules::RuleOutcome as Under;
+    pub use headroom_migration::stop_rules::RuleOutcome as Under;
 }

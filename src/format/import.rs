@@ -42,15 +42,14 @@ pub mod ganeti {
     pub use headroom_import::ganeti::detect as looks_like;
 }
 
+use headroom_analysis::analysis::Analysis;
+use headroom_assess::assess::checks::SummaryStatus;
 use headroom_import::UpdateReview;
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
 use headroom_model::update::Requirement;
-
-use crate::SummaryStatus;
-use crate::analysis::Analysis;
-use crate::base::problem::Problem;
-use crate::model::Plan;
-use crate::report::blocks::{Block, Table, TextSection};
-use crate::report::rules::calculation_tables;
+use headroom_text::report::blocks::{Block, Table, TextSection};
+use headroom_text::report::rules::calculation_tables;
 
 /// Judges an update by the plan's own target.
 pub(crate) struct OwnTarget;

@@ -24,9 +24,9 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use crate::base::sorting::sort_by_key;
-use crate::migration::calibration::LoggedMigration;
-use crate::units::{Memory, parse_memory, read_decimal, seconds};
+use headroom_migration::calibration::LoggedMigration;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::units::{Memory, parse_memory, read_decimal, seconds};
 
 /// Parses the completed migrations in a text. Those from logs come first, in order, followed by
 /// those from pairs of events.

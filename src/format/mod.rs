@@ -17,7 +17,7 @@
 //! | [`text`] | the assessment as plain text |
 //! | [`settings`] | the form of the web app's settings dialog |
 //!
-//! Invariant: decoders never panic. Any input yields a plan or a [`crate::base::problem::Problem`].
+//! Invariant: decoders never panic. Any input yields a plan or a [`headroom_model::base::problem::Problem`].
 
 pub mod estimate;
 pub mod export;
@@ -35,4 +35,4 @@ pub mod what_if;
 #[allow(deprecated)]
 pub use crate::compat::format::{markup, wire};
 pub use crate::facade::{document, limits, link, plans};
-pub use headroom_document::code;
+pub use headroom_model::base::code;

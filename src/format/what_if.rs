@@ -7,13 +7,14 @@ use serde_json::{Map, Value};
 
 use super::export::what_if_script;
 pub(super) use super::report::ClusterChange;
-use super::report::{Number, Summary};
-use super::{code, document};
-use crate::advice::moves::MoveMethod;
-use crate::base::problem::{Place, Problem};
-use crate::what_if::{Change, Steps, WhatIf};
+use headroom_analysis::advice::moves::MoveMethod;
+use headroom_analysis::what_if::{Change, Steps, WhatIf};
+use headroom_model::base::problem::{Place, Problem};
 use headroom_text::report::what_if::headline;
 use headroom_text::report::what_if::headlines::answer_key;
+
+use super::report::{Number, Summary};
+use super::{code, document};
 
 /// The value of the `format` field.
 pub const FORMAT: &str = "headroom-what-if";

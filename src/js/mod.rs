@@ -24,12 +24,13 @@
 
 mod values;
 
+use headroom_analysis::sizing::Target;
+use headroom_document::{document, link};
+use headroom_text::report::platform::differences;
 use wasm_bindgen::prelude::*;
 
 use crate::format::estimate::EstimateReport;
-use crate::format::{document, export, import, link, report};
-use crate::report::platform::differences;
-use crate::sizing::Target;
+use crate::format::{export, import, report};
 
 /// Returns the answers that the CLI and the web app show, now and after a free fix.
 ///
@@ -110,7 +111,8 @@ pub fn placement(
 pub fn estimate(
     #[wasm_bindgen(unchecked_param_type = "EstimateInput")] input: &JsValue,
 ) -> Result<JsValue, JsValue> {
-    let estimate = crate::estimate(&values::estimate_request(input)?).map_err(values::error)?;
+    let estimate = headroom_migration::estimate::estimate(&values::estimate_request(input)?)
+        .map_err(values::error)?;
     values::object(&EstimateReport::new(&estimate))
 }
 
@@ -141,7 +143,8 @@ pub fn size(
 ) -> Result<JsValue, JsValue> {
     let (plans, request) = (values::plans(plans)?, values::sizing_request(options)?);
     let effort = headroom_analysis::sizing::default_effort(&plans);
-    let sizing = crate::sizing::size(&plans, &request, effort).map_err(values::error)?;
+    let sizing =
+        headroom_analysis::sizing::size(&plans, &request, effort).map_err(values::error)?;
     values::object(&crate::format::sizing::serializable(&sizing))
 }
 
@@ -161,7 +164,8 @@ pub fn size_onto(
 ) -> Result<JsValue, JsValue> {
     let (plans, hosts) = (values::plans(plans)?, values::target(target)?);
     let target = hosts.as_ref().map_or(Target::Same, Target::Cluster);
-    let onto = crate::sizing::size_onto(&plans, target, &values::onto_request(options)?);
+    let onto =
+        headroom_analysis::sizing::size_onto(&plans, target, &values::onto_request(options)?);
     values::object(&crate::format::sizing::onto::report(&onto.map_err(values::error)?))
 }
 

@@ -3,21 +3,22 @@
 //! Input goes through `JSON.stringify` and the strict decoder for files. Values that JSON cannot represent, such as
 //! `NaN` or a function, are rejected by name instead of being dropped. Output uses `serde-wasm-bindgen`.
 
+use headroom_document::document;
 use headroom_import::Reading;
+use headroom_migration::estimate::EstimateRequest;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::Plan;
+use headroom_model::units::excerpt;
 use js_sys::{Error, JSON, Reflect, Uint8Array};
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 
-use crate::base::problem::{Place, Problem};
+use crate::format::code;
 use crate::format::estimate::request_from_json;
 use crate::format::export::kinds;
 use crate::format::import::{Content, File};
 use crate::format::report::Options;
-use crate::format::{code, document};
-use crate::migration::estimate::EstimateRequest;
-use crate::model::Plan;
-use crate::units::excerpt;
 
 /// Decodes a plan from an object.
 pub fn plan(value: &JsValue) -> Result<Plan, JsValue> {
@@ -48,7 +49,12 @@ fn readings(value: &JsValue) -> Result<Vec<Reading>, JsValue> {
     const ACTION: &str = "Pass an object such as { Amount: \"count\" } as readAs.";
     let invalid = |cause: String| {
         let cause = format!("The option readAs is invalid. {cause}");
-        error(Problem::error(crate::base::code::UNREADABLE_INPUT, Place::Text, cause, ACTION))
+        error(Problem::error(
+            headroom_model::base::code::UNREADABLE_INPUT,
+            Place::Text,
+            cause,
+            ACTION,
+        ))
     };
     let object = value.dyn_ref::<js_sys::Object>();
     let object = object.ok_or_else(|| invalid("It is not an object.".to_owned()))?;
@@ -76,13 +82,13 @@ pub fn plans(value: &JsValue) -> Result<Vec<Plan>, JsValue> {
 }
 
 /// The options of a sizing, given as an object.
-pub fn sizing_request(value: &JsValue) -> Result<crate::sizing::Request, JsValue> {
+pub fn sizing_request(value: &JsValue) -> Result<headroom_analysis::sizing::Request, JsValue> {
     let json = stringify(value, "Pass a plain object of the type SizingOptions.")?;
     crate::format::sizing::request(&json).map_err(error)
 }
 
 /// The options of a sizing for given hosts. `undefined` and `null` select the defaults.
-pub fn onto_request(value: &JsValue) -> Result<crate::sizing::Request, JsValue> {
+pub fn onto_request(value: &JsValue) -> Result<headroom_analysis::sizing::Request, JsValue> {
     let json = stringify(value, "Pass a plain object with the sizing options.")?;
     crate::format::sizing::onto_request(&json).map_err(error)
 }
@@ -97,7 +103,7 @@ pub fn target(value: &JsValue) -> Result<Option<Plan>, JsValue> {
 }
 
 /// The changes of a what-if, given as an array.
-pub fn changes(value: &JsValue) -> Result<Vec<crate::what_if::Change>, JsValue> {
+pub fn changes(value: &JsValue) -> Result<Vec<headroom_analysis::what_if::Change>, JsValue> {
     let json = stringify(value, "Pass an array of the type ClusterChange[].")?;
     crate::format::what_if::changes(&json).map_err(error)
 }

@@ -1,5 +1,5 @@
 //! Checks the layering inside each crate: modules use only lower ones, and no files form a cycle.
-//! Cargo enforces the order of the crates.
+//! The manifests must keep the order of the crates.
 //!
 //! The dependency graph comes from a text scan of `use` declarations and qualified paths. Cycles
 //! are its strongly connected components, found by mutual reachability.
@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::tidy::{CORE, PROGRAMS, expect_none, files};
 
 /// The top-level modules of the layered crates. Each may use itself and those before it.
-const LAYERS: [(&str, &[&str]); 7] = [
+const LAYERS: [(&str, &[&str]); 8] = [
     (
         "crates/model/src",
         &["units", "model", "base", "settings", "edit", "update", "presentation", "compat"],
@@ -19,6 +19,35 @@ const LAYERS: [(&str, &[&str]); 7] = [
     (
         "crates/solver/src",
         &["cluster", "audit", "packing", "survival", "placement", "validate", "compat"],
+    ),
+    (
+        "crates/migration/src",
+        &[
+            "threshold",
+            "tunables",
+            "goodput",
+            "dirtying",
+            "precopy",
+            "disks",
+            "quick",
+            "detection",
+            "vm",
+            "unplanned",
+            "mobility",
+            "stop_rules",
+            "ranges",
+            "impact",
+            "basis",
+            "narrowing",
+            "convergence",
+            "transport",
+            "speedup",
+            "sweep",
+            "explain",
+            "calibration",
+            "estimate",
+            "compat",
+        ],
     ),
     ("crates/assess/src", &["migration", "scheduler", "assess", "compat"]),
     (
@@ -80,6 +109,19 @@ const LAYERS: [(&str, &[&str]); 7] = [
             "tabs", "library", "browser", "kit", "page", "dialogs", "plan", "views", "app",
         ],
     ),
+];
+
+/// The internal crates, each with those that it may depend on.
+const CRATES: [(&str, &[&str]); 9] = [
+    ("model", &[]),
+    ("solver", &["model"]),
+    ("migration", &["model"]),
+    ("assess", &["model", "solver", "migration"]),
+    ("analysis", &["model", "solver", "migration", "assess"]),
+    ("text", &["model", "solver", "migration", "assess", "analysis"]),
+    ("document", &["model"]),
+    ("import", &["model", "document"]),
+    ("workbook", &["model", "import"]),
 ];
 
 /// The path of a module below the crate: `["format", "link"]`.
@@ -292,15 +334,40 @@ fn each_module_uses_only_lower_layers() {
     expect_none("A module uses only the layers before it", &violations);
 }
 
+#[test]
+fn each_crate_depends_only_on_lower_crates() {
+    let manifests = files(&["crates"], &["Cargo.toml"]);
+    assert_eq!(manifests.len(), CRATES.len());
+    let mut violations = Vec::new();
+    for (name, lower) in CRATES {
+        let (path, text) = files(&[&format!("crates/{name}/Cargo.toml")], &[".toml"]).remove(0);
+        let lines = text.lines().take_while(|line| !line.contains("dev-dependencies"));
+        let used =
+            lines.filter_map(|line| line.strip_prefix("headroom-")?.split(['.', ' ']).next());
+        violations.extend(
+            used.filter(|used| !lower.contains(used)).map(|used| format!("{path}: {used}")),
+        );
+    }
+    expect_none("A crate depends only on those below it", &violations);
+}
+
+#[test]
+fn no_root_imports_another_crates_modules() {
+    let mut roots = files(&["crates"], &["lib.rs"]);
+    let is_alias = |line: &str| line.trim_start_matches("pub ").starts_with("use headroom_");
+    roots.retain(|(path, text)| !path.contains("workbook") && text.lines().any(is_alias));
+    let paths = Vec::from_iter(roots.into_iter().map(|(path, _)| path));
+    expect_none("An import names the crate that it comes from", &paths);
+}
+
 /// The graph omits crate roots, so an item of `lib.rs` could hide a use of a higher layer.
 #[test]
 fn importer_uses_no_items_of_its_crate_root() {
-    const MODEL_MODULES: [&str; 5] = ["base", "edit", "model", "settings", "units"];
     let modules = scan_crate("crates/import/src");
     let mut violations = Vec::new();
     for (module, file) in &modules {
         for path in file.used.iter().chain(file.reexports.values()) {
-            if !modules.contains_key(&path[..1]) && !MODEL_MODULES.contains(&path[0].as_str()) {
+            if !modules.contains_key(&path[..1]) {
                 violations.push(format!("{} uses {}", module.join("::"), path.join("::")));
             }
         }

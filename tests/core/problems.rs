@@ -52,7 +52,7 @@ fn render_page() -> String {
 
 /// The product's source files, without their unit tests.
 fn sources() -> Vec<(String, String)> {
-    let mut sources = files(&["crates", "src", "cli", "workbook"], &[".rs"]);
+    let mut sources = files(&["crates", "src", "cli"], &[".rs"]);
     sources.retain(|(path, _)| path.split('/').any(|part| part == "src"));
     for (_, text) in &mut sources {
         text.truncate(text.find("#[cfg(test)]\nmod tests").unwrap_or(text.len()));

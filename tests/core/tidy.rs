@@ -10,18 +10,20 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The sources of the library: the facade and the crates behind it.
-pub const CORE: [&str; 8] = [
+pub const CORE: [&str; 9] = [
     "src",
     "crates/model/src",
     "crates/document/src",
     "crates/import/src",
     "crates/solver/src",
+    "crates/migration/src",
     "crates/assess/src",
     "crates/analysis/src",
     "crates/text/src",
 ];
-/// The sources of the programs.
-pub const PROGRAMS: [&str; 5] = ["cli/src", "www/src", "workbook/src", "xtask/src", "benches/src"];
+/// The sources of the programs, and of the workbook reader, which only they use.
+pub const PROGRAMS: [&str; 5] =
+    ["cli/src", "www/src", "crates/workbook/src", "xtask/src", "benches/src"];
 
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
@@ -80,7 +82,10 @@ fn lines_where(files: &[(String, String)], predicate: impl Fn(&str) -> bool) -> 
 fn every_crate_is_checked() {
     for entry in fs::read_dir(root().join("crates")).unwrap() {
         let sources = format!("crates/{}/src", entry.unwrap().file_name().display());
-        assert!(CORE.contains(&sources.as_str()), "add {sources} to CORE");
+        assert!(
+            [&CORE[..], &PROGRAMS].concat().contains(&sources.as_str()),
+            "add {sources} to CORE"
+        );
     }
 }
 
@@ -174,10 +179,8 @@ fn nothing_is_left_unfinished() {
         concat!("FIX", "ME"),
         concat!("XX", "X:"),
     ];
-    let sources = files(
-        &["src", "crates", "workbook", "cli", "www/src", "xtask/src", "tests", "benches"],
-        &[".rs"],
-    );
+    let sources =
+        files(&["src", "crates", "cli", "www/src", "xtask/src", "tests", "benches"], &[".rs"]);
     let violations =
         lines_where(&sources, |line| markers.iter().any(|marker| line.contains(marker)));
     expect_none("Unfinished", &violations);

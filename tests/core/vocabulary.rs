@@ -71,7 +71,7 @@ fn literals(code: &str) -> Vec<(usize, &str)> {
 
 #[test]
 fn the_product_uses_standard_terms() {
-    let directories = [&CORE[..], &["cli/src", "www/src", "workbook/src"]].concat();
+    let directories = [&CORE[..], &["cli/src", "www/src", "crates/workbook/src"]].concat();
     let mut violations = Vec::new();
     for (path, text) in files(&directories, &[".rs"]) {
         if path.contains("/tests/") || path.ends_with("/tests.rs") {

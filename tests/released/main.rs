@@ -1,7 +1,7 @@
 //! Programs written against earlier releases still compile and work.
 //!
 //! There is one module per release, named after its version. The first three share the version 0.1.0, and
-//! are named after their commits. Add a module for each new release, and do not adapt an existing one to a change
+//! are named after their numbers. Add a module for each new release, and do not adapt an existing one to a change
 //! in the API. A compile error here means that a released name needs an alias.
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)] // In tests they are assertions.
@@ -10,10 +10,10 @@
 #[macro_use]
 mod macros;
 
+mod release_1;
+mod release_2;
+mod release_3;
 mod v0_2_0;
 mod v0_3_0;
 mod v0_4_0;
 mod v0_5_0;
-mod v6b20559e;
-mod vc3877343;
-mod ve9c5a737;

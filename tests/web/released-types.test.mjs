@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 const here = fileURLToPath(new URL('.', import.meta.url));
 const built = join(process.env.CARGO_TARGET_DIR ?? join(here, '../../target'), 'js');
 
-for (const release of ['6b20559e', 'c3877343', 'e9c5a737', '72fc3428', '2b050f4d']) {
+for (const release of ['1', '2', '3', '0.2.0', '0.3.0']) {
   test(`the types of release ${release} compile`, async (t) => {
     const folder = await mkdtemp(join(tmpdir(), 'headroom-released-'));
     t.after(() => rm(folder, { recursive: true, force: true }));

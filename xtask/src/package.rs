@@ -9,11 +9,12 @@ use crate::process::{self, cargo, program};
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// The CLI and the workspace crates that it depends on.
-const PACKAGES: [&str; 10] = [
+const PACKAGES: [&str; 11] = [
     "headroom-model",
     "headroom-document",
     "headroom-import",
     "headroom-solver",
+    "headroom-migration",
     "headroom-assess",
     "headroom-analysis",
     "headroom-text",

@@ -9,7 +9,7 @@ use notify::{Config, Event, EventKindMask, RecommendedWatcher, RecursiveMode, Wa
 use crate::failure::{Failure, TaskResult};
 
 /// The folders that the web app is built from.
-const FOLDERS: [&str; 5] = ["crates", "src", "workbook", "www", "examples/plans"];
+const FOLDERS: [&str; 4] = ["crates", "src", "www", "examples/plans"];
 
 /// The only file at the root that the build reads but does not write.
 const MANIFEST: &str = "Cargo.toml";

@@ -1,4 +1,7 @@
-//! Advice, outages, vendor rules, readiness checks and proofs.
+//! The overview, advice, sizing, outages, vendor rules, readiness checks and proofs.
+//!
+//! Whatever follows from an assessment, or assesses a changed plan, belongs here. The checks that decide a
+//! status belong in `headroom-assess`, and the wording of results in `headroom-text`.
 //!
 //! This crate is internal to Headroom. Programs should depend on `headroom`, which re-exports it.
 
@@ -14,7 +17,3 @@ pub mod readiness;
 pub mod rules;
 pub mod sizing;
 pub mod what_if;
-
-use headroom_assess::{assess, migration, scheduler};
-use headroom_model::{base, edit, model, settings, units};
-use headroom_solver::{audit, cluster, packing, placement, survival, validate};

@@ -1,4 +1,7 @@
-//! The assessment of a plan and the migration time models.
+//! The assessment of a plan, the restart schedulers, and the schedules of drains and rolling updates.
+//!
+//! Whatever decides the status of one plan belongs here, as do the schedules of a cluster's migrations. The
+//! times of a single migration belong in `headroom-migration`, and changes to the plan in `headroom-analysis`.
 //!
 //! This crate is internal to Headroom. Programs should depend on `headroom`, which re-exports it.
 
@@ -8,6 +11,3 @@ pub mod assess;
 mod compat;
 pub mod migration;
 pub mod scheduler;
-
-use headroom_model::{base, edit, model, settings, units};
-use headroom_solver::{audit, cluster, packing, placement, survival, validate};

@@ -1,5 +1,8 @@
 //! Plan files and share links.
 //!
+//! The versioned formats in which a plan is stored belong here. Other tools' formats belong in
+//! `headroom-import`, and those of results in `headroom`.
+//!
 //! This crate is internal to Headroom. Programs should depend on `headroom`, which re-exports it.
 
 pub mod document;
@@ -7,6 +10,3 @@ pub mod limits;
 pub mod link;
 mod link_codec;
 pub mod plans;
-
-pub use headroom_model::base::code;
-use headroom_model::{base, edit, model, settings, units};

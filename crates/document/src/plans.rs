@@ -9,13 +9,14 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::Plan;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
-use crate::base::problem::{Place, Problem};
 use crate::link::{self, FLEET_PREFIX, framing};
-use crate::model::Plan;
-use crate::{code, document, limits};
+use crate::{document, limits};
 
 /// Where the plans in a file come from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -112,7 +113,7 @@ pub fn check_count(clusters: usize) -> Result<(), Problem> {
         code::TOO_LARGE,
         &format!(
             "The input has more than {} clusters.",
-            crate::units::count(limits::CLUSTERS as u64)
+            headroom_model::units::count(limits::CLUSTERS as u64)
         ),
         "Split it into several files, and open one at a time.",
     ))

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::words::{counted, vms};
+use headroom_model::model::Plan;
+use headroom_model::units::excerpt;
 use serde::Serialize;
 
-use crate::base::words::{counted, vms};
 use crate::fingerprint::fingerprint;
-use crate::model::Plan;
-use crate::units::excerpt;
 
 /// A cluster as one row names it. Empty parts are not specified.
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -6,12 +6,13 @@
 use std::fmt;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 
-use crate::base::problem::Place;
-use crate::cluster::ClusterName;
-use crate::model::{AfterFailure, CheckKind, HostGroup, NoteResult, Plan, VmGroup};
-use crate::units::{DiskSpace, Memory};
-use headroom_document::code;
+use headroom_model::base::code;
+use headroom_model::base::problem::Place;
+use headroom_model::model::{AfterFailure, CheckKind, HostGroup, NoteResult, Plan, VmGroup};
+use headroom_model::units::{DiskSpace, Memory};
 use headroom_model::update::Guess;
+
+use crate::cluster::ClusterName;
 
 /// The values that identify a row's cluster. The default matches every cluster.
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord)]

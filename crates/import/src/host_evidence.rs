@@ -1,7 +1,7 @@
 //! Data in a host's row that describes its cluster: VM totals, the platform and the CPU load.
 
-use crate::model::{PlatformId, PlatformVersion};
-use crate::units::Memory;
+use headroom_model::model::{PlatformId, PlatformVersion};
+use headroom_model::units::Memory;
 
 /// The totals that a host's row reports about its VMs. Zero means none or unknown.
 #[derive(Debug, Clone, Copy, Default, PartialEq)]

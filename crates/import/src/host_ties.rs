@@ -3,10 +3,11 @@
 //! Invariant: a tie that limits a move also leaves the restart unconfirmed. If an inventory shows
 //! which hosts have a device, its reader limits the VM to those hosts instead.
 
+use headroom_model::base::code;
+use headroom_model::model::{CheckKind, NoteResult, VmGroup};
+
 use crate::facts::Issue;
 use crate::inventory::VmRecord;
-use crate::model::{CheckKind, NoteResult, VmGroup};
-use headroom_document::code;
 
 /// Something that a VM needs, and that other hosts may lack.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -15,8 +15,14 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::problem::Place;
-use crate::base::problem::Problem;
+use headroom_document::plans::{self, Collection, StoredCluster};
+use headroom_document::{document, limits, link};
+use headroom_model::base::code;
+use headroom_model::base::problem::Place;
+use headroom_model::base::problem::Problem;
+use headroom_model::units::excerpt;
+use serde_json::Value;
+
 use crate::decode::sheet::{Row, Sheet};
 use crate::decode::{api_responses, console, csv, json_comments, text};
 use crate::formats::is_known;
@@ -26,14 +32,10 @@ use crate::layout::source::{Layout, Source};
 use crate::layout::{captions, json, labeled, nested, samples, size_tables, transposed};
 use crate::progress::Progress;
 use crate::report::{Kind, Opened, into_warning, refusal, too_large_error, unknown_format_error};
-use crate::units::excerpt;
 use crate::values::names::UniqueNames;
 use crate::values::{DecimalSeparator, has_no_amount};
 use crate::vendors::collected::{self, CollectedCluster};
 use crate::vendors::{ganeti, proxmox_config};
-use headroom_document::plans::{self, Collection, StoredCluster};
-use headroom_document::{code, document, limits, link};
-use serde_json::Value;
 
 /// An input file or a pasted text.
 #[derive(Debug, Clone)]
@@ -628,7 +630,10 @@ fn from_sheets(name: &str, sheets: Vec<Sheet>, separator: char, layout: Layout) 
     DecodedInput::Sources(Sources { sheets: sources.collect(), ..Sources::default() })
 }
 
-fn plan(plan: Result<crate::model::Plan, Problem>, kind: Kind) -> Result<DecodedInput, Problem> {
+fn plan(
+    plan: Result<headroom_model::model::Plan, Problem>,
+    kind: Kind,
+) -> Result<DecodedInput, Problem> {
     plan.map(|plan| DecodedInput::Plan(Box::new(Opened { plan, problems: Vec::new(), kind })))
 }
 

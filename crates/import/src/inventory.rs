@@ -4,20 +4,24 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::problem::Problem;
-use crate::base::{Interner, Lookup};
+use headroom_model::base::problem::Problem;
+use headroom_model::base::{Interner, Lookup};
+
 use crate::cluster::{ClusterName, Clusters};
 use crate::facts::{Fact, Finding, UnlistedVm};
 use crate::headers::columns::Column;
 use crate::headers::header_row::RowKind;
 use crate::headers::meaning::Meaning;
 use crate::host_evidence::{CpuLoad, HostPlatform, HostTotals};
-pub(crate) use crate::model::short_name;
-use crate::model::{HostGroup, HostState, PlacementRule, PlatformId, Priority, VmGroup, Witness};
+pub(crate) use headroom_model::model::short_name;
+use headroom_model::model::{
+    HostGroup, HostState, PlacementRule, PlatformId, Priority, VmGroup, Witness,
+};
+use headroom_model::units::Memory;
+
 use crate::options::Options;
 use crate::problems::Problems;
 use crate::readings::{Questions, Subject};
-use crate::units::Memory;
 use crate::values::states::SpecialState;
 
 /// The index of each VM in an inventory, by each of its names and ids.

@@ -4,23 +4,23 @@
 //!
 //! Invariant: a doubtful update is applied only if the options confirm it.
 
-use headroom_document::code;
 use headroom_document::plans::{StoredCluster, check_count, renumber_report};
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::{Plan, PlatformId};
+use headroom_model::units::excerpt;
 use headroom_model::update::{ClusterUpdate, Pairing, Stated, Update, find_matches, update_fleet};
 
 use crate::assemble::per_cluster::{ClusterOpened, ImportedClusters, assemble_each};
 use crate::assemble::selection::multiple_clusters_error;
 use crate::assemble::stated::NO_DATA_CODES;
-use crate::base::problem::{Place, Problem};
 use crate::cluster::Cluster;
 use crate::input::Sources;
 use crate::inventory::Inventory;
-use crate::model::{Plan, PlatformId};
 use crate::options::{ClusterSelection, Options};
 use crate::progress::Progress;
 use crate::readings::Question;
 use crate::report::{Kind, Opened};
-use crate::units::excerpt;
 use crate::values::names::UniqueNames;
 
 /// The clusters of an input, and where they come from.

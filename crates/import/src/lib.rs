@@ -32,6 +32,9 @@
 //! A *generic table* matches no tool's export format, and is usually written by hand. The hosts and
 //! the VMs are the two *halves* of a plan, which can be imported separately.
 //!
+//! Whatever turns another tool's data into a plan belongs here. Nothing here assesses a plan, and
+//! `headroom-workbook` unpacks workbooks.
+//!
 //! This crate is internal to Headroom. Programs should depend on `headroom`, which re-exports it.
 
 mod assemble;
@@ -65,8 +68,6 @@ mod review;
 mod transforms;
 mod values;
 mod vendors;
-
-use headroom_model::{base, edit, model, settings, units};
 
 pub use assemble::current_plan::without_example_data;
 pub use assemble::per_cluster::{ClusterOpened, ImportedClusters};

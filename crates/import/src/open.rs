@@ -1,19 +1,20 @@
 //! The entry points, which run all stages to get one plan, or one for each cluster.
 
+use headroom_document::plans;
+use headroom_document::plans::StoredCluster;
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
+
 use crate::assemble::current_plan::assemble_into;
 use crate::assemble::per_cluster::{ClusterOpened, ImportedClusters};
-use crate::base::problem::Problem;
 use crate::cluster::Cluster;
 use crate::decode::text::decode_text;
 use crate::input::{Content, DecodedInput, File, Sources, decode_files, decode_str};
 use crate::inventory::Inventory;
 use crate::join::{from_stored, join, only_cluster};
-use crate::model::Plan;
 use crate::options::Options;
 use crate::progress::Progress;
 use crate::report::Opened;
-use headroom_document::plans;
-use headroom_document::plans::StoredCluster;
 
 /// Opens the content of a file with the default options. Fails if it has several clusters; use
 /// [`open_each`] for those.

@@ -6,11 +6,12 @@
 
 use std::sync::Arc;
 
+use headroom_model::model::{Plan, PlatformId};
+
 use crate::cluster::Cluster;
 use crate::headers::columns::{CHOICES, Column};
 use crate::headers::header_row::RowKind;
 use crate::headers::meaning::Meaning;
-use crate::model::{Plan, PlatformId};
 use crate::readings::{READING_FIELD, Reading};
 use crate::review::{SharedReview, UpdateReview};
 

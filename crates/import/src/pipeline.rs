@@ -7,6 +7,8 @@
 
 use std::cell::RefCell;
 
+use headroom_model::model::{CheckKind, NoteResult};
+
 use crate::cells::mapped_table::MappedTable;
 use crate::checks::unread_columns;
 use crate::facts::Origin;
@@ -15,7 +17,6 @@ use crate::input::Sources;
 use crate::inventory::Inventory;
 use crate::layout::split::{self, Table};
 use crate::layout::{mixed, paging, platform};
-use crate::model::{CheckKind, NoteResult};
 use crate::options::Options;
 use crate::problems::Problems;
 use crate::progress::{Progress, RowProgress};

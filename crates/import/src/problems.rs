@@ -1,14 +1,17 @@
 //! Collects the problems of an import, each with the cluster and the part of the plan that it
 //! concerns.
 
-use crate::base::problem::{Place, Problem};
-use crate::base::words::counted;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::words::counted;
+
 use crate::facts::{Origin, Scope};
-pub(crate) use crate::model::PlanPart;
-use crate::model::{CheckKind, NoteResult};
+use headroom_document::limits;
+use headroom_model::base::code;
+pub(crate) use headroom_model::model::PlanPart;
+use headroom_model::model::{CheckKind, NoteResult};
+use headroom_model::units::excerpt;
+
 use crate::report::list_names;
-use crate::units::excerpt;
-use headroom_document::{code, limits};
 
 /// The maximum number of problems stored across all clusters. Beyond it, problems of a repeated
 /// kind are only counted.
@@ -287,7 +290,7 @@ impl Problems {
 
     /// The problems without repeats. Rows with the same problem are reported together, by name.
     pub(crate) fn grouped(&self) -> Vec<ReportedProblem> {
-        let mut keys = crate::base::Interner::default();
+        let mut keys = headroom_model::base::Interner::default();
         let mut groups: Vec<Vec<&ReportedProblem>> = Vec::new();
         for entry in &self.entries {
             let (table, finding) = match entry.named_row() {

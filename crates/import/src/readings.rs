@@ -3,10 +3,11 @@
 //! A *reading* gives a meaning to the column or the table with some name. A plan remembers the
 //! readings that its import has used, and its updates apply them again.
 
-use crate::base::problem::Problem;
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
+use headroom_model::model::extras::READ_AS;
+
 use crate::headers::meaning::Meaning;
-use crate::model::Plan;
-use crate::model::extras::READ_AS;
 
 /// The prefix of the form field for a reading. The name follows it.
 pub const READING_FIELD: &str = "read-as-";
@@ -29,7 +30,7 @@ impl Reading {
         meaning.map(|meaning| Reading { name: name.trim().to_owned(), meaning }).ok_or_else(|| {
             format!(
                 "Enter a column or a sheet and its meaning, such as Amount=count. The meanings are {}.",
-                crate::base::words::list(Meaning::keys(), usize::MAX)
+                headroom_model::base::words::list(Meaning::keys(), usize::MAX)
             )
         })
     }

@@ -2,11 +2,10 @@
 
 use std::fmt;
 
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem, Severity};
+use headroom_model::model::Plan;
 use serde::Serialize;
-
-use crate::base::problem::{Place, Problem, Severity};
-use crate::model::Plan;
-use headroom_document::code;
 
 /// A plan opened from a text.
 #[derive(Debug, Clone, PartialEq)]
@@ -67,7 +66,7 @@ const MAX_SHOWN: usize = 5;
 
 /// Lists the first few names and counts the rest, as in "a, b, c, d, e and 3 more".
 pub(crate) fn list_names(names: &[&str]) -> String {
-    first_few(names.iter().map(|name| crate::units::excerpt(name)))
+    first_few(names.iter().map(|name| headroom_model::units::excerpt(name)))
 }
 
 /// Like [`list_names`], for texts that are already formatted for display.

@@ -4,11 +4,11 @@ use std::fmt;
 use std::panic::RefUnwindSafe;
 use std::sync::Arc;
 
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
 use headroom_model::update::Requirement;
 
-use crate::base::problem::Problem;
 use crate::cluster::Cluster;
-use crate::model::Plan;
 
 /// The requirements and the confirmations of an update.
 pub trait UpdateReview: Send + Sync + RefUnwindSafe {

@@ -1,5 +1,8 @@
 //! Bin packing, failure analysis, placement and the independent placement checker.
 //!
+//! Whatever decides if VMs fit, in integers, belongs here. What a platform's scheduler would do belongs in
+//! `headroom-assess`, as does anything that takes time.
+//!
 //! This crate is internal to Headroom. Programs should depend on `headroom`, which re-exports it.
 //!
 //! [`validate`] turns a plan into a [`cluster`], whose documentation defines the solver's terms.
@@ -14,5 +17,3 @@ pub mod packing;
 pub mod placement;
 pub mod survival;
 pub mod validate;
-
-use headroom_model::{base, model, settings, units};

@@ -1,5 +1,8 @@
 //! Sentences, tables and charts for results.
 //!
+//! The wording and the layout that several front ends share belong here. New figures do not: they come from
+//! `headroom-analysis`. File formats belong in `headroom`.
+//!
 //! This crate is internal to Headroom. Programs should depend on `headroom`, which re-exports it.
 
 #![cfg_attr(not(test), deny(clippy::disallowed_methods))]
@@ -7,8 +10,3 @@
 pub mod chart;
 mod compat;
 pub mod report;
-
-use headroom_analysis::{advice, analysis, capacity, outage, readiness, rules, sizing, what_if};
-use headroom_assess::{assess, migration, scheduler};
-use headroom_model::{base, edit, model, settings, units};
-use headroom_solver::{cluster, packing, placement, survival, validate};

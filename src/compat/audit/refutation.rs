@@ -15,12 +15,12 @@
 
 use std::ops::Deref;
 
-use crate::base::sorting::{sort_by, sort_by_key};
-use crate::cluster::{Cluster, Dimension, HostIndex, KindIndex, Size};
-use crate::packing::bounds::Reason;
-use crate::packing::prices::{BoundReason, PriceProof, PricedClass, Row};
-use crate::placement::Refutation;
-use crate::proof::PackingInstance;
+use headroom_analysis::proof::PackingInstance;
+use headroom_model::base::sorting::{sort_by, sort_by_key};
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, KindIndex, Size};
+use headroom_solver::packing::bounds::Reason;
+use headroom_solver::packing::prices::{BoundReason, PriceProof, PricedClass, Row};
+use headroom_solver::placement::Refutation;
 
 /// The result of verifying a proof.
 #[derive(Debug, Clone, PartialEq, Eq)]

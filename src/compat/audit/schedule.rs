@@ -20,10 +20,10 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::time::Duration;
 
-use crate::base::sorting::{sort_by, sort_by_key};
-use crate::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex, VmIndex};
-use crate::migration::schedule::{MoveKind, Schedule, Step};
-use crate::units::ByteRate;
+use headroom_assess::migration::schedule::{MoveKind, Schedule, Step};
+use headroom_model::base::sorting::{sort_by, sort_by_key};
+use headroom_model::units::ByteRate;
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex, VmIndex};
 
 /// The limits that a schedule must respect.
 #[derive(Debug, Clone, Copy)]

@@ -1,8 +1,9 @@
 //! Former names in `format::import`.
 
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
+
 use super::{Opened, Options, Preview, Progress, Sources, finish_preview};
-use crate::base::problem::Problem;
-use crate::model::Plan;
 
 /// Imports tables and reports progress.
 #[deprecated = "use `headroom::format::import::InventoryCache::open`"]

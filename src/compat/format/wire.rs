@@ -4,14 +4,14 @@
 
 #![deprecated = "serialize the types with serde, or use `headroom::format::document`"]
 
+use headroom_assess::assess::Refined;
+use headroom_model::base::problem::{Problem, Severity};
+use headroom_model::model::Plan;
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::survival::Level;
 use serde::{Deserialize, Serialize};
 
-use crate::assess::Refined;
-use crate::base::problem::{Problem, Severity};
-use crate::cluster::HostIndex;
 use crate::format::import::{Kind, Opened};
-use crate::model::Plan;
-use crate::survival::Level;
 
 /// Encodes a plan.
 #[inline]

@@ -1,18 +1,18 @@
 //! The JSON form of a migration estimate.
 
+use headroom_migration::Outcome;
+use headroom_migration::estimate::{Estimate, LinkResult, RequiredLink, Scenario};
+use headroom_migration::ranges::UncertainInput;
+use headroom_model::model::platform::MoveTool;
+use headroom_model::settings::EffectiveNetwork;
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::Memory;
+use headroom_text::report::migration::estimate::assumptions;
+use headroom_text::report::migration::evidence;
 use serde::Serialize;
 
 use crate::format::report::Number;
 use crate::format::report::ranges::{Band, Help};
-use crate::migration::Outcome;
-use crate::migration::band::UncertainInput;
-use crate::migration::estimate::{Estimate, LinkResult, RequiredLink, Scenario};
-use crate::model::platform::MoveTool;
-use crate::report::migration::estimate::assumptions;
-use crate::settings::EffectiveNetwork;
-use crate::settings::choices::Choice;
-use crate::units::Memory;
-use headroom_text::report::migration::evidence;
 
 /// The migration times of one VM, for the requested workload or else for a typical one.
 #[derive(Debug, Clone, PartialEq, Serialize)]

@@ -1,13 +1,15 @@
 //! Reads the request of a migration estimate from JSON, with the units of plan files.
 
+use headroom_document::document;
+use headroom_migration::estimate::EstimateRequest;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::WorkloadProfile;
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::transport::TransportOption;
+use headroom_model::units::{BitRate, ByteRate, DiskSpace, Memory, excerpt, seconds};
 use serde::Deserialize;
 
-use crate::base::problem::{Place, Problem};
-use crate::format::{code, document};
-use crate::migration::estimate::{EstimateRequest, TransportOption};
-use crate::model::WorkloadProfile;
-use crate::settings::choices::Choice;
-use crate::units::{BitRate, ByteRate, DiskSpace, Memory, excerpt, seconds};
+use crate::format::code;
 
 /// The VM and network of a migration estimate. Omitted fields have defaults.
 #[derive(Deserialize)]
@@ -57,7 +59,7 @@ pub(crate) struct EstimateInput {
 }
 
 /// Reads the argument of the JavaScript function `estimate`. Negative values become zero, which
-/// [`estimate`](crate::estimate) rejects.
+/// [`estimate`](headroom_migration::estimate::estimate) rejects.
 ///
 /// # Errors
 ///

@@ -1,8 +1,9 @@
 //! Renders a migration estimate as text.
 
-use crate::format::text::Outline;
-use crate::migration::estimate::Estimate;
+use headroom_migration::estimate::Estimate;
 use headroom_text::report::migration::estimate::{describe, summary};
+
+use crate::format::text::Outline;
 
 /// The content of `headroom estimate`. `details` adds sources and derivations.
 pub fn outline(estimate: &Estimate, details: bool) -> Outline {

@@ -2,19 +2,19 @@
 //!
 //! VMs are matched by position, so the proposed plan may split groups and append VMs.
 
-use super::{drain, placement};
+use headroom_analysis::advice::fixes::Action;
 use headroom_analysis::advice::recommendation::Checked;
 use headroom_analysis::advice::transition::{check_fix, check_proposal};
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::what_if::WhatIf;
 use headroom_model::edit::names::members;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
 use headroom_text::report::advice::FixText;
+use headroom_text::report::what_if::instructions::{Instruction, after_moves, cpu_step};
 
 use super::{Exported, commands, file_name, from_analysis, steps};
-use crate::advice::fixes::Action;
-use crate::analysis::Analysis;
-use crate::model::Plan;
-use crate::settings::Effort;
-use crate::what_if::WhatIf;
-use headroom_text::report::what_if::instructions::{Instruction, after_moves, cpu_step};
+use super::{drain, placement};
 
 /// The script for the steps of a what-if. Returns `None` if it has no steps, or if the current
 /// placement is unknown.

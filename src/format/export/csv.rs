@@ -4,10 +4,11 @@
 //! cell that starts with `=`, `+`, `-`, `@`, a tab or a carriage return as a formula, and names in a plan are
 //! untrusted. Such cells get a leading `'`, as do the full-width forms of these characters.
 
+use headroom_text::report::operations;
+use headroom_text::report::placement::PlacementRow;
+use headroom_text::report::restarts::RestartRow;
+
 use crate::format::text::is_unprintable;
-use crate::report::operations;
-use crate::report::placement::PlacementRow;
-use crate::report::restarts::RestartRow;
 
 /// The placement, with a header row.
 pub fn placement_csv(rows: &[PlacementRow]) -> String {

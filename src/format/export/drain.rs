@@ -1,12 +1,13 @@
 //! The script that empties hosts and puts them into maintenance.
 
-use super::commands::{Departure, Runbook, Task, VmName};
-use super::steps;
-use crate::base::words::list;
-use crate::what_if::WhatIf;
+use headroom_analysis::what_if::WhatIf;
 use headroom_analysis::what_if::prerequisites::Prerequisite;
+use headroom_model::base::words::list;
 use headroom_text::report::what_if::instructions::{after_moves, first_step};
 use headroom_text::report::what_if::maintenance_mode::{evacuates_vsan, removal, start_command};
+
+use super::commands::{Departure, Runbook, Task, VmName};
+use super::steps;
 
 /// The steps are those of the answer: the prerequisites, the single moves, and the maintenance command.
 pub(super) fn runbook(result: &WhatIf) -> Runbook {

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use headroom_text::report::blocks::Block;
+use headroom_text::report::fleet::{CSV_HEADERS, Fleet, FleetCluster};
+use headroom_text::report::summary::Section;
+
 use super::{csv, markdown};
-use crate::report::blocks::Block;
-use crate::report::fleet::{CSV_HEADERS, Fleet, FleetCluster};
-use crate::report::summary::Section;
 
 /// The columns after [`CSV_HEADERS`]: the summary status, the state of each check, and the
 /// numbers. The checks must be in the order of `summary.checks`, which fills them by position.

@@ -3,8 +3,8 @@
 //! Markdown syntax is escaped and line breaks become spaces, so a name in a plan never becomes a link, an image, an
 //! element or another cell. A zero-width character prevents automatic links.
 
-use crate::report::blocks::{Block, Row, Table};
-use crate::report::summary::Section;
+use headroom_text::report::blocks::{Block, Row, Table};
+use headroom_text::report::summary::Section;
 
 /// Renders the sections of a summary under a title.
 pub fn markdown(title: &str, sections: &[Section]) -> String {

@@ -26,25 +26,26 @@ pub use fleet::{fleet_csv, fleet_markdown};
 pub use headroom_text::report::change::ordered_moves;
 pub use markdown::markdown;
 
-use serde::Serialize;
-use svg::svg;
-
-use super::document;
-use crate::analysis::Analysis;
-use crate::assess::Answers;
-use crate::chart::curves::curves;
-use crate::chart::{Drawing, hosts::hosts};
-use crate::model::Plan;
-use crate::packing::bounds::Reason;
-use crate::proof::{self, Formula};
-use crate::report::advice::describe;
-use crate::report::blocks::{Block, TextSection};
-use crate::report::{levels, migration, operations, pairs, restarts, summary, title};
-use crate::settings::{EffectivePolicy, Effort};
+use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::PlacementGoal;
 use headroom_analysis::analysis::chosen_failure::TABLE_EFFORT;
+use headroom_analysis::proof::{self, Formula};
+use headroom_assess::assess::Answers;
 use headroom_assess::migration::timeout;
+use headroom_model::model::Plan;
+use headroom_model::settings::{EffectivePolicy, Effort};
+use headroom_solver::packing::bounds::Reason;
+use headroom_text::chart::Drawing;
+use headroom_text::chart::curves::curves;
+use headroom_text::chart::hosts::hosts;
+use headroom_text::report::advice::describe;
+use headroom_text::report::blocks::{Block, TextSection};
 use headroom_text::report::tolerance::ToleranceText;
+use headroom_text::report::{levels, migration, operations, pairs, restarts, summary, title};
+use serde::Serialize;
+
+use super::document;
+use svg::svg;
 
 /// A file to be saved.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]

@@ -2,18 +2,19 @@
 
 use std::time::Duration;
 
-use super::commands::{Method, Mode, ScriptedMove, VmMove};
-use crate::advice::moves::Move;
-use crate::assess::Answers;
-use crate::cluster::VmIndex;
-use crate::format::export::vm_id::script_id;
-use crate::migration::precopy::{Migration, outcome};
-use crate::migration::schedule::{MoveKind, QuickReason, ShutdownReason};
-use crate::migration::{Environment, VmInputs};
-use crate::model::platform::MoveTool;
-use crate::model::{MigrationMethod, Plan, StorageKind, VmGroup};
-use crate::units::duration;
+use headroom_analysis::advice::moves::Move;
+use headroom_assess::assess::Answers;
+use headroom_assess::migration::schedule::{MoveKind, QuickReason, ShutdownReason};
 use headroom_assess::migration::timeout::{self, LongestTimes, Overrun};
+use headroom_migration::precopy::{Migration, outcome};
+use headroom_migration::{Environment, VmInputs};
+use headroom_model::model::platform::MoveTool;
+use headroom_model::model::{MigrationMethod, Plan, StorageKind, VmGroup};
+use headroom_model::units::duration;
+use headroom_solver::cluster::VmIndex;
+
+use super::commands::{Method, Mode, ScriptedMove, VmMove};
+use crate::format::export::vm_id::script_id;
 
 /// Builds the moves of one plan's scripts.
 pub(super) struct MoveBuilder<'a> {

@@ -3,14 +3,14 @@
 use headroom_analysis::advice::recommendation::Advised;
 use headroom_analysis::analysis::chosen_failure::TABLE_EFFORT;
 use headroom_analysis::analysis::{Analysis, PlacementGoal};
+use headroom_assess::assess::checks::Summary;
+use headroom_assess::assess::{Answers, Basis};
 use headroom_model::edit::names::members;
+use headroom_model::model::Plan;
+use headroom_solver::survival::Verdict;
+use headroom_text::report::placement::table;
 
 use super::csv::csv;
-use crate::assess::checks::Summary;
-use crate::assess::{Answers, Basis};
-use crate::model::Plan;
-use crate::report::placement::table;
-use crate::survival::Verdict;
 
 const HEADERS: [&str; 7] =
     ["VM", "Host now", "Host planned", "Restarts on", "Status now", "Status planned", "Move"];

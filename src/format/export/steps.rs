@@ -1,19 +1,21 @@
 //! Turns a checked change into the steps of a script, each with its method and time.
 
-use super::commands::{Runbook, ScriptedMove, Task, VmName};
-use super::move_builder::MoveBuilder;
-use crate::advice::moves::{Advice, Move, MoveMethod, MoveTime};
-use crate::base::words::list;
-use crate::cluster::Cluster;
-use crate::model::Plan;
-use crate::report;
-use crate::units::duration;
+use headroom_analysis::advice::moves::{Advice, Move, MoveMethod, MoveTime};
 use headroom_analysis::advice::recommendation::{Advised, Checked, Route};
 use headroom_analysis::advice::reversal::displaced_again;
 use headroom_analysis::analysis::{Analysis, PlacementGoal};
-use headroom_assess::migration::{Environment, timeout};
+use headroom_assess::migration::timeout;
+use headroom_migration::Environment;
+use headroom_model::base::words::list;
+use headroom_model::model::Plan;
+use headroom_model::units::duration;
+use headroom_solver::cluster::Cluster;
+use headroom_text::report;
 use headroom_text::report::passages::preparation_steps;
 use headroom_text::report::proposal::{ProposalText, UNKNOWN_HOSTS, rejection, status_lines};
+
+use super::commands::{Runbook, ScriptedMove, Task, VmName};
+use super::move_builder::MoveBuilder;
 
 /// The moves to the proposed placement. Without any, the header gives the reason.
 pub(super) fn for_placement(analysis: &Analysis, goal: PlacementGoal) -> Option<Runbook> {

@@ -6,9 +6,10 @@
 //! right. A mark's *tone* selects its color or hatching. Its `x` runs from 0 to `AXIS_LENGTH`, and
 //! its `y` is in pixels below the top of the row. The lengths defined here are in pixels.
 
+use headroom_text::chart::drawing::{Drawing, MIN_WIDTH, Mark, ROW_GAP, Row, Shape, Tone, path};
+use headroom_text::chart::{AXIS_LENGTH, format_position};
+
 use super::writer::Writer;
-use crate::chart::drawing::{Drawing, MIN_WIDTH, Mark, ROW_GAP, Row, Shape, Tone, path};
-use crate::chart::{AXIS_LENGTH, format_position};
 
 const WIDTH: f64 = 960.0;
 const MARGIN: f64 = 24.0;

@@ -1,7 +1,7 @@
 //! The ID by which a script addresses a VM.
 
-use crate::cluster::Vm;
-use crate::model::{Plan, PlatformId};
+use headroom_model::model::{Plan, PlatformId};
+use headroom_solver::cluster::Vm;
 
 /// The VM's ID, unless it belongs to another platform. A table's numbers become IDs of Proxmox VE
 /// while that platform is only a guess.

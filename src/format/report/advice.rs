@@ -2,20 +2,20 @@
 
 #![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
+use headroom_analysis::advice::{self, BracketEnd, SmallestHost as Smallest};
+use headroom_analysis::analysis::Analysis;
+use headroom_model::model::{Plan, ProbeVm};
+use headroom_model::settings::Effort;
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::Cause;
+use headroom_text::report::advice::{action_sentences, describe, describe_all};
+use headroom_text::report::blocks::{Block, Row, TextSection};
 use serde::Serialize;
 
 use super::change::ClusterChange;
 use super::number::Number;
 use super::placement::VmSize;
 use super::reason::Impossible;
-use crate::advice::{self, BracketEnd, SmallestHost as Smallest};
-use crate::analysis::Analysis;
-use crate::model::{Plan, ProbeVm};
-use crate::placement::Answer;
-use crate::report::advice::{action_sentences, describe, describe_all};
-use crate::report::blocks::{Block, Row, TextSection};
-use crate::settings::Effort;
-use crate::survival::Cause;
 
 /// Recommended actions, purchases and the capacity forecast.
 #[derive(Debug, Clone, PartialEq, Serialize)]

@@ -1,10 +1,10 @@
 //! Converts resource amounts, and indices of hosts, groups and VMs, for the JSON report.
 
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, KindIndex, UnitIndex};
+use headroom_text::report::words::unit_of_kind;
 use serde::Serialize;
 
 use super::Number;
-use crate::cluster::{Cluster, Dimension, HostIndex, KindIndex, UnitIndex};
-use crate::report::words::unit_of_kind;
 
 /// An amount of one resource. The name of its only field identifies the resource and the unit.
 #[derive(Debug, Clone, PartialEq, Serialize)]

@@ -1,5 +1,16 @@
 //! The JSON form of the failover capacity: the failures that the tested placement survives.
 
+use headroom_assess::assess::variants::MemoryAccounting;
+use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::scheduler::{Prediction, PredictionKind};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, FailureUnit, Placement, UnitIndex, VmIndex};
+use headroom_solver::survival::{
+    self, ClusterHealth, Health, QuorumAndStorage, Verdict, VmOutcome,
+};
+use headroom_text::report::describe_variant;
+use headroom_text::report::levels::down;
+use headroom_text::report::words::units_down;
 use serde::Serialize;
 
 use super::Options;
@@ -7,15 +18,6 @@ use super::amount::host_names;
 use super::number::Number;
 use super::reason::{Reason, Shortage};
 use super::storage::Data;
-use crate::assess::variants::MemoryAccounting;
-use crate::assess::{Answers, Basis};
-use crate::cluster::{Cluster, FailureUnit, Placement, UnitIndex, VmIndex};
-use crate::report::describe_variant;
-use crate::report::levels::down;
-use crate::report::words::units_down;
-use crate::scheduler::{Prediction, PredictionKind};
-use crate::settings::Effort;
-use crate::survival::{self, ClusterHealth, Health, QuorumAndStorage, Verdict, VmOutcome};
 
 /// The failover capacity, which is the number of hosts that can fail.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -268,7 +270,7 @@ impl Quorum {
             survived_one_after_another: quorum.tolerated_sequential(),
             survived_if_witness_elsewhere: quorum.tolerated_with_external_witness(),
             one_survived_without_witness: quorum.survives_one_without_witness(),
-            sentence: crate::report::quorum::sentence(answers),
+            sentence: headroom_text::report::quorum::sentence(answers),
         }
     }
 }

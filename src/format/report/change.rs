@@ -1,8 +1,7 @@
 //! The JSON form of a change to a cluster.
 
+use headroom_analysis::what_if::Change;
 use serde::{Deserialize, Serialize};
-
-use crate::what_if::Change;
 
 /// Defines `ClusterChange` as a serializable mirror of [`Change`], with conversions in both
 /// directions.

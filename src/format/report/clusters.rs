@@ -2,11 +2,11 @@
 
 #![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
+use headroom_model::base::problem;
 use serde::Serialize;
 
 use super::Report;
 use super::problems::{Problem, problems};
-use crate::base::problem;
 use crate::format::import::{Cluster, ClusterKind};
 
 /// The value of the `format` field.

@@ -14,11 +14,11 @@
 
 use std::time::Duration;
 
-use crate::assess::Answers;
-use crate::migration::precopy::{Migration, outcome};
-use crate::migration::{Environment, Quick, VmInputs, goodput};
-use crate::model::{Plan, Power};
-use crate::units::{ByteRate, Memory, seconds};
+use headroom_assess::assess::Answers;
+use headroom_migration::precopy::{Migration, outcome};
+use headroom_migration::{Environment, Quick, VmInputs, goodput};
+use headroom_model::model::{Plan, Power};
+use headroom_model::units::{ByteRate, Memory, seconds};
 
 /// The estimate for one migration method.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]

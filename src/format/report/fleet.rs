@@ -1,15 +1,15 @@
 //! Builds each cluster's row of a fleet comparison, from the same results as its report.
 
+use headroom_analysis::analysis::Analysis;
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::CheckState;
+use headroom_model::model::{CheckKind, Plan};
 use headroom_model::update::Update;
+use headroom_solver::survival::Verdict;
+use headroom_text::report::fleet::FleetCluster;
 use serde::{Deserialize, Serialize};
 
-use crate::analysis::Analysis;
-use crate::assess::Answers;
-use crate::assess::checks::CheckState;
 use crate::format::import::ClusterOpened;
-use crate::model::{CheckKind, Plan};
-use crate::report::fleet::FleetCluster;
-use crate::survival::Verdict;
 
 /// The row for an imported cluster. If the import failed, the row contains the error.
 pub fn row_for_cluster(cluster: &ClusterOpened) -> FleetCluster {

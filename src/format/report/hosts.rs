@@ -2,14 +2,14 @@
 
 #![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
+use headroom_model::model::Plan;
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::settings::host::host_reserve;
+use headroom_solver::cluster::sizing::memory_breakdown;
 use serde::Serialize;
 
 use super::number::Number;
 use super::settings::EffectiveValue;
-use crate::cluster::sizing::memory_breakdown;
-use crate::model::Plan;
-use crate::settings::EffectivePolicy;
-use crate::settings::host::host_reserve;
 
 /// The memory of each host of a group.
 #[derive(Debug, Clone, PartialEq, Serialize)]

@@ -2,17 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use headroom_assess::migration::ranges::{CacheKey, cache_key};
+use headroom_assess::assess::Answers;
+use headroom_migration::precopy::{Remedy, remedy};
+use headroom_migration::ranges::{CacheKey, cache_key};
+use headroom_migration::{Environment, Outage, VmInputs, VmTimes};
+use headroom_model::model::{Plan, VmGroup};
 use serde::Serialize;
 
 use super::drain::{Drain, estimate_each};
 use super::number::Number;
 use super::outcome::Live;
 use super::ranges::Bands;
-use crate::assess::Answers;
-use crate::migration::precopy::{Remedy, remedy};
-use crate::migration::{self, Environment, Outage, VmInputs, VmTimes};
-use crate::model::{Plan, VmGroup};
 
 /// The downtime of each VM when it migrates or its host fails.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -169,7 +169,7 @@ impl Migration {
 }
 
 impl Quick {
-    fn new(quick: migration::Quick) -> Quick {
+    fn new(quick: headroom_migration::Quick) -> Quick {
         Quick {
             downtime_seconds: Number::seconds(quick.downtime()),
             write_seconds: Number::seconds(quick.write),

@@ -51,12 +51,11 @@ mod settings;
 mod storage;
 mod summary;
 
+use headroom_analysis::analysis::Analysis;
+use headroom_assess::assess::Assessment;
+use headroom_assess::scheduler::RestartState;
+use headroom_model::model::Plan;
 use serde::Serialize;
-
-use crate::analysis::Analysis;
-use crate::assess::Assessment;
-use crate::model::Plan;
-use crate::scheduler::RestartState;
 
 pub use advice::{Advice, HostsToBuy};
 pub use amount::Amount;

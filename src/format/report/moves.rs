@@ -1,14 +1,16 @@
 //! The JSON form of the moves that make a cluster safe.
 
+use headroom_analysis::advice::moves::{
+    Advice, Move, MoveMethod, Moves as Found, Proof, fewest_moves,
+};
+use headroom_analysis::analysis::overview::{Overview, ProposedMove};
+use headroom_assess::assess::Answers;
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::Cluster;
 use serde::Serialize;
 
 use super::number::Number;
 use super::reason::Impossible;
-use crate::advice::moves::{Advice, Move, MoveMethod, Moves as Found, Proof, fewest_moves};
-use crate::assess::Answers;
-use crate::cluster::Cluster;
-use crate::overview::{Overview, ProposedMove};
-use crate::settings::Effort;
 
 /// The moves that make the cluster safe.
 #[derive(Debug, Clone, PartialEq, Serialize)]

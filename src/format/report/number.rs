@@ -5,9 +5,8 @@
 
 use std::time::Duration;
 
+use headroom_model::units::{BitRate, ByteRate, CpuRatio, Memory, Percent};
 use serde::{Serialize, Serializer};
-
-use crate::units::{BitRate, ByteRate, CpuRatio, Memory, Percent};
 
 /// An exact fraction that is serialized as a JSON number. For example, memory in MiB is stored as
 /// KiB / 1024.

@@ -1,10 +1,10 @@
 //! The JSON form of an opened plan, link or inventory.
 
+use headroom_document::document;
 use serde::Serialize;
 
 use super::clusters::ClusterOfInventory;
 use super::problems::{Problem, problems};
-use crate::format::document;
 use crate::format::import::{self, ImportedClusters, Kind};
 
 /// A plan opened from a text.

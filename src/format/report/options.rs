@@ -1,11 +1,11 @@
 //! The options of a JSON report.
 
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::Plan;
+use headroom_solver::survival;
 use serde::Deserialize;
 
-use crate::base::problem::{Place, Problem};
 use crate::format::code;
-use crate::model::Plan;
-use crate::survival;
 
 /// The options of a report.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Deserialize)]

@@ -4,21 +4,21 @@
 
 use std::time::Duration;
 
+use headroom_analysis::outage::availability::{self, Method, MethodYear, NoEstimate};
+use headroom_analysis::outage::storm::NeverStarts;
+use headroom_analysis::outage::{self, PriorityRecovery, Restarted, Timeline, explain};
+use headroom_assess::assess::Answers;
+use headroom_migration::{Detection, GuestFailover};
+use headroom_model::base::explain::{Explanation, Input};
+use headroom_model::model::Plan;
+use headroom_model::settings::choices::Choice;
+use headroom_solver::cluster::{Cluster, VmIndex};
 use serde::Serialize;
 
 use super::amount::host_names;
 use super::capacity::{Home, predicted_hosts, verdict_key};
 use super::number::Number;
 use super::ranges::Band;
-use crate::assess::Answers;
-use crate::base::explain::{Explanation, Input};
-use crate::cluster::{Cluster, VmIndex};
-use crate::migration::{Detection, GuestFailover};
-use crate::model::Plan;
-use crate::outage::availability::{self, Method, MethodYear, NoEstimate};
-use crate::outage::storm::NeverStarts;
-use crate::outage::{self, PriorityRecovery, Restarted, Timeline, explain};
-use crate::settings::choices::Choice;
 
 /// The outage after each host's failure.
 #[derive(Debug, Clone, PartialEq, Serialize)]

@@ -2,11 +2,11 @@
 
 #![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
+use headroom_migration::Outcome;
+use headroom_migration::precopy::{Limit, Remedy, Stall, StallReason, Times};
 use serde::Serialize;
 
 use super::number::Number;
-use crate::migration::Outcome;
-use crate::migration::precopy::{Limit, Remedy, Stall, StallReason, Times};
 
 /// A live migration.
 #[derive(Debug, Clone, PartialEq, Serialize)]

@@ -2,20 +2,20 @@
 //!
 //! Invariant: it asks for no result that the text leaves out, so it costs no more.
 
+use headroom_analysis::advice::fixes::Action;
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::analysis::migration_answer::{
+    MigrationAnswer, MoveOutage, SlowestMigration,
+};
+use headroom_analysis::analysis::overview::{DomainFailure, LargerHeadroom, Overview, SecondPlan};
+use headroom_model::base::problem;
+use headroom_model::settings::choices::Choice;
+use headroom_text::report::advice::{FixStep, FixText, condition};
+use headroom_text::report::brief::{AssumedValue, Assumption, Assumptions, measured_vms};
 use serde::Serialize;
 
 use super::summary::{NewVmsOnHost, limit_key};
 use super::{CheckedMoves, ClusterChange, Number, Problem, SummaryCheck, problems};
-use crate::advice::fixes::Action;
-use crate::analysis::Analysis;
-use crate::base::problem;
-use crate::overview::{
-    DomainFailure, LargerHeadroom, MigrationAnswer, MoveOutage, Overview, SecondPlan,
-    SlowestMigration,
-};
-use crate::settings::choices::Choice;
-use headroom_text::report::advice::{FixStep, FixText, condition};
-use headroom_text::report::brief::{AssumedValue, Assumption, Assumptions, measured_vms};
 
 const FORMAT: &str = "headroom-overview";
 const SEVERAL_FORMAT: &str = "headroom-overviews";
@@ -118,7 +118,7 @@ impl OverviewReports {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 struct OverviewAnswers {
-    #[cfg_attr(feature = "schema", schemars(extend("enum" = crate::SummaryStatus::ALL.map(crate::SummaryStatus::key))))]
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = headroom_assess::assess::checks::SummaryStatus::ALL.map(headroom_assess::assess::checks::SummaryStatus::key))))]
     status: &'static str,
     /// The result in one sentence.
     headline: String,
@@ -226,8 +226,10 @@ struct OverviewMemory {
 impl OverviewMemory {
     fn new(overview: Overview) -> OverviewMemory {
         let (sum, cluster) = (overview.memory(), &overview.answers().cluster);
-        let basis = crate::settings::EffectivePolicy::from_plan(overview.plan()).memory_basis.value;
-        let is_consumed = basis == crate::model::MemoryBasis::Consumed;
+        let basis = headroom_model::settings::EffectivePolicy::from_plan(overview.plan())
+            .memory_basis
+            .value;
+        let is_consumed = basis == headroom_model::model::MemoryBasis::Consumed;
         let consumed = if is_consumed { measured_vms(overview.plan()).0 } else { 0 };
         OverviewMemory {
             vms_by_consumed_memory: Number::count(consumed),
@@ -393,7 +395,7 @@ impl OverviewOutage {
 struct OverviewDomainFailure {
     /// `fault-domain` or `site`.
     unit: &'static str,
-    #[cfg_attr(feature = "schema", schemars(extend("enum" = crate::SummaryStatus::ALL.map(crate::SummaryStatus::key))))]
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = headroom_assess::assess::checks::SummaryStatus::ALL.map(headroom_assess::assess::checks::SummaryStatus::key))))]
     status: &'static str,
     memory: OverviewMemory,
 }
@@ -413,7 +415,7 @@ impl OverviewDomainFailure {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 struct OverviewPlacement {
-    #[cfg_attr(feature = "schema", schemars(extend("enum" = crate::SummaryStatus::ALL.map(crate::SummaryStatus::key))))]
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = headroom_assess::assess::checks::SummaryStatus::ALL.map(headroom_assess::assess::checks::SummaryStatus::key))))]
     status: &'static str,
     /// In order. Empty if none is needed, none helps, or the current hosts are unknown.
     moves: Vec<super::Step>,

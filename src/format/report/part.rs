@@ -1,11 +1,11 @@
 //! Reports that contain a single section, together with the plan's problems.
 
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::analysis::overview::Overview;
+use headroom_model::model::Plan;
 use serde::Serialize;
 
 use super::{FailoverCapacity, Migration, Options, Placement, Problem, problems};
-use crate::analysis::Analysis;
-use crate::model::Plan;
-use crate::overview::Overview;
 
 /// The answer to one of the questions.
 #[derive(Debug, Clone, PartialEq, Serialize)]

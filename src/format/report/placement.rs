@@ -1,16 +1,16 @@
 //! The JSON form of the proposed placement and the headroom.
 
+use headroom_model::model::Plan;
+use headroom_model::settings::EffectivePolicy;
+use headroom_solver::cluster::{Cluster, probe_vm};
+use headroom_solver::placement::{self, Answer};
+use headroom_solver::survival::QuorumAndStorage;
 use serde::Serialize;
 
 use super::amount::host_names;
 use super::capacity::{Home, health_key, storage_key, vm_hosts};
 use super::number::Number;
 use super::reason::Impossible;
-use crate::cluster::{Cluster, probe_vm};
-use crate::model::Plan;
-use crate::placement::{self, Answer};
-use crate::settings::EffectivePolicy;
-use crate::survival::QuorumAndStorage;
 
 /// A placement with which any k hosts can fail.
 #[derive(Debug, Clone, PartialEq, Serialize)]

@@ -5,12 +5,12 @@
 
 #![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
+use headroom_solver::cluster::{Cluster, UnitIndex};
+use headroom_solver::packing::prices::{BoundReason, PriceProof, PricedClass, PricedKind, Row};
 use serde::Serialize;
 
 use super::amount::{Amount, example_vm, group_name, host_names};
 use super::number::Number;
-use crate::cluster::{Cluster, UnitIndex};
-use crate::packing::prices::{BoundReason, PriceProof, PricedClass, PricedKind, Row};
 
 /// VMs of equal size and rules.
 #[derive(Debug, Clone, PartialEq, Serialize)]

@@ -2,11 +2,10 @@
 
 #![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
+use headroom_model::base::problem::{self, Place, Severity};
+use headroom_model::model::Plan;
+use headroom_model::settings::label;
 use serde::Serialize;
-
-use crate::base::problem::{self, Place, Severity};
-use crate::model::Plan;
-use crate::settings::label;
 
 /// An error or a warning about an input.
 #[derive(Debug, Clone, PartialEq, Serialize)]

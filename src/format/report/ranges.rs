@@ -2,13 +2,13 @@
 
 #![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
+use headroom_migration::convergence::{self, Change};
+use headroom_migration::ranges::{self, Range, UncertainInput};
+use headroom_migration::{Environment, VmInputs};
+use headroom_model::model::VmGroup;
 use serde::Serialize;
 
 use super::number::Number;
-use crate::migration::band::{self, Range, UncertainInput};
-use crate::migration::help::{self, Change};
-use crate::migration::{Environment, VmInputs};
-use crate::model::VmGroup;
 
 /// The ranges of one VM's migration times.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -61,15 +61,19 @@ pub enum Help {
 impl Bands {
     pub(super) fn new(environment: &Environment, group: &VmGroup) -> Bands {
         let vm = VmInputs::from_group(group, environment.platform.id);
-        let live = band::live(environment, group);
+        let live = ranges::live(environment, group);
         Bands {
             assigned_mib: Number::mib(vm.assigned),
             in_use_mib: Number::mib(vm.in_use),
             live_total: live.map(|live| Band::from_range(live.total)),
             live_downtime: live.map(|live| Band::from_range(live.downtime)),
-            quick_downtime: band::quick(environment, group).map(Band::from_range),
-            matters_most: band::most_influential_input(environment, group).map(UncertainInput::key),
-            helps: help::changes(environment, &vm).into_iter().map(Help::from_change).collect(),
+            quick_downtime: ranges::quick(environment, group).map(Band::from_range),
+            matters_most: ranges::most_influential_input(environment, group)
+                .map(UncertainInput::key),
+            helps: convergence::changes(environment, &vm)
+                .into_iter()
+                .map(Help::from_change)
+                .collect(),
         }
     }
 }

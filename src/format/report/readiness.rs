@@ -2,6 +2,11 @@
 
 #![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::outage::service::{Alternative, ServiceAnswer, SiteFailureOutcome};
+use headroom_analysis::readiness::{Finding, Level, Severity, State};
+use headroom_model::model::{Plan, Service};
+use headroom_model::settings::choices::Choice;
 use serde::Serialize;
 
 use super::ProblemPlace;
@@ -9,11 +14,6 @@ use super::number::Number;
 use super::outage::never_starts_key;
 use super::problems::place;
 use super::ranges::Band;
-use crate::analysis::Analysis;
-use crate::model::{Plan, Service};
-use crate::outage::service::{Alternative, ServiceAnswer, SiteFailureOutcome};
-use crate::readiness::{Finding, Level, Severity, State};
-use crate::settings::choices::Choice;
 
 /// The readiness checks, and the downtime of services.
 #[derive(Debug, Clone, PartialEq, Serialize)]

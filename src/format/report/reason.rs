@@ -1,13 +1,13 @@
 //! The JSON form of shortfalls and of proofs that VMs do not fit.
 
+use headroom_solver::cluster::{Cluster, UnitIndex};
+use headroom_solver::packing::bounds;
+use headroom_solver::placement::Refutation;
 use serde::Serialize;
 
 use super::amount::{Amount, example_vm, group_name, host_names};
 use super::number::Number;
 use super::prices::{self, PricedHosts, PricedSize};
-use crate::cluster::{Cluster, UnitIndex};
-use crate::packing::bounds;
-use crate::placement::Refutation;
 
 /// A shortfall, and the host that comes closest.
 #[derive(Debug, Clone, PartialEq, Serialize)]

@@ -2,6 +2,16 @@
 
 #![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
+use headroom_analysis::analysis::{Analysis, Maintenance};
+use headroom_assess::migration::schedule::time_ranges::{self, ScheduleRanges};
+use headroom_assess::migration::schedule::{
+    self, HostSchedule, Lane, MoveKind, QuickReason, QuorumOrStorageRisk, ShutdownReason, Step,
+    Wave, WaveObstacle,
+};
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::ranges::{Range, UncertainInput};
+use headroom_solver::cluster::{Cluster, VmIndex};
+use headroom_solver::survival::Cause;
 use serde::Serialize;
 
 use super::amount::host_names;
@@ -9,16 +19,6 @@ use super::number::Number;
 use super::outage::Derivation;
 use super::ranges::Band;
 use super::reason::Impossible;
-use crate::analysis::{Analysis, Maintenance};
-use crate::cluster::{Cluster, VmIndex};
-use crate::migration::schedule::time_ranges::{self, ScheduleRanges};
-use crate::migration::schedule::{
-    self, HostSchedule, Lane, MoveKind, QuickReason, QuorumOrStorageRisk, ShutdownReason, Step,
-    Wave, WaveObstacle,
-};
-use crate::settings::choices::Choice;
-use crate::settings::ranges::{Range, UncertainInput};
-use crate::survival::Cause;
 
 /// Host drains and the maintenance window.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -435,5 +435,5 @@ fn move_keys(move_kind: MoveKind) -> (&'static str, Option<&'static str>) {
 
 /// Bytes in MiB, rounded up to KiB.
 fn mib(bytes: u64) -> Number {
-    Number::mib(crate::units::Memory::from_bytes_up(bytes))
+    Number::mib(headroom_model::units::Memory::from_bytes_up(bytes))
 }

@@ -2,15 +2,14 @@
 
 #![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::rules::{Agreement, RuleComparison, RuleVerdict, target_host_failures};
+use headroom_assess::assess::Answers;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_text::report::blocks::{Row, Table};
+use headroom_text::report::rules::{calculation_tables, headline, why};
 use serde::Serialize;
-
-use crate::analysis::Analysis;
-use crate::assess::Answers;
-use crate::model::Plan;
-use crate::report::blocks::{Row, Table};
-use crate::report::rules::{calculation_tables, headline, why};
-use crate::rules::{Agreement, RuleComparison, RuleVerdict, target_host_failures};
-use crate::settings::Effort;
 
 /// Each vendor's admission rule, compared with the proved result.
 #[derive(Debug, Clone, PartialEq, Serialize)]

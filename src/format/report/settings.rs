@@ -2,16 +2,16 @@
 
 #![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
+use headroom_assess::scheduler;
+use headroom_model::model::{ClusterManager, Plan, PlatformId, Pool};
+use headroom_model::settings::fields::Field;
+use headroom_model::settings::pool::POOL;
+use headroom_model::settings::value::{AsValue, Kind, Value};
+use headroom_model::settings::{NETWORK, OPERATIONS, POLICY, STORAGE};
+use headroom_model::settings::{Origin, Setting, ports};
 use serde::{Serialize, Serializer};
 
 use super::number::Number;
-use crate::model::{ClusterManager, Plan, PlatformId, Pool};
-use crate::scheduler;
-use crate::settings::fields::Field;
-use crate::settings::pool::POOL;
-use crate::settings::value::{AsValue, Kind, Value};
-use crate::settings::{NETWORK, OPERATIONS, POLICY, STORAGE};
-use crate::settings::{Origin, Setting, ports};
 
 /// Hypervisor and version.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -209,14 +209,14 @@ fn amount(kind: Kind, amount: u64) -> Amount {
 
 /// The JSON Schema of a report section with these fields.
 #[cfg(feature = "schema")]
-fn schema<Owner: crate::settings::HasSettings>(
+fn schema<Owner: headroom_model::settings::HasSettings>(
     description: &str,
     fields: &[Field<Owner>],
     generator: &mut schemars::SchemaGenerator,
 ) -> schemars::Schema {
     let mut properties = serde_json::Map::new();
     let mut names = Vec::new();
-    let (owner, plan) = (Owner::plain(), crate::settings::HasSettings::plain());
+    let (owner, plan) = (Owner::plain(), headroom_model::settings::HasSettings::plain());
     for field in fields {
         let may_be_none = !field.none[0].is_empty()
             || effective_value(field, &owner, &plan).value == Amount::None;

@@ -1,12 +1,12 @@
 //! The JSON form of storage resilience and capacity.
 
+use headroom_assess::assess::Answers;
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::DiskSpace;
+use headroom_solver::survival::storage;
 use serde::Serialize;
 
 use super::number::Number;
-use crate::assess::Answers;
-use crate::settings::choices::Choice;
-use crate::survival::storage;
-use crate::units::DiskSpace;
 
 /// The failures that a storage pool survives, and its capacity.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -68,7 +68,7 @@ impl Data {
             promised_gigabytes: gigabytes(storage.promised),
             usable_gigabytes: pool.usable(0).map(gigabytes),
             usable_after_failures_gigabytes: pool.usable(answers.cluster.failures).map(gigabytes),
-            sentence: crate::report::storage::describe_pool(&answers.cluster, model, pool),
+            sentence: headroom_text::report::storage::describe_pool(&answers.cluster, model, pool),
         }
     }
 }

@@ -1,23 +1,23 @@
 //! The JSON form of the verdict: the status, the headline and the checks.
 
+use headroom_analysis::advice::headroom::VerifiedHeadroom;
+use headroom_analysis::analysis::overview::Overview;
+use headroom_analysis::capacity::utilization::Utilization;
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::addition::HeadroomLimit;
+use headroom_assess::assess::checks::{self, CheckState};
+use headroom_assess::assess::tolerance::{Tolerance, ToleranceRow};
+use headroom_model::model::MemoryBasis;
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::Memory;
+use headroom_solver::survival::Verdict;
+use headroom_text::report::advice::FixText;
+use headroom_text::report::advice::condition;
+use headroom_text::report::probe;
 use serde::Serialize;
 
 use super::change::ClusterChange;
 use super::number::Number;
-use crate::advice::headroom::VerifiedHeadroom;
-use crate::assess::Answers;
-use crate::assess::checks::{self, CheckState};
-use crate::model::MemoryBasis;
-use crate::overview::Overview;
-use crate::report::probe;
-use crate::report::utilization::Utilization;
-use crate::settings::choices::Choice;
-use crate::survival::Verdict;
-use crate::units::Memory;
-use headroom_assess::assess::addition::HeadroomLimit;
-use headroom_assess::assess::tolerance::{Tolerance, ToleranceRow};
-use headroom_text::report::advice::FixText;
-use headroom_text::report::advice::condition;
 
 /// The verdict for the plan's target.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -239,7 +239,7 @@ impl SummaryHeadroom {
 #[serde(rename_all = "camelCase")]
 pub struct SummaryCheck {
     /// The subject of the check.
-    #[cfg_attr(feature = "schema", schemars(extend("enum" = keys::<crate::model::CheckKind>())))]
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = keys::<headroom_model::model::CheckKind>())))]
     pub check: &'static str,
     /// The result. An `assumed` check does not lower the status.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = CheckState::ALL.map(CheckState::key))))]
@@ -305,7 +305,7 @@ impl FailuresVerdict {
 impl Summary {
     #[allow(clippy::disallowed_methods, reason = "the caller passes the overview's count")]
     pub(in crate::format) fn with_tolerance(
-        plan: &crate::model::Plan,
+        plan: &headroom_model::model::Plan,
         answers: &Answers,
         tolerance: &Tolerance,
     ) -> Summary {

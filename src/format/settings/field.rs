@@ -1,9 +1,10 @@
 //! Builds a form input from a setting's entered value and its default.
 
+use headroom_model::model::Plan;
+use headroom_model::settings::Origin;
+use headroom_model::settings::fields::Field;
+
 use super::{Input, KEEP_VALUES};
-use crate::model::Plan;
-use crate::settings::Origin;
-use crate::settings::fields::Field;
 
 /// A setting's entered value and its default.
 #[derive(Debug, Clone, PartialEq)]

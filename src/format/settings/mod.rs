@@ -15,18 +15,18 @@ mod compat;
 mod field;
 mod scope;
 
-use crate::base::problem::{Place, Problem, Severity};
-use crate::format::code;
-use crate::migration::migration_times;
-use crate::model::{Plan, VmGroup};
-use crate::report::migration::slowest;
-use crate::settings::Origin;
-use crate::settings::fields::Field;
-use crate::settings::vm::VM;
-use crate::settings::{NETWORK, OPERATIONS, POLICY, STORAGE};
-use crate::units::count;
-use crate::validate::check;
+use headroom_migration::migration_times;
+use headroom_model::base::problem::{Place, Problem, Severity};
+use headroom_model::model::{Plan, VmGroup};
+use headroom_model::settings::Origin;
+use headroom_model::settings::fields::Field;
+use headroom_model::settings::vm::VM;
+use headroom_model::settings::{NETWORK, OPERATIONS, POLICY, STORAGE};
+use headroom_model::units::count;
+use headroom_solver::validate::check;
+use headroom_text::report::migration::slowest;
 
+use crate::format::code;
 use field::input;
 use scope::Scope;
 

@@ -1,9 +1,9 @@
 //! Selects the VM groups to which the settings form applies.
 
-use crate::base::words::{counted, vms};
-use crate::model::{Plan, VmGroup, WorkloadProfile};
-use crate::settings::choices::Choice;
-use crate::units::excerpt;
+use headroom_model::base::words::{counted, vms};
+use headroom_model::model::{Plan, VmGroup, WorkloadProfile};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::excerpt;
 
 /// A selection of VM groups.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

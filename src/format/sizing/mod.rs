@@ -11,13 +11,13 @@ pub use options::{
 };
 pub use parts::{SizingLine, SizingNeed, SizingSetting, SizingStorage, SizingSummary};
 
+use headroom_analysis::sizing;
+use headroom_model::settings::choices::Choice;
+use headroom_text::report::sizing::{explanation, headline, one_fewer};
 use serde::Serialize;
 
 use super::document;
 use super::report::{Number, Platform, Problem, problems};
-use crate::report::sizing::{explanation, headline, one_fewer};
-use crate::settings::choices::Choice;
-use crate::sizing;
 
 /// The value of the `format` field.
 pub const FORMAT: &str = "headroom-sizing";

@@ -1,16 +1,16 @@
 //! The JSON form of VMs on given hosts.
 
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::analysis::overview::{Overview, SmallestPurchase};
+use headroom_analysis::sizing::{Conversion, Fit, Onto, OntoOption};
+use headroom_document::document;
+use headroom_text::report::brief::AdviceName;
+use headroom_text::report::sizing::onto::FitBrief;
 use serde::Serialize;
 
 use super::parts::gigabytes;
-use crate::analysis::Analysis;
-use crate::format::document;
 use crate::format::report::overview::OverviewReport;
 use crate::format::report::{Number, Platform, Problem, problems};
-use crate::overview::{Overview, SmallestPurchase};
-use crate::sizing::{Conversion, Fit, Onto, OntoOption};
-use headroom_text::report::brief::AdviceName;
-use headroom_text::report::sizing::onto::FitBrief;
 
 const FORMAT: &str = "headroom-onto";
 

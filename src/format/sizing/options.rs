@@ -1,14 +1,15 @@
 //! The JSON form of a sizing request, which the JavaScript module takes.
 
+use headroom_analysis::sizing::{HostDetails, HostModel, Request, Totals};
+use headroom_document::document;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::{PlatformId, PlatformVersion, Protection};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{CpuRatio, DiskSpace, Megahertz, Memory, Percent};
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
-use crate::base::problem::{Place, Problem};
-use crate::format::{code, document};
-use crate::model::{PlatformId, PlatformVersion, Protection};
-use crate::settings::choices::Choice;
-use crate::sizing::{HostDetails, HostModel, Request, Totals};
-use crate::units::{CpuRatio, DiskSpace, Megahertz, Memory, Percent};
+use crate::format::code;
 
 const DISK_SPACES: [&str; 2] = ["used", "provisioned"];
 

@@ -1,13 +1,13 @@
 //! The JSON form of a sized cluster's verdict, constraints, capacity breakdown, storage and
 //! settings.
 
+use headroom_analysis::sizing::{Line, Need, Parameter, StorageDesign};
+use headroom_assess::assess::checks::{Check, Summary};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::DiskSpace;
 use serde::Serialize;
 
 use crate::format::report::{Number, SummaryCheck};
-use crate::settings::choices::Choice;
-use crate::sizing::{Line, Need, Parameter, StorageDesign};
-use crate::units::DiskSpace;
-use crate::{Check, Summary};
 
 /// The verdict on the sized plans.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -15,7 +15,7 @@ use crate::{Check, Summary};
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct SizingSummary {
-    #[cfg_attr(feature = "schema", schemars(extend("enum" = crate::SummaryStatus::ALL.map(crate::SummaryStatus::key))))]
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = headroom_assess::assess::checks::SummaryStatus::ALL.map(headroom_assess::assess::checks::SummaryStatus::key))))]
     pub status: &'static str,
     pub headline: String,
     pub checks: Vec<SummaryCheck>,

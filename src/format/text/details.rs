@@ -1,22 +1,23 @@
 //! Renders the main results in full, with their evidence. `--details` shows these instead of the
 //! overview.
 
-use super::outline::Outline;
-use super::{load, overview};
-use crate::analysis::Analysis;
-use crate::assess::Answers;
-use crate::assess::checks::Summary;
-use crate::overview::Overview;
-use crate::report::blocks::{Cell, Table};
-use crate::report::migration::times::times_with_ranges;
-use crate::report::{
-    self, MAX_PROOF_ROWS, VerdictText, levels, migration, placement, restart_proof, summary,
-};
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::analysis::{PlacementGoal, Unchanged};
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::Summary;
+use headroom_text::report::blocks::{Cell, Table};
 use headroom_text::report::brief::{AdviceName, Brief, memory_sentences};
+use headroom_text::report::migration::times::times_with_ranges;
 use headroom_text::report::proposal::ProposalText;
 use headroom_text::report::tolerance::ToleranceText;
+use headroom_text::report::{
+    self, MAX_PROOF_ROWS, VerdictText, levels, migration, placement, restart_proof, summary,
+};
 use headroom_text::report::{best_case_sentence, headroom_answer, headroom_evidence};
+
+use super::outline::Outline;
+use super::{load, overview};
 
 /// Adds everything that follows the status.
 pub(super) fn add(outline: &mut Outline, overview: Overview, summary: &Summary) {
@@ -137,7 +138,7 @@ fn proposed_placement(outline: &mut Outline, analysis: &Analysis, answers: &Answ
     outline
         .paragraphs(1, ProposalText::new(analysis, PlacementGoal::Fewest).map(|text| text.text()));
     if answers.refuted().is_some() {
-        outline.paragraphs(1, [crate::report::placement::placement(answers).sentence]);
+        outline.paragraphs(1, [headroom_text::report::placement::placement(answers).sentence]);
     }
     outline.blocks(1, &summary::proof_of_no_placement(answers));
     let shown = match analysis.overview().map(Overview::placement) {

@@ -1,15 +1,16 @@
 //! Bars for the memory load of hosts.
 
+use headroom_analysis::analysis::Analysis;
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::words;
+use headroom_model::base::Status;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::units::significant;
+use headroom_solver::survival::Verdict;
+use headroom_text::chart::hosts::{BarState, HostBar, hosts};
+use headroom_text::report::blocks::Cell;
+
 use super::outline::Outline;
-use crate::analysis::Analysis;
-use crate::assess::Answers;
-use crate::assess::checks::words;
-use crate::base::Status;
-use crate::base::sorting::sort_by_key;
-use crate::chart::hosts::{BarState, HostBar, hosts};
-use crate::report::blocks::Cell;
-use crate::survival::Verdict;
-use crate::units::significant;
 
 /// The width of a bar, in characters.
 const BAR_WIDTH: u64 = 24;

@@ -15,11 +15,12 @@ mod sections;
 pub use outline::{Item, Outline};
 pub use printable::{is_unprintable, printable};
 
-use crate::analysis::Analysis;
-use crate::base::problem::{Problem, Severity};
+use headroom_analysis::analysis::Analysis;
+use headroom_model::base::problem::{Problem, Severity};
+use headroom_text::report::advice;
+use headroom_text::report::blocks::TextSection;
+
 use crate::format::report::Options;
-use crate::report::advice;
-use crate::report::blocks::TextSection;
 
 /// The text of an analysis. See [`outline()`] for its content.
 pub fn from_analysis(analysis: &Analysis, options: &Options, details: bool) -> String {

@@ -1,8 +1,9 @@
 //! [`Outline`]: text output before it is wrapped, aligned or colored.
 
+use headroom_model::base::words::counted;
+use headroom_text::report::blocks::{Block, Cell, Table, TextSection};
+
 use super::printable::printable;
-use crate::base::words::counted;
-use crate::report::blocks::{Block, Cell, Table, TextSection};
 
 /// The row limit of a table, unless details are requested.
 pub(super) const MAX_ROWS: usize = 10;

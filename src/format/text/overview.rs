@@ -1,16 +1,17 @@
 //! The one-screen overview: the status and the answers, now and after the free fix.
 
+use headroom_analysis::advice::fixes::Action;
+use headroom_analysis::analysis::overview::Overview;
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::Summary;
+use headroom_model::base::words::{counted, vms};
+use headroom_model::model::Plan;
+use headroom_text::report;
+use headroom_text::report::blocks::Cell;
+use headroom_text::report::brief::{AdviceName, Brief, FailureLoad, hosts_by_size, placed_plan};
+
 use super::load::load_bar;
 use super::outline::Outline;
-use crate::advice::fixes::Action;
-use crate::assess::Answers;
-use crate::assess::checks::Summary;
-use crate::base::words::{counted, vms};
-use crate::model::Plan;
-use crate::overview::Overview;
-use crate::report::blocks::Cell;
-use headroom_text::report;
-use headroom_text::report::brief::{AdviceName, Brief, FailureLoad, hosts_by_size, placed_plan};
 
 /// The most rows of a proposed placement.
 const MAX_PLACEMENT_ROWS: usize = 16;

@@ -2,8 +2,9 @@
 
 use std::fmt::{self, Display, Formatter};
 
+use headroom_text::report::blocks::Cell;
+
 use super::outline::{Item, Outline};
-use crate::report::blocks::Cell;
 
 impl Display for Outline {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {

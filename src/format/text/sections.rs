@@ -1,15 +1,16 @@
 //! The sections that options such as `--advice` and `--restarts` select.
 
-use super::outline::{MAX_ROWS, Outline};
-use crate::analysis::Analysis;
-use crate::assess::{Answers, FailureResult};
-use crate::base::sorting::sort_by_key;
-use crate::base::words::list;
-use crate::format::report::Options;
-use crate::report::blocks::{Table, TextSection};
-use crate::report::moves::MovesText;
-use crate::report::words::named;
+use headroom_analysis::analysis::Analysis;
+use headroom_assess::assess::{Answers, FailureResult};
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::words::list;
+use headroom_text::report::blocks::{Table, TextSection};
+use headroom_text::report::moves::MovesText;
+use headroom_text::report::words::named;
 use headroom_text::report::{self, advice, failure, operations, predicted};
+
+use super::outline::{MAX_ROWS, Outline};
+use crate::format::report::Options;
 
 /// The sections that `options` select.
 pub(super) fn selected(

@@ -9,17 +9,18 @@
 
 use std::cmp::Reverse;
 
+use headroom_assess::assess::checks::Summary;
+use headroom_assess::assess::{Answers, Basis};
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, Dimension, FreeCapacity, HostIndex, Placement, UnitIndex};
+use headroom_solver::packing::budget;
+
 use super::moves::{Moves, moves_towards};
 use super::recommendation::assess_current;
 use super::recommendation::record::moves_to;
 use super::recommendation::{Baseline, Checked};
-use crate::assess::checks::Summary;
-use crate::assess::{Answers, Basis};
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, Dimension, FreeCapacity, HostIndex, Placement, UnitIndex};
-use crate::model::Plan;
-use crate::packing::budget;
-use crate::settings::Effort;
 
 /// The load thresholds of Windows Server in percent, the default first. VMs leave a host that
 /// exceeds the threshold.
@@ -279,7 +280,7 @@ fn next_move(
     });
     // Units of one kind fit on the same hosts, unless CPU types matter.
     if cluster.host(from).processor.is_none() {
-        let mut kinds = crate::base::Interner::default();
+        let mut kinds = headroom_model::base::Interner::default();
         units.retain(|unit| kinds.insert(cluster.unit(*unit).kind));
     }
     units.into_iter().find_map(|unit| {

@@ -6,16 +6,16 @@
 //!
 //! Invariant: new hosts are appended to the plan, which is how `split_added` finds them.
 
-use crate::assess::Answers;
-use crate::cluster::HostIndex;
-use crate::cluster::{Cluster, Placement};
-use crate::edit::BuiltStorage;
-use crate::edit::{admit_hosts, mean_disks, move_to};
-use crate::model::{
+use headroom_assess::assess::Answers;
+use headroom_model::edit::BuiltStorage;
+use headroom_model::edit::{admit_hosts, mean_disks, move_to};
+use headroom_model::model::{
     Disk, FailureUnit, HostGroup, HostState, NEW_HOST_PREFIX, PlacementRule, Plan, ProbeVm,
     RuleKind, VmGroup,
 };
-use crate::settings::EffectivePolicy;
+use headroom_model::settings::EffectivePolicy;
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::cluster::{Cluster, Placement};
 
 /// The plan with `count` more hosts like `template`. They are added to the owners of a VM only if
 /// its rule merely avoids other hosts.

@@ -20,16 +20,17 @@
 use std::cmp::Reverse;
 use std::iter::successors;
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::bounds::MAX_HOSTS;
+use headroom_model::model::{FailureUnit, HostGroup, Plan, RuleKind, VmGroup, WitnessPlace};
+use headroom_model::settings::{EffectivePolicy, Effort};
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::Health;
+use headroom_solver::validate::max_hosts;
+
 use super::bracket::Side;
 use super::change::{class_of, is_in_service, with_hosts, with_hosts_in};
 use super::{Trial, purchase_side};
-use crate::base::sorting::sort_by_key;
-use crate::model::bounds::MAX_HOSTS;
-use crate::model::{FailureUnit, HostGroup, Plan, RuleKind, VmGroup, WitnessPlace};
-use crate::placement::Answer;
-use crate::settings::{EffectivePolicy, Effort};
-use crate::survival::Health;
-use crate::validate::max_hosts;
 
 /// The maximum number of distributions that are tried exhaustively.
 const MAX_DISTRIBUTIONS: usize = 16;

@@ -2,22 +2,23 @@
 //!
 //! Invariant: a wave that cannot be assessed does not pass.
 
+use headroom_assess::assess::Answers;
+use headroom_assess::migration::schedule::{
+    DrainPlatform, HostSchedule, RollingUpdate, UnitMove, WaveCheck, WaveConcern, parallel_update,
+    platform_update,
+};
+use headroom_model::model::{CheckKind, Plan, VmGroup};
+use headroom_model::settings::{EffectiveOperations, Effort};
+use headroom_solver::audit;
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement};
+use headroom_solver::packing::budget;
+
 use super::change::placed;
 use super::moves::MoveMethod;
 use super::recommendation::edit::EditedPlan;
 use super::recommendation::wave_verdicts::WaveVerdicts;
 use super::recommendation::{Change, assess_current};
 use super::relocation::relocate;
-use crate::assess::Answers;
-use crate::audit;
-use crate::cluster::{Cluster, Dimension, HostIndex, Placement};
-use crate::migration::schedule::{
-    DrainPlatform, HostSchedule, RollingUpdate, UnitMove, WaveCheck, WaveConcern, parallel_update,
-    platform_update,
-};
-use crate::model::{CheckKind, Plan, VmGroup};
-use crate::packing::budget;
-use crate::settings::{EffectiveOperations, Effort};
 
 /// Schedules a rolling update with at most `max_hosts` hosts per wave.
 pub(crate) fn schedule(

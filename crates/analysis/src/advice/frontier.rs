@@ -5,15 +5,16 @@
 //!
 //! Invariant: the true number at each point lies between `at_least` and `at_most`.
 
+use headroom_model::model::bounds::MAX_VMS;
+use headroom_model::model::{Plan, ProbeVm};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{probe_vm, second_probe_vm};
+use headroom_solver::packing::budget;
+use headroom_solver::placement::{self, Answer, Headroom};
+use headroom_solver::validate;
+
 use super::change::with_vms;
 use super::{Trial, quick_effort};
-use crate::cluster::{probe_vm, second_probe_vm};
-use crate::model::bounds::MAX_VMS;
-use crate::model::{Plan, ProbeVm};
-use crate::packing::budget;
-use crate::placement::{self, Answer, Headroom};
-use crate::settings::Effort;
-use crate::validate;
 
 /// The number of intervals into which the headroom for the first size is divided.
 const INTERVALS: u64 = 12;

@@ -13,18 +13,19 @@ use super::change::{tolerating, with_hosts};
 use super::host_classes::host_classes;
 use super::judge::Outcome;
 pub use super::projection::{MAX_MONTHS, added_vms, grown};
+use headroom_assess::assess::checks::{Check, SummaryStatus};
+use headroom_model::base::problem::Problem;
+use headroom_model::model::bounds::MAX_VMS;
+use headroom_model::model::{HostGroup, Plan};
+use headroom_model::settings::Effort;
+use headroom_model::units::Percent;
+use headroom_solver::packing::budget;
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::{Health, QuorumAndStorage};
+use headroom_solver::validate;
+
 use super::recommendation::{Assessed, Baseline, Change, Rejection, assess_current};
 use super::{Trial, quick_effort};
-use crate::assess::checks::{Check, SummaryStatus};
-use crate::base::problem::Problem;
-use crate::model::bounds::MAX_VMS;
-use crate::model::{HostGroup, Plan};
-use crate::packing::budget;
-use crate::placement::Answer;
-use crate::settings::Effort;
-use crate::survival::{Health, QuorumAndStorage};
-use crate::units::Percent;
-use crate::validate;
 
 /// Limits the total number of VMs over all months that are checked in order.
 const MAX_CHECKED_VMS: u64 = 40_000;

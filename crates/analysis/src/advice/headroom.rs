@@ -6,15 +6,16 @@
 
 use std::collections::BTreeMap;
 
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::addition::HeadroomLimit;
+use headroom_assess::assess::checks::{Check, OneMore};
+use headroom_model::base::code;
+use headroom_model::model::{CheckKind, DiskBudget, FailureUnit, Plan, ProbeVm};
+use headroom_model::settings::EffectivePolicy;
+use headroom_solver::cluster::{Dimension, HostIndex, probe_vm};
+
 use super::recommendation::Change;
-use crate::assess::Answers;
-use crate::assess::addition::HeadroomLimit;
-use crate::assess::checks::{Check, OneMore};
-use crate::base::code;
 use crate::capacity::memory_sum::MemorySum;
-use crate::cluster::{Dimension, HostIndex, probe_vm};
-use crate::model::{CheckKind, DiskBudget, FailureUnit, Plan, ProbeVm};
-use crate::settings::EffectivePolicy;
 
 /// The VMs that can be added with no other change.
 #[derive(Debug, Clone, PartialEq, Eq)]

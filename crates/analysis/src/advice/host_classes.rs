@@ -1,9 +1,10 @@
 //! The classes of identical hosts in a plan, which are the templates for new ones.
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::{HostGroup, HostState, Plan};
+use headroom_model::units::Memory;
+
 use super::change::class_of;
-use crate::base::sorting::sort_by_key;
-use crate::model::{HostGroup, HostState, Plan};
-use crate::units::Memory;
 
 /// A host of each class in service or for sale, the largest first.
 pub(crate) fn host_classes(plan: &Plan) -> Vec<HostGroup> {

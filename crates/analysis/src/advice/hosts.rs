@@ -8,6 +8,15 @@
 //! Invariant: a sufficient number comes with a placement, and an insufficient one is ruled out by
 //! capacity, quorum, storage or a platform limit.
 
+use headroom_assess::assess::checks::{Check, CheckState};
+use headroom_model::model::{HostGroup, HostState, Plan};
+use headroom_model::settings::{EffectivePolicy, Effort};
+use headroom_solver::cluster::Dimension;
+use headroom_solver::packing::budget;
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::Health;
+use headroom_solver::validate::max_hosts;
+
 use super::bracket::{Bracket, BracketEnd, Side, bisect_from};
 use super::change::{is_in_service, tolerating, with_hosts, with_hosts_in};
 use super::domains::{Domains, MAX_NEW_DOMAINS};
@@ -17,14 +26,6 @@ use super::mix::{Mix, cheapest_mix};
 use super::recommendation::assess_current;
 use super::smallest::{SmallestHost, smallest_host};
 use super::{Trial, purchase_side, quick_effort};
-use crate::assess::checks::{Check, CheckState};
-use crate::cluster::Dimension;
-use crate::model::{HostGroup, HostState, Plan};
-use crate::packing::budget;
-use crate::placement::Answer;
-use crate::settings::{EffectivePolicy, Effort};
-use crate::survival::Health;
-use crate::validate::max_hosts;
 
 /// The maximum number of host classes to evaluate, starting with the largest hosts.
 const MAX_CLASSES: usize = 6;
@@ -97,7 +98,7 @@ pub(crate) fn hosts_to_buy_with(
     effort: Effort,
     search: &dyn Fn(u32) -> Option<ClassSearch>,
 ) -> Vec<Purchases> {
-    let Some(cluster) = crate::validate::cluster(plan) else {
+    let Some(cluster) = headroom_solver::validate::cluster(plan) else {
         return hosts_needed(plan, effort);
     };
     let failures = [cluster.failures, cluster.failures.saturating_add(1)];

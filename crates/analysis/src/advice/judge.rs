@@ -4,13 +4,14 @@ use super::Trial;
 use super::change::tolerating;
 use super::recommendation::record::moves_to;
 pub use super::recommendation::worsened;
+use headroom_assess::assess::Basis;
+use headroom_assess::assess::checks::Summary;
+use headroom_assess::scheduler::search::Search;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_solver::placement::Answer;
+
 use super::recommendation::{Assessed, Baseline};
-use crate::assess::Basis;
-use crate::assess::checks::Summary;
-use crate::model::Plan;
-use crate::placement::Answer;
-use crate::scheduler::search::Search;
-use crate::settings::Effort;
 
 /// A proposed plan and its verdict.
 #[derive(Debug, Clone, PartialEq)]

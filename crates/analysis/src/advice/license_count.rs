@@ -3,10 +3,11 @@
 //! Invariant: the minimums per processor and per host apply to each host, but the minimum order
 //! applies once to the whole plan.
 
+use headroom_model::model::Plan;
+use headroom_model::model::platform::LicensedCores;
+use headroom_model::settings::EffectiveCosts;
+
 use crate::advice::spare_value::{hypervisor_cores, windows_cores};
-use crate::model::Plan;
-use crate::model::platform::LicensedCores;
-use crate::settings::EffectiveCosts;
 
 /// A number of licenses, in the unit that the platform sells.
 #[derive(Debug, Clone, Copy)]

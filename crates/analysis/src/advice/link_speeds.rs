@@ -2,14 +2,14 @@
 
 use std::time::Duration;
 
-use crate::base::problem::Problem;
-use crate::migration::estimate::{EstimateRequest, Scenario, estimate};
-use crate::migration::ranges::RangeSampler;
-use crate::migration::speedup::Speedups;
-use crate::migration::{Outcome, VmInputs, migration_times};
-use crate::model::Plan;
-use crate::model::VmGroup;
-use crate::units::{BitRate, Memory};
+use headroom_migration::estimate::{EstimateRequest, Scenario, estimate};
+use headroom_migration::ranges::RangeSampler;
+use headroom_migration::speedup::Speedups;
+use headroom_migration::{Outcome, VmInputs, migration_times};
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
+use headroom_model::model::VmGroup;
+use headroom_model::units::{BitRate, Memory};
 
 /// The link speeds that are always compared, in Gbit/s.
 const SPEEDS: [u64; 4] = [1, 10, 25, 100];

@@ -9,11 +9,12 @@
 //! This applies only if hosts fail independently. With fault domains, the hosts of each class are
 //! already distributed.
 
+use headroom_model::model::{HostGroup, Plan};
+use headroom_model::settings::Effort;
+
 use super::bracket::Side;
 use super::change::with_hosts;
 use super::{Trial, purchase_side, quick_effort};
-use crate::model::{HostGroup, Plan};
-use crate::settings::Effort;
 
 /// The maximum number of trials for each pair of classes.
 const MAX_TRIALS: u32 = 64;

@@ -1,7 +1,7 @@
 //! Capacity planning: purchases, moves, growth and costs.
 //!
 //! Each analysis modifies the plan, validates it again so that every rule still applies, and passes
-//! it to [`crate::placement`]. A positive result comes with a placement and a negative one with a
+//! it to [`headroom_solver::placement`]. A positive result comes with a placement and a negative one with a
 //! proof of infeasibility. Anything else is reported as an interval (see [`Bracket`]).
 //!
 //! | Module | Result |
@@ -67,14 +67,17 @@ pub use mix::Mix;
 pub use smallest::SmallestHost;
 pub use spare_value::{CostComparison, compare_costs};
 
-use crate::assess::tested_placement;
-use crate::cluster::{Cluster, Planned};
-use crate::model::Plan;
-use crate::packing::budget;
-use crate::placement::{self, Answer};
-use crate::settings::{EffectivePolicy, Effort};
-use crate::survival::{self, ClusterHealth, Health, PlacementState, QuorumAndStorage, Verdict};
-use crate::validate;
+use headroom_assess::assess::tested_placement;
+use headroom_model::model::Plan;
+use headroom_model::settings::{EffectivePolicy, Effort};
+use headroom_solver::cluster::{Cluster, Planned};
+use headroom_solver::packing::budget;
+use headroom_solver::placement::{self, Answer};
+use headroom_solver::survival::{
+    self, ClusterHealth, Health, PlacementState, QuorumAndStorage, Verdict,
+};
+use headroom_solver::validate;
+
 use bracket::Side;
 
 /// The effort for one of the dozens of changed plans that advice tries. With a long search over all

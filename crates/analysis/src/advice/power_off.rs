@@ -12,6 +12,16 @@ mod constraints;
 mod order;
 mod services;
 
+use headroom_assess::assess::checks::Check;
+use headroom_assess::assess::{Answers, Basis};
+use headroom_model::model::{HostGroup, HostState, Plan, QuorumRule, StorageKind, member_name};
+use headroom_model::settings::costs::idle_watts;
+use headroom_model::settings::{EffectivePolicy, Effort};
+use headroom_solver::cluster::{Cluster, HostIndex, Placement};
+use headroom_solver::packing::budget;
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::{ClusterHealth, Health, QuorumAndStorage};
+
 use super::bracket::{Side, bisect};
 use super::moves::{Moves, moves_towards};
 use super::recommendation::assess_current;
@@ -19,15 +29,6 @@ use super::recommendation::record::moves_to;
 use super::recommendation::{Advised, Baseline};
 use super::recommendation::{Assessed, Change};
 use super::{Bracket, BracketEnd, Trial, quick_effort, surviving_current_placement};
-use crate::assess::checks::Check;
-use crate::assess::{Answers, Basis};
-use crate::cluster::{Cluster, HostIndex, Placement};
-use crate::model::{HostGroup, HostState, Plan, QuorumRule, StorageKind, member_name};
-use crate::packing::budget;
-use crate::placement::Answer;
-use crate::settings::costs::idle_watts;
-use crate::settings::{EffectivePolicy, Effort};
-use crate::survival::{ClusterHealth, Health, QuorumAndStorage};
 use constraints::Constraints;
 #[doc(hidden)]
 pub use constraints::Obstacle;
@@ -95,7 +96,7 @@ pub(crate) fn search(
     effort: Effort,
 ) -> Option<(PowerOffAdvice, Option<Obstacle>)> {
     let with_rules = services::with_rules(plan);
-    let cluster = crate::validate::cluster(&with_rules)?;
+    let cluster = headroom_solver::validate::cluster(&with_rules)?;
     let constraints = Constraints::new(&cluster, effort);
     let search = PowerOffSearch {
         original: plan,

@@ -1,10 +1,11 @@
 //! Chooses restart preferences for every scheduler mode that a cluster may use. Fixes and scripts share them.
 
+use headroom_assess::scheduler::{Preferences, effective, restart_preferences, with_preferences};
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::{Plan, Scheduler};
+use headroom_solver::validate;
+
 use super::recommendation::Baseline;
-use crate::base::sorting::sort_by_key;
-use crate::model::{Plan, Scheduler};
-use crate::scheduler::{Preferences, effective, restart_preferences, with_preferences};
-use crate::validate;
 
 /// The preferences, and the modes that they are for. If none suit all possible modes, they are for
 /// the one that the verdict assumes.

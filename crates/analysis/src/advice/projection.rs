@@ -8,10 +8,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::sorting::sort_by_key;
-use crate::model::bounds::MAX_VMS;
-use crate::model::{Plan, Power, VmGroup};
-use crate::units::Percent;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::bounds::MAX_VMS;
+use headroom_model::model::{Plan, Power, VmGroup};
+use headroom_model::units::Percent;
 
 /// The length of a forecast: ten years.
 pub const MAX_MONTHS: u32 = 120;

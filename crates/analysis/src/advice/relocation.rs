@@ -6,19 +6,20 @@
 
 use std::borrow::Cow;
 
+use headroom_assess::assess::{Answers, downtimes_ignoring_capacity, tested_placement};
+use headroom_assess::scheduler::Simulator;
+use headroom_assess::scheduler::search::Search;
+use headroom_migration::VmTimes;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, Dimension, Placement};
+use headroom_solver::packing::budget;
+use headroom_solver::placement::{self, Answer};
+use headroom_solver::survival::PlacementState;
+use headroom_solver::validate;
+
 use super::change::tolerating;
 use super::moves::{Advice, Moves, Proof, fewest_moves, moves_towards};
-use crate::assess::{Answers, downtimes_ignoring_capacity, tested_placement};
-use crate::cluster::{Cluster, Dimension, Placement};
-use crate::migration::VmTimes;
-use crate::model::Plan;
-use crate::packing::budget;
-use crate::placement::{self, Answer};
-use crate::scheduler::Simulator;
-use crate::scheduler::search::Search;
-use crate::settings::Effort;
-use crate::survival::PlacementState;
-use crate::validate;
 
 /// Clusters with more units get a reduced search, because each step takes longer.
 pub(super) const LARGE_CLUSTER_UNITS: u64 = 1_000;

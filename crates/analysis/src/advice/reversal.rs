@@ -1,8 +1,9 @@
 //! Finds the moves that the cluster manager would refuse or reverse.
 
+use headroom_assess::assess::Answers;
+use headroom_solver::cluster::{Cluster, VmIndex};
+
 use super::moves::{Move, MoveMethod};
-use crate::assess::Answers;
-use crate::cluster::{Cluster, VmIndex};
 
 /// The moved VMs whose failback must be turned off, because Proxmox VE would move them again.
 pub fn failing_back(cluster: &Cluster, moves: &[Move]) -> Vec<VmIndex> {

@@ -6,12 +6,13 @@
 
 use std::sync::Mutex;
 
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_solver::packing::budget;
+
 use super::growth::{Growth, growth};
 use super::hosts::{ClassSearch, search_classes};
 use super::relocation::{NoRelocation, Relocation, relocate};
-use crate::model::Plan;
-use crate::packing::budget;
-use crate::settings::Effort;
 
 /// The results so far. All calls must be for the same plan.
 #[derive(Default)]

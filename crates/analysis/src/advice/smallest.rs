@@ -6,16 +6,17 @@
 //! Invariant: a size is reported as sufficient only with a placement, and as insufficient only with
 //! a proof.
 
+use headroom_model::model::bounds::MAX_HOST_MEMORY;
+use headroom_model::model::{HostGroup, Plan};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_solver::cluster::Dimension;
+use headroom_solver::validate;
+
 use super::bracket::{Bracket, bisect};
 use super::change::with_hosts;
 use super::domains::Domains;
 use super::quick_effort;
-use crate::cluster::Dimension;
-use crate::model::bounds::MAX_HOST_MEMORY;
-use crate::model::{HostGroup, Plan};
-use crate::settings::Effort;
-use crate::units::Memory;
-use crate::validate;
 
 /// The granularity of the memory sizes that are tried.
 pub const STEP: Memory = Memory::from_gib(16);

@@ -8,17 +8,18 @@
 
 use std::cmp::Reverse;
 
+use headroom_assess::assess::addition::with_probes;
+use headroom_assess::assess::{Answers, Basis};
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::edit::move_to;
+use headroom_model::model::{Plan, ProbeVm};
+use headroom_model::settings::{EffectivePolicy, Effort};
+use headroom_model::units::Memory;
+use headroom_solver::cluster::{Dimension, HostIndex, probe_vm};
+use headroom_solver::packing::budget;
+
 use super::recommendation::Baseline;
 use super::recommendation::assess_current;
-use crate::assess::addition::with_probes;
-use crate::assess::{Answers, Basis};
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Dimension, HostIndex, probe_vm};
-use crate::edit::move_to;
-use crate::model::{Plan, ProbeVm};
-use crate::packing::budget;
-use crate::settings::{EffectivePolicy, Effort};
-use crate::units::Memory;
 
 /// The highest rating.
 pub const MAX_STARS: u32 = 5;

@@ -2,18 +2,18 @@
 //!
 //! VMs are matched by position, so the proposed plan may split groups and append VMs.
 
+use headroom_assess::assess::decide;
+use headroom_model::edit::names::members;
+use headroom_model::model::{HostState, Plan};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_solver::cluster::{HostIndex, Placement};
 use serde::{Deserialize, Serialize};
 
 use super::fixes::{Action, Step};
 use super::recommendation::edit::EditedPlan;
 use super::recommendation::{Advised, Baseline, Change, Checked, Route, assess_current};
 use crate::advice::moves::moves_towards;
-use crate::assess::decide;
-use crate::cluster::{HostIndex, Placement};
-use crate::edit::names::members;
-use crate::model::{HostState, Plan};
-use crate::settings::Effort;
-use crate::units::Memory;
 
 /// Checks the change from `current` to `proposed`, and orders its moves. Returns `None` if a plan has errors.
 pub fn check_proposal(current: &Plan, proposed: &Plan) -> Option<Checked> {

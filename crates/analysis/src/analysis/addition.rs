@@ -1,8 +1,9 @@
 //! Searches for the alternatives if VMs cannot be added as they are.
 
+use headroom_assess::assess::checks::SummaryStatus;
+
 use crate::advice::RecommendedActions;
 use crate::analysis::Analysis;
-use crate::assess::checks::SummaryStatus;
 use crate::what_if::WhatIf;
 
 /// Searches for fixes of the plan with the new VMs. Returns `None` if it needs none.

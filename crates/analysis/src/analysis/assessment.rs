@@ -8,13 +8,14 @@
 use std::cmp::Reverse;
 use std::sync::OnceLock;
 
+use headroom_assess::assess::{Answers, Assessment, decide_for_failures, decide_knowing};
+use headroom_model::base::problem::Problem;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::settings::{EffectivePolicy, Effort};
+use headroom_solver::packing::budget;
+use headroom_solver::survival::Level;
+
 use super::Analysis;
-use crate::assess::{Answers, Assessment, decide_for_failures, decide_knowing};
-use crate::base::problem::Problem;
-use crate::base::sorting::sort_by_key;
-use crate::packing::budget;
-use crate::settings::{EffectivePolicy, Effort};
-use crate::survival::Level;
 
 /// Where the assessment comes from.
 #[derive(Clone, Copy)]
@@ -207,7 +208,7 @@ impl<'a> Analysis<'a> {
         &'s self,
         name: &'static str,
         cell: &'s OnceLock<Assessment>,
-        add: fn(&mut Assessment, &crate::model::Plan, Effort),
+        add: fn(&mut Assessment, &headroom_model::model::Plan, Effort),
     ) -> &'s Assessment {
         if let Some(fixed) = self.fixed_assessment() {
             return fixed;

@@ -1,9 +1,9 @@
 //! Evaluates a failure that the user has chosen, with an effort that suits interactive use.
 
-use crate::assess::{FailureResult, Failures};
-use crate::cluster::HostIndex;
-use crate::settings::Effort;
-use crate::survival::Verdict;
+use headroom_assess::assess::{FailureResult, Failures};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::survival::Verdict;
 
 /// The effort for each failure in a table of many.
 pub const TABLE_EFFORT: Effort = Effort::INTERACTIVE;

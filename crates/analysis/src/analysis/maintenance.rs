@@ -3,20 +3,21 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
+use headroom_assess::assess::Answers;
+use headroom_assess::migration::schedule::time_ranges::{self, ScheduleRanges};
+use headroom_assess::migration::schedule::{
+    HostSchedule, RollingUpdate, ServiceOutage, drain_each_with, explain_waves, service_outages,
+    survives_one_more,
+};
+use headroom_model::model::{FailureUnit, Plan};
+use headroom_model::settings::ranges::UncertainInput;
+use headroom_model::settings::{EffectivePolicy, Effort};
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement};
+
 use super::Analysis;
 use super::waves::{self, WindowFit};
 use crate::advice::drains;
 use crate::advice::moves::Moves;
-use crate::assess::Answers;
-use crate::cluster::{Cluster, Dimension, HostIndex, Placement};
-use crate::migration::schedule::time_ranges::{self, ScheduleRanges};
-use crate::migration::schedule::{
-    HostSchedule, RollingUpdate, ServiceOutage, drain_each_with, explain_waves, service_outages,
-    survives_one_more,
-};
-use crate::model::{FailureUnit, Plan};
-use crate::settings::ranges::UncertainInput;
-use crate::settings::{EffectivePolicy, Effort};
 
 /// The time ranges of a maintenance schedule, and the drain of each host.
 #[non_exhaustive]

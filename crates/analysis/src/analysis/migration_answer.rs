@@ -3,13 +3,13 @@
 
 use std::time::Duration;
 
-use crate::base::sorting::sort_by;
-use crate::migration::mobility::{Mobility, MoveKind, QuickReason};
-use crate::migration::speedup::Speedups;
-pub use crate::migration::speedup::{MigrationLimit, MigrationRemedy};
-use crate::migration::{Outcome, VmTimes};
-use crate::model::{Plan, Power, member_name};
-use crate::units::Memory;
+use headroom_migration::mobility::{Mobility, MoveKind, QuickReason};
+use headroom_migration::speedup::Speedups;
+pub use headroom_migration::speedup::{MigrationLimit, MigrationRemedy};
+use headroom_migration::{Outcome, VmTimes};
+use headroom_model::base::sorting::sort_by;
+use headroom_model::model::{Plan, Power, member_name};
+use headroom_model::units::Memory;
 
 /// How long the running guests of a cluster take to move, each with the network to itself.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

@@ -28,6 +28,16 @@ pub use placements::{PlacementChoice, PlacementChoices};
 pub use second_plan::ConditionalPlan;
 pub use waves::WindowFit;
 
+use headroom_assess::assess::checks::Summary;
+use headroom_assess::assess::failure_count::FailureCount;
+use headroom_assess::assess::tolerance::Tolerance;
+use headroom_assess::assess::{Answers, Assessment, RestartHeadroom};
+use headroom_assess::migration::schedule::{self, RollingUpdate, StuckDrain};
+use headroom_model::base::problem::Problem;
+use headroom_model::model::{Plan, PlatformId};
+use headroom_model::settings::{EffectiveOperations, Effort};
+use headroom_solver::packing::budget::{self, Usage};
+
 use crate::advice::balance::{self, Balance};
 use crate::advice::drains;
 use crate::advice::fixes::no_fix::UnappliedFixes;
@@ -41,20 +51,11 @@ use crate::advice::recommendation::{Advised, Baseline, Change, answers_or_error}
 use crate::advice::shared::SharedSearches;
 use crate::advice::start::{self, HostRatings};
 use crate::advice::{self, CostComparison, Frontier, Growth, Purchases, RecommendedActions};
-use crate::assess::checks::Summary;
-use crate::assess::failure_count::FailureCount;
-use crate::assess::tolerance::Tolerance;
-use crate::assess::{Answers, Assessment, RestartHeadroom};
-use crate::base::problem::Problem;
-use crate::migration::schedule::{self, RollingUpdate, StuckDrain};
-use crate::model::{Plan, PlatformId};
 use crate::outage::availability::{self, Year};
 use crate::outage::service::{self, ServiceAnswer};
 use crate::outage::{self, Timeline};
-use crate::packing::budget::{self, Usage};
 use crate::readiness::{self, Finding};
 use crate::rules::{self, RuleComparison};
-use crate::settings::{EffectiveOperations, Effort};
 use crate::what_if::{self, WhatIf};
 use assessment::{CachedAssessment, Source};
 
@@ -104,7 +105,7 @@ struct Results {
     usage: Mutex<Vec<(&'static str, Usage)>>,
     /// The results of an earlier plan, and the restart checks among them that hold for this one.
     earlier: Vec<reuse::Reusable>,
-    checked: Vec<crate::scheduler::CheckedPlacement>,
+    checked: Vec<headroom_assess::scheduler::CheckedPlacement>,
     moves: OnceLock<(moves::Advice, Option<Summary>)>,
     headroom: OnceLock<Option<VerifiedHeadroom>>,
     restart_headroom: OnceLock<RestartHeadroom>,
@@ -115,14 +116,14 @@ struct Results {
     headroom_gain: OnceLock<Option<HeadroomGain>>,
     chosen_hosts: OnceLock<Option<ChosenHosts>>,
     failure_count: OnceLock<FailureCount>,
-    mode_for_other_spreads: OnceLock<Option<crate::model::Scheduler>>,
+    mode_for_other_spreads: OnceLock<Option<headroom_model::model::Scheduler>>,
     tolerance: OnceLock<Tolerance>,
     migration: OnceLock<migration_answer::MigrationAnswer>,
     domain_failures: OnceLock<Vec<Analysis<'static>>>,
     fewest_moves: OnceLock<Result<Advised, Unchanged>>,
     rebalance: OnceLock<Result<Advised, Unchanged>>,
     placement_choices: OnceLock<PlacementChoices>,
-    worst_failure: OnceLock<crate::assess::FailureResult>,
+    worst_failure: OnceLock<headroom_assess::assess::FailureResult>,
     shared: SharedSearches,
     unexplained_update: OnceLock<RollingUpdate>,
     rolling_update: OnceLock<RollingUpdate>,
@@ -223,7 +224,7 @@ impl<'a> Analysis<'a> {
         if platform == self.plan.platform {
             return Analysis::owning(plan, self.effort);
         }
-        crate::edit::conversion::move_to_platform(&mut plan, platform.facts().key);
+        headroom_model::edit::conversion::move_to_platform(&mut plan, platform.facts().key);
         Analysis::owning(plan, self.effort).with_brief_extras()
     }
 

@@ -1,5 +1,14 @@
 //! The proposed placement as a checked change. Text, scripts, the CSV and the web app all show it.
 
+use headroom_assess::assess::Basis;
+use headroom_assess::assess::failure_count::FailureCount;
+use headroom_assess::migration::timeout;
+use headroom_assess::scheduler::search::Search;
+use headroom_model::base::problem::Problem;
+use headroom_solver::cluster::{Placement, UnitIndex, VmIndex};
+use headroom_solver::placement::Answer;
+use serde::{Deserialize, Serialize};
+
 use super::Analysis;
 use crate::advice::change::placed;
 use crate::advice::fixes::no_fix::not_applied;
@@ -9,14 +18,6 @@ use crate::advice::recommendation::record::moves_to;
 use crate::advice::recommendation::{Advised, Baseline, Rejection, Route};
 use crate::advice::relocation::{NoRelocation, existing_part, is_stable, provisional_hosts};
 use crate::advice::transition;
-use crate::assess::Basis;
-use crate::assess::failure_count::FailureCount;
-use crate::base::problem::Problem;
-use crate::cluster::{Placement, UnitIndex, VmIndex};
-use crate::migration::timeout;
-use crate::placement::Answer;
-use crate::scheduler::search::Search;
-use serde::{Deserialize, Serialize};
 
 /// How often the list of balancing moves is checked, each time with half as many.
 const MAX_BALANCING_ATTEMPTS: usize = 4;

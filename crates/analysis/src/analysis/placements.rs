@@ -1,16 +1,17 @@
 //! Alternatives to the current placement: other placements, and restart preferences.
 
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::Basis;
+use headroom_assess::scheduler::Preferences;
+use headroom_model::model::Scheduler;
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{HostIndex, Placement, Planned};
+use headroom_solver::placement::{self, Answer};
+
 use super::Analysis;
 use crate::advice::moves::Advice;
 use crate::advice::preferences;
 use crate::advice::recommendation::{Baseline, Checked, record};
-use crate::assess::Answers;
-use crate::assess::Basis;
-use crate::cluster::{HostIndex, Placement, Planned};
-use crate::model::Scheduler;
-use crate::placement::{self, Answer};
-use crate::scheduler::Preferences;
-use crate::settings::Effort;
 
 /// The placements that an administrator can choose from.
 #[non_exhaustive]

@@ -3,13 +3,14 @@
 //! Invariant: only the restart check, the count of failures and the headroom are carried over. Moves
 //! and fixes depend on migration times, and are always calculated again.
 
+use headroom_assess::assess::failure_count::FailureCount;
+use headroom_assess::scheduler::CheckedPlacement;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_model::units::BitRate;
+
 use super::Analysis;
 use crate::advice::headroom::{ChosenHosts, VerifiedHeadroom};
-use crate::assess::failure_count::FailureCount;
-use crate::model::Plan;
-use crate::scheduler::CheckedPlacement;
-use crate::settings::Effort;
-use crate::units::BitRate;
 
 /// The results of one plan that hold at any link speed.
 #[derive(Clone)]

@@ -2,11 +2,12 @@
 //!
 //! Invariant: those answers are an ordinary [`Analysis`] of the changed plan. They never change the status.
 
+use headroom_assess::assess::checks::{Summary, SummaryStatus};
+use headroom_model::base::problem::Problem;
+use headroom_model::model::{ImportNote, NoteResult};
+
 use super::Analysis;
 use crate::advice::fixes::{self, Action, Condition, Fix, Recovery};
-use crate::assess::checks::{Summary, SummaryStatus};
-use crate::base::problem::Problem;
-use crate::model::{ImportNote, NoteResult};
 
 /// The second plan of a cluster that recovers only under a condition.
 pub struct ConditionalPlan {

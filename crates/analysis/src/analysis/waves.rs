@@ -6,12 +6,13 @@
 
 use std::time::Duration;
 
+use headroom_assess::migration::schedule::{RollingUpdate, ShutdownReason, rolling_update};
+use headroom_model::model::Plan;
+use headroom_model::settings::EffectiveOperations;
+use headroom_model::settings::ranges::Range;
+
 use super::Analysis;
 use crate::advice::moves::{MoveMethod, Moves};
-use crate::migration::schedule::{RollingUpdate, ShutdownReason, rolling_update};
-use crate::model::Plan;
-use crate::settings::EffectiveOperations;
-use crate::settings::ranges::Range;
 
 /// Whether a rolling update fits the plan's maintenance window.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

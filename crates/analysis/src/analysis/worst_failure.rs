@@ -1,12 +1,13 @@
 //! The worst failure of a plan.
 
+use headroom_assess::assess::FailureResult;
+use headroom_model::settings::Effort;
+use headroom_solver::survival::FailureOutcome;
+
 use super::Analysis;
-use crate::assess::FailureResult;
-use crate::settings::Effort;
-use crate::survival::FailureOutcome;
 
 impl Analysis<'_> {
-    /// The result of the worst failure within the plan's target. See [`crate::assess::Failures::worst`].
+    /// The result of the worst failure within the plan's target. See [`headroom_assess::assess::Failures::worst`].
     pub fn worst_failure_result(&self) -> Option<&FailureResult> {
         let failures = self.target_answers()?.failures();
         let compute =

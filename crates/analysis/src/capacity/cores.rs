@@ -1,10 +1,10 @@
 //! Counts the vCPUs of a cluster and its physical cores, including those that hosts reserve.
 
-use crate::base::sorting::sort_by;
-use crate::cluster::sizing::is_counted;
-use crate::cluster::{Cluster, HostIndex};
-use crate::model::Plan;
-use crate::settings::EffectivePolicy;
+use headroom_model::base::sorting::sort_by;
+use headroom_model::model::Plan;
+use headroom_model::settings::EffectivePolicy;
+use headroom_solver::cluster::sizing::is_counted;
+use headroom_solver::cluster::{Cluster, HostIndex};
 
 /// The terms of the vCPU-to-core ratio.
 #[derive(Debug, Clone, Copy)]

@@ -3,12 +3,12 @@
 //! The *misfit* is a unit (VMs that must be placed together) that fits on no host. Its shortfall is
 //! measured on the host where it comes closest to fitting.
 
-use crate::assess::{FailureResult, Failures};
-use crate::cluster::{
+use headroom_assess::assess::{FailureResult, Failures};
+use headroom_solver::cluster::{
     Cluster, Dimension, FreeCapacity, HostIndex, Placement, Size, UnitIndex, VmIndex,
 };
-use crate::packing::bounds::{Shortage, nearest_shortage};
-use crate::survival::{FailureOutcome, VmOutcome};
+use headroom_solver::packing::bounds::{Shortage, nearest_shortage};
+use headroom_solver::survival::{FailureOutcome, VmOutcome};
 
 /// The changes that a failure or a set of moves makes to a placement.
 #[derive(Debug, Default)]

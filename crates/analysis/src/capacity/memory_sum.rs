@@ -7,16 +7,16 @@
 
 use std::cmp::Reverse;
 
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::addition::existing_hosts;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::{MemoryBasis, Plan};
+use headroom_model::units::Memory;
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement};
+use headroom_solver::validate;
 use serde::{Deserialize, Serialize};
 
 use super::utilization::Utilization;
-use crate::assess::Answers;
-use crate::assess::addition::existing_hosts;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, Dimension, HostIndex, Placement};
-use crate::model::{MemoryBasis, Plan};
-use crate::units::Memory;
-use crate::validate;
 
 /// The memory sum for the failure that leaves the hosts fullest.
 ///

@@ -2,9 +2,9 @@
 //!
 //! Invariant: the result is an upper bound, so stranded capacity is never overstated.
 
-use crate::base::sorting::sort_by;
-use crate::cluster::{Dimension, Size};
-use crate::packing::prices::PricedClass;
+use headroom_model::base::sorting::sort_by;
+use headroom_solver::cluster::{Dimension, Size};
+use headroom_solver::packing::prices::PricedClass;
 
 /// Returns an upper bound on the amount of `dimension` that the hosts of a class can use, and
 /// whether `other` runs out first. If it does not, the bound includes every VM that is small

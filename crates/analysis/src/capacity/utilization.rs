@@ -6,10 +6,9 @@
 
 use std::cmp::Reverse;
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_solver::cluster::{Cluster, Dimension, FailureUnit};
 use serde::{Deserialize, Serialize};
-
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, Dimension, FailureUnit};
 
 /// The memory that protected VMs need, and the capacity that remains after the worst target
 /// failure.

@@ -8,7 +8,7 @@
 //! downtime / year, nines = −log₁₀(1 − availability).
 //!
 //! The ranges combine favorable and unfavorable values of the durations, the patches, MTBF and
-//! repair time ([`crate::settings::ranges`]).
+//! repair time ([`headroom_model::settings::ranges`]).
 //!
 //! Invariant: the total downtime of a method is at most one year. The probability of exceeding the
 //! tolerance is reported separately, and is not part of that total.
@@ -19,14 +19,15 @@ use super::binomial_tail::exceedance_probability;
 pub use super::binomial_tail::{chance, mean_excess_share};
 use super::interruptions::{Event, Interruption, VmAverages, format_likely};
 pub use super::interruptions::{Method, NoEstimate};
-use crate::assess::Answers;
-use crate::assess::tolerance::Tolerance;
-use crate::base::explain::{Explanation, Input};
-use crate::model::Plan;
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::tolerance::Tolerance;
+use headroom_model::base::explain::{Explanation, Input};
+use headroom_model::model::Plan;
+use headroom_model::settings::EffectiveOperations;
+use headroom_model::settings::ranges::{Case, Range, UncertainInput};
+use headroom_model::units::{seconds, whole_hours};
+
 use crate::outage::Timeline;
-use crate::settings::EffectiveOperations;
-use crate::settings::ranges::{Case, Range, UncertainInput};
-use crate::units::{seconds, whole_hours};
 
 /// 365 days.
 pub const YEAR: Duration = Duration::from_secs(365 * 86_400);

@@ -61,13 +61,13 @@ fn binomial_term(hosts: u32, failed: u32, down: f64, up: f64) -> f64 {
 pub fn chance(chance: f64) -> String {
     match chance {
         c if c <= 0.0 => "0".to_owned(),
-        c if c >= 0.001 => format!("{}%", crate::units::significant(100.0 * c)),
+        c if c >= 0.001 => format!("{}%", headroom_model::units::significant(100.0 * c)),
         c if c > 1e-15 => {
             let one_in = 1.0 / c;
             // The place value of the second digit. For example, 48,630 has a step of 1,000.
             let rounding_step = libm::pow(10.0, (libm::floor(libm::log10(one_in)) - 1.0).max(0.0));
             let rounded = libm::floor(one_in / rounding_step + 0.5) * rounding_step;
-            format!("1 in {}", crate::units::count(rounded as u64))
+            format!("1 in {}", headroom_model::units::count(rounded as u64))
         }
         _ => "less than 1 in 1,000,000,000,000,000".to_owned(),
     }

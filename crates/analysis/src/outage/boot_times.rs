@@ -1,7 +1,7 @@
 //! Shares calculations among VMs that take equally long to boot.
 
-use crate::base::Lookup;
-use crate::model::{Plan, VmGroup};
+use headroom_model::base::Lookup;
+use headroom_model::model::{Plan, VmGroup};
 
 /// Evaluates `value` for each VM group, with memoization. `value` must depend only on the group's
 /// boot time.

@@ -1,14 +1,15 @@
 //! Derivations of a VM's outage after a host failure, with formulas and inputs.
 
-use crate::base::explain::{Explanation, Input};
-use crate::cluster::Cluster;
-use crate::migration::{Detection, START_UP, boot, restart};
-use crate::model::Plan;
+use headroom_migration::{Detection, START_UP, boot, restart};
+use headroom_model::base::explain::{Explanation, Input};
+use headroom_model::model::Plan;
+use headroom_model::settings::ranges::Case;
+use headroom_model::settings::workload::EffectiveWorkload;
+use headroom_model::settings::{EffectiveOperations, Setting};
+use headroom_model::units::{count, duration};
+use headroom_solver::cluster::Cluster;
+
 use crate::outage::Timeline;
-use crate::settings::ranges::Case;
-use crate::settings::workload::EffectiveWorkload;
-use crate::settings::{EffectiveOperations, Setting};
-use crate::units::{count, duration};
 
 /// Explains the outage of the VMs in a group. `None` if the group does not exist or HA does not
 /// restart it.

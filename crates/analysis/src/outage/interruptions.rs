@@ -16,17 +16,18 @@
 
 use std::time::Duration;
 
+use headroom_assess::assess::Answers;
+use headroom_assess::migration::schedule::vms_without_destination;
+use headroom_migration::{GuestFailover, boot, ranges};
+use headroom_model::base::explain::Input;
+use headroom_model::model::{Plan, Power};
+use headroom_model::settings::ranges::{Case, Range, UncertainInput};
+use headroom_model::settings::{EffectiveOperations, Setting};
+use headroom_model::units::{Percent, duration, seconds, whole_hours};
+use headroom_solver::cluster::VmIndex;
+
 use super::Timeline;
 use super::storm::NeverStarts;
-use crate::assess::Answers;
-use crate::base::explain::Input;
-use crate::cluster::VmIndex;
-use crate::migration::schedule::vms_without_destination;
-use crate::migration::{GuestFailover, boot, ranges};
-use crate::model::{Plan, Power};
-use crate::settings::ranges::{Case, Range, UncertainInput};
-use crate::settings::{EffectiveOperations, Setting};
-use crate::units::{Percent, duration, seconds, whole_hours};
 
 /// How VMs are kept running.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -407,7 +408,7 @@ impl VmAverages {
         let operations = &self.operations;
         let format_frequency = |digits| {
             let frequency = self.frequency(event, &Case::LIKELY);
-            crate::units::fixed(frequency, digits)
+            headroom_model::units::fixed(frequency, digits)
         };
         let (patches, guest_patches) =
             (operations.patches_per_year, operations.guest_patches_per_year);

@@ -2,9 +2,9 @@
 //!
 //! outage = detection + start-up of the restart + boot
 //!
-//! Detection is the platform's time from the failure to the first restart order. [`crate::migration::Outage`] is for
+//! Detection is the platform's time from the failure to the first restart order. [`headroom_migration::Outage`] is for
 //! a VM that restarts immediately, and excludes the restart queue and concurrent boots. A
-//! [`timeline`] includes these for each VM, from [`crate::migration::Detection`] to the boot [`storm`].
+//! [`timeline`] includes these for each VM, from [`headroom_migration::Detection`] to the boot [`storm`].
 //! [`availability`] sums a year.
 //!
 //! The heartbeat and timeout settings, with their sources, are in the platform table.

@@ -26,19 +26,20 @@ use std::time::Duration;
 pub use downtime::{OPERATOR_RESPONSE, ServiceDowntime, hang_detection, load_balancer_detection};
 pub use spread::spread_nodes;
 
-use super::interruptions::NO_DOWNTIME;
-use super::timeline::{Timeline, simulate_failures, site_timelines};
-use crate::assess::{Answers, Basis};
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{FailureUnit, HostIndex, VmIndex};
-use crate::migration::schedule::vms_without_destination;
-use crate::model::{Plan, Takeover};
-use crate::settings::Effort;
-use crate::settings::ranges::Range;
-use crate::settings::service::{
+use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::migration::schedule::vms_without_destination;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::{Plan, Takeover};
+use headroom_model::settings::Effort;
+use headroom_model::settings::ranges::Range;
+use headroom_model::settings::service::{
     DEFAULT_REPLICA_SECONDS, EffectiveService, can_replicate, is_cluster_aware, is_stateful,
 };
-use crate::survival::{ClusterHealth, Health};
+use headroom_solver::cluster::{FailureUnit, HostIndex, VmIndex};
+use headroom_solver::survival::{ClusterHealth, Health};
+
+use super::interruptions::NO_DOWNTIME;
+use super::timeline::{Timeline, simulate_failures, site_timelines};
 use downtime::DowntimeModel;
 use nodes::PlacedService;
 pub use nodes::has_anti_affinity;

@@ -21,7 +21,7 @@
 
 use std::time::Duration;
 
-use crate::units::{ByteRate, seconds};
+use headroom_model::units::{ByteRate, seconds};
 
 /// A VM to be started.
 #[derive(Debug, Clone, Copy, PartialEq)]

@@ -5,7 +5,7 @@
 //!
 //! The VMs that restart, and their hosts, come from the [`FailureResult`].
 //! The simulation runs three times, with likely, favorable and unfavorable values for boot
-//! time, boot reads, storage and start-up ([`crate::settings::ranges`]). That gives the range of
+//! time, boot reads, storage and start-up ([`headroom_model::settings::ranges`]). That gives the range of
 //! the time that VMs wait for each other. Without this wait, a VM's outage equals the one in its
 //! migration times.
 //!
@@ -13,17 +13,18 @@
 
 use std::time::Duration;
 
+use headroom_assess::assess::{Answers, FailureResult, Failures};
+use headroom_assess::scheduler::Prediction;
+use headroom_migration::{Detection, START_UP, boot, range};
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::{Plan, Power};
+use headroom_model::settings::ranges::{Case, Range, UncertainInput};
+use headroom_model::settings::{EffectiveOperations, Effort};
+use headroom_solver::cluster::{Cluster, FailureUnit, HostIndex, Priority, VmIndex};
+use headroom_solver::survival::{Cause, ClusterHealth, ShedVms, Verdict, VmOutcome};
+
 use super::boot_times::by_boot_time;
 use super::storm::{self, Boot, BootResources, BootTimes, NeverStarts};
-use crate::assess::{Answers, FailureResult, Failures};
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, FailureUnit, HostIndex, Priority, VmIndex};
-use crate::migration::{Detection, START_UP, boot, range};
-use crate::model::{Plan, Power};
-use crate::scheduler::Prediction;
-use crate::settings::ranges::{Case, Range, UncertainInput};
-use crate::settings::{EffectiveOperations, Effort};
-use crate::survival::{Cause, ClusterHealth, ShedVms, Verdict, VmOutcome};
 
 /// The recovery from the failure of one host or fault domain.
 #[derive(Debug, Clone, PartialEq)]

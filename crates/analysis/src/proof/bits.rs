@@ -3,8 +3,8 @@
 //! The bits have weights 1, 2, 4 and so on, and the last one has the remainder. Invariant: they can
 //! express every number up to the maximum, and none above it.
 
-use crate::cluster::{HostIndex, Size};
-use crate::packing::prices::Row;
+use headroom_solver::cluster::{HostIndex, Size};
+use headroom_solver::packing::prices::Row;
 
 /// A Boolean variable that adds its weight to the number of VMs of a kind on a host.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

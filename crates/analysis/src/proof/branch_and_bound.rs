@@ -10,12 +10,13 @@
 
 use std::fmt::Write;
 
+use headroom_model::base::sorting::sort_by;
+use headroom_solver::cluster::Dimension;
+use headroom_solver::packing::prices::Row;
+
 use super::bits::HostEncoding;
 use super::certificate::Certificate;
 use super::formula::Formula;
-use crate::base::sorting::sort_by;
-use crate::cluster::Dimension;
-use crate::packing::prices::Row;
 
 /// Writes proof lines that derive, under `label`, that at most `max_points` fit on the host.
 /// Returns `None` if the step budget runs out, or if some packing has more points.

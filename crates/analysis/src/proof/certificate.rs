@@ -4,10 +4,11 @@
 //! exists. Sums and counts are special cases, in which a VM's points are its demand, or 1 for each
 //! member of a group.
 
+use headroom_solver::cluster::{HostIndex, KindIndex};
+use headroom_solver::packing::bounds::Reason;
+use headroom_solver::packing::prices::{BoundReason, PriceProof, Row};
+
 use super::formula::Formula;
-use crate::cluster::{HostIndex, KindIndex};
-use crate::packing::bounds::Reason;
-use crate::packing::prices::{BoundReason, PriceProof, Row};
 
 /// The points of the VMs that must run, and the bounds on the hosts.
 pub(super) struct Certificate {

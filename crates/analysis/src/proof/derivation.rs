@@ -16,12 +16,13 @@
 
 use std::fmt::Write;
 
+use headroom_solver::packing::bounds::Reason;
+use headroom_solver::packing::prices::{BoundReason, Row};
+
 use super::bits::HostEncoding;
 use super::branch_and_bound;
 use super::certificate::{Certificate, certificate};
 use super::formula::Formula;
-use crate::packing::bounds::Reason;
-use crate::packing::prices::{BoundReason, Row};
 
 /// The step budget of all searches. A longer proof would be too large to check.
 const MAX_STEPS: u32 = 400_000;

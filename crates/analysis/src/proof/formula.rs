@@ -9,12 +9,13 @@
 
 use std::fmt::Write;
 
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::excerpt;
+use headroom_solver::cluster::{Cluster, HostIndex, KindIndex, Size};
+use headroom_solver::packing::prices::Row;
+
 use super::bits::{Bit, HostEncoding, bit_weights};
 use super::instance::PackingInstance;
-use crate::cluster::{Cluster, HostIndex, KindIndex, Size};
-use crate::packing::prices::Row;
-use crate::settings::choices::Choice;
-use crate::units::excerpt;
 
 /// The inequalities for placing all VMs after a failure.
 pub struct Formula<'a> {

@@ -5,7 +5,7 @@
 //! Invariant: after a failure, demands are lower bounds for every initial placement, so an
 //! infeasible instance rules out all placements.
 
-use crate::cluster::{Cluster, Dimension, HostIndex, KindIndex, Size, Vm, VmIndex};
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, KindIndex, Size, Vm, VmIndex};
 
 /// The placement problem for a cluster after zero or more host failures.
 pub struct PackingInstance<'a> {

@@ -15,8 +15,8 @@ pub use derivation::derivation;
 pub use formula::Formula;
 pub use instance::PackingInstance;
 
-use crate::assess::Answers;
-use crate::placement::{Answer, Refutation, all_batches, first_refuted};
+use headroom_assess::assess::Answers;
+use headroom_solver::placement::{Answer, Refutation, all_batches, first_refuted};
 
 /// The refutation (proof of infeasibility) of the plan's failure target. If the target is not
 /// refuted, returns the one for the smallest number of failures that is proved infeasible.

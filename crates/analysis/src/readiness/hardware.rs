@@ -5,21 +5,22 @@
 //! apply, `decided(place, passes, evidence)` if the plan settles it, and otherwise `unanswered`.
 //! The place is the plan field to correct or fill in.
 
-use super::Severity::{Advice, Error, Warning};
-use super::{Check, Evaluation, check, decided, unanswered};
-use crate::assess::Answers;
-use crate::base::problem::Place;
-use crate::base::words::{counted, list};
-use crate::cluster::{Dimension, Vm};
-use crate::model::{HostGroup, Plan, VmGroup};
-use crate::packing::bounds::Reason;
-use crate::settings::EffectiveCosts;
-use crate::settings::processors::{
+use headroom_assess::assess::Answers;
+use headroom_model::base::problem::Place;
+use headroom_model::base::words::{counted, list};
+use headroom_model::model::{HostGroup, Plan, VmGroup};
+use headroom_model::settings::EffectiveCosts;
+use headroom_model::settings::processors::{
     CpuCompatibility, cpu_compatibility, first_vendor_mismatch, has_unspecified_cpu, is_in_service,
     processors,
 };
-use crate::survival::FailingSet;
-use crate::units::Memory;
+use headroom_model::units::Memory;
+use headroom_solver::cluster::{Dimension, Vm};
+use headroom_solver::packing::bounds::Reason;
+use headroom_solver::survival::FailingSet;
+
+use super::Severity::{Advice, Error, Warning};
+use super::{Check, Evaluation, check, decided, unanswered};
 
 pub(super) const CHECKS: &[Check] = &[
     check(

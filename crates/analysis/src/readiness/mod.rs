@@ -18,10 +18,10 @@ mod paths;
 mod service;
 mod site;
 
-use crate::assess::Answers;
-use crate::base::problem::Place;
-use crate::base::sorting::sort_by;
-use crate::model::{Plan, PlatformId};
+use headroom_assess::assess::Answers;
+use headroom_model::base::problem::Place;
+use headroom_model::base::sorting::sort_by;
+use headroom_model::model::{Plan, PlatformId};
 
 pub use paths::required_storage_speed;
 

@@ -7,28 +7,29 @@
 
 use std::collections::BTreeMap;
 
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_assess::assess::checks::words::vm_name;
+use headroom_assess::migration::schedule::vms_without_destination;
+use headroom_assess::migration::schedule::{MoveKind, QuickReason, ShutdownReason};
+use headroom_migration::mobility::Mobility;
+use headroom_model::base::problem::Place;
+use headroom_model::base::words::{counted, list};
+use headroom_model::model::{HostGroup, Plan, PlatformId, Power, QuorumRule, Witness};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::host::host_reserve;
+use headroom_model::settings::processors::{
+    CpuCompatibility, cpu_compatibility, has_unspecified_cpu, is_in_service, processors,
+};
+use headroom_model::units::{Memory, count};
+use headroom_solver::cluster::{Location, Vm, VmIndex};
+use headroom_solver::survival::Verdict;
+use headroom_solver::validate::{host_limit_name, supported_hosts};
+
 use super::Severity::{Error, Warning};
 use super::hardware::cpu_mismatch_field;
 use super::{Check, Evaluation, check, decided, unanswered};
-use crate::assess::Answers;
-use crate::assess::checks::SummaryStatus;
-use crate::assess::checks::words::vm_name;
-use crate::base::problem::Place;
-use crate::base::words::{counted, list};
-use crate::cluster::{Location, Vm, VmIndex};
-use crate::migration::mobility::Mobility;
-use crate::migration::schedule::vms_without_destination;
-use crate::migration::schedule::{MoveKind, QuickReason, ShutdownReason};
-use crate::model::{HostGroup, Plan, PlatformId, Power, QuorumRule, Witness};
-use crate::settings::EffectivePolicy;
-use crate::settings::choices::Choice;
-use crate::settings::host::host_reserve;
-use crate::settings::processors::{
-    CpuCompatibility, cpu_compatibility, has_unspecified_cpu, is_in_service, processors,
-};
-use crate::survival::Verdict;
-use crate::units::{Memory, count};
-use crate::validate::{host_limit_name, supported_hosts};
 
 pub(super) const CHECKS: &[Check] = &[
     check(

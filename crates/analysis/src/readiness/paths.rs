@@ -10,19 +10,20 @@
 
 use std::collections::BTreeSet;
 
-use super::Severity::{Advice, Error, Warning};
-use super::{Check, Evaluation, check, decided, unanswered};
-use crate::assess::Answers;
-use crate::base::problem::Place;
-use crate::base::words::{counted, list};
-use crate::cluster::Cluster;
-use crate::model::{
+use headroom_assess::assess::Answers;
+use headroom_model::base::problem::Place;
+use headroom_model::base::words::{counted, list};
+use headroom_model::model::{
     Plan, PlatformId, PortRole, Ports, Service, SharedDisk, StorageKind, Team, Transport,
 };
-use crate::settings::EffectiveNetwork;
-use crate::settings::choices::Choice;
-use crate::settings::ports::{GuestPorts, specified_link_speed};
-use crate::units::BitRate;
+use headroom_model::settings::EffectiveNetwork;
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::ports::{GuestPorts, specified_link_speed};
+use headroom_model::units::BitRate;
+use headroom_solver::cluster::Cluster;
+
+use super::Severity::{Advice, Error, Warning};
+use super::{Check, Evaluation, check, decided, unanswered};
 
 pub(super) const CHECKS: &[Check] = &[
     check(

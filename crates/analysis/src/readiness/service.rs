@@ -10,17 +10,18 @@
 
 use std::collections::BTreeSet;
 
-use super::Severity::{Advice, Error, Warning};
-use super::{Check, Evaluation, check, decided, unanswered};
-use crate::assess::Answers;
-use crate::base::problem::Place;
-use crate::base::words::{counted, list};
-use crate::cluster::PlanRules;
-use crate::model::{Plan, Power, RuleKind, Service, SharedDisk, Takeover};
-use crate::outage::service::{has_anti_affinity, single_points_of_failure};
-use crate::settings::service::{
+use headroom_assess::assess::Answers;
+use headroom_model::base::problem::Place;
+use headroom_model::base::words::{counted, list};
+use headroom_model::model::{Plan, Power, RuleKind, Service, SharedDisk, Takeover};
+use headroom_model::settings::service::{
     EffectiveService, has_node_failover, has_unsupported_disk, is_stateful,
 };
+use headroom_solver::cluster::PlanRules;
+
+use super::Severity::{Advice, Error, Warning};
+use super::{Check, Evaluation, check, decided, unanswered};
+use crate::outage::service::{has_anti_affinity, single_points_of_failure};
 
 pub(super) const CHECKS: &[Check] = &[
     check(

@@ -8,18 +8,19 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use headroom_assess::assess::Answers;
+use headroom_model::base::problem::Place;
+use headroom_model::base::words::counted;
+use headroom_model::model::{FailureUnit, Plan, QuorumRule, Service, StorageKind, WitnessPlace};
+use headroom_model::settings::service::{is_stateful, replica};
+use headroom_model::settings::{EffectiveStorage, Effort};
+use headroom_model::units::{BitRate, duration};
+use headroom_solver::cluster::{Cluster, HostIndex, Location, Voters};
+use headroom_solver::survival::Verdict;
+
 use super::Severity::{Advice, Error, Warning};
 use super::{Check, Evaluation, State, check, decided, unanswered};
-use crate::assess::Answers;
-use crate::base::problem::Place;
-use crate::base::words::counted;
-use crate::cluster::{Cluster, HostIndex, Location, Voters};
-use crate::model::{FailureUnit, Plan, QuorumRule, Service, StorageKind, WitnessPlace};
 use crate::outage::service::replica_data_loss;
-use crate::settings::service::{is_stateful, replica};
-use crate::settings::{EffectiveStorage, Effort};
-use crate::survival::Verdict;
-use crate::units::{BitRate, duration};
 
 pub(super) const CHECKS: &[Check] = &[
     check(

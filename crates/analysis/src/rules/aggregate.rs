@@ -6,7 +6,8 @@
 //! Invariant: under the rules' assumptions, both tests are necessary conditions. A “no” is
 //! reliable, but a “yes” ignores that a VM cannot be split across hosts.
 
-use crate::cluster::Dimension;
+use headroom_solver::cluster::Dimension;
+
 use crate::rules::rule_view::{largest_positions, sum_without_largest, total};
 use crate::rules::{Guarantee, Rule, RuleAnswer, RuleVerdict, RuleView, Value, ValueTable};
 

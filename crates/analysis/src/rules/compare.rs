@@ -3,17 +3,18 @@
 //! Invariant: a rule is called wrong only if it contradicts a proved result. A rule that guards
 //! against the restart order is not too strict if an order is found that strands a VM.
 
-use crate::assess::Answers;
-use crate::cluster::HostIndex;
-use crate::model::{Plan, Scheduler};
-use crate::packing::bounds::Reason;
-use crate::placement::{Answer, Refutation, all_batches, first_refuted};
+use headroom_assess::assess::Answers;
+use headroom_assess::scheduler::Prediction;
+use headroom_model::model::{Plan, Scheduler};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::packing::bounds::Reason;
+use headroom_solver::placement::{Answer, Refutation, all_batches, first_refuted};
+use headroom_solver::survival::{self, Cause, FailingSet, FailureOutcome, Health, Level, Verdict};
+
 use crate::rules::judgment::{Agreement, Proof, judge, max_accepted_failures};
 use crate::rules::rule_view::{max_failed_hosts, target_host_failures};
 use crate::rules::{RULES, Rule, RuleAnswer, RuleOptions, RuleView};
-use crate::scheduler::Prediction;
-use crate::settings::Effort;
-use crate::survival::{self, Cause, FailingSet, FailureOutcome, Health, Level, Verdict};
 
 /// A rule's answer compared with the proved one.
 #[derive(Debug, Clone)]

@@ -7,8 +7,9 @@
 //! Invariant: after a “yes” for one failure, every secondary has the memory for its DRBD instances,
 //! whichever node fails. The rule makes no claim about other VMs.
 
-use crate::cluster::Dimension;
-use crate::model::PlatformId;
+use headroom_model::model::PlatformId;
+use headroom_solver::cluster::Dimension;
+
 use crate::rules::ganeti_global::{DiskTemplate, Nodes};
 use crate::rules::rule_view::RuleView;
 use crate::rules::{Guarantee, Rule, RuleAnswer, RuleVerdict, Value, ValueTable};

@@ -7,9 +7,10 @@
 //!
 //! Source: ganeti, src/Ganeti/HTools/GlobalN1.hs, Node.hs.
 
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Dimension, HostSet, VmIndex};
-use crate::model::PlatformId;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::PlatformId;
+use headroom_solver::cluster::{Dimension, HostSet, VmIndex};
+
 use crate::rules::rule_view::RuleView;
 use crate::rules::{Guarantee, Rule, RuleAnswer, RuleVerdict, Value, ValueTable};
 

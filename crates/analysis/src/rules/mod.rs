@@ -33,9 +33,9 @@ pub use judgment::{Agreement, Proof, accepts_failures, judge, judge_acceptance};
 pub use rule_view::UNLIMITED;
 pub use rule_view::{RuleView, target_host_failures};
 
-use crate::cluster::{Dimension, HostIndex};
-use crate::model::{Plan, PlatformId};
-use crate::units::{Megahertz, Memory, Percent};
+use headroom_model::model::{Plan, PlatformId};
+use headroom_model::units::{Megahertz, Memory, Percent};
+use headroom_solver::cluster::{Dimension, HostIndex};
 
 /// A vendor's rule.
 #[derive(Debug)]

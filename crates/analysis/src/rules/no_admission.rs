@@ -1,6 +1,7 @@
 //! Platforms that have no admission control.
 
-use crate::model::PlatformId;
+use headroom_model::model::PlatformId;
+
 use crate::rules::{Guarantee, Rule, RuleAnswer, RuleVerdict, WINDOWS};
 
 /// Windows Failover Clustering without SCVMM.

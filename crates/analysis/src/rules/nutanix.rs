@@ -7,8 +7,9 @@
 //! Invariant: both “yes” and “no” may be wrong. Only the largest hosts fail in the test, and free
 //! memory below a whole segment is ignored.
 
-use crate::cluster::Dimension;
-use crate::model::{PlatformId, Protection, StorageKind};
+use headroom_model::model::{PlatformId, Protection, StorageKind};
+use headroom_solver::cluster::Dimension;
+
 use crate::rules::rule_view::{RuleView, kib, largest_positions, slot_count, total};
 use crate::rules::vmm_2008::shared_slots;
 use crate::rules::{Guarantee, Rule, RuleAnswer, RuleVerdict, Value, ValueTable};

@@ -7,8 +7,9 @@
 //!
 //! Invariant: more than half of the hosts stay on. Capacity is not considered.
 
+use headroom_model::model::PlatformId;
+
 use super::WINDOWS;
-use crate::model::PlatformId;
 
 /// The maximum number of hosts that SCVMM powers off, as `[cluster created outside SCVMM, cluster
 /// created by SCVMM]`. `None` if it does not manage this platform.

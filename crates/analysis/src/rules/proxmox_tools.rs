@@ -6,14 +6,15 @@
 
 use std::collections::BinaryHeap;
 
-use crate::cluster::sizing::restart_memory;
-use crate::cluster::{Dimension, HostIndex, VmIndex};
-use crate::model::{PlatformId, StorageKind};
+use headroom_model::model::{PlatformId, StorageKind};
+use headroom_model::settings::workload::memory_in_use;
+use headroom_solver::cluster::sizing::restart_memory;
+use headroom_solver::cluster::{Dimension, HostIndex, VmIndex};
+use headroom_solver::survival::Health;
+use headroom_solver::survival::storage::StorageModel;
+
 use crate::rules::rule_view::{RuleView, kib};
 use crate::rules::{Guarantee, Rule, RuleAnswer, RuleVerdict, Value, ValueTable};
-use crate::settings::workload::memory_in_use;
-use crate::survival::Health;
-use crate::survival::storage::StorageModel;
 
 /// ProxCenter's failure simulation.
 pub static PROXCENTER: Rule = Rule {

@@ -1,13 +1,14 @@
 //! The input of the vendor rules, which is the cluster and its tested placement, by host.
 
-use crate::base::sorting::{sort_by, sort_by_key};
-use crate::cluster::{Cluster, Dimension, FailureUnit, HostIndex, Placement, VmIndex};
-use crate::model::{DynamicMemoryCount, Plan, VmGroup};
+use headroom_model::base::sorting::{sort_by, sort_by_key};
+use headroom_model::model::{DynamicMemoryCount, Plan, VmGroup};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::{Memory, Percent};
+use headroom_solver::cluster::{Cluster, Dimension, FailureUnit, HostIndex, Placement, VmIndex};
+use headroom_solver::survival::Sets;
+use headroom_solver::survival::quorum::unit_sizes;
+
 use crate::rules::{RuleOptions, Value};
-use crate::settings::EffectivePolicy;
-use crate::survival::Sets;
-use crate::survival::quorum::unit_sizes;
-use crate::units::{Memory, Percent};
 
 /// A cluster with a placement, as rules read it.
 #[derive(Debug)]

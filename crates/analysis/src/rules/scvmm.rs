@@ -17,7 +17,8 @@
 //! Invariant: under the rule's assumptions, each check is a sufficient condition. A “yes” is
 //! reliable, but a “no” may be too strict.
 
-use crate::cluster::Dimension;
+use headroom_solver::cluster::Dimension;
+
 use crate::rules::rule_view::{largest_positions, largest_sum, sum_without_largest, total};
 use crate::rules::scvmm_tables::{AmountsByVmSize, HostMemory};
 use crate::rules::{Guarantee, Rule, RuleAnswer, RuleView, Value, ValueTable, WINDOWS};

@@ -2,13 +2,14 @@
 //!
 //! Source: Microsoft KB 3023928.
 
-use crate::base::sorting::sort_by_key;
-use crate::cluster::sizing::restart_memory;
-use crate::cluster::{Dimension, VmIndex};
-use crate::model::{DynamicMemoryCount, VmGroup, VmOverhead};
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::{DynamicMemoryCount, VmGroup, VmOverhead};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::Memory;
+use headroom_solver::cluster::sizing::restart_memory;
+use headroom_solver::cluster::{Dimension, VmIndex};
+
 use crate::rules::rule_view::{RuleView, kib, slot_count, total};
-use crate::settings::EffectivePolicy;
-use crate::units::Memory;
 
 /// The memory that SCVMM adds to each VM.
 const DEFAULT_OVERHEAD: Memory = Memory::from_mib(64);

@@ -8,9 +8,10 @@
 //! Invariant: under the rule's assumptions, a “yes” is reliable, because each used slot of the
 //! failed hosts has a free one on a survivor. A “no” may be too strict.
 
-use crate::base::sorting::sort_by;
-use crate::cluster::{Dimension, VmIndex};
-use crate::model::PlatformId;
+use headroom_model::base::sorting::sort_by;
+use headroom_model::model::PlatformId;
+use headroom_solver::cluster::{Dimension, VmIndex};
+
 use crate::rules::rule_view::{RuleView, largest_positions, largest_sum, slot_count, total};
 use crate::rules::{Guarantee, Rule, RuleAnswer, Value, ValueTable};
 

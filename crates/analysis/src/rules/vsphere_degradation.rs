@@ -7,13 +7,14 @@
 //! Invariant: neither answer is a proof, because the rule compares only totals of memory in use. At
 //! p = 100% it gives no answer instead of a “yes”.
 
-use crate::cluster::Dimension;
-use crate::cluster::sizing::running_memory;
+use headroom_model::units::Percent;
+use headroom_solver::cluster::Dimension;
+use headroom_solver::cluster::sizing::running_memory;
+
 use crate::rules::rule_view::{kib, largest_positions, sum_without_largest};
 use crate::rules::{
     Guarantee, Rule, RuleAnswer, RuleVerdict, RuleView, VSPHERE, Value, ValueTable,
 };
-use crate::units::Percent;
 
 /// Performance degradation VMs tolerate.
 pub static RULE: Rule = Rule {

@@ -6,7 +6,8 @@
 //! Invariant: the answer depends only on the number of empty hosts, so neither “yes” nor “no” is a
 //! proof.
 
-use crate::cluster::Dimension;
+use headroom_solver::cluster::Dimension;
+
 use crate::rules::{
     Guarantee, Rule, RuleAnswer, RuleVerdict, RuleView, VSPHERE, Value, ValueTable,
 };

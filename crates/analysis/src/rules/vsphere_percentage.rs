@@ -7,14 +7,15 @@
 //!
 //! Invariant: the rule compares only totals, so a “yes” does not prove that each VM fits on a host.
 
-use crate::cluster::Dimension;
-use crate::cluster::sizing::{reservation_surcharge, vm_overhead};
-use crate::model::VmGroup;
+use headroom_model::model::VmGroup;
+use headroom_model::units::Percent;
+use headroom_solver::cluster::Dimension;
+use headroom_solver::cluster::sizing::{reservation_surcharge, vm_overhead};
+
 use crate::rules::rule_view::{kib, largest_positions, total};
 use crate::rules::{
     Guarantee, Rule, RuleAnswer, RuleVerdict, RuleView, VSPHERE, Value, ValueTable,
 };
-use crate::units::Percent;
 
 /// Cluster resource percentage.
 pub static RULE: Rule = Rule {

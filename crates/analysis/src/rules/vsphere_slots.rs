@@ -10,8 +10,9 @@
 //!
 //! Source: vSphere Availability 6.0.1 pages 23 to 26, 6.5, 6.7.
 
-use crate::cluster::sizing::vm_overhead;
-use crate::cluster::{Dimension, VmIndex};
+use headroom_solver::cluster::sizing::vm_overhead;
+use headroom_solver::cluster::{Dimension, VmIndex};
+
 use crate::rules::rule_view::{kib, largest_positions, slot_count, sum_without_largest, total};
 use crate::rules::{Guarantee, Rule, RuleAnswer, RuleView, VSPHERE, Value, ValueTable};
 

@@ -9,8 +9,9 @@
 //!
 //! Source: xen-api, ocaml/xapi/binpack.ml, xapi_ha_vm_failover.ml and xapi_clustering.ml.
 
-use crate::cluster::Dimension;
-use crate::model::{HostState, Plan, PlatformId};
+use headroom_model::model::{HostState, Plan, PlatformId};
+use headroom_solver::cluster::Dimension;
+
 use crate::rules::rule_view::{RuleView, largest_positions};
 use crate::rules::xapi_plan::{Planner, is_exact};
 use crate::rules::{Guarantee, Rule, RuleAnswer, Value, ValueTable};

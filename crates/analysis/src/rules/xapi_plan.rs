@@ -7,10 +7,11 @@
 //!
 //! Source: xen-api, ocaml/xapi/binpack.ml.
 
-use crate::base::sorting::sort_by_key;
-use crate::cluster::sizing::{restart_memory, vm_overhead};
-use crate::cluster::{Dimension, VmIndex};
-use crate::model::VmGroup;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::VmGroup;
+use headroom_solver::cluster::sizing::{restart_memory, vm_overhead};
+use headroom_solver::cluster::{Dimension, VmIndex};
+
 use crate::rules::rule_view::{RuleView, largest_sum, slot_count, sum_without_largest};
 
 /// The maximum pool size for exact mode.

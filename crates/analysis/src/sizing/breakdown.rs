@@ -5,18 +5,19 @@
 
 use std::collections::BTreeMap;
 
+use headroom_assess::assess::checks::cpu::{allowed_load, load_and_capacity};
+use headroom_assess::assess::memory_target::memory_within_target;
+use headroom_model::model::{HostGroup, VmGroup};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::{DiskSpace, Megahertz, Memory};
+use headroom_solver::cluster::Dimension;
+use headroom_solver::cluster::sizing::{is_counted, running_memory};
+
 use super::exclude::RESOURCE_BRIDGE;
 use super::limit::demand;
 use super::storage::specified_raw;
 use super::totals::counted_space;
 use crate::advice::recommendation::Assessed;
-use crate::assess::checks::cpu::{allowed_load, load_and_capacity};
-use crate::assess::memory_target::memory_within_target;
-use crate::cluster::Dimension;
-use crate::cluster::sizing::{is_counted, running_memory};
-use crate::model::{HostGroup, VmGroup};
-use crate::settings::EffectivePolicy;
-use crate::units::{DiskSpace, Megahertz, Memory};
 
 /// A source or a use of capacity. The uses add up to `Installed` plus `Overcommit`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

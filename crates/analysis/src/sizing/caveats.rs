@@ -1,14 +1,15 @@
 //! Warnings about data that is missing from the source plans, and about settings that the new
 //! cluster ignores.
 
-use super::errors::named_vms;
-use crate::base::words::list;
-use crate::model::StorageKind;
-use crate::model::{
+use headroom_model::base::words::list;
+use headroom_model::model::StorageKind;
+use headroom_model::model::{
     CheckKind, FailureUnit, HostGroup, ImportNote, NoteResult, Plan, Power, Shed, VmGroup,
 };
-use crate::settings::fields::Field;
-use crate::settings::{EffectivePolicy, HasSettings};
+use headroom_model::settings::fields::Field;
+use headroom_model::settings::{EffectivePolicy, HasSettings};
+
+use super::errors::named_vms;
 
 const INCOMPLETE_INVENTORY: &str = "The inventory is incomplete, so you may need more hosts.";
 

@@ -1,9 +1,10 @@
 //! Divides an entered CPU peak among the sources of a sizing.
 
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
+use headroom_model::units::Megahertz;
+
 use super::errors::invalid;
-use crate::base::problem::Problem;
-use crate::model::Plan;
-use crate::units::Megahertz;
 
 /// Gives each source a share of the peak: by its load if all have one, and otherwise by its vCPUs.
 pub(super) fn apply(sources: &mut [Plan], peak: Megahertz) -> Result<(), Problem> {

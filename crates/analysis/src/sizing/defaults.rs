@@ -1,9 +1,10 @@
 //! The margins and vendor minimums of a sizing, with their sources.
 
+use headroom_model::model::{Plan, PlatformId, StorageKind, VmGroup};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::{CpuRatio, DiskSpace, Memory, Percent};
+
 use super::exclude::RESOURCE_BRIDGE;
-use crate::model::{Plan, PlatformId, StorageKind, VmGroup};
-use crate::settings::EffectivePolicy;
-use crate::units::{CpuRatio, DiskSpace, Memory, Percent};
 
 /// A default and its source.
 pub(super) type Sourced<T> = (T, &'static str);

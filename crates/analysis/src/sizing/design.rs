@@ -2,6 +2,19 @@
 
 use std::cmp::Reverse;
 
+use headroom_assess::assess::blocking_rules::VmRule;
+use headroom_assess::assess::checks::cpu::{SnapshotMargin, load_and_capacity, vcpus_and_cores};
+use headroom_assess::assess::checks::{CheckState, Summary};
+use headroom_assess::assess::{Answers, Basis};
+use headroom_model::base::problem::Problem;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::words::{counted, list};
+use headroom_model::model::{CheckKind, Plan, Protection, Scheduler, StorageKind};
+use headroom_model::settings::Effort;
+use headroom_model::settings::host::host_reserve;
+use headroom_model::units::{CpuRatio, DiskSpace, Percent, excerpt};
+use headroom_solver::cluster::Dimension;
+
 use super::breakdown::{Line, breakdown};
 use super::errors::no_vms;
 use super::limit::{Limit, Resource, demand};
@@ -17,19 +30,7 @@ use super::trial::TrialOutcome;
 use super::verify::verify;
 use super::workload::Workload;
 use crate::advice::recommendation::Assessed;
-use crate::assess::blocking_rules::VmRule;
-use crate::assess::checks::cpu::{SnapshotMargin, load_and_capacity, vcpus_and_cores};
-use crate::assess::checks::{CheckState, Summary};
-use crate::assess::{Answers, Basis};
-use crate::base::problem::Problem;
-use crate::base::sorting::sort_by_key;
-use crate::base::words::{counted, list};
 use crate::capacity::memory_sum::MemorySum;
-use crate::cluster::Dimension;
-use crate::model::{CheckKind, Plan, Protection, Scheduler, StorageKind};
-use crate::settings::Effort;
-use crate::settings::host::host_reserve;
-use crate::units::{CpuRatio, DiskSpace, Percent, excerpt};
 
 /// The recommended hosts.
 #[derive(Debug, Clone, PartialEq)]

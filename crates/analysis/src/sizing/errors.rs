@@ -1,11 +1,11 @@
 //! The problems that end a sizing.
 
-use crate::base::code;
-use crate::base::problem::{Place, Problem};
-use crate::base::words::{list, vms};
-use crate::model::bounds::MAX_VMS;
-use crate::model::{VmGroup, member_name};
-use crate::units::{count, excerpt};
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::words::{list, vms};
+use headroom_model::model::bounds::MAX_VMS;
+use headroom_model::model::{VmGroup, member_name};
+use headroom_model::units::{count, excerpt};
 
 pub(super) fn invalid(cause: impl Into<String>, action: &str) -> Problem {
     Problem::error(code::INVALID_SIZING_REQUEST, Place::Plan, cause.into(), action)

@@ -1,13 +1,13 @@
 //! Omits VMs by name.
 
+use headroom_model::base::problem::Problem;
+use headroom_model::model::bounds::MAX_VMS;
+use headroom_model::model::{Plan, VmGroup, member_name};
+use headroom_model::settings::storage_memory::is_controller;
+use headroom_model::units::excerpt;
 use wildmatch::WildMatch;
 
 use super::errors::{invalid, named_vms};
-use crate::base::problem::Problem;
-use crate::model::bounds::MAX_VMS;
-use crate::model::{Plan, VmGroup, member_name};
-use crate::settings::storage_memory::is_controller;
-use crate::units::excerpt;
 
 /// The name of the VM that a sizing adds to each Azure Local cluster.
 pub(super) const RESOURCE_BRIDGE: &str = "arc-resource-bridge";

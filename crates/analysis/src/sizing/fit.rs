@@ -2,14 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::code;
+use headroom_model::base::problem::{Problem, Severity};
+use headroom_model::model::{HostGroup, Plan};
+use headroom_model::settings::EffectivePolicy;
+use headroom_solver::cluster::sizing::memory_breakdown;
+use headroom_solver::cluster::{Cluster, Dimension};
+use headroom_solver::validate;
+
 use super::errors::{impossible, named_vms, no_vms};
-use crate::base::code;
-use crate::base::problem::{Problem, Severity};
-use crate::cluster::sizing::memory_breakdown;
-use crate::cluster::{Cluster, Dimension};
-use crate::model::{HostGroup, Plan};
-use crate::settings::EffectivePolicy;
-use crate::validate;
 
 /// The cluster of a plan with one host. It is an error if a VM does not fit on that host.
 pub(super) fn single_host(plan: &Plan) -> Result<Cluster, Problem> {

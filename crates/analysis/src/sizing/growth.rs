@@ -6,16 +6,17 @@
 
 use std::collections::BTreeMap;
 
+use headroom_model::base::problem::Problem;
+use headroom_model::base::words::{counted, vms};
+use headroom_model::model::bounds::MAX_VMS;
+use headroom_model::model::{Plan, VmGroup};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::{DiskSpace, Memory, Percent};
+use headroom_solver::cluster::sizing::{is_counted, running_memory};
+
 use super::errors::too_many_vms;
 use super::request::Request;
 use super::totals::{Totals, push_renamed, total_space};
-use crate::base::problem::Problem;
-use crate::base::words::{counted, vms};
-use crate::cluster::sizing::{is_counted, running_memory};
-use crate::model::bounds::MAX_VMS;
-use crate::model::{Plan, VmGroup};
-use crate::settings::EffectivePolicy;
-use crate::units::{DiskSpace, Memory, Percent};
 
 /// The factor 1 in fixed-point form.
 const ONE: u128 = 1_000_000_000;

@@ -1,15 +1,15 @@
 //! Explains why a host count does not pass, and names the resource that is short.
 
-use crate::assess::Answers;
-use crate::assess::checks::Check;
-use crate::assess::checks::words::{failures_clause, memory_rounded_up};
-use crate::base::words::counted;
-use crate::cluster::{Cluster, Dimension};
-use crate::model::{CheckKind, Plan};
-use crate::packing::bounds::Reason;
-use crate::placement::{Answer, plan_checked};
-use crate::settings::Effort;
-use crate::survival::Verdict;
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::Check;
+use headroom_assess::assess::checks::words::{failures_clause, memory_rounded_up};
+use headroom_model::base::words::counted;
+use headroom_model::model::{CheckKind, Plan};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, Dimension};
+use headroom_solver::packing::bounds::Reason;
+use headroom_solver::placement::{Answer, plan_checked};
+use headroom_solver::survival::Verdict;
 
 /// A resource or requirement that determines the number of hosts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -44,14 +44,15 @@ pub use request::{HYPERCONVERGED, HostDetails, HostModel, Request, STORAGE_KINDS
 pub use template::Parameter;
 pub use totals::Totals;
 
-use crate::base::problem::Problem;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::sizing::{is_counted, running_memory};
-use crate::model::platform::Platform;
-use crate::model::{Plan, PlatformId, PlatformVersion};
-use crate::packing::budget;
-use crate::settings::{EffectivePolicy, Effort};
-use crate::units::{DiskSpace, Memory};
+use headroom_model::base::problem::Problem;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::platform::Platform;
+use headroom_model::model::{Plan, PlatformId, PlatformVersion};
+use headroom_model::settings::{EffectivePolicy, Effort};
+use headroom_model::units::{DiskSpace, Memory};
+use headroom_solver::cluster::sizing::{is_counted, running_memory};
+use headroom_solver::packing::budget;
+
 use errors::invalid;
 pub use exclude::hidden_exclusions;
 use request::check_request;
@@ -209,8 +210,11 @@ fn platforms(
 fn price_assumption(request: &Request) -> Option<String> {
     let has_host_prices = request.host_details.iter().any(|details| details.price.is_some());
     let has_core_prices = request.core_price.is_some() || !request.core_prices.is_empty();
-    let years =
-        crate::base::words::counted(request.license_years.unwrap_or(1).into(), "year", "years");
+    let years = headroom_model::base::words::counted(
+        request.license_years.unwrap_or(1).into(),
+        "year",
+        "years",
+    );
     match (has_host_prices, has_core_prices) {
         (true, true) => Some(format!(
             "The cost covers the hosts and {years} of licenses, but no external storage."

@@ -5,23 +5,24 @@
 //!
 //! Invariant: no VM is placed here, so a host count that meets every need must still pass a trial.
 
+use headroom_assess::assess::checks::cpu::{allowed_load, average_ratio_limit, load_and_capacity};
+use headroom_assess::assess::checks::words::memory_rounded_up;
+use headroom_assess::assess::memory_target::memory_within_target;
+use headroom_model::base::problem::Problem;
+use headroom_model::base::words::counted;
+use headroom_model::model::Plan;
+use headroom_model::model::Witness;
+use headroom_model::model::bounds::MAX_HOSTS;
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{DiskSpace, Memory, Percent, count};
+use headroom_solver::cluster::{Cluster, Dimension};
+
 use super::errors::{impossible, no_vms};
 use super::limit::{Limit, Resource, demand};
 use super::restart::{hosts_for_largest_vm, hosts_for_rules};
 use super::storage::{Skeleton, specified_raw};
 use super::template::Goal;
-use crate::assess::checks::cpu::{allowed_load, average_ratio_limit, load_and_capacity};
-use crate::assess::checks::words::memory_rounded_up;
-use crate::assess::memory_target::memory_within_target;
-use crate::base::problem::Problem;
-use crate::base::words::counted;
-use crate::cluster::{Cluster, Dimension};
-use crate::model::Plan;
-use crate::model::Witness;
-use crate::model::bounds::MAX_HOSTS;
-use crate::settings::EffectivePolicy;
-use crate::settings::choices::Choice;
-use crate::units::{DiskSpace, Memory, Percent, count};
 
 /// A constraint on the number of hosts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

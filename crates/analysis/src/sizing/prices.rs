@@ -1,10 +1,11 @@
 //! The licensed cores and the cost of a set of hosts.
 
+use headroom_model::model::platform::LicensedCores;
+use headroom_model::model::{Plan, PlatformId};
+use headroom_model::settings::EffectiveCosts;
+
 use super::request::Request;
 use crate::advice::spare_value::{hypervisor_cores, windows_cores};
-use crate::model::platform::LicensedCores;
-use crate::model::{Plan, PlatformId};
-use crate::settings::EffectiveCosts;
 
 /// What the hosts of an option cost.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

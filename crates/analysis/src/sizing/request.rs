@@ -1,11 +1,12 @@
 //! The input of a sizing.
 
+use headroom_model::base::problem::Problem;
+use headroom_model::model::{PlatformId, PlatformVersion, Protection, StorageKind};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{CpuRatio, DiskSpace, Megahertz, Memory, Percent};
+
 use super::errors::invalid;
 use super::totals::Totals;
-use crate::base::problem::Problem;
-use crate::model::{PlatformId, PlatformVersion, Protection, StorageKind};
-use crate::settings::choices::Choice;
-use crate::units::{CpuRatio, DiskSpace, Megahertz, Memory, Percent};
 
 /// The storage key that selects each platform's own distributed storage.
 pub const HYPERCONVERGED: &str = "hyperconverged";

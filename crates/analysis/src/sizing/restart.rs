@@ -9,13 +9,13 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use crate::assess::checks::words::memory_rounded_up;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::sizing::is_counted;
-use crate::cluster::{Cluster, Dimension};
-use crate::model::{Plan, RuleKind, member_name};
-use crate::settings::EffectivePolicy;
-use crate::units::{count, excerpt};
+use headroom_assess::assess::checks::words::memory_rounded_up;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::{Plan, RuleKind, member_name};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::{count, excerpt};
+use headroom_solver::cluster::sizing::is_counted;
+use headroom_solver::cluster::{Cluster, Dimension};
 
 /// Assumption: a soft rule justifies a second host after the failures, but not one for each member.
 pub(super) const MAX_SOFT_RULE_HOSTS: u64 = 2;

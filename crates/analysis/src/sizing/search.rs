@@ -4,6 +4,12 @@
 //! continues with exponential search and bisection. Invariant: the returned count was assessed, and
 //! its trial passed or is undecided.
 
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
+use headroom_model::model::bounds::MAX_HOSTS;
+use headroom_model::settings::Effort;
+use headroom_solver::validate::supported_hosts;
+
 use super::bisect::first_passing;
 use super::errors::no_vms;
 use super::fit::single_host;
@@ -11,11 +17,6 @@ use super::limit::Limit;
 use super::needs::{Constraint, Need, largest, needs};
 use super::template::Goal;
 use super::trial::{Trial, TrialOutcome};
-use crate::base::problem::Problem;
-use crate::model::Plan;
-use crate::model::bounds::MAX_HOSTS;
-use crate::settings::Effort;
-use crate::validate::supported_hosts;
 
 /// The maximum number of hosts added to an undecided count in order to reach a confirmed one.
 const MAX_HOSTS_TO_CONFIRM: u32 = 2;

@@ -7,14 +7,15 @@
 //! Invariant: a replaced rule keeps at most `MAX_SOFT_RULE_HOSTS` members, and no two that must
 //! share a host.
 
+use headroom_model::base::words::list;
+use headroom_model::model::{FailureUnit, Plan, RuleKind, Scheduler};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::excerpt;
+use headroom_solver::cluster::sizing::is_counted;
+use headroom_solver::cluster::{PlanRules, Rule};
+
 use super::exclude::members;
 use super::restart::MAX_SOFT_RULE_HOSTS;
-use crate::base::words::list;
-use crate::cluster::sizing::is_counted;
-use crate::cluster::{PlanRules, Rule};
-use crate::model::{FailureUnit, Plan, RuleKind, Scheduler};
-use crate::settings::EffectivePolicy;
-use crate::units::excerpt;
 
 /// The maximum number of rules that a note names.
 const MAX_NAMED_RULES: usize = 4;

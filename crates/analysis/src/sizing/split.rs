@@ -6,6 +6,13 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use headroom_model::base::problem::Problem;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::words::counted;
+use headroom_model::model::{Plan, RuleKind, VmGroup};
+use headroom_model::settings::{EffectivePolicy, Effort};
+use headroom_solver::cluster::sizing::is_counted;
+
 use super::errors::impossible;
 use super::exclude::members;
 use super::fit::single_host;
@@ -14,12 +21,6 @@ use super::needs::{Constraint, needs};
 use super::search::{ClusterSize, fewest_hosts, max_hosts};
 use super::template::Goal;
 use super::totals::counted_space;
-use crate::base::problem::Problem;
-use crate::base::sorting::sort_by_key;
-use crate::base::words::counted;
-use crate::cluster::sizing::is_counted;
-use crate::model::{Plan, RuleKind, VmGroup};
-use crate::settings::{EffectivePolicy, Effort};
 
 /// How many cluster counts beyond the lower bound are tried.
 const MAX_EXTRA_CLUSTERS: u32 = 4;

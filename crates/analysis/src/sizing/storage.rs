@@ -6,19 +6,20 @@
 //! Invariant: a host count for protection or disk space has passed the storage model, and an
 //! explicitly requested protection is never replaced.
 
+use headroom_model::base::problem::Problem;
+use headroom_model::base::words::counted;
+use headroom_model::model::bounds::MAX_HOSTS;
+use headroom_model::model::{Plan, Protection, VmGroup};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{DiskSpace, Memory};
+use headroom_solver::survival::storage::Pool;
+use headroom_solver::survival::{Health, QuorumAndStorage};
+use headroom_solver::validate;
+
 use super::bisect::first_passing;
 use super::errors::impossible;
 use super::totals::counted_space;
-use crate::base::problem::Problem;
-use crate::base::words::counted;
-use crate::model::bounds::MAX_HOSTS;
-use crate::model::{Plan, Protection, VmGroup};
-use crate::settings::EffectivePolicy;
-use crate::settings::choices::Choice;
-use crate::survival::storage::Pool;
-use crate::survival::{Health, QuorumAndStorage};
-use crate::units::{DiskSpace, Memory};
-use crate::validate;
 
 /// No protection needs more hosts than this.
 const MAX_HOSTS_FOR_PROTECTION: u32 = 9;

@@ -8,6 +8,19 @@
 
 use std::fmt::Display;
 
+use headroom_model::base::problem::Problem;
+use headroom_model::base::words::capitalized;
+use headroom_model::edit::conversion::move_to_platform;
+use headroom_model::model::{
+    HostGroup, MemoryBasis, Plan, PlatformId, QuorumRule, SharedStorage, StorageKind, VmGroup,
+    VmOverhead,
+};
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::host::host_reserve;
+use headroom_model::settings::pool::EffectivePool;
+use headroom_model::settings::{EffectivePolicy, Origin, Setting};
+use headroom_model::units::{Percent, significant};
+
 use super::caveats::dropped_settings;
 use super::defaults::{self, Sourced};
 use super::errors::impossible;
@@ -17,18 +30,6 @@ use super::request::{HostDetails, HostModel, Request, STORAGE_KINDS};
 use super::storage::{choose_protection, specified_raw};
 use super::totals::counted_space;
 use super::workload::Workload;
-use crate::base::problem::Problem;
-use crate::base::words::capitalized;
-use crate::edit::conversion::move_to_platform;
-use crate::model::{
-    HostGroup, MemoryBasis, Plan, PlatformId, QuorumRule, SharedStorage, StorageKind, VmGroup,
-    VmOverhead,
-};
-use crate::settings::choices::Choice;
-use crate::settings::host::host_reserve;
-use crate::settings::pool::EffectivePool;
-use crate::settings::{EffectivePolicy, Origin, Setting};
-use crate::units::{Percent, significant};
 
 const REQUESTED: &str = "Your input";
 const FROM_PLAN: &str = "The plan";

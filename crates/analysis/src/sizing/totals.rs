@@ -4,11 +4,12 @@
 //!
 //! Invariant: the VMs add up to the given vCPUs, and to the given memory rounded up to a whole MiB.
 
+use headroom_model::base::problem::Problem;
+use headroom_model::model::bounds::MAX_VMS;
+use headroom_model::model::{Plan, VmGroup, fresh_name};
+use headroom_model::units::{DiskSpace, Megahertz, Memory};
+
 use super::errors::{invalid, too_many_vms};
-use crate::base::problem::Problem;
-use crate::model::bounds::MAX_VMS;
-use crate::model::{Plan, VmGroup, fresh_name};
-use crate::units::{DiskSpace, Megahertz, Memory};
 
 /// The sums over a set of VMs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -6,22 +6,23 @@
 //! Invariant: a trial passes only if no check fails or is unconfirmed, and the data protection is
 //! complete. A scheduler that the plan specifies is changed only if it ignores memory.
 
+use headroom_assess::assess::checks::{Check, CheckState};
+use headroom_assess::scheduler::search::Search;
+use headroom_assess::scheduler::{CheckedPlacement, Evidence};
+use headroom_model::base::problem::Problem;
+use headroom_model::model::{CheckKind, Plan, Scheduler};
+use headroom_model::settings::Effort;
+use headroom_model::settings::choices::Choice;
+use headroom_solver::packing::budget;
+use headroom_solver::placement::{self, Answer};
+use headroom_solver::survival::Verdict;
+
 use super::limit::{Limit, Resource};
 use super::storage::is_complete;
 use super::template::Goal;
 use crate::advice::change::placed;
 use crate::advice::fixes::restart::SIZE_AWARE;
 use crate::advice::recommendation::Assessed;
-use crate::assess::checks::{Check, CheckState};
-use crate::base::problem::Problem;
-use crate::model::{CheckKind, Plan, Scheduler};
-use crate::packing::budget;
-use crate::placement::{self, Answer};
-use crate::scheduler::search::Search;
-use crate::scheduler::{CheckedPlacement, Evidence};
-use crate::settings::Effort;
-use crate::settings::choices::Choice;
-use crate::survival::Verdict;
 
 /// The result of a trial, from best to worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -3,6 +3,12 @@
 //! Invariant: at most one host is added for headroom, and only if the larger cluster passes its own
 //! trial.
 
+use headroom_assess::assess::{Answers, Basis};
+use headroom_model::base::problem::Problem;
+use headroom_model::model::{ImportNote, Plan};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::Dimension;
+
 use super::limit::{Limit, Resource, scarcest_resource};
 use super::search::{ClusterSize, max_hosts};
 use super::storage::{needed_raw, specified_raw};
@@ -10,11 +16,6 @@ use super::template::Template;
 use super::trial::{Trial, TrialOutcome, keeps_scheduler};
 use crate::advice::fixes::restart::SIZE_AWARE;
 use crate::advice::recommendation::Assessed;
-use crate::assess::{Answers, Basis};
-use crate::base::problem::Problem;
-use crate::cluster::Dimension;
-use crate::model::{ImportNote, Plan};
-use crate::settings::Effort;
 
 /// A host is added for headroom only if it has capacity for at least this many probe VMs.
 const MIN_VMS_PER_EXTRA_HOST: i64 = 4;

@@ -6,24 +6,25 @@
 
 use std::collections::BTreeSet;
 
+use headroom_assess::assess::blocking_rules::one_per_host_rules;
+use headroom_model::base::problem::Problem;
+use headroom_model::base::words::counted;
+use headroom_model::model::bounds::MAX_VMS;
+use headroom_model::model::{
+    FailoverPolicy, FailureUnit, HostGroup, ImportNote, Plan, Priority, RuleKind, SharedStorage,
+    VmGroup,
+};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::settings::storage_memory::is_controller;
+use headroom_model::units::{DiskSpace, Megahertz, Memory, Percent};
+use headroom_solver::cluster::sizing::is_counted;
+
 use super::caveats::{self, has_locations};
 use super::errors::{invalid, named_vms, no_vms, too_many_vms};
 use super::exclude::{RESOURCE_BRIDGE, exclude};
 use super::growth::grow;
 use super::request::{Request, STORAGE_KINDS};
 use super::totals::counted_space;
-use crate::assess::blocking_rules::one_per_host_rules;
-use crate::base::problem::Problem;
-use crate::base::words::counted;
-use crate::cluster::sizing::is_counted;
-use crate::model::bounds::MAX_VMS;
-use crate::model::{
-    FailoverPolicy, FailureUnit, HostGroup, ImportNote, Plan, Priority, RuleKind, SharedStorage,
-    VmGroup,
-};
-use crate::settings::EffectivePolicy;
-use crate::settings::storage_memory::is_controller;
-use crate::units::{DiskSpace, Megahertz, Memory, Percent};
 
 /// The VMs to size for.
 pub(super) struct Workload {

@@ -2,18 +2,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_assess::assess::Answers;
+use headroom_assess::migration::schedule::{
+    HostSchedule, MoveKind, Schedule, ShutdownReason, Step,
+};
+use headroom_model::edit::names::split_member;
+use headroom_model::model::{Plan, Power};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, HostIndex, Placement, UnitIndex, VmIndex};
+
 use super::proposal::Proposal;
 use crate::advice::drains;
 use crate::advice::moves::{Move, MoveMethod, MoveTime, Moves, Proof, move_times};
 use crate::advice::recommendation::edit::{Departure, EditedPlan};
 use crate::advice::recommendation::{answers_or_error, assess_current};
 use crate::advice::relocation::existing_part;
-use crate::assess::Answers;
-use crate::cluster::{Cluster, HostIndex, Placement, UnitIndex, VmIndex};
-use crate::edit::names::split_member;
-use crate::migration::schedule::{HostSchedule, MoveKind, Schedule, ShutdownReason, Step};
-use crate::model::{Plan, Power};
-use crate::settings::Effort;
 
 /// The drain of the hosts that leave, as the maintenance window schedules it.
 pub(super) struct ScheduledDrain {

@@ -1,12 +1,13 @@
 //! Makes the moves of a recovery last, although the moved VMs prefer their nodes.
 
+use headroom_assess::assess::Answers;
+use headroom_model::edit::names::split_member;
+use headroom_model::model::Plan;
+use headroom_solver::cluster::{HostIndex, VmIndex};
+
 use super::WhatIf;
 use crate::advice::moves::Moves;
 use crate::advice::reversal::displaced_again;
-use crate::assess::Answers;
-use crate::cluster::{HostIndex, VmIndex};
-use crate::edit::names::split_member;
-use crate::model::Plan;
 
 /// The plan of `result` with a ban for each moved VM that Pacemaker would move back, and those VMs
 /// with the nodes that they are banned from. `None` if every VM stays.
@@ -20,7 +21,7 @@ pub(super) fn ban_returns(
     for vm in displaced_again(cluster, &moves.steps, &result.after) {
         held.push((vm, cluster.vms[vm].home?));
     }
-    crate::base::sorting::sort_by_key(&mut held, |(vm, _)| *vm);
+    headroom_model::base::sorting::sort_by_key(&mut held, |(vm, _)| *vm);
     let mut plan = result.plan.clone();
     let all_hosts: Vec<String> = result
         .after

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use headroom_model::base::problem::Problem;
+use headroom_model::edit::names::vm_labels;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, HostIndex, VmIndex};
+
 use crate::advice::recommendation::edit::EditedPlan;
-use crate::base::problem::Problem;
-use crate::cluster::{Cluster, HostIndex, VmIndex};
-use crate::edit::names::vm_labels;
-use crate::model::Plan;
-use crate::settings::Effort;
 use crate::what_if::{Change, WhatIf, from_plan};
 
 /// A VM with its host, which is `None` if the VM is down.

@@ -32,26 +32,28 @@ use crate::advice::fixes::no_fix::UnappliedFixes;
 use crate::advice::fixes::restart::Method;
 use crate::advice::moves::passages::Passages;
 use crate::advice::moves::{Move, Moves};
+pub use crate::advice::recommendation::Change;
 use crate::advice::recommendation::answers_or_error;
 use crate::advice::recommendation::assess_current;
 use crate::advice::recommendation::edit::{Departure, EditedPlan};
-pub use crate::advice::recommendation::{Assignment, Change};
+use headroom_assess::assess::FailureResult;
+use headroom_assess::assess::checks::{Check, CheckState, Summary, SummaryStatus};
+use headroom_assess::assess::tolerance::Tolerance;
+use headroom_assess::assess::{Answers, Basis, decide_target};
+use headroom_assess::migration::schedule::ShutdownReason;
+use headroom_model::base::code;
+use headroom_model::base::problem::Problem;
+use headroom_model::base::sorting::sort_by_key;
+pub use headroom_model::edit::Assignment;
+use headroom_model::edit::set_state;
+use headroom_model::model::{CheckKind, HostState, Plan};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{HostIndex, VmIndex};
+use headroom_solver::packing::budget;
+use headroom_solver::survival::Verdict;
+use headroom_solver::validate;
+
 use crate::advice::recommendation::{Baseline, Checked, Route};
-use crate::assess::FailureResult;
-use crate::assess::checks::{Check, CheckState, Summary, SummaryStatus};
-use crate::assess::tolerance::Tolerance;
-use crate::assess::{Answers, Basis, decide_target};
-use crate::base::code;
-use crate::base::problem::Problem;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{HostIndex, VmIndex};
-use crate::edit::set_state;
-use crate::migration::schedule::ShutdownReason;
-use crate::model::{CheckKind, HostState, Plan};
-use crate::packing::budget;
-use crate::settings::Effort;
-use crate::survival::Verdict;
-use crate::validate;
 pub use request::Request;
 use restarts::{Restarts, host_indices};
 use search::ChangeSearch;
@@ -475,7 +477,10 @@ pub(crate) fn from_baseline(
 /// Whether the changes only add VMs of the typical size, and more than the headroom.
 fn exceeds_headroom(baseline: Baseline, changes: &[Change]) -> bool {
     let Baseline { plan, answers, .. } = baseline;
-    let probe = crate::cluster::probe_vm(plan, &crate::settings::EffectivePolicy::from_plan(plan));
+    let probe = headroom_solver::cluster::probe_vm(
+        plan,
+        &headroom_model::settings::EffectivePolicy::from_plan(plan),
+    );
     matches!(*changes, [Change::AddVms { count, memory_mib, vcpus }]
         if (u64::from(memory_mib), vcpus) == (probe.memory.kib().div_ceil(1024), probe.vcpus)
             && answers.summary().status.recovers()

@@ -4,14 +4,15 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::code;
+use headroom_model::edit::references::remove_subject;
+use headroom_model::model::{DiskBudget, ImportNote, Plan, VmGroup, member_name};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::settings::storage_memory::is_controller;
+use headroom_model::units::DiskSpace;
+use headroom_solver::cluster::sizing::is_counted;
+
 use crate::advice::recommendation::edit::{Departure, EditedPlan};
-use crate::base::code;
-use crate::cluster::sizing::is_counted;
-use crate::edit::references::remove_subject;
-use crate::model::{DiskBudget, ImportNote, Plan, VmGroup, member_name};
-use crate::settings::EffectivePolicy;
-use crate::settings::storage_memory::is_controller;
-use crate::units::DiskSpace;
 
 /// What must be provided before new hosts can replace the retired ones. Lists are not empty.
 #[derive(Debug, Clone, PartialEq, Eq)]

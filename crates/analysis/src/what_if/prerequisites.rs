@@ -4,20 +4,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_assess::assess::memory_target::exceeded_target;
+use headroom_assess::migration::schedule::{ShutdownReason, stops_controller_first};
+use headroom_assess::migration::timeout;
+use headroom_migration::mobility::Preparation;
+use headroom_model::base::code;
+use headroom_model::model::CheckKind;
+use headroom_model::model::platform::MoveTool;
+use headroom_model::settings::storage_memory::is_controller;
+use headroom_model::units::Percent;
+use headroom_solver::cluster::{Cluster, VmIndex};
+
 use super::new_hosts::Need;
 use super::{NewVmHosts, Steps, WhatIf};
 use crate::advice::moves::{Move, MoveMethod, prepared_vms};
 use crate::advice::reversal;
-use crate::assess::memory_target::exceeded_target;
-use crate::base::code;
-use crate::cluster::{Cluster, VmIndex};
-use crate::migration::mobility::Preparation;
-use crate::migration::schedule::{ShutdownReason, stops_controller_first};
-use crate::migration::timeout;
-use crate::model::CheckKind;
-use crate::model::platform::MoveTool;
-use crate::settings::storage_memory::is_controller;
-use crate::units::Percent;
 
 /// A condition of a what-if. Lists have the names of VMs, and are not empty.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -1,8 +1,9 @@
 //! A candidate result of a what-if, before it is checked.
 
+use headroom_assess::migration::schedule::Step;
+use headroom_solver::cluster::Placement;
+
 use crate::advice::moves::Moves;
-use crate::cluster::Placement;
-use crate::migration::schedule::Step;
 
 /// A placement that includes the new VMs, and the moves of the existing ones.
 pub(super) struct Proposal {

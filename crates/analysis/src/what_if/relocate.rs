@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use headroom_assess::assess::{Answers, tested_placement};
+use headroom_model::edit::move_to;
+use headroom_model::edit::names::vm_labels;
+use headroom_model::model::Plan;
+use headroom_solver::cluster::{Cluster, HostIndex, Placement, Unit};
+use headroom_solver::placement::Answer;
+
 use crate::advice::relocation::provisional_hosts;
-use crate::assess::{Answers, tested_placement};
-use crate::cluster::{Cluster, HostIndex, Placement, Unit};
-use crate::edit::move_to;
-use crate::edit::names::vm_labels;
-use crate::model::Plan;
-use crate::placement::Answer;
 
 /// The plan with a provisional host for each VM that has none, so that moves have a start.
 pub(super) fn with_provisional_hosts(plan: &Plan, answers: &Answers) -> Plan {

@@ -1,12 +1,14 @@
 //! The question that a list of changes asks.
 
+use headroom_model::base::code;
+use headroom_model::base::problem::Problem;
+use headroom_model::edit::Assignment;
+use headroom_model::edit::names::find;
+use headroom_model::model::{HostGroup, HostState, Plan, VmGroup, VmMemory};
+use headroom_model::units::Memory;
+
+use crate::advice::recommendation::Change;
 use crate::advice::recommendation::edit::{Departure, EditedPlan};
-use crate::advice::recommendation::{Assignment, Change};
-use crate::base::code;
-use crate::base::problem::Problem;
-use crate::edit::names::find;
-use crate::model::{HostGroup, HostState, Plan, VmGroup, VmMemory};
-use crate::units::Memory;
 
 /// What a what-if asks. Hosts have the labels that sentences use.
 #[derive(Debug, Clone, Default)]

@@ -1,15 +1,16 @@
 //! What the platform does by itself when the hosts of a what-if fail.
 
+use headroom_assess::assess::FailureResult;
+use headroom_assess::assess::checks::Check;
+use headroom_model::base::problem::Problem;
+use headroom_model::edit::{move_to, set_state};
+use headroom_model::model::{FailureUnit, HostState, Plan, VmGroup};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, FailureOrder, HostIndex, VmIndex};
+use headroom_solver::survival::VmOutcome;
+
 use super::assess_briefly;
 use crate::advice::change::is_in_service;
-use crate::assess::FailureResult;
-use crate::assess::checks::Check;
-use crate::base::problem::Problem;
-use crate::cluster::{Cluster, FailureOrder, HostIndex, VmIndex};
-use crate::edit::{move_to, set_state};
-use crate::model::{FailureUnit, HostState, Plan, VmGroup};
-use crate::settings::Effort;
-use crate::survival::VmOutcome;
 
 /// A failure, and the VMs that the platform then starts or moves, each with its host.
 pub(super) struct Restarts {

@@ -5,6 +5,19 @@
 
 use std::cell::OnceCell;
 
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::addition::existing_hosts;
+use headroom_assess::scheduler::filling::Filling;
+use headroom_assess::scheduler::search::Search;
+use headroom_model::base::code;
+use headroom_model::base::problem::Problem;
+use headroom_model::edit::{remove_host, set_state};
+use headroom_model::model::{HostState, Plan};
+use headroom_solver::cluster::Vm;
+use headroom_solver::cluster::{HostIndex, Placement, VmIndex};
+use headroom_solver::packing::budget;
+use headroom_solver::survival::Verdict;
+
 use super::drain::ScheduledDrain;
 use super::hold;
 use super::proposal::Proposal;
@@ -16,18 +29,6 @@ use crate::advice::moves::{Move, MoveMethod, MoveTime};
 use crate::advice::recommendation::Baseline;
 use crate::advice::recommendation::edit::{Departure, EditedPlan};
 use crate::advice::relocation::{NoRelocation, existing_part, moves_of_existing, relocate};
-use crate::assess::Answers;
-use crate::assess::addition::existing_hosts;
-use crate::base::code;
-use crate::base::problem::Problem;
-use crate::cluster::Vm;
-use crate::cluster::{HostIndex, Placement, VmIndex};
-use crate::edit::{remove_host, set_state};
-use crate::model::{HostState, Plan};
-use crate::packing::budget;
-use crate::scheduler::filling::Filling;
-use crate::scheduler::search::Search;
-use crate::survival::Verdict;
 
 /// The cluster after the edits and restarts, from which placements are tried.
 pub(super) struct ChangeSearch<'a> {

@@ -5,15 +5,16 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::problem::Problem;
+use headroom_model::edit::names::split_member;
+use headroom_model::edit::set_state;
+use headroom_model::model::{HostState, Power};
+use headroom_solver::cluster::{Cluster, Vm, VmIndex};
+
 use super::assess_briefly;
 use crate::advice::change::is_in_service;
 use crate::advice::recommendation::Baseline;
 use crate::advice::recommendation::edit::{Departure, EditedPlan};
-use crate::base::problem::Problem;
-use crate::cluster::{Cluster, Vm, VmIndex};
-use crate::edit::names::split_member;
-use crate::edit::set_state;
-use crate::model::{HostState, Power};
 
 /// Stops those VMs in the edited plan, and returns their names. That needs all hosts to return.
 pub(super) fn stop_separated_vms(

@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
+use headroom_migration::migration_times;
+
 use crate::advice::moves::{Move, MoveMethod, move_times};
-use crate::migration::migration_times;
 use crate::what_if::{Steps, WhatIf};
 
 /// Returns the moves, with a time filled in for starting each VM that HA would leave down.

@@ -2,12 +2,12 @@
 //!
 //! Sources: Microsoft, "Removing servers in Storage Spaces Direct"; Broadcom KB 428941.
 
-use crate::assess::Answers;
-use crate::assess::checks::{Check, CheckState};
-use crate::base::words::counted;
-use crate::model::{CheckKind, Protection, StorageKind};
-use crate::settings::choices::Choice;
-use crate::survival::storage::Pool;
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::{Check, CheckState};
+use headroom_model::base::words::counted;
+use headroom_model::model::{CheckKind, Protection, StorageKind};
+use headroom_model::settings::choices::Choice;
+use headroom_solver::survival::storage::Pool;
 
 /// The failed check for the first pool that a change takes below its minimum.
 pub(super) fn violation(before: &Answers, after: &Answers) -> Option<Check> {

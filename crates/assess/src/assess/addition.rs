@@ -3,25 +3,26 @@
 //! The existing VMs stay where they are, or where an even spread puts them. Each new VM goes to the
 //! host with the most free memory, unless the placement search chooses its host.
 
+use headroom_model::base::problem::Problem;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::edit::new_vms;
+use headroom_model::model::{CheckKind, Plan};
+use headroom_model::settings::{EffectivePolicy, Effort};
+use headroom_model::units::CpuRatio;
+use headroom_model::units::Percent;
+use headroom_solver::cluster::{Cluster, HostIndex, Placement, UnitIndex, probe_vm};
+use headroom_solver::packing::budget;
+use headroom_solver::survival::{self, Level, Verdict};
+use headroom_solver::validate;
+
 use super::checks::cpu::vcpus_and_cores;
 use super::checks::{Check, OneMore};
 use super::completion::complete_placement;
 use super::memory_target::exceeded_target;
 use super::{Answers, Basis, TestedPlacement, assess_checks};
-use crate::base::problem::Problem;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, HostIndex, Placement, UnitIndex, probe_vm};
-use crate::edit::new_vms;
-use crate::model::{CheckKind, Plan};
-use crate::packing::budget;
 use crate::scheduler::filling::Filling;
 use crate::scheduler::search::Search;
 use crate::scheduler::{RestartCheck, RestartState, Simulator};
-use crate::settings::{EffectivePolicy, Effort};
-use crate::survival::{self, Level, Verdict};
-use crate::units::CpuRatio;
-use crate::units::Percent;
-use crate::validate;
 
 /// The steps for each failure of a placement that is known to fail the restart check.
 const EXPLAINING_STEPS: u64 = 100;

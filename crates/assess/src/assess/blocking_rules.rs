@@ -10,16 +10,16 @@
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
-use crate::base::Interner;
-use crate::base::access_gap::AccessGap;
-use crate::cluster::{Cluster, HostIndex, Placement, PlanRules, Vm};
-use crate::model::{HostState, Plan, Power, RuleKind};
-use crate::packing::bounds::Reason;
-use crate::placement::{self, Answer};
-use crate::settings::Effort;
-use crate::survival::restart::Restart;
-use crate::survival::{self, Level, PlacementState, Verdict};
-use crate::validate;
+use headroom_model::base::Interner;
+use headroom_model::base::access_gap::AccessGap;
+use headroom_model::model::{HostState, Plan, Power, RuleKind};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, HostIndex, Placement, PlanRules, Vm};
+use headroom_solver::packing::bounds::Reason;
+use headroom_solver::placement::{self, Answer};
+use headroom_solver::survival::restart::Restart;
+use headroom_solver::survival::{self, Level, PlacementState, Verdict};
+use headroom_solver::validate;
 
 /// A rule of the plan.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]

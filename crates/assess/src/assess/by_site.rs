@@ -1,11 +1,12 @@
 //! Tests the assessed placement against the failure of whole sites.
 
+use headroom_model::model::{FailureUnit, Plan};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, Placement};
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::{self, PlacementState, QuorumAndStorage, Verdict};
+
 use super::{Answers, Basis, decide};
-use crate::cluster::{Cluster, Placement};
-use crate::model::{FailureUnit, Plan};
-use crate::placement::Answer;
-use crate::settings::Effort;
-use crate::survival::{self, PlacementState, QuorumAndStorage, Verdict};
 
 impl Answers {
     /// Returns the results for the failure of any one site, or `None` if there are fewer than two

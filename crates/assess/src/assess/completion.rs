@@ -3,15 +3,16 @@
 //! Invariant: units that have a host keep it. A reason is returned only if the others are proved
 //! not to fit.
 
-use crate::cluster::{Cluster, Placement};
-use crate::packing::bounds::{Reason, refute};
-use crate::packing::exact::{SearchResult, search};
-use crate::packing::{
+use headroom_solver::cluster::{Cluster, Placement};
+use headroom_solver::packing::bounds::{Reason, refute};
+use headroom_solver::packing::exact::{SearchResult, search};
+use headroom_solver::packing::{
     Assignment, Batch, Fit, Need, Order, Ranks, Weights, into_batches, pack, queues_by_kind,
     take_units,
 };
+use headroom_solver::survival::PlacementState;
+
 use crate::scheduler::complete_evenly;
-use crate::survival::PlacementState;
 
 /// Places the units that have no host, without moving any other. Units join the rest of their
 /// affinity group if everything then fits. The result is that of [`place_remaining`].

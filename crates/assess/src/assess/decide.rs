@@ -3,21 +3,22 @@
 //! Each search starts with a short effort, and gets the full one only if that leaves the status
 //! undecided. Every output and every trial of a search uses this rule, so they agree on the status.
 
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_solver::audit;
+use headroom_solver::cluster::{Cluster, Planned};
+use headroom_solver::packing::budget;
+use headroom_solver::placement::{self, Answer};
+use headroom_solver::survival::{self, Level, PlacementState, Verdict};
+use headroom_solver::validate;
+
 use super::proposal::prefer_passing;
 use super::{
     Answers, Assessment, Basis, blocking_rules, restarts, soft_affinity, tested_placement,
 };
-use crate::audit;
-use crate::base::problem::Problem;
-use crate::cluster::{Cluster, Planned};
 use crate::migration::timeout;
-use crate::model::Plan;
-use crate::packing::budget;
-use crate::placement::{self, Answer};
 use crate::scheduler::{CheckedPlacement, Simulator};
-use crate::settings::Effort;
-use crate::survival::{self, Level, PlacementState, Verdict};
-use crate::validate;
 
 /// Decides the status. The levels end at the target, and the best-case headroom has only its upper bound.
 pub fn decide(plan: &Plan, effort: Effort) -> Assessment {

@@ -4,9 +4,9 @@
 
 use std::cmp::Reverse;
 
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, PlanRules};
-use crate::model::{FailureUnit, Plan, Power, RuleKind, VmGroup};
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::{FailureUnit, Plan, Power, RuleKind, VmGroup};
+use headroom_solver::cluster::{Cluster, PlanRules};
 
 /// The hard anti-affinity rules with more running VMs than places that remain after the target
 /// failures, each with the positions of its VM groups.

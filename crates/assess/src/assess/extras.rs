@@ -2,14 +2,15 @@
 //!
 //! Invariant: they change neither the summary nor the tested placement.
 
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_solver::audit::{self, Violation};
+use headroom_solver::packing::bounds::Reason;
+use headroom_solver::packing::budget;
+use headroom_solver::placement::{self, Answer};
+use headroom_solver::survival::{self, Level, Verdict, deeper};
+
 use super::{Answers, Assessment, Basis, blocking_rules, soft_affinity, variants};
-use crate::audit::{self, Violation};
-use crate::model::Plan;
-use crate::packing::bounds::Reason;
-use crate::packing::budget;
-use crate::placement::{self, Answer};
-use crate::settings::Effort;
-use crate::survival::{self, Level, Verdict, deeper};
 
 impl Assessment {
     /// Applies [`Answers::add_levels`].

@@ -3,15 +3,16 @@
 //! The target and one failure more are decided in full. Beyond that, [`FailureCount`] has one small
 //! budget, so it may be a lower bound. [`super::tolerance`] has the exact count.
 
+use headroom_model::model::{CheckKind, Plan};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::Placement;
+use headroom_solver::packing::budget;
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::{self, Level, PlacementState, Verdict};
+
 use super::checks::{Check, Summary, SummaryStatus};
 use super::{Answers, Basis};
-use crate::cluster::Placement;
-use crate::model::{CheckKind, Plan};
-use crate::packing::budget;
-use crate::placement::Answer;
 use crate::scheduler::{AscendingCheck, CheckedPlacement, RestartCheck, RestartState, even_spread};
-use crate::settings::Effort;
-use crate::survival::{self, Level, PlacementState, Verdict};
 
 /// The steps for all numbers of failures beyond the target plus one.
 const FURTHER_STEPS: u64 = 4_000_000;

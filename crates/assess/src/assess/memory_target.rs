@@ -2,12 +2,13 @@
 //!
 //! It compares totals: the VMs' memory, and what the hosts offer within the target after the worst failure.
 
+use headroom_model::model::{HostGroup, Plan};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::Percent;
+use headroom_solver::cluster::sizing::{MemoryBreakdown, memory_breakdown};
+use headroom_solver::cluster::{Cluster, Dimension};
+
 use super::checks::cpu::min_remaining;
-use crate::cluster::sizing::{MemoryBreakdown, memory_breakdown};
-use crate::cluster::{Cluster, Dimension};
-use crate::model::{HostGroup, Plan};
-use crate::settings::EffectivePolicy;
-use crate::units::Percent;
 
 /// The memory of a host that stays within the plan's memory target.
 pub fn memory_within_target(plan: &Plan, host: &HostGroup) -> MemoryBreakdown {

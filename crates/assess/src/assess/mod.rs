@@ -31,21 +31,25 @@ mod soft_affinity;
 pub mod tolerance;
 pub mod variants;
 
+use headroom_migration::VmTimes;
+use headroom_model::base::problem::Problem;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::Plan;
+use headroom_model::settings::{EffectivePolicy, Effort};
+use headroom_solver::audit::{self, Violation};
+use headroom_solver::cluster::{Cluster, FailureUnit, HostIndex, Placement, UnitIndex};
+use headroom_solver::packing::bounds::Reason;
+use headroom_solver::placement::{Answer, Headroom, Refutation};
+
 use crate::assess::blocking_rules::BlockingRules;
 use crate::assess::variants::Variant;
-use crate::audit::{self, Violation};
-use crate::base::problem::Problem;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, FailureUnit, HostIndex, Placement, UnitIndex};
-use crate::migration::VmTimes;
-use crate::model::Plan;
-use crate::packing::bounds::Reason;
-use crate::placement::{Answer, Headroom, Refutation};
 use crate::scheduler::{self, CheckedPlacement, Prediction, RestartCheck, Simulator};
-use crate::settings::{EffectivePolicy, Effort};
-pub use crate::survival::FailureOutcome;
-use crate::survival::{self, ClusterHealth, Level, PlacementState, QuorumAndStorage, Verdict};
-use crate::validate;
+pub use headroom_solver::survival::FailureOutcome;
+use headroom_solver::survival::{
+    self, ClusterHealth, Level, PlacementState, QuorumAndStorage, Verdict,
+};
+use headroom_solver::validate;
+
 use completion::complete_placement;
 #[doc(hidden)]
 pub use decide::{decide, decide_knowing, decide_target};

@@ -1,11 +1,12 @@
 //! Chooses the proposed placement of a plan that has no current one.
 
-use crate::cluster::{Cluster, Placement, Planned};
-use crate::placement::Answer;
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, Placement, Planned};
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::{self, PlacementState, Verdict};
+
 use crate::scheduler::search::Search;
 use crate::scheduler::{CheckedPlacement, Simulator, even_spread};
-use crate::settings::Effort;
-use crate::survival::{self, PlacementState, Verdict};
 
 /// Replaces the solver's answer with a placement that passes. If none is found, the even spread takes
 /// precedence wherever it has the capacity. An undecided answer gives way to it only in the last attempt.

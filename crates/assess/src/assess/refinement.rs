@@ -8,15 +8,15 @@
 
 #![allow(clippy::disallowed_methods, reason = "they call each other")]
 
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::Placement;
+use headroom_solver::placement::{self, Answer, Headroom};
+use headroom_solver::survival::{self, Level, Verdict};
 use serde::{Deserialize, Serialize};
 
 use crate::assess::proposal::prefer_passing;
 use crate::assess::{Answers, soft_affinity, tested_placement, variants};
-use crate::cluster::Placement;
-use crate::model::Plan;
-use crate::placement::{self, Answer, Headroom};
-use crate::settings::Effort;
-use crate::survival::{self, Level, Verdict};
 
 /// The placement and headroom found by a longer search.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]

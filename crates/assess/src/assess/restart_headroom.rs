@@ -6,17 +6,18 @@
 //! Invariant: a result is zero or a count that passed every check. Without a current placement, it
 //! also passed with all VMs spread evenly again.
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::{CheckKind, Plan};
+use headroom_model::settings::{EffectivePolicy, Effort};
+use headroom_solver::cluster::{Dimension, HostIndex, probe_vm};
+
 use super::Answers;
 use super::addition::{Addition, HeadroomLimit};
 use super::checks::cpu::{average_ratio_limit, vcpus_and_cores, vcpus_by_load};
 use super::checks::tiering::dram_margin;
 use super::memory_target::memory_margin;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Dimension, HostIndex, probe_vm};
-use crate::model::{CheckKind, Plan};
 use crate::scheduler::RestartState;
 use crate::scheduler::filling::last_passing;
-use crate::settings::{EffectivePolicy, Effort};
 
 /// The maximum number of VMs to add.
 const MAX_VMS: u32 = 20_000;
@@ -30,7 +31,7 @@ const MAX_SINGLE_STEPS: u32 = 24;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct RestartHeadroom {
-    /// How many VMs of the probe size were verified. At most [`crate::placement::Headroom::at_least`].
+    /// How many VMs of the probe size were verified. At most [`headroom_solver::placement::Headroom::at_least`].
     pub vms: u32,
     /// The constraint that keeps `vms` below the headroom by capacity, if any.
     pub limit: Option<RestartLimit>,

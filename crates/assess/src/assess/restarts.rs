@@ -8,15 +8,16 @@
 
 use std::cell::LazyCell;
 
-use super::Answers;
-use crate::cluster::{Cluster, HostIndex, VmIndex};
-use crate::migration::{StaysDown, VmTimes, migration_times};
-use crate::model::Plan;
-use crate::scheduler::RestartState;
-use crate::settings::Effort;
-use crate::survival::{
+use headroom_migration::{StaysDown, VmTimes, migration_times};
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, HostIndex, VmIndex};
+use headroom_solver::survival::{
     ClusterHealth, FailureOutcome, Health, Level, QuorumAndStorage, Verdict, VmOutcome,
 };
+
+use super::Answers;
+use crate::scheduler::RestartState;
 
 /// The downtime of the VMs of each group. It is unbounded after a host failure that may stop the
 /// cluster. Capacity on the other hosts is not checked.

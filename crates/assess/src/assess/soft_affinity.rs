@@ -5,13 +5,13 @@
 //! Invariant: soft affinity never changes which failures are survived, because the solver's cluster
 //! model does not enforce it.
 
-use crate::audit;
-use crate::cluster::{Cluster, Placement, Planned};
-use crate::model::{Plan, RuleKind};
-use crate::placement::{self, Answer};
-use crate::settings::Effort;
-use crate::survival::{self, PlacementState, Verdict};
-use crate::validate;
+use headroom_model::model::{Plan, RuleKind};
+use headroom_model::settings::Effort;
+use headroom_solver::audit;
+use headroom_solver::cluster::{Cluster, Placement, Planned};
+use headroom_solver::placement::{self, Answer};
+use headroom_solver::survival::{self, PlacementState, Verdict};
+use headroom_solver::validate;
 
 /// If the rules cannot all be kept, this many are tried one at a time.
 const MAX_RULES_TRIED: usize = 6;

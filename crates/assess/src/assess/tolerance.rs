@@ -8,16 +8,17 @@
 
 use std::collections::BTreeMap;
 
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::Placement;
+use headroom_solver::packing::budget;
+use headroom_solver::placement::{self, Answer};
+use headroom_solver::survival::{self, Level, Verdict};
+
 use super::checks::{Summary, SummaryStatus};
 use super::failure_count::{Ascent, counted_placement};
 use super::{Answers, Basis, decide_target};
-use crate::cluster::Placement;
-use crate::model::Plan;
-use crate::packing::budget;
-use crate::placement::{self, Answer};
 use crate::scheduler::CheckedPlacement;
-use crate::settings::Effort;
-use crate::survival::{self, Level, Verdict};
 
 /// The list ends after this many unconfirmed numbers of failures.
 const MAX_UNCONFIRMED: usize = 3;

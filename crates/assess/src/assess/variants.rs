@@ -9,13 +9,14 @@
 //! Invariant: that condition is sufficient but not necessary, so the second variant refutes
 //! nothing, and never tolerates fewer failures than the main result.
 
+use headroom_model::model::{DynamicMemoryCount, Plan, VmGroup, VmMemory};
+use headroom_model::settings::{EffectivePolicy, Effort};
+use headroom_model::units::{Memory, Percent};
+use headroom_solver::cluster::{Cluster, Dimension, Placement};
+use headroom_solver::survival::{Health, PlacementState, QuorumAndStorage, Verdict, level};
+use headroom_solver::validate;
+
 use crate::assess::Answers;
-use crate::cluster::{Cluster, Dimension, Placement};
-use crate::model::{DynamicMemoryCount, Plan, VmGroup, VmMemory};
-use crate::settings::{EffectivePolicy, Effort};
-use crate::survival::{Health, PlacementState, QuorumAndStorage, Verdict, level};
-use crate::units::{Memory, Percent};
-use crate::validate;
 
 /// An alternative way to count demand.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -8,17 +8,18 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use super::precopy::{outcome, rising};
-use super::ranges::{Range, RangeSampler};
+use headroom_migration::precopy::{outcome, rising};
+use headroom_migration::ranges::{Range, RangeSampler};
+use headroom_migration::stop_rules::{KUBEVIRT_TIMEOUT, NOVA_TIMEOUT};
+use headroom_migration::{Environment, VmInputs, VmTimes};
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::words::list;
+use headroom_model::model::{ClusterManager, Plan, PlatformId, Power, VmGroup};
+use headroom_model::units::{duration, excerpt};
+use headroom_solver::cluster::Cluster;
+
 use super::schedule::{MoveKind, QuickReason, Step};
-use super::stop_rules::{KUBEVIRT_TIMEOUT, NOVA_TIMEOUT};
-use super::{Environment, VmInputs, VmTimes};
-use crate::base::code;
-use crate::base::problem::{Place, Problem};
-use crate::base::words::list;
-use crate::cluster::Cluster;
-use crate::model::{ClusterManager, Plan, PlatformId, Power, VmGroup};
-use crate::units::{duration, excerpt};
 
 /// The default of CloudStack's global setting `migratewait`.
 const CLOUDSTACK_TIMEOUT: Duration = Duration::from_secs(3_600);

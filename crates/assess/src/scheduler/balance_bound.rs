@@ -10,9 +10,10 @@
 //!
 //! Invariant: this counting argument can prove that a recovery succeeds, but never that it fails.
 
+use headroom_solver::cluster::{Dimension, HostIndex, VmIndex};
+
 use super::bound::{Condition, exceeds_without_largest, sum_of_largest};
 use super::layout::Layout;
-use crate::cluster::{Dimension, HostIndex, VmIndex};
 
 /// The VMs that a failure of up to `max_failed` hosts can displace.
 pub(super) struct BalanceBound<'a> {

@@ -6,8 +6,8 @@
 //!
 //! Invariant: a bound can prove recovery, but never that a VM stays down.
 
-use crate::cluster::{FailureUnit, HostIndex};
-pub(super) use crate::survival::slack::{Condition, sum_of_largest};
+use headroom_solver::cluster::{FailureUnit, HostIndex};
+pub(super) use headroom_solver::survival::slack::{Condition, sum_of_largest};
 
 /// Whether the sum of these values, without the `excluded` largest, exceeds `limit`. No value may be
 /// negative. In a large cluster, the first few usually decide that.

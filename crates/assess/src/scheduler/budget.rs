@@ -3,7 +3,7 @@
 //! Every check gets a base amount, so that its result does not depend on the searches before it. It gets more only if
 //! that lets it finish. Inside a search, the steps count against the request's budget, which also limits the extension.
 
-use crate::packing::budget as request;
+use headroom_solver::packing::budget as request;
 
 /// The base amount for all simulations of one check.
 const BASE_STEPS: u64 = 30_000_000;

@@ -7,15 +7,16 @@
 
 use std::cell::LazyCell;
 
+use headroom_solver::cluster::{AfterFailure, Cluster, FailureOrder, HostIndex, Placement};
+use headroom_solver::survival::Sets;
+use headroom_solver::survival::slack::max_failed_hosts;
+
 use super::budget::Budget;
 use super::engine::{Bounds, Engine, Judgment};
 use super::guarantee;
 use super::layout::Layout;
 use super::prediction::Prediction;
 use super::simulator::Simulator;
-use crate::cluster::{AfterFailure, Cluster, FailureOrder, HostIndex, Placement};
-use crate::survival::Sets;
-use crate::survival::slack::max_failed_hosts;
 
 /// After the first unsuccessful recovery, the check looks for a worse one only up to this many
 /// steps.

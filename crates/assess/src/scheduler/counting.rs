@@ -10,10 +10,11 @@
 
 mod witness;
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_solver::cluster::{Dimension, HostIndex, VmIndex};
+
 use super::bound::exceeds_without_largest;
 use super::layout::Layout;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Dimension, HostIndex, VmIndex};
 
 /// A VM whose host the scheduler chooses.
 pub(super) struct Start {

@@ -3,13 +3,14 @@
 //! Pacemaker and Proxmox VE choose hosts as after a failure. But no node is fenced, VMs migrate if
 //! they can, and Proxmox VE leaves stopped guests where they are.
 
+use headroom_model::model::Scheduler;
+use headroom_solver::cluster::{Cluster, HostIndex, Placement};
+
 use super::Simulator;
 use super::budget::Budget;
 use super::engine::{Engine, Judgment};
 use super::layout::Layout;
-use crate::cluster::{Cluster, HostIndex, Placement};
 use crate::migration::schedule::{DrainScheduler, PredictedDrain};
-use crate::model::Scheduler;
 
 struct DrainSimulator(Simulator);
 

@@ -13,6 +13,9 @@ mod sample;
 
 use std::cell::OnceCell;
 
+use headroom_model::model::Scheduler;
+use headroom_solver::cluster::{FailureUnit, HostIndex, Size, UnitIndex, VmIndex};
+
 use super::bound::Bound;
 use super::budget::Budget;
 use super::fewest_groups;
@@ -23,8 +26,6 @@ use super::prediction::Prediction;
 use super::proxmox::{Manager, Score};
 use super::symmetry::{Blocks, Symmetry};
 use super::xapi;
-use crate::cluster::{FailureUnit, HostIndex, Size, UnitIndex, VmIndex};
-use crate::model::Scheduler;
 
 /// Up to this many Pacemaker rules, every combination of their directions is simulated.
 const MAX_EXHAUSTIVE_RULES: usize = 5;

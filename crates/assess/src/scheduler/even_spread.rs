@@ -8,11 +8,13 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_solver::cluster::{
+    Cluster, Dimension, FreeCapacity, HostIndex, Kind, Placement, UnitIndex,
+};
 use serde::{Deserialize, Serialize};
 
 use super::order::{hosts_by_name, largest_first};
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, Dimension, FreeCapacity, HostIndex, Kind, Placement, UnitIndex};
 
 /// The host that a distribution prefers.
 #[derive(Clone, Copy)]

@@ -7,11 +7,12 @@
 //! Source: Microsoft, "Understanding Hyper-V Virtual Machine (VM) Failover Policies". The order of
 //! the VMs is not documented.
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_solver::cluster::HostIndex;
+
 use super::greedy::{HostRule, Recovery};
 use super::layout::Layout;
 use super::prediction::Prediction;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::HostIndex;
 
 pub(super) fn simulate(layout: &Layout, failed: &[HostIndex], order: usize) -> Prediction {
     let mut queue = layout.batches_in_order(failed, order);

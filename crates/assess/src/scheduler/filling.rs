@@ -10,16 +10,17 @@
 //!
 //! Invariant: the checks pass for the resulting number.
 
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex};
+use headroom_solver::survival::slack::max_failed_hosts;
+use headroom_solver::survival::{self, PlacementState, TestBudget, Verdict};
+
 use super::budget::{Budget, LONG_FACTOR};
 use super::check::RestartState;
 use super::engine::Engine;
 use super::even_spread::{Fill, distribute};
 use super::layout::Layout;
 use super::simulator::Simulator;
-use crate::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex};
-use crate::settings::Effort;
-use crate::survival::slack::max_failed_hosts;
-use crate::survival::{self, PlacementState, TestBudget, Verdict};
 
 /// The steps for the restart checks of all numbers together.
 const MAX_STEPS: u64 = 100_000_000;

@@ -6,10 +6,11 @@
 //! Invariant: the loop never revises a decision, and chooses only hosts that have the capacity and
 //! satisfy the hard rules.
 
+use headroom_model::base::sorting::sort_by;
+use headroom_solver::cluster::{Claim, Dimension, FreeCapacity, HostIndex};
+
 use super::layout::{Layout, RestartBatch};
 use super::prediction::{Prediction, VmHost};
-use crate::base::sorting::sort_by;
-use crate::cluster::{Claim, Dimension, FreeCapacity, HostIndex};
 
 /// How a scheduler chooses among the hosts with enough capacity. Ties go to the first host name.
 #[derive(Debug, Clone, Copy)]

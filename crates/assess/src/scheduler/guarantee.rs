@@ -15,16 +15,17 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::Interner;
+use headroom_model::base::sorting::{sort_by, sort_by_key};
+use headroom_solver::cluster::{Cluster, Dimension, FreeCapacity, HostIndex, Size};
+use headroom_solver::survival::slack::{Displaced, exclusion_span};
+
 use super::bound::Bound;
 use super::budget::Budget;
 use super::greedy::{HostRule, Recovery};
 use super::layout::{Layout, RestartBatch};
 use super::prediction::{Prediction, PredictionKind};
 use super::sum_test::{Rivals, keeps_a_host};
-use crate::base::Interner;
-use crate::base::sorting::{sort_by, sort_by_key};
-use crate::cluster::{Cluster, Dimension, FreeCapacity, HostIndex, Size};
-use crate::survival::slack::{Displaced, exclusion_span};
 
 /// The maximum number of VMs with rules that the initial sum test checks individually. That test
 /// does not count steps.

@@ -2,12 +2,13 @@
 
 use std::borrow::Cow;
 
-use super::simulator::Simulator;
-use crate::cluster::{
+use headroom_solver::cluster::{
     Claim, Cluster, Dimension, FreeCapacity, HostIndex, Placement, Priority, Size, UnitIndex, Vm,
     VmIndex,
 };
-use crate::survival::slack::blocked_hosts_by_group;
+use headroom_solver::survival::slack::blocked_hosts_by_group;
+
+use super::simulator::Simulator;
 
 /// The VMs of one unit that restart together.
 #[derive(Debug, Clone)]
@@ -94,7 +95,7 @@ impl<'a> Layout<'a> {
         original: Option<&'a Placement>,
     ) -> Layout<'a> {
         let host_count = cluster.hosts.len();
-        crate::packing::budget::tally(cluster.vms.len() as u64);
+        headroom_solver::packing::budget::tally(cluster.vms.len() as u64);
         let has_soft_rules = !cluster.exclusion_is_hard && !cluster.exclusion_groups.is_empty();
         let mut layout = Layout {
             simulator,
@@ -323,7 +324,7 @@ impl<'a> Layout<'a> {
             batches.extend(&self.batches[*host]);
         }
         if failed.len() > 1 {
-            crate::base::sorting::sort_by_key(&mut batches, |batch| batch.unit);
+            headroom_model::base::sorting::sort_by_key(&mut batches, |batch| batch.unit);
         }
         batches
     }
@@ -335,7 +336,7 @@ impl<'a> Layout<'a> {
         order: usize,
     ) -> Vec<&RestartBatch<'a>> {
         let (mut batches, order) = (self.restart_batches(failed), &self.simulator.orders[order]);
-        crate::base::sorting::sort_by_key(&mut batches, |batch| {
+        headroom_model::base::sorting::sort_by_key(&mut batches, |batch| {
             order.unit_rank(self.cluster, batch.unit)
         });
         batches

@@ -37,11 +37,11 @@ pub mod symmetry;
 mod topsis;
 mod xapi;
 
-pub use crate::model::schedulers_of;
 pub(crate) use check::AscendingCheck;
 pub use check::{CheckedPlacement, Evidence, RestartCheck, RestartState};
 pub(crate) use even_spread::complete_evenly;
 pub use even_spread::{Spread, even_spread};
+pub use headroom_model::model::schedulers_of;
 pub use prediction::{Overcommit, Prediction, PredictionKind, Stranded};
 pub use preferences::{Preference, Preferences, restart_preferences, with_preferences};
 pub use restrictions::Restriction;

@@ -9,10 +9,10 @@
 
 use std::cmp::Reverse;
 
-use crate::base::random::Xorshift;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, HostIndex, UnitIndex, VmIndex};
-use crate::model::{NameKey, Plan, PlatformId, Scheduler, host_key};
+use headroom_model::base::random::Xorshift;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::{NameKey, Plan, PlatformId, Scheduler, host_key};
+use headroom_solver::cluster::{Cluster, HostIndex, UnitIndex, VmIndex};
 
 /// Sorts by a key that is computed once for each item.
 fn sorted<T: Copy, K: Ord>(items: &[T], key: impl Fn(T) -> K) -> Vec<T> {

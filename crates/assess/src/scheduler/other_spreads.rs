@@ -5,12 +5,13 @@
 //!
 //! Invariant: no gathering host exceeds its even share by more than the smallest VM.
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::Scheduler;
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex};
+
 use super::even_spread::{complete_evenly, free_capacity};
 use super::order::{hosts_by_name, largest_first};
 use super::{RestartState, Simulator};
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex};
-use crate::model::Scheduler;
 
 impl Simulator {
     /// The mode that weighs memory, if some even spread recovers only with that.

@@ -1,8 +1,9 @@
 //! The result of simulating one failure.
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_solver::cluster::{Dimension, HostIndex, Placement, Size, VmIndex};
+
 use super::layout::Layout;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Dimension, HostIndex, Placement, Size, VmIndex};
 
 /// Where the platform puts each VM after a failure.
 #[derive(Debug, Clone, PartialEq, Eq)]

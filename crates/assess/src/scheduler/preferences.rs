@@ -10,17 +10,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::edit::names::split_vm_group;
+use headroom_model::model::{Plan, PlatformId};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement, VmIndex};
+use headroom_solver::survival::{ClusterHealth, FailureOutcome};
+
 use super::budget::Budget;
 use super::engine::{Engine, Judgment};
 use super::layout::Layout;
 use super::restrictions::{self, Restriction};
 use super::simulator::Simulator;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, Dimension, HostIndex, Placement, VmIndex};
-use crate::edit::names::split_vm_group;
-use crate::model::{Plan, PlatformId};
-use crate::settings::Effort;
-use crate::survival::{ClusterHealth, FailureOutcome};
 
 /// The search stops shortening the list after this many steps. The list is valid regardless.
 const MAX_STEPS: u64 = 100_000_000;

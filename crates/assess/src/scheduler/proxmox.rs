@@ -18,12 +18,13 @@ mod usage;
 
 use std::collections::BTreeMap;
 
+use headroom_model::model::FailureUnit;
+use headroom_solver::cluster::{Claim, Dimension, FreeCapacity, HostIndex, UnitIndex, VmIndex};
+
 use super::balance_bound::BalanceBound;
 use super::bound::Condition;
 use super::layout::Layout;
 use super::prediction::{Prediction, VmHost};
-use crate::cluster::{Claim, Dimension, FreeCapacity, HostIndex, UnitIndex, VmIndex};
-use crate::model::FailureUnit;
 use rules::Rules;
 use usage::{Loads, Usage};
 

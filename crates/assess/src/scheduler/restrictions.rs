@@ -8,9 +8,10 @@
 
 use std::collections::BTreeMap;
 
+use headroom_model::model::{Plan, PlatformId, VmGroup};
+use headroom_solver::cluster::{Cluster, HostIndex, Placement, VmIndex};
+
 use super::simulator::Simulator;
-use crate::cluster::{Cluster, HostIndex, Placement, VmIndex};
-use crate::model::{Plan, PlatformId, VmGroup};
 
 /// A rule that limits one VM, and with it its affinity group, to the hosts that have their disks.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -3,18 +3,19 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::order::{StartOrder, sorted_hosts, start_orders};
-use super::pacemaker::imported::ImportedConfig;
-use crate::cluster::sizing::{memory_breakdown, restart_memory, vm_overhead};
-use crate::cluster::{Cluster, HostIndex, PlanRules, Vm, VmIndex};
-use crate::model::DynamicMemoryCount;
-use crate::model::platform::MoveTool;
-use crate::model::{
+use headroom_model::model::DynamicMemoryCount;
+use headroom_model::model::platform::MoveTool;
+use headroom_model::model::{
     FailureUnit, PlacementRule, Plan, PlatformId, Power, RuleKind, Scheduler, SearchBudget,
     VmGroup, VmMemory,
 };
-use crate::settings::EffectivePolicy;
-use crate::units::Memory;
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::Memory;
+use headroom_solver::cluster::sizing::{memory_breakdown, restart_memory, vm_overhead};
+use headroom_solver::cluster::{Cluster, HostIndex, PlanRules, Vm, VmIndex};
+
+use super::order::{StartOrder, sorted_hosts, start_orders};
+use super::pacemaker::imported::ImportedConfig;
 
 /// The scheduler that applies to a plan.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -253,7 +254,7 @@ impl Simulator {
 
     /// The VMs in each start order that is simulated.
     #[doc(hidden)]
-    pub fn start_orders(&self) -> Vec<&[crate::cluster::VmIndex]> {
+    pub fn start_orders(&self) -> Vec<&[headroom_solver::cluster::VmIndex]> {
         self.orders.iter().map(|order| &order.vms[..]).collect()
     }
 

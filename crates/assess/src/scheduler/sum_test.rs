@@ -7,7 +7,7 @@
 //!
 //! Invariant: a pass proves that the VM finds a host in every order. A failed test proves nothing.
 
-use crate::cluster::{Dimension, Size};
+use headroom_solver::cluster::{Dimension, Size};
 
 /// The VMs that may start before the one in question.
 #[derive(Debug, Clone, Copy, Default)]
@@ -70,7 +70,7 @@ pub(super) fn keeps_a_host<'a>(
     // In the worst case, the hosts that are blocked at no cost are the most expensive ones.
     let dropped = rivals.blocked_hosts - unblockable;
     if dropped > 0 {
-        crate::base::sorting::sort_by(&mut costs, Ord::cmp);
+        headroom_model::base::sorting::sort_by(&mut costs, Ord::cmp);
         costs.truncate(costs.len().saturating_sub(dropped));
     }
     let resources = can_block.into_iter().filter(|is_blocking| *is_blocking).count();

@@ -15,10 +15,11 @@
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
+use headroom_model::base::Interner;
+use headroom_model::base::sorting::{sort_by, sort_by_key};
+use headroom_solver::cluster::{HostIndex, VmIndex};
+
 use super::layout::{Layout, RestartBatch};
-use crate::base::Interner;
-use crate::base::sorting::{sort_by, sort_by_key};
-use crate::cluster::{HostIndex, VmIndex};
 
 /// The classes of interchangeable hosts, and the failures whose recovery is known to succeed.
 pub struct Symmetry {

@@ -7,14 +7,15 @@
 //!
 //! Source: xen-api, `ocaml/xapi/xapi_ha_vm_failover.ml` and `binpack.ml`.
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_solver::cluster::{Dimension, HostIndex, Priority};
+
 use super::bound::sum_of_largest;
 use super::budget::Budget;
 use super::greedy::{HostRule, Recovery};
 use super::guarantee::{self, Guarantee};
 use super::layout::{Layout, RestartBatch};
 use super::prediction::Prediction;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Dimension, HostIndex, Priority};
 
 const RULE: HostRule = HostRule::MostFreeMemory;
 

@@ -7,22 +7,22 @@
 //! twice. `since` is the file version that introduced a field or an option, and `plain()` is a
 //! value with nothing specified.
 
+use headroom_model::model::extras::{READ_AS, SIZING_OPTIONS};
+use headroom_model::model::pacemaker::Configuration;
+use headroom_model::model::{
+    Assumable, Disk, Extras, HostGroup, ImportNote, PlacementRule, Plan, Pool, PortRole, Ports,
+    Service, VmGroup,
+};
+use headroom_model::settings::HasSettings;
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::fields::Field;
+use headroom_model::settings::value::{Kind, Value};
+use headroom_model::units::{BitRate, DiskSpace, Megahertz, Memory};
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 
 use super::fields::FORMAT;
 use super::number::serialize_scaled;
-use crate::model::extras::{READ_AS, SIZING_OPTIONS};
-use crate::model::pacemaker::Configuration;
-use crate::model::{
-    Assumable, Disk, Extras, HostGroup, ImportNote, PlacementRule, Plan, Pool, PortRole, Ports,
-    Service, VmGroup,
-};
-use crate::settings::HasSettings;
-use crate::settings::choices::Choice;
-use crate::settings::fields::Field;
-use crate::settings::value::{Kind, Value};
-use crate::units::{BitRate, DiskSpace, Megahertz, Memory};
 
 /// The lists of version 7 that are no settings.
 const TEXT_LISTS: [&str; 2] = [READ_AS, SIZING_OPTIONS];

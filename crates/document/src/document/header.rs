@@ -4,9 +4,8 @@
 
 use std::fmt;
 
+use headroom_model::units::excerpt;
 use serde::de::{DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, SeqAccess, Visitor};
-
-use crate::units::excerpt;
 
 /// Every occurrence of the top-level `format` and `version` fields.
 #[derive(Debug, Default)]

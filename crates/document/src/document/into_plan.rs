@@ -3,23 +3,23 @@
 //! Only contradictions in the file are rejected here. Plan validation checks the values, for plans from every
 //! source.
 
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::extras::{AUTO_BALANCE, INSECURE_MIGRATION, READ_AS};
+use headroom_model::model::{
+    Assumable, Disk, HostGroup, ImportNote, PlacementRule, Plan, PlatformId, PlatformVersion, Pool,
+    Ports, Service, VmGroup, VmOverhead,
+};
+use headroom_model::settings::HasSettings;
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::fields::Field;
+use headroom_model::settings::value::{Kind, Value};
+use headroom_model::units::{BitRate, DiskSpace, Memory, excerpt};
 use serde::Serialize;
 use serde_json::Value as Json;
 
 use super::fields;
 use super::number::to_base_units;
-use crate::base::problem::{Place, Problem};
-use crate::code;
-use crate::model::extras::{AUTO_BALANCE, INSECURE_MIGRATION, READ_AS};
-use crate::model::{
-    Assumable, Disk, HostGroup, ImportNote, PlacementRule, Plan, PlatformId, PlatformVersion, Pool,
-    Ports, Service, VmGroup, VmOverhead,
-};
-use crate::settings::HasSettings;
-use crate::settings::choices::Choice;
-use crate::settings::fields::Field;
-use crate::settings::value::{Kind, Value};
-use crate::units::{BitRate, DiskSpace, Memory, excerpt};
 
 /// Converts a parsed plan file of any version into a plan.
 pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem> {

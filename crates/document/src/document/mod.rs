@@ -30,6 +30,11 @@ use std::fmt;
 
 pub use fields::FORMAT;
 use header::{HeaderValue, read_header};
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::Plan;
+use headroom_model::settings;
+use headroom_model::units::excerpt;
 pub use into_plan::platform;
 #[cfg(feature = "schema")]
 #[doc(hidden)]
@@ -40,11 +45,7 @@ use serde::Serialize;
 use serde_json::Value;
 use serde_path_to_error::{Path, Segment};
 
-use super::{code, limits};
-use crate::base::problem::{Place, Problem};
-use crate::model::Plan;
-use crate::settings;
-use crate::units::excerpt;
+use super::limits;
 
 /// The newest version. [`encode`] writes the oldest one that has all fields of a plan.
 pub const VERSION: u32 = 7;

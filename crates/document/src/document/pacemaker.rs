@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::pacemaker as model;
+use headroom_model::model::pacemaker::MAX_NAMES;
 use serde::{Deserialize, Serialize};
-
-use crate::base::problem::{Place, Problem};
-use crate::code;
-use crate::model::pacemaker::{self as model, MAX_NAMES};
 
 fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()

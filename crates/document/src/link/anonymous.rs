@@ -11,17 +11,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use headroom_model::update::groups;
-
-use crate::base::sorting::sort_by_key;
-use crate::edit::references;
-use crate::model::bounds::{MAX_HOSTS, MAX_VMS};
-use crate::model::extras::READ_AS;
-use crate::model::pacemaker::{CPU_ATTRIBUTE, Configuration, MEMORY_ATTRIBUTES};
-use crate::model::{
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::edit::references;
+use headroom_model::model::bounds::{MAX_HOSTS, MAX_VMS};
+use headroom_model::model::extras::READ_AS;
+use headroom_model::model::pacemaker::{CPU_ATTRIBUTE, Configuration, MEMORY_ATTRIBUTES};
+use headroom_model::model::{
     HostGroup, NameKey, Plan, PlatformId, host_key, member_name, parse_accepted_risk,
 };
-use crate::settings::host::hosts_for_renaming;
+use headroom_model::settings::host::hosts_for_renaming;
+use headroom_model::update::groups;
 
 pub(super) const VM_PREFIX: &str = "vm";
 

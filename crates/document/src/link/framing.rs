@@ -4,9 +4,9 @@
 use base64::Engine;
 use base64::alphabet::URL_SAFE;
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
+use headroom_model::base::problem::Problem;
 
 use super::{damaged, truncated, truncated_early};
-use crate::base::problem::Problem;
 use crate::limits;
 
 /// Unpadded base64url. Decoding is lenient, because a truncated link may end within a group of four

@@ -4,10 +4,10 @@
 //! without Headroom (`docs/collect`). The text can be any format that the importer reads. It contains names, as the
 //! instructions point out, but browsers never send a fragment.
 
+use headroom_model::base::problem::Problem;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 
 use super::{damaged, framing, pasted};
-use crate::base::problem::Problem;
 use crate::limits;
 
 /// The payload's prefix: the inventory marker and the version.

@@ -34,9 +34,11 @@ pub use message::{FLEET_PREFIX, fragment, split};
 pub use named::restore_names;
 pub use short::without_names;
 
-use super::{code, limits};
-use crate::base::problem::{Place, Problem};
-use crate::model::Plan;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::Plan;
+
+use super::limits;
 
 /// Encodes a plan as a URL fragment payload, which contains only letters, digits, `-` and `_`.
 pub fn encode(plan: &Plan) -> String {

@@ -1,12 +1,12 @@
 //! Restores the names in a plan that was shared without them, edited and sent back.
 
+use headroom_model::base::Lookup;
+use headroom_model::edit::references::{self, rename};
+use headroom_model::model::extras::READ_AS;
+use headroom_model::model::{CheckKind, Numbering, Plan, VmGroup};
 use headroom_model::update::groups;
 
 use super::anonymous::{VM_PREFIX, anonymized, numbered_vm_names};
-use crate::base::Lookup;
-use crate::edit::references::{self, rename};
-use crate::model::extras::READ_AS;
-use crate::model::{CheckKind, Numbering, Plan, VmGroup};
 
 type Names = Lookup<String, String>;
 

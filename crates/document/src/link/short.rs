@@ -7,10 +7,13 @@
 use std::collections::BTreeMap;
 use std::fmt::Debug;
 
+use headroom_model::edit::references;
+use headroom_model::model::{
+    CheckKind, HostGroup, ImportNote, NoteResult, Plan, VmGroup, member_name,
+};
+use headroom_model::settings::host::hosts_for_renaming;
+
 use super::anonymous::remove_free_text;
-use crate::edit::references;
-use crate::model::{CheckKind, HostGroup, ImportNote, NoteResult, Plan, VmGroup, member_name};
-use crate::settings::host::hosts_for_renaming;
 
 /// Maximum number of hosts per group whose old names are mapped to new ones. No valid cluster has
 /// more.
@@ -66,7 +69,7 @@ pub fn without_names(plan: &Plan) -> Plan {
         pacemaker: None,
         ..plan.clone()
     };
-    reduced.edit_extras().set_values(crate::model::extras::READ_AS, &[]);
+    reduced.edit_extras().set_values(headroom_model::model::extras::READ_AS, &[]);
     reduced.set_sizing_options(&[]);
     for name in references::locations(&mut reduced) {
         let is_domain = plan.hosts.iter().any(|group| group.is_in(name));

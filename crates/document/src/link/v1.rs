@@ -12,12 +12,12 @@
 //! The second length shows how much of a truncated link is missing, and the first limits decompression. The plan
 //! file inside has its own version.
 
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 
 use super::framing::{self, Payload};
 use super::{damaged, oversized};
-use crate::base::problem::Problem;
-use crate::model::Plan;
 use crate::{document, limits};
 
 /// First character of a payload of this version.
@@ -46,10 +46,10 @@ fn inflate(packed: &[u8], length: usize) -> Result<Vec<u8>, Problem> {
 
 #[cfg(test)]
 mod tests {
+    use headroom_model::base::code;
     use miniz_oxide::deflate::compress_to_vec;
 
     use super::*;
-    use crate::code;
 
     #[test]
     fn rejects_a_stream_longer_than_its_declared_length() {

@@ -10,10 +10,11 @@
 //!
 //! The length shows how much of a truncated link is missing. The plan file inside has its own version.
 
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
+
 use super::framing::{self, Payload};
 use super::{damaged, oversized};
-use crate::base::problem::Problem;
-use crate::model::Plan;
 use crate::{document, link_codec};
 
 /// First character of a payload with a document of version 1.

@@ -22,10 +22,10 @@ mod pattern;
 pub mod range;
 mod texts;
 
-use crate::base::sorting::sort_by_key;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
+use headroom_model::base::sorting::sort_by_key;
 use serde_json::{Map, Value};
 
 use decimal::{Decimal, MAX_DECIMALS, from_decimal, to_decimal};

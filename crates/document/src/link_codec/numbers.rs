@@ -14,8 +14,9 @@
 //! Invariant: every coding is lossless, and the choice is stored in the stream. The cost estimate
 //! affects only the size.
 
+use headroom_model::base::sorting::{sort_by, sort_by_key};
+
 use super::range::{BitModel, Coder, CostEstimator};
-use crate::base::sorting::{sort_by, sort_by_key};
 
 /// One small symbol for each row of an already coded column. The symbol selects the model for the
 /// same row of a later column.

@@ -10,10 +10,11 @@
 
 use std::collections::BTreeMap;
 
+use headroom_model::base::sorting::sort_by;
+
 use super::numbers::{Context, IntegerModel, NumberColumnModel};
 use super::pattern::{self, Pattern};
 use super::range::{BitModel, Coder, Trainer};
-use crate::base::sorting::sort_by;
 
 /// The hash table of byte models has `2^HASH_BITS` slots. Colliding contexts share a slot.
 const HASH_BITS: u32 = 16;

@@ -4,13 +4,14 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::model::{Plan, Power, VmGroup};
+use headroom_model::settings::host::host_reserve;
+use headroom_model::units::Memory;
+use headroom_model::update::{Guess, Stated};
+
 use crate::assemble::selection::Selection;
-use crate::model::{Plan, Power, VmGroup};
-use crate::settings::host::host_reserve;
-use crate::units::Memory;
 use crate::values::names::{is_agent_name, is_cluster_service};
 use crate::values::states::SpecialState;
-use headroom_model::update::{Guess, Stated};
 
 /// Assumption: the default reserve covers cluster service VMs up to this size.
 const MAX_COVERED: Memory = Memory::from_mib(256);

@@ -1,13 +1,14 @@
 //! Stores the hosts' measured CPU load in the plan.
 
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::{CheckKind, HostState, NoteResult, Plan};
+
 use crate::assemble::selection::Selection;
-use crate::base::problem::{Place, Problem};
 use crate::cells::cpu_load::total_load;
 use crate::facts::Origin;
-use crate::model::{CheckKind, HostState, NoteResult, Plan};
 use crate::problems::Problems;
 use crate::report::list_names;
-use headroom_document::code;
 
 /// Sets the plan's total CPU load, and warns about hosts without a measurement.
 ///

@@ -2,14 +2,15 @@
 //!
 //! Nothing is kept from an example plan, because imported VMs do not run on its hosts.
 
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
+use headroom_model::update::{Match, Stated, update};
+
 use crate::assemble::host_names::HostNames;
 use crate::assemble::plan::assemble;
-use crate::base::problem::Problem;
 use crate::inventory::Inventory;
-use crate::model::Plan;
 use crate::options::{HostsFrom, Options};
 use crate::report::Opened;
-use headroom_model::update::{Match, Stated, update};
 
 /// Returns `plan` without its hosts or its VMs if they are those of an example. Returns `None` if
 /// the whole plan is an unmodified example.

@@ -1,12 +1,13 @@
 //! Applies the capacity that vCenter reports for a cluster: its effective hosts and memory.
 
+use headroom_model::base::code;
+use headroom_model::model::{HostState, Plan};
+use headroom_model::units::Memory;
+
 use crate::assemble::selection::Selection;
 use crate::facts::withheld_per_host;
 use crate::inventory::Inventory;
-use crate::model::{HostState, Plan};
 use crate::problems::{PlanPart, Problems};
-use crate::units::Memory;
-use headroom_document::code;
 
 /// The memory that vCenter withholds on each host of the plan, or zero if that is unknown.
 ///

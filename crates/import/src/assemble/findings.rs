@@ -1,14 +1,15 @@
 //! Groups the issues of single hosts and VMs into one warning for each issue.
 
+use headroom_model::base::problem::Problem;
+use headroom_model::base::words::counted;
+use headroom_model::model::{CheckKind, Plan, Power, VmGroup};
+use headroom_model::units::excerpt;
+
 use crate::assemble::selection::Selection;
-use crate::base::problem::Problem;
-use crate::base::words::counted;
 use crate::facts::{Finding, Issue, Origin};
 use crate::inventory::{RestartSetting, VmRecord};
-use crate::model::{CheckKind, Plan, Power, VmGroup};
 use crate::problems::{PlanPart, Problems, unconfirmed_check};
 use crate::report::{first_few, list_names};
-use crate::units::excerpt;
 use crate::vendors::rvtools::PLATFORM_ISSUES;
 
 /// Reports each issue of the selected hosts and VMs once, with their names. `is_converted` is set if

@@ -5,11 +5,12 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::Interner;
-use crate::edit::references;
-use crate::model::bounds::MAX_VMS;
-use crate::model::{Plan, VmGroup, VmMemory};
-use crate::units::{DiskSpace, Megahertz, Memory};
+use headroom_model::base::Interner;
+use headroom_model::edit::references;
+use headroom_model::model::bounds::MAX_VMS;
+use headroom_model::model::{Plan, VmGroup, VmMemory};
+use headroom_model::units::{DiskSpace, Megahertz, Memory};
+
 use crate::values::vm_ids::is_proxmox_id;
 
 /// Merges identical VMs into groups, in the order of their first members.
@@ -210,9 +211,9 @@ impl Aliases {
 
     /// Assigns consecutive aliases to the members of a host group, and returns the first.
     fn alias_group(&mut self, name: &str, count: u32) -> String {
-        let first = self.alias(&crate::model::member_name(name, count, 0));
+        let first = self.alias(&headroom_model::model::member_name(name, count, 0));
         for index in 1..count.min(1_000) {
-            self.alias(&crate::model::member_name(name, count, index));
+            self.alias(&headroom_model::model::member_name(name, count, index));
         }
         first
     }

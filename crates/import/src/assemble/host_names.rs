@@ -5,8 +5,9 @@
 
 use std::collections::BTreeMap;
 
+use headroom_model::model::{HostGroup, member_name};
+
 use crate::inventory::{HostRecord, short_name};
-use crate::model::{HostGroup, member_name};
 
 /// Maps each alias of a host (full name, short name or id) to its name in the plan.
 #[derive(Default)]

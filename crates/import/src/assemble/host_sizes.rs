@@ -2,15 +2,16 @@
 //!
 //! Without an entry, the size stays unknown. No default is assumed.
 
-use crate::base::problem::{Place, Problem};
-use crate::base::words::counted;
-use crate::model::{HostGroup, HostState};
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::words::counted;
+use headroom_model::model::{HostGroup, HostState};
+use headroom_model::settings::value::Kind;
+use headroom_model::units::{Memory, excerpt};
+
 use crate::options::Options;
 use crate::problems::Problems;
 use crate::report::list_names;
-use crate::settings::value::Kind;
-use crate::units::{Memory, excerpt};
-use headroom_document::code;
 
 /// Applies the entered sizes to all hosts without one, and warns about those that remain unknown.
 pub(crate) fn apply(hosts: &mut [HostGroup], options: &Options, problems: &mut Problems) {

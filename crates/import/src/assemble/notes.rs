@@ -8,11 +8,12 @@
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
+use headroom_model::base::code;
+use headroom_model::model::{CheckKind, HostState, ImportNote, NoteResult, Plan};
+use headroom_model::units::Memory;
+
 use crate::assemble::selection::Selection;
-use crate::model::{CheckKind, HostState, ImportNote, NoteResult, Plan};
 use crate::problems::{PlanPart, Problems};
-use crate::units::Memory;
-use headroom_document::code;
 
 /// Problems that fail no requirement, but after which the inventory is not known to be complete.
 const INCOMPLETE_CODES: [u16; 4] =

@@ -1,15 +1,16 @@
 //! Builds a separate plan for each cluster of an inventory.
 
+use headroom_document::plans::check_count;
+use headroom_model::base::code;
+use headroom_model::base::problem::Problem;
+use headroom_model::update::Stated;
+
 use crate::assemble::plan::assemble;
 use crate::assemble::platform::is_about_platform;
-use crate::base::problem::Problem;
 use crate::cluster::Cluster;
 use crate::inventory::Inventory;
 use crate::options::Options;
 use crate::report::Opened;
-use headroom_document::code;
-use headroom_document::plans::check_count;
-use headroom_model::update::Stated;
 
 /// The result of importing each cluster of an inventory as a separate plan.
 #[derive(Debug, Clone, PartialEq)]

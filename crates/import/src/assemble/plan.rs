@@ -17,29 +17,29 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::words::counted;
+use headroom_model::edit::conversion::is_other_product;
+use headroom_model::model::{CheckKind, HostGroup, NoteResult, Plan, PlatformId, Power, VmMemory};
+use headroom_model::update::{Guess, Stated};
+
 use super::findings;
 use crate::assemble::grouping::{anonymize, group_identical};
 use crate::assemble::host_names::HostNames;
 use crate::assemble::platform::{PlatformEvidence, move_to_chosen};
 use crate::assemble::selection::Selection;
 use crate::assemble::{agents, cpu_load, effective, host_sizes, notes, processors, rules, stated};
-use crate::base::problem::{Place, Problem};
-use crate::base::sorting::sort_by_key;
-use crate::base::words::counted;
 use crate::checks::row_states;
-use crate::edit::conversion::is_other_product;
 use crate::facts::{Effect, Origin};
 use crate::inventory::{Inventory, RestartSetting, VmRecord, VmRole, short_name};
-use crate::model::{CheckKind, HostGroup, NoteResult, Plan, PlatformId, Power, VmMemory};
 use crate::options::Options;
 use crate::problems::{PlanPart, Problems};
 use crate::report::{Kind, Opened, list_names, refusal};
 use crate::transforms::physical::limit_vcpus;
-use headroom_model::update::{Guess, Stated};
-
 use crate::values::names::UniqueNames;
 use crate::values::vm_ids;
-use headroom_document::code;
 
 /// Builds the plan for an inventory, and describes what the inventory states.
 ///
@@ -201,7 +201,7 @@ fn group_and_anonymize(plan: &mut Plan, options: &Options, problems: &mut Proble
         );
     } else if options.grouped {
         plan.vms = group_identical(std::mem::take(&mut plan.vms));
-        crate::edit::references::clear_subjects(plan);
+        headroom_model::edit::references::clear_subjects(plan);
     }
     if options.new_names {
         anonymize(plan);

@@ -3,19 +3,20 @@
 //! The user's choice comes first, but an inventory of another product is read as that product and then
 //! converted. [`crate::layout::platform`] describes the order of the other evidence.
 
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::edit::conversion::{self, is_other_product};
+use headroom_model::model::{CheckKind, ImportNote, Plan, PlatformId, PlatformVersion};
+use headroom_model::update::Stated;
+
 use crate::assemble::selection::Selection;
-use crate::base::problem::{Place, Problem};
-use crate::edit::conversion::{self, is_other_product};
 use crate::host_evidence::HostPlatform;
 use crate::inventory::Inventory;
-use crate::model::{CheckKind, ImportNote, Plan, PlatformId, PlatformVersion};
 use crate::options::Options;
 use crate::problems::Problems;
 use crate::report::Opened;
 use crate::values::platforms::is_version_specific;
 use crate::values::vm_ids::is_proxmox_id;
-use headroom_document::code;
-use headroom_model::update::Stated;
 
 /// The evidence about a cluster's platform.
 pub(super) struct PlatformEvidence {

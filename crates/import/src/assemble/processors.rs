@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::model::Plan;
+use headroom_model::settings::processors::{is_in_service, processors};
+
 use crate::inventory::HostRecord;
-use crate::model::Plan;
-use crate::settings::processors::{is_in_service, processors};
 
 /// Sets the plan's CPU compatibility mode if the CPU models differ and all hosts in service report
 /// the same setting.

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::Interner;
+use headroom_model::model::{PlacementRule, Plan, RuleKind};
+use headroom_model::settings::EffectivePolicy;
+
 use crate::assemble::selection::Selection;
-use crate::base::Interner;
-use crate::model::{PlacementRule, Plan, RuleKind};
-use crate::settings::EffectivePolicy;
 use crate::values::names::UniqueNames;
 
 /// Adds the rules of the selected VMs, which are the plan's VMs in the same order.

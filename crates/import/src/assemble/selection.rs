@@ -1,14 +1,15 @@
 //! Selects the cluster and the records that the import options include.
 
-use crate::base::problem::Problem;
+use headroom_model::base::code;
+use headroom_model::base::problem::Problem;
+use headroom_model::model::{Power, Witness};
+use headroom_model::units::excerpt;
+
 use crate::cluster::Cluster;
 use crate::inventory::{ClusterRecord, HostRecord, Inventory, VmRecord, VmRole};
-use crate::model::{Power, Witness};
 use crate::options::{ClusterSelection, Options};
 use crate::problems::Problems;
 use crate::report::{list_names, refusal};
-use crate::units::excerpt;
-use headroom_document::code;
 
 /// The records to import, and the number of VM rows that were skipped for each reason.
 pub(crate) struct Selection<'a> {

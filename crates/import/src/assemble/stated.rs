@@ -1,6 +1,8 @@
 //! Determines what an inventory states, so that an update keeps everything else.
 
-use headroom_document::code;
+use headroom_model::base::code;
+use headroom_model::model::{CheckKind, ImportNote, NoteResult, Plan, PlatformId};
+use headroom_model::settings::choices::Choice;
 use headroom_model::update::Stated;
 
 use crate::assemble::selection::Selection;
@@ -9,9 +11,7 @@ use crate::formats::{nutanix, proxmox, rvtools};
 use crate::headers::columns::{Column, POWER_COLUMNS};
 use crate::headers::header_row::RowKind;
 use crate::inventory::{Inventory, short_name};
-use crate::model::{CheckKind, ImportNote, NoteResult, Plan, PlatformId};
 use crate::options::Options;
-use crate::settings::choices::Choice;
 
 /// The problems of a table or a JSON file that has no readable rows.
 pub(crate) const NO_DATA_CODES: [u16; 3] = [code::NO_ROWS, code::UNKNOWN_KIND, code::FOREIGN_JSON];

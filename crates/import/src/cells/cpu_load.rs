@@ -1,10 +1,11 @@
 //! Reads the measured CPU load of hosts and VMs.
 
+use headroom_model::model::{HostGroup, Power, VmGroup};
+use headroom_model::units::{Megahertz, Memory};
+
 use crate::cells::mapped_table::Entry;
 use crate::headers::column_header::ColumnHeader;
 use crate::host_evidence::CpuLoad;
-use crate::model::{HostGroup, Power, VmGroup};
-use crate::units::{Megahertz, Memory};
 
 /// The load of a fully used host, in millionths of its capacity.
 const FULL_LOAD: u32 = 1_000_000;

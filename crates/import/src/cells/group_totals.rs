@@ -4,10 +4,11 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::model::{HostGroup, VmGroup, VmMemory};
+use headroom_model::units::{DiskSpace, Memory};
+
 use crate::cells::mapped_table::MappedTable;
 use crate::headers::columns::Column;
-use crate::model::{HostGroup, VmGroup, VmMemory};
-use crate::units::{DiskSpace, Memory};
 
 /// An assumption: the memory of a real machine is a multiple of this.
 const MEMORY_STEP: Memory = Memory::from_mib(256);

@@ -4,14 +4,15 @@
 //! VMs is in service, whatever a longer note mentions. An empty host next to hosts that run all VMs is
 //! flagged if it has a note that the others lack.
 
+use headroom_model::base::code;
+use headroom_model::model::{HostState, Power};
+use headroom_model::units::excerpt;
+
 use crate::cells::mapped_table::Entry;
 use crate::headers::columns::Column;
 use crate::inventory::{HostNotes, HostRecord, Inventory, short_name};
-use crate::model::{HostState, Power};
 use crate::report::list_names;
-use crate::units::excerpt;
 use crate::values::states;
-use headroom_document::code;
 
 /// Reads a host's notes, keeping the worst state and the first significant text.
 pub(crate) fn read(entry: &Entry<'_>) -> HostNotes {

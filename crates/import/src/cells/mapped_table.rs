@@ -12,7 +12,10 @@
 
 use std::cell::Cell;
 
-use crate::base::problem::{Place, Problem};
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::units::{self, DiskSpace, Megahertz, Memory, excerpt};
+
 use crate::decode::sheet::Row;
 use crate::facts::Origin;
 use crate::headers::columns::{Column, split_commas};
@@ -21,10 +24,8 @@ use crate::inventory::TableColumns;
 use crate::layout::size_tables::GENERATED_NAME;
 use crate::layout::split::TableBody;
 use crate::problems::{Problems, RowProblem};
-use crate::units::{self, DiskSpace, Megahertz, Memory, excerpt};
 use crate::values::amounts::{self, is_clock, is_unit, read_megahertz, read_memory};
 use crate::values::{self, DecimalSeparator, states};
-use headroom_document::code;
 
 const FIX_CELL: &str = "Fix the cell and import again.";
 const FILL_CELL: &str = "Fill in the cell and import again.";

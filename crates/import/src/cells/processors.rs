@@ -1,8 +1,9 @@
 //! Reads a host's CPU model and compatibility mode.
 
+use headroom_model::settings::processors::vendor;
+
 use crate::cells::mapped_table::Entry;
 use crate::headers::columns::Column;
-use crate::settings::processors::vendor;
 use crate::values::states;
 
 /// The generation or the model of a host's processors, if the row names one.

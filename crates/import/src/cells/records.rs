@@ -4,6 +4,9 @@
 //! functions merge a row of a supplementary table into it. Fields that depend on the whole table
 //! (`table_number`, `is_from_tool`) get placeholders here, which the `read` module updates.
 
+use headroom_model::model::{HostGroup, HostState, Power, VmGroup, VmMemory};
+use headroom_model::units::{self, Megahertz, Memory};
+
 use crate::cells::mapped_table::Entry;
 use crate::cells::vm_names::vm_id;
 use crate::cells::{host_notes, processors, state_codes, witness};
@@ -15,9 +18,7 @@ use crate::headers::header_row::RowKind;
 use crate::host_evidence::{HostPlatform, HostTotals};
 use crate::inventory::{ClusterRecord, HostRecord, RestartSetting, VmRecord, VmRole};
 use crate::layout::not_with;
-use crate::model::{HostGroup, HostState, Power, VmGroup, VmMemory};
 use crate::problems::{Problems, RowProblem};
-use crate::units::{self, Megahertz, Memory};
 use crate::values::amounts::{read_megahertz, read_memory};
 use crate::values::names::is_agent_name;
 use crate::values::states::{self, SpecialState};
@@ -606,8 +607,9 @@ fn node_conditions(cell: &str) -> Result<HostState, String> {
 
 #[cfg(test)]
 mod tests {
+    use headroom_model::model::HostState;
+
     use super::node_conditions;
-    use crate::model::HostState;
 
     #[test]
     fn derives_host_state_from_kubernetes_conditions_and_taints() {

@@ -1,8 +1,9 @@
 //! Decodes the states that tools export as numbers.
 
+use headroom_model::model::{HostState, Power};
+
 use crate::cells::mapped_table::Entry;
 use crate::headers::columns::Column;
-use crate::model::{HostState, Power};
 use crate::problems::RowProblem;
 use crate::values::states::{self, PowerStatus, SpecialState, host_state};
 

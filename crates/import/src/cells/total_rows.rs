@@ -20,9 +20,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::Interner;
-use crate::base::problem::{Place, Problem};
-use crate::base::words::counted;
+use headroom_model::base::Interner;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::words::counted;
+use headroom_model::units::excerpt;
+
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::headers::columns::Column;
 use crate::headers::header_row::RowKind;
@@ -30,8 +33,6 @@ use crate::layout::captions;
 use crate::layout::labels::{Statistic, SummaryLabel, UNNAMED, is_group, parse_label};
 use crate::problems::Problems;
 use crate::report::{first_few, list_names};
-use crate::units::excerpt;
-use headroom_document::code;
 
 /// A longer table is an export.
 const MAX_TYPED_ROWS: usize = 200;

@@ -1,9 +1,10 @@
 //! Reads the totals that a host table reports about each host's VMs.
 
+use headroom_model::units::Memory;
+
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::headers::column_header::ColumnHeader;
 use crate::host_evidence::HostTotals;
-use crate::units::Memory;
 use crate::values;
 use crate::values::amounts::read_memory;
 

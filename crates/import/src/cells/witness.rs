@@ -1,9 +1,10 @@
 //! Reads the witness of a failover cluster from the output of `Get-ClusterQuorum`.
 
+use headroom_model::model::Witness;
+
 use crate::cells::mapped_table::Entry;
 use crate::headers::columns::Column;
 use crate::layout::json_cells::NONE;
-use crate::model::Witness;
 
 /// Infers the witness type from the quorum resource's name or type, and defaults to a disk. Returns
 /// `None` if the cells are empty.

@@ -5,6 +5,9 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::code;
+use headroom_model::units::excerpt;
+
 use crate::formats;
 use crate::headers::column_header::folded;
 use crate::headers::header_row::RowKind;
@@ -14,8 +17,6 @@ use crate::layout::captions;
 use crate::layout::source::{Layout, Source};
 use crate::layout::split::Table;
 use crate::problems::Problems;
-use crate::units::excerpt;
-use headroom_document::code;
 
 /// Larger sheets are not searched, because they are unlikely to have handwritten notes.
 const MAX_ROWS: usize = 20_000;

@@ -7,9 +7,13 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::words::counted;
+use headroom_model::model::Power;
+use headroom_model::units::{Memory, excerpt, read_decimal};
+
 use super::free_text::free_text_lines;
-use crate::base::problem::{Place, Problem};
-use crate::base::words::counted;
 use crate::cells::mapped_table::MappedTable;
 use crate::decode::sheet::Row;
 use crate::headers::column_header::ColumnHeader;
@@ -21,13 +25,10 @@ use crate::inventory::Inventory;
 use crate::layout::labels::parse_label;
 use crate::layout::source::{Layout, Source};
 use crate::layout::split::{Table, find_tables};
-use crate::model::Power;
 use crate::options::Options;
 use crate::problems::Problems;
 use crate::readings::{Subject, column_name};
-use crate::units::{Memory, excerpt, read_decimal};
 use crate::values::{self, is_amount};
-use headroom_document::code;
 
 /// The name for the reading of the lines outside the tables.
 const TEXT: &str = "Text";

@@ -5,20 +5,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::problem::{Place, Problem, Severity};
-use crate::base::words::counted;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem, Severity};
+use headroom_model::base::words::counted;
+use headroom_model::model::{HostState, VmMemory};
+use headroom_model::units::{DiskSpace, Memory};
+
 use crate::cells::mapped_table::MappedTable;
 use crate::facts::Origin;
 use crate::formats;
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, VmRecord};
 use crate::layout::split::Table;
-use crate::model::{HostState, VmMemory};
 use crate::problems::Problems;
 use crate::report::list_names;
-use crate::units::{DiskSpace, Memory};
 use crate::values;
-use headroom_document::code;
 
 impl Inventory {
     /// Sets the memory, vCPUs and disk of VMs that only name a flavor. Removes VMs whose flavor no
@@ -88,7 +89,7 @@ impl Inventory {
         if self.vms.is_empty() {
             self.problems.refuse(Problem { severity: Severity::Error, ..problem });
         } else {
-            crate::base::sorting::sort_by(&mut origins, Origin::cmp);
+            headroom_model::base::sorting::sort_by(&mut origins, Origin::cmp);
             origins.dedup();
             for origin in origins {
                 self.problems.push_for(origin, problem.clone(), None);

@@ -1,12 +1,13 @@
 //! Reports imported hosts and VMs in special states, such as offline, paused or unprotected.
 
-use crate::base::words::counted;
+use headroom_model::base::code;
+use headroom_model::base::words::counted;
+use headroom_model::model::{HostGroup, HostState};
+
 use crate::inventory::VmRecord;
-use crate::model::{HostGroup, HostState};
 use crate::problems::Problems;
 use crate::report::list_names;
 use crate::values::states::SpecialState;
-use headroom_document::code;
 
 /// Warns about offline hosts.
 pub(crate) fn report_offline_hosts(hosts: &[HostGroup], problems: &mut Problems) {

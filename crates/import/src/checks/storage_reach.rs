@@ -5,6 +5,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::code;
+use headroom_model::model::AccessKind;
+
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::facts::LOCAL_DISKS;
 use crate::formats;
@@ -14,11 +17,9 @@ use crate::headers::header_row::Recognized;
 use crate::headers::vocabulary::is_one_of;
 use crate::inventory::{Inventory, VmRecord};
 use crate::layout::split::Table;
-use crate::model::AccessKind;
 use crate::problems::Problems;
 use crate::report::list_names;
 use crate::values::{self, states};
-use headroom_document::code;
 
 /// A summary of the storage tables, which shows whether storage is local or shared.
 #[derive(Default)]

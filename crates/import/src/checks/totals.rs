@@ -1,14 +1,15 @@
 //! Reconciles each cluster's hosts and VMs with the totals that the export itself reports.
 
-use crate::base::problem::{Place, Problem};
-use crate::base::words::are;
-use crate::inventory::{HostRecord, Inventory, VmRecord};
-use crate::model::PlatformId;
-use crate::problems::{PlanPart, Problems};
-use crate::units::Memory;
-use crate::values::names::is_agent_name;
-use headroom_document::code;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::words::are;
+use headroom_model::model::PlatformId;
+use headroom_model::units::Memory;
 use headroom_model::update::{VmSource, VmTotals};
+
+use crate::inventory::{HostRecord, Inventory, VmRecord};
+use crate::problems::{PlanPart, Problems};
+use crate::values::names::is_agent_name;
 
 /// The maximum number of vCLS agents in a vSphere cluster. Hosts count them even if the exporting
 /// user cannot see them.

@@ -9,8 +9,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::problem::Problem;
-use crate::base::words::counted;
+use headroom_model::base::code;
+use headroom_model::base::problem::Problem;
+use headroom_model::base::words::counted;
+use headroom_model::model::{CheckKind, NoteResult, PlatformId};
+
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::facts::{IGNORED_LIMIT, Issue, Origin};
 use crate::formats;
@@ -22,9 +25,7 @@ use crate::host_ties::{HOST_DEVICES, HostTie, TiedVm};
 use crate::inventory::{Inventory, VmLookup};
 use crate::layout::platform::is_vsphere;
 use crate::layout::split::Table;
-use crate::model::{CheckKind, NoteResult, PlatformId};
 use crate::problems::Problems;
-use headroom_document::code;
 
 /// A column that is not imported, and the warning for its significant values.
 struct ColumnWarning {

@@ -11,6 +11,8 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::code;
+
 use crate::checks::unread_columns;
 use crate::decode::sheet::Row;
 use crate::formats;
@@ -24,7 +26,6 @@ use crate::layout::split::Table;
 use crate::problems::Problems;
 use crate::report::list_names;
 use crate::values;
-use headroom_document::code;
 
 impl Inventory {
     /// Warns about ignored columns of generic VM tables in which every value names hosts or other

@@ -1,8 +1,12 @@
 //! Reports the sheets and tables that were not imported, with the reason.
 
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem, Severity};
+use headroom_model::base::words::counted;
+use headroom_model::model::CheckKind;
+use headroom_model::model::NoteResult;
+
 use super::leftover_tables::SKIP_REASON;
-use crate::base::problem::{Place, Problem, Severity};
-use crate::base::words::counted;
 use crate::decode::sheet::Row;
 use crate::facts::Origin;
 use crate::formats;
@@ -14,12 +18,9 @@ use crate::input::Sources;
 use crate::inventory::{Inventory, TableRecord};
 use crate::layout::skipped_ha_state::note_skipped_ha_state;
 use crate::layout::source::Source;
-use crate::model::CheckKind;
-use crate::model::NoteResult;
 use crate::options::Options;
 use crate::problems::Problems;
 use crate::report::list_names;
-use headroom_document::code;
 
 /// Headers of RVTools sheets about components such as disks, adapters, switches and licenses. Their
 /// rows refer to hosts or VMs but do not define them.
@@ -180,8 +181,10 @@ impl Inventory {
             let mut tables =
                 self.tables.iter().filter(|table| locations.contains(&table.location)).peekable();
             if tables.peek().is_some() && tables.all(is_unrecognized) {
-                let cause =
-                    format!("Nothing in {} was read.", crate::units::excerpt(&file[0].file));
+                let cause = format!(
+                    "Nothing in {} was read.",
+                    headroom_model::units::excerpt(&file[0].file)
+                );
                 let problem = Problem::warning(
                     code::UNREAD_LIST,
                     Place::Text,

@@ -6,6 +6,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::code;
+
 use crate::formats;
 use crate::headers::column_header::ColumnHeader;
 use crate::headers::columns;
@@ -15,7 +17,6 @@ use crate::inventory::{Inventory, short_name};
 use crate::layout::split::Table;
 use crate::problems::Problems;
 use crate::report::list_names;
-use headroom_document::code;
 
 impl Inventory {
     /// Warns about zone columns in generic host and VM tables.

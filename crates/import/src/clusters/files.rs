@@ -12,15 +12,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::code;
+use headroom_model::model::Power;
+
 use crate::cluster::ClusterName;
 use crate::clusters::sections::TableSpan;
 use crate::formats;
 use crate::headers::header_row::RowKind;
 use crate::inventory::{ClusterRecord, HostRecord, Inventory, VmRecord, short_name};
 use crate::layout::split::{Table, rows_for_format};
-use crate::model::Power;
 use crate::report::list_names;
-use headroom_document::code;
 
 /// The tables and files that each describe one whole cluster.
 pub(crate) struct FileClusters {

@@ -21,13 +21,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::{Interner, Lookup};
+use headroom_model::base::code;
+use headroom_model::base::{Interner, Lookup};
+use headroom_model::model::Power;
+
 use crate::cluster::{Cluster, ClusterKind, ClusterName, Clusters, NO_CLUSTER};
 use crate::inventory::{HostRecord, Inventory, VmRecord, VmRole, short_name};
-use crate::model::Power;
 use crate::problems::Problems;
 use crate::report::list_names;
-use headroom_document::code;
 
 impl Clusters {
     pub(crate) fn has_multiple(&self) -> bool {

@@ -3,14 +3,15 @@
 use std::collections::BTreeMap;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 
-use crate::base::Interner;
+use headroom_model::base::Interner;
+use headroom_model::model::{AccessKind, ImportNote, NoteResult, Plan};
+use headroom_model::update::Guess;
+
 use crate::cells::mapped_table::MappedTable;
 use crate::cluster::{ClusterKind, ClusterName};
 use crate::facts::{Effect, Fact, Finding, Issue, Origin, Scope};
 use crate::headers::header_row::RowKind;
 use crate::inventory::{HostRecord, Inventory, VmRecord, short_name};
-use crate::model::{AccessKind, ImportNote, NoteResult, Plan};
-use headroom_model::update::Guess;
 
 impl HostRecord {
     pub(crate) fn origin(&self) -> Origin {

@@ -10,13 +10,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
+use headroom_model::base::code;
+use headroom_model::model::HostState;
+
 use crate::headers::column_header::folded;
 use crate::headers::vocabulary::is_one_of;
 use crate::inventory::{HostRecord, Inventory, short_name};
 use crate::layout::captions;
-use crate::model::HostState;
 use crate::report::list_names;
-use headroom_document::code;
 
 /// The context of one table, and the ranges of inventory records that were read from it.
 #[derive(Clone)]

@@ -4,10 +4,11 @@
 //! by spaces are refused, because they are truncated to the window width and most omit VM sizes. The
 //! error names a command to use instead.
 
-use crate::base::problem::Problem;
+use headroom_model::base::code;
+use headroom_model::base::problem::Problem;
+
 use crate::decode::sheet::Sheet;
 use crate::report::refusal;
-use headroom_document::code;
 
 /// The cell separators of a table with drawn borders.
 const CELL_BORDERS: [char; 3] = ['│', '┃', '|'];

@@ -3,10 +3,12 @@
 //! The separator is a comma, semicolon, tab or `|`, whichever is most frequent in the first line. A
 //! quoted cell may contain separators, line ends, and `""` for a quote.
 
-use crate::base::problem::{Place, Problem};
+use headroom_document::limits;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+
 use crate::decode::sheet::Sheet;
 use crate::report::refusal;
-use headroom_document::{code, limits};
 
 /// Parses delimited text. Returns its rows, including blank ones, and the detected separator.
 pub fn read(text: &str) -> Result<(Sheet, char), Problem> {

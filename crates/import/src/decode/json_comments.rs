@@ -1,8 +1,8 @@
 //! Finds comments in a text that is otherwise JSON, which allows none.
 
-use crate::base::problem::{Place, Problem};
-use crate::units::excerpt;
-use headroom_document::code;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::units::excerpt;
 
 /// The error for the first comment, if the text is a JSON object or list apart from its comments.
 pub(crate) fn comment_error(text: &str) -> Option<Problem> {

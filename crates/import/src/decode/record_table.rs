@@ -1,8 +1,9 @@
 //! Builds a table from records with varying fields. Each new field adds a column.
 
-use crate::base::Interner;
-use crate::decode::sheet::Sheet;
 use headroom_document::limits;
+use headroom_model::base::Interner;
+
+use crate::decode::sheet::Sheet;
 
 /// The size limit that an input exceeds.
 #[derive(Debug, Clone, Copy)]

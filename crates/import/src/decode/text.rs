@@ -3,11 +3,12 @@
 //! UTF-8 and UTF-16 are recognized by their byte order marks or zero bytes. Anything else is read, with
 //! a warning, as Windows-1252, which Excel uses for CSV in Western Europe.
 
-use crate::base::problem::{Place, Problem};
+use headroom_document::limits;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+
 use crate::report::refusal;
 use crate::report::too_large_error;
-use headroom_document::code;
-use headroom_document::limits;
 
 /// A decoded text, with a warning if its encoding was guessed.
 #[derive(Debug, Clone, PartialEq, Eq)]

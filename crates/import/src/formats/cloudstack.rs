@@ -2,10 +2,11 @@
 //!
 //! Source: the API reference (`listHosts`, `listVirtualMachines`, `listServiceOfferings`).
 
+use headroom_model::model::PlatformId;
+
 use super::Format;
 use crate::headers::columns::Column::*;
 use crate::headers::header_row::RowKind;
-use crate::model::PlatformId;
 
 pub(crate) const HOSTS: &str = "hosts of CloudStack";
 pub(crate) const VMS: &str = "VMs of CloudStack";

@@ -1,9 +1,10 @@
 //! govc. Its JSON paths are those of vSphere's own data objects.
 
+use headroom_model::model::PlatformId;
+
 use super::Format;
 use crate::headers::columns::Column::*;
 use crate::headers::header_row::RowKind;
-use crate::model::PlatformId;
 
 const VSPHERE: Format = Format::for_platform(PlatformId::Vsphere8);
 

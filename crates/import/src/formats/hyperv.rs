@@ -4,10 +4,11 @@
 //! HyperVToolsX, wvcollenburg/sizer `app/liveoptics.py`. HyperVToolsX writes the cmdlets' fields with
 //! spaces and its own unit, so it needs no table of its own.
 
+use headroom_model::model::PlatformId;
+
 use super::Format;
 use crate::headers::columns::Column::*;
 use crate::headers::header_row::RowKind;
-use crate::model::PlatformId;
 
 const HYPER_V: Format = Format::for_platform(PlatformId::HyperV2022);
 

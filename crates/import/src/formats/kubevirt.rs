@@ -2,10 +2,11 @@
 //!
 //! Source: the types of kubevirt.io/v1.
 
+use headroom_model::model::PlatformId;
+
 use super::Format;
 use crate::headers::columns::Column::*;
 use crate::headers::header_row::RowKind;
-use crate::model::PlatformId;
 
 pub(crate) const VMS: &str = "VMs of KubeVirt";
 pub(crate) const INSTANCES_OF_VMS: &str = "where VMs of KubeVirt run";

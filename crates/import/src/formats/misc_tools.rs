@@ -2,10 +2,11 @@
 //!
 //! Sources: the virsh manual page, and the API references of Incus (and LXD) and NetBox.
 
+use headroom_model::model::PlatformId;
+
 use super::Format;
 use crate::headers::columns::Column::*;
 use crate::headers::header_row::RowKind;
-use crate::model::PlatformId;
 
 pub(crate) const INCUS: &str = "instances of Incus";
 

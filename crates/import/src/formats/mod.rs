@@ -25,10 +25,11 @@ pub(crate) mod xen;
 
 use std::sync::LazyLock;
 
-use crate::base::Lookup;
+use headroom_model::base::Lookup;
+use headroom_model::model::PlatformId;
+
 use crate::headers::columns::{Column, ColumnPatterns, split_commas};
 use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
-use crate::model::PlatformId;
 
 /// A table format that a tool exports. In its header lists, commas separate alternatives.
 #[derive(Debug)]

@@ -5,10 +5,11 @@
 //! cores, but no core count. Every cluster is named “Unnamed” by default, so its id is used as its
 //! source.
 
+use headroom_model::model::PlatformId;
+
 use super::Format;
 use crate::headers::columns::Column::*;
 use crate::headers::header_row::RowKind;
-use crate::model::PlatformId;
 
 pub(crate) const VM_TABLE: &str = "Prism's table of VMs";
 pub(crate) const CLUSTERS: &str = "clusters of Nutanix Prism";

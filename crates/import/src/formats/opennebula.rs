@@ -2,10 +2,11 @@
 //!
 //! Source: the schemas of `onehost list` and `onevm list`.
 
+use headroom_model::model::PlatformId;
+
 use super::Format;
 use crate::headers::columns::Column::*;
 use crate::headers::header_row::RowKind;
-use crate::model::PlatformId;
 
 const KVM: Format = Format::for_platform(PlatformId::KvmPacemaker);
 

@@ -3,10 +3,11 @@
 //! Sources: the compute API reference (`/os-hypervisors/detail`, `/servers/detail`,
 //! `/flavors/detail`, `/os-server-groups`) and the command-line reference.
 
+use headroom_model::model::PlatformId;
+
 use super::Format;
 use crate::headers::columns::Column::*;
 use crate::headers::header_row::RowKind;
-use crate::model::PlatformId;
 
 const KVM: Format = Format::for_platform(PlatformId::KvmPacemaker);
 

@@ -2,10 +2,11 @@
 //!
 //! Source: oVirt/ovirt-engine-api-model (`/api/hosts`, `/api/vms`, affinity groups).
 
+use headroom_model::model::PlatformId;
+
 use super::Format;
 use crate::headers::columns::Column::*;
 use crate::headers::header_row::RowKind;
-use crate::model::PlatformId;
 
 pub(crate) const GROUPS: &str = "affinity groups of oVirt";
 

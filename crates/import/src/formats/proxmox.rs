@@ -2,10 +2,11 @@
 //!
 //! Source: the API viewer (`/cluster/resources`, `/cluster/ha`).
 
+use headroom_model::model::PlatformId;
+
 use super::Format;
 use crate::headers::columns::Column::*;
 use crate::headers::header_row::RowKind;
-use crate::model::PlatformId;
 
 /// The required headers of a `/cluster/resources` table.
 const RESOURCE_HEADERS: &str = "type; node; maxmem; maxcpu";

@@ -3,10 +3,11 @@
 //! Sources: an export of RVTools 4.7 (column headers since 3.0, and the older ones prefixed with
 //! the sheet name); wvcollenburg/sizer `app/liveoptics.py`.
 
+use headroom_model::model::PlatformId;
+
 use super::Format;
 use crate::headers::columns::Column::{self, *};
 use crate::headers::header_row::RowKind;
-use crate::model::PlatformId;
 
 pub(crate) const VMS: &str = "RVTools vInfo";
 pub(crate) const DATASTORES: &str = "RVTools vDatastore";

@@ -2,10 +2,11 @@
 //!
 //! Source: Microsoft's cmdlet reference.
 
+use headroom_model::model::PlatformId;
+
 use super::Format;
 use crate::headers::columns::Column::*;
 use crate::headers::header_row::RowKind;
-use crate::model::PlatformId;
 
 const HYPER_V: Format = Format::for_platform(PlatformId::HyperV2022);
 

@@ -2,10 +2,11 @@
 //!
 //! Source: Broadcom's vSphere REST reference.
 
+use headroom_model::model::PlatformId;
+
 use super::Format;
 use crate::headers::columns::Column::*;
 use crate::headers::header_row::RowKind;
-use crate::model::PlatformId;
 
 const VSPHERE: Format = Format::for_platform(PlatformId::Vsphere8);
 

@@ -3,10 +3,11 @@
 //! Sources: the types of Xen Orchestra's REST API (`/rest/v0/vms`, `/rest/v0/hosts`), and the `xe`
 //! command references of XenServer and XCP-ng.
 
+use headroom_model::model::PlatformId;
+
 use super::Format;
 use crate::headers::columns::Column::*;
 use crate::headers::header_row::RowKind;
-use crate::model::PlatformId;
 
 const XCP_NG: Format = Format::for_platform(PlatformId::XcpNg);
 

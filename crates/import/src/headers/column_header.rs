@@ -12,7 +12,8 @@
 
 use std::sync::LazyLock;
 
-use crate::base::Lookup;
+use headroom_model::base::Lookup;
+
 use crate::headers::columns::split_commas;
 use crate::headers::meaning::Meaning;
 use crate::headers::vocabulary::{WORDS, contains, has_part, is_one_of};

@@ -12,15 +12,16 @@
 
 use std::cell::Cell;
 
+use headroom_document::limits;
+use headroom_model::base::code;
+use headroom_model::base::problem::Problem;
 use serde::de::{DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, SeqAccess, Visitor};
 
-use crate::base::problem::Problem;
 use crate::decode::csv;
 use crate::decode::record_table::{ExceededLimit, RecordTable};
 use crate::decode::sheet::Sheet;
 use crate::layout::{captions, json_cells, nested};
 use crate::report::{refusal, too_large_error};
-use headroom_document::{code, limits};
 
 /// Objects nested deeper than this are skipped. Kubernetes objects need six levels.
 const MAX_DEPTH: usize = 7;

@@ -6,13 +6,14 @@
 //!
 //! In `virsh` output, a *node* is a host and a *domain* is a VM.
 
-use crate::base::problem::Problem;
+use headroom_document::limits;
+use headroom_model::base::problem::Problem;
+
 use crate::decode::csv;
 use crate::decode::record_table::RecordTable;
 use crate::decode::sheet::Sheet;
 use crate::formats::{is_known, matching_formats};
 use crate::headers::header_row::HeaderRow;
-use headroom_document::limits;
 
 /// The fields of `virsh nodeinfo`. It prints no name, but a `Name:` line may precede it.
 const NODE_FIELDS: [&str; 9] = [

@@ -2,7 +2,8 @@
 
 use std::sync::LazyLock;
 
-use crate::base::Lookup;
+use headroom_model::base::Lookup;
+
 use crate::headers::vocabulary::is_one_of;
 
 /// The kind of value in a summary row.

@@ -11,10 +11,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::Interner;
-use crate::base::problem::{Place, Problem};
-use crate::base::size_table::starts_with_digit;
-use crate::base::words::counted;
+use headroom_model::base::Interner;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::size_table::starts_with_digit;
+use headroom_model::base::words::counted;
+
 use crate::decode::sheet::Row;
 use crate::formats;
 use crate::headers::column_header::{ColumnHeader, compact};
@@ -27,7 +29,6 @@ use crate::problems::Problems;
 use crate::values::is_amount;
 use crate::values::platforms::is_product;
 use crate::values::states::parse_bool;
-use headroom_document::code;
 
 /// Determines the row kind of each table from its caption, its columns and the other tables. Skips
 /// tables of devices and of planned machines, and splits mixed tables.

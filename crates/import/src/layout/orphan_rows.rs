@@ -1,15 +1,16 @@
 //! Reports orphan rows, which belong to no table.
 
-use crate::base::problem::Place;
-use crate::base::sorting::sort_by_key;
-use crate::base::words::counted;
+use headroom_model::base::code;
+use headroom_model::base::problem::Place;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::words::counted;
+use headroom_model::units::excerpt;
+
 use crate::headers::column_header::ColumnHeader;
 use crate::layout::source::Source;
 use crate::problems::Problems;
 use crate::report::first_few;
-use crate::units::excerpt;
 use crate::values::ha;
-use headroom_document::code;
 
 /// A row that belongs to no table, with an excerpt of its text for the warning.
 pub(crate) struct OrphanRow {

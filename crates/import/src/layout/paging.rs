@@ -5,15 +5,16 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::words::counted;
+use headroom_model::base::code;
+use headroom_model::base::words::counted;
+use headroom_model::units::excerpt;
+
 use crate::decode::sheet::Sheet;
 use crate::headers::column_header::compact;
 use crate::headers::header_row::HeaderRow;
 use crate::headers::vocabulary::is_one_of;
 use crate::layout::json::JsonTables;
 use crate::problems::Problems;
-use crate::units::excerpt;
-use headroom_document::code;
 
 /// A file that contains only part of a list.
 #[derive(Debug, Clone)]

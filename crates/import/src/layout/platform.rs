@@ -15,11 +15,12 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::model::PlatformId;
+
 use crate::headers::column_header::ColumnHeader;
 use crate::headers::header_row::{Recognized, RowKind};
 use crate::host_evidence::HostPlatform;
 use crate::layout::split::Table;
-use crate::model::PlatformId;
 use crate::values::platforms::{
     from_bare_esxi_version, is_product, is_version_specific, likely_platform, named_platform,
     vendor, xenserver_release,

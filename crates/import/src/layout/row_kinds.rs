@@ -3,6 +3,8 @@
 //! The evidence is a type column (“Type”, “Role”), a yes/no column (“Virtual”), or a virtual hardware
 //! model.
 
+use headroom_model::base::code;
+
 use crate::decode::sheet::Row;
 use crate::headers::column_header::{ColumnHeader, compact};
 use crate::headers::header_row::{Recognized, RowKind};
@@ -10,7 +12,6 @@ use crate::headers::vocabulary::is_one_of;
 use crate::layout::split::Table;
 use crate::problems::Problems;
 use crate::values::states::parse_bool;
-use headroom_document::code;
 
 /// The classification of a row.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -7,11 +7,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::units::read_decimal;
+
 use crate::decode::sheet::{Row, Sheet};
 use crate::headers::column_header::{compact, folded};
 use crate::headers::columns::Column;
 use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
-use crate::units::read_decimal;
 
 /// The start of the first header in a performance counter log.
 const COUNTER_LOG_PREFIX: &str = "(PDH-CSV";

@@ -3,14 +3,15 @@
 //! [`SizeColumns`] reads their rows. Each table then starts with a name, a count under “Hosts” or “VMs”,
 //! the memory and the CPUs. `HeaderRow::with_first_column_as_name` recognizes that form.
 
-use crate::base::size_table::{Role, SizeColumns, memory_unit};
+use headroom_model::base::size_table::{Role, SizeColumns, memory_unit};
+use headroom_model::model::member_index;
+
 use crate::decode::sheet::{Row, Sheet};
 use crate::formats;
 use crate::headers::column_header::{ColumnHeader, is_unit};
 use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
 use crate::layout::captions::parse_row_kind;
 use crate::layout::labels::parse_label;
-use crate::model::member_index;
 use crate::values::{has_no_amount, is_amount, parse_count_cell};
 
 /// A longer sheet is an inventory.

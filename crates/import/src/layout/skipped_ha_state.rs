@@ -1,15 +1,16 @@
 //! Keeps a skipped table from hiding that HA is off.
 
-use crate::base::problem::{Place, Problem};
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::{CheckKind, NoteResult};
+use headroom_model::units::excerpt;
+
 use crate::facts::Origin;
 use crate::headers::column_header::{ColumnHeader, folded};
 use crate::headers::extra_columns::HA_KEYS;
 use crate::headers::header_row::HeaderRow;
 use crate::headers::vocabulary::is_one_of;
-use crate::model::{CheckKind, NoteResult};
 use crate::problems::Problems;
-use crate::units::excerpt;
-use headroom_document::code;
 
 /// Words that name HA. vSphere's API calls it DAS.
 const HA_KEYWORDS: &str = "ha dasconfig";

@@ -1,7 +1,8 @@
 //! A decoded sheet with its file name and formatting.
 
+use headroom_model::units::excerpt;
+
 use crate::decode::sheet::Sheet;
-use crate::units::excerpt;
 use crate::values::DecimalSeparator;
 
 /// A sheet with its file name and formatting.

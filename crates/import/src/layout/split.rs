@@ -12,8 +12,11 @@
 
 use std::ops::Range;
 
-use crate::base::problem::{Place, Problem, Severity};
-use crate::base::words::counted;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem, Severity};
+use headroom_model::base::words::counted;
+use headroom_model::units::excerpt;
+
 use crate::decode::csv;
 use crate::decode::sheet::Row;
 use crate::formats::{self, Format, is_known};
@@ -25,9 +28,7 @@ use crate::layout::orphan_rows::{OrphanRow, warn_about_orphan_rows};
 use crate::layout::source::{Layout, Source};
 use crate::layout::{captions, side_by_side, size_tables};
 use crate::problems::Problems;
-use crate::units::excerpt;
 use crate::values::{DecimalSeparator, has_no_amount, is_amount};
-use headroom_document::code;
 
 /// A header and the rows below it. During splitting, a caption or note is also a `Table`, with its
 /// text as the header.

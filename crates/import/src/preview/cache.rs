@@ -2,19 +2,20 @@
 //!
 //! Few options affect how rows are parsed, so the rows are parsed again only when one of those changes.
 
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
+use headroom_model::update::Stated;
+
 use crate::assemble::current_plan::assemble_for;
 use crate::assemble::current_plan::assemble_into;
 use crate::assemble::per_cluster::{ImportedClusters, assemble_each};
-use crate::base::problem::Problem;
 use crate::input::Sources;
 use crate::inventory::Inventory;
 use crate::join::{join, only_cluster};
-use crate::model::Plan;
 use crate::options::{Options, ParseOptions};
 use crate::preview::draft::{Draft, preview_inventory};
 use crate::progress::Progress;
 use crate::report::Opened;
-use headroom_model::update::Stated;
 
 /// Decoded input files, and the inventory that was last parsed from them.
 #[derive(Default)]

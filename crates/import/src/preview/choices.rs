@@ -1,10 +1,11 @@
 //! The preview's inputs for the source and size of hosts, and for the target plan.
 
+use headroom_model::base::words::counted;
+use headroom_model::model::{HostGroup, HostState, Plan, PlatformId};
+
 use crate::assemble::current_plan::keeps_hosts;
 use crate::assemble::host_sizes;
-use crate::base::words::counted;
 use crate::inventory::{HostRecord, Inventory};
-use crate::model::{HostGroup, HostState, Plan, PlatformId};
 use crate::options::{HostsFrom, Options};
 use crate::preview::form::{Choice, Input};
 use crate::report::list_names;

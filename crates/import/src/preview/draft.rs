@@ -5,17 +5,21 @@
 //! is already open, whose hosts or VMs may be kept. `opened` is the assembled plan with its
 //! warnings.
 
+use headroom_model::base::code;
+use headroom_model::base::problem::Problem;
+use headroom_model::base::words::{counted, list, vms};
+use headroom_model::model::{Plan, Power};
+use headroom_model::presentation::blocks::{Block, Table, TextSection};
+use headroom_model::units::{Memory, excerpt};
+
 use crate::assemble::current_plan::assemble_into;
 use crate::assemble::current_plan::keeps_hosts;
 use crate::assemble::host_sizes;
-use crate::base::problem::Problem;
-use crate::base::words::{counted, list, vms};
 use crate::headers::columns::CHOICES;
 use crate::headers::header_row::RowKind;
 use crate::headers::meaning::Meaning;
 use crate::input::Sources;
 use crate::inventory::{GenericMapping, Inventory, TableRecord, VmRole};
-use crate::model::{Plan, Power};
 use crate::options::{ClusterSelection, Options};
 use crate::preview::choices::{host_inputs, target_inputs};
 use crate::preview::form::{Choice, Controls, Input, owned_options};
@@ -24,9 +28,6 @@ use crate::problems::is_informational;
 use crate::progress::Progress;
 use crate::readings::{Question, READING_FIELD, Subject};
 use crate::report::Opened;
-use crate::units::{Memory, excerpt};
-use headroom_document::code;
-use headroom_model::presentation::blocks::{Block, Table, TextSection};
 
 /// The result that an import would have, and the form that adjusts it.
 #[derive(Debug, Clone, PartialEq)]

@@ -3,10 +3,10 @@
 //! The preview shows them next to the result of the same rule on the plan. That comparison needs
 //! the solver, so the `headroom` crate makes it.
 
+use headroom_model::model::Plan;
 use serde::{Deserialize, Serialize};
 
 use crate::inventory::Inventory;
-use crate::model::Plan;
 
 /// The slot values from PowerCLI's cluster object, and the plan to compare them with.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]

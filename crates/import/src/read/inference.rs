@@ -11,7 +11,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::problem::{Place, Problem};
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::HostState;
+use headroom_model::units::excerpt;
+
 use crate::decode::sheet::Row;
 use crate::headers::column_header::compact;
 use crate::headers::columns::Column;
@@ -22,13 +26,10 @@ use crate::inventory::{AmbiguousColumn, short_name};
 use crate::layout::captions::parse_cluster_name;
 use crate::layout::platform;
 use crate::layout::split::Table;
-use crate::model::HostState;
 use crate::options::TableMapping;
 use crate::problems::Problems;
 use crate::report::list_names;
-use crate::units::excerpt;
 use crate::values::{self, ha, states, vm_ids};
-use headroom_document::code;
 
 /// Maps additional state, cluster, note and reserve columns of a host table, and updates the
 /// `ignored` headers.

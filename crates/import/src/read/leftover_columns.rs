@@ -6,7 +6,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::problem::{Place, Problem};
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::units::excerpt;
+
 use crate::cells::group_totals::GroupTotals;
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::headers::column_header::ColumnHeader;
@@ -19,9 +22,7 @@ use crate::options::Options;
 use crate::problems::Problems;
 use crate::readings::{Subject, column_name};
 use crate::report::list_names;
-use crate::units::excerpt;
 use crate::values::{self, states};
-use headroom_document::code;
 
 /// A table with the rows that became records.
 struct ReadRows<'a> {

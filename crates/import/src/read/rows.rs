@@ -2,7 +2,10 @@
 
 use std::cell::OnceCell;
 
-use crate::base::problem::Problem;
+use headroom_model::base::code;
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Power;
+
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cells::totals::TotalColumns;
 use crate::cells::{cpu_load, host_notes, records, state_codes, total_rows};
@@ -13,14 +16,12 @@ use crate::headers::header_row::RowKind;
 use crate::host_evidence::{CpuLoad, HostPlatform};
 use crate::inventory::{HostRecord, Inventory, VmRecord};
 use crate::layout::platform;
-use crate::model::Power;
 use crate::problems::{PlanPart, Problems, RowProblem};
 use crate::progress::RowProgress;
 use crate::report::{into_warning, refusal};
 use crate::transforms::{named_hosts, rules};
 use crate::values::{states, vm_ids};
 use crate::vendors::{self, Vendor};
-use headroom_document::code;
 
 /// Parses the hosts or VMs of one table, with the steps of its vendor.
 struct RowParser<'a> {

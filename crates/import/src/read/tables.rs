@@ -11,7 +11,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::problem::{Code, Problem, Severity};
+use headroom_model::base::code;
+use headroom_model::base::problem::{Code, Problem, Severity};
+
 use crate::cells::mapped_table::MappedTable;
 use crate::cells::{cpu_load, records, totals};
 use crate::clusters::files::find_file_clusters;
@@ -31,7 +33,6 @@ use crate::problems::PlanPart;
 use crate::progress::RowProgress;
 use crate::read::inference;
 use crate::report::{into_warning, list_names, refusal, unknown_table_error};
-use headroom_document::code;
 
 impl Inventory {
     /// Reads every table. Returns the mapped tables, for the transforms that join them.

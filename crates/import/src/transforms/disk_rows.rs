@@ -6,14 +6,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::code;
+use headroom_model::model::{CheckKind, NoteResult};
+use headroom_model::units::DiskSpace;
+
 use crate::cells::mapped_table::MappedTable;
 use crate::facts::Issue;
 use crate::headers::header_row::RowKind;
 use crate::headers::vocabulary::is_one_of;
 use crate::inventory::VmRecord;
-use crate::model::{CheckKind, NoteResult};
-use crate::units::DiskSpace;
-use headroom_document::code;
 
 const REPEATED_SIZE: Issue = Issue {
     code: code::LEFT_OUT_ROWS,

@@ -7,16 +7,17 @@
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
-use crate::base::words::counted;
+use headroom_model::base::code;
+use headroom_model::base::words::counted;
+use headroom_model::model::{HostGroup, VmGroup};
+use headroom_model::units::{Memory, excerpt};
+
 use crate::cells::mapped_table::MappedTable;
 use crate::cluster::ClusterName;
 use crate::inventory::{HostRecord, Inventory, VmRecord, short_name};
-use crate::model::{HostGroup, VmGroup};
 use crate::report::first_few;
 use crate::transforms::disk_rows::{DiskNames, add_disks};
-use crate::units::{Memory, excerpt};
 use crate::values::states::worse;
-use headroom_document::code;
 
 /// Joins the parts of a cluster's name with NUL, for use as a map key.
 fn cluster_key(cluster: &ClusterName) -> String {

@@ -5,8 +5,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::problem::{Place, Problem};
-use crate::base::words::counted;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::words::counted;
+use headroom_model::model::PlatformId;
+
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cells::records;
 use crate::cells::vm_names::{cluster_key, find_vm_index, source_key, vm_id};
@@ -15,11 +18,9 @@ use crate::facts::{Issue, Origin};
 use crate::headers::columns::{Column, POWER_COLUMNS};
 use crate::headers::header_row::RowKind;
 use crate::inventory::{HostRecord, Inventory, VmLookup, VmRecord, short_name};
-use crate::model::PlatformId;
 use crate::problems::PlanPart;
 use crate::progress::RowProgress;
 use crate::report::list_names;
-use headroom_document::code;
 
 const NONMEMBER: Issue = Issue {
     code: code::DOUBTFUL_HOST,

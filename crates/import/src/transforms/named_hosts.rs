@@ -5,18 +5,19 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::Interner;
+use headroom_document::limits;
+use headroom_model::base::Interner;
+use headroom_model::model::{HostGroup, HostState};
+use headroom_model::units::Memory;
+
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cells::records;
 use crate::cluster::ClusterName;
 use crate::clusters::membership::scope_keys;
 use crate::headers::columns::Column;
 use crate::inventory::{HostRecord, Inventory, short_name};
-use crate::model::{HostGroup, HostState};
 use crate::options::{HostsFrom, Options};
 use crate::problems::Problems;
-use crate::units::Memory;
-use headroom_document::limits;
 
 /// A host that a VM or a node table refers to.
 struct ReferencedHost {

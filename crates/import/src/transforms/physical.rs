@@ -9,7 +9,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::words::counted;
+use headroom_model::base::code;
+use headroom_model::base::words::counted;
+use headroom_model::model::{HostGroup, Numbering, Plan, VmGroup};
+use headroom_model::units::{Memory, excerpt};
+use headroom_model::update::Guess;
+
 use crate::decode::sheet::Row;
 use crate::formats;
 use crate::headers::column_header::ColumnHeader;
@@ -18,13 +23,9 @@ use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
 use crate::inventory::{HostRecord, Inventory, VmRecord, short_name};
 use crate::layout::samples::{CPU, FREE, MEMORY, parse_usage};
 use crate::layout::split::Table;
-use crate::model::{HostGroup, Numbering, Plan, VmGroup};
 use crate::problems::Problems;
 use crate::report::list_names;
-use crate::units::{Memory, excerpt};
 use crate::values::amounts;
-use headroom_document::code;
-use headroom_model::update::Guess;
 
 /// The ratio of a VM's size to its server's peak usage.
 const SIZING_FACTOR: f64 = 1.25;

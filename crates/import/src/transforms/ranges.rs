@@ -8,15 +8,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::Interner;
-use crate::base::form_text::MemoryOwner;
-use crate::base::name_count::count_in_name;
+use headroom_model::base::Interner;
+use headroom_model::base::code;
+use headroom_model::base::form_text::MemoryOwner;
+use headroom_model::base::name_count::count_in_name;
+use headroom_model::model::{HostGroup, member_name};
+
 use crate::cells::mapped_table::MappedTable;
 use crate::facts::Issue;
 use crate::headers::columns::Column;
 use crate::inventory::{HostRecord, Inventory, VmRecord};
-use crate::model::{HostGroup, member_name};
-use headroom_document::code;
 
 /// The maximum number of machines that one name expands to. A larger number is assumed to be part
 /// of the name.

@@ -10,19 +10,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::problem::{Place, Problem};
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::{PlacementRule, RuleKind};
+use headroom_model::units::excerpt;
+
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cells::vm_names::cluster_key;
 use crate::cluster::ClusterName;
 use crate::facts::Issue;
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, VmRecord};
-use crate::model::{PlacementRule, RuleKind};
 use crate::problems::Problems;
 use crate::report::list_names;
-use crate::units::excerpt;
 use crate::values::{self, states};
-use headroom_document::code;
 
 /// The constraint that a rule imposes on its VMs.
 #[derive(Clone)]
@@ -187,7 +188,7 @@ pub(crate) fn apply(
     let parts = per_host.map_or(1, |limit| limit.max(1) as usize);
     if parts > 1 {
         let host = |vm_index: &usize| vms.get(*vm_index).map(|record| &record.vm.current_hosts);
-        crate::base::sorting::sort_by(&mut member_indices, |a, b| host(a).cmp(&host(b)));
+        headroom_model::base::sorting::sort_by(&mut member_indices, |a, b| host(a).cmp(&host(b)));
     }
     for (index, &vm_index) in member_indices.iter().enumerate() {
         let Some(record) = vms.get_mut(vm_index) else {

@@ -4,17 +4,18 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::code;
+use headroom_model::model::Power;
+
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cells::records;
 use crate::facts::{Origin, Scope, UnlistedVm};
 use crate::headers::columns::Column;
 use crate::headers::header_row::RowKind;
 use crate::inventory::{Inventory, VmRole};
-use crate::model::Power;
 use crate::problems::Problems;
 use crate::values::names::is_agent_name;
 use crate::values::states::{SpecialState, parse_power};
-use headroom_document::code;
 
 impl Entry<'_> {
     /// Whether a row of a supplementary table is about a VM that occupies memory on a host.

@@ -9,13 +9,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::code;
+use headroom_model::model::{CheckKind, NoteResult, Power, VmGroup};
+
 use super::duplicates::is_part_of;
 use crate::cells::mapped_table::MappedTable;
 use crate::facts::Issue;
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, VmRecord, VmRole, short_name};
-use crate::model::{CheckKind, NoteResult, Power, VmGroup};
-use headroom_document::code;
 
 /// The maximum number of same-named VMs that a row is compared with. Any others count as separate
 /// VMs.
@@ -130,7 +131,9 @@ impl Inventory {
         let mut matcher = VmMatcher::new(self);
         let mut rows = std::mem::take(&mut self.vms);
         // A tool's row has the id and the details that other tables refer to, so it is the one that stays.
-        crate::base::sorting::sort_by_key(&mut rows, |row| (row.id.is_empty(), !row.is_from_tool));
+        headroom_model::base::sorting::sort_by_key(&mut rows, |row| {
+            (row.id.is_empty(), !row.is_from_tool)
+        });
         // For each name, the index of each VM and the tables that list it.
         let mut namesakes: BTreeMap<String, Vec<(usize, Vec<usize>)>> = BTreeMap::new();
         for mut row in rows {

@@ -2,12 +2,13 @@
 //!
 //! The median decides, because a table may include a 64 MiB router or a 1 TiB VM.
 
-use crate::base::sorting::sort_by;
-use crate::base::words::counted;
+use headroom_model::base::code;
+use headroom_model::base::sorting::sort_by;
+use headroom_model::base::words::counted;
+use headroom_model::units::{self, Megahertz, Memory};
+
 use crate::headers::columns::Column;
 use crate::problems::Problems;
-use crate::units::{self, Megahertz, Memory};
-use headroom_document::code;
 
 /// The smallest plausible memory of a VM.
 const MIN_VM_MIB: f64 = 128.0;

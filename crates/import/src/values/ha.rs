@@ -1,8 +1,9 @@
 //! Detects text which states that HA is off.
 
+use headroom_model::model::HostState;
+
 use crate::headers::column_header::{compact, folded};
 use crate::headers::vocabulary::is_one_of;
-use crate::model::HostState;
 use crate::values::state_words::{MachineState, exact_state};
 use crate::values::states::{parse_bool, parse_state_from_note};
 

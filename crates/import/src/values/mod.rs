@@ -14,11 +14,12 @@ pub(crate) mod vm_ids;
 
 use std::borrow::Cow;
 
+use headroom_model::model::Priority;
+use headroom_model::units::{excerpt, parse_count};
+
 use crate::decode::sheet::{Row, Sheet};
 use crate::headers::column_header::{compact, folded};
 use crate::headers::vocabulary::is_one_of;
-use crate::model::Priority;
-use crate::units::{excerpt, parse_count};
 
 /// The decimal separator of a table's numbers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,11 +1,13 @@
 //! Validates names, renames duplicates, and recognizes the names of platform agents.
 
-use crate::base::Lookup;
-use crate::base::problem::{Place, Problem};
+use headroom_document::limits;
+use headroom_model::base::Lookup;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::settings::storage_memory::is_controller;
+use headroom_model::units::excerpt;
+
 use crate::problems::Problems;
-use crate::settings::storage_memory::is_controller;
-use crate::units::excerpt;
-use headroom_document::{code, limits};
 
 /// The names in use, each with the numeric suffix for its next duplicate.
 #[derive(Default)]

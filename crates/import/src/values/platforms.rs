@@ -10,9 +10,10 @@
 //! | [`PRODUCT_PREFIXES`] | Distinguishes products from host names | “ESXi 8.0”, but not “esxi01” |
 //! | [`VENDOR_KEYWORDS`] | Finds hosts that cannot share a cluster | “ESXi” and “Proxmox” |
 
+use headroom_model::model::{PlatformId, PlatformVersion};
+
 use crate::headers::column_header::{compact, folded};
 use crate::headers::vocabulary::is_one_of;
-use crate::model::{PlatformId, PlatformVersion};
 
 /// Substrings of [`folded`] text that identify a platform. The first match wins, so “2012 r2” must
 /// precede “2012”. vSphere's version is parsed instead, by [`vsphere_platform`].

@@ -9,10 +9,11 @@
 //! Words are listed in lowercase and without accents, as `folded` returns them. Lists that are
 //! compared with `compact` text also omit spaces and punctuation, as in `notclustered`.
 
+use headroom_model::model::{HostState, Power};
+use headroom_model::units::excerpt;
+
 use crate::headers::column_header::{compact, folded};
 use crate::headers::vocabulary::is_one_of;
-use crate::model::{HostState, Power};
-use crate::units::excerpt;
 use crate::values::state_words::{MachineState, NEGATIONS, exact_state, negated_state, state_of};
 
 const YES: &str = "\
@@ -386,8 +387,9 @@ pub(crate) fn live_state(cell: &str) -> Result<HostState, String> {
 
 #[cfg(test)]
 mod tests {
+    use headroom_model::model::{HostState, Power};
+
     use super::{host_state, parse_power};
-    use crate::model::{HostState, Power};
 
     #[test]
     fn parses_vendor_specific_and_localized_states() {

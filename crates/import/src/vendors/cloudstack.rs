@@ -2,16 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::code;
+use headroom_model::model::AccessKind;
+use headroom_model::model::{CheckKind, ClusterManager, ImportNote};
+
 use super::Vendor;
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::facts::{Issue, LOCAL_DISKS};
 use crate::formats::cloudstack::{FORMATS, HOSTS, OFFERINGS, VMS};
 use crate::headers::columns::Column::*;
 use crate::inventory::Inventory;
-use crate::model::AccessKind;
-use crate::model::{CheckKind, ClusterManager, ImportNote};
 use crate::transforms::rules::{self, RuleEffect};
-use headroom_document::code;
 
 pub(super) const VENDOR: Vendor = Vendor {
     on_host: |entry, record| {

@@ -1,10 +1,11 @@
 //! Adds the hosts, VMs and policy of each Ganeti node group to an inventory.
 
-use crate::base::problem::Problem;
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
+use headroom_model::units::excerpt;
+
 use crate::cluster::ClusterName;
 use crate::inventory::{HostRecord, Inventory, TableRecord, VmRecord};
-use crate::model::Plan;
-use crate::units::excerpt;
 use crate::vendors::ganeti;
 
 /// The settings and warnings of the selected node groups.

@@ -1,8 +1,9 @@
 //! Adds import notes for data that a check needs but a tool's native export cannot contain.
 
+use headroom_model::model::{CheckKind, ImportNote, NoteResult};
+
 use crate::cells::mapped_table::MappedTable;
 use crate::inventory::Inventory;
-use crate::model::{CheckKind, ImportNote, NoteResult};
 
 /// Missing data, as (affected check, formats that would supply it, description).
 pub(super) type Gap = (CheckKind, &'static [&'static str], &'static str);

@@ -1,10 +1,11 @@
 //! Notes the data that govc's tables cannot contain.
 
+use headroom_model::model::CheckKind;
+
 use super::Vendor;
 use super::gaps::{self, Gap};
 use crate::formats::govc::{FORMATS, VM_INFO, VMS};
 use crate::formats::powercli;
-use crate::model::CheckKind;
 
 const GAPS: [Gap; 3] = [
     (CheckKind::Ha, &[powercli::CLUSTERS], "whether HA is enabled"),

@@ -1,9 +1,10 @@
 //! Marks clustered Hyper-V VMs as protected, and notes the data that the cmdlets omit.
 
+use headroom_model::model::CheckKind;
+
 use super::Vendor;
 use super::gaps::{self, Gap};
 use crate::formats::hyperv::{FORMATS, NODES, QUORUM, VMS};
-use crate::model::CheckKind;
 use crate::values::states;
 
 const GAPS: [Gap; 3] = [

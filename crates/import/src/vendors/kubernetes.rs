@@ -14,13 +14,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::model::RuleKind;
+
 use crate::cells::vm_names::find_vm_index;
 use crate::cluster::ClusterName;
 use crate::clusters::files::find_file_clusters;
 use crate::decode::sheet::Row;
 use crate::inventory::{Inventory, VmLookup, VmRecord};
 use crate::layout::split::Table;
-use crate::model::RuleKind;
 use crate::transforms::rules::{RuleEffect, UNSUPPORTED, apply_to_vm};
 
 const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";

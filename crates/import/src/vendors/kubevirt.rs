@@ -13,8 +13,14 @@ mod requests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::{
+    CheckKind, ClusterManager, HostState, ImportNote, NoteResult, VmOverhead,
+};
+use headroom_model::units;
+
 use super::Vendor;
-use crate::base::problem::{Place, Problem};
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cells::records;
 use crate::cells::vm_names::vm_id;
@@ -23,12 +29,9 @@ use crate::formats::kubevirt::{FORMATS, INSTANCES, INSTANCES_OF_VMS, NODES, VMS}
 use crate::headers::columns::Column::*;
 use crate::host_ties::{HostTie, TiedVm};
 use crate::inventory::{HostRecord, Inventory, VmRecord};
-use crate::model::{CheckKind, ClusterManager, HostState, ImportNote, NoteResult, VmOverhead};
 use crate::problems::PlanPart;
-use crate::units;
 use crate::values::amounts::read_memory;
 use crate::values::{self, states};
-use headroom_document::code;
 
 const SCHEDULABLE: &str = "metadatalabelskubevirtio/schedulable";
 const OWNERS: &str = "metadataownerreferences";

@@ -1,10 +1,11 @@
 //! Notes that Ansible, Incus, NetBox and libvirt export no rules, and sets the manager for Incus.
 
+use headroom_model::model::{ClusterManager, PlatformId};
+
 use super::Vendor;
 use crate::cells::mapped_table::MappedTable;
 use crate::formats::misc_tools::{FORMATS, INCUS};
 use crate::inventory::Inventory;
-use crate::model::{ClusterManager, PlatformId};
 
 pub(super) const VENDOR: Vendor = Vendor { finish, ..Vendor::new(FORMATS) };
 

@@ -26,12 +26,13 @@ pub(crate) mod rvtools;
 mod vcenter;
 mod xen;
 
+use headroom_model::model::{CheckKind, ClusterManager, ImportNote, NoteResult, PlatformId};
+use headroom_model::update::Guess;
+
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::formats::Format;
 use crate::headers::header_row::RowKind;
 use crate::inventory::{HostRecord, Inventory, VmRecord};
-use crate::model::{CheckKind, ClusterManager, ImportNote, NoteResult, PlatformId};
-use headroom_model::update::Guess;
 
 /// The steps that complete the records of a tool or a family of tools.
 pub(crate) struct Vendor {

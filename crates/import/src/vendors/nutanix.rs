@@ -2,6 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::code;
+use headroom_model::model::{
+    CheckKind, ImportNote, NoteResult, Plan, Power, Protection, StorageKind,
+};
+use headroom_model::settings::storage_memory::is_controller;
+use headroom_model::units;
+use headroom_model::update::Guess;
+
 use super::Vendor;
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cluster::ClusterName;
@@ -9,13 +17,8 @@ use crate::facts::{Issue, Origin};
 use crate::formats::nutanix::{CLUSTERS, FACTOR, FORMATS, TOLERANCE, VM_TABLE};
 use crate::headers::columns::Column::{self, CurrentHost, Id};
 use crate::inventory::{Inventory, VmRecord};
-use crate::model::{CheckKind, ImportNote, NoteResult, Plan, Power, Protection, StorageKind};
-use crate::settings::storage_memory::is_controller;
-use crate::units;
 use crate::values::platforms::is_product;
 use crate::values::split_names;
-use headroom_document::code;
-use headroom_model::update::Guess;
 
 pub(super) const VENDOR: Vendor =
     Vendor { on_vm: remove_hypervisor, finish, ..Vendor::new(FORMATS) };

@@ -1,8 +1,9 @@
 //! Sets the cluster manager for OpenNebula, and notes that its exports lack placement rules.
 
+use headroom_model::model::ClusterManager;
+
 use super::Vendor;
 use crate::formats::opennebula::FORMATS;
-use crate::model::ClusterManager;
 
 pub(super) const VENDOR: Vendor = Vendor {
     finish: |inventory, tables| {

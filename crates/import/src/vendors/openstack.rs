@@ -1,8 +1,9 @@
 //! Sets the cluster manager for OpenStack, and notes whether server groups were imported.
 
+use headroom_model::model::ClusterManager;
+
 use super::Vendor;
 use crate::formats::openstack::FORMATS;
-use crate::model::ClusterManager;
 
 pub(super) const VENDOR: Vendor = Vendor {
     finish: |inventory, tables| {

@@ -1,10 +1,11 @@
 //! Applies oVirt's affinity groups, and protects its hosted engine.
 
+use headroom_model::model::{self, ClusterManager, RuleKind};
+
 use super::Vendor;
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::formats::ovirt::{FORMATS, GROUPS};
 use crate::inventory::{HostRecord, Inventory, VmRecord};
-use crate::model::{self, ClusterManager, RuleKind};
 use crate::transforms::rules::{self, RuleEffect};
 use crate::values::{self, states};
 

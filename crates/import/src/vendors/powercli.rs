@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use headroom_model::model::CheckKind;
+
 use super::gaps::{self, Gap};
 use super::{Vendor, rows};
 use crate::cells::mapped_table::MappedTable;
 use crate::formats::powercli::{CLUSTERS, FORMATS, HOST_RULES, VMS};
 use crate::headers::columns::Column::*;
 use crate::inventory::Inventory;
-use crate::model::CheckKind;
 use crate::transforms::rules::UNSUPPORTED;
 use crate::values::{self, states};
 

@@ -2,6 +2,7 @@
 //!
 //! The rows are converted to records, so that the code for the collector's output applies to them too.
 
+use headroom_model::model::{CheckKind, NoteResult, PlatformId};
 use serde_json::Value;
 
 use super::collected::fields::Fields;
@@ -9,7 +10,6 @@ use super::collected::{CollectedCluster, proxmox, proxmox_storage};
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::formats::proxmox::{GROUPS, GUESTS, MANAGED, NODES, RULES, STORAGE};
 use crate::inventory::{Inventory, VmRole};
-use crate::model::{CheckKind, NoteResult, PlatformId};
 
 pub(super) fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     for guests in tables.iter().filter(|table| table.format == GUESTS) {

@@ -3,10 +3,12 @@
 //! A section is a line such as `node-affinity: license`, followed by indented options. Source:
 //! `PVE::SectionConfig` in pve-common.
 
-use crate::base::problem::{Place, Problem};
+use headroom_document::limits;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+
 use crate::decode::csv::too_many_rows;
 use crate::decode::sheet::Sheet;
-use headroom_document::{code, limits};
 
 /// The maximum number of HA rules or groups in one cluster.
 pub(crate) const MAX_RULES: usize = 10_000;

@@ -10,6 +10,8 @@ mod storage;
 
 use std::collections::BTreeMap;
 
+use headroom_model::model::{CheckKind, ImportNote};
+
 use super::Vendor;
 use crate::cells::cpu_load;
 use crate::cells::mapped_table::MappedTable;
@@ -18,7 +20,6 @@ use crate::formats::rvtools::{FORMATS, HOST_PERFORMANCE, VCPUS, VM_PERFORMANCE};
 use crate::headers::columns::Column::*;
 use crate::host_evidence::CpuLoad;
 use crate::inventory::{Inventory, short_name};
-use crate::model::{CheckKind, ImportNote};
 
 /// The issues of port groups and ISO images, which no other platform inherits.
 pub(crate) const PLATFORM_ISSUES: [Issue; 3] =

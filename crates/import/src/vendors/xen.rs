@@ -2,14 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::model::CheckKind;
+use headroom_model::units;
+
 use super::gaps::{self, Gap};
 use super::{Vendor, rows};
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::formats::xen::{FORMATS, ORCHESTRA_POOLS, ORCHESTRA_VMS, XE_HOSTS, XE_VMS};
 use crate::headers::columns::Column::*;
 use crate::inventory::{Inventory, VmRole};
-use crate::model::CheckKind;
-use crate::units;
 
 const VM_FORMATS: [&str; 2] = [ORCHESTRA_VMS, XE_VMS];
 

@@ -2,6 +2,7 @@
 //!
 //! Invariant: an edit keeps replicas, services and other references consistent.
 
+pub mod assignment;
 pub mod conversion;
 mod defaults;
 mod hosts;
@@ -12,6 +13,7 @@ pub mod references;
 pub mod typed;
 mod vms;
 
+pub use assignment::Assignment;
 pub use defaults::BuiltStorage;
 pub use hosts::{admit_hosts, confirm_host_field, remove_host, resize_host, set_state};
 pub use moves::{move_member, move_to};

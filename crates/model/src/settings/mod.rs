@@ -26,6 +26,7 @@ mod storage;
 #[doc(hidden)]
 pub mod storage_memory;
 mod text;
+pub mod transport;
 pub mod value;
 pub mod vm;
 pub mod workload;

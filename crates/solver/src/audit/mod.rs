@@ -20,10 +20,10 @@ mod spares;
 use std::collections::BTreeMap;
 use std::fmt;
 
-use crate::base::code;
-use crate::cluster::Placement;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
 
-use crate::base::problem::{Place, Problem};
+use crate::cluster::Placement;
 use crate::cluster::{AfterFailure, Cluster, Dimension, HostIndex, Planned, UnitIndex, VmIndex};
 
 /// A fault that the checker found in a result.

@@ -12,11 +12,12 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::{FailureUnit, VmGroup};
+
 use super::build::Builder;
 use super::sizing::is_counted;
 use super::{Cluster, Dimension, HostIndex};
-use crate::base::sorting::sort_by_key;
-use crate::model::{FailureUnit, VmGroup};
 
 /// Maximum number of locations considered for a group. If all of them fail, its VMs stay down.
 const MAX_LOCATIONS: usize = 8;

@@ -11,6 +11,13 @@
 
 use std::collections::BTreeMap;
 
+use headroom_model::base::Interner;
+use headroom_model::model::DiskBudget;
+use headroom_model::model::{
+    FailureUnit, HostState, Plan, Power, Priority, ProbeVm, RuleKind, Shed, VmGroup, member_name,
+};
+use headroom_model::settings::EffectivePolicy;
+
 use super::exclusion::host_locations;
 use super::failure_units::failure_units;
 use super::group_names::GroupNames;
@@ -22,15 +29,9 @@ use super::{
     Cluster, Dimension, ExclusionGroup, Host, HostIndex, HostSet, Kind, KindIndex, Placement,
     PlanRules, Size, SplitAffinityGroup, Unit, UnitIndex, Vm, VmIndex,
 };
-use crate::base::Interner;
 use crate::cluster::sizing::{
     UNLIMITED, host_capacity, is_counted, max_vcpus_per_vm, restart_demand,
 };
-use crate::model::DiskBudget;
-use crate::model::{
-    FailureUnit, HostState, Plan, Power, Priority, ProbeVm, RuleKind, Shed, VmGroup, member_name,
-};
-use crate::settings::EffectivePolicy;
 
 /// Every host's name, numbered by its position. The first of two equal names wins;
 /// validation has already refused such plans.

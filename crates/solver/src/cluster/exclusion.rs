@@ -5,10 +5,11 @@
 
 use std::collections::BTreeMap;
 
+use headroom_model::base::sorting::sort_by;
+use headroom_model::model::{FailureUnit, Plan};
+
 use super::failure_units::fault_domains;
 use super::{Claim, Cluster, HostIndex, Vm, VmIndex};
-use crate::base::sorting::sort_by;
-use crate::model::{FailureUnit, Plan};
 
 /// An anti-affinity group.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]

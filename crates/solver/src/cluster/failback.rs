@@ -5,8 +5,9 @@
 
 use std::sync::Arc;
 
+use headroom_model::model::{Plan, PlatformId, VmGroup};
+
 use super::{Cluster, HostIndex, VmIndex};
-use crate::model::{Plan, PlatformId, VmGroup};
 
 /// The preferred hosts and their priorities, for each VM group that may fail back, by position.
 #[derive(Debug, Clone, PartialEq)]

@@ -1,9 +1,10 @@
 //! Groups hosts into failure units: single hosts, fault domains or sites.
 
+use headroom_model::base::Interner;
+use headroom_model::model::{FailureUnit as Unit, HostState, Plan};
+use headroom_model::settings::EffectivePolicy;
+
 use super::{Cluster, FailureUnit, HostIndex};
-use crate::base::Interner;
-use crate::model::{FailureUnit as Unit, HostState, Plan};
-use crate::settings::EffectivePolicy;
 
 impl Cluster {
     /// The failures to simulate: each host in service, and each fault domain or site if those can

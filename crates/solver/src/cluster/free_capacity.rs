@@ -6,8 +6,9 @@
 //! Invariant: placing a unit checks nothing, so a packing is valid only if its caller first tests
 //! that the host accepts the unit.
 
+use headroom_model::model::FailureUnit;
+
 use super::{Claim, Cluster, HostIndex, Size};
-use crate::model::FailureUnit;
 
 /// The free capacity of every host, and the anti-affinity groups that are present on it.
 ///

@@ -1,6 +1,6 @@
 //! The names of host or VM groups, in one buffer so that a cluster is cheap to build and copy.
 
-use crate::model::member_name;
+use headroom_model::model::member_name;
 
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct GroupNames {

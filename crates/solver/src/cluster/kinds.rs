@@ -6,12 +6,13 @@
 //! Invariant: two units have the same kind only if all their claims are equal, so they are
 //! interchangeable in any packing.
 
+use headroom_model::base::sorting::sort_by;
+use headroom_model::model::{RuleKind, VmGroup};
+
 use super::build::{Builder, is_sheddable};
 use super::host_set::Fallback;
 use super::sizing::{restart_demand, vm_demand};
 use super::{Claim, HostIndex, HostSet, Kind, KindIndex};
-use crate::base::sorting::sort_by;
-use crate::model::{RuleKind, VmGroup};
 
 impl Builder<'_> {
     /// The kind of a VM, with the rules of VM group `group`. For the probe VM, `group` is `None`.

@@ -9,14 +9,14 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::{Plan, PlatformId, ProbeVm, VmMemory};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::Memory;
 use serde::{Deserialize, Serialize};
 
 use super::sizing::is_counted;
 use super::{Cluster, FailureUnit};
-use crate::base::sorting::sort_by_key;
-use crate::model::{Plan, PlatformId, ProbeVm, VmMemory};
-use crate::settings::EffectivePolicy;
-use crate::units::Memory;
 
 /// A limit of the platform, with its value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -55,7 +55,7 @@ impl PlatformLimit {
             PlatformLimit::MemoryPerVm(max) => return format!("{max} of memory per VM"),
             PlatformLimit::VcpusPerHost(max) => (max, "running vCPUs per host"),
         };
-        format!("{} {noun}", crate::units::count(max.into()))
+        format!("{} {noun}", headroom_model::units::count(max.into()))
     }
 }
 

@@ -65,7 +65,7 @@ pub use storage::{Holder, Storage};
 pub(crate) use voters::uses_votequorum;
 pub use voters::{Ballot, Location, Voters, VotingUnit};
 
-pub use crate::model::{AfterFailure, FailureOrder, Priority};
+pub use headroom_model::model::{AfterFailure, FailureOrder, Priority};
 
 /// A validated plan, expanded to single hosts and VMs with integer sizes.
 #[derive(Debug, Clone, PartialEq)]
@@ -97,7 +97,7 @@ pub struct Cluster {
     pub failure_units: Vec<FailureUnit>,
     /// Whether single hosts, fault domains or sites fail, according to the policy.
     /// This enum of the model only shares its name with this module's [`FailureUnit`].
-    pub failure_unit: crate::model::FailureUnit,
+    pub failure_unit: headroom_model::model::FailureUnit,
     /// The quorum configuration.
     pub voters: Voters,
     /// The storage pools. Empty if no storage type is specified.
@@ -118,7 +118,7 @@ pub struct Cluster {
     pub(crate) migration_kinds: Vec<KindIndex>,
     /// The measured space for disks, if the plan specifies it.
     #[doc(hidden)]
-    pub disk_budget: Option<crate::model::DiskBudget>,
+    pub disk_budget: Option<headroom_model::model::DiskBudget>,
     limits: limits::LimitInputs,
     failback: failback::Failback,
     host_groups: group_names::GroupNames,
@@ -330,7 +330,7 @@ impl Cluster {
         self.host_groups.member(host.group, host.member)
     }
 
-    /// The host's name for sentences, tables and charts. See [`crate::model::HostLabels`].
+    /// The host's name for sentences, tables and charts. See [`headroom_model::model::HostLabels`].
     pub fn host_label(&self, host: HostIndex) -> String {
         let name = self.host_name(host);
         name.strip_suffix(&self.hidden_suffix).unwrap_or(&name).to_owned()
@@ -507,7 +507,7 @@ impl Cluster {
 
     /// The amount by which the disks exceed their measured space, if they do.
     #[doc(hidden)]
-    pub fn disk_shortfall(&self) -> Option<crate::units::DiskSpace> {
+    pub fn disk_shortfall(&self) -> Option<headroom_model::units::DiskSpace> {
         self.disk_budget?.shortfall()
     }
 

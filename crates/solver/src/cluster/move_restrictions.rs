@@ -9,14 +9,15 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+use headroom_model::base::Interner;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::Plan;
+use headroom_model::settings::processors::{class, vendor};
+
 use super::{
     Cluster, Dimension, Host, HostIndex, HostSet, KindIndex, Placement, UnitIndex, VmIndex,
     find_or_push,
 };
-use crate::base::Interner;
-use crate::base::sorting::sort_by_key;
-use crate::model::Plan;
-use crate::settings::processors::{class, vendor};
 
 /// The numbers of each host group's CPU compatibility class and vendor. `None` matches every other.
 pub(super) fn cpu_classes(plan: &Plan) -> Vec<[Option<u32>; 2]> {

@@ -8,8 +8,9 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::sorting::sort_by;
+
 use super::{Cluster, HostIndex, Kind, KindIndex, UnitIndex, find_or_push};
-use crate::base::sorting::sort_by;
 
 impl Cluster {
     /// Returns a copy in which each oversized soft group is split into several, or `None` if there

@@ -1,11 +1,12 @@
 //! The VM sizes in which headroom is counted.
 
-use crate::base::Interner;
+use headroom_model::base::Interner;
+use headroom_model::model::bounds::{MAX_CPUS, MAX_VM_MEMORY};
+use headroom_model::model::{Plan, ProbeVm};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::Memory;
+
 use crate::cluster::sizing::{is_counted, restart_memory};
-use crate::model::bounds::{MAX_CPUS, MAX_VM_MEMORY};
-use crate::model::{Plan, ProbeVm};
-use crate::settings::EffectivePolicy;
-use crate::units::Memory;
 
 /// The VM size in which headroom is counted. It defaults to the most frequent size in the plan.
 #[doc(hidden)]

@@ -5,8 +5,8 @@
 //!
 //! Invariant: after merging, a VM group has at most one hard affinity rule per scope.
 
-use crate::base::Lookup;
-use crate::model::{FailureUnit, Plan, RuleKind};
+use headroom_model::base::Lookup;
+use headroom_model::model::{FailureUnit, Plan, RuleKind};
 
 /// One rule with its effective settings.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -1,10 +1,9 @@
 //! Demands and capacities as integer vectors, with one entry per resource.
 
-use serde::{Deserialize, Serialize};
-
 use std::ops::{AddAssign, Index, IndexMut, SubAssign};
 
-use crate::base::words::counted;
+use headroom_model::base::words::counted;
+use serde::{Deserialize, Serialize};
 
 /// A resource of a host.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -55,14 +54,14 @@ impl Dimension {
     pub fn show(self, amount: i64) -> String {
         let amount = amount.max(0) as u64;
         match self {
-            Dimension::Memory => crate::units::Memory::from_kib(amount).to_string(),
+            Dimension::Memory => headroom_model::units::Memory::from_kib(amount).to_string(),
             Dimension::Vcpus if amount == 1000 => "1 vCPU".to_owned(),
             Dimension::Vcpus => {
-                format!("{} vCPUs", crate::units::significant(amount as f64 / 1000.0))
+                format!("{} vCPUs", headroom_model::units::significant(amount as f64 / 1000.0))
             }
-            Dimension::Megahertz => crate::units::Megahertz::new(amount).to_string(),
+            Dimension::Megahertz => headroom_model::units::Megahertz::new(amount).to_string(),
             Dimension::Vms if amount == 1 => "1 VM".to_owned(),
-            Dimension::Vms => format!("{} VMs", crate::units::count(amount)),
+            Dimension::Vms => format!("{} VMs", headroom_model::units::count(amount)),
             Dimension::GpuParts => counted(amount, "GPU partition", "GPU partitions"),
         }
     }

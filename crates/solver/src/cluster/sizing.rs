@@ -10,18 +10,19 @@
 //!
 //! Invariant: a VM's restart demand is at least its running demand in every dimension.
 //!
-//! Sources: the platform's facts ([`crate::model::platform`]), each overridden by the plan.
+//! Sources: the platform's facts ([`headroom_model::model::platform`]), each overridden by the plan.
 
-use crate::base::explain::{DEFAULT, Explanation, Input};
-use crate::cluster::Size;
-use crate::model::platform::kubevirt_overhead;
-use crate::model::{
+use headroom_model::base::explain::{DEFAULT, Explanation, Input};
+use headroom_model::model::platform::kubevirt_overhead;
+use headroom_model::model::{
     ClusterManager, DynamicMemoryCount, HostGroup, MemoryBasis, Plan, Power, VmGroup, VmMemory,
     VmOverhead,
 };
-use crate::settings::EffectivePolicy;
-use crate::settings::host::host_reserve;
-use crate::units::Memory;
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::settings::host::host_reserve;
+use headroom_model::units::Memory;
+
+use crate::cluster::Size;
 
 /// The capacity of a dimension without a limit. It is well below `i64::MAX` to leave a margin for
 /// additions.

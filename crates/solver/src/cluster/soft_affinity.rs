@@ -1,7 +1,8 @@
 //! Soft affinity rules, which take no part in packing because they never keep a VM down.
 
+use headroom_model::model::{FailureUnit, RuleKind};
+
 use super::{Cluster, HostIndex, Placement, PlanRules, Vm, VmIndex};
-use crate::model::{FailureUnit, RuleKind};
 
 /// VMs that should share a host, a fault domain or a site.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -2,17 +2,18 @@
 //!
 //! This module only describes it. [`crate::survival::storage`] analyzes failures and capacity.
 
+use headroom_model::base::sorting::sort_by;
+use headroom_model::model::{
+    Disk, FailureUnit, HostGroup, HostState, Plan, Pool, Protection, StorageKind, VmGroup, Witness,
+};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::settings::pool::EffectivePool;
+use headroom_model::units::{DiskSpace, Percent};
+
 use super::HostIndex;
 use super::failure_units::{failure_units_where, fault_domains};
 use super::sizing::is_counted;
 use super::voters::{Location, resolve_location};
-use crate::base::sorting::sort_by;
-use crate::model::{
-    Disk, FailureUnit, HostGroup, HostState, Plan, Pool, Protection, StorageKind, VmGroup, Witness,
-};
-use crate::settings::EffectivePolicy;
-use crate::settings::pool::EffectivePool;
-use crate::units::{DiskSpace, Percent};
 
 /// A storage pool.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -3,10 +3,11 @@
 //! [`crate::survival::quorum`] does the counting. A host in maintenance runs no VMs but still
 //! votes, except on platforms that count only hosts in service.
 
+use headroom_model::model::{self, HostState, Plan, PlatformId, QuorumRule, Witness, WitnessPlace};
+use headroom_model::settings::EffectivePolicy;
+
 use super::failure_units::failure_units_where;
 use super::{FailureUnit, HostIndex};
-use crate::model::{self, HostState, Plan, PlatformId, QuorumRule, Witness, WitnessPlace};
-use crate::settings::EffectivePolicy;
 
 /// The quorum configuration of a cluster.
 #[derive(Debug, Clone, PartialEq, Eq)]

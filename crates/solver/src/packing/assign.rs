@@ -5,10 +5,12 @@
 //!
 //! Invariant: no host gets more units of a kind than the assignments specify.
 
-use crate::base::Lookup;
+use std::collections::VecDeque;
+
+use headroom_model::base::Lookup;
+
 use crate::cluster::{Cluster, HostIndex, KindIndex, Placement, UnitIndex};
 use crate::packing::Assignment;
-use std::collections::VecDeque;
 
 /// Gives each unit a host according to `assignments`, favoring its current host and then its
 /// preferred hosts.

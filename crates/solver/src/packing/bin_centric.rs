@@ -7,7 +7,8 @@
 //! Invariant: the packing satisfies capacities and rules. Unplaced units do not prove
 //! infeasibility.
 
-use crate::base::sorting::sort_by_key;
+use headroom_model::base::sorting::sort_by_key;
+
 use crate::cluster::{Cluster, Dimension, FreeCapacity, HostIndex};
 use crate::packing::{Batch, Need, Packing};
 

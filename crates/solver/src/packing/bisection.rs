@@ -14,8 +14,9 @@
 //!
 //! Invariant: a returned packing is complete and valid. Finding none proves nothing.
 
+use headroom_model::base::random::Xorshift;
+
 use super::{Batch, Need, Packing, budget};
-use crate::base::random::Xorshift;
 use crate::cluster::{Dimension, FreeCapacity, HostIndex, KindIndex, Size};
 
 /// The number of units for which every split is considered, by meet-in-the-middle.

@@ -10,11 +10,11 @@
 //!
 //! Invariant: a returned reason is a proof. The absence of one does not imply that the units fit.
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::FailureUnit;
 use serde::{Deserialize, Serialize};
 
-use crate::base::sorting::sort_by_key;
 use crate::cluster::{Claim, Dimension, FreeCapacity, HostIndex, HostSet, KindIndex, Size};
-use crate::model::FailureUnit;
 use crate::packing::prices::PriceProof;
 use crate::packing::{Batch, Need};
 

@@ -14,7 +14,7 @@
 
 use std::cell::Cell;
 
-use crate::settings::Effort;
+use headroom_model::settings::Effort;
 
 /// The budget, as a multiple of the square root of the steps that single searches may take.
 const STEPS_PER_ROOT: u64 = 125_000;

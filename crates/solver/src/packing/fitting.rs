@@ -6,6 +6,8 @@
 //! Invariant: feasibility comes with a packing, and infeasibility with a certificate (a
 //! *refutation*). Anything else is undecided.
 
+use headroom_model::settings::Effort;
+
 use super::relaxation::STRENGTHS;
 use crate::cluster::FreeCapacity;
 use crate::packing::bisection::pack_by_bisection;
@@ -18,7 +20,6 @@ use crate::packing::portfolio::{Density, Portfolio};
 use crate::packing::relaxation::{RelaxationResult, relax};
 use crate::packing::split::pack_by_relaxation;
 use crate::packing::{Batch, Order, Packing};
-use crate::settings::Effort;
 
 /// The answer to a packing problem.
 pub enum FitResult {

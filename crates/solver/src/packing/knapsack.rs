@@ -14,7 +14,8 @@
 //! Invariant: both methods return a valid upper bound, calculated in integers. Reaching a limit
 //! only weakens it.
 
-use crate::base::sorting::sort_by;
+use headroom_model::base::sorting::sort_by;
+
 use crate::cluster::{Dimension, Size};
 
 /// A batch as a knapsack item for one host.

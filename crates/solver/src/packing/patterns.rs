@@ -14,13 +14,14 @@
 //! Invariant: every round gives valid bounds on the points per host, even if the program has not
 //! converged.
 
+use headroom_model::base::sorting::sort_by;
+use headroom_model::settings::Effort;
+
 use super::knapsack::{Filling, Item, Knapsack};
 use super::prices::{HostClass, host_classes};
 use super::simplex::Simplex;
 use super::{Assignment, Batch, Need, Packing, budget};
-use crate::base::sorting::sort_by;
 use crate::cluster::{Cluster, FreeCapacity, HostIndex};
-use crate::settings::Effort;
 
 /// Limits on the size of the program and the work spent on it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

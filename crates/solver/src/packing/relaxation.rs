@@ -20,7 +20,8 @@
 //! Invariant: infeasibility is verified in integers. A fractional solution does not prove that a
 //! packing exists.
 
-use crate::base::sorting::sort_by;
+use headroom_model::base::sorting::sort_by;
+
 use crate::cluster::{Claim, Cluster, Dimension, FreeCapacity, KindIndex, Size};
 use crate::packing::prices::{HostClass, PriceProof, Row, host_classes, prove};
 use crate::packing::simplex::Simplex;

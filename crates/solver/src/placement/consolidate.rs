@@ -11,8 +11,9 @@
 //!
 //! Invariant: every swap satisfies capacities and rules, and no placed unit becomes unplaced.
 
+use headroom_model::base::sorting::sort_by_key;
+
 use super::eject::PartialPacking;
-use crate::base::sorting::sort_by_key;
 use crate::cluster::{Dimension, HostIndex, KindIndex, Size};
 use crate::packing::Batch;
 

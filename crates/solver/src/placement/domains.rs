@@ -10,10 +10,11 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::settings::Effort;
+
 use crate::audit;
 use crate::cluster::{Cluster, Placement, Planned, UnitIndex};
 use crate::placement::{Answer, plan_in_any_domains};
-use crate::settings::Effort;
 use crate::survival::{self, PlacementState, Verdict};
 
 /// The anti-affinity groups that span fewer fault domains or sites in `placement` than they

@@ -9,9 +9,10 @@
 
 use std::ops::RangeInclusive;
 
+use headroom_model::settings::Effort;
+
 use crate::cluster::{Cluster, FailureOrder, HostIndex, KindIndex};
 use crate::packing::{Assignment, Batch, Need, Order, Ranks, budget};
-use crate::settings::Effort;
 use crate::survival::{self, PlacementState, TestBudget, Verdict};
 
 /// The result of [`search`].

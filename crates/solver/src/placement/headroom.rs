@@ -9,6 +9,8 @@
 //! Invariant: a placement proves the lower bound, and one more than the upper bound is proved
 //! infeasible, unless the count reaches `MAX_HEADROOM`.
 
+use headroom_model::model::DiskBudget;
+use headroom_model::settings::Effort;
 use serde::{Deserialize, Serialize};
 
 use super::bisect::bisect;
@@ -16,10 +18,8 @@ use super::max_packing::MaxPacking;
 use super::refutation::{Refutation, refute_all_placements, refute_by_divisor, refute_by_sums};
 use super::{Answer, Decision, Planner, all_batches};
 use crate::cluster::{Cluster, KindIndex, PlatformLimit};
-use crate::model::DiskBudget;
 use crate::packing::bounds::Reason;
 use crate::packing::{Assignment, Batch};
-use crate::settings::Effort;
 use crate::survival::storage::StorageModel;
 
 /// Bounds on the number of additional probe VMs that fit.

@@ -10,6 +10,8 @@
 //! Invariant: the result survives every failure, by the spare-host theorem or by test. Its count is
 //! a lower bound, not necessarily the maximum.
 
+use headroom_model::settings::Effort;
+
 use super::bisect::bisect;
 use super::eject::{PartialPacking, eject};
 use super::loads::HostLoads;
@@ -19,7 +21,6 @@ use crate::packing::portfolio::{Density, Heuristic};
 use crate::packing::relaxation::shares_maximizing;
 use crate::packing::split::pack_shares;
 use crate::packing::{Assignment, Batch, Packing};
-use crate::settings::Effort;
 use crate::survival::{self, PlacementState, TestBudget, Verdict};
 
 /// A surviving arrangement of all units except some of the maximized kind.

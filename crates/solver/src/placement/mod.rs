@@ -51,6 +51,8 @@ pub use domains::joined;
 pub use headroom::{Headroom, headroom};
 pub use refutation::{Refutation, first_refuted, refute_all_placements};
 
+use headroom_model::settings::Effort;
+
 use crate::audit::{self, Violation};
 use crate::cluster::Planned;
 use crate::cluster::{Cluster, FreeCapacity, HostIndex, KindIndex};
@@ -58,7 +60,6 @@ use crate::packing::into_batches;
 use crate::packing::portfolio::{Density, Portfolio};
 use crate::packing::{Assignment, Batch, Need, Packing};
 use crate::packing::{assign, pack_by_relaxation};
-use crate::settings::Effort;
 use crate::survival::{self, PlacementState, Verdict};
 use refutation::{refute_by_prices, refute_by_sums, typical_failures};
 #[doc(hidden)]

@@ -7,9 +7,10 @@
 //! Invariant: each step satisfies capacities and rules. The result either still meets the
 //! spare-host theorem or passes the failure test.
 
+use headroom_model::settings::Effort;
+
 use crate::cluster::{Claim, Cluster, FreeCapacity, HostIndex, Placement, Planned, UnitIndex};
 use crate::placement::{Planner, SoftRules, all_batches};
-use crate::settings::Effort;
 use crate::survival::{self, PlacementState, Verdict};
 
 /// Searches for a placement in which every unit with preferred hosts is on one of them. Returns

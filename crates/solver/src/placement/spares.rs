@@ -5,7 +5,8 @@
 //!
 //! Invariant: for k failures, every failure unit that is not a spare is dominated by k spares.
 
-use crate::base::sorting::sort_by_key;
+use headroom_model::base::sorting::sort_by_key;
+
 use crate::cluster::{Cluster, FailureUnit, HostIndex, Size};
 
 /// The hosts of the `failures` largest failure units, if each of those units dominates all

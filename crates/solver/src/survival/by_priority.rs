@@ -9,7 +9,8 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use crate::base::sorting::sort_by_key;
+use headroom_model::base::sorting::sort_by_key;
+
 use crate::cluster::{Cluster, Dimension, FreeCapacity, HostIndex, Placement, Priority, UnitIndex};
 use crate::packing::bounds::{Reason, nearest_shortage};
 use crate::survival::restart::promote_first_shortage;

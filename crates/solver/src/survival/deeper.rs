@@ -7,7 +7,8 @@
 //! Invariant: a pass visits the counts in ascending order, each at most once, and never repeats a
 //! level whose sets are all decided.
 
-use crate::settings::Effort;
+use headroom_model::settings::Effort;
+
 use crate::survival::{Level, PlacementState, Verdict, all_survive_by_bounds, level, test_count};
 
 /// Maximum number of failure sets for a quick result. Three failures among twelve hosts give 220.

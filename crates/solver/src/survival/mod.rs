@@ -51,7 +51,7 @@ use simultaneous::{Detail, test_simultaneous};
 pub use vm_outcome::{ShedVms, VmOutcome};
 
 use crate::cluster::HostIndex;
-pub use crate::settings::Effort;
+pub use headroom_model::settings::Effort;
 use level::is_sequential;
 use sequence::SequenceOutcome;
 #[doc(hidden)]

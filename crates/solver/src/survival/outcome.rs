@@ -11,15 +11,15 @@
 //!
 //! Invariant: a restart plan is reported only if it passes the independent checker.
 
-use crate::base::sorting::{sort_by, sort_by_key};
-use crate::packing::{queues_by_kind, take_units};
+use headroom_model::base::problem::Problem;
+use headroom_model::base::sorting::{sort_by, sort_by_key};
+use headroom_model::settings::Effort;
 
 use crate::audit::{self, Claimed};
-use crate::base::problem::Problem;
 use crate::cluster::{Claim, Cluster, FreeCapacity, HostIndex, Placement, UnitIndex, VmIndex};
 use crate::packing::bounds::Reason;
 use crate::packing::{Assignment, assign_units};
-use crate::settings::Effort;
+use crate::packing::{queues_by_kind, take_units};
 use crate::survival::by_priority::restart_by_priority;
 use crate::survival::restart::{Restart, Restarts};
 use crate::survival::vm_outcome::for_vm;

@@ -18,8 +18,10 @@
 
 use std::cell::OnceCell;
 
-use crate::base::Interner;
-use crate::base::sorting::sort_by;
+use headroom_model::base::Interner;
+use headroom_model::base::sorting::sort_by;
+use headroom_model::settings::Effort;
+
 use crate::cluster::{
     AfterFailure, Cluster, FailureOrder, FailureUnit, FreeCapacity, HostIndex, KindIndex, Size,
 };
@@ -27,7 +29,6 @@ use crate::packing::bounds::Reason;
 use crate::packing::fitting::{FitResult, fit, refute_fit};
 use crate::packing::portfolio::{Portfolio, comparisons};
 use crate::packing::{Assignment, Batch, Need};
-use crate::settings::Effort;
 use crate::survival::placement_state::CapacityViews;
 use crate::survival::restart::{
     LeftOver, Restart, Restarts, merge_by_kind, restarting_batches, test as restart_only,

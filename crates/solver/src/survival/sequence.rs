@@ -8,11 +8,12 @@
 //!
 //! Invariant: running out of budget makes the result undecided, and never proves failure.
 
+use headroom_model::settings::Effort;
+
 use crate::cluster::{FailureUnit, HostIndex};
 use crate::packing::bounds::Reason;
 use crate::packing::exact::{SearchResult, search_for};
 use crate::packing::{Assignment, Need, Order, pack};
-use crate::settings::Effort;
 use crate::survival::placement_state::PlacementState;
 use crate::survival::restart::{HEURISTICS, Restart, restarting_batches};
 use crate::survival::stays_down::describe;

@@ -6,6 +6,9 @@
 //! Invariant: a set counts as survived or failed only if that is proved, so a sample never proves
 //! survival.
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::settings::Effort;
+
 use super::level::Level;
 use super::prefix_cache::PrefixCache;
 use super::rearrange::{self, EquivalentHosts};
@@ -13,9 +16,7 @@ use super::restart::{self, LeftOver, Restart};
 use super::stays_down::{Severity, record_unplaced_if_worst};
 use super::sums::CapacitySums;
 use super::{PlacementState, Sets, sizes};
-use crate::base::sorting::sort_by_key;
 use crate::cluster::{FailureUnit, HostIndex};
-use crate::settings::Effort;
 
 /// After this many sets were not survived, more detail adds little. A sample stops, because its
 /// hardest sets came first. A full enumeration continues with cheap bounds only.

@@ -10,9 +10,10 @@
 //!
 //! Invariant: a condition can prove a recovery, but never that a VM stays down.
 
-use crate::base::sorting::sort_by;
+use headroom_model::base::sorting::sort_by;
+use headroom_model::model;
+
 use crate::cluster::{Claim, Cluster, Dimension, FailureUnit, FreeCapacity, HostIndex, Size};
-use crate::model;
 
 /// With more classes of victims, testing each failure is cheaper.
 const MAX_CLASSES: usize = 32;

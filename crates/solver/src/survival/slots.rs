@@ -14,9 +14,10 @@
 //!
 //! Invariant: the test can prove survival, but never failure.
 
+use headroom_model::model::FailureUnit;
+
 use super::level::is_sequential;
 use crate::cluster::{Claim, Cluster, Dimension, HostIndex, Size};
-use crate::model::FailureUnit;
 use crate::packing::Batch;
 use crate::survival::PlacementState;
 

@@ -3,12 +3,13 @@
 //! Invariant: a proved failure always outranks an undecided one. Otherwise the failure with more
 //! unplaced memory is worse, and the first one wins a tie.
 
+use headroom_model::settings::Effort;
+
 use super::level::{FailingSet, Level};
 use super::restart::{self, LeftOver, Restart, restart_memory};
 use super::{PlacementState, by_priority};
 use crate::cluster::{HostIndex, UnitIndex};
 use crate::packing::bounds::Reason;
-use crate::settings::Effort;
 
 /// Corrects the reason of a failing set, so that anti-affinity is not blamed if the VMs provably
 /// would not fit without it either.

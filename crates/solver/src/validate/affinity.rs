@@ -11,17 +11,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::words::list;
+use headroom_model::model::{FailureUnit, HostState, Plan, RuleKind, VmGroup};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{count, excerpt};
+
 use super::names::HostStates;
 use super::repeats::Repeats;
-use crate::base::code;
-use crate::base::problem::{Place, Problem};
-use crate::base::words::list;
 use crate::cluster::sizing::is_counted;
 use crate::cluster::{Cluster, PlanRules, Rule};
-use crate::model::{FailureUnit, HostState, Plan, RuleKind, VmGroup};
-use crate::settings::EffectivePolicy;
-use crate::settings::choices::Choice;
-use crate::units::{count, excerpt};
 
 /// The maximum number of entries in `rules[]`.
 const MAX_RULES: usize = 10_000;

@@ -1,12 +1,13 @@
 //! Checks Corosync's `two_node` option and per-node votes.
 
-use crate::base::code;
-use crate::base::problem::{Place, Problem};
-use crate::base::words::counted;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::words::counted;
+use headroom_model::model::{Plan, PlatformId, Witness};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::{count, excerpt};
+
 use crate::cluster::uses_votequorum;
-use crate::model::{Plan, PlatformId, Witness};
-use crate::settings::EffectivePolicy;
-use crate::units::{count, excerpt};
 
 /// The maximum votes of one host. It keeps the sum over a cluster far from overflow.
 const MAX_VOTES: u32 = 1_000;

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::code;
-use crate::base::problem::{Place, Problem};
-use crate::base::words::counted;
-use crate::model::Plan;
-use crate::settings::EffectiveCosts;
-use crate::units::{count, excerpt};
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::words::counted;
+use headroom_model::model::Plan;
+use headroom_model::settings::EffectiveCosts;
+use headroom_model::units::{count, excerpt};
 
 pub(super) fn check_e1058_currencies(plan: &Plan, problems: &mut Vec<Problem>) {
     let Some(entered) = &plan.costs.currency else {

@@ -4,22 +4,23 @@
 //! value with its source, and a value of `None` means that no limit is known. `other_kinds` has the
 //! host limits for SAN and two-zone clusters, on platforms where they differ.
 
-use super::repeats::Repeats;
-use crate::base::code;
-use crate::base::problem::{Place, Problem};
-use crate::base::sorting::sort_by;
-use crate::base::words::{counted, list};
-use crate::cluster::sizing::is_counted;
-use crate::cluster::{Cluster, HostIndex};
-use crate::model::platform::Fact;
-use crate::model::{
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::sorting::sort_by;
+use headroom_model::base::words::{counted, list};
+use headroom_model::model::platform::Fact;
+use headroom_model::model::{
     FailureUnit, Plan, PlatformId, QuorumRule, StorageKind, VmGroup, Witness, WitnessPlace,
 };
-use crate::settings::EffectivePolicy;
-use crate::settings::choices::Choice;
-use crate::settings::ports::GuestPorts;
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::ports::GuestPorts;
+use headroom_model::units::{Memory, count, excerpt};
+
+use super::repeats::Repeats;
+use crate::cluster::sizing::is_counted;
+use crate::cluster::{Cluster, HostIndex};
 use crate::survival::quorum::unit_sizes;
-use crate::units::{Memory, count, excerpt};
 
 /// For a year of 365 days.
 const MINUTES_PER_YEAR: u64 = 525_600;
@@ -385,7 +386,8 @@ pub(super) fn check_e2012_migration_method(plan: &Plan, problems: &mut Vec<Probl
 }
 
 pub(super) fn check_e2015_memory_basis(plan: &Plan, problems: &mut Vec<Problem>) {
-    let is_consumed = plan.policy.memory_basis == Some(crate::model::MemoryBasis::Consumed);
+    let is_consumed =
+        plan.policy.memory_basis == Some(headroom_model::model::MemoryBasis::Consumed);
     if is_consumed && !plan.platform.overcommits_memory() {
         problems.push(Problem::warning(
             code::CONSUMED_MEMORY_IGNORED,

@@ -22,15 +22,16 @@ pub use limits::{host_limit_name, max_hosts, storage_host_limit, supported_hosts
 #[doc(hidden)]
 pub use storage::pool_display_name;
 
-use crate::base::code;
-use crate::base::problem::{Code, Place, Problem, Severity};
-use crate::base::sorting::sort_by_key;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Code, Place, Problem, Severity};
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::bounds::{MAX_HOSTS, MAX_POOLS, MAX_SERVICES, MAX_VMS};
+use headroom_model::model::{HostState, Plan, parse_accepted_risk};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::{count, excerpt};
+
 use crate::cluster::{Cluster, PlanRules};
-use crate::model::bounds::{MAX_HOSTS, MAX_POOLS, MAX_SERVICES, MAX_VMS};
-use crate::model::{HostState, Plan, parse_accepted_risk};
 use crate::packing::budget;
-use crate::settings::EffectivePolicy;
-use crate::units::{count, excerpt};
 use repeats::{Repeats, condense};
 
 /// Validating a VM and adding it to the cluster counts as this many steps.

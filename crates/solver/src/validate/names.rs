@@ -10,17 +10,18 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
+use headroom_model::base::Interner;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::words::{counted, list};
+use headroom_model::model::{HostState, Plan, member_name};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{count, excerpt};
+
 use super::repeats::Repeats;
-use crate::base::Interner;
-use crate::base::code;
-use crate::base::problem::{Place, Problem};
-use crate::base::words::{counted, list};
 use crate::cluster::sizing::is_counted;
 use crate::cluster::{Cluster, PlanRules, VmIndex};
-use crate::model::{HostState, Plan, member_name};
-use crate::settings::EffectivePolicy;
-use crate::settings::choices::Choice;
-use crate::units::{count, excerpt};
 
 pub(super) fn check_e1006_duplicate_host(plan: &Plan, problems: &mut Vec<Problem>) {
     let mut seen: Interner<String> = Interner::default();

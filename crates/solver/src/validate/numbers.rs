@@ -4,14 +4,15 @@
 //! named after its code in `docs/reference/problems.md`. A *group* is a plan entry for `count` identical
 //! hosts or VMs. `Repeats` combines all affected groups into one warning.
 
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::bounds::{MAX_CPUS, MAX_HOST_MEMORY, MAX_VM_MEMORY};
+use headroom_model::model::{HostState, Plan, VmMemory};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::{Memory, count, excerpt};
+
 use super::repeats::Repeats;
-use crate::base::code;
-use crate::base::problem::{Place, Problem};
 use crate::cluster::sizing::memory_breakdown;
-use crate::model::bounds::{MAX_CPUS, MAX_HOST_MEMORY, MAX_VM_MEMORY};
-use crate::model::{HostState, Plan, VmMemory};
-use crate::settings::EffectivePolicy;
-use crate::units::{Memory, count, excerpt};
 
 const MHZ_PER_GHZ: u64 = 1_000;
 const MAX_CLOCK_GHZ: u64 = 1_000;

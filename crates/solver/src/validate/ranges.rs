@@ -1,11 +1,11 @@
 //! Checks each setting against its range, with one function per code. The setting's definition gives the range and
 //! the code for a value outside it.
 
-use crate::base::code;
-use crate::base::problem::{Place, Problem};
-use crate::model::{HostGroup, Plan, Pool};
-use crate::settings::HasSettings;
-use crate::settings::fields::Field;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::{HostGroup, Plan, Pool};
+use headroom_model::settings::HasSettings;
+use headroom_model::settings::fields::Field;
 
 /// Percentages, ratios and limits that make calculation impossible.
 pub(super) fn check_e1021_out_of_range(plan: &Plan, problems: &mut Vec<Problem>) {

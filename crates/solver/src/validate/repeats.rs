@@ -1,9 +1,9 @@
 //! Groups repeated findings, so that the list of problems stays short.
 
-use crate::base::Interner;
-use crate::base::problem::{Code, Place, Problem, Severity};
-use crate::base::words::{counted, list};
-use crate::units::count;
+use headroom_model::base::Interner;
+use headroom_model::base::problem::{Code, Place, Problem, Severity};
+use headroom_model::base::words::{counted, list};
+use headroom_model::units::count;
 
 /// The maximum number of items that a warning names. The rest are only counted.
 const MAX_NAMED: usize = 3;

@@ -1,14 +1,15 @@
 //! Checks that the failure target is possible and that every VM has a host on which it can run.
 
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::words::{are, counted};
+use headroom_model::model::{FailureUnit, HostState, Plan};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::{Memory, count, excerpt};
+
 use super::repeats::Repeats;
-use crate::base::code;
-use crate::base::problem::{Place, Problem};
-use crate::base::words::{are, counted};
 use crate::cluster::sizing::{is_counted, memory_breakdown, restart_demand, vm_demand};
 use crate::cluster::{Cluster, Dimension, failure_units};
-use crate::model::{FailureUnit, HostState, Plan};
-use crate::settings::EffectivePolicy;
-use crate::units::{Memory, count, excerpt};
 
 pub(super) fn check_e1016_tolerate(
     plan: &Plan,
@@ -144,7 +145,10 @@ pub(super) fn check_e1026_no_fault_domain(
             )
         } else {
             let names = hosts.iter().map(|host| excerpt(&cluster.host_name(**host)));
-            format!("No {unit_name} is specified for {}.", crate::base::words::list(names, 4))
+            format!(
+                "No {unit_name} is specified for {}.",
+                headroom_model::base::words::list(names, 4)
+            )
         };
         problems.push(Problem::warning(
             code::NO_FAULT_DOMAINS,

@@ -1,10 +1,10 @@
 //! Checks that the plan's scheduler belongs to its platform.
 
-use crate::base::code;
-use crate::base::problem::{Place, Problem};
-use crate::base::words::alternatives;
-use crate::model::Plan;
-use crate::settings::choices::Choice;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::words::alternatives;
+use headroom_model::model::Plan;
+use headroom_model::settings::choices::Choice;
 
 /// A scheduler of another platform.
 pub(super) fn check_e1065_scheduler(plan: &Plan, problems: &mut Vec<Problem>) {

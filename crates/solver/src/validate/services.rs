@@ -1,14 +1,15 @@
 //! Checks that each service has valid settings and enough known VMs.
 
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::words::counted;
+use headroom_model::model::{Plan, Service, VmGroup, member_index};
+use headroom_model::settings::fields::Field;
+use headroom_model::settings::service::EffectiveService;
+use headroom_model::units::{count, excerpt};
+
 use super::ranges::report_fields;
 use super::repeats::Repeats;
-use crate::base::code;
-use crate::base::problem::{Place, Problem};
-use crate::base::words::counted;
-use crate::model::{Plan, Service, VmGroup, member_index};
-use crate::settings::fields::Field;
-use crate::settings::service::EffectiveService;
-use crate::units::{count, excerpt};
 
 pub(super) fn check_e1055_ranges(plan: &Plan, problems: &mut Vec<Problem>) {
     for (index, service) in plan.services.iter().enumerate() {

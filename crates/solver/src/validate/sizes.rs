@@ -7,17 +7,18 @@
 //! source, and its value is `None` if no limit is known. `Repeats` combines all affected items into
 //! one warning, and reports nothing if there are none.
 
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::words::counted;
+use headroom_model::model::platform::Fact;
+use headroom_model::model::{HostGroup, HostState, Plan, VmMemory};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::{Memory, count, excerpt};
+
 use super::limits::min_remaining_hosts;
 use super::repeats::Repeats;
-use crate::base::code;
-use crate::base::problem::{Place, Problem};
-use crate::base::words::counted;
 use crate::cluster::Cluster;
 use crate::cluster::sizing::{is_counted, max_vcpus_per_vm};
-use crate::model::platform::Fact;
-use crate::model::{HostGroup, HostState, Plan, VmMemory};
-use crate::settings::EffectivePolicy;
-use crate::units::{Memory, count, excerpt};
 
 /// Hosts with too many cores (E2007) or too much memory (E2008).
 pub(super) fn check_e2007_hosts(plan: &Plan, problems: &mut Vec<Problem>) {

@@ -3,17 +3,18 @@
 //! Pool index 0 is `plan.storage`, so `plan.pools[i]` has pool index `i + 1`. A *holder* is a host
 //! with drives in a pool. The number in a check's name is a problem code that it reports.
 
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::words::counted;
+use headroom_model::model::{Disk, HostGroup, HostState, Plan, StorageKind, WitnessPlace};
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::storage_memory::{assumed_for_ceph, needed_for_ceph};
+use headroom_model::units::{DiskSpace, excerpt};
+
 use super::repeats::Repeats;
-use crate::base::code;
-use crate::base::problem::{Place, Problem};
-use crate::base::words::counted;
 use crate::cluster::{Cluster, Storage};
-use crate::model::{Disk, HostGroup, HostState, Plan, StorageKind, WitnessPlace};
-use crate::settings::choices::Choice;
-use crate::settings::storage_memory::{assumed_for_ceph, needed_for_ceph};
 use crate::survival::storage::StorageModel;
 use crate::survival::storage::scheme::{is_two_rack_s2d, scheme_of};
-use crate::units::{DiskSpace, excerpt};
 
 /// Locates a pool's field in the plan. Pool 0 is `storage`, and the others are the entries of
 /// `pools[]`.

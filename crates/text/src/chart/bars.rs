@@ -7,9 +7,10 @@
 
 use std::time::Duration;
 
+use headroom_model::base::sorting::sort_by_key;
+
 use super::drawing::{BAR_HEIGHT, Row, Shape, Tone, scale_to_axis};
 use super::{AXIS_LENGTH, Tick, time_ticks};
-use crate::base::sorting::sort_by_key;
 
 /// A timeline chart whose lanes share one time axis.
 #[derive(Debug, Clone, PartialEq)]

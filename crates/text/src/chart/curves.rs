@@ -9,14 +9,15 @@
 
 use std::time::Duration;
 
+use headroom_migration::{Environment, Outcome, Point, VmInputs, VmTimes, sweep};
+use headroom_model::base::sorting::sort_by;
+use headroom_model::base::words::capitalized;
+use headroom_model::model::{Plan, Workload};
+use headroom_model::settings::network::STANDARD_SPEEDS;
+use headroom_model::units::{BitRate, Memory, duration};
+
 use super::drawing::{Row, Shape, Tone};
 use super::{AXIS_LENGTH, Logarithmic, plot};
-use crate::base::sorting::sort_by;
-use crate::base::words::capitalized;
-use crate::migration::{Environment, Outcome, Point, VmInputs, VmTimes, sweep};
-use crate::model::{Plan, Workload};
-use crate::settings::network::STANDARD_SPEEDS;
-use crate::units::{BitRate, Memory, duration};
 
 /// The link speeds of the lines, in Gbit/s.
 pub const SPEEDS: [u64; 5] = STANDARD_SPEEDS;

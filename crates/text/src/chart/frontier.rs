@@ -1,8 +1,10 @@
 //! Step chart of how many VMs of two sizes fit together.
 
+use headroom_analysis::advice::Frontier;
+use headroom_analysis::advice::frontier::Point;
+
 use super::drawing::{Row, Shape, Tone, legend, scale_to_axis};
 use super::{Drawing, count_ticks, plot};
-use crate::advice::{Frontier, frontier::Point};
 
 /// Builds the chart without a title. Returns `None` if it would be empty.
 pub fn frontier(frontier: &Frontier, tooltip: impl Fn(&Point) -> String) -> Option<Drawing> {

@@ -7,18 +7,21 @@
 //! A *unit* is one VM, or several that are placed together. Units of one *kind* have the same
 //! demand, and a *batch* is a number of units of one kind.
 
+use headroom_assess::assess::Answers;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::words::vms as counted_vms;
+use headroom_model::model::Plan;
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::{Memory, exact_memory, significant};
+use headroom_solver::cluster::sizing::memory_breakdown;
+use headroom_solver::cluster::{
+    Cluster, Dimension, HostIndex, KindIndex, Placement, UnitIndex, VmIndex,
+};
+use headroom_solver::packing::{Batch, into_batches};
+use headroom_solver::survival::FailureOutcome;
+
 use super::drawing::{BAR_HEIGHT, Row, Shape, Tone, legend, scale_to_axis};
 use super::{Drawing, Tick, memory_ticks};
-use crate::assess::Answers;
-use crate::base::sorting::sort_by_key;
-use crate::base::words::vms as counted_vms;
-use crate::cluster::sizing::memory_breakdown;
-use crate::cluster::{Cluster, Dimension, HostIndex, KindIndex, Placement, UnitIndex, VmIndex};
-use crate::model::Plan;
-use crate::packing::{Batch, into_batches};
-use crate::settings::EffectivePolicy;
-use crate::survival::FailureOutcome;
-use crate::units::{Memory, exact_memory, significant};
 
 /// The bars of all hosts.
 #[derive(Debug, Clone, PartialEq)]

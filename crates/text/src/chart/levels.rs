@@ -1,12 +1,12 @@
 //! Chart of survived failures: one bar for each number of failures.
 
+use headroom_assess::assess::Answers;
+use headroom_solver::survival::Health;
+use headroom_solver::survival::{Level, Verdict};
 use serde::{Deserialize, Serialize};
 
 use super::AXIS_LENGTH;
 use super::drawing::{BAR_HEIGHT, Row, Tone, scale_to_axis};
-use crate::assess::Answers;
-use crate::survival::Health;
-use crate::survival::{Level, Verdict};
 
 /// The bar for one number of failures. From the left, it shows the shares of survived, undecided
 /// and failed scenarios.

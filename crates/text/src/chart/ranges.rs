@@ -2,9 +2,10 @@
 
 use std::time::Duration;
 
+use headroom_model::settings::ranges::Range;
+
 use super::drawing::{Row, Shape, Tone};
 use super::{AXIS_LENGTH, Logarithmic, Tick};
-use crate::settings::ranges::Range;
 
 /// The height of a bar, in pixels.
 const BAR_HEIGHT: f64 = 6.0;

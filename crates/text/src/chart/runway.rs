@@ -4,9 +4,10 @@
 //! Bar heights are relative to the last month proved to fit (`months.below`) or the first proved
 //! not to (`months.above`). The months between them are marked as undecided.
 
+use headroom_analysis::advice::Growth;
+
 use super::drawing::{Row, Shape, Tone, legend, scale_to_axis};
 use super::{AXIS_LENGTH, Drawing, Tick, count_ticks, plot};
-use crate::advice::Growth;
 
 /// The share of a month's width that its bar fills.
 const BAR_WIDTH_SHARE: f64 = 0.8;
@@ -151,11 +152,12 @@ pub fn runway(
 
 #[cfg(test)]
 mod tests {
+    use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup};
+    use headroom_model::settings::Effort;
+    use headroom_model::units::{Memory, Percent};
+
     use super::super::drawing::Mark;
     use super::*;
-    use crate::model::{HostGroup, Plan, PlatformId, VmGroup};
-    use crate::settings::Effort;
-    use crate::units::{Memory, Percent};
 
     /// The forecast for 64 GiB hosts and 8 GiB VMs at 25% growth per month.
     fn forecast(hosts: u32, vms: u32) -> Growth {
@@ -164,7 +166,7 @@ mod tests {
             .push(HostGroup { count: hosts, ..HostGroup::new("h", Memory::from_gib(64), 64) });
         plan.vms.push(VmGroup { count: vms, ..VmGroup::new("vm", Memory::from_gib(8), 1) });
         plan.growth_per_month = Some(Percent::new(25));
-        crate::advice::growth(&plan, Effort::THOROUGH).unwrap()
+        headroom_analysis::advice::growth(&plan, Effort::THOROUGH).unwrap()
     }
 
     /// The (tone, top, bottom) of each bar, in pixels.

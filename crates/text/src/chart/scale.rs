@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
+use headroom_model::units::{Memory, count, duration};
+
 use super::{AXIS_LENGTH, Tick};
-use crate::units::{Memory, count, duration};
 
 /// Ticks for a memory axis that starts at zero, in at most six steps of a round number of GiB.
 pub fn memory_ticks(end: Memory) -> Vec<Tick> {

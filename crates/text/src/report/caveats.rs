@@ -7,11 +7,12 @@
 //! [`Health::IfElsewhere`] means that it survives only if the witness or storage is outside the
 //! failed location, which the plan does not specify.
 
+use headroom_assess::assess::Answers;
+use headroom_model::base::words::are;
+use headroom_solver::cluster::Cluster;
+use headroom_solver::survival::{Cause, ClusterHealth, Health, QuorumAndStorage};
+
 use super::{FailureModel, quorum, storage};
-use crate::assess::Answers;
-use crate::base::words::are;
-use crate::cluster::Cluster;
-use crate::survival::{Cause, ClusterHealth, Health, QuorumAndStorage};
 
 /// The caveat for a plan that specifies no storage type.
 pub(super) const STORAGE_NOT_CHECKED: &str =

@@ -8,21 +8,21 @@
 
 use std::collections::BTreeMap;
 
+use headroom_analysis::advice::moves::Advice;
+use headroom_analysis::advice::recommendation::Route;
+use headroom_analysis::advice::transition::plan_moves;
+use headroom_analysis::readiness::Level;
+use headroom_model::base::words::{capitalized, counted, list, vms};
+use headroom_model::model::bounds::{MAX_HOSTS, MAX_VMS};
+use headroom_model::model::{HostGroup, HostState, Plan, VmGroup, member_name};
+use headroom_model::settings::HasSettings;
+use headroom_model::settings::fields::Field;
+use headroom_model::units::{Memory, count, excerpt};
 use serde::{Deserialize, Serialize};
 
-use crate::advice::moves::Advice;
-use crate::advice::recommendation::Route;
-use crate::advice::transition::plan_moves;
-use crate::base::words::{capitalized, counted, list, vms};
-use crate::model::bounds::{MAX_HOSTS, MAX_VMS};
-use crate::model::{HostGroup, HostState, Plan, VmGroup, member_name};
-use crate::readiness::Level;
 use crate::report::advice::nominal_memory;
 use crate::report::blocks::Table;
 use crate::report::moves::{MoveRow, moves as describe_moves};
-use crate::settings::HasSettings;
-use crate::settings::fields::Field;
-use crate::units::{Memory, count, excerpt};
 
 /// The maximum number of lines in one category, such as moves.
 const MAX_LINES: usize = 4;
@@ -572,7 +572,7 @@ mod tests {
 
     #[test]
     fn added_memory_is_stated_as_the_amount_to_order() {
-        let mut current = Plan::empty("", crate::model::PlatformId::Vsphere8);
+        let mut current = Plan::empty("", headroom_model::model::PlatformId::Vsphere8);
         current
             .hosts
             .push(HostGroup { count: 3, ..HostGroup::new("esx1", Memory::from_mib(393_102), 32) });

@@ -5,6 +5,16 @@
 
 use std::collections::BTreeMap;
 
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::analysis::overview::Overview;
+use headroom_model::base::Status;
+use headroom_model::model::{HostGroup, ImportNote, Plan, VmGroup};
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::fields::Field;
+use headroom_model::settings::{Effort, HasSettings};
+use headroom_model::units::{Memory, count, whole_gib};
+use headroom_solver::cluster::sizing::running_memory;
+
 use super::advice::FixText;
 use super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::fleet::{FleetCluster, verdict_change};
@@ -13,16 +23,7 @@ use super::migration::answer::title as migration_title;
 use super::moves::MovesText;
 use super::proposal::moves_with_status;
 use super::words::exact_memory;
-use crate::analysis::Analysis;
-use crate::analysis::overview::Overview;
-use crate::base::Status;
-use crate::cluster::sizing::running_memory;
-use crate::model::{HostGroup, ImportNote, Plan, VmGroup};
 use crate::report::settings;
-use crate::settings::choices::Choice;
-use crate::settings::fields::Field;
-use crate::settings::{Effort, HasSettings};
-use crate::units::{Memory, count, whole_gib};
 
 /// The changes from the first plan to the second, each given with its title. Use the same effort as
 /// for the other results, so that the numbers agree.

@@ -1,13 +1,13 @@
 //! Says that a CPU load meets an assumed clock, or exceeds all hosts in service.
 
-use crate::analysis::overview::Overview;
-use crate::assess::Answers;
-use crate::assess::checks::Check;
-use crate::assess::checks::cpu::load_and_capacity;
-use crate::base::words::counted;
-use crate::cluster::Cluster;
-use crate::model::{CheckKind, HostGroup, Plan};
-use crate::units::{Megahertz, significant};
+use headroom_analysis::analysis::overview::Overview;
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::Check;
+use headroom_assess::assess::checks::cpu::load_and_capacity;
+use headroom_model::base::words::counted;
+use headroom_model::model::{CheckKind, HostGroup, Plan};
+use headroom_model::units::{Megahertz, significant};
+use headroom_solver::cluster::Cluster;
 
 /// A CPU load above the capacity of all hosts in service.
 #[derive(Clone, Copy)]

@@ -1,10 +1,10 @@
 //! Says that an answer rests on a CPU snapshot, and how much more load fits.
 
-use crate::assess::checks::SummaryStatus;
-use crate::assess::checks::cpu::SnapshotMargin;
-use crate::cluster::Cluster;
-use crate::model::Plan;
-use crate::units::Megahertz;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_assess::assess::checks::cpu::SnapshotMargin;
+use headroom_model::model::Plan;
+use headroom_model::units::Megahertz;
+use headroom_solver::cluster::Cluster;
 
 /// The sentence for a cluster with this status. The CPU check reports a load that does not fit.
 pub fn sentence(plan: &Plan, cluster: &Cluster, status: SummaryStatus) -> Option<String> {

@@ -2,20 +2,20 @@
 //!
 //! The derivations of demand, capacity and times are next to the code that computes them.
 
+use headroom_analysis::outage;
+use headroom_assess::assess::{Answers, Assessment, Basis};
+use headroom_model::base::explain::{DEFAULT, Explanation, Input};
+use headroom_model::model::Plan;
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::{Memory, count};
+use headroom_solver::cluster::sizing::explain_host_memory;
+use headroom_solver::cluster::{Cluster, Dimension};
+use headroom_solver::survival::{FailingSet, Level};
+
 use super::FailureModel;
 use super::headroom::{headroom, probe, vm_size};
 use super::levels::capacity_share;
 use super::words::{amount, exact_memory, hosts, unit_name};
-use crate::assess::{Answers, Assessment, Basis};
-use crate::base::explain::{DEFAULT, Explanation, Input};
-use crate::cluster::sizing::explain_host_memory;
-use crate::cluster::{Cluster, Dimension};
-use crate::migration;
-use crate::model::Plan;
-use crate::outage;
-use crate::settings::EffectivePolicy;
-use crate::survival::{FailingSet, Level};
-use crate::units::{Memory, count};
 
 /// The derivations for a key: `capacity`, `headroom`, `room` (host capacity), or `vm` with a group index. `levels`
 /// is called only if needed.
@@ -55,8 +55,8 @@ fn explain_capacity(
 /// Derives the downtimes of the VMs in a group.
 fn explain_downtimes(plan: &Plan, assessment: &Assessment, group: usize) -> Vec<Explanation> {
     let mut explanations = Vec::new();
-    explanations.extend(migration::explain::quick(plan, group));
-    explanations.extend(migration::explain::live(plan, group));
+    explanations.extend(headroom_migration::explain::quick(plan, group));
+    explanations.extend(headroom_migration::explain::live(plan, group));
     let answers = assessment.answers.as_ref();
     let group_times = answers.and_then(|answers| answers.migration.get(group));
     if group_times.is_none_or(|times| times.unplanned.is_ok()) {

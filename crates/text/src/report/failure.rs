@@ -11,21 +11,23 @@
 pub mod finding;
 pub mod sentences;
 
+use headroom_assess::assess::checks::words::{
+    failed_clause, memory_rounded_up, shortfall, vm_names,
+};
+use headroom_assess::assess::{FailureResult, Failures, RestartBlocker};
+use headroom_model::base::Status;
+use headroom_model::base::words::{are, counted, list, verb, vms};
+use headroom_model::units::count;
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, HostSet, Placement, Vm, VmIndex};
+use headroom_solver::survival::{
+    Cause, FailureOutcome, Health, QuorumAndStorage, ShedVms, Verdict, VmOutcome,
+};
 use serde::{Deserialize, Serialize};
 
 use super::caveats::location_caveat;
 use super::reason::reason;
 use super::storage::unavailability_reason;
-use crate::assess::checks::words::{failed_clause, memory_rounded_up, shortfall, vm_names};
-use crate::assess::{FailureResult, Failures, RestartBlocker};
-use crate::base::Status;
-use crate::base::words::{are, counted, list, verb, vms};
-use crate::cluster::{Cluster, Dimension, HostIndex, HostSet, Placement, Vm, VmIndex};
 use crate::report::words::{hosts, unit_name, unit_of_kind, units_down, vm_name, vms_of};
-use crate::survival::{
-    Cause, FailureOutcome, Health, QuorumAndStorage, ShedVms, Verdict, VmOutcome,
-};
-use crate::units::count;
 
 /// The outcome of a failure in sentences.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

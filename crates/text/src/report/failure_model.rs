@@ -1,11 +1,12 @@
 //! Phrases for the failure model: what fails, in which order, and what may move afterwards.
 
-use crate::base::words::counted;
-use crate::cluster::{AfterFailure, Cluster, FailureOrder};
-use crate::model::{FailureUnit, HostGroup, Plan, Shed};
+use headroom_model::base::words::counted;
+use headroom_model::model::{FailureUnit, HostGroup, Plan, Shed};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::count;
+use headroom_solver::cluster::{AfterFailure, Cluster, FailureOrder};
+
 use crate::report::words::sets;
-use crate::settings::EffectivePolicy;
-use crate::units::count;
 
 /// The name of a failure unit, singular or plural according to `number`.
 pub(super) fn noun(unit: FailureUnit, number: u64) -> &'static str {
@@ -34,7 +35,7 @@ pub struct FailureModel {
 impl FailureModel {
     /// The failure model of a validated cluster.
     pub fn from_cluster(cluster: &Cluster) -> FailureModel {
-        let is_domain = |unit: &crate::cluster::FailureUnit| unit.name.is_some();
+        let is_domain = |unit: &headroom_solver::cluster::FailureUnit| unit.name.is_some();
         FailureModel {
             unit: if cluster.failure_units.iter().any(is_domain) {
                 cluster.failure_unit

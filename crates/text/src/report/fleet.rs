@@ -7,6 +7,22 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::analysis::overview::{Overview, SecondPlan};
+use headroom_assess::assess::Assessment;
+use headroom_assess::assess::checks::{Summary, SummaryStatus};
+use headroom_model::base::Status;
+use headroom_model::base::problem::Severity;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::words::{counted, list};
+use headroom_model::model::Plan;
+use headroom_model::model::ProbeVm;
+use headroom_model::settings::Effort;
+use headroom_model::settings::processors::is_in_service;
+use headroom_model::units::{Memory, count};
+use headroom_solver::cluster::sizing::running_memory;
+use headroom_solver::survival::storage::StorageModel;
+use headroom_solver::validate::NO_HOST;
 use serde::{Deserialize, Serialize};
 
 use super::advice::action_title;
@@ -14,22 +30,6 @@ use super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::brief::at_least;
 use super::verdict::concerns;
 use super::{headroom, probe};
-use crate::analysis::Analysis;
-use crate::analysis::overview::{Overview, SecondPlan};
-use crate::assess::Assessment;
-use crate::assess::checks::{Summary, SummaryStatus};
-use crate::base::Status;
-use crate::base::problem::Severity;
-use crate::base::sorting::sort_by_key;
-use crate::base::words::{counted, list};
-use crate::cluster::sizing::running_memory;
-use crate::model::Plan;
-use crate::model::ProbeVm;
-use crate::settings::Effort;
-use crate::settings::processors::is_in_service;
-use crate::survival::storage::StorageModel;
-use crate::units::{Memory, count};
-use crate::validate::NO_HOST;
 
 /// Several clusters, highest risk first.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]

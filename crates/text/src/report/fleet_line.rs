@@ -1,14 +1,15 @@
 //! One line for each cluster of a fleet, with the figures of its overview.
 
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::analysis::overview::{Overview, SecondPlan};
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_assess::assess::checks::cpu::SnapshotMargin;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::words::capitalized;
+
 use super::advice::{condition, free_steps_title};
 use super::blocks::Cell;
 use super::fleet::{AfterFix, Fleet, FleetCluster};
-use crate::analysis::Analysis;
-use crate::analysis::overview::{Overview, SecondPlan};
-use crate::assess::checks::SummaryStatus;
-use crate::assess::checks::cpu::SnapshotMargin;
-use crate::base::sorting::sort_by_key;
-use crate::base::words::capitalized;
 
 /// The short row of one cluster.
 #[derive(Debug, Clone, PartialEq)]

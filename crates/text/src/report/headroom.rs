@@ -1,24 +1,24 @@
 //! Text for the headroom: how many more VMs fit, and what limits them.
 
+use headroom_analysis::advice::headroom::VerifiedHeadroom;
+use headroom_assess::assess::addition::HeadroomLimit;
+use headroom_assess::assess::checks::words::memory_rounded_up;
+use headroom_assess::assess::checks::{Check, RestartEffect, SummaryStatus};
+use headroom_assess::assess::{Answers, Basis};
+use headroom_model::base::words::{counted, verb};
+use headroom_model::model::{CheckKind, FailureUnit, Plan, ProbeVm};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::count;
+use headroom_solver::cluster::{Cluster, Dimension, PlatformLimit, probe_vm};
+use headroom_solver::placement::{Answer, Headroom};
+use headroom_solver::survival::Health;
 use serde::{Deserialize, Serialize};
 
 use super::FailureModel;
 use super::caveats::{health_at_target, with_caveat};
 use super::failure_model::noun;
 use super::reason::{refutation, refutation_reason as certificate};
-use crate::advice::headroom::VerifiedHeadroom;
-use crate::assess::addition::HeadroomLimit;
-use crate::assess::checks::words::memory_rounded_up;
-use crate::assess::checks::{Check, RestartEffect, SummaryStatus};
-use crate::assess::{Answers, Basis};
-use crate::base::words::{counted, verb};
-use crate::cluster::{Cluster, Dimension, PlatformLimit, probe_vm};
-use crate::model::{CheckKind, FailureUnit, Plan, ProbeVm};
-use crate::placement::{Answer, Headroom};
-use crate::settings::EffectivePolicy;
-use crate::settings::choices::Choice;
-use crate::survival::Health;
-use crate::units::count;
 
 /// How many more VMs fit, in sentences.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,17 +1,18 @@
 //! The complete answer to how many VMs can be added: the number, its limit and the ways to raise it.
 
+use headroom_analysis::advice::fixes::{Action, Step};
+use headroom_analysis::advice::moves::Advice;
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::analysis::overview::Overview;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::count;
+
 use super::advice::FixText;
 use super::blocks::{Block, TextSection};
 use super::headroom::{HeadroomText, headroom, probe, verified_headroom};
 use super::moves::moves;
 use super::words::host_counts;
-use crate::advice::fixes::{Action, Step};
-use crate::advice::moves::Advice;
-use crate::analysis::Analysis;
-use crate::analysis::overview::Overview;
-use crate::assess::checks::SummaryStatus;
-use crate::settings::EffectivePolicy;
-use crate::units::count;
 
 /// Describes the headroom and its limit.
 #[allow(clippy::disallowed_methods, reason = "a cluster that is not rated has only a best case")]

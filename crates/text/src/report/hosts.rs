@@ -1,14 +1,15 @@
 //! Text for host load, host reserves and the vCPU-to-core ratio.
 
-use crate::base::words::vms;
-use crate::capacity::cores::CoreCounts;
+use headroom_analysis::capacity::cores::CoreCounts;
+use headroom_model::base::words::vms;
+use headroom_model::model::{Plan, member_name};
+use headroom_model::settings::host::host_reserve;
+use headroom_model::units::{Memory, count, exact_gib, excerpt, significant};
+use headroom_solver::cluster::{Cluster, Dimension};
+
 use crate::chart::hosts::{BarState, HostBar};
-use crate::cluster::{Cluster, Dimension};
-use crate::model::{Plan, member_name};
 use crate::report::FailureModel;
 use crate::report::words::exact_memory;
-use crate::settings::host::host_reserve;
-use crate::units::{Memory, count, exact_gib, excerpt, significant};
 
 /// Exact demand and capacity: `312.5 of 384 GiB`.
 pub fn load(dimension: Dimension, demand: i64, capacity: i64) -> String {

@@ -9,6 +9,13 @@
 //! tolerates it. In a failing set, `left_over` lists the units (VMs placed together) that stay
 //! down, and `reason` is the proof, if there is one.
 
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::words::{any_of, failures_clause, order_suffix, shortfall};
+use headroom_model::base::words::{capitalized, verb, vms};
+use headroom_model::units::count;
+use headroom_solver::cluster::UnitIndex;
+use headroom_solver::placement::{all_batches, first_refuted};
+use headroom_solver::survival::{Cause, FailingSet, Health, Level, Verdict};
 use serde::{Deserialize, Serialize};
 
 use super::FailureModel;
@@ -16,17 +23,10 @@ use super::caveats::location_caveat;
 use super::quorum::vote_shortfall;
 use super::reason::{no_placement, refutation_reason};
 use super::storage::unavailability_reason;
-use crate::assess::Answers;
-use crate::assess::checks::words::{any_of, failures_clause, order_suffix, shortfall};
-use crate::base::words::{capitalized, verb, vms};
 use crate::chart::drawing::{Row, Tone, legend};
 use crate::chart::levels::Survived;
 use crate::chart::{self, AXIS_LENGTH, Drawing};
-use crate::cluster::UnitIndex;
-use crate::placement::{all_batches, first_refuted};
 use crate::report::words::{hosts, memory, unit_name, units_down, vms_of};
-use crate::survival::{Cause, FailingSet, Health, Level, Verdict};
-use crate::units::count;
 
 /// The compact result for one number of failures.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -23,25 +23,26 @@ pub mod measure;
 pub(super) mod rounded;
 pub mod times;
 
-use crate::analysis::migration_answer::MigrationAnswer;
-use crate::analysis::{Analysis, FullestDrain};
-use crate::assess::Answers;
-use crate::base::words::vms;
+use headroom_analysis::analysis::migration_answer::MigrationAnswer;
+use headroom_analysis::analysis::{Analysis, FullestDrain};
+use headroom_assess::assess::Answers;
+use headroom_assess::migration::schedule;
+use headroom_migration::ranges::Range;
+use headroom_migration::{Environment, Outcome, VmInputs, VmTimes};
+use headroom_model::base::words::vms;
+use headroom_model::model::{Plan, Workload, WorkloadProfile};
+use headroom_model::settings::Effort;
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::local_disks::disk_data;
+use headroom_model::units::{BitRate, count, duration};
+
 use crate::chart::Drawing;
 use crate::chart::curves::Curves;
 use crate::chart::drawing::{Tone, legend};
-use crate::migration::ranges::Range;
-use crate::migration::schedule;
-use crate::migration::{Environment, Outcome, VmInputs, VmTimes};
-use crate::model::{Plan, Workload, WorkloadProfile};
 use crate::report::blocks::Cell;
-use crate::settings::Effort;
-use crate::settings::choices::Choice;
-use crate::settings::local_disks::disk_data;
-use crate::units::{BitRate, count, duration};
 
-pub use crate::analysis::migration_answer::slowest;
 pub use chart::downtime_chart;
+pub use headroom_analysis::analysis::migration_answer::slowest;
 pub use rounded::{range_ends, time as rounded_time};
 
 /// Summarizes the migration times of all VMs, with their ranges.

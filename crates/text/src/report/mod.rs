@@ -82,8 +82,8 @@ pub use points::{MAX_PROOF_ROWS, PointTable, point_table, refutation_proof, rest
 pub use reason::{reason, refutation};
 pub use verdict::{VerdictText, WITH_PLANNED, checks_table, describe_variant, verdict};
 
-use crate::model::Plan;
-use crate::settings::choices::Choice;
+use headroom_model::model::Plan;
+use headroom_model::settings::choices::Choice;
 
 /// The title of a plan: its name and its platform.
 pub fn title(plan: &Plan) -> String {

@@ -1,9 +1,10 @@
 //! Formats amounts of money.
 
+use headroom_analysis::advice::spare_value::Amount;
+use headroom_model::model::Plan;
+use headroom_model::units::{count, excerpt};
+
 use super::blocks::Cell;
-use crate::advice::spare_value::Amount;
-use crate::model::Plan;
-use crate::units::{count, excerpt};
 
 /// Rounds an amount to a whole number with thousands separators, such as `41,200`.
 pub(super) fn rounded(amount: f64) -> String {

@@ -9,20 +9,21 @@
 
 use std::time::Duration;
 
+use headroom_analysis::advice::moves::{Advice, Move, MoveMethod, Moves, Proof};
+use headroom_analysis::advice::reversal::failing_back;
+use headroom_model::base::Status;
+use headroom_model::base::words::{are, counted, list, verb, vms};
+use headroom_model::units::count;
+use headroom_solver::cluster::{Cluster, UnitIndex};
+use headroom_solver::survival::{Health, QuorumAndStorage};
+
 use super::FailureModel;
 use super::blocks::{Block, Table};
 use super::caveats::with_caveat;
 use super::migration::rounded;
 use super::placement::reduced_spread_note;
 use super::reason::refutation;
-use crate::advice::moves::{Advice, Move, MoveMethod, Moves, Proof};
-use crate::advice::reversal::failing_back;
-use crate::base::Status;
-use crate::base::words::{are, counted, list, verb, vms};
-use crate::cluster::{Cluster, UnitIndex};
 use crate::report::words::{unit_name, unit_verb};
-use crate::survival::{Health, QuorumAndStorage};
-use crate::units::count;
 
 /// The recommended moves, as sentences and table rows.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -4,22 +4,22 @@
 
 use std::ops::Range;
 
+use headroom_analysis::analysis::chosen_failure::TABLE_EFFORT;
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::words::memory_rounded_up;
+use headroom_model::base::Status;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::words::vms;
+use headroom_solver::cluster::{Cluster, Host, HostIndex};
+use headroom_solver::survival::{Cause, Health, PlacementState, failing_set};
 use serde::{Deserialize, Serialize};
 
 use super::blocks::{Cell, Table};
 use super::failure::{effect, tone};
 use super::levels::{before_any_failure, sentence};
 use super::words::vms_of;
-use crate::analysis::chosen_failure::TABLE_EFFORT;
-use crate::assess::Answers;
-use crate::assess::checks::words::memory_rounded_up;
-use crate::base::Status;
-use crate::base::sorting::sort_by_key;
-use crate::base::words::vms;
 use crate::chart::AXIS_LENGTH;
 use crate::chart::drawing::{Drawing, Row, Tone, legend};
-use crate::cluster::{Cluster, Host, HostIndex};
-use crate::survival::{Cause, Health, PlacementState, failing_set};
 
 /// Maximum number of hosts in a matrix, whose cost grows quadratically.
 pub const MAX_HOSTS: u64 = 128;

@@ -1,12 +1,13 @@
 //! Words the way in which a VM gets to another host, and the steps that come first.
 
+use headroom_analysis::advice::moves::passages::Passages;
+use headroom_analysis::advice::moves::{Move, MoveMethod, prepared_vms};
+use headroom_assess::migration::schedule::{MoveKind, QuickReason};
+use headroom_migration::mobility::Preparation;
+use headroom_model::base::words::{capitalized, list};
+use headroom_solver::cluster::Cluster;
+
 use super::words::vm_name;
-use crate::advice::moves::passages::Passages;
-use crate::advice::moves::{Move, MoveMethod, prepared_vms};
-use crate::base::words::{capitalized, list};
-use crate::cluster::Cluster;
-use crate::migration::mobility::Preparation;
-use crate::migration::schedule::{MoveKind, QuickReason};
 
 /// The method of a move, as an imperative. That of the unit's most disturbed VM counts.
 pub(crate) fn method(passages: &Passages, step: &Move) -> &'static str {

@@ -1,20 +1,20 @@
 //! Text for the proposed placement and the moves that lead to it.
 
+use headroom_assess::assess::checks::{CheckState, SummaryStatus};
+use headroom_assess::assess::{Answers, Basis};
+use headroom_model::base::Status;
+use headroom_model::base::words::{counted, list};
+use headroom_model::model::CheckKind;
+use headroom_model::settings::Effort;
+use headroom_model::units::{count, excerpt};
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex, VmIndex};
+use headroom_solver::placement::{Answer, joined};
 use serde::{Deserialize, Serialize};
 
 use super::FailureModel;
 use super::caveats::with_caveat;
 use super::reason::refutation;
-use crate::assess::checks::{CheckState, SummaryStatus};
-use crate::assess::{Answers, Basis};
-use crate::base::Status;
-use crate::base::words::{counted, list};
-use crate::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex, VmIndex};
-use crate::model::CheckKind;
-use crate::placement::{Answer, joined};
 use crate::report::words::{auto_placed_vms, memory};
-use crate::settings::Effort;
-use crate::units::{count, excerpt};
 
 /// The proposed placement in sentences.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -204,7 +204,7 @@ pub fn moves(answers: &Answers) -> Vec<Move> {
 
 /// The VMs that have to move from where they run now to a placement.
 pub(super) fn moves_to(cluster: &Cluster, placement: &Placement) -> Vec<Move> {
-    let move_for = |(position, vm): (usize, &crate::cluster::Vm)| {
+    let move_for = |(position, vm): (usize, &headroom_solver::cluster::Vm)| {
         let (from, to) = (vm.current_host()?, placement.host_of(vm.unit?)?);
         (from != to).then_some(Move { vm: VmIndex(position as u32), from, to })
     };
@@ -217,17 +217,17 @@ pub(super) fn moves_to(cluster: &Cluster, placement: &Placement) -> Vec<Move> {
 pub fn table(answers: &Answers, placement: &Placement, effort: Effort) -> Vec<PlacementRow> {
     let cluster = &answers.cluster;
     let mut restarts: Vec<Option<HostIndex>> = vec![None; cluster.vms.len()];
-    let evaluate =
-        crate::assess::Failures::new(answers, &answers.levels, placement).evaluator(effort);
+    let evaluate = headroom_assess::assess::Failures::new(answers, &answers.levels, placement)
+        .evaluator(effort);
     for host in cluster.hosts_in_service() {
-        let result = evaluate(&crate::cluster::FailureUnit::host(host));
+        let result = evaluate(&headroom_solver::cluster::FailureUnit::host(host));
         for (vm, target) in result.expected.restarted() {
             restarts[vm] = Some(target);
         }
     }
     let name =
         |host: Option<HostIndex>| host.map_or_else(String::new, |host| cluster.host_label(host));
-    let row = |(position, vm): (usize, &crate::cluster::Vm)| {
+    let row = |(position, vm): (usize, &headroom_solver::cluster::Vm)| {
         let unit: UnitIndex = vm.unit?;
         Some(PlacementRow {
             vm: cluster.vm_name(VmIndex(position as u32)),

@@ -6,12 +6,12 @@
 
 mod timers;
 
-use crate::model::platform::{
+use headroom_model::model::platform::{
     Fact, HostReserve, OverheadFormula, RunningVcpus, SavedState, StopRule,
 };
-use crate::model::{Platform, PlatformId, StorageKind};
-use crate::settings::choices::Choice;
-use crate::units::{Memory, count, duration};
+use headroom_model::model::{Platform, PlatformId, StorageKind};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{Memory, count, duration};
 
 /// A platform limit or default, formatted for display.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -3,17 +3,18 @@
 //! Such a proof assigns each VM a weight (its *points*) according to its size, and bounds the
 //! points that fit on each host. The VMs cannot fit if their total exceeds the sum of these bounds.
 
+use headroom_model::base::words::list;
+use headroom_model::units::{Memory, count};
+use headroom_solver::cluster::{Cluster, Dimension};
+use headroom_solver::packing::Need;
+use headroom_solver::packing::bounds::Reason;
+use headroom_solver::packing::prices::{BoundReason, PriceProof};
+use headroom_solver::placement::Refutation;
+
 use super::blocks::{Block, Table};
 use super::reason::format_points;
-use crate::base::words::list;
-use crate::cluster::{Cluster, Dimension};
-use crate::packing::Need;
-use crate::packing::bounds::Reason;
-use crate::packing::prices::{BoundReason, PriceProof};
-use crate::placement::Refutation;
 use crate::report::truncation::truncation_note;
 use crate::report::words::exact_memory;
-use crate::units::{Memory, count};
 
 /// A proof by points as two tables of text.
 #[derive(Debug, Clone, PartialEq, Eq)]

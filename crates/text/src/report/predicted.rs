@@ -1,15 +1,15 @@
 //! Sentences and tables for the predicted behavior of the platform's scheduler.
 
+use headroom_assess::assess::checks::{describe_effect, describe_shortfall};
+use headroom_assess::assess::{Answers, RestartHeadroom, RestartLimit};
+use headroom_assess::scheduler::{Prediction, PredictionKind, RestartState};
+use headroom_model::base::Status;
+use headroom_model::base::words::{counted, list, verb};
+use headroom_model::settings::choices::Choice;
+use headroom_solver::cluster::{Cluster, HostIndex, VmIndex};
 use serde::{Deserialize, Serialize};
 
 use super::blocks::Table;
-use crate::assess::checks::{describe_effect, describe_shortfall};
-use crate::assess::{Answers, RestartHeadroom, RestartLimit};
-use crate::base::Status;
-use crate::base::words::{counted, list, verb};
-use crate::cluster::{Cluster, HostIndex, VmIndex};
-use crate::scheduler::{Prediction, PredictionKind, RestartState};
-use crate::settings::choices::Choice;
 
 /// Why vSphere can restart a VM for which the capacity check finds no host.
 pub const BY_RESERVATION: &str =

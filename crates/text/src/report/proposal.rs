@@ -1,20 +1,21 @@
 //! Describes the proposed placement, and the status before and after a checked change.
 
+use headroom_analysis::advice::change::emptied_hosts;
+use headroom_analysis::advice::moves::Advice;
+use headroom_analysis::advice::recommendation::{Checked, Rejection};
+use headroom_analysis::analysis::overview::Overview;
+use headroom_analysis::analysis::{Analysis, PlacementGoal, Unchanged};
+use headroom_assess::assess::checks::{Success, Summary};
+use headroom_assess::assess::{Answers, Basis};
+use headroom_model::base::words::{list, vms};
+use headroom_model::model::{AfterFailure, Plan, PlatformId};
+use headroom_model::settings::choices::Choice;
+use headroom_solver::placement::Answer;
+
 use super::FailureModel;
 use super::moves::{MovesText, moves as describe_moves};
 use super::placement::{moves_to, reduced_spread_note};
 use super::words::vm_name;
-use crate::advice::change::emptied_hosts;
-use crate::advice::moves::Advice;
-use crate::advice::recommendation::{Checked, Rejection};
-use crate::analysis::overview::Overview;
-use crate::analysis::{Analysis, PlacementGoal, Unchanged};
-use crate::assess::checks::{Success, Summary};
-use crate::assess::{Answers, Basis};
-use crate::base::words::{list, vms};
-use crate::model::{AfterFailure, Plan, PlatformId};
-use crate::placement::Answer;
-use crate::settings::choices::Choice;
 
 /// The answer to where the VMs should run.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -120,7 +121,7 @@ impl ProposalText {
 /// The even spread as an instruction, without a period.
 pub(super) fn spread_title(answers: &Answers) -> &'static str {
     match answers.spread() {
-        Some(crate::scheduler::Spread::EachSize) => "Spread each size of VM evenly",
+        Some(headroom_assess::scheduler::Spread::EachSize) => "Spread each size of VM evenly",
         _ => "Spread the VMs evenly",
     }
 }

@@ -9,24 +9,27 @@
 
 use std::time::Duration;
 
+use headroom_analysis::advice::spare_value::{Amount, protection, simulates_all_failures};
+use headroom_analysis::outage::service::{
+    Alternative, ServiceAnswer, ServiceDowntime, SiteFailureOutcome,
+};
+use headroom_analysis::outage::storm::NeverStarts;
+use headroom_assess::assess::Answers;
+use headroom_model::base::Status;
+use headroom_model::base::words::{alternatives, list};
+use headroom_model::model::{Plan, Service, SharedDisk, Takeover};
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::ranges::Range;
+use headroom_model::settings::service::{
+    can_replicate, groups, has_supported_disk, is_cluster_aware, is_stateful, replica,
+    restarts_from_copy, supported_disks,
+};
+use headroom_model::units::duration;
+
 use super::blocks::{Block, Cell, Row, Table};
 use super::caveats::location_requirement;
 use super::migration::{time_cell, with_range};
 use super::money::{cell, currency, rounded, unsimulated_failures_note};
-use crate::advice::spare_value::{Amount, protection, simulates_all_failures};
-use crate::assess::Answers;
-use crate::base::Status;
-use crate::base::words::{alternatives, list};
-use crate::model::{Plan, Service, SharedDisk, Takeover};
-use crate::outage::service::{Alternative, ServiceAnswer, ServiceDowntime, SiteFailureOutcome};
-use crate::outage::storm::NeverStarts;
-use crate::settings::choices::Choice;
-use crate::settings::ranges::Range;
-use crate::settings::service::{
-    can_replicate, groups, has_supported_disk, is_cluster_aware, is_stateful, replica,
-    restarts_from_copy, supported_disks,
-};
-use crate::units::duration;
 
 /// The events that interrupt a service.
 pub(super) const EVENTS: [&str; 5] =

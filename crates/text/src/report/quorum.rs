@@ -1,14 +1,15 @@
 //! Text for quorum: the votes, the failures that they tolerate, and the fixes.
 
+use headroom_assess::assess::Answers;
+use headroom_model::base::words::{are, counted, verb};
+use headroom_model::model::{QuorumRule, Witness};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::count;
+use headroom_solver::cluster::{Cluster, HostIndex};
+use headroom_solver::survival::Health;
+use headroom_solver::survival::quorum::{Quorum, Remedy};
+
 use super::FailureModel;
-use crate::assess::Answers;
-use crate::base::words::{are, counted, verb};
-use crate::cluster::{Cluster, HostIndex};
-use crate::model::{QuorumRule, Witness};
-use crate::settings::choices::Choice;
-use crate::survival::Health;
-use crate::survival::quorum::{Quorum, Remedy};
-use crate::units::count;
 
 /// Follows a purchase of hosts that keeps quorum only with an assumed witness.
 pub(super) const PURCHASE_NEEDS_WITNESS: &str = "With that many hosts, quorum needs a witness.";

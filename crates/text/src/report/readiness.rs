@@ -1,17 +1,18 @@
 //! Text for the readiness checks: a summary, the failed checks and a table for each level.
 
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::readiness::{Finding, Level, Severity, State, unknown_codes};
+use headroom_assess::assess::Answers;
+use headroom_model::base::Status;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::words::{counted, list};
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_model::units::count;
+
 use super::blocks::{Block, Cell, Details, Row, Table, TextSection};
 use super::services::describe_services;
-use crate::analysis::Analysis;
-use crate::assess::Answers;
-use crate::base::Status;
-use crate::base::sorting::sort_by_key;
-use crate::base::words::{counted, list};
-use crate::model::Plan;
-use crate::readiness::{Finding, Level, Severity, State, unknown_codes};
 use crate::report::input::InputPlace;
-use crate::settings::Effort;
-use crate::units::count;
 
 /// Describes the results of all readiness checks.
 pub fn readiness(plan: &Plan, answers: &Answers) -> TextSection {

@@ -2,20 +2,23 @@
 //!
 //! Only amounts that the certificate proves are quoted.
 
+use headroom_assess::assess::blocking_rules::{BlockingRules, VmRule};
+use headroom_assess::assess::checks::words::{failed_clause, shortfall};
+use headroom_model::base::words::{capitalized, counted, list, verb};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{Memory, count};
+use headroom_solver::cluster::{
+    Cluster, Dimension, HostIndex, HostSet, KindIndex, UnitIndex, VmIndex,
+};
+use headroom_solver::packing::Need;
+use headroom_solver::packing::bounds::{Reason, Shortage};
+use headroom_solver::packing::prices::PriceProof;
+use headroom_solver::placement::Refutation;
+
 use super::FailureModel;
 use super::failure_model::noun;
 use super::stranded::explain_stranded;
-use crate::assess::blocking_rules::{BlockingRules, VmRule};
-use crate::assess::checks::words::{failed_clause, shortfall};
-use crate::base::words::{capitalized, counted, list, verb};
-use crate::cluster::{Cluster, Dimension, HostIndex, HostSet, KindIndex, UnitIndex, VmIndex};
-use crate::packing::Need;
-use crate::packing::bounds::{Reason, Shortage};
-use crate::packing::prices::PriceProof;
-use crate::placement::Refutation;
 use crate::report::words::{amount, exact_memory, kind_name, unit_of_kind, unit_verb, vm_name};
-use crate::settings::choices::Choice;
-use crate::units::{Memory, count};
 
 /// Why the VMs of the failed hosts cannot restart, or why VMs cannot be placed if no host failed. VMs are named from
 /// those that are down ([`units_down`](super::words::units_down)).
@@ -132,7 +135,7 @@ fn points_conclusion(proof: &PriceProof) -> String {
 
 /// Formats points with thousands separators.
 pub(super) fn format_points(points: i128) -> String {
-    crate::units::count(points.try_into().unwrap_or(u64::MAX))
+    headroom_model::units::count(points.try_into().unwrap_or(u64::MAX))
 }
 
 /// The subject of a refutation's sentence. It mentions the rules if the current placement violates
@@ -290,7 +293,7 @@ fn total_shortage_sentence(
         show(available),
         if is_restricted { " there" } else { "" },
         match dimension {
-            Dimension::Memory => crate::assess::checks::words::memory_rounded_up(missing),
+            Dimension::Memory => headroom_assess::assess::checks::words::memory_rounded_up(missing),
             _ => show(missing),
         },
     )

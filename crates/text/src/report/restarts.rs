@@ -1,11 +1,12 @@
 //! The rows of the restart table: where each VM restarts after each failure.
 
+use headroom_assess::assess::{Answers, FailureResult, Failures};
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{FailureUnit, HostIndex, Placement, VmIndex};
+use headroom_solver::survival::{Verdict, VmOutcome};
+
 use super::words;
-use crate::assess::{Answers, FailureResult, Failures};
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{FailureUnit, HostIndex, Placement, VmIndex};
-use crate::settings::Effort;
-use crate::survival::{Verdict, VmOutcome};
 
 /// The outcome for one VM in one failure scenario.
 #[derive(Debug, Clone, PartialEq, Eq)]

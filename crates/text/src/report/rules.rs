@@ -10,25 +10,25 @@ mod matrix;
 
 pub use matrix::by_failures;
 
-use super::blocks::{Block, Cell, Details, Row, Table, TextSection};
-
-use super::levels::worst_set;
-use super::reason::refutation_reason;
-use super::storage::unavailability_reason;
-use crate::assess::Answers;
-use crate::assess::checks::describe_effect;
-use crate::assess::checks::words::failed_clause;
-use crate::base::Status;
-use crate::base::words::{are, counted, list};
-use crate::cluster::{Cluster, Dimension};
-use crate::report::words::{exact_memory, vm_name};
-use crate::report::{FailureModel, failure};
-use crate::rules::{
+use headroom_analysis::rules::{
     Agreement, Discrepancy, Rule, RuleComparison, RuleVerdict, UNLIMITED, Value, ValueTable,
     target_host_failures,
 };
-use crate::survival::{Cause, FailureOutcome, Verdict};
-use crate::units::{Memory, count};
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::describe_effect;
+use headroom_assess::assess::checks::words::failed_clause;
+use headroom_model::base::Status;
+use headroom_model::base::words::{are, counted, list};
+use headroom_model::units::{Memory, count};
+use headroom_solver::cluster::{Cluster, Dimension};
+use headroom_solver::survival::{Cause, FailureOutcome, Verdict};
+
+use super::blocks::{Block, Cell, Details, Row, Table, TextSection};
+use super::levels::worst_set;
+use super::reason::refutation_reason;
+use super::storage::unavailability_reason;
+use crate::report::words::{exact_memory, vm_name};
+use crate::report::{FailureModel, failure};
 
 /// The column headers of the comparison.
 pub const COLUMNS: [&str; 5] = ["Rule", "Answer", "Failures accepted", "Proved", "Assessment"];

@@ -1,5 +1,18 @@
 //! Describes the downtime of each service, and how to reduce it.
 
+use headroom_analysis::advice::spare_value::cluster_cost;
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::outage::service::{
+    OPERATOR_RESPONSE, ServiceAnswer, SiteFailureOutcome, hang_detection, load_balancer_detection,
+};
+use headroom_assess::assess::Answers;
+use headroom_model::base::Status;
+use headroom_model::model::{Plan, Service, SharedDisk, Takeover, VmGroup};
+use headroom_model::settings::Effort;
+use headroom_model::settings::service::{groups, restarts_from_copy};
+use headroom_model::units::count;
+use headroom_solver::cluster::{Vm, VmIndex};
+
 use super::FailureModel;
 use super::blocks::{Block, Cell, Details, Row, Table};
 use super::migration::{rounded, with_range};
@@ -7,19 +20,7 @@ use super::protection::{
     EVENTS, compare_protections, cost_header, downtime_cells, downtime_cost_cell, recommendation,
     site_failure_cell, site_failure_conditions,
 };
-use crate::advice::spare_value::cluster_cost;
-use crate::analysis::Analysis;
-use crate::assess::Answers;
-use crate::base::Status;
-use crate::cluster::{Vm, VmIndex};
-use crate::model::{Plan, Service, SharedDisk, Takeover, VmGroup};
-use crate::outage::service::{
-    OPERATOR_RESPONSE, ServiceAnswer, SiteFailureOutcome, hang_detection, load_balancer_detection,
-};
 use crate::report::words::hosts;
-use crate::settings::Effort;
-use crate::settings::service::{groups, restarts_from_copy};
-use crate::units::count;
 
 /// A row for each service. `None` if the plan has no services.
 pub fn services(plan: &Plan, answers: &Answers) -> Option<Table> {

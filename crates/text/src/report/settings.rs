@@ -1,8 +1,8 @@
 //! The effective settings as text.
 
-use crate::base::sorting::sort_by_key;
-use crate::model::Plan;
-use crate::settings::{NETWORK, OPERATIONS, POLICY, STORAGE};
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::Plan;
+use headroom_model::settings::{NETWORK, OPERATIONS, POLICY, STORAGE};
 
 /// A setting, formatted for display.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -40,7 +40,7 @@ pub fn settings(plan: &Plan) -> Vec<SettingText> {
     let mut fields: Vec<_> = fields.iter().filter(|field| !field.subject.is_empty()).collect();
     let rank = |path| LISTED_FIRST.iter().position(|listed| *listed == path);
     sort_by_key(&mut fields, |field| rank(field.path).unwrap_or(LISTED_FIRST.len()));
-    let text = |field: &&crate::settings::fields::Field<Plan>| {
+    let text = |field: &&headroom_model::settings::fields::Field<Plan>| {
         let setting = field.effective(plan, plan);
         SettingText {
             subject: field.subject,

@@ -9,18 +9,19 @@
 //! `n` failures with no other host taken down. `Health::IfElsewhere` means that it survives only if
 //! the witness or external storage is in a third location.
 
+use headroom_assess::assess::Answers;
+use headroom_model::base::words::{capitalized, counted, list, vms};
+use headroom_model::model::{FailureUnit, QuorumRule, StorageKind};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{DiskSpace, excerpt};
+use headroom_solver::cluster::{Cluster, HostIndex, Location};
+use headroom_solver::survival::quorum::Quorum;
+use headroom_solver::survival::storage::{Pool, StorageModel};
+use headroom_solver::survival::{Health, QuorumAndStorage};
+
 use super::FailureModel;
 use super::blocks::{Block, Table, TextSection};
 use super::quorum::{independent_location, tolerance_by_order, tolerated};
-use crate::assess::Answers;
-use crate::base::words::{capitalized, counted, list, vms};
-use crate::cluster::{Cluster, HostIndex, Location};
-use crate::model::{FailureUnit, QuorumRule, StorageKind};
-use crate::settings::choices::Choice;
-use crate::survival::quorum::Quorum;
-use crate::survival::storage::{Pool, StorageModel};
-use crate::survival::{Health, QuorumAndStorage};
-use crate::units::{DiskSpace, excerpt};
 
 /// Describes the fault tolerance and space of all pools. `None` if the plan specifies no storage
 /// type.

@@ -6,11 +6,12 @@
 //!
 //! Invariant: the usable amount is an upper bound, so the stranded amount is never overstated.
 
-use crate::base::words::list;
-use crate::capacity::stranded::max_usable;
-use crate::cluster::{Cluster, Dimension, Size};
-use crate::packing::Need;
-use crate::packing::prices::PriceProof;
+use headroom_analysis::capacity::stranded::max_usable;
+use headroom_model::base::words::list;
+use headroom_solver::cluster::{Cluster, Dimension, Size};
+use headroom_solver::packing::Need;
+use headroom_solver::packing::prices::PriceProof;
+
 use crate::report::words::amount;
 
 /// Returns a sentence such as "96 GiB of memory on h1 and h2 is unusable, because …", or `None` if

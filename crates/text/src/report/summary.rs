@@ -1,22 +1,25 @@
 //! Arranges the text of the other [`crate::report`] modules into the sections of the full report.
 
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::analysis::chosen_failure::TABLE_EFFORT;
+use headroom_analysis::analysis::overview::Overview;
+use headroom_assess::assess::{Answers, Assessment};
+use headroom_model::base::Status;
+use headroom_model::base::problem::Severity;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_model::units::count;
+use headroom_solver::placement::Answer;
+
 use super::advice::FixText;
 use super::blocks::{Block, Cell, Row, Table};
 use super::brief::{AdviceName, Brief, memory_sentences, next_step};
 use super::proposal::moves_with_status;
 use super::tolerance::ToleranceText;
 use super::{best_case_sentence, headroom_answer, headroom_evidence};
-use crate::analysis::Analysis;
-use crate::analysis::chosen_failure::TABLE_EFFORT;
-use crate::analysis::overview::Overview;
-use crate::assess::{Answers, Assessment};
-use crate::base::Status;
-use crate::base::problem::Severity;
 use crate::chart;
 use crate::chart::hosts::BarState;
 use crate::chart::levels::Survived;
-use crate::model::Plan;
-use crate::placement::Answer;
 use crate::report::advice::describe_needed;
 use crate::report::migration::times::times_with_ranges;
 use crate::report::truncation::truncation_note;
@@ -25,8 +28,6 @@ use crate::report::{
     MAX_PROOF_ROWS, checks_table, failure, headroom, levels, migration, placement, probe, quorum,
     readiness, refutation_proof, restart_proof, settings, storage, verdict,
 };
-use crate::settings::Effort;
-use crate::units::count;
 
 /// Maximum number of rows that a table shows.
 const MAX_ROWS: usize = 50;
@@ -117,7 +118,7 @@ fn verdict_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
 }
 
 fn failure_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
-    let row = |level: &crate::survival::Level| {
+    let row = |level: &headroom_solver::survival::Level| {
         let survived = Survived::from_level(answers, level);
         let tone = match survived {
             Survived::All => Status::Ok,
@@ -204,7 +205,7 @@ fn host_table(
             _ => {
                 let text = failure::describe(
                     &failures,
-                    &evaluate(&crate::cluster::FailureUnit::host(bar.host)),
+                    &evaluate(&headroom_solver::cluster::FailureUnit::host(bar.host)),
                 );
                 ("in service", text.sentence)
             }

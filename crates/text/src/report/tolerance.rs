@@ -1,12 +1,12 @@
 //! Describes how many failures a cluster tolerates by all checks.
 
+use headroom_analysis::analysis::Analysis;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_assess::assess::tolerance::ToleranceRow;
 use serde::{Deserialize, Serialize};
 
 use super::FailureModel;
 use super::blocks::{Cell, Row, Table};
-use crate::analysis::Analysis;
-use crate::assess::checks::SummaryStatus;
-use crate::assess::tolerance::ToleranceRow;
 
 /// The count of tolerated failures, and the verdict for each number.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]

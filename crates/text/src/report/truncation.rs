@@ -1,7 +1,8 @@
 //! The note below a table that omits rows.
 
+use headroom_model::base::words::counted;
+
 use super::blocks::Block;
-use crate::base::words::counted;
 
 /// Counts the rows beyond `max_rows`, as in "And 3 more hosts." `None` if there are none.
 pub(super) fn truncation_note(

@@ -1,5 +1,12 @@
 //! The text of the verdict: the summary, followed by its evidence and by secondary results.
 
+use headroom_assess::assess::checks::{CheckState, Summary, SummaryStatus, WITH_PROPOSED};
+use headroom_assess::assess::variants::{MemoryAccounting, Variant};
+use headroom_assess::assess::{Answers, Basis};
+use headroom_model::base::Status;
+use headroom_model::model::CheckKind;
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::{Health, Level, Verdict};
 use serde::{Deserialize, Serialize};
 
 use super::FailureModel;
@@ -9,13 +16,6 @@ use super::failure::dynamic_memory_caveat;
 use super::levels::{Chip, chip, down};
 use super::quorum;
 use super::reason::{blame, reason, refutation};
-use crate::assess::checks::{CheckState, Summary, SummaryStatus, WITH_PROPOSED};
-use crate::assess::variants::{MemoryAccounting, Variant};
-use crate::assess::{Answers, Basis};
-use crate::base::Status;
-use crate::model::CheckKind;
-use crate::placement::Answer;
-use crate::survival::{Health, Level, Verdict};
 
 /// The verdict in sentences.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

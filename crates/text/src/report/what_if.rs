@@ -6,16 +6,17 @@ pub mod instructions;
 pub mod maintenance_mode;
 mod new_hosts;
 
+use headroom_analysis::advice::moves::{Move, MoveMethod};
+use headroom_analysis::what_if::prerequisites::Prerequisite;
+use headroom_analysis::what_if::{NewVmHosts, Steps, WhatIf};
+use headroom_assess::assess::checks::Summary;
+use headroom_model::base::words::{counted, list};
+use headroom_model::units::{count, duration, excerpt};
+
 use super::blocks::{Block, Table, TextSection};
 use super::migration::answer::slowest_move;
 use super::passages::{method, preparation_clause};
 use super::words::{host_counts, unit_name};
-use crate::advice::moves::{Move, MoveMethod};
-use crate::assess::checks::Summary;
-use crate::base::words::{counted, list};
-use crate::units::{count, duration, excerpt};
-use crate::what_if::prerequisites::Prerequisite;
-use crate::what_if::{NewVmHosts, Steps, WhatIf};
 use instructions::Instruction;
 
 /// Maximum number of VMs that a sentence names.

@@ -1,12 +1,12 @@
 //! Shared phrases for counts, lists, names and amounts.
 
-use crate::base::sorting::sort_by_key;
-use crate::base::words::{counted, list, verb, vms};
-use crate::cluster::{
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::words::{counted, list, verb, vms};
+use headroom_model::units::Memory;
+pub use headroom_model::units::exact_memory;
+use headroom_solver::cluster::{
     Cluster, Dimension, HostIndex, KindIndex, Placement, Unit, UnitIndex, VmIndex,
 };
-use crate::units::Memory;
-pub use crate::units::exact_memory;
 
 /// Names hosts that fail together, as in `h3 + h7`. A complete fault domain appears under its name,
 /// as in `rack1 (h1, h2)`.
@@ -165,7 +165,8 @@ pub(super) fn auto_placed_vms(cluster: &Cluster, total: u32) -> String {
 pub(crate) fn host_counts(hosts: impl Iterator<Item = (String, u32)>, max_hosts: usize) -> String {
     let mut hosts: Vec<(String, u32)> = hosts.collect();
     let others = hosts.split_off(if hosts.len() > max_hosts { max_hosts - 1 } else { hosts.len() });
-    let on = |vms: u32, host: &str| format!("{} on {host}", crate::units::count(vms.into()));
+    let on =
+        |vms: u32, host: &str| format!("{} on {host}", headroom_model::units::count(vms.into()));
     let mut parts: Vec<String> = hosts.iter().map(|(host, vms)| on(*vms, host)).collect();
     if !others.is_empty() {
         parts.push(on(
@@ -173,7 +174,7 @@ pub(crate) fn host_counts(hosts: impl Iterator<Item = (String, u32)>, max_hosts:
             &format!("{} other hosts", others.len()),
         ));
     }
-    crate::base::words::list(parts, usize::MAX)
+    headroom_model::base::words::list(parts, usize::MAX)
 }
 
 /// VMs by size, as in "4 × 16 GiB, 3 × 8 GiB". With more than `max_sizes` sizes, only the largest is named.

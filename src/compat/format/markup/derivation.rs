@@ -1,6 +1,7 @@
 //! Renders explanations as HTML.
 
-use crate::base::explain::{Explanation, Input};
+use headroom_model::base::explain::{Explanation, Input};
+
 use crate::format::export::writer::Writer;
 
 /// Renders each explanation with its formula and a table of its inputs.

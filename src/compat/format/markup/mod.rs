@@ -6,10 +6,11 @@ mod controls;
 mod derivation;
 mod settings;
 
-use crate::base::Status;
+use headroom_model::base::Status;
+use headroom_text::report::blocks::{Block, Cell, Details, Row, Table, TextSection};
+
 use crate::format::export::svg::svg;
 use crate::format::export::writer::Writer;
-use crate::report::blocks::{Block, Cell, Details, Row, Table, TextSection};
 pub use controls::controls;
 pub use derivation::derivations;
 pub use settings::{options, settings, states};

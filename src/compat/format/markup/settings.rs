@@ -1,11 +1,12 @@
 //! Renders the settings form as HTML.
 
-use crate::base::problem::Severity;
+use headroom_model::base::problem::Severity;
+use headroom_model::settings::Origin;
+
 use crate::format::export::writer::Writer;
 use crate::format::settings::{
     CURRENT_SCOPE, Chooser, DEFAULT, FIND, Form, Input, KEEP_VALUES, VMS,
 };
-use crate::settings::Origin;
 
 /// Renders the whole form.
 pub fn settings(form: &Form) -> String {

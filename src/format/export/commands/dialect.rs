@@ -3,8 +3,9 @@
 //! A script is a header, the plan's steps as data, and templates from `../scripts`: a runner that
 //! is the same for all tools of a language, and the functions that call one tool.
 
+use headroom_model::model::platform::MoveTool;
+
 use super::quote;
-use crate::model::platform::MoveTool;
 
 macro_rules! template {
     ($($constant:ident = $file:literal;)*) => {

@@ -1,7 +1,8 @@
 //! The methods of a move script. One value determines both the label and the command of a step.
 
+use headroom_model::model::platform::MoveTool;
+
 use super::Mode;
-use crate::model::platform::MoveTool;
 
 /// The method that a script uses to move a VM.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -21,7 +21,7 @@ pub(super) use method::Method;
 pub(super) use runbook::Runbook;
 pub(super) use task::{Departure, ScriptedMove, Task, VmName};
 
-use crate::model::PlatformId;
+use headroom_model::model::PlatformId;
 
 #[doc(hidden)]
 pub use self::compat::*;

@@ -2,18 +2,19 @@
 
 use std::collections::BTreeMap;
 
-use super::dialect::Dialect;
-use crate::analysis::Analysis;
-use crate::assess::Answers;
-use crate::base::words::counted;
-use crate::cluster::VmIndex;
-use crate::format::export::vm_id::script_id;
-use crate::model::platform::MoveTool;
-use crate::model::{Plan, Scheduler};
-use crate::report;
-use crate::scheduler::{Preferences, supports_preferences};
-use crate::settings::choices::Choice;
+use headroom_analysis::analysis::Analysis;
+use headroom_assess::assess::Answers;
+use headroom_assess::scheduler::{Preferences, supports_preferences};
+use headroom_model::base::words::counted;
+use headroom_model::model::platform::MoveTool;
+use headroom_model::model::{Plan, Scheduler};
+use headroom_model::settings::choices::Choice;
+use headroom_solver::cluster::VmIndex;
+use headroom_text::report;
 use headroom_text::report::proposal::{rejection, status_lines};
+
+use super::dialect::Dialect;
+use crate::format::export::vm_id::script_id;
 
 /// Explains why the plan's platform cannot have restart preferences, or returns `None` if it can.
 pub(in crate::format::export) fn unsupported_reason(plan: &Plan) -> Option<&'static str> {

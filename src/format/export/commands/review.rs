@@ -1,10 +1,11 @@
 //! Lists the steps of a script in its header, each with the platform's command in plain form.
 
+use headroom_model::base::words::list;
+use headroom_model::model::platform::MoveTool;
+
 use super::dialect::Dialect;
 use super::task::{ScriptedMove, Task};
 use super::{Method, quote};
-use crate::base::words::list;
-use crate::model::platform::MoveTool;
 
 /// The most VMs that the line of the maintenance command names.
 const MAX_NAMES: usize = 6;

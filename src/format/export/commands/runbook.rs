@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use headroom_model::model::platform::MoveTool;
+use headroom_model::model::{ClusterManager, Plan};
+
 use super::dialect::Dialect;
 use super::review;
 use super::task::{Departure, Task, VmName, manual_step};
-use crate::model::platform::MoveTool;
-use crate::model::{ClusterManager, Plan};
 
 /// The content of a move script.
 #[derive(Default)]

@@ -2,11 +2,12 @@
 
 use std::time::Duration;
 
+use headroom_model::model::Plan;
+use headroom_solver::cluster::{Cluster, VmIndex};
+
 use super::dialect::Dialect;
 use super::{Method, VmMove};
-use crate::cluster::{Cluster, VmIndex};
 use crate::format::export::vm_id::script_id;
-use crate::model::Plan;
 
 /// For how long an emptied host leaves.
 #[derive(Clone, Copy, PartialEq, Eq)]

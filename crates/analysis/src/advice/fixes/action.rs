@@ -3,6 +3,14 @@
 use std::mem::discriminant;
 use std::sync::OnceLock;
 
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::Summary;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::model::{CheckKind, NoteResult, Plan};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::survival::Verdict;
+
 use super::super::change::emptied_hosts;
 use super::super::change::split_added;
 use super::super::moves::moves_towards;
@@ -13,13 +21,6 @@ use super::no_fix::NoFix;
 use super::purpose::Fix;
 use super::sacrifice::{self, Sacrifice};
 use super::step::{Cost, HostPurchase, Step};
-use crate::assess::Answers;
-use crate::assess::checks::Summary;
-use crate::assess::checks::SummaryStatus;
-use crate::cluster::HostIndex;
-use crate::model::{CheckKind, NoteResult, Plan};
-use crate::settings::Effort;
-use crate::survival::Verdict;
 
 /// A set of changes that belong together, and their assessed result. Its fields are public, so its
 /// changes are checked again before a script is built from them.

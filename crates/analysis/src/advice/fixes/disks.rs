@@ -7,14 +7,15 @@
 
 use std::collections::BTreeMap;
 
+use headroom_assess::assess::Answers;
+use headroom_model::model::{FailureUnit, Plan};
+use headroom_model::units::{DiskSpace, Percent};
+use headroom_solver::survival::Health;
+use headroom_solver::survival::storage::{Pool, StorageModel};
+use headroom_solver::validate;
+
 use super::super::change::add_drives;
 use super::Step;
-use crate::assess::Answers;
-use crate::model::{FailureUnit, Plan};
-use crate::survival::Health;
-use crate::survival::storage::{Pool, StorageModel};
-use crate::units::{DiskSpace, Percent};
-use crate::validate;
 
 /// Maximum drives per host: the bays of a 2U server.
 const MAX_DRIVES: u32 = 24;

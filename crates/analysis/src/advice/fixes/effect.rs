@@ -1,8 +1,9 @@
 //! Predicts the cluster manager's immediate reaction to an action, with all hosts up.
 
+use headroom_assess::scheduler::Prediction;
+
 use super::action::Action;
 use super::step::Step;
-use crate::scheduler::Prediction;
 
 impl Action {
     /// The VMs that the cluster manager moves, restarts or stops by itself once the action is

@@ -1,15 +1,16 @@
 //! The assessment of a candidate plan, and the comparison of two.
 
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::{CheckState, Summary};
+use headroom_model::base::code;
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
+use headroom_model::settings::EffectiveOperations;
+use headroom_model::settings::Effort;
+use headroom_solver::survival::Verdict;
+
 use crate::advice::drains;
-use crate::assess::Answers;
-use crate::assess::checks::{CheckState, Summary};
-use crate::base::code;
-use crate::base::problem::Problem;
-use crate::model::Plan;
 use crate::readiness::{Severity, State, findings};
-use crate::settings::EffectiveOperations;
-use crate::settings::Effort;
-use crate::survival::Verdict;
 
 /// A plan's assessment, verdict and remaining deficiencies.
 #[derive(Debug, Clone)]

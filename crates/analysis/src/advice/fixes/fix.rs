@@ -7,26 +7,29 @@
 
 use std::collections::BTreeSet;
 
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::cpu::{
+    MAX_VCPUS_PER_CORE, uses_default_ratio, vcpus_and_cores, vcpus_by_load,
+};
+use headroom_assess::assess::checks::{
+    CheckState, Summary, decisive_guess, impossible_overcommit, tiering,
+};
+use headroom_assess::scheduler::Evidence;
+use headroom_model::base::code;
+use headroom_model::model::Scheduler;
+use headroom_model::model::{
+    CheckKind, DiskBudget, FailureUnit, HostState, ImportNote, NoteResult, Plan, Power, Priority,
+    StorageKind, WitnessPlace,
+};
+use headroom_model::units::CpuRatio;
+use headroom_solver::cluster::PlanRules;
+use headroom_solver::cluster::{Cluster, HostIndex, VmIndex};
+
 use super::PlanEvaluation;
 use super::purpose::Fix;
 use super::restrictions::release_bound_vms;
 use super::search::Goal;
 use super::tied_vms::{expects_restart, may_need_device};
-use crate::assess::Answers;
-use crate::assess::checks::cpu::{
-    MAX_VCPUS_PER_CORE, uses_default_ratio, vcpus_and_cores, vcpus_by_load,
-};
-use crate::assess::checks::{CheckState, Summary, decisive_guess, impossible_overcommit, tiering};
-use crate::base::code;
-use crate::cluster::PlanRules;
-use crate::cluster::{Cluster, HostIndex, VmIndex};
-use crate::model::Scheduler;
-use crate::model::{
-    CheckKind, DiskBudget, FailureUnit, HostState, ImportNote, NoteResult, Plan, Power, Priority,
-    StorageKind, WitnessPlace,
-};
-use crate::scheduler::Evidence;
-use crate::units::CpuRatio;
 
 /// The highest vCPU-to-core target that a plan accepts, which limits nothing.
 const UNLIMITED_VCPUS_PER_CORE: u64 = 1_000;

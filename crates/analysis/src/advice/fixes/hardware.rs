@@ -6,6 +6,15 @@
 
 use std::collections::BTreeSet;
 
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_assess::assess::checks::cpu::lacks_cores;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::edit::names::single_hosts;
+use headroom_model::model::{CheckKind, FailureUnit, HostGroup, HostState, Plan};
+use headroom_model::settings::{EffectivePolicy, Effort};
+use headroom_model::units::Memory;
+use headroom_solver::validate::{self, max_hosts};
+
 use super::super::change::is_in_service;
 use super::super::host_classes::{host_classes, most_common_host};
 use super::super::recommendation::Baseline;
@@ -15,14 +24,6 @@ use super::evaluation::PlanEvaluation;
 use super::no_fix::NoFix;
 use super::purpose::Fix;
 use super::step::{HostPurchase, Step};
-use crate::assess::checks::SummaryStatus;
-use crate::assess::checks::cpu::lacks_cores;
-use crate::base::sorting::sort_by_key;
-use crate::edit::names::single_hosts;
-use crate::model::{CheckKind, FailureUnit, HostGroup, HostState, Plan};
-use crate::settings::{EffectivePolicy, Effort};
-use crate::units::Memory;
-use crate::validate::{self, max_hosts};
 
 /// The most hosts that are proposed.
 const MAX_HOSTS: u32 = 3;

@@ -58,14 +58,15 @@ mod witness;
 use std::cmp::Reverse;
 use std::rc::Rc;
 
+use headroom_assess::assess::Assessment;
+use headroom_assess::assess::checks::cpu::exceeds_default_ratio;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_solver::packing::budget;
+
 use super::recommendation::{Baseline, assess_current};
 use super::shared::SharedSearches;
-use crate::assess::Assessment;
-use crate::assess::checks::cpu::exceeds_default_ratio;
-use crate::base::sorting::sort_by_key;
-use crate::model::Plan;
-use crate::packing::budget;
-use crate::settings::Effort;
 pub use action::Action;
 pub use condition::{Condition, Tie};
 pub use evaluation::{Deficiency, PlanEvaluation};

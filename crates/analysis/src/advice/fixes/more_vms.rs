@@ -7,6 +7,12 @@
 
 use std::collections::BTreeSet;
 
+use headroom_assess::assess::addition::with_probes;
+use headroom_model::model::{CheckKind, Priority, Scheduler};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement};
+use headroom_solver::packing::budget;
+
 use super::super::headroom::VerifiedHeadroom;
 use super::super::recommendation::{Assessed, Baseline};
 use super::super::relocation::{Relocation, existing_part, relocate_requiring};
@@ -15,11 +21,6 @@ use super::no_fix::{NoFix, UnappliedFixes};
 use super::restart::{self, Method};
 use super::step::Step;
 use crate::advice::moves::MoveMethod;
-use crate::assess::addition::with_probes;
-use crate::cluster::{Cluster, Dimension, HostIndex, Placement};
-use crate::model::{CheckKind, Priority, Scheduler};
-use crate::packing::budget;
-use crate::settings::Effort;
 
 /// A change is offered only if it raises the headroom by more than this fraction of itself.
 const MIN_GAIN_DIVISOR: u32 = 10;

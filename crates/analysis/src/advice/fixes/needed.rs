@@ -7,17 +7,18 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
+use headroom_assess::assess::checks::{CheckState, Summary};
+use headroom_assess::assess::failure_count::FailureCount;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::edit::names::{members, vm_labels};
+use headroom_model::model::{CheckKind, ImportNote, Plan, VmGroup};
+
 use super::super::recommendation::{Assessed, Baseline, Change, record};
 use super::action::Action;
 use super::evaluation::Deficiency;
 use super::purpose::Fix;
 use super::step::Step;
 use super::tied_vms::{expects_restart, left_down};
-use crate::assess::checks::{CheckState, Summary};
-use crate::assess::failure_count::FailureCount;
-use crate::base::sorting::sort_by_key;
-use crate::edit::names::{members, vm_labels};
-use crate::model::{CheckKind, ImportNote, Plan, VmGroup};
 
 /// A position in the steps or the fixes of an action.
 #[derive(Clone, Copy)]

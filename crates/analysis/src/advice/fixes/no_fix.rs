@@ -2,8 +2,8 @@
 
 use std::cell::RefCell;
 
-use crate::base::code;
-use crate::base::problem::{Place, Problem};
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
 
 /// Why a search returns no action.
 #[derive(Debug)]

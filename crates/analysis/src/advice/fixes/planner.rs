@@ -8,6 +8,12 @@
 
 use std::rc::Rc;
 
+use headroom_assess::assess::checks::cpu::{exceeds_default_ratio, lacks_cores};
+use headroom_assess::assess::checks::{CheckState, SummaryStatus};
+use headroom_model::model::{CheckKind, Scheduler};
+use headroom_model::settings::Effort;
+use headroom_solver::survival::Verdict;
+
 use super::super::recommendation::{Baseline, Change, Rejection};
 use super::super::shared::SharedSearches;
 use super::action::Action;
@@ -21,11 +27,6 @@ use super::restart::Method;
 use super::search::Goal;
 use super::step::Cost;
 use super::{Step, hardware, restart, restrictions, search};
-use crate::assess::checks::cpu::{exceeds_default_ratio, lacks_cores};
-use crate::assess::checks::{CheckState, SummaryStatus};
-use crate::model::{CheckKind, Scheduler};
-use crate::settings::Effort;
-use crate::survival::Verdict;
 
 /// How often the search continues from the best action that leaves the cluster unsafe.
 const MAX_CONTINUATIONS: u32 = 2;

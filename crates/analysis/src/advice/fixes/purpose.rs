@@ -2,12 +2,13 @@
 //!
 //! Every match lists all kinds, so a new one does not compile until it is described.
 
+use headroom_model::base::access_gap::AccessGap;
+use headroom_model::base::words::{alternatives, list, vms};
+use headroom_model::model::{CheckKind, Protection, Scheduler};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{CpuRatio, DiskSpace, Memory, excerpt, significant};
+
 use super::step::Cost;
-use crate::base::access_gap::AccessGap;
-use crate::base::words::{alternatives, list, vms};
-use crate::model::{CheckKind, Protection, Scheduler};
-use crate::settings::choices::Choice;
-use crate::units::{CpuRatio, DiskSpace, Memory, excerpt, significant};
 
 /// A part of an action that addresses one check of the verdict.
 #[derive(Debug, Clone, PartialEq, Eq)]

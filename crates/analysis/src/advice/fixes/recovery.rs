@@ -8,6 +8,13 @@
 
 use std::cmp::Reverse;
 
+use headroom_assess::assess::Assessment;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_solver::packing::budget;
+
 use super::super::recommendation::Baseline;
 use super::super::shared::SharedSearches;
 use super::action::Action;
@@ -16,12 +23,6 @@ use super::no_fix::UnappliedFixes;
 use super::purpose::Fix;
 use super::search::Goal;
 use super::{fix, lasting, more_vms, needed, planner, tied_vms};
-use crate::assess::Assessment;
-use crate::assess::checks::SummaryStatus;
-use crate::base::problem::Problem;
-use crate::model::Plan;
-use crate::packing::budget;
-use crate::settings::Effort;
 
 /// What a cluster that is Not safe or Unconfirmed can do without a purchase.
 #[derive(Default)]

@@ -6,6 +6,17 @@
 
 use std::collections::BTreeSet;
 
+use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::scheduler::{RestartState, supports_preferences};
+use headroom_model::edit::names::vm_labels;
+use headroom_model::model::pacemaker::{CPU_ATTRIBUTE, Configuration};
+use headroom_model::model::{AfterFailure, CheckKind, Plan, PlatformId, Priority, Scheduler};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::CpuRatio;
+use headroom_solver::cluster::{Dimension, VmIndex};
+use headroom_solver::packing::budget;
+use headroom_solver::placement::Answer;
+
 use super::super::recommendation::{Assessed, Change};
 use super::super::recommendation::{Baseline, record};
 use super::super::relocation::{Relocation, relocate};
@@ -13,19 +24,8 @@ use super::super::shared::SharedSearches;
 use super::action::Action;
 use super::no_fix::NoFix;
 use super::purpose::Fix;
-use crate::advice::preferences;
-use crate::edit::names::vm_labels;
-
 use super::step::Step;
-use crate::assess::{Answers, Basis};
-use crate::cluster::{Dimension, VmIndex};
-use crate::model::pacemaker::{CPU_ATTRIBUTE, Configuration};
-use crate::model::{AfterFailure, CheckKind, Plan, PlatformId, Priority, Scheduler};
-use crate::packing::budget;
-use crate::placement::Answer;
-use crate::scheduler::{RestartState, supports_preferences};
-use crate::settings::choices::Choice;
-use crate::units::CpuRatio;
+use crate::advice::preferences;
 
 /// The number of rounds that raise the priority of one stranded VM each.
 const SINGLE_VM_ROUNDS: usize = 3;

@@ -2,14 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::access_gap::AccessGap;
+use headroom_model::model::{CheckKind, ImportNote, Plan, Power, VmGroup};
+
 use super::super::recommendation::Baseline;
 use super::action::Action;
 use super::no_fix::NoFix;
 use super::purpose::Fix;
 use super::search::Goal;
 use super::tied_vms::{leave_separated_down, may_need_device};
-use crate::base::access_gap::AccessGap;
-use crate::model::{CheckKind, ImportNote, Plan, Power, VmGroup};
 
 /// The maximum number of objects that are each tried alone.
 const MAX_SINGLE_GAPS: usize = 4;

@@ -1,10 +1,11 @@
 //! Decides what an action costs beyond work. An action is free if it has no sacrifice.
 
+use headroom_model::model::{AccessKind, Plan, Protection};
+
 use super::super::recommendation::Baseline;
 use super::purpose::Fix;
 use super::setting_change::SettingChange;
 use super::step::{Cost, Step};
-use crate::model::{AccessKind, Plan, Protection};
 
 /// What keeps an action from being free, from the lesser.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -13,6 +13,13 @@
 //! steps and moves come first, and are combined only if none is a solution. Settings, readiness
 //! remedies and purchases follow. Dropping rules is the last resort.
 
+use headroom_assess::assess::{Answers, Basis};
+use headroom_model::model::{FailureUnit, HostState, Plan, RuleKind};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_solver::packing::budget;
+use headroom_solver::survival::{Health, Verdict};
+
 use super::super::growth::{grown, growth};
 use super::super::hosts::{ClassPurchase, Purchases, purchases_by_class};
 use super::super::moves::moves_towards;
@@ -28,13 +35,7 @@ use super::witness::{
     can_tie, witness_for_more_hosts, witness_for_quorum, witness_for_sites, witness_for_tie,
 };
 use super::{Deficiency, HostPurchase, PlanEvaluation, SettingChange, Step};
-use crate::assess::{Answers, Basis};
-use crate::model::{FailureUnit, HostState, Plan, RuleKind};
 use crate::outage::service::{has_anti_affinity, spread_nodes};
-use crate::packing::budget;
-use crate::settings::Effort;
-use crate::survival::{Health, Verdict};
-use crate::units::Memory;
 
 /// Growth beyond this month is ignored, because hosts are not ordered two years ahead.
 const MAX_LEAD_MONTHS: u32 = 24;

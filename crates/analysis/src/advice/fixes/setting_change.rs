@@ -1,11 +1,12 @@
 //! Setting changes that fix problems found in the plan itself.
 
+use headroom_model::model::{HostState, Plan, Service, SharedDisk};
+use headroom_model::settings::service::{has_node_failover, has_unsupported_disk, supported_disks};
+use headroom_model::units::BitRate;
+
 use super::Deficiency;
-use crate::model::{HostState, Plan, Service, SharedDisk};
 use crate::outage::service::has_anti_affinity;
 use crate::readiness::required_storage_speed;
-use crate::settings::service::{has_node_failover, has_unsupported_disk, supported_disks};
-use crate::units::BitRate;
 
 /// A change to one setting of the plan.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -2,19 +2,22 @@
 
 use std::collections::BTreeMap;
 
+use headroom_assess::assess::blocking_rules::VmRule;
+use headroom_assess::scheduler::even_spread;
+use headroom_model::edit::conversion::edit_field;
+use headroom_model::edit::move_to;
+use headroom_model::model::{
+    FailureUnit, HostGroup, HostState, Plan, Protection, Witness, WitnessPlace,
+};
+use headroom_model::units::DiskSpace;
+use headroom_solver::cluster::Cluster;
+
 use super::super::change::host_names_by_group;
 use super::super::change::{add_drives, with_hosts, with_hosts_in};
 use super::super::moves::Moves;
 use super::super::recommendation::{Change, record};
 use super::super::relocation::Relocation;
 use super::setting_change::SettingChange;
-use crate::assess::blocking_rules::VmRule;
-use crate::cluster::Cluster;
-use crate::edit::conversion::edit_field;
-use crate::edit::move_to;
-use crate::model::{FailureUnit, HostGroup, HostState, Plan, Protection, Witness, WitnessPlace};
-use crate::scheduler::even_spread;
-use crate::units::DiskSpace;
 
 /// One change to a cluster, which can be applied to its plan.
 #[derive(Debug, Clone)]

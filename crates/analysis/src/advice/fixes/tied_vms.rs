@@ -7,11 +7,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_assess::assess::exhausted_rules::{exhausted_rules, remaining_places};
+use headroom_model::model::{CheckKind, FailureUnit, ImportNote, Plan, Power, Priority, VmGroup};
+use headroom_model::units::Memory;
+use headroom_solver::cluster::Cluster;
+
 use super::purpose::{Binding, Fix};
-use crate::assess::exhausted_rules::{exhausted_rules, remaining_places};
-use crate::cluster::Cluster;
-use crate::model::{CheckKind, FailureUnit, ImportNote, Plan, Power, Priority, VmGroup};
-use crate::units::Memory;
 
 /// Bound VMs are few if there are at most this many for each host.
 const FEW_PER_HOST: u64 = 2;

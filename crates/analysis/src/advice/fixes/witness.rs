@@ -1,8 +1,9 @@
 //! Proposes witness changes that preserve quorum.
 
+use headroom_model::model::Witness;
+use headroom_solver::survival::quorum::{Quorum, Remedy};
+
 use super::{Deficiency, PlanEvaluation, Step};
-use crate::model::Witness;
-use crate::survival::quorum::{Quorum, Remedy};
 
 /// Whether the votes can split into equal halves because there is no witness (readiness check N3).
 pub(super) fn can_tie(evaluation: &PlanEvaluation) -> bool {

@@ -16,9 +16,12 @@
 //!
 //! Invariant: no sequence that reaches the goal is shorter than the bound.
 
+use headroom_model::base::sorting::{sort_by, sort_by_key};
+use headroom_solver::cluster::{
+    AfterFailure, Dimension, FailureUnit, HostIndex, KindIndex, Size, UnitIndex,
+};
+
 use super::state::MoveState;
-use crate::base::sorting::{sort_by, sort_by_key};
-use crate::cluster::{AfterFailure, Dimension, FailureUnit, HostIndex, KindIndex, Size, UnitIndex};
 
 /// The reason for a lower bound on the number of moves.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

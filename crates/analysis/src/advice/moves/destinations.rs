@@ -2,8 +2,9 @@
 //!
 //! Invariant: the chosen host can accept the unit immediately, without violating a hard rule.
 
+use headroom_solver::cluster::{Dimension, HostIndex, UnitIndex};
+
 use super::state::MoveState;
-use crate::cluster::{Dimension, HostIndex, UnitIndex};
 
 /// How to choose among the hosts that can accept a unit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -7,12 +7,13 @@
 //! Invariant: the lower bound rises past a depth only if every placement up to that depth is proved
 //! to miss the goal.
 
+use headroom_model::base::Interner;
+use headroom_model::base::sorting::sort_by;
+use headroom_solver::cluster::{HostIndex, UnitIndex};
+use headroom_solver::survival::Verdict;
+
 use super::goal::Goal;
 use super::state::MoveState;
-use crate::base::Interner;
-use crate::base::sorting::sort_by;
-use crate::cluster::{HostIndex, UnitIndex};
-use crate::survival::Verdict;
 
 /// The solution and lower bound from a breadth-first search.
 pub(super) struct ExactResult {

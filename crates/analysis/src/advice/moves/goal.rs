@@ -5,11 +5,12 @@
 //!
 //! Invariant: an exhausted test budget gives `Undecided`, never `Survives`.
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{AfterFailure, Cluster, FailureOrder, HostIndex};
+use headroom_solver::survival::{self, LeftOver, PrefixCache, Restart, Sets, Verdict, sizes};
+
 use super::state::MoveState;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{AfterFailure, Cluster, FailureOrder, HostIndex};
-use crate::settings::Effort;
-use crate::survival::{self, LeftOver, PrefixCache, Restart, Sets, Verdict, sizes};
 
 /// The maximum number of failure sets to list. With more, the greedy search has no failing sets to
 /// guide it.

@@ -13,13 +13,14 @@
 //! *failure set* is a set of hosts that fail together. Its *severity* is the unplaced memory in
 //! KiB, and then the first unplaced unit's shortfall in millionths of its demand. Lower is better.
 
+use headroom_model::base::Interner;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_solver::cluster::{Dimension, HostIndex, UnitIndex};
+
 use super::bounds::{EvictionTable, restart_shortfall};
 use super::destinations::{FitStrategy, destination, relative_size};
 use super::goal::{FailingSet, Goal};
 use super::state::MoveState;
-use crate::base::Interner;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Dimension, HostIndex, UnitIndex};
 
 /// The maximum number of hosts on which a step tries to free capacity.
 const MAX_HOSTS: usize = 6;

@@ -40,14 +40,16 @@ pub use towards::moves_towards;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use crate::assess::tested_placement;
-use crate::audit;
-use crate::cluster::{Cluster, HostIndex, Placement, Unit, UnitIndex, VmIndex};
-use crate::migration::VmTimes;
-use crate::migration::mobility::{Preparation, preparations};
-use crate::placement::{self, Answer, Refutation};
-use crate::settings::Effort;
-use crate::survival::Verdict;
+use headroom_assess::assess::tested_placement;
+use headroom_assess::migration::passage::preparations;
+use headroom_migration::VmTimes;
+use headroom_migration::mobility::Preparation;
+use headroom_model::settings::Effort;
+use headroom_solver::audit;
+use headroom_solver::cluster::{Cluster, HostIndex, Placement, Unit, UnitIndex, VmIndex};
+use headroom_solver::placement::{self, Answer, Refutation};
+use headroom_solver::survival::Verdict;
+
 use destinations::FitStrategy;
 use goal::Goal;
 use sequence::{Sequence, order_moves};

@@ -1,11 +1,12 @@
 //! The method of each VM in a list of moves. Text and scripts read it, and decide nothing again.
 
+use headroom_assess::assess::Answers;
+use headroom_assess::migration::passage::{Passage, passage};
+use headroom_assess::migration::schedule::Step;
+use headroom_model::model::Plan;
+use headroom_solver::cluster::{HostIndex, VmIndex};
+
 use super::{Move, Moves};
-use crate::assess::Answers;
-use crate::cluster::{HostIndex, VmIndex};
-use crate::migration::mobility::{Passage, passage};
-use crate::migration::schedule::Step;
-use crate::model::Plan;
 
 /// How each VM of some moves gets to its target.
 #[derive(Debug, Clone)]

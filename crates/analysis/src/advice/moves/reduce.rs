@@ -2,11 +2,12 @@
 //!
 //! Invariant: the state still reaches the goal afterward.
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_solver::cluster::UnitIndex;
+
 use super::destinations::relative_size;
 use super::goal::Goal;
 use super::state::MoveState;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::UnitIndex;
 
 /// Undoes as many moves as the test budget allows. Small units return first, so that a few large
 /// moves remain.

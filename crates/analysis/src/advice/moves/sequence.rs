@@ -5,10 +5,11 @@
 //!
 //! Invariant: each step fits when it is made, and each unit makes at most one detour.
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_solver::cluster::{HostIndex, UnitIndex};
+
 use super::destinations::relative_size;
 use super::state::MoveState;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{HostIndex, UnitIndex};
 
 /// An order of moves.
 pub(super) struct Sequence {

@@ -3,10 +3,10 @@
 //! Invariant: each move updates the free capacity and the counts of violations, so they always
 //! describe the current placement, which may be invalid.
 
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, Dimension, HostIndex, KindIndex, UnitIndex};
-use crate::packing::Assignment;
-use crate::survival::PlacementState;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, KindIndex, UnitIndex};
+use headroom_solver::packing::Assignment;
+use headroom_solver::survival::PlacementState;
 
 /// A placement that changes one move at a time, with incrementally updated counts of its
 /// violations.
@@ -67,7 +67,7 @@ impl<'a> MoveState<'a> {
         let cluster = self.cluster;
         let batches = |units: &Vec<UnitIndex>| {
             let kinds = units.iter().map(|unit| cluster.unit(*unit).kind);
-            crate::packing::into_batches(kinds.collect())
+            headroom_solver::packing::into_batches(kinds.collect())
         };
         let assignments = self.on_host.iter().zip(0..).flat_map(|(units, host)| {
             batches(units).into_iter().map(move |batch| Assignment {

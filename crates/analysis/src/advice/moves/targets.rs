@@ -9,13 +9,14 @@
 //! A *unit* is a set of VMs that move together, and units of one *kind* are interchangeable. A
 //! *failure unit* is a host, fault domain or site that fails as a whole.
 
+use headroom_model::base::Interner;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_solver::cluster::{Cluster, HostIndex, Placement, UnitIndex};
+use headroom_solver::packing::{Assignment, assign};
+use headroom_solver::placement::spare_choices;
+
 use super::destinations::{FitStrategy, destination, relative_size};
 use super::state::MoveState;
-use crate::base::Interner;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, HostIndex, Placement, UnitIndex};
-use crate::packing::{Assignment, assign};
-use crate::placement::spare_choices;
 
 /// The largest class of interchangeable hosts whose greedy matching is improved by swaps.
 const MAX_SWAP_HOSTS: usize = 200;
@@ -90,7 +91,7 @@ pub(super) fn align_with_current(
     let assignments = planned_counts.iter().zip(&host_map).flat_map(|(counts, host)| {
         let kinds = counts.iter().zip(0..).filter(|(count, _)| **count > 0);
         kinds.map(|(count, kind)| Assignment {
-            kind: crate::cluster::KindIndex(kind),
+            kind: headroom_solver::cluster::KindIndex(kind),
             host: *host,
             count: *count,
         })
@@ -114,7 +115,7 @@ fn kind_counts(cluster: &Cluster, placement: &Placement) -> Vec<Vec<u32>> {
 fn interchangeable_hosts(cluster: &Cluster) -> Vec<Vec<HostIndex>> {
     // The key is the capacity, the membership in each set of permitted hosts, the failure unit
     // (`usize::MAX` if the host fails alone), and the first host in the same anti-affinity domains.
-    let mut classes: Interner<(crate::cluster::Size, Vec<bool>, usize, HostIndex)> =
+    let mut classes: Interner<(headroom_solver::cluster::Size, Vec<bool>, usize, HostIndex)> =
         Interner::default();
     let mut members: Vec<Vec<HostIndex>> = Vec::new();
     for host in cluster.hosts_in_service() {

@@ -7,10 +7,11 @@
 
 use std::time::Duration;
 
+use headroom_migration::ranges::{MigrationRanges, Range, RangeSampler};
+use headroom_model::model::Plan;
+use headroom_solver::cluster::Cluster;
+
 use crate::advice::moves::{Move, MoveMethod};
-use crate::cluster::Cluster;
-use crate::migration::ranges::{MigrationRanges, Range, RangeSampler};
-use crate::model::Plan;
 
 /// The times of a move. `None` if they are unknown.
 pub fn estimate(

@@ -6,10 +6,10 @@
 
 use std::time::Duration;
 
-use crate::cluster::{Cluster, HostIndex, UnitIndex, VmIndex};
-use crate::migration::VmTimes;
-use crate::migration::mobility::Mobility;
-use crate::migration::schedule::MoveKind;
+use headroom_assess::migration::schedule::MoveKind;
+use headroom_migration::VmTimes;
+use headroom_migration::mobility::Mobility;
+use headroom_solver::cluster::{Cluster, HostIndex, UnitIndex, VmIndex};
 
 /// How a unit moves.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -2,12 +2,13 @@
 //!
 //! Invariant: the listed steps have passed the audit in their order.
 
+use headroom_migration::VmTimes;
+use headroom_solver::audit;
+use headroom_solver::cluster::{Cluster, HostIndex, Placement};
+
 use super::sequence::order_moves;
 use super::state::MoveState;
 use super::{MoveTime, Moves, Proof, current_locations, move_times, timed_moves};
-use crate::audit;
-use crate::cluster::{Cluster, HostIndex, Placement};
-use crate::migration::VmTimes;
 
 /// Orders the moves from the current placement to `target` so that each fits. `times` has an entry
 /// for each VM group. Returns `None` if a VM's current or target host is unknown.

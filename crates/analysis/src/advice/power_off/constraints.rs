@@ -8,13 +8,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_assess::assess::checks::Check;
+use headroom_assess::assess::tested_placement;
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement, Planned, Vm, VmIndex};
+use headroom_solver::placement::{self, Answer};
+
 use super::services::service_of;
 use crate::advice::{quick_effort, surviving_current_placement};
-use crate::assess::checks::Check;
-use crate::assess::tested_placement;
-use crate::cluster::{Cluster, Dimension, HostIndex, Placement, Planned, Vm, VmIndex};
-use crate::placement::{self, Answer};
-use crate::settings::Effort;
 
 /// Why a set of hosts cannot be powered off.
 #[doc(hidden)]

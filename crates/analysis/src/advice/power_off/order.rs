@@ -5,10 +5,11 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::sorting::sort_by;
+use headroom_model::model::{HostGroup, HostState, Plan, Power, member_name};
+use headroom_solver::cluster::{Cluster, HostIndex};
+
 use super::constraints::Constraints;
-use crate::base::sorting::sort_by;
-use crate::cluster::{Cluster, HostIndex};
-use crate::model::{HostGroup, HostState, Plan, Power, member_name};
 
 /// A host that may be powered off. Candidates are powered off in ascending order of these fields.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]

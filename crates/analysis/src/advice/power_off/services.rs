@@ -1,9 +1,9 @@
 //! Expresses redundant services as soft anti-affinity rules, so that their nodes stay on separate
 //! hosts when hosts are powered off.
 
-use crate::edit::names::single_vms;
-use crate::model::{FailureUnit, PlacementRule, Plan, RuleKind};
-use crate::settings::service::has_node_failover;
+use headroom_model::edit::names::single_vms;
+use headroom_model::model::{FailureUnit, PlacementRule, Plan, RuleKind};
+use headroom_model::settings::service::has_node_failover;
 
 /// Starts the name of each added rule. The name of the service follows.
 const PREFIX: &str = "(service) ";

@@ -1,12 +1,13 @@
 //! The rule for what Headroom may recommend.
 
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::{Check, CheckState, Summary, SummaryStatus};
+use headroom_assess::assess::memory_target::exceeded_target;
+use headroom_assess::migration::timeout;
+use headroom_model::model::Plan;
+use headroom_solver::survival::Verdict;
+
 use super::change::Change;
-use crate::assess::Answers;
-use crate::assess::checks::{Check, CheckState, Summary, SummaryStatus};
-use crate::assess::memory_target::exceeded_target;
-use crate::migration::timeout;
-use crate::model::Plan;
-use crate::survival::Verdict;
 
 /// Why a change is not recommended.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -57,7 +58,7 @@ pub fn worsened<'a>(before: &Summary, after: &'a Summary) -> Option<&'a Check> {
         CheckState::Fail => false,
         // The restart check is not evaluated while HA is off.
         CheckState::NotApplicable
-            if before.state(crate::model::CheckKind::Ha) == CheckState::Fail =>
+            if before.state(headroom_model::model::CheckKind::Ha) == CheckState::Fail =>
         {
             false
         }

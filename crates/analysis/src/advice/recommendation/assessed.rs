@@ -1,17 +1,18 @@
 //! Applies changes to a plan, and runs all checks on the result.
 
-use super::change::Change;
-use super::edit::EditedPlan;
-use crate::assess::checks::Summary;
-use crate::assess::{
+use headroom_assess::assess::checks::Summary;
+use headroom_assess::assess::{
     Answers, Assessment, assess_checks, assess_checks_knowing, decide, decide_knowing,
 };
-use crate::base::code;
-use crate::base::problem::{Place, Problem};
-use crate::model::Plan;
-use crate::packing::budget;
-use crate::scheduler::CheckedPlacement;
-use crate::settings::Effort;
+use headroom_assess::scheduler::CheckedPlacement;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_solver::packing::budget;
+
+use super::change::Change;
+use super::edit::EditedPlan;
 
 /// A changed plan with its verdict, as a trial of a search. No script is built from it.
 #[derive(Debug, Clone)]

@@ -3,19 +3,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Deref;
 
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::Summary;
+use headroom_assess::scheduler::even_spread;
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, Placement, VmIndex};
+
 use super::acceptance::{Rejection, rejection};
 use super::assessed::{Assessed, assess_current};
 use super::change::Change;
 use crate::advice::moves::Moves;
 use crate::advice::moves::passages::Passages;
 use crate::advice::relocation::existing_part;
-use crate::assess::Answers;
-use crate::assess::checks::Summary;
-use crate::base::problem::Problem;
-use crate::cluster::{Cluster, Placement, VmIndex};
-use crate::model::Plan;
-use crate::scheduler::even_spread;
-use crate::settings::Effort;
 
 /// An assessed plan, against which changes are checked.
 #[derive(Clone, Copy)]

@@ -8,21 +8,20 @@
 
 use std::collections::BTreeMap;
 
-use super::change::Change;
-use super::setting::Assignment;
-use crate::advice::change::with_hosts;
-use crate::edit::{
-    move_to, names, new_vms, remove_host, remove_vm, resize_host, resize_vm, set_state,
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::{Interner, code};
+use headroom_model::edit::{
+    Assignment, move_to, names, new_vms, remove_host, remove_vm, resize_host, resize_vm, set_state,
 };
-use crate::model::{member_index, member_name};
+use headroom_model::model::bounds::{MAX_HOSTS, MAX_VMS};
+use headroom_model::model::{HostGroup, HostState, Plan, ProbeVm, VmGroup, fresh_name};
+use headroom_model::model::{member_index, member_name};
+use headroom_model::units::{Memory, excerpt};
 
+use super::change::Change;
+use crate::advice::change::with_hosts;
 use crate::advice::host_classes::most_common_host;
 use crate::advice::projection::{MAX_MONTHS, grown};
-use crate::base::problem::{Place, Problem};
-use crate::base::{Interner, code};
-use crate::model::bounds::{MAX_HOSTS, MAX_VMS};
-use crate::model::{HostGroup, HostState, Plan, ProbeVm, VmGroup, fresh_name};
-use crate::units::{Memory, excerpt};
 
 /// How a host leaves the cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -10,7 +10,6 @@ mod change;
 mod checked;
 pub(crate) mod edit;
 pub(crate) mod record;
-mod setting;
 pub mod wave_verdicts;
 
 pub use acceptance::{Rejection, worsened};
@@ -19,4 +18,3 @@ pub(crate) use assessed::{Assessed, answers_or_error, assess_current};
 pub use change::Change;
 pub(crate) use checked::Baseline;
 pub use checked::{Advised, Checked, Route};
-pub use setting::Assignment;

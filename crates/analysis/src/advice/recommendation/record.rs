@@ -2,15 +2,16 @@
 
 use std::slice::from_ref;
 
+use headroom_assess::scheduler::Preferences;
+use headroom_model::edit::assignment::{Entry, labels};
+use headroom_model::edit::names::members;
+use headroom_model::edit::names::vm_labels;
+use headroom_model::model::{HostGroup, PlacementRule, Plan};
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::cluster::{Cluster, Placement};
+
 use super::change::Change;
 use super::edit::EditedPlan;
-use super::setting::{Entry, labels};
-use crate::cluster::HostIndex;
-use crate::cluster::{Cluster, Placement};
-use crate::edit::names::members;
-use crate::edit::names::vm_labels;
-use crate::model::{HostGroup, PlacementRule, Plan};
-use crate::scheduler::Preferences;
 
 /// The changes that set the fields in which two plans differ, add hosts and remove rules. Both plans
 /// must have the same VM groups.

@@ -8,17 +8,18 @@
 
 use std::cell::Cell;
 
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::Summary;
+use headroom_model::base::problem::Problem;
+use headroom_model::edit::move_member;
+use headroom_model::model::{HostState, Plan, VmGroup};
+use headroom_model::settings::Effort;
+use headroom_model::settings::storage_memory::is_controller;
+use headroom_solver::cluster::{HostIndex, Placement, PlanRules, Vm};
+use headroom_solver::packing::budget;
+
 use crate::advice::recommendation::record::moves_to;
 use crate::advice::recommendation::{Assessed, Change};
-use crate::assess::Answers;
-use crate::assess::checks::Summary;
-use crate::base::problem::Problem;
-use crate::cluster::{HostIndex, Placement, PlanRules, Vm};
-use crate::edit::move_member;
-use crate::model::{HostState, Plan, VmGroup};
-use crate::packing::budget;
-use crate::settings::Effort;
-use crate::settings::storage_memory::is_controller;
 
 /// Assesses the waves of one rolling update, reusing the previous wave's result where possible.
 pub struct WaveVerdicts<'a> {

@@ -8,7 +8,7 @@
 //! Invariant: the licensed cores are never fewer than the physical ones, and an edition for a host
 //! with Windows VMs is chosen only if it has a price.
 
-use crate::model::platform::LicensedCores;
+use headroom_model::model::platform::LicensedCores;
 
 /// The number of cores that a price applies to.
 const CORES_PER_PRICE: u64 = 16;

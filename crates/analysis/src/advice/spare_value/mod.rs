@@ -19,20 +19,21 @@ mod protection;
 
 use std::time::Duration;
 
+use headroom_assess::assess::{Answers, decide};
+use headroom_model::model::{HostGroup, Plan, PlatformId, Power};
+use headroom_model::settings::costs::{host_watts, outage_hour};
+use headroom_model::settings::ranges::{Case, Range, UncertainInput};
+use headroom_model::settings::{EffectiveCosts, EffectiveOperations, Effort};
+use headroom_model::units::seconds;
+use headroom_solver::packing::budget;
+use headroom_solver::survival::VmOutcome;
+use headroom_solver::validate::check;
+
 use super::change::{tolerating, with_hosts, without_hosts};
 use super::host_classes::{host_classes, most_common_host};
 use super::hosts::hosts_needed_of_class;
-use crate::assess::{Answers, decide};
-use crate::model::{HostGroup, Plan, PlatformId, Power};
 use crate::outage::availability::{Method, MethodYear, YEAR, mean_excess_share, year};
 use crate::outage::timelines;
-use crate::packing::budget;
-use crate::settings::costs::{host_watts, outage_hour};
-use crate::settings::ranges::{Case, Range, UncertainInput};
-use crate::settings::{EffectiveCosts, EffectiveOperations, Effort};
-use crate::survival::VmOutcome;
-use crate::units::seconds;
-use crate::validate::check;
 
 pub use licenses::{Edition, hypervisor_cores, windows, windows_cores};
 use peak_vms::peak_vm_counts;

@@ -9,11 +9,11 @@
 //!
 //! Invariant: each count occurs in the initial placement or after a simulated failure.
 
-use crate::assess::{Answers, FailureOutcome};
-use crate::base::sorting::sort_by;
-use crate::cluster::{Cluster, HostIndex, VmIndex};
-use crate::settings::Effort;
-use crate::survival::{ClusterHealth, Sets, VmOutcome};
+use headroom_assess::assess::{Answers, FailureOutcome};
+use headroom_model::base::sorting::sort_by;
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, HostIndex, VmIndex};
+use headroom_solver::survival::{ClusterHealth, Sets, VmOutcome};
 
 /// The largest product of failure sets and VMs for which every set is simulated.
 const MAX_SIMULATED_VMS: u64 = 500_000;

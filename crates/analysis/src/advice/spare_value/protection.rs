@@ -9,11 +9,12 @@
 //! Invariant: every alternative is priced as a share of the current cluster's cost. The cluster is
 //! not sized again.
 
+use headroom_assess::assess::Answers;
+use headroom_model::model::{Plan, Service, Takeover, VmGroup};
+
 use super::super::host_classes::most_common_host;
 use super::fixed_amounts;
 use super::peak_vms::peak_vm_counts;
-use crate::assess::Answers;
-use crate::model::{Plan, Service, Takeover, VmGroup};
 use crate::outage::service::ServiceAnswer;
 
 /// The yearly cost of all hosts in service, with licenses for all VMs that each may run after a

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::model::{FailureUnit, Plan};
+use headroom_model::settings::processors::is_in_service;
+
 use super::{Analysis, Overview};
-use crate::model::{FailureUnit, Plan};
-use crate::settings::processors::is_in_service;
 
 /// The result if any one fault domain, such as a rack, or any one site fails.
 #[derive(Clone, Copy)]

@@ -1,9 +1,10 @@
 //! The headroom after a free change, for a cluster whose own is far below its spare memory.
 
+use headroom_solver::cluster::HostIndex;
+
 use super::Overview;
 use crate::advice::fixes::{Action, HeadroomGain, is_much_larger};
 use crate::advice::headroom::{ChosenHosts, VerifiedHeadroom};
-use crate::cluster::HostIndex;
 
 /// In a larger cluster whose headroom ran out of steps, the searches for more would do so too.
 const MAX_VMS_OVER_BUDGET: u64 = 1_000;

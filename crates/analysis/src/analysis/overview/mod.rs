@@ -15,14 +15,15 @@ pub use moves::ProposedMove;
 pub use purchase::SmallestPurchase;
 pub use second_plan::SecondPlan;
 
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::{Check, Summary, SummaryStatus};
+use headroom_assess::assess::tolerance::Tolerance;
+use headroom_model::model::{MemoryBasis, Plan, Scheduler};
+
 use super::Analysis;
 use super::migration_answer::MigrationAnswer;
 use crate::advice::headroom::VerifiedHeadroom;
-use crate::assess::Answers;
-use crate::assess::checks::{Check, Summary, SummaryStatus};
-use crate::assess::tolerance::Tolerance;
 use crate::capacity::memory_sum::MemorySum;
-use crate::model::{MemoryBasis, Plan, Scheduler};
 
 /// The answers for one plan: the hosts that can fail, the memory sum, the headroom, the migration
 /// times and the moves. The CLI and the web app show these same values.

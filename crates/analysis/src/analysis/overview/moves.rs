@@ -1,11 +1,12 @@
 //! The answer to where the VMs should run.
 
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_solver::cluster::{Cluster, VmIndex};
+
 use super::Overview;
 use crate::advice::moves::{Move, MoveTime};
 use crate::advice::recommendation::Advised;
 use crate::analysis::{PlacementGoal, Unchanged};
-use crate::assess::checks::SummaryStatus;
-use crate::cluster::{Cluster, VmIndex};
 
 /// One move of a VM, or of VMs that must share a host.
 #[derive(Clone, Copy)]

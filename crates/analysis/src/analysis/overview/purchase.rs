@@ -7,21 +7,22 @@
 //! load and any entered ratio fit, and quorum and the copies of data survive. Nothing is bought for
 //! the default vCPU-to-core ratio, which is an assumption. Disk space is not bought.
 
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::cpu::{exceeds_default_ratio, lacks_cores};
+use headroom_assess::assess::checks::{CheckState, SummaryStatus};
+use headroom_model::model::{CheckKind, HostGroup, Plan, Scheduler};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_solver::packing::budget;
+
 use super::Overview;
 use crate::advice::fixes::hardware::{least_memory, purchases_of};
 use crate::advice::fixes::{Action, Fix, HostPurchase, Step, Tie};
 use crate::advice::host_classes::{host_classes, most_common_host};
 use crate::advice::recommendation::Assessed;
 use crate::analysis::Analysis;
-use crate::assess::Answers;
-use crate::assess::checks::cpu::{exceeds_default_ratio, lacks_cores};
-use crate::assess::checks::{CheckState, SummaryStatus};
 use crate::capacity::memory_sum::MemorySum;
-use crate::model::{CheckKind, HostGroup, Plan, Scheduler};
-use crate::packing::budget;
-use crate::settings::Effort;
 use crate::sizing::first_passing;
-use crate::units::Memory;
 
 /// The most hosts that are proposed.
 const MAX_HOSTS: u32 = 64;

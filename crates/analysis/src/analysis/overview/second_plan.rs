@@ -1,8 +1,9 @@
 //! The answers after the free fix, or under a condition.
 
+use headroom_model::base::problem::Problem;
+
 use super::Overview;
 use crate::advice::fixes::{Action, Condition};
-use crate::base::problem::Problem;
 
 /// The plan that reaches Safe or Tight by a free fix, or else under a condition.
 #[derive(Clone, Copy)]

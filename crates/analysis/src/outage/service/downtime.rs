@@ -15,19 +15,20 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use headroom_migration::{Environment, GuestFailover, START_UP, boot, range, ranges};
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::{Plan, Service, Takeover};
+use headroom_model::settings::EffectiveOperations;
+use headroom_model::settings::ranges::{Range, UncertainInput};
+
 use super::FailureScenarios;
 use super::nodes::{Node, PlacedService};
-use crate::base::sorting::sort_by_key;
-use crate::migration::{Environment, GuestFailover, START_UP, boot, range, ranges};
-use crate::model::{Plan, Service, Takeover};
 use crate::outage::availability::total_downtime;
 use crate::outage::interruptions::{
     Event, NO_DOWNTIME, events_per_year, patch_duration, repair_time,
 };
 use crate::outage::storm::NeverStarts;
 use crate::outage::timeline::{Restarted, Timeline};
-use crate::settings::EffectiveOperations;
-use crate::settings::ranges::{Range, UncertainInput};
 
 /// The downtime of a service, per event and per year.
 #[derive(Debug, Clone, PartialEq)]

@@ -1,14 +1,15 @@
 //! The running VMs of a service, their hosts, and how many of them it can lose.
 
+use headroom_assess::assess::Answers;
+use headroom_assess::migration::schedule::spare_nodes;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::{Plan, Power, RuleKind, Service, Takeover};
+use headroom_model::settings::service::{EffectiveService, has_unsupported_disk, replica};
+use headroom_solver::cluster::{FailureUnit, HostIndex, VmIndex};
+use headroom_solver::cluster::{PlanRules, Rule};
+use headroom_solver::survival::Verdict;
+
 use super::UNLIMITED_SPARES;
-use crate::assess::Answers;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{FailureUnit, HostIndex, VmIndex};
-use crate::cluster::{PlanRules, Rule};
-use crate::migration::schedule::spare_nodes;
-use crate::model::{Plan, Power, RuleKind, Service, Takeover};
-use crate::settings::service::{EffectiveService, has_unsupported_disk, replica};
-use crate::survival::Verdict;
 
 /// A running VM of a service.
 #[derive(Clone, Copy)]

@@ -9,11 +9,12 @@
 
 use std::cmp::Reverse;
 
+use headroom_assess::assess::{Answers, Basis};
+use headroom_model::model::Plan;
+use headroom_solver::cluster::{Dimension, FailureUnit, HostIndex, Placement, UnitIndex};
+use headroom_solver::survival::PlacementState;
+
 use super::nodes::PlacedService;
-use crate::assess::{Answers, Basis};
-use crate::cluster::{Dimension, FailureUnit, HostIndex, Placement, UnitIndex};
-use crate::model::Plan;
-use crate::survival::PlacementState;
 
 /// The placement after spreading all services. `None` if no location is crowded, the plan has no
 /// current placement, or a node that must move has no eligible host.

@@ -6,15 +6,16 @@
 use std::cmp::Reverse;
 use std::iter::repeat_n;
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::edit::conversion::has_known_product;
+use headroom_model::model::{Plan, Power};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::Memory;
+use headroom_solver::cluster::Dimension;
+use headroom_solver::cluster::sizing::{memory_breakdown, vm_demand};
+
 use super::inputs::{Inputs, needs_reinstall};
 use crate::advice::change::is_in_service;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::Dimension;
-use crate::cluster::sizing::{memory_breakdown, vm_demand};
-use crate::edit::conversion::has_known_product;
-use crate::model::{Plan, Power};
-use crate::settings::EffectivePolicy;
-use crate::units::Memory;
 
 /// Whether memory suffices to reinstall one host at a time. Only the VMs that the hosts run today count.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

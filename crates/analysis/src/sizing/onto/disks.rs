@@ -6,12 +6,13 @@
 //! Invariant: an unknown reach never passes. It counts as new space, or else leaves the storage
 //! check unconfirmed.
 
+use headroom_model::base::code;
+use headroom_model::edit::conversion::has_known_product;
+use headroom_model::model::{CheckKind, DiskBudget, ImportNote, NoteResult, Plan, PlatformId};
+use headroom_model::units::DiskSpace;
+
 use super::conversion::stores_on_hosts;
 use super::inputs::{is_same_cluster, needs_reinstall};
-use crate::base::code;
-use crate::edit::conversion::has_known_product;
-use crate::model::{CheckKind, DiskBudget, ImportNote, NoteResult, Plan, PlatformId};
-use crate::units::DiskSpace;
 
 /// The disk space of arriving VMs that the target reaches, and that it may reach.
 #[derive(Default)]

@@ -4,20 +4,21 @@
 
 use std::collections::BTreeSet;
 
-use super::Target;
-use crate::advice::change::is_in_service;
-use crate::base::problem::Problem;
-use crate::base::words::{counted, list};
-use crate::edit::conversion::{has_known_product, is_other_product};
-use crate::edit::names::{single_hosts, single_vms};
-use crate::model::bounds::{MAX_HOSTS, MAX_VMS};
-use crate::model::{
+use headroom_model::base::problem::Problem;
+use headroom_model::base::words::{counted, list};
+use headroom_model::edit::conversion::{has_known_product, is_other_product};
+use headroom_model::edit::names::{single_hosts, single_vms};
+use headroom_model::model::bounds::{MAX_HOSTS, MAX_VMS};
+use headroom_model::model::{
     Assumable, CheckKind, HostGroup, HostState, PlacementRule, Plan, PlanPart, PlatformId,
     RuleKind, VmGroup,
 };
+use headroom_model::units::{Memory, count, excerpt};
+
+use super::Target;
+use crate::advice::change::is_in_service;
 use crate::sizing::errors::{invalid, no_vms, too_many_vms};
 use crate::sizing::request::Request;
-use crate::units::{Memory, count, excerpt};
 
 /// The most clusters that a title names.
 const MAX_NAMES: usize = 3;

@@ -7,32 +7,33 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::code;
+use headroom_model::base::problem::Problem;
+use headroom_model::edit::conversion::has_known_product;
+use headroom_model::edit::names::single_hosts;
+use headroom_model::model::{
+    CheckKind, FailureUnit, HostGroup, ImportNote, NoteResult, Plan, Scheduler, StorageKind,
+};
+use headroom_model::settings::Effort;
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{DiskSpace, Percent};
+use headroom_solver::cluster::Cluster;
+use headroom_solver::survival::Health;
+use headroom_solver::survival::quorum::Quorum;
+
 use super::conversion::{Conversion, stores_on_hosts};
 use super::inputs::{Inputs, needs_reinstall};
 use super::{Fit, options, validated};
 use crate::advice::change::is_in_service;
 use crate::advice::fixes::restart::SIZE_AWARE;
 use crate::advice::recommendation::Assessed;
-use crate::base::code;
-use crate::base::problem::Problem;
 use crate::capacity::memory_sum::MemorySum;
-use crate::cluster::Cluster;
-use crate::edit::conversion::has_known_product;
-use crate::edit::names::single_hosts;
-use crate::model::{
-    CheckKind, FailureUnit, HostGroup, ImportNote, NoteResult, Plan, Scheduler, StorageKind,
-};
-use crate::settings::Effort;
-use crate::settings::choices::Choice;
 use crate::sizing::caveats::{has_locations, is_gap, vm_changes};
 use crate::sizing::request::{Request, STORAGE_KINDS};
 use crate::sizing::storage::needed_raw;
 use crate::sizing::template::Template;
 use crate::sizing::trial::keeps_scheduler;
 use crate::sizing::workload::Workload;
-use crate::survival::Health;
-use crate::survival::quorum::Quorum;
-use crate::units::{DiskSpace, Percent};
 
 pub(super) fn build(
     inputs: &Inputs,

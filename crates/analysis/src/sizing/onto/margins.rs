@@ -1,11 +1,12 @@
 //! Compares a cluster with the margins that a sizing of new hosts keeps. They change no status.
 
-use crate::assess::checks::cpu::{allowed_load, load_and_capacity, vcpus_and_cores};
-use crate::assess::memory_target::exceeded_target;
-use crate::cluster::Cluster;
-use crate::model::Plan;
+use headroom_assess::assess::checks::cpu::{allowed_load, load_and_capacity, vcpus_and_cores};
+use headroom_assess::assess::memory_target::exceeded_target;
+use headroom_model::model::Plan;
+use headroom_model::units::{CpuRatio, Percent};
+use headroom_solver::cluster::Cluster;
+
 use crate::sizing::defaults::{CPU_TARGET, MEMORY_TARGET, VCPUS_PER_CORE};
-use crate::units::{CpuRatio, Percent};
 
 /// A limit on the average use after the failures.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -17,17 +17,18 @@ pub use conversion::Conversion;
 pub use installation::storage_name;
 pub use margins::{Margin, exceeded_margins};
 
+use headroom_model::base::problem::{Problem, Severity};
+use headroom_model::edit::typed::{Size, TypedCluster};
+use headroom_model::model::{Plan, Platform, PlatformId, PlatformVersion};
+use headroom_model::settings::Effort;
+use headroom_model::units::DiskSpace;
+use headroom_solver::cluster::Cluster;
+use headroom_solver::packing::budget;
+use headroom_solver::validate;
+
 use super::errors::no_vms;
 use super::request::{HostModel, Request};
 use super::workload::{self, Workload};
-use crate::base::problem::{Problem, Severity};
-use crate::cluster::Cluster;
-use crate::edit::typed::{Size, TypedCluster};
-use crate::model::{Plan, Platform, PlatformId, PlatformVersion};
-use crate::packing::budget;
-use crate::settings::Effort;
-use crate::units::DiskSpace;
-use crate::validate;
 use inputs::Inputs;
 
 /// The hosts that receive the VMs.

@@ -1,7 +1,8 @@
 //! The parts of a request that apply to given hosts. No default margin becomes a setting.
 
-use crate::base::problem::Problem;
-use crate::model::{HostGroup, Plan};
+use headroom_model::base::problem::Problem;
+use headroom_model::model::{HostGroup, Plan};
+
 use crate::sizing::errors::invalid;
 use crate::sizing::request::{HostDetails, Request, check_values};
 use crate::sizing::workload::demand_policy;

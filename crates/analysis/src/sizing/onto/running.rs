@@ -2,24 +2,25 @@
 //!
 //! Invariant: its VMs stay where they are, and only the request changes its settings.
 
+use headroom_assess::scheduler::Simulator;
+use headroom_assess::scheduler::search::Search;
+use headroom_model::base::problem::Problem;
+use headroom_model::edit::conversion::{edit_field, has_known_product, move_to_platform};
+use headroom_model::edit::names::vm_labels;
+use headroom_model::edit::remove_vm;
+use headroom_model::model::{Plan, Power, VmGroup};
+use headroom_model::settings::Effort;
+use headroom_model::units::Megahertz;
+
 use super::disks::Reach;
 use super::inputs::{Inputs, needs_reinstall};
 use super::{Fit, options, validated};
 use crate::advice::change::placed;
-use crate::base::problem::Problem;
-use crate::edit::conversion::{edit_field, has_known_product, move_to_platform};
-use crate::edit::names::vm_labels;
-use crate::edit::remove_vm;
-use crate::model::{Plan, Power, VmGroup};
-use crate::scheduler::Simulator;
-use crate::scheduler::search::Search;
-use crate::settings::Effort;
 use crate::sizing::caveats::vm_changes;
 use crate::sizing::exclude::is_excluded;
 use crate::sizing::growth::grow;
 use crate::sizing::request::Request;
 use crate::sizing::workload::{Workload, add_vms, is_platform_vm};
-use crate::units::Megahertz;
 
 /// The target on the platform with this key. `None` if that, or the requested storage, needs a new
 /// installation.

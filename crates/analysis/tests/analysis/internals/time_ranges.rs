@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use headroom_analysis::advice::moves::time_ranges::in_sequence;
-use headroom_assess::migration::ranges::{MigrationRanges, Range};
+use headroom_migration::ranges::{MigrationRanges, Range};
 
 #[test]
 fn times_add_up_and_the_longest_downtime_counts() {

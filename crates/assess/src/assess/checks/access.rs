@@ -1,10 +1,11 @@
 //! Reports restarts that a missing network, datastore or device blocks.
 
+use headroom_model::base::access_gap::AccessGap;
+use headroom_model::model::{AccessKind, CheckKind};
+use headroom_solver::survival::{Level, Verdict};
+
 use super::{Check, CheckState};
 use crate::assess::Answers;
-use crate::base::access_gap::AccessGap;
-use crate::model::{AccessKind, CheckKind};
-use crate::survival::{Level, Verdict};
 
 /// The maximum number of objects that a check names.
 const MAX_GAPS: usize = 3;

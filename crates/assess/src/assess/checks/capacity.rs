@@ -6,6 +6,15 @@
 //!
 //! `Check::and` appends a sentence. `Check::worst_of` combines two results, the worse one first.
 
+use headroom_model::base::code;
+use headroom_model::base::problem::Problem;
+use headroom_model::base::words::{are, capitalized, verb};
+use headroom_model::model::{CheckKind, Plan};
+use headroom_model::settings::host::host_reserve;
+use headroom_solver::cluster::{Cluster, Dimension, VmIndex};
+use headroom_solver::packing::bounds::Reason;
+use headroom_solver::survival::{FailingSet, Health, Level, Verdict};
+
 use super::rules::describe_blocked_restart;
 use super::words::{
     any_of, by_size, failed_clause, failures_clause, max_vcpus, memory_rounded_up, order_suffix,
@@ -13,14 +22,6 @@ use super::words::{
 };
 use super::{Check, CheckState, LimitingVm, RestartEffect, describe_effect};
 use crate::assess::{Answers, Basis};
-use crate::base::code;
-use crate::base::problem::Problem;
-use crate::base::words::{are, capitalized, verb};
-use crate::cluster::{Cluster, Dimension, VmIndex};
-use crate::model::{CheckKind, Plan};
-use crate::packing::bounds::Reason;
-use crate::settings::host::host_reserve;
-use crate::survival::{FailingSet, Health, Level, Verdict};
 
 /// Whether a problem reports that the VMs exceed a limit of the platform.
 pub(super) fn is_platform_limit(problem: &Problem) -> bool {

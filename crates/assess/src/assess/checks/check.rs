@@ -1,12 +1,12 @@
 //! The result of one check, and how import notes change it.
 
+use headroom_model::model::{CheckKind, ImportNote, NoteResult};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::excerpt;
+use headroom_solver::cluster::{Cluster, Dimension, VmIndex};
 use serde::{Deserialize, Serialize};
 
 use super::words::vm_name;
-use crate::cluster::{Cluster, Dimension, VmIndex};
-use crate::model::{CheckKind, ImportNote, NoteResult};
-use crate::settings::choices::Choice;
-use crate::units::excerpt;
 
 /// The outcome of a check.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -8,14 +8,15 @@
 use std::cmp::Reverse;
 use std::fmt;
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::{CheckKind, HostGroup, Plan};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::{CpuRatio, Megahertz, Percent, count, significant};
+use headroom_solver::cluster::sizing::is_counted;
+use headroom_solver::cluster::{Cluster, FailureUnit};
+
 use super::words::failures_clause;
 use super::{Check, CheckState};
-use crate::base::sorting::sort_by_key;
-use crate::cluster::sizing::is_counted;
-use crate::cluster::{Cluster, FailureUnit};
-use crate::model::{CheckKind, HostGroup, Plan};
-use crate::settings::EffectivePolicy;
-use crate::units::{CpuRatio, Megahertz, Percent, count, significant};
 
 /// Without a limit in the plan, more vCPUs per core than this are unconfirmed.
 ///

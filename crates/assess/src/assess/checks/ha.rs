@@ -1,11 +1,12 @@
 //! The `ha` check: HA is enabled for the cluster and for its VMs.
 
+use headroom_model::model::{CheckKind, ImportNote, NoteResult, Plan, Priority};
+use headroom_solver::cluster::{Cluster, VmIndex};
+
 use super::words::vm_names;
 use super::{Check, CheckState};
 use crate::assess::RestartBlocker;
 use crate::assess::exhausted_rules::exhausted_rules;
-use crate::cluster::{Cluster, VmIndex};
-use crate::model::{CheckKind, ImportNote, NoteResult, Plan, Priority};
 
 /// The restarts that the plan expects but HA does not perform.
 #[derive(Debug, Clone, PartialEq, Default)]

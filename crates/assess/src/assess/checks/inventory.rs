@@ -1,13 +1,14 @@
 //! The `inventory` check: the plan has all hosts and VMs of the cluster, and its platform.
 
+use headroom_model::base::code;
+use headroom_model::base::words::{counted, vms};
+use headroom_model::model::{CheckKind, HostState, ImportNote, NoteResult, Plan};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::Memory;
+
 use super::check::was_read;
 use super::{Check, CheckState};
 use crate::assess::Answers;
-use crate::base::code;
-use crate::base::words::{counted, vms};
-use crate::model::{CheckKind, HostState, ImportNote, NoteResult, Plan};
-use crate::settings::EffectivePolicy;
-use crate::units::Memory;
 
 pub(super) fn check(answers: &Answers) -> Check {
     if answers.findings.has_warning(code::NO_FAULT_DOMAINS) && answers.target() > 0 {

@@ -1,13 +1,14 @@
 //! Compares the capacity result by configured and by consumed memory.
 
+use headroom_model::model::{MemoryBasis, Plan};
+use headroom_model::settings::{EffectivePolicy, Effort};
+use headroom_solver::cluster::Placement;
+use headroom_solver::cluster::sizing::{consumed_memory, is_counted};
+use headroom_solver::placement::{self, Answer};
+use headroom_solver::survival::{self, PlacementState, Verdict};
+use headroom_solver::validate;
+
 use crate::assess::{Answers, Basis, tested_placement};
-use crate::cluster::Placement;
-use crate::cluster::sizing::{consumed_memory, is_counted};
-use crate::model::{MemoryBasis, Plan};
-use crate::placement::{self, Answer};
-use crate::settings::{EffectivePolicy, Effort};
-use crate::survival::{self, PlacementState, Verdict};
-use crate::validate;
 
 /// The capacity result under the memory basis that the verdict does not use.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

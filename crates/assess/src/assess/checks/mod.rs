@@ -29,19 +29,20 @@ pub use restart::{describe_effect, describe_shortfall, impossible_overcommit};
 pub use storage::{StorageGuess, decisive_guess, storage_assumptions};
 pub use summary::{Success, Summary, SummaryStatus, WITH_PROPOSED};
 
+use headroom_model::base::access_gap::AccessGap;
+use headroom_model::base::code;
+use headroom_model::base::problem::Problem;
+use headroom_model::model::{CheckKind, ImportNote, MemoryBasis, Plan};
+use headroom_model::settings::Effort;
+use headroom_model::settings::choices::Choice;
+use headroom_solver::cluster::{Cluster, HostIndex, Placement};
+use headroom_solver::survival::{Health, Level, Verdict};
+use headroom_solver::validate;
+
 use super::blocking_rules::BlockingRules;
 use super::memory_target::exceeded_target;
 use super::{Answers, Basis};
-use crate::base::access_gap::AccessGap;
-use crate::base::code;
-use crate::base::problem::Problem;
-use crate::cluster::{Cluster, HostIndex, Placement};
-use crate::model::{CheckKind, ImportNote, MemoryBasis, Plan};
 use crate::scheduler::{CheckedPlacement, Evidence, RestartCheck, Spread};
-use crate::settings::Effort;
-use crate::settings::choices::Choice;
-use crate::survival::{Health, Level, Verdict};
-use crate::validate;
 use summary::Exemption;
 
 /// Where one more VM of typical size can be added. A cluster that can take none is Tight.
@@ -418,7 +419,9 @@ impl Answers {
             ([vm], Some(host)) => {
                 format!("{} assumed on {}", words::vm_name(cluster, *vm), cluster.host_label(host))
             }
-            _ => format!("assumed hosts for {}", crate::base::words::vms(vms.len() as u64)),
+            _ => {
+                format!("assumed hosts for {}", headroom_model::base::words::vms(vms.len() as u64))
+            }
         })
     }
 

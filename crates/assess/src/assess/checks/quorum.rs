@@ -1,15 +1,16 @@
 //! The `quorum` check: the cluster keeps quorum after the target failures.
 
+use headroom_model::base::code;
+use headroom_model::base::words::{are, counted};
+use headroom_model::model::CheckKind;
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::count;
+use headroom_solver::survival::Health;
+use headroom_solver::survival::quorum::Tally;
+
 use super::words::{failure_noun, failures_clause};
 use super::{Check, CheckState};
 use crate::assess::Answers;
-use crate::base::code;
-use crate::base::words::{are, counted};
-use crate::model::CheckKind;
-use crate::settings::choices::Choice;
-use crate::survival::Health;
-use crate::survival::quorum::Tally;
-use crate::units::count;
 
 pub(super) fn check(answers: &Answers, target: u32) -> Check {
     let (cluster, quorum) = (&answers.cluster, &answers.ground.quorum);

@@ -4,15 +4,16 @@
 //! down. `check` words the result of the simulation, and `reconcile` corrects it once the other
 //! checks are known. `Check::and` appends a sentence, and `""` stands for none.
 
+use headroom_model::base::words::{counted, verb};
+use headroom_model::model::{CheckKind, Plan, PlatformId, Scheduler, VmGroup, VmMemory};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::Percent;
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex};
+
 use super::words::{by_size, failed_clause, host_names, memory_rounded_up, shortfall, vm_name};
 use super::{Check, CheckState, LimitingVm, RestartEffect};
 use crate::assess::{Answers, RestartBlocker};
-use crate::base::words::{counted, verb};
-use crate::cluster::{Cluster, Dimension, HostIndex};
-use crate::model::{CheckKind, Plan, PlatformId, Scheduler, VmGroup, VmMemory};
 use crate::scheduler::{Evidence, Prediction, PredictionKind, RestartState, restrictions};
-use crate::settings::choices::Choice;
-use crate::units::Percent;
 
 const RESERVATION_NOTE: &str =
     "vSphere HA admits a VM by its reservation plus overhead, not by its configured memory.";

@@ -1,17 +1,18 @@
 //! The `rules` check: the placement rules are known, and the hard ones can be kept.
 
+use headroom_model::base::words::list;
+use headroom_model::model::{CheckKind, FailureUnit, Plan, PlatformId};
+use headroom_model::settings::Effort;
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::excerpt;
+use headroom_solver::cluster::{Clash, Cluster, VmIndex};
+use headroom_solver::survival::{FailingSet, Level, Verdict};
+
 use super::check::was_read;
 use super::words::{self, failed_clause, max_vcpus, vm_name};
 use super::{Check, CheckState};
 use crate::assess::blocking_rules::{BlockingRules, VmRule};
 use crate::assess::{Answers, Basis, soft_affinity};
-use crate::base::words::list;
-use crate::cluster::{Clash, Cluster, VmIndex};
-use crate::model::{CheckKind, FailureUnit, Plan, PlatformId};
-use crate::settings::Effort;
-use crate::settings::choices::Choice;
-use crate::survival::{FailingSet, Level, Verdict};
-use crate::units::excerpt;
 
 pub(super) fn check(answers: &Answers, levels: &[Level]) -> Check {
     let cluster = &answers.cluster;

@@ -5,13 +5,14 @@
 //!
 //! Invariant: an even spread can make a check unconfirmed, but never makes one fail.
 
+use headroom_model::model::{CheckKind, Plan};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::Placement;
+use headroom_solver::survival::{self, Level, Verdict};
+
 use super::{Check, CheckState, capacity, restart};
 use crate::assess::{Answers, Basis};
-use crate::cluster::Placement;
-use crate::model::{CheckKind, Plan};
 use crate::scheduler::{CheckedPlacement, RestartCheck, RestartState, even_spread};
-use crate::settings::Effort;
-use crate::survival::{self, Level, Verdict};
 
 /// An even spread that does not pass a check.
 #[derive(Debug, Clone, PartialEq)]

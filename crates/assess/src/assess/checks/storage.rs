@@ -7,15 +7,18 @@
 //! two measures of usage. `written` is known to be in use, so exceeding the capacity always fails.
 //! `used` also counts disks of unknown usage at their full size, so it may be too high.
 
+use headroom_model::base::words::{are, counted, list};
+use headroom_model::model::{
+    Assumable, CheckKind, FailureUnit, Plan, Protection, StorageKind, VmGroup,
+};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{DiskSpace, excerpt};
+use headroom_solver::survival::Health;
+use headroom_solver::survival::storage::{Pool, StorageModel};
+
 use super::words::{failure_noun, failures_clause, host_names};
 use super::{Check, CheckState};
 use crate::assess::Answers;
-use crate::base::words::{are, counted, list};
-use crate::model::{Assumable, CheckKind, FailureUnit, Plan, Protection, StorageKind, VmGroup};
-use crate::settings::choices::Choice;
-use crate::survival::Health;
-use crate::survival::storage::{Pool, StorageModel};
-use crate::units::{DiskSpace, excerpt};
 
 pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
     let Some(model) = &answers.ground.data else {

@@ -2,12 +2,12 @@
 //!
 //! Invariant: a cluster is Safe or Tight only if no check fails and none is unconfirmed.
 
+use headroom_model::base::Status;
+use headroom_model::base::words::capitalized;
+use headroom_model::model::CheckKind;
 use serde::{Deserialize, Serialize};
 
 use super::{Check, CheckState, RestartEffect};
-use crate::base::Status;
-use crate::base::words::capitalized;
-use crate::model::CheckKind;
 use crate::scheduler::Spread;
 
 /// The part of a headline that states that the plan has no current placement, if its VMs are equal.

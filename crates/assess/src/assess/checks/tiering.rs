@@ -4,14 +4,15 @@
 //! the default of vSphere 9 (`Mem.TierNvmePct` is 100). The comparison covers the cluster's totals after
 //! the worst failure and its largest VM, and not the load of each host.
 
+use headroom_model::model::{CheckKind, HostGroup, Plan};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::Memory;
+use headroom_solver::cluster::sizing::memory_breakdown;
+use headroom_solver::cluster::{Cluster, Dimension};
+
 use super::cpu::min_remaining;
 use super::words::failures_clause;
 use super::{Check, CheckState};
-use crate::cluster::sizing::memory_breakdown;
-use crate::cluster::{Cluster, Dimension};
-use crate::model::{CheckKind, HostGroup, Plan};
-use crate::settings::EffectivePolicy;
-use crate::units::Memory;
 
 /// A demand for memory, and the DRAM that is available for it.
 #[derive(Clone, Copy)]

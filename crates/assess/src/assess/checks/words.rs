@@ -1,9 +1,9 @@
 //! Phrases that the checks share: the target, a failure, and amounts.
 
-use crate::base::words::{counted, list, verb};
-use crate::cluster::{Cluster, Dimension, FailureOrder, HostIndex, UnitIndex, VmIndex};
-use crate::model::FailureUnit;
-use crate::units::{Memory, count};
+use headroom_model::base::words::{counted, list, verb};
+use headroom_model::model::FailureUnit;
+use headroom_model::units::{Memory, count};
+use headroom_solver::cluster::{Cluster, Dimension, FailureOrder, HostIndex, UnitIndex, VmIndex};
 
 /// The maximum number of hosts or VMs that a sentence names.
 pub const MAX_NAMES: usize = 3;

@@ -4,13 +4,14 @@
 //! Invariant: if the scheduler's decisions replace the best plan, that plan's moves and shutdowns
 //! on surviving hosts are dropped. Only those that the scheduler makes remain.
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_solver::cluster::Vm;
+use headroom_solver::cluster::{Dimension, FreeCapacity, HostIndex, VmIndex};
+use headroom_solver::packing::bounds::Shortage;
+use headroom_solver::survival::{FailureOutcome, Verdict, VmOutcome};
+
 use super::Failures;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::Vm;
-use crate::cluster::{Dimension, FreeCapacity, HostIndex, VmIndex};
-use crate::packing::bounds::Shortage;
 use crate::scheduler::{Prediction, PredictionKind};
-use crate::survival::{FailureOutcome, Verdict, VmOutcome};
 
 /// A VM with its new host, or with `None` if it does not run.
 type Decision = (VmIndex, Option<HostIndex>);

@@ -12,13 +12,14 @@ mod ranking;
 
 pub use ranking::{FailureRank, RankedFailure};
 
-use super::Answers;
-use crate::cluster::{Cluster, FailureUnit, HostIndex, Placement, VmIndex};
-use crate::scheduler::{Prediction, PredictionKind, RestartCheck, RestartState};
-use crate::settings::Effort;
-use crate::survival::{
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, FailureUnit, HostIndex, Placement, VmIndex};
+use headroom_solver::survival::{
     Cause, ClusterHealth, FailingSet, FailureOutcome, Level, PlacementState, Verdict, VmOutcome,
 };
+
+use super::Answers;
+use crate::scheduler::{Prediction, PredictionKind, RestartCheck, RestartState};
 
 /// Why no VM restarts, whatever the capacity.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -3,10 +3,11 @@
 //! Preemption is on by default (`MinimumPreemptorPriority` of `Get-Cluster`), whatever the plan
 //! accepts. Microsoft does not document the choice among equal priorities, so the largest VMs are assumed.
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::Priority;
+use headroom_solver::cluster::{Cluster, Dimension, FreeCapacity, HostIndex, UnitIndex};
+
 use super::Failures;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, Dimension, FreeCapacity, HostIndex, UnitIndex};
-use crate::model::Priority;
 
 /// The restarts after a failure for which running VMs are stopped.
 #[derive(Default)]

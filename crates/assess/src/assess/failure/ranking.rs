@@ -7,12 +7,13 @@
 
 use std::cmp::Reverse;
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Dimension, FailureUnit, HostIndex};
+use headroom_solver::survival::{Health, Verdict};
+
 use super::{FailureResult, Failures, is_same_host_set};
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Dimension, FailureUnit, HostIndex};
 use crate::scheduler::RestartState;
-use crate::settings::Effort;
-use crate::survival::{Health, Verdict};
 
 /// The maximum number of ranked failures, in addition to those that the checks report.
 const MAX_CANDIDATES: usize = 64;

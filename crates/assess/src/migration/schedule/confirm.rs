@@ -3,10 +3,11 @@
 //! Invariant: confirmation never raises a wave's tolerance. Any tolerance above zero that remains
 //! has passed the checks with the returned placement.
 
+use headroom_solver::cluster::{HostIndex, Placement};
+use headroom_solver::survival::Verdict;
+
 use super::wave::WavePlanner;
 use super::{Wave, WaveObstacle};
-use crate::cluster::{HostIndex, Placement};
-use crate::survival::Verdict;
 
 /// A check that does not pass during a wave.
 #[derive(Debug, Clone, PartialEq, Eq)]

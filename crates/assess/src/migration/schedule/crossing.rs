@@ -9,8 +9,8 @@
 //! Invariant: the test ignores timing, so it reports such a unit even if some order of the moves
 //! would be safe.
 
-use crate::cluster::{Cluster, HostIndex, Placement, UnitIndex};
-use crate::model::FailureUnit;
+use headroom_model::model::FailureUnit;
+use headroom_solver::cluster::{Cluster, HostIndex, Placement, UnitIndex};
 
 /// The units that would enter a site or fault domain while an anti-affinity partner is still
 /// leaving it.

@@ -7,10 +7,11 @@
 //! Invariant: a host is reported only if its VMs all find capacity from the original placement, so
 //! the deferred return is the cause.
 
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, HostIndex, Placement, UnitIndex};
+
 use super::wave::WavePlanner;
 use super::{RollingUpdate, ShutdownReason, Wave};
-use crate::cluster::{Cluster, HostIndex, Placement, UnitIndex};
-use crate::settings::Effort;
 
 /// The maximum number of hosts that are simulated.
 const MAX_HOSTS: usize = 32;

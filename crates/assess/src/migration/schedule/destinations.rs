@@ -5,18 +5,19 @@
 //! Invariant: every returned placement has passed the audit, and a failed heuristic never counts as
 //! proof that the VMs do not fit.
 
+use headroom_solver::audit;
+use headroom_solver::cluster::{Cluster, HostIndex, Placement, UnitIndex};
+use headroom_solver::packing::exact::{SearchResult, search_for};
+use headroom_solver::packing::{
+    Assignment, Batch, Need, Order, Ranks, into_batches, queues_by_kind, take_units,
+};
+use headroom_solver::placement::{all_batches, refute_all_placements};
+use headroom_solver::survival::Verdict;
+
 use super::Wave;
 use super::crossing::crossing_units;
 use super::drain_packing::{HEURISTICS, MAX_SEARCH_STEPS, pack_exactly, pack_greedily};
 use super::wave::{Attempt, Tolerance, WavePlanner};
-use crate::audit;
-use crate::cluster::{Cluster, HostIndex, Placement, UnitIndex};
-use crate::packing::exact::{SearchResult, search_for};
-use crate::packing::{
-    Assignment, Batch, Need, Order, Ranks, into_batches, queues_by_kind, take_units,
-};
-use crate::placement::{all_batches, refute_all_placements};
-use crate::survival::Verdict;
 
 /// The maximum number of placements for which one exhaustive search runs the failure analysis.
 const MAX_CHECKED_PLACEMENTS: usize = 8;

@@ -7,10 +7,11 @@
 
 use std::cmp::Reverse;
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_solver::cluster::{Cluster, HostIndex, Location};
+use headroom_solver::survival::{Health, QuorumAndStorage};
+
 use super::Wave;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, HostIndex, Location};
-use crate::survival::{Health, QuorumAndStorage};
 
 /// The hosts of a wave that are down when quorum and storage are weakest. That is all of them,
 /// unless a subset is worse.

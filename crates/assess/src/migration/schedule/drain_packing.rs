@@ -9,14 +9,16 @@
 //! Invariant: the VMs of a host that are not reported fit on the other hosts together. A reported
 //! VM may fit in a packing that was not found.
 
-use crate::base::sorting::sort_by;
-use crate::cluster::{Cluster, FreeCapacity, HostIndex, KindIndex, Placement, UnitIndex, VmIndex};
-use crate::packing::exact::{SearchResult, search};
-use crate::packing::{
+use headroom_model::base::sorting::sort_by;
+use headroom_solver::cluster::{
+    Cluster, FreeCapacity, HostIndex, KindIndex, Placement, UnitIndex, VmIndex,
+};
+use headroom_solver::packing::exact::{SearchResult, search};
+use headroom_solver::packing::{
     Batch, Fit, Need, Order, Packing, Ranks, Weights, into_batches, pack, queues_by_kind,
     take_units,
 };
-use crate::survival::PlacementState;
+use headroom_solver::survival::PlacementState;
 
 /// The packing heuristics for drained VMs, the most promising first. Worst fit spreads the VMs,
 /// which leaves free capacity on every host.

@@ -1,11 +1,12 @@
 //! The derivation of a maintenance window's duration.
 
+use headroom_migration::{Environment, goodput};
+use headroom_model::base::explain::{Explanation, Input};
+use headroom_model::model::Plan;
+use headroom_model::settings::EffectiveOperations;
+use headroom_model::units::{Memory, count, duration};
+
 use super::{Limits, MoveKind, RollingUpdate, Schedule};
-use crate::base::explain::{Explanation, Input};
-use crate::migration::{Environment, goodput};
-use crate::model::Plan;
-use crate::settings::EffectiveOperations;
-use crate::units::{Memory, count, duration};
 
 /// The derivation of a maintenance window's total time.
 pub fn explain(plan: &Plan, update: &RollingUpdate) -> Explanation {

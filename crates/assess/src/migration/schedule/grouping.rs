@@ -30,12 +30,13 @@
 
 use std::collections::BTreeMap;
 
+use headroom_model::base::sorting::{sort_by, sort_by_key};
+use headroom_solver::cluster::{Cluster, HostIndex, HostSet};
+
 use super::Wave;
 use super::destinations::WaveSearchResult;
 use super::services::ServiceConstraints;
 use super::wave::{Tolerance, WavePlanner};
-use crate::base::sorting::{sort_by, sort_by_key};
-use crate::cluster::{Cluster, HostIndex, HostSet};
 
 /// The maximum number of hosts for which all partitions are compared.
 const MAX_EXHAUSTIVE_HOSTS: usize = 8;

@@ -5,10 +5,11 @@
 
 use std::time::Duration;
 
+use headroom_model::model::{Plan, StorageKind};
+use headroom_model::settings::{EffectiveOperations, EffectiveStorage, Origin};
+use headroom_model::units::seconds;
+
 use super::Environment;
-use crate::model::{Plan, StorageKind};
-use crate::settings::{EffectiveOperations, EffectiveStorage, Origin};
-use crate::units::seconds;
 
 /// The highest concurrency that is tried. Every link is saturated by then.
 pub const MAX_CONCURRENCY: u32 = 32;

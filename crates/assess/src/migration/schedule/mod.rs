@@ -42,20 +42,20 @@ mod wave;
 
 use std::time::Duration;
 
-use super::Environment;
-use crate::cluster::{Cluster, HostIndex, Placement, UnitIndex, VmIndex};
-use crate::model::Plan;
-use crate::placement::Refutation;
-use crate::settings::ranges::{Case, UncertainInput};
-use crate::settings::{EffectiveOperations, Effort};
-use crate::survival::Cause;
+use headroom_migration::Environment;
+use headroom_model::model::Plan;
+use headroom_model::settings::ranges::{Case, UncertainInput};
+use headroom_model::settings::{EffectiveOperations, Effort};
+use headroom_solver::cluster::{Cluster, HostIndex, Placement, UnitIndex, VmIndex};
+use headroom_solver::placement::Refutation;
+use headroom_solver::survival::Cause;
 
-pub use super::mobility::{MoveKind, QuickReason, ShutdownReason};
 pub use confirm::{WaveCheck, WaveConcern};
 pub use deferred_return::{StuckDrain, stuck_without_return};
 pub use down_sets::weakest_moment;
 pub use drain_packing::vms_without_destination;
 pub use explain::explain;
+pub use headroom_migration::mobility::{MoveKind, QuickReason, ShutdownReason};
 pub use limits::{Limits, MAX_CONCURRENCY};
 #[doc(hidden)]
 pub use platform_drain::{DrainPlatform, DrainScheduler, PredictedDrain, stops_controller_first};

@@ -9,16 +9,17 @@
 
 use std::time::Duration;
 
+use headroom_migration::mobility::{Mobility, MoveKind, QuickReason};
+use headroom_migration::precopy::outcome;
+use headroom_migration::{VmInputs, goodput};
+use headroom_model::base::Interner;
+use headroom_model::model::Plan;
+use headroom_model::settings::ranges::Case;
+use headroom_model::settings::transport::TransportOption;
+use headroom_model::units::{ByteRate, seconds};
+use headroom_solver::cluster::{Cluster, VmIndex};
+
 use super::Environment;
-use crate::base::Interner;
-use crate::cluster::{Cluster, VmIndex};
-use crate::migration::mobility::{Mobility, MoveKind, QuickReason};
-use crate::migration::precopy::outcome;
-use crate::migration::transport::TransportOption;
-use crate::migration::{VmInputs, goodput};
-use crate::model::Plan;
-use crate::settings::ranges::Case;
-use crate::units::{ByteRate, seconds};
 
 /// One phase of a move.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -10,6 +10,15 @@
 use std::cmp::Reverse;
 use std::time::Duration;
 
+use headroom_migration::mobility::Mobility;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::platform::MoveTool;
+use headroom_model::model::{Plan, Priority, StorageKind};
+use headroom_model::settings::Effort;
+use headroom_model::settings::ranges::Case;
+use headroom_solver::audit;
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex, VmIndex};
+
 use super::crossing::crossing_units;
 use super::move_model::MoveModel;
 use super::wave::{Attempt, WavePlanner};
@@ -17,15 +26,7 @@ use super::{
     HostSchedule, Limits, MoveKind, QuickReason, UnitMove, Wave, WaveCheck, WaveConcern, WaveDrain,
     WaveObstacle, drain,
 };
-use crate::audit;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex, VmIndex};
-use crate::migration::mobility::Mobility;
 use crate::migration::timeout::LongestTimes;
-use crate::model::platform::MoveTool;
-use crate::model::{Plan, Priority, StorageKind};
-use crate::settings::Effort;
-use crate::settings::ranges::Case;
 
 /// Up to this many single moves, each is tested for whether it is needed.
 const MAX_PRUNED_MOVES: usize = 16;

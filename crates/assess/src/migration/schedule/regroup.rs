@@ -6,8 +6,8 @@
 //! Invariant: only drained units move, and each accepted change increases the number of satisfied
 //! rules.
 
-use crate::cluster::{Cluster, HostIndex, Placement, SoftAffinity, UnitIndex};
-use crate::survival::PlacementState;
+use headroom_solver::cluster::{Cluster, HostIndex, Placement, SoftAffinity, UnitIndex};
+use headroom_solver::survival::PlacementState;
 
 /// The maximum number of violated rules that one wave tries to restore.
 const MAX_RULES: usize = 16;

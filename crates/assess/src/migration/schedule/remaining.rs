@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use crate::cluster::{Cluster, HostIndex, Kind, KindIndex, Placement, Size, UnitIndex};
+use headroom_solver::cluster::{Cluster, HostIndex, Kind, KindIndex, Placement, Size, UnitIndex};
 
 /// A reusable copy of one cluster.
 #[derive(Default)]

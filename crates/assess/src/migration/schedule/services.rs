@@ -13,12 +13,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::model::{Plan, Power, Service, Takeover};
+use headroom_model::settings::service::{EffectiveService, has_unsupported_disk};
+use headroom_solver::cluster::{Cluster, HostIndex, Placement, UnitIndex, VmIndex};
+
 use super::move_model::MoveModel;
 use super::wave::WavePlanner;
 use super::{MoveKind, Schedule, Step, Wave};
-use crate::cluster::{Cluster, HostIndex, Placement, UnitIndex, VmIndex};
-use crate::model::{Plan, Power, Service, Takeover};
-use crate::settings::service::{EffectiveService, has_unsupported_disk};
 
 /// The number of a service's running nodes that may be down simultaneously, or `None` if too few
 /// run. A guest cluster also needs a majority, in which a witness votes if the number of nodes is

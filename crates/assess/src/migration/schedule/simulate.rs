@@ -27,13 +27,14 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 use std::time::Duration;
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_solver::cluster::{Cluster, HostIndex, Placement, UnitIndex, VmIndex};
+
 use super::events::EventQueue;
 use super::move_model::{MoveModel, RESUME_STAGE, StagedMove};
 use super::sharing::{Activity, micros, stage_work};
 use super::slots::{MigrationSlots, MoveClaim};
 use super::{Lane, Limits, MoveKind, Schedule, ShutdownReason, Step, Wave};
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, HostIndex, Placement, UnitIndex, VmIndex};
 
 /// The waves to simulate, and the limits that apply to them.
 pub(super) struct SimulationInput<'a> {

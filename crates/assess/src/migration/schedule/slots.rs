@@ -6,8 +6,9 @@
 //! Invariant: a moving unit occupies at most one kind of slot, and always on both its source and
 //! its target.
 
+use headroom_solver::cluster::HostIndex;
+
 use super::Limits;
-use crate::cluster::HostIndex;
 
 /// The slot that a moving unit occupies on both its source and its target.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -2,7 +2,7 @@
 //!
 //! The waves, targets and concurrency stay fixed. The schedule is simulated again with favorable
 //! and unfavorable values of dirty rate, memory in use, links, storage, boot time and patch time
-//! ([`crate::settings::ranges`]). The drain of a host with few VMs is simulated for each sample, so
+//! ([`headroom_model::settings::ranges`]). The drain of a host with few VMs is simulated for each sample, so
 //! a host with one VM drains in that VM's migration time.
 //!
 //! A live migration that converges with the plan's values may not converge with the worst ones. The
@@ -22,17 +22,18 @@
 
 use std::time::Duration;
 
+use headroom_migration::Environment;
+use headroom_migration::ranges::{max_sensitivity, shortest_time};
+use headroom_model::model::Plan;
+use headroom_model::settings::EffectiveOperations;
+use headroom_model::settings::ranges::{Case, Range, UncertainInput};
+use headroom_solver::cluster::{Cluster, Placement, VmIndex};
+
 use super::move_model::MoveModel;
 use super::simulate::{SimulationInput, simulate_waves};
 use super::{
     HostSchedule, Limits, MoveKind, RollingUpdate, Schedule, ShutdownReason, Wave, patch_time,
 };
-use crate::cluster::{Cluster, Placement, VmIndex};
-use crate::migration::ranges::{max_sensitivity, shortest_time};
-use crate::migration::vm::Environment;
-use crate::model::Plan;
-use crate::settings::EffectiveOperations;
-use crate::settings::ranges::{Case, Range, UncertainInput};
 
 /// The drain of a host with up to this many VMs is simulated for every sample.
 const MAX_SAMPLED_VMS: usize = 64;

@@ -9,16 +9,17 @@
 
 use std::cmp::Reverse;
 
+use headroom_model::model::{FailureUnit, Plan};
+use headroom_model::settings::ranges::Case;
+use headroom_model::settings::{EffectiveOperations, Effort};
+use headroom_solver::cluster::{Cluster, Placement};
+
 use super::grouping::Grouping;
 use super::move_model::MoveModel;
 use super::services::ServiceConstraints;
 use super::simulate::SimulationInput;
 use super::wave::WavePlanner;
 use super::{DrainPlatform, Limits, RollingUpdate, Wave, WaveCheck, best_schedule, patch_time};
-use crate::cluster::{Cluster, Placement};
-use crate::model::{FailureUnit, Plan};
-use crate::settings::ranges::Case;
-use crate::settings::{EffectiveOperations, Effort};
 
 /// The update with waves of at most `max_wave_size` hosts, each confirmed by `check`. Without a
 /// maximum, waves have the largest size that is proved as safe as one host at a time.

@@ -16,16 +16,17 @@ use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, HostIndex, KindIndex, Placement, UnitIndex};
+use headroom_solver::packing::bounds::Reason;
+use headroom_solver::placement::{self, Answer, Refutation};
+use headroom_solver::survival::{
+    self, Cause, ClusterHealth, Health, PlacementState, QuorumAndStorage, Verdict,
+};
+
 use super::down_sets::possible_down_sets;
 use super::remaining::RemainingCluster;
 use super::{QuorumOrStorageRisk, ShutdownReason, Wave, WaveDrain, WaveObstacle};
-use crate::cluster::{Cluster, HostIndex, KindIndex, Placement, UnitIndex};
-use crate::packing::bounds::Reason;
-use crate::placement::{self, Answer, Refutation};
-use crate::settings::Effort;
-use crate::survival::{
-    self, Cause, ClusterHealth, Health, PlacementState, QuorumAndStorage, Verdict,
-};
 
 /// A candidate placement of the drained units, which may be incomplete.
 #[derive(Clone)]

@@ -3,9 +3,10 @@
 //!
 //! Invariant: the order is only a candidate, which counts once a simulation fails with it.
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_solver::cluster::{HostIndex, VmIndex};
+
 use super::{CountedRecovery, Overload, StartIndex};
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{HostIndex, VmIndex};
 
 impl CountedRecovery<'_> {
     /// The restarting VMs in an order that aims at this overload.

@@ -6,9 +6,10 @@
 //! Invariant: a reported failure comes from a simulation. It is certain only if no order that was
 //! tried succeeds.
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_solver::cluster::{HostIndex, VmIndex};
+
 use super::{Engine, Judgment, SchedulerModel};
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{HostIndex, VmIndex};
 use crate::scheduler::budget::Budget;
 use crate::scheduler::order::Shuffler;
 use crate::scheduler::pacemaker::{self, Settings};

@@ -5,9 +5,10 @@
 //!
 //! Invariant: the order by name is always simulated, and only it counts against the check's budget.
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_solver::cluster::{Dimension, HostIndex, VmIndex};
+
 use super::{Engine, Judgment, SchedulerModel};
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Dimension, HostIndex, VmIndex};
 use crate::scheduler::budget::Budget;
 use crate::scheduler::layout::RestartBatch;
 use crate::scheduler::order::Shuffler;

@@ -6,11 +6,12 @@
 //! Invariant: a resource only changes to stopped or to restarting, never back and never to another
 //! node, so the iteration ends.
 
+use headroom_model::model::pacemaker::INFINITY;
+use headroom_solver::cluster::HostIndex;
+
 use super::cib::Control;
 use super::imported::OrderConstraint;
 use super::transition::Transition;
-use crate::cluster::HostIndex;
-use crate::model::pacemaker::INFINITY;
 
 impl Transition<'_> {
     /// Propagates stops and restarts along the mandatory constraints until nothing changes.

@@ -26,9 +26,10 @@
 
 use std::collections::BTreeMap;
 
+use headroom_solver::cluster::{Dimension, HostIndex};
+
 use super::cib::Cib;
 use super::settings::Strategy;
-use crate::cluster::{Dimension, HostIndex};
 use crate::scheduler::balance_bound::BalanceBound;
 use crate::scheduler::bound::{Condition, sum_of_largest};
 use crate::scheduler::layout::Layout;

@@ -17,14 +17,15 @@
 use std::cmp::Reverse;
 use std::rc::Rc;
 
+use headroom_model::base::Interner;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::pacemaker::{INFINITY, ResourceKind};
+use headroom_solver::cluster::{Dimension, HostIndex, Size, VmIndex};
+
 use super::choices::Choices;
 use super::imported::{Entry, ImportedConfig};
 use super::rules::{ColocationSet, colocation_sets, renumbered};
 use super::shortcuts::Shortcuts;
-use crate::base::Interner;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Dimension, HostIndex, Size, VmIndex};
-use crate::model::pacemaker::{INFINITY, ResourceKind};
 use crate::scheduler::layout::Layout;
 use crate::scheduler::order::StartOrder;
 

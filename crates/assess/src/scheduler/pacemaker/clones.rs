@@ -6,12 +6,13 @@
 //! Invariant: only a node with a running instance is promoted, and a tie for the last instances is
 //! an undetermined choice.
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::pacemaker::add_scores;
+use headroom_solver::cluster::HostIndex;
+
 use super::cib::{Control, Instances};
 use super::constraint::MergeOptions;
 use super::transition::Transition;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::HostIndex;
-use crate::model::pacemaker::add_scores;
 
 impl Transition<'_> {
     pub(super) fn assign_clone(&mut self, clone: usize, depth: usize) -> Option<()> {

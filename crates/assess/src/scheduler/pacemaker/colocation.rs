@@ -12,10 +12,11 @@
 //! and its score is not negative. Methods return `None` if they exceed the step budget or
 //! `MAX_DEPTH`. `self.counts.len()` is the number of nodes.
 
+use headroom_model::model::pacemaker::{INFINITY, add_scores};
+
 use super::constraint::{Colocation, MergeOptions};
 use super::settings::Strategy;
 use super::transition::{AssignmentState, MAX_DEPTH, Transition};
-use crate::model::pacemaker::{INFINITY, add_scores};
 
 impl Transition<'_> {
     /// Attaches the imported and derived colocations to the `scored` resources, in Pacemaker's

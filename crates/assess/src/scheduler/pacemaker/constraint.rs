@@ -1,7 +1,7 @@
 //! A colocation constraint, and the weighting of the scores that pass through it.
 
-use crate::model::FailureUnit;
-use crate::model::pacemaker::INFINITY;
+use headroom_model::model::FailureUnit;
+use headroom_model::model::pacemaker::INFINITY;
 
 /// A constraint that places `dependent` with `primary`, or away from it if the score is negative.
 #[derive(Debug, Clone, Copy, PartialEq)]

@@ -7,9 +7,10 @@
 //! Invariant: a start's candidates include every node that any order can give it, as long as running
 //! VMs make way only for a member of their own anti-affinity rule.
 
+use headroom_solver::cluster::{Dimension, FreeCapacity, HostIndex, VmIndex};
+
 use super::cib::{Cib, Profile};
 use super::settings::Settings;
-use crate::cluster::{Dimension, FreeCapacity, HostIndex, VmIndex};
 use crate::scheduler::counting::{Candidates, CountedRecovery, Start, Tier};
 use crate::scheduler::layout::Layout;
 

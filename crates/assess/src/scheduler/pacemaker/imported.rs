@@ -9,13 +9,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::constraint::Colocation;
-use crate::cluster::Vm;
-use crate::cluster::{Cluster, HostIndex};
-use crate::model::pacemaker::{
-    self as stored, CPU_ATTRIBUTE, Configuration, INFINITY, MEMORY_ATTRIBUTES, ResourceKind,
+use headroom_model::model::pacemaker as stored;
+use headroom_model::model::pacemaker::{
+    CPU_ATTRIBUTE, Configuration, INFINITY, MEMORY_ATTRIBUTES, ResourceKind,
 };
-use crate::model::{FailureUnit, PlacementRule, Plan, Priority, RuleKind, VmGroup};
+use headroom_model::model::{FailureUnit, PlacementRule, Plan, Priority, RuleKind, VmGroup};
+use headroom_solver::cluster::Vm;
+use headroom_solver::cluster::{Cluster, HostIndex};
+
+use super::constraint::Colocation;
 
 /// An imported configuration with its names resolved to indices. It does not depend on a placement.
 #[derive(Debug, Clone, PartialEq)]
@@ -403,7 +405,7 @@ fn vms_by_name(plan: &Plan) -> BTreeMap<String, (usize, u32)> {
     let mut vms: BTreeMap<String, (usize, u32)> = BTreeMap::new();
     for (index, group) in plan.vms.iter().enumerate() {
         for member in 0..group.count {
-            let name = crate::model::member_name(&group.name, group.count, member);
+            let name = headroom_model::model::member_name(&group.name, group.count, member);
             vms.insert(name, (index, member));
             if let Some(id) = group.id(member) {
                 vms.entry(id.to_owned()).or_insert((index, member));

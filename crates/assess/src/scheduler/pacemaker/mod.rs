@@ -35,10 +35,11 @@ mod simple_sets;
 mod tournament;
 mod transition;
 
+use headroom_solver::cluster::HostIndex;
+
 use super::budget::Budget;
 use super::layout::Layout;
 use super::prediction::Prediction;
-use crate::cluster::HostIndex;
 use choices::Choices;
 pub use cib::Cib;
 pub use settings::{Settings, Strategy};

@@ -13,11 +13,12 @@
 
 use std::cmp::Ordering;
 
+use headroom_model::model::pacemaker::INFINITY;
+use headroom_solver::cluster::HostIndex;
+
 use super::settings::Strategy;
 use super::tournament::Tournament;
 use super::transition::Transition;
-use crate::cluster::HostIndex;
-use crate::model::pacemaker::INFINITY;
 
 impl Transition<'_> {
     /// The free capacity of a node by attribute. The slice continues with the following nodes.

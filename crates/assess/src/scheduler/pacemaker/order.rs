@@ -10,11 +10,12 @@
 
 use std::cmp::Ordering;
 
+use headroom_model::model::pacemaker::INFINITY;
+use headroom_solver::cluster::{HostIndex, Size};
+
 use super::constraint::MergeOptions;
 use super::settings::Strategy;
 use super::transition::{AssignmentState, PREFERENCE, Transition};
-use crate::cluster::{HostIndex, Size};
-use crate::model::pacemaker::INFINITY;
 
 /// The sort keys of all profiles. A key lists only the scores other than 0, and compares as the full list does.
 struct SortKeys {

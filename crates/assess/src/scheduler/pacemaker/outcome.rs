@@ -1,7 +1,8 @@
 //! The result of a transition, and the prediction for VMs that follows from it.
 
+use headroom_solver::cluster::{HostIndex, VmIndex};
+
 use super::cib::{Cib, Instances};
-use crate::cluster::{HostIndex, VmIndex};
 use crate::scheduler::layout::Layout;
 use crate::scheduler::prediction::Prediction;
 

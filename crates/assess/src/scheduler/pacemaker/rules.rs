@@ -5,10 +5,11 @@
 //! Invariant: a dependent always follows its primaries in the simulated direction, so the
 //! constraints of one rule have no cycle.
 
+use headroom_model::model::FailureUnit;
+use headroom_model::model::pacemaker::INFINITY;
+use headroom_solver::cluster::{Cluster, VmIndex};
+
 use super::constraint::Colocation;
-use crate::cluster::{Cluster, VmIndex};
-use crate::model::FailureUnit;
-use crate::model::pacemaker::INFINITY;
 
 /// The score assumed for a soft anti-affinity rule, whose real score a plan does not contain.
 const SOFT_SCORE: i32 = -1_000;
@@ -103,7 +104,7 @@ pub(super) fn renumbered(sets: &[ColocationSet], new_indices: &[usize]) -> Vec<C
 }
 
 fn sort(sets: &mut [ColocationSet]) {
-    crate::base::sorting::sort_by(sets, |a, b| {
+    headroom_model::base::sorting::sort_by(sets, |a, b| {
         (a.score > 0, &a.members).cmp(&(b.score > 0, &b.members))
     });
 }

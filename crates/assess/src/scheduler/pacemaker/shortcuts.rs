@@ -1,8 +1,9 @@
 //! Precomputed data that lets the transitions of one configuration skip most work for unaffected
 //! VMs.
 
+use headroom_solver::cluster::{HostIndex, Size};
+
 use super::rules::ColocationSet;
-use crate::cluster::{HostIndex, Size};
 
 /// The shortcuts of a configuration that is derived from a plan. The default value has none.
 #[derive(Clone, Default)]

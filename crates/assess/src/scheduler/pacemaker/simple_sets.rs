@@ -12,9 +12,10 @@
 //!
 //! Invariant: the closed form gives the same assignment as the full merge of scores.
 
+use headroom_solver::cluster::HostIndex;
+
 use super::shortcuts::Member;
 use super::transition::{AssignmentState, Transition};
-use crate::cluster::HostIndex;
 
 impl<'a> Transition<'a> {
     /// The membership of a profile's resource in a set to which the closed form applies, if any.

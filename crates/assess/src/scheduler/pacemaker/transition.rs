@@ -14,15 +14,16 @@
 
 use std::ops::{Index, IndexMut};
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::pacemaker::{INFINITY, ResourceKind, add_scores};
+use headroom_solver::cluster::{Claim, FreeCapacity, HostIndex};
+
 use super::choices::Choices;
 use super::cib::{Cib, Control, Profile, Resource};
 use super::constraint::{Colocation, MergeOptions};
 use super::outcome::TransitionOutcome;
 use super::settings::Settings;
 use super::tournament::Tournament;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Claim, FreeCapacity, HostIndex};
-use crate::model::pacemaker::{INFINITY, ResourceKind, add_scores};
 use crate::scheduler::budget::Budget;
 use crate::scheduler::layout::Layout;
 

@@ -12,8 +12,9 @@
 //! Invariant: the bound can prove that a recovery succeeds, but never that it fails. It is not used
 //! if the shares are too extreme for the rounding argument.
 
+use headroom_solver::cluster::{Dimension, HostIndex, VmIndex};
+
 use super::usage::Usage;
-use crate::cluster::{Dimension, HostIndex, VmIndex};
 use crate::scheduler::balance_bound::BalanceBound;
 use crate::scheduler::bound::Condition;
 use crate::scheduler::layout::Layout;

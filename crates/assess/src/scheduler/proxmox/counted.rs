@@ -5,11 +5,12 @@
 
 use std::collections::BTreeMap;
 
+use headroom_solver::cluster::{Dimension, HostIndex, VmIndex};
+use headroom_solver::survival::slack::exclusion_span;
+
 use super::{Manager, Recovery, narrow_candidates, rules};
-use crate::cluster::{Dimension, HostIndex, VmIndex};
 use crate::scheduler::counting::{Candidates, CountedRecovery, Start, Tier};
 use crate::scheduler::layout::Layout;
-use crate::survival::slack::exclusion_span;
 
 impl Manager {
     pub(in crate::scheduler) fn counted<'a>(

@@ -11,7 +11,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::cluster::{Claim, Dimension, FreeCapacity, HostIndex, VmIndex};
+use headroom_solver::cluster::{Claim, Dimension, FreeCapacity, HostIndex, VmIndex};
+
 use crate::scheduler::layout::Layout;
 
 /// The members of each rule between guests.

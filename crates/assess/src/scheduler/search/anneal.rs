@@ -6,11 +6,12 @@
 //!
 //! Invariant: every placement that it visits has the capacity with all hosts up, and obeys the rules.
 
+use headroom_model::base::random::Xorshift;
+use headroom_solver::cluster::{Dimension, FreeCapacity, HostIndex, Placement, Size, UnitIndex};
+
 use super::faults::{Faults, Passing};
 use super::run::Run;
 use super::space::{Drawbacks, Space};
-use crate::base::random::Xorshift;
-use crate::cluster::{Dimension, FreeCapacity, HostIndex, Placement, Size, UnitIndex};
 
 /// The steps of choosing and making one change.
 const CHANGE_STEPS: u64 = 60;

@@ -7,18 +7,21 @@
 
 use std::cell::LazyCell;
 
+use headroom_model::settings::Effort;
+use headroom_solver::audit;
+use headroom_solver::cluster::{
+    Cluster, Dimension, FailureOrder, FreeCapacity, HostIndex, Placement, Size,
+};
+use headroom_solver::survival::slack::max_failed_hosts;
+use headroom_solver::survival::{self, PlacementState, Restart, Sets, Verdict};
+
 use super::state::State;
-use crate::audit;
-use crate::cluster::{Cluster, Dimension, FailureOrder, FreeCapacity, HostIndex, Placement, Size};
 use crate::scheduler::budget::Budget;
 use crate::scheduler::check::{CheckedPlacement, Evidence, RestartCheck, RestartState};
 use crate::scheduler::engine::{Engine, Judgment};
 use crate::scheduler::layout::{Layout, RestartBatch};
 use crate::scheduler::prediction::Prediction;
 use crate::scheduler::simulator::Simulator;
-use crate::settings::Effort;
-use crate::survival::slack::max_failed_hosts;
-use crate::survival::{self, PlacementState, Restart, Sets, Verdict};
 
 /// Failures of one size are watched from the start if there are at most this many.
 const MAX_WATCHED: u64 = 128;

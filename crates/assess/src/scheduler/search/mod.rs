@@ -22,15 +22,16 @@ mod state;
 
 pub use faults::Passing;
 
+use headroom_model::base::Interner;
+use headroom_model::model::{PlatformId, Scheduler, schedulers_of};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, HostIndex, Placement, UnitIndex};
+use headroom_solver::packing::budget as request;
+
 use super::budget::{LONG_FACTOR, STEPS_PER_REQUEST_STEP};
 use super::check::{CheckedPlacement, RestartState};
 use super::even_spread::{FULL, Fill};
 use super::simulator::Simulator;
-use crate::base::Interner;
-use crate::cluster::{Cluster, HostIndex, Placement, UnitIndex};
-use crate::model::{PlatformId, Scheduler, schedulers_of};
-use crate::packing::budget as request;
-use crate::settings::Effort;
 use faults::Tester;
 use run::Run;
 use space::{Rank, Space, after};

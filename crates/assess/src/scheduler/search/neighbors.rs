@@ -2,10 +2,11 @@
 //!
 //! A small cluster gets all of them. A larger one gets a sample of VM sizes and of hosts.
 
+use headroom_model::base::Interner;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_solver::cluster::{Dimension, HostIndex, Placement, UnitIndex};
+
 use super::space::{Move, Space};
-use crate::base::Interner;
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Dimension, HostIndex, Placement, UnitIndex};
 
 /// At most `count` evenly spaced items, including the first and the last.
 fn sample<T: Copy>(items: &[T], count: usize) -> Vec<T> {

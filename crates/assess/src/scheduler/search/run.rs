@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::Interner;
+use headroom_solver::cluster::{HostIndex, Placement};
+
 use super::faults::{Faults, Passing, Score, Tester};
 use super::neighbors::Neighborhood;
 use super::space::{Move, Rank, Space, after};
-use crate::base::Interner;
-use crate::cluster::{HostIndex, Placement};
 
 /// A repair ends after this many steps without a lower score.
 const REPAIR_PATIENCE: u64 = 600_000;

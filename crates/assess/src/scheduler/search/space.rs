@@ -3,9 +3,10 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-use crate::cluster::{
+use headroom_solver::cluster::{
     Claim, Cluster, Dimension, FreeCapacity, HostIndex, Placement, Unit, UnitIndex,
 };
+
 use crate::scheduler::even_spread::{free_capacity, used_share};
 use crate::scheduler::order::{hosts_by_name, largest_first};
 

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_solver::cluster::{Dimension, FreeCapacity, HostIndex, Placement, Unit, UnitIndex};
+
 use super::space::{Move, Space};
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Dimension, FreeCapacity, HostIndex, Placement, Unit, UnitIndex};
 use crate::scheduler::even_spread::{Fill, distribute, used_share};
 
 fn free_memory(free: &FreeCapacity, host: HostIndex) -> i64 {

@@ -1,12 +1,13 @@
 //! The one state that a search scores its placements in. It follows each placement by moving only
 //! the units that differ from the last one.
 
-use crate::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex};
-use crate::packing::Assignment;
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex};
+use headroom_solver::packing::Assignment;
+use headroom_solver::survival::PlacementState;
+
 use crate::scheduler::engine::Engine;
 use crate::scheduler::layout::Layout;
 use crate::scheduler::simulator::Simulator;
-use crate::survival::PlacementState;
 
 /// The steps of rebuilding the state, for each VM.
 const REBUILD_STEPS_PER_VM: u64 = 8;

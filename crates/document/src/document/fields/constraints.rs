@@ -1,9 +1,8 @@
 //! JSON Schema constraints that the field types cannot express.
 
+use headroom_model::model::{PlatformId, PlatformVersion};
+use headroom_model::settings::choices::Choice;
 use serde_json::{Value, json};
-
-use crate::model::{PlatformId, PlatformVersion};
-use crate::settings::choices::Choice;
 
 /// The `oneOf` alternatives that require a VM to have either fixed or dynamic memory.
 pub(super) fn memory_of_one_kind() -> Value {

@@ -5,12 +5,11 @@
 
 use std::fmt;
 
+use headroom_model::model;
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::value::{AsValue, Kind};
 use serde::de::{DeserializeSeed, EnumAccess, Error, VariantAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
-
-use crate::model;
-use crate::settings::choices::Choice;
-use crate::settings::value::{AsValue, Kind};
 
 /// Defines types that contain one keyword of a model enum. Each entry is `SchemaName for ModelEnum`,
 /// optionally followed by the default variant.

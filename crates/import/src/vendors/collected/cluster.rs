@@ -9,20 +9,22 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::problem::{Place, Problem};
-use crate::cluster::ClusterName;
-use crate::facts::FreeSpace;
-use crate::model::{
+use headroom_document::limits;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::{
     AccessKind, CheckKind, HostGroup, HostState, ImportNote, NoteResult, PlacementRule, Plan,
     PlatformId, Power, VmGroup,
 };
+use headroom_model::settings::host::host_reserve;
+use headroom_model::units::Memory;
+use headroom_model::update::Guess;
+
+use crate::cluster::ClusterName;
+use crate::facts::FreeSpace;
 use crate::problems::PlanPart;
 use crate::report::list_names;
-use crate::settings::host::host_reserve;
-use crate::units::Memory;
 use crate::values::names::UniqueNames;
-use headroom_document::{code, limits};
-use headroom_model::update::Guess;
 
 /// The template of a note about several hosts, VMs or rules. Notes are sorted by these fields.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -3,9 +3,10 @@
 
 use std::collections::BTreeMap;
 
+use headroom_model::model::{CheckKind, NoteResult, Witness};
+
 use super::CollectedCluster;
 use super::cluster::Finding;
-use crate::model::{CheckKind, NoteResult, Witness};
 
 #[derive(Default)]
 pub(super) struct Corosync<'a> {

@@ -1,9 +1,10 @@
 //! Reports the ties of a collected VM to its host.
 
+use headroom_model::model::{CheckKind, VmGroup};
+
 use super::CollectedCluster;
 use super::cluster::Finding;
 use crate::host_ties::{HostTie, TiedVm};
-use crate::model::{CheckKind, VmGroup};
 
 const DEVICE: Finding = Finding::blocking(
     CheckKind::Rules,

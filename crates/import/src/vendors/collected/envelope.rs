@@ -12,13 +12,13 @@
 
 use std::collections::BTreeMap;
 
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::units::excerpt;
 use serde_json::Value;
 
 use super::malformed_input;
-use crate::base::problem::{Place, Problem};
 use crate::report::refusal;
-use crate::units::excerpt;
-use headroom_document::code;
 
 const HEADER: &str = "#headroom-inventory ";
 const MAX_SECTIONS: usize = 64;

@@ -2,9 +2,8 @@
 //!
 //! Tools write numbers as text and flags as numbers, and versions of `govc` differ in the case of keys.
 
+use headroom_model::units::DiskSpace;
 use serde_json::Value;
-
-use crate::units::DiskSpace;
 
 static NULL: Value = Value::Null;
 

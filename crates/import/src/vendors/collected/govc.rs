@@ -6,11 +6,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::problem::Problem;
 use serde_json::{Map, Value, json};
 
 use super::envelope::Envelope;
 use super::fields::Fields;
-use crate::base::problem::Problem;
 
 /// Limits the search through a host's parent folders for its datacenter.
 const MAX_FOLDER_DEPTH: usize = 64;

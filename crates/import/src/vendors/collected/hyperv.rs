@@ -10,6 +10,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::{
+    AccessKind, CheckKind, FailureUnit, HostGroup, HostState, ImportNote, NoteResult,
+    PlacementRule, PlatformId, Power, Priority, QuorumRule, RuleKind, StorageKind, VmGroup,
+    VmMemory, Witness,
+};
+use headroom_model::settings::processors::processors;
+use headroom_model::units::{DiskSpace, Megahertz, Memory};
 use serde_json::Value;
 
 use super::CollectedCluster;
@@ -18,16 +27,7 @@ use super::envelope::Envelope;
 use super::fields::Fields;
 use super::networks::Networks;
 use super::{hyperv_devices, hyperv_settings, hyperv_volumes};
-use crate::base::problem::{Place, Problem};
 use crate::inventory::short_name;
-use crate::model::{
-    AccessKind, CheckKind, FailureUnit, HostGroup, HostState, ImportNote, NoteResult,
-    PlacementRule, PlatformId, Power, Priority, QuorumRule, RuleKind, StorageKind, VmGroup,
-    VmMemory, Witness,
-};
-use crate::settings::processors::processors;
-use crate::units::{DiskSpace, Megahertz, Memory};
-use headroom_document::code;
 
 /// The first build number of each version of Windows Server.
 ///

@@ -3,13 +3,13 @@
 //! Sources: Microsoft, "Plan for deploying devices using Discrete Device Assignment", "GPU
 //! partitioning", and the references of `Get-VMGpuPartitionAdapter` and `Get-VMSan`.
 
+use headroom_model::model::{AccessKind, PlatformId};
 use serde_json::Value;
 
 use super::CollectedCluster;
 use super::fields::Fields;
 use crate::host_ties::HostTie;
 use crate::inventory::short_name;
-use crate::model::{AccessKind, PlatformId};
 
 const PARTITION: &str = "GPU partition";
 

@@ -2,13 +2,13 @@
 //!
 //! Source: Microsoft's references of `Get-Cluster`, `Set-VMHost` and `Set-VMProcessor`.
 
+use headroom_model::model::{Resiliency, Transport};
+use headroom_model::units::Percent;
 use serde_json::Value;
 
 use super::CollectedCluster;
 use super::fields::Fields;
 use super::migration_links;
-use crate::model::{Resiliency, Transport};
-use crate::units::Percent;
 
 pub(super) fn read(cluster: &mut CollectedCluster, inventory: &Value) {
     let (settings, hosts) = (inventory.field("cluster"), inventory.list("hosts"));

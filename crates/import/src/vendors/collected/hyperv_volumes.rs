@@ -5,15 +5,15 @@
 //!
 //! Sources: Microsoft, `MSFT_VirtualDisk` and "Nested resiliency for Storage Spaces Direct".
 
+use headroom_model::base::words::list;
+use headroom_model::model::{CheckKind, NoteResult, Pool, Protection, StorageKind};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::excerpt;
 use serde_json::Value;
 
 use super::CollectedCluster;
 use super::cluster::Finding;
 use super::fields::Fields;
-use crate::base::words::list;
-use crate::model::{CheckKind, NoteResult, Pool, Protection, StorageKind};
-use crate::settings::choices::Choice;
-use crate::units::excerpt;
 
 const UNPROTECTED: Finding = Finding::blocking(
     CheckKind::Storage,

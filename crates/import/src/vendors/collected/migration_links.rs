@@ -3,17 +3,19 @@
 //! The slowest host counts. Invariant: a speed is stated only if the output shows, for each host,
 //! the adapters that migrations use. Any other speed is a guess.
 
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Transport;
+use headroom_model::settings::extra;
+use headroom_model::settings::smb::{
+    SMB_DIRECT, SMB_LIMIT, SMB_LINK_SPEED, SMB_LINKS, TCP_LINK_SPEED,
+};
+use headroom_model::units::{BitRate, ByteRate};
+use headroom_model::update::Guess;
 use serde_json::Value;
 
 use super::CollectedCluster;
 use super::envelope::Envelope;
 use super::fields::{Fields, split_list};
-use crate::base::problem::Problem;
-use crate::model::Transport;
-use crate::settings::extra;
-use crate::settings::smb::{SMB_DIRECT, SMB_LIMIT, SMB_LINK_SPEED, SMB_LINKS, TCP_LINK_SPEED};
-use crate::units::{BitRate, ByteRate};
-use headroom_model::update::Guess;
 
 /// Drivers report higher values for an unknown speed.
 const MAX_MEGABITS: u64 = 3_200_000;

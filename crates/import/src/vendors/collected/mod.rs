@@ -23,12 +23,15 @@ pub(crate) mod records;
 mod vsphere;
 mod xapi;
 
-use crate::base::problem::Problem;
+use headroom_model::base::problem::Problem;
+use headroom_model::units::excerpt;
+
 use crate::report::refusal;
-use crate::units::excerpt;
 pub(crate) use cluster::CollectedCluster;
+use headroom_document::limits;
+use headroom_model::base::code;
+
 use envelope::Envelope;
-use headroom_document::{code, limits};
 
 /// Whether a text is a collector's output or a CIB.
 pub(crate) fn detect(text: &str) -> bool {

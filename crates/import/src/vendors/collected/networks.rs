@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::model::{AccessKind, CheckKind, HostState};
 use serde_json::Value;
 
 use super::CollectedCluster;
 use super::cluster::Finding;
 use super::fields::Fields;
-use crate::model::{AccessKind, CheckKind, HostState};
 
 const ON_ONE_HOST: Finding = Finding::failed(
     CheckKind::Rules,

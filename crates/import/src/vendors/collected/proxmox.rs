@@ -9,6 +9,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::code;
+use headroom_model::base::problem::Problem;
+use headroom_model::model::{
+    CheckKind, HostGroup, HostState, ImportNote, NoteResult, PlacementRule, PlatformId,
+    PlatformVersion, Power, RuleKind, Scheduler, VmGroup,
+};
+use headroom_model::units::{Megahertz, Memory};
 use serde_json::Value;
 
 use super::cluster::{AWAITS_RESTART, Finding, UNREAD_RULE, VM_IS_DOWN};
@@ -17,16 +24,9 @@ use super::envelope::Envelope;
 use super::fields::{Fields, of_type, split_list};
 use super::migration_links;
 use super::{CollectedCluster, proxmox_storage};
-use crate::base::problem::Problem;
 use crate::cells::cpu_load::set_vm_share;
-use crate::model::{
-    CheckKind, HostGroup, HostState, ImportNote, NoteResult, PlacementRule, PlatformId,
-    PlatformVersion, Power, RuleKind, Scheduler, VmGroup,
-};
 use crate::report::list_names;
-use crate::units::{Megahertz, Memory};
 use crate::vendors::proxmox_config::{MAX_RULES, too_many_rules};
-use headroom_document::code;
 
 pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem> {
     let corosync = envelope.optional("corosync").map(Corosync::parse);

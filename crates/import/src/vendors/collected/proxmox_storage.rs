@@ -9,19 +9,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::problem::Problem;
+use headroom_model::model::{
+    AccessKind, CheckKind, HostState, NoteResult, Protection, StorageKind,
+};
+use headroom_model::settings::host::host_reserve;
+use headroom_model::units::{DiskSpace, Memory};
+use headroom_model::update::Guess;
 use serde_json::Value;
 
 use super::CollectedCluster;
 use super::cluster::{Finding, UNKNOWN_DISKS};
 use super::envelope::Envelope;
 use super::fields::{Fields, of_type};
-use crate::base::problem::Problem;
 use crate::facts::FreeSpace;
 use crate::host_ties::HostTie;
-use crate::model::{AccessKind, CheckKind, HostState, NoteResult, Protection, StorageKind};
-use crate::settings::host::host_reserve;
-use crate::units::{DiskSpace, Memory};
-use headroom_model::update::Guess;
 
 #[derive(Default)]
 struct Storage<'a> {

@@ -2,15 +2,16 @@
 
 use std::collections::BTreeMap;
 
+use headroom_model::model::{CheckKind, NoteResult, PlacementRule, Plan};
+use headroom_model::units::excerpt;
+
 use super::CollectedCluster;
 use super::merge::merge;
 use crate::facts::Origin;
 use crate::host_evidence::HostPlatform;
 use crate::inventory::{HostRecord, Inventory, TableRecord, VmRecord};
-use crate::model::{CheckKind, NoteResult, PlacementRule, Plan};
 use crate::options::Options;
 use crate::problems::PlanPart;
-use crate::units::excerpt;
 
 impl Inventory {
     /// Adds clusters, each with the name of its file.

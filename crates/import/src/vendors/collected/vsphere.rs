@@ -10,6 +10,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::code;
+use headroom_model::base::problem::Problem;
+use headroom_model::model::{
+    AccessKind, CheckKind, HostGroup, HostState, ImportNote, NoteResult, PlacementRule, PlatformId,
+    Power, Priority, RuleKind, StorageKind, VmGroup,
+};
+use headroom_model::settings::processors::vendor;
+use headroom_model::units::{DiskSpace, Megahertz, Memory};
 use serde_json::Value;
 
 use super::CollectedCluster;
@@ -17,19 +25,11 @@ use super::cluster::{Finding, UNKNOWN_DISKS, UNREAD_RULE};
 use super::fields::Fields;
 use super::migration_links;
 use super::networks::Networks;
-use crate::base::problem::Problem;
 use crate::facts::{
     HOST_MONITORING_OFF, after_failure_by_drs, remove_vsan_copies, withheld_per_host,
 };
 use crate::host_ties::HostTie;
-use crate::model::{
-    AccessKind, CheckKind, HostGroup, HostState, ImportNote, NoteResult, PlacementRule, PlatformId,
-    Power, Priority, RuleKind, StorageKind, VmGroup,
-};
-use crate::settings::processors::vendor;
-use crate::units::{DiskSpace, Megahertz, Memory};
 use crate::values::names::is_agent_name;
-use headroom_document::code;
 
 /// A cluster or a standalone host, with the records that belong to it.
 #[derive(Default)]

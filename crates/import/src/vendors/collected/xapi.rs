@@ -9,6 +9,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_document::limits;
+use headroom_model::base::problem::Problem;
+use headroom_model::model::{
+    AccessKind, CheckKind, HostGroup, HostState, NoteResult, PlacementRule, PlatformId,
+    PlatformVersion, Power, Priority, StorageKind, VmGroup,
+};
+use headroom_model::settings::processors::vendor;
+use headroom_model::units::{DiskSpace, Memory};
 use serde_json::{Map, Value};
 
 use super::CollectedCluster;
@@ -16,16 +24,8 @@ use super::cluster::{Finding, UNKNOWN_DISKS};
 use super::envelope::Envelope;
 use super::fields::{Fields, split_list};
 use super::migration_links;
-use crate::base::problem::Problem;
 use crate::decode::csv::too_many_rows;
 use crate::host_ties::HostTie;
-use crate::model::{
-    AccessKind, CheckKind, HostGroup, HostState, NoteResult, PlacementRule, PlatformId,
-    PlatformVersion, Power, Priority, StorageKind, VmGroup,
-};
-use crate::settings::processors::vendor;
-use crate::units::{DiskSpace, Memory};
-use headroom_document::limits;
 
 pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem> {
     let section = |name: &str| parse_records(envelope.required(name)?);

@@ -3,13 +3,14 @@
 //! free = min(reported free, total − own − running instances). The plan expresses this as a host
 //! reserve: the node's own memory plus any memory that is unaccounted for.
 
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::{HostGroup, HostState};
+use headroom_model::units::{Memory, excerpt};
+
 use super::records::{ClusterDump, Instance, Node, NodeIndices, Resources, Storage};
-use crate::base::problem::{Place, Problem};
-use crate::model::{HostGroup, HostState};
 use crate::problems::Problems;
-use crate::units::{Memory, excerpt};
 use crate::values::names::checked_name;
-use headroom_document::code;
 
 /// hcheck warns about unaccounted memory or disk space only above these amounts.
 const MAX_UNACCOUNTED_MEMORY: Memory = Memory::from_mib(512);

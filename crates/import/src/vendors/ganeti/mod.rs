@@ -21,7 +21,8 @@ mod records;
 mod to_plan;
 mod vm;
 
-use crate::base::problem::Problem;
+use headroom_model::base::problem::Problem;
+
 use crate::report::Opened;
 
 /// Imports a cluster as a plan, with a warning for each assumption.

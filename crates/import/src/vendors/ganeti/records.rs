@@ -5,12 +5,14 @@
 //! policies. Fields are separated by `|`, amounts are in MiB. The last fields of a line may
 //! be missing; a `?` among a node's numbers means that the node could not be reached.
 
-use crate::report::refusal;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::problem::{Place, Problem};
-use crate::units::{Memory, excerpt};
-use headroom_document::{code, limits};
+use headroom_document::limits;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::units::{Memory, excerpt};
+
+use crate::report::refusal;
 
 /// The parsed contents of a cluster file.
 pub(super) struct ClusterDump<'a> {

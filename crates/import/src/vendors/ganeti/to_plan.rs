@@ -1,15 +1,17 @@
 //! Converts the records of Ganeti's text format to a plan.
 
+use headroom_document::limits;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::{Plan, PlatformId};
+use headroom_model::units::{CpuRatio, excerpt};
+
 use super::host::{NodeUsage, to_host};
 use super::records::{ClusterDump, Instance, NodeIndices, Storage};
 use super::vm::InstanceConverter;
-use crate::base::problem::{Place, Problem};
-use crate::model::{Plan, PlatformId};
 use crate::problems::Problems;
 use crate::report::{Kind, Opened, list_names, refusal};
-use crate::units::{CpuRatio, excerpt};
 use crate::values::names::{UniqueNames, checked_name};
-use headroom_document::{code, limits};
 
 /// Ganeti's default ratio in thousandths, for input without a policy.
 const DEFAULT_VCPU_RATIO: u64 = 4000;

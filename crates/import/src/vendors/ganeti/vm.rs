@@ -2,14 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::code;
+use headroom_model::base::problem::Place;
+use headroom_model::model::{Power, VmGroup};
+use headroom_model::units::excerpt;
+
 use super::migration::{has_prefix, migration_matrix};
 use super::records::{ClusterDump, Instance, NodeIndices, Storage};
-use crate::base::problem::Place;
-use crate::model::{Power, VmGroup};
 use crate::problems::Problems;
 use crate::report::list_names;
-use crate::units::excerpt;
-use headroom_document::code;
 
 /// Converts instances to VMs, using cluster-wide tag information.
 pub(super) struct InstanceConverter<'a> {

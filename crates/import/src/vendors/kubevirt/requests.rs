@@ -7,15 +7,16 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::model::platform::kubevirt_overhead;
+use headroom_model::model::{CheckKind, HostGroup, ImportNote, NoteResult, VmMemory};
+use headroom_model::units::{Megahertz, Memory};
+
 use super::{instances, parse_quantity};
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::formats::kubevirt::{NODES, VMS};
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, VmRecord};
-use crate::model::platform::kubevirt_overhead;
-use crate::model::{CheckKind, HostGroup, ImportNote, NoteResult, VmMemory};
 use crate::transforms::rules::{RuleEffect, apply_to_vm};
-use crate::units::{Megahertz, Memory};
 use crate::vendors::rows;
 
 /// The assumed clock speed of one CPU, because nodes do not report theirs.

@@ -2,12 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::model::{AccessKind, HostState};
+
 use crate::cells::mapped_table::Entry;
 use crate::cluster::ClusterName;
 use crate::facts::{Issue, Origin};
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, VmRecord, short_name};
-use crate::model::{AccessKind, HostState};
 use crate::values::states;
 
 /// Whether a device is connected now or when its VM starts. One without a state counts as connected.

@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::units::DiskSpace;
+
 use super::access::HostAccess;
 use crate::cells::mapped_table::Entry;
 use crate::headers::columns::Column;
 use crate::inventory::short_name;
-use crate::units::DiskSpace;
 use crate::values::{self, states};
 
 /// The datastores by name, which can repeat across datacenters.

@@ -2,14 +2,15 @@
 //!
 //! Source: the vSphere Web Services API, `HostMemoryTieringType`.
 
+use headroom_model::base::code;
+use headroom_model::model::{CheckKind, NoteResult};
+
 use crate::cells::mapped_table::Entry;
 use crate::facts::Issue;
 use crate::headers::column_header::compact;
 use crate::headers::columns::Column;
 use crate::inventory::HostRecord;
-use crate::model::{CheckKind, NoteResult};
 use crate::values::states;
-use headroom_document::code;
 
 const CHECK_ACTIVE_MEMORY: &str =
     "If the active memory fits in DRAM after a failure, mark the import note as resolved.";

@@ -2,6 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::code;
+use headroom_model::model::AccessKind;
+use headroom_model::units::BitRate;
+use headroom_model::update::Guess;
+
 use super::access::{ClusterHosts, HostAccess, is_connected};
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::facts::Issue;
@@ -10,12 +15,8 @@ use crate::formats::rvtools::{
 };
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, short_name};
-use crate::model::AccessKind;
-use crate::units::BitRate;
 use crate::values;
 use crate::vendors::rows;
-use headroom_document::code;
-use headroom_model::update::Guess;
 
 pub(super) const ON_ONE_HOST: Issue = Issue {
     code: code::RULE_NOT_TAKEN,

@@ -5,16 +5,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::code;
+use headroom_model::model::{Power, RuleKind};
+
 use crate::cells::mapped_table::MappedTable;
 use crate::formats::rvtools::VMS;
 use crate::headers::column_header::compact;
 use crate::headers::columns::Column;
 use crate::headers::header_row::RowKind;
 use crate::inventory::{Inventory, VmRecord};
-use crate::model::{Power, RuleKind};
 use crate::transforms::rules::{RuleEffect, apply_to_vm};
 use crate::vendors::rows;
-use headroom_document::code;
 
 /// Adds the rules that vInfo names and that no rule table defines.
 pub(super) fn rebuild(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {

@@ -2,6 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::model::HostState;
+use headroom_model::model::shared_datastore::SharedDatastore;
+use headroom_model::units::DiskSpace;
+
 use super::datastores::{Datastore, Datastores, datastore_of, mebibytes};
 use crate::cells::mapped_table::MappedTable;
 use crate::cluster::ClusterName;
@@ -9,10 +13,7 @@ use crate::facts::Origin;
 use crate::fingerprint::fingerprint;
 use crate::formats::rvtools::DISKS;
 use crate::inventory::{Inventory, short_name};
-use crate::model::HostState;
-use crate::units::DiskSpace;
 use crate::vendors::rows;
-use headroom_model::model::shared_datastore::SharedDatastore;
 
 /// A cluster, or the short name of a standalone host.
 type Owner = (ClusterName, String);

@@ -2,20 +2,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::{AccessKind, CheckKind, NoteResult, StorageKind};
+use headroom_model::update::Guess;
+
 use super::access::{ClusterHosts, is_connected};
 use super::datastores::{Datastore, Datastores, datastore_of, mebibytes};
 use super::shared_datastores;
-use crate::base::problem::{Place, Problem};
 use crate::cells::mapped_table::MappedTable;
 use crate::facts::{FreeSpace, Issue, LOCAL_DISKS, Origin, remove_vsan_copies};
 use crate::formats::rvtools::{CD_DRIVES, DATASTORES, DISKS, VMS};
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, RestartSetting, VmRecord};
-use crate::model::{AccessKind, CheckKind, NoteResult, StorageKind};
 use crate::values::states;
 use crate::vendors::rows;
-use headroom_document::code;
-use headroom_model::update::Guess;
 
 const MOUNTED_ON_ONE_HOST: Issue = Issue {
     code: code::LOCAL_STORAGE,

@@ -11,9 +11,10 @@
 //!
 //! Sources: votequorum(5), and `calculate_quorum` in Corosync's `exec/votequorum.c`.
 
+use headroom_model::model::Witness;
+
 use super::{LostVotes, Quorum, Tally};
 use crate::cluster::{Ballot, HostIndex};
-use crate::model::Witness;
 
 impl Quorum {
     /// Whether `two_node` or per-node votes apply.

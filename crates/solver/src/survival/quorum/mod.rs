@@ -33,9 +33,10 @@ pub use votes::{Chance, LostVotes, Tally, Voting, survivors_needed};
 
 use std::cmp::Reverse;
 
-use crate::base::sorting::sort_by_key;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::{QuorumRule, Witness};
+
 use crate::cluster::{Ballot, Cluster, FailureOrder, FailureUnit, HostIndex, Location, Voters};
-use crate::model::{QuorumRule, Witness};
 use crate::survival::Health;
 use units::RankedUnits;
 

@@ -5,8 +5,9 @@
 //! Invariant: a new or relocated witness is proposed only if a recount shows that it tolerates more
 //! failures. The other remedies carry no such guarantee.
 
+use headroom_model::model::{QuorumRule, Witness};
+
 use super::{LostVotes, Quorum, RankedUnits};
-use crate::model::{QuorumRule, Witness};
 
 /// A change that would let quorum survive more failures, ordered from least to most effort.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

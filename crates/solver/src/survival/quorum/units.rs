@@ -14,7 +14,8 @@
 
 use std::cmp::Reverse;
 
-use crate::base::sorting::sort_by_key;
+use headroom_model::base::sorting::sort_by_key;
+
 use crate::cluster::{HostIndex, Location, Voters, VotingUnit};
 use crate::survival::quorum::votes::LostVotes;
 

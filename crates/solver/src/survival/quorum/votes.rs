@@ -6,7 +6,7 @@
 //! Invariant: a tally is the worst case for its number of failed hosts. If dynamic quorum leaves a
 //! host without a vote, that host is assumed to survive.
 
-use crate::model::{QuorumRule, Witness};
+use headroom_model::model::{QuorumRule, Witness};
 
 /// The voters of a cluster, and the rule by which they decide.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

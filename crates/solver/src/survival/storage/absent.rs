@@ -1,8 +1,9 @@
 //! Hosts that serve no data before anything fails, because they are offline or in maintenance.
 
+use headroom_model::model::StorageKind;
+
 use super::pool::Pool;
 use crate::cluster::{Holder, HostIndex};
-use crate::model::StorageKind;
 
 impl Pool {
     /// Whether this host is running, but serves no data because it is in maintenance.

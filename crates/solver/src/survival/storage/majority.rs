@@ -6,10 +6,11 @@
 //!
 //! Invariant: a number of failures passes only if every smaller number does.
 
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::StorageKind;
+
 use super::pool::Pool;
-use crate::base::sorting::sort_by_key;
 use crate::cluster::{Holder, HostIndex};
-use crate::model::StorageKind;
 
 impl Pool {
     /// Whether Ceph's monitors keep quorum after every number of failures up to `failures`.

@@ -21,9 +21,10 @@ pub mod scheme;
 mod space;
 mod unit_kinds;
 
+use headroom_model::units::DiskSpace;
+
 use crate::cluster::{Cluster, HostIndex};
 use crate::survival::Health;
-use crate::units::DiskSpace;
 pub use pool::Pool;
 pub use scheme::Scheme;
 

@@ -9,9 +9,10 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::sorting::sort_by;
+
 use super::pool::{Pool, PoolState};
 use super::unit_kinds::UnitKinds;
-use crate::base::sorting::sort_by;
 use crate::cluster::Location;
 
 /// The maximum number of states that one search visits.

@@ -15,14 +15,15 @@
 //! Invariant: if the dependency's location is not specified, survival is reported as certain only
 //! if it applies to every location.
 
+use headroom_model::base::sorting::sort_by;
+use headroom_model::model::{Protection, StorageKind};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::DiskSpace;
+
 use super::scheme::{Scheme, is_mirrored_in_two_sites, is_two_rack_s2d, scheme_of};
 use super::unit_kinds::UnitKinds;
-use crate::base::sorting::sort_by;
 use crate::cluster::{Cluster, FailureOrder, HostIndex, Location, Storage};
-use crate::model::{Protection, StorageKind};
-use crate::settings::choices::Choice;
 use crate::survival::Health;
-use crate::units::DiskSpace;
 
 /// The maximum number of failures that Storage Spaces Direct (S2D) tolerates, regardless of the
 /// number of hosts and of rebuilds in between.

@@ -10,9 +10,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::model::{Protection, StorageKind};
+use headroom_model::units::DiskSpace;
+
 use crate::cluster::Storage;
-use crate::model::{Protection, StorageKind};
-use crate::units::DiskSpace;
 
 /// A data protection scheme.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

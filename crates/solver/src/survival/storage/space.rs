@@ -18,13 +18,14 @@
 //!
 //! Invariant: an unknown capacity is `None`, and never counts as too small.
 
+use headroom_model::base::sorting::{sort_by, sort_by_key};
+use headroom_model::model::StorageKind;
+use headroom_model::units::{DiskSpace, Percent};
+
 use super::pool::PoolState;
 use super::scheme::{HOSTS_PER_SITE_MIRROR, is_mirrored_in_two_sites};
 use super::{Pool, Scheme, StorageModel};
-use crate::base::sorting::{sort_by, sort_by_key};
 use crate::cluster::{Holder, HostIndex, Location};
-use crate::model::StorageKind;
-use crate::units::{DiskSpace, Percent};
 
 /// The maximum number of drives that Storage Spaces Direct reserves, at one per server.
 const MAX_RESERVE_DRIVES: usize = 4;

@@ -1,16 +1,17 @@
 //! Describes the moves that balance the load of the hosts. Each *level* is the result for one load
 //! threshold.
 
+use headroom_analysis::advice::balance::{Balance, Level};
+use headroom_model::base::words::{counted, vms};
+use headroom_model::units::fixed;
+use headroom_solver::cluster::Dimension;
+
 use super::super::FailureModel;
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::super::caveats::cannot_run_reason;
 use super::move_steps::move_details;
 use super::outcome::status_cell;
-use crate::advice::balance::{Balance, Level};
-use crate::base::words::{counted, vms};
-use crate::cluster::Dimension;
 use crate::report::advice::method_note;
-use crate::units::fixed;
 
 /// Describes the load, with a table row for each threshold.
 pub fn balance(balance: &Balance) -> TextSection {

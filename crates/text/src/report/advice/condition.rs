@@ -1,9 +1,9 @@
 //! Words the condition of a second plan.
 
-use crate::advice::fixes::{Assumption, Binding, Condition, Tie};
-use crate::base::words::{alternatives, are, capitalized, list, verb, vms};
-use crate::settings::choices::Choice;
-use crate::units::excerpt;
+use headroom_analysis::advice::fixes::{Assumption, Binding, Condition, Tie};
+use headroom_model::base::words::{alternatives, are, capitalized, list, verb, vms};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::excerpt;
 
 /// The most VMs that a sentence names.
 const MAX_NAMES: usize = 3;

@@ -1,16 +1,17 @@
 //! Compares live migration times before and after a change of settings.
 
+use headroom_migration::precopy::outcome;
+use headroom_migration::ranges::{self, MigrationRanges, Range};
+use headroom_migration::{Environment, VmInputs, migration_times};
+use headroom_model::base::Status;
+use headroom_model::base::words::counted;
+use headroom_model::model::{Plan, VmGroup};
+use headroom_model::units::excerpt;
+
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::super::migration::{outcome as ending, slowest, with_range};
 use super::migrations::{headline, tone};
-use crate::base::Status;
-use crate::base::words::counted;
-use crate::migration::precopy::outcome;
-use crate::migration::ranges::{self, MigrationRanges, Range};
-use crate::migration::{Environment, VmInputs, migration_times};
-use crate::model::{Plan, VmGroup};
 use crate::report::migration::rounded::time;
-use crate::units::excerpt;
 
 /// Describes the effect on the plan's slowest VM and on the slowest of `selected_groups`, a sorted
 /// list of VM group indices. Both plans must have the same groups.

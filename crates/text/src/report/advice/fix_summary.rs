@@ -2,22 +2,23 @@
 
 use std::time::Duration;
 
-use crate::advice::RecommendedActions;
-use crate::advice::fixes::step::Cost;
-use crate::advice::fixes::{Action, Deficiency, Step};
-use crate::advice::transition::AddedHardware;
-use crate::assess::Answers;
-use crate::assess::checks::CheckState;
-use crate::base::words::{counted, list, vms};
-use crate::capacity::memory_sum::MemorySum;
-use crate::cluster::probe_vm;
-use crate::model::{CheckKind, PlatformId};
+use headroom_analysis::advice::RecommendedActions;
+use headroom_analysis::advice::fixes::step::Cost;
+use headroom_analysis::advice::fixes::{Action, Deficiency, Step};
+use headroom_analysis::advice::transition::AddedHardware;
+use headroom_analysis::capacity::memory_sum::MemorySum;
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::CheckState;
+use headroom_model::base::words::{counted, list, vms};
+use headroom_model::model::{CheckKind, PlatformId};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::Memory;
+use headroom_solver::cluster::probe_vm;
+
 use crate::report::advice::FixText;
 use crate::report::migration::rounded_time;
 use crate::report::verdict;
-use crate::settings::EffectivePolicy;
-use crate::settings::choices::Choice;
-use crate::units::Memory;
 
 /// The status after a fix, followed by any remaining concerns or else by a gain in tolerated
 /// failures.

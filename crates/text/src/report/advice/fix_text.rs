@@ -3,13 +3,13 @@
 //! Invariant: a step that protects comes before a step that adds load or risk, and each side effect
 //! belongs to one step.
 
+use headroom_analysis::advice::fixes::{Action, Binding, Fix, SettingChange, Step};
 use serde::{Deserialize, Serialize};
 
 use super::super::proposal::{balancer_instruction, has_automated_drs};
 use super::side_effects::{self, uses_pacemaker};
 use super::steps::{Source, fix_in_plan, step as step_instruction};
 use super::titles;
-use crate::advice::fixes::{Action, Binding, Fix, SettingChange, Step};
 
 /// A longer instruction is too long for a title.
 const MAX_TITLE_LENGTH: usize = 90;

@@ -4,6 +4,12 @@
 //! In an evaluation, `lacks` lists deficiencies such as missing disk space, and `limits` the
 //! exceeded platform limits. The first action is the best one and determines the headline.
 
+use headroom_analysis::advice::RecommendedActions;
+use headroom_analysis::advice::fixes::step::Cost;
+use headroom_analysis::advice::fixes::{Action, Condition, Deficiency, PlanEvaluation, Step};
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::base::words::counted;
+
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::super::verdict;
 use super::fix_summary::{headroom_sentence, purchase_note, reservation_note, result_label};
@@ -11,11 +17,6 @@ use super::fix_text::FixText;
 use super::move_steps::action_move_details;
 use super::outcome::{status_cell, verdict_line};
 use super::steps::fix;
-use crate::advice::RecommendedActions;
-use crate::advice::fixes::step::Cost;
-use crate::advice::fixes::{Action, Condition, Deficiency, PlanEvaluation, Step};
-use crate::assess::checks::SummaryStatus;
-use crate::base::words::counted;
 use crate::report::advice::method_note;
 
 /// Describes the recommended actions in a headline and tables.

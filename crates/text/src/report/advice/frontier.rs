@@ -1,15 +1,17 @@
 //! Describes how many more VMs of two sizes fit together.
 
+use headroom_analysis::advice::Frontier;
+use headroom_analysis::advice::frontier::Point;
+use headroom_model::base::words::vms;
+use headroom_model::units::count;
+
 use super::super::FailureModel;
 use super::super::blocks::{Block, Row, Table, TextSection};
 use super::super::headroom::{tolerance_condition, vm_size};
 use super::row_with_reason;
-use crate::advice::{Frontier, frontier::Point};
-use crate::base::words::vms;
 use crate::chart::{self, Drawing};
 use crate::report::advice::method_note;
 use crate::report::reason::refutation_reason;
-use crate::units::count;
 
 /// Describes the combinations of two VM sizes that fit.
 pub fn frontier(failure_model: FailureModel, frontier: &Frontier) -> TextSection {
@@ -26,7 +28,7 @@ pub fn frontier(failure_model: FailureModel, frontier: &Frontier) -> TextSection
         0 => format!("No more VMs of {first_size} or of {second_size} fit {condition}."),
         _ => format!(
             "In the best case, the cluster has capacity for {} of {first_size}, or {} of {second_size}, {condition}.",
-            crate::base::words::counted(only_first.first.into(), "more VM", "more VMs"),
+            headroom_model::base::words::counted(only_first.first.into(), "more VM", "more VMs"),
             second_count(only_second),
         ),
     };

@@ -3,6 +3,14 @@
 //! The forecast has two proved bounds. `months.below` is the last month known to fit, and
 //! `months.above` the first known not to. Any months between them are undecided.
 
+use headroom_analysis::advice::growth::GrowthAlternatives;
+use headroom_analysis::advice::{BracketEnd, Growth};
+use headroom_model::base::words::{capitalized, counted, vms};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::count;
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::{Health, QuorumAndStorage};
+
 use super::super::FailureModel;
 use super::super::blocks::{Block, Table, TextSection};
 use super::super::caveats::{limit_clause, location_requirement};
@@ -10,16 +18,9 @@ use super::super::headroom::tolerance_condition;
 use super::super::words;
 use super::hosts::why_too_few;
 use super::outcome::describe;
-use crate::advice::growth::GrowthAlternatives;
-use crate::advice::{BracketEnd, Growth};
-use crate::base::words::{capitalized, counted, vms};
 use crate::chart::Drawing;
 use crate::chart::runway::{MonthCapacity, runway};
-use crate::placement::Answer;
 use crate::report::advice::method_note;
-use crate::settings::choices::Choice;
-use crate::survival::{Health, QuorumAndStorage};
-use crate::units::count;
 
 /// Describes how long capacity lasts, optionally also for other targets and with one more host.
 pub fn growth(

@@ -6,6 +6,18 @@
 //! A bound's `tried` is the trial with that many new hosts, and `now` the trial without any. A
 //! *class* is a size of host to buy. Its `like` is the template host, and `most` the search limit.
 
+use headroom_analysis::advice::hosts::ClassPurchase;
+use headroom_analysis::advice::{Bracket, BracketEnd, Mix, Purchases, SmallestHost, Trial};
+use headroom_analysis::analysis::Analysis;
+use headroom_model::base::words::{are, counted, list};
+use headroom_model::model::{HostGroup, Plan};
+use headroom_model::settings::Effort;
+use headroom_model::units::{Memory, count, excerpt};
+use headroom_solver::cluster::{Cluster, Dimension};
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::quorum::Quorum;
+use headroom_solver::survival::{Cause, Health};
+
 use super::super::FailureModel;
 use super::super::blocks::{Block, Row, Table, TextSection};
 use super::super::caveats::with_caveat;
@@ -13,19 +25,8 @@ use super::super::headroom::{platform_limit, tolerance_condition};
 use super::super::quorum::assumed_witness_note;
 use super::outcome::{describe, regression_warning};
 use super::row_with_reason;
-use crate::advice::hosts::ClassPurchase;
-use crate::advice::{Bracket, BracketEnd, Mix, Purchases, SmallestHost, Trial};
-use crate::analysis::Analysis;
-use crate::base::words::{are, counted, list};
-use crate::cluster::{Cluster, Dimension};
-use crate::model::{HostGroup, Plan};
-use crate::placement::Answer;
 use crate::report::advice::method_note;
 use crate::report::reason::refutation_reason;
-use crate::settings::Effort;
-use crate::survival::quorum::Quorum;
-use crate::survival::{Cause, Health};
-use crate::units::{Memory, count, excerpt};
 
 /// Describes the hosts that a plan needs. `None` if it has a host in service, or no host class.
 pub fn needed(plan: &Plan, effort: Effort) -> Option<TextSection> {

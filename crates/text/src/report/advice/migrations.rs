@@ -1,21 +1,22 @@
 //! Describes the migration of each VM group, with time ranges and ways to make it converge.
 
+use headroom_migration::basis::Basis;
+use headroom_migration::convergence::{self, Change};
+use headroom_migration::narrowing;
+use headroom_migration::precopy::{self, Limit, Migration, Outcome};
+use headroom_migration::stop_rules::{KNOWN_RULES, KnownRule, RuleOutcome};
+use headroom_migration::{Environment, VmInputs, explain, migration_times, ranges};
+use headroom_model::base::Status;
+use headroom_model::base::explain::Explanation;
+use headroom_model::base::words::{alternatives, counted};
+use headroom_model::model::{MigrationMethod, Plan, VmGroup};
+use headroom_model::units::{count, duration, excerpt};
+use headroom_solver::validate::check;
+
 use super::super::blocks::{Block, Cell, Details, Row, Table, TextSection};
 use super::super::migration::{evidence, outcome as ending, slowest, with_range};
-use crate::base::Status;
-use crate::base::explain::Explanation;
-use crate::base::words::{alternatives, counted};
-use crate::migration::basis::Basis;
-use crate::migration::convergence::{self, Change};
-use crate::migration::narrowing;
-use crate::migration::precopy::{self, Limit, Migration, Outcome};
-use crate::migration::stop_rules::{KNOWN_RULES, KnownRule, RuleOutcome};
-use crate::migration::{Environment, VmInputs, explain, migration_times, ranges};
-use crate::model::{MigrationMethod, Plan, VmGroup};
 use crate::report::migration::effects;
 use crate::report::words::named;
-use crate::units::{count, duration, excerpt};
-use crate::validate::check;
 
 /// The table shows only this many of the slowest VM groups.
 const MAX_GROUPS: usize = 40;

@@ -23,17 +23,18 @@ mod titles;
 
 mod spare_value;
 
+use headroom_analysis::advice::RecommendedActions;
+use headroom_analysis::analysis::Analysis;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_solver::validate::check;
+
 use super::FailureModel;
 use super::blocks::{Block, Cell, Details, Row, TextSection};
 use super::caveats::with_caveat;
 use super::operations;
 use super::rules::rules as describe_rules;
 use super::{readiness, storage};
-use crate::advice::RecommendedActions;
-use crate::analysis::Analysis;
-use crate::model::Plan;
-use crate::settings::Effort;
-use crate::validate::check;
 
 pub use super::proposal::{balancer_instruction, moves_with_status};
 pub use effect::effect;

@@ -1,13 +1,14 @@
 //! The sentences and the table for the moves of a recommended action.
 
+use headroom_analysis::advice::fixes::{Action, PlacementChange, Step};
+use headroom_analysis::advice::moves::{Advice, Move, MoveMethod, Moves};
+use headroom_model::base::sorting::sort_by;
+use headroom_model::base::words::{counted, list, vms};
+use headroom_solver::cluster::{Cluster, UnitIndex};
+
 use super::super::blocks::{Block, Details};
 use super::super::moves::{has_disk_replicas, moves as describe_moves};
 use super::super::words::{unit_name, vms_of};
-use crate::advice::fixes::{Action, PlacementChange, Step};
-use crate::advice::moves::{Advice, Move, MoveMethod, Moves};
-use crate::base::sorting::sort_by;
-use crate::base::words::{counted, list, vms};
-use crate::cluster::{Cluster, UnitIndex};
 
 /// Up to this many moves are named in the sentence itself.
 const MAX_INLINE_MOVES: usize = 2;

@@ -1,9 +1,10 @@
 //! The verdict for a proposed plan, as a cell or a sentence.
 
+use headroom_analysis::advice::judge::Outcome;
+use headroom_assess::assess::checks::{Check, Summary};
+use headroom_model::settings::choices::Choice;
+
 use super::super::blocks::Cell;
-use crate::advice::judge::Outcome;
-use crate::assess::checks::{Check, Summary};
-use crate::settings::choices::Choice;
 
 pub(super) fn status_cell(summary: &Summary) -> Cell {
     Cell::with_status(summary.label.clone(), summary.status.tone())

@@ -3,25 +3,26 @@
 //! Only the platform defaults that the plan does not override differ, so the listed defaults
 //! explain every difference in the results.
 
+use headroom_analysis::advice::license_count::{LicenseCount, required_licenses};
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::analysis::migration_answer::MigrationAnswer;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::base::problem::Problem;
+use headroom_model::base::words::{counted, list};
+use headroom_model::base::{Status, code};
+use headroom_model::model::{Plan, PlatformId, RuleKind};
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::host::host_reserve;
+use headroom_model::settings::service::{has_unsupported_disk, replica};
+use headroom_model::units::{Memory, count, excerpt};
+use headroom_solver::cluster::PlanRules;
+
 use super::super::blocks::{Block, Cell, Details, Row, Table, TextSection};
 use super::super::fleet_line::FleetLine;
 use super::super::platform::{FactText, differing};
 use super::super::rules::answer_text;
-use crate::advice::license_count::{LicenseCount, required_licenses};
-use crate::analysis::Analysis;
-use crate::analysis::migration_answer::MigrationAnswer;
-use crate::assess::checks::SummaryStatus;
-use crate::base::problem::Problem;
-use crate::base::words::{counted, list};
-use crate::base::{Status, code};
-use crate::cluster::PlanRules;
-use crate::model::{Plan, PlatformId, RuleKind};
 use crate::report::migration;
 use crate::report::migration::rounded::time;
-use crate::settings::choices::Choice;
-use crate::settings::host::host_reserve;
-use crate::settings::service::{has_unsupported_disk, replica};
-use crate::units::{Memory, count, excerpt};
 
 /// Problems with a cluster, a host or a VM that is larger than the platform supports.
 const SIZE_LIMIT_CODES: [u16; 6] = [

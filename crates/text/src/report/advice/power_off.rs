@@ -1,5 +1,16 @@
 //! Describes which hosts can be powered off overnight, and the savings.
 
+use headroom_analysis::advice::power_off::{Obstacle, PowerOffAdvice, needs_storage_type};
+use headroom_analysis::rules::power_off::max_powered_off_for;
+use headroom_assess::assess::checks::CheckState;
+use headroom_model::base::words::{capitalized, counted, list};
+use headroom_model::model::{Plan, PlatformId, StorageKind};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{count, excerpt, fixed};
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::{Cause, Health, QuorumAndStorage};
+
 use super::super::FailureModel;
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::super::caveats::STORAGE_NOT_CHECKED;
@@ -9,17 +20,7 @@ use super::super::money::{currency, rounded};
 use super::super::quorum::assumed_witness_note;
 use super::hosts::why_too_few;
 use super::outcome::verdict_line;
-use crate::advice::power_off::{Obstacle, PowerOffAdvice, needs_storage_type};
-use crate::assess::checks::CheckState;
-use crate::base::words::{capitalized, counted, list};
-use crate::cluster::HostIndex;
-use crate::model::{Plan, PlatformId, StorageKind};
-use crate::placement::Answer;
 use crate::report::migration::effects;
-use crate::rules::power_off::max_powered_off_for;
-use crate::settings::choices::Choice;
-use crate::survival::{Cause, Health, QuorumAndStorage};
-use crate::units::{count, excerpt, fixed};
 
 const OFF_HOURS_PER_DAY: u64 = 10;
 const DAYS_PER_YEAR: u64 = 365;

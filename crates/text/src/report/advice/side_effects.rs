@@ -1,18 +1,19 @@
 //! Describes the immediate side effects of a recommended action on running VMs, or how to test for
 //! them.
 
-use crate::advice::fixes::{Action, Fix, PlacementChange, SettingChange, Step};
-use crate::advice::moves::MoveMethod;
-use crate::assess::blocking_rules::VmRule;
-use crate::assess::checks::CheckState;
-use crate::base::words::list;
-use crate::migration::timeout;
-use crate::model::pacemaker::INFINITY;
-use crate::model::{CheckKind, Plan, PlatformId, Scheduler};
+use headroom_analysis::advice::fixes::{Action, Fix, PlacementChange, SettingChange, Step};
+use headroom_analysis::advice::moves::MoveMethod;
+use headroom_assess::assess::blocking_rules::VmRule;
+use headroom_assess::assess::checks::CheckState;
+use headroom_assess::migration::timeout;
+use headroom_model::base::words::list;
+use headroom_model::model::pacemaker::INFINITY;
+use headroom_model::model::{CheckKind, Plan, PlatformId, Scheduler};
+use headroom_model::settings::choices::Choice;
+
 use crate::report::moves::failback_note;
 use crate::report::quorum::PURCHASE_NEEDS_WITNESS;
 use crate::report::words::{unit_name, vm_name};
-use crate::settings::choices::Choice;
 
 pub(super) fn uses_pacemaker(plan: &Plan) -> bool {
     plan.schedulers().contains(&Scheduler::PacemakerDefault)

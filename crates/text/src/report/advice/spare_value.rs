@@ -5,22 +5,23 @@
 //! and `plays_all` is whether all failures were simulated. `asked` is the plan's failure target. An
 //! amount of `None` means that its price is not specified.
 
+use headroom_analysis::advice::CostComparison;
+use headroom_analysis::advice::spare_value::{Level, Windows, hypervisor_cores, windows_cores};
+use headroom_model::base::explain::{Explanation, Input};
+use headroom_model::base::words::{counted, list};
+use headroom_model::model::{FailureUnit, Plan, VmGroup};
+use headroom_model::settings::costs::{host_watts, outage_hour};
+use headroom_model::settings::{EffectiveCosts, EffectivePolicy};
+use headroom_model::units::{count, fixed};
+use headroom_solver::survival::QuorumAndStorage;
+use headroom_solver::validate::check;
+
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::super::migration::{time_cell, with_range};
 use super::super::money::{cell, currency, rounded, unsimulated_failures_note, with_currency};
 use super::super::operations::derivation;
 use super::hosts::host_size;
-use crate::advice::CostComparison;
-use crate::advice::spare_value::{Level, Windows, hypervisor_cores, windows_cores};
-use crate::base::explain::{Explanation, Input};
-use crate::base::words::{counted, list};
-use crate::model::{FailureUnit, Plan, VmGroup};
 use crate::report::advice::method_note;
-use crate::settings::costs::{host_watts, outage_hour};
-use crate::settings::{EffectiveCosts, EffectivePolicy};
-use crate::survival::QuorumAndStorage;
-use crate::units::{count, fixed};
-use crate::validate::check;
 
 /// Compares the yearly cost of tolerating each number of failures.
 pub fn spare_value(plan: &Plan, spare_value: &CostComparison) -> TextSection {

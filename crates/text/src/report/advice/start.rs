@@ -1,10 +1,11 @@
 //! Describes the best host for a new VM.
 
+use headroom_analysis::advice::start::{HostRating, HostRatings, MAX_STARS};
+use headroom_model::base::words::counted;
+
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::super::headroom::vm_size;
 use super::outcome::{status_after_change, verdict_line};
-use crate::advice::start::{HostRating, HostRatings, MAX_STARS};
-use crate::base::words::counted;
 use crate::report::advice::method_note;
 
 /// Describes the candidate hosts for a new VM, best first.

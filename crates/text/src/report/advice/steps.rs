@@ -4,20 +4,21 @@
 //! enabling HA). Its `plan` already contains all of them, and `then` is that plan's evaluation. The
 //! number passed to `list` limits how many items are named.
 
+use headroom_analysis::advice::change::sites_of_last;
+use headroom_analysis::advice::fixes::{Action, Fix, HostPurchase, SettingChange, Step};
+use headroom_assess::assess::checks::words::generated_size;
+use headroom_model::base::words::{counted, list, vms};
+use headroom_model::edit::names::{members, vm_labels};
+use headroom_model::model::{ImportNote, Plan, PlatformId, Priority, VmGroup, member_name};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{DiskSpace, excerpt};
+use headroom_solver::validate::pool_display_name;
+
 use super::super::quorum::{independent_location, witness};
 use super::super::reason::rule;
 use super::super::storage::{ADD_WITNESS, separate_copies_advice};
 use super::hosts::{host_size, list_locations};
 use super::move_steps::move_instruction;
-use crate::advice::change::sites_of_last;
-use crate::advice::fixes::{Action, Fix, HostPurchase, SettingChange, Step};
-use crate::assess::checks::words::generated_size;
-use crate::base::words::{counted, list, vms};
-use crate::edit::names::{members, vm_labels};
-use crate::model::{ImportNote, Plan, PlatformId, Priority, VmGroup, member_name};
-use crate::settings::choices::Choice;
-use crate::units::{DiskSpace, excerpt};
-use crate::validate::pool_display_name;
 
 /// What a step or a condition stands for.
 #[derive(Clone, Copy)]

@@ -1,13 +1,14 @@
 //! The title of a fix that has several steps, or one with a long instruction.
 
+use headroom_analysis::advice::fixes::{Action, Fix, HostPurchase, SettingChange, Step};
+use headroom_model::base::words::{capitalized, counted, list, vms};
+use headroom_model::model::AccessKind;
+use headroom_model::settings::choices::Choice;
+
 use super::hosts::nominal;
 use super::move_steps::moved_vms;
 use super::steps::Source;
-use crate::advice::fixes::{Action, Fix, HostPurchase, SettingChange, Step};
-use crate::base::words::{capitalized, counted, list, vms};
-use crate::model::AccessKind;
 use crate::report::proposal::has_automated_drs;
-use crate::settings::choices::Choice;
 
 /// The most phrases in the title of a free fix.
 const MAX_PHRASES: usize = 3;

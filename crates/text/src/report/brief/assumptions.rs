@@ -1,22 +1,24 @@
 //! The line that lists what the answers rest on, with the field that would settle each item.
 
+use headroom_analysis::sizing::storage_name;
+use headroom_assess::assess::checks::{CheckState, StorageGuess, Summary, storage_assumptions};
+use headroom_assess::assess::{Answers, Basis};
+use headroom_model::model::extras::INSECURE_MIGRATION;
+use headroom_model::model::{
+    Assumable, CheckKind, HostGroup, ImportNote, Plan, StorageKind, Witness,
+};
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::host::host_reserve;
+use headroom_model::settings::transport::TransportOption;
+use headroom_model::settings::value::{Kind, Value};
+use headroom_model::settings::{EffectiveNetwork, HasSettings};
+use headroom_model::units::Memory;
 use serde::{Deserialize, Serialize};
 
-use crate::assess::checks::{CheckState, StorageGuess, Summary, storage_assumptions};
-use crate::assess::{Answers, Basis};
-use crate::migration::transport::TransportOption;
-use crate::model::extras::INSECURE_MIGRATION;
-use crate::model::{Assumable, CheckKind, HostGroup, ImportNote, Plan, StorageKind, Witness};
 use crate::report::cpu_capacity::assumed_clock;
 use crate::report::cpu_snapshot;
 use crate::report::migration::answer::assumed_link;
 use crate::report::migration::limit::transport;
-use crate::settings::choices::Choice;
-use crate::settings::host::host_reserve;
-use crate::settings::value::{Kind, Value};
-use crate::settings::{EffectiveNetwork, HasSettings};
-use crate::sizing::storage_name;
-use crate::units::Memory;
 
 /// The value of an [`Assumption`], as a plan file has it.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]

@@ -1,13 +1,14 @@
 //! Words a free change as the condition of a figure.
 
+use headroom_analysis::advice::fixes::{Action, Fix};
+use headroom_analysis::analysis::overview::{LargerHeadroom, Overview};
+use headroom_model::model::Scheduler;
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::count;
+
 use super::AdviceName;
-use crate::advice::fixes::{Action, Fix};
-use crate::analysis::overview::{LargerHeadroom, Overview};
-use crate::model::Scheduler;
 use crate::report::advice::{FixText, raised_vms};
 use crate::report::words::host_counts;
-use crate::settings::choices::Choice;
-use crate::units::count;
 
 /// The most hosts that a condition names.
 const MAX_NAMED_HOSTS: usize = 4;

@@ -1,15 +1,16 @@
 //! The figures of a cluster that misses its target, now and in its second plan.
 
+use headroom_analysis::analysis::overview::{Overview, SecondPlan};
+use headroom_assess::assess::Basis;
+use headroom_assess::assess::checks::{SummaryStatus, words};
+use headroom_model::base::words::capitalized;
+use headroom_model::units::count;
+
 use super::headline::placed_plan;
-use crate::analysis::overview::{Overview, SecondPlan};
-use crate::assess::Basis;
-use crate::assess::checks::{SummaryStatus, words};
-use crate::base::words::capitalized;
 use crate::report::FailureModel;
 use crate::report::advice::{condition, free_steps_title};
 use crate::report::blocks::Table;
 use crate::report::headroom::keeping_target;
-use crate::units::count;
 
 pub(super) fn table(now: Overview, second: SecondPlan) -> Option<Table> {
     let (after, headroom) = (second.overview(), second.overview().headroom()?);

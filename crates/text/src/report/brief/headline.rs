@@ -1,14 +1,14 @@
 //! The headline, and the lines on the checks that it does not explain.
 
+use headroom_analysis::advice::fixes::{Condition, Fix, Step, Tie};
+use headroom_analysis::analysis::overview::{Overview, SecondPlan};
+use headroom_assess::assess::Basis;
+use headroom_assess::assess::checks::{Check, CheckState, RestartEffect, Summary};
+use headroom_model::base::words::list;
+use headroom_model::model::CheckKind;
 use serde::{Deserialize, Serialize};
 
 use super::clauses::scheduler_clause;
-use crate::advice::fixes::{Condition, Fix, Step, Tie};
-use crate::analysis::overview::{Overview, SecondPlan};
-use crate::assess::Basis;
-use crate::assess::checks::{Check, CheckState, RestartEffect, Summary};
-use crate::base::words::list;
-use crate::model::CheckKind;
 use crate::report::advice::condition;
 use crate::report::cpu_capacity::with_shortage;
 

@@ -1,18 +1,20 @@
 //! The memory sum as bars and sentences, with every amount that a check by hand needs.
 
+use headroom_analysis::analysis::overview::{DomainFailure, Overview};
+use headroom_analysis::capacity::memory_sum::MemorySum;
+use headroom_assess::assess::checks::{Check, CheckState, SummaryStatus, words};
+use headroom_model::base::words::{are, capitalized, list, vms};
+use headroom_model::model::{CheckKind, FailureUnit, HostState, MemoryBasis, Plan};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{Memory, Percent, count};
+use headroom_solver::cluster::sizing::{
+    consumed_memory, is_counted, memory_breakdown, vm_overhead,
+};
+use headroom_solver::cluster::{Cluster, Dimension};
 use serde::{Deserialize, Serialize};
 
-use crate::analysis::overview::{DomainFailure, Overview};
-use crate::assess::checks::{Check, CheckState, SummaryStatus, words};
-use crate::base::words::{are, capitalized, list, vms};
-use crate::capacity::memory_sum::MemorySum;
-use crate::cluster::sizing::{consumed_memory, is_counted, memory_breakdown, vm_overhead};
-use crate::cluster::{Cluster, Dimension};
-use crate::model::{CheckKind, FailureUnit, HostState, MemoryBasis, Plan};
 use crate::report::FailureModel;
-use crate::settings::EffectivePolicy;
-use crate::settings::choices::Choice;
-use crate::units::{Memory, Percent, count};
 
 /// The memory use after some hosts have failed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -23,11 +23,12 @@ pub use next_step::next_step;
 pub use placement::{alternative_moves, hosts_by_size, placement_title};
 pub use spread::spread_method;
 
+use headroom_analysis::analysis::overview::Overview;
+use headroom_assess::assess::checks::{Check, SummaryStatus};
+
 use super::advice::FixText;
 use super::blocks::Table;
 use super::{headroom_answer, migration};
-use crate::analysis::overview::Overview;
-use crate::assess::checks::{Check, SummaryStatus};
 
 /// How an output refers to the advice.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

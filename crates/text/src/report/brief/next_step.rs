@@ -1,10 +1,11 @@
 //! The free fix, the condition, or what else to do.
 
+use headroom_analysis::advice::fixes::{Action, Fix};
+use headroom_analysis::analysis::overview::{Overview, SecondPlan};
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::model::{ImportNote, Plan, Witness};
+
 use super::AdviceName;
-use crate::advice::fixes::{Action, Fix};
-use crate::analysis::overview::{Overview, SecondPlan};
-use crate::assess::checks::SummaryStatus;
-use crate::model::{ImportNote, Plan, Witness};
 use crate::report::advice::fix_summary::purchase_caution;
 use crate::report::advice::{FixText, condition};
 

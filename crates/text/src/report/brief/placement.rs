@@ -1,11 +1,12 @@
 //! The line on where the VMs should run.
 
+use headroom_analysis::advice::fixes::Action;
+use headroom_analysis::advice::moves::MoveMethod;
+use headroom_analysis::analysis::overview::{Overview, ProposedMove};
+use headroom_assess::assess::Basis;
+use headroom_model::base::words::{counted, list};
+
 use super::{AdviceName, spread};
-use crate::advice::fixes::Action;
-use crate::advice::moves::MoveMethod;
-use crate::analysis::overview::{Overview, ProposedMove};
-use crate::assess::Basis;
-use crate::base::words::{counted, list};
 use crate::report::blocks::Cell;
 use crate::report::proposal::{ProposalText, balancer_instruction, spread_title};
 use crate::report::words::{size_counts, unit_name};

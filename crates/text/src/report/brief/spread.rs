@@ -1,9 +1,10 @@
 //! States how the VMs of a plan without hosts are spread, so that the answers hold for every such spread.
 
+use headroom_analysis::analysis::overview::Overview;
+use headroom_assess::scheduler::Spread;
+use headroom_solver::cluster::Dimension;
+
 use super::clauses::scheduler_clause;
-use crate::analysis::overview::Overview;
-use crate::cluster::Dimension;
-use crate::scheduler::Spread;
 
 /// The sentences that make the placement exact, if the answers rest on an even spread. It may be empty.
 pub fn spread_method(overview: Overview) -> String {

@@ -1,14 +1,14 @@
 //! Short labels for the result of one failure.
 
+use headroom_assess::assess::{FailureResult, Failures};
+use headroom_model::base::Status;
+use headroom_model::base::words::{counted, vms};
+use headroom_solver::cluster::Cluster;
+use headroom_solver::survival::{Cause, FailureOutcome, Health, Verdict, VmOutcome};
 use serde::{Deserialize, Serialize};
 
-use crate::assess::{FailureResult, Failures};
-use crate::base::Status;
-use crate::base::words::{counted, vms};
-use crate::cluster::Cluster;
 use crate::report::failure::tone;
 use crate::report::levels::{before_any_failure, sentence};
-use crate::survival::{Cause, FailureOutcome, Health, Verdict, VmOutcome};
 
 /// A short label for the result of one failure, as opposed to the status of the whole plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

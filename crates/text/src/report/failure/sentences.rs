@@ -1,11 +1,11 @@
 //! Sentences that explain the restarts and the host load after one failure.
 
-use crate::assess::Failures;
-use crate::base::words::{counted, verb, vms};
-use crate::capacity::load::Loads;
-use crate::cluster::Cluster;
-use crate::survival::FailureOutcome;
-use crate::units::count;
+use headroom_analysis::capacity::load::Loads;
+use headroom_assess::assess::Failures;
+use headroom_model::base::words::{counted, verb, vms};
+use headroom_model::units::count;
+use headroom_solver::cluster::Cluster;
+use headroom_solver::survival::FailureOutcome;
 
 /// Returns a sentence such as "The fullest host is h3, at 79%."
 pub fn fullest_host_sentence(cluster: &Cluster, loads: &Loads) -> String {

@@ -2,18 +2,19 @@
 
 use std::collections::BTreeSet;
 
+use headroom_analysis::analysis::migration_answer::{
+    MigrationAnswer, MoveOutage, MovedVm, OutageMethod, SlowestMigration,
+};
+use headroom_assess::assess::checks::words::generated_size;
+use headroom_migration::{Environment, migration_times, ranges};
+use headroom_model::base::words::{counted, vms};
+use headroom_model::model::{Plan, VmGroup};
+use headroom_model::settings::EffectiveNetwork;
+use headroom_model::units::BitRate;
+
 use super::cautions::cautions;
 use super::limit::{limit_and_remedy, limit_beside_speed, links};
 use super::rounded::{time, with_range};
-use crate::analysis::migration_answer::{
-    MigrationAnswer, MoveOutage, MovedVm, OutageMethod, SlowestMigration,
-};
-use crate::assess::checks::words::generated_size;
-use crate::base::words::{counted, vms};
-use crate::migration::{Environment, migration_times, ranges};
-use crate::model::{Plan, VmGroup};
-use crate::settings::EffectiveNetwork;
-use crate::units::BitRate;
 
 /// The answer as paragraphs: the slowest live migration, the guests that cannot migrate live, and
 /// cautions. There is at least one.

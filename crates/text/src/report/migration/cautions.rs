@@ -1,12 +1,13 @@
 //! Names the VMs whose live migration needs a step first, or may interrupt something.
 
+use headroom_migration::impact::{CONNECTION_TIMEOUT, HEARTBEAT_TIMEOUT, Impact, vms_at_risk};
+use headroom_migration::mobility::{Preparation, vms_to_prepare};
+use headroom_model::base::words::list;
+use headroom_model::model::{Plan, VmGroup};
+use headroom_model::settings::processors::first_vendor_mismatch;
+
 use super::rounded::time;
-use crate::base::words::list;
-use crate::migration::impact::{CONNECTION_TIMEOUT, HEARTBEAT_TIMEOUT, Impact, vms_at_risk};
-use crate::migration::mobility::{Preparation, vms_to_prepare};
-use crate::model::{Plan, VmGroup};
 use crate::report::words::named;
-use crate::settings::processors::first_vendor_mismatch;
 
 const MAX_NAMES: usize = 3;
 

@@ -1,15 +1,16 @@
 //! Charts the downtime of VMs in live migration, quick migration and host failure on one axis.
 
+use headroom_migration::VmTimes;
+use headroom_migration::ranges::{Downtime, RangeSampler};
+use headroom_model::base::words::vms;
+use headroom_model::model::{Plan, VmGroup};
+
 use super::rounded;
 use super::times::{groups_slowest_first, longest_time};
 use super::with_range;
-use crate::base::words::vms;
 use crate::chart::Drawing;
 use crate::chart::drawing::{Tone, legend};
 use crate::chart::ranges::{Bar, ranges};
-use crate::migration::VmTimes;
-use crate::migration::ranges::{Downtime, RangeSampler};
-use crate::model::{Plan, VmGroup};
 
 /// Maximum number of rows in the chart.
 const MAX_ROWS: usize = 16;

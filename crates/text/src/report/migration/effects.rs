@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::Analysis;
-use crate::base::words::list;
-use crate::migration::{VmTimes, timeout};
-use crate::model::Plan;
+use headroom_analysis::analysis::Analysis;
+use headroom_assess::migration::timeout;
+use headroom_migration::VmTimes;
+use headroom_model::base::words::list;
+use headroom_model::model::Plan;
+
 use crate::report::words::{named, vm_name};
 
 /// Warns if changing a VM's migration settings restarts the VM.

@@ -1,11 +1,12 @@
 //! Describes the evidence behind an estimate, and how to narrow its range.
 
+use headroom_migration::basis::Basis;
+use headroom_migration::narrowing::Narrowing;
+use headroom_migration::ranges::UncertainInput;
+use headroom_model::model::platform::MoveTool;
+
 use super::measure;
 use super::rounded::with_range;
-use crate::migration::basis::Basis;
-use crate::migration::narrowing::Narrowing;
-use crate::migration::ranges::UncertainInput;
-use crate::model::platform::MoveTool;
 
 /// The evidence behind live migration times, in a sentence.
 pub fn basis(basis: Basis) -> String {

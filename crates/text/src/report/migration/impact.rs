@@ -1,9 +1,10 @@
 //! States what the users of a VM notice when it migrates, for both the CLI and the web app.
 
+use headroom_migration::estimate::Scenario;
+use headroom_migration::impact::Impact;
+use headroom_model::model::Plan;
+
 use super::rounded::time;
-use crate::migration::estimate::Scenario;
-use crate::migration::impact::Impact;
-use crate::model::Plan;
 
 const CLIENT_GAP: &str =
     "Clients may see a gap that is a second or more longer, until the network finds the VM.";

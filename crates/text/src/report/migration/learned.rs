@@ -1,14 +1,15 @@
 //! Compares values learned from migration logs with the previous values, and with the logs themselves.
 
-use crate::base::words::{counted, list};
-use crate::migration::calibration::replay::{self, CheckedCalibration};
-use crate::migration::calibration::{Calibration, LoggedMigration, total, with_vm_names};
-use crate::migration::{Environment, goodput};
-use crate::model::Plan;
+use headroom_migration::calibration::replay::{self, CheckedCalibration};
+use headroom_migration::calibration::{Calibration, LoggedMigration, total, with_vm_names};
+use headroom_migration::{Environment, goodput};
+use headroom_model::base::words::{counted, list};
+use headroom_model::model::Plan;
+use headroom_model::settings::priors::UncertainInput;
+use headroom_model::units::{count, duration, excerpt};
+
 use crate::report::blocks::{Block, Table, TextSection};
 use crate::report::migration::{measure, rounded_time};
-use crate::settings::priors::UncertainInput;
-use crate::units::{count, duration, excerpt};
 
 /// The replay shows at most this many logged migrations.
 const MAX_ROWS: usize = 100;

@@ -1,11 +1,13 @@
 //! States what limits a live migration, and what would shorten it.
 
+use headroom_migration::speedup::{MigrationLimit, MigrationRemedy, Speedups};
+use headroom_model::model::{ClusterManager, Plan, PlatformId};
+use headroom_model::settings::transport::PARALLEL_STREAMS;
+use headroom_model::settings::transport::TransportOption;
+use headroom_model::settings::{EffectiveNetwork, smb};
+use headroom_model::units::BitRate;
+
 use super::rounded::time;
-use crate::migration::speedup::{MigrationLimit, MigrationRemedy, Speedups};
-use crate::migration::transport::{PARALLEL_STREAMS, TransportOption};
-use crate::model::{ClusterManager, Plan, PlatformId};
-use crate::settings::{EffectiveNetwork, smb};
-use crate::units::BitRate;
 
 /// The limit, unless it is the link, and the change that helps most.
 pub fn limit_and_remedy(plan: &Plan, speedups: &Speedups) -> String {

@@ -1,13 +1,14 @@
 //! States whether a faster link helps, and what else makes a migration converge.
 
-use crate::advice::link_speeds::SpeedEstimate;
-use crate::migration::Outcome;
-use crate::migration::convergence::Change;
-use crate::migration::goodput::{self, Bottleneck};
+use headroom_analysis::advice::link_speeds::SpeedEstimate;
+use headroom_migration::Outcome;
+use headroom_migration::convergence::Change;
+use headroom_migration::goodput::{self, Bottleneck};
+use headroom_model::settings::EffectiveNetwork;
+use headroom_model::units::{BitRate, significant};
+
 use crate::report::migration::limit::limit_and_remedy;
 use crate::report::migration::{effects, rounded_time};
-use crate::settings::EffectiveNetwork;
-use crate::units::{BitRate, significant};
 
 /// Compares the selected link speed with the others, which are sorted from slow to fast.
 pub fn takeaway(estimates: &[SpeedEstimate], selected: &SpeedEstimate) -> String {

@@ -1,7 +1,7 @@
 //! Commands that measure an uncertain migration input on each platform.
 
-use crate::model::platform::MoveTool;
-use crate::settings::priors::UncertainInput;
+use headroom_model::model::platform::MoveTool;
+use headroom_model::settings::priors::UncertainInput;
 
 const HYPER_V_EVENTS: &str = "Get-WinEvent Microsoft-Windows-Hyper-V-VMMS-Admin | \
                               Where-Object Message -Match 'live migration of virtual machine' | \

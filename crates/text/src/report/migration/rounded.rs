@@ -2,9 +2,10 @@
 
 use std::time::Duration;
 
+use headroom_model::settings::ranges::Range;
+use headroom_model::units::{count, fixed};
+
 use crate::report::blocks::Cell;
-use crate::settings::ranges::Range;
-use crate::units::{count, fixed};
 
 /// A time such as `85 ms`, `4.2 s` or `12 min`.
 pub fn time(time: Duration) -> String {

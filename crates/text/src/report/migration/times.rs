@@ -2,16 +2,17 @@
 
 use std::time::Duration;
 
+use headroom_migration::ranges::{Downtime, Range, RangeSampler};
+use headroom_migration::{Outcome, VmInputs, VmTimes};
+use headroom_model::base::Status;
+use headroom_model::base::words::list;
+use headroom_model::model::{Plan, VmGroup};
+use headroom_model::units::count;
+
 use super::rounded::time;
 use super::{outcome, slowest, time_cell};
-use crate::base::Status;
-use crate::base::words::list;
-use crate::migration::ranges::{Downtime, Range, RangeSampler};
-use crate::migration::{Outcome, VmInputs, VmTimes};
-use crate::model::{Plan, VmGroup};
 use crate::report::blocks::{Cell, Row, Table};
 use crate::report::words::exact_memory;
-use crate::units::count;
 
 const HEADERS: [&str; 8] = [
     "VMs",

@@ -2,15 +2,16 @@
 
 use std::time::Duration;
 
+use headroom_assess::migration::schedule::time_ranges::ScheduleRanges;
+use headroom_assess::migration::schedule::{HostSchedule, Step};
+use headroom_model::base::words::vms;
+use headroom_model::units::duration;
+use headroom_solver::cluster::{Cluster, HostIndex};
+
 use super::steps::{MAX_DRAWN_MOVES, is_shutdown, span};
-use crate::base::words::vms;
 use crate::chart::Drawing;
 use crate::chart::bars::{Bars, Span};
 use crate::chart::drawing::{self, Tone};
-use crate::cluster::{Cluster, HostIndex};
-use crate::migration::schedule::time_ranges::ScheduleRanges;
-use crate::migration::schedule::{HostSchedule, Step};
-use crate::units::duration;
 
 /// Draws a lane for each destination host, and one for the VMs that are shut down. `None` if no
 /// host has VMs.

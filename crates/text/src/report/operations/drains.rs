@@ -2,16 +2,17 @@
 
 use std::cmp::Reverse;
 
+use headroom_assess::migration::schedule::time_ranges::ScheduleRanges;
+use headroom_assess::migration::schedule::{HostSchedule, MoveKind, RollingUpdate, Wave};
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::settings::ranges::Range;
+use headroom_model::units::count;
+use headroom_solver::cluster::{Cluster, HostIndex, VmIndex};
+
 use super::super::blocks::{Cell, Row, Table};
 use super::super::migration::time_cell;
 use super::safety::tolerance_cell;
 use super::steps::{is_shutdown, method_label};
-use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, HostIndex, VmIndex};
-use crate::migration::schedule::time_ranges::ScheduleRanges;
-use crate::migration::schedule::{HostSchedule, MoveKind, RollingUpdate, Wave};
-use crate::settings::ranges::Range;
-use crate::units::count;
 
 /// The caption of the table with each host's own drain.
 pub const SINGLE_DRAINS: &str = "Draining a single host";

@@ -12,14 +12,15 @@ pub(super) mod update;
 mod window;
 mod year;
 
-use super::blocks::{Block, Details, Table};
-use crate::analysis::Analysis;
-use crate::base::explain::Explanation;
-use crate::model::Plan;
-use crate::report::blocks::TextSection;
-use crate::settings::Effort;
+use headroom_analysis::analysis::Analysis;
+use headroom_model::base::explain::Explanation;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
 
-pub use crate::analysis::other_failure_tolerance;
+use super::blocks::{Block, Details, Table};
+use crate::report::blocks::TextSection;
+
+pub use headroom_analysis::analysis::other_failure_tolerance;
 pub use outage::{describe_outage, outage};
 pub use update::{
     COLUMNS, RollingUpdateText, cluster_stop_rows, describe_maintenance_window, maintenance_window,

@@ -9,35 +9,36 @@
 
 use std::time::Duration;
 
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::outage::storm::NeverStarts;
+use headroom_analysis::outage::{PriorityRecovery, Timeline, explain, worst};
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::words::failed_clause;
+use headroom_migration::{Detection, GuestFailover};
+use headroom_model::base::Status;
+use headroom_model::base::words::{capitalized, counted, list, verb, vms};
+use headroom_model::model::{FailureUnit, Plan};
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::ranges::Range;
+use headroom_model::settings::{EffectiveOperations, Effort};
+use headroom_model::units::{count, duration};
+use headroom_solver::cluster::{Cluster, VmIndex};
+use headroom_solver::survival::{Health, QuorumAndStorage};
+
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::super::caveats::location_requirement;
 use super::super::levels::{before_any_failure, existing_problem_sentence};
 use super::super::migration::{rounded_time, time_cell, with_range};
 use super::super::storage::unavailability_reason;
 use super::{derivation, ranges};
-use crate::analysis::Analysis;
-use crate::assess::Answers;
-use crate::assess::checks::words::failed_clause;
-use crate::base::Status;
-use crate::base::words::{capitalized, counted, list, verb, vms};
 use crate::chart::Drawing;
 use crate::chart::bars::{Bars, Span};
 use crate::chart::drawing::{self, Tone};
-use crate::cluster::{Cluster, VmIndex};
-use crate::migration::{Detection, GuestFailover};
-use crate::model::{FailureUnit, Plan};
-use crate::outage::storm::NeverStarts;
-use crate::outage::{PriorityRecovery, Timeline, explain, worst};
 use crate::report::advice::method_note;
 use crate::report::failure::{describe_shed, problem, tone};
 use crate::report::failure_model::FailureModel;
 use crate::report::predicted;
 use crate::report::words::vm_name;
-use crate::settings::choices::Choice;
-use crate::settings::ranges::Range;
-use crate::settings::{EffectiveOperations, Effort};
-use crate::survival::{Health, QuorumAndStorage};
-use crate::units::{count, duration};
 
 /// Describes the outage for the worst failure, and for each of the others.
 pub fn outage(plan: &Plan, answers: &Answers, timelines: &[Timeline]) -> TextSection {

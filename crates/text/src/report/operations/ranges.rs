@@ -1,15 +1,18 @@
 //! The table of input ranges behind an estimated time, shown as details.
 
+use headroom_migration::Detection;
+use headroom_model::base::words::counted;
+use headroom_model::model::platform::Fact;
+use headroom_model::model::{Plan, VmGroup, WorkloadProfile};
+use headroom_model::settings::network::stream_range;
+use headroom_model::settings::priors::{
+    Prior, PriorEvidence, UncertainInput, memory_in_use_prior, prior,
+};
+use headroom_model::settings::ranges::Range;
+use headroom_model::settings::{EffectiveNetwork, HasSettings};
+use headroom_model::units::{Percent, count, duration};
+
 use super::super::blocks::{Block, Cell, Row, Table};
-use crate::base::words::counted;
-use crate::migration::Detection;
-use crate::model::platform::Fact;
-use crate::model::{Plan, VmGroup, WorkloadProfile};
-use crate::settings::network::stream_range;
-use crate::settings::priors::{Prior, PriorEvidence, UncertainInput, memory_in_use_prior, prior};
-use crate::settings::ranges::Range;
-use crate::settings::{EffectiveNetwork, HasSettings};
-use crate::units::{Percent, count, duration};
 
 /// The uncertain inputs of a maintenance window.
 pub(super) fn update_inputs(plan: &Plan) -> Block {

@@ -1,18 +1,19 @@
 //! Describes the failures that the cluster tolerates while hosts are in maintenance.
 
+use headroom_assess::migration::schedule::{
+    QuorumOrStorageRisk, RollingUpdate, Wave, WaveObstacle, weakest_moment,
+};
+use headroom_model::base::Status;
+use headroom_model::base::words::{are, capitalized, list};
+use headroom_model::units::count;
+use headroom_solver::cluster::Cluster;
+use headroom_solver::survival::quorum::Quorum;
+use headroom_solver::survival::{Cause, ClusterHealth, Health, QuorumAndStorage};
+
 use super::super::blocks::Cell;
 use super::super::caveats::location_clause;
 use super::super::{quorum, storage};
-use crate::base::Status;
-use crate::base::words::{are, capitalized, list};
-use crate::cluster::Cluster;
-use crate::migration::schedule::{
-    QuorumOrStorageRisk, RollingUpdate, Wave, WaveObstacle, weakest_moment,
-};
 use crate::report::FailureModel;
-use crate::survival::quorum::Quorum;
-use crate::survival::{Cause, ClusterHealth, Health, QuorumAndStorage};
-use crate::units::count;
 
 /// States the tolerance during the update, and whether it depends on an assumed witness.
 pub(super) fn safety_summary(cluster: &Cluster, update: &RollingUpdate) -> String {

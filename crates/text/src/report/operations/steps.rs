@@ -2,10 +2,11 @@
 
 use std::time::Duration;
 
+use headroom_assess::migration::schedule::{MoveKind, QuickReason, ShutdownReason, Step};
+use headroom_solver::cluster::Cluster;
+
 use crate::chart::bars::Span;
 use crate::chart::drawing::Tone;
-use crate::cluster::Cluster;
-use crate::migration::schedule::{MoveKind, QuickReason, ShutdownReason, Step};
 
 /// A chart bar whose tooltip shows its start and end.
 pub(super) fn span(from: Duration, to: Duration, tone: Tone, label: &str) -> Span {

@@ -3,17 +3,18 @@
 
 use std::time::Duration;
 
+use headroom_assess::migration::schedule::{RollingUpdate, Schedule};
+use headroom_model::base::Status;
+use headroom_model::base::words::capitalized;
+use headroom_model::model::FailureUnit;
+use headroom_solver::cluster::Cluster;
+
 use super::super::FailureModel;
 use super::super::blocks::Cell;
 use super::safety::tolerance_cell;
 use super::steps::span;
-use crate::base::Status;
-use crate::base::words::capitalized;
 use crate::chart::bars::Span;
 use crate::chart::drawing::Tone;
-use crate::cluster::Cluster;
-use crate::migration::schedule::{RollingUpdate, Schedule};
-use crate::model::FailureUnit;
 
 /// One kind of failure, and whether it is tolerated while hosts are in maintenance.
 pub(super) struct WaveTolerance {

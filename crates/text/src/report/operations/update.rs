@@ -10,6 +10,24 @@
 
 use std::collections::BTreeSet;
 
+use headroom_analysis::analysis::{Analysis, Maintenance};
+use headroom_assess::assess::Answers;
+use headroom_assess::migration::schedule::time_ranges::{self, ScheduleRanges};
+use headroom_assess::migration::schedule::{
+    Lane, RollingUpdate, Schedule, ServiceOutage, ShutdownReason, StuckDrain, Wave, WaveObstacle,
+    explain,
+};
+use headroom_assess::migration::schedule::{MoveKind, QuickReason};
+use headroom_model::base::words::{are, counted, list, vms};
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_model::settings::processors::{
+    CpuCompatibility, cpu_compatibility, first_vendor_mismatch, processors,
+};
+use headroom_model::settings::ranges::{Range, UncertainInput};
+use headroom_model::units::{Memory, count, duration, excerpt};
+use headroom_solver::cluster::{Cluster, VmIndex};
+
 use super::super::blocks::{Block, Cell, Details, Row, Table, TextSection};
 use super::super::migration::{effects, time_cell, with_range};
 use super::super::reason::refutation_reason;
@@ -18,29 +36,12 @@ use super::safety::{safety_summary, shortfall, wave_concern};
 use super::steps::{MAX_DRAWN_MOVES, clock, is_shutdown, method_label, span};
 use super::tolerance::{WaveTolerance, wave_tolerances};
 use super::{derivation, drain_chart, ranges, window};
-use crate::analysis::{Analysis, Maintenance};
-use crate::assess::Answers;
-use crate::base::words::{are, counted, list, vms};
 use crate::chart::Drawing;
 use crate::chart::bars::{Bars, Span};
 use crate::chart::drawing::{self, Tone};
-use crate::cluster::{Cluster, VmIndex};
-use crate::migration::schedule::time_ranges::{self, ScheduleRanges};
-use crate::migration::schedule::{
-    Lane, RollingUpdate, Schedule, ServiceOutage, ShutdownReason, StuckDrain, Wave, WaveObstacle,
-    explain,
-};
-use crate::migration::schedule::{MoveKind, QuickReason};
-use crate::model::Plan;
 use crate::report::advice::method_note;
 use crate::report::migration::answer::slowest_move;
 use crate::report::words::{unit_name, vm_name};
-use crate::settings::Effort;
-use crate::settings::processors::{
-    CpuCompatibility, cpu_compatibility, first_vendor_mismatch, processors,
-};
-use crate::settings::ranges::{Range, UncertainInput};
-use crate::units::{Memory, count, duration, excerpt};
 
 /// Maximum number of moves that are listed. The exported report has all of them.
 const MAX_LISTED_MOVES: usize = 300;

@@ -1,17 +1,18 @@
 //! Answers whether a rolling update fits the maintenance window, and lists the alternatives.
 
-use crate::advice::moves::Moves;
-use crate::advice::moves::{Move, MoveMethod, MoveTime};
-use crate::analysis::{Maintenance, WindowFit};
-use crate::assess::{Answers, Basis};
-use crate::base::words::{counted, list};
-use crate::cluster::Cluster;
-use crate::migration::schedule::RollingUpdate;
+use headroom_analysis::advice::moves::Moves;
+use headroom_analysis::advice::moves::{Move, MoveMethod, MoveTime};
+use headroom_analysis::analysis::{Maintenance, WindowFit};
+use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::migration::schedule::RollingUpdate;
+use headroom_assess::scheduler::even_spread;
+use headroom_model::base::words::{counted, list};
+use headroom_model::units::duration;
+use headroom_solver::cluster::Cluster;
+
 use crate::report::migration::rounded_time;
 use crate::report::passages::preparation_steps;
 use crate::report::words::{unit_name, vm_name};
-use crate::scheduler::even_spread;
-use crate::units::duration;
 
 pub(super) fn fit_sentence(window: WindowFit) -> String {
     let length = duration(window.length);

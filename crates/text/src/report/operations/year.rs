@@ -6,28 +6,29 @@
 
 use std::time::Duration;
 
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::outage::availability::{
+    Method, MethodYear, NoEstimate, YEAR, Year, availability, chance, nines,
+};
+use headroom_analysis::outage::{Timeline, worst};
+use headroom_assess::assess::Answers;
+use headroom_model::base::words::counted;
+use headroom_model::model::Plan;
+use headroom_model::settings::ranges::Range;
+use headroom_model::settings::{EffectiveOperations, Effort};
+use headroom_model::units::{fixed, seconds};
+use headroom_solver::survival::Health;
+
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::super::caveats::location_caveat;
 use super::super::migration::rounded::{cell, time, with_range};
 use super::outage::resiliency_period_warning;
 use super::{derivation, ranges};
-use crate::analysis::Analysis;
-use crate::assess::Answers;
-use crate::base::words::counted;
 use crate::chart::Drawing;
 use crate::chart::bars::{Bars, Span};
 use crate::chart::drawing::{self, Tone};
-use crate::model::Plan;
-use crate::outage::availability::{
-    Method, MethodYear, NoEstimate, YEAR, Year, availability, chance, nines,
-};
-use crate::outage::{Timeline, worst};
 use crate::report::advice::method_note;
 use crate::report::failure::problem;
-use crate::settings::ranges::Range;
-use crate::settings::{EffectiveOperations, Effort};
-use crate::survival::Health;
-use crate::units::{fixed, seconds};
 
 /// Describes the planned and unplanned yearly downtime for each method, and the probability of more
 /// failures than the cluster tolerates.
@@ -285,7 +286,10 @@ fn excess_failure_table(year: &Year) -> Table {
         "Risk of more simultaneous failures than the cluster tolerates",
         ["Measure", "Value"],
         [
-            vec!["Hosts or fault domains".to_owned(), crate::units::count(year.units.into())],
+            vec![
+                "Hosts or fault domains".to_owned(),
+                headroom_model::units::count(year.units.into()),
+            ],
             vec!["Tolerated simultaneously".to_owned(), tolerated],
             vec!["Probability that more are down".to_owned(), probability_text],
             vec!["Expected time per year".to_owned(), time_text],

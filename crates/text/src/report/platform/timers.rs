@@ -1,10 +1,11 @@
 //! The failover timers and drain limits of a platform, as text.
 
+use headroom_model::model::PlatformId;
+use headroom_model::model::platform::{Heartbeats, Isolation};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{count, duration};
+
 use super::{FactText, fact_text};
-use crate::model::PlatformId;
-use crate::model::platform::{Heartbeats, Isolation};
-use crate::settings::choices::Choice;
-use crate::units::{count, duration};
 
 /// The platform's failover timers and drain limits.
 pub(super) fn timers(platform: PlatformId) -> Vec<FactText> {

@@ -1,15 +1,16 @@
 //! A chart and a table of each vendor rule's answer by number of failed hosts. Rules without an answer are omitted.
 
+use headroom_analysis::rules::{
+    Agreement, Proof, RuleComparison, accepts_failures, judge_acceptance, target_host_failures,
+};
+use headroom_assess::assess::Answers;
+use headroom_model::base::sorting::sort_by;
+use headroom_model::base::words::counted;
+
 use super::judgement;
-use crate::assess::Answers;
-use crate::base::sorting::sort_by;
-use crate::base::words::counted;
 use crate::chart::cells::{Cell, cells, headers};
 use crate::chart::drawing::{Drawing, Tone, legend};
 use crate::report::blocks::{self, Row, Table};
-use crate::rules::{
-    Agreement, Proof, RuleComparison, accepts_failures, judge_acceptance, target_host_failures,
-};
 
 /// The number of columns that are always shown, starting at zero failed hosts.
 const FIXED_COLUMNS: u32 = 4;

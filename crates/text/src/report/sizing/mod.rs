@@ -10,15 +10,16 @@ mod tables;
 
 pub use tables::{breakdown_table, needs_table, parameters_table};
 
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::analysis::overview::Overview;
+use headroom_analysis::sizing::{Constraint, Design, Item, Sizing, SizingOption};
+use headroom_assess::assess::checks::Summary;
+use headroom_assess::assess::checks::words::memory_rounded_up;
+use headroom_model::base::words::{counted, list, vms};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{Percent, count};
+
 use super::blocks::Table;
-use crate::analysis::Analysis;
-use crate::analysis::overview::Overview;
-use crate::assess::checks::Summary;
-use crate::assess::checks::words::memory_rounded_up;
-use crate::base::words::{counted, list, vms};
-use crate::settings::choices::Choice;
-use crate::sizing::{Constraint, Design, Item, Sizing, SizingOption};
-use crate::units::{Percent, count};
 use tables::{NONE, without_empty_columns};
 
 const CANNOT_REBUILD: &str = "Rebuilding the data of a failed host would take another host.";
@@ -131,7 +132,7 @@ pub fn verdict(design: &Design) -> Summary {
     let analyses: Vec<Analysis> = design
         .assessed_clusters()
         .map(|(plan, answers)| {
-            Analysis::from_answers(plan, answers, crate::settings::Effort::thorough(plan))
+            Analysis::from_answers(plan, answers, headroom_model::settings::Effort::thorough(plan))
         })
         .collect();
     let overviews = analyses.iter().filter_map(Analysis::overview);

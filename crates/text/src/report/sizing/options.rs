@@ -1,17 +1,17 @@
 //! The figures by which options are compared. Each comes from the overview of the option's plan.
 
+use headroom_analysis::analysis::overview::Overview;
+use headroom_analysis::sizing::Price;
+use headroom_assess::assess::checks::{SummaryStatus, words};
+use headroom_model::base::words::{counted, vms};
+use headroom_model::model::Plan;
+use headroom_model::units::{Memory, count};
 use serde::{Deserialize, Serialize};
 
 use super::onto::{failure_figure, headroom_figure, now_and_then, second_plan_clause};
-use crate::analysis::overview::Overview;
-use crate::assess::checks::{SummaryStatus, words};
-use crate::base::words::{counted, vms};
-use crate::model::Plan;
 use crate::report::brief::{FailureLoad, drawn_loads, memory_amounts};
 use crate::report::migration::rounded_time;
 use crate::report::operations::update::shutdown_sentence;
-use crate::sizing::Price;
-use crate::units::{Memory, count};
 
 /// The label of the row with the hosts.
 pub const HOSTS: &str = "Hosts";

@@ -1,8 +1,9 @@
 //! The tables that explain one design.
 
+use headroom_analysis::sizing::{Design, Line, Need, Parameter};
+use headroom_model::units::{Memory, count, significant};
+
 use crate::report::blocks::Table;
-use crate::sizing::{Design, Line, Need, Parameter};
-use crate::units::{Memory, count, significant};
 
 /// The cell of an amount that is zero or does not apply.
 pub(super) const NONE: &str = "–";

@@ -1,10 +1,11 @@
 //! What the answer to a what-if assumes, and the CPU shortage that speaks against a change.
 
+use headroom_analysis::what_if::WhatIf;
+use headroom_assess::assess::checks::{CheckState, SummaryStatus};
+use headroom_model::model::CheckKind;
+
 use super::new_hosts::added_hosts;
-use crate::assess::checks::{CheckState, SummaryStatus};
-use crate::model::CheckKind;
 use crate::report::cpu_capacity::{CpuShortage, assumed_clock, has_load};
-use crate::what_if::WhatIf;
 
 /// The shortage after a possible change that the administrator chooses to make.
 fn cpu_shortage(result: &WhatIf) -> Option<CpuShortage> {

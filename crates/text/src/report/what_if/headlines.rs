@@ -4,30 +4,32 @@
 //! that the change needs. Its `obstacle` is the reason why the change is impossible or unconfirmed,
 //! and takes precedence over the status after the change.
 
+use headroom_analysis::advice::moves::MoveMethod;
+use headroom_analysis::capacity::memory_sum::MemorySum;
+use headroom_analysis::what_if::step_times::{
+    has_move_between_starts, leading_move_count, total_time,
+};
+use headroom_analysis::what_if::{Obstacle, WhatIf};
+use headroom_analysis::what_if::{Request, safety};
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_assess::assess::checks::words::memory_rounded_up;
+use headroom_model::base::Status;
+use headroom_model::base::access_gap::AccessGap;
+use headroom_model::base::words::{counted, list, vms};
+use headroom_model::model::CheckKind;
+use headroom_model::units::excerpt;
+use headroom_solver::cluster::VmIndex;
+use headroom_solver::survival::Verdict;
 use serde::{Deserialize, Serialize};
 
 use super::cautions::{self, caused_cpu_shortage};
 use super::instructions::remedy_instructions;
-use crate::advice::moves::MoveMethod;
-use crate::assess::Answers;
-use crate::assess::checks::SummaryStatus;
-use crate::assess::checks::words::memory_rounded_up;
-use crate::base::Status;
-use crate::base::access_gap::AccessGap;
-use crate::base::words::{counted, list, vms};
-use crate::capacity::memory_sum::MemorySum;
-use crate::cluster::VmIndex;
-use crate::model::CheckKind;
 use crate::report::advice::action_with_status;
 use crate::report::cpu_capacity::CpuShortage;
 use crate::report::migration::rounded_time;
 use crate::report::what_if::conditions;
 use crate::report::{FailureModel, cpu_snapshot};
-use crate::survival::Verdict;
-use crate::units::excerpt;
-use crate::what_if::step_times::{has_move_between_starts, leading_move_count, total_time};
-use crate::what_if::{Obstacle, WhatIf};
-use crate::what_if::{Request, safety};
 
 /// The maximum number of names in a sentence.
 const MAX_NAMES: usize = 3;

@@ -2,25 +2,25 @@
 
 use std::collections::BTreeMap;
 
+use headroom_analysis::advice::fixes::Fix;
+use headroom_analysis::advice::moves::{Move, MoveMethod};
+use headroom_analysis::what_if::prerequisites::Prerequisite;
+use headroom_analysis::what_if::step_times::timed_moves;
+use headroom_analysis::what_if::{Steps, WhatIf};
+use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::migration::schedule::ShutdownReason;
+use headroom_model::base::words::{capitalized, list, vms};
+use headroom_model::model::VmGroup;
+use headroom_solver::cluster::{HostIndex, VmIndex};
 use serde::{Deserialize, Serialize};
 
 use super::cautions::caused_cpu_shortage;
 use super::{names, new_hosts};
-use crate::advice::fixes::Fix;
-use crate::advice::moves::{Move, MoveMethod};
-use crate::assess::{Answers, Basis};
-use crate::base::words::{capitalized, list, vms};
-use crate::cluster::{HostIndex, VmIndex};
-use crate::migration::schedule::ShutdownReason;
-use crate::model::VmGroup;
 use crate::report::advice::{Source, ordered_steps};
 use crate::report::change::ChangeLine;
 use crate::report::migration::rounded_time;
 use crate::report::passages::{method, preparation_clause, preparation_reason};
 use crate::report::words::unit_name;
-use crate::what_if::prerequisites::Prerequisite;
-use crate::what_if::step_times::timed_moves;
-use crate::what_if::{Steps, WhatIf};
 
 /// A step for the administrator to perform.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]

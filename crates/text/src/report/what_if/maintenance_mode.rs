@@ -2,16 +2,17 @@
 
 use std::collections::BTreeMap;
 
+use headroom_analysis::advice::moves::MoveMethod;
+use headroom_analysis::what_if::{Steps, WhatIf};
+use headroom_migration::mobility::{Mobility, MoveKind};
+use headroom_model::base::words::list;
+use headroom_model::model::platform::MoveTool;
+use headroom_model::model::{Plan, StorageKind};
+
 use super::instructions::{Instruction, after_moves, before_moves, move_instructions};
-use crate::advice::moves::MoveMethod;
-use crate::base::words::list;
-use crate::migration::mobility::{Mobility, MoveKind};
-use crate::model::platform::MoveTool;
-use crate::model::{Plan, StorageKind};
 use crate::report::change::ChangeLine;
 use crate::report::passages::method;
 use crate::report::words::{unit_name, vm_name};
-use crate::what_if::{Steps, WhatIf};
 
 /// The templates of the commands that start and end the maintenance of one host.
 fn templates(tool: MoveTool, saves_vms: bool) -> [&'static str; 2] {

@@ -1,10 +1,10 @@
 //! Words what new hosts need to replace the retired ones.
 
-use crate::base::words::list;
-use crate::model::{HostGroup, member_name};
-use crate::units::excerpt;
-use crate::what_if::WhatIf;
-use crate::what_if::new_hosts::Need;
+use headroom_analysis::what_if::WhatIf;
+use headroom_analysis::what_if::new_hosts::Need;
+use headroom_model::base::words::list;
+use headroom_model::model::{HostGroup, member_name};
+use headroom_model::units::excerpt;
 
 /// The name and the group of each host that the changes add.
 pub(super) fn added_hosts(result: &WhatIf) -> Vec<(String, &HostGroup)> {

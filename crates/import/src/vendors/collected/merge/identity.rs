@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use headroom_model::model::VmGroup;
+
 use super::{CollectedCluster, MergedCluster};
 use crate::cluster::ClusterName;
 use crate::inventory::{VmRecord, short_name};
-use crate::model::VmGroup;
 
 /// The index of a cluster, and that of a host or VM in it.
 pub(super) type Position = (usize, usize);

@@ -1,12 +1,13 @@
 //! Handles the sizes that neither a collected file nor a table specifies. Readers leave them at zero.
 
+use headroom_model::base::code;
+use headroom_model::model::{CheckKind, HostState, ImportNote, NoteResult, PlatformId, VmGroup};
+use headroom_model::units::Memory;
+
 use super::super::cluster::Finding;
 use super::{CollectedCluster, MergedCluster};
 use crate::inventory::Inventory;
-use crate::model::{CheckKind, HostState, ImportNote, NoteResult, PlatformId, VmGroup};
 use crate::report::{list_names, refusal};
-use crate::units::Memory;
-use headroom_document::code;
 
 const MAX_PLACEHOLDER_CORES: u32 = 1024;
 

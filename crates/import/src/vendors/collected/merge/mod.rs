@@ -8,11 +8,12 @@ mod rows;
 mod snapshots;
 mod values;
 
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::{CheckKind, NoteResult};
+use headroom_model::units::excerpt;
+
 use super::CollectedCluster;
-use crate::base::problem::{Place, Problem};
 use crate::inventory::{Inventory, VmRecord};
-use crate::model::{CheckKind, NoteResult};
-use crate::units::excerpt;
 
 /// A collected cluster, and the warnings from merging other files into it.
 pub(super) struct MergedCluster {

@@ -13,15 +13,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_document::limits;
+use headroom_model::base::code;
+use headroom_model::model::{CheckKind, Power, member_name};
+
 use super::MergedCluster;
 use super::identity::{CollectedIndex, Position};
 use super::snapshots::is_same_cluster;
 use crate::cluster::ClusterName;
 use crate::inventory::{HostRecord, Inventory, VmRecord, VmRole, short_name};
-use crate::model::{CheckKind, Power, member_name};
 use crate::problems::PlanPart;
 use crate::report::list_names;
-use headroom_document::{code, limits};
 
 /// The table rows that describe one collected cluster.
 #[derive(Default)]

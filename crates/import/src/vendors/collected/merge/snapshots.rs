@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use headroom_model::base::code;
+
 use super::{CollectedCluster, MergedCluster};
 use crate::inventory::Inventory;
 use crate::values::names::UniqueNames;
-use headroom_document::code;
 
 /// Drops exact copies. Snapshots that differ stay separate, because a mix of them describes no real state.
 pub(super) fn distinct(files: &[(String, CollectedCluster)]) -> Vec<MergedCluster> {

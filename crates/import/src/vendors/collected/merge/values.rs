@@ -11,16 +11,17 @@
 use std::cmp::Ordering;
 use std::fmt::Display;
 
+use headroom_model::base::code;
+use headroom_model::model::{CheckKind, HostGroup, HostState, Power, VmGroup, VmMemory};
+use headroom_model::settings::host::host_reserve;
+use headroom_model::units::{Memory, excerpt};
+
 use super::MergedCluster;
 use super::identity::is_same_host;
 use super::rows::ClusterRows;
 use crate::cells::cpu_load;
 use crate::inventory::{HostRecord, Inventory, VmRecord};
-use crate::model::{CheckKind, HostGroup, HostState, Power, VmGroup, VmMemory};
 use crate::report::first_few;
-use crate::settings::host::host_reserve;
-use crate::units::{Memory, excerpt};
-use headroom_document::code;
 
 /// Memory sizes that differ by less than one part in this many are assumed to differ only by rounding.
 const ROUNDING: u64 = 100;

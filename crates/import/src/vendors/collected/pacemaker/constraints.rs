@@ -2,13 +2,14 @@
 //!
 //! Sources: “Resource Constraints” in Pacemaker Explained, and `pcmk_sched_{colocation,ordering}.c`.
 
+use headroom_model::model::pacemaker::{Colocation, Configuration, INFINITY, Order};
+use headroom_model::model::{PlacementRule, RuleKind};
+
 use super::super::CollectedCluster;
 use super::super::cluster::UNREAD_RULE;
 use super::graph::ResourceGraph;
 use super::values::{is_false, is_promoted_role, is_true, score};
 use super::xml::Element;
-use crate::model::pacemaker::{Colocation, Configuration, INFINITY, Order};
-use crate::model::{PlacementRule, RuleKind};
 
 /// The maximum number of resource pairs that are read.
 const MAX_PAIRS: usize = 50_000;

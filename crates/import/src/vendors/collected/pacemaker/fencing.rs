@@ -12,6 +12,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::model::CheckKind::Ha;
+use headroom_model::model::NoteResult::{Failed, Unread};
+use headroom_model::model::pacemaker as stored;
+
 use super::super::CollectedCluster;
 use super::super::cluster::Finding;
 use super::Node;
@@ -19,9 +23,6 @@ use super::graph::ResourceGraph;
 use super::resources::Primitive;
 use super::values::{Attributes, milliseconds};
 use super::xml::Element;
-use crate::model::CheckKind::Ha;
-use crate::model::NoteResult::{Failed, Unread};
-use crate::model::pacemaker as stored;
 
 /// Agents that power nothing off, and so cannot confirm that a node without power is down.
 const AUXILIARY_AGENTS: [&str; 2] = ["fence_kdump", "fence_heuristics_ping"];

@@ -2,14 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::model::CheckKind;
+use headroom_model::model::pacemaker::{Resource, ResourceKind};
+
 use super::super::CollectedCluster;
 use super::super::cluster::Finding;
 use super::resources::Primitive;
 use super::status::Status;
 use super::values::Attributes;
 use super::xml::Element;
-use crate::model::CheckKind;
-use crate::model::pacemaker::{Resource, ResourceKind};
 
 #[derive(Default)]
 pub(super) struct ResourceGraph<'a> {

@@ -2,12 +2,13 @@
 //!
 //! Source: “Tracking Node Health” in Pacemaker Explained.
 
+use headroom_model::model::CheckKind;
+use headroom_model::model::pacemaker::INFINITY;
+
 use super::super::CollectedCluster;
 use super::super::cluster::Finding;
 use super::Node;
 use super::values::{Attributes, score};
-use crate::model::CheckKind;
-use crate::model::pacemaker::INFINITY;
 
 /// Returns the hosts with a health score of `-INFINITY`, and reports those with other scores.
 pub(super) fn banned_hosts(

@@ -8,6 +8,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::model::pacemaker::{INFINITY, ResourceKind, add_scores};
+
 use super::super::CollectedCluster;
 use super::super::cluster::UNREAD_RULE;
 use super::Node;
@@ -16,7 +18,6 @@ use super::resources::Primitive;
 use super::status::Status;
 use super::values::{is_promoted_role, score};
 use super::xml::Element;
-use crate::model::pacemaker::{INFINITY, ResourceKind, add_scores};
 
 /// The maximum number of (constraint, resource) pairs that are read.
 const MAX_APPLICATIONS: usize = 200_000;

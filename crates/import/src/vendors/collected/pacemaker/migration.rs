@@ -4,11 +4,12 @@
 //!
 //! Sources: ocf_heartbeat_VirtualDomain(7), and `qemuMigrationSrcIsAllowedHostdev` in libvirt.
 
+use headroom_model::model::Transport;
+use headroom_model::units::ByteRate;
+
 use super::super::CollectedCluster;
 use super::resources::Primitive;
 use crate::host_ties::HostTie;
-use crate::model::Transport;
-use crate::units::ByteRate;
 
 /// QEMU's default for `multifd-channels`.
 const DEFAULT_CHANNELS: u32 = 2;

@@ -24,20 +24,22 @@ mod xml;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::problem::Problem;
+use headroom_model::model::CheckKind::{Ha, Inventory, Quorum, Restart};
+use headroom_model::model::NoteResult::{Failed, NotExported, Unread};
+use headroom_model::model::pacemaker as stored;
+use headroom_model::model::pacemaker::{
+    CPU_ATTRIBUTE, Configuration, MAX_NAMES, MEMORY_ATTRIBUTES,
+};
+use headroom_model::model::{
+    HostGroup, HostState, PlatformId, Power, QuorumRule, Scheduler, VmGroup, VmOverhead,
+};
+use headroom_model::units::{CpuRatio, Memory};
+
 use super::CollectedCluster;
 use super::cluster::{AWAITS_RESTART, Finding, VM_IS_DOWN};
 use super::corosync::Corosync;
 use super::envelope::Envelope;
-use crate::base::problem::Problem;
-use crate::model::CheckKind::{Ha, Inventory, Quorum, Restart};
-use crate::model::NoteResult::{Failed, NotExported, Unread};
-use crate::model::pacemaker::{
-    self as stored, CPU_ATTRIBUTE, Configuration, MAX_NAMES, MEMORY_ATTRIBUTES,
-};
-use crate::model::{
-    HostGroup, HostState, PlatformId, Power, QuorumRule, Scheduler, VmGroup, VmOverhead,
-};
-use crate::units::{CpuRatio, Memory};
 use fencing::Fencing;
 use graph::ResourceGraph;
 use resources::Primitive;

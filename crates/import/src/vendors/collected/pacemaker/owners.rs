@@ -14,12 +14,13 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::model::CheckKind;
+use headroom_model::model::pacemaker::{Colocation, Configuration, INFINITY, Resource, add_scores};
+
 use super::super::CollectedCluster;
 use super::super::cluster::Finding;
 use super::constraints::add_rule;
 use super::graph::ResourceGraph;
-use crate::model::CheckKind;
-use crate::model::pacemaker::{Colocation, Configuration, INFINITY, Resource, add_scores};
 
 const CONFINED: Finding = Finding::informational(
     CheckKind::Capacity,

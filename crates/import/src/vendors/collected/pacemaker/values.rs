@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use headroom_model::model::pacemaker::INFINITY;
+
 use super::xml::Element;
-use crate::model::pacemaker::INFINITY;
 
 pub(super) fn score(text: &str) -> Option<i32> {
     match text.trim() {

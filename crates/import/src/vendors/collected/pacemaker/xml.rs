@@ -1,11 +1,11 @@
 //! A size-limited tree of XML elements and attributes. A CIB has no text content.
 
+use headroom_model::base::code;
+use headroom_model::base::problem::Problem;
 use quick_xml::events::{BytesStart, Event};
 use quick_xml::{Reader, XmlVersion};
 
-use crate::base::problem::Problem;
 use crate::report::refusal;
-use headroom_document::code;
 
 const MAX_DEPTH: usize = 32;
 const MAX_ELEMENTS: usize = 500_000;

@@ -1,15 +1,16 @@
 //! Lists the inputs behind a migration estimate, with their origins.
 
+use headroom_migration::estimate::{Estimate, Scenario};
+use headroom_migration::{Detection, Environment, START_UP, goodput};
+use headroom_model::model::platform::{Fact, SavedState};
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::workload::EffectiveWorkload;
+use headroom_model::settings::{Origin, Setting};
+use headroom_model::units::{Percent, duration, significant};
+
 use super::{row, scenario_table};
-use crate::migration::estimate::{Estimate, Scenario};
-use crate::migration::{Detection, Environment, START_UP, goodput};
-use crate::model::platform::{Fact, SavedState};
 use crate::report::blocks::{Cell, Table};
 use crate::report::migration::rounded::{time, with_range};
-use crate::settings::choices::Choice;
-use crate::settings::workload::EffectiveWorkload;
-use crate::settings::{Origin, Setting};
-use crate::units::{Percent, duration, significant};
 
 /// An input that is the same for all workloads.
 #[derive(Debug, Clone, PartialEq, Eq)]

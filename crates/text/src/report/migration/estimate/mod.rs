@@ -3,19 +3,20 @@
 mod assumptions;
 mod remedies;
 
+use headroom_migration::estimate::{Estimate, Scenario};
+use headroom_migration::impact::{CONNECTION_TIMEOUT, HEARTBEAT_TIMEOUT};
+use headroom_migration::ranges::{MigrationRanges, Range, UncertainInput};
+use headroom_model::base::words::list;
+use headroom_model::model::WorkloadProfile;
+use headroom_model::settings::EffectiveNetwork;
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::BitRate;
+
 use super::answer::assumed_link;
 use super::impact::{brief_effect, effect, saved_move_name};
 use super::rounded::{cell, time};
 use super::{evidence, limit};
-use crate::base::words::list;
-use crate::migration::estimate::{Estimate, Scenario};
-use crate::migration::impact::{CONNECTION_TIMEOUT, HEARTBEAT_TIMEOUT};
-use crate::migration::ranges::{MigrationRanges, Range, UncertainInput};
-use crate::model::WorkloadProfile;
 use crate::report::blocks::{Block, Cell, Row, Table, TextSection};
-use crate::settings::EffectiveNetwork;
-use crate::settings::choices::Choice;
-use crate::units::BitRate;
 
 pub use assumptions::{Assumption, assumptions};
 

@@ -1,15 +1,16 @@
 //! Describes the link speed that meets a limit, and what makes a migration converge.
 
+use headroom_migration::Outcome;
+use headroom_migration::convergence::Change;
+use headroom_migration::estimate::{Estimate, RequiredLink, Scenario};
+use headroom_migration::precopy::Limit;
+use headroom_model::base::words::capitalized;
+use headroom_model::units::{duration, significant};
+
 use super::subject;
-use crate::base::words::capitalized;
-use crate::migration::Outcome;
-use crate::migration::convergence::Change;
-use crate::migration::estimate::{Estimate, RequiredLink, Scenario};
-use crate::migration::precopy::Limit;
 use crate::report::blocks::{Block, Table};
 use crate::report::migration::rounded::time;
 use crate::report::migration::{effects, limit};
-use crate::units::{duration, significant};
 
 /// States the link speed that meets the requested time limits for each scenario, the main one
 /// first. Empty if no limit was requested.

@@ -2,19 +2,19 @@
 
 mod sentences;
 
+use headroom_analysis::analysis::overview::Overview;
+use headroom_analysis::sizing::{Fit, Onto};
+use headroom_assess::assess::checks::{Check, SummaryStatus, words};
+use headroom_model::base::words::capitalized;
+use headroom_model::model::CheckKind;
 use serde::{Deserialize, Serialize};
 
-use crate::analysis::overview::Overview;
-use crate::assess::checks::{Check, SummaryStatus, words};
-use crate::base::words::capitalized;
-use crate::model::CheckKind;
 use crate::report::advice::{condition, free_steps_title};
 use crate::report::blocks::Table;
 use crate::report::brief::{AdviceName, Brief, at_least, hosts_by_size, next_step, placed_plan};
 use crate::report::cpu_capacity::with_shortage;
 use crate::report::headroom::unexpected_limit;
 use crate::report::headroom_answer;
-use crate::sizing::{Fit, Onto};
 
 /// The VMs and the hosts, such as "Ash on its 8 hosts".
 pub fn title(onto: &Onto) -> String {

@@ -1,19 +1,20 @@
 //! The sentences that an answer for given hosts adds to the overview.
 
-use crate::analysis::overview::{Overview, SmallestPurchase};
-use crate::assess::checks::CheckState;
-use crate::assess::checks::cpu::MAX_VCPUS_PER_CORE;
-use crate::assess::checks::words::memory_rounded_up;
-use crate::base::words::{capitalized, list};
-use crate::model::{CheckKind, Plan, Witness};
+use headroom_analysis::analysis::overview::{Overview, SmallestPurchase};
+use headroom_analysis::sizing::{Conversion, Fit, Margin, exceeded_margins, storage_name};
+use headroom_assess::assess::checks::CheckState;
+use headroom_assess::assess::checks::cpu::MAX_VCPUS_PER_CORE;
+use headroom_assess::assess::checks::words::memory_rounded_up;
+use headroom_model::base::words::{capitalized, list};
+use headroom_model::model::{CheckKind, Plan, Witness};
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::processors::first_vendor_mismatch;
+use headroom_model::units::significant;
+
 use crate::report::advice::fix_summary::purchase_caution;
 use crate::report::advice::{FixText, describe_purchase};
 use crate::report::brief::{Brief, hosts_by_size};
 use crate::report::quorum::PURCHASE_NEEDS_WITNESS;
-use crate::settings::choices::Choice;
-use crate::settings::processors::first_vendor_mismatch;
-use crate::sizing::{Conversion, Fit, Margin, exceeded_margins, storage_name};
-use crate::units::significant;
 
 /// The free steps, and the smallest purchase after them.
 pub(super) fn purchase(fit: &Fit, overview: Overview) -> Option<String> {

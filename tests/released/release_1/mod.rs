@@ -1,0 +1,6 @@
+//! Release 1.
+
+mod example;
+mod output;
+mod paths;
+mod program;

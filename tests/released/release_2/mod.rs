@@ -1,0 +1,4 @@
+//! Release 2.
+
+mod paths;
+mod program;

@@ -1,0 +1,6 @@
+//! Release 3.
+
+mod functions;
+mod paths;
+mod program;
+mod types;

@@ -1,4 +1,0 @@
-//! Release c3877343.
-
-mod paths;
-mod program;
