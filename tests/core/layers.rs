@@ -33,6 +33,7 @@ const LAYERS: [(&str, &[&str]); 8] = [
             "detection",
             "vm",
             "unplanned",
+            "times",
             "mobility",
             "stop_rules",
             "ranges",
@@ -121,7 +122,7 @@ const CRATES: [(&str, &[&str]); 9] = [
     ("text", &["model", "solver", "migration", "assess", "analysis"]),
     ("document", &["model"]),
     ("import", &["model", "document"]),
-    ("workbook", &["model", "import"]),
+    ("workbook", &["model", "document", "import"]),
 ];
 
 /// The path of a module below the crate: `["format", "link"]`.

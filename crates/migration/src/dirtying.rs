@@ -15,7 +15,6 @@
 
 use std::time::Duration;
 
-use crate::bytes_to_memory;
 pub use headroom_model::model::WritePattern as Pattern;
 use headroom_model::settings::workload::EffectiveWorkload;
 use headroom_model::units::{ByteRate, Memory};
@@ -93,4 +92,9 @@ fn dirtied_fraction(x: f64) -> f64 {
     let even = 665_280.0 + 75_600.0 * square + fourth * (840.0 + square);
     let odd = x * (332_640.0 + 10_080.0 * square + 42.0 * fourth);
     2.0 * odd / (even + odd)
+}
+
+/// Bytes as memory, rounded up to a whole KiB; saturates.
+pub(crate) fn bytes_to_memory(bytes: f64) -> Memory {
+    Memory::from_kib((bytes / 1024.0).ceil() as u64)
 }

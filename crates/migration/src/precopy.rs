@@ -30,8 +30,8 @@ use headroom_model::model::MigrationMethod;
 use headroom_model::model::platform::{LiveOverhead, MigrationLoop, RisingLimit, StopRule};
 use headroom_model::units::{ByteRate, Memory, Percent, seconds};
 
-use crate::bytes_to_memory;
 use crate::dirtying::Writer;
+use crate::dirtying::bytes_to_memory;
 
 pub use remedy::{Remedy, remedy};
 pub use textbook::{MAX_ROUNDS, SLOWED_RATE};

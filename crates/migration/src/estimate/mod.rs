@@ -14,7 +14,8 @@ use crate::disks::DiskCopy;
 use crate::narrowing::{self, Narrowing};
 use crate::ranges::{self, Downtime, LiveSampler, MigrationRanges, RangeSampler, UncertainInput};
 use crate::speedup::{Improvement, Speedups};
-use crate::{Environment, VmInputs, VmTimes, vm_times};
+use crate::times::vm_times;
+use crate::{Environment, VmInputs, VmTimes};
 
 pub use links::{LinkResult, RequiredLink};
 pub use request::EstimateRequest;

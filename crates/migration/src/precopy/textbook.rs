@@ -24,8 +24,8 @@ use super::{
     dirtied_while_sending, dirty_rate_stall, final_goodput, goodput, limit_reached, max_final_copy,
     stall,
 };
-use crate::bytes_to_memory;
 use crate::dirtying::Writer;
+use crate::dirtying::bytes_to_memory;
 
 /// The number of simulated rounds after which a migration is reported as too slow.
 pub const MAX_ROUNDS: u32 = 10_000;
