@@ -9,6 +9,9 @@ use headroom_model::base::problem::Problem;
 use super::{damaged, truncated, truncated_early};
 use crate::limits;
 
+/// The checksum of gzip and zip.
+pub(super) static CRC32: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC);
+
 /// Unpadded base64url. Decoding is lenient, because a truncated link may end within a group of four
 /// characters.
 const BASE64: GeneralPurpose = GeneralPurpose::new(
@@ -135,7 +138,7 @@ fn read_varint(bytes: &mut &[u8]) -> Result<usize, VarintError> {
 
 /// The lowest bytes of the CRC-32, little endian.
 fn checksum<const BYTES: usize>(body: &[u8]) -> [u8; BYTES] {
-    let crc = crc32fast::hash(body).to_le_bytes();
+    let crc = CRC32.checksum(body).to_le_bytes();
     std::array::from_fn(|index| crc.get(index).copied().unwrap_or(0))
 }
 

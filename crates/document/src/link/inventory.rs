@@ -39,7 +39,7 @@ pub fn encode(text: &[u8]) -> String {
     // A minimal gzip header: magic number, deflate, no flags, no timestamp, unknown OS.
     let mut gzip = vec![0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 255];
     gzip.extend(miniz_oxide::deflate::compress_to_vec(text, COMPRESSION_LEVEL));
-    gzip.extend(crc32fast::hash(text).to_le_bytes());
+    gzip.extend(framing::CRC32.checksum(text).to_le_bytes());
     gzip.extend((text.len() as u32).to_le_bytes());
     format!("{VERSION}{}", framing::encode_base64(&gzip))
 }
@@ -62,7 +62,8 @@ fn decompress(characters: &str) -> Result<Vec<u8>, Problem> {
                 _ => damaged(),
             }
         })?;
-    let trailer = [crc32fast::hash(&text), text.len() as u32].map(u32::to_le_bytes).concat();
+    let trailer =
+        [framing::CRC32.checksum(&text), text.len() as u32].map(u32::to_le_bytes).concat();
     let is_intact = body.windows(trailer.len()).any(|part| part == trailer);
     is_intact.then_some(text).ok_or_else(damaged)
 }
