@@ -57,7 +57,7 @@ versions() {
     done
 }
 
-# Prints each guest's id, followed by its disks and devices. Snapshots are skipped.
+# Prints each guest's id, followed by its disks and devices, also the pending ones. Snapshots are skipped.
 # The devices are those of check_local_resources in qemu-server.
 devices() {
     awk '
@@ -68,11 +68,53 @@ devices() {
             print id
             snapshot = 0
         }
-        /^\[/ { snapshot = 1 }
+        /^\[/ { snapshot = !/^\[(PENDING|pve:pending)\]/ }
         !snapshot && /^((ide|sata|scsi|virtio|virtiofs|efidisk|tpmstate|hostpci|usb|serial|parallel|mp|dev)[0-9]+|rootfs|hostpci|hostusb|ivshmem|amd-sev|intel-tdx):/ {
             gsub(/,(serial|wwn|mountoptions|mp)=[^,]*/, "")
             print id, $0
         }' "$@"
+}
+
+# Prints what else a guest needs to start or to migrate, as lines such as "vm:100 bridge vmbr0".
+needs() {
+    awk '
+        FNR == 1 {
+            count = split(FILENAME, path, "/")
+            id = (path[count - 1] == "lxc" ? "ct:" : "vm:") path[count]
+            sub(/\.conf$/, "", id)
+            part = "current"
+        }
+        /^\[/ { part = /^\[(PENDING|pve:pending)\]/ ? "pending" : /^\[special:/ ? "special" : "snapshot" }
+        part == "snapshot" && /^(ide|sata|scsi|virtio|efidisk)[0-9]+: / {
+            split($2, volume, ",")
+            if (!/-cloudinit/ && sub(/:.*/, "", volume[1])) print id, (/media=cdrom/ ? "snapshot-image" : "snapshot-disk"), volume[1]
+        }
+        part == "snapshot" || part == "special" { next }
+        part == "pending" && $1 == "memory:" { print id, "pending-memory", $2 }
+        /^net[0-9]+: / && match($0, /bridge=[^,]*/) { print id, "bridge", substr($0, RSTART + 7, RLENGTH - 7) }
+        /^(hookscript|cicustom): / {
+            count = split($2, files, ",")
+            for (file = 1; file <= count; file++) {
+                sub(/^[a-z]*=/, "", files[file])
+                if (sub(/:.*/, "", files[file])) print id, "snippet", files[file]
+            }
+        }
+        /^lxc\.mount\.entry *[:=] *\/dev\// && !/\/dev\/(net|fuse|kvm|kmsg|loop|u?random|null|zero)/ { print id, "device" }' "$@"
+}
+
+# Prints the bridges of each node that responds.
+bridges() {
+    for node in "$pve"/nodes/*; do
+        list=$(api "/nodes/${node##*/}/network" iface type 2>/dev/null) || continue
+        printf '{"node":"%s","interfaces":%s}\n' "${node##*/}" "$list"
+    done
+}
+
+# Prints the state of the replication jobs of each node that responds.
+replication_states() {
+    for node in "$pve"/nodes/*; do
+        api "/nodes/${node##*/}/replication" id last_sync fail_count 2>/dev/null || true
+    done
 }
 
 # Prints the running machine type of each VM with a VNC clipboard, which older types cannot migrate.
@@ -151,6 +193,8 @@ section limits api /cluster/options bwlimit max_workers
 section pci-mappings pci_mappings
 section versions versions
 section replication api /cluster/replication id target disable remove_job
+section replication-states replication_states
+section bridges bridges
 if [ -e "$pve/corosync.conf" ]; then
     section corosync quorum "$pve/corosync.conf"
     section qdevice api /cluster/config/qdevice State
@@ -166,6 +210,7 @@ for file in "$pve"/nodes/*/qemu-server/*.conf "$pve"/nodes/*/lxc/*.conf; do
 done
 if [ $# -gt 0 ]; then
     section devices devices "$@"
+    section needs needs "$@"
     section clipboards clipboards "$@"
 fi
 case $inventory in *'"status":"offline"'*) section offline-guests offline_guests "$@" ;; esac

@@ -50,7 +50,8 @@ section vbds xe vbd-list params=uuid,vm-uuid,vdi-uuid,empty,type
 section vdis xe vdi-list params=uuid,sr-uuid,is-tools-iso,virtual-size
 section srs xe sr-list params=uuid,type,name-label,physical-size,physical-utilisation
 section pbds xe pbd-list params=uuid,sr-uuid,host-uuid,currently-attached
-section pifs unless 'unknown command' xe pif-list params=uuid,management,physical,speed
+section pifs unless 'unknown command' xe pif-list params=uuid,management,physical,speed,host-uuid,network-uuid
+section vifs unless 'unknown command' xe vif-list params=uuid,vm-uuid,network-uuid,network-name-label
 section vgpus xe vgpu-list params=uuid,vm-uuid
 section vusbs unless 'unknown command' xe vusb-list params=uuid,vm-uuid
 section pci-vms pci_vms

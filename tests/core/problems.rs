@@ -128,8 +128,15 @@ fn severities_in_source() -> Severities {
 }
 
 /// The codes that only import notes have.
-const NOTE_CODES: [&str; 5] =
-    ["UNKNOWN_REACH", "HOST_USAGE", "NEW_STORAGE", "HOST_HAS_TEMPLATES", "DOWN_WITH_HOST"];
+const NOTE_CODES: [&str; 7] = [
+    "LOCAL_SNAPSHOT",
+    "OLDER_SOFTWARE",
+    "UNKNOWN_REACH",
+    "HOST_USAGE",
+    "NEW_STORAGE",
+    "HOST_HAS_TEMPLATES",
+    "DOWN_WITH_HOST",
+];
 
 /// Problems whose severity the importer changes after creating them, which the source scan misses.
 fn reclassified_problems() -> Vec<Problem> {

@@ -8,6 +8,7 @@
 
 use std::time::Duration;
 
+use headroom_model::base::{Interner, code};
 use headroom_model::model::{Plan, PlatformId, Power, Priority, VmGroup};
 use headroom_model::settings::processors::{CpuCompatibility, cpu_compatibility};
 
@@ -138,6 +139,10 @@ pub enum Preparation {
     EjectImage,
     /// Check that the target's CPU is of the same or a newer generation.
     CheckCpu,
+    /// Delete the snapshots that have a disk or an image on local storage.
+    DeleteSnapshots,
+    /// Update the target, whose software is older than the source's.
+    UpdateTarget,
 }
 
 /// The running VMs that need this step before a move to some host.
@@ -145,6 +150,14 @@ pub fn vms_to_prepare(plan: &Plan, step: Preparation) -> Vec<&VmGroup> {
     let running = plan.vms.iter().filter(|vm| vm.count > 0 && vm.power == Power::Running);
     match step {
         Preparation::EjectImage => running.filter(|vm| vm.has_local_image()).collect(),
+        Preparation::DeleteSnapshots => {
+            let notes =
+                plan.findings().filter(|note| note.code == Some(code::LOCAL_SNAPSHOT.into()));
+            let names = Interner::from_iter(notes.flat_map(|note| note.vms.iter().cloned()));
+            running.filter(|vm| names.contains(&vm.name)).collect()
+        }
+        // It depends on the hosts alone.
+        Preparation::UpdateTarget => Vec::new(),
         Preparation::CheckCpu if cpu_compatibility(plan) != CpuCompatibility::No => Vec::new(),
         Preparation::CheckCpu => running
             .filter(|vm| !vm.limited_by.processor_compatibility && !vm.restarts_to_move)

@@ -50,5 +50,11 @@ pub fn preparations(
     if cluster.cpu_fit(vm, from, to) == CpuFit::NeedsCheck {
         steps.push(Preparation::CheckCpu);
     }
+    if cluster.vms[vm].moves_running && cluster.has_local_snapshot(vm) {
+        steps.push(Preparation::DeleteSnapshots);
+    }
+    if cluster.vms[vm].moves_running && cluster.has_older_software(to, from) {
+        steps.push(Preparation::UpdateTarget);
+    }
     steps
 }

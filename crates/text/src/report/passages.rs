@@ -35,6 +35,8 @@ pub(crate) fn preparation_clause(preparation: Preparation, vms: &str) -> String 
     match preparation {
         Preparation::EjectImage => format!("eject the ISO image of {vms}"),
         Preparation::CheckCpu => format!("check the target's CPU for {vms}"),
+        Preparation::DeleteSnapshots => format!("delete the local snapshots of {vms}"),
+        Preparation::UpdateTarget => format!("update the target host of {vms}"),
     }
 }
 
@@ -42,6 +44,11 @@ pub(crate) fn preparation_clause(preparation: Preparation, vms: &str) -> String 
 pub(crate) fn preparation_reason(preparation: Preparation) -> &'static str {
     match preparation {
         Preparation::EjectImage => "A VM does not migrate with an image from local storage.",
+        Preparation::DeleteSnapshots => {
+            "A VM does not migrate live while a snapshot has a disk or an ISO image on local storage. \
+             To keep the snapshots, shut the VM down instead."
+        }
+        Preparation::UpdateTarget => "A VM does not migrate to a host with older software.",
         Preparation::CheckCpu => {
             "Without compatibility mode, a VM migrates to a newer CPU, but not to an older one. If the \
              target's is older, move the VM while it is off."

@@ -18,6 +18,7 @@ mod migration_links;
 mod networks;
 mod pacemaker;
 pub(crate) mod proxmox;
+mod proxmox_needs;
 pub(crate) mod proxmox_storage;
 pub(crate) mod records;
 mod vsphere;

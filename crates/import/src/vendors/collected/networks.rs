@@ -1,4 +1,4 @@
-//! Limits collected VMs to the hosts that have their port groups or virtual switches.
+//! Limits collected VMs to the hosts that have their port groups, virtual switches or bridges.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,11 +25,16 @@ pub(super) struct Networks {
 impl Networks {
     pub(super) fn add_host(&mut self, cluster: &CollectedCluster, id: &str, record: &Value) {
         for network in record.list("networkNames") {
-            self.names.insert(network.text("id").to_owned(), network.text("name").to_owned());
+            self.name(network.text("id"), network.text("name"));
         }
         for network in record.texts("networks") {
             self.hosts.entry(network.to_lowercase()).or_default().extend(cluster.host_names([id]));
         }
+    }
+
+    /// Records the name of a network that the records identify by an ID.
+    pub(super) fn name(&mut self, id: &str, name: &str) {
+        self.names.insert(id.to_owned(), name.to_owned());
     }
 
     /// Applies the networks in a VM's record.

@@ -23,7 +23,7 @@ use super::corosync::Corosync;
 use super::envelope::Envelope;
 use super::fields::{Fields, of_type, split_list};
 use super::migration_links;
-use super::{CollectedCluster, proxmox_storage};
+use super::{CollectedCluster, proxmox_needs, proxmox_storage};
 use crate::cells::cpu_load::set_vm_share;
 use crate::report::list_names;
 use crate::vendors::proxmox_config::{MAX_RULES, too_many_rules};
@@ -71,6 +71,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
         cluster.plan.set_cpu_load(load, false);
     }
     proxmox_storage::read(&mut cluster, envelope, &resources)?;
+    proxmox_needs::read(&mut cluster, envelope, &resources)?;
     match corosync {
         Some(corosync) => {
             let is_connected = envelope.object("qdevice")?.text("State") == "Connected";

@@ -86,18 +86,7 @@ pub(super) fn read(
             configs.entry(index).or_default().extend(device.split_once(':'));
         }
     }
-    let mut replicas: BTreeMap<usize, Vec<String>> = BTreeMap::new();
-    for job in envelope.records("replication")? {
-        // A job ID such as `100-0` has the guest's number, but not whether it is a container.
-        let guest = job.text("id").split('-').next().unwrap_or_default();
-        let index =
-            ["vm", "ct"].iter().find_map(|kind| cluster.vm_index(&format!("{kind}:{guest}")));
-        if let Some(index) =
-            index.filter(|_| !job.is_true("disable") && job.field("remove_job").is_null())
-        {
-            replicas.entry(index).or_default().extend(cluster.host_names([job.text("target")]));
-        }
-    }
+    let replicas = read_replicas(cluster, envelope)?;
     let live_mappings = live_mappings(envelope)?;
     let mut shared_plugins = BTreeSet::new();
     for index in 0..cluster.plan.vms.len() {
@@ -151,6 +140,37 @@ pub(super) fn read(
     reserve_zfs_cache(cluster, &zfs_nodes);
     read_clipboards(cluster, &envelope.optional_records("clipboards")?);
     Ok(())
+}
+
+/// The nodes with a replica of each guest. A job that has never run to its end has made none. Source:
+/// `extract_job_status` in pve-manager's `PVE/API2/Replication.pm`.
+fn read_replicas(
+    cluster: &mut CollectedCluster,
+    envelope: &Envelope<'_>,
+) -> Result<BTreeMap<usize, Vec<String>>, Problem> {
+    const FAILING: Finding = Finding::unconfirmed(
+        CheckKind::Storage,
+        "The replication of these guests fails, so HA would start them with old data: {}. Repair their jobs.",
+    );
+    let states = envelope.optional_records("replication-states")?;
+    let states = BTreeMap::from_iter(states.iter().map(|state| (state.text("id"), state)));
+    let mut replicas: BTreeMap<usize, Vec<String>> = BTreeMap::new();
+    for job in envelope.records("replication")? {
+        // A job ID such as `100-0` has the guest's number, but not whether it is a container.
+        let guest = job.text("id").split('-').next().unwrap_or_default();
+        let index =
+            ["vm", "ct"].iter().find_map(|kind| cluster.vm_index(&format!("{kind}:{guest}")));
+        let state = states.get(job.text("id"));
+        let has_replica = state.is_none_or(|state| state.number("last_sync") > Some(0));
+        let is_active = !job.is_true("disable") && job.field("remove_job").is_null();
+        if let Some(index) = index.filter(|_| is_active && has_replica) {
+            replicas.entry(index).or_default().extend(cluster.host_names([job.text("target")]));
+            if state.is_some_and(|state| state.number("fail_count") > Some(0)) {
+                cluster.flag_vm(FAILING, index);
+            }
+        }
+    }
+    Ok(replicas)
 }
 
 /// A VM with a VNC clipboard migrates live only from machine version 10.1, but needs no particular

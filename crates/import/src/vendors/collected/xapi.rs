@@ -10,22 +10,25 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use headroom_document::limits;
+use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
 use headroom_model::model::{
-    AccessKind, CheckKind, HostGroup, HostState, NoteResult, PlacementRule, PlatformId,
+    AccessKind, CheckKind, HostGroup, HostState, ImportNote, NoteResult, PlacementRule, PlatformId,
     PlatformVersion, Power, Priority, StorageKind, VmGroup,
 };
 use headroom_model::settings::processors::vendor;
 use headroom_model::units::{DiskSpace, Memory};
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, json};
 
 use super::CollectedCluster;
 use super::cluster::{Finding, UNKNOWN_DISKS};
 use super::envelope::Envelope;
 use super::fields::{Fields, split_list};
 use super::migration_links;
+use super::networks::Networks;
 use crate::decode::csv::too_many_rows;
 use crate::host_ties::HostTie;
+use crate::report::list_names;
 
 pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem> {
     let section = |name: &str| parse_records(envelope.required(name)?);
@@ -83,7 +86,53 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
     apply_devices(&mut cluster, &vms, envelope)?;
     let interfaces = parse_records(envelope.optional("pifs").unwrap_or_default())?;
     migration_links::read_xapi(&mut cluster, &interfaces);
+    apply_networks(
+        &mut cluster,
+        &interfaces,
+        &parse_records(envelope.optional("vifs").unwrap_or_default())?,
+    );
+    note_older_hosts(&mut cluster, &hosts);
     Ok(cluster)
+}
+
+/// Limits each VM to the hosts with a physical interface (PIF) on the networks of its virtual ones (VIFs).
+/// A network without any is not checked. Source: `xapi_network_attach_helpers.ml`.
+fn apply_networks(cluster: &mut CollectedCluster, pifs: &[Value], vifs: &[Value]) {
+    let mut networks = Networks::default();
+    let attached = pifs.iter().map(|pif| (pif.text("host-uuid"), pif.text("network-uuid")));
+    for (host, network) in BTreeSet::from_iter(attached) {
+        networks.add_host(cluster, host, &json!({ "networks": [network] }));
+    }
+    for vif in vifs {
+        if let Some(index) = cluster.vm_index(vif.text("vm-uuid")) {
+            networks.name(vif.text("network-uuid"), vif.text("network-name-label"));
+            networks.apply(cluster, index, &json!({ "networks": [vif.text("network-uuid")] }));
+        }
+    }
+}
+
+/// Records the hosts of each version but the newest, from new to old. Source: `Checks.Migration` in
+/// `helpers.ml`.
+fn note_older_hosts(cluster: &mut CollectedCluster, hosts: &[Value]) {
+    let mut by_version: BTreeMap<[Vec<u32>; 3], Vec<String>> = BTreeMap::new();
+    for host in hosts {
+        let version = ["platform_version", "xapi_build", "xen"].map(|key| {
+            let text = map_value(host.text("software-version"), key).unwrap_or_default();
+            let parts = text.split('-').take(2).flat_map(|part| part.split('.'));
+            parts.filter_map(|part| part.parse().ok()).collect()
+        });
+        by_version.entry(version).or_default().extend(cluster.host_names([host.text("uuid")]));
+    }
+    for names in by_version.into_values().rev().skip(1) {
+        let listed = list_names(&Vec::from_iter(names.iter().map(String::as_str)));
+        let text =
+            format!("No VM migrates to these hosts from those with newer software: {listed}.");
+        cluster.plan.import_notes.push(ImportNote {
+            code: Some(code::OLDER_SOFTWARE.into()),
+            hosts: names,
+            ..ImportNote::new(CheckKind::Inventory, NoteResult::Read, &text)
+        });
+    }
 }
 
 /// Applies the devices, and xapi's own decision on a migration, which is among a VM's allowed

@@ -32,6 +32,8 @@ exit 1"#;
 const DISABLED_PIN_RULE: &str =
     r#""type":"node-affinity","resources":"vm:100","nodes":"pve1","strict":1,"disable":1"#;
 
+const SNAPSHOT_DISK: &str = "scsi2: san:100/vm-100-disk-9.qcow2";
+
 fn mock_pvesh(test: &str) -> MockTool {
     MockTool::new(test, "pvesh", PVESH, FIXTURE)
 }
@@ -507,4 +509,98 @@ fn the_bandwidth_limit_and_the_workers_are_read() {
         let plan = updated(&limited, &cluster.run(&script, FIXTURE, "").1);
         assert_eq!(plan.network.bandwidth_cap.is_some(), has_cap);
     }
+}
+
+#[test]
+fn a_snapshot_on_local_storage_blocks_a_live_migration() {
+    let (cluster, script) = (mock_pvesh("pve-snapshots"), script("proxmox-ve.sh"));
+    for (volume, is_blocking) in [
+        ("scsi2: tank:vm-100-disk-9", true),
+        ("ide2: tank:iso/setup.iso,media=cdrom", true),
+        ("ide2: tank:vm-100-cloudinit,media=cdrom", false),
+        ("ide2: none,media=cdrom", false),
+        ("scsi2: san:100/vm-100-disk-9.qcow2", false),
+    ] {
+        let edits = [("65498251264", "4294967296"), (SNAPSHOT_DISK, volume)];
+        let plan = cluster.collect_plan(&script, &edits);
+        assert_safe(&plan);
+        let drain = answer(&plan, Change::Drain { host: "pve1".into() });
+        assert_eq!(drain.contains("delete the local snapshots of db"), is_blocking, "{drain}");
+    }
+}
+
+#[test]
+fn a_restart_needs_pending_changes_bridges_and_snippets() {
+    let (cluster, script) = (mock_pvesh("pve-needs"), script("proxmox-ve.sh"));
+    let bridges = |others: &str| {
+        let node = |node: u32, name: &str| {
+            format!("@@ nodes/pve{node}/network\n[{{\"iface\":\"{name}\",\"type\":\"bridge\"}}]\n")
+        };
+        format!("{}{}{}@@ etc/corosync.conf", node(1, "vmbr9"), node(2, others), node(3, others))
+    };
+    let collect = |setting: &str, others: &str| {
+        let (setting, bridges) = (format!("{setting}\nscsihw:"), bridges(others));
+        let third_node = "@@ etc/nodes/pve3/qemu-server/900.conf\n@@ etc/nodes/pve2/lxc/102.conf";
+        cluster.collect_plan(
+            &script,
+            &[
+                ("scsihw:", &setting),
+                ("@@ etc/corosync.conf", &bridges),
+                ("@@ etc/nodes/pve2/lxc/102.conf", third_node),
+            ],
+        )
+    };
+    let adapter = "net0: virtio=BC:24:11:00:00:01,bridge=vmbr9,firewall=1";
+    assert_safe(&collect(adapter, "vmbr9"));
+    assert_unsafe(&collect(adapter, "vmbr0"), Rules, Fail, "only pve1 has the bridge");
+    assert_safe(&collect("net0: virtio=BC:24:11:00:00:01,bridge=vnet1", "vmbr0"));
+    assert_safe(&collect("hookscript: san:snippets/start.sh", "vmbr9"));
+    for snippet in
+        ["hookscript: tank:snippets/start.sh", "cicustom: meta=san:a,user=tank:snippets/b"]
+    {
+        assert_unsafe(&collect(snippet, "vmbr9"), Storage, Unconfirmed, snippet);
+    }
+    cluster.check_cases(
+        &script,
+        &[
+            ("[before-upgrade]", "[PENDING]\nmemory: 131072\n[before-upgrade]", Capacity, Fail),
+            (
+                "[before-upgrade]",
+                "[PENDING]\nhostpci0: 0000:03:00.0\n[before-upgrade]",
+                Storage,
+                Fail,
+            ),
+            (
+                "rootfs:",
+                "lxc.mount.entry: /dev/ttyUSB0 dev/ttyUSB0 none bind\nrootfs:",
+                Rules,
+                Unconfirmed,
+            ),
+        ],
+    );
+}
+
+#[test]
+fn a_replica_exists_only_after_a_replication() {
+    let (cluster, script) = (mock_pvesh("pve-replicas"), script("proxmox-ve.sh"));
+    let collect = |state: &str| {
+        let job = format!(
+            "replication\n[{{\"id\":\"100-0\",\"target\":\"pve3\"}}]\n\
+             @@ nodes/pve1/replication\n[{{\"id\":\"100-0\",{state}}}]"
+        );
+        let edits = [
+            ("scsi1: san:", "scsi1: tank:"),
+            ("replication\n[]", &job),
+            ("65498251264", "4294967296"),
+        ];
+        cluster.collect_plan(&script, &edits)
+    };
+    assert_safe(&collect(r#""last_sync":1767607200,"fail_count":0"#));
+    assert_unsafe(
+        &collect(r#""last_sync":1767607200,"fail_count":3"#),
+        Storage,
+        Unconfirmed,
+        "old",
+    );
+    assert_unsafe(&collect(r#""last_sync":0,"fail_count":3"#), Storage, Fail, "never replicated");
 }

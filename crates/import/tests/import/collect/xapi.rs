@@ -5,9 +5,11 @@
 //! command` starts the output of that `xe` command. Tests vary the fixture with `(old text, new
 //! text)` pairs.
 
+use headroom::Effort;
 use headroom::assess::checks::CheckState::{Fail, Unconfirmed};
 use headroom::model::CheckKind::{Capacity, Ha, Rules, Storage};
 use headroom::units::Memory;
+use headroom::what_if::{Change, what_if};
 
 use super::{
     MockTool, assert_safe, assert_unconfirmed, assert_unsafe, one_liner, open, script, summary,
@@ -183,5 +185,42 @@ fn a_vm_that_xapi_does_not_migrate_is_safe_only_without_a_device() {
         assert!(vm(&plan, "db").restarts_to_move, "{cause}");
         let repaired = updated(&plan, &pool.run(&script, FIXTURE, "").1);
         assert!(!vm(&repaired, "db").restarts_to_move, "{cause}");
+    }
+}
+
+#[test]
+fn a_vm_restarts_only_on_hosts_with_its_networks() {
+    let (pool, script) = (MockTool::new("xe-networks", "xe", XE, FIXTURE), script("xcp-ng.sh"));
+    let collect = |hosts: &[&str]| {
+        let pif = |host| {
+            format!("uuid ( RO): p{host}\n host-uuid ( RO): {host}\n network-uuid ( RO): n1\n")
+        };
+        let sections = format!(
+            "@@ pif-list\n{}@@ vif-list\nuuid ( RO): f1\n vm-uuid ( RO): v1\n network-uuid ( RO): n1\n \
+             network-name-label ( RO): DMZ\n@@ vgpu-list",
+            String::from_iter(hosts.iter().map(pif))
+        );
+        pool.collect_plan(&script, &[("@@ vgpu-list", &sections)])
+    };
+    assert_safe(&collect(&["h1", "h2"]));
+    let plan = collect(&["h1"]);
+    assert_unsafe(&plan, Rules, Fail, "one host has the network");
+    assert_eq!(vm(&plan, "db").limited_by.networks, ["DMZ"]);
+}
+
+#[test]
+fn only_a_move_to_older_software_needs_an_update() {
+    let (pool, script) = (MockTool::new("xe-versions", "xe", XE, FIXTURE), script("xcp-ng.sh"));
+    for (own, other, is_needed) in
+        [("25.10.0", "25.6.0", true), ("25.6.0", "25.10.0", false), ("25.6.0", "25.6.0", false)]
+    {
+        let [own, other] = [("xcp1", own), ("xcp2", other)].map(|(host, build)| {
+            format!("( RW): {host}\n software-version (MRO): xapi_build: {build}; xen: 4.17.5-13")
+        });
+        let plan = pool.collect_plan(&script, &[("( RW): xcp1", &own), ("( RW): xcp2", &other)]);
+        let drain =
+            what_if(&plan, &[Change::Drain { host: "xcp1".into() }], Effort::QUICK).unwrap();
+        let text = headroom::format::what_if::serializable(&drain).headline;
+        assert_eq!(text.contains("update the target host"), is_needed, "{text}");
     }
 }

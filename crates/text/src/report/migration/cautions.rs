@@ -29,6 +29,9 @@ pub(super) fn cautions(plan: &Plan) -> Vec<String> {
     if let Some(vms) = names(vms_to_prepare(plan, Preparation::EjectImage)) {
         sentences.push(format!("Eject the ISO image of {vms} before a migration."));
     }
+    if let Some(vms) = names(vms_to_prepare(plan, Preparation::DeleteSnapshots)) {
+        sentences.push(format!("A snapshot on local storage keeps {vms} from migrating live."));
+    }
     if first_vendor_mismatch(plan).is_some() {
         sentences.push("No VM migrates live between CPUs of different vendors.".to_owned());
     } else if let Some(vms) = names(vms_to_prepare(plan, Preparation::CheckCpu)) {
