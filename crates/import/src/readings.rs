@@ -66,6 +66,8 @@ pub(crate) enum Subject {
     Memory,
     /// A total that does not divide evenly.
     Total,
+    /// A column whose text may state a count.
+    Remark,
     /// A table that may list machines.
     Table,
     /// Rows that may describe machines, but have no header.
@@ -95,7 +97,7 @@ impl Question {
             Subject::Memory => &[Meaning::Memory, Meaning::Ignore],
             Subject::Total => &[Meaning::Total, Meaning::Each],
             Subject::Table => &[Meaning::Vms, Meaning::Hosts, Meaning::Ignore],
-            Subject::Rows => &[Meaning::Ignore],
+            Subject::Rows | Subject::Remark => &[Meaning::Ignore],
         }
     }
 

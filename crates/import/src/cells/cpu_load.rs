@@ -30,7 +30,7 @@ impl CpuLoad {
                 || cell.ends_with('%')
                 || header.key.starts_with("vhost") =>
             {
-                number / 100.0
+                number / entry.table().full_usage()
             }
             _ => return None,
         };

@@ -18,6 +18,7 @@ use headroom_model::units::{self, DiskSpace, Megahertz, Memory, excerpt};
 
 use crate::decode::sheet::Row;
 use crate::facts::Origin;
+use crate::headers::column_header::ColumnHeader;
 use crate::headers::columns::{Column, split_commas};
 use crate::headers::header_row::{HeaderRow, RowKind};
 use crate::inventory::TableColumns;
@@ -49,6 +50,8 @@ pub(crate) struct MappedTable<'a> {
     decimal: DecimalSeparator,
     /// The delimiter between cells, which helps to interpret the separators within a number.
     separator: char,
+    /// Whether its usage columns have fractions, as a spreadsheet stores percentages.
+    has_fractions: bool,
 }
 
 /// The meaning, position and unit of one column.
@@ -91,6 +94,7 @@ impl<'a> MappedTable<'a> {
             decimal,
             rows,
             separator,
+            has_fractions: false,
         };
         let are_hosts = mapping.iter().any(|(column, _)| column.is_host_only());
         // Map the unit column first, because it affects the units of the other columns.
@@ -116,7 +120,44 @@ impl<'a> MappedTable<'a> {
             });
         }
         table.warn_about_ambiguous_numbers(problems);
+        if kind != RowKind::Vms {
+            table.detect_fractions(problems);
+        }
         table
+    }
+
+    /// Usage under a header with `%` is a fraction if no value exceeds 1, and some are between 0 and 1.
+    fn detect_fractions(&mut self, problems: &mut Problems) {
+        let is_usage = |header: &ColumnHeader| {
+            header.raw.contains('%') && header.has_part("usage utilization peak consumed used")
+        };
+        let columns = self.header.indexes_where(is_usage);
+        let cells = self.rows.iter().flat_map(|row| columns.iter().map(|index| row.cell(*index)));
+        let mut has_fraction = false;
+        for cell in cells {
+            match cell.trim().replace(',', ".").parse::<f64>() {
+                Ok(number) if number <= 1.0 => has_fraction |= number > 0.0 && number < 1.0,
+                Err(_) if !cell.contains('%') => {}
+                _ => return,
+            }
+        }
+        self.has_fractions = has_fraction;
+        if has_fraction {
+            let cause = format!(
+                "{}No usage of a host exceeds 1, so 0.8 is read as 80%.",
+                self.message_prefix()
+            );
+            problems.warn_input(
+                code::LOST_MEANING,
+                cause,
+                "If it means 0.8%, add the percent sign.",
+            );
+        }
+    }
+
+    /// The number that stands for 100% in a usage column.
+    pub(crate) fn full_usage(&self) -> f64 {
+        if self.has_fractions { 1.0 } else { 100.0 }
     }
 
     /// The name of the sheet, for messages; empty if it has none.

@@ -56,9 +56,8 @@ impl<'a> TotalColumns<'a> {
         let number = |index: Option<usize>| {
             index.and_then(|index| entry.parse_integer(entry.cell(index))).unwrap_or(0)
         };
-        let used = self
-            .usage
-            .and_then(|(index, header)| used_memory(entry.cell(index), header, installed));
+        let used =
+            self.usage.and_then(|(index, header)| used_memory(entry, index, header, installed));
         HostTotals {
             vms: number(self.vms.or(self.all_vms)),
             running_only: self.vms.is_some() && self.all_vms.is_some(),
@@ -69,12 +68,18 @@ impl<'a> TotalColumns<'a> {
 }
 
 /// Reads a percentage, or an amount whose unit is known.
-fn used_memory(cell: &str, header: &ColumnHeader, installed: Memory) -> Option<Memory> {
-    let cell = cell.replace(',', ".");
+fn used_memory(
+    entry: &Entry<'_>,
+    index: usize,
+    header: &ColumnHeader,
+    installed: Memory,
+) -> Option<Memory> {
+    let cell = entry.cell(index).replace(',', ".");
     if header.raw.contains('%') || cell.ends_with('%') {
         let percent: f64 = cell.trim_end_matches(['%', ' ']).parse().ok()?;
-        (percent <= 100.0)
-            .then(|| Memory::from_kib((installed.kib() as f64 * percent / 100.0) as u64))
+        let full = entry.table().full_usage();
+        (percent <= full)
+            .then(|| Memory::from_kib((installed.kib() as f64 * percent / full) as u64))
     } else if values::has_unit(&cell) {
         read_memory(&cell).ok()
     } else if header.unit.is_empty() {

@@ -379,6 +379,7 @@ pub(crate) fn map_columns<'t>(
 ) -> (Vec<(Column, usize)>, Vec<&'t str>) {
     let (mut mapping, _) = table.header.map_by_words(kind.unwrap_or(RowKind::Vms));
     remap_pinned_hosts(table, &mut mapping);
+    remap_french_count(table, &mut mapping);
     if kind == Some(RowKind::Vms) {
         prefer_unique_names(table, &mut mapping);
         mapping.extend(find_id_column(table).map(|index| (Column::VmId, index)));
@@ -444,6 +445,29 @@ pub(crate) fn remap_cores_of_vms(
             ),
             "If the column has the total, rename it to “vCPUs”.",
         );
+    }
+}
+
+/// “Nombre” is a name in Spanish, but a count in French. Small numbers beside other names decide.
+fn remap_french_count(table: &Table<'_>, mapping: &mut Vec<(Column, usize)>) {
+    const MIN_ID: u32 = 100;
+    let Some(index) = table.header.find_key("nombre") else { return };
+    let cells = |index: usize| {
+        table.rows.iter().map(move |row| row.cell(index).trim()).filter(|cell| !cell.is_empty())
+    };
+    let numbers: Option<Vec<u32>> = cells(index).map(|cell| cell.parse().ok()).collect();
+    if numbers.is_none_or(|numbers| numbers.iter().all(|number| *number >= MIN_ID))
+        || mapping.iter().any(|(column, _)| *column == Column::Count)
+    {
+        return;
+    }
+    mapping.retain(|(_, mapped)| *mapped != index);
+    mapping.push((Column::Count, index));
+    let is_free = |other: &usize| mapping.iter().all(|(_, mapped)| mapped != other);
+    let has_text = |other: &usize| cells(*other).any(|cell| cell.contains(char::is_alphabetic));
+    if mapping.iter().all(|(column, _)| *column != Column::Name) {
+        let names = (0..table.header.raw().count()).filter(is_free).find(has_text);
+        mapping.extend(names.map(|names| (Column::Name, names)));
     }
 }
 

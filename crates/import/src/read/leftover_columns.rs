@@ -7,6 +7,7 @@
 use std::collections::BTreeSet;
 
 use headroom_model::base::code;
+use headroom_model::base::name_count::count_in_remark;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::units::excerpt;
 
@@ -63,6 +64,16 @@ impl Inventory {
                 let cause =
                     format!("may have the memory of the {noun}s, but another column is read");
                 (Subject::Memory, cause, "Read it as the memory, or ignore it.")
+            } else if let Some(cell) = may_have_counts.then(|| rows.stated_count(index)).flatten() {
+                let cause = format!(
+                    "may have the number of VMs, as in “{}”, but that row is read as one VM",
+                    excerpt(cell)
+                );
+                (
+                    Subject::Remark,
+                    cause,
+                    "Enter the number in a column named Count, or ignore this.",
+                )
             } else {
                 continue;
             };
@@ -194,7 +205,8 @@ impl ReadRows<'_> {
             |pair| matches!(pair, [Some(first), Some(second)] if first.abs_diff(*second) == 1),
         );
         let has_model_numbers = numbers.iter().all(|number| *number >= Some(100));
-        !is_series && (has_model_numbers || !self.has_name_header(index))
+        !is_series
+            && (has_model_numbers || self.has_small_numbers(index) || !self.has_name_header(index))
     }
 
     /// Whether a header is a word for a name, and was not only taken for one.
@@ -240,6 +252,24 @@ impl ReadRows<'_> {
             && !numbers.iter().all(|number| YEARS.contains(number))
             && (numbers.len() < 3 || numbers.iter().any(|number| *number < LARGE))
             && !is_numbering(&numbers, header)
+    }
+
+    /// The first cell of a column that states a number of VMs in words, in a row without a count.
+    fn stated_count(&self, index: usize) -> Option<&str> {
+        if self.mapped.kind != RowKind::Vms {
+            return None;
+        }
+        // A host's “8 x 32 GB” are modules, but a VM has none.
+        let is_memory = self.mapped.index_of(Column::Memory) == Some(index);
+        let is_remark = self.mapped.meanings(index).all(|column| column == Column::Note);
+        let states_count = |cell: &&str| match cell.split_once(['x', 'X', '×', '*']) {
+            Some((count, _)) if is_memory => {
+                count.trim().parse::<u32>().is_ok_and(|count| count > 1)
+            }
+            _ => is_remark && count_in_remark(cell).is_some(),
+        };
+        let entries = self.entries.iter().filter(|entry| entry.text(Column::Count).is_none());
+        entries.map(|entry| entry.cell(index).trim()).find(states_count)
     }
 
     /// Whether a column has the same cells as the count that is read.

@@ -23,6 +23,10 @@ use crate::inventory::{HostRecord, Inventory, VmRecord};
 /// of the name.
 const MAX_EXPANSION: u32 = 1_000;
 
+/// The words for “and” in the languages of the headers. Czech's is “to” in others.
+const CONJUNCTIONS: [&str; 9] =
+    [" and ", " und ", " et ", " y ", " e ", " en ", " i ", " och ", " и "];
+
 /// The machines that a name denotes, if there are several.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum NamePattern {
@@ -181,7 +185,7 @@ fn parse_name_list(name: &str) -> Option<Vec<String>> {
     if !name.contains(separators) && !name.contains(' ') {
         return None;
     }
-    let name = name.replace(" und ", "+").replace(" and ", "+");
+    let name = CONJUNCTIONS.iter().fold(name.to_owned(), |name, word| name.replace(word, "+"));
     let separator = separators.into_iter().find(|separator| name.contains(*separator))?;
     let names = name.split(separator).map(str::trim);
     let (stem, _) = split_trailing_number(names.clone().next()?);
@@ -243,10 +247,20 @@ fn parse_bracket_range(name: &str) -> Option<Vec<String>> {
     expand_range(first, last, |number| format!("{prefix}{number}{suffix}"))
 }
 
-/// Parses `web01 - web10`, `web01 to web10` and `web01..web10`.
+/// Parses `web01 - web10` and `web01..web10`. Any short word but “and” is taken for “to”.
 fn parse_full_range(name: &str) -> Option<Vec<String>> {
-    const SEPARATORS: [&str; 7] = [" - ", " – ", "..", " to ", " bis ", " à ", "-"];
-    SEPARATORS.iter().filter(|separator| name.contains(*separator)).find_map(|separator| {
+    const SEPARATORS: [&str; 10] = [" - ", "–", "—", "..", "-", "~", "〜", "～", "至", "到"];
+    const MAX_WORD_CHARS: usize = 7;
+    let is_word = |word: &str| {
+        word.chars().count() <= MAX_WORD_CHARS && word.starts_with(char::is_alphabetic)
+    };
+    let word = match Vec::from_iter(name.splitn(4, ' '))[..] {
+        [_, word, _] if is_word(word) => Some(format!(" {word} ")),
+        _ => None,
+    };
+    let word = word.as_deref().filter(|word| !CONJUNCTIONS.contains(word));
+    let separators = SEPARATORS.into_iter().chain([" to ", " bis ", " à "]).chain(word);
+    separators.filter(|separator| name.contains(*separator)).find_map(|separator| {
         let (first, last) = name.split_once(separator)?;
         let ((stem, first), (last_stem, last)) =
             (split_trailing_number(first), split_trailing_number(last));

@@ -314,3 +314,63 @@ fn a_missing_count_is_named_and_a_placeholder_is_not_confirmed() {
         assert!(opened.problems.iter().any(|problem| is_named(&problem.cause)), "{count}");
     }
 }
+
+#[test]
+fn a_count_in_words_leaves_the_inventory_unconfirmed() {
+    let table = |name: &str, memory: &str, remark: &str| {
+        format!("{HOSTS}VM,RAM,vCPU,Notes\n{name},{memory},4,{remark}\nerp,64 GB,8,production")
+    };
+    for remark in
+        ["12 VMs", "x12", "12 of these", "6 identical servers", "4x session hosts", "9 Stück"]
+    {
+        let text = table("rds", "48 GB", remark);
+        assert!(is_incomplete(&open(&text)), "{remark}");
+        assert!(!is_incomplete(&read_as(&text, "read-as-Notes=ignore")), "{remark}");
+    }
+    for remark in
+        ["50 users", "2x NICs", "2 x 100 GB", "backs up 30 VMs", "x64", "2019 Server", "1 VM"]
+    {
+        assert!(!is_incomplete(&open(&table("rds", "48 GB", remark))), "{remark}");
+    }
+    assert!(is_incomplete(&open(&table("rds", "8 x 32 GB", ""))));
+    for name in [
+        "TS01 a TS12",
+        "TS01 t/m TS12",
+        "TS01 thru TS12",
+        "TS01〜TS12",
+        "SQL01 et SQL02",
+        "12 serveurs Citrix",
+        "n. 12 server Citrix",
+        "Citrix (12 istanze)",
+    ] {
+        assert!(is_incomplete(&open(&table(name, "48 GB", ""))), "{name}");
+    }
+    for name in ["Debian 12 Server", "web01 for shop02", "02 Server"] {
+        assert!(!is_incomplete(&open(&table(name, "48 GB", ""))), "{name}");
+    }
+}
+
+#[test]
+fn nombre_is_a_count_in_french_and_a_name_in_spanish() {
+    let french = "Hôtes;Nombre;Mémoire (Go);Cœurs\nSR650;4;384;32\nSR630;2;256;32\n\n\
+                  VM;Nombre;Mémoire (Go);vCPU\nweb;20;8;2";
+    let spanish = "Host;Memoria (GB);Núcleos\nhv1;256;32\nhv2;256;32\n\n\
+                   Nombre;Memoria (GB);vCPU\n101;8;2\n102;8;2";
+    assert_eq!(totals(&open(french).plan), "6 hosts 2048 GiB, 20 VMs 160 GiB");
+    assert_eq!(totals(&open(spanish).plan), "2 hosts 512 GiB, 2 VMs 16 GiB");
+}
+
+#[test]
+fn usage_that_never_exceeds_one_is_a_fraction() {
+    let load = |[first, second]: [&str; 2]| {
+        let text = format!(
+            "Host,RAM (GB),Cores,Clock (GHz),CPU usage %,Memory usage %\nhv1,64,10,2,{first}\n\
+             hv2,64,10,2,{second}\n\nVM,RAM (GB),vCPU\ndb,32,4"
+        );
+        open(&text).plan.policy.cpu_load.unwrap().mhz()
+    };
+    assert_eq!(load(["0.5,0.25", "1,0.25"]), 30_000);
+    assert_eq!(load(["50,25", "100,25"]), 30_000);
+    assert_eq!(load(["0.5,25", "1,25"]), 300);
+    assert_eq!(load(["0.5%,0.25%", "1%,0.25%"]), 300);
+}
