@@ -122,7 +122,7 @@ test('a preview survives a reload, follows undo, and changes the plan only when 
   await page.waitForFunction(() => storedPlan());
   const today = await stored(page);
   await button(page, 'Preview this fix').click();
-  await page.waitForURL(/proposal=1\./);
+  await page.waitForFunction(() => Object.keys(localStorage).some((key) => key.includes('.proposal.')));
   await page.reload();
   await appStarted(page);
   await page.getByRole('heading', { name: 'Move 1 VM' }).waitFor();
@@ -135,7 +135,7 @@ test('a preview survives a reload, follows undo, and changes the plan only when 
   const banner = region(page, 'Proposed change');
   await page.goBack();
   await banner.getByText('Move 1 VM').waitFor();
-  await page.waitForURL(/proposal=1\./);
+  assert.doesNotMatch(page.url(), /proposal=/, 'imported names stay out of the history');
   assert.match(await verdictOf(page).innerText(), /^Not safe/);
   assert.equal(await stored(page), today);
 

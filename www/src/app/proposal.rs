@@ -15,7 +15,7 @@ use crate::requests::open::OpenError;
 use crate::requests::proposal_link::{ReadProposal, ResumeProposal, StoreProposal, WriteProposal};
 use crate::shared::ByIdentity;
 use crate::state::place::Id;
-use crate::state::{Action, Model, Notice, ProposalAction, ProposedChange};
+use crate::state::{Action, Model, Notice, Origin, ProposalAction, ProposedChange};
 
 /// Reads, saves and assesses the proposal whenever it changes.
 #[hook]
@@ -132,7 +132,10 @@ fn use_preview(model: &Model, dispatch: Callback<ProposalAction>) {
 #[hook]
 fn use_address(model: &Model, dispatch: Callback<ProposalAction>) {
     let (current, is_shared) = (model.plan().clone(), model.is_shared());
-    let proposed = model.proposal().map(|proposal| ByIdentity(proposal.plan.clone()));
+    // A proposal contains names, and imported ones stay out of the browser's history.
+    let is_private = model.document().origin == Origin::Own && !model.document().is_typed();
+    let proposed = model.proposal().filter(|_| !is_private);
+    let proposed = proposed.map(|proposal| ByIdentity(proposal.plan.clone()));
     let is_waiting = model.document().proposal.unread_count > 0
         || proposed.is_some() && model.is_typing && model.needs_assessment();
     let deps = (proposed, model.encoded_proposal.clone(), is_waiting, model.visit_count);

@@ -75,9 +75,8 @@ impl Overview {
             more_vms: overview.headroom().map_or(0, |headroom| headroom.vms),
             headroom: headroom_answer(analysis),
             headroom_line,
-            larger_headroom: searched.and_then(|passing| {
-                brief::larger_headroom(passing, second.is_some() && leading.is_none(), None)
-            }),
+            larger_headroom: searched
+                .and_then(|passing| brief::larger_headroom(passing, second.is_some(), None)),
             seeks_larger: passing.seeks_larger_headroom(),
             awaits_larger: !with_larger && passing.seeks_larger_headroom(),
             side_effects: change.map(|change| FixText::new(change).lines()).unwrap_or_default(),

@@ -461,7 +461,7 @@ fn large_clusters_with_higher_targets_have_one_answer_too() {
             routes.assert_printed(headroom);
         }
     };
-    let mut failed = seeds(&[], 24);
+    let mut failed = seeds(&[4], 24);
     failed.retain(|seed| std::panic::catch_unwind(|| check_all(*seed)).is_err());
     assert!(failed.is_empty(), "seeds {failed:?}");
 }

@@ -6,6 +6,7 @@ use headroom::model::{
     HostGroup, HostState, PlacementRule, Plan, Pool, ProbeVm, Service, VmGroup, fresh_name,
 };
 use headroom::units::{Memory, Percent};
+use headroom_model::edit::references::follow_renames;
 use headroom_model::edit::resolve_note;
 
 use super::rows::RowShift;
@@ -114,7 +115,9 @@ impl Edit {
     /// invalid.
     pub fn apply(&self, plan: &mut Plan) -> Result<(), String> {
         match self {
-            Edit::Text(field, text) => field.write(plan, text)?,
+            Edit::Text(field, text) => {
+                follow_renames(plan, field.path(), |plan| field.write(plan, text))?
+            }
             Edit::AddHost => add_host(plan),
             Edit::DuplicateHost(index) => duplicate_host(plan, *index),
             Edit::RemoveHost(index) => remove(&mut plan.hosts, *index),
@@ -290,6 +293,24 @@ mod tests {
 
         assert_eq!(Edit::RemoveRule(0).apply(&mut plan), Ok(()));
         assert_eq!(plan.vms[0].rules, ["rule2"]);
+    }
+
+    #[test]
+    fn vms_follow_a_renamed_host_through_every_keystroke() {
+        let mut plan = Plan::empty("", PlatformId::Proxmox);
+        let place = Edit::Text(Field::Vm(0, "vms[].currentHosts"), "host2".to_owned());
+        for edit in [Edit::AddHost, Edit::AddHost, Edit::AddVm, place] {
+            assert_eq!(edit.apply(&mut plan), Ok(()));
+        }
+        for (name, is_accepted) in [("host", true), ("host1", false), ("host10", true)] {
+            let mut edited = plan.clone();
+            let rename = Edit::Text(Field::Host(1, "hosts[].name"), name.to_owned());
+            assert_eq!(rename.apply(&mut edited).is_ok(), is_accepted, "{name}");
+            if is_accepted {
+                plan = edited;
+                assert_eq!(plan.vms[0].current_hosts, [name]);
+            }
+        }
     }
 
     #[test]

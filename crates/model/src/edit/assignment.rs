@@ -2,6 +2,7 @@
 
 use super::conversion::edit_field;
 use super::names::{isolate_host, isolate_vm, unique_labels};
+use super::references::follow_renames;
 use super::{confirm_host_field, resolve_note};
 use crate::base::code;
 use crate::base::problem::{Place, Problem};
@@ -129,11 +130,13 @@ impl Assignment {
     /// Like [`Self::apply`], but a note's result frees no VMs, because a fix lists those separately.
     #[doc(hidden)]
     pub fn replay(&self, plan: &mut Plan) -> Result<usize, String> {
-        edit_field(plan, &self.path, |plan| self.write(plan))
+        edit_field(plan, &self.path, |plan| {
+            self.isolate_member(plan);
+            follow_renames(plan, &self.path, |plan| self.write(plan))
+        })
     }
 
     fn write(&self, plan: &mut Plan) -> Result<usize, String> {
-        self.isolate_member(plan);
         if self.path == "network.linkGigabitsPerSecond"
             && let Ok((Some(links), speed)) = parse_links(&self.value)
             && speed > BitRate::default()

@@ -1,7 +1,8 @@
 //! Lists the fields that refer to a host, rule or location by name.
 
 use crate::base::{Interner, Lookup};
-use crate::model::{Plan, VmGroup, WitnessPlace};
+use crate::model::bounds::MAX_VMS;
+use crate::model::{Plan, VmGroup, WitnessPlace, member_index, member_name};
 
 /// The host names in a VM group.
 pub fn hosts(vm: &mut VmGroup) -> impl Iterator<Item = &mut String> {
@@ -98,4 +99,56 @@ pub fn rename_hosts(plan: &mut Plan, new_names: &Lookup<String, String>) {
 pub fn follow_vm_names(plan: &mut Plan, new_names: &Lookup<String, String>) {
     rename(plan.services.iter_mut().flat_map(|service| &mut service.vms), new_names);
     rename(plan.import_notes.iter_mut().flat_map(|note| &mut note.vms), new_names);
+}
+
+/// Makes an edit of the field with this path. If that is the name of hosts or VMs, their references follow.
+///
+/// It fails if references would then mean another host or VM, or none.
+pub fn follow_renames<T>(
+    plan: &mut Plan,
+    path: &str,
+    edit: impl FnOnce(&mut Plan) -> Result<T, String>,
+) -> Result<T, String> {
+    let are_hosts = match path {
+        "hosts[].name" => true,
+        "vms[].name" => false,
+        _ => return edit(plan),
+    };
+    let rows = |plan: &Plan| -> Vec<(String, u32)> {
+        if are_hosts {
+            plan.hosts.iter().map(|host| (host.name.clone(), host.count)).collect()
+        } else {
+            plan.vms.iter().map(|vm| (vm.name.clone(), vm.count)).collect()
+        }
+    };
+    let before = rows(plan);
+    let result = edit(plan)?;
+    let after = rows(plan);
+    let is_shared = |rows: &[(String, u32)], name: &str| {
+        rows.iter().filter(|(row, count)| member_index(row, *count, name).is_some()).count() > 1
+    };
+    let (mut names, mut is_ambiguous) = (Vec::new(), false);
+    for ((old, count), (new, _)) in before.iter().zip(&after).filter(|(old, new)| old != new) {
+        for member in 0..(*count).min(MAX_VMS as u32) {
+            let [from, to] = [old, new].map(|name| member_name(name, *count, member));
+            // The references to a shared name stay with the other row.
+            if !is_shared(&before, &from) {
+                is_ambiguous |= to.is_empty() || is_shared(&after, &to);
+                names.push((from, to));
+            }
+        }
+    }
+    let (names, mut followed) = (Lookup::from_iter(names), plan.clone());
+    if are_hosts {
+        rename_hosts(&mut followed, &names);
+        followed.hosts.clone_from(&plan.hosts);
+    } else {
+        follow_vm_names(&mut followed, &names);
+    }
+    if is_ambiguous && followed != *plan {
+        let noun = if are_hosts { "host" } else { "VM" };
+        return Err(format!("Enter a name that no other {noun} has."));
+    }
+    *plan = followed;
+    Ok(result)
 }
