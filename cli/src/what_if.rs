@@ -202,7 +202,14 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     };
     let mut answer = Answer { messages, status, ..Answer::new(output) };
     match files_to_save(&result, &input.history, arguments) {
-        Ok(request) => answer.save = request,
+        Ok(request) => {
+            if arguments.save.is_some() && result.plan_without_assumed_hosts().is_none() {
+                answer.messages.push(Message::warning(
+                    "The saved plan has the assumed host of each VM. Import or enter the real ones.",
+                ));
+            }
+            answer.save = request;
+        }
         Err(error) => answer.refuse_file(error),
     }
     Ok(answer)
@@ -228,7 +235,9 @@ fn files_to_save(
                  anyway, add --force.",
             ));
         }
-        let plans = save::plans::changed(&without_doubt(&result.plan), history, path)?;
+        let plan = result.plan_without_assumed_hosts();
+        let plan = without_doubt(plan.as_ref().unwrap_or(&result.plan));
+        let plans = save::plans::changed(&plan, history, path)?;
         request.add(path, Content::Plans(plans));
     }
     if let Some(path) = &arguments.script {

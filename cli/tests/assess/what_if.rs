@@ -187,3 +187,52 @@ fn a_recovery_that_alternates_moves_and_starts_promises_no_number_of_moves() {
     assert!(text.find("  Start ").unwrap() < text.rfind("  Migrate live ").unwrap(), "{text}");
     assert!(text.starts_with("2 VMs are down. Follow these steps to start them."), "{text}");
 }
+
+/// The plan file of a typed cluster on Proxmox VE.
+fn typed(options: &str) -> String {
+    let options = format!("{options} --platform proxmox-ve --save -");
+    run("assess", &Vec::from_iter(options.split(' ')), "").stdout
+}
+
+#[test]
+fn a_saved_change_keeps_the_placement_assumed() {
+    let plan = typed("--hosts 4,256GiB,32 --vms 12,8GiB,2");
+    for change in ["--retire", "--drain", "--fail"] {
+        let saved = support::json(&run("what-if", &["-", change, "host04", "--save", "-"], &plan));
+        let vms = saved["vms"].as_array().unwrap();
+        assert!(vms.iter().all(|vm| vm["currentHosts"].is_null()), "{change}: {saved}");
+    }
+    let known = run("what-if", &["-", "--retire", "h4", "--save", "-"], &self::plan().to_string());
+    assert!(support::json(&known)["vms"][0]["currentHosts"].is_array());
+}
+
+#[test]
+fn a_quorum_device_is_set_up_again_for_other_hosts() {
+    let plan = typed("--hosts 2,128GiB,16 --vms 4,8GiB,2 --set policy.witness=quorum-device");
+    for (hosts, is_odd) in [("1,128GiB,16", true), ("2,128GiB,16", false)] {
+        let text = run("what-if", &["-", "--add-hosts", hosts], &plan).stdout;
+        assert!(text.contains("Remove the quorum device"), "{text}");
+        assert_eq!(text.contains("“lms”"), is_odd, "{text}");
+        let saved = run("what-if", &["-", "--add-hosts", hosts, "--save", "-"], &plan).stdout;
+        assert_eq!(run("assess", &["-"], &saved).stdout.contains("“lms”"), is_odd);
+    }
+}
+
+#[test]
+fn an_unsupported_witness_meets_no_requirement_that_needs_its_vote() {
+    for (hosts, status) in [(2, 1), (3, 0)] {
+        let plan =
+            typed(&format!("--hosts {hosts},128GiB,16 --vms 4,8GiB,2 --set policy.witness=disk"));
+        assert_eq!(run("assess", &["-", "--require", "1"], &plan).status, status, "{hosts} hosts");
+    }
+}
+
+#[test]
+fn vms_follow_a_renamed_host() {
+    let rename = |name: &str| {
+        let setting = format!("hosts[h4].name={name}");
+        run("export", &["plan", "-", "--set", &setting], &plan().to_string())
+    };
+    assert_eq!(support::json(&rename("spare"))["vms"][0]["currentHosts"][11], "spare");
+    assert_eq!(rename("h1").status, 2);
+}

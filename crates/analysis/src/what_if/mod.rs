@@ -178,6 +178,15 @@ impl WhatIf {
         self.before.is_placement_known()
     }
 
+    /// The changed plan without the hosts that were only assumed for its VMs. `None` if they must stay,
+    /// because new VMs pass only with them.
+    #[doc(hidden)]
+    pub fn plan_without_assumed_hosts(&self) -> Option<Plan> {
+        let plan =
+            relocate::without_provisional_hosts(&self.original, &self.plan, &self.request.moved);
+        (self.request.new_vms == 0 || plan == self.plan).then_some(plan)
+    }
+
     /// The checked change that this result describes.
     #[doc(hidden)]
     pub fn checked(&self) -> &Checked {

@@ -9,8 +9,8 @@ use headroom_assess::migration::schedule::{ShutdownReason, stops_controller_firs
 use headroom_assess::migration::timeout;
 use headroom_migration::mobility::Preparation;
 use headroom_model::base::code;
-use headroom_model::model::CheckKind;
 use headroom_model::model::platform::MoveTool;
+use headroom_model::model::{CheckKind, Plan, PlatformId, Witness};
 use headroom_model::settings::storage_memory::is_controller;
 use headroom_model::units::Percent;
 use headroom_solver::cluster::{Cluster, VmIndex};
@@ -25,6 +25,11 @@ use crate::advice::reversal;
 pub enum Prerequisite {
     /// Provide what the new hosts need to replace the retired ones.
     Provide(Need),
+    /// Set the quorum device up again, for an odd or an even number of hosts.
+    SetUpQuorumDevice {
+        /// Whether the number is odd, so that the result rests on the `lms` algorithm.
+        is_odd: bool,
+    },
     /// Raise the migration timeout.
     RaiseTimeout(Vec<String>),
     /// Prepare the VMs for their moves.
@@ -68,6 +73,7 @@ impl WhatIf {
     #[doc(hidden)]
     pub fn prerequisites(&self) -> Vec<Prerequisite> {
         let mut all = Vec::from_iter(self.needs.iter().cloned().map(Prerequisite::Provide));
+        all.extend(self.quorum_device());
         all.extend(self.pool_target().map(Prerequisite::LowerPoolTarget));
         let mut started = self.request.left_out.clone();
         if let Some(steps) = &self.steps {
@@ -177,6 +183,21 @@ impl WhatIf {
         let sentences = templates.map(|note| note.text.clone().unwrap_or_default());
         all.extend(unless_empty(sentences.collect(), Prerequisite::RelocateTemplates));
         all
+    }
+
+    /// A quorum device does not adapt to another number of hosts. Proxmox VE's must be removed before any
+    /// node joins or leaves. Source: pvecm(1), "Adding/Deleting Nodes After QDevice Setup".
+    fn quorum_device(&self) -> Option<Prerequisite> {
+        let [before, after] = [&self.original, &self.plan];
+        let has_device = |plan: &Plan| plan.policy.witness == Some(Witness::QuorumDevice);
+        let is_odd = !after.host_count().is_multiple_of(2);
+        let is_affected = if after.platform == PlatformId::Proxmox {
+            before.host_count() != after.host_count() || !self.request.retired.is_empty()
+        } else {
+            is_odd && before.host_count().is_multiple_of(2)
+        };
+        (has_device(before) && has_device(after) && after.host_count() > 1 && is_affected)
+            .then_some(Prerequisite::SetUpQuorumDevice { is_odd })
     }
 
     /// The failures that an XCP-ng pool still tolerates, if it would refuse to disable the hosts. The

@@ -1,10 +1,10 @@
 //! The placements from which a what-if starts.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use headroom_assess::assess::{Answers, tested_placement};
 use headroom_model::edit::move_to;
-use headroom_model::edit::names::vm_labels;
+use headroom_model::edit::names::{members, vm_labels};
 use headroom_model::model::Plan;
 use headroom_solver::cluster::{Cluster, HostIndex, Placement, Unit};
 use headroom_solver::placement::Answer;
@@ -26,6 +26,31 @@ pub(super) fn with_provisional_hosts(plan: &Plan, answers: &Answers) -> Plan {
         move_to(group, &host_names);
     }
     completed
+}
+
+/// The changed plan, in which the VMs that had no host have none again, unless they are `moved`.
+pub(super) fn without_provisional_hosts(original: &Plan, changed: &Plan, moved: &[String]) -> Plan {
+    let unplaced = members(original).zip(vm_labels(original));
+    let unplaced = unplaced.filter(|((group, member), label)| {
+        group.current_host(*member).is_none() && !moved.contains(label)
+    });
+    let unplaced: BTreeSet<String> = unplaced.map(|(_, label)| label).collect();
+    let (mut plan, mut labels) = (changed.clone(), vm_labels(changed).into_iter());
+    for group in &mut plan.vms {
+        let labels = Vec::from_iter(labels.by_ref().take(group.count as usize));
+        if labels.iter().all(|label| unplaced.contains(label)) {
+            group.current_hosts.clear();
+        } else if labels.iter().any(|label| unplaced.contains(label))
+            && !group.current_hosts.is_empty()
+        {
+            let host = |(member, label): (u32, &String)| {
+                let host = group.current_host(member).filter(|_| !unplaced.contains(label));
+                host.unwrap_or_default().to_owned()
+            };
+            group.current_hosts = (0..).zip(&labels).map(host).collect();
+        }
+    }
+    plan
 }
 
 /// Moves only the VMs that are requested to move or that must leave their hosts.

@@ -28,6 +28,8 @@ pub struct Request {
     pub emptied_for_good: Vec<String>,
     /// The VMs of the failed hosts that the import left out, because their size is unknown.
     pub left_out: Vec<String>,
+    /// The VMs whose host is requested.
+    pub moved: Vec<String>,
     /// The number of VMs that are added.
     pub new_vms: u64,
     /// Whether each change only lowers the demand or adds capacity, which is always possible.
@@ -57,6 +59,7 @@ impl Request {
             emptied: emptied_hosts(edited, &[Departure::Drain, Departure::Retire]),
             emptied_for_good: emptied_hosts(edited, &[Departure::Retire]),
             left_out: left_out_vms(edited),
+            moved: edited.targets.keys().cloned().collect(),
             new_vms: edited.new_vms.iter().map(|vm| u64::from(vm.count)).sum(),
             only_relieves: !changes.is_empty()
                 && changes.iter().all(|change| relieves(plan, change)),

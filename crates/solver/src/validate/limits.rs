@@ -273,7 +273,7 @@ pub(super) fn check_e2004_witness(
                 .to_owned()
         }
         _ if is_unsupported => {
-            format!("{} does not support this witness type. Its vote is still counted.", facts.name)
+            format!("{} does not support this witness type.", facts.name)
         }
         _ => return,
     };

@@ -147,11 +147,7 @@ fn voters(quorum: &Quorum) -> String {
         Witness::Disk => format!("{hosts} and a disk witness"),
         Witness::FileShare => format!("{hosts} and a file share witness"),
         Witness::Cloud => format!("{hosts} and a cloud witness"),
-        // With the “ffsplit” algorithm, the device has one vote, which helps only with an even
-        // number of hosts.
-        Witness::QuorumDevice
-            if !voting.hosts.is_multiple_of(2) && quorum.unequal_host_votes().is_none() =>
-        {
+        Witness::QuorumDevice if has_last_man_standing(quorum) => {
             format!(
                 "{hosts} and a quorum device with the “lms” algorithm, which has one \
                  vote fewer than all hosts together"
@@ -159,6 +155,14 @@ fn voters(quorum: &Quorum) -> String {
         }
         Witness::QuorumDevice => format!("{hosts} and a quorum device"),
     }
+}
+
+/// Whether a quorum device is assumed to use the “lms” algorithm. With “ffsplit” it has one vote, which
+/// helps only an even number of hosts.
+pub(super) fn has_last_man_standing(quorum: &Quorum) -> bool {
+    quorum.voting.witness == Witness::QuorumDevice
+        && !quorum.voting.hosts.is_multiple_of(2)
+        && quorum.unequal_host_votes().is_none()
 }
 
 /// The fix for lost quorum.

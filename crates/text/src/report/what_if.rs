@@ -42,6 +42,10 @@ pub fn conditions(result: &WhatIf) -> Vec<String> {
 fn clause(result: &WhatIf, prerequisite: &Prerequisite) -> String {
     match prerequisite {
         Prerequisite::Provide(need) => new_hosts::clause(need, MAX_NAMES),
+        Prerequisite::SetUpQuorumDevice { is_odd } => {
+            let algorithm = if *is_odd { " with the “lms” algorithm" } else { "" };
+            format!("set up the quorum device again{algorithm}")
+        }
         Prerequisite::RaiseTimeout(vms) => format!("raise the migration timeout of {}", names(vms)),
         Prerequisite::Prepare(preparation, vms) => preparation_clause(*preparation, &names(vms)),
         Prerequisite::LowerPoolTarget(failures) => {

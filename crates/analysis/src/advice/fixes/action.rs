@@ -175,12 +175,15 @@ impl Action {
             steps.pop();
         }
         // Without current hosts, only the last placement matters.
-        if let [.., Step::Move(first), Step::Move(second)] = steps.as_mut_slice()
+        let mut moves = (0..steps.len()).filter(|step| matches!(steps[*step], Step::Move(_)));
+        if let (Some(first), Some(last)) = (moves.next(), moves.next_back())
+            && let Ok([Step::Move(first), Step::Move(second)]) =
+                steps.get_disjoint_mut([first, last])
             && first.moves.is_none()
-            && first.places.len() == second.places.len()
+            && let Some(places) = second.places_in(&first.cluster)
         {
-            first.places.clone_from(&second.places);
-            steps.pop();
+            first.places = places;
+            steps.remove(last);
         }
         let (mut fixes, mut changes) = (self.fixes.clone(), self.changes.clone());
         // A later scheduler mode replaces an earlier one.

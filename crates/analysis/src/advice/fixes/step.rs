@@ -10,7 +10,7 @@ use headroom_model::model::{
     FailureUnit, HostGroup, HostState, Plan, Protection, Witness, WitnessPlace,
 };
 use headroom_model::units::DiskSpace;
-use headroom_solver::cluster::Cluster;
+use headroom_solver::cluster::{Cluster, VmIndex};
 
 use super::super::change::host_names_by_group;
 use super::super::change::{add_drives, with_hosts, with_hosts_in};
@@ -91,6 +91,22 @@ pub struct PlacementChange {
 }
 
 impl PlacementChange {
+    /// The places for the groups of another cluster, if that has the same VMs in the same order.
+    pub(super) fn places_in(&self, other: &Cluster) -> Option<Vec<Vec<String>>> {
+        let group_count = other.vms.last().map_or(0, |vm| vm.group + 1);
+        if self.places.len() == group_count {
+            return Some(self.places.clone());
+        }
+        (self.cluster.vms.len() == other.vms.len()).then_some(())?;
+        let mut places = vec![Vec::new(); group_count];
+        for (index, (own, vm)) in (0..).map(VmIndex).zip(self.cluster.vms.iter().zip(&other.vms)) {
+            (self.cluster.vm_name(index) == other.vm_name(index)).then_some(())?;
+            let hosts = self.places.get(own.group)?;
+            places[vm.group].push(hosts.get(own.member as usize).or(hosts.first())?.clone());
+        }
+        Some(places)
+    }
+
     /// How many moves lead to the new placement from an even spread, if the plan has no current one.
     #[doc(hidden)]
     pub fn moves_from_even_spread(&self) -> Option<u64> {

@@ -43,6 +43,16 @@ pub(super) fn check(answers: &Answers, target: u32) -> Check {
                 .to_owned(),
         )
         .and("Use a quorum device instead."),
+        Health::Kept
+            if answers.findings.has_warning(code::UNSUPPORTED_WITNESS)
+                && quorum.without_witness().after(target) == Health::Lost =>
+        {
+            let witness = quorum.voting.witness.word().phrase;
+            let finding = format!(
+                "Quorum depends on a witness that this platform does not support ({witness})."
+            );
+            result(CheckState::Unconfirmed, finding).and("Enter a supported witness.").blocking()
+        }
         Health::Kept if target > 0 && quorum.is_two_node() && answers.findings.assumes_two_node => {
             result(
                 CheckState::Assumed,

@@ -78,12 +78,16 @@ impl Quorum {
     /// plan specifies the witness, or there is none.
     pub fn without_assumed_witness(&self) -> Option<Quorum> {
         let is_assumed = self.voters.witness_is_assumed && self.voters.has_witness();
-        is_assumed.then(|| {
-            let mut quorum = self.clone();
-            quorum.voting.witness = Witness::None;
-            quorum.voters.witness = Witness::None;
-            quorum
-        })
+        is_assumed.then(|| self.without_witness())
+    }
+
+    /// This quorum without any witness.
+    #[doc(hidden)]
+    pub fn without_witness(&self) -> Quorum {
+        let mut quorum = self.clone();
+        quorum.voting.witness = Witness::None;
+        quorum.voters.witness = Witness::None;
+        quorum
     }
 
     /// Whether quorum survives when these hosts fail simultaneously while others are down.

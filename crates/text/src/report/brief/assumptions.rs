@@ -19,6 +19,7 @@ use crate::report::cpu_capacity::assumed_clock;
 use crate::report::cpu_snapshot;
 use crate::report::migration::answer::assumed_link;
 use crate::report::migration::limit::transport;
+use crate::report::quorum::has_last_man_standing;
 
 /// The value of an [`Assumption`], as a plan file has it.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -184,6 +185,10 @@ impl Assumptions {
             self.add("policy.twoNode", AssumedValue::Flag(true), "Corosync's two_node option");
         } else if is_assumed(CheckKind::Quorum) {
             self.add_setting(plan, WITNESS, "a witness");
+        }
+        let quorum = &answers.ground.quorum;
+        if quorum.counts_votes() && has_last_man_standing(quorum) {
+            self.add_setting(plan, WITNESS, "the quorum device's “lms” algorithm");
         }
         if plan.extras().is_assumed(Assumable::Quorum) {
             self.add_setting(plan, Assumable::Quorum.path(), "no need for quorum");

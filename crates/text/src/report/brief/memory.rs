@@ -3,7 +3,7 @@
 use headroom_analysis::analysis::overview::{DomainFailure, Overview};
 use headroom_analysis::capacity::memory_sum::MemorySum;
 use headroom_assess::assess::checks::{Check, CheckState, SummaryStatus, words};
-use headroom_model::base::words::{are, capitalized, list, vms};
+use headroom_model::base::words::{are, capitalized, counted, list, vms};
 use headroom_model::model::{CheckKind, FailureUnit, HostState, MemoryBasis, Plan};
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::settings::choices::Choice;
@@ -140,6 +140,7 @@ pub fn memory_sentences(overview: Overview, has_percent: bool) -> String {
     }
     let consumed = sum.shortfall().and_then(|_| overview.consumed_memory()?.percent());
     sentences.extend(consumed.map(|percent| format!("By consumed memory, it is {percent}% full.")));
+    sentences.extend(stopped_vms(overview.plan(), &policy));
     sentences.extend(absent_hosts(overview));
     sentences.join(" ")
 }
@@ -210,6 +211,15 @@ fn failed_phrase(cluster: &Cluster, sum: &MemorySum) -> String {
         1 => format!("the largest {}", model.noun(1)),
         failures => format!("the {} largest {}", count(failures.into()), model.noun(2)),
     }
+}
+
+/// The sentence on the VMs that the sum omits.
+fn stopped_vms(plan: &Plan, policy: &EffectivePolicy) -> Option<String> {
+    let omitted = plan.vms.iter().filter(|vm| !is_counted(policy, vm));
+    let omitted: u64 = omitted.map(|vm| u64::from(vm.count)).sum();
+    (omitted > 0).then(|| {
+        format!("{} {} not counted.", counted(omitted, "stopped VM", "stopped VMs"), are(omitted))
+    })
 }
 
 /// The sentence on the hosts that the sum omits.

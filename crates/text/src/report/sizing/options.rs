@@ -131,8 +131,15 @@ fn patch_time(overview: Overview) -> Option<String> {
 /// Names the license's minimum if it exceeds the hosts' cores.
 fn licensed_cores(plan: &Plan, price: Price) -> String {
     let cores = plan.hosts.iter().map(|host| u64::from(host.cores) * u64::from(host.count));
-    let remark = if price.licensed_cores > cores.sum() { " (the minimum)" } else { "" };
-    count(price.licensed_cores) + remark
+    let licensed = count(price.licensed_cores);
+    if price.licensed_cores <= cores.sum() {
+        return licensed;
+    }
+    let sockets = headroom_model::settings::EffectiveCosts::from_plan(plan).processors.value;
+    format!(
+        "{licensed} (the minimum with {} per host)",
+        counted(sockets.into(), "socket", "sockets")
+    )
 }
 
 /// The cost, with the items that it omits.

@@ -85,9 +85,12 @@ impl Instruction {
 /// The steps that come before the first move.
 pub fn before_moves(result: &WhatIf) -> Vec<Instruction> {
     let prerequisites = result.prerequisites().into_iter().filter(|_| result.is_possible());
+    let (early, later): (Vec<_>, Vec<_>) = prerequisites
+        .partition(|prerequisite| matches!(prerequisite, Prerequisite::SetUpQuorumDevice { .. }));
     let mut steps = Vec::from_iter(cpu_step(result));
+    steps.extend(early.iter().filter_map(|prerequisite| first_step(result, prerequisite)));
     steps.extend(capacity_steps(result));
-    steps.extend(prerequisites.filter_map(|prerequisite| first_step(result, &prerequisite)));
+    steps.extend(later.iter().filter_map(|prerequisite| first_step(result, prerequisite)));
     steps
 }
 
@@ -128,6 +131,15 @@ pub fn first_step(result: &WhatIf, prerequisite: &Prerequisite) -> Option<Instru
         Prerequisite::Provide(need) => Instruction::new(
             capitalized(&new_hosts::clause(need, usize::MAX)),
             new_hosts::note(need),
+        ),
+        Prerequisite::SetUpQuorumDevice { is_odd } => Instruction::new(
+            "Remove the quorum device before a node joins or leaves".to_owned(),
+            if *is_odd {
+                "An odd number of nodes needs none, but may then tolerate fewer failures than shown. If \
+                 you set it up again with “lms” and it fails, no node may fail."
+            } else {
+                "Set it up again afterward. Until then, the cluster may tolerate fewer failures."
+            },
         ),
         Prerequisite::Prepare(preparation, vms) => Instruction::new(
             capitalized(&preparation_clause(*preparation, &all(vms))),
