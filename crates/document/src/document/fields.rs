@@ -21,20 +21,20 @@ mod storage;
 
 use serde::{Deserialize, Serialize};
 
-pub(crate) use assumed::Assumed;
-pub(crate) use costs::Costs;
-pub(crate) use import_note::ImportNote;
+pub use assumed::Assumed;
+pub use costs::Costs;
+pub use import_note::ImportNote;
 pub use keywords::{
     AfterFailure, ClusterManager, DynamicMemoryCount, FailureOrder, FailureUnit, MemoryBasis,
     Method, Pattern, PortRole, Power, Priority, Profile, Protection, QuorumRule, Resiliency,
     Scheduler, SearchBudget, SharedDisk, Shed, State, StorageKind, Takeover, Team, Transport,
     VmOverheadRule, Witness, WitnessPlace,
 };
-pub(crate) use network::Network;
-pub(crate) use readiness::Readiness;
-pub(crate) use rule::PlacementRule;
-pub(crate) use service::Service;
-pub(crate) use storage::{AccessLimits, Disk, Pool, Storage};
+pub use network::Network;
+pub use readiness::Readiness;
+pub use rule::PlacementRule;
+pub use service::Service;
+pub use storage::{AccessLimits, Disk, Pool, Storage};
 
 use headroom_model::model::extras::{AUTO_BALANCE, INSECURE_MIGRATION};
 
@@ -47,7 +47,7 @@ pub const FORMAT: &str = "headroom-plan";
 #[derive(Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct Document {
+pub struct Document {
     /// The URL of this schema, for editors. Headroom ignores it.
     #[serde(rename = "$schema", default, skip_serializing)]
     pub(super) _schema: Option<String>,
@@ -146,7 +146,7 @@ impl Document {
 #[derive(Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct Host {
+pub struct Host {
     /// The name of the host, or of the first in the group. The others increment its trailing number.
     pub name: String,
     /// The number of identical hosts. With 0, it describes a model to buy. Default: 1.
@@ -208,7 +208,7 @@ pub(crate) struct Host {
 /// The clock of a host.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(transparent)]
-pub(crate) struct Clock {
+pub struct Clock {
     mhz: Mhz,
     /// Whether the file lacks it.
     #[serde(skip)]
@@ -220,7 +220,7 @@ pub(crate) struct Clock {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "schema", schemars(extend("oneOf" = constraints::memory_of_one_kind())))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct Vm {
+pub struct Vm {
     /// The name of the VM, or of the first in the group. The others increment its trailing number.
     pub name: String,
     /// The number of identical VMs. Default: 1.
@@ -358,7 +358,7 @@ pub(crate) struct Vm {
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct DynamicMemory {
+pub struct DynamicMemory {
     /// Needed to start, in MiB.
     pub startup_mib: Mib,
     /// Minimum memory in MiB.
@@ -373,7 +373,7 @@ pub(crate) struct DynamicMemory {
 #[derive(Debug, Default, Clone, Copy, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct Workload {
+pub struct Workload {
     /// The profile that supplies the defaults of the other fields. Default: `general`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub profile: Profile,
@@ -392,7 +392,7 @@ pub(crate) struct Workload {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "schema", schemars(extend("not" = constraints::two_overheads())))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct Policy {
+pub struct Policy {
     /// The number of failures to tolerate, as defined by `failureOrder` and `failureUnit`. Default: the platform's value.
     pub tolerate: Option<Whole>,
     /// The maximum number of vCPUs per core. Default: the platform's value, or no limit.
@@ -495,7 +495,7 @@ pub(crate) struct Policy {
 #[derive(Debug, Default, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct Operations {
+pub struct Operations {
     /// How often every host is patched in a year. Default: 12.
     pub patches_per_year: Option<Whole>,
     /// The time to patch and reboot an empty host, in minutes. Default: 30.
@@ -553,7 +553,7 @@ pub(crate) struct Operations {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct Probe {
+pub struct Probe {
     /// Memory in MiB.
     pub memory_mib: Mib,
     /// Virtual CPUs.

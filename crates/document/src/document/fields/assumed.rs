@@ -9,7 +9,7 @@ use super::{Protection, QuorumRule, StorageKind};
 #[derive(Debug, Default, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct Assumed {
+pub struct Assumed {
     /// The platform of a cluster that was typed without one.
     pub platform: Option<String>,
     /// The host reserves that an import has estimated, in MiB.

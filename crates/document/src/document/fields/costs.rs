@@ -8,7 +8,7 @@ use super::Whole;
 #[derive(Debug, Default, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct Costs {
+pub struct Costs {
     /// The currency of all amounts, such as “EUR”. Default: not specified.
     pub currency: Option<String>,
     /// The cost of one hour in which all VMs are down. Default: not known.

@@ -9,7 +9,7 @@ use super::keywords::{CheckKind, NoteResult};
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct ImportNote {
+pub struct ImportNote {
     /// The check that it affects.
     pub check: CheckKind,
     /// The effect on that check. With `read`, the input has what the check needs. With `not-exported`, this kind of

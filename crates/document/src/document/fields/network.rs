@@ -9,7 +9,7 @@ use super::{Method, PortRole, Team, Transport, is_default};
 #[derive(Debug, Default, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct Network {
+pub struct Network {
     /// Speed of one link of the migration network in Gbit/s (10^9 bits). Default: the platform's value.
     pub link_gigabits_per_second: Option<Gigabits>,
     /// The number of links that are used in parallel. Default: the platform's value.
@@ -115,7 +115,7 @@ pub(crate) struct Network {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct Ports {
+pub struct Ports {
     /// The kinds of traffic that use these ports. Empty: all traffic.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub roles: Vec<PortRole>,

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Default, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct Readiness {
+pub struct Readiness {
     /// The codes of the requirements that are met.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub met: Vec<String>,

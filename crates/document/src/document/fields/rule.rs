@@ -8,7 +8,7 @@ use super::keywords::{FailureUnit, RuleKind};
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct PlacementRule {
+pub struct PlacementRule {
     /// The name that VMs list in their `rules`.
     pub name: String,
     /// Whether its VMs run together or separately.

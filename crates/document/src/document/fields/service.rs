@@ -9,7 +9,7 @@ use super::{SharedDisk, Takeover};
 #[derive(Debug, Default, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct Service {
+pub struct Service {
     /// The name of the service.
     pub name: String,
     /// The names of its VMs, or of groups of them.

@@ -9,7 +9,7 @@ use super::{FailureUnit, Protection, StorageKind, WitnessPlace};
 #[derive(Debug, Default, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct Storage {
+pub struct Storage {
     /// The name by which disks refer to this pool.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub name: Option<String>,
@@ -88,7 +88,7 @@ pub(crate) struct Storage {
 #[derive(Debug, Default, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct Pool {
+pub struct Pool {
     /// The name by which disks refer to this pool.
     pub name: String,
     /// The storage type. Default: that of the first pool.
@@ -117,7 +117,7 @@ pub(crate) struct Pool {
 #[derive(Debug, Default, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct Disk {
+pub struct Disk {
     /// The name of the pool. Default: the first one.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub pool: String,
@@ -131,7 +131,7 @@ pub(crate) struct Disk {
 #[derive(Debug, Default, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct AccessLimits {
+pub struct AccessLimits {
     /// Port groups and virtual switches.
     #[cfg_attr(feature = "schema", schemars(extend("since5" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
