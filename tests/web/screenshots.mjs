@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { launchBrowser, openPage, repository, servePage, settled } from './harness.mjs';
 
 const folder = join(repository, 'docs/views');
-const shown = ['overview', 'placement', 'migration'];
+const options = ['onto=same;platforms=proxmox-ve', 'memory=512;cores=48;platforms=proxmox-ve', 'memory=512;cores=48;platforms=hyper-v-2025'];
+const shown = ['overview', 'placement', 'migration', `size${options.map((option) => `&option=vms=cluster;${option};years=3`).join('')}`];
 const hash = '#/new&platform=hyper-v-2022&hostrows=2:256:32,2:384:32&rows=16:8:2,12:16:4,2:64:8';
 const ends = [];
 const run = { after: (end) => ends.push(end) };
