@@ -131,15 +131,26 @@ impl<'a> MappedTable<'a> {
         let is_usage = |header: &ColumnHeader| {
             header.raw.contains('%') && header.has_part("usage utilization peak consumed used")
         };
-        let columns = self.header.indexes_where(is_usage);
-        let cells = self.rows.iter().flat_map(|row| columns.iter().map(|index| row.cell(*index)));
         let mut has_fraction = false;
-        for cell in cells {
-            match cell.trim().replace(',', ".").parse::<f64>() {
-                Ok(number) if number <= 1.0 => has_fraction |= number > 0.0 && number < 1.0,
-                Err(_) if !cell.contains('%') => {}
-                _ => return,
+        for index in self.header.indexes_where(is_usage) {
+            let cells = self.rows.iter().map(|row| row.cell(index).trim().replace(',', "."));
+            let mut numbers = Vec::new();
+            for cell in cells {
+                if cell.contains('%') {
+                    return;
+                }
+                numbers.extend(cell.parse::<f64>().ok().filter(|number| number.is_finite()));
             }
+            // The last row may have the total.
+            if let [others @ .., last] = &numbers[..]
+                && (others.iter().sum::<f64>() - last).abs() <= 0.02 * last
+            {
+                numbers.pop();
+            }
+            if numbers.iter().any(|number| *number > 1.0) {
+                return;
+            }
+            has_fraction |= numbers.iter().any(|number| *number > 0.0 && *number < 1.0);
         }
         self.has_fractions = has_fraction;
         if has_fraction {

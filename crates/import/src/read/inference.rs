@@ -461,14 +461,14 @@ fn remap_french_count(table: &Table<'_>, mapping: &mut Vec<(Column, usize)>) {
     {
         return;
     }
-    mapping.retain(|(_, mapped)| *mapped != index);
-    mapping.push((Column::Count, index));
-    let is_free = |other: &usize| mapping.iter().all(|(_, mapped)| mapped != other);
-    let has_text = |other: &usize| cells(*other).any(|cell| cell.contains(char::is_alphabetic));
-    if mapping.iter().all(|(column, _)| *column != Column::Name) {
-        let names = (0..table.header.raw().count()).filter(is_free).find(has_text);
-        mapping.extend(names.map(|names| (Column::Name, names)));
-    }
+    let named = mapping.iter().find(|(column, mapped)| *column == Column::Name && *mapped != index);
+    let has_text = |other: &usize| cells(*other).any(|cell| cell.starts_with(char::is_alphabetic));
+    let names = named.map(|(_, mapped)| *mapped);
+    let Some(names) = names.or_else(|| (0..table.header.raw().count()).find(has_text)) else {
+        return;
+    };
+    mapping.retain(|(_, mapped)| ![index, names].contains(mapped));
+    mapping.extend([(Column::Name, names), (Column::Count, index)]);
 }
 
 /// Maps a column such as “Pinned to” as possible owners if it contains host names instead of yes or

@@ -353,7 +353,7 @@ fn a_count_in_words_leaves_the_inventory_unconfirmed() {
 #[test]
 fn nombre_is_a_count_in_french_and_a_name_in_spanish() {
     let french = "Hôtes;Nombre;Mémoire (Go);Cœurs\nSR650;4;384;32\nSR630;2;256;32\n\n\
-                  VM;Nombre;Mémoire (Go);vCPU\nweb;20;8;2";
+                  Type de VM;Nombre;Mémoire (Go);vCPU\nweb;20;8;2";
     let spanish = "Host;Memoria (GB);Núcleos\nhv1;256;32\nhv2;256;32\n\n\
                    Nombre;Memoria (GB);vCPU\n101;8;2\n102;8;2";
     assert_eq!(totals(&open(french).plan), "6 hosts 2048 GiB, 20 VMs 160 GiB");
@@ -370,6 +370,7 @@ fn usage_that_never_exceeds_one_is_a_fraction() {
         open(&text).plan.policy.cpu_load.unwrap().mhz()
     };
     assert_eq!(load(["0.5,0.25", "1,0.25"]), 30_000);
+    assert_eq!(load(["0.5,0.25", "1,0.25\nTotal,128,20,4,1.5,0.5"]), 30_000);
     assert_eq!(load(["50,25", "100,25"]), 30_000);
     assert_eq!(load(["0.5,25", "1,25"]), 300);
     assert_eq!(load(["0.5%,0.25%", "1%,0.25%"]), 300);
