@@ -203,9 +203,10 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let mut answer = Answer { messages, status, ..Answer::new(output) };
     match files_to_save(&result, &input.history, arguments) {
         Ok(request) => {
-            if arguments.save.is_some() && result.plan_without_assumed_hosts().is_none() {
+            let is_stored = arguments.save.is_some() || arguments.link;
+            if is_stored && result.plan_without_assumed_hosts().is_none() {
                 answer.messages.push(Message::warning(
-                    "The saved plan has the assumed host of each VM. Import or enter the real ones.",
+                    "The changed plan has the assumed host of each VM. Import or enter the real ones.",
                 ));
             }
             answer.save = request;
@@ -263,7 +264,8 @@ fn build_outline(result: &WhatIf, arguments: &Arguments) -> Outline {
     }
     if arguments.link {
         outline.blank();
-        outline.verbatim(&crate::link::fragment_or_reason(&result.plan));
+        let plan = result.plan_without_assumed_hosts();
+        outline.verbatim(&crate::link::fragment_or_reason(plan.as_ref().unwrap_or(&result.plan)));
     }
     outline
 }

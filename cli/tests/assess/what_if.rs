@@ -201,6 +201,9 @@ fn a_saved_change_keeps_the_placement_assumed() {
         let saved = support::json(&run("what-if", &["-", change, "host04", "--save", "-"], &plan));
         let vms = saved["vms"].as_array().unwrap();
         assert!(vms.iter().all(|vm| vm["currentHosts"].is_null()), "{change}: {saved}");
+        let text = run("what-if", &["-", change, "host04", "--link"], &plan).stdout;
+        let link = text.lines().find(|line| line.starts_with('#')).unwrap();
+        assert_eq!(support::json(&run("export", &["plan", link], "")), saved, "{change}");
     }
     let known = run("what-if", &["-", "--retire", "h4", "--save", "-"], &self::plan().to_string());
     assert!(support::json(&known)["vms"][0]["currentHosts"].is_array());
