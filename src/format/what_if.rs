@@ -85,7 +85,7 @@ pub struct WhatIfResult<Plan> {
     pub remedy: Option<Vec<ClusterChange>>,
     /// The script for the steps.
     pub script: Option<String>,
-    /// The changed plan, which `--save` and `--link` also give.
+    /// The changed plan. It has a host for each VM, even if that was only assumed.
     pub plan: Plan,
 }
 

@@ -17,3 +17,4 @@ mod v0_2_0;
 mod v0_3_0;
 mod v0_4_0;
 mod v0_5_0;
+mod v0_6_0;

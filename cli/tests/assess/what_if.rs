@@ -222,6 +222,24 @@ fn a_quorum_device_is_set_up_again_for_other_hosts() {
 }
 
 #[test]
+fn a_purchase_has_the_step_for_an_existing_quorum_device() {
+    for (witness, has_step) in [("quorum-device", true), ("none", false)] {
+        let plan =
+            typed(&format!("--hosts 2,128GiB,16 --vms 20,8GiB,2 --set policy.witness={witness}"));
+        let text = run("assess", &["-", "--advice"], &plan).stdout;
+        assert!(text.contains("Buy 1 host"), "{text}");
+        assert_eq!(text.contains("Remove the quorum device"), has_step, "{text}");
+    }
+}
+
+#[test]
+fn an_unsupported_witness_is_replaced_by_the_free_fix() {
+    let plan = typed("--hosts 2,128GiB,16 --vms 4,8GiB,2 --set policy.witness=disk");
+    let text = run("assess", &["-"], &plan).stdout;
+    assert!(text.contains("Free fix: Add a quorum device."), "{text}");
+}
+
+#[test]
 fn an_unsupported_witness_meets_no_requirement_that_needs_its_vote() {
     for (hosts, status) in [(2, 1), (3, 0)] {
         let plan =

@@ -185,19 +185,12 @@ impl WhatIf {
         all
     }
 
-    /// A quorum device does not adapt to another number of hosts. Proxmox VE's must be removed before any
-    /// node joins or leaves. Source: pvecm(1), "Adding/Deleting Nodes After QDevice Setup".
     fn quorum_device(&self) -> Option<Prerequisite> {
-        let [before, after] = [&self.original, &self.plan];
-        let has_device = |plan: &Plan| plan.policy.witness == Some(Witness::QuorumDevice);
-        let is_odd = !after.host_count().is_multiple_of(2);
-        let is_affected = if after.platform == PlatformId::Proxmox {
-            before.host_count() != after.host_count() || !self.request.retired.is_empty()
-        } else {
-            is_odd && before.host_count().is_multiple_of(2)
-        };
-        (has_device(before) && has_device(after) && after.host_count() > 1 && is_affected)
-            .then_some(Prerequisite::SetUpQuorumDevice { is_odd })
+        let has_retired_hosts = !self.request.retired.is_empty();
+        let is_odd = !self.plan.host_count().is_multiple_of(2);
+        (self.original.policy.witness == Some(Witness::QuorumDevice)
+            && resets_quorum_device(&self.plan, self.original.host_count(), has_retired_hosts))
+        .then_some(Prerequisite::SetUpQuorumDevice { is_odd })
     }
 
     /// The failures that an XCP-ng pool still tolerates, if it would refuse to disable the hosts. The
@@ -220,6 +213,20 @@ impl WhatIf {
         let tolerated = (1..=target).rev().find(is_tolerated).unwrap_or(0);
         (tolerated < target).then_some(tolerated)
     }
+}
+
+/// Whether a plan's quorum device must be set up again after its hosts have changed.
+///
+/// It does not adapt to another number of hosts. Proxmox VE's must be removed before any node joins or
+/// leaves. Source: pvecm(1), "Adding/Deleting Nodes After QDevice Setup".
+pub fn resets_quorum_device(plan: &Plan, earlier_hosts: u64, has_retired_hosts: bool) -> bool {
+    let hosts = plan.host_count();
+    let is_affected = if plan.platform == PlatformId::Proxmox {
+        earlier_hosts != hosts || has_retired_hosts
+    } else {
+        !hosts.is_multiple_of(2) && earlier_hosts.is_multiple_of(2)
+    };
+    plan.policy.witness == Some(Witness::QuorumDevice) && hosts > 1 && is_affected
 }
 
 fn unless_empty<T>(

@@ -95,8 +95,19 @@ impl AccessGap {
         format!("{noun} {}", excerpt(name))
     }
 
+    /// Whether the other hosts may have a storage of the same name, but no copy of the disks.
+    fn may_lack_replica(&self) -> bool {
+        self.platform == PlatformId::Proxmox
+            && self.is_local
+            && self.kind() == Some(AccessKind::Datastore)
+    }
+
     /// A sentence that states what is missing, and where.
     pub fn reason(&self) -> String {
+        if self.may_lack_replica() {
+            let (vms, object) = (names(&self.vms), self.object_phrase());
+            return format!("Only one host has the disks of {vms} on {object}.");
+        }
         let hosts = match self.hosts.len() as u64 {
             0 => "some hosts lack".to_owned(),
             count => format!("{} {}", names(&self.hosts), verb(count, "lack")),
@@ -120,6 +131,9 @@ impl AccessGap {
         };
         match self.kind() {
             Some(AccessKind::Network) => format!("Add {object} to {hosts}."),
+            Some(AccessKind::Datastore) if self.may_lack_replica() => format!(
+                "Move the disks of {vms} from {object} to shared storage, or replicate them with ZFS."
+            ),
             Some(AccessKind::Datastore) if self.is_local => format!(
                 "Move the disks of {vms} from {object} to shared storage, or attach it to the other hosts."
             ),

@@ -39,7 +39,16 @@ impl Cluster {
     /// Whether a host has older software than another.
     #[doc(hidden)]
     pub fn has_older_software(&self, host: HostIndex, other: HostIndex) -> bool {
+        self.software_age(host) > self.software_age(other)
+    }
+
+    /// The number of versions in the cluster that are newer than a host's.
+    pub(super) fn software_age(&self, host: HostIndex) -> usize {
         let ages = &self.move_findings.ages;
-        !ages.is_empty() && ages.get(&self.host_name(host)) > ages.get(&self.host_name(other))
+        if ages.is_empty() { 0 } else { ages.get(&self.host_name(host)).copied().unwrap_or(0) }
+    }
+
+    pub(super) fn has_one_software_version(&self) -> bool {
+        self.move_findings.ages.is_empty()
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! A running or saved VM needs a compatible CPU on the target. A restart does not. Within one vendor,
 //! a VM without compatibility mode moves to a newer generation, but not to an older one. A plan does not
-//! say which is newer, so such a move needs a check.
+//! say which is newer, so such a move needs a check. A host with older software is avoided in the same way.
 //!
 //! Invariant: only the running claim of a unit is restricted, so failure analysis is unaffected.
 
@@ -78,7 +78,9 @@ impl Cluster {
 
     fn unit_cpu_fit(&self, unit: UnitIndex, from: HostIndex, to: HostIndex) -> CpuFit {
         let fits = self.unit(unit).vms.iter().map(|vm| self.cpu_fit(*vm, from, to));
-        fits.max().unwrap_or(CpuFit::Compatible)
+        let fit = fits.max().unwrap_or(CpuFit::Compatible);
+        let needs_update = self.has_older_software(to, from) && self.needs_compatible_cpu(unit);
+        if needs_update { fit.max(CpuFit::NeedsCheck) } else { fit }
     }
 
     /// Whether other hosts exist and all have CPUs that are incompatible with this one's.
@@ -101,7 +103,7 @@ impl Cluster {
     /// Returns the cluster with each live-migrating unit restricted to hosts whose CPU is
     /// compatible with its host in `placement`.
     pub fn restricted_to_compatible_cpus(&self, placement: &Placement) -> Cow<'_, Cluster> {
-        if self.has_one_cpu_class() {
+        if self.has_one_host_class() {
             return Cow::Borrowed(self);
         }
         Cow::Owned(self.restricted_by_cpu(placement, &[]))
@@ -115,7 +117,7 @@ impl Cluster {
         placement: &Placement,
         leaving: &[HostIndex],
     ) -> Cow<'_, Cluster> {
-        if self.has_one_cpu_class() {
+        if self.has_one_host_class() {
             return Cow::Borrowed(self);
         }
         let memory = |unit: UnitIndex| self.kind_of(unit).running.demand[Dimension::Memory];
@@ -158,31 +160,34 @@ impl Cluster {
         Cow::Owned(self.restricted_by_cpu(placement, &unfitting))
     }
 
-    fn has_one_cpu_class(&self) -> bool {
+    fn has_one_host_class(&self) -> bool {
         let mut classes = self.hosts.iter().filter_map(|host| host.processor);
         let first = classes.next();
-        classes.all(|other| Some(other) == first)
+        classes.all(|other| Some(other) == first) && self.has_one_software_version()
     }
 
     /// Restricts each unit to compatible CPUs. The `checked` ones may use other generations too.
     fn restricted_by_cpu(&self, placement: &Placement, checked: &[UnitIndex]) -> Cluster {
         let mut cluster = self.clone();
-        let mut cache: BTreeMap<(KindIndex, u32, bool), KindIndex> = BTreeMap::new();
+        let mut cache = BTreeMap::new();
         for unit in self.unit_indices().filter(|unit| self.needs_compatible_cpu(*unit)) {
-            let home = placement.host_of(unit);
-            let processor = home.and_then(|home| self.host(home).processor);
-            let Some((home, processor)) = home.zip(processor) else {
+            let Some(home) = placement.host_of(unit) else {
                 continue;
             };
+            let processor = self.host(home).processor;
+            if processor.is_none() && self.has_one_software_version() {
+                continue;
+            }
             let mut running = self.unit(unit).vms.iter().map(|vm| &self.vms[*vm]);
-            let crosses_generations = checked.contains(&unit)
-                || running.all(|vm| vm.has_cpu_compatibility || !vm.moves_running);
-            let worst = if crosses_generations { CpuFit::NeedsCheck } else { CpuFit::Compatible };
+            let crosses_generations =
+                running.all(|vm| vm.has_cpu_compatibility || !vm.moves_running);
+            let worst =
+                if checked.contains(&unit) { CpuFit::NeedsCheck } else { CpuFit::Compatible };
             let kind = self.unit(unit).kind;
             let restrict =
                 || cluster.restrict_kind(kind, |host| self.unit_cpu_fit(unit, home, host) <= worst);
-            let restricted =
-                *cache.entry((kind, processor, crosses_generations)).or_insert_with(restrict);
+            let key = (kind, processor, self.software_age(home), crosses_generations, worst);
+            let restricted = *cache.entry(key).or_insert_with(restrict);
             cluster.units[unit].kind = restricted;
         }
         cluster

@@ -13,6 +13,18 @@ use super::FailureModel;
 
 /// Follows a purchase of hosts that keeps quorum only with an assumed witness.
 pub(super) const PURCHASE_NEEDS_WITNESS: &str = "With that many hosts, quorum needs a witness.";
+pub(super) const REMOVE_QUORUM_DEVICE: &str =
+    "Remove the quorum device before a node joins or leaves";
+
+/// What to do about a removed quorum device, for an odd or an even number of nodes.
+pub(super) fn after_device_removal(is_odd: bool) -> &'static str {
+    if is_odd {
+        "An odd number of nodes needs none, but may then tolerate fewer failures than shown. If \
+         you set it up again with “lms” and it fails, no node may fail."
+    } else {
+        "Set it up again afterward. Until then, the cluster may tolerate fewer failures."
+    }
+}
 
 /// Describes the votes: "The cluster has 5 votes (4 hosts and a disk witness) and needs 3. …"
 pub fn sentence(answers: &Answers) -> String {

@@ -32,7 +32,8 @@ use super::disks::{disk_space_steps, storage_survival_steps};
 use super::hardware;
 use super::no_fix::UnappliedFixes;
 use super::witness::{
-    can_tie, witness_for_more_hosts, witness_for_quorum, witness_for_sites, witness_for_tie,
+    can_tie, supported_witness, witness_for_more_hosts, witness_for_quorum, witness_for_sites,
+    witness_for_tie,
 };
 use super::{Deficiency, HostPurchase, PlanEvaluation, SettingChange, Step};
 use crate::outage::service::{has_anti_affinity, spread_nodes};
@@ -175,10 +176,10 @@ impl StepSearch<'_> {
     fn try_single_steps(&mut self) {
         let answers = &self.current.answers;
         let quorum_steps =
-            witness_for_tie(self.current).into_iter().chain(witness_for_sites(self.current));
+            [witness_for_tie, witness_for_sites, supported_witness].map(|find| find(self.current));
         let host_step = return_to_service(self.plan);
         let storage_steps = storage_survival_steps(self.plan, answers, self.failures);
-        for step in quorum_steps.into_iter().chain(host_step).chain(storage_steps) {
+        for step in quorum_steps.into_iter().flatten().chain(host_step).chain(storage_steps) {
             self.offer(vec![step]);
         }
         if self.current.lacks.contains(&Deficiency::DiskSpace) {

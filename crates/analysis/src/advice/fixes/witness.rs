@@ -1,6 +1,8 @@
 //! Proposes witness changes that preserve quorum.
 
-use headroom_model::model::Witness;
+use headroom_assess::assess::checks::CheckState;
+use headroom_model::base::code;
+use headroom_model::model::{CheckKind, Witness};
 use headroom_solver::survival::quorum::{Quorum, Remedy};
 
 use super::{Deficiency, PlanEvaluation, Step};
@@ -53,6 +55,15 @@ pub(super) fn witness_for_tie(evaluation: &PlanEvaluation) -> Option<Step> {
     let kind = Some(quorum.recommended_witness())
         .filter(|kind| can_tie(evaluation) && *kind != Witness::None);
     witness_for_quorum(quorum).or_else(|| kind.map(|kind| add_witness(quorum, kind)))
+}
+
+/// The platform's own witness, if quorum depends on one that it does not support.
+pub(super) fn supported_witness(evaluation: &PlanEvaluation) -> Option<Step> {
+    let quorum = &evaluation.answers.ground.quorum;
+    let kind = quorum.recommended_witness();
+    let is_needed = evaluation.answers.findings.has_warning(code::UNSUPPORTED_WITNESS)
+        && evaluation.summary.state(CheckKind::Quorum) == CheckState::Unconfirmed;
+    (is_needed && kind != Witness::None).then(|| add_witness(quorum, kind))
 }
 
 fn add_witness(quorum: &Quorum, kind: Witness) -> Step {

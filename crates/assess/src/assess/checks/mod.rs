@@ -137,7 +137,8 @@ impl Findings {
         Findings::new(plan, &validate::check(plan).problems)
     }
 
-    fn has_warning(&self, code: u16) -> bool {
+    /// Whether the plan has a warning with this code.
+    pub fn has_warning(&self, code: u16) -> bool {
         self.warnings.contains(&code)
     }
 }

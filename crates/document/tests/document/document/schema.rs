@@ -21,7 +21,7 @@ const SCHEMAS: [&str; 7] = [
 ];
 
 /// The fields and constraints of the versions up to this one never change.
-const LAST_FROZEN_VERSION: u32 = 6;
+const LAST_FROZEN_VERSION: u32 = 7;
 
 fn schema(version: u32) -> Value {
     serde_json::from_str(SCHEMAS[version as usize - 1]).unwrap()

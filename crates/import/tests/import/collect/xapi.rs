@@ -217,10 +217,19 @@ fn only_a_move_to_older_software_needs_an_update() {
         let [own, other] = [("xcp1", own), ("xcp2", other)].map(|(host, build)| {
             format!("( RW): {host}\n software-version (MRO): xapi_build: {build}; xen: 4.17.5-13")
         });
-        let plan = pool.collect_plan(&script, &[("( RW): xcp1", &own), ("( RW): xcp2", &other)]);
-        let drain =
-            what_if(&plan, &[Change::Drain { host: "xcp1".into() }], Effort::QUICK).unwrap();
-        let text = headroom::format::what_if::serializable(&drain).headline;
-        assert_eq!(text.contains("update the target host"), is_needed, "{text}");
+        let mut plan =
+            pool.collect_plan(&script, &[("( RW): xcp1", &own), ("( RW): xcp2", &other)]);
+        let needs_update = |plan: &headroom::Plan| {
+            let drain = what_if(plan, &[Change::Drain { host: "xcp1".into() }], Effort::QUICK);
+            let text = headroom::format::what_if::serializable(&drain.unwrap()).headline;
+            text.contains("update the target host")
+        };
+        assert_eq!(needs_update(&plan), is_needed, "{own} and {other}");
+
+        // An updated host is preferred, although the older one has more free memory.
+        let mut updated_host = plan.hosts[0].clone();
+        (updated_host.name, updated_host.memory) = ("xcp3".into(), Memory::from_gib(40));
+        plan.hosts.push(updated_host);
+        assert!(!needs_update(&plan), "{own} and {other}");
     }
 }

@@ -1,8 +1,11 @@
 //! Describes the immediate side effects of a recommended action on running VMs, or how to test for
 //! them.
 
-use headroom_analysis::advice::fixes::{Action, Fix, PlacementChange, SettingChange, Step};
+use headroom_analysis::advice::fixes::{
+    Action, Fix, HostPurchase, PlacementChange, SettingChange, Step,
+};
 use headroom_analysis::advice::moves::MoveMethod;
+use headroom_analysis::what_if::prerequisites::resets_quorum_device;
 use headroom_assess::assess::blocking_rules::VmRule;
 use headroom_assess::assess::checks::CheckState;
 use headroom_assess::migration::timeout;
@@ -12,7 +15,7 @@ use headroom_model::model::{CheckKind, Plan, PlatformId, Scheduler};
 use headroom_model::settings::choices::Choice;
 
 use crate::report::moves::failback_note;
-use crate::report::quorum::PURCHASE_NEEDS_WITNESS;
+use crate::report::quorum::{PURCHASE_NEEDS_WITNESS, REMOVE_QUORUM_DEVICE, after_device_removal};
 use crate::report::words::{unit_name, vm_name};
 
 pub(super) fn uses_pacemaker(plan: &Plan) -> bool {
@@ -119,6 +122,9 @@ pub(super) fn for_step(action: &Action, step: &Step) -> Option<String> {
     let text = match step {
         Step::Move(relocation) => return for_moves(action, relocation),
         Step::Buy(_) | Step::BuyLater { .. } if assumes_witness(action) => PURCHASE_NEEDS_WITNESS,
+        Step::Buy(bought) | Step::BuyLater { bought, .. } => {
+            return quorum_device_warning(action, bought);
+        }
         Step::Return(_) => return failback_warning(&action.plan),
         Step::Mend(SettingChange::KeepApart(_)) if !uses_pacemaker(&action.plan) => {
             "The platform may migrate those that share a host at once."
@@ -134,6 +140,17 @@ pub(super) fn for_step(action: &Action, step: &Step) -> Option<String> {
         _ => return None,
     };
     Some(text.to_owned())
+}
+
+/// Warns that new hosts cannot simply join a cluster that already has a quorum device.
+fn quorum_device_warning(action: &Action, bought: &[HostPurchase]) -> Option<String> {
+    let hosts = action.plan.host_count();
+    let earlier_hosts = hosts.saturating_sub(bought.iter().map(HostPurchase::hosts).sum());
+    let is_new = action.steps.iter().any(|step| matches!(step, Step::Witness { .. }))
+        || action.fixes.contains(&Fix::ReplaceTwoNode);
+    (!is_new && resets_quorum_device(&action.plan, earlier_hosts, false)).then(|| {
+        format!("{REMOVE_QUORUM_DEVICE}. {}", after_device_removal(!hosts.is_multiple_of(2)))
+    })
 }
 
 /// Warns that VMs with preferred owners may move when a host returns to service.

@@ -209,7 +209,9 @@ fn warning(result: &WhatIf, task: &str) -> Headline {
             Status::Broken,
             "No,",
             "not safely.",
-            &format!("Every VM would run, but the cluster would miss its target. {reason}"),
+            &format!(
+                "Every VM would fit while all hosts are up, but the cluster would miss its target. {reason}"
+            ),
         ),
     }
 }

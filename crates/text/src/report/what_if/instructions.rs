@@ -20,6 +20,7 @@ use crate::report::advice::{Source, ordered_steps};
 use crate::report::change::ChangeLine;
 use crate::report::migration::rounded_time;
 use crate::report::passages::{method, preparation_clause, preparation_reason};
+use crate::report::quorum::{REMOVE_QUORUM_DEVICE, after_device_removal};
 use crate::report::words::unit_name;
 
 /// A step for the administrator to perform.
@@ -132,15 +133,9 @@ pub fn first_step(result: &WhatIf, prerequisite: &Prerequisite) -> Option<Instru
             capitalized(&new_hosts::clause(need, usize::MAX)),
             new_hosts::note(need),
         ),
-        Prerequisite::SetUpQuorumDevice { is_odd } => Instruction::new(
-            "Remove the quorum device before a node joins or leaves".to_owned(),
-            if *is_odd {
-                "An odd number of nodes needs none, but may then tolerate fewer failures than shown. If \
-                 you set it up again with “lms” and it fails, no node may fail."
-            } else {
-                "Set it up again afterward. Until then, the cluster may tolerate fewer failures."
-            },
-        ),
+        Prerequisite::SetUpQuorumDevice { is_odd } => {
+            Instruction::new(REMOVE_QUORUM_DEVICE.to_owned(), after_device_removal(*is_odd))
+        }
         Prerequisite::Prepare(preparation, vms) => Instruction::new(
             capitalized(&preparation_clause(*preparation, &all(vms))),
             preparation_reason(*preparation),
