@@ -37,6 +37,22 @@
     function Get-PartitionCount([string] $Node) {
         try { [int] (@(Get-VMHostPartitionableGpu -ComputerName $Node).PartitionCount | Measure-Object -Sum).Sum } catch { $null }
     }
+    # The thumbprints of the certificates with which a node can open a virtual TPM, or null if they are unknown.
+    function Get-GuardianText([string] $Node) {
+        try {
+            (@(Invoke-Command -ComputerName $Node -ErrorAction Stop -ScriptBlock {
+                Get-ChildItem 'Cert:\LocalMachine\Shielded VM Local Certificates' -ErrorAction SilentlyContinue |
+                    Where-Object { $_.HasPrivateKey } | ForEach-Object { $_.Thumbprint }
+            }) | Sort-Object) -join ' '
+        } catch { $null }
+    }
+    # The files on which a differencing disk is based. A VM has at most 50 checkpoints.
+    function Get-ParentPath($Disk, [string] $Node) {
+        for ($depth = 0; $Disk.ParentPath -and $depth -lt 64; $depth++) {
+            $Disk.ParentPath
+            $Disk = Get-VHD -Path $Disk.ParentPath -ComputerName $Node -ErrorAction SilentlyContinue
+        }
+    }
 
     $help = 'On a node, run as an administrator: powershell.exe -ExecutionPolicy Bypass -File .\hyper-v.ps1'
     try { $nodes = @(Get-ClusterNode) } catch { throw "Cannot read the cluster. $help $_" }
@@ -50,6 +66,7 @@
     $hasDevices = Test-Cmdlet Get-VMAssignableDevice
     $hasPartitions = Test-Cmdlet Get-VMGpuPartitionAdapter
     $hasSans = Test-Cmdlet Get-VMSan
+    $hasSecurity = Test-Cmdlet Get-VMSecurity
     $inventory = @{
         quorum = @{
             cluster = "$($quorum.Cluster)"; type = "$($quorum.QuorumType)"
@@ -81,15 +98,18 @@
         })
         vms = @(foreach ($vm in Get-VM -ComputerName $reachable) {
             $disks = @(if ($hasDisks) { Get-VHD -VMId $vm.VMId -ComputerName $vm.ComputerName -ErrorAction SilentlyContinue })
+            $processor = if ($hasProcessors) { Get-VMProcessor -VM $vm }
             @{ name = $vm.Name; id = "$($vm.VMId)"; host = $vm.ComputerName; state = "$($vm.State)"
                 clustered = $vm.IsClustered; vcpus = $vm.ProcessorCount; dynamic = $vm.DynamicMemoryEnabled
                 assigned = $vm.MemoryAssigned; startup = $vm.MemoryStartup
                 minimum = $vm.MemoryMinimum; maximum = $vm.MemoryMaximum
-                compatible = $(if ($hasProcessors) { (Get-VMProcessor -VM $vm).CompatibilityForMigrationEnabled })
+                compatible = $processor.CompatibilityForMigrationEnabled; cpuReserve = $processor.Reserve
+                tpm = $(if ($hasSecurity) { (Get-VMSecurity -VM $vm).TpmEnabled })
                 disk = [long] ($disks.Size | Measure-Object -Sum).Sum
                 # The file of a differencing disk holds only a part of its data.
                 diskUsed = [long] ($disks | ForEach-Object { if ($_.ParentPath) { $_.Size } else { $_.FileSize } } | Measure-Object -Sum).Sum
                 paths = @($vm.ConfigurationLocation; $vm.HardDrives | ForEach-Object { $_.Path })
+                parents = @($disks | ForEach-Object { Get-ParentPath $_ $vm.ComputerName })
                 networks = @($vm.NetworkAdapters | ForEach-Object { $_.SwitchName })
                 images = @($vm.DvdDrives | ForEach-Object { $_.Path })
                 sans = @($vm.FibreChannelHostBusAdapters | ForEach-Object { $_.SanName })
@@ -107,6 +127,9 @@
             $id = if ($type -eq 'Virtual Machine') { ($resource | Get-ClusterParameter VmID).Value }
             @{ type = $type; group = "$($resource.OwnerGroup)"; vmId = "$id"; possibleOwners = @(Get-Owner $resource) }
         })
+    }
+    if ($inventory.vms | Where-Object { $_.tpm }) {
+        foreach ($record in $inventory.hosts) { $record.guardians = Get-GuardianText $record.name }
     }
     if (Test-Cmdlet Get-Cluster) {
         $cluster = Get-Cluster

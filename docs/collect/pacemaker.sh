@@ -55,6 +55,7 @@ cib() {
 
 # Prints each VM's host devices, from the libvirt definition that its parameter "config" names.
 # libvirt migrates USB devices and those with transient teaming (qemuMigrationSrcIsAllowedHostdev).
+# A definition may be missing on this node only if the cluster mounts its file system.
 devices() {
     xml=$(cibadmin --query) || return
     printf '%s\n' "$xml" | awk '
@@ -63,9 +64,20 @@ devices() {
         }
         /<primitive / { id = attribute("id") }
         /<\/primitive>/ { id = "" }
-        id && /<nvpair/ && attribute("name") == "config" { print id, attribute("value") }' |
-        while read -r id file; do
-            [ -f "$file" ] && [ -r "$file" ] || continue
+        id && /<nvpair/ && attribute("name") == "directory" { mounts[id] = attribute("value") }
+        id && /<nvpair/ && attribute("name") == "config" { ids[++count] = id; files[count] = attribute("value") }
+        END {
+            for (vm = 1; vm <= count; vm++) {
+                place = "local"
+                for (mount in mounts) if (index(files[vm], mounts[mount]) == 1) place = "mounted"
+                print ids[vm], place, files[vm]
+            }
+        }' |
+        while read -r id place file; do
+            if [ ! -f "$file" ] || [ ! -r "$file" ]; then
+                [ "$place" = mounted ] || echo "$id undefined"
+                continue
+            fi
             awk -v id="$id" -v RS='<' '
                 /^!--/ { comment = 1 }
                 comment { comment = !/-->/; next }

@@ -95,6 +95,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
         };
         cluster.plan.vms[index].limited_by.processor_compatibility =
             has_mixed_modes && record.is_true("compatible");
+        set_cpu_reservation(&mut cluster, index, record);
         let group = groups.find(&id, record.text("name")).filter(|_| record.is_true("clustered"));
         let resources = group.map_or(&[][..], |group| groups.resources(group));
         if let Some(group) = group {
@@ -142,6 +143,21 @@ fn set_cpu_load(cluster: &mut CollectedCluster, inventory: &Value) {
     let load = loads.fold(0, u64::saturating_add);
     if load > 0 {
         cluster.plan.set_cpu_load(Megahertz::new(load), false);
+    }
+}
+
+/// Hyper-V starts a VM only if all reserves fit the logical processors (Microsoft, "CPU Reserve"). A plan
+/// counts the clock of the cores instead, so a reserve gets the largest share that a processor has on any host.
+fn set_cpu_reservation(cluster: &mut CollectedCluster, index: usize, record: &Value) {
+    let Some(percent) = record.number("cpuReserve") else { return };
+    let vcpus = u64::from(cluster.plan.vms[index].vcpus);
+    let reserved = cluster.plan.hosts.iter().filter_map(|host| {
+        let total = host.clock.times(host.cores.into()).times(vcpus).times(percent.min(100));
+        total.mhz().checked_div(100 * u64::from(host.threads?))
+    });
+    cluster.plan.vms[index].cpu_reservation = Megahertz::new(reserved.max().unwrap_or(0));
+    if index == 0 {
+        cluster.stated_fields.push("vms[].cpuReservationMhz");
     }
 }
 
@@ -344,35 +360,50 @@ fn apply_storage(
     record: &Value,
     resources: &[&Value],
 ) {
-    // Network shares and Cluster Shared Volumes are shared. A `\\?\` prefix is not a server name.
-    let is_shared = |path: &str| {
-        let path = path.to_ascii_lowercase();
-        let is_remote = path.starts_with(r"\\") && !path.starts_with(r"\\?\");
-        is_remote || path.contains(r":\clusterstorage\")
+    const LOCAL_PARENT: Finding = Finding::blocking(
+        CheckKind::Storage,
+        "These VMs have a parent disk on local storage, and start only on nodes with that file: {}.",
+    );
+    let drives_of = |key: &str| -> BTreeSet<String> {
+        record.texts(key).into_iter().filter_map(|path| local_drive(cluster, path)).collect()
     };
-    let paths = record.texts("paths");
-    if paths.is_empty() {
-        cluster.flag_vm(UNKNOWN_DISKS, index);
-    } else if !paths.iter().all(|path| is_shared(path)) {
-        // The drive letters of the other paths, such as `d:`.
-        let drives: BTreeSet<String> = paths
-            .iter()
-            .filter(|path| !is_shared(path))
-            .map(|path| path.chars().take(2).collect::<String>().to_ascii_lowercase())
-            .collect();
-        let disks =
-            resources.iter().filter(|resource| resource.text("type") == "Physical Disk").count();
-        // A drive letter can fail over only if it is a cluster disk in the VM's group.
-        if disks == 0 || drives.contains("c:") {
-            for drive in drives.iter().filter(|drive| disks == 0 || *drive == "c:") {
-                cluster.require_access(index, AccessKind::Datastore, &drive.to_uppercase(), &[]);
-            }
-        } else if drives.len() > disks {
-            cluster.flag_vm(UNKNOWN_DISKS, index);
+    let [drives, parent_drives, image_drives] = ["paths", "parents", "images"].map(drives_of);
+    let disks =
+        resources.iter().filter(|resource| resource.text("type") == "Physical Disk").count();
+    // A drive letter can fail over only if it is a cluster disk in the VM's group.
+    if disks == 0 || drives.contains("C:") {
+        for drive in drives.iter().filter(|drive| disks == 0 || *drive == "C:") {
+            cluster.require_access(index, AccessKind::Datastore, drive, &[]);
         }
     }
-    for path in record.texts("images").into_iter().filter(|path| !is_shared(path)) {
-        cluster.flag_local_image(index, path.get(..2).unwrap_or(path));
+    if record.texts("paths").is_empty()
+        || disks > 0 && !drives.contains("C:") && drives.len() > disks
+    {
+        cluster.flag_vm(UNKNOWN_DISKS, index);
+    }
+    if !parent_drives.is_subset(&drives) {
+        cluster.flag_vm(LOCAL_PARENT, index);
+    }
+    for drive in image_drives {
+        cluster.flag_local_image(index, &drive);
+    }
+}
+
+/// The drive, volume or node that has a file, such as `D:`. `None` on a Cluster Shared Volume, or on
+/// a share outside the nodes. A pass-through disk has a description instead of a path.
+fn local_drive(cluster: &CollectedCluster, path: &str) -> Option<String> {
+    let first_part = |path: &str| path.split('\\').next().unwrap_or(path).to_uppercase();
+    if path.to_ascii_lowercase().contains(r":\clusterstorage\") {
+        return None;
+    }
+    match path.strip_prefix(r"\\") {
+        Some(volume) if volume.starts_with(r"?\") => Some(first_part(&volume[2..])),
+        Some(share) => {
+            let server = cluster.host_name(&short_name(&first_part(share)))?;
+            Some(format!(r"\\{server}"))
+        }
+        None if path.contains('\\') => Some(first_part(path)),
+        None => Some(path.to_owned()),
     }
 }
 

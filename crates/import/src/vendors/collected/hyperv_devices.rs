@@ -1,17 +1,22 @@
-//! Reads the devices of Hyper-V VMs: assigned devices, GPU partitions and virtual Fibre Channel.
+//! Reads the devices of Hyper-V VMs: assigned devices, GPU partitions, virtual Fibre Channel and TPMs.
 //!
 //! Sources: Microsoft, "Plan for deploying devices using Discrete Device Assignment", "GPU
 //! partitioning", and the references of `Get-VMGpuPartitionAdapter` and `Get-VMSan`.
 
-use headroom_model::model::{AccessKind, PlatformId};
+use headroom_model::model::{AccessKind, CheckKind, PlatformId};
 use serde_json::Value;
 
 use super::CollectedCluster;
+use super::cluster::Finding;
 use super::fields::Fields;
 use crate::host_ties::HostTie;
 use crate::inventory::short_name;
 
 const PARTITION: &str = "GPU partition";
+const UNSHARED_GUARDIANS: Finding = Finding::unconfirmed(
+    CheckKind::Rules,
+    "These VMs have a virtual TPM, and start only on nodes with its certificates: {}. Copy the “Shielded VM Local Certificates” of each node to all others.",
+);
 
 /// Enters each host's GPU partitions, if a VM has one and every host reports its number.
 pub(super) fn read_hosts(cluster: &mut CollectedCluster, inventory: &Value) {
@@ -43,7 +48,16 @@ pub(super) fn apply(cluster: &mut CollectedCluster, index: usize, record: &Value
         let with_san = cluster.host_names(ids);
         cluster.require_access(index, AccessKind::Device, &format!("virtual SAN {san}"), &with_san);
     }
+    if record.is_true("tpm") && !share_guardians(hosts) {
+        cluster.flag_vm(UNSHARED_GUARDIANS, index);
+    }
     apply_partitions(cluster, index, record.list("gpuPartitions"));
+}
+
+/// Whether all hosts have the same certificates. With a Host Guardian Service, they may all have none.
+fn share_guardians(hosts: &[Value]) -> bool {
+    let mut guardians = hosts.iter().map(|host| host.field("guardians").as_str());
+    guardians.next().flatten().is_some_and(|first| guardians.all(|other| other == Some(first)))
 }
 
 fn apply_partitions(cluster: &mut CollectedCluster, index: usize, partitions: &[Value]) {

@@ -30,9 +30,9 @@ function Get-CimInstance($ClassName, $ComputerName) {
 function Get-VM($ComputerName) {
     Assert-Call vm
     foreach ($number in 1, 2 | Where-Object { $ComputerName -contains "hv$_" }) {
-        $disk = if ($case -in 'local-disk', 'own-disk') { 'D:\vm.vhdx' } else { 'C:\ClusterStorage\Volume1\vm.vhdx' }
+        $disk = if ($case -in 'local-disk', 'own-disk') { 'D:\vm.vhdx' } elseif ($case -eq 'node-share') { '\\hv1.example.com\vms\vm.vhdx' } else { 'C:\ClusterStorage\Volume1\vm.vhdx' }
         [pscustomobject]@{ Name = "vm$number"; VMId = [guid] "0000000a-0000-0000-0000-00000000000$number"; State = 'Running'
-            ProcessorCount = 4; MemoryAssigned = 8GB; MemoryDemand = 6GB; MemoryStartup = 4GB; MemoryMinimum = 2GB
+            ProcessorCount = $(@{ 'reserve-fits' = 16; 'reserve-full' = 17 }[$case] ?? 4); MemoryAssigned = 8GB; MemoryDemand = 6GB; MemoryStartup = 4GB; MemoryMinimum = 2GB
             MemoryMaximum = 16GB; DynamicMemoryEnabled = $true; IsClustered = $case -ne 'not-clustered'; ComputerName = "HV$number"
             ConfigurationLocation = '\\files\vms'; HardDrives = @(@{ Path = $disk })
             Notes = 'S3CRET'; NetworkAdapters = @(@{ SwitchName = 'LAN' })
@@ -82,7 +82,19 @@ function Get-ClusterOwnerNode { process { Assert-Call owners; @{ OwnerNodes = @(
 function Get-ClusterAffinityRule {
     [pscustomobject]@{ Name = 'apart'; RuleType = 'DifferentNode'; Groups = 'Role 1', 'Role 2'; Enabled = [int] ($case -eq 'rule') }
 }
-function Get-VMProcessor($VM) { @{ CompatibilityForMigrationEnabled = $VM.Name -eq 'vm1' } }
+function Get-VMProcessor($VM) { @{ CompatibilityForMigrationEnabled = $VM.Name -eq 'vm1'; Reserve = 100 * ($case -like 'reserve*') } }
+function Get-VMSecurity($VM) { @{ TpmEnabled = $case -like 'tpm*' } }
+function Invoke-Command($ComputerName, $ScriptBlock) {
+    if ($case -eq 'tpm-unknown') { throw 'Access denied' }
+    if ($case -eq 'tpm-shared') { 'HV1', 'HV2' | Sort-Object -Descending:($ComputerName -eq 'hv1') } else { $ComputerName }
+}
+if ($case -like 'parent*') {
+    function Get-VHD($VMId, $Path, $ComputerName) {
+        $base = if ($case -eq 'parent-local') { 'D:\base.vhdx' } else { 'C:\ClusterStorage\Volume2\base.vhdx' }
+        $parent = if ($VMId) { 'C:\ClusterStorage\Volume1\checkpoint.avhdx' } elseif ($Path -like '*.avhdx') { $base }
+        [pscustomobject]@{ Size = 40GB; FileSize = 1GB; ParentPath = $parent }
+    }
+}
 function Get-VirtualDisk {
     [pscustomobject]@{ FriendlyName = 'Tiered'; HealthStatus = $(if ($case -eq 's2d-degraded') { 'Warning' } else { 'Healthy' }) }
     $type, $copies = if ($case -eq 's2d-simple') { 'Simple', 1 } else { 'Mirror', 2 }

@@ -298,6 +298,29 @@ fn the_devices_in_a_libvirt_definition_are_reported() {
 }
 
 #[test]
+fn a_missing_definition_is_reported_unless_the_cluster_mounts_it() {
+    let config = ("config", "/srv/guests/web.xml");
+    let plan = open(&collect_web("pacemaker-undefined", &[config], ""));
+    super::assert_unconfirmed(&plan, &[headroom::model::CheckKind::Storage]);
+    let mounted = collect_web("pacemaker-mounted", &[config, ("directory", "/srv/guests")], "");
+    super::assert_safe(&open(&mounted));
+}
+
+#[test]
+fn two_nodes_with_only_a_watchdog_lose_quorum() {
+    let start = FIXTURE.find(r#"class="stonith""#).unwrap();
+    let fixture =
+        format!("{}{}", &FIXTURE[..start], FIXTURE[start..].replace("stonith\"", "lsb\""));
+    let options = r#"<nvpair id="w1" name="have-watchdog" value="true"/>
+        <nvpair id="w2" name="stonith-watchdog-timeout" value="10"/>
+        </cluster_property_set>"#;
+    let fixture = replace_text(&fixture, "</cluster_property_set>", options);
+    let cluster = MockTool::new("pacemaker-watchdog", "cibadmin", &cibadmin(), &fixture);
+    let plan = open(&cluster.run(&script("pacemaker.sh"), &fixture, "").1);
+    assert_unsafe(&plan, Quorum, Fail, "SBD resets the survivor");
+}
+
+#[test]
 fn the_migration_parameters_are_read() {
     use headroom::model::Transport::{Rdma, Tunnel};
     for (options, streams, transport) in [

@@ -274,6 +274,29 @@ fn hyper_v_counts_gpu_partitions_and_virtual_sans() {
 }
 
 #[test]
+fn hyper_v_reads_what_else_a_vm_needs_to_start() {
+    let safe = ["tpm-shared", "parent-shared", "reserve-fits"];
+    let faults = [
+        ("tpm", Rules, Unconfirmed),
+        ("tpm-unknown", Rules, Unconfirmed),
+        ("parent-local", Storage, Unconfirmed),
+        ("node-share", Storage, Fail),
+        // Two VMs reserve 34 of the 32 logical processors.
+        ("reserve-full", Capacity, Fail),
+    ];
+    let cases = [&safe[..], &faults.map(|fault| fault.0)].concat();
+    let Some(links) = run("hyper-v.ps1", "hyper-v.ps1", "", &cases) else {
+        return;
+    };
+    for case in safe {
+        assert!(summary(&open(&links[case])).status.recovers(), "{case}");
+    }
+    for (case, check, state) in faults {
+        assert_unsafe(&open(&links[case]), check, state, case);
+    }
+}
+
+#[test]
 fn vsphere_reports_each_device_of_a_host() {
     let cases = ["idle-devices", "serial", "usb", "usb-vmotion", "shared-bus", "sr-iov"];
     let Some(links) = run("powercli.ps1", "vsphere-powercli.ps1", "", &cases) else {

@@ -56,6 +56,12 @@ enum Coverage {
     Listed,
 }
 
+/// Whether SBD runs without a disk, and is the only way to fence a node.
+pub(super) fn has_only_watchdog(options: &Attributes<'_>, primitives: &[Primitive<'_>]) -> bool {
+    let mut devices = primitives.iter().filter(|primitive| primitive.is_fence_device);
+    options.is_enabled("have-watchdog") && devices.all(|device| device.agent == "fence_watchdog")
+}
+
 struct Device<'a> {
     primitive: &'a Primitive<'a>,
     /// The hosts that can use it.

@@ -4,15 +4,20 @@
 //!
 //! Sources: ocf_heartbeat_VirtualDomain(7), and `qemuMigrationSrcIsAllowedHostdev` in libvirt.
 
-use headroom_model::model::Transport;
+use headroom_model::model::{CheckKind, Transport};
 use headroom_model::units::ByteRate;
 
 use super::super::CollectedCluster;
+use super::super::cluster::Finding;
 use super::resources::Primitive;
 use crate::host_ties::HostTie;
 
 /// QEMU's default for `multifd-channels`.
 const DEFAULT_CHANNELS: u32 = 2;
+const UNDEFINED: Finding = Finding::unconfirmed(
+    CheckKind::Storage,
+    "The node that ran the collector lacks the libvirt definition of these VMs: {}. Copy it to every node that may run them.",
+);
 
 pub(super) fn read_settings(cluster: &mut CollectedCluster, vms: &[&Primitive<'_>]) {
     let live = || vms.iter().filter(|vm| vm.meta.is_enabled("allow-migrate"));
@@ -42,12 +47,11 @@ fn connections(options: &str) -> u32 {
 /// Reads lines such as `vm_db hostdev`. The collector that writes them also keeps the parameters.
 pub(super) fn read_devices(cluster: &mut CollectedCluster, text: &str) {
     for (id, kind) in text.lines().filter_map(|line| line.trim().split_once(' ')) {
-        let tie = match kind {
-            "usb" | "teamed" | "port" => HostTie::Migratable,
-            name => HostTie::Blocking(name),
-        };
-        if let Some(index) = cluster.vm_index(id) {
-            cluster.tie_to_host(index, tie);
+        let Some(index) = cluster.vm_index(id) else { continue };
+        match kind {
+            "undefined" => cluster.flag_vm(UNDEFINED, index),
+            "usb" | "teamed" | "port" => cluster.tie_to_host(index, HostTie::Migratable),
+            name => cluster.tie_to_host(index, HostTie::Blocking(name)),
         }
     }
     cluster.stated_fields.push(

@@ -26,13 +26,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use headroom_model::base::problem::Problem;
 use headroom_model::model::CheckKind::{Ha, Inventory, Quorum, Restart};
-use headroom_model::model::NoteResult::{Failed, NotExported, Unread};
+use headroom_model::model::NoteResult::{Failed, NotExported, Read, Unread};
 use headroom_model::model::pacemaker as stored;
 use headroom_model::model::pacemaker::{
     CPU_ATTRIBUTE, Configuration, MAX_NAMES, MEMORY_ATTRIBUTES,
 };
 use headroom_model::model::{
-    HostGroup, HostState, PlatformId, Power, QuorumRule, Scheduler, VmGroup, VmOverhead,
+    HostGroup, HostState, PlatformId, Power, QuorumRule, Scheduler, VmGroup, VmOverhead, Witness,
 };
 use headroom_model::units::{CpuRatio, Memory};
 
@@ -135,6 +135,15 @@ pub(super) fn read(
         cluster.note(Restart, Unread, &text);
     }
     set_quorum(&mut cluster, &cib, &options, &nodes, envelope)?;
+    // Source: `sbd_cpg_membership_health_update` in SBD, which then requires both nodes.
+    if fencing::has_only_watchdog(&options, &primitives)
+        && cluster.plan.policy.two_node.take().is_some()
+    {
+        const TEXT: &str =
+            "SBD without a disk resets the survivor of two nodes, so two_node does not count.";
+        cluster.plan.policy.witness = Some(Witness::None);
+        cluster.note(Quorum, Read, TEXT);
+    }
     flag_unsupported_resources(&mut cluster, &primitives, &vms, &status);
     flag_conditional_attributes(&mut cluster, &primitives, &nodes, &options);
     Ok(cluster)
