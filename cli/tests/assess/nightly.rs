@@ -655,3 +655,20 @@ fn missing_vms_of_a_host_are_doubtful_also_if_others_have_grown() {
     assert!(output.status != 0 && output.stderr.contains("E3441"), "{output:?}");
     assert_eq!(job.text(), stored);
 }
+
+#[test]
+fn an_export_that_ends_inside_a_number_does_not_start_to_pass() {
+    let export = |last: &str| {
+        format!(
+            "Host,Memory (GiB),Cores\na1,100,32\na2,100,32\n\n\
+             VM,Host,vCPUs,Memory (MiB)\nweb,a1,2,61440\ndb,a2,2,{last}"
+        )
+    };
+    for (last, status) in [("6144", 1), ("61", 1), ("16384", 0)] {
+        let output =
+            Job::new(&format!("cut-{last}"), &export("61440"), &[]).update(&export(last), &[]);
+        assert_eq!(output.status, status, "{output:?}");
+    }
+    let job = Job::new("cut-confirmed", &export("61440"), &[]);
+    assert_eq!(job.update(&export("6144"), &["--confirm-update"]).status, 0);
+}

@@ -7,7 +7,7 @@
 //!
 //! Any other row is a host or a VM. Three cases are flagged: a row named like a total whose values
 //! do not match, a last row that is exactly the sum of those above, and a VM without a host below
-//! the grand total.
+//! the grand total. A total that exceeds the listed VMs leaves the inventory unconfirmed.
 //!
 //! A row has an *identity* if it has a descriptive cell other than its name, such as a host or a
 //! state. A row has a *label* if its name suggests a total. Rows without a label are *data rows*.
@@ -24,7 +24,7 @@ use headroom_model::base::Interner;
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::words::counted;
-use headroom_model::units::excerpt;
+use headroom_model::units::{Memory, excerpt};
 
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::headers::columns::Column;
@@ -33,9 +33,12 @@ use crate::layout::captions;
 use crate::layout::labels::{Statistic, SummaryLabel, UNNAMED, is_group, parse_label};
 use crate::problems::Problems;
 use crate::report::{first_few, list_names};
+use crate::values::without_pieces;
 
 /// A longer table is an export.
 const MAX_TYPED_ROWS: usize = 200;
+/// Totals may be rounded.
+const TOLERANCE: f64 = 0.02;
 
 /// The numeric cells of a row, with memory in KiB. `None` means that a cell has no value.
 #[derive(Debug, Clone, Copy)]
@@ -105,6 +108,13 @@ pub(crate) fn find_total_rows(
             }
             Some(label) if rows.is_total_row(index, label, kind) => {
                 is_below_total |= rows.is_grand_total(index, name);
+                if kind == RowKind::Vms
+                    && label.is_unambiguous
+                    && label.statistic == Statistic::Sum
+                    && let Some(warning) = rows.check_missing_rows(table, index)
+                {
+                    problems.push(warning);
+                }
                 String::new()
             }
             Some(label) if label.is_unambiguous => {
@@ -157,7 +167,10 @@ impl<'a> LabeledRows<'a> {
             RowValues {
                 memory: memory.map(|memory| memory.kib() as f64),
                 cpus: cpu_columns.iter().find_map(|column| entry.decimal(*column)),
-                count: entry.decimal(Column::Count).unwrap_or(1.0),
+                count: entry
+                    .text(Column::Count)
+                    .and_then(|cell| entry.parse_decimal(without_pieces(cell)))
+                    .unwrap_or(1.0),
             }
         });
         LabeledRows {
@@ -283,6 +296,31 @@ impl<'a> LabeledRows<'a> {
         // Equaling a single row is weak evidence, which is enough only at the end of the table.
         let min_rows = if self.only_totals_follow(index) { 1 } else { 2 };
         others_have_identity || is_statistic(min_rows)
+    }
+
+    /// Warns if a total exceeds the sum of all VMs in both memory and vCPUs, as below a filtered list.
+    fn check_missing_rows(&self, table: &MappedTable<'_>, index: usize) -> Option<Problem> {
+        /// A larger total is in another unit.
+        const MAX_FACTOR: f64 = 100.0;
+        let (entry, total) = (self.entries.get(index)?, self.values.get(index)?);
+        let sum = |value_of: fn(&RowValues) -> Option<f64>| -> f64 {
+            let rows = self.labels.iter().zip(&self.values).filter(|(label, _)| label.is_none());
+            rows.filter_map(|(_, row)| Some(value_of(row)? * row.count)).sum()
+        };
+        let exceeds =
+            |total: f64, sum: f64| total > sum * (1.0 + TOLERANCE) && total < sum * MAX_FACTOR;
+        let (memory, listed) = (total.memory?, sum(|row| row.memory));
+        let lacks_cpus = total.cpus.is_none_or(|cpus| exceeds(cpus, sum(|row| row.cpus)));
+        (exceeds(memory, listed) && lacks_cpus).then(|| {
+            let [memory, listed] = [memory, listed].map(|kib| Memory::from_kib(kib as u64));
+            let cause = format!(
+                "{}The total in row {} is {memory}, but the listed VMs have {listed}.",
+                table.message_prefix(),
+                entry.line()
+            );
+            let action = "Add the missing VMs, or correct or remove the total.";
+            Problem::warning(code::INCOMPLETE, Place::Row(entry.line()), cause, action)
+        })
     }
 
     /// Checks whether the last host row is a total, regardless of its name.
@@ -478,8 +516,6 @@ fn matches_statistic(
     rows: &[&RowValues],
     value_of: impl Fn(&RowValues) -> Option<f64>,
 ) -> bool {
-    /// Totals may be rounded.
-    const TOLERANCE: f64 = 0.02;
     let Some(total) = total else {
         return true;
     };

@@ -43,7 +43,7 @@ const ATTRIBUTE: Topic = Topic {
 /// A number of machines.
 const QUANTITY: Topic = Topic {
     words: "qty vms servers machines nodes copies",
-    stems: "quantit instances replicas anzahl stuck cantidad aantal",
+    stems: "quantit instances replicas anzahl stuck cantidad antal",
 };
 
 /// Headers of row numbers.

@@ -37,7 +37,7 @@ pub(crate) fn contains(text: &str, part: &str) -> bool {
 /// becomes a flag of the header, and is no word of a phrase.
 pub(crate) const WORDS: &str = "
     unit: unit units einheit einheiten unite unites unidad unita eenheid jednostka;
-    : be/ ht size capacity physical usable physische physischer antal installed installiert
+    : be/ ht size capacity physical usable physische physischer installed installiert
         installierter installee instalada instalado installata zainstalowana geinstalleerd each
         jeweils amount of the is for de la le du des del der die das di do da von den l
         taille grosse tamano dimensione объем размер 大小 容量;
@@ -89,7 +89,7 @@ pub(crate) const WORDS: &str = "
     name: name titel fqdn label namelabel displayname bezeichnung nom nombre nombredela nombredel nome
         naam nazwa namn nazev navn имя название 名称 名 名前;
     count: anz stk stuck menge pcs pieces copies kopien replicas szt sztuk ks howmany count
-        number numberof noof num quantity quantite qty nr anzahl nombrede cantidad aantal numero nde nº nºde
+        number numberof noof num quantity quantite qty nr anzahl nombrede cantidad aantal antal numero nde nº nºde
         nb nbde nbre nbrede nrof quantidade quantita liczba ilosc количество число 数量 数
         qte stuckzahl qtd qtde pocet колво 台数;
     used: used usage inuse enuso inuso emuso consumed demand active belegt belegter verwendet

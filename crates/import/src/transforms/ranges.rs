@@ -17,6 +17,7 @@ use headroom_model::model::{HostGroup, member_name};
 use crate::cells::mapped_table::MappedTable;
 use crate::facts::Issue;
 use crate::headers::columns::Column;
+use crate::headers::vocabulary::is_one_of;
 use crate::inventory::{HostRecord, Inventory, VmRecord};
 
 /// The maximum number of machines that one name expands to. A larger number is assumed to be part
@@ -227,12 +228,19 @@ fn without_number(name: &str) -> &str {
     stem.trim_start_matches(|c: char| c.is_ascii_digit()).trim()
 }
 
-/// Parses `RDS (8)` and `8 terminal servers`. A number from 100 in parentheses may be the VM's ID.
+/// Parses `RDS (8)`, `8 terminal servers` and `8 Terminalserver`. A number from 100 may be the VM's ID,
+/// unless an English plural follows.
 fn parse_bare_count(name: &str) -> Option<u32> {
+    const UNITS: &str = "gb gib tb tib mb go gbit gbe bit ghz vcpu cpu core";
+    let starts_name = |word: &&str| {
+        word.starts_with(char::is_alphabetic)
+            && !word.contains(|c: char| c.is_ascii_digit())
+            && !is_one_of(&word.to_ascii_lowercase(), UNITS)
+    };
     let (number, max) = match name.strip_suffix(')') {
         Some(rest) => (rest.rsplit_once('(')?.1.trim_end_matches(" VM"), 99),
         None if name.ends_with(['s', 'S']) => (name.split_once(' ')?.0, MAX_EXPANSION),
-        None => return None,
+        None => (name.split(' ').nth(1).filter(starts_name).and(name.split(' ').next())?, 99),
     };
     number.parse().ok().filter(|count| (2..=max).contains(count) && !number.starts_with('0'))
 }

@@ -375,3 +375,36 @@ fn usage_that_never_exceeds_one_is_a_fraction() {
     assert_eq!(load(["0.5,25", "1,25"]), 300);
     assert_eq!(load(["0.5%,0.25%", "1%,0.25%"]), 300);
 }
+
+#[test]
+fn a_count_in_any_language_is_questioned() {
+    let list = |name: &str, remark: &str| {
+        open(&format!("{HOSTS}VM,RAM (GB),vCPU,Notes\n{name},16,4,{remark}\ndb,48,8,\n"))
+    };
+    for name in ["12 Dateiserver", "12 postes RDS", "12 файловых серверов", "文件服务器（12台）"]
+    {
+        assert!(is_incomplete(&list(name, "")), "{name}");
+    }
+    for remark in ["12 sztuk", "12台", "12 identical", "pool of 12"] {
+        assert!(is_incomplete(&list("files", remark)), "{remark}");
+    }
+    for name in ["101 web", "02 files", "2. files", "10 GB test", "第2台", "3CX"] {
+        assert!(!is_incomplete(&list(name, "")), "{name}");
+    }
+    let swedish = open(&format!("{HOSTS}VM,Antal,Minne (GB),Antal vCPU,Värd\nrds,12,8,2,hv1\n"));
+    assert_eq!((swedish.plan.vm_count(), swedish.plan.vms[0].vcpus), (12, 2));
+}
+
+#[test]
+fn a_total_is_compared_with_the_listed_vms() {
+    let list = |total: &str| {
+        open(&format!(
+            "{HOSTS}VM,RAM (GB),vCPU,Host\nweb,16,2,hv1\nerp,16,2,hv1\ndb,32,4,hv2\nTotal,{total},\n"
+        ))
+    };
+    for (total, is_missing) in [("64,8", false), ("96,12", true), ("96,", true), ("48,6", false)] {
+        assert_eq!(is_incomplete(&list(total)), is_missing, "{total}");
+    }
+    let counted = "VM,Qty,RAM (GB),vCPU\nweb,3x,8,2\ndb,2 pcs,32,4\nTotal,5,88,14\n";
+    assert_eq!(totals(&open(&format!("{HOSTS}{counted}")).plan), "2 hosts 1024 GiB, 5 VMs 88 GiB");
+}

@@ -8,7 +8,7 @@ const MAX_VMS: u32 = 1_000;
 const MAX_HOSTS: u32 = 96;
 
 /// Words that make the number before them a count.
-const NOUNS: &str = "stück stuck stk stuks szt шт pcs pieces pièces pezzi units unités unidades times servers \
+const NOUNS: &str = "stück stuck stk stuks szt sztuk sztuki шт штук pcs pieces pièces pezzi units unités unidades times servers \
                      serveurs servidores servrar serwery serwerów серверов hosts hôtes nodes knoten nodi nodos \
                      machines maschinen macchine máquinas";
 /// The same for VMs only. After the name of a host, they count its guests.
@@ -28,7 +28,8 @@ pub fn count_in_name(name: &str, owner: MemoryOwner) -> Option<u32> {
     let count = leading_count(&words)
         .or_else(|| count_of_servers(&words))
         .or_else(|| trailing_count(&words, is_vm))
-        .or_else(|| labeled_count(&words, is_vm))?;
+        .or_else(|| labeled_count(&words, is_vm))
+        .or_else(|| count_before_classifier(&name))?;
     (2..=if is_vm { MAX_VMS } else { MAX_HOSTS }).contains(&count).then_some(count)
 }
 
@@ -56,6 +57,14 @@ fn count_of_servers(words: &[&str]) -> Option<u32> {
     }
 }
 
+/// Reads the Chinese and Japanese “10台”, but not the position “第10台” or “10台目”.
+fn count_before_classifier(text: &str) -> Option<u32> {
+    let (before, after) = text.split_once('台')?;
+    let start = before.trim_end().trim_end_matches(|c: char| c.is_ascii_digit());
+    let is_position = start.ends_with('第') || after.starts_with('目');
+    before[start.len()..].trim_end().parse().ok().filter(|_| !is_position)
+}
+
 /// The number of VMs that a remark starts with, as in “12 identical servers”, “12 of these” or “x12”.
 pub fn count_in_remark(remark: &str) -> Option<u32> {
     const PARTS: &str =
@@ -73,6 +82,8 @@ pub fn count_in_remark(remark: &str) -> Option<u32> {
     let number = match words[..] {
         ["x32" | "x64" | "x86", ..] => return None,
         [number, "of", "these" | "them"] | ["x", number] => number,
+        ["farm" | "pool" | "group" | "set", "of", number] => number,
+        [number, word, ..] if word.starts_with("identi") => number,
         [number, "x", ref rest @ ..] if names_machines(rest) => number,
         [label, number] if is_one_of(label, LABELS) => number,
         [first] if first.starts_with('x') => &first[1..],
@@ -80,9 +91,10 @@ pub fn count_in_remark(remark: &str) -> Option<u32> {
             first.trim_end_matches('x')
         }
         [number, ref rest @ ..] if rest.iter().any(is_noun) => number,
-        _ => return None,
+        _ => "",
     };
-    number.parse().ok().filter(|count| (2..=MAX_VMS).contains(count))
+    let count = number.parse().ok().or_else(|| count_before_classifier(&remark));
+    count.filter(|count| (2..=MAX_VMS).contains(count))
 }
 
 /// Reads “RDS x 8”, “RDS x8” and “RDS 8x”, but not an architecture or a host's “2 x 16” cores.

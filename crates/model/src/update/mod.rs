@@ -67,6 +67,8 @@ pub struct Update {
     omission: Option<Box<Omission>>,
     /// All removed VMs that were running.
     removal: Option<Box<Omission>>,
+    /// The last VM, if its memory may be cut short.
+    cut_size: Option<Box<Omission>>,
     /// Whether the hosts of the input's VMs are those that the plan has in service.
     shows_hosts: bool,
     /// Why the removal of hosts needs confirmation.
@@ -132,6 +134,8 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
     let (removed, versions) = (omission::removed_vms(before, &plan), [before, &plan]);
     let omission = Omission::suspects(&removed, current, versions, &singles, stated).map(Box::new);
     let removal = Omission::running(&removed, versions).map(Box::new);
+    let restored = removal.as_ref().map_or(&plan, |removal| &removal.restored);
+    let cut_size = Omission::cut_size(&singles, before, restored).map(Box::new);
     let shows_hosts = hosts::are_shown_by_vms(&plan, &singles);
     groups::rejoin(&mut plan, input, current);
     Update {
@@ -144,6 +148,7 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
         resolved,
         omission,
         removal,
+        cut_size,
         shows_hosts,
         host_doubt,
     }
@@ -179,6 +184,7 @@ impl Update {
             resolved: Vec::new(),
             omission: None,
             removal: None,
+            cut_size: None,
             shows_hosts: false,
             host_doubt: None,
         }
@@ -196,7 +202,7 @@ impl Update {
         if self.host_doubt.is_some() || self.omission.as_ref().is_some_and(|vms| vms.loses_rule) {
             return self.suspect_removal();
         }
-        self.omission.as_ref().or(self.removal.as_ref())?;
+        self.omission.as_ref().or(self.removal.as_ref()).or(self.cut_size.as_ref())?;
         let (after, earlier) = (passes(&self.plan), LazyCell::new(|| passes(before)));
         let is_met = |results: &[Requirement], index: usize| {
             results.get(index).is_some_and(|result| result.is_met)
@@ -213,9 +219,12 @@ impl Update {
         if let Some(suspects) = self.omission.as_ref().filter(|vms| decides(vms, &met)) {
             return Some(suspects.sentences(OPENING));
         }
-        let removal = self.removal.as_ref()?;
         met.retain(|index| after[*index].is_demanded && !is_met(&earlier, *index));
-        decides(removal, &met).then(|| removal.sentences(OPENING))
+        if let Some(removal) = self.removal.as_ref().filter(|vms| decides(vms, &met)) {
+            return Some(removal.sentences(OPENING));
+        }
+        let cut = self.cut_size.as_ref().filter(|vm| decides(vm, &met))?;
+        Some(cut.sentences(&format!("{OPENING} most of the memory of its last VM,")))
     }
 
     /// Whether the input's VMs confirm the plan's hosts: each VM's host is in the plan, and each

@@ -48,6 +48,20 @@ impl Omission {
         })
     }
 
+    /// The input's last VM, if its memory may have lost a digit because the file was cut short.
+    /// `restored` is the updated plan with the removed VMs.
+    pub(super) fn cut_size(input: &Plan, before: &Plan, restored: &Plan) -> Option<Omission> {
+        let last = input.vms.last()?;
+        let earlier = before.vms.iter().find(|vm| vm.name == last.name)?;
+        if last.memory.assigned().times(9) > earlier.memory.assigned() {
+            return None;
+        }
+        let mut restored = restored.clone();
+        restored.vms.iter_mut().find(|vm| vm.name == last.name)?.memory = earlier.memory;
+        let vms = vec![last.name.clone()];
+        Some(Omission { hosts: Vec::new(), vms, settings: Vec::new(), loses_rule: false, restored })
+    }
+
     /// The removed VMs that are suspect. Unlike `before`, `stored` still has the VMs that have moved
     /// to other clusters.
     pub(super) fn suspects(

@@ -52,7 +52,7 @@ pub(super) const LOCAL_IMAGE: Issue = Issue {
         "VM has an ISO image attached that other hosts cannot reach",
         "VMs have an ISO image attached that other hosts cannot reach",
     ),
-    action: "Disconnect the image.",
+    action: "Disconnect the image, and clear “Connect at power on”.",
 };
 
 const RAW_DISK: Issue = Issue {
