@@ -186,6 +186,25 @@ test('1 TiB hosts are counted for Azure Local and Proxmox VE in five steps, and 
   assert.deepEqual([...problems, ...recipient.problems], []);
 });
 
+test('Undo reverses one change of the options', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
+  const file = { name: 'plan.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(plan)) };
+  await page.locator('input[type=file]').first().setInputFiles(file);
+  await page.waitForFunction(() => storedPlan()?.includes('Frankfurt'));
+  await page.getByRole('link', { name: /^Sizing/ }).click();
+  const memories = () => page.locator('[id^=sizing-memory-]').evaluateAll((inputs) => inputs.map((input) => input.value));
+  await page.locator('#sizing-memory-1').fill('384');
+  await button(page, 'Add an option').click();
+  await page.locator('#sizing-memory-2').fill('768');
+  await button(page, 'Remove Option 2').click();
+  for (const expected of [['384', '768'], ['384', '384'], ['384']]) {
+    await button(page, 'Undo').click();
+    await settled(page);
+    assert.deepEqual(await memories(), expected);
+  }
+  assert.deepEqual(problems, []);
+});
+
 test('typed VMs need no cluster, and a bad value in the address is explained beside its input', async (t) => {
   const hash = '#/size&rows=80:8:2&memory=lots&platforms=proxmox-ve,hyper-w';
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash });

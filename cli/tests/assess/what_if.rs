@@ -257,3 +257,31 @@ fn vms_follow_a_renamed_host() {
     assert_eq!(support::json(&rename("spare"))["vms"][0]["currentHosts"][11], "spare");
     assert_eq!(rename("h1").status, 2);
 }
+
+#[test]
+fn a_priority_is_given_to_all_vms_that_an_even_spread_cannot_tell_apart() {
+    let sizes = "--hosts 2,512GiB,32 --hosts 3,256GiB,24 --vms 60,8GiB,2 --vms 4,128GiB,16";
+    let text = run("assess", &Vec::from_iter(sizes.split(' ')), "").stdout;
+    assert!(text.contains("Give the 4 VMs of 128 GiB or more a high restart priority"), "{text}");
+}
+
+#[test]
+fn the_plan_of_a_fix_does_not_invent_a_cpu_limit() {
+    let plan = typed("--hosts 3,256GiB,4 --vms 30,4GiB,4");
+    assert!(run("assess", &["-", "--advice"], &plan).stdout.contains("if the peak CPU load fits"));
+    let fixed = run("export", &["plan", "-", "--fix", "1"], &plan).stdout;
+    assert_eq!(run("assess", &["-", "--require", "1", "--strict"], &fixed).status, 1, "{fixed}");
+}
+
+#[test]
+fn a_measured_reserve_grows_with_added_memory() {
+    let export = "Host,Memory (GiB),Cores\nesx1,128,64\nesx2,128,64\n\n\
+                  VM,Memory (GiB),vCPUs,Host\napp,80,2,esx1\ndb,80,2,esx2\n";
+    let options = ["plan", "-", "--platform", "vsphere-8", "--set", "hosts[].reserveMib=10GiB"];
+    let plan = run("export", &options, export).stdout;
+    let fixed = support::json(&run("export", &["plan", "-", "--fix", "1"], &plan));
+    let [memory, reserve] =
+        ["memoryMib", "reserveMib"].map(|key| fixed["hosts"][0][key].as_f64().unwrap());
+    assert_eq!(memory, 192.0 * 1024.0);
+    assert!((reserve - 10_240.0 - 0.01 * 65_536.0).abs() < 20.0, "{reserve}");
+}

@@ -83,7 +83,7 @@ pub fn for_fix(plan: &Plan, fix: &Action, kind: &str, effort: Effort) -> Option<
                 text: placement::for_advice(plan, &change),
             })
         }
-        _ => from_analysis(&Analysis::new(&fix.plan, effort), kind),
+        _ => from_analysis(&Analysis::new(&fix.plan_to_store(plan), effort), kind),
     }
 }
 

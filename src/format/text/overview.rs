@@ -52,7 +52,7 @@ pub(super) fn add(outline: &mut Outline, overview: Overview) {
         proposed_hosts(outline, second.fix());
     }
     outline.blank();
-    let footer = format!("{} Add --details for all checks.", brief.assumptions.text());
+    let footer = format!("{} Add --details for more.", brief.assumptions.text());
     outline.paragraphs(0, [footer.trim_start()]);
 }
 

@@ -69,7 +69,7 @@ impl FixOption {
         let is_predicted = !action.completes_inventory();
         let proposed = action.plan_before_import(plan);
         let mut result = result_label(action);
-        if is_predicted && action.needs_import() {
+        if is_predicted && action.needs_import() && !action.awaits_only_cpu_load() {
             result = format!(
                 "{}, to be confirmed with a new inventory export",
                 action.then.summary.label
@@ -84,8 +84,11 @@ impl FixOption {
         };
         let text = FixText::new(action);
         FixOption {
-            change: ChangeSummary::between(plan, proposed.as_ref().unwrap_or(&action.plan))
-                .titled(text.title.clone()),
+            change: ChangeSummary::between(
+                plan,
+                &proposed.clone().unwrap_or_else(|| action.plan_to_store(plan)),
+            )
+            .titled(text.title.clone()),
             cost: cost.to_owned(),
             is_free: action.is_free(),
             text,

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use headroom::format::document;
 use headroom::model::Plan;
+use headroom_model::base::sorting::inserted;
 use serde_json::Value;
 
 /// The fields of a JSON object or the rows of a JSON array, indexed by name.
@@ -22,13 +23,13 @@ impl<'a> NamedChildren<'a> {
     pub fn from_value(value: &'a Value) -> Option<NamedChildren<'a>> {
         match value {
             Value::Object(fields) => Some(NamedChildren {
-                by_name: fields.iter().map(|(name, value)| (name.as_str(), value)).collect(),
+                by_name: inserted(fields.iter().map(|(name, value)| (name.as_str(), value))),
                 order: None,
             }),
             Value::Array(rows) => {
                 let name = |row: &'a Value| row.get("name")?.as_str();
                 let order = rows.iter().map(name).collect::<Option<Vec<_>>>()?;
-                let by_name: BTreeMap<_, _> = order.iter().copied().zip(rows).collect();
+                let by_name: BTreeMap<_, _> = inserted(order.iter().copied().zip(rows));
                 let order = Some(order);
                 (by_name.len() == rows.len()).then_some(NamedChildren { by_name, order })
             }
@@ -43,7 +44,7 @@ impl<'a> NamedChildren<'a> {
 
     /// The names that occur in `self` or `other`.
     pub fn union_names(&self, other: &NamedChildren<'a>) -> BTreeSet<&'a str> {
-        self.by_name.keys().chain(other.by_name.keys()).copied().collect()
+        inserted(self.by_name.keys().chain(other.by_name.keys()).copied())
     }
 
     /// Builds a value from the non-null children. It is an array if both orders are given, and an
@@ -54,9 +55,9 @@ impl<'a> NamedChildren<'a> {
     ) -> Value {
         let children = children.filter(|(_, child)| !child.is_null());
         let [Some(first), Some(second)] = orders else {
-            return Value::Object(children.map(|(name, child)| (name.to_owned(), child)).collect());
+            return Value::Object(inserted(children.map(|(name, child)| (name.to_owned(), child))));
         };
-        let mut rows: BTreeMap<&str, Value> = children.collect();
+        let mut rows: BTreeMap<&str, Value> = inserted(children);
         let order = first.iter().chain(&second);
         Value::Array(order.filter_map(|name| rows.remove(name)).collect())
     }

@@ -8,6 +8,8 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use crate::base::sorting::inserted;
+
 use super::Priority;
 
 /// Pacemaker's highest score.
@@ -224,7 +226,7 @@ impl Configuration {
             names.extend(&mut resource.indirect_bans);
             names.extend(&mut resource.promoted_hosts);
             for scores in [&mut resource.scores, &mut resource.promotion_scores] {
-                *scores = scores.iter().map(|(node, score)| (rename(node), *score)).collect();
+                *scores = inserted(scores.iter().map(|(node, score)| (rename(node), *score)));
             }
         }
         for name in names {

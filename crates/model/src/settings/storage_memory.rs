@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::base::sorting::inserted;
 use crate::model::platform::Fact;
 use crate::model::{HostGroup, Plan, Power, StorageKind};
 use crate::units::{DiskSpace, Memory};
@@ -101,7 +102,7 @@ pub(super) fn has_controller_vms(plan: &Plan, host: &HostGroup) -> bool {
     let running = plan.vms.iter().filter(|vm| vm.count > 0 && vm.power == Power::Running);
     let controller_hosts =
         running.filter(|vm| is_controller(&vm.name)).flat_map(|vm| &vm.current_hosts);
-    let members: BTreeSet<u32> = controller_hosts.filter_map(|name| host.member(name)).collect();
+    let members: BTreeSet<u32> = inserted(controller_hosts.filter_map(|name| host.member(name)));
     !members.is_empty() && members.len() == host.count as usize
 }
 

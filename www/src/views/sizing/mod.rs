@@ -103,7 +103,7 @@ fn Sizing(props: &SizingProps) -> Html {
     // Without a cluster, the VMs are the first input.
     let starts_with_vms = inventory.cluster.is_none() && inventory.fleet.is_empty();
     html! {
-        <div class="stack sizing">
+        <div class="stack sizing" onfocusout={sends(dispatch, Action::EndTyping)}>
             <div>if starts_with_vms { <section class="card sizing-inputs is-first" aria-label="VMs">{ form.vms() }</section> }</div>
             { results::card(&columns, &header, actions(props), dispatch) }
             <div class="calc">
@@ -116,7 +116,7 @@ fn Sizing(props: &SizingProps) -> Html {
 }
 
 fn actions(props: &SizingProps) -> Html {
-    let add = store::edit(|options, _| {
+    let add = store::step(|options, _| {
         options.extend(options.last().cloned().filter(|_| options.len() < MAX_OPTIONS));
     });
     html! {
@@ -140,7 +140,7 @@ fn option_header(
     choose: Option<Callback<MouseEvent>>,
 ) -> Html {
     let position = inputs.position;
-    let remove = store::edit(move |options, _| {
+    let remove = store::step(move |options, _| {
         if position < options.len() {
             options.remove(position);
         }

@@ -86,6 +86,12 @@ pub fn edit(change: impl Fn(&mut Vec<SizingInputs>, &Inventory) + 'static) -> Ac
     })
 }
 
+/// Like [`edit`], but an undo step of its own.
+pub fn step(change: impl Fn(&mut Vec<SizingInputs>, &Inventory) + 'static) -> Action {
+    let action = edit(change);
+    Action::derive(move |_| vec![Action::EndTyping, action.clone(), Action::EndTyping])
+}
+
 fn save(model: &Model, inventory: &Inventory, mut options: Vec<SizingInputs>) -> Vec<Action> {
     let shown = Store::of_view(model);
     let uses_fleet =

@@ -138,13 +138,16 @@ impl ClusterDescription {
 
     /// The storage types that suit the platform. The first one is the default.
     pub fn storage_choices(&self) -> Vec<StorageKind> {
-        self.platform.map(typed::storage_choices).unwrap_or_default()
+        let mut choices = self.platform.map(typed::storage_choices).unwrap_or_default();
+        choices.extend(self.storage().filter(|kind| !choices.contains(kind)));
+        choices
     }
 
-    /// The chosen storage type if it suits the platform, and otherwise the default.
+    /// What the chosen storage type is on the platform, or else the default.
     pub fn storage(&self) -> Option<StorageKind> {
-        let choices = self.storage_choices();
-        self.chosen_storage.filter(|kind| choices.contains(kind)).or(choices.first().copied())
+        let platform = self.platform?;
+        typed::storage_on(platform, self.chosen_storage)
+            .or(typed::storage_choices(platform).first().copied())
     }
 
     /// Whether the storage pools the drives of the hosts.
@@ -195,6 +198,24 @@ fn entered(text: &str) -> Option<&str> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn storage_on_the_hosts_is_converted_with_the_platform() {
+        let mut form = ClusterDescription::starter();
+        form.set_platform("vsphere-8");
+        form.chosen_storage = Some(StorageKind::VsanOriginal);
+        let before = form.plan(None).unwrap();
+        for key in ["proxmox-ve", "hyper-v-2022", "xcp-ng", "nutanix-ahv"] {
+            let mut converted = before.clone();
+            assert!(headroom_model::edit::conversion::move_to_platform(&mut converted, key));
+            form.set_platform(key);
+            for base in [None, Some(&before)] {
+                assert_eq!(form.plan(base).unwrap().storage, converted.storage, "{key}");
+            }
+            assert_eq!(form.storage(), Some(converted.storage_kind()), "{key}");
+            assert!(crate::state::Notice::converted(&before, &converted).is_some(), "{key}");
+        }
+    }
 
     fn description_for(platform: PlatformId) -> ClusterDescription {
         ClusterDescription {

@@ -125,6 +125,23 @@ impl Action {
         self.fixes.contains(&Fix::SupplyInput(CheckKind::Inventory))
     }
 
+    /// Whether a measured CPU load is all that must confirm its result.
+    #[doc(hidden)]
+    pub fn awaits_only_cpu_load(&self) -> bool {
+        self.needs_import()
+            && self.fixes.iter().all(|fix| *fix == Fix::MeasureCpu || !fix.traits().needs_import)
+    }
+
+    /// The changed plan without the limit that only stands for enough CPU.
+    #[doc(hidden)]
+    pub fn plan_to_store(&self, before: &Plan) -> Plan {
+        let mut plan = self.plan.clone();
+        if self.fixes.contains(&Fix::MeasureCpu) {
+            plan.policy.vcpu_target = before.policy.vcpu_target;
+        }
+        plan
+    }
+
     /// The changed plan, with the doubts of `before` that only a new import can remove. `None` if the
     /// action has no other part, or corrects a finding of the import.
     #[doc(hidden)]
@@ -136,10 +153,7 @@ impl Action {
         }
         let has_other_part = !self.steps.is_empty() || !others.is_empty();
         (has_other_part && awaited.iter().all(|fix| fix.assumption().is_some())).then(|| {
-            let mut plan = self.plan.clone();
-            if self.fixes.contains(&Fix::MeasureCpu) {
-                plan.policy.vcpu_target = before.policy.vcpu_target;
-            }
+            let mut plan = self.plan_to_store(before);
             let notes = plan.findings_mut().zip(before.findings());
             for (note, original) in
                 notes.filter(|(_, original)| original.result != NoteResult::Failed)

@@ -73,9 +73,19 @@ impl MemoryUpgrade {
     }
 
     fn applied_to(&self, plan: &Plan) -> Plan {
-        let mut proposed = plan.clone();
+        let (mut proposed, facts) = (plan.clone(), plan.platform_facts());
         for host in proposed.hosts.iter_mut().filter(|host| self.includes(host)) {
-            host.memory = host.memory.plus(self.added);
+            let upgraded = host.memory.plus(self.added);
+            // A measured reserve grows with the memory, as the default does.
+            let [old, new] =
+                [host.memory, upgraded].map(|memory| facts.reserve_of(memory, Memory::ZERO));
+            if let Some(reserve) = &mut host.reserve
+                && plan.is_imported()
+                && *reserve >= old
+            {
+                *reserve = reserve.plus(new.minus(old));
+            }
+            host.memory = upgraded;
         }
         proposed
     }

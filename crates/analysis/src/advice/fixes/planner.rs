@@ -228,7 +228,10 @@ impl<'a> ActionPlanner<'a> {
         }
         // Optional improvements are searched only for the plan as it is.
         let is_searched = goal == Goal::All || !start.then.survives(start.then.answers.target());
-        if start.is_empty() && is_searched || fails_non_restart_check(&start.then) {
+        if start.is_empty() && is_searched
+            || fails_non_restart_check(&start.then)
+            || super::witness::supported_witness(&start.then).is_some()
+        {
             search::actions(
                 &start.plan,
                 &start.then,

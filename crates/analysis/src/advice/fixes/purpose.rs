@@ -263,7 +263,7 @@ impl Fix {
                 format!("Return {} to service and start {}.", names(hosts), names(vms))
             }
             Fix::AwaitRebuild(hosts) => format!(
-                "Wait until the copies on {} have been rebuilt, then set the drives of each \
+                "Wait until the copies on {} are rebuilt, then set the drives of each \
                  absent host to 0 in the plan.",
                 names(hosts)
             ),

@@ -267,7 +267,13 @@ fn raise_priorities(baseline: Baseline) -> Result<Action, NoFix> {
         let previous_count = raised.len();
         let size = cluster.vms[stranded].to_restart[Dimension::Memory];
         let peers = default_priority_from_size(baseline, size).into_iter();
-        raised.extend(peers.filter(|vm| *vm == stranded || round >= SINGLE_VM_ROUNDS));
+        // In an even spread, any VM of that size may be in its place.
+        let is_alike = |vm: &VmIndex| {
+            !answers.is_placement_known() && cluster.vms[*vm].to_restart[Dimension::Memory] == size
+        };
+        raised.extend(
+            peers.filter(|vm| *vm == stranded || is_alike(vm) || round >= SINGLE_VM_ROUNDS),
+        );
         if raised.len() == previous_count {
             return Err(NoFix::NotFound);
         }

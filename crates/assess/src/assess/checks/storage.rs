@@ -316,8 +316,7 @@ fn rebuild_unconfirmed(answers: &Answers, pool: &Pool) -> Option<Check> {
     let is_certain = pool.with_sequential_failures(false).tolerated_failures() >= Some(needed);
     (!absent.is_empty() && !is_certain && answers.target() > 0).then(|| {
         let names = host_names(&answers.cluster, &absent);
-        let finding =
-            format!("Disks stay available only if the copies on {names} have been rebuilt.");
+        let finding = format!("Disks stay available only if the copies on {names} are rebuilt.");
         new_check(CheckState::Unconfirmed, finding)
             .and("When the rebuild has finished, set the drives of each absent host to 0.")
             .blocking()

@@ -11,6 +11,7 @@ mod storage;
 mod warnings;
 
 pub(crate) use space::adapt_imported_space;
+pub(super) use storage::own_storage;
 pub use warnings::warnings;
 
 use crate::model::{Assumable, ImportNote, Plan, PlatformId};

@@ -1,13 +1,18 @@
 //! Drops the settings that belong to the former storage type. The drives stay.
 
-use crate::model::{Assumable, Plan, Pool, SharedStorage, StorageKind};
+use crate::model::{Assumable, Plan, Platform, Pool, SharedStorage, StorageKind};
+
+/// The storage type that a platform includes, if any.
+pub(in crate::edit) fn own_storage(facts: &Platform) -> Option<StorageKind> {
+    // Other platforms can use the storage of Nutanix, but do not include it.
+    let included = facts.storages.iter().copied().find(|kind| *kind != StorageKind::Nutanix);
+    facts.implied_storage.map(|implied| implied.value).or(included)
+}
 
 /// Replaces the storage types that the platform lacks with its own, if it has one.
 pub(super) fn replace_unsupported(plan: &mut Plan) {
     let facts = plan.platform_facts();
-    // Other platforms can use the storage of Nutanix, but do not include it.
-    let included = facts.storages.iter().copied().find(|kind| *kind != StorageKind::Nutanix);
-    let own = facts.implied_storage.map(|implied| implied.value).or(included);
+    let own = own_storage(facts);
     let is_unsupported =
         |kind: Option<StorageKind>| kind.is_some_and(|kind| !facts.has_storage(kind));
     if is_unsupported(plan.storage.kind) {

@@ -5,7 +5,7 @@ use std::slice::from_ref;
 use crate::base::code;
 use crate::base::problem::{Place, Problem};
 use crate::base::words::{counted, list};
-use crate::model::{AfterFailure, ImportNote, NoteResult, Plan};
+use crate::model::{AfterFailure, ImportNote, NoteResult, Plan, StorageKind};
 use crate::settings::HasSettings;
 use crate::settings::choices::Choice;
 
@@ -28,13 +28,17 @@ pub fn warnings(before: &Plan, plan: &Plan) -> Vec<Problem> {
         return Vec::new();
     };
     let mut problems = Vec::new();
-    if before.platform != plan.platform
-        && old != new
-        && new.is_on_hosts()
-        && !facts.has_storage(old)
-    {
-        let (old, new) = (old.word().label, new.word().label);
-        let cause = format!("{destination} does not support {old}, so {new} replaces it.");
+    let is_replaced = if new.is_on_hosts() { !facts.has_storage(old) } else { old.is_on_hosts() };
+    if before.platform != plan.platform && old != new && is_replaced {
+        let [old_name, new_name] = [old, new].map(|kind| match kind {
+            StorageKind::Nutanix => "Nutanix AOS storage",
+            _ => kind.word().label,
+        });
+        let cause = if new.is_on_hosts() {
+            format!("{destination} does not support {old_name}, so {new_name} replaces it.")
+        } else {
+            format!("With {destination}, shared storage is assumed instead of {old_name}.")
+        };
         let action = "For other storage, enter its type.";
         problems.push(Problem::warning(
             code::CONVERTED,

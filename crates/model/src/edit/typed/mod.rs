@@ -33,7 +33,7 @@ pub struct TypedCluster {
     pub hosts: Vec<Size>,
     /// The rows of VMs.
     pub vms: Vec<Size>,
-    /// The chosen storage type. It stays blank unless it is among the [`storage_choices`].
+    /// The chosen storage type. See [`storage_on`].
     pub storage: Option<StorageKind>,
 }
 
@@ -52,9 +52,12 @@ impl TypedCluster {
             None if self.platform.is_none() => plan.edit_extras().assume(Assumable::Platform),
             None => {}
         }
-        let kind = self.storage.filter(|kind| storage_choices(plan.platform).contains(kind));
+        let kind = storage_on(plan.platform, self.storage);
         if plan.storage.kind != kind || base.is_some_and(|base| base.storage.kind != kind) {
             conversion::edit_field(&mut plan, "storage.kind", |plan| plan.storage.kind = kind);
+        }
+        if kind.is_some() && kind != self.storage {
+            plan.edit_extras().assume(Assumable::StorageKind);
         }
         plan
     }
@@ -84,6 +87,15 @@ impl TypedCluster {
             }
             vm.current_hosts = hosts;
         }
+    }
+}
+
+/// What a chosen storage type becomes on a platform. Storage on the hosts is converted as in any other plan.
+pub fn storage_on(platform: PlatformId, chosen: Option<StorageKind>) -> Option<StorageKind> {
+    match chosen? {
+        kind if !kind.is_on_hosts() => chosen.filter(|_| storage_choices(platform).contains(&kind)),
+        kind if platform.facts().has_storage(kind) => chosen,
+        _ => conversion::own_storage(platform.facts()),
     }
 }
 

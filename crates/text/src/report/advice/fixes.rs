@@ -259,6 +259,7 @@ fn result_condition(action: &Action) -> String {
     let condition = action.condition();
     match condition.as_ref().and_then(|condition| condition.version()) {
         _ if action.completes_inventory() => String::new(),
+        _ if action.awaits_only_cpu_load() => ", if the peak CPU load fits".to_owned(),
         _ if action.needs_import() => ", if this reveals no other constraint".to_owned(),
         Some(release) => format!(", with {release} or later"),
         None if condition.as_ref().is_some_and(Condition::gives_up) => {
@@ -285,7 +286,9 @@ fn describe_result(action: &Action, has_headroom: bool) -> String {
     if has_headroom {
         parts.extend(headroom_sentence(action));
     }
-    if action.needs_import() {
+    if action.awaits_only_cpu_load() {
+        parts.push("This assumes that the peak CPU load fits.".to_owned());
+    } else if action.needs_import() {
         parts.push("This assumes that no other constraint appears.".to_owned());
     }
     parts.join(" ")

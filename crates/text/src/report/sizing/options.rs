@@ -137,7 +137,7 @@ fn licensed_cores(plan: &Plan, price: Price) -> String {
     }
     let sockets = headroom_model::settings::EffectiveCosts::from_plan(plan).processors.value;
     format!(
-        "{licensed} (the minimum with {} per host)",
+        "{licensed} (the minimum with {} assumed per host)",
         counted(sockets.into(), "socket", "sockets")
     )
 }

@@ -121,7 +121,11 @@ pub(super) fn setup(fit: &Fit, overview: Overview) -> Option<String> {
         (None, Some(disks)) => format!("shared storage for {disks} of virtual disks"),
         (None, None) => "shared storage".to_owned(),
     };
-    let parts = [Some(storage), witness(overview).map(str::to_owned), scheduler];
+    let may_grow = overview.smallest_purchase().and_then(SmallestPurchase::hosts).is_some();
+    let condition =
+        if may_grow { format!(" for {} hosts", plan.host_count()) } else { String::new() };
+    let witness = witness(overview).map(|witness| format!("{witness}{condition}"));
+    let parts = [Some(storage), witness, scheduler];
     Some(format!("Use {}.", list(parts.into_iter().flatten(), usize::MAX)))
 }
 
