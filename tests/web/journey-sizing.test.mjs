@@ -192,7 +192,7 @@ test('Undo reverses one change of the options', async (t) => {
   await page.locator('input[type=file]').first().setInputFiles(file);
   await page.waitForFunction(() => storedPlan()?.includes('Frankfurt'));
   await page.getByRole('link', { name: /^Sizing/ }).click();
-  const memories = () => page.locator('[id^=sizing-memory-]').evaluateAll((inputs) => inputs.map((input) => input.value));
+  const memories = () => page.locator('input[id^=sizing-memory-]').evaluateAll((inputs) => inputs.map((input) => input.value));
   await page.locator('#sizing-memory-1').fill('384');
   await button(page, 'Add an option').click();
   await page.locator('#sizing-memory-2').fill('768');
