@@ -8,8 +8,6 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::sorting::inserted;
-
 use super::Priority;
 
 /// Pacemaker's highest score.
@@ -226,7 +224,9 @@ impl Configuration {
             names.extend(&mut resource.indirect_bans);
             names.extend(&mut resource.promoted_hosts);
             for scores in [&mut resource.scores, &mut resource.promotion_scores] {
-                *scores = inserted(scores.iter().map(|(node, score)| (rename(node), *score)));
+                for (node, score) in std::mem::take(scores) {
+                    scores.insert(rename(&node), score);
+                }
             }
         }
         for name in names {
