@@ -60,10 +60,12 @@ struct LabeledRows<'a> {
 }
 
 /// Finds the total rows, and warns about them and about ambiguous rows. Maps the line number of
-/// each total to the name of the cluster that it heads, or to an empty string.
+/// each total to the name of the cluster that it heads, or to an empty string. A total may include
+/// `earlier_memory`, that of the VMs in earlier tables.
 pub(crate) fn find_total_rows(
     table: &MappedTable<'_>,
     kind: RowKind,
+    earlier_memory: Memory,
     problems: &mut Problems,
 ) -> BTreeMap<usize, String> {
     let mut totals = BTreeMap::new();
@@ -111,7 +113,7 @@ pub(crate) fn find_total_rows(
                 if kind == RowKind::Vms
                     && label.is_unambiguous
                     && label.statistic == Statistic::Sum
-                    && let Some(warning) = rows.check_missing_rows(table, index)
+                    && let Some(warning) = rows.check_missing_rows(table, index, earlier_memory)
                 {
                     problems.push(warning);
                 }
@@ -299,17 +301,24 @@ impl<'a> LabeledRows<'a> {
     }
 
     /// Warns if a total exceeds the sum of all VMs in both memory and vCPUs, as below a filtered list.
-    fn check_missing_rows(&self, table: &MappedTable<'_>, index: usize) -> Option<Problem> {
+    fn check_missing_rows(
+        &self,
+        table: &MappedTable<'_>,
+        index: usize,
+        earlier: Memory,
+    ) -> Option<Problem> {
         /// A larger total is in another unit.
         const MAX_FACTOR: f64 = 100.0;
         let (entry, total) = (self.entries.get(index)?, self.values.get(index)?);
         let sum = |value_of: fn(&RowValues) -> Option<f64>| -> f64 {
-            let rows = self.labels.iter().zip(&self.values).filter(|(label, _)| label.is_none());
+            // A name such as “max-app” may be that of a VM.
+            let rows = self.labels.iter().zip(&self.values);
+            let rows = rows.filter(|(label, _)| label.is_none_or(|label| !label.is_unambiguous));
             rows.filter_map(|(_, row)| Some(value_of(row)? * row.count)).sum()
         };
         let exceeds =
             |total: f64, sum: f64| total > sum * (1.0 + TOLERANCE) && total < sum * MAX_FACTOR;
-        let (memory, listed) = (total.memory?, sum(|row| row.memory));
+        let (memory, listed) = (total.memory?, sum(|row| row.memory) + earlier.kib() as f64);
         let lacks_cpus = total.cpus.is_none_or(|cpus| exceeds(cpus, sum(|row| row.cpus)));
         (exceeds(memory, listed) && lacks_cpus).then(|| {
             let [memory, listed] = [memory, listed].map(|kib| Memory::from_kib(kib as u64));

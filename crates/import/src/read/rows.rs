@@ -108,7 +108,9 @@ impl Inventory {
         let first_problem = self.problems.mark();
         let initial_count = self.hosts.len() + self.vms.len();
         report_first_disk_only(mapped, &mut self.problems);
-        let summary_rows = total_rows::find_total_rows(mapped, kind, &mut self.problems);
+        let sizes = self.vms.iter().map(|row| row.vm.memory.assigned().times(row.vm.count.into()));
+        let earlier = sizes.reduce(|sum, size| sum.plus(size)).unwrap_or_default();
+        let summary_rows = total_rows::find_total_rows(mapped, kind, earlier, &mut self.problems);
         let mut first_error: Option<Problem> = None;
         // A caption such as “Cluster North” precedes its hosts.
         let mut cluster = String::new();

@@ -405,6 +405,11 @@ fn a_total_is_compared_with_the_listed_vms() {
     for (total, is_missing) in [("64,8", false), ("96,12", true), ("96,", true), ("48,6", false)] {
         assert_eq!(is_incomplete(&list(total)), is_missing, "{total}");
     }
+    let header = "VM,RAM (GB),vCPU,Host";
+    for rows in ["max-app,32,4,hv2".to_owned(), format!("\nTest\n{header}\ndb,32,4,hv2")] {
+        let text = format!("{HOSTS}{header}\nweb,16,2,hv1\n{rows}\nerp,16,2,hv2\nTotal,64,8,\n");
+        assert!(!is_incomplete(&open(&text)), "{text}");
+    }
     let counted = "VM,Qty,RAM (GB),vCPU\nweb,3x,8,2\ndb,2 pcs,32,4\nTotal,5,88,14\n";
     assert_eq!(totals(&open(&format!("{HOSTS}{counted}")).plan), "2 hosts 1024 GiB, 5 VMs 88 GiB");
 }
