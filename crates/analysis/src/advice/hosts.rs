@@ -15,6 +15,7 @@ use headroom_solver::cluster::Dimension;
 use headroom_solver::packing::budget;
 use headroom_solver::placement::Answer;
 use headroom_solver::survival::Health;
+use headroom_solver::survival::quorum::{Quorum, Remedy};
 use headroom_solver::validate::max_hosts;
 
 use super::bracket::{Bracket, BracketEnd, Side, bisect_from};
@@ -242,6 +243,24 @@ impl Purchases {
     /// more hosts would not prevent that.
     pub fn needs_no_purchase(&self) -> bool {
         !self.has_no_host && self.classes.is_empty() && self.has_capacity()
+    }
+
+    /// Whether only quorum is lost, and a new or relocated witness keeps it without more hosts.
+    #[doc(hidden)]
+    pub fn witness_suffices(&self) -> bool {
+        let (cluster, health) = (&self.now.cluster, self.now.health());
+        let loses_only_quorum = health.votes == Health::Lost && health.data != Health::Lost;
+        let keeps_quorum = || match Quorum::from_cluster(cluster).remedy() {
+            Remedy::Witness(_, tolerated) | Remedy::ThirdPlace(tolerated) => {
+                tolerated >= Some(self.failures)
+            }
+            Remedy::TellPlace | Remedy::BringBack | Remedy::Hosts => false,
+        };
+        !self.has_no_host
+            && loses_only_quorum
+            && self.has_capacity()
+            && cluster.exceeded_limit().is_none()
+            && keeps_quorum()
     }
 
     /// Whether there is capacity for all VMs and their disks.

@@ -190,7 +190,12 @@ pub(super) fn remedy(quorum: &Quorum, failure_model: FailureModel, failures: u32
     }
 }
 
-fn primary_remedy(quorum: &Quorum, failure_model: FailureModel, failures: u32) -> String {
+/// The first choice of [`remedy`].
+pub(super) fn primary_remedy(
+    quorum: &Quorum,
+    failure_model: FailureModel,
+    failures: u32,
+) -> String {
     match quorum.remedy() {
         Remedy::TellPlace => witness_location_advice(quorum, failure_model),
         Remedy::ThirdPlace(survived) => format!(

@@ -328,13 +328,31 @@ impl Action {
             && self.purchase_size() >= other.purchase_size()
     }
 
+    /// Whether another action recovers with fewer of the same hosts, and gives up nothing.
+    pub(super) fn buys_more_than(&self, other: &Action) -> bool {
+        let ((domains, hosts), (other_domains, other_hosts)) =
+            (self.purchase_size(), other.purchase_size());
+        let is_same_model =
+            |bought: &HostPurchase| self.purchases().any(|own| own.like == bought.like);
+        (1..hosts).contains(&other_hosts)
+            && other_domains <= domains
+            && other.purchases().all(is_same_model)
+            && other.then.summary.status.recovers()
+            && !other.gives_up()
+    }
+
+    /// The hosts that it buys now.
+    fn purchases(&self) -> impl Iterator<Item = &HostPurchase> + Clone {
+        self.steps.iter().flat_map(|step| match step {
+            Step::Buy(bought) => bought.as_slice(),
+            _ => &[],
+        })
+    }
+
     /// The number of new sites or fault domains that the action needs, and the number of hosts that
     /// it buys.
     pub(super) fn purchase_size(&self) -> (usize, u64) {
-        let bought = self.steps.iter().flat_map(|step| match step {
-            Step::Buy(bought) => bought.as_slice(),
-            _ => &[],
-        });
+        let bought = self.purchases();
         let existing = split_added(&self.plan, bought.clone().map(HostPurchase::hosts).sum()).0;
         let domain_exists = |name: &String| {
             let mut hosts = existing.iter();

@@ -218,7 +218,10 @@ impl RecommendedActions {
             let is_avoidable = is_costly
                 && (candidates.iter().filter(is_free_fix))
                     .any(|other| other.then.concern_counts() <= action.then.concern_counts());
-            adds_something && helps && !is_avoidable || is_leading(action)
+            let buys_too_many = !action.is_optional(current)
+                && !current.summary.status.recovers()
+                && candidates.iter().any(|other| action.buys_more_than(other));
+            adds_something && helps && !is_avoidable && !buys_too_many || is_leading(action)
         };
         let mut actions: Vec<Rc<Action>> = candidates.iter().filter(is_useful).cloned().collect();
         let recovers = current.summary.status.recovers();

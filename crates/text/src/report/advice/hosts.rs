@@ -22,7 +22,7 @@ use super::super::FailureModel;
 use super::super::blocks::{Block, Row, Table, TextSection};
 use super::super::caveats::with_caveat;
 use super::super::headroom::{platform_limit, tolerance_condition};
-use super::super::quorum::assumed_witness_note;
+use super::super::quorum::{assumed_witness_note, primary_remedy};
 use super::outcome::{describe, regression_warning};
 use super::row_with_reason;
 use crate::report::advice::method_note;
@@ -186,7 +186,8 @@ fn describe_purchase(failure_model: FailureModel, purchase: &Purchases) -> Strin
             are(number.into()),
         ) + &consolidation_ratio(purchase, bound)
             + minimality_caveat(&class.hosts, number);
-        let sentence = with_caveat(sentence, &bound.tried.cluster, purchase.failures);
+        let sentence = witness_first(failure_model, purchase)
+            + &with_caveat(sentence, &bound.tried.cluster, purchase.failures);
         let witness_assumption = assumed_witness_note(
             &Quorum::from_cluster(&bound.tried.cluster),
             &[],
@@ -214,6 +215,18 @@ fn describe_purchase(failure_model: FailureModel, purchase: &Purchases) -> Strin
             "The search could not decide how many more hosts are needed for {subject} to fit {condition}."
         ),
     }
+}
+
+/// The lead of a purchase that a witness makes needless. Empty for any other.
+fn witness_first(failure_model: FailureModel, purchase: &Purchases) -> String {
+    if !purchase.witness_suffices() {
+        return String::new();
+    }
+    let quorum = Quorum::from_cluster(&purchase.now.cluster);
+    format!(
+        "The existing hosts lack only quorum. {} Without that, ",
+        primary_remedy(&quorum, failure_model, purchase.failures)
+    )
 }
 
 /// The cheapest mix, and other purchases that are enough.
