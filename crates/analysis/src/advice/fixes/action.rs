@@ -328,7 +328,7 @@ impl Action {
             && self.purchase_size() >= other.purchase_size()
     }
 
-    /// Whether another action recovers with fewer of the same hosts, and gives up nothing.
+    /// Whether another action recovers with fewer of the same hosts, plus settings or moves.
     pub(super) fn buys_more_than(&self, other: &Action) -> bool {
         let ((domains, hosts), (other_domains, other_hosts)) =
             (self.purchase_size(), other.purchase_size());
@@ -337,6 +337,7 @@ impl Action {
         (1..hosts).contains(&other_hosts)
             && other_domains <= domains
             && other.purchases().all(is_same_model)
+            && other.steps.iter().all(|step| matches!(step, Step::Buy(_) | Step::Move(_)))
             && other.then.summary.status.recovers()
             && !other.gives_up()
     }
