@@ -31,7 +31,7 @@ use super::topics::Topic;
 use super::what_if::{AddVms, NewVms, RemoveHosts};
 use crate::report::what_if::departure::DepartureKind;
 
-const FAILED_SEEDS: [u64; 3] = [80, 130, 322];
+const FAILED_SEEDS: [u64; 4] = [80, 130, 322, 427];
 
 /// The outputs for one plan.
 struct Routes<'a> {
@@ -245,21 +245,17 @@ impl Routes<'_> {
             return;
         };
         self.assert_printed(&web.text());
+        let has_host = vms > 0 || headroom.first_host().is_some() || headroom.needs_same_spread();
         assert!(
-            vms > 0
+            has_host
                 || headroom.is_over_budget
-                || headroom.first_host().is_some()
                 || headroom.needs_spreading()
                 || self.summary["headroom"]["limitedBy"] == "memory-target"
                 || self.summary["status"] == "tight",
             "Safe without headroom"
         );
         if let Some(ratings) = self.analysis.starts() {
-            assert_eq!(
-                ratings.hosts.iter().any(|host| host.stars > 0),
-                vms > 0 || headroom.first_host().is_some(),
-                "best host"
-            );
+            assert_eq!(ratings.hosts.iter().any(|host| host.stars > 0), has_host, "best host");
         }
         if let Some(gain) = self.analysis.headroom_gain() {
             assert_eq!(streamed(&gain.action.plan).1.more_vms, gain.vms);

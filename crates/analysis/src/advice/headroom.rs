@@ -36,7 +36,7 @@ pub struct VerifiedHeadroom {
     cause: Option<HeadroomLimit>,
     disk_budget: Option<DiskBudget>,
     first_host: Option<String>,
-    needs_spreading: bool,
+    one_more: Option<OneMore>,
     spare_vms: u32,
     target: u32,
     failure_unit: FailureUnit,
@@ -67,7 +67,7 @@ impl VerifiedHeadroom {
                 Some(OneMore::OnHost(host)) => Some(cluster.host_label(host)),
                 _ => None,
             },
-            needs_spreading: one_more == Some(OneMore::AfterSpreading),
+            one_more,
             size: probe_vm(plan, &EffectivePolicy::from_plan(plan)),
             vms,
             limit: match &cause {
@@ -128,7 +128,13 @@ impl VerifiedHeadroom {
     /// Whether one VM can be added only if all VMs are spread evenly again.
     #[doc(hidden)]
     pub fn needs_spreading(&self) -> bool {
-        self.needs_spreading
+        self.one_more == Some(OneMore::AfterSpreading)
+    }
+
+    /// Whether one VM can be added to the emptiest host, although a new even spread fails with it.
+    #[doc(hidden)]
+    pub fn needs_same_spread(&self) -> bool {
+        self.one_more == Some(OneMore::OnEmptiestHost)
     }
 
     /// The measured disk space, if it allows no more than these VMs.

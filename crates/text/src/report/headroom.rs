@@ -91,6 +91,10 @@ pub fn verified_headroom(verified: Option<&VerifiedHeadroom>) -> HeadroomText {
                     "No VM of {size} can be added{keeping}, unless you spread all VMs evenly again."
                 )
             }
+            _ if verified.needs_same_spread() => format!(
+                "No VM of {size} can be added{keeping}, unless it goes to the emptiest host and no \
+                 other VM moves."
+            ),
             (0, true) => format!("It is unconfirmed whether a VM of {size} can be added{keeping}."),
             (0, false) => format!("No VM of {size} can be added{keeping}."),
             (_, true) => format!("At least {vms} of {size} can be added{keeping}."),

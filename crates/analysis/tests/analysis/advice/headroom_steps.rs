@@ -72,6 +72,9 @@ fn follow_headroom(plan: &Plan, label: &str) -> bool {
         let host = HostIndex(plan.host_index(name).unwrap());
         assert!(passes(&with_vm_on(&start, &analysis, host)), "{label}: on {name}");
     }
+    if headroom.needs_same_spread() {
+        assert!(passes(&with_vm_on(&start, &analysis, emptiest_host(&start))), "{label}");
+    }
     if let Some(chosen) = analysis.chosen_hosts() {
         assert!(chosen.vms() > headroom.vms, "{label}");
         let hosts = chosen.hosts().iter().flat_map(|(host, vms)| vec![*host; *vms as usize]);
@@ -83,7 +86,7 @@ fn follow_headroom(plan: &Plan, label: &str) -> bool {
 
 #[test]
 fn every_step_of_the_headroom_passes_and_one_more_does_not() {
-    let seeds = seeds(&[], 240);
+    let seeds = seeds(&[427], 240);
     let followed =
         seeds.iter().filter(|seed| follow_headroom(&varied_plan(**seed), &format!("seed {seed}")));
     assert!(followed.count() > seeds.len() / 4);
