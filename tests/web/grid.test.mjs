@@ -1,7 +1,7 @@
 // Are the rows of a plan moved in as in a spreadsheet, however many there are?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { launchBrowser, openPage, openView, servePage, settled } from './harness.mjs';
+import { launchBrowser, openPage, openView, rendered, servePage, settled } from './harness.mjs';
 import { plain } from './js-plans.mjs';
 
 const focused = (page) => page.evaluate(() => document.activeElement.id || document.activeElement.getAttribute('aria-label'));
@@ -29,6 +29,27 @@ test('a list that flies shows the rows that are there, and they can be edited wh
   const [row, around] = [await input.boundingBox(), await list.boundingBox()];
   assert.ok(Math.abs(row.y - around.y) < 32, `${row.y - around.y} pixels from the top`);
   assert.deepEqual(problems, []);
+});
+
+test('a scroll step between two renders is not lost', async (t) => {
+  const { page } = await openPage(await launchBrowser(t), await servePage(t));
+  const buffer = Buffer.from(JSON.stringify(plain([768, 768], Array(500).fill([1, 0]))));
+  await page.locator('input[type=file]').setInputFiles({ name: 'long.json', mimeType: 'application/json', buffer });
+  await page.waitForFunction(() => document.title.startsWith('Plain'));
+  await openView(page, 'plan/vms');
+  await settled(page);
+  await page.locator('.rows.is-long').evaluate((rows) => {
+    // Yew yields after every step, and for longer than the 80 ms after which scrolling counts as stopped.
+    let now = Date.now();
+    Date.now = () => (now += 20);
+    const later = globalThis.setTimeout;
+    globalThis.setTimeout = (work, pause) => {
+      if (pause === 80 && rows.classList.contains('flies')) rows.scrollTop = rows.scrollHeight;
+      return later(work, pause || 200);
+    };
+    rows.scrollTop = rows.scrollHeight / 2;
+  });
+  await page.getByRole('group', { name: 'VM v499' }).waitFor();
 });
 
 test('all rows are one stop of the Tab key, and keys lead from cell to cell', async (t) => {
@@ -64,6 +85,7 @@ test('all rows are one stop of the Tab key, and keys lead from cell to cell', as
   await page.getByRole('button', { name: 'More about web01' }).click();
   await page.getByRole('button', { name: 'Remove web01' }).click();
   await page.locator('#vm-1-vms---name:focus').waitFor();
+  await rendered(page);
   assert.equal(await page.locator('.row-more').count(), 0);
   assert.equal(await page.locator('#vm-1-vms---name').inputValue(), 'app01');
   assert.deepEqual(problems, []);

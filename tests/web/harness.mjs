@@ -128,8 +128,35 @@ export async function launchBrowser(t, options = {}) {
     await rm(profile, { recursive: true, force: true, maxRetries: 5, retryDelay: 200 });
   });
   await context.addInitScript(defineStoredPlan);
+  await context.addInitScript(trackYields);
   return context;
 }
+
+/** Defines `yields` in a page: the timers without a delay that have not run yet. */
+function trackYields() {
+  const { setTimeout: start, clearTimeout: cancel } = globalThis;
+  const yields = new Set();
+  globalThis.yields = yields;
+  globalThis.setTimeout = (work, delay, ...values) => {
+    if (delay) return start(work, delay, ...values);
+    const id = start(() => {
+      yields.delete(id);
+      work(...values);
+    });
+    yields.add(id);
+    return id;
+  };
+  globalThis.clearTimeout = (id) => {
+    yields.delete(id);
+    cancel(id);
+  };
+}
+
+/**
+ * Waits until the page shows the effect of the last input. Yew yields to the browser after 16 ms of work,
+ * so a slow machine may still show the earlier result when a click returns.
+ */
+export const rendered = (page) => page.waitForFunction(() => !globalThis.yields?.size);
 
 /** Defines `storedPlan()` in a page. It returns the saved text of the plan in the address, or else of the last one. */
 function defineStoredPlan() {
@@ -162,7 +189,7 @@ export async function appStarted(page) {
   const text = await said.jsonValue();
   if (text !== 'started') throw new Error(text);
   // Yew may yield to the browser during the first render, before the app listens for keys and pastes.
-  for (let turn = 0; turn < 3; turn += 1) await page.evaluate(() => new Promise((next) => { setTimeout(next); }));
+  await rendered(page);
   await page.locator('.loading-view').waitFor({ state: 'detached' });
 }
 
@@ -215,7 +242,7 @@ export async function loadCore() {
 /** Waits until nothing is worked out any more. That there is nothing to be said is an answer, too. */
 export const settled = (page) =>
   page.waitForFunction(
-    () => [...document.querySelectorAll('.state')].every((state) => !state.textContent.startsWith('Calculating')),
+    () => !globalThis.yields?.size && [...document.querySelectorAll('.state')].every((state) => !state.textContent.startsWith('Calculating')),
     null,
     { timeout: 60_000 },
   );
@@ -264,6 +291,7 @@ export const MERGED = {
 /** Opens a view by the key of its route, as editing the address would. The rest of the address stays. */
 export async function openView(page, key) {
   if (!ROUTES[MERGED[key] ?? key]) throw new Error(`There is no route “${key}”.`);
+  await rendered(page);
   await page.evaluate((key) => {
     const parts = location.hash.slice(1).split('&').filter(Boolean);
     const at = parts.findIndex((part) => part.startsWith('/'));
@@ -274,6 +302,7 @@ export async function openView(page, key) {
     // A merged key may belong to the view that is already shown.
     return location.hash === previous || new Promise((done) => { addEventListener('hashchange', () => setTimeout(done), { once: true }); });
   }, key);
+  await rendered(page);
   await viewOf(page, key).waitFor({ state: 'attached' });
 }
 
@@ -313,6 +342,15 @@ export async function chooseFromMenu(page, name) {
   await page.locator('.menu').getByRole('button', { name, exact: true }).click();
 }
 
+/** Sets whether the link of the share dialog hides names. */
+export async function hideNames(page, isHidden = true) {
+  const checkbox = page.getByLabel('Hide names');
+  await checkbox.waitFor();
+  await rendered(page);
+  await checkbox.setChecked(isHidden);
+  await rendered(page);
+}
+
 /** The status and the headline, which the overview's header and the top bar of other views contain. */
 export const verdictOf = (page) => page.locator('output.verdict');
 
@@ -335,9 +373,10 @@ export async function copyCommands(page) {
 /** Counts the steps of a journey. One step is one click, one selection, one file or one field filled in. */
 export function journey() {
   const counter = { steps: 0 };
-  const step = (method) => (locator, ...values) => {
+  const step = (method) => async (locator, ...values) => {
     counter.steps += 1;
-    return locator[method](...values);
+    await locator[method](...values);
+    await rendered(locator.page());
   };
   return Object.assign(counter, { click: step('click'), fill: step('fill'), select: step('selectOption'), upload: step('setInputFiles') });
 }

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { accessibilityProblems, appStarted, journey, launchBrowser, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
+import { accessibilityProblems, appStarted, hideNames, journey, launchBrowser, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
 import { inOneLine, pdfPages } from './paper.mjs';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
@@ -145,7 +145,7 @@ test('an open cluster', async (t) => {
     await page.getByText('For 79 VMs').waitFor();
     await page.evaluate(() => { navigator.clipboard.writeText = async (text) => { globalThis.copied = text; }; });
     await button(page, 'Share').click();
-    await page.getByLabel('Hide names').check();
+    await hideNames(page);
     await button(page, 'Copy the link').click();
     const { hash } = new URL(await (await page.waitForFunction(() => globalThis.copied)).jsonValue());
     const { page: recipient } = await openPage(await launchBrowser(t), served, { hash });

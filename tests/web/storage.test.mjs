@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { accessibilityProblems, appStarted, chooseFromMenu, isFull, launchBrowser, openField, openPage, openView, servePage, viewOf } from './harness.mjs';
+import { accessibilityProblems, appStarted, chooseFromMenu, hideNames, isFull, launchBrowser, openField, openPage, openView, servePage, viewOf } from './harness.mjs';
 
 const MEMORY = 'vm-0-vms---memoryMib';
 const button = (page, name) => page.getByRole('button', { name, exact: true });
@@ -347,7 +347,7 @@ test('saved work', async (t) => {
     await button(sender, 'Share').click();
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     const copy = async (choice) => {
-      await sender.getByLabel('Hide names').setChecked(choice === 'without names');
+      await hideNames(sender, choice === 'without names');
       await button(sender, 'Copy the link').click();
       await sender.getByText(/^Copied\./).waitFor();
       return new URL(await sender.evaluate(() => navigator.clipboard.readText())).hash;

@@ -126,7 +126,9 @@ test('the cards change together, and outdated ones are marked and keep their pla
       globalThis.states.add(`${cards.length} cards, ${new Set(counts.filter(Boolean).map(Number)).size <= 1 ? 'one plan' : counts}`);
       requestAnimationFrame(record);
     };
-    addEventListener('input', ({ target }) => requestAnimationFrame(() => target.setAttribute('data-typed', target.value)));
+    // A keystroke counts from the first frame after its render.
+    const mark = (input) => requestAnimationFrame(() => (globalThis.yields.size ? mark(input) : input.setAttribute('data-typed', input.value)));
+    addEventListener('input', ({ target }) => mark(target));
     addEventListener('input', ({ target }) => target.removeAttribute('data-typed'));
     record();
   });

@@ -1,7 +1,7 @@
 // Updates from exports and returned links, and the figures that the recipient of a link sees.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, chooseFromMenu, launchBrowser, loadCore, openPage, sample, servePage, settled, verdictOf } from './harness.mjs';
+import { accessibilityProblems, chooseFromMenu, hideNames, launchBrowser, loadCore, openPage, rendered, sample, servePage, settled, verdictOf } from './harness.mjs';
 
 const vm = (name, gib, host, more) => ({ name, memoryMib: gib * 1024, vcpus: 2, currentHosts: [host], ...more });
 const depot = {
@@ -46,7 +46,7 @@ async function importTable(page, text) {
 async function share(page, hidesNames) {
   await page.evaluate(() => { navigator.clipboard.writeText = async (text) => { globalThis.copied = text; }; });
   await button(page, 'Share').click();
-  await page.getByLabel('Hide names').setChecked(hidesNames);
+  await hideNames(page, hidesNames);
   await button(page, 'Copy the link').click();
   await page.getByText(/^Copied\./).waitFor();
   await button(page.getByRole('dialog'), 'Close').click();
@@ -120,7 +120,10 @@ test('a table that is pasted into the import dialog joins the import', async (t)
   const { page } = await start(t);
   for (const [first, second] of [[VMS, HOSTS], [HOSTS, VMS]]) {
     await paste(page.locator('body'), first);
-    await paste(page.locator('dialog.import input').first(), second);
+    const input = page.locator('dialog.import input').first();
+    await input.waitFor();
+    await rendered(page);
+    await paste(input, second);
     await page.locator('dialog.import').getByText(/4 hosts.* 4 VMs/).first().waitFor();
     await button(page, 'Cancel').click();
   }
@@ -137,6 +140,7 @@ test('each cluster of a fleet is updated', async (t) => {
   await button(page, 'Update 2 clusters').click();
   await page.waitForFunction(() => Object.values(localStorage).some((text) => text.includes('16384') && text.includes('may.csv')));
   await button(page, 'Client report').click();
+  await rendered(page);
   await page.reload();
   const report = await page.locator('.client-report').innerText();
   assert.match(report, /from “may\.csv”/);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { launchBrowser, openPage, servePage, settled, verdictOf } from './harness.mjs';
+import { hideNames, launchBrowser, openPage, servePage, settled, verdictOf } from './harness.mjs';
 import { plain } from './js-plans.mjs';
 
 test('the checks show why capacity fails, and a button counts consumed memory instead', async (t) => {
@@ -48,7 +48,7 @@ test('a link without names keeps a “Not safe” verdict', async (t) => {
     };
   });
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await page.getByLabel('Hide names').check();
+  await hideNames(page);
   await page.getByRole('button', { name: 'Copy the link' }).click();
   await page.getByText(/^Copied\./).waitFor();
   const { hash } = new URL((await page.locator('html').getAttribute('data-copied')) ?? '');

@@ -1,7 +1,7 @@
 // The views "Add VMs" and "Host down or drained", and the overview that leads to them.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, copyCommands, journey, launchBrowser, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
+import { accessibilityProblems, copyCommands, hideNames, journey, launchBrowser, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
 import { plain } from './js-plans.mjs';
 
 const PHONE = { width: 390, height: 844 };
@@ -28,7 +28,7 @@ async function copy(page, name) {
 /** The fragment of the default link, which has no names. */
 async function share(page) {
   await button(page, 'Get a link').click();
-  await page.getByLabel('Hide names').check();
+  await hideNames(page);
   const { hash } = new URL(await copy(page, 'Copy the link'));
   await button(page, 'Close').click();
   return hash;

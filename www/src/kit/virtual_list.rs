@@ -63,14 +63,15 @@ pub fn use_virtual_list(length: usize) -> VirtualList {
     let editable = use_state(|| 0..viewport.rendered_count());
     {
         // Once scrolling stops, grow the editable range by one step per timeout.
-        let (current, viewport, editable) = (*viewport, viewport.setter(), editable.clone());
+        let (current, viewport, editable) = (*viewport, viewport.clone(), editable.clone());
         let idle_viewport = Viewport { is_fast_scrolling: false, ..current };
         let next = grow_editable(&editable, &idle_viewport.rendered_rows(length), current.first);
         use_effect_with((current.rendered_rows(length), next), move |(_, next)| {
             let timer = next.clone().map(|next| {
                 Timeout::new(SCROLL_IDLE_MS, move || {
-                    if current.is_fast_scrolling {
-                        viewport.set(idle_viewport);
+                    // The list may have been scrolled again since the last render.
+                    if viewport.is_fast_scrolling {
+                        viewport.set(Viewport { is_fast_scrolling: false, ..*viewport });
                     }
                     editable.set(next);
                 })
