@@ -1,7 +1,7 @@
 // Are the rows of a plan moved in as in a spreadsheet, however many there are?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { launchBrowser, openPage, openView, rendered, servePage, settled } from './harness.mjs';
+import { launchBrowser, openPage, openView, servePage, settled } from './harness.mjs';
 import { plain } from './js-plans.mjs';
 
 const focused = (page) => page.evaluate(() => document.activeElement.id || document.activeElement.getAttribute('aria-label'));
@@ -85,7 +85,6 @@ test('all rows are one stop of the Tab key, and keys lead from cell to cell', as
   await page.getByRole('button', { name: 'More about web01' }).click();
   await page.getByRole('button', { name: 'Remove web01' }).click();
   await page.locator('#vm-1-vms---name:focus').waitFor();
-  await rendered(page);
   assert.equal(await page.locator('.row-more').count(), 0);
   assert.equal(await page.locator('#vm-1-vms---name').inputValue(), 'app01');
   assert.deepEqual(problems, []);

@@ -129,6 +129,7 @@ export async function launchBrowser(t, options = {}) {
   });
   await context.addInitScript(defineStoredPlan);
   await context.addInitScript(trackYields);
+  waitAfterInputs(Object.getPrototypeOf(context.pages()[0].locator('html')));
   return context;
 }
 
@@ -157,6 +158,22 @@ function trackYields() {
  * so a slow machine may still show the earlier result when a click returns.
  */
 export const rendered = (page) => page.waitForFunction(() => !globalThis.yields?.size);
+
+const waitingPrototypes = new WeakSet();
+
+/** Makes each input through a locator return once it is rendered. `page.keyboard` and `page.mouse` do not wait. */
+function waitAfterInputs(prototype) {
+  if (waitingPrototypes.has(prototype)) return;
+  waitingPrototypes.add(prototype);
+  for (const name of ['blur', 'check', 'click', 'fill', 'press', 'selectOption', 'tap', 'uncheck']) {
+    const input = prototype[name];
+    prototype[name] = async function (...values) {
+      const result = await input.apply(this, values);
+      await rendered(this.page());
+      return result;
+    };
+  }
+}
 
 /** Defines `storedPlan()` in a page. It returns the saved text of the plan in the address, or else of the last one. */
 function defineStoredPlan() {
@@ -346,9 +363,9 @@ export async function chooseFromMenu(page, name) {
 export async function hideNames(page, isHidden = true) {
   const checkbox = page.getByLabel('Hide names');
   await checkbox.waitFor();
+  // The stored choice arrives after the first render.
   await rendered(page);
   await checkbox.setChecked(isHidden);
-  await rendered(page);
 }
 
 /** The status and the headline, which the overview's header and the top bar of other views contain. */
@@ -373,10 +390,9 @@ export async function copyCommands(page) {
 /** Counts the steps of a journey. One step is one click, one selection, one file or one field filled in. */
 export function journey() {
   const counter = { steps: 0 };
-  const step = (method) => async (locator, ...values) => {
+  const step = (method) => (locator, ...values) => {
     counter.steps += 1;
-    await locator[method](...values);
-    await rendered(locator.page());
+    return locator[method](...values);
   };
   return Object.assign(counter, { click: step('click'), fill: step('fill'), select: step('selectOption'), upload: step('setInputFiles') });
 }

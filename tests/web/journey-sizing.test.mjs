@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { buildCli, headroom } from './cli.mjs';
-import { accessibilityProblems, hideNames, journey, launchBrowser, loadCore, openPage, openView, partOf, rendered, servePage, settled, verdictOf } from './harness.mjs';
+import { accessibilityProblems, hideNames, journey, launchBrowser, loadCore, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
 import { inOneLine, pdfPages } from './paper.mjs';
 import { rvtools } from './workbook.mjs';
 
@@ -23,11 +23,7 @@ const field = (page, name) => page.getByLabel(name, { exact: true });
 const stored = (page) => page.evaluate(() => storedPlan());
 
 const option = (page, number) => page.getByRole('group', { name: `Option ${number}` });
-
-async function calculated(page) {
-  await rendered(page);
-  await page.locator('.sizing-line .state').getByText(/^For /).waitFor({ timeout: 60_000 });
-}
+const calculated = (page) => page.locator('.sizing-line .state').getByText(/^For /).waitFor({ timeout: 60_000 });
 
 /** The cells of each column by their labels, once all are calculated. */
 async function columns(page) {

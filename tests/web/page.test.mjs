@@ -1,7 +1,7 @@
 // What happens to the plan of somebody who uses the page?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, chooseFromMenu, hideNames, launchBrowser, openField, openPage, openPlan, openView, partOf, rendered, servePage, settled, verdictOf, viewOf } from './harness.mjs';
+import { accessibilityProblems, chooseFromMenu, hideNames, launchBrowser, openField, openPage, openPlan, openView, partOf, servePage, settled, verdictOf, viewOf } from './harness.mjs';
 
 const HOSTS = { hash: '#/plan' };
 const name = (page) => page.getByLabel('Plan name');
@@ -299,7 +299,6 @@ test('a file is opened in one step that can be undone', async (t) => {
   await page.getByText('Opened “plan.json”').waitFor();
   assert.equal(await name(page).inputValue(), 'From a file');
   await page.locator('.notice').getByRole('button', { name: 'Undo' }).click();
-  await rendered(page);
   assert.match(await name(page).inputValue(), /Example/);
   await page.locator('input[type=file]').setInputFiles({ ...file, buffer: Buffer.from('{"format": "headroom-plan"') });
   await page.getByText('cannot be read').waitFor();

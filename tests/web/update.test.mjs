@@ -121,7 +121,7 @@ test('a table that is pasted into the import dialog joins the import', async (t)
   for (const [first, second] of [[VMS, HOSTS], [HOSTS, VMS]]) {
     await paste(page.locator('body'), first);
     const input = page.locator('dialog.import input').first();
-    await input.waitFor();
+    await input.waitFor({ state: 'attached' });
     await rendered(page);
     await paste(input, second);
     await page.locator('dialog.import').getByText(/4 hosts.* 4 VMs/).first().waitFor();
@@ -140,7 +140,6 @@ test('each cluster of a fleet is updated', async (t) => {
   await button(page, 'Update 2 clusters').click();
   await page.waitForFunction(() => Object.values(localStorage).some((text) => text.includes('16384') && text.includes('may.csv')));
   await button(page, 'Client report').click();
-  await rendered(page);
   await page.reload();
   const report = await page.locator('.client-report').innerText();
   assert.match(report, /from “may\.csv”/);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { accessibilityProblems, appStarted, launchBrowser, loadCore, openField, openPage, openView, rendered, sample, servePage, verdictOf, viewOf } from './harness.mjs';
+import { accessibilityProblems, appStarted, launchBrowser, loadCore, openField, openPage, openView, sample, servePage, verdictOf, viewOf } from './harness.mjs';
 
 const PLAN = 'headroom.plan.v1';
 const HOSTS = { hash: '#/plan' };
@@ -279,7 +279,6 @@ test('what is changed while an inventory is read stays changed', async (t) => {
   const memory = page.getByRole('group', { name: 'Host hv01' }).getByLabel('Memory', { exact: true });
   await memory.fill('200 GiB');
   await memory.blur();
-  await rendered(page);
   release();
   const dialog = page.getByRole('dialog', { name: 'Import this inventory?' });
   await dialog.getByText(/12 hosts with 2,?280 GiB of memory, and 2 VMs/).waitFor();
@@ -304,7 +303,6 @@ test('a billion of anything does not stop the page, nor does adding to it', asyn
     await page.getByRole('button', { name: add }).click();
     await page.getByRole('button', { name: `More about ${row.split(' ')[1]}` }).click();
     await page.getByRole('group', { name: row }).getByRole('button', { name: 'Duplicate' }).click();
-    await rendered(page);
     for (const name of added) assert.equal(await page.getByRole('group', { name }).count(), 1);
   }
   const elements = await page.locator('main *').count();
@@ -323,11 +321,9 @@ test('quantities say what they were read as, and are questioned where they may b
   assert.match(await told(memory), /more than one number/);
   await memory.fill('1.024 GiB');
   await memory.blur();
-  await rendered(page);
   assert.equal(await memory.inputValue(), '1.024 GiB');
   await memory.fill('1 024 GiB');
   await memory.blur();
-  await rendered(page);
   assert.equal(await memory.inputValue(), '1024 GiB');
   const speed = await openField(page, 'setting-network-linkGigabitsPerSecond');
   await speed.fill('1 GB');
@@ -335,7 +331,6 @@ test('quantities say what they were read as, and are questioned where they may b
   for (const [text, expect] of [['1 GB/s', '8 Gbit/s'], ['10GbE', '10 Gbit/s'], ['100 MB/s', '800 Mbit/s'], ['100 Mb/s', '100 Mbit/s']]) {
     await speed.fill(text);
     await speed.blur();
-    await rendered(page);
     assert.equal(await speed.inputValue(), expect);
   }
   assert.deepEqual(problems, []);
