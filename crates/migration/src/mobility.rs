@@ -8,7 +8,6 @@
 
 use std::time::Duration;
 
-use headroom_model::base::{Interner, code};
 use headroom_model::model::{Plan, PlatformId, Power, Priority, VmGroup};
 use headroom_model::settings::processors::{CpuCompatibility, cpu_compatibility};
 
@@ -150,12 +149,7 @@ pub fn vms_to_prepare(plan: &Plan, step: Preparation) -> Vec<&VmGroup> {
     let running = plan.vms.iter().filter(|vm| vm.count > 0 && vm.power == Power::Running);
     match step {
         Preparation::EjectImage => running.filter(|vm| vm.has_local_image()).collect(),
-        Preparation::DeleteSnapshots => {
-            let notes =
-                plan.findings().filter(|note| note.code == Some(code::LOCAL_SNAPSHOT.into()));
-            let names = Interner::from_iter(notes.flat_map(|note| note.vms.iter().cloned()));
-            running.filter(|vm| names.contains(&vm.name)).collect()
-        }
+        Preparation::DeleteSnapshots => running.filter(|vm| vm.limited_by.local_snapshot).collect(),
         // It depends on the hosts alone.
         Preparation::UpdateTarget => Vec::new(),
         Preparation::CheckCpu if cpu_compatibility(plan) != CpuCompatibility::No => Vec::new(),

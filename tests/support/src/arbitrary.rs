@@ -526,13 +526,21 @@ pub fn probes() -> impl Strategy<Value = ProbeVm> {
 }
 
 fn access_limits() -> impl Strategy<Value = AccessLimits> {
-    let avoided = proptest::option::weighted(0.1, names());
-    (proptest::array::uniform4(vec(names(), 0..2)), proptest::bool::weighted(0.1), avoided)
-        .prop_map(|(lists, is_compatible, avoided)| {
+    let rare_name = || proptest::option::weighted(0.1, names());
+    let flags = proptest::array::uniform4(proptest::bool::weighted(0.1));
+    (proptest::array::uniform4(vec(names(), 0..2)), flags, rare_name(), rare_name()).prop_map(
+        |(lists, flags, avoided, connected)| {
             let mut limits = AccessLimits::default();
             limits.avoided_hosts.extend(avoided);
-            limits.processor_compatibility = is_compatible;
+            limits.connected_devices.extend(connected);
+            [
+                limits.processor_compatibility,
+                limits.local_snapshot,
+                limits.needs_certificates,
+                limits.manual_shutdown,
+            ] = flags;
             [limits.networks, limits.datastores, limits.images, limits.devices] = lists;
             limits
-        })
+        },
+    )
 }

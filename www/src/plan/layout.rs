@@ -201,6 +201,10 @@ fn applies(field: Field, plan: &Plan) -> bool {
         "hosts[].failoverOnly" => facts.move_tool == MoveTool::PowerCli,
         "vms[].ownerPriorities" | "vms[].failback" => plan.platform == PlatformId::Proxmox,
         "storage.spaceByDatastore" => false,
+        "vms[].localSnapshot" => plan.platform == PlatformId::Proxmox,
+        "vms[].needsCertificates" => plan.platform.is_windows(),
+        "vms[].connectedDevices" => facts.move_tool == MoveTool::PowerCli,
+        "vms[].manualShutdown" => facts.move_tool == MoveTool::Xe,
         "storage.spaceHosts" | "storage.degradedVolumes" => has_kind(StorageKind::is_on_hosts),
         path if path.starts_with("vms[].limitedBy.") => {
             vm.is_some_and(|vm| !vm.storage_hosts.is_empty())

@@ -50,7 +50,9 @@ pub fn preparations(
     if cluster.cpu_fit(vm, from, to) == CpuFit::NeedsCheck {
         steps.push(Preparation::CheckCpu);
     }
-    if cluster.vms[vm].moves_running && cluster.has_local_snapshot(vm) {
+    if cluster.vms[vm].moves_running
+        && cluster.move_limits(vm).is_some_and(|limits| limits.local_snapshot)
+    {
         steps.push(Preparation::DeleteSnapshots);
     }
     if cluster.vms[vm].moves_running && cluster.has_older_software(to, from) {

@@ -88,6 +88,11 @@ pub struct Document {
     #[cfg_attr(feature = "schema", schemars(extend("since3" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub import_notes: Vec<ImportNote>,
+    /// The hosts with older software than others. No VM migrates live to an older version. Default: the hosts of
+    /// the import notes with the code 3449, from new to old.
+    #[cfg_attr(feature = "schema", schemars(extend("since8" = true)))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub software_ages: Vec<SoftwareAge>,
     /// How imports read the columns and sheets that they would leave over, each as `NAME=MEANING`.
     #[cfg_attr(feature = "schema", schemars(extend("since7" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -140,6 +145,17 @@ impl Document {
         ];
         fields.into_iter().flatten().next()
     }
+}
+
+/// The hosts that have the same older software version.
+#[derive(Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct SoftwareAge {
+    /// The names of the hosts.
+    pub hosts: Vec<String>,
+    /// The number of newer versions in the cluster.
+    pub newer_versions: Whole,
 }
 
 /// A host, or a group of identical hosts.
@@ -329,6 +345,23 @@ pub struct Vm {
     #[cfg_attr(feature = "schema", schemars(extend("since7" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub avoided_hosts: Vec<String>,
+    /// Whether a snapshot on local storage keeps it from migrating live. An import note with the code 3448 also
+    /// sets this for its VMs.
+    #[cfg_attr(feature = "schema", schemars(extend("since8" = true)))]
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub local_snapshot: bool,
+    /// Whether it moves only after the certificates of its virtual TPM are copied to the other hosts.
+    #[cfg_attr(feature = "schema", schemars(extend("since8" = true)))]
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub needs_certificates: bool,
+    /// The drives and ports that must be disconnected before a live migration.
+    #[cfg_attr(feature = "schema", schemars(extend("since8" = true)))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub connected_devices: Vec<String>,
+    /// Whether it must be shut down from inside the guest, because it lacks the guest tools.
+    #[cfg_attr(feature = "schema", schemars(extend("since8" = true)))]
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub manual_shutdown: bool,
     /// Whether its disks are on its host's local storage. A migration copies them. Without `copiesOn`, the VM cannot restart on another host.
     #[cfg_attr(feature = "schema", schemars(extend("since3" = true)))]
     #[serde(default, skip_serializing_if = "is_default")]

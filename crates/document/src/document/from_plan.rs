@@ -43,6 +43,7 @@ enum Entry<'a> {
     Services(&'a [Service]),
     Rules(&'a [PlacementRule]),
     ImportNotes(&'a [ImportNote]),
+    SoftwareAges(Extras<'a>),
     Pacemaker(&'a Configuration),
     Roles(&'a [PortRole]),
     Amounts(&'a [Memory]),
@@ -58,7 +59,7 @@ struct Object<'a>(&'a [(&'static str, Entry<'a>)], usize);
 
 impl Serialize for Document<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let plan = self.0;
+        let plan = &*super::noted_facts::to_write(self.0);
         let version = newest_field(plan).map_or(1, |(_, version)| version);
         let released_notes = plan.extras().released_notes();
         let is_released = released_notes.is_some();
@@ -78,6 +79,7 @@ impl Serialize for Document<'_> {
             ("services", Entry::Services(&plan.services)),
             ("rules", Entry::Rules(&plan.rules)),
             ("importNotes", Entry::ImportNotes(&notes)),
+            ("softwareAges", Entry::SoftwareAges(plan.extras())),
         ];
         entries.retain(|(_, entry)| !entry.is_empty());
         for path in TEXT_LISTS {
@@ -176,6 +178,7 @@ pub(super) fn newest_field(plan: &Plan) -> Option<(&'static str, u32)> {
     let versions = versions
         .chain(field_versions(&plan.rules))
         .chain(field_versions(&notes))
+        .chain(plan.extras().software_ages().map(|_| ("softwareAges", 8)))
         .chain(plan.effective_version().map(|_| ("platformVersion", 4)))
         .chain(plan.pacemaker.iter().map(|_| ("pacemaker", 4)));
     // Of equal versions, keep the first field. `max_by_key` would return the last.
@@ -230,6 +233,13 @@ fn disk(disk: &Disk) -> Group<'_> {
     ];
     let candidates = entries.into_iter();
     Group(candidates.filter_map(|(name, entry)| Some((name, entry?))).collect(), 0)
+}
+
+/// The JSON object for the hosts with one older software version.
+fn software_age((age, hosts): (u32, &[String])) -> Group<'_> {
+    let hosts = Entry::Value(Kind::Names, Value::Names(hosts));
+    let age = Entry::Value(Kind::Whole, Value::Number(age.into()));
+    Group(vec![("hosts", hosts), ("newerVersions", age)], 0)
 }
 
 /// The JSON object for a group of network ports.
@@ -289,6 +299,7 @@ impl Entry<'_> {
             Entry::Services(services) => services.is_empty(),
             Entry::Rules(rules) => rules.is_empty(),
             Entry::ImportNotes(notes) => notes.is_empty(),
+            Entry::SoftwareAges(extras) => extras.software_ages().next().is_none(),
             _ => false,
         }
     }
@@ -329,6 +340,9 @@ impl Serialize for Entry<'_> {
             Entry::Services(services) => groups(services, serializer),
             Entry::Rules(rules) => groups(rules, serializer),
             Entry::ImportNotes(notes) => groups(notes, serializer),
+            Entry::SoftwareAges(extras) => {
+                serializer.collect_seq(extras.software_ages().map(software_age))
+            }
             Entry::Pacemaker(configuration) => {
                 super::pacemaker::Pacemaker::from(configuration.clone()).serialize(serializer)
             }

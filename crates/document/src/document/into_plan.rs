@@ -57,10 +57,13 @@ pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem
     let (assumed, notes) = (document.assumed.take(), std::mem::take(&mut plan.import_notes));
     let readings = std::mem::take(&mut document.read_as);
     let options = std::mem::take(&mut document.sizing_options);
+    let ages = std::mem::take(&mut document.software_ages);
     let mut plan = apply_settings(document, plan);
     add_notes(&mut plan, notes);
     plan.edit_extras().set_values(READ_AS, &readings);
     plan.set_sizing_options(&options);
+    plan.edit_extras()
+        .set_software_ages(ages.iter().map(|age| (age.newer_versions.0, &age.hosts[..])));
     if has_clocks {
         plan.edit_extras().confirm_clock();
     }

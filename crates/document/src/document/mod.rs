@@ -21,6 +21,7 @@ mod fields;
 mod from_plan;
 mod header;
 mod into_plan;
+mod noted_facts;
 mod number;
 mod pacemaker;
 #[cfg(feature = "schema")]
@@ -48,7 +49,7 @@ use serde_path_to_error::{Path, Segment};
 use super::limits;
 
 /// The newest version. [`encode`] writes the oldest one that has all fields of a plan.
-pub const VERSION: u32 = 7;
+pub const VERSION: u32 = 8;
 
 /// Writes a plan file, indented and with the fields in a fixed order.
 pub fn encode(plan: &Plan) -> String {
@@ -153,8 +154,10 @@ fn read(text: &str, version: u32) -> Result<Plan, Problem> {
             }
         })?;
     let replacement = document.replacement_of_note().map(|path| (path, 7));
-    let plan = into_plan::build_plan(document)?;
-    match replacement.or_else(|| from_plan::newest_field(&plan)) {
+    let mut plan = into_plan::build_plan(document)?;
+    let fields = from_plan::newest_field(&plan).into_iter().chain(replacement);
+    noted_facts::read(&mut plan);
+    match fields.max_by_key(|(_, needed)| *needed) {
         Some((path, needed)) if needed > version => Err(Problem::error(
             code::UNREADABLE_DOCUMENT,
             Place::Text,

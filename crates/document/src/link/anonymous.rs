@@ -95,9 +95,9 @@ pub fn anonymized_with_prefix(plan: &Plan, vm_prefix: &str) -> Plan {
     let vms = NameMap(vms.map(|(old, new)| (old.name.clone(), new.name.clone())).collect());
     for note in result.findings_mut() {
         vms.rename(note.vms.iter_mut());
-        hosts.rename(note.hosts.iter_mut());
         rules.rename(note.rules.iter_mut());
     }
+    hosts.rename(result.import_notes.iter_mut().flat_map(|note| &mut note.hosts));
     remove_free_text(&mut result);
     result
 }

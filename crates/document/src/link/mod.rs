@@ -103,7 +103,7 @@ fn decode_payload(payload: &str) -> Result<Plan, Problem> {
     match characters.next() {
         Some(v1::VERSION) => v1::decode(characters.as_str()),
         Some(v2::VERSION_2..=v2::NEWEST) => v2::decode(characters.as_str()),
-        Some(version @ ('9' | 'A'..='Z')) => Err(newer_version(version)),
+        Some(version @ 'A'..='Z') => Err(newer_version(version)),
         _ => Err(not_a_link()),
     }
 }

@@ -1,4 +1,4 @@
-//! Link versions 2 to 8, which contain plan files of versions 1 to 7.
+//! Link versions 2 to 9, which contain plan files of versions 1 to 8.
 //!
 //! All are packed in the same way: the version's digit, then base64url without padding of
 //!

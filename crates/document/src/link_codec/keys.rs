@@ -280,4 +280,10 @@ pub const KEYS: &[&str] = &[
     "smbLimitMegabytesPerSecond",
     "avoidedHosts",
     "sizingOptions",
+    "softwareAges",
+    "newerVersions",
+    "localSnapshot",
+    "needsCertificates",
+    "connectedDevices",
+    "manualShutdown",
 ];

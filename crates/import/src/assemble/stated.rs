@@ -67,7 +67,7 @@ fn collected_fields(platform: PlatformId) -> [&'static str; 2] {
         ],
         PlatformId::Proxmox => [
             ACCESS,
-            "hosts[].votes vms[].possibleOwners vms[].restartsToMove vms[].copiesOn vms[].ownerPriorities vms[].failback",
+            "hosts[].votes vms[].possibleOwners vms[].restartsToMove vms[].copiesOn vms[].ownerPriorities vms[].failback vms[].localSnapshot",
         ],
         PlatformId::XcpNg => [ACCESS, "vms[].priority"],
         _ if platform.is_same_product(PlatformId::Vsphere8) => [

@@ -666,10 +666,10 @@ problems! {
             "Several clusters mount a datastore, and each counts all of its free space.",
             "Do not add up their headrooms, or enter each cluster's share as storage.spaceGigabytes.";
         LOCAL_SNAPSHOT = 3448, [Warning],
-            "A snapshot of a VM has a disk or an ISO image on local storage, so Proxmox VE refuses to migrate the VM live. Only an import note records this.",
+            "A snapshot of a VM has a disk or an ISO image on local storage, so Proxmox VE refuses to migrate the VM live.",
             "Delete the snapshot if you no longer need it.";
         OLDER_SOFTWARE = 3449, [Warning],
-            "Some hosts of a pool have older software than others, so no VM migrates to them from those. Only an import note records this.",
+            "Some hosts of a pool have older software than others, so no VM migrates to them from those.",
             "Finish the update of the pool.";
         INSECURE_MIGRATION = 3450, [Warning],
             "Proxmox VE migrates in insecure mode, which sends memory unencrypted. Plan files before version 7 record this as a note.",

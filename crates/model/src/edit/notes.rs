@@ -10,7 +10,15 @@ pub fn resolve_note(plan: &mut Plan, index: usize) {
     note.result = NoteResult::Read;
     let note = note.clone();
     let is_about_access = note.is_about_local_storage() || note.check == CheckKind::Rules;
+    let open = plan
+        .findings()
+        .filter(|other| other.check == CheckKind::Rules && other.result != NoteResult::Read);
+    let still_open = Vec::from_iter(open.flat_map(|other| other.vms.clone()));
     for vm in plan.vms.iter_mut().filter(|vm| is_about_access && note.vms.contains(&vm.name)) {
+        // The finding about its certificates is one of those about rules.
+        if note.check == CheckKind::Rules && !still_open.contains(&vm.name) {
+            vm.limited_by.needs_certificates = false;
+        }
         if vm.is_bound_by_access() {
             vm.remove_access_limits();
         }

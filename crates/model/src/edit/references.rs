@@ -52,6 +52,7 @@ pub fn number_objects(plan: &mut Plan) {
 
 /// Makes every import note concern the cluster, because its hosts and VMs lose their identity.
 pub fn clear_subjects(plan: &mut Plan) {
+    plan.edit_extras().set_software_ages([]);
     for note in plan.findings_mut() {
         note.vms.clear();
         note.hosts.clear();

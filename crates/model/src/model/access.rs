@@ -20,6 +20,14 @@ pub struct AccessLimits {
     pub processor_compatibility: bool,
     /// The hosts that a rule avoids. Its possible or preferred owners are all others, also new ones.
     pub avoided_hosts: Vec<String>,
+    /// Whether a snapshot on local storage keeps the VM from migrating live.
+    pub local_snapshot: bool,
+    /// Whether other hosts may lack the certificates of its virtual TPM.
+    pub needs_certificates: bool,
+    /// The drives and ports that must be disconnected before a live migration.
+    pub connected_devices: Vec<String>,
+    /// Whether the platform cannot shut the guest down cleanly.
+    pub manual_shutdown: bool,
 }
 
 /// The kind of an object in [`AccessLimits`].
@@ -51,6 +59,15 @@ impl AccessLimits {
         }
     }
 
+    /// Whether a snapshot, a device or the guest adds a step to a move.
+    #[doc(hidden)]
+    pub fn needs_steps(&self) -> bool {
+        self.local_snapshot
+            || self.needs_certificates
+            || self.manual_shutdown
+            || !self.connected_devices.is_empty()
+    }
+
     /// Each object with its kind.
     pub fn objects(&self) -> impl Iterator<Item = (AccessKind, &String)> {
         let lists = [
@@ -67,5 +84,6 @@ impl AccessLimits {
         [&mut self.networks, &mut self.datastores, &mut self.images, &mut self.devices]
             .into_iter()
             .flatten()
+            .chain(&mut self.connected_devices)
     }
 }

@@ -14,6 +14,8 @@ const SETTING: u32 = 0x4000_0001;
 const ASSUMPTION: u32 = 0x4000_0002;
 /// The code of a note that the hosts with the default clock really have it.
 const ENTERED_CLOCK: u32 = 0x4000_0003;
+/// The code of a note whose `hosts` have older software. Its `rules` are the number of newer versions.
+const SOFTWARE_AGE: u32 = 0x4000_0004;
 /// The code with which plan files before version 7 mark the link speed. They lack its value.
 const ASSUMED_LINK: u32 = 3451;
 
@@ -108,12 +110,14 @@ enum Entry<'a> {
     Setting(&'a str, &'a [String]),
     Assumption(Assumable, u64),
     EnteredClock,
+    SoftwareAge(u32, &'a [String]),
 }
 
 fn is_reserved(note: &ImportNote) -> bool {
     let is_flag = |code: u32| RELEASED_FLAGS.iter().any(|flag| flag.1 == code);
     note.code.is_some_and(|code| {
-        matches!(code, SETTING | ASSUMPTION | ENTERED_CLOCK | ASSUMED_LINK) || is_flag(code)
+        matches!(code, SETTING | ASSUMPTION | ENTERED_CLOCK | SOFTWARE_AGE | ASSUMED_LINK)
+            || is_flag(code)
     })
 }
 
@@ -177,13 +181,21 @@ impl<'a> Extras<'a> {
         reserves
     }
 
+    /// The hosts with older software, after the number of newer versions in the cluster.
+    pub fn software_ages(self) -> impl Iterator<Item = (u32, &'a [String])> {
+        self.entries().filter_map(|entry| match entry {
+            Entry::SoftwareAge(age, hosts @ [_, ..]) => Some((age, hosts)),
+            _ => None,
+        })
+    }
+
     /// The import notes of a plan file before version 7, if those can hold all extras.
     pub fn released_notes(self) -> Option<Vec<ImportNote>> {
         let mut notes = Vec::new();
         for note in &self.plan.import_notes {
             match self.entry(note).filter(|entry| self.holds(*entry)) {
                 _ if !is_reserved(note) => notes.push(note.clone()),
-                None | Some(Entry::EnteredClock) => {}
+                None | Some(Entry::EnteredClock | Entry::SoftwareAge(..)) => {}
                 Some(_) if matches!(note.code, Some(SETTING | ASSUMPTION)) => return None,
                 Some(_) => notes.push(ImportNote { rules: Vec::new(), ..note.clone() }),
             }
@@ -224,6 +236,7 @@ impl<'a> Extras<'a> {
                 Some(Entry::Assumption(Assumable::LinkSpeed, speed))
             }
             (ENTERED_CLOCK, _) => Some(Entry::EnteredClock),
+            (SOFTWARE_AGE, [age]) => Some(Entry::SoftwareAge(age.parse().ok()?, &note.hosts)),
             (code, _) => {
                 let flag = RELEASED_FLAGS.iter().find(|flag| flag.1 == code)?;
                 Some(Entry::Setting(flag.0, &[]))
@@ -236,6 +249,7 @@ impl<'a> Extras<'a> {
         let mut hosts = self.plan.hosts.iter();
         match entry {
             Entry::Setting(..) => true,
+            Entry::SoftwareAge(_, names) => !names.is_empty(),
             Entry::Assumption(Assumable::HostReserve, kib) => {
                 hosts.any(|host| host.reserve == Some(Memory::from_kib(kib)))
             }
@@ -290,6 +304,15 @@ impl ExtrasEditor<'_> {
         }
     }
 
+    /// Replaces the [`Extras::software_ages`].
+    pub fn set_software_ages<'a>(&mut self, ages: impl IntoIterator<Item = (u32, &'a [String])>) {
+        self.remove(|entry| matches!(entry, Entry::SoftwareAge(..)));
+        self.plan.import_notes.extend(ages.into_iter().map(|(age, hosts)| ImportNote {
+            hosts: hosts.to_vec(),
+            ..reserved_note(SOFTWARE_AGE, vec![age.to_string()])
+        }));
+    }
+
     /// Records that the present value of a field is assumed.
     pub fn assume(&mut self, field: Assumable) {
         self.confirm(field);
@@ -325,6 +348,7 @@ impl ExtrasEditor<'_> {
         for note in &source.plan.import_notes {
             let is_inherited = source.entry(note).is_some_and(|entry| match entry {
                 Entry::Setting(path, _) => path.starts_with(prefix),
+                Entry::SoftwareAge(..) => false,
                 entry => source.holds(entry),
             });
             if is_inherited && !self.plan.import_notes.contains(note) {
@@ -362,7 +386,10 @@ impl ExtrasEditor<'_> {
                 note.rules = vec![field.path().to_owned(), speed.to_string()];
                 true
             }
-            (code, _) => !matches!(code, Some(ASSUMED_LINK | SETTING | ASSUMPTION | ENTERED_CLOCK)),
+            (code, _) => !matches!(
+                code,
+                Some(ASSUMED_LINK | SETTING | ASSUMPTION | ENTERED_CLOCK | SOFTWARE_AGE)
+            ),
         });
     }
 

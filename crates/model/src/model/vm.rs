@@ -289,10 +289,8 @@ impl VmGroup {
     pub fn remove_access_limits(&mut self) {
         self.share_access();
         self.storage_hosts.clear();
-        let AccessLimits { processor_compatibility, avoided_hosts, .. } =
-            std::mem::take(&mut self.limited_by);
-        self.limited_by =
-            AccessLimits { processor_compatibility, avoided_hosts, ..AccessLimits::default() };
+        let AccessLimits { networks, datastores, images, devices, .. } = &mut self.limited_by;
+        [networks, datastores, images, devices].into_iter().for_each(Vec::clear);
     }
 
     /// Records a device with which the VM cannot migrate live. Its name is empty if it is unknown.

@@ -213,6 +213,24 @@ pub static VM: &[Field<VmGroup>] = &[
         .placeholder("none")
         .help("If its possible or preferred owners are all other hosts, a new host joins them.")
         .since(7),
+    always!(VmGroup, limited_by.local_snapshot: "vms[].localSnapshot", "Snapshot on local storage")
+        .help("It migrates live only after you delete the snapshot.")
+        .since(8),
+    always!(
+        VmGroup, limited_by.needs_certificates: "vms[].needsCertificates",
+        "Other hosts lack its TPM certificates"
+    )
+    .help("It moves only after you copy them.")
+    .since(8),
+    always!(
+        VmGroup, limited_by.connected_devices: "vms[].connectedDevices",
+        "Devices to disconnect before a migration"
+    )
+    .placeholder("none")
+    .since(8),
+    always!(VmGroup, limited_by.manual_shutdown: "vms[].manualShutdown", "Manual shutdown")
+        .help("Without guest tools, you must shut it down from inside the guest.")
+        .since(8),
     always!(VmGroup, local_disks: "vms[].localDisks", "Local disks")
         .help(
             "A migration copies them. Without a replica, the VM cannot restart on another \

@@ -25,6 +25,9 @@ pub(super) fn update(plan: &mut Plan, input: &Plan, stated: &Stated) {
     }
     update_pools(plan, input, stated);
     update_readings(plan, input);
+    if stated.is_collected {
+        plan.edit_extras().set_software_ages(input.extras().software_ages());
+    }
     Fields::new(stated, &excluded).copy(input, plan);
 }
 

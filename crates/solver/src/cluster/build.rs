@@ -84,7 +84,7 @@ impl Cluster {
                 migration_kinds: Vec::new(),
                 disk_budget: DiskBudget::new(plan),
                 failback: super::failback::Failback::new(plan),
-                move_findings: super::move_findings::MoveFindings::new(plan),
+                move_needs: super::move_needs::MoveNeeds::new(plan),
                 limits: super::limits::LimitInputs::new(plan, policy, probe),
                 hidden_suffix: plan.hidden_domain().to_owned(),
                 host_groups: GroupNames::new(

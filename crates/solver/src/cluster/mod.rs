@@ -33,7 +33,7 @@ mod host_set;
 mod index;
 mod kinds;
 mod limits;
-mod move_findings;
+mod move_needs;
 mod move_restrictions;
 mod oversized_groups;
 mod placement;
@@ -122,7 +122,7 @@ pub struct Cluster {
     pub disk_budget: Option<headroom_model::model::DiskBudget>,
     limits: limits::LimitInputs,
     failback: failback::Failback,
-    move_findings: move_findings::MoveFindings,
+    move_needs: move_needs::MoveNeeds,
     host_groups: group_names::GroupNames,
     /// The DNS suffix that host labels omit.
     hidden_suffix: String,

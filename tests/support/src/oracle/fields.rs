@@ -86,6 +86,11 @@ pub const IRRELEVANT: &[&str] = &[
     "vms.contact",
     "vms.limitedBy.",
     "vms.avoidedHosts",
+    "vms.localSnapshot",
+    "vms.needsCertificates",
+    "vms.connectedDevices",
+    "vms.manualShutdown",
+    "softwareAges.",
     // The budget affects how many results are undecided, but never changes a decided one.
     "policy.searchBudget",
     // Quorum is checked separately from placement.

@@ -23,7 +23,7 @@ use super::{Field, IS_DYNAMIC, SETTINGS, input_paths, rule_inputs};
 use crate::state::Edit;
 use crate::views::readiness::set_answer;
 
-const SCHEMA: &str = include_str!("../../../../docs/schema/plan-v7.schema.json");
+const SCHEMA: &str = include_str!("../../../../docs/schema/plan-v8.schema.json");
 
 /// The fields that identify the file format and its version, which are not editable.
 const FORMAT_FIELDS: [&str; 3] = ["$schema", "format", "version"];
@@ -220,6 +220,8 @@ fn every_field_of_a_document_can_be_edited() {
     schema_paths.retain(|field| !field.starts_with("importNotes[]."));
     // The Pacemaker configuration changes through the hosts, VMs and rules that it refines.
     schema_paths.retain(|field| !field.starts_with("pacemaker."));
+    // Only a collector knows the software versions.
+    schema_paths.retain(|field| !field.starts_with("softwareAges[]."));
     // An assumption ends with an edit of its field.
     schema_paths.retain(|field| !field.starts_with("assumed."));
     // The import dialog sets the readings, and the sizing its options.

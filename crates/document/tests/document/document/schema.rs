@@ -10,7 +10,7 @@ use test_support::arbitrary;
 use test_support::json_schema::schema_violations;
 use test_support::wording;
 
-const SCHEMAS: [&str; 7] = [
+const SCHEMAS: [&str; 8] = [
     include_str!("../../../../../docs/schema/plan-v1.schema.json"),
     include_str!("../../../../../docs/schema/plan-v2.schema.json"),
     include_str!("../../../../../docs/schema/plan-v3.schema.json"),
@@ -18,6 +18,7 @@ const SCHEMAS: [&str; 7] = [
     include_str!("../../../../../docs/schema/plan-v5.schema.json"),
     include_str!("../../../../../docs/schema/plan-v6.schema.json"),
     include_str!("../../../../../docs/schema/plan-v7.schema.json"),
+    include_str!("../../../../../docs/schema/plan-v8.schema.json"),
 ];
 
 /// The fields and constraints of the versions up to this one never change.
@@ -393,8 +394,8 @@ fn assert_rejected(change: impl Fn(&mut Value)) {
 #[test]
 fn schema_and_decoder_both_reject_invalid_documents() {
     assert_rejected(|document| document["format"] = "other".into());
-    // Version 8 does not exist, and `witnessPlace` needs version 2.
-    assert_rejected(|document| document["version"] = 8.into());
+    // Version 9 does not exist, and `witnessPlace` needs version 2.
+    assert_rejected(|document| document["version"] = 9.into());
     assert_rejected(|document| document["network"] = json!({"insecure": true}));
     assert_rejected(|document| document["assumed"] = json!({"platform": "proxmox-ve"}));
     assert_rejected(|document| document["policy"] = json!({"witnessPlace": "elsewhere"}));
@@ -435,6 +436,64 @@ fn the_fields_for_disk_copies_need_version_3() {
         assert_eq!(written.pointer(pointer).unwrap()[field], value);
         document["version"] = json!(2);
         assert!(document::from_value(document).is_err(), "{field}");
+    }
+}
+
+/// Three hosts and two VMs, with the notes in which release 0.6.0 saved snapshots and software versions.
+fn noted_facts() -> Value {
+    let note = |code: u32, subjects: &str, name: &str| json!({"check": "inventory", "result": "read", "code": code, subjects: [name]});
+    json!({
+        "format": "headroom-plan", "version": 5, "platform": "proxmox-ve",
+        "hosts": [{"name": "h1", "count": 3, "memoryMib": 65536, "cores": 8}],
+        "vms": [{"name": "a", "memoryMib": 1024, "vcpus": 1}, {"name": "b", "memoryMib": 1024, "vcpus": 1}],
+        "importNotes": [note(3448, "vms", "b"), note(3449, "hosts", "h3"), note(3449, "hosts", "h2")],
+    })
+}
+
+#[test]
+fn facts_in_released_notes_become_fields_and_keep_their_version() {
+    let mut plan = document::from_value(noted_facts()).unwrap();
+    assert_eq!(document::to_value(&plan), noted_facts());
+
+    plan.edit_findings(Vec::clear);
+    let written = document::to_value(&plan);
+    assert_eq!(schema_errors(&written), Vec::<String>::new());
+    assert_eq!(written["version"], 8);
+    assert_eq!([0, 1].map(|vm| written["vms"][vm]["localSnapshot"] == true), [false, true]);
+    let ages = |[first, second]: [&str; 2]| json!([{"hosts": [first], "newerVersions": 1}, {"hosts": [second], "newerVersions": 2}]);
+    assert_eq!(written["softwareAges"], ages(["h3", "h2"]));
+    let hidden = document::to_value(&headroom::format::link::anonymized(&plan));
+    assert_eq!(hidden["softwareAges"], ages(["host3", "host2"]));
+    assert_eq!(document::from_value(written), Ok(plan));
+}
+
+#[test]
+fn an_outdated_note_does_not_replace_a_field() {
+    let mut plan = document::from_value(noted_facts()).unwrap();
+    plan.vms[1].limited_by.local_snapshot = false;
+    plan.edit_findings(|notes| notes.reverse());
+    let reopened = document::decode(&document::encode(&plan)).unwrap();
+    assert_eq!((&reopened.vms, reopened.extras()), (&plan.vms, plan.extras()));
+}
+
+#[test]
+fn the_fields_for_moves_need_version_8() {
+    for (pointer, field, value) in [
+        ("", "softwareAges", json!([{"hosts": ["h1"], "newerVersions": 1}])),
+        ("/vms/0", "localSnapshot", json!(true)),
+        ("/vms/0", "needsCertificates", json!(true)),
+        ("/vms/0", "connectedDevices", json!(["CD/DVD drive 1"])),
+        ("/vms/0", "manualShutdown", json!(true)),
+    ] {
+        let mut document = noted_facts();
+        document.pointer_mut(pointer).unwrap()[field] = value.clone();
+        (document["version"], document["policy"]) = (json!(7), json!({"autoBalance": true}));
+        assert!(!schema_errors(&document).is_empty(), "{field}");
+        assert!(document::from_value(document.clone()).is_err(), "{field}");
+        document["version"] = json!(8);
+        let written = document::to_value(&document::from_value(document).unwrap());
+        assert_eq!(schema_errors(&written), Vec::<String>::new(), "{field}");
+        assert_eq!(written.pointer(pointer).unwrap()[field], value);
     }
 }
 

@@ -58,6 +58,7 @@ pub(super) fn read(
             "snapshot-disk" if is_replicated => {}
             "snapshot-disk" | "snapshot-image" if migrates_live && local.contains(value) => {
                 with_snapshots.insert(vm.name.clone());
+                cluster.plan.vms[index].limited_by.local_snapshot = true;
             }
             _ => {}
         }

@@ -123,7 +123,9 @@ fn note_older_hosts(cluster: &mut CollectedCluster, hosts: &[Value]) {
         });
         by_version.entry(version).or_default().extend(cluster.host_names([host.text("uuid")]));
     }
-    for names in by_version.into_values().rev().skip(1) {
+    let older = Vec::from_iter(by_version.into_values().rev().skip(1));
+    cluster.plan.edit_extras().set_software_ages((1..).zip(older.iter().map(Vec::as_slice)));
+    for names in older {
         let listed = list_names(&Vec::from_iter(names.iter().map(String::as_str)));
         let text =
             format!("No VM migrates to these hosts from those with newer software: {listed}.");

@@ -13,6 +13,7 @@ const PORTABLE_EXTRAS: &[&str] =
 /// Converts a plan that already has its new platform. The storage and the reserves follow later.
 pub(super) fn convert(plan: &mut Plan, is_imported: bool) {
     plan.edit_extras().retain_settings(|path| PORTABLE_EXTRAS.contains(&path));
+    plan.edit_extras().set_software_ages([]);
     let facts = plan.platform_facts();
     let Plan {
         hosts,
@@ -89,6 +90,10 @@ fn release(vm: &mut VmGroup) -> bool {
         devices,
         processor_compatibility: _,
         avoided_hosts: _,
+        local_snapshot: _,
+        needs_certificates: _,
+        connected_devices: _,
+        manual_shutdown: _,
     } = &vm.limited_by;
     let is_released =
         datastores.is_empty() && devices.is_empty() && !(networks.is_empty() && images.is_empty());
@@ -140,9 +145,8 @@ fn convert_vm(vm: &mut VmGroup) {
     ids.clear();
     owner_priorities.clear();
     (*failback, *migration_timeout_seconds) = (None, None);
-    limited_by.networks.clear();
-    limited_by.images.clear();
-    limited_by.processor_compatibility = false;
+    let AccessLimits { datastores, devices, avoided_hosts, .. } = std::mem::take(limited_by);
+    *limited_by = AccessLimits { datastores, devices, avoided_hosts, ..AccessLimits::default() };
 }
 
 fn convert_policy(policy: &mut FailoverPolicy, facts: &Platform, is_imported: bool) {
@@ -259,12 +263,17 @@ fn convert_operations(operations: &mut Operations) {
 
 /// Whether a finding concerns the hardware, the VMs or their rules, and not the former platform.
 fn still_applies(note: &ImportNote, vms: &[VmGroup], released: &Interner<String>) -> bool {
-    const HA_SETTINGS: [u16; 3] =
-        [code::HA_IS_OFF, code::RESTART_DISABLED, code::HOST_MONITORING_OFF];
+    const PLATFORM_CODES: [u16; 5] = [
+        code::HA_IS_OFF,
+        code::RESTART_DISABLED,
+        code::HOST_MONITORING_OFF,
+        code::LOCAL_SNAPSHOT,
+        code::OLDER_SOFTWARE,
+    ];
     let is_released = !note.vms.is_empty() && note.vms.iter().all(|vm| released.contains(vm));
     match note.check {
         _ if note.code == Some(code::AWAITS_RESTART.into()) => true,
-        _ if HA_SETTINGS.iter().any(|code| note.code == Some((*code).into())) => false,
+        _ if PLATFORM_CODES.iter().any(|code| note.code == Some((*code).into())) => false,
         CheckKind::Restart | CheckKind::Quorum => false,
         // Without its finding, a VM that HA does not protect would go unnoticed.
         CheckKind::Ha => vms.iter().any(|vm| {

@@ -1,0 +1,50 @@
+//! The facts about hosts and VMs for which a platform refuses a migration.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use headroom_model::model::{AccessLimits, Plan};
+
+use super::{Cluster, HostIndex, VmIndex};
+
+#[derive(Debug, Clone, PartialEq)]
+pub(super) struct MoveNeeds {
+    /// The limits of the VM groups whose moves need a step, by position.
+    limits: Arc<BTreeMap<usize, AccessLimits>>,
+    /// For each host with older software, the number of newer versions in the cluster.
+    ages: Arc<BTreeMap<String, u32>>,
+}
+
+impl MoveNeeds {
+    pub(super) fn new(plan: &Plan) -> MoveNeeds {
+        let ages = plan.extras().software_ages();
+        let ages = ages.flat_map(|(age, hosts)| hosts.iter().map(move |host| (host.clone(), age)));
+        let limited = plan.vms.iter().enumerate().filter(|(_, vm)| vm.limited_by.needs_steps());
+        let limits = limited.map(|(group, vm)| (group, vm.limited_by.clone()));
+        MoveNeeds { limits: Arc::new(limits.collect()), ages: Arc::new(ages.collect()) }
+    }
+}
+
+impl Cluster {
+    /// The limits of a VM, if they add a step to its moves.
+    #[doc(hidden)]
+    pub fn move_limits(&self, vm: VmIndex) -> Option<&AccessLimits> {
+        self.move_needs.limits.get(&self.vms[vm].group)
+    }
+
+    /// Whether a host has older software than another.
+    #[doc(hidden)]
+    pub fn has_older_software(&self, host: HostIndex, other: HostIndex) -> bool {
+        self.software_age(host) > self.software_age(other)
+    }
+
+    /// The number of versions in the cluster that are newer than a host's.
+    pub(super) fn software_age(&self, host: HostIndex) -> u32 {
+        let ages = &self.move_needs.ages;
+        if ages.is_empty() { 0 } else { ages.get(&self.host_name(host)).copied().unwrap_or(0) }
+    }
+
+    pub(super) fn has_one_software_version(&self) -> bool {
+        self.move_needs.ages.is_empty()
+    }
+}
