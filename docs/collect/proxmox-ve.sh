@@ -99,7 +99,7 @@ needs() {
                 if (sub(/:.*/, "", files[file])) print id, "snippet", files[file]
             }
         }
-        /^lxc\.mount\.entry *[:=] *\/dev\// && !/\/dev\/(net|fuse|kvm|kmsg|loop|u?random|null|zero)/ { print id, "device" }' "$@"
+        sub(/^lxc\.mount\.entry *[:=] */, "") && /^\/dev\// { print id, "device", $1 }' "$@"
 }
 
 # Prints the bridges of each node that responds.

@@ -66,6 +66,7 @@ rule_types() {
 
 # Prints the id of each VM with a PCI device, and the property that identifies the kind of device.
 # For disks and ISO images, it prints the capacity and the id of the datastore.
+# An image is idle if it is not connected, and does not connect at power-on.
 # It names each other device that a host or a client provides, and whether vMotion refuses it.
 passthrough() {
     json=$(govc collect -json -type m / config.hardware.device) || return
@@ -76,8 +77,9 @@ passthrough() {
             if (attached && "hostname" in has) print vm, "migratable", label
             else if (attached || has["deviceclass"] ~ /: *"[^"]/ || has["sharedbus"] ~ /virtualSharing/ ||
                 has["migratesupported"] ~ /false/) print vm, "blocking", label
+            if (image && has["connected"] ~ /false/ && has["startconnected"] ~ /false/) print vm, "idle", image
             split("", has)
-            label = ""
+            label = image = ""
         }
         tolower($2) == "obj" || tolower($2) == "key" && $3 ~ /[0-9]/ { report() }
         END { report() }
@@ -88,7 +90,7 @@ passthrough() {
         tolower($2) == "capacityinkb" { gsub(/[^0-9]/, "", $3); print vm, "capacityinkb", $3 }
         tolower($2) == "filename" { file = tolower($4) ~ /\.iso$/ ? "image" : "disk" }
         tolower($2) == "type" { kind = $4 }
-        tolower($2) == "value" && kind == "Datastore" && file { print vm, file, $4; file = "" }
+        tolower($2) == "value" && kind == "Datastore" && file { print vm, file, $4; if (file == "image") image = $4; file = "" }
         tolower($2) ~ /^(systemid|alloweddevice|vgpu)$/ { print vm, tolower($2) }'
 }
 
@@ -104,7 +106,7 @@ section hosts collect h name parent network summary.hardware summary.config.prod
     summary.quickStats.overallCpuUsage
 section vms collect m name datastore network summary.config.memorySizeMB summary.config.numCpu summary.config.template \
     summary.config.memoryReservation summary.config.cpuReservation summary.config.ftInfo summary.storage \
-    summary.quickStats.hostMemoryUsage runtime.host runtime.powerState runtime.dasVmProtection
+    summary.config.vmPathName summary.quickStats.hostMemoryUsage runtime.host runtime.powerState runtime.dasVmProtection
 section datastores collect s name summary.freeSpace summary.type host
 section vmotion vmotion
 section rule-types rule_types

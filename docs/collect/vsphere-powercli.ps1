@@ -92,6 +92,8 @@
             $view = $vm.ExtensionData
             $backings = $view.Config.Hardware.Device | ForEach-Object { $_.Backing; $_.SriovBacking.PhysicalFunctionBacking }
             $images = ($backings | Where-Object { $_.FileName -like '*.iso' }).Datastore.Value
+            $attached = ($view.Config.Hardware.Device |
+                Where-Object { $_.Connectable.Connected -ne $false -or $_.Connectable.StartConnected }).Backing.Datastore.Value
             $disks = ($backings | Where-Object { $_.FileName -notlike '*.iso' }).Datastore.Value
             @{ id = Get-Key $vm $vm.Id; name = $vm.Name; host = Get-Key $vm $vm.VMHost.Id; power = "$($vm.PowerState)"
                 memoryMB = [long] ($vm.MemoryGB * 1024); vcpus = $vm.NumCpu; priority = "$($vm.HARestartPriority)"
@@ -102,6 +104,8 @@
                 disk = [long] ($vm.ProvisionedSpaceGB * 1GB); diskUsed = [long] ($vm.UsedSpaceGB * 1GB)
                 datastores = @(Get-Key $vm $vm.DatastoreIdList); networks = @($view.Network.Value)
                 imageDatastores = @(Get-Key $vm ($images | Where-Object { $_ -notin $disks }))
+                idleDatastores = @(Get-Key $vm ($images | Where-Object { $_ -notin $attached }))
+                path = $view.Summary.Config.VmPathName
                 capacityKiB = [long] ($view.Config.Hardware.Device.CapacityInKB | Measure-Object -Sum).Sum
                 hostDevices = @(Get-HostDevice $view.Config.Hardware.Device)
                 onlyVgpu = -not ($backings | Where-Object { $_.AllowedDevice })

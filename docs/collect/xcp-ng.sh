@@ -38,12 +38,19 @@ pci_vms() {
     printf '%s\n' "$records" | awk '$1 == "uuid" { id = $NF } $1 == "other-config" && /(\):|;) pci: [0-9]/ { print id }'
 }
 
+# Prints the id of each network that xapi treats as being on all hosts, even without a physical interface.
+shared_networks() {
+    records=$(xe network-list params=uuid,managed,other-config) || return
+    printf '%s\n' "$records" | awk '$1 == "uuid" { id = $NF }
+        $1 == "managed" && $NF == "false" || /(\):|;) assume_network_is_shared: true(;|$)/ { print id }'
+}
+
 section revision echo 2
 section pool xe pool-list params=uuid,name-label,ha-enabled,ha-overcommitted
 section hosts xe host-list \
     params=uuid,name-label,enabled,host-metrics-live,memory-total,memory-overhead,cpu_info,software-version
 section vms xe vm-list is-a-template=false \
-    params=uuid,name-label,is-control-domain,is-a-snapshot,power-state,resident-on,affinity,ha-restart-priority,VCPUs-max,memory-static-max,memory-actual,memory-overhead,allowed-operations,nomigrate,nested-virt,PV-drivers-detected
+    params=uuid,name-label,is-control-domain,is-a-snapshot,power-state,resident-on,affinity,ha-restart-priority,VCPUs-max,memory-static-max,memory-actual,memory-overhead,allowed-operations,platform,PV-drivers-detected
 section groups unless 'unknown command' xe vm-group-list params=uuid,name-label,placement,vm-uuids
 # A VM's possible-hosts depends on the free memory of the moment, so its disks are traced instead.
 section vbds xe vbd-list params=uuid,vm-uuid,vdi-uuid,empty,type
@@ -52,6 +59,7 @@ section srs xe sr-list params=uuid,type,name-label,physical-size,physical-utilis
 section pbds xe pbd-list params=uuid,sr-uuid,host-uuid,currently-attached
 section pifs unless 'unknown command' xe pif-list params=uuid,management,physical,speed,host-uuid,network-uuid
 section vifs unless 'unknown command' xe vif-list params=uuid,vm-uuid,network-uuid,network-name-label
+section shared-networks unless 'unknown command' shared_networks
 section vgpus xe vgpu-list params=uuid,vm-uuid
 section vusbs unless 'unknown command' xe vusb-list params=uuid,vm-uuid
 section pci-vms pci_vms

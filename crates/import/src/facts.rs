@@ -35,7 +35,7 @@ pub(crate) struct UnlistedVm {
 
 /// A kind of warning about single hosts or VMs. Each cluster reports it once, with their names:
 /// "2 VMs are paused: a, b."
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Issue {
     pub(crate) code: u16,
     /// The import note for the plan. `None` selects the default note for the code, if there is one.

@@ -142,6 +142,10 @@ pub enum Preparation {
     DeleteSnapshots,
     /// Update the target, whose software is older than the source's.
     UpdateTarget,
+    /// Copy the certificates of a virtual TPM to the target.
+    CopyCertificates,
+    /// Disconnect a drive or a port that the host or a client provides.
+    DisconnectDevice,
 }
 
 /// The running VMs that need this step before a move to some host.
@@ -150,6 +154,12 @@ pub fn vms_to_prepare(plan: &Plan, step: Preparation) -> Vec<&VmGroup> {
     match step {
         Preparation::EjectImage => running.filter(|vm| vm.has_local_image()).collect(),
         Preparation::DeleteSnapshots => running.filter(|vm| vm.limited_by.local_snapshot).collect(),
+        Preparation::CopyCertificates => {
+            running.filter(|vm| vm.limited_by.needs_certificates).collect()
+        }
+        Preparation::DisconnectDevice => {
+            running.filter(|vm| !vm.limited_by.connected_devices.is_empty()).collect()
+        }
         // It depends on the hosts alone.
         Preparation::UpdateTarget => Vec::new(),
         Preparation::CheckCpu if cpu_compatibility(plan) != CpuCompatibility::No => Vec::new(),

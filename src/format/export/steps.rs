@@ -11,7 +11,7 @@ use headroom_model::model::Plan;
 use headroom_model::units::duration;
 use headroom_solver::cluster::Cluster;
 use headroom_text::report;
-use headroom_text::report::passages::preparation_steps;
+use headroom_text::report::passages::{manual_restart, preparation_steps};
 use headroom_text::report::proposal::{ProposalText, UNKNOWN_HOSTS, rejection, status_lines};
 
 use super::commands::{Runbook, ScriptedMove, Task, VmName};
@@ -130,6 +130,8 @@ fn ordered_tasks(route: &Route, single_count: usize) -> Vec<Task> {
             let vm_move = builder.build(*vm, passage.kind, step);
             tasks.push(if position >= moves.steps.len() {
                 Task::stuck(&vm_move.step)
+            } else if passage.needs_manual_shutdown {
+                Task::Manual(manual_restart(&vm_move.step.vm, &vm_move.step.to))
             } else if position >= single_count {
                 Task::Move(ScriptedMove { is_automatic: true, option: None, ..vm_move })
             } else if plan.platform.is_windows()

@@ -38,7 +38,7 @@ pub mod valid_plans;
 pub mod wording;
 
 #[cfg(not(target_family = "wasm"))]
-pub use tools::{find_tool, require_tool};
+pub use tools::{find_tool, require, require_tool};
 
 /// The root of the repository.
 pub const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");

@@ -21,7 +21,12 @@ pub fn find_tool(name: &str) -> Option<PathBuf> {
 #[must_use]
 #[track_caller]
 pub fn require_tool(name: &str) -> bool {
-    if find_tool(name).is_some() {
+    require(name, find_tool(name).is_some())
+}
+
+/// The same as [`require_tool`] for anything else that CI installs.
+pub fn require(name: &str, is_installed: bool) -> bool {
+    if is_installed {
         return true;
     }
     assert!(

@@ -5,6 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use headroom_assess::assess::memory_target::exceeded_target;
+use headroom_assess::migration::passage::subject;
 use headroom_assess::migration::schedule::{ShutdownReason, stops_controller_first};
 use headroom_assess::migration::timeout;
 use headroom_migration::mobility::Preparation;
@@ -32,7 +33,7 @@ pub enum Prerequisite {
     },
     /// Raise the migration timeout.
     RaiseTimeout(Vec<String>),
-    /// Prepare the VMs for their moves.
+    /// Prepare the VMs, or their devices, for their moves.
     Prepare(Preparation, Vec<String>),
     /// Lower the failures that an XCP-ng pool insists on tolerating, to this number.
     LowerPoolTarget(u32),
@@ -139,7 +140,9 @@ impl WhatIf {
         let mut all = Vec::new();
         all.extend(unless_empty(moved_vms(steps, may_time_out), Prerequisite::RaiseTimeout));
         for (preparation, vms) in prepared_vms(cluster, &steps.moves.steps) {
-            all.push(Prerequisite::Prepare(preparation, vm_names(cluster, &vms)));
+            let subjects =
+                vms.iter().map(|vm| subject(cluster, preparation, *vm, cluster.vm_name(*vm)));
+            all.push(Prerequisite::Prepare(preparation, subjects.collect()));
         }
 
         let (single_moves, _) = steps.single_and_automatic();

@@ -1,8 +1,9 @@
 //! Decides how a VM gets from one given host to another, which also depends on their CPUs.
 
 use headroom_migration::VmTimes;
-use headroom_migration::mobility::{Mobility, MoveKind, Preparation, ShutdownReason};
-use headroom_model::model::Plan;
+use headroom_migration::mobility::{Mobility, MoveKind, Preparation, QuickReason, ShutdownReason};
+use headroom_model::base::words::list;
+use headroom_model::model::{AccessLimits, Plan};
 use headroom_solver::cluster::{Cluster, CpuFit, HostIndex, VmIndex};
 
 /// How a VM gets from one host to another.
@@ -13,6 +14,8 @@ pub struct Passage {
     pub kind: MoveKind,
     /// Whether its local disks are copied too.
     pub copies_disks: bool,
+    /// Whether it stops, and must be shut down from inside the guest.
+    pub needs_manual_shutdown: bool,
     /// The steps that come first.
     pub preparations: Vec<Preparation>,
 }
@@ -26,11 +29,14 @@ pub fn passage(
 ) -> Passage {
     let position = cluster.vms[vm].group;
     let group = &plan.vms[position];
+    let kind = match cluster.cpu_fit(vm, from, to) {
+        CpuFit::Incompatible => MoveKind::ShutDown(ShutdownReason::Unlike),
+        _ => Mobility::new(group).kind(&times[position]),
+    };
+    let stops = matches!(kind, MoveKind::Quick(QuickReason::Restart) | MoveKind::ShutDown(_));
     Passage {
-        kind: match cluster.cpu_fit(vm, from, to) {
-            CpuFit::Incompatible => MoveKind::ShutDown(ShutdownReason::Unlike),
-            _ => Mobility::new(group).kind(&times[position]),
-        },
+        kind,
+        needs_manual_shutdown: stops && group.limited_by.manual_shutdown,
         copies_disks: group.has_only_local_disks(),
         preparations: preparations(cluster, vm, from, to),
     }
@@ -43,20 +49,32 @@ pub fn preparations(
     from: HostIndex,
     to: HostIndex,
 ) -> Vec<Preparation> {
-    let mut steps = Vec::new();
-    if cluster.vms[vm].has_local_image {
-        steps.push(Preparation::EjectImage);
-    }
-    if cluster.cpu_fit(vm, from, to) == CpuFit::NeedsCheck {
-        steps.push(Preparation::CheckCpu);
-    }
-    if cluster.vms[vm].moves_running
-        && cluster.move_limits(vm).is_some_and(|limits| limits.local_snapshot)
-    {
-        steps.push(Preparation::DeleteSnapshots);
-    }
-    if cluster.vms[vm].moves_running && cluster.has_older_software(to, from) {
-        steps.push(Preparation::UpdateTarget);
-    }
-    steps
+    let member = &cluster.vms[vm];
+    let has = |fact: fn(&AccessLimits) -> bool| cluster.move_limits(vm).is_some_and(fact);
+    let has_snapshot = has(|limits| limits.local_snapshot);
+    let has_tpm = has(|limits| limits.needs_certificates);
+    let has_device = has(|limits| !limits.connected_devices.is_empty());
+    let steps = [
+        (Preparation::EjectImage, member.has_local_image),
+        (Preparation::CheckCpu, cluster.cpu_fit(vm, from, to) == CpuFit::NeedsCheck),
+        (Preparation::DeleteSnapshots, member.moves_running && has_snapshot),
+        (Preparation::UpdateTarget, member.moves_running && cluster.has_older_software(to, from)),
+        (Preparation::CopyCertificates, !member.is_stopped && has_tpm),
+        (Preparation::DisconnectDevice, member.moves_running && has_device),
+    ];
+    steps.into_iter().filter_map(|(step, is_needed)| is_needed.then_some(step)).collect()
+}
+
+/// What a preparation acts on. That is the VM with this name, or some of its devices.
+pub fn subject(cluster: &Cluster, step: Preparation, vm: VmIndex, name: String) -> String {
+    let Some(limits) = cluster.move_limits(vm).filter(|_| step == Preparation::DisconnectDevice)
+    else {
+        return name;
+    };
+    // A plan without names has numbers instead.
+    let labels = limits.connected_devices.iter().map(|label| match label.parse::<u32>() {
+        Ok(number) => format!("device {number}"),
+        Err(_) => label.clone(),
+    });
+    format!("{} of {name}", list(labels, usize::MAX))
 }

@@ -6,6 +6,7 @@ use headroom_model::model::{CheckKind, Plan, Power, VmGroup};
 use headroom_model::units::excerpt;
 
 use crate::assemble::selection::Selection;
+use crate::devices::HOST_DEVICES;
 use crate::facts::{Finding, Issue, Origin};
 use crate::inventory::{RestartSetting, VmRecord};
 use crate::problems::{PlanPart, Problems, unconfirmed_check};
@@ -31,11 +32,14 @@ pub(crate) fn report_findings(
     report_by_issue(vms, PlanPart::Vms, problems);
 }
 
-/// A VM whose restart is disabled needs no storage on other hosts.
+/// A VM whose restart is disabled needs no storage or device on other hosts.
 fn relevant_findings(record: &VmRecord, vm: &VmGroup) -> Vec<Finding> {
     let mut findings = record.findings.clone();
     if record.restart == RestartSetting::Disabled && !vm.highly_available {
-        findings.retain(|finding| affected_check(finding.issue) != Some(CheckKind::Storage));
+        findings.retain(|finding| {
+            affected_check(finding.issue) != Some(CheckKind::Storage)
+                && *finding.issue != HOST_DEVICES
+        });
     }
     findings
 }

@@ -72,7 +72,7 @@ fn collected_fields(platform: PlatformId) -> [&'static str; 2] {
         PlatformId::XcpNg => [ACCESS, "vms[].priority"],
         _ if platform.is_same_product(PlatformId::Vsphere8) => [
             ACCESS,
-            "hosts[].failoverOnly vms[].possibleOwners vms[].priority vms[].restartsToMove vms[].cpuReservationMhz vms[].memoryReservationMib",
+            "hosts[].failoverOnly vms[].possibleOwners vms[].priority vms[].restartsToMove vms[].cpuReservationMhz vms[].memoryReservationMib vms[].connectedDevices",
         ],
         _ => [
             ACCESS,
@@ -184,7 +184,7 @@ fn table_fields(inventory: &Inventory, has_datastores: bool) -> Vec<&'static str
             (_, nutanix::VM_TABLE) if table.columns.contains(&Column::CurrentHost) => {
                 Some("vms[].power")
             }
-            (_, rvtools::CD_DRIVES) => Some("vms[].limitedBy.images"),
+            (_, rvtools::CD_DRIVES) => Some("vms[].limitedBy.images vms[].connectedDevices"),
             _ => None,
         });
     }

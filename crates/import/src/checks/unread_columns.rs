@@ -15,13 +15,13 @@ use headroom_model::base::words::counted;
 use headroom_model::model::{CheckKind, NoteResult, PlatformId};
 
 use crate::cells::mapped_table::{Entry, MappedTable};
+use crate::devices::{Device, HOST_DEVICES};
 use crate::facts::{IGNORED_LIMIT, Issue, Origin};
 use crate::formats;
 use crate::headers::column_header::{ColumnHeader, compact};
 use crate::headers::columns::Column;
 use crate::headers::header_row::{Recognized, RowKind};
 use crate::headers::vocabulary::is_one_of;
-use crate::host_ties::{HOST_DEVICES, HostTie, TiedVm};
 use crate::inventory::{Inventory, VmLookup};
 use crate::layout::platform::is_vsphere;
 use crate::layout::split::Table;
@@ -46,6 +46,8 @@ const DEVICES: &str = "\
     usbpassthrough usbdongle usb usbdevice usbdevices dongle passthrough pcipassthrough passthroughdevices pcidevices gpu \
     vgpu sriov gpulist gpusassigned attachedpcis vgpus spectemplatespecdomaindevicesgpus \
     spectemplatespecdomaindeviceshostdevices devicenode";
+/// The name of the devices that Xen Orchestra lists by their address on a host.
+const XAPI_PCI: &str = "PCI";
 const USB_DEVICES: &str = "usbpassthrough usbdongle usb usbdevice usbdevices dongle devicenode";
 
 /// Substrings of headers that indicate placement rules.
@@ -279,7 +281,9 @@ pub(crate) fn flag(
         };
         // Rows are removed as they are handled. A value is empty if the warning does not show it.
         let mut values_by_line: BTreeMap<usize, Vec<&str>> = BTreeMap::new();
-        for row in &table.rows {
+        // In a list of devices, one that is not connected limits nothing.
+        let state = table.header.find_key("devicenode").and(table.header.find_key("connected"));
+        for row in table.rows.iter().filter(|row| !state.is_some_and(|at| is_no(row.cell(at)))) {
             let cells = indexes.iter().map(|&index| row.cell(index).trim());
             for cell in
                 cells.filter(|cell| (warning.applies)(cell) && !(is_drs && is_described(cell)))
@@ -382,13 +386,12 @@ fn passthrough_lines(
     if warning.keys != DEVICES {
         return lines;
     }
-    let connected = table.unread_columns(|header| header.key == "connected");
     let usb = table.unread_columns(|header| header.is_one_of(USB_DEVICES));
     let gpus = table.unread_columns(|header| header.key.contains("gpu"));
     for index in table.unread_columns(|header| prevents_live_migration(table, header, platform)) {
         let rows = table.rows.iter().filter(|row| (warning.applies)(row.cell(index).trim()));
-        let rows = rows.filter(|row| !connected.iter().any(|index| is_no(row.cell(*index).trim())));
         let device = match (usb.contains(&index), gpus.contains(&index)) {
+            _ if table.header.find_key("attachedpcis") == Some(index) => XAPI_PCI,
             (true, _) => "USB passthrough",
             (_, true) => "GPU passthrough",
             _ => "passthrough",
@@ -422,7 +425,8 @@ fn add_device(
 ) {
     let index = entry.find_vm(vm_index.get_or_insert_with(|| inventory.index_vms()));
     if let Some(record) = index.and_then(|index| inventory.vms.get_mut(index as usize)) {
-        record.tie_to_host(HostTie::Blocking(device));
+        let kind = if device == XAPI_PCI { Device::Fixed } else { Device::Passthrough };
+        record.add_device(kind, device);
     }
 }
 

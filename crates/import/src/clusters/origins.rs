@@ -9,6 +9,7 @@ use headroom_model::update::Guess;
 
 use crate::cells::mapped_table::MappedTable;
 use crate::cluster::{ClusterKind, ClusterName};
+use crate::devices::{Device, Restart};
 use crate::facts::{Effect, Fact, Finding, Issue, Origin, Scope};
 use crate::headers::header_row::RowKind;
 use crate::inventory::{HostRecord, Inventory, VmRecord, short_name};
@@ -39,6 +40,19 @@ impl VmRecord {
         self.vm.bind_by_access();
         if self.vm.is_bound_by_access() {
             self.vm.limited_by.add(kind, resource);
+        }
+    }
+
+    /// Applies a row of the table of devices.
+    pub(crate) fn add_device(&mut self, device: Device, name: &str) {
+        match device.apply(&mut self.vm, name) {
+            Restart::Unconfirmed(issue) if self.vm.highly_available => self.flag(issue, ""),
+            Restart::Anywhere | Restart::Unconfirmed(_) => {}
+            Restart::Unlikely(issue) => self.flag(issue, name),
+            Restart::OwnHost => {
+                self.vm.host_bound |= !self.vm.current_hosts.is_empty();
+                self.vm.limited_by.add(AccessKind::Device, name);
+            }
         }
     }
 

@@ -103,6 +103,7 @@ pub(crate) const FORMATS: &[Format] = &[
             (Cluster, "cluster"),
             (Datacenter, "datacenter"),
             VCENTER,
+            (Detail, "connected"),
         ],
         ..VSPHERE
     },
@@ -117,7 +118,7 @@ pub(crate) const FORMATS: &[Format] = &[
             (Datacenter, "datacenter"),
             VCENTER,
             (Path, "diskpath, path"),
-            (Detail, "raw"),
+            (Detail, "raw, sharedbus"),
         ],
         ..VSPHERE
     },

@@ -24,10 +24,10 @@ use super::Vendor;
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cells::records;
 use crate::cells::vm_names::vm_id;
+use crate::devices::Device;
 use crate::facts::{Issue, Origin};
 use crate::formats::kubevirt::{FORMATS, INSTANCES, INSTANCES_OF_VMS, NODES, VMS};
 use crate::headers::columns::Column::*;
-use crate::host_ties::{HostTie, TiedVm};
 use crate::inventory::{HostRecord, Inventory, VmRecord};
 use crate::problems::PlanPart;
 use crate::values::amounts::read_memory;
@@ -160,7 +160,7 @@ fn read_guest(entry: &Entry<'_>, record: &mut VmRecord) {
             record.flag(&HOST_DISK, "");
         }
     } else if parts("statusconditions").any(|condition| condition == "LiveMigratable:False") {
-        record.tie_to_host(HostTie::Unexplained);
+        record.add_device(Device::UnexplainedVolume, "");
     }
 }
 

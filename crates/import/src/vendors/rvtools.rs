@@ -23,7 +23,7 @@ use crate::inventory::{Inventory, short_name};
 
 /// The issues of port groups and ISO images, which no other platform inherits.
 pub(crate) const PLATFORM_ISSUES: [Issue; 3] =
-    [network::ON_ONE_HOST, network::ON_SOME_HOSTS, storage::LOCAL_IMAGE];
+    [network::ON_ONE_HOST, network::ON_SOME_HOSTS, crate::devices::LOCAL_IMAGE];
 
 pub(super) const VENDOR: Vendor = Vendor { on_host: hosts::read, finish, ..Vendor::new(FORMATS) };
 

@@ -3,11 +3,13 @@
 //! Each platform has a fixture of a healthy cluster. A test case edits the fixture, and names the
 //! check that must detect the fault.
 
+mod devices;
 mod govc;
 mod kubevirt;
 mod labs;
 mod pacemaker;
 mod powershell;
+mod property_paths;
 mod proxmox;
 mod readers;
 mod xapi;
@@ -21,6 +23,7 @@ use headroom::assess::checks::{CheckState, Summary, SummaryStatus};
 use headroom::format::import::detect_and_open_text;
 use headroom::model::{CheckKind, Plan, VmGroup};
 use headroom::settings::Effort;
+use headroom::what_if::{Change, what_if};
 
 const README: &str = include_str!("../../../../docs/collect/README.md");
 
@@ -67,6 +70,10 @@ impl MockTool {
             .status();
         assert!(status.unwrap().success());
         std::fs::set_permissions(directory.join(tool), PermissionsExt::from_mode(0o755)).unwrap();
+        // It is Debian's default, and lacks the extensions of gawk.
+        if let Some(mawk) = test_support::find_tool("mawk") {
+            std::os::unix::fs::symlink(mawk, directory.join("awk")).unwrap();
+        }
         MockTool { directory, fixture: fixture.to_owned() }
     }
 
@@ -111,6 +118,10 @@ impl MockTool {
     fn check_cases(&self, commands: &str, cases: &[Case]) -> Plan {
         let healthy = self.collect_plan(commands, &[]);
         assert_safe(&healthy);
+        if ["mawk", "gawk"].into_iter().all(test_support::require_tool) {
+            let with_gawk = format!("awk() {{ gawk \"$@\"; }}\n{commands}");
+            assert_eq!(self.collect_plan(&with_gawk, &[]), healthy);
+        }
         for &(from, to, check, state) in cases {
             assert_unsafe(&self.collect_plan(commands, &[(from, to)]), check, state, to);
         }
@@ -196,6 +207,12 @@ fn assert_tied(plan: &Plan, name: &str, blockers: &[&str]) {
     assert_unconfirmed(plan, &[CheckKind::Rules]);
     assert_eq!(vm(plan, name).limited_by.devices, blockers);
     assert_eq!(vm(plan, name).restarts_to_move, !blockers.is_empty());
+}
+
+/// The answer to a drain of this host.
+fn drain(plan: &Plan, host: &str) -> String {
+    let result = what_if(plan, &[Change::Drain { host: host.into() }], Effort::QUICK).unwrap();
+    headroom::format::what_if::serializable(&result).headline
 }
 
 /// The plan after an update from a later inventory.

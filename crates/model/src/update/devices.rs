@@ -18,6 +18,13 @@ pub(super) fn update(vm: &mut VmGroup, input: &VmGroup, stated: &Stated) {
     {
         vm.host_bound &= vm.highly_available || vm.is_bound_by_access();
     }
+    // The input binds the VM again while it has a device of its own host.
+    let has_fixed_device = !vm.limited_by.devices.is_empty() && !vm.restarts_to_move;
+    if has_fixed_device
+        && (stated.has_field("vms[].limitedBy.devices") || has_stated_device(vm, stated))
+    {
+        vm.host_bound = vm.is_bound_by_access();
+    }
     if !has_stated_device(vm, stated) {
         return;
     }

@@ -2,6 +2,7 @@
 
 use headroom_analysis::advice::moves::passages::Passages;
 use headroom_analysis::advice::moves::{Move, MoveMethod, prepared_vms};
+use headroom_assess::migration::passage::subject;
 use headroom_assess::migration::schedule::{MoveKind, QuickReason};
 use headroom_migration::mobility::Preparation;
 use headroom_model::base::words::{capitalized, list};
@@ -30,6 +31,16 @@ pub(crate) fn method(passages: &Passages, step: &Move) -> &'static str {
     METHODS[ranks.max().unwrap_or(0)]
 }
 
+/// The instruction to move a VM that the platform cannot shut down.
+///
+/// Source for the restart: `ha_reboot_vm_on_internal_shutdown` in xen-api.
+pub fn manual_restart(vm: &str, to: &str) -> String {
+    format!(
+        "Shut {vm} down from inside the guest, and start it on {to}. It accepts no clean shutdown. \
+         Clear its HA restart priority first, or HA restarts it, and restore that afterward."
+    )
+}
+
 /// A preparation of some VMs, as a clause that follows "if you".
 pub(crate) fn preparation_clause(preparation: Preparation, vms: &str) -> String {
     match preparation {
@@ -37,6 +48,8 @@ pub(crate) fn preparation_clause(preparation: Preparation, vms: &str) -> String 
         Preparation::CheckCpu => format!("check the target's CPU for {vms}"),
         Preparation::DeleteSnapshots => format!("delete the local snapshots of {vms}"),
         Preparation::UpdateTarget => format!("update the target host of {vms}"),
+        Preparation::CopyCertificates => format!("copy the certificates of {vms}"),
+        Preparation::DisconnectDevice => format!("disconnect {vms}"),
     }
 }
 
@@ -49,6 +62,13 @@ pub(crate) fn preparation_reason(preparation: Preparation) -> &'static str {
              To keep the snapshots, shut the VM down instead."
         }
         Preparation::UpdateTarget => "A VM does not migrate to a host with older software.",
+        Preparation::CopyCertificates => {
+            "A VM with a virtual TPM runs only on nodes with its certificates. Copy the “Shielded VM \
+             Local Certificates” of each node to all others, with their private keys."
+        }
+        Preparation::DisconnectDevice => {
+            "A VM does not migrate while it is connected to a device of its host or of a client."
+        }
         Preparation::CheckCpu => {
             "Without compatibility mode, a VM migrates to a newer CPU, but not to an older one. If the \
              target's is older, move the VM while it is off."
@@ -59,7 +79,10 @@ pub(crate) fn preparation_reason(preparation: Preparation) -> &'static str {
 /// An instruction with its reason for each preparation of these moves, naming at most `max_names` VMs.
 pub fn preparation_steps(cluster: &Cluster, moves: &[Move], max_names: usize) -> Vec<String> {
     let steps = prepared_vms(cluster, moves).into_iter().map(|(preparation, vms)| {
-        let names = list(vms.iter().map(|vm| vm_name(cluster, *vm)), max_names);
+        let names = list(
+            vms.iter().map(|vm| subject(cluster, preparation, *vm, vm_name(cluster, *vm))),
+            max_names,
+        );
         let clause = preparation_clause(preparation, &names);
         format!("{} first. {}", capitalized(&clause), preparation_reason(preparation))
     });

@@ -10,6 +10,7 @@ use headroom_analysis::advice::moves::{Move, MoveMethod};
 use headroom_analysis::what_if::prerequisites::Prerequisite;
 use headroom_analysis::what_if::{NewVmHosts, Steps, WhatIf};
 use headroom_assess::assess::checks::Summary;
+use headroom_migration::mobility::Preparation;
 use headroom_model::base::words::{counted, list};
 use headroom_model::units::{count, duration, excerpt};
 
@@ -47,6 +48,9 @@ fn clause(result: &WhatIf, prerequisite: &Prerequisite) -> String {
             format!("set up the quorum device again{algorithm}")
         }
         Prerequisite::RaiseTimeout(vms) => format!("raise the migration timeout of {}", names(vms)),
+        Prerequisite::Prepare(step @ Preparation::DisconnectDevice, devices) => {
+            preparation_clause(*step, &list(devices.iter().cloned(), MAX_NAMES))
+        }
         Prerequisite::Prepare(preparation, vms) => preparation_clause(*preparation, &names(vms)),
         Prerequisite::LowerPoolTarget(failures) => {
             format!("lower the pool's ha-host-failures-to-tolerate to {failures}")
@@ -143,6 +147,11 @@ pub fn what_if(result: &WhatIf) -> TextSection {
         &counted(single_moves.len() as u64, "step", "steps, in order"),
         single_moves,
     ));
+    if let Some(steps) = &result.steps {
+        let manual =
+            single_moves.iter().flat_map(|step| instructions::manual_restarts(steps, step));
+        blocks.extend(manual.map(Block::Note));
+    }
     blocks.extend(instructions::after_moves(result).into_iter().map(note));
     blocks.extend(maintenance_mode::instructions(result).into_iter().map(note));
     blocks.extend(table("Expected moves of the maintenance command", automatic));

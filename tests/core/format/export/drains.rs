@@ -239,3 +239,12 @@ fn powershell_scripts_enter_verify_and_end_maintenance() {
     add_refusal_cases(&mut cases);
     cases.check();
 }
+
+#[test]
+fn xapi_waits_for_a_shutdown_from_inside_the_guest() {
+    let mut plan = lab_plan(XcpNg);
+    (plan.vms[0].restarts_to_move, plan.vms[0].limited_by.manual_shutdown) = (true, true);
+    // The first step accepts the interruption.
+    let run = Lab::new().run(&drain_script(&plan, "h1"), "--confirm 1");
+    run.assert_stopped("Shut web down from inside the guest", 0);
+}

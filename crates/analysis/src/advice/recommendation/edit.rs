@@ -10,11 +10,12 @@ use std::collections::BTreeMap;
 
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::{Interner, code};
+use headroom_model::edit::references::remove_subject;
 use headroom_model::edit::{
     Assignment, move_to, names, new_vms, remove_host, remove_vm, resize_host, resize_vm, set_state,
 };
 use headroom_model::model::bounds::{MAX_HOSTS, MAX_VMS};
-use headroom_model::model::{HostGroup, HostState, Plan, ProbeVm, VmGroup, fresh_name};
+use headroom_model::model::{HostGroup, HostState, NoteResult, Plan, ProbeVm, VmGroup, fresh_name};
 use headroom_model::model::{member_index, member_name};
 use headroom_model::units::{Memory, excerpt};
 
@@ -243,12 +244,22 @@ impl EditedPlan {
 
     /// Frees the VMs that only an ISO image keeps on a host that is to be emptied.
     pub(crate) fn release_from_images(&mut self) {
+        let mut released = Vec::new();
         for vm in &mut self.plan.vms {
             let departure = vm.current_host(0).and_then(|host| self.departures.get(host));
             if departure.is_some_and(|departure| *departure != Departure::Fail) {
+                released.extend(vm.is_held_by_image().then(|| vm.name.clone()));
                 vm.release_from_image();
             }
         }
+        // The failure that an image causes ends with its ejection.
+        self.plan.edit_findings(|notes| {
+            notes.retain_mut(|note| {
+                !(note.is_about_local_storage()
+                    && note.result == NoteResult::Failed
+                    && released.iter().any(|vm| remove_subject(&mut note.vms, vm)))
+            })
+        });
     }
 
     /// The hosts that leave in this way.

@@ -12,6 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use headroom_document::limits;
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::words::counted;
 use headroom_model::model::{
     AccessKind, CheckKind, HostGroup, HostState, ImportNote, NoteResult, PlacementRule, Plan,
     PlatformId, Power, VmGroup,
@@ -21,8 +22,9 @@ use headroom_model::units::Memory;
 use headroom_model::update::Guess;
 
 use crate::cluster::ClusterName;
-use crate::facts::FreeSpace;
-use crate::problems::PlanPart;
+use crate::devices::{Device, Restart};
+use crate::facts::{FreeSpace, Issue};
+use crate::problems::{PlanPart, unconfirmed_check};
 use crate::report::list_names;
 use crate::values::names::UniqueNames;
 
@@ -85,10 +87,6 @@ pub(crate) const AWAITS_RESTART: Finding = Finding::blocking(
     "These VMs are down, and wait for a restart after a host failure: {}.",
 )
 .about_vms();
-const LOCAL_IMAGE: Finding = Finding::blocking(
-    CheckKind::Storage,
-    "These VMs have an ISO image from local storage attached, and start only on nodes with that file: {}.",
-);
 const TOO_MANY_VMS: Finding = Finding::blocking(
     CheckKind::Inventory,
     "These VMs exceed the import limit and are left out: {}.",
@@ -126,6 +124,8 @@ pub(crate) struct CollectedCluster {
     vm_indices: BTreeMap<String, usize>,
     rule_names: BTreeSet<String>,
     findings: BTreeMap<Finding, Vec<String>>,
+    /// The protected VMs with each issue of a device.
+    device_users: BTreeMap<&'static Issue, BTreeSet<usize>>,
     /// Protected VMs whose disks or devices are on one host.
     single_host_vms: BTreeSet<usize>,
     /// Protected VMs whose disks are on storage that only some hosts reach.
@@ -151,6 +151,7 @@ impl CollectedCluster {
             vm_indices: BTreeMap::new(),
             rule_names: BTreeSet::new(),
             findings: BTreeMap::new(),
+            device_users: BTreeMap::new(),
             single_host_vms: BTreeSet::new(),
             limited_access_vms: BTreeSet::new(),
         }
@@ -392,13 +393,25 @@ impl CollectedCluster {
             let listed = list_names(&Vec::from_iter(names.iter().map(String::as_str)));
             let mut note =
                 ImportNote::new(finding.check, finding.result, finding.text.replace("{}", &listed));
-            note.code = (finding == LOCAL_IMAGE.about_vms()).then_some(code::LOCAL_STORAGE.into());
             if finding == AWAITS_RESTART {
                 note.code = Some(code::AWAITS_RESTART.into());
             }
             if let Some(part) = finding.subject {
                 part.set_subjects(&mut note, names);
             }
+            self.plan.import_notes.push(note);
+        }
+        for (issue, users) in std::mem::take(&mut self.device_users) {
+            let names = Vec::from_iter(users.iter().map(|index| &*self.plan.vms[*index].name));
+            let cause = counted(names.len() as u64, issue.text.0, issue.text.1);
+            let mut text = format!("{cause}: {}.", list_names(&names));
+            // The advice has a fix for local storage. `finish` marks the rest for an inspection.
+            let code = (issue.code == code::LOCAL_STORAGE).then_some(issue.code.into());
+            text.extend(code.is_none().then(|| format!(" {}", issue.action)));
+            let check = unconfirmed_check(issue.code).unwrap_or_default();
+            let (check, result) = issue.note.unwrap_or((check, NoteResult::Unread));
+            let mut note = ImportNote { code, ..ImportNote::new(check, result, text) };
+            PlanPart::Vms.set_subjects(&mut note, names.into_iter().map(str::to_owned).collect());
             self.plan.import_notes.push(note);
         }
     }
@@ -409,10 +422,18 @@ impl CollectedCluster {
         vms.map(|vm| vm.name.clone()).collect()
     }
 
-    /// Reports an attached ISO image that is on local storage with this name.
-    pub(super) fn flag_local_image(&mut self, index: usize, storage: &str) {
-        self.flag_vm(LOCAL_IMAGE, index);
-        self.plan.vms[index].limited_by.add(AccessKind::Image, storage);
+    /// Applies a row of the table of devices.
+    pub(super) fn add_device(&mut self, index: usize, device: Device, name: &str) {
+        let vm = &mut self.plan.vms[index];
+        match device.apply(vm, name) {
+            Restart::OwnHost => self.require_access(index, AccessKind::Device, name, &[]),
+            Restart::Unconfirmed(issue) | Restart::Unlikely(issue)
+                if is_protected(vm) && vm.power == Power::Running =>
+            {
+                self.device_users.entry(issue).or_default().insert(index);
+            }
+            _ => {}
+        }
     }
 
     /// Turns the findings into notes and warnings.

@@ -264,6 +264,8 @@ fn convert_vm(record: &Value, priority: &str, devices: &[&str]) -> Value {
     let images: Vec<&str> = device_values(devices, "image")
         .filter(|id| device_values(devices, "disk").all(|other| other != *id))
         .collect();
+    let count = |key, id: &str| device_values(devices, key).filter(|other| *other == id).count();
+    let idle = images.iter().filter(|id| count("idle", id) == count("image", id));
     let host_devices = ["blocking", "migratable"].into_iter().flat_map(|key| {
         device_values(devices, key)
             .map(move |name| json!({"name": name, "live": key == "migratable"}))
@@ -292,6 +294,8 @@ fn convert_vm(record: &Value, priority: &str, devices: &[&str]) -> Value {
         "hostDevices": host_devices.collect::<Vec<_>>(),
         "capacityKiB": capacities.fold(0, u64::saturating_add),
         "imageDatastores": images,
+        "idleDatastores": Vec::from_iter(idle),
+        "path": record.text("summary.config.vmPathName"),
     })
 }
 

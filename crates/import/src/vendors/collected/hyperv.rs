@@ -27,6 +27,7 @@ use super::envelope::Envelope;
 use super::fields::Fields;
 use super::networks::Networks;
 use super::{hyperv_devices, hyperv_settings, hyperv_volumes};
+use crate::devices::Device;
 use crate::inventory::short_name;
 
 /// The first build number of each version of Windows Server.
@@ -385,7 +386,7 @@ fn apply_storage(
         cluster.flag_vm(LOCAL_PARENT, index);
     }
     for drive in image_drives {
-        cluster.flag_local_image(index, &drive);
+        cluster.add_device(index, Device::ImageAtPath, &drive);
     }
 }
 

@@ -3,26 +3,21 @@
 //! Sources: Microsoft, "Plan for deploying devices using Discrete Device Assignment", "GPU
 //! partitioning", and the references of `Get-VMGpuPartitionAdapter` and `Get-VMSan`.
 
-use headroom_model::model::{AccessKind, CheckKind, PlatformId};
+use headroom_model::model::{AccessKind, PlatformId};
 use serde_json::Value;
 
 use super::CollectedCluster;
-use super::cluster::Finding;
 use super::fields::Fields;
-use crate::host_ties::HostTie;
+use crate::devices::Device;
 use crate::inventory::short_name;
 
 const PARTITION: &str = "GPU partition";
-const UNSHARED_GUARDIANS: Finding = Finding::unconfirmed(
-    CheckKind::Rules,
-    "These VMs have a virtual TPM, and start only on nodes with its certificates: {}. Copy the “Shielded VM Local Certificates” of each node to all others.",
-);
 
 /// Enters each host's GPU partitions, if a VM has one and every host reports its number.
 pub(super) fn read_hosts(cluster: &mut CollectedCluster, inventory: &Value) {
     let (hosts, vms) = (inventory.list("hosts"), inventory.list("vms"));
     if vms.iter().any(|vm| !vm.field("gpuPartitions").is_null()) {
-        cluster.stated_fields.push("vms[].gpuParts");
+        cluster.stated_fields.push("vms[].gpuParts vms[].needsCertificates");
     }
     if vms.iter().all(|vm| vm.list("gpuPartitions").is_empty())
         || hosts.iter().any(|host| host.count("gpuPartitions").is_none())
@@ -39,7 +34,7 @@ pub(super) fn read_hosts(cluster: &mut CollectedCluster, inventory: &Value) {
 /// Applies the devices in a VM's record.
 pub(super) fn apply(cluster: &mut CollectedCluster, index: usize, record: &Value, hosts: &[Value]) {
     if record.is_true("devices") {
-        cluster.tie_to_host(index, HostTie::Blocking("Discrete Device Assignment"));
+        cluster.add_device(index, Device::Passthrough, "Discrete Device Assignment");
     }
     for san in record.texts("sans") {
         let has_san =
@@ -49,7 +44,7 @@ pub(super) fn apply(cluster: &mut CollectedCluster, index: usize, record: &Value
         cluster.require_access(index, AccessKind::Device, &format!("virtual SAN {san}"), &with_san);
     }
     if record.is_true("tpm") && !share_guardians(hosts) {
-        cluster.flag_vm(UNSHARED_GUARDIANS, index);
+        cluster.add_device(index, Device::Tpm, "");
     }
     apply_partitions(cluster, index, record.list("gpuPartitions"));
 }
@@ -68,14 +63,10 @@ fn apply_partitions(cluster: &mut CollectedCluster, index: usize, partitions: &[
     let by_default = cluster.plan.platform == PlatformId::HyperV2025;
     let is_live = partitions.iter().all(|partition| partition.flag("live").unwrap_or(by_default));
     if cluster.plan.hosts.iter().all(|host| host.gpu_parts.is_none()) {
-        let tie = if is_live { HostTie::Migratable } else { HostTie::Blocking(PARTITION) };
-        return cluster.tie_to_host(index, tie);
+        return cluster.add_device(index, Device::passthrough(is_live), PARTITION);
     }
-    // The capacity check counts the free partitions, so it decides the restart.
-    let vm = &mut cluster.plan.vms[index];
-    vm.gpu_parts = partitions.len() as u32;
+    cluster.plan.vms[index].gpu_parts = partitions.len() as u32;
     if !is_live {
-        vm.restarts_to_move = true;
-        vm.limited_by.add(AccessKind::Device, PARTITION);
+        cluster.add_device(index, Device::CountedPartition, PARTITION);
     }
 }

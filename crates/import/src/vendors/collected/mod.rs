@@ -5,7 +5,6 @@
 
 mod cluster;
 mod corosync;
-mod devices;
 mod envelope;
 pub(crate) mod fields;
 mod govc;

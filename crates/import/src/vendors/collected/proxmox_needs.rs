@@ -16,7 +16,7 @@ use super::cluster::Finding;
 use super::envelope::Envelope;
 use super::fields::{Fields, of_type};
 use super::networks::Networks;
-use crate::host_ties::HostTie;
+use crate::devices::Device;
 use crate::report::list_names;
 
 const LOCAL_SNIPPET: Finding = Finding::unconfirmed(
@@ -52,7 +52,7 @@ pub(super) fn read(
         let migrates_live = id.starts_with("vm:") && vm.power == Power::Running;
         match need {
             "bridge" => networks.apply(cluster, index, &json!({ "networks": [value] })),
-            "device" => cluster.tie_to_host(index, HostTie::Migratable),
+            "device" => add_device_file(cluster, index, value),
             "pending-memory" => raise_memory(cluster, index, value),
             "snippet" if local.contains(value) => cluster.flag_vm(LOCAL_SNIPPET, index),
             "snapshot-disk" if is_replicated => {}
@@ -74,6 +74,15 @@ pub(super) fn read(
         });
     }
     Ok(())
+}
+
+/// Applies a container's device file, unless every node has it. Earlier collectors omit its path.
+pub(super) fn add_device_file(cluster: &mut CollectedCluster, index: usize, path: &str) {
+    const COMMON: &str = "net fuse kvm kmsg loop random urandom null zero";
+    let file = path.strip_prefix("/dev/").unwrap_or_default();
+    if !COMMON.split(' ').any(|name| file.starts_with(name)) {
+        cluster.add_device(index, Device::Passthrough, if path.is_empty() { "/dev" } else { path });
+    }
 }
 
 /// The nodes that have each bridge. A node that has not responded counts as having all. The virtual

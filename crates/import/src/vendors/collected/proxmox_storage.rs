@@ -22,8 +22,9 @@ use super::CollectedCluster;
 use super::cluster::{Finding, UNKNOWN_DISKS};
 use super::envelope::Envelope;
 use super::fields::{Fields, of_type};
+use super::proxmox_needs::add_device_file;
+use crate::devices::Device;
 use crate::facts::FreeSpace;
-use crate::host_ties::HostTie;
 
 #[derive(Default)]
 struct Storage<'a> {
@@ -185,7 +186,7 @@ fn read_clipboards(cluster: &mut CollectedCluster, records: &[Value]) {
         if let Some(index) = cluster.vm_index(record.text("id"))
             && version(record.field("status").text("running-machine")) < Some((10, 1))
         {
-            cluster.plan.vms[index].restarts_to_move = true;
+            cluster.add_device(index, Device::Setting, "");
         }
     }
 }
@@ -243,9 +244,12 @@ fn apply_config<'a>(
             .or(option("host"))
             .unwrap_or_default();
         let kind = key.trim_end_matches(|next: char| next.is_ascii_digit());
+        if kind == "dev" {
+            add_device_file(cluster, index, option("path").unwrap_or(volume));
+            continue;
+        }
         // The kinds of device are those of `check_local_resources` in qemu-server.
-        let is_device =
-            matches!(kind, "hostpci" | "hostusb" | "usb" | "serial" | "parallel" | "dev");
+        let is_device = matches!(kind, "hostpci" | "hostusb" | "usb" | "serial" | "parallel");
         // An empty drive, a SPICE port, a socket and a volume marked as shared need no particular node.
         if matches!(&*volume.to_ascii_lowercase(), "none" | "spice" | "socket")
             || option("shared") == Some("1")
@@ -256,15 +260,14 @@ fn apply_config<'a>(
         if mapping.is_some() || matches!(kind, "virtiofs" | "ivshmem" | "amd-sev" | "intel-tdx") {
             let is_live =
                 kind == "hostpci" && mapping.is_some_and(|name| live_mappings.contains(name));
-            let tie = if is_live { HostTie::Migratable } else { HostTie::Blocking(key) };
-            cluster.tie_to_host(index, tie);
+            cluster.add_device(index, Device::passthrough(is_live), key);
             continue;
         }
         let storage_and_image =
             volume.split_once(':').filter(|_| !is_device && !volume.starts_with('/'));
         let Some((name, image)) = storage_and_image else {
             // A device or a host path exists only on the current node.
-            cluster.require_access(index, AccessKind::Device, key, &[]);
+            cluster.add_device(index, Device::Fixed, key);
             continue;
         };
         let Some(storage) = storages.get(name) else {
@@ -287,7 +290,7 @@ fn apply_config<'a>(
             // Proxmox VE generates this image when the VM starts.
             cluster.require_access(index, AccessKind::Datastore, name, &storage.nodes);
         } else if is_cdrom {
-            cluster.flag_local_image(index, name);
+            cluster.add_device(index, Device::ImageAtPath, name);
         } else if replicas.is_empty()
             || storage.plugin != "zfspool"
             || option("replicate") == Some("0")

@@ -25,10 +25,11 @@ use super::cluster::{Finding, UNKNOWN_DISKS, UNREAD_RULE};
 use super::fields::Fields;
 use super::migration_links;
 use super::networks::Networks;
+use crate::devices::Device;
 use crate::facts::{
     HOST_MONITORING_OFF, after_failure_by_drs, remove_vsan_copies, withheld_per_host,
 };
-use crate::host_ties::HostTie;
+use crate::values;
 use crate::values::names::is_agent_name;
 
 /// A cluster or a standalone host, with the records that belong to it.
@@ -260,31 +261,33 @@ fn apply_storage(
             "" => datastore.text("id").rsplit('/').next().unwrap_or_default(),
             name => name,
         };
-        let kind = if record.texts("imageDatastores").contains(&datastore.text("id")) {
-            AccessKind::Image
+        let has_configuration = values::datastore(record.text("path")).as_deref() == Some(name);
+        let is_among = |key| record.texts(key).contains(&datastore.text("id"));
+        if has_configuration || !is_among("imageDatastores") {
+            cluster.require_access(index, AccessKind::Datastore, name, &hosts);
+        } else if is_among("idleDatastores") {
+            // Its images are neither connected nor connect at power-on. Source: VMware KB 1003794.
+        } else if hosts.len() > 1 || cluster.plan.hosts.len() == 1 {
+            cluster.require_access(index, AccessKind::Image, name, &hosts);
         } else {
-            AccessKind::Datastore
-        };
-        cluster.require_access(index, kind, name, &hosts);
+            cluster.add_device(index, Device::ImageOnHost, name);
+        }
     }
     if record.is_true("fixedDevice") {
-        cluster.require_access(index, AccessKind::Device, "DirectPath I/O", &[]);
+        cluster.add_device(index, Device::Fixed, "DirectPath I/O");
     } else if record.is_true("pooledDevice") {
-        // vMotion supports a vGPU, but not Dynamic DirectPath I/O.
-        let device = if record.is_true("onlyVgpu") {
-            HostTie::Migratable
-        } else {
-            HostTie::Blocking("Dynamic DirectPath I/O")
-        };
-        cluster.tie_to_host(index, device);
+        let device = Device::passthrough(record.is_true("onlyVgpu"));
+        cluster.add_device(index, device, "Dynamic DirectPath I/O");
     }
     for device in record.list("hostDevices") {
         let name = Some(device.text("name")).filter(|name| !name.is_empty());
-        let blocking = HostTie::Blocking(name.unwrap_or("passthrough"));
-        cluster.tie_to_host(
-            index,
-            if device.is_true("live") { HostTie::Migratable } else { blocking },
-        );
+        // Only the label shows the devices that can be disconnected. Source: VMware KB 1003787.
+        let kind = match name.unwrap_or_default() {
+            label if label.contains("DVD") || label.starts_with("Floppy") => Device::Drive,
+            label if label.starts_with("Serial") || label.starts_with("Parallel") => Device::Port,
+            _ => Device::passthrough(device.is_true("live")),
+        };
+        cluster.add_device(index, kind, name.unwrap_or("passthrough"));
     }
     if record.number("ftRole").is_some() {
         const FAULT_TOLERANT: &str =

@@ -27,7 +27,7 @@ use super::fields::{Fields, split_list};
 use super::migration_links;
 use super::networks::Networks;
 use crate::decode::csv::too_many_rows;
-use crate::host_ties::HostTie;
+use crate::devices::Device;
 use crate::report::list_names;
 
 pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem> {
@@ -86,17 +86,20 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
     apply_devices(&mut cluster, &vms, envelope)?;
     let interfaces = parse_records(envelope.optional("pifs").unwrap_or_default())?;
     migration_links::read_xapi(&mut cluster, &interfaces);
-    apply_networks(
+    let vifs = parse_records(envelope.optional("vifs").unwrap_or_default())?;
+    apply_networks(&mut cluster, &interfaces, &vifs);
+    bind_to_private_networks(
         &mut cluster,
         &interfaces,
-        &parse_records(envelope.optional("vifs").unwrap_or_default())?,
+        &vifs,
+        envelope.optional("shared-networks"),
     );
     note_older_hosts(&mut cluster, &hosts);
     Ok(cluster)
 }
 
 /// Limits each VM to the hosts with a physical interface (PIF) on the networks of its virtual ones (VIFs).
-/// A network without any is not checked. Source: `xapi_network_attach_helpers.ml`.
+/// Source: `xapi_network_attach_helpers.ml`.
 fn apply_networks(cluster: &mut CollectedCluster, pifs: &[Value], vifs: &[Value]) {
     let mut networks = Networks::default();
     let attached = pifs.iter().map(|pif| (pif.text("host-uuid"), pif.text("network-uuid")));
@@ -107,6 +110,43 @@ fn apply_networks(cluster: &mut CollectedCluster, pifs: &[Value], vifs: &[Value]
         if let Some(index) = cluster.vm_index(vif.text("vm-uuid")) {
             networks.name(vif.text("network-uuid"), vif.text("network-name-label"));
             networks.apply(cluster, index, &json!({ "networks": [vif.text("network-uuid")] }));
+        }
+    }
+}
+
+/// A network without a PIF exists only where its VMs run, unless it is among the `shared` ones.
+fn bind_to_private_networks(
+    cluster: &mut CollectedCluster,
+    pifs: &[Value],
+    vifs: &[Value],
+    shared: Option<&str>,
+) {
+    const PRIVATE: Finding = Finding::blocking(
+        CheckKind::Rules,
+        "These VMs use a private network, whose VMs can only start on the same host: {}. Connect it to all hosts.",
+    );
+    let mut public = BTreeSet::from_iter(pifs.iter().map(|pif| pif.text("network-uuid")));
+    public.extend(shared.unwrap_or_default().split_whitespace());
+    let mut users: BTreeMap<_, BTreeSet<usize>> = BTreeMap::new();
+    for vif in vifs.iter().filter(|vif| !public.contains(vif.text("network-uuid"))) {
+        let vm = cluster.vm_index(vif.text("vm-uuid"));
+        let running = vm.filter(|vm| cluster.plan.vms[*vm].power == Power::Running);
+        let network = (vif.text("network-uuid"), vif.text("network-name-label"));
+        users.entry(network).or_default().extend(running);
+    }
+    for ((_, name), vms) in users {
+        if let [vm] = Vec::from_iter(&vms)[..] {
+            // Once its only VM is off, every host has the network.
+            cluster.add_device(*vm, Device::Setting, "");
+            continue;
+        }
+        let hosts = vms.iter().flat_map(|vm| cluster.plan.vms[*vm].current_hosts.clone());
+        let hosts = Vec::from_iter(BTreeSet::from_iter(hosts));
+        // Only a shared network gets VMs on several hosts.
+        for vm in vms.into_iter().filter(|_| hosts.len() == 1) {
+            cluster.flag_vm(PRIVATE, vm);
+            cluster.plan.vms[vm].limit_access(AccessKind::Network, name, hosts.clone());
+            cluster.plan.vms[vm].bind_by_access();
         }
     }
 }
@@ -153,7 +193,7 @@ fn apply_devices(
     let pci_section = envelope.optional("pci-vms");
     let with_pci = BTreeSet::from_iter(pci_section.unwrap_or_default().split_whitespace());
     if pci_section.is_some() {
-        cluster.stated_fields.push("vms[].restartsToMove");
+        cluster.stated_fields.push("vms[].restartsToMove vms[].manualShutdown");
     }
     for record in vms {
         let id = record.text("uuid");
@@ -163,26 +203,25 @@ fn apply_devices(
         let allows =
             |name| split_list(record.text("allowed-operations")).any(|other| other == name);
         if with_vgpu.contains(id) {
-            let is_live = allows("pool_migrate");
-            let tie = if is_live { HostTie::Migratable } else { HostTie::Blocking("vGPU") };
-            cluster.tie_to_host(index, tie);
+            cluster.add_device(index, Device::passthrough(allows("pool_migrate")), "vGPU");
         }
         for (has_device, name) in
             [(with_usb.contains(id), "USB passthrough"), (with_pci.contains(id), "PCI passthrough")]
         {
             if has_device {
-                cluster.require_access(index, AccessKind::Device, name, &[]);
+                cluster.add_device(index, Device::Fixed, name);
             }
         }
         let has_device = with_vgpu.contains(id) || with_usb.contains(id) || with_pci.contains(id);
         // A VM that is off, or busy with another operation, cannot be paused either.
-        if has_device || allows("pool_migrate") || !allows("pause") {
+        if allows("pool_migrate") || !allows("pause") {
             continue;
         }
-        if pci_section.is_some() && is_refused_without_device(record) {
-            cluster.plan.vms[index].restarts_to_move = true;
-        } else {
-            cluster.tie_to_host(index, HostTie::Unexplained);
+        cluster.plan.vms[index].limited_by.manual_shutdown = !allows("clean_shutdown");
+        if !has_device {
+            let is_explained = pci_section.is_some() && is_refused_without_device(record);
+            let device = if is_explained { Device::Setting } else { Device::Unexplained };
+            cluster.add_device(index, device, "");
         }
     }
     Ok(())
@@ -192,8 +231,10 @@ fn apply_devices(
 /// `restart` rules out an SR-IOV adapter too (`agility.ml`).
 fn is_refused_without_device(record: &Value) -> bool {
     let lacks_tools = !matches!(record.text("PV-drivers-detected"), "" | "true");
+    let platform = record.text("platform").to_lowercase();
+    let is_set = |key| matches!(map_value(&platform, key), Some("true" | "1"));
     record.text("ha-restart-priority") == "restart"
-        && (lacks_tools || record.is_true("nomigrate") || record.is_true("nested-virt"))
+        && (lacks_tools || is_set("nomigrate") || is_set("nested-virt"))
 }
 
 /// Parses lines such as `name-label ( RW): web`. Each record starts with its `uuid`.

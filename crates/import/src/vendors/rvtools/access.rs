@@ -79,6 +79,12 @@ impl ClusterHosts {
         origins
     }
 
+    /// Whether the VM's cluster has several hosts, of which only one can access a resource.
+    pub(super) fn has_one_with(&self, record: &VmRecord, access: &HostAccess) -> bool {
+        let hosts = self.0.get(&record.cluster).map_or(&[][..], Vec::as_slice);
+        hosts.len() > 1 && hosts.iter().filter(|host| access.hosts.contains(&host.0)).count() == 1
+    }
+
     /// Restricts a VM to the hosts of its cluster that can access a resource that it needs.
     ///
     /// Reports `one_host_issue` if that leaves a single host for an HA-protected VM, and otherwise

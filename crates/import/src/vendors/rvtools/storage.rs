@@ -11,12 +11,15 @@ use super::access::{ClusterHosts, is_connected};
 use super::datastores::{Datastore, Datastores, datastore_of, mebibytes};
 use super::shared_datastores;
 use crate::cells::mapped_table::MappedTable;
+use crate::devices::Device;
 use crate::facts::{FreeSpace, Issue, LOCAL_DISKS, Origin, remove_vsan_copies};
 use crate::formats::rvtools::{CD_DRIVES, DATASTORES, DISKS, VMS};
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, RestartSetting, VmRecord};
 use crate::values::states;
 use crate::vendors::rows;
+
+const SHARED_BUS: &str = "SCSI bus sharing";
 
 const MOUNTED_ON_ONE_HOST: Issue = Issue {
     code: code::LOCAL_STORAGE,
@@ -43,16 +46,6 @@ const INACCESSIBLE: Issue = Issue {
     note: None,
     text: ("VM is on an inaccessible datastore", "VMs are on inaccessible datastores"),
     action: "Restore access to the datastore, then export again.",
-};
-
-pub(super) const LOCAL_IMAGE: Issue = Issue {
-    code: code::LOCAL_STORAGE,
-    note: None,
-    text: (
-        "VM has an ISO image attached that other hosts cannot reach",
-        "VMs have an ISO image attached that other hosts cannot reach",
-    ),
-    action: "Disconnect the image, and clear “Connect at power on”.",
 };
 
 const RAW_DISK: Issue = Issue {
@@ -101,49 +94,58 @@ pub(super) fn apply(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     record_free_space(inventory, &cluster_hosts, &datastores);
     shared_datastores::record(inventory, tables, &datastores);
     let mut vsan_clusters = BTreeSet::new();
-    // Applies one datastore that a VM needs. `local_issue` is for a local datastore, and
-    // `one_host_issue` for a shared one that only one host of the cluster mounts.
-    let mut require =
-        |record: &mut VmRecord, name: &str, [local_issue, one_host_issue]: [&'static Issue; 2]| {
-            let mut candidates = datastores.get(name).into_iter().flatten();
-            let Some(datastore) = candidates.find(|datastore| datastore.access.applies_to(record))
-            else {
-                return;
-            };
-            if datastore.is_vsan {
-                vsan_clusters.insert(record.origin());
-            }
-            if record.is_bound_by_design() {
-                return;
-            }
-            let kind =
-                if *local_issue == LOCAL_IMAGE { AccessKind::Image } else { AccessKind::Datastore };
-            if !datastore.is_accessible {
-                record.flag(&INACCESSIBLE, name);
-            } else if datastore.is_local {
-                record.bind_to_host(local_issue, kind, name);
-            } else {
-                cluster_hosts.restrict_vm(
-                    record,
-                    kind,
-                    name,
-                    &datastore.access,
-                    [one_host_issue, &PARTLY_MOUNTED],
-                );
-            }
+    let mut require = |record: &mut VmRecord, name: &str, kind: AccessKind| {
+        let mut candidates = datastores.get(name).into_iter().flatten();
+        let Some(datastore) = candidates.find(|datastore| datastore.access.applies_to(record))
+        else {
+            return;
         };
+        if datastore.is_vsan {
+            vsan_clusters.insert(record.origin());
+        }
+        if record.is_bound_by_design() {
+            return;
+        }
+        if !datastore.is_accessible {
+            record.flag(&INACCESSIBLE, name);
+        } else if kind == AccessKind::Image
+            && (datastore.is_local || cluster_hosts.has_one_with(record, &datastore.access))
+        {
+            record.add_device(Device::ImageOnHost, name);
+        } else if datastore.is_local {
+            record.bind_to_host(&LOCAL_DISKS, kind, name);
+        } else {
+            cluster_hosts.restrict_vm(
+                record,
+                kind,
+                name,
+                &datastore.access,
+                [&MOUNTED_ON_ONE_HOST, &PARTLY_MOUNTED],
+            );
+        }
+    };
     for record in &mut inventory.vms {
-        require(record, &record.datastore.clone(), [&LOCAL_DISKS, &MOUNTED_ON_ONE_HOST]);
+        require(record, &record.datastore.clone(), AccessKind::Datastore);
+    }
+    if tables.iter().any(|table| table.format == DISKS && table.header.has_key("sharedbus")) {
+        inventory.device_columns.push(SHARED_BUS);
     }
     let images = rows(tables, CD_DRIVES).filter(is_connected);
     inventory.edit_vms(rows(tables, DISKS).chain(images), |entry, record| {
-        let issues = if entry.table().format == CD_DRIVES {
-            [&LOCAL_IMAGE; 2]
-        } else {
-            [&LOCAL_DISKS, &MOUNTED_ON_ONE_HOST]
-        };
-        if let Some(name) = datastore_of(entry).filter(|name| *name != record.datastore) {
-            require(record, &name, issues);
+        let is_drive = entry.table().format == CD_DRIVES;
+        if let Some(name) = datastore_of(entry) {
+            if name != record.datastore {
+                require(
+                    record,
+                    &name,
+                    if is_drive { AccessKind::Image } else { AccessKind::Datastore },
+                );
+            }
+        } else if is_drive && entry.field("connected").map(states::parse_bool) == Some(Ok(true)) {
+            record.add_device(Device::Drive, entry.field("devicenode").unwrap_or("the drive"));
+        }
+        if entry.field("sharedbus") == Some("virtualSharing") {
+            record.add_device(Device::Passthrough, SHARED_BUS);
         }
         if (record.vm.highly_available || record.restart == RestartSetting::Disabled)
             && entry.field("raw").map(states::parse_bool) == Some(Ok(true))

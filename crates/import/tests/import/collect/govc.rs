@@ -11,7 +11,7 @@ use headroom::units::Memory;
 use super::{MockTool, assert_safe, assert_tied, assert_unconfirmed, one_liner, script, vm};
 
 /// A mock of `govc`. Its `collect` command prints only the requested properties.
-const GOVC: &str = r#"[ -z "${GOVC_HOST:-}" ] || exit 2
+pub(super) const GOVC: &str = r#"[ -z "${GOVC_HOST:-}" ] || exit 2
 case "$1 $*" in
     *config.hardware.device) cat files/devices ;;
     collect*) awk -F '"' -v asked=" $* " '!/^,/ || index(asked, " " $4 " ")' "files/$4" ;;
@@ -26,7 +26,7 @@ fn object_reference(id: &str) -> String {
 
 /// One object as `govc collect` prints it, with a property per line so that the mock can filter
 /// them.
-fn object_update(id: &str, name: &str, properties: &[(&str, &str)]) -> String {
+pub(super) fn object_update(id: &str, name: &str, properties: &[(&str, &str)]) -> String {
     let changes = properties.iter().map(|(name, value)| {
         format!(",{{\"name\":\"{name}\",\"op\":\"assign\",\"val\":{value}}}\n")
     });
@@ -38,7 +38,7 @@ fn object_update(id: &str, name: &str, properties: &[(&str, &str)]) -> String {
 }
 
 /// A healthy cluster with two hosts, two VMs and a shared datastore.
-fn fixture() -> String {
+pub(super) fn fixture() -> String {
     let [h1, h2, v1, v2] = ["host-1", "host-2", "vm-1", "vm-2"].map(object_reference);
     let config = format!(
         r#"{{"dasConfig":{{"enabled":true,"hostMonitoring":"enabled"}},

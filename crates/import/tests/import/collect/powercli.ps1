@@ -1,5 +1,6 @@
 # Stand-ins for a model-written vCenter; $case selects a fault. The properties follow Broadcom's
 # PowerCLI reference and the vSphere Web Services API reference.
+# The second VM also has $givenDevice, if that is set.
 $uid = '/VIServer=lab\S3CRET@vc1:443/'
 $names = @('A'; if ($case -eq 'two') { 'B' })
 $numbers = 1..(2 * $names.Count)
@@ -42,11 +43,12 @@ $otherDevices = @{
 }
 function Get-VM {
     foreach ($number in $numbers) {
+        $given = $(if ($number -eq 2) { $givenDevice })
         $backing = @{ SystemId = $(if ($case -eq 'device') { 'a-b' }) }
         [pscustomobject]@{ Name = ('erp', 'db')[$number % 2]; Id = "VirtualMachine-vm-$number"; Uid = $uid; PowerState = 'PoweredOn'
             NumCpu = 2; MemoryGB = 8; HARestartPriority = 'ClusterRestartPriority'; VMHost = @{ Id = "HostSystem-host-$number" }
-            DatastoreIdList = @('Datastore-datastore-1'); Notes = 'S3CRET'
-            ExtensionData = @{ Network = @([pscustomobject]@{ Value = 'edge-1' }); Summary = @{ Config = @{ MemoryReservation = 1024 } }; Config = @{ Hardware = @{ Device = @(@{ Backing = $backing }; $otherDevices[$case]) } } } }
+            DatastoreIdList = @('Datastore-datastore-1'; $given.Backing.Datastore.Value); Notes = 'S3CRET'
+            ExtensionData = @{ Network = @([pscustomobject]@{ Value = 'edge-1' }); Summary = @{ Config = @{ MemoryReservation = 1024; VmPathName = $givenPath } }; Config = @{ Hardware = @{ Device = @(@{ Backing = $backing }; $otherDevices[$case]; $given) } } } }
     }
 }
 function Get-Datastore {
@@ -55,6 +57,7 @@ function Get-Datastore {
         [pscustomobject]@{ Key = @{ Value = "host-$number" }; MountInfo = @{ Mounted = $case -ne 'local-disk' -or $number -eq 1; Accessible = $true } }
     }
     [pscustomobject]@{ Id = 'Datastore-datastore-1'; Uid = $uid; Type = 'VMFS'; ExtensionData = @{ Host = $mounts } }
+    if ($givenDevice) { [pscustomobject]@{ Id = 'own'; Name = 'own'; Uid = $uid; ExtensionData = @{ Host = $mounts[1] } } }
 }
 function Get-DrsRule {
     process { [pscustomobject]@{ Name = 'apart'; Enabled = $case -eq 'rule'; KeepTogether = $false; VMIds = 'VirtualMachine-vm-1', 'VirtualMachine-vm-2' } }

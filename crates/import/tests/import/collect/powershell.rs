@@ -297,6 +297,25 @@ fn hyper_v_reads_what_else_a_vm_needs_to_start() {
 }
 
 #[test]
+fn a_tpm_moves_once_its_certificates_are_copied() {
+    let Some(links) = run("hyper-v.ps1", "hyper-v.ps1", "", &["tpm", "tpm-shared"]) else {
+        return;
+    };
+    let needs_copy = |plan: &Plan| {
+        super::drain(plan, "hv1").starts_with("Yes, if you copy the certificates of ")
+    };
+    let mut plan = open(&links["tpm"]);
+    assert!(needs_copy(&open(&headroom::format::link::encode(&plan))));
+    assert!(!needs_copy(&open(&links["tpm-shared"])));
+    assert!(!needs_copy(&super::updated(&plan, &links["tpm-shared"])));
+
+    let note = plan.findings().position(|note| note.needs_inspection()).unwrap();
+    headroom_model::edit::resolve_note(&mut plan, note);
+    assert_safe(&plan);
+    assert!(!needs_copy(&plan));
+}
+
+#[test]
 fn vsphere_reports_each_device_of_a_host() {
     let cases = ["idle-devices", "serial", "usb", "usb-vmotion", "shared-bus", "sr-iov"];
     let Some(links) = run("powercli.ps1", "vsphere-powercli.ps1", "", &cases) else {
@@ -305,8 +324,8 @@ fn vsphere_reports_each_device_of_a_host() {
     assert_safe(&open(&links["idle-devices"]));
     assert_unsafe(&open(&links["sr-iov"]), Storage, Fail, "sr-iov");
     for (case, blockers) in [
-        ("serial", &["Serial port 1"][..]),
-        ("usb", &["USB 1"]),
+        ("usb", &["USB 1"][..]),
+        ("serial", &[]),
         ("usb-vmotion", &[]),
         ("shared-bus", &["SCSI controller 1"]),
     ] {

@@ -34,7 +34,7 @@ const DISABLED_PIN_RULE: &str =
 
 const SNAPSHOT_DISK: &str = "scsi2: san:100/vm-100-disk-9.qcow2";
 
-fn mock_pvesh(test: &str) -> MockTool {
+pub(super) fn mock_pvesh(test: &str) -> MockTool {
     MockTool::new(test, "pvesh", PVESH, FIXTURE)
 }
 

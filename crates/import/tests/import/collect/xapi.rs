@@ -7,9 +7,11 @@
 
 use headroom::Effort;
 use headroom::assess::checks::CheckState::{Fail, Unconfirmed};
+use headroom::assess::checks::SummaryStatus;
 use headroom::model::CheckKind::{Capacity, Ha, Rules, Storage};
 use headroom::units::Memory;
 use headroom::what_if::{Change, what_if};
+use serde_json::json;
 
 use super::{
     MockTool, assert_safe, assert_unconfirmed, assert_unsafe, one_liner, open, script, summary,
@@ -175,11 +177,16 @@ fn a_vm_that_xapi_does_not_migrate_is_safe_only_without_a_device() {
     assert_eq!(vm(&plan, "db").limited_by.devices, ["USB passthrough", "PCI passthrough"]);
 
     let earlier_script = script.replace("section pci-vms", ":");
-    for plan in [collect(&script, "", ""), collect(&earlier_script, no_tools, "")] {
+    for plan in [
+        collect(&script, "platform (MRW): nested-virt: false", ""),
+        collect(&earlier_script, no_tools, ""),
+    ] {
         assert_unconfirmed(&plan, &[Rules]);
         assert!(vm(&plan, "db").limited_by.devices.is_empty());
     }
-    for cause in [no_tools, "nested-virt ( RO): true", "nomigrate ( RO): true"] {
+    for cause in
+        [no_tools, "platform (MRW): acpi: 1; nested-virt: TRUE", "platform (MRW): nomigrate: 1"]
+    {
         let plan = collect(&script, cause, "");
         assert_safe(&plan);
         assert!(vm(&plan, "db").restarts_to_move, "{cause}");
@@ -232,4 +239,86 @@ fn only_a_move_to_older_software_needs_an_update() {
         plan.hosts.push(updated_host);
         assert!(!needs_update(&plan), "{own} and {other}");
     }
+}
+
+#[test]
+fn a_host_can_reboot_once_its_local_image_is_ejected() {
+    let pool = MockTool::new("xe-image", "xe", XE, FIXTURE);
+    let plan = pool.collect_plan(
+        &script("xcp-ng.sh"),
+        &[
+            (
+                "@@ vbd-list",
+                "@@ vbd-list\nuuid ( RO): cd\n vm-uuid ( RO): v1\n vdi-uuid ( RO): setup",
+            ),
+            ("@@ vdi-list", "@@ vdi-list\nuuid ( RO): setup\n sr-uuid ( RO): images"),
+            ("@@ sr-list", "@@ sr-list\nuuid ( RO): images\n type ( RO): iso"),
+        ],
+    );
+    assert_unsafe(&plan, Storage, Fail, "local image");
+    let answer = super::drain(&plan, "xcp1");
+    assert!(answer.contains("eject the ISO image of db") && !answer.contains("reboot"), "{answer}");
+}
+
+#[test]
+fn only_a_vm_without_a_clean_shutdown_needs_a_manual_one() {
+    let (pool, script) = (MockTool::new("xe-shutdown", "xe", XE, FIXTURE), script("xcp-ng.sh"));
+    for (operations, is_manual) in [("pause", true), ("pause; clean_shutdown", false)] {
+        let record = format!("( RW): db\n allowed-operations (SRO): {operations}");
+        let plan = pool.collect_plan(&script, &[("( RW): db", &record)]);
+        assert_eq!(vm(&plan, "db").limited_by.manual_shutdown, is_manual);
+        let repaired = updated(&plan, &pool.run(&script, FIXTURE, "").1);
+        assert!(!vm(&repaired, "db").limited_by.manual_shutdown);
+    }
+}
+
+#[test]
+fn a_drain_leaves_the_vms_of_a_private_network_on_their_host() {
+    let (pool, script) = (MockTool::new("xe-private", "xe", XE, FIXTURE), script("xcp-ng.sh"));
+    let earlier_script = script.replace("section shared-networks", ":");
+    for (script, setting, is_private) in [
+        (&script, "managed ( RO): true", true),
+        (&earlier_script, "managed ( RO): true", true),
+        (&script, "managed ( RO): false", false),
+        (&script, "other-config (MRW): a: b; assume_network_is_shared: true", false),
+    ] {
+        let collect = |vms: &[&str]| {
+            let vif =
+                |vm| format!("uuid ( RO): f\n vm-uuid ( RO): {vm}\n network-uuid ( RO): n1\n");
+            let vifs = String::from_iter(vms.iter().map(vif));
+            let sections = format!(
+                "@@ network-list\nuuid ( RO): n1\n {setting}\n@@ vif-list\n{vifs}@@ vgpu-list"
+            );
+            let on_first_host = ("resident-on ( RO): h2", "resident-on ( RO): h1");
+            pool.collect_plan(script, &[("@@ vgpu-list", &sections), on_first_host])
+        };
+        let (alone, together) = (collect(&["v1"]), collect(&["v1", "v2"]));
+        assert_safe(&alone);
+        assert_eq!(vm(&alone, "db").restarts_to_move, is_private, "{setting}");
+        let answer = super::drain(&together, "xcp1");
+        assert_eq!(answer.contains("shut down db and erp"), is_private, "{setting}: {answer}");
+        assert_eq!(summary(&together).state(Rules) == Unconfirmed, is_private, "{setting}");
+    }
+}
+
+#[test]
+fn xen_orchestra_agrees_with_the_collector_on_a_pci_device() {
+    let objects = |user: &str| {
+        let host = |name| json!({"type": "host", "id": name, "name_label": name, "memory": {"size": 64u64 << 30}, "cpus": {"cores": 8}, "$pool": "p"});
+        let vm = |name, host| {
+            json!({
+                "type": "VM", "id": name, "name_label": name, "memory": {"size": 16u64 << 30}, "CPUs": {"number": 2},
+                "power_state": "Running", "high_availability": "restart", "$container": host, "$pool": "p", "attachedPcis": (name == user).then_some(["0000:04:01.0"]),
+            })
+        };
+        json!([host("xcp1"), host("xcp2"), vm("db", "xcp1"), vm("erp", "xcp2")]).to_string()
+    };
+    let pci = ("( RW): db", "( RW): db\n other-config (MRW): pci: 0/0000:04:01.0");
+    let pool = MockTool::new("xe-orchestra", "xe", XE, FIXTURE);
+    let listed = open(&objects("db"));
+    for plan in [&listed, &pool.collect_plan(&script("xcp-ng.sh"), &[pci])] {
+        assert_eq!(summary(plan).status, SummaryStatus::NotSafe);
+        assert!(super::drain(plan, "xcp1").contains("shut down db"));
+    }
+    assert!(!vm(&updated(&listed, &objects("erp")), "db").is_bound());
 }

@@ -32,6 +32,12 @@ pub(super) fn cautions(plan: &Plan) -> Vec<String> {
     if let Some(vms) = names(vms_to_prepare(plan, Preparation::DeleteSnapshots)) {
         sentences.push(format!("A snapshot on local storage keeps {vms} from migrating live."));
     }
+    if let Some(vms) = names(vms_to_prepare(plan, Preparation::CopyCertificates)) {
+        sentences.push(format!("Copy the TPM certificates of {vms} before a migration."));
+    }
+    if let Some(vms) = names(vms_to_prepare(plan, Preparation::DisconnectDevice)) {
+        sentences.push(format!("Disconnect the drive or port of {vms} before a migration."));
+    }
     if first_vendor_mismatch(plan).is_some() {
         sentences.push("No VM migrates live between CPUs of different vendors.".to_owned());
     } else if let Some(vms) = names(vms_to_prepare(plan, Preparation::CheckCpu)) {

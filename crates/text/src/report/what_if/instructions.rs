@@ -19,7 +19,7 @@ use super::{names, new_hosts};
 use crate::report::advice::{Source, ordered_steps};
 use crate::report::change::ChangeLine;
 use crate::report::migration::rounded_time;
-use crate::report::passages::{method, preparation_clause, preparation_reason};
+use crate::report::passages::{manual_restart, method, preparation_clause, preparation_reason};
 use crate::report::quorum::{REMOVE_QUORUM_DEVICE, after_device_removal};
 use crate::report::words::unit_name;
 
@@ -74,13 +74,20 @@ impl Instruction {
             || "The downtime is unknown.".to_owned(),
             |time| format!("The downtime is about {}.", rounded_time(time)),
         );
+        let note = [manual_restarts(steps, step), vec![downtime]].concat().join(" ");
         let method = method(&steps.passages, step);
         let title = format!("{method}: {vm} from {from} to {to}");
-        Instruction {
-            time: step.time.total.map(rounded_time),
-            ..Instruction::new(title, &downtime)
-        }
+        Instruction { time: step.time.total.map(rounded_time), ..Instruction::new(title, &note) }
     }
+}
+
+/// The instruction for each VM of a move that the platform cannot shut down.
+pub(super) fn manual_restarts(steps: &Steps, step: &Move) -> Vec<String> {
+    let cluster = &steps.answers.cluster;
+    let vms = steps.passages.vms(step).iter().filter(|_| step.time.way != MoveMethod::Start);
+    vms.filter(|(_, passage)| passage.needs_manual_shutdown)
+        .map(|(vm, _)| manual_restart(&cluster.vm_name(*vm), &cluster.host_label(step.to)))
+        .collect()
 }
 
 /// The steps that come before the first move.

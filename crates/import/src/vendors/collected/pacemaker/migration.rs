@@ -10,7 +10,7 @@ use headroom_model::units::ByteRate;
 use super::super::CollectedCluster;
 use super::super::cluster::Finding;
 use super::resources::Primitive;
-use crate::host_ties::HostTie;
+use crate::devices::Device;
 
 /// QEMU's default for `multifd-channels`.
 const DEFAULT_CHANNELS: u32 = 2;
@@ -50,8 +50,8 @@ pub(super) fn read_devices(cluster: &mut CollectedCluster, text: &str) {
         let Some(index) = cluster.vm_index(id) else { continue };
         match kind {
             "undefined" => cluster.flag_vm(UNDEFINED, index),
-            "usb" | "teamed" | "port" => cluster.tie_to_host(index, HostTie::Migratable),
-            name => cluster.tie_to_host(index, HostTie::Blocking(name)),
+            "usb" | "teamed" | "port" => cluster.add_device(index, Device::Migratable, kind),
+            _ => cluster.add_device(index, Device::Passthrough, kind),
         }
     }
     cluster.stated_fields.push(
