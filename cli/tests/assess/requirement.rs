@@ -95,3 +95,17 @@ fn the_highest_requirement_met_agrees_with_the_exit_status() {
     }
     assert!(differences > 0);
 }
+
+#[test]
+fn the_highest_requirement_of_a_typed_cluster_agrees_with_the_exit_status() {
+    for platform in ["kvm", "proxmox", "hyper-v"] {
+        let cluster = "--hosts 11,128GiB,32 --vms 50,4GiB,2 --vms 12,32GiB,4 --platform";
+        let run = |options: &str| {
+            run_assess(&Vec::from_iter(format!("{cluster} {platform} {options}").split(' ')), "")
+        };
+        let report = crate::support::json(&run("--json"));
+        let highest = report["answers"]["summary"]["highestRequirementMet"].as_u64().unwrap();
+        let statuses = [highest, highest + 1].map(|k| run(&format!("--require {k}")).status);
+        assert_eq!(statuses, [0, 1], "{platform}: {highest}");
+    }
+}

@@ -53,6 +53,9 @@ pub(super) fn selected(
 /// Adds the comparison of the plan on every platform.
 pub(super) fn platforms(outline: &mut Outline, analysis: &Analysis) {
     let text = advice::platforms(analysis, outline.has_details());
+    if !outline.has_details() {
+        outline.mark_shortened();
+    }
     section(outline, "Other platforms", text);
 }
 

@@ -571,6 +571,7 @@ fn typed_cluster(random: &mut Random) -> Plan {
     let (platform, scheduler) = pick(
         random,
         &[
+            (PlatformId::Proxmox, Scheduler::ProxmoxBasic),
             (PlatformId::Proxmox, Scheduler::ProxmoxStatic),
             (PlatformId::Proxmox, Scheduler::ProxmoxDynamic),
             (PlatformId::KvmPacemaker, Scheduler::PacemakerBalanced),
@@ -610,7 +611,7 @@ fn typed_cluster(random: &mut Random) -> Plan {
 #[test]
 fn equal_failures_of_a_typed_cluster_have_one_result() {
     let (mut cleared, mut failing) = (0, 0);
-    for seed in cases(300) {
+    for seed in cases(400) {
         let plan = typed_cluster(&mut Random::new(seed << 1));
         let cluster = headroom_solver::validate::cluster(&plan).unwrap();
         let Some(placement) = headroom_assess::scheduler::even_spread(&cluster) else { continue };

@@ -32,6 +32,8 @@ fn needing_simulation(hosts: usize) -> Plan {
     sizes[..4].copy_from_slice(&[&[], &[], &[], &[40]]);
     let mut plan = plan(PlatformId::Proxmox, None, &sizes);
     plan.policy.tolerate = Some(3);
+    // The failures of equal neighbors would be simulated only once.
+    plan.hosts.iter_mut().zip(0..).for_each(|(host, number)| host.cores += number);
     with_ids(plan)
 }
 

@@ -131,6 +131,20 @@ impl<'a> Ascent<'a> {
         })
     }
 
+    /// Whether a short search shows that the placement meets a requirement that is not strict.
+    pub(super) fn meets_requirement(&mut self, failures: u32) -> bool {
+        let Some(tested) = &mut self.tested else { return false };
+        tested.retarget(self.answers, failures);
+        let restart = tested.restarts.up_to(failures);
+        let effort = Effort { samples: false, ..tested.effort.to_decide(&tested.plan) };
+        let (is_met, _) = budget::separate(budget::verdict_limit(tested.effort), || {
+            let level = survival::level_until_failure(&tested.state, failures, effort);
+            level.verdict == Verdict::Survives
+                && tested.summary(&level, restart).unmet(false).next().is_none()
+        });
+        is_met
+    }
+
     /// Counts the failures. `steps` limits those beyond the target plus one.
     pub(super) fn count(&mut self, mut steps: Option<u64>) -> FailureCount {
         let (answers, summary) = (self.answers, self.answers.summary());
@@ -185,11 +199,7 @@ impl Tested<'_> {
         failures: u32,
         mut steps: Option<&mut u64>,
     ) -> Result<(), End> {
-        self.plan.policy.tolerate = Some(failures);
-        self.retargeted.cluster.failures = failures;
-        self.retargeted.findings =
-            answers.findings.retargeted(&self.plan, &self.retargeted.cluster);
-
+        self.retarget(answers, failures);
         let survived = Level::survived(&self.state, failures);
         let brief = Effort { steps: BRIEF_PACKING_STEPS, ..self.effort.to_decide(&self.plan) };
         let hardest = Effort { sets: 1, samples: true, ..brief };
@@ -223,10 +233,22 @@ impl Tested<'_> {
         self.evaluate(&level, restart)
     }
 
+    fn retarget(&mut self, answers: &Answers, failures: u32) {
+        self.plan.policy.tolerate = Some(failures);
+        self.retargeted.cluster.failures = failures;
+        self.retargeted.findings =
+            answers.findings.retargeted(&self.plan, &self.retargeted.cluster);
+    }
+
     fn evaluate(&mut self, level: &Level, restart: RestartCheck) -> Result<(), End> {
+        let summary = self.summary(level, restart);
+        end_of(&self.retargeted, &summary).map_or(Ok(()), Err)
+    }
+
+    fn summary(&mut self, level: &Level, restart: RestartCheck) -> Summary {
         let answers = &mut self.retargeted;
         (answers.levels, answers.restart) = (vec![level.clone()], restart);
         answers.evaluate_tested_placement(&self.plan, self.effort.to_decide(&self.plan));
-        end_of(answers, &answers.summary()).map_or(Ok(()), Err)
+        answers.summary()
     }
 }

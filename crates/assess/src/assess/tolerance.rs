@@ -95,7 +95,15 @@ impl Tolerance {
         let mut counter = Counter::new(plan, answers, placement.as_ref());
         let mut is_met = |failures: u32| {
             let known = self.rows.iter().find(|row| (row.from..=row.to).contains(&failures));
-            known.unwrap_or_else(|| counter.row(failures)).summary.unmet(false).next().is_none()
+            // The search for another placement cannot fail a requirement that the even spread meets.
+            let searches = known.is_none() && answers.basis == Basis::Planned && failures > 0;
+            searches && counter.ascent.meets_requirement(failures)
+                || known
+                    .unwrap_or_else(|| counter.row(failures))
+                    .summary
+                    .unmet(false)
+                    .next()
+                    .is_none()
         };
         let mut met = self.count.unwrap_or(0);
         if answers.cluster.vms.is_empty() || met == 0 && !is_met(0) {

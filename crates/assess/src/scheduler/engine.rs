@@ -284,10 +284,11 @@ impl<'a> Engine<'a> {
     /// The hosts that are interchangeable in failures of up to `max_failed` hosts, if there are any.
     pub fn symmetry(&self, max_failed: usize) -> Option<Symmetry> {
         // Pacemaker's running VMs must all stay, because their order differs from host to host.
-        let weighs_memory = self.balances_memory()
-            || self.layout.simulator.effective.scheduler == Scheduler::PacemakerBalanced
-                && self.is_covered_by_guarantee();
-        if weighs_memory {
+        let scheduler = self.layout.simulator.effective.scheduler;
+        let breaks_ties_by_name = self.balances_memory()
+            || scheduler == Scheduler::ProxmoxBasic
+            || scheduler == Scheduler::PacemakerBalanced && self.is_covered_by_guarantee();
+        if breaks_ties_by_name {
             return Symmetry::by_name(&self.layout, &self.blocks);
         }
         let ignores_names = match self.models.first()? {

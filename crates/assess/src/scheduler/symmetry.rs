@@ -4,7 +4,7 @@
 //! free capacities of the surviving hosts. Hosts that agree in these are interchangeable. That also holds for XCP-ng's
 //! scheduler if memory alone decides (`xapi::ignores_names`).
 //!
-//! The schedulers that weigh memory start VMs in an order, and break ties by host name. For them, a class is a run of
+//! Proxmox VE and Pacemaker start VMs in an order, and break ties by host name. For them, a class is a run of
 //! equal hosts that are adjacent by name. Whichever of them fail, the survivors form the same sequence, so every tie ends
 //! the same way. Equal hosts also have equally many VMs in each *block*, a run of equal VMs in the start order, so the
 //! sizes start in the same sequence.

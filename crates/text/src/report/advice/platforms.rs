@@ -54,18 +54,19 @@ struct PlatformResult {
     migration: String,
     finding: Cell,
     /// The headline, the migration times and the platform's admission rules, for the row's details.
-    sentences: Vec<String>,
+    sentences: Option<Vec<String>>,
     problems: Vec<Problem>,
 }
 
 /// Compares the plan on every platform, starting with the current one. `None` if the plan has
-/// errors. `is_exact` is for an output that counts failures to the end.
-pub fn platforms(analysis: &Analysis, is_exact: bool) -> Option<TextSection> {
+/// errors. `has_details` counts failures to the end, and adds what differs on each platform.
+pub fn platforms(analysis: &Analysis, has_details: bool) -> Option<TextSection> {
     let plan = analysis.plan();
-    let current = PlatformResult::new(analysis, is_exact)?;
+    let current = PlatformResult::new(analysis, has_details)?;
     let others = PlatformId::all().filter(|id| *id != plan.platform);
-    let others: Vec<PlatformResult> =
-        others.filter_map(|id| PlatformResult::new(&analysis.on_platform(id), is_exact)).collect();
+    let others: Vec<PlatformResult> = others
+        .filter_map(|id| PlatformResult::new(&analysis.on_platform(id), has_details))
+        .collect();
     let rows = [&current].into_iter().chain(&others).map(|result| result.row(&current));
     let table = Table::new("This plan on each platform (now → after the fix)", COLUMNS, rows);
     let note = "The hardware, the VMs and their rules stay. Settings and storage that belong to the \
@@ -130,15 +131,18 @@ fn headline(current: &PlatformResult, others: &[PlatformResult]) -> String {
 }
 
 impl PlatformResult {
-    fn new(analysis: &Analysis, is_exact: bool) -> Option<PlatformResult> {
+    fn new(analysis: &Analysis, has_details: bool) -> Option<PlatformResult> {
         let (plan, overview) = (analysis.plan(), analysis.overview()?);
-        let overview = if is_exact { overview.with_exact_count() } else { overview };
-        let cells = FleetLine::new("", analysis, is_exact).cells();
+        let overview = if has_details { overview.with_exact_count() } else { overview };
+        let cells = FleetLine::new("", analysis, has_details).cells();
         let [_, label, failures, headroom, _, finding] = cells.try_into().ok()?;
-        let mut sentences = vec![overview.summary().headline];
-        sentences.extend(migration::answer::lines(plan, overview.migration()));
-        sentences.push(format!("The hosts reserve {} in total.", total_reserve(plan)));
-        sentences.extend(native_rule_results(analysis));
+        let sentences = has_details.then(|| {
+            let mut sentences = vec![overview.summary().headline];
+            sentences.extend(migration::answer::lines(plan, overview.migration()));
+            sentences.push(format!("The hosts reserve {} in total.", total_reserve(plan)));
+            sentences.extend(native_rule_results(analysis));
+            sentences
+        });
         Some(PlatformResult {
             plan: plan.clone(),
             status: overview.status(),
@@ -186,7 +190,11 @@ impl PlatformResult {
                 license_count(&self.plan).into(),
                 limit.map_or_else(|| self.finding.clone(), |limit| limit.cause.clone().into()),
             ],
-            details: (!is_current).then(|| self.details(current)),
+            details: self
+                .sentences
+                .as_ref()
+                .filter(|_| !is_current)
+                .map(|results| self.details(current, results)),
             ..Row::default()
         }
     }
@@ -223,11 +231,11 @@ impl PlatformResult {
     }
 
     /// The results on this platform, and the defaults that differ.
-    fn details(&self, current: &PlatformResult) -> Details {
+    fn details(&self, current: &PlatformResult, results: &[String]) -> Details {
         let differing = differing(current.plan.platform, self.plan.platform);
         let is_new = |problem: &&Problem| !current.problems.contains(problem);
         let new_problems = self.problems.iter().filter(is_new);
-        let sentences = self.lost_features(current).into_iter().chain(self.sentences.clone());
+        let sentences = self.lost_features(current).into_iter().chain(results.iter().cloned());
         let problems = new_problems.map(|problem| format!("{} {}", problem.cause, problem.action));
         let headers = ["Property", current.name(), self.name(), "Source"];
         let caption = format!("{} instead of {}", self.name(), current.name());
