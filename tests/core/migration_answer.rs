@@ -73,19 +73,17 @@ fn a_link_that_is_2_percent_faster_raises_the_rate_by_at_most_2_percent() {
 
 /// The request after the remedy in a text, with the time that the text promises.
 fn follow<'a>(request: &EstimateRequest, text: &'a str) -> Option<(EstimateRequest, &'a str)> {
-    let (before, after) = text.split_once(" it would take ")?;
+    let (before, after) = text.split_once(" would take ")?;
     let (change, mut changed) = (before.rsplit(". ").next()?, *request);
     match change {
-        "With SMB Direct on RDMA adapters" => changed.transport = Some(TransportOption::Rdma),
-        "With 8 connections (multifd)" => changed.transport = Some(TransportOption::Parallel),
-        "With SMB" => changed.transport = Some(TransportOption::Smb),
-        "With plain TCP" => changed.transport = Some(TransportOption::Tcp),
-        "With compression" => changed.transport = Some(TransportOption::Compression),
-        "With insecure mode (unencrypted memory)" => {
-            changed.transport = Some(TransportOption::Insecure)
-        }
+        "SMB Direct on RDMA adapters" => changed.transport = Some(TransportOption::Rdma),
+        "8 connections (multifd)" => changed.transport = Some(TransportOption::Parallel),
+        "SMB" => changed.transport = Some(TransportOption::Smb),
+        "Plain TCP" => changed.transport = Some(TransportOption::Tcp),
+        "Compression" => changed.transport = Some(TransportOption::Compression),
+        "Insecure mode (unencrypted memory)" => changed.transport = Some(TransportOption::Insecure),
         _ => {
-            let gigabits = change.rsplit(' ').nth(1).unwrap().parse().unwrap();
+            let gigabits = change.rsplit(' ').nth(2).unwrap().parse().unwrap();
             changed.link_speed = Some(BitRate::from_gigabits(gigabits));
         }
     }
@@ -149,9 +147,9 @@ fn an_estimate_is_short_and_has_the_remedy_of_a_cluster() {
 #[test]
 fn remedies_have_the_names_of_their_platform() {
     for (platform, expected) in [
-        (PlatformId::HyperV2022, "Compression is the assumed limit. With SMB it"),
-        (PlatformId::KvmPacemaker, "With 8 connections (multifd) it"),
-        (PlatformId::Proxmox, "The SSH tunnel is the assumed limit. With insecure mode"),
+        (PlatformId::HyperV2022, "Compression is the assumed limit. SMB would"),
+        (PlatformId::KvmPacemaker, "8 connections (multifd) would"),
+        (PlatformId::Proxmox, "The SSH tunnel is the assumed limit. Insecure mode"),
     ] {
         let text =
             text(&plan(&request(platform, None).with_link_speed(BitRate::from_gigabits(25))));

@@ -4,7 +4,7 @@
 use headroom::model::{Scheduler, member_name};
 use headroom::{HostGroup, Memory, Plan, SummaryStatus, VmGroup, analyze};
 use headroom_model::edit::typed::{Size, TypedCluster};
-use headroom_text::report::brief::{AdviceName, Brief};
+use headroom_text::report::brief::{AdviceName, Brief, spread_method};
 use test_support::oracle::{Random, sample};
 
 const PLATFORMS: [&str; 6] =
@@ -133,7 +133,7 @@ fn the_answers_hold_for_every_cluster_that_fits_the_words() {
         let analysis = analyze(&plan);
         let now = analysis.overview().unwrap();
         let brief = Brief::new(now, AdviceName::Option);
-        let words = format!("{} {}", brief.headline.text(), brief.placement);
+        let words = format!("{} {} {}", brief.headline.text(), brief.placement, spread_method(now));
         let overview = now.second_plan().map_or(now, |second| second.overview());
         let is_spread = overview.plan().vms.iter().all(|vm| vm.current_hosts.is_empty());
         let Some(headroom) = overview.headroom().filter(|_| is_spread) else { continue };

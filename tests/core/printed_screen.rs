@@ -133,8 +133,11 @@ fn printed_headroom(screen: &str) -> Option<(u32, u64)> {
             before(row, ", keeping")? as u64,
         ));
     }
-    let row = line(screen, "GiB can be added")?;
-    Some((before(row, " more VM").unwrap_or(0.0) as u32, before(row, " can be added")? as u64))
+    if let Some(row) = line(screen, "GiB can be added") {
+        return Some((0, before(row, " can be added")? as u64));
+    }
+    let row = line(screen, " more VM").filter(|row| row.contains("GiB fit"))?;
+    Some((before(row, " more VM")? as u32, before(row, " fit")? as u64))
 }
 
 /// Gives the VMs of a typed plan their proposed hosts.
@@ -218,6 +221,7 @@ fn check_screen(plan: &Plan, passing: &Plan, screen: &str) -> Option<bool> {
     let [needed, remaining, _] = sum_by_hand(plan);
     let (mut vms, gib) = printed_headroom(screen).unwrap_or((0, 8));
     let spare = ((remaining - needed) / (gib as f64 + OVERHEAD_GIB)) as u32;
+    assert!(!screen.contains("Memory is the limit") || 10 * vms >= 9 * spare, "unused memory");
     let mut filled = Vec::from_iter((vms > 0).then(|| with_vms(passing.clone(), vms, gib)));
     if let Some(row) = line(screen, " fit if ").filter(|row| before(row, " fit if ").is_some()) {
         let larger = before(row, " fit if ").unwrap() as u32;
@@ -235,7 +239,7 @@ fn check_screen(plan: &Plan, passing: &Plan, screen: &str) -> Option<bool> {
         );
     }
 
-    let names_limit = ["is the limit.", "The limit is", "what to buy or give up"];
+    let names_limit = ["is the limit", "The limit is", "for other fixes"];
     let answer = screen.split("\nMigration").next().unwrap();
     assert!(
         spare < 10 || 2 * vms >= spare || names_limit.iter().any(|phrase| answer.contains(phrase)),

@@ -3,11 +3,12 @@
 
 use std::collections::BTreeMap;
 
-use headroom::assess::assess;
+use headroom::assess::{Answers, assess};
 use headroom::format::{document, what_if::serializable};
 use headroom::model::member_name;
 use headroom::what_if::{Change, Obstacle, what_if};
 use headroom::{Effort, Plan, Verdict};
+use headroom_solver::cluster::Dimension;
 use test_support::oracle::Random;
 use test_support::valid_plans::valid_plan;
 
@@ -22,6 +23,18 @@ fn host_by_vm(plan: &Plan) -> BTreeMap<String, String> {
             )
         })
         .collect()
+}
+
+/// The KiB by which the VMs of each host exceed its memory.
+fn excess_memory(answers: &Answers) -> BTreeMap<String, i64> {
+    let cluster = &answers.cluster;
+    let excess = |host| {
+        let units = cluster.unit_indices().filter(|unit| cluster.unit(*unit).home.unwrap() == host);
+        let used: i64 =
+            units.map(|unit| cluster.kind_of(unit).running.demand[Dimension::Memory]).sum();
+        (cluster.host_name(host), (used - cluster.host(host).capacity[Dimension::Memory]).max(0))
+    };
+    cluster.hosts_in_service().map(excess).collect()
 }
 
 fn random_change(plan: &Plan, random: &mut Random) -> Option<Change> {
@@ -66,9 +79,14 @@ fn the_steps_lead_to_a_plan_with_the_promised_status() {
             continue;
         }
         possible += 1;
-        // Removing load or adding capacity is possible even if not all VMs fit yet.
-        if !result.request().only_relieves || result.before.verdict_on(0) == Verdict::Survives {
+        // A host that was over capacity may stay so, but gets no worse.
+        if result.before.verdict_on(0) == Verdict::Survives {
             assert_eq!(reassessed.verdict_on(0), Verdict::Survives, "{context}");
+        } else if !result.request().only_relieves && reassessed.verdict_on(0) != Verdict::Survives {
+            let earlier = excess_memory(&result.before);
+            for (host, excess) in excess_memory(&reassessed) {
+                assert!(excess <= earlier.get(&host).copied().unwrap_or(0), "{context}: {host}");
+            }
         }
         // Replay the steps on the original placement, and compare the result with the saved plan.
         let mut hosts = host_by_vm(&plan);

@@ -10,6 +10,7 @@ mod checks;
 mod clusters;
 mod conversion;
 mod cpu_peak;
+mod doubts;
 mod estimate;
 mod fleet_sequences;
 mod inventories;
@@ -24,6 +25,7 @@ mod report_files;
 mod requirement;
 #[cfg(unix)]
 mod save;
+mod screen;
 mod size;
 mod streams;
 mod subcommands;

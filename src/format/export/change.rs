@@ -52,6 +52,7 @@ pub fn what_if_script_file(result: &WhatIf) -> Option<String> {
             script.hold(&steps.answers.cluster.vm_name(*vm));
         }
     }
+    script.notes.extend(result.doubts().iter().map(|doubt| doubt.check.reason()));
     if !has_drain {
         script.notes.extend(after_moves(result).iter().map(Instruction::text));
     }

@@ -7,9 +7,10 @@ use headroom_analysis::analysis::{PlacementGoal, Unchanged};
 use headroom_assess::assess::Answers;
 use headroom_assess::assess::checks::Summary;
 use headroom_text::report::blocks::{Cell, Table};
-use headroom_text::report::brief::{AdviceName, Brief, memory_sentences};
+use headroom_text::report::brief::{AdviceName, Brief, memory_sentences, spread_method};
 use headroom_text::report::migration::times::times_with_ranges;
 use headroom_text::report::proposal::ProposalText;
+use headroom_text::report::sizing::onto::placement_table;
 use headroom_text::report::tolerance::ToleranceText;
 use headroom_text::report::{
     self, MAX_PROOF_ROWS, VerdictText, levels, migration, placement, restart_proof, summary,
@@ -137,6 +138,10 @@ fn proposed_placement(outline: &mut Outline, analysis: &Analysis, answers: &Answ
     outline.heading("Placement");
     outline
         .paragraphs(1, ProposalText::new(analysis, PlacementGoal::Fewest).map(|text| text.text()));
+    outline.paragraphs(1, analysis.overview().map(spread_method));
+    if let Some(counts) = analysis.overview().and_then(placement_table) {
+        outline.table(1, &Table { caption: "VMs per host after the fix".to_owned(), ..counts });
+    }
     if answers.refuted().is_some() {
         outline.paragraphs(1, [headroom_text::report::placement::placement(answers).sentence]);
     }

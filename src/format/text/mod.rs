@@ -51,8 +51,9 @@ pub fn outline(
     if let Some(analysis) = platforms {
         sections::platforms(&mut selected, analysis);
     }
-    outline.heading(&overview::heading(analysis.plan()));
-    if !details && selected.items().is_empty() {
+    let is_overview = !details && selected.items().is_empty();
+    outline.heading(&overview::heading(analysis.plan(), is_overview));
+    if is_overview {
         overview::add(&mut outline, overview);
         return outline;
     }

@@ -1,6 +1,5 @@
 //! The one-screen overview: the status and the answers, now and after the free fix.
 
-use headroom_analysis::advice::fixes::Action;
 use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::Answers;
 use headroom_assess::assess::checks::Summary;
@@ -8,18 +7,20 @@ use headroom_model::base::words::{counted, vms};
 use headroom_model::model::Plan;
 use headroom_text::report;
 use headroom_text::report::blocks::Cell;
-use headroom_text::report::brief::{AdviceName, Brief, FailureLoad, hosts_by_size, placed_plan};
+use headroom_text::report::brief::{AdviceName, Brief, FailureLoad, placed_plan};
 
 use super::load::load_bar;
 use super::outline::Outline;
 
-/// The most rows of a proposed placement.
-const MAX_PLACEMENT_ROWS: usize = 16;
-
-/// The name, the platform and the size of a cluster.
-pub(super) fn heading(plan: &Plan) -> String {
+/// The name, the platform and the size of a cluster. The overview omits a name that every new plan has.
+pub(super) fn heading(plan: &Plan, is_overview: bool) -> String {
     let hosts = counted(plan.host_count(), "host", "hosts");
-    format!("{}, {hosts}, {}", report::title(plan), vms(plan.vm_count()))
+    let title = if is_overview && !plan.has_own_name() {
+        report::platform_title(plan)
+    } else {
+        report::title(plan)
+    };
+    format!("{title}, {hosts}, {}", vms(plan.vm_count()))
 }
 
 /// Adds the status and the headline.
@@ -48,11 +49,8 @@ pub(super) fn add(outline: &mut Outline, overview: Overview) {
     comparison(outline, &brief);
     outline.blank();
     add_rows(outline, 0, answer_rows(&brief));
-    if let Some(second) = overview.second_plan().filter(|_| !answers.is_placement_known()) {
-        proposed_hosts(outline, second.fix());
-    }
     outline.blank();
-    let footer = format!("{} Add --details for more.", brief.assumptions.text());
+    let footer = format!("{} See --details.", brief.assumptions.text());
     outline.paragraphs(0, [footer.trim_start()]);
 }
 
@@ -96,18 +94,6 @@ pub(super) fn comparison(outline: &mut Outline, brief: &Brief) {
         outline.blank();
         outline.columns(0, &table.heads, &rows);
     }
-}
-
-/// Lists the VMs of each host, if the fix gives hosts to VMs that have none.
-fn proposed_hosts(outline: &mut Outline, fix: &Action) {
-    if !fix.moves_vms() {
-        return;
-    }
-    let mut rows = hosts_by_size(fix);
-    let omitted = rows.split_off(rows.len().min(MAX_PLACEMENT_ROWS)).len();
-    add_rows(outline, 1, rows);
-    outline.note_omitted(1, omitted, "row", "rows");
-    outline.paragraphs(1, ["“headroom export placement --fix 1” names the host of each VM."]);
 }
 
 fn load_row(load: &FailureLoad) -> Vec<Cell> {

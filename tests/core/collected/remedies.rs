@@ -107,16 +107,16 @@ impl Network {
     /// The cluster after an administrator has made the printed change.
     fn after(mut self, change: &str) -> Network {
         match change {
-            "With SMB" | "With SMB Direct" => {
+            "SMB" | "SMB Direct" => {
                 assert_eq!(self.has_rdma, change.ends_with("Direct"), "{self:?}");
                 self.setting = "SMB";
             }
-            "With compression" => self.setting = "Compression",
-            "With plain TCP" => self.setting = if self.collector == HyperV { "TCPIP" } else { "" },
-            "With insecure mode (unencrypted memory)" => self.setting = "insecure",
-            "With 8 connections (multifd)" => self.setting = "--parallel --parallel-connections 8",
+            "Compression" => self.setting = "Compression",
+            "Plain TCP" => self.setting = if self.collector == HyperV { "TCPIP" } else { "" },
+            "Insecure mode (unencrypted memory)" => self.setting = "insecure",
+            "8 connections (multifd)" => self.setting = "--parallel --parallel-connections 8",
             _ => {
-                let gigabits = change.rsplit(' ').nth(1).unwrap().parse().expect(change);
+                let gigabits = change.rsplit(' ').nth(2).unwrap().parse().expect(change);
                 match &mut self.first_gigabits {
                     Some(first) if self.setting != "SMB" => *first = gigabits,
                     _ => self.gigabits = gigabits,
@@ -173,14 +173,14 @@ fn every_kind_of_remedy_gives_its_time_after_a_new_import_or_an_update() {
     for network in &networks {
         let plan = network.plan();
         let text = answer(&plan).1;
-        let Some((before, promised)) = text.split_once(" it would take ") else {
+        let Some((before, promised)) = text.split_once(" would take ") else {
             continue;
         };
         let change = before.rsplit(". ").next().unwrap();
         let (changed, promised) = (network.after(change), promised.trim_end_matches('.'));
         assert_eq!(answer(&changed.plan()).0, promised, "{text} {network:?}");
         // A guessed link speed replaces no earlier one in an update.
-        if change.starts_with("With") || !plan.has_guessed_link() {
+        if !change.starts_with("At") || !plan.has_guessed_link() {
             let update = updated(&[plan], &changed.inventory()).unwrap().remove(0);
             assert_eq!(answer(&changed.completed(update)).0, promised, "{text} {network:?}");
         }
@@ -194,10 +194,10 @@ fn every_kind_of_remedy_gives_its_time_after_a_new_import_or_an_update() {
 #[test]
 fn a_setting_comes_before_faster_links() {
     let two_adapters = Network { adapters: 2, ..Network::new(HyperV, "Compression", 10) };
-    assert!(two_adapters.text().contains("With SMB it"), "{}", two_adapters.text());
+    assert!(two_adapters.text().contains("SMB would"), "{}", two_adapters.text());
     // A link of 10 Gbit/s would save more.
     let slow = Network::new(HyperV, "TCPIP", 1);
-    assert!(slow.text().contains("With compression it"), "{}", slow.text());
+    assert!(slow.text().contains("Compression would"), "{}", slow.text());
 }
 
 #[test]
@@ -229,7 +229,7 @@ fn kubevirt_has_its_own_connections_and_no_setting_for_them() {
     );
     assert_eq!(time(dedicated), time(Network::new(Pacemaker, "", 25)));
     for network in [usual, dedicated] {
-        assert!(!network.text().contains("With "), "{}", network.text());
+        assert!(!network.text().contains("multifd"), "{}", network.text());
     }
 }
 

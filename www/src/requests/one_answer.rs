@@ -149,8 +149,15 @@ impl Routes<'_> {
             self.texts[1].contains(&sentence) && moves.contains(&sentence),
             "“{sentence}” is missing"
         );
+        let is_in_headline = title.starts_with("Spread")
+            && self.overview().summary().success().is_some_and(|success| {
+                success.ending().contains("spread evenly")
+                    && self.texts[0].contains(&success.ending())
+            });
         assert!(
-            self.overview().second_plan().is_some() || self.texts[0].contains(title),
+            self.overview().second_plan().is_some()
+                || is_in_headline
+                || self.texts[0].contains(title),
             "“{title}” is missing"
         );
     }
@@ -454,7 +461,11 @@ fn large_clusters_with_higher_targets_have_one_answer_too() {
         assert_eq!(routes.summary["headroom"]["vms"], routes.web.1.more_vms);
         assert_eq!(routes.fleet.verified_headroom.map_or(0, |(vms, _)| vms), routes.web.1.more_vms);
         if let Some(headroom) = &routes.web.1.brief.headroom {
-            routes.assert_printed(headroom);
+            assert!(routes.texts[0].contains(headroom), "{headroom}");
+            // The report states the lack of a headroom in a full sentence.
+            let has_none = routes.web.1.brief.failures.is_some();
+            let full = if has_none { &routes.web.1.headroom.sentence } else { headroom };
+            assert!(routes.texts[1..].iter().all(|text| text.contains(full)), "{full}");
         }
     };
     let mut failed = seeds(&[4], 24);

@@ -9,10 +9,12 @@
 //! *exact plan* has only the requested changes, while a *proposal* adds the placement and moves
 //! that they need. *Baseline* refers to the cluster without any further failure.
 
+pub mod doubts;
 mod drain;
 mod hold;
 pub mod locations;
 pub mod new_hosts;
+mod overload;
 pub mod prerequisites;
 mod proposal;
 mod relocate;
@@ -50,7 +52,7 @@ use headroom_model::model::{CheckKind, HostState, Plan};
 use headroom_model::settings::Effort;
 use headroom_solver::cluster::{HostIndex, VmIndex};
 use headroom_solver::packing::budget;
-use headroom_solver::survival::Verdict;
+use headroom_solver::survival::{Health, Verdict};
 use headroom_solver::validate;
 
 use crate::advice::recommendation::{Baseline, Checked, Route};
@@ -193,6 +195,16 @@ impl WhatIf {
         &self.checked
     }
 
+    /// The verdicts before and after, without the VMs that are tied to their hosts either way.
+    #[doc(hidden)]
+    pub fn own_summaries(&self) -> [Summary; 2] {
+        let own = |answers: &Answers| answers.summary_without_tied_vms(&self.before);
+        match own(&self.after).and_then(|after| Some([own(&self.before)?, after])) {
+            Some(summaries) => summaries,
+            None => [self.checked.before(), self.checked.after()].map(Summary::clone),
+        }
+    }
+
     /// The plan before the changes.
     #[doc(hidden)]
     pub fn original(&self) -> &Plan {
@@ -276,8 +288,11 @@ impl WhatIf {
 
     /// Whether the changes are possible, but the VMs' hosts keep the cluster from being safe.
     fn needs_remedy(&self) -> bool {
-        let (before, after) = (self.checked.before(), self.checked.after());
+        let [before, after] = &self.own_summaries();
+        let is_misplaced =
+            self.before.cluster.breaks_rules() || self.before.verdict_on(0) == Verdict::Fails;
         let is_expected = self.request.new_vms > 0
+            || is_misplaced && !self.request.leaving.is_empty()
             || self.request.resizes_or_removes && !self.request.only_relieves
             || before.status.recovers()
             || safety(after) < safety(before);
@@ -311,11 +326,15 @@ impl WhatIf {
         let mut rebooting = self.plan.clone();
         set_state(&mut rebooting, drained, HostState::Offline);
         let answers = answers_or_error(assess_current(&rebooting, effort))?;
-        let is_quorum_or_storage =
-            |check: &Check| matches!(check.kind, CheckKind::Quorum | CheckKind::Storage);
-        self.reboot_obstacle = baseline_failed_checks(&rebooting, &answers, effort)
-            .into_iter()
-            .find(is_quorum_or_storage)
+        // A shortage of space is the same with the hosts off, but a reported fault of the cluster is not.
+        let is_lost = answers.ground.after(0).overall() == Health::Lost;
+        let lost = answers.failed_checks_now(&rebooting, effort).into_iter().filter(|_| is_lost);
+        let reported = answers.open_notes().filter(|(note, check)| {
+            check.state == CheckState::Fail && note.vms.is_empty() && !note.is_about_local_storage()
+        });
+        self.reboot_obstacle = lost
+            .chain(reported.map(|(_, check)| check))
+            .find(|check| matches!(check.kind, CheckKind::Quorum | CheckKind::Storage))
             .or_else(|| self.storage_lost_without(drained));
         self.during_reboot = Some(answers.counted_summary(&rebooting));
         Ok(())
@@ -590,13 +609,6 @@ fn assess_briefly(plan: &Plan, effort: Effort) -> Result<Answers, Problem> {
     answers_or_error(decide_target(plan, 0, effort.at_most(Effort::BRIEF), &[]))
 }
 
-/// The checks that fail even if no host does.
-fn baseline_failed_checks(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<Check> {
-    let mut checks = answers.summary_for(plan, 0, effort).checks;
-    checks.retain(|check| check.state == CheckState::Fail);
-    checks
-}
-
 /// The obstacle that prevents the placed VMs from running, if any.
 fn find_obstacle(baseline: Baseline, change: &Checked, request: &Request) -> Option<Obstacle> {
     let (plan, after, effort) = (change.plan(), change.answers(), baseline.effort);
@@ -604,15 +616,17 @@ fn find_obstacle(baseline: Baseline, change: &Checked, request: &Request) -> Opt
         return Some(Obstacle::Check(check));
     }
     let already_failing =
-        LazyCell::new(|| baseline_failed_checks(baseline.plan, baseline.answers, effort));
+        LazyCell::new(|| baseline.answers.failed_checks_now(baseline.plan, effort));
     let is_new = |check: &Check| already_failing.iter().all(|earlier| earlier.kind != check.kind);
     if request.only_relieves {
-        return baseline_failed_checks(plan, after, effort)
-            .into_iter()
-            .find(is_new)
-            .map(Obstacle::Check);
+        return after.failed_checks_now(plan, effort).into_iter().find(is_new).map(Obstacle::Check);
     }
-    let baseline_verdict = after.verdict_on(0);
+    let baseline_verdict = match after.verdict_on(0) {
+        Verdict::Fails if overload::is_unchanged(&baseline.answers.cluster, &after.cluster) => {
+            after.ground.after(0).and(Verdict::Survives)
+        }
+        verdict => verdict,
+    };
     // Capacity blocks only with a proof or an exceeded limit. Quorum and storage block if the
     // cluster cannot run. Otherwise a check blocks only if it did not fail before the changes.
     let blocks = |check: &Check| match check.kind {
@@ -622,7 +636,7 @@ fn find_obstacle(baseline: Baseline, change: &Checked, request: &Request) -> Opt
         CheckKind::Quorum | CheckKind::Storage if baseline_verdict == Verdict::Fails => true,
         _ => is_new(check),
     };
-    let mut checks = baseline_failed_checks(plan, after, effort);
+    let mut checks = after.failed_checks_now(plan, effort);
     // Without quorum or disks, free memory starts no VM.
     sort_by_key(&mut checks, |check| match check.kind {
         CheckKind::Quorum => 0,

@@ -244,7 +244,7 @@ fn vm_names(cluster: &Cluster, vms: &[VmIndex]) -> Vec<String> {
 }
 
 /// The distinct VMs of the selected steps.
-fn moved_vms(steps: &Steps, is_selected: impl Fn(&Move) -> bool) -> Vec<String> {
+pub(super) fn moved_vms(steps: &Steps, is_selected: impl Fn(&Move) -> bool) -> Vec<String> {
     let selected = steps.moves.steps.iter().filter(|step| is_selected(step));
     let units: BTreeSet<_> = selected.map(|step| step.unit).collect();
     let cluster = &steps.answers.cluster;

@@ -26,6 +26,8 @@ pub struct Request {
     pub emptied: Vec<String>,
     /// Those of them that are retired.
     pub emptied_for_good: Vec<String>,
+    /// The full names of the running hosts that leave in any way.
+    pub leaving: Vec<String>,
     /// The VMs of the failed hosts that the import left out, because their size is unknown.
     pub left_out: Vec<String>,
     /// The VMs whose host is requested.
@@ -58,6 +60,10 @@ impl Request {
             retired_monitors: retired_monitors(edited),
             emptied: emptied_hosts(edited, &[Departure::Drain, Departure::Retire]),
             emptied_for_good: emptied_hosts(edited, &[Departure::Retire]),
+            leaving: emptied_hosts(
+                edited,
+                &[Departure::Drain, Departure::Retire, Departure::Fail, Departure::PowerOff],
+            ),
             left_out: left_out_vms(edited),
             moved: edited.targets.keys().cloned().collect(),
             new_vms: edited.new_vms.iter().map(|vm| u64::from(vm.count)).sum(),

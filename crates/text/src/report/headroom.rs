@@ -3,7 +3,7 @@
 use headroom_analysis::advice::headroom::VerifiedHeadroom;
 use headroom_assess::assess::addition::HeadroomLimit;
 use headroom_assess::assess::checks::words::memory_rounded_up;
-use headroom_assess::assess::checks::{Check, RestartEffect, SummaryStatus};
+use headroom_assess::assess::checks::{Check, CheckState, RestartEffect, SummaryStatus};
 use headroom_assess::assess::{Answers, Basis};
 use headroom_model::base::words::{counted, verb};
 use headroom_model::model::{CheckKind, FailureUnit, Plan, ProbeVm};
@@ -79,6 +79,7 @@ pub fn verified_headroom(verified: Option<&VerifiedHeadroom>) -> HeadroomText {
     let size = if is_by_cpu { vm_size(verified.size) } else { verified.size.memory.to_string() };
     let (vms, keeping) =
         (counted(verified.vms.into(), "more VM", "more VMs"), keeping_target(verified));
+    let fit = verb(verified.vms.into(), "fit");
     HeadroomText {
         number: count(verified.vms.into()),
         exact: !verified.is_over_budget,
@@ -97,8 +98,8 @@ pub fn verified_headroom(verified: Option<&VerifiedHeadroom>) -> HeadroomText {
             ),
             (0, true) => format!("It is unconfirmed whether a VM of {size} can be added{keeping}."),
             (0, false) => format!("No VM of {size} can be added{keeping}."),
-            (_, true) => format!("At least {vms} of {size} can be added{keeping}."),
-            (_, false) => format!("{vms} of {size} can be added{keeping}."),
+            (_, true) => format!("At least {vms} of {size} {fit}{keeping}."),
+            (_, false) => format!("{vms} of {size} {fit}{keeping}."),
         },
         limit: limit_sentence(verified),
     }
@@ -240,51 +241,58 @@ fn range_text(
     }
 }
 
-/// From this share of memory in use, a better choice of hosts would gain little.
-const NEARLY_FULL_PERCENT: u64 = 90;
+/// The share of the spare memory that a headroom must use for the sum to count as its limit. Some
+/// memory remains on each host in any placement.
+const MIN_USED_PERCENT: u64 = 90;
+
+const BY_MEMORY: &str = "Memory is the limit.";
 
 /// States what limits the headroom, unless the memory sum shows it.
 pub(super) fn unexpected_limit(verified: &VerifiedHeadroom) -> Option<String> {
-    limit_sentence(verified).filter(|_| !is_nearly_full(verified))
+    limit_sentence(verified).filter(|_| !uses_spare_memory(verified))
 }
 
-fn is_nearly_full(verified: &VerifiedHeadroom) -> bool {
-    verified.vms >= verified.spare_vms()
-        || verified.memory_percent >= Some(NEARLY_FULL_PERCENT) && !verified.is_far_below_spare()
+fn uses_spare_memory(verified: &VerifiedHeadroom) -> bool {
+    100 * u64::from(verified.vms) >= MIN_USED_PERCENT * u64::from(verified.spare_vms())
 }
 
 /// States why a check does not pass with one more VM.
-fn check_limit(check: &Check, is_nearly_full: bool) -> String {
+fn check_limit(check: &Check, uses_spare_memory: bool) -> String {
+    let is_overloaded = check.effect == Some(RestartEffect::HostOverloaded);
     let Some(vm) = &check.vm else {
         return match check.kind {
             CheckKind::Cpu => "CPU is the limit.".to_owned(),
-            CheckKind::Restart => "The scheduler's choice of hosts is the limit.".to_owned(),
+            CheckKind::Restart if uses_spare_memory => BY_MEMORY.to_owned(),
+            CheckKind::Restart => "The HA scheduler is the limit.".to_owned(),
             _ => format!("With one more: {}", check.finding),
         };
     };
+    let limit = match (check.kind, check.state) {
+        (CheckKind::Restart, CheckState::Unconfirmed) if !is_overloaded => "The restart order",
+        (CheckKind::Restart, _) => "The HA scheduler",
+        _ => "Free memory per host",
+    };
     let hosts = if vm.is_restricted { "a host that may run it" } else { "one host" };
+    let name = if vm.is_unnamed { "one VM" } else { &vm.name };
+    let needs = format!("needs {} on {hosts}", memory_rounded_up(vm.memory_kib));
     match vm.lacks {
         None => format!("The limit is {}, which only some hosts may run.", vm.name),
         Some(Dimension::Vcpus | Dimension::Megahertz) => "CPU is the limit.".to_owned(),
         Some(Dimension::Vms) => "The number of VMs per host is the limit.".to_owned(),
         Some(Dimension::GpuParts) => "GPUs are the limit.".to_owned(),
-        _ if is_nearly_full => "Memory is the limit.".to_owned(),
-        _ if vm.is_large && check.effect != Some(RestartEffect::HostOverloaded) => format!(
-            "The limit is restarting {}, which needs {} free on {hosts}.",
-            vm.name,
-            memory_rounded_up(vm.memory_kib)
-        ),
+        _ if uses_spare_memory => BY_MEMORY.to_owned(),
+        _ if is_overloaded || !vm.is_large && !vm.is_restricted => format!("{limit} is the limit."),
         _ if check.kind == CheckKind::Restart => {
-            "The scheduler's choice of hosts is the limit.".to_owned()
+            format!("{limit} is the limit: {name} {needs}.")
         }
-        _ => "The free memory of each host is the limit.".to_owned(),
+        _ => format!("The limit is restarting {name}, which {needs}."),
     }
 }
 
 /// States what limits the headroom, if that is known.
 fn limit_sentence(verified: &VerifiedHeadroom) -> Option<String> {
     Some(match verified.cause()? {
-        HeadroomLimit::Check(check) => check_limit(check, is_nearly_full(verified)),
+        HeadroomLimit::Check(check) => check_limit(check, uses_spare_memory(verified)),
         HeadroomLimit::OverBudget(check) if verified.is_far_below_spare() => format!(
             "The limit is the {} check, which could not confirm more.",
             check.kind.word().phrase

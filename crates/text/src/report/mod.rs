@@ -87,12 +87,17 @@ use headroom_model::settings::choices::Choice;
 
 /// The title of a plan: its name and its platform.
 pub fn title(plan: &Plan) -> String {
-    let platform = match plan.foreign_manager() {
-        Some(manager) => format!("KVM with {}", manager.word().phrase),
-        None => plan.platform_facts().name.to_owned(),
-    };
+    let platform = platform_title(plan);
     match plan.name.trim() {
         "" => platform,
         name => format!("{name}, {platform}"),
+    }
+}
+
+/// The [`title`] without the name of the plan.
+pub fn platform_title(plan: &Plan) -> String {
+    match plan.foreign_manager() {
+        Some(manager) => format!("KVM with {}", manager.word().phrase),
+        None => plan.platform_facts().name.to_owned(),
     }
 }

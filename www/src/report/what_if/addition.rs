@@ -71,7 +71,7 @@ impl Addition {
             );
         }
         let is_advisable = result.is_possible()
-            && (fix.is_some() || result.checked().after().status != SummaryStatus::NotSafe);
+            && (fix.is_some() || result.own_summaries()[1].status != SummaryStatus::NotSafe);
         Addition {
             headline: answer(result),
             procedure: is_advisable.then(|| build_procedure(current, result, fix)),

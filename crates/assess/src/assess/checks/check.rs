@@ -6,7 +6,7 @@ use headroom_model::units::excerpt;
 use headroom_solver::cluster::{Cluster, Dimension, VmIndex};
 use serde::{Deserialize, Serialize};
 
-use super::words::vm_name;
+use super::words::{by_size, vm_name};
 
 /// The outcome of a check.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -99,6 +99,8 @@ pub(super) struct DetailParts {
 pub struct LimitingVm {
     /// Its name in a sentence.
     pub name: String,
+    /// Whether that only states its size.
+    pub is_unnamed: bool,
     /// Whether it needs more memory than a VM of typical size.
     pub is_large: bool,
     /// The memory that it needs to restart, in KiB.
@@ -115,6 +117,7 @@ impl LimitingVm {
         let typical = cluster.kind(cluster.probe).restart.demand[Dimension::Memory];
         LimitingVm {
             name: excerpt(&vm_name(cluster, vm)),
+            is_unnamed: by_size(cluster, &[vm]).is_some(),
             is_large: memory_kib > typical,
             memory_kib,
             lacks,
@@ -261,7 +264,7 @@ impl Check {
 }
 
 /// Converts a note to a result. Returns `None` if it only reports that the input was read.
-fn from_note(note: &ImportNote) -> Option<Check> {
+pub(super) fn from_note(note: &ImportNote) -> Option<Check> {
     let subject = note.check.word().phrase;
     let (state, fallback_text) = match note.result {
         NoteResult::Read => return None,

@@ -13,6 +13,7 @@ mod memory_basis;
 mod quorum;
 mod restart;
 mod rules;
+mod scope;
 mod spread;
 mod storage;
 mod summary;
@@ -32,6 +33,7 @@ pub use summary::{Success, Summary, SummaryStatus, WITH_PROPOSED};
 use headroom_model::base::access_gap::AccessGap;
 use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
+use headroom_model::base::words::capitalized;
 use headroom_model::model::{CheckKind, ImportNote, MemoryBasis, Plan};
 use headroom_model::settings::Effort;
 use headroom_model::settings::choices::Choice;
@@ -192,7 +194,7 @@ impl Answers {
             protected: self.partial_protection().filter(|_| failures > 0),
             spread: self.spread(),
             assumed_hosts: self.assumed_hosts(),
-            tight_reason: self.tight_reason(levels).map(str::to_owned),
+            tight_reason: self.tight_reason(levels),
             platform: self.findings.guessed_platform.map(str::to_owned),
         };
         Summary::new(checks, success)
@@ -434,19 +436,20 @@ impl Answers {
         (1..running_count).contains(&protected_count).then_some((protected_count, running_count))
     }
 
-    /// Why a cluster that meets its target is only tight, as a clause.
-    fn tight_reason(&self, levels: &[Level]) -> Option<&'static str> {
-        if rules::breaks_soft_rule(self, levels) {
-            Some("a soft rule is broken")
+    /// Why a cluster that meets its target is only tight, as a clause and as a sentence.
+    fn tight_reason(&self, levels: &[Level]) -> Option<(String, String)> {
+        let clause = if let Some(rule) = rules::broken_soft_rule(self, levels) {
+            return Some((rule.clause, rule.finding));
         } else if !self.has_disk_space() {
-            Some("the storage is too full")
+            "the storage is too full"
         } else if self.findings.exceeds_target {
-            Some("memory use is above the plan's target")
+            "memory use is above the plan's target"
         } else if self.findings.one_more == OneMore::Nowhere {
-            Some("no further VM of typical size fits")
+            "no further VM of typical size fits"
         } else {
-            None
-        }
+            return None;
+        };
+        Some((clause.to_owned(), format!("{}.", capitalized(clause))))
     }
 }
 

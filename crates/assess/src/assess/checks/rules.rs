@@ -27,7 +27,7 @@ pub(super) fn check(answers: &Answers, levels: &[Level]) -> Check {
         || !cluster.soft_affinity.is_empty()
         || cluster.units.iter().any(|unit| unit.vms.len() > 1)
         || cluster.vms.iter().any(|vm| vm.claim.allowed.is_some());
-    if let Some(finding) = describe_broken_soft_rule(answers, levels) {
+    if let Some(SoftRule { finding, .. }) = broken_soft_rule(answers, levels) {
         if answers.findings.may_enforce_affinity && answers.findings.soft_affinity.is_some() {
             return result(CheckState::Unconfirmed, &finding).and("vSphere HA ignores VM affinity rules in version 6, which is not verified for later versions.");
         }
@@ -48,16 +48,24 @@ pub(super) fn may_enforce_affinity(plan: &Plan) -> bool {
         && was_read(plan.findings(), CheckKind::Rules)
 }
 
-/// Whether a soft rule is broken now, or after a failure within the target.
-pub(super) fn breaks_soft_rule(answers: &Answers, levels: &[Level]) -> bool {
-    describe_broken_soft_rule(answers, levels).is_some()
+/// A soft rule that is broken now, or after a failure within the target.
+pub(super) struct SoftRule {
+    /// The clause that follows the tolerated failures in the headline.
+    pub(super) clause: String,
+    pub(super) finding: String,
 }
 
 impl Answers {
     /// Whether a soft rule is broken in the tested placement, or after a failure within the target.
     #[doc(hidden)]
     pub fn breaks_soft_rule(&self) -> bool {
-        breaks_soft_rule(self, &self.levels)
+        broken_soft_rule(self, &self.levels).is_some()
+    }
+
+    /// Whether a soft rule is broken before any failure.
+    #[doc(hidden)]
+    pub fn breaks_soft_rule_now(&self) -> bool {
+        describe_soft_violation(self).is_some()
     }
 }
 
@@ -103,35 +111,57 @@ fn describe_violation(cluster: &Cluster) -> String {
     }
 }
 
-/// Describes a soft rule that is broken in the tested placement, or else after a failure.
-fn describe_broken_soft_rule(answers: &Answers, levels: &[Level]) -> Option<String> {
+/// Describes a soft rule that is broken in the tested placement.
+fn describe_soft_violation(answers: &Answers) -> Option<String> {
     let (cluster, placement) = (&answers.cluster, &answers.placement);
     let clashes = cluster.clashes(|vm| placement.host_of(vm.unit?));
     if let Some(clash) = clashes.iter().find(|clash| !cluster.is_hard(clash.group)) {
         return Some(describe_clash(cluster, clash));
     }
-    let mut affinity = cluster.soft_affinity.iter();
-    if let Some(rule) = affinity.find(|rule| !rule.is_satisfied(cluster, placement)) {
-        return Some(format!(
-            "{} do not share {}, which breaks the soft affinity rule “{}”.",
-            vm_names(cluster, &rule.vms),
-            rule.by.word().phrase,
-            excerpt(&rule.name)
-        ));
+    let rule = cluster.soft_affinity.iter().find(|rule| !rule.is_satisfied(cluster, placement))?;
+    Some(format!(
+        "{} do not share {}, which breaks the soft affinity rule “{}”.",
+        vm_names(cluster, &rule.vms),
+        rule.by.word().phrase,
+        excerpt(&rule.name)
+    ))
+}
+
+/// The soft rule that is broken in the tested placement, or else after a failure.
+pub(super) fn broken_soft_rule(answers: &Answers, levels: &[Level]) -> Option<SoftRule> {
+    if let Some(finding) = describe_soft_violation(answers) {
+        return Some(SoftRule { clause: "a soft rule is broken".to_owned(), finding });
     }
+    let cluster = &answers.cluster;
     let breaks = |level: &Level| level.failures <= cluster.failures && level.breaks_soft_exclusion;
-    if levels.iter().any(breaks) {
-        return Some("Restarts after a failure may break a soft anti-affinity rule.".to_owned());
-    }
-    let survives = answers.capacity_in(levels).0 == Verdict::Survives;
-    let rules = answers.findings.soft_affinity.as_ref().filter(|_| survives)?;
-    Some(match rules.first() {
-        Some(rule) => format!(
-            "Restarts after a failure may break the soft affinity rule “{}”.",
-            excerpt(rule)
-        ),
-        None => "Restarts after a failure may break a soft rule.".to_owned(),
+    let (rule, crowded) = if levels.iter().any(breaks) {
+        ("a soft anti-affinity rule".to_owned(), crowded_vms(cluster))
+    } else {
+        let survives = answers.capacity_in(levels).0 == Verdict::Survives;
+        match answers.findings.soft_affinity.as_ref().filter(|_| survives)?.first() {
+            Some(rule) => (format!("the soft affinity rule “{}”", excerpt(rule)), None),
+            None => ("a soft rule".to_owned(), None),
+        }
+    };
+    Some(SoftRule {
+        clause: crowded.unwrap_or_else(|| format!("restarts may break {rule}")),
+        finding: format!("Restarts after a failure may break {rule}."),
     })
+}
+
+/// Names the VMs of a soft anti-affinity rule that outnumber the places that the target leaves.
+fn crowded_vms(cluster: &Cluster) -> Option<String> {
+    let places = cluster.failure_units.len().saturating_sub(cluster.failures as usize);
+    // If all protected VMs ran on one host, each clash would have all members of its rule.
+    let host = cluster.hosts_in_service().next();
+    let clash = cluster.clashes(|vm| host.filter(|_| vm.restarts)).into_iter().find(|clash| {
+        cluster.exclusion_groups[clash.group as usize].by == cluster.failure_unit
+            && !cluster.is_hard(clash.group)
+            && clash.vms.len() > places
+    })?;
+    let some = if places > 1 { "some of " } else { "" };
+    let (names, place) = (vm_names(cluster, &clash.vms), cluster.failure_unit.word().phrase);
+    Some(format!("{some}{names} then share {place}"))
 }
 
 /// Describes VMs of an anti-affinity group that share a host, fault domain or site.

@@ -3,7 +3,6 @@
 //! Invariant: a cluster is Safe or Tight only if no check fails and none is unconfirmed.
 
 use headroom_model::base::Status;
-use headroom_model::base::words::capitalized;
 use headroom_model::model::CheckKind;
 use serde::{Deserialize, Serialize};
 
@@ -99,8 +98,8 @@ pub struct Success {
     pub(super) spread: Option<Spread>,
     /// The VMs that have no host in a plan that places the others, as a phrase that follows "with".
     pub(super) assumed_hosts: Option<String>,
-    /// Why the cluster is tight, as a clause.
-    pub(super) tight_reason: Option<String>,
+    /// Why the cluster is tight, as a clause and as a sentence.
+    pub(super) tight_reason: Option<(String, String)>,
     /// The platform, if the import guessed it.
     pub(super) platform: Option<String>,
 }
@@ -127,7 +126,7 @@ impl Success {
             self.protection().map(|clause| format!(" ({clause})")),
             Some(condition.to_owned()),
             self.assumed_hosts.as_ref().map(|phrase| format!(" with {phrase}")),
-            self.tight_reason.as_ref().map(|reason| format!(", but {reason}")),
+            self.tight_reason.as_ref().map(|(clause, _)| format!(", but {clause}")),
             self.platform.as_ref().map(|name| format!(", if the platform is {name}")),
         ];
         String::from_iter(parts.into_iter().flatten()) + "."
@@ -136,7 +135,7 @@ impl Success {
     /// The reservations as sentences of their own. It may be empty.
     pub fn caveats(&self) -> String {
         let sentences = [
-            self.tight_reason.as_ref().map(|reason| format!("{}.", capitalized(reason))),
+            self.tight_reason.as_ref().map(|(_, sentence)| sentence.clone()),
             self.protection().map(|clause| format!("{clause}.")),
             self.assumed_hosts.as_ref().map(|phrase| format!("This holds with {phrase}.")),
             self.platform.as_ref().map(|name| format!("The platform is assumed to be {name}.")),

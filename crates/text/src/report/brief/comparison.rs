@@ -15,7 +15,7 @@ use crate::report::headroom::keeping_target;
 pub(super) fn table(now: Overview, second: SecondPlan) -> Option<Table> {
     let (after, headroom) = (second.overview(), second.overview().headroom()?);
     let heading = match second.condition() {
-        _ if placed_plan(now).is_some() => "Placed as below".to_owned(),
+        _ if placed_plan(now).is_some() => "Placed as proposed".to_owned(),
         Some(condition) if free_steps_title(second.fix()).is_none() => {
             condition::column_title(condition)
         }

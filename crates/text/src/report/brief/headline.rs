@@ -76,7 +76,7 @@ fn leading_condition(second: SecondPlan) -> String {
             clauses.push(scheduler_clause(*mode));
         }
     }
-    clauses.extend(second.fix().moves_vms().then(|| "the VMs are placed as below".to_owned()));
+    clauses.extend(second.fix().moves_vms().then(|| "the VMs are placed as proposed".to_owned()));
     format!(" if {}", list(clauses, usize::MAX))
 }
 
@@ -110,7 +110,7 @@ fn is_caused_by_tie(overview: Overview, check: &Check) -> bool {
 pub(super) fn concerns(overview: Overview, summary: &Summary) -> Vec<(Check, String)> {
     let soft_rule = summary
         .check(CheckKind::Rules)
-        .filter(|_| summary.status.recovers() && overview.answers().breaks_soft_rule());
+        .filter(|_| summary.status.recovers() && overview.answers().breaks_soft_rule_now());
     let headlined = summary.leading_concern().filter(|_| leading_plan(overview).is_none());
     let mut lines: Vec<(Check, String)> = Vec::new();
     for check in summary.concerns().chain(soft_rule) {

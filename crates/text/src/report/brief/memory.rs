@@ -11,7 +11,7 @@ use headroom_model::units::{Memory, Percent, count};
 use headroom_solver::cluster::sizing::{
     consumed_memory, is_counted, memory_breakdown, vm_overhead,
 };
-use headroom_solver::cluster::{Cluster, Dimension};
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex};
 use serde::{Deserialize, Serialize};
 
 use crate::report::FailureModel;
@@ -74,7 +74,7 @@ impl FailureLoad {
             is_tolerated,
             text: match &obstacle {
                 Some(obstacle) => format!("{percent}% full, but {obstacle}"),
-                None if is_tolerated => format!("{percent}% full"),
+                None if is_tolerated || percent > 100 => format!("{percent}% full"),
                 None => format!("{percent}% full, so not safe"),
             },
             margin: shortfall(&sum).unwrap_or_else(|| format!("{} free", sum.spare())),
@@ -97,7 +97,7 @@ fn obstacle(check: &Check) -> String {
         (_, Some(vm)) if vm.is_restricted => format!("too few hosts may run {}", vm.name),
         (_, Some(vm)) if fails => format!("no host has capacity for {}", vm.name),
         (_, Some(vm)) if vm.lacks == Some(Dimension::Memory) => {
-            format!("{} may find no host with enough memory", vm.name)
+            format!("{} may lack memory", vm.name)
         }
         (_, Some(vm)) => format!("{} may find no host", vm.name),
         (CheckKind::Quorum, _) if fails => "quorum is lost".to_owned(),
@@ -120,7 +120,7 @@ pub fn memory_sentences(overview: Overview, has_percent: bool) -> String {
         ),
     };
     let result = match (shortfall(&sum), sum.percent()) {
-        (Some(shortfall), _) => format!(", which is {shortfall}"),
+        (Some(shortfall), _) => format!(" ({shortfall})"),
         (None, Some(percent)) if has_percent => format!(" ({percent}% full)"),
         _ => String::new(),
     };
@@ -201,13 +201,18 @@ fn capacity_notes(overview: Overview, policy: &EffectivePolicy, sum: &MemorySum)
     notes
 }
 
-/// The failed hosts: by name if their VMs change the sum, and otherwise by size.
+/// The failed hosts: by name if their VMs change the sum, and by size if they differ in that.
 fn failed_phrase(cluster: &Cluster, sum: &MemorySum) -> String {
     let model = FailureModel::from_cluster(cluster);
+    let memory = |host: &HostIndex| cluster.host(*host).capacity[Dimension::Memory];
+    let mut sizes =
+        cluster.failure_units.iter().map(|unit| unit.hosts.iter().map(memory).sum::<i64>());
+    let are_equal = sizes.next().is_some_and(|first| sizes.all(|size| size == first));
     match cluster.target() {
         _ if !sum.is_largest() || sum.not_restarted() > Memory::ZERO => {
             words::host_names(cluster, &sum.failed())
         }
+        1 if are_equal => format!("one {}", model.noun(1)),
         1 => format!("the largest {}", model.noun(1)),
         failures => format!("the {} largest {}", count(failures.into()), model.noun(2)),
     }

@@ -116,11 +116,12 @@ impl Brief {
             failures: is_unanswered.then(|| comparison::failure_sentence(overview)),
             headroom: match second {
                 Some(_) => passing.headroom().and_then(super::headroom::unexpected_limit),
+                None if is_unanswered => Some("None until every check passes.".to_owned()),
                 None => Some(headroom_answer(overview.analysis()).text()),
             },
             larger_headroom: None,
             domains: memory::domain_lines(passing, second.is_some()),
-            migration: migration::answer::lines(overview.plan(), overview.migration()),
+            migration: migration::answer::brief_lines(overview.plan(), overview.migration()),
             placement: placement::sentence(overview, advice),
             assumptions: Assumptions::new(overview.plan(), overview.answers(), &summary),
         }

@@ -102,9 +102,7 @@ fn partial_steps(overview: Overview, advice: Option<AdviceName>) -> String {
     }
     sentences
         .extend(purchase_caution(steps.map_or(overview.answers(), |steps| &steps.then.answers)));
-    sentences.extend(
-        advice.map(|advice| format!("See {} for what to buy or give up.", advice.phrase())),
-    );
+    sentences.extend(advice.map(|advice| format!("See {} for other fixes.", advice.phrase())));
     sentences.join(" ")
 }
 

@@ -4,6 +4,7 @@ use headroom_analysis::advice::fixes::Action;
 use headroom_analysis::advice::moves::MoveMethod;
 use headroom_analysis::analysis::overview::{Overview, ProposedMove};
 use headroom_assess::assess::Basis;
+use headroom_assess::scheduler::Spread;
 use headroom_model::base::words::{counted, list};
 
 use super::{AdviceName, spread};
@@ -31,32 +32,49 @@ pub fn placement_title(overview: Overview) -> String {
     title.to_owned()
 }
 
-/// The moves of the fix, or those that would replace it.
+/// The moves of the fix, those that would replace it, or the placement that the answers assume.
 pub(super) fn sentence(overview: Overview, advice: AdviceName) -> String {
-    let title = placement_title(overview);
-    let instruction = format!("{title}. {}", spread::spread_method(overview));
-    let instruction = instruction.trim_end();
-    let is_typed = overview.answers().basis == Basis::Planned;
-    match overview.second_plan() {
-        None if is_typed && overview.status().recovers() => {
-            format!("{instruction} To check today's placement, enter each VM's host.")
+    let second = overview.second_plan();
+    let mut sentences = match spread::passing_spread(overview) {
+        _ if second.is_some_and(|second| second.fix().moves_vms()) => {
+            moves_of_fix(overview, advice)
         }
-        Some(second) if second.fix().moves_vms() => match overview.moves().as_slice() {
-            [] => format!("{title}."),
-            moves if moves.len() <= MAX_MOVES_IN_FIX && overview.answers().is_placement_known() => {
-                "No other VM needs to move.".to_owned()
-            }
-            moves => match named_moves(moves) {
-                Some(named) if moves.len() == 1 => format!("Move {named}."),
-                Some(named) => format!("In this order, move {named}."),
-                None => format!("See {} for the {} in order.", advice.phrase(), move_count(moves)),
-            },
-        },
-        _ if let Some(moves) = alternative_moves(overview, advice) => {
-            format!("{instruction} {moves}")
+        Some((passing, spread)) => {
+            // Without a second plan, the headline has the spread.
+            let title = second.map(|_| match spread {
+                Spread::LargestFirst => "Spread evenly, largest first.".to_owned(),
+                _ => format!("{}.", placement_title(overview)),
+            });
+            title.into_iter().chain(spread::cautions(passing)).collect()
         }
-        _ => instruction.to_owned(),
+        None => vec![format!("{}.", placement_title(overview))],
+    };
+    sentences.extend(alternative_moves(overview, advice));
+    let has_figures =
+        second.is_some() || overview.status().recovers() || overview.failures().count() > Some(0);
+    if overview.answers().basis == Basis::Planned && has_figures {
+        sentences.push("The real placement may give less. Import it to check.".to_owned());
     }
+    sentences.join(" ")
+}
+
+fn moves_of_fix(overview: Overview, advice: AdviceName) -> Vec<String> {
+    let is_known = overview.answers().is_placement_known();
+    let export = (!is_known && advice == AdviceName::Option)
+        .then(|| "See --details, or “headroom export placement --fix 1 FILE”.".to_owned());
+    let moves = match overview.moves().as_slice() {
+        [] if export.is_some() => return Vec::from_iter(export),
+        [] => format!("{}.", placement_title(overview)),
+        moves if moves.len() <= MAX_MOVES_IN_FIX && is_known => {
+            "No other VM needs to move.".to_owned()
+        }
+        moves => match named_moves(moves) {
+            Some(named) if moves.len() == 1 => format!("Move {named}."),
+            Some(named) => format!("In this order, move {named}."),
+            None => format!("See {} for the {} in order.", advice.phrase(), move_count(moves)),
+        },
+    };
+    [moves].into_iter().chain(export).collect()
 }
 
 /// The moves for a cluster whose license or policy rules out the setting of its fix.

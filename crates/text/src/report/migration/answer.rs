@@ -13,29 +13,40 @@ use headroom_model::settings::EffectiveNetwork;
 use headroom_model::units::BitRate;
 
 use super::cautions::cautions;
-use super::limit::{limit_and_remedy, limit_beside_speed, links};
+use super::limit::{brief_limit, limit_and_remedy, limit_beside_speed, links};
 use super::rounded::{time, with_range};
 
 /// The answer as paragraphs: the slowest live migration, the guests that cannot migrate live, and
 /// cautions. There is at least one.
 pub fn lines(plan: &Plan, answer: &MigrationAnswer) -> Vec<String> {
-    paragraphs(plan, answer, &title(plan, answer))
+    paragraphs(plan, answer, &title(plan, answer), limit(plan, answer))
 }
 
-/// The same with the ranges of the two times.
+/// The same without the time on a faster link.
+pub fn brief_lines(plan: &Plan, answer: &MigrationAnswer) -> Vec<String> {
+    let limit = answer.slowest().and_then(|live| brief_limit(plan, live.speedups()));
+    paragraphs(plan, answer, &title(plan, answer), limit)
+}
+
+/// The [`lines`] with the ranges of the two times.
 pub(super) fn lines_with_ranges(plan: &Plan, answer: &MigrationAnswer) -> Vec<String> {
     if let Some(vm) = answer.slowest().map(SlowestMigration::vm)
         && let group = &plan.vms[vm.position()]
         && let Some(live) = ranges::live(&Environment::from_plan(plan).for_vm(plan, group), group)
     {
         let title = live_clause(plan, vm, &with_range(&live.total), &with_range(&live.downtime));
-        return paragraphs(plan, answer, &title);
+        return paragraphs(plan, answer, &title, limit(plan, answer));
     }
     lines(plan, answer)
 }
 
-fn paragraphs(plan: &Plan, answer: &MigrationAnswer, title: &str) -> Vec<String> {
-    let first = match limit(plan, answer) {
+fn paragraphs(
+    plan: &Plan,
+    answer: &MigrationAnswer,
+    title: &str,
+    limit: Option<String>,
+) -> Vec<String> {
+    let first = match limit {
         Some(limit) => format!("{title}. {limit}"),
         None => format!("{title}."),
     };

@@ -1,6 +1,7 @@
 //! States what limits a live migration, and what would shorten it.
 
 use headroom_migration::speedup::{MigrationLimit, MigrationRemedy, Speedups};
+use headroom_model::base::words::capitalized;
 use headroom_model::model::{ClusterManager, Plan, PlatformId};
 use headroom_model::settings::transport::PARALLEL_STREAMS;
 use headroom_model::settings::transport::TransportOption;
@@ -13,6 +14,14 @@ use super::rounded::time;
 pub fn limit_and_remedy(plan: &Plan, speedups: &Speedups) -> String {
     let best = speedups.best().map(|best| remedy(plan, &best)).or_else(|| unused_smb_limit(plan));
     Vec::from_iter(limit(plan, speedups).into_iter().chain(best)).join(" ")
+}
+
+/// The same without the time on a faster link.
+pub(super) fn brief_limit(plan: &Plan, speedups: &Speedups) -> Option<String> {
+    match speedups.best() {
+        Some(best) if best.transport().is_none() => limit(plan, speedups),
+        _ => Some(limit_and_remedy(plan, speedups)),
+    }
 }
 
 /// The SMB limit of a cluster that uses another transport.
@@ -59,7 +68,7 @@ fn limit(plan: &Plan, speedups: &Speedups) -> Option<String> {
 pub(super) fn remedy(plan: &Plan, remedy: &MigrationRemedy) -> String {
     let total = time(remedy.total());
     match remedy.transport() {
-        Some(option) => format!("With {} it would take {total}.", transport(plan, option)),
+        Some(option) => format!("{} would take {total}.", capitalized(&transport(plan, option))),
         None => format!(
             "At {} it would take {total}.",
             links(plan, remedy.link_speed().unwrap_or_default())

@@ -2,18 +2,19 @@
 //!
 //! A [`WhatIf`] has the assessments before and after a change, and the steps (moves and starts)
 //! that the change needs. Its `obstacle` is the reason why the change is impossible or unconfirmed,
-//! and takes precedence over the status after the change.
+//! and takes precedence over the status after the change. A [`Doubt`] qualifies or withholds a Yes.
 
 use headroom_analysis::advice::moves::MoveMethod;
 use headroom_analysis::capacity::memory_sum::MemorySum;
+use headroom_analysis::what_if::doubts::Doubt;
 use headroom_analysis::what_if::step_times::{
     has_move_between_starts, leading_move_count, total_time,
 };
 use headroom_analysis::what_if::{Obstacle, WhatIf};
 use headroom_analysis::what_if::{Request, safety};
 use headroom_assess::assess::Answers;
-use headroom_assess::assess::checks::SummaryStatus;
 use headroom_assess::assess::checks::words::memory_rounded_up;
+use headroom_assess::assess::checks::{Summary, SummaryStatus};
 use headroom_model::base::Status;
 use headroom_model::base::access_gap::AccessGap;
 use headroom_model::base::words::{counted, list, vms};
@@ -63,13 +64,17 @@ impl Headline {
 
 /// The answer as the value in JSON, which agrees with the headline.
 pub fn answer_key(result: &WhatIf) -> &'static str {
+    let doubts = result.doubts();
+    let is_plain =
+        || result.prerequisites().is_empty() && doubts.is_empty() && !needs_acceptance(result);
     match &result.obstacle {
         Some(Obstacle::OverBudget) => "unconfirmed",
         Some(_) => "no",
         None if caused_cpu_shortage(result).is_some() && is_unconfirmed(result) => "unconfirmed",
         None if caused_cpu_shortage(result).is_some() => "no",
+        None if is_withheld(result, &doubts) => "unconfirmed",
         None if result.remedy().is_some() => "yes-if",
-        None if is_approved(result) && result.prerequisites().is_empty() => "yes",
+        None if is_approved(result) && is_plain() => "yes",
         None if is_approved(result) => "yes-if",
         None if is_unconfirmed(result) => "unconfirmed",
         None => "no",
@@ -77,27 +82,90 @@ pub fn answer_key(result: &WhatIf) -> &'static str {
 }
 
 fn is_unconfirmed(result: &WhatIf) -> bool {
-    result.checked().after().status == SummaryStatus::Unconfirmed
+    result.own_summaries()[1].status == SummaryStatus::Unconfirmed
 }
 
 /// Whether the status after a possible change is no reason against it.
 fn is_approved(result: &WhatIf) -> bool {
-    let (request, before, after) =
-        (result.request(), result.checked().before(), result.checked().after());
+    let (request, checked) = (result.request(), result.checked());
     let is_temporary = !request.drained.is_empty() || !request.failed.is_empty();
-    let [old, new] = [before, after].map(safety);
+    let [old, new] = [checked.before(), checked.after()].map(safety);
     let helps = request.only_relieves && new >= old || request.new_vms == 0 && new > old;
-    after.concerns().next().is_none() || is_temporary || helps
+    is_temporary || helps || result.own_summaries()[1].concerns().next().is_none()
+}
+
+/// Whether VMs are added although an earlier finding leaves the cluster no headroom.
+fn needs_acceptance(result: &WhatIf) -> bool {
+    let request = result.request();
+    request.new_vms > 0
+        && request.drained.is_empty()
+        && request.failed.is_empty()
+        && result.checked().after().concerns().next().is_some()
+}
+
+/// Whether a doubt leaves the change itself unconfirmed. A No stays one.
+fn is_withheld(result: &WhatIf, doubts: &[Doubt]) -> bool {
+    doubts.iter().any(|doubt| doubt.is_decisive)
+        && result.is_possible()
+        && (result.remedy().is_some() || is_approved(result) || is_unconfirmed(result))
 }
 
 /// The answer to the question that the changes ask.
 pub fn answer(result: &WhatIf) -> Headline {
+    let doubts = result.doubts();
     let headline = match caused_cpu_shortage(result) {
         Some(shortage) => shortage_headline(result, shortage),
-        None => status_headline(result),
+        None if is_withheld(result, &doubts) => withheld_headline(result, &doubts),
+        None => status_headline(result, &doubts),
     };
-    let sentences = [vec![headline.reason], cautions::sentences(result)].concat();
+    let mut sentences = Vec::from_iter(doubts.iter().map(|doubt| doubt.check.reason()));
+    // The reason of a No comes before the doubts.
+    let position = if headline.tone == Status::Broken { 0 } else { sentences.len() };
+    sentences.insert(position, headline.reason);
+    sentences.extend(cautions::sentences(result));
+    sentences.retain(|sentence| !sentence.is_empty());
     Headline { reason: sentences.join(" "), ..headline }
+}
+
+fn withheld_headline(result: &WhatIf, doubts: &[Doubt]) -> Headline {
+    let request = result.request();
+    let rest = match (request.failed.is_empty(), result.down().is_empty()) {
+        (true, _) => format!("Do not {} yet.", task(request)),
+        (false, true) if !result.failure().is_some_and(|failure| failure.is_overcommitted) => {
+            "The cluster may not recover.".to_owned()
+        }
+        (false, _) => vm_outcome(result),
+    };
+    let after = result.checked().after();
+    let reason = [
+        reboot_sentence(result).filter(|_| !request.failed.is_empty()),
+        required_work(result),
+        match result.remedy() {
+            Some(fix) => Some(action_with_status(fix)),
+            None => cause(after, doubts)
+                .map(|cause| format!("{} {cause}", exposure(result, "Afterward, a"))),
+        },
+    ];
+    Headline::new(Status::Unknown, "Unconfirmed.", &rest, &join(reason))
+}
+
+/// Why a cluster does not recover, unless one of the doubts states it.
+fn cause(summary: &Summary, doubts: &[Doubt]) -> Option<String> {
+    let finding = &summary.leading_concern()?.finding;
+    doubts.iter().all(|doubt| doubt.check.finding != *finding).then(|| finding.clone())
+}
+
+/// The first doubt as the end of a sentence, without its period. Empty if there is none.
+fn reservation(doubts: &[Doubt]) -> String {
+    let subject = match doubts.first().map(|doubt| doubt.check.kind) {
+        None => return String::new(),
+        Some(CheckKind::Rules) => "a rule or device",
+        Some(CheckKind::Storage) => "the storage",
+        Some(CheckKind::Quorum) => "quorum",
+        Some(CheckKind::Ha | CheckKind::Restart) => "the HA configuration",
+        Some(_) => "a lack of memory",
+    };
+    format!(", unless {subject} prevents it")
 }
 
 /// Advises against a change that overloads the hosts even if none fails.
@@ -112,10 +180,10 @@ fn shortage_headline(result: &WhatIf, shortage: CpuShortage) -> Headline {
 }
 
 /// The answer that follows from the obstacle, or from the status after the changes.
-fn status_headline(result: &WhatIf) -> Headline {
+fn status_headline(result: &WhatIf, doubts: &[Doubt]) -> Headline {
     let request = result.request();
     if !request.failed.is_empty() {
-        return recovery_headline(result);
+        return recovery_headline(result, doubts);
     }
     let task = task(request);
     let after = result.checked().after();
@@ -138,20 +206,17 @@ fn status_headline(result: &WhatIf) -> Headline {
             let reason = [required_work(result), Some(action_with_status(fix)), order];
             Headline::new(Status::Tight, "Only with another change.", "", &join(reason))
         }
-        _ if after.concerns().next().is_none() => {
-            approval(result, &task, &status_sentences(result))
+        _ if is_approved(result) => {
+            let status = if after.concerns().next().is_none() {
+                status_sentences(result)
+            } else if request.drained.is_empty() {
+                "The cluster needs another fix in any case.".to_owned()
+            } else {
+                exposure(result, "Meanwhile, a")
+            };
+            approval(result, &task, doubts, &join([Some(status), cause(after, doubts)]))
         }
-        _ if !request.drained.is_empty() => approval(
-            result,
-            &task,
-            &format!("{} {}", exposure(result, "Meanwhile, a"), after.headline),
-        ),
-        _ if is_approved(result) => approval(
-            result,
-            &task,
-            &format!("The cluster needs another fix in any case. {}", after.headline),
-        ),
-        _ => warning(result, &task),
+        _ => warning(result, &task, doubts),
     }
 }
 
@@ -168,12 +233,15 @@ fn task(request: &Request) -> String {
     }
 }
 
-fn approval(result: &WhatIf, task: &str, reason: &str) -> Headline {
-    let requirements = requirements_clause(result);
-    let is_clear = requirements.is_none() && result.checked().after().status.recovers();
-    let rest = match requirements {
-        Some(clauses) => format!("if you {clauses}."),
-        None => format!("you can {task}."),
+fn approval(result: &WhatIf, task: &str, doubts: &[Doubt], reason: &str) -> Headline {
+    let mut clauses = conditions(result);
+    clauses.extend(needs_acceptance(result).then(|| "accept an existing risk".to_owned()));
+    let is_clear =
+        clauses.is_empty() && doubts.is_empty() && result.checked().after().status.recovers();
+    let rest = if clauses.is_empty() {
+        format!("you can {task}{}.", reservation(doubts))
+    } else {
+        format!("if you {}{}.", list(clauses, usize::MAX), reservation(doubts))
     };
     Headline::new(
         if is_clear { Status::Ok } else { Status::Tight },
@@ -184,9 +252,9 @@ fn approval(result: &WhatIf, task: &str, reason: &str) -> Headline {
 }
 
 /// The headline for a change after which every VM runs, but the cluster is not known to be safe.
-fn warning(result: &WhatIf, task: &str) -> Headline {
-    let (before, after) = (result.checked().before(), result.checked().after());
-    let reason = join([Some(after.headline.clone()), required_work(result)]);
+fn warning(result: &WhatIf, task: &str, doubts: &[Doubt]) -> Headline {
+    let [before, after] = result.own_summaries();
+    let reason = join([cause(&after, doubts), required_work(result)]);
     match (before.status, after.status) {
         (_, SummaryStatus::Unconfirmed) => Headline::new(
             Status::Unknown,
@@ -258,13 +326,16 @@ fn exposure(result: &WhatIf, start: &str) -> String {
 }
 
 /// The headline for a host failure, which states the VMs that are down and the next action.
-fn recovery_headline(result: &WhatIf) -> Headline {
+fn recovery_headline(result: &WhatIf, doubts: &[Doubt]) -> Headline {
     if let Some(obstacle) = &result.obstacle {
         return incomplete_recovery(result, obstacle);
     }
     let move_count = leading_move_count(result);
     let make_moves = format!("Make {}", counted(move_count, "move", "moves"));
     let (tone, rest) = match (result.down().len(), move_count) {
+        (0, 0) if result.steps.is_none() && !doubts.is_empty() => {
+            (Status::Tight, format!("That holds{}.", reservation(doubts)))
+        }
         (0, 0) if result.steps.is_none() => (Status::Ok, "No step is needed.".to_owned()),
         (0, 0) => (Status::Tight, "Follow the steps below.".to_owned()),
         (0, _) => (Status::Tight, format!("{make_moves} to meet all limits and rules.")),
