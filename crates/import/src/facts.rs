@@ -8,7 +8,11 @@ use std::panic::{RefUnwindSafe, UnwindSafe};
 
 use headroom_model::base::code;
 use headroom_model::base::problem::Place;
-use headroom_model::model::{AfterFailure, CheckKind, HostGroup, NoteResult, Plan, VmGroup};
+use headroom_model::model::platform::HostReserve;
+use headroom_model::model::{
+    AfterFailure, CheckKind, HostGroup, NoteResult, Plan, StorageKind, VmGroup,
+};
+use headroom_model::settings::host::host_reserve;
 use headroom_model::units::{DiskSpace, Memory};
 use headroom_model::update::Guess;
 
@@ -195,4 +199,19 @@ pub(crate) fn withheld_per_host(in_service: &[&HostGroup], effective: Memory) ->
     let installed = in_service.iter().map(|host| host.memory).fold(Memory::ZERO, Memory::plus);
     let kib = installed.minus(effective).kib().checked_div(in_service.len() as u64)?;
     (effective > Memory::ZERO).then(|| Memory::from_mib(kib.div_ceil(1024)))
+}
+
+/// The reserve of a host on which vCenter withholds this memory. It may be below the default.
+pub(crate) fn measured_reserve(plan: &Plan, host: &HostGroup, withheld: Memory) -> Memory {
+    // Assumption: whatever vCenter reports, the VMkernel needs 2 GiB, and ESXi keeps about 1% free.
+    const MIN_RESERVE: HostReserve =
+        HostReserve::BasePlusEachGib { base: Memory::from_gib(2), each_gib: Memory::from_mib(10) };
+    // One all-flash disk group, by the formula of VMware KB 2113954.
+    const DISK_GROUP: Memory = Memory::from_gib(22);
+    let hypervisor = plan.platform_facts().reserve_of(host.memory, Memory::ZERO);
+    let mut services = host_reserve(plan, host).value.minus(hypervisor);
+    if matches!(plan.storage_kind(), StorageKind::VsanOriginal | StorageKind::VsanExpress) {
+        services = services.min(DISK_GROUP);
+    }
+    withheld.max(MIN_RESERVE.for_host(host.memory, services))
 }

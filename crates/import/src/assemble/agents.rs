@@ -10,6 +10,7 @@ use headroom_model::units::Memory;
 use headroom_model::update::{Guess, Stated};
 
 use crate::assemble::selection::Selection;
+use crate::facts::measured_reserve;
 use crate::values::names::{is_agent_name, is_cluster_service};
 use crate::values::states::SpecialState;
 
@@ -18,7 +19,7 @@ const MAX_COVERED: Memory = Memory::from_mib(256);
 
 /// Removes the agents from a plan whose VMs are those of `selection`. One stays if its host's size is unknown.
 ///
-/// `measured` has the memory that each hypervisor keeps. That includes vSAN, so it replaces a smaller
+/// `measured` has the memory that each hypervisor keeps. That includes vSAN, so it replaces the
 /// default instead of adding to it.
 pub(super) fn move_to_reserves(
     plan: &mut Plan,
@@ -40,7 +41,7 @@ pub(super) fn move_to_reserves(
     }
     for (host, (agents, measured)) in memory_by_host.into_iter().zip(measured).enumerate() {
         if agents.plus(*measured) > Memory::ZERO {
-            raise_reserve(plan, host, agents, *measured, stated);
+            set_reserve(plan, host, agents, *measured, stated);
         }
     }
     if !removed.is_empty() {
@@ -48,25 +49,26 @@ pub(super) fn move_to_reserves(
     }
 }
 
-/// Raises a host's reserve. In an update, a larger one that was entered stays.
-fn raise_reserve(
+/// Sets a host's reserve. In an update, a larger one that was entered stays.
+fn set_reserve(
     plan: &mut Plan,
     position: usize,
     agents: Memory,
     measured: Memory,
     stated: &mut Stated,
 ) {
-    let default = host_reserve(plan, &plan.hosts[position]).value;
-    let host = &mut plan.hosts[position];
+    let host = &plan.hosts[position];
+    let default = host_reserve(plan, host).value;
     let measured = if measured.plus(agents) < host.memory { measured } else { Memory::ZERO };
-    let amount = default.max(measured).plus(agents);
     if host.reserve.is_some() && !stated.guesses_reserve(&host.name) {
-        host.reserve = Some(amount);
-    } else if amount > default {
-        let guess = Guess::Reserve { host: host.name.clone(), amount, read: measured.plus(agents) };
-        stated.guess(plan, guess);
-    } else if host.reserve.is_none() && measured > Memory::ZERO {
-        let guess = Guess::DefaultReserve(host.name.clone());
+        plan.hosts[position].reserve = Some(default.max(measured).plus(agents));
+        return;
+    }
+    let own =
+        if measured > Memory::ZERO { measured_reserve(plan, host, measured) } else { default };
+    let (amount, read) = (own.plus(agents), measured.plus(agents));
+    if read > Memory::ZERO {
+        let guess = Guess::Reserve { host: host.name.clone(), amount, read };
         stated.guess(plan, guess);
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! Other code reads these facts instead of matching on the platform. `docs/development/extending.md` lists the exceptions.
 
+pub(crate) mod curve;
 mod details;
 mod failover;
 mod overhead;
@@ -91,7 +92,7 @@ pub struct Platform {
     pub since: u32,
     /// The command-line tool that migrates its VMs.
     pub move_tool: MoveTool,
-    /// Memory that the host itself needs.
+    /// Memory that the host itself needs. [`Platform::reserve_of`] also covers small hosts.
     pub host_reserve: Fact<HostReserve>,
     /// The upper limit of that reserve, not counting storage services.
     pub max_host_reserve: Option<Memory>,
@@ -351,8 +352,18 @@ pub enum SavedState {
 impl Platform {
     /// The default reserve of a host with this much memory, whose storage services use `storage`.
     pub fn reserve_of(&self, installed: Memory, storage: Memory) -> Memory {
-        let reserve = self.host_reserve.value.for_host(installed, storage);
+        let reserve = match curve::interpolate(self.small_host_reserves(), installed) {
+            Some(reserve) => reserve.plus(storage),
+            None => self.host_reserve.value.for_host(installed, storage),
+        };
         self.max_host_reserve.map_or(reserve, |max| reserve.min(max.plus(storage)))
+    }
+
+    /// The reserves in MiB, by host size in GiB, up to the size from which `host_reserve` applies.
+    #[doc(hidden)]
+    pub fn small_host_reserves(&self) -> curve::Curve {
+        let mut curves = table::SMALL_HOST_RESERVES.iter();
+        curves.find(|(formula, _)| *formula == self.host_reserve.value).map_or(&[], |row| row.1)
     }
 
     /// Whether the platform supports this storage type.

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::base::sorting::inserted;
 use crate::model::platform::Fact;
+use crate::model::platform::curve::{Curve, interpolate};
 use crate::model::{HostGroup, Plan, Power, StorageKind};
 use crate::units::{DiskSpace, Memory};
 
@@ -24,6 +25,10 @@ const PER_CACHE_TERABYTE: Fact<Memory> = Fact::verified(
     "Microsoft, Storage Spaces Direct: 4 GB of memory per TB of cache",
 );
 
+/// vSAN's memory on hosts that are smaller than those of [`assumed`].
+const VSAN_ON_SMALL_HOSTS: Curve = &[(0, 16 << 10), (256, 16 << 10), (768, 54 << 10)];
+const MIN_VSAN_EXPRESS: Memory = Memory::from_gib(32);
+
 /// The memory of a kind of storage on a large host whose drives the plan does not specify.
 pub fn assumed(kind: StorageKind) -> Option<Fact<Memory>> {
     let (gib, source) = match kind {
@@ -35,10 +40,13 @@ pub fn assumed(kind: StorageKind) -> Option<Fact<Memory>> {
             "assumption: Storage Spaces Direct with 1 TB of cache, at most a quarter of the host",
         ),
         StorageKind::VsanOriginal => (
-            22,
-            "assumption: vSAN with one all-flash disk group (formula of VMware KB 2113954), at most a quarter of the host",
+            54,
+            "fitted to few clusters: vSAN takes 16 GiB on hosts up to 256 GiB and 54 from 768 GiB, at most a quarter of the host",
         ),
-        StorageKind::VsanExpress => (32, "assumption: vSAN ESA, at most a quarter of the host"),
+        StorageKind::VsanExpress => (
+            54,
+            "assumption: vSAN ESA takes as much as OSA, but at least 32 GiB, and at most a quarter of the host",
+        ),
         StorageKind::Nutanix => (32, "assumption: a Nutanix controller VM of 32 GiB on each host"),
         StorageKind::NotTold | StorageKind::External | StorageKind::Replicated => return None,
     };
@@ -109,7 +117,13 @@ pub(super) fn has_controller_vms(plan: &Plan, host: &HostGroup) -> bool {
 /// The assumed memory on this host. Small hosts have fewer drives, so it is at most a quarter of the host.
 fn assumed_for_host(host: &HostGroup, kind: StorageKind) -> Option<Fact<Memory>> {
     let quarter = Memory::from_mib(host.memory.kib() / 1024 / 4);
-    assumed(kind).map(|assumed| assumed.with(assumed.value.min(quarter)))
+    let vsan = interpolate(VSAN_ON_SMALL_HOSTS, host.memory);
+    let reduced = match kind {
+        StorageKind::VsanOriginal => vsan,
+        StorageKind::VsanExpress => vsan.map(|vsan| vsan.max(MIN_VSAN_EXPRESS)),
+        _ => None,
+    };
+    assumed(kind).map(|assumed| assumed.with(reduced.unwrap_or(assumed.value).min(quarter)))
 }
 
 /// The number of drives that a host has for each pool of one kind; `None`: not specified.

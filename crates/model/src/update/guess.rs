@@ -28,8 +28,6 @@ pub enum Guess {
         /// The part of it that was read. An earlier reserve below this is outdated.
         read: Memory,
     },
-    /// The host with this name keeps no more than the default reserve.
-    DefaultReserve(String),
 }
 
 impl Guess {
@@ -46,9 +44,6 @@ impl Guess {
                 host.reserve.take_if(|reserve| *reserve < *read);
                 fill(&mut host.reserve, *amount)
             }),
-            Guess::DefaultReserve(host) => {
-                return find_host(plan, host).is_some_and(|host| host.reserve.is_none());
-            }
         };
         match self {
             _ if !is_filled => {}
@@ -61,7 +56,7 @@ impl Guess {
     /// Clears the field if it has the guess of an earlier import.
     pub(super) fn withdraw_earlier(&self, plan: &mut Plan) {
         let is_assumed = match self {
-            Guess::Reserve { host, .. } | Guess::DefaultReserve(host) => {
+            Guess::Reserve { host, .. } => {
                 let host = find_host(plan, host).map(|host| host.clone());
                 host.is_some_and(|host| plan.extras().is_reserve_assumed(&host))
             }
@@ -79,7 +74,7 @@ impl Guess {
             Guess::Storage(_) => Assumable::StorageKind,
             Guess::NoQuorum => Assumable::Quorum,
             Guess::NoCpuOvercommit => Assumable::VcpusPerCore,
-            Guess::Reserve { .. } | Guess::DefaultReserve(_) => Assumable::HostReserve,
+            Guess::Reserve { .. } => Assumable::HostReserve,
         }
     }
 
@@ -90,7 +85,7 @@ impl Guess {
             Guess::Storage(_) => plan.storage.kind = None,
             Guess::NoQuorum => plan.policy.quorum = None,
             Guess::NoCpuOvercommit => plan.policy.vcpus_per_core = None,
-            Guess::Reserve { host, .. } | Guess::DefaultReserve(host) => {
+            Guess::Reserve { host, .. } => {
                 if let Some(host) = find_host(plan, host) {
                     host.reserve = None;
                 }

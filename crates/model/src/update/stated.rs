@@ -81,9 +81,7 @@ impl Stated {
     pub fn follow_conversion(&mut self, before: &Plan, plan: &Plan) {
         // A guess can fill its field again only if the conversion has cleared it.
         let mut refilled = plan.clone();
-        self.guesses.retain(|guess| {
-            matches!(guess, Guess::DefaultReserve(_)) || !guess.fill(&mut refilled)
-        });
+        self.guesses.retain(|guess| !guess.fill(&mut refilled));
         if plan.storage.kind != before.storage.kind {
             self.guesses.retain(|guess| !matches!(guess, Guess::Storage(_)));
             self.guesses.extend(plan.storage.kind.map(Guess::Storage));

@@ -100,9 +100,12 @@ fn running_vcpu_limit(limit: Option<RunningVcpus>) -> String {
 fn memory(platform: PlatformId) -> Vec<FactText> {
     let facts = platform.facts();
     vec![
-        fact_text("Host reserve", facts.host_reserve, |formula| match facts.max_host_reserve {
-            Some(max) => format!("{}, at most {max}", reserve(formula)),
-            None => reserve(formula),
+        fact_text("Host reserve", facts.host_reserve, |formula| {
+            match (facts.max_host_reserve, facts.small_host_reserves().last()) {
+                (Some(max), _) => format!("{}, at most {max}", reserve(formula)),
+                (_, Some((gib, _))) => format!("{}, less below {gib} GiB", reserve(formula)),
+                _ => reserve(formula),
+            }
         }),
         fact_text("Default storage", implied_storage(facts), |kind| {
             kind.map_or("not specified", |kind| kind.word().label).to_owned()

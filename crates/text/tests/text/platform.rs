@@ -127,6 +127,7 @@ fn render_page() -> String {
             text += &storage_limits();
         }
         if heading == "Host reserve" {
+            text += "\nThe model lists [the measured ranges](model.md#default-reserves).\n";
             text += &storage_memory();
         }
     }

@@ -76,12 +76,12 @@ impl MemoryUpgrade {
         let (mut proposed, facts) = (plan.clone(), plan.platform_facts());
         for host in proposed.hosts.iter_mut().filter(|host| self.includes(host)) {
             let upgraded = host.memory.plus(self.added);
-            // A measured reserve grows with the memory, as the default does.
+            // A measured reserve grows with the memory, as the default does, unless it is far below that.
             let [old, new] =
                 [host.memory, upgraded].map(|memory| facts.reserve_of(memory, Memory::ZERO));
             if let Some(reserve) = &mut host.reserve
                 && plan.is_imported()
-                && *reserve >= old
+                && reserve.times(3) >= old
             {
                 *reserve = reserve.plus(new.minus(old));
             }

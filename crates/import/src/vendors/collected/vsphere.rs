@@ -27,7 +27,8 @@ use super::migration_links;
 use super::networks::Networks;
 use crate::devices::Device;
 use crate::facts::{
-    HOST_MONITORING_OFF, after_failure_by_drs, remove_vsan_copies, withheld_per_host,
+    HOST_MONITORING_OFF, after_failure_by_drs, measured_reserve, remove_vsan_copies,
+    withheld_per_host,
 };
 use crate::values;
 use crate::values::names::is_agent_name;
@@ -388,6 +389,10 @@ fn set_reserves(cluster: &mut CollectedCluster, config: &Value) {
         return;
     };
     for index in indexes {
-        cluster.raise_reserve(index, per_host);
+        let host = &cluster.plan.hosts[index];
+        if per_host > Memory::ZERO && per_host < host.memory {
+            cluster.plan.hosts[index].reserve =
+                Some(measured_reserve(&cluster.plan, host, per_host));
+        }
     }
 }

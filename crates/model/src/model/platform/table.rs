@@ -9,7 +9,8 @@ pub(super) mod versions;
 mod vsphere;
 mod xen;
 
-use super::Platform;
+use super::curve::Curve;
+use super::{HostReserve, Platform};
 
 /// Hypervisor and version.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
@@ -76,6 +77,10 @@ pub(super) static PLATFORMS: [Platform; 19] = [
     row(PlatformId::NutanixAhv, kvm::NUTANIX_AHV),
     row(PlatformId::Ganeti, kvm::GANETI),
 ];
+
+/// The reserve formulas that are too high for small hosts, with the curves that lead up to them.
+pub(super) const SMALL_HOST_RESERVES: &[(HostReserve, Curve)] =
+    &[(vsphere::VSPHERE.host_reserve.value, vsphere::SMALL_HOSTS)];
 
 /// Completes `facts` with the platform's id, key and display name.
 const fn row(id: PlatformId, facts: Platform) -> Platform {

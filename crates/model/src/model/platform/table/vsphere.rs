@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use super::super::curve::Curve;
 use super::super::{
     Fact, HostReserve, LicensedCores, MoveTool, OverheadFormula, Platform, StopRule, Streams,
     details, failover, sizes,
@@ -26,12 +27,15 @@ const VMOTION_STREAM: Fact<Option<BitRate>> = Fact::verified(
     "nielshagoort.com (2021): about 15 Gbit/s per vMotion stream",
 );
 
+/// The first point is assumed. `docs/reference/model.md` has the measurements.
+pub(super) const SMALL_HOSTS: Curve = &[(0, 2_048), (32, 5_120), (128, 8_192), (192, 11_072)];
+
 pub(super) const VSPHERE: Platform = Platform {
     family: "VMware vSphere",
     move_tool: MoveTool::PowerCli,
     host_reserve: Fact::unverified(
-        HostReserve::BasePlusEachGib { base: Memory::from_gib(2), each_gib: Memory::from_mib(10) },
-        "assumption: 2 GiB for the VMkernel and its agents, plus about 1% that ESXi keeps free",
+        HostReserve::BasePlusEachGib { base: Memory::from_gib(8), each_gib: Memory::from_mib(15) },
+        "fitted to vCenter's effective memory in public RVTools exports",
     ),
     vm_overhead: Fact::verified(
         OverheadFormula::Vsphere65Table,
