@@ -17,7 +17,7 @@ use crate::readings::Readings;
 use crate::{platform, quantity};
 
 /// The help text of `--set`.
-pub const SET_HELP: &str = "Set a field of the plan file, such as storage.kind=ceph, policy.witness=quorum-device or hosts[].reserveMib=8GiB; repeat it for several";
+pub const SET_HELP: &str = "Set a field of the plan file, such as storage.kind=ceph, policy.witness=quorum-device, hosts[].reserveMib=8GiB, vms[].localDisks=true, or vms[NAME].hostBound=true for a VM that cannot migrate; repeat it for several";
 
 const UNKNOWN_SIZE_ACTION: &str = "Add a CSV file with the columns Host, Memory (GiB) and Cores. For equal hosts, you can \
                                    add --set \"hosts[].memoryMib=256GiB\" --set \"hosts[].cores=32\" instead.";
@@ -124,7 +124,10 @@ impl Overrides {
     }
 
     fn set_platform_and_policy(&self, plan: &mut Plan) {
-        if let Some((key, _)) = self.platform {
+        if let Some((key, base)) = self.platform {
+            // `kvm` keeps the manager that a KVM cluster has.
+            let key =
+                if plan.is_kubevirt() && base == plan.platform { plan.platform_key() } else { key };
             conversion::move_to_platform(plan, key);
         }
         plan.policy.tolerate = self.tolerate.or(plan.policy.tolerate);
@@ -159,7 +162,7 @@ fn report_conversion(before: Option<Plan>, opened: &mut Opened) {
 pub fn reinstallation_hint(before: &Plan, plan: &Plan) -> Option<Problem> {
     let is_replaced = before.is_imported()
         && conversion::has_known_product(before)
-        && conversion::is_other_product(before.platform, plan.platform);
+        && conversion::changes_product(before, plan);
     let cause = "--platform keeps the present placement and host restrictions.".to_owned();
     let action = format!(
         "To plan a new installation on these hosts, use “headroom size” with --onto same --platform {}.",

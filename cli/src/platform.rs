@@ -3,7 +3,7 @@
 use clap::builder::TypedValueParser;
 use headroom::PlatformId;
 use headroom::base::words::list;
-use headroom::model::Platform;
+use headroom::model::{Platform, PlatformVersion};
 
 use crate::answer::Message;
 use crate::suggesting::suggesting;
@@ -12,7 +12,7 @@ use crate::suggesting::suggesting;
 pub type Selected = (&'static str, PlatformId);
 
 /// The help text of `--platform` for a command that reads plans.
-pub const HELP: &str = "The platform: hyper-v, vmware, proxmox, xcp-ng, xenserver, kvm, nutanix, azure-local or ganeti. \
+pub const HELP: &str = "The platform: hyper-v, vmware, proxmox, xcp-ng, xenserver, kvm, kubevirt (or openshift, harvester), nutanix, azure-local or ganeti. \
                         A version may follow, as in hyper-v-2025 [default: detected]";
 
 /// A product whose keys are its prefix and a version.
@@ -46,6 +46,7 @@ const PRODUCTS: [Product; 8] = [
 pub fn parser() -> impl TypedValueParser<Value = Selected> {
     let mut names: Vec<&str> = PRODUCTS.iter().map(|product| product.names[0]).collect();
     names.extend(choices().map(|(key, _)| key));
+    names.extend(&PlatformVersion::KUBEVIRT_KEYS[1..]);
     suggesting(names, parse)
 }
 
@@ -54,6 +55,11 @@ pub fn parse(text: &str) -> Result<Selected, String> {
     let typed = compact(text);
     if let Some(selected) = find_key(&typed) {
         return Ok(selected);
+    }
+    // KubeVirt has one model for all versions.
+    let name = typed.trim_end_matches(|last: char| last.is_ascii_digit() || last == '.');
+    if PlatformVersion::KUBEVIRT_KEYS.iter().any(|key| compact(key) == name) {
+        return Ok((PlatformVersion::KUBEVIRT.key(), PlatformVersion::KUBEVIRT.base()));
     }
     for product in &PRODUCTS {
         for name in product.names {
@@ -66,8 +72,8 @@ pub fn parse(text: &str) -> Result<Selected, String> {
             }
         }
     }
-    Err("Use hyper-v, vmware, proxmox, xcp-ng, xenserver, kvm, nutanix, azure-local or ganeti. \
-         A version may follow, as in vsphere-8 or proxmox-ve-8."
+    Err("Use hyper-v, vmware, proxmox, xcp-ng, xenserver, kvm, kubevirt, openshift, harvester, \
+         nutanix, azure-local or ganeti. A version may follow, as in vsphere-8 or proxmox-ve-8."
         .to_owned())
 }
 

@@ -26,7 +26,7 @@ mod values;
 
 use headroom_analysis::sizing::Target;
 use headroom_document::{document, link};
-use headroom_text::report::platform::differences;
+use headroom_text::report::platform::product_differences;
 use wasm_bindgen::prelude::*;
 
 use crate::format::estimate::EstimateReport;
@@ -272,6 +272,12 @@ pub fn platform_differences(
     #[wasm_bindgen(unchecked_param_type = "string")] from: &JsValue,
     #[wasm_bindgen(unchecked_param_type = "string")] to: &JsValue,
 ) -> Result<Vec<String>, JsValue> {
-    let platform = |key| document::platform(&values::text(key)?).map_err(values::error);
-    Ok(differences(platform(from)?, platform(to)?))
+    let platform = |key| {
+        let key = values::text(key)?;
+        match headroom_model::model::PlatformVersion::from_key(&key) {
+            Some(version) => Ok(version.facts()),
+            None => document::platform(&key).map(|id| id.facts()).map_err(values::error),
+        }
+    };
+    Ok(product_differences(platform(from)?, platform(to)?))
 }

@@ -215,7 +215,7 @@ impl Query<'_> {
         };
         let mut options =
             Options::default().with_review(review).with_readings(overrides.readings.all());
-        options.platform = overrides.platform.map(|(_, base)| base);
+        options.set_platform_key(overrides.platform.map_or("", |(key, _)| key));
         options.expects_vms = self.expects_vms;
         let mut joined = join(&sources, &options).map_err(refusal)?;
         overrides.readings.advise(&mut joined);

@@ -149,9 +149,14 @@ fn open_inputs(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
         confirmation: arguments.confirmation.clone(),
         readings: arguments.readings.clone(),
     };
-    if let Some(platform) = arguments.options.platform().filter(|_| arguments.files.is_empty()) {
+    if let Some((key, platform)) =
+        arguments.options.platform().filter(|_| arguments.files.is_empty())
+    {
         let mut empty =
             Opened { plan: Plan::empty("", platform), problems: Vec::new(), kind: Kind::Document };
+        if key == headroom::model::PlatformVersion::KUBEVIRT.key() {
+            empty.plan.set_platform_key(key);
+        }
         overrides.apply(vec![&mut empty])?;
         return Ok(vec![empty]);
     }

@@ -109,8 +109,8 @@ pub struct Options {
 
 impl Options {
     /// The first requested platform.
-    pub fn platform(&self) -> Option<PlatformId> {
-        self.platform.first().map(|(_, platform)| *platform)
+    pub fn platform(&self) -> Option<platform::Selected> {
+        self.platform.first().copied()
     }
 
     /// The number of combinations of host model and platform. Each produces one result.

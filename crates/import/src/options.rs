@@ -6,7 +6,7 @@
 
 use std::sync::Arc;
 
-use headroom_model::model::{Plan, PlatformId};
+use headroom_model::model::{Plan, PlatformId, PlatformVersion};
 
 use crate::cluster::Cluster;
 use crate::headers::columns::{CHOICES, Column};
@@ -48,6 +48,8 @@ pub struct Options {
     pub expects_vms: bool,
     /// Whether an inventory updates its plan even if it may be incomplete or describe another cluster.
     pub confirms_update: bool,
+    /// Whether the chosen KVM platform is KubeVirt.
+    is_kubevirt: bool,
     pub(crate) review: Option<SharedReview>,
     tables: Vec<TableMapping>,
     /// The first reading for a name applies.
@@ -129,6 +131,7 @@ impl Default for Options {
             expand_ranges: false,
             expects_vms: false,
             confirms_update: false,
+            is_kubevirt: false,
             review: None,
             tables: Vec::new(),
             readings: Vec::new(),
@@ -174,6 +177,24 @@ impl Options {
         self.readings.iter().find(|reading| reading.concerns(name)).map(|reading| reading.meaning)
     }
 
+    /// Chooses the platform with this key, without its version. An unknown key chooses none.
+    #[doc(hidden)]
+    pub fn set_platform_key(&mut self, key: &str) {
+        let version = PlatformVersion::from_key(key);
+        self.platform = version.map(PlatformVersion::base).or(PlatformId::from_key(key));
+        self.is_kubevirt = version == Some(PlatformVersion::KUBEVIRT);
+    }
+
+    pub(crate) fn chooses_kubevirt(&self) -> bool {
+        self.is_kubevirt && self.platform == Some(PlatformVersion::KUBEVIRT.base())
+    }
+
+    /// The key of the chosen platform.
+    pub(crate) fn platform_key(&self) -> Option<&'static str> {
+        let kubevirt = self.chooses_kubevirt().then(|| PlatformVersion::KUBEVIRT.key());
+        kubevirt.or(self.platform.map(|id| id.facts().key))
+    }
+
     /// Parses URL-encoded form fields. An empty string gives the defaults.
     pub fn from_form(form: &str) -> Options {
         let fields = parse_form(form);
@@ -196,7 +217,7 @@ impl Options {
                 ("host-memory", value) => options.host_memory = value.trim().to_owned(),
                 ("host-cores", value) => options.host_cores = value.trim().to_owned(),
                 ("present", value) => options.keeps_present = value == "kept",
-                ("platform", value) => options.platform = PlatformId::from_key(value),
+                ("platform", value) => options.set_platform_key(value),
                 ("plan-name", value) => options.name = value.trim().to_owned(),
                 (name, value) => options.apply_mapping_field(name, value),
             }

@@ -18,7 +18,7 @@ pub(super) fn alternatives(plan: &Plan) -> Vec<TransportOption> {
     let must_use_smb = plan.platform.is_windows()
         && matches!(current, Smb | Rdma)
         && (network.has_smb_limit() || network.share.value < Percent::HUNDRED);
-    // KubeVirt chooses the connections itself, and only these managers have a setting for them.
+    // Only these managers have a setting for the connections.
     let can_add_streams = matches!(
         plan.foreign_manager(),
         None | Some(ClusterManager::Ovirt | ClusterManager::OpenStack)
@@ -35,5 +35,10 @@ pub(super) fn alternatives(plan: &Plan) -> Vec<TransportOption> {
         _ => !must_use_smb,
     };
     // Of equally fast options, the first is advised.
-    TransportOption::offered(plan.platform).iter().rev().copied().filter(is_usable).collect()
+    TransportOption::offered_by(plan.platform_facts())
+        .iter()
+        .rev()
+        .copied()
+        .filter(is_usable)
+        .collect()
 }

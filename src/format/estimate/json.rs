@@ -24,6 +24,9 @@ pub struct EstimateReport {
     pub platform: &'static str,
     /// The key of the platform's version, if one was requested.
     pub platform_version: Option<&'static str>,
+    /// `kubevirt` for KubeVirt, whose key is `kvm-pacemaker`. Other platforms omit it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub manager: Option<&'static str>,
     /// The evidence behind the live migration times.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = ["ownValues", "measurements", "fewMeasurements", "documentation", "relatedPlatform"])))]
     pub basis: &'static str,
@@ -225,6 +228,7 @@ impl EstimateReport {
                 total_seconds: Number::seconds(remedy.total()),
             }),
             platform: plan.platform_facts().key,
+            manager: plan.is_kubevirt().then(|| plan.platform_key()),
             platform_version: plan.platform_version.map(|version| version.key()),
             basis: estimate.basis.key(),
             memory_mib: Number::mib(estimate.request.memory),

@@ -3,7 +3,7 @@
 #![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
 use headroom_assess::scheduler;
-use headroom_model::model::{ClusterManager, Plan, PlatformId, Pool};
+use headroom_model::model::{ClusterManager, Plan, PlatformId, PlatformVersion, Pool};
 use headroom_model::settings::fields::Field;
 use headroom_model::settings::pool::POOL;
 use headroom_model::settings::value::{AsValue, Kind, Value};
@@ -15,13 +15,37 @@ use super::number::Number;
 
 /// Hypervisor and version.
 #[derive(Debug, Clone, PartialEq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "camelCase")]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(with = "PlatformJson"))]
+#[serde(into = "PlatformJson")]
 pub struct Platform {
     /// The key used in plan files.
     pub key: &'static str,
     /// The display name.
     pub name: &'static str,
+}
+
+// `Platform` cannot gain a field.
+#[derive(Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(inline))]
+struct PlatformJson {
+    /// The key used in plan files.
+    key: &'static str,
+    /// The display name.
+    name: &'static str,
+    /// `kubevirt` for KubeVirt, whose key is `kvm-pacemaker`. Other platforms omit it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    manager: Option<&'static str>,
+}
+
+impl From<Platform> for PlatformJson {
+    fn from(Platform { key, name }: Platform) -> PlatformJson {
+        let kubevirt = PlatformVersion::KUBEVIRT;
+        if name == kubevirt.facts().name {
+            PlatformJson { key: kubevirt.facts().key, name, manager: Some(kubevirt.key()) }
+        } else {
+            PlatformJson { key, name, manager: None }
+        }
+    }
 }
 
 /// An effective value, with its origin.

@@ -121,7 +121,10 @@ pub fn serializable(sizing: &sizing::Sizing) -> Sizing<impl Serialize> {
             licensed_cores: design.map(|design| Number::count(design.licensed_cores)),
             scheduler: design.and_then(|design| design.scheduler).map(|mode| mode.word().key),
             needs_witness: design.is_some_and(|design| design.needs_witness),
-            platform_version: option.version.map(|version| version.key()),
+            platform_version: option
+                .version
+                .filter(|version| !version.facts().is_kubevirt())
+                .map(|version| version.key()),
             host_clock_mhz: option.details.clock.map(|clock| Number::count(clock.mhz())),
             host_drives: option.details.drives,
             host_drive_gigabytes: option.details.drive_size.map(parts::gigabytes),

@@ -77,7 +77,7 @@ fn describe(plan: &Plan) -> String {
     let storage = plan.storage_kind();
     let storage = (storage != StorageKind::NotTold).then(|| storage.word().label.to_owned());
     let parts = [
-        Some(plan.platform.facts().name.to_owned()),
+        Some(plan.platform_facts().name.to_owned()),
         storage,
         Some(counted(plan.host_count(), "host", "hosts")),
         Some(vms(plan.vm_count())),

@@ -26,7 +26,7 @@ pub fn severity_class(severity: Severity) -> &'static str {
 /// The options of a dropdown with all platforms and versions, grouped by family.
 pub fn platform_options(selected_key: Option<&str>) -> Html {
     let option = |(key, facts): (&'static str, &'static Platform)| {
-        html! { <option value={key} selected={selected_key == Some(key)}>{ facts.name }</option> }
+        html! { <option value={key} selected={selected_key == Some(key)}>{ facts.choice_label() }</option> }
     };
     let group = |members: &[PlatformId]| {
         let label = members.first().map(|id| id.facts().family);

@@ -195,9 +195,11 @@ fn applies(field: Field, plan: &Plan) -> bool {
         "policy.dynamicMemory" => plan.vms.iter().any(is_dynamic),
         "policy.quorum" => has_quorum(),
         "policy.witness" | "policy.witnessPlace" => {
-            has_quorum() || has_kind(StorageKind::has_witness)
+            has_quorum() && !plan.is_kubevirt() || has_kind(StorageKind::has_witness)
         }
-        "policy.twoNode" | "hosts[].votes" => facts.uses_corosync,
+        "policy.twoNode" => facts.uses_corosync,
+        "hosts[].votes" => facts.uses_corosync || plan.control_plane().is_some(),
+        "policy.controlPlaneNodes" => plan.is_kubevirt(),
         "hosts[].failoverOnly" => facts.move_tool == MoveTool::PowerCli,
         "vms[].ownerPriorities" | "vms[].failback" => plan.platform == PlatformId::Proxmox,
         "storage.spaceByDatastore" => false,

@@ -208,6 +208,7 @@ impl SizeCluster {
         }
         request.host_details.push(details);
         request.add_platform(&self.platform);
+        request.replaces_manager = true;
         request.set_storage(&self.storage);
         request.totals = integer(NumericInput::TotalVms).and_then(|vms| {
             let mut totals = Totals::new(

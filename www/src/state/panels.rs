@@ -118,7 +118,7 @@ pub static PANELS: [Panel; 10] = [
         route: POLICY,
         title: "Quorum",
         subtitle: "The votes that keep the cluster running.",
-        common: &["policy.witness", "policy.witnessPlace"],
+        common: &["policy.witness", "policy.witnessPlace", "policy.controlPlaneNodes"],
         on_demand: &["policy.quorum", "policy.twoNode"],
         fallback_prefix: None,
     },

@@ -220,11 +220,17 @@ impl<'a> Analysis<'a> {
     /// An analysis of the same hosts and VMs on a platform. On another platform than the plan's own,
     /// the ranges of the headroom and of the failure counts can be wider.
     pub fn on_platform(&self, platform: PlatformId) -> Analysis<'static> {
-        let mut plan = self.plan().clone();
         if platform == self.plan.platform {
-            return Analysis::owning(plan, self.effort);
+            return Analysis::owning(self.plan().clone(), self.effort);
         }
-        headroom_model::edit::conversion::move_to_platform(&mut plan, platform.facts().key);
+        self.moved_to(platform.facts().key)
+    }
+
+    /// The same for the other platform with this key.
+    #[doc(hidden)]
+    pub fn moved_to(&self, key: &str) -> Analysis<'static> {
+        let mut plan = self.plan().clone();
+        headroom_model::edit::conversion::move_to_platform(&mut plan, key);
         Analysis::owning(plan, self.effort).with_brief_extras()
     }
 

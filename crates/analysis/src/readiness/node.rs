@@ -194,7 +194,9 @@ fn check_survival(_: &Plan, answers: &Answers) -> Option<Evaluation> {
 /// fails the check. Otherwise the witness matters only if the hosts' votes can tie.
 fn check_witness(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
     let policy = EffectivePolicy::from_plan(plan);
-    if matches!(policy.quorum.value, QuorumRule::NotNeeded | QuorumRule::DiskOnly) {
+    if matches!(policy.quorum.value, QuorumRule::NotNeeded | QuorumRule::DiskOnly)
+        || plan.is_kubevirt()
+    {
         return None;
     }
     let voters = &answers.cluster.voters;

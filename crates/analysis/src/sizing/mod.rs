@@ -143,7 +143,7 @@ pub fn size_with_progress(
 ) -> Result<Sizing, Problem> {
     check_request(request)?;
     let workload = workload::extract(plans, request)?;
-    let platforms = platforms(request, workload.plan.platform)?;
+    let platforms = platforms(request, &workload.plan)?;
     let total = platforms.len() * request.hosts.len();
     let mut options = Vec::new();
     for (platform, version) in platforms {
@@ -188,13 +188,28 @@ pub fn size_with_progress(
 /// The platforms to compare.
 fn platforms(
     request: &Request,
-    current: PlatformId,
+    current: &Plan,
 ) -> Result<Vec<(PlatformId, Option<PlatformVersion>)>, Problem> {
     let versions = request.versions.iter().map(|version| (version.base(), Some(*version)));
     let mut selected: Vec<_> =
         request.platforms.iter().map(|platform| (*platform, None)).chain(versions).collect();
     if selected.is_empty() {
-        selected.push((current, None));
+        selected.push((current.platform, None));
+    }
+    let kvm = PlatformVersion::KUBEVIRT.base();
+    let (pacemaker, kubevirt) = ((kvm, None), (kvm, Some(PlatformVersion::KUBEVIRT)));
+    if current.is_kubevirt() && !request.replaces_manager && !selected.contains(&kubevirt) {
+        selected
+            .iter_mut()
+            .filter(|choice| **choice == pacemaker)
+            .for_each(|choice| *choice = kubevirt);
+    }
+    let has_both = selected.contains(&pacemaker) && selected.contains(&kubevirt);
+    if has_both && request.core_prices.iter().any(|(platform, _)| *platform == kvm) {
+        return Err(invalid(
+            "KubeVirt and KVM with Pacemaker cannot have separate core prices.",
+            "Size them one at a time.",
+        ));
     }
     let mut priced = request.core_prices.iter().map(|(platform, _)| *platform);
     match priced.find(|platform| selected.iter().all(|(candidate, _)| candidate != platform)) {

@@ -58,6 +58,9 @@ pub struct Request {
     pub platforms: Vec<PlatformId>,
     /// Platform versions to compare, after `platforms`.
     pub versions: Vec<PlatformVersion>,
+    /// Whether KVM means Pacemaker even for a KubeVirt cluster. It always does beside KubeVirt.
+    #[doc(hidden)]
+    pub replaces_manager: bool,
     /// The host failures to survive. `None` means the first plan's target.
     pub tolerate: Option<u32>,
     /// The yearly growth in the number of VMs, compounded over `years`.

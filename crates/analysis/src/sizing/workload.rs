@@ -10,6 +10,7 @@ use headroom_assess::assess::blocking_rules::one_per_host_rules;
 use headroom_model::base::problem::Problem;
 use headroom_model::base::words::counted;
 use headroom_model::model::bounds::MAX_VMS;
+use headroom_model::model::extras::CONTROL_PLANE_NODES;
 use headroom_model::model::{
     FailoverPolicy, FailureUnit, HostGroup, ImportNote, Plan, Priority, RuleKind, SharedStorage,
     VmGroup,
@@ -198,6 +199,7 @@ fn base_plan(source: &Plan, request: &Request) -> Plan {
         ..storage.clone()
     };
     plan.edit_extras().inherit(source.extras(), "network.");
+    plan.edit_extras().inherit(source.extras(), CONTROL_PLANE_NODES);
     plan
 }
 

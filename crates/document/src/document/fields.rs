@@ -522,6 +522,10 @@ pub struct Policy {
     /// Whether the cluster moves VMs by itself to balance their load, as Hyper-V and Proxmox VE can. Default: false.
     #[cfg_attr(feature = "schema", schemars(extend("since7" = true)))]
     pub auto_balance: Option<bool>,
+    /// How many hosts of a KubeVirt cluster run etcd, or 0 if other machines do. These are the first hosts whose `votes`
+    /// are not 0, spread over sites and fault domains. Default: 3, unless the plan has a `quorum`.
+    #[cfg_attr(feature = "schema", schemars(extend("since8" = true)))]
+    pub control_plane_nodes: Option<Whole>,
 }
 
 /// Maintenance, failure rates and restart times.

@@ -112,11 +112,16 @@ fn mark_assumed(plan: &mut Plan, assumed: &fields::Assumed) {
 pub fn platform(key: &str) -> Result<PlatformId, Problem> {
     PlatformId::from_key(key).ok_or_else(|| {
         let valid_keys: Vec<&str> = PlatformId::all().map(|id| id.facts().key).collect();
+        let action = if PlatformVersion::KUBEVIRT_KEYS.contains(&key) {
+            "In a plan file, use “kvm-pacemaker”, and set policy.manager to “kubevirt”.".to_owned()
+        } else {
+            format!("Use one of: {}.", valid_keys.join(", "))
+        };
         Problem::error(
             code::UNKNOWN_PLATFORM,
             Place::Field("platform"),
             format!("The platform “{}” is unknown.", excerpt(key)),
-            &format!("Use one of: {}.", valid_keys.join(", ")),
+            &action,
         )
     })
 }

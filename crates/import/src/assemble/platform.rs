@@ -6,7 +6,9 @@
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::edit::conversion::{self, is_other_product};
-use headroom_model::model::{CheckKind, ImportNote, Plan, PlatformId, PlatformVersion};
+use headroom_model::model::{
+    CheckKind, ClusterManager, ImportNote, Plan, PlatformId, PlatformVersion,
+};
 use headroom_model::update::Stated;
 
 use crate::assemble::selection::Selection;
@@ -30,6 +32,8 @@ pub(super) struct PlatformEvidence {
     fallback: PlatformId,
     /// The version that all hosts name.
     version: Option<PlatformVersion>,
+    /// The manager that the user names for a list that shows no product.
+    manager: Option<ClusterManager>,
 }
 
 impl PlatformEvidence {
@@ -55,10 +59,14 @@ impl PlatformEvidence {
             named.or(from_format).filter(|own| is_other_product(*own, chosen)).unwrap_or(chosen)
         });
         let mut versions = selection.hosts.iter().map(|(host, _)| host.platform.version);
+        let version = versions.next().flatten().filter(|&first| {
+            options.platform.is_none() && versions.all(|other| other == Some(first))
+        });
+        let is_kubevirt =
+            options.chooses_kubevirt() && from_format.is_none() && chosen == options.platform;
         PlatformEvidence {
-            version: versions.next().flatten().filter(|&first| {
-                options.platform.is_none() && versions.all(|other| other == Some(first))
-            }),
+            version,
+            manager: is_kubevirt.then_some(ClusterManager::KubeVirt),
             named: chosen.or(named),
             from_format,
             likely,
@@ -75,7 +83,7 @@ impl PlatformEvidence {
     pub(super) fn base_plan(&self, problems: &mut Problems) -> Plan {
         let mut plan =
             Plan::empty("Imported list", self.named.or(self.likely).unwrap_or(self.fallback));
-        plan.platform_version = self.version;
+        (plan.platform_version, plan.policy.manager) = (self.version, self.manager);
         if self.named.is_none() {
             self.report_guess(&mut plan, problems);
         }
@@ -121,9 +129,11 @@ fn fallback(selection: &Selection<'_>) -> PlatformId {
 /// Moves an imported plan to the platform that the user chose, without the warnings that end there.
 pub(super) fn move_to_chosen(opened: &mut Opened, stated: &mut Stated, options: &Options) {
     let Opened { plan, problems, .. } = opened;
-    let Some(chosen) = options.platform.filter(|chosen| *chosen != plan.platform) else { return };
+    let is_other = options.platform != Some(plan.platform)
+        || options.chooses_kubevirt() && !plan.is_kubevirt();
+    let Some(key) = options.platform_key().filter(|_| is_other) else { return };
     let before = plan.clone();
-    plan.set_platform(chosen);
+    plan.set_platform_key(key);
     conversion::convert(&before, plan);
     stated.follow_conversion(&before, plan);
     problems.retain(|problem| {

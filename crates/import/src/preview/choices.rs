@@ -127,16 +127,15 @@ pub(crate) fn target_inputs(options: &Options, imported: Option<&Plan>) -> Vec<I
     // Once the user has chosen a platform, the plan no longer shows which one was detected.
     let default_label = match imported {
         Some(plan) if options.platform.is_none() => {
-            format!("unchanged: {}", plan.platform.facts().name)
+            format!("unchanged: {}", plan.platform_facts().name)
         }
         _ => "unchanged".to_owned(),
     };
     let mut platforms = vec![(String::new(), default_label)];
-    platforms.extend(PlatformId::all().map(|id| {
-        let facts = id.facts();
-        (facts.key.to_owned(), facts.name.to_owned())
-    }));
-    let selected = options.platform.map_or("", |id| id.facts().key);
+    let products = PlatformId::all().flat_map(PlatformId::products);
+    platforms
+        .extend(products.map(|(key, facts)| (key.to_owned(), facts.choice_label().to_owned())));
+    let selected = options.platform_key().unwrap_or_default();
     inputs.push(Input {
         name: "platform".to_owned(),
         label: "Platform".to_owned(),

@@ -198,8 +198,8 @@ impl EstimateRequest {
         let Some(transport) = self.transport else {
             return Ok(());
         };
-        let platform = self.plan().platform;
-        let offered = TransportOption::offered(platform);
+        let platform = self.plan().platform_facts();
+        let offered = TransportOption::offered_by(platform);
         if offered.contains(&transport) || offered.is_empty() && transport == TransportOption::Tcp {
             return Ok(());
         }
@@ -210,11 +210,7 @@ impl EstimateRequest {
             format!("Use one of: {}.", keys.join(", "))
         };
         Err(invalid(
-            format!(
-                "The transport “{}” is not available for {}.",
-                transport.key(),
-                platform.facts().name
-            ),
+            format!("The transport “{}” is not available for {}.", transport.key(), platform.name),
             &action,
         ))
     }

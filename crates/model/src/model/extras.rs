@@ -27,6 +27,8 @@ pub const SMB_LINK_SPEED: &str = "network.smbLinkGigabitsPerSecond";
 pub const TCP_LINK_SPEED: &str = "network.tcpLinkGigabitsPerSecond";
 /// The path of the setting for a balancer that moves VMs by itself.
 pub const AUTO_BALANCE: &str = "policy.autoBalance";
+/// The path of the number of hosts that run Kubernetes' control plane.
+pub const CONTROL_PLANE_NODES: &str = "policy.controlPlaneNodes";
 /// The path of the meanings that the user gave to columns and sheets, each as `NAME=MEANING`.
 pub const READ_AS: &str = "readAs";
 /// The path of the options in the web app's sizing, each as `NAME=VALUE;NAME=VALUE`.

@@ -3,10 +3,8 @@
 use std::time::Duration;
 
 use super::pacemaker::Configuration;
-use super::platform::{Fact, Failover, Heartbeats};
+use super::platform::{Fact, Failover, Heartbeats, OTHER_MANAGER};
 use super::{ClusterManager, Plan, PlatformId};
-
-const ASSUMED_TIMERS_SOURCE: &str = "assumption: 5 min (range 1 to 15 min), because the timers of this cluster manager are not modeled";
 
 impl Plan {
     /// The manager of a KVM cluster that does not use Pacemaker.
@@ -14,6 +12,12 @@ impl Plan {
         let is_kvm = self.platform == PlatformId::KvmPacemaker;
         let manager = self.policy.manager;
         manager.filter(|manager| is_kvm && *manager != ClusterManager::Pacemaker)
+    }
+
+    /// Whether KubeVirt manages the cluster.
+    #[doc(hidden)]
+    pub fn is_kubevirt(&self) -> bool {
+        self.foreign_manager() == Some(ClusterManager::KubeVirt)
     }
 
     /// The imported Pacemaker configuration, unless the plan now has another platform or manager.
@@ -28,17 +32,7 @@ impl Plan {
         if let Some(configuration) = self.pacemaker_configuration() {
             return with_imported_timers(defaults, configuration);
         }
-        if self.foreign_manager().is_none() {
-            return defaults;
-        }
-        let heartbeats = Heartbeats { interval: None, silence: Duration::from_secs(300) };
-        Failover {
-            heartbeats: Fact::unverified(heartbeats, ASSUMED_TIMERS_SOURCE),
-            decision: Fact::unverified(Duration::ZERO, ASSUMED_TIMERS_SOURCE),
-            fencing: Fact::unverified(Duration::ZERO, ASSUMED_TIMERS_SOURCE),
-            spread: Fact::unverified([240, 600].map(Duration::from_secs), ASSUMED_TIMERS_SOURCE),
-            ..defaults
-        }
+        if self.foreign_manager().is_some() { OTHER_MANAGER } else { defaults }
     }
 }
 

@@ -5,6 +5,7 @@
 
 mod access;
 pub mod bounds;
+mod control_plane;
 mod costs;
 mod cpu_load;
 mod disk_space;
@@ -31,6 +32,7 @@ mod storage;
 mod vm;
 
 pub use access::{AccessKind, AccessLimits};
+pub use control_plane::ControlPlane;
 pub use costs::Costs;
 pub use disk_space::DiskBudget;
 pub(crate) use extras::INSECURE_STREAM;

@@ -6,9 +6,9 @@ use serde::{Deserialize, Serialize};
 
 use super::platform::Fact;
 use super::{
-    Costs, FailoverPolicy, HostGroup, ImportNote, MigrationNetwork, Operations, PlacementRule,
-    Platform, PlatformId, PlatformVersion, Pool, QuorumRule, Readiness, Service, SharedStorage,
-    StorageKind, VmGroup, member_name,
+    ClusterManager, Costs, FailoverPolicy, HostGroup, ImportNote, MigrationNetwork, Operations,
+    PlacementRule, Platform, PlatformId, PlatformVersion, Pool, QuorumRule, Readiness, Service,
+    SharedStorage, StorageKind, VmGroup, member_name,
 };
 use crate::units::{Memory, Percent};
 
@@ -154,12 +154,19 @@ impl Plan {
 
     /// The platform's version. It is ignored if a program has since changed `platform` alone.
     pub fn effective_version(&self) -> Option<PlatformVersion> {
-        self.platform_version.filter(|version| version.base() == self.platform)
+        let version = self.platform_version.filter(|version| *version != PlatformVersion::KUBEVIRT);
+        version.filter(|version| version.base() == self.platform)
     }
 
-    /// The key of the version, or else of the platform.
+    /// The version that selects the plan's platform in a form or a request.
+    #[doc(hidden)]
+    pub fn selected_version(&self) -> Option<PlatformVersion> {
+        self.effective_version().or(self.is_kubevirt().then_some(PlatformVersion::KUBEVIRT))
+    }
+
+    /// The key that [`Plan::set_platform_key`] takes for this platform and version.
     pub fn platform_key(&self) -> &'static str {
-        self.effective_version().map_or(self.platform.facts().key, PlatformVersion::key)
+        self.selected_version().map_or(self.platform.facts().key, PlatformVersion::key)
     }
 
     /// Selects a platform or a version by its key. Returns false if the key is unknown.
@@ -169,14 +176,18 @@ impl Plan {
         else {
             return false;
         };
-        self.set_platform(platform);
+        self.policy.manager.take_if(|manager| *manager == ClusterManager::KubeVirt);
+        if version == Some(PlatformVersion::KUBEVIRT) {
+            self.policy.manager = Some(ClusterManager::KubeVirt);
+        }
         self.platform_version = version;
+        self.set_platform(platform);
         true
     }
 
     /// The facts about the plan's platform.
     pub fn platform_facts(&self) -> &'static Platform {
-        self.effective_version().map_or(self.platform.facts(), PlatformVersion::facts)
+        self.selected_version().map_or(self.platform.facts(), PlatformVersion::facts)
     }
 
     /// Returns the first storage type in the plan that its platform does not support.

@@ -14,6 +14,7 @@ mod version;
 use std::time::Duration;
 
 pub use details::Details;
+pub(super) use failover::OTHER_MANAGER;
 pub use failover::{Failover, Heartbeats, Isolation};
 #[doc(hidden)]
 pub use overhead::kubevirt as kubevirt_overhead;
@@ -364,6 +365,22 @@ impl Platform {
     pub fn small_host_reserves(&self) -> curve::Curve {
         let mut curves = table::SMALL_HOST_RESERVES.iter();
         curves.find(|(formula, _)| *formula == self.host_reserve.value).map_or(&[], |row| row.1)
+    }
+
+    /// Whether these are the facts of KubeVirt, which has the `id` and the `key` of KVM with Pacemaker.
+    #[doc(hidden)]
+    pub fn is_kubevirt(&self) -> bool {
+        self.name == PlatformVersion::KUBEVIRT.facts().name
+    }
+
+    /// The name in a selection list.
+    #[doc(hidden)]
+    pub fn choice_label(&self) -> &'static str {
+        if self.is_kubevirt() {
+            "KubeVirt (OpenShift Virtualization, Harvester)"
+        } else {
+            self.name
+        }
     }
 
     /// Whether the platform supports this storage type.

@@ -49,7 +49,9 @@ pub static HOST: &[Field<HostGroup>] = &[
         .since(2),
     optional!(HostGroup, votes: "hosts[].votes", "Quorum votes")
         .placeholder("1")
-        .help("Corosync's quorum_votes, on Proxmox VE and Pacemaker.")
+        .help(
+            "Corosync's quorum_votes, on Proxmox VE and Pacemaker. On KubeVirt, 0 marks a worker.",
+        )
         .since(3),
     optional!(HostGroup, ceph_monitor: "hosts[].cephMonitor", "Ceph monitor")
         .placeholder("not specified")

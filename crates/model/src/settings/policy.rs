@@ -5,11 +5,12 @@ use super::extra::{self, extra};
 use super::fields::{Field, optional, setting, unlisted};
 use super::value::{AsValue, Kind, Value};
 use crate::base::code;
-use crate::model::extras::AUTO_BALANCE;
+use crate::model::extras::{AUTO_BALANCE, CONTROL_PLANE_NODES};
 use crate::model::platform::Fact;
 use crate::model::{
-    AfterFailure, DynamicMemoryCount, FailureOrder, FailureUnit, MemoryBasis, Plan, QuorumRule,
-    SearchBudget, Shed, StorageKind, VmOverhead, Witness, WitnessPlace,
+    AfterFailure, ClusterManager, ControlPlane, DynamicMemoryCount, FailureOrder, FailureUnit,
+    MemoryBasis, Plan, QuorumRule, SearchBudget, Shed, StorageKind, VmOverhead, Witness,
+    WitnessPlace,
 };
 use crate::units::{CpuRatio, Memory, Percent, excerpt};
 
@@ -82,16 +83,7 @@ impl EffectivePolicy {
             dynamic_memory: or_type_default(policy.dynamic_memory),
             vm_overhead: Setting::new(
                 policy.vm_overhead,
-                match plan.foreign_manager() {
-                    Some(crate::model::ClusterManager::KubeVirt) => {
-                        Fact::verified(VmOverhead::Formula, "KubeVirt's GetMemoryOverhead")
-                    }
-                    _ => Fact {
-                        value: VmOverhead::Formula,
-                        source: facts.vm_overhead.source,
-                        verified: facts.vm_overhead.verified,
-                    },
-                },
+                facts.vm_overhead.with(VmOverhead::Formula),
             ),
             count_stopped: or_type_default(policy.count_stopped),
             anti_affinity_is_hard: Setting::new(
@@ -104,7 +96,7 @@ impl EffectivePolicy {
             failure_unit: or_type_default(policy.failure_unit),
             shed: or_type_default(policy.shed),
             search_budget: or_type_default(policy.search_budget),
-            quorum: Setting::new(policy.quorum, default_quorum(plan)),
+            quorum: Setting::new(plan.specified_quorum(), default_quorum(plan)),
             witness: Setting::new(policy.witness, default_witness(plan)),
             ha_enabled: Setting::new(
                 policy.ha_enabled,
@@ -120,11 +112,7 @@ impl EffectivePolicy {
 /// The platform's quorum rule. Storage Spaces Direct adds pool quorum.
 fn default_quorum(plan: &Plan) -> Fact<QuorumRule> {
     let fact = match plan.foreign_manager() {
-        None => plan.platform_facts().quorum,
-        Some(crate::model::ClusterManager::KubeVirt) => Fact::unverified(
-            QuorumRule::Majority,
-            "assumption: etcd runs on these hosts, and needs a majority",
-        ),
+        None | Some(ClusterManager::KubeVirt) => plan.platform_facts().quorum,
         Some(_) => Fact::unverified(
             QuorumRule::NotNeeded,
             "assumption: the cluster manager needs no quorum of the hosts",
@@ -323,6 +311,18 @@ pub static POLICY: &[Field<Plan>] = &[
         .default(|plan, _| Setting::new(extra::get(plan, AUTO_BALANCE), NO_BALANCER).into_value())
         .report_label("Automatic balancing")
         .help("Hyper-V's VM load balancing, or Proxmox VE's rebalancing. It can undo moves."),
+    extra!(u32: CONTROL_PLANE_NODES, "Control-plane nodes")
+        .default(|plan, _| {
+            let default = plan.control_plane().map(|_| ControlPlane::DEFAULT_NODES.value);
+            let entered = extra::get::<u32>(plan, CONTROL_PLANE_NODES).map(Some);
+            Setting::new(entered, ControlPlane::DEFAULT_NODES.with(default)).into_value()
+        })
+        .none_labels("none", "none")
+        .null_meaning("no control plane is assumed")
+        .help(
+            "How many of these hosts run etcd for KubeVirt. Enter 0 if it runs on other machines.",
+        )
+        .since(8),
 ];
 
 const NO_BALANCER: Fact<bool> = Fact::unverified(false, "assumption: VMs stay where they are put");

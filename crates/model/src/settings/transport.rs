@@ -30,6 +30,12 @@ pub enum TransportOption {
 use TransportOption::{Compression, Insecure, Parallel, Rdma, Smb, Tcp, Tunnel};
 
 impl TransportOption {
+    /// Like [`TransportOption::offered`], but without any for KubeVirt, which chooses its own.
+    #[doc(hidden)]
+    pub fn offered_by(facts: &crate::model::Platform) -> &'static [TransportOption] {
+        if facts.is_kubevirt() { &[] } else { TransportOption::offered(facts.id) }
+    }
+
     /// The options of a platform, with its default first. Empty if it offers no choice.
     pub fn offered(platform: PlatformId) -> &'static [TransportOption] {
         match platform {

@@ -79,9 +79,11 @@ fn update_transport(plan: &mut Plan, input: &Plan) -> Option<&'static str> {
 
 fn update_platform(plan: &mut Plan, input: &Plan, stated: &Stated) {
     let guess = input.import_notes.iter().find(|note| note.is_platform_guess());
-    if stated.has_product && !plan.platform.is_same_product(input.platform) {
+    let changes_manager =
+        input.is_kubevirt() != plan.is_kubevirt() && (input.is_kubevirt() || stated.is_collected);
+    if stated.has_product && (changes_manager || !plan.platform.is_same_product(input.platform)) {
         let before = plan.clone();
-        plan.set_platform(input.platform);
+        plan.set_platform_key(input.platform_key());
         plan.import_notes.extend(guess.cloned());
         // Only the input can show which storage the cluster has now.
         if plan.unsupported_storage().is_some() {

@@ -74,6 +74,7 @@ impl Cluster {
                 failures: policy.tolerate.value,
                 failure_units: failure_units(plan, policy),
                 voters: voters(plan, policy),
+                control_plane: plan.control_plane(),
                 storage: super::storage::storage_pools(plan, policy),
                 failure_unit: policy.failure_unit.value,
                 failure_order: policy.failure_order.value,

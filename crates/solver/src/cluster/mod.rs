@@ -101,6 +101,9 @@ pub struct Cluster {
     pub failure_unit: headroom_model::model::FailureUnit,
     /// The quorum configuration.
     pub voters: Voters,
+    /// The control plane of KubeVirt, whose nodes are the only voters.
+    #[doc(hidden)]
+    pub control_plane: Option<headroom_model::model::ControlPlane>,
     /// The storage pools. Empty if no storage type is specified.
     pub storage: Vec<Storage>,
     /// Whether failures are simultaneous or sequential.

@@ -28,7 +28,7 @@ pub struct Voters {
     pub sites: usize,
     /// The vote of each host, in the order of the plan.
     pub ballots: Vec<Ballot>,
-    /// Corosync's `quorum_votes` of each host. Empty if every host has one vote.
+    /// The votes of each host, such as Corosync's `quorum_votes`. Empty if every host has one vote.
     pub weights: Vec<u32>,
     /// Whether Corosync's `two_node` option is set on a cluster of two hosts. A witness disables it.
     pub two_node: bool,
@@ -204,6 +204,11 @@ pub(crate) fn uses_votequorum(plan: &Plan, policy: &EffectivePolicy) -> bool {
 
 /// The votes of each host; empty if every host has one.
 fn vote_weights(plan: &Plan, policy: &EffectivePolicy) -> Vec<u32> {
+    if let Some(control_plane) = plan.control_plane() {
+        return Some(control_plane.votes(plan))
+            .filter(|votes| votes.contains(&0))
+            .unwrap_or_default();
+    }
     let groups = plan.hosts.iter();
     let host_votes = groups
         .flat_map(|group| std::iter::repeat_n(group.votes.unwrap_or(1), group.count as usize));

@@ -38,7 +38,8 @@ pub(super) fn check_e1080_votes(
     let votes = counted(host.votes.unwrap_or(1).into(), "vote", "votes");
     let name = excerpt(&host.name);
     let mut hosts = plan.hosts.iter();
-    if !uses_votequorum(plan, policy) {
+    let marks_worker = plan.control_plane().is_some() && host.votes == Some(0);
+    if !uses_votequorum(plan, policy) && !marks_worker {
         problems.push(Problem::warning(
             code::VOTES_IGNORED,
             place,

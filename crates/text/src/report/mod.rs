@@ -96,7 +96,7 @@ pub fn title(plan: &Plan) -> String {
 
 /// The [`title`] without the name of the plan.
 pub fn platform_title(plan: &Plan) -> String {
-    match plan.foreign_manager() {
+    match plan.foreign_manager().filter(|_| !plan.is_kubevirt()) {
         Some(manager) => format!("KVM with {}", manager.word().phrase),
         None => plan.platform_facts().name.to_owned(),
     }

@@ -28,17 +28,27 @@ pub struct FactText {
 
 /// Every fact about a platform, in a fixed order of subjects.
 pub fn facts(platform: PlatformId) -> Vec<FactText> {
+    product_facts(platform.facts())
+}
+
+/// Like [`facts`], also for a product without an ID of its own.
+pub fn product_facts(platform: &Platform) -> Vec<FactText> {
     let mut texts = limits(platform);
     texts.extend(memory(platform));
     texts.extend(failover(platform));
     texts.extend(migration(platform));
-    texts.extend(timers::timers(platform));
+    texts.extend(timers::timers(platform.failover));
     texts
 }
 
 /// The changes from one platform to another, such as “Hosts per cluster: 64 instead of 16.”
 pub fn differences(from: PlatformId, to: PlatformId) -> Vec<String> {
-    differing(from, to)
+    product_differences(from.facts(), to.facts())
+}
+
+/// Like [`differences`], also for a product without an ID of its own.
+pub fn product_differences(from: &Platform, to: &Platform) -> Vec<String> {
+    differing_facts(from, to)
         .into_iter()
         .map(|(before, after)| {
             let caveat = if before.verified && after.verified { "" } else { " (not verified)" };
@@ -49,7 +59,11 @@ pub fn differences(from: PlatformId, to: PlatformId) -> Vec<String> {
 
 /// The facts whose values differ, as `(from, to)` pairs.
 pub fn differing(from: PlatformId, to: PlatformId) -> Vec<(FactText, FactText)> {
-    let pairs = facts(from).into_iter().zip(facts(to));
+    differing_facts(from.facts(), to.facts())
+}
+
+pub(super) fn differing_facts(from: &Platform, to: &Platform) -> Vec<(FactText, FactText)> {
+    let pairs = product_facts(from).into_iter().zip(product_facts(to));
     pairs.filter(|(before, after)| before.value != after.value).collect()
 }
 
@@ -61,8 +75,8 @@ fn fact_text<T: Copy>(
     FactText { subject, value: show(fact.value), source: fact.source, verified: fact.verified }
 }
 
-fn limits(platform: PlatformId) -> Vec<FactText> {
-    let (facts, sizes) = (platform.facts(), platform.sizes());
+fn limits(facts: &Platform) -> Vec<FactText> {
+    let sizes = facts.sizes;
     let number = |limit: Option<u32>| limit.map_or_else(unknown, |limit| count(limit.into()));
     let amount = |limit: Option<Memory>| limit.map_or_else(unknown, |limit| limit.to_string());
     vec![
@@ -97,8 +111,7 @@ fn running_vcpu_limit(limit: Option<RunningVcpus>) -> String {
     }
 }
 
-fn memory(platform: PlatformId) -> Vec<FactText> {
-    let facts = platform.facts();
+fn memory(facts: &Platform) -> Vec<FactText> {
     vec![
         fact_text("Host reserve", facts.host_reserve, |formula| {
             match (facts.max_host_reserve, facts.small_host_reserves().last()) {
@@ -110,7 +123,7 @@ fn memory(platform: PlatformId) -> Vec<FactText> {
         fact_text("Default storage", implied_storage(facts), |kind| {
             kind.map_or("not specified", |kind| kind.word().label).to_owned()
         }),
-        fact_text("Overhead per VM", facts.vm_overhead, overhead),
+        fact_text("Overhead per VM", facts.vm_overhead, |formula| overhead(facts, formula)),
         fact_text("Memory kept free per host", facts.least_free, |min_free| min_free.to_string()),
     ]
 }
@@ -135,8 +148,9 @@ fn reserve(reserve: HostReserve) -> String {
     }
 }
 
-fn overhead(formula: OverheadFormula) -> String {
+fn overhead(facts: &Platform, formula: OverheadFormula) -> String {
     match formula {
+        _ if facts.is_kubevirt() => "260 MiB, 8 MiB per vCPU and 2 MiB per GiB".to_owned(),
         OverheadFormula::None => unknown(),
         OverheadFormula::FirstGibAndEachFurther { first, further } => {
             format!("{first} for the first GiB, {further} per additional GiB")
@@ -146,10 +160,10 @@ fn overhead(formula: OverheadFormula) -> String {
     }
 }
 
-fn failover(platform: PlatformId) -> Vec<FactText> {
-    let (facts, details) = (platform.facts(), platform.details());
+fn failover(facts: &Platform) -> Vec<FactText> {
+    let details = facts.details;
     vec![
-        fact_text("Failure detection time", platform.failover().detection(), duration),
+        fact_text("Failure detection time", facts.failover.detection(), duration),
         fact_text("Quorum", facts.quorum, |rule| rule.word().phrase.to_owned()),
         fact_text(
             "Votes of hosts in maintenance",
@@ -165,8 +179,8 @@ fn failover(platform: PlatformId) -> Vec<FactText> {
     ]
 }
 
-fn migration(platform: PlatformId) -> Vec<FactText> {
-    let (facts, details) = (platform.facts(), platform.details());
+fn migration(facts: &Platform) -> Vec<FactText> {
+    let details = facts.details;
     // Move the `Option` into the fact, so that a platform without a cap also has this subject.
     let cap = facts.bandwidth_cap.map(|cap| cap.with(Some(cap.value)));
     let cap = cap.unwrap_or(Fact::unverified(None, "no default limit found"));

@@ -2,7 +2,7 @@
 
 use headroom_assess::assess::Answers;
 use headroom_model::base::words::{are, counted, verb};
-use headroom_model::model::{QuorumRule, Witness};
+use headroom_model::model::{ControlPlane, QuorumRule, Witness};
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::count;
 use headroom_solver::cluster::{Cluster, HostIndex};
@@ -144,6 +144,10 @@ pub(super) fn tolerance_by_order(
 fn voters(quorum: &Quorum) -> String {
     let voting = quorum.voting;
     let hosts = match (voting.rule, quorum.missing.hosts) {
+        _ if quorum.control_plane.is_some() => {
+            let nodes = quorum.unequal_host_votes().unwrap_or(voting.hosts.into());
+            counted(nodes, "control-plane node", "control-plane nodes")
+        }
         (_, 0) => counted(voting.hosts.into(), "host", "hosts"),
         (QuorumRule::Majority, missing) => format!(
             "{}, {} of them offline",
@@ -216,6 +220,11 @@ pub(super) fn primary_remedy(
                 "With {}, quorum tolerates {}.",
                 counted(hosts.into(), "host", "hosts"),
                 tolerated(Some(failures))
+            ),
+            None if quorum.control_plane.is_some() => format!(
+                "Quorum needs control-plane nodes on {} separate {}.",
+                count(ControlPlane::nodes_for(failures).into()),
+                failure_model.noun(2)
             ),
             None => "Add hosts, or lower the target.".to_owned(),
         },

@@ -4,11 +4,12 @@ use std::fmt::Write;
 use std::fs;
 use std::path::Path;
 
-use headroom::model::{PlatformId, StorageKind};
+use headroom::model::{Platform, PlatformId, StorageKind};
 use headroom::report::platform::{FactText, facts};
 use headroom::settings::choices::Choice;
 use headroom::settings::storage_memory::assumed;
 use headroom::validate::storage_host_limit;
+use headroom_text::report::platform::product_facts;
 
 const INTRODUCTION: &str = "# Platform limits and defaults
 
@@ -43,9 +44,13 @@ Storage Spaces Direct without a cache. A reserve that you enter replaces all of 
 const FAMILIES: [(&str, &str); 2] =
     [("Hyper-V, Windows Server ", "Hyper-V"), ("VMware vSphere ", "vSphere")];
 
+fn products() -> impl Iterator<Item = &'static Platform> {
+    PlatformId::all().flat_map(PlatformId::products).map(|(_, facts)| facts)
+}
+
 /// A platform's family and, if it has several, its version.
-fn short_name(platform: PlatformId) -> (&'static str, Option<&'static str>) {
-    let name = platform.facts().name;
+fn short_name(platform: &Platform) -> (&'static str, Option<&'static str>) {
+    let name = platform.name;
     FAMILIES
         .iter()
         .find_map(|(prefix, family)| Some((*family, Some(name.strip_prefix(prefix)?))))
@@ -53,13 +58,13 @@ fn short_name(platform: PlatformId) -> (&'static str, Option<&'static str>) {
 }
 
 /// Lists platforms, with consecutive versions as a range.
-fn names(platforms: &[PlatformId]) -> String {
-    let all: Vec<PlatformId> = PlatformId::all().collect();
+fn names(platforms: &[&Platform]) -> String {
+    let all: Vec<&Platform> = products().collect();
     if platforms == all {
         return "All".to_owned();
     }
     let runs = all.chunk_by(|previous, next| {
-        short_name(*previous).0 == short_name(*next).0
+        short_name(previous).0 == short_name(next).0
             && platforms.contains(previous) == platforms.contains(next)
     });
     let runs = runs.filter(|run| platforms.contains(&run[0]));
@@ -68,7 +73,7 @@ fn names(platforms: &[PlatformId]) -> String {
             ((name, None), _) => name.to_owned(),
             ((family, Some(only)), []) => format!("{family} {only}"),
             ((family, Some(first)), [.., last]) => {
-                format!("{family} {first}–{}", short_name(*last).1.unwrap())
+                format!("{family} {first}–{}", short_name(last).1.unwrap())
             }
         })
         .collect();
@@ -76,13 +81,13 @@ fn names(platforms: &[PlatformId]) -> String {
 }
 
 /// Groups the platforms that have the same value from the same source.
-fn group_by_fact(fact_index: usize) -> Vec<(Vec<PlatformId>, FactText)> {
-    let mut rows: Vec<(Vec<PlatformId>, FactText)> = Vec::new();
-    for id in PlatformId::all() {
-        let fact = facts(id).swap_remove(fact_index);
+fn group_by_fact(fact_index: usize) -> Vec<(Vec<&'static Platform>, FactText)> {
+    let mut rows: Vec<(Vec<&'static Platform>, FactText)> = Vec::new();
+    for product in products() {
+        let fact = product_facts(product).swap_remove(fact_index);
         match rows.iter_mut().find(|(_, existing)| *existing == fact) {
-            Some((platforms, _)) => platforms.push(id),
-            None => rows.push((vec![id], fact)),
+            Some((platforms, _)) => platforms.push(product),
+            None => rows.push((vec![product], fact)),
         }
     }
     rows
@@ -138,7 +143,7 @@ fn render_page() -> String {
 fn a_version_range_ends_at_a_gap() {
     use PlatformId::{HyperV2008, HyperV2008R2, HyperV2016, Proxmox};
     assert_eq!(
-        names(&[HyperV2008, HyperV2008R2, HyperV2016, Proxmox]),
+        names(&[HyperV2008, HyperV2008R2, HyperV2016, Proxmox].map(PlatformId::facts)),
         "Hyper-V 2008–2008 R2, Hyper-V 2016, Proxmox VE"
     );
 }

@@ -131,6 +131,7 @@ pub const IRRELEVANT: &[&str] = &[
     "vms.ownerPriorities",
     "vms.failback",
     "policy.manager",
+    "policy.controlPlaneNodes",
     "policy.cpuLoadMhz",
     "policy.cpuLoadVcpus",
     "policy.cpuLoadIsPeak",

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use headroom::migration::estimate::TransportOption;
 use headroom::model::bounds::MAX_VM_MEMORY;
-use headroom::model::{Plan, VmGroup};
+use headroom::model::{Plan, PlatformVersion, VmGroup};
 use headroom::model::{PlatformId, WorkloadProfile};
 use headroom::settings::EffectiveNetwork;
 use headroom::settings::choices::Choice;
@@ -150,7 +150,8 @@ impl InputTexts {
                 _ => "",
             };
             let text = param.map_or_else(|| default.to_owned(), |(_, text)| unescape(text));
-            texts = texts.with(input, text);
+            let version = PlatformVersion::from_key(&text).filter(|_| input == Input::Platform);
+            texts = texts.with(input, version.map_or(text, |version| version.key().to_owned()));
         }
         texts
     }
@@ -183,7 +184,8 @@ impl InputTexts {
                 Some(u8::try_from(parse_count(text).ok()?).ok().filter(|links| *links > 0)?.into())
             }
         };
-        let is_offered = |option: &_| TransportOption::offered(plan.platform).contains(option);
+        let is_offered =
+            |option: &_| TransportOption::offered_by(plan.platform_facts()).contains(option);
         let transport = TransportOption::from_key(self.get(Input::Transport)).filter(is_offered);
         let trial = NetworkTrial {
             speed: (gigabits(speed) != gigabits(network.link_speed.value)).then_some(speed),
@@ -242,7 +244,7 @@ impl ParsedInputs {
             Input::Transport => {
                 // The choice for an earlier platform stays in the address, and applies only where it is offered.
                 let option = TransportOption::from_key(text).ok_or_else(|| unknown("transport"))?;
-                request.transport = TransportOption::offered(request.plan().platform)
+                request.transport = TransportOption::offered_by(request.plan().platform_facts())
                     .contains(&option)
                     .then_some(option);
             }

@@ -195,7 +195,7 @@ impl ImportPreview {
             && let Choice::One(values, _) = &mut input.choice
             && let Some((_, default)) = values.first_mut()
         {
-            *default = format!("{} (assumed)", assumed.plan.platform.facts().name);
+            *default = format!("{} (assumed)", assumed.plan.platform_facts().name);
         }
     }
 }

@@ -203,16 +203,17 @@ impl FormProps {
     /// The choice of a transport, on a platform that has one.
     fn transport(&self) -> Html {
         let key = self.texts.get(Input::Platform);
-        let platform =
-            PlatformVersion::from_key(key).map(PlatformVersion::base).or(PlatformId::from_key(key));
-        let offered = platform.map(TransportOption::offered).unwrap_or_default();
+        let platform = PlatformVersion::from_key(key)
+            .map(PlatformVersion::facts)
+            .or(PlatformId::from_key(key).map(PlatformId::facts));
+        let offered = platform.map(TransportOption::offered_by).unwrap_or_default();
         let chosen = offered.iter().find(|option| option.key() == self.texts.get(Input::Transport));
         let Some((platform, default)) = platform.zip(offered.first()) else {
             return self.message(Input::Transport);
         };
         let selected = chosen.or(self.cluster_transport.as_ref()).unwrap_or(default);
         let on_select = self.setter(Input::Transport, str::to_owned);
-        let choices = offered.iter().map(|option| (option.key(), option.label_on(platform)));
+        let choices = offered.iter().map(|option| (option.key(), option.label_on(platform.id)));
         self.radio_group(Input::Transport, selected.key(), choices.collect(), &on_select)
     }
 

@@ -97,7 +97,7 @@ impl ClusterDescription {
             |size: DiskSpace| (size.bytes() as f64 / TERABYTE.bytes() as f64).to_string();
         let form = ClusterDescription {
             platform: Some(plan.platform),
-            version: plan.platform_version,
+            version: plan.selected_version(),
             scheduler: plan.policy.scheduler,
             hosts: plan
                 .hosts

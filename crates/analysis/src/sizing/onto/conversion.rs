@@ -37,8 +37,7 @@ pub enum Conversion {
 impl Conversion {
     /// `occupied` are the owners with VMs, without the excluded ones.
     pub(super) fn new(inputs: &Inputs, occupied: &[Plan], new: &Plan) -> Option<Conversion> {
-        let changes =
-            |old: &Plan| !has_known_product(old) || needs_reinstall(old.platform, new.platform);
+        let changes = |old: &Plan| !has_known_product(old) || needs_reinstall(old, new);
         if !occupied.iter().any(changes) {
             return None;
         }

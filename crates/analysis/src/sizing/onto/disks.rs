@@ -93,7 +93,7 @@ fn may_share(source: &Plan, target: &Plan) -> bool {
     source.host_count() > 0
         && !is_same_cluster(source, target)
         && has_known_product(source)
-        && !needs_reinstall(source.platform, target.platform)
+        && !needs_reinstall(source, target)
         && !shares_nothing(source)
         && !shares_nothing(target)
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use headroom_model::base::problem::Problem;
 use headroom_model::base::words::{counted, list};
-use headroom_model::edit::conversion::{has_known_product, is_other_product};
+use headroom_model::edit::conversion::{changes_product, has_known_product};
 use headroom_model::edit::names::{single_hosts, single_vms};
 use headroom_model::model::bounds::{MAX_HOSTS, MAX_VMS};
 use headroom_model::model::{
@@ -95,8 +95,9 @@ impl<'a> Inputs<'a> {
 }
 
 /// Whether hosts need another operating system to change between these platforms.
-pub(super) fn needs_reinstall(old: PlatformId, new: PlatformId) -> bool {
-    is_other_product(old, new) || (old == PlatformId::AzureLocal) != (new == PlatformId::AzureLocal)
+pub(super) fn needs_reinstall(old: &Plan, new: &Plan) -> bool {
+    changes_product(old, new)
+        || (old.platform == PlatformId::AzureLocal) != (new.platform == PlatformId::AzureLocal)
 }
 
 fn check_hosts(hosts: &[HostGroup], target: Target) -> Result<(), Problem> {

@@ -166,8 +166,7 @@ fn set_hosts(plan: &mut Plan, inputs: &Inputs) {
 /// A host of `owner` as a part of `plan`. Its reserve stays only with the software that it is for.
 fn reinstalled(host: &HostGroup, owner: &Plan, plan: &Plan) -> HostGroup {
     let has_drives = plan.storage_kind().is_on_hosts();
-    let keeps_platform =
-        !has_known_product(owner) || !needs_reinstall(owner.platform, plan.platform);
+    let keeps_platform = !has_known_product(owner) || !needs_reinstall(owner, plan);
     let keeps_storage = owner.storage_kind() == plan.storage_kind()
         || !has_drives && !owner.storage_kind().is_on_hosts();
     HostGroup {

@@ -185,9 +185,9 @@ fn platforms(
 ) -> Result<Vec<(PlatformId, Option<PlatformVersion>)>, Problem> {
     let present = inputs.platform_source();
     if options::names_platform(request) {
-        super::platforms(request, present.platform)
+        super::platforms(request, present)
     } else {
-        Ok(vec![(present.platform, present.effective_version())])
+        Ok(vec![(present.platform, present.selected_version())])
     }
 }
 

@@ -34,7 +34,7 @@ pub(super) fn on_platform(inputs: &Inputs, request: &Request, key: &str) -> Opti
         }
     }
     let keeps_platform = if has_known_product(owner) {
-        !needs_reinstall(owner.platform, plan.platform)
+        !needs_reinstall(owner, &plan)
     } else {
         // For a cluster that receives VMs, the request only names the unknown platform.
         inputs.has_arrivals || !options::names_platform(request)

@@ -2,7 +2,7 @@
 
 use headroom_model::base::code;
 use headroom_model::base::words::{are, counted};
-use headroom_model::model::CheckKind;
+use headroom_model::model::{CheckKind, ControlPlane};
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::count;
 use headroom_solver::survival::Health;
@@ -23,7 +23,14 @@ pub(super) fn check(answers: &Answers, target: u32) -> Check {
             .and(describe_votes(quorum.failing_tally(&[], 0), "available"));
     }
     let clause = failures_clause(cluster, target);
+    let is_assumed = |plane: ControlPlane| plane.is_assumed && quorum.voting.hosts >= plane.nodes;
     match quorum.after(target) {
+        Health::Lost if quorum.control_plane.is_some_and(is_assumed) => result(
+            CheckState::Unconfirmed,
+            format!("Three control-plane nodes are assumed, which can lose quorum if {clause}."),
+        )
+        .and("Enter their number (policy.controlPlaneNodes), or 0 if they are other machines.")
+        .blocking(),
         Health::Lost => {
             result(CheckState::Fail, format!("The cluster can lose quorum if {clause}."))
                 .and(describe_votes(quorum.failing_tally(&[], target), "left"))

@@ -20,16 +20,16 @@ use crate::settings::host::host_reserve;
 /// Drops or converts whatever no longer applies to `plan`, which is `before` with another platform,
 /// storage type or data protection. [`warnings()`] describes the result.
 pub fn convert(before: &Plan, plan: &mut Plan) {
-    if before.platform != plan.platform && !has_known_product(before) {
+    if changes_platform(before, plan) && !has_known_product(before) {
         return;
     }
-    if before.platform != plan.platform
+    if changes_platform(before, plan)
         && before.extras().is_assumed(Assumable::Platform)
         && plan.unsupported_storage().is_none()
     {
         return;
     }
-    let is_other_product = is_other_product(before.platform, plan.platform);
+    let is_other_product = changes_product(before, plan);
     if is_other_product {
         platform::convert(plan, before.is_imported());
         storage::replace_unsupported(plan);
@@ -81,6 +81,15 @@ pub const STORAGE_PATHS: [&str; 2] = ["storage.kind", "storage.protection"];
 pub fn is_other_product(old: PlatformId, new: PlatformId) -> bool {
     let uses_xapi = |platform| matches!(platform, PlatformId::XenServer8 | PlatformId::XcpNg);
     !(old.is_same_product(new) || uses_xapi(old) && uses_xapi(new))
+}
+
+/// The same for two plans, of which one may have KubeVirt.
+pub fn changes_product(before: &Plan, plan: &Plan) -> bool {
+    is_other_product(before.platform, plan.platform) || before.is_kubevirt() != plan.is_kubevirt()
+}
+
+fn changes_platform(before: &Plan, plan: &Plan) -> bool {
+    before.platform != plan.platform || changes_product(before, plan)
 }
 
 /// An import assumes vSphere only for an input that shows it, so that only the version is a guess.

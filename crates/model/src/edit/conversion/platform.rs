@@ -183,7 +183,8 @@ fn convert_policy(policy: &mut FailoverPolicy, facts: &Platform, is_imported: bo
         cpu_target: _,
         vcpu_target: _,
     } = policy;
-    (*after_failure, *scheduler, *manager) = (None, None, None);
+    (*after_failure, *scheduler) = (None, None);
+    manager.take_if(|_| !facts.is_kubevirt());
     (*quorum, *two_node, *reserved_cores) = (None, None, None);
     witness.take_if(|witness| *witness != Witness::None && !facts.witnesses.contains(witness));
     ha_enabled.take_if(|is_enabled| !*is_enabled);

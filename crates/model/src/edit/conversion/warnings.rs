@@ -10,13 +10,18 @@ use crate::settings::HasSettings;
 use crate::settings::choices::Choice;
 
 /// The fields that have their own phrase, or that only accompany another one.
-const UNLISTED: [&str; 4] =
-    ["policy.afterFailure", "storage.kind", "storage.spaceHosts", "vms[].storageHosts"];
+const UNLISTED: [&str; 5] = [
+    "policy.afterFailure",
+    "policy.manager",
+    "storage.kind",
+    "storage.spaceHosts",
+    "vms[].storageHosts",
+];
 
 /// The warnings about a converted plan. There are none unless its platform or its storage has changed.
 pub fn warnings(before: &Plan, plan: &Plan) -> Vec<Problem> {
     let (old, new, facts) = (before.storage_kind(), plan.storage_kind(), plan.platform_facts());
-    let destination = if before.platform != plan.platform {
+    let destination = if super::changes_platform(before, plan) {
         facts.name
     } else if old != new {
         "the new storage"
@@ -29,7 +34,7 @@ pub fn warnings(before: &Plan, plan: &Plan) -> Vec<Problem> {
     };
     let mut problems = Vec::new();
     let is_replaced = if new.is_on_hosts() { !facts.has_storage(old) } else { old.is_on_hosts() };
-    if before.platform != plan.platform && old != new && is_replaced {
+    if super::changes_platform(before, plan) && old != new && is_replaced {
         let [old_name, new_name] = [old, new].map(|kind| match kind {
             StorageKind::Nutanix => "Nutanix AOS storage",
             _ => kind.word().label,

@@ -284,6 +284,20 @@ pub(super) const PACEMAKER: Failover = Failover {
     ..KVM
 };
 
+const UNMODELED_TIMERS: &str = "assumption: 5 min (range 1 to 15 min), because the timers of this cluster manager are not modeled";
+
+/// KVM with a manager other than Pacemaker.
+pub(in crate::model) const OTHER_MANAGER: Failover = Failover {
+    heartbeats: Fact::unverified(heartbeat_timeout(300), UNMODELED_TIMERS),
+    decision: Fact::unverified(Duration::ZERO, UNMODELED_TIMERS),
+    fencing: Fact::unverified(Duration::ZERO, UNMODELED_TIMERS),
+    spread: Fact::unverified(
+        [Duration::from_secs(240), Duration::from_secs(600)],
+        UNMODELED_TIMERS,
+    ),
+    ..KVM
+};
+
 /// Corosync's default consensus timeout for a token timeout.
 const fn consensus(token: Duration) -> Duration {
     Duration::from_millis(token.as_millis() as u64 * 12 / 10)

@@ -79,8 +79,10 @@ pub(super) static PLATFORMS: [Platform; 19] = [
 ];
 
 /// The reserve formulas that are too high for small hosts, with the curves that lead up to them.
-pub(super) const SMALL_HOST_RESERVES: &[(HostReserve, Curve)] =
-    &[(vsphere::VSPHERE.host_reserve.value, vsphere::SMALL_HOSTS)];
+pub(super) const SMALL_HOST_RESERVES: &[(HostReserve, Curve)] = &[
+    (vsphere::VSPHERE.host_reserve.value, vsphere::SMALL_HOSTS),
+    (kvm::KUBEVIRT.host_reserve.value, kvm::SMALL_KUBEVIRT_HOSTS),
+];
 
 /// Completes `facts` with the platform's id, key and display name.
 const fn row(id: PlatformId, facts: Platform) -> Platform {

@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-use super::table::versions::{VERSIONS, Version};
+use super::table::versions::{KUBEVIRT, VERSIONS, Version};
 use super::{Platform, PlatformId};
 
 /// A version of a platform that has no [`PlatformId`] of its own.
@@ -12,14 +12,25 @@ use super::{Platform, PlatformId};
 pub struct PlatformVersion(u16);
 
 impl PlatformVersion {
+    /// Selects KubeVirt in a request. It is not among [`PlatformVersion::all`], because a plan stores
+    /// it as `policy.manager`.
+    #[doc(hidden)]
+    pub const KUBEVIRT: PlatformVersion = PlatformVersion(u16::MAX);
+
+    /// The keys that select KubeVirt.
+    #[doc(hidden)]
+    pub const KUBEVIRT_KEYS: [&str; 4] =
+        ["kubevirt", "openshift", "openshift-virtualization", "harvester"];
+
     /// Every version. Those of one platform are ordered from old to new.
     pub fn all() -> impl Iterator<Item = PlatformVersion> {
         (0..).take(VERSIONS.len()).map(PlatformVersion)
     }
 
-    /// The version with this key.
+    /// The version with this key. `kubevirt`, `openshift` and `harvester` select KubeVirt.
     pub fn from_key(key: &str) -> Option<PlatformVersion> {
-        Self::all().find(|version| version.key() == key)
+        let kubevirt = Self::KUBEVIRT_KEYS.contains(&key).then_some(Self::KUBEVIRT);
+        Self::all().find(|version| version.key() == key).or(kubevirt)
     }
 
     /// The version that covers a release number such as `5.1.2`. For Proxmox VE, pass that of pve-ha-manager.
@@ -30,7 +41,7 @@ impl PlatformVersion {
     }
 
     fn row(self) -> &'static Version {
-        &VERSIONS[usize::from(self.0)]
+        VERSIONS.get(usize::from(self.0)).unwrap_or(&KUBEVIRT)
     }
 
     /// Its key in plan files and on the command line.
@@ -83,6 +94,13 @@ impl PlatformId {
     #[doc(hidden)]
     pub fn choices(self) -> impl Iterator<Item = (&'static str, &'static Platform)> {
         let versions = self.versions().map(|version| (version.key(), version.facts()));
-        std::iter::once((self.facts().key, self.facts())).chain(versions)
+        self.products().chain(versions)
+    }
+
+    /// The same without versions: this platform, and any other product that has its ID.
+    #[doc(hidden)]
+    pub fn products(self) -> impl Iterator<Item = (&'static str, &'static Platform)> {
+        let other = (self == KUBEVIRT.facts.id).then_some((KUBEVIRT.key, &KUBEVIRT.facts));
+        std::iter::once((self.facts().key, self.facts())).chain(other)
     }
 }

@@ -34,7 +34,7 @@ pub use votes::{Chance, LostVotes, Tally, Voting, survivors_needed};
 use std::cmp::Reverse;
 
 use headroom_model::base::sorting::sort_by_key;
-use headroom_model::model::{QuorumRule, Witness};
+use headroom_model::model::{ControlPlane, QuorumRule, Witness};
 
 use crate::cluster::{Ballot, Cluster, FailureOrder, FailureUnit, HostIndex, Location, Voters};
 use crate::survival::Health;
@@ -47,6 +47,9 @@ pub struct Quorum {
     pub voting: Voting,
     /// Voters that are offline before any failure. Static votes still count toward the total.
     pub missing: LostVotes,
+    /// The control plane of KubeVirt, whose nodes are the only voters.
+    #[doc(hidden)]
+    pub control_plane: Option<ControlPlane>,
     voters: Voters,
     /// Whether the plan's failures are sequential rather than simultaneous.
     is_sequential: bool,
@@ -69,6 +72,7 @@ impl Quorum {
                 witness_always_votes: voters.witness_always_votes,
             },
             missing: LostVotes { hosts: missing, witness: voters.place.is_unavailable(&[]) },
+            control_plane: cluster.control_plane,
             voters: voters.clone(),
             is_sequential: cluster.failure_order == FailureOrder::OneAfterAnother,
         }

@@ -5,7 +5,7 @@
 //! Invariant: a new or relocated witness is proposed only if a recount shows that it tolerates more
 //! failures. The other remedies carry no such guarantee.
 
-use headroom_model::model::{QuorumRule, Witness};
+use headroom_model::model::{ControlPlane, QuorumRule, Witness};
 
 use super::{LostVotes, Quorum, RankedUnits};
 
@@ -41,7 +41,7 @@ impl Quorum {
             Remedy::BringBack
         } else if self.voting.witness == Witness::None && with_recommended > tolerated {
             Remedy::Witness(recommended, with_recommended)
-        } else if self.missing.hosts > 0 && self.voting.rule == QuorumRule::Majority {
+        } else if self.missing_votes() > 0 && self.voting.rule == QuorumRule::Majority {
             Remedy::BringBack
         } else {
             Remedy::Hosts
@@ -52,7 +52,8 @@ impl Quorum {
     /// `None` if the witness may fail together with hosts, or no number within the search limit is
     /// enough.
     pub fn hosts_for(&self, failures: u32) -> Option<u32> {
-        if self.witness_may_fail() {
+        let lacks_nodes = |plane: ControlPlane| plane.nodes < ControlPlane::nodes_for(failures);
+        if self.witness_may_fail() || self.control_plane.is_some_and(lacks_nodes) {
             return None;
         }
         // Extra hosts have one vote each, and the hosts with the most votes fail.

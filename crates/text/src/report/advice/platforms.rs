@@ -10,7 +10,7 @@ use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::base::problem::Problem;
 use headroom_model::base::words::{counted, list};
 use headroom_model::base::{Status, code};
-use headroom_model::model::{Plan, PlatformId, RuleKind};
+use headroom_model::model::{Plan, Platform, PlatformId, RuleKind};
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::host::host_reserve;
 use headroom_model::settings::service::{has_unsupported_disk, replica};
@@ -19,7 +19,7 @@ use headroom_solver::cluster::PlanRules;
 
 use super::super::blocks::{Block, Cell, Details, Row, Table, TextSection};
 use super::super::fleet_line::FleetLine;
-use super::super::platform::{FactText, differing};
+use super::super::platform::{FactText, differing_facts};
 use super::super::rules::answer_text;
 use crate::report::migration;
 use crate::report::migration::rounded::time;
@@ -63,9 +63,12 @@ struct PlatformResult {
 pub fn platforms(analysis: &Analysis, has_details: bool) -> Option<TextSection> {
     let plan = analysis.plan();
     let current = PlatformResult::new(analysis, has_details)?;
-    let others = PlatformId::all().filter(|id| *id != plan.platform);
+    let others = PlatformId::all().flat_map(PlatformId::products);
+    let others = others.filter(|(_, facts)| {
+        facts.id != plan.platform || facts.is_kubevirt() != plan.is_kubevirt()
+    });
     let others: Vec<PlatformResult> = others
-        .filter_map(|id| PlatformResult::new(&analysis.on_platform(id), has_details))
+        .filter_map(|(key, _)| PlatformResult::new(&analysis.moved_to(key), has_details))
         .collect();
     let rows = [&current].into_iter().chain(&others).map(|result| result.row(&current));
     let table = Table::new("This plan on each platform (now → after the fix)", COLUMNS, rows);
@@ -75,16 +78,16 @@ pub fn platforms(analysis: &Analysis, has_details: bool) -> Option<TextSection> 
         headline: headline(&current, &others),
         blocks: [Block::Table(table)]
             .into_iter()
-            .chain(conversion_commands(plan.platform))
+            .chain(conversion_commands(plan.platform_facts()))
             .chain([Block::Note(note.to_owned())])
             .collect(),
     })
 }
 
 /// Lists the documented commands that move a VM to another platform.
-fn conversion_commands(current: PlatformId) -> Vec<Block> {
+fn conversion_commands(current: &Platform) -> Vec<Block> {
     let rows = PlatformId::all().filter_map(|target| {
-        let conversion = current.transfer_command(target)?;
+        let conversion = current.id.transfer_command(target).filter(|_| !current.is_kubevirt())?;
         Some(
             [target.facts().name, conversion.command, conversion.source]
                 .map(str::to_owned)
@@ -93,7 +96,7 @@ fn conversion_commands(current: PlatformId) -> Vec<Block> {
     });
     let rows: Vec<Vec<String>> = rows.collect();
     if rows.is_empty() {
-        let name = current.facts().name;
+        let name = current.name;
         return vec![Block::Note(format!(
             "Headroom knows no documented command that moves a VM from {name} to another platform."
         ))];
@@ -171,7 +174,7 @@ impl PlatformResult {
     }
 
     fn row(&self, current: &PlatformResult) -> Row {
-        let is_current = self.plan.platform == current.plan.platform;
+        let is_current = self.name() == current.name();
         let name =
             if is_current { format!("{} (current)", self.name()) } else { self.name().to_owned() };
         let status = if self.status.recovers() && !self.lost_features(current).is_empty() {
@@ -232,7 +235,7 @@ impl PlatformResult {
 
     /// The results on this platform, and the defaults that differ.
     fn details(&self, current: &PlatformResult, results: &[String]) -> Details {
-        let differing = differing(current.plan.platform, self.plan.platform);
+        let differing = differing_facts(current.plan.platform_facts(), self.plan.platform_facts());
         let is_new = |problem: &&Problem| !current.problems.contains(problem);
         let new_problems = self.problems.iter().filter(is_new);
         let sentences = self.lost_features(current).into_iter().chain(results.iter().cloned());
@@ -304,8 +307,7 @@ fn longest_migration(answer: &MigrationAnswer) -> String {
 /// The results of the platform's own admission rules, if it has any.
 fn native_rule_results(analysis: &Analysis) -> Option<String> {
     let (plan, compared) = (analysis.plan(), analysis.vendor_rules());
-    let native =
-        compared.iter().filter(|comparison| comparison.rule.is_for_platform(plan.platform));
+    let native = compared.iter().filter(|comparison| comparison.rule.applies_to(plan));
     let results: Vec<String> = native
         .map(|comparison| {
             format!("{} ({})", comparison.rule.name, answer_text(comparison.answer.says))

@@ -3,7 +3,8 @@
 use headroom_analysis::sizing::storage_name;
 use headroom_assess::assess::checks::{CheckState, StorageGuess, Summary, storage_assumptions};
 use headroom_assess::assess::{Answers, Basis};
-use headroom_model::model::extras::INSECURE_MIGRATION;
+use headroom_model::base::words::{counted, list};
+use headroom_model::model::extras::{CONTROL_PLANE_NODES, INSECURE_MIGRATION};
 use headroom_model::model::{
     Assumable, CheckKind, HostGroup, ImportNote, Plan, StorageKind, Witness,
 };
@@ -190,7 +191,8 @@ impl Assumptions {
         if quorum.counts_votes() && has_last_man_standing(quorum) {
             self.add_setting(plan, WITNESS, "the quorum device's “lms” algorithm");
         }
-        if plan.extras().is_assumed(Assumable::Quorum) {
+        self.add_control_plane(plan, answers);
+        if plan.extras().is_assumed(Assumable::Quorum) && plan.control_plane_nodes().is_none() {
             self.add_setting(plan, Assumable::Quorum.path(), "no need for quorum");
         }
         if plan.extras().is_assumed(Assumable::VcpusPerCore) {
@@ -210,6 +212,27 @@ impl Assumptions {
             self.add("vms[].ids", AssumedValue::Blank, phrase);
         }
         self.add_reserves(plan);
+    }
+
+    /// Names the hosts of KubeVirt's control plane, unless the plan determines them.
+    fn add_control_plane(&mut self, plan: &Plan, answers: &Answers) {
+        let cluster = &answers.cluster;
+        let Some(control_plane) = cluster.control_plane else { return };
+        let has_vote = |host: &_| cluster.voters.votes_of(*host) > 0;
+        let (nodes, workers): (Vec<_>, Vec<_>) = cluster.host_indices().partition(has_vote);
+        let number = counted(nodes.len() as u64, "control-plane node", "control-plane nodes");
+        let names = list(nodes.iter().map(|host| cluster.host_label(*host)), 5);
+        if control_plane.is_assumed {
+            let phrase = if workers.is_empty() { number } else { format!("{number} ({names})") };
+            self.add_setting(plan, CONTROL_PLANE_NODES, &phrase);
+        } else if workers.iter().any(|host| plan.hosts[cluster.host(*host).group].votes != Some(0))
+        {
+            self.add(
+                "hosts[].votes",
+                AssumedValue::Blank,
+                format!("the control plane's hosts ({names})"),
+            );
+        }
     }
 
     /// The memory line has the amount.

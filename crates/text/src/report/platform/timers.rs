@@ -1,15 +1,13 @@
 //! The failover timers and drain limits of a platform, as text.
 
-use headroom_model::model::PlatformId;
-use headroom_model::model::platform::{Heartbeats, Isolation};
+use headroom_model::model::platform::{Failover, Heartbeats, Isolation};
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::{count, duration};
 
 use super::{FactText, fact_text};
 
 /// The platform's failover timers and drain limits.
-pub(super) fn timers(platform: PlatformId) -> Vec<FactText> {
-    let failover = platform.failover();
+pub(super) fn timers(failover: &Failover) -> Vec<FactText> {
     let yes_no = |value: bool| if value { "yes" } else { "no" }.to_owned();
     vec![
         fact_text("Heartbeats", failover.heartbeats, heartbeats),

@@ -1,10 +1,12 @@
-//! Platforms based on KVM: Proxmox VE, Pacemaker, Nutanix AHV and Ganeti.
+//! Platforms based on KVM: Proxmox VE, Pacemaker, KubeVirt, Nutanix AHV and Ganeti.
 
 use std::time::Duration;
 
+use super::super::curve::Curve;
 use super::super::{
-    Fact, HostReserve, LimitSteps, LiveOverhead, MigrationLoop, MoveTool, Platform, RaiseCondition,
-    RisingLimit, SavedState, StopRule, Streams, Tunnel, details, failover, sizes,
+    Fact, HostReserve, LimitSteps, LiveOverhead, MigrationLoop, MoveTool, OverheadFormula,
+    Platform, RaiseCondition, RisingLimit, SavedState, StopRule, Streams, Tunnel, details,
+    failover, sizes,
 };
 use super::common::{QUICK_MIGRATION_OVERHEAD, UNKNOWN, limit, per_core_licensing, up_to_link};
 use crate::model::{QuorumRule, StorageKind, Witness};
@@ -159,6 +161,26 @@ pub(super) const KVM_PACEMAKER: Platform = Platform {
         32,
         "Red Hat, support policies, cluster size (RHEL 7.7, 8.1 and later): 32 full members",
     ),
+    ..KVM
+};
+
+/// OpenShift reserves 1 GiB for the first 8 GiB, and 6% of the rest up to 128 GiB.
+pub(super) const SMALL_KUBEVIRT_HOSTS: Curve = &[(0, 1_024), (128, 8_704)];
+
+pub(super) const KUBEVIRT: Platform = Platform {
+    host_reserve: Fact::unverified(
+        HostReserve::BasePlusEachGib { base: Memory::from_gib(6), each_gib: Memory::from_mib(20) },
+        "OpenShift's automatic system reserve (kubelet-auto-sizing.yaml) and 360 MiB for KubeVirt, rounded; other pods are not included",
+    ),
+    // `OverheadFormula` cannot gain a variant for `kubevirt_overhead`.
+    vm_overhead: Fact::verified(OverheadFormula::None, "KubeVirt's GetMemoryOverhead"),
+    anti_affinity_is_hard: Fact::unverified(true, "assumption: required pod anti-affinity"),
+    quorum: Fact::unverified(
+        QuorumRule::Majority,
+        "assumption: etcd runs on some of these hosts, and needs a majority of them",
+    ),
+    witnesses: &[],
+    failover: &failover::OTHER_MANAGER,
     ..KVM
 };
 

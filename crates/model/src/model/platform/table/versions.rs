@@ -59,3 +59,11 @@ pub(in crate::model::platform) static VERSIONS: &[Version] = &[
         counts_unmanaged_guests: Some(true),
     },
 ];
+
+/// KubeVirt is selected like a version, but a plan stores it as its cluster manager.
+pub(in crate::model::platform) static KUBEVIRT: Version = Version {
+    key: "kubevirt",
+    first_release: &[],
+    facts: named_row(PlatformId::KvmPacemaker, "KubeVirt", kvm::KUBEVIRT),
+    counts_unmanaged_guests: None,
+};
