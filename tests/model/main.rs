@@ -5,5 +5,6 @@
 mod internals;
 mod missing_hosts;
 mod model;
+mod reserves;
 mod settings;
 mod units;

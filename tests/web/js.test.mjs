@@ -159,6 +159,15 @@ test('an estimate has the times of the same VM in a plan, and bad input is refus
   assert.equal(refusal(() => core.estimate()).code, 'E3008');
 });
 
+test('every option for a platform takes KubeVirt', () => {
+  const estimate = core.estimate({ memoryMib: 8192, platform: 'harvester' });
+  assert.deepEqual([estimate.platform, estimate.manager], ['kvm-pacemaker', 'kubevirt']);
+  const plan = { format: 'headroom-plan', version: 1, platform: 'proxmox-ve', hosts: [], vms: [{ name: 'a', memoryMib: 8192, vcpus: 2 }] };
+  const [result] = core.size(plan, { hosts: [{ memoryMib: 262144, cores: 32 }], platforms: ['openshift'] }).results;
+  assert.deepEqual([result.platform, result.hosts], [{ key: 'kvm-pacemaker', name: 'KubeVirt', manager: 'kubevirt' }, 3]);
+  assert.match(core.platformDifferences('kvm-pacemaker', 'kubevirt').join(' '), /Overhead per VM: 260 MiB/);
+});
+
 test('a sizing counts the hosts for one plan or several, and its plan survives the target', () => {
   const plan = {
     format: 'headroom-plan',

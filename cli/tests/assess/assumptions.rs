@@ -216,3 +216,10 @@ fn the_memory_sum_names_what_it_counts() {
         unmeasured.contains("by configured memory") && unmeasured.contains("no consumed memory")
     );
 }
+
+#[test]
+fn a_measured_reserve_replaces_a_larger_or_smaller_default() {
+    for mib in [10_752, 13_312] {
+        assert_eq!(imported(&export("measured", mib, 10_000), None)["hosts"][0]["reserveMib"], mib);
+    }
+}

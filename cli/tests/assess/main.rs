@@ -14,6 +14,7 @@ mod doubts;
 mod estimate;
 mod fleet_sequences;
 mod inventories;
+mod kubevirt;
 mod layout;
 mod nightly;
 mod onto;

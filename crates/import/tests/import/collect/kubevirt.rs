@@ -1,6 +1,16 @@
 //! Tests of `kubevirt.sh`. The fixture follows the API references of kubevirt.io/v1 and Kubernetes'
 //! `Node`.
 
+use std::collections::BTreeSet;
+
+use headroom::format::report::OverviewReport;
+use headroom::{Analysis, Effort, Memory, Plan};
+use headroom_model::base::random::Xorshift;
+use headroom_model::edit::typed::{Size, TypedCluster};
+use headroom_model::model::extras::CONTROL_PLANE_NODES;
+use headroom_model::model::member_name;
+use serde_json::{Value, json};
+
 use super::{MockTool, assert_safe, script, summary};
 
 const FIXTURE: &str = r#"
@@ -60,4 +70,89 @@ fn unsafe_clusters_are_never_safe() {
         ],
     );
     cluster.check_failures(&script, &["get"]);
+}
+
+/// A typed cluster with a reserve of 6 GiB and a placement.
+fn typed_cluster(random: &mut Xorshift) -> Plan {
+    let size = |row, count: usize, gib, cpus| Size {
+        row,
+        count: count as u32,
+        memory: Memory::from_gib(gib),
+        cpus,
+    };
+    let hosts = 2 + random.below(6);
+    let typed = TypedCluster {
+        platform: Some("kubevirt"),
+        hosts: vec![size(0, hosts, 128, 32)],
+        vms: vec![
+            size(0, 4 + random.below(5 * hosts), 8, 2),
+            size(1, 2 + random.below(hosts), 32, 4),
+        ],
+        storage: None,
+    };
+    let mut plan = typed.plan(None);
+    plan.hosts[0].reserve = Some(Memory::from_gib(6));
+    let names = Vec::from_iter((0..hosts as u32).filter_map(|host| plan.host_name(host)));
+    for (vm, name) in plan.vms.iter_mut().zip(["app1", "db1"]) {
+        vm.name = name.to_owned();
+        let in_turn = names.iter().cycle().skip(random.below(hosts));
+        vm.current_hosts = in_turn.take(vm.count as usize).cloned().collect();
+    }
+    plan
+}
+
+/// What `kubectl` prints for that cluster.
+fn objects(plan: &Plan) -> Value {
+    let mut items = Vec::from_iter((0..).map_while(|host| plan.host_name(host)).map(|name| {
+        json!({"kind": "Node", "metadata": {"name": name}, "status": {
+            "capacity": {"cpu": "32", "memory": "128Gi"}, "allocatable": {"cpu": "32", "memory": "122Gi"}}})
+    }));
+    for vm in &plan.vms {
+        let memory = format!("{}Ki", vm.memory.assigned().kib());
+        let spec = json!({"domain": {"cpu": {"cores": vm.vcpus}, "memory": {"guest": memory}}});
+        for (member, host) in (0..).zip(&vm.current_hosts) {
+            let metadata =
+                json!({"name": member_name(&vm.name, vm.count, member), "namespace": "prod"});
+            items.push(json!({"kind": "VirtualMachine", "metadata": metadata,
+                "spec": {"runStrategy": "Always", "template": {"spec": spec}}, "status": {"printableStatus": "Running"}}));
+            items
+                .push(json!({"kind": "VirtualMachineInstance", "metadata": metadata, "spec": spec,
+                "status": {"nodeName": host, "phase": "Running"}}));
+        }
+    }
+    json!({"kind": "List", "items": items})
+}
+
+#[test]
+fn a_typed_cluster_has_the_answers_of_the_collected_one() {
+    if !test_support::require_tool("jq") {
+        return;
+    }
+    let (mut random, mut statuses) = (Xorshift::new(7), BTreeSet::new());
+    for _ in 0..12 {
+        let typed = typed_cluster(&mut random);
+        let fixture = format!("\n@@ list\n{}", objects(&typed));
+        let cluster = MockTool::new("kubevirt-typed", "kubectl", "cat files/list", &fixture);
+        let collected = cluster.collect_plan(&script("kubevirt.sh"), &[]);
+        for (nodes, target) in [(0, 1), (3, 1), (3, 2), (5, 2)] {
+            let [typed, collected] = [typed.clone(), collected.clone()].map(|mut plan| {
+                plan.policy.tolerate = Some(target);
+                plan.edit_extras().set_number(CONTROL_PLANE_NODES, Some(nodes));
+                json!(OverviewReport::new("", &Analysis::new(&plan, Effort::INTERACTIVE)))
+            });
+            for answer in [
+                "/now/status",
+                "/now/failuresTolerated",
+                "/now/memory",
+                "/now/headroom",
+                "/now/migration",
+                "/placement",
+            ] {
+                let expected = collected.pointer(answer).unwrap();
+                assert_eq!(typed.pointer(answer), Some(expected), "{answer}, {nodes} nodes");
+            }
+            statuses.insert(typed["now"]["status"].to_string());
+        }
+    }
+    assert!(statuses.len() > 1, "{statuses:?}");
 }

@@ -1,0 +1,114 @@
+//! KubeVirt as a platform of every command. The inputs are model-written.
+
+use serde_json::{Value, json};
+
+use crate::support::{self, CliOutput, run};
+
+fn cli(line: &str, input: &str) -> CliOutput {
+    let words = Vec::from_iter(line.split_whitespace());
+    run(words[0], &words[1..], input)
+}
+
+fn result(line: &str, input: &str) -> Value {
+    let output = cli(line, input);
+    assert!(output.stdout.starts_with('{'), "{line}: {}", output.stderr);
+    support::json(&output)
+}
+
+fn typed(hosts: u32, options: &str) -> String {
+    cli(&format!("assess --hosts {hosts},256GiB,32 --vms 12,8GiB,2 --save - {options}"), "").stdout
+}
+
+#[test]
+fn every_name_selects_the_manager() {
+    let released = typed(4, "--platform kvm --set policy.manager=kubevirt");
+    for name in ["kubevirt", "Harvester", "openshift", "OpenShift-Virtualization", "openshift-4.18"]
+    {
+        assert_eq!(typed(4, &format!("--platform {name}")), released, "{name}");
+        let estimate = result(&format!("estimate --memory 8GiB --json --platform {name}"), "");
+        assert_eq!([&estimate["platform"], &estimate["manager"]], ["kvm-pacemaker", "kubevirt"]);
+    }
+    let expected = json!({"key": "kvm-pacemaker", "name": "KubeVirt", "manager": "kubevirt"});
+    let (vsphere, pacemaker) = (typed(4, "--platform vmware"), typed(4, "--platform kvm"));
+    let list = "Host,Memory (GiB),Cores\na,64,8\nb,64,8\nc,64,8\n\nVM,Memory (GiB),vCPUs\nx,4,2\n";
+    for (input, option) in [
+        (&*released, ""),
+        (&released, "--platform kvm"),
+        (&vsphere, "--platform harvester"),
+        (&pacemaker, "--platform harvester"),
+        (list, "--platform harvester"),
+    ] {
+        assert_eq!(result(&format!("assess - --json {option}"), input)["platform"], expected);
+        for hosts in ["--host 256GiB,32", "--onto 3,256GiB,32", "--onto same"] {
+            let sized = &result(&format!("size - --json {hosts} {option}"), input)["results"][0];
+            let plan = sized.get("plan").unwrap_or(&sized["plans"][0]);
+            assert_eq!(sized["platform"], expected, "{hosts} {option}");
+            assert_eq!(plan["policy"]["manager"], "kubevirt", "{hosts} {option}");
+        }
+    }
+    let both =
+        result("size - --json --host 256GiB,32 --platform kvm --platform kubevirt", &released);
+    assert_eq!([0, 1].map(|index| &both["results"][index]["hosts"]), [2, 3]);
+    for input in [&released, &pacemaker] {
+        let table = cli("assess - --platforms", input).stdout;
+        let rows = |name| table.lines().filter(|line| line.trim().starts_with(name)).count();
+        assert_eq!((rows("KubeVirt"), rows("KVM with")), (1, 1), "{table}");
+    }
+}
+
+#[test]
+fn the_control_plane_limits_the_failures() {
+    for (hosts, target, nodes, status, tolerated) in [
+        (2, 1, None, "not-safe", 0),
+        (2, 1, Some(0), "safe", 1),
+        (3, 2, None, "unconfirmed", 1),
+        (8, 1, None, "safe", 1),
+        (8, 2, None, "unconfirmed", 1),
+        (8, 1, Some(1), "not-safe", 0),
+        (8, 2, Some(3), "not-safe", 1),
+        (8, 2, Some(5), "safe", 2),
+        (4, 2, Some(5), "not-safe", 1),
+        (8, 2, Some(0), "safe", 7),
+        (40, 1, None, "safe", 1),
+    ] {
+        let entry = nodes.map_or(String::new(), |n| format!("--set policy.controlPlaneNodes={n}"));
+        let plan = typed(hosts, &format!("--platform kubevirt --tolerate {target} {entry}"));
+        let now = &result("assess - --format overview", &plan)["now"];
+        assert_eq!(now["status"], status, "{plan}");
+        assert_eq!(now["failuresTolerated"], tolerated, "{plan}");
+        let assumed = now["assumedValues"].to_string();
+        assert_eq!(assumed.contains("controlPlaneNodes"), nodes.is_none(), "{assumed}");
+        assert_eq!(plan.contains("\"version\": 8"), nodes.is_some());
+        let advice = cli("assess - --advice", &plan).stdout;
+        for foreign in ["device", "witness", "Corosync", "Pacemaker"] {
+            assert!(!advice.contains(foreign), "{advice}");
+        }
+    }
+}
+
+#[test]
+fn the_control_plane_is_spread_over_racks_and_avoids_workers() {
+    let status = |votes: Value| {
+        let mut hosts = ["a", "b", "c"].map(|rack| {
+            json!({"name": format!("{rack}1"), "count": 3, "memoryMib": 65536, "cores": 8, "faultDomain": rack})
+        });
+        hosts[2]["votes"] = votes;
+        let plan = json!({
+            "format": "headroom-plan", "version": 8, "platform": "kvm-pacemaker", "hosts": hosts,
+            "vms": [{"name": "vm", "memoryMib": 4096, "vcpus": 2}],
+            "policy": {"manager": "kubevirt", "controlPlaneNodes": 3, "failureUnit": "fault-domain"},
+        });
+        result("assess - --format overview", &plan.to_string())["now"]["status"].clone()
+    };
+    assert_eq!([json!(1), json!(0)].map(status), ["safe", "not-safe"]);
+}
+
+#[test]
+fn sizing_has_the_control_plane_that_its_target_needs() {
+    for (entry, hosts, nodes) in [("", 5, 5), ("--set policy.controlPlaneNodes=0", 3, 0)] {
+        let plan = typed(4, &format!("--platform kubevirt {entry}"));
+        let sized = &result("size - --json --host 256GiB,32 --tolerate 2", &plan)["results"][0];
+        assert_eq!(sized["hosts"], hosts);
+        assert_eq!(sized["plans"][0]["policy"]["controlPlaneNodes"], nodes);
+    }
+}
