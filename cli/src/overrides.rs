@@ -17,7 +17,7 @@ use crate::readings::Readings;
 use crate::{platform, quantity};
 
 /// The help text of `--set`.
-pub const SET_HELP: &str = "Set a field of the plan file, such as storage.kind=ceph, policy.witness=quorum-device, hosts[].reserveMib=8GiB, vms[].localDisks=true, or vms[NAME].hostBound=true for a VM that cannot migrate; repeat it for several";
+pub const SET_HELP: &str = "Set a field of the plan file, such as storage.kind=ceph, policy.witness=quorum-device, hosts[].reserveMib=8GiB, vms[].localDisks=true, or vms[vm-64g-01].hostBound=true for VMs that cannot migrate; repeat it for several";
 
 const UNKNOWN_SIZE_ACTION: &str = "Add a CSV file with the columns Host, Memory (GiB) and Cores. For equal hosts, you can \
                                    add --set \"hosts[].memoryMib=256GiB\" --set \"hosts[].cores=32\" instead.";

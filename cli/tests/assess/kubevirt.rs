@@ -112,3 +112,30 @@ fn sizing_has_the_control_plane_that_its_target_needs() {
         assert_eq!(sized["plans"][0]["policy"]["controlPlaneNodes"], nodes);
     }
 }
+
+#[test]
+fn a_larger_control_plane_is_a_free_fix() {
+    for entry in ["", "--set policy.controlPlaneNodes=3"] {
+        let plan = typed(6, &format!("--platform kubevirt --tolerate 2 {entry}"));
+        let second = result("assess - --format overview", &plan)["secondPlan"].to_string();
+        assert!(second.contains("control plane on 5 hosts"), "{second}");
+    }
+}
+
+#[test]
+fn a_vm_that_does_not_converge_gets_only_kubevirts_remedies() {
+    for (platform, has_libvirt) in [("kvm", true), ("kubevirt", false)] {
+        let line = format!(
+            "estimate --memory 64GiB --workload busy --link 1 --details --platform {platform}"
+        );
+        let text = cli(&line, "").stdout;
+        for remedy in ["Raise the downtime limit", "Compress memory", "Suspend and resume"] {
+            assert_eq!(text.contains(remedy), has_libvirt, "{text}");
+        }
+    }
+    let plan =
+        typed(4, "--platform kubevirt --link-speed 1 --set vms[].workload.profile=database-write");
+    assert!(cli("assess -", &plan).stdout.contains("restarts to move"));
+    let drain = cli("what-if - --drain host04", &plan).stdout;
+    assert!(drain.starts_with("Yes, if") && !drain.contains("Suspend"), "{drain}");
+}

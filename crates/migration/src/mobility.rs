@@ -73,6 +73,7 @@ pub struct Mobility {
     is_stopped: bool,
     restarts_to_move: bool,
     is_saved_by_drain: bool,
+    lacks_saved_state: bool,
 }
 
 impl Mobility {
@@ -82,6 +83,7 @@ impl Mobility {
             is_stopped: group.power == Power::Stopped,
             restarts_to_move: group.restarts_to_move,
             is_saved_by_drain: false,
+            lacks_saved_state: false,
         }
     }
 
@@ -91,6 +93,11 @@ impl Mobility {
         let saves_low = platform.failover().drains_low_by_quick.value;
         let is_saved_by_drain = saves_low && group.priority >= Priority::Low;
         Mobility { is_saved_by_drain, ..Mobility::new(group) }
+    }
+
+    /// The same VM under the plan's cluster manager. KubeVirt cannot save a VM, so it restarts it.
+    pub fn managed_as(self, plan: &Plan) -> Mobility {
+        Mobility { lacks_saved_state: plan.is_kubevirt(), ..self }
     }
 
     /// The same VM if an administrator moves it before the drain.
@@ -121,6 +128,7 @@ impl Mobility {
             None => QuickReason::Platform,
             Some(_) if self.is_saved_by_drain && obstacle.is_none() => QuickReason::LowPriority,
             Some(true) => return MoveKind::Live,
+            Some(false) if self.lacks_saved_state => QuickReason::Restart,
             Some(false) => QuickReason::NeverEnds,
         };
         match obstacle {

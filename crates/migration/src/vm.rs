@@ -451,7 +451,7 @@ impl Environment {
             return Err(Obstacle::Bound);
         }
         let (state, fixed) = match self.platform.saved_state.value {
-            _ if vm.restarts_to_move => (Memory::ZERO, vm.boot),
+            _ if vm.restarts_to_move || self.platform.is_kubevirt() => (Memory::ZERO, vm.boot),
             SavedState::Assigned => (vm.assigned, self.platform.quick_fixed.value),
             SavedState::InUse => (vm.in_use, self.platform.quick_fixed.value),
         };

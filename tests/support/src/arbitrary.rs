@@ -19,7 +19,7 @@ use headroom::model::{
 use headroom::settings::choices::Choice;
 use headroom::units::{BitRate, ByteRate, CpuRatio, DiskSpace, Megahertz, Memory, Percent};
 use headroom_model::model::Assumable;
-use headroom_model::model::extras::{AUTO_BALANCE, INSECURE_MIGRATION};
+use headroom_model::model::extras::{AUTO_BALANCE, CONTROL_PLANE_NODES, INSECURE_MIGRATION};
 use headroom_model::settings::smb::{
     SMB_DIRECT, SMB_LIMIT, SMB_LINK_SPEED, SMB_LINKS, TCP_LINK_SPEED,
 };
@@ -39,6 +39,7 @@ pub fn plans() -> impl Strategy<Value = Plan> {
         let mut extras = plan.edit_extras();
         extras.set_number(INSECURE_MIGRATION, insecure.map(u64::from));
         extras.set_number(AUTO_BALANCE, balances.map(u64::from));
+        extras.set_number(CONTROL_PLANE_NODES, smb.0);
         let paths = [SMB_LINKS, SMB_LINK_SPEED, TCP_LINK_SPEED, SMB_DIRECT, SMB_LIMIT];
         for (path, number) in paths.into_iter().zip(<[Option<u64>; 5]>::from(smb)) {
             extras.set_number(path, number);

@@ -79,7 +79,7 @@ impl MigrationAnswer {
             Some(Outcome::Forced { .. } | Outcome::Slowed { .. }) => self.throttled_vms += count,
             _ => {}
         }
-        match (Mobility::new(&plan.vms[position]).kind(times), times.quick) {
+        match (Mobility::new(&plan.vms[position]).managed_as(plan).kind(times), times.quick) {
             (MoveKind::Live, _) if self.slowest.is_some() => {}
             (MoveKind::Live, _) => self.slowest = SlowestMigration::new(plan, position, times),
             (MoveKind::Quick(reason), Ok(quick)) => {

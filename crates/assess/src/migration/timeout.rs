@@ -135,6 +135,7 @@ pub fn step_check<'a>(
             }
             // These managers try a live migration anyway.
             MoveKind::Quick(QuickReason::NeverEnds) => timeout.is_some() || restarts_vm(plan),
+            MoveKind::Quick(QuickReason::Restart) => overrunning_groups.contains(&group),
             _ => false,
         }
     }

@@ -286,4 +286,5 @@ pub const KEYS: &[&str] = &[
     "needsCertificates",
     "connectedDevices",
     "manualShutdown",
+    "controlPlaneNodes",
 ];

@@ -201,6 +201,7 @@ fn migration(facts: &Platform) -> Vec<FactText> {
         }),
         fact_text("Saved state", facts.saved_state, |saved| {
             match saved {
+                _ if facts.is_kubevirt() => "none",
                 SavedState::Assigned => "all assigned memory",
                 SavedState::InUse => "memory in use",
             }

@@ -64,6 +64,7 @@ const FAILURE: &str = "Host failure";
 fn quick_migration_text(plan: &Plan) -> String {
     match saved_move_name(plan) {
         QUICK => "The VM is saved to disk and restored. Connections drop.".to_owned(),
+        _ if plan.is_kubevirt() => "The VM is shut down, and starts on another host.".to_owned(),
         _ => format!(
             "{} has no quick migration. This is the time to save a VM to disk and restore it.",
             plan.platform_facts().name

@@ -17,9 +17,10 @@ use headroom_assess::assess::checks::{
 use headroom_assess::scheduler::Evidence;
 use headroom_model::base::code;
 use headroom_model::model::Scheduler;
+use headroom_model::model::extras::CONTROL_PLANE_NODES;
 use headroom_model::model::{
-    CheckKind, DiskBudget, FailureUnit, HostState, ImportNote, NoteResult, Plan, Power, Priority,
-    StorageKind, WitnessPlace,
+    CheckKind, ControlPlane, DiskBudget, FailureUnit, HostState, ImportNote, NoteResult, Plan,
+    Power, Priority, StorageKind, WitnessPlace,
 };
 use headroom_model::units::CpuRatio;
 use headroom_solver::cluster::PlanRules;
@@ -72,6 +73,7 @@ pub(super) fn remove_obstacles(
     if plan.specifies_monitors() {
         fixes.extend(add_monitors(plan, &current.answers));
     }
+    fixes.extend(enlarge_control_plane(plan, &current.answers));
     if current.summary.state(CheckKind::Ha) == CheckState::Fail {
         fixes.extend(share_disks(plan, goal));
     }
@@ -215,6 +217,17 @@ fn add_monitors(plan: &mut Plan, answers: &Answers) -> Option<Fix> {
         .filter(|host| has_monitor(plan, host) && !has_monitor(&before, host));
     let names: Vec<String> = added.map(|host| cluster.host_label(host)).collect();
     (!names.is_empty()).then_some(Fix::AddMonitors(names))
+}
+
+/// Gives KubeVirt the control-plane nodes of which a majority survives the target failures.
+fn enlarge_control_plane(plan: &mut Plan, answers: &Answers) -> Option<Fix> {
+    let (present, needed) = (plan.control_plane()?, ControlPlane::nodes_for(answers.target()));
+    // An assumption is no reason to buy hosts.
+    let lacks_hosts = present.is_assumed && answers.cluster.failure_units.len() < needed as usize;
+    (present.nodes < needed && !lacks_hosts).then(|| {
+        plan.edit_extras().set_number(CONTROL_PLANE_NODES, Some(needed.into()));
+        Fix::EnlargeControlPlane(needed)
+    })
 }
 
 /// Enlarges the measured space so that the disks fit, with those of one more VM.

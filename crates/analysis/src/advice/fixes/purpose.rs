@@ -113,6 +113,8 @@ pub enum Fix {
     },
     /// Verify that the cluster runs this release or a later one, which another part needs.
     ConfirmVersion(&'static str),
+    /// Run KubeVirt's control plane on this many hosts.
+    EnlargeControlPlane(u32),
 }
 
 /// What binds a VM to its hosts.
@@ -186,6 +188,7 @@ impl Fix {
             | Fix::LeaveDown { .. }
             | Fix::LeaveBoundDown { .. }
             | Fix::AddMonitors(_)
+            | Fix::EnlargeControlPlane(_)
             | Fix::RepairVolumes(_)
             | Fix::ConfirmProtection(_)
             | Fix::ConfirmVersion(_)
@@ -283,6 +286,9 @@ impl Fix {
             Fix::ConfirmVersion(release) => {
                 format!("Check that the cluster has {release} or later.")
             }
+            Fix::EnlargeControlPlane(nodes) => format!(
+                "Run the control plane on {nodes} hosts, if your distribution supports that."
+            ),
             Fix::AddMonitors(hosts) => format!(
                 "Run a Ceph monitor on {}.",
                 list(hosts.iter().map(|name| excerpt(name)), 7)

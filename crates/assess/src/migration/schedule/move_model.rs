@@ -81,7 +81,7 @@ impl<'a> MoveModel<'a> {
         let shape_by_group = plan.vms.iter().map(|group| {
             let shape = Shape {
                 inputs: VmInputs::from_group(group, plan.platform).in_case(group, case),
-                mobility: Mobility::in_drain(group, plan.platform),
+                mobility: Mobility::in_drain(group, plan.platform).managed_as(plan),
                 falls_back: falls_back(group),
             };
             shapes.insert_full(shape).0 as u32

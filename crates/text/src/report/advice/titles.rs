@@ -70,6 +70,7 @@ fn fix_phrase(fix: &Fix) -> String {
         Fix::HardenRules(_) => "make soft rules mandatory",
         Fix::ReplaceTwoNode => "add a quorum device",
         Fix::AddMonitors(_) => "add Ceph monitors",
+        Fix::EnlargeControlPlane(_) => "add control-plane nodes",
         Fix::AddDiskSpace(_) => "add disk space",
         Fix::AutomateDrs => "fully automate DRS",
         Fix::LeaveDown { vms: names, .. } | Fix::LeaveBoundDown { vms: names, .. } => {

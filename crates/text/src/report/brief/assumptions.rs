@@ -254,7 +254,9 @@ impl Assumptions {
     /// Names a transport other than the platform's default.
     fn add_transport(&mut self, plan: &Plan) {
         let option = TransportOption::from_plan(plan);
-        if option == TransportOption::from_plan(&Plan::empty("", plan.platform)) {
+        let mut defaults = Plan::empty("", plan.platform);
+        defaults.policy.manager = plan.policy.manager;
+        if option == TransportOption::from_plan(&defaults) {
             return;
         }
         if option == TransportOption::Insecure {

@@ -65,5 +65,11 @@ fn describe(plan: &Plan, scenario: &Scenario, is_brief: bool) -> [String; 2] {
 
 /// The name of a move by saved state. Only Microsoft's platforms have a quick migration.
 pub fn saved_move_name(plan: &Plan) -> &'static str {
-    if plan.platform.is_windows() { "Quick migration" } else { "Suspend and resume" }
+    if plan.platform.is_windows() {
+        "Quick migration"
+    } else if plan.is_kubevirt() {
+        "Cold migration"
+    } else {
+        "Suspend and resume"
+    }
 }

@@ -180,6 +180,10 @@ pub(super) const KUBEVIRT: Platform = Platform {
         "assumption: etcd runs on some of these hosts, and needs a majority of them",
     ),
     witnesses: &[],
+    saved_state: Fact::unverified(
+        SavedState::InUse,
+        "assumption: a VM that cannot migrate live restarts",
+    ),
     failover: &failover::OTHER_MANAGER,
     ..KVM
 };

@@ -70,6 +70,7 @@ pub fn assumptions(estimate: &Estimate) -> Vec<Assumption> {
         inputs.push(assumption("Replication", interval));
     }
     let state = Setting::from(platform.saved_state).map(|state| match state {
+        _ if plan.is_kubevirt() => "nothing, because the VM restarts",
         SavedState::Assigned => "all memory, through the storage",
         SavedState::InUse => "the memory in use, through the storage",
     });
