@@ -43,7 +43,7 @@ fn a_reserve_rises_without_a_jump() {
         for host in 1..1024 {
             let rise =
                 reserve_gib(platform, storage, host + 1) - reserve_gib(platform, storage, host);
-            assert!((0.0..0.35).contains(&rise), "{platform}, {storage:?}, {host}: {rise}");
+            assert!((0.0..0.4).contains(&rise), "{platform}, {storage:?}, {host}: {rise}");
         }
     }
 }

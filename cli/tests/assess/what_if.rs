@@ -283,5 +283,6 @@ fn a_measured_reserve_grows_with_added_memory() {
     let [memory, reserve] =
         ["memoryMib", "reserveMib"].map(|key| fixed["hosts"][0][key].as_f64().unwrap());
     assert_eq!(memory, 192.0 * 1024.0);
-    assert!((reserve - 10_240.0 - 0.01 * 65_536.0).abs() < 20.0, "{reserve}");
+    // The default rises from 8 GiB to 8 GiB and 15 MiB per GiB.
+    assert_eq!(reserve, 10_240.0 + 15.0 * 192.0);
 }

@@ -109,7 +109,7 @@ fn the_xen_control_domain_grows_with_the_host_up_to_8_gib() {
 fn storage_services_use_memory_before_any_drive_is_entered() {
     for (platform, kind, gib_on_large_host, gib_on_small_host) in [
         (PlatformId::Proxmox, StorageKind::Ceph, 32, 8),
-        (PlatformId::Vsphere8, StorageKind::VsanOriginal, 22, 8),
+        (PlatformId::Vsphere8, StorageKind::VsanOriginal, 16, 8),
         (PlatformId::Vsphere8, StorageKind::VsanExpress, 32, 8),
         (PlatformId::HyperV2022, StorageKind::StorageSpacesDirect, 4, 4),
         (PlatformId::NutanixAhv, StorageKind::Nutanix, 32, 32),

@@ -329,11 +329,12 @@ impl Routes<'_> {
     /// Each row of the other platforms has the overview of the plan that is saved for that platform.
     fn what_other_platforms_give(&self, section: &TextSection) {
         let Block::Table(table) = &section.blocks[0] else { panic!("no table") };
-        let others = PlatformId::all().filter(|id| *id != self.plan.platform);
-        let platforms = Vec::from_iter([self.plan.platform].into_iter().chain(others));
+        let others = PlatformId::all().flat_map(PlatformId::products).map(|(key, _)| key);
+        let others = others.filter(|key| *key != self.plan.platform_facts().key);
+        let platforms = Vec::from_iter([self.plan.platform_key()].into_iter().chain(others));
         assert_eq!(table.rows.len(), platforms.len());
         for (row, platform) in table.rows.iter().zip(platforms) {
-            let saved = document::encode(self.analysis.on_platform(platform).plan());
+            let saved = document::encode(self.analysis.moved_to(platform).plan());
             let plan = document::decode(&saved).expect("a plan");
             let analysis = Analysis::for_plan(&plan);
             let now = analysis.overview().expect("a valid plan").with_exact_count();

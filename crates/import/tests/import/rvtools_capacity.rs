@@ -80,8 +80,8 @@ fn dram_limits_the_headroom() {
     let mut export = Export::small();
     export.hosts.set("*", "Memory Tiering Type", "softwareTiering");
     let plan = export.import().plan;
-    // Two hosts have 247 GiB of DRAM after their reserves, which is enough for 15 VMs.
-    assert_eq!(Analysis::for_plan(&plan).overview().unwrap().headroom().unwrap().vms, 15 - 6);
+    // Two hosts have 232 GiB of DRAM after their reserves, which is enough for 14 VMs.
+    assert_eq!(Analysis::for_plan(&plan).overview().unwrap().headroom().unwrap().vms, 14 - 6);
 }
 
 #[test]

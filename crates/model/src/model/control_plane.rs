@@ -1,11 +1,8 @@
 //! The hosts of a KubeVirt cluster that run etcd. Without a majority of them, no VM restarts.
 
-use std::collections::BTreeMap;
-
 use super::extras::CONTROL_PLANE_NODES;
 use super::platform::Fact;
 use super::{Assumable, Plan, QuorumRule};
-use crate::base::sorting::sort_by_key;
 
 /// A control plane that runs on the cluster's own hosts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -25,30 +22,6 @@ impl ControlPlane {
     /// The fewest nodes of which a majority survives this many failures.
     pub fn nodes_for(failures: u32) -> u32 {
         failures.saturating_mul(2).saturating_add(1)
-    }
-
-    /// The vote of each host. The nodes are the first hosts that may vote, spread over the sites and
-    /// fault domains.
-    pub fn votes(self, plan: &Plan) -> Vec<u32> {
-        let hosts =
-            plan.hosts.iter().flat_map(|group| std::iter::repeat_n(group, group.count as usize));
-        let mut candidates: Vec<_> =
-            hosts.enumerate().map(|(index, host)| (0, index, host)).collect();
-        let mut votes = vec![0; candidates.len()];
-        candidates.retain(|(.., host)| host.votes != Some(0));
-        // Each pass takes turns among the locations, and keeps the order within one.
-        for by_site in [false, true] {
-            let mut turns = BTreeMap::new();
-            for (turn, _, host) in &mut candidates {
-                let location = if by_site { &host.site } else { &host.fault_domain };
-                *turn = *turns.entry(location).and_modify(|turn| *turn += 1).or_insert(0u32);
-            }
-            sort_by_key(&mut candidates, |(turn, ..)| *turn);
-        }
-        for (_, index, _) in candidates.into_iter().take(self.nodes as usize) {
-            votes[index] = 1;
-        }
-        votes
     }
 }
 

@@ -3,6 +3,9 @@
 //! [`crate::survival::quorum`] does the counting. A host in maintenance runs no VMs but still
 //! votes, except on platforms that count only hosts in service.
 
+use std::collections::BTreeMap;
+
+use headroom_model::base::sorting::sort_by_key;
 use headroom_model::model::{self, HostState, Plan, PlatformId, QuorumRule, Witness, WitnessPlace};
 use headroom_model::settings::EffectivePolicy;
 
@@ -205,7 +208,7 @@ pub(crate) fn uses_votequorum(plan: &Plan, policy: &EffectivePolicy) -> bool {
 /// The votes of each host; empty if every host has one.
 fn vote_weights(plan: &Plan, policy: &EffectivePolicy) -> Vec<u32> {
     if let Some(control_plane) = plan.control_plane() {
-        return Some(control_plane.votes(plan))
+        return Some(control_plane_votes(plan, control_plane.nodes))
             .filter(|votes| votes.contains(&0))
             .unwrap_or_default();
     }
@@ -217,6 +220,29 @@ fn vote_weights(plan: &Plan, policy: &EffectivePolicy) -> Vec<u32> {
     } else {
         Vec::new()
     }
+}
+
+/// The vote of each host of a KubeVirt cluster. Its control-plane nodes are the first hosts that may
+/// vote, spread over the sites and fault domains.
+fn control_plane_votes(plan: &Plan, nodes: u32) -> Vec<u32> {
+    let hosts =
+        plan.hosts.iter().flat_map(|group| std::iter::repeat_n(group, group.count as usize));
+    let mut candidates: Vec<_> = hosts.enumerate().map(|(index, host)| (0, index, host)).collect();
+    let mut votes = vec![0; candidates.len()];
+    candidates.retain(|(.., host)| host.votes != Some(0));
+    // Each pass takes turns among the locations, and keeps the order within one.
+    for by_site in [false, true] {
+        let mut turns = BTreeMap::new();
+        for (turn, _, host) in &mut candidates {
+            let location = if by_site { &host.site } else { &host.fault_domain };
+            *turn = *turns.entry(location).and_modify(|turn| *turn += 1).or_insert(0u32);
+        }
+        sort_by_key(&mut candidates, |(turn, ..)| *turn);
+    }
+    for (_, index, _) in candidates.into_iter().take(nodes as usize) {
+        votes[index] = 1;
+    }
+    votes
 }
 
 /// The witness type that the vendor recommends.

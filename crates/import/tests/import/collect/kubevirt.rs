@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use headroom::format::report::OverviewReport;
+use headroom::format::report::overview::OverviewReport;
 use headroom::{Analysis, Effort, Memory, Plan};
 use headroom_model::base::random::Xorshift;
 use headroom_model::edit::typed::{Size, TypedCluster};

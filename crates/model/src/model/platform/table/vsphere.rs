@@ -28,7 +28,7 @@ const VMOTION_STREAM: Fact<Option<BitRate>> = Fact::verified(
 );
 
 /// The first point is assumed. `docs/reference/model.md` has the measurements.
-pub(super) const SMALL_HOSTS: Curve = &[(0, 2_048), (32, 5_120), (128, 8_192), (192, 11_072)];
+pub(super) const SMALL_HOSTS: Curve = &[(0, 1_024), (32, 5_120), (128, 8_192), (192, 11_072)];
 
 pub(super) const VSPHERE: Platform = Platform {
     family: "VMware vSphere",
