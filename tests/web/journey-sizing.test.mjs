@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { buildCli, headroom } from './cli.mjs';
-import { accessibilityProblems, hideNames, journey, launchBrowser, loadCore, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
+import { accessibilityProblems, hideNames, isFull, journey, launchBrowser, loadCore, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
 import { inOneLine, pdfPages } from './paper.mjs';
 import { rvtools } from './workbook.mjs';
 
@@ -47,7 +47,7 @@ function expected(core, options) {
   return Object.fromEntries(core.size(plan, options).results.map(({ platform, hosts }) => [platform.name, hosts]));
 }
 
-/** Copies the link of the options or, without names, of the plan that has them. Returns its fragment. */
+/** Copies the link of the plan without names. Returns its fragment. */
 async function copyLink(page) {
   await page.evaluate(() => {
     globalThis.copied = undefined;
@@ -55,13 +55,9 @@ async function copyLink(page) {
       globalThis.copied = text;
     };
   });
-  if (await button(page, 'Copy link').count()) {
-    await button(page, 'Copy link').click();
-  } else {
-    await button(page, 'Share').click();
-    await hideNames(page);
-    await button(page, 'Copy the link').click();
-  }
+  await button(page, 'Share').click();
+  await hideNames(page);
+  await button(page, 'Copy the link').click();
   return new URL(await (await page.waitForFunction(() => globalThis.copied)).jsonValue()).hash;
 }
 
@@ -225,10 +221,8 @@ test('typed VMs need no cluster, and a bad value in the address is explained bes
   await button(page, 'Add an option').click();
   await field(option(page, 2), 'Platform').selectOption('kvm-pacemaker');
   const counts = await totals(page);
-  assert.equal(await copyLink(page), new URL(page.url()).hash);
   await page.reload();
   assert.deepEqual(await totals(page), counts);
-  assert.equal(await stored(page), null);
   assert.deepEqual(problems, []);
 });
 
@@ -236,8 +230,7 @@ test('totals, drives and prices give a ranked count with its overheads', async (
   const hash = '#/size&platforms=proxmox-ve-9.2,nutanix-ahv';
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash });
   await button(page, 'Totals').click();
-  await page.getByText('Prices', { exact: true }).click();
-  const typed = { 'Total vCPUs': '120', 'Total disk space': '54', 'Drives per host': '6', 'Drive size': '3.84', 'Price per host, option 1': '1000', 'Price per host, option 2': '1000' };
+  const typed = { 'Total memory': '1600', 'Total vCPUs': '120', 'Total disk space': '54', 'Drives per host': '6', 'Drive size': '3.84', 'Price per host, option 1': '1000', 'Price per host, option 2': '1000' };
   for (const [label, text] of Object.entries(typed)) await field(page, label).fill(text);
   assert.deepEqual(Object.values(await totals(page)), [10, 7]);
   assert.deepEqual((await columns(page)).map(({ Cost }) => Cost.replace(' + licenses', '')), ['10,000', '7,000 Cheapest']);
@@ -328,5 +321,168 @@ test('all saved options of a fleet open, each with its own clusters, growth and 
   assert.equal(await field(page, 'Yearly growth').inputValue(), '10');
   await button(page, '3 hosts').click();
   assert.deepEqual(await counts(), expected.with(1, expected[1] + 1));
+  assert.deepEqual(problems, []);
+});
+
+const TYPED = '#/new&platform=vsphere-8&hosts=4&memory=384&cores=32&rows=60:8:2,12:32:8';
+const follow = (page, name) => page.getByRole('navigation').getByRole('link', { name }).click();
+const terms = (page) => page.locator('.sizing-line .state, .sizing-terms').allTextContents();
+
+test('after seeded edits, the table equals that of its link, the printed report and the CLI', async (t) => {
+  buildCli();
+  const [served, clean] = [await servePage(t), await launchBrowser(t)];
+  const { page, problems } = await openPage(await launchBrowser(t), served, { hash: TYPED });
+  let state = Number(BigInt(process.env.PROPTEST_RNG_SEED ?? 0) % 1000003n) + 1;
+  const pick = (...values) => {
+    state = (state * 48271) % 2147483647;
+    return values[state % values.length];
+  };
+  const options = () => page.locator('.sizing-option').count();
+  const ofOption = async (name) => page.locator(`#sizing-${name}-${pick(1, await options())}`);
+  const onOverview = async (edit) => {
+    await follow(page, 'Overview');
+    await edit();
+    await follow(page, 'Sizing');
+  };
+  const edits = [
+    () => onOverview(() => page.locator('#quick-target').selectOption(pick('1', '2'))),
+    () => onOverview(() => page.locator('#size-1-count').fill(pick('20', '45', '70'))),
+    () => button(page, pick('1 host', '2 hosts')).click(),
+    () => field(page, 'Yearly growth').fill(pick('0', '5', '15')),
+    async () => (await ofOption('count')).fill(pick('', '3', '5')),
+    async () => (await ofOption('memory')).fill(pick('384', '768', '1024')),
+    async () => (await ofOption('platforms')).selectOption(pick('vsphere-8', 'proxmox-ve', 'hyper-v-2025', 'kubevirt')),
+    async () => button(page, (await options()) < 3 ? 'Add an option' : 'Remove Option 1').click(),
+    async () => {
+      const before = await columns(page);
+      await field(page, 'Years').fill('7');
+      await button(page, 'Undo').click();
+      assert.deepEqual(await columns(page), before);
+    },
+    async () => {
+      const before = await columns(page);
+      await page.reload();
+      assert.deepEqual(await columns(page), before);
+    },
+  ];
+  await verdictOf(page).getByText('of 4 hosts').waitFor();
+  await follow(page, 'Sizing');
+  await button(page, 'Add an option').click();
+  // Each round makes every kind of edit once, in a seeded order.
+  for (let round = 0; round < (isFull ? 3 : 1); round += 1) {
+    for (const left = new Set(edits); left.size; ) {
+      const edit = pick(...left);
+      left.delete(edit);
+      await edit();
+      const shown = [await columns(page), await terms(page)];
+      assert.match(shown[1].join(' '), /^For \d+ VMs .* Target: \d host failures?\. Margins: None entered\./);
+      const { page: recipient } = await openPage(clean, served, { hash: await copyLink(page) });
+      assert.deepEqual([await columns(recipient), await terms(recipient)], shown, String(edit));
+      await recipient.evaluate(() => localStorage.clear());
+      await recipient.close();
+      await page.keyboard.press('Escape');
+    }
+  }
+
+  const [[today, ...shown], [workload]] = [await columns(page), await terms(page)];
+  const labels = ['Hosts that can fail', 'Memory', 'CPU', 'Headroom', 'Slowest migration', 'Licensed cores'];
+  const growth = await field(page, 'Yearly growth').inputValue();
+  const link = await copyLink(page);
+  await page.keyboard.press('Escape');
+  for (const [at, column] of shown.entries()) {
+    const hosts = /^(\d+) × (.+?), (\d+) cores/.exec(column.Hosts).slice(1).map((part) => part.replace(/[ ,]/g, '')).join();
+    const platform = await page.locator(`#sizing-platforms-${at + 1}`).inputValue();
+    const grown = growth === '0' ? [] : ['--growth', growth, '--years', '3'];
+    const text = headroom(['size', '-', '--onto', hosts, '--onto', hosts, '--platform', platform, ...grown], link);
+    assert.ok(text.replace(/\s+/g, ' ').includes(workload), text);
+    for (const label of labels) assert.deepEqual(terminalRow(text, label), [today[label], column[label]], text);
+  }
+  await openView(page, 'short');
+  const report = partOf(page, 'Replacement options');
+  await report.getByText(workload).waitFor();
+  await settled(page);
+  assert.ok(inOneLine(await pdfPages(page)).includes(workload));
+  await page.emulateMedia({ media: 'print' });
+  for (const label of ['Hosts', ...labels]) {
+    assert.deepEqual(await report.locator(`td[data-label="${label}"]:visible`).allTextContents(), [today, ...shown].map((column) => column[label]));
+  }
+  assert.deepEqual(problems, []);
+});
+
+/** The cells of Today and the first option in a row of the CLI's table, which may be wrapped. */
+function terminalRow(text, label) {
+  const header = /^ +Today.*/m.exec(text)[0];
+  const starts = ['Today', 'Option 1', 'Option 2'].map((name) => header.indexOf(name));
+  const lines = new RegExp(`^${label}  .*(\\n .*)*`, 'm').exec(text)[0].split('\n');
+  return [0, 1].map((at) => lines.map((line) => line.slice(starts[at], starts[at + 1])).join(' ').replace(/\s+/g, ' ').trim());
+}
+
+test('a saved copy of the target follows the plan, and an option with its own keeps it', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
+  const sizingOptions = [1, 3].map((failures) => `vms=cluster;onto=typed;platforms=vsphere-8;memory=1024;cores=64;failures=${failures};storage=default;growth=0;years=3;count=4`);
+  const buffer = Buffer.from(JSON.stringify({ ...plan, version: 7, sizingOptions }));
+  await page.locator('input[type=file]').first().setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer });
+  await verdictOf(page).getByText('of 8 hosts').waitFor();
+  await page.locator('#quick-target').selectOption('2');
+  await follow(page, 'Sizing');
+  const shown = await columns(page);
+  assert.deepEqual(shown.map(({ Target }) => Target), ['2 host failures', '2 host failures', '3 host failures']);
+  assert.equal(shown[1]['Hosts that can fail'], 'Not safe: 1 of 4');
+  assert.deepEqual(problems, []);
+});
+
+test("VM sizes and totals start from the cluster's VMs, and only an entry is saved", async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: TYPED });
+  await verdictOf(page).getByText('of 4 hosts').waitFor();
+  await follow(page, 'Sizing');
+  await page.locator('#sizing-count-1').fill('3');
+  await button(page, 'Totals').click();
+  assert.equal(await field(page, 'Total memory').inputValue(), '864');
+  await button(page, 'VM sizes').click();
+  await openView(page, 'short');
+  await page.getByText('For 72 VMs with 864 GiB and 216 vCPUs (My cluster)').waitFor();
+  await follow(page, 'Sizing');
+  await button(page, 'VM sizes').click();
+  await page.locator('#size-1-count').selectText();
+  await page.keyboard.type('100');
+  await openView(page, 'short');
+  await page.getByText('For 112 VMs with 1,184 GiB and 296 vCPUs (the entered VMs)').waitFor();
+  assert.deepEqual(problems, []);
+});
+
+test('the first edit without a cluster makes a plan, which is undone, kept, shared and given hosts', async (t) => {
+  const [served, context] = [await servePage(t), await launchBrowser(t)];
+  const { page, problems } = await openPage(context, served, { hash: '#/size' });
+  await button(page, 'Totals').click();
+  await button(page, 'VM sizes').click();
+  await calculated(page);
+  assert.equal(await stored(page), null);
+  for (const [id, text] of [['size-1-count', '125'], ['sizing-hostprice-1', '9000']]) {
+    await page.locator(`#${id}`).selectText();
+    for (const key of text) {
+      await page.locator(':focus').press(key);
+      await calculated(page);
+    }
+    assert.equal(await page.locator(`#${id}`).inputValue(), text);
+  }
+  const shown = await columns(page);
+  await button(page, 'Remove Option 2').click();
+  await button(page, 'Undo').click();
+  assert.deepEqual(await columns(page), shown);
+  const { page: recipient } = await openPage(await launchBrowser(t), served, { hash: await copyLink(page) });
+  assert.deepEqual(await columns(recipient), shown);
+  await openView(recipient, 'short');
+  await partOf(recipient, 'Replacement options').getByText('For 165 VMs').waitFor();
+
+  await page.waitForFunction(() => /hostprice=9000/.test(storedPlan()) && JSON.parse(storedPlan()).sizingOptions.length === 3);
+  await page.close();
+  const { page: returned } = await openPage(context, served, { hash: '' });
+  assert.deepEqual(await columns(returned), shown);
+  await follow(returned, 'Overview');
+  await returned.locator('#host-size-1-count').fill('9');
+  await returned.locator('#size-1-count').fill('25');
+  await follow(returned, 'Sizing');
+  assert.deepEqual((await columns(returned)).map(({ name }) => name), ['Today', 'Option 1', 'Option 2', 'Option 3']);
+  assert.match((await terms(returned))[0], /^For 65 VMs/);
   assert.deepEqual(problems, []);
 });

@@ -2,6 +2,7 @@
 
 mod onto;
 mod options;
+mod warnings;
 
 use std::path::PathBuf;
 
@@ -25,6 +26,7 @@ use crate::readings::Readings;
 use crate::save;
 use crate::terminal::progress;
 use options::Options;
+use warnings::concerns;
 
 const AFTER_HELP: &str = "\
 Examples:
@@ -90,7 +92,6 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         return Err(Message::error(text).into());
     }
     let request = arguments.options.request()?;
-    let (mut warnings, mut sources) = (Vec::new(), Vec::new());
     for path in arguments.set.iter().map(|assignment| &assignment.path) {
         if arguments.files.is_empty() && path.contains("[]") {
             let text = format!(
@@ -99,21 +100,13 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
             return Err(Message::error(text).into());
         }
     }
-    for mut opened in open_inputs(arguments)? {
-        if arguments.options.platform().is_some() {
-            opened.problems.retain(|problem| problem.code.0 != code::ASSUMED_PLATFORM);
-        }
-        for message in messages(&opened.problems) {
-            if !warnings.contains(&message) {
-                warnings.push(message);
-            }
-        }
-        sources.push(opened.plan);
-    }
+    let inputs = open_inputs(arguments)?;
+    let sources = Vec::from_iter(inputs.iter().map(|opened| opened.plan.clone()));
     let effort = headroom_analysis::sizing::default_effort(&sources);
     progress::stage("Sizing the cluster");
     let mut on_progress = |done, total| progress::advance("Sizing each option", done, total);
     let sizing = size_with_progress(&sources, &request, effort, &mut on_progress);
+    let warnings = import_warnings(arguments, &inputs, sizing.as_ref().ok());
     let mut sizing = sizing.map_err(|problem| [warnings.clone(), refusal(problem)].concat())?;
     for assignment in
         arguments.set.iter().filter(|assignment| assignment.path.starts_with("hosts[]"))
@@ -137,7 +130,32 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     Ok(answer)
 }
 
-/// Opens the selected clusters.  Without files, returns an empty plan to which `--set` applies.
+/// The problems of the imports that concern the new cluster, or all if there is none.
+fn import_warnings(
+    arguments: &Arguments,
+    inputs: &[Opened],
+    sizing: Option<&Sizing>,
+) -> Vec<Message> {
+    let designs =
+        sizing.iter().flat_map(|sizing| &sizing.options).flat_map(|option| &option.design);
+    let result = designs.flat_map(|design| &design.clusters).next();
+    let mut warnings = Vec::new();
+    for opened in inputs {
+        let mut problems = opened.problems.clone();
+        problems.retain(|problem| match problem.code.0 {
+            code::ASSUMED_PLATFORM => arguments.options.platform().is_none(),
+            _ => result.is_none_or(|result| concerns(problem, &opened.plan, result, false)),
+        });
+        for message in messages(&problems) {
+            if !warnings.contains(&message) {
+                warnings.push(message);
+            }
+        }
+    }
+    warnings
+}
+
+/// Opens the selected clusters. Without files, returns an empty plan to which `--set` applies.
 fn open_inputs(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
     // Here, --platform names the new cluster's platform.
     let overrides = Overrides {

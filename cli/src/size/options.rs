@@ -77,7 +77,7 @@ pub struct Options {
     /// The most memory that any single host may use after the failures
     #[arg(long, help_heading = MARGINS, value_name = "PERCENT", value_parser = parse_positive_percent, allow_hyphen_values = true)]
     max_utilization: Option<Percent>,
-    /// The memory of a host for its hypervisor and storage services [default: by platform]
+    /// The memory of a host for its hypervisor and storage services [default: as today, or by platform]
     #[arg(long, help_heading = MARGINS, value_name = "MEMORY", value_parser = quantity::memory)]
     host_reserve: Option<Memory>,
     /// The most vCPUs per core after the failures [default: 4]

@@ -9,6 +9,7 @@ use crate::kit::WorkerError;
 use crate::kit::{Icon, roving_tabindex};
 use crate::page::Page;
 use crate::routes::{CALCULATOR, Route, Section};
+use crate::state::sizing::is_only_sizing;
 use crate::views::{overview, problems, proposal_banner, verdict};
 
 /// The name, the subtitle and the icon of a link in the sidebar.
@@ -127,7 +128,8 @@ pub fn view(page: Page<'_>, deferred: Loading) -> Html {
     let problems_if = |is_shown: bool| is_shown.then(|| problems(page, route.key));
     // Problems follow a form, so that nothing moves while the user types. The overview places its own.
     let is_form = route.section == Section::Inventory;
-    let has_problems = route.needs_cluster && route.section != Section::Overview;
+    let reports_sizing = route.section == Section::Report && is_only_sizing(page.model.plan());
+    let has_problems = route.needs_cluster && route.section != Section::Overview && !reports_sizing;
     let uses_outdated_plan =
         matches!(route.section, Section::Sizing | Section::Fleet) && page.model.has_form_errors();
     let age = (has_problems && page.model.has_form_errors()).then_some("stale");

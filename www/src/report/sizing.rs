@@ -3,15 +3,13 @@
 use headroom::Analysis;
 use headroom::model::Plan;
 use headroom::report::blocks::Block;
-use headroom::settings::choices::Choice;
-use headroom::sizing::{Constraint, Design, Fit, Onto, Request, Resource, Sizing, SizingOption};
-use headroom::units::count;
-use headroom_analysis::sizing::Price;
+use headroom::sizing::Sizing;
+use headroom_analysis::sizing::Columns;
 use headroom_text::report::brief::AdviceName;
 use headroom_text::report::sizing::onto::{FitBrief, LineKind, placement_table};
-use headroom_text::report::sizing::options::{OptionFigures, workload};
+use headroom_text::report::sizing::options::OptionFigures;
 use headroom_text::report::sizing::{
-    breakdown_table, demand, needs_table, parameters_table, reasons, title, verdict,
+    breakdown_table, needs_table, parameters_table, reasons, set_by, title,
 };
 use serde::{Deserialize, Serialize};
 
@@ -21,30 +19,28 @@ use crate::shared::Shared;
 pub type Labeled = Vec<(String, String)>;
 
 /// The result for one option.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct SizingAnswer {
-    /// The VMs and their demand.
-    pub demand: String,
-    /// That, or the VMs and their given hosts.
+    /// The VMs and their hosts.
     pub subject: String,
     /// The platform, and the model of new hosts.
     pub title: String,
     /// The figures of its overview. With several clusters, they are those of the first.
-    pub overview: Option<OptionFigures>,
+    pub overview: OptionFigures,
     /// What sets the count of new hosts, or the headline for given ones.
     pub reason: String,
     /// `None` for given hosts.
     pub purchase: Option<Purchase>,
     /// A plan for each cluster that the hosts form.
     pub clusters: Vec<Shared<Plan>>,
-    /// Further short values, for a table.
-    pub figures: Labeled,
     /// Sentences. A label may repeat.
     pub lines: Labeled,
     /// Further sentences, which are shown on demand.
     pub details: Labeled,
     pub settings: Labeled,
-    /// The calculation of a purchase, or the placement that given hosts need.
+    /// The placement that the hosts need, if an even spread does not pass.
+    pub placement: Option<Block>,
+    /// The calculation of a purchase.
     pub tables: Vec<Block>,
     /// Why the real need may be higher.
     pub warnings: Vec<String>,
@@ -74,101 +70,77 @@ pub struct Minimum {
 }
 
 impl SizingAnswer {
-    /// Describes the recommended new hosts.
-    pub fn from_design(
-        sizing: &Sizing,
-        option: &SizingOption,
-        design: &Design,
-        request: &Request,
-    ) -> SizingAnswer {
-        let summary = verdict(design);
+    /// Describes the first column. Today's has only its figures. Returns `None` if it has no plan.
+    pub fn new(columns: &Columns, is_today: bool) -> Option<SizingAnswer> {
+        let (onto, fit) = (&columns.onto, columns.first().ok()?);
+        let analysis = Analysis::for_plan(fit.plan());
+        let overview = analysis.overview()?;
+        let mut answer = SizingAnswer {
+            subject: onto.title.clone(),
+            title: fit.plan().platform_facts().name.to_owned(),
+            overview: OptionFigures::new(columns, fit, overview),
+            reason: String::new(),
+            purchase: None,
+            clusters: Vec::new(),
+            lines: Vec::new(),
+            details: Vec::new(),
+            settings: Vec::new(),
+            placement: None,
+            tables: Vec::new(),
+            warnings: onto.warnings.clone(),
+            report_warnings: onto.report_warnings.clone(),
+            assumptions: Vec::new(),
+        };
+        if is_today {
+            return Some(answer);
+        }
+        let plans = [fit.plan()].into_iter().chain(&columns.further_clusters);
+        answer.clusters = plans.map(named_by_platform).collect();
+        answer.placement = placement_table(overview).map(Block::Table);
+        answer.add_brief(FitBrief::beside_table(fit, overview, AdviceName::Section));
+        if let Some(sizing) = &columns.count {
+            answer.add_count(sizing)?;
+        }
+        Some(answer)
+    }
+
+    fn add_brief(&mut self, brief: FitBrief) {
+        if !brief.status.recovers() {
+            self.lines.push(("Status".to_owned(), brief.headline.clone()));
+        }
+        for line in brief.lines {
+            let list =
+                if line.kind == LineKind::Step { &mut self.lines } else { &mut self.details };
+            list.push((line.label, line.text));
+        }
+        (self.reason, self.assumptions) = (brief.headline, brief.assumptions);
+    }
+
+    /// Adds how the hosts were counted.
+    fn add_count(&mut self, sizing: &Sizing) -> Option<()> {
+        let option = sizing.options.first()?;
+        let design = option.design.as_ref().ok()?;
         let minimums = design.needs.iter().map(|need| Minimum {
             resource: need.constraint.label().to_owned(),
             hosts: need.hosts,
             is_limit: design.needs.iter().all(|other| other.hosts <= need.hosts),
         });
-        let mut lines = reasons(design);
-        if summary.success().is_none() {
-            lines.insert(0, ("Status", summary.headline));
-        }
+        self.purchase = Some(Purchase { hosts: design.hosts(), minimums: minimums.collect() });
+        (self.title, self.reason) = (title(option), set_by(design));
+        self.lines.extend(labeled(reasons(design)));
         let settings =
             design.parameters.iter().map(|setting| (setting.label, setting.value.clone()));
+        self.settings = labeled(settings.collect());
         let tables =
             [needs_table(design), breakdown_table(design), parameters_table(&design.parameters)];
-        SizingAnswer {
-            demand: demand(sizing),
-            subject: demand(sizing),
-            title: title(option),
-            overview: design_figures(design, request),
-            reason: set_by(design),
-            purchase: Some(Purchase { hosts: design.hosts(), minimums: minimums.collect() }),
-            clusters: design.clusters.iter().map(named_by_platform).collect(),
-            figures: labeled(figures(sizing, design)),
-            lines: labeled(lines),
-            details: Vec::new(),
-            settings: labeled(settings.collect()),
-            tables: tables.map(Block::Table).into(),
-            warnings: sizing.warnings.clone(),
-            report_warnings: sizing.report_warnings.clone(),
-            assumptions: sizing.assumptions.iter().chain(&design.notes).cloned().collect(),
+        self.tables = tables.map(Block::Table).into();
+        for sentence in sizing.assumptions.iter().chain(&design.notes) {
+            if !self.assumptions.contains(sentence) {
+                self.assumptions.push(sentence.clone());
+            }
         }
+        Some(())
     }
-
-    /// Describes the overview of the VMs on given hosts. Returns `None` if their plan has errors.
-    pub fn from_fit(onto: &Onto, fit: &Fit, price: Option<Price>) -> Option<SizingAnswer> {
-        let analysis = Analysis::for_plan(fit.plan());
-        let overview = analysis.overview()?;
-        let brief = FitBrief::beside_table(fit, overview, AdviceName::Section);
-        let (mut lines, mut details) = (Vec::new(), Vec::new());
-        for line in brief.lines {
-            let list = if line.kind == LineKind::Step { &mut lines } else { &mut details };
-            list.push((line.label, line.text));
-        }
-        if !brief.status.recovers() {
-            lines.insert(0, ("Status".to_owned(), brief.headline.clone()));
-        }
-        Some(SizingAnswer {
-            demand: workload(fit.plan()),
-            subject: onto.title.clone(),
-            title: fit.plan().platform_facts().name.to_owned(),
-            overview: Some(OptionFigures::new(overview, price)),
-            reason: brief.headline,
-            purchase: None,
-            clusters: vec![named_by_platform(fit.plan())],
-            figures: Vec::new(),
-            lines,
-            details,
-            settings: Vec::new(),
-            tables: Vec::from_iter(placement_table(overview).map(Block::Table)),
-            warnings: onto.warnings.clone(),
-            report_warnings: onto.report_warnings.clone(),
-            assumptions: brief.assumptions,
-        })
-    }
-
-    /// Describes a cluster as it is. Returns `None` if it has errors.
-    pub fn from_plan(plan: &Plan, request: &Request) -> Option<SizingAnswer> {
-        let (analysis, price) =
-            (Analysis::for_plan(plan), Price::new(std::slice::from_ref(plan), request, false));
-        Some(SizingAnswer {
-            subject: workload(plan),
-            title: plan.platform_facts().name.to_owned(),
-            overview: Some(OptionFigures::new(analysis.overview()?, price)),
-            ..SizingAnswer::default()
-        })
-    }
-}
-
-/// The figures of new hosts. Their count and their price cover all clusters.
-fn design_figures(design: &Design, request: &Request) -> Option<OptionFigures> {
-    let analysis = Analysis::for_plan(design.clusters.first()?);
-    let price = Price::new(&design.clusters, request, true);
-    let mut figures = OptionFigures::new(analysis.overview()?, price);
-    if let (Some((_, hosts)), 2..) = (figures.rows.first_mut(), design.clusters.len()) {
-        let (total, clusters) = (count(design.hosts()), design.clusters.len());
-        *hosts = format!("{total} in {clusters} clusters. The first has {hosts}.");
-    }
-    Some(figures)
 }
 
 /// Takes ownership of the labels.
@@ -181,51 +153,4 @@ fn named_by_platform(plan: &Plan) -> Shared<Plan> {
     let mut plan = Plan { name, ..plan.clone() };
     plan.set_sizing_options(&[]);
     Shared::new(plan)
-}
-
-fn figures(sizing: &Sizing, design: &Design) -> Vec<(&'static str, String)> {
-    let space = match (design.storage.raw_per_host, design.storage.external) {
-        (Some(raw), _) => format!("{raw} raw per host"),
-        (_, Some(usable)) => format!("{usable} usable"),
-        _ if sizing.storage.is_some() => "As specified".to_owned(),
-        _ => "Not sized".to_owned(),
-    };
-    let kind = design.storage.kind.word().label;
-    let storage = match design.storage.protection {
-        Some(protection) => format!("{kind}, {}", protection.word().phrase),
-        None => kind.to_owned(),
-    };
-    let tenths = design.vcpus_per_core.thousandths().div_ceil(100);
-    let mut rows =
-        Vec::from_iter(design.bare_minimum.map(|hosts| ("Hosts without margins", count(hosts))));
-    if let Some(load) = design.cpu_load {
-        rows.push(("CPU load", format!("{}%", load.hundredths().div_ceil(100))));
-    }
-    rows.extend([
-        ("vCPUs per core", format!("{}.{}", tenths / 10, tenths % 10)),
-        ("Storage", storage),
-        ("Space to buy", space),
-    ]);
-    rows
-}
-
-/// The resource that rules out one host fewer. The chart shows any others that need as many.
-fn set_by(design: &Design) -> String {
-    let most_hosts = design.needs.iter().map(|need| need.hosts).max();
-    let is_marked = |constraint| {
-        design
-            .needs
-            .iter()
-            .any(|need| need.constraint == constraint && Some(need.hosts) == most_hosts)
-    };
-    match design.limit.resource {
-        Resource::Memory
-            if is_marked(Constraint::LargestVm) && !is_marked(Constraint::Placement) =>
-        {
-            "Set by the largest VM".to_owned()
-        }
-        Resource::Minimum => "Minimum cluster size".to_owned(),
-        Resource::Cpu => "Set by CPU".to_owned(),
-        _ => format!("Set by {}", design.limit_label().to_ascii_lowercase()),
-    }
 }

@@ -2,9 +2,10 @@
 
 use headroom::format::link;
 use headroom::model::{Plan, PlatformId, Protection, VmGroup};
-use headroom::sizing::{HostDetails, HostModel, Request, Target, Totals, size, size_onto};
+use headroom::sizing::{HostDetails, HostModel, Request, Target, Totals};
 use headroom::units::{CpuRatio, DiskSpace, Megahertz, Memory, Percent};
-use headroom_analysis::sizing::{Price, typed_hosts};
+use headroom_analysis::sizing::{ColumnHosts, Columns, typed_hosts};
+use headroom_model::model::extras::CONTROL_PLANE_NODES;
 use serde::{Deserialize, Serialize};
 
 use super::open::OpenError;
@@ -64,8 +65,8 @@ pub enum Hosts {
     New { memory: Memory, cores: u32 },
     /// This many of this model.
     Typed { count: u32, memory: Memory, cores: u32 },
-    /// The first cluster as it is, whatever the other inputs are.
-    Unchanged,
+    /// The present ones, with their platform and storage.
+    Today,
     /// Those that run the VMs today.
     Same,
     /// Those of this cluster.
@@ -79,14 +80,14 @@ pub enum Hosts {
 pub struct SizeCluster {
     /// The manually entered VMs, in addition to the totals. `None` uses the VMs of `clusters`.
     pub vms: Option<Vec<VmGroup>>,
-    /// The clusters to replace together.
+    /// The clusters to replace together. With `vms`, one may provide the settings.
     pub clusters: Vec<Shared<Plan>>,
     /// The key of the new platform or its version.
     pub platform: String,
     /// The hosts that receive the VMs.
     pub hosts: Hosts,
-    /// The host failures to survive.
-    pub failures: u32,
+    /// The host failures to survive. `None` means the target of the first cluster.
+    pub failures: Option<u32>,
     /// The key of the storage type. Any other text selects the default.
     pub storage: String,
     /// The data protection.
@@ -111,68 +112,28 @@ impl WorkerRequest for SizeCluster {
             Some(plan) => vec![plan],
             None => self.clusters.iter().map(|plan| Plan::clone(plan)).collect(),
         };
-        let request = self.core_request();
-        match &self.hosts {
-            Hosts::New { .. } => count_hosts(&plans, &request),
+        let given;
+        let hosts = match self.hosts {
+            Hosts::Today => ColumnHosts::Today,
+            Hosts::New { memory, cores } => ColumnHosts::Counted(HostModel { memory, cores }),
+            Hosts::Same => ColumnHosts::Given(Target::Same),
+            Hosts::Cluster(ref plan) => ColumnHosts::Given(Target::Cluster(plan)),
             Hosts::Typed { count, memory, cores } => {
-                let hosts = typed_hosts(*count, HostModel { memory: *memory, cores: *cores });
-                fit_onto(&plans, Target::Cluster(&hosts), &request)
+                given = typed_hosts(count, HostModel { memory, cores });
+                ColumnHosts::Given(Target::Cluster(&given))
             }
-            Hosts::Unchanged => {
-                let answer = plans.first().and_then(|plan| SizingAnswer::from_plan(plan, &request));
-                answer.ok_or_else(|| OpenError {
-                    cause: "The cluster has errors.".to_owned(),
-                    action: "Correct them under Inventory.".to_owned(),
-                })
+            Hosts::Linked(ref payload) => {
+                given = link::decode(payload).map_err(OpenError::from_problem)?;
+                ColumnHosts::Given(Target::Cluster(&given))
             }
-            Hosts::Same => fit_onto(&plans, Target::Same, &request),
-            Hosts::Cluster(plan) => fit_onto(&plans, Target::Cluster(plan), &request),
-            Hosts::Linked(payload) => {
-                let plan = link::decode(payload).map_err(OpenError::from_problem)?;
-                fit_onto(&plans, Target::Cluster(&plan), &request)
-            }
-        }
+        };
+        let columns =
+            Columns::new(&plans, hosts, &self.core_request()).map_err(OpenError::from_problem)?;
+        SizingAnswer::new(&columns, self.hosts == Hosts::Today).ok_or_else(OpenError::worker_failed)
     }
-}
-
-fn count_hosts(plans: &[Plan], request: &Request) -> Result<SizingAnswer, OpenError> {
-    let effort = headroom_analysis::sizing::default_effort(plans);
-    let sizing = size(plans, request, effort).map_err(OpenError::from_problem)?;
-    let option = sizing.options.first().ok_or_else(OpenError::worker_failed)?;
-    let design = option.design.as_ref();
-    let design = design.map_err(|problem| OpenError::from_problem(problem.clone()))?;
-    Ok(SizingAnswer::from_design(&sizing, option, design, request))
-}
-
-fn fit_onto(plans: &[Plan], target: Target, request: &Request) -> Result<SizingAnswer, OpenError> {
-    let onto =
-        size_onto(plans, target, &request.without_prices()).map_err(OpenError::from_problem)?;
-    let option = onto.options.first().ok_or_else(OpenError::worker_failed)?;
-    let fit = option.fit.as_ref().map_err(|problem| OpenError::from_problem(problem.clone()))?;
-    let are_new = matches!(target, Target::Cluster(hosts) if hosts.vms.is_empty());
-    let price = Price::new(std::slice::from_ref(fit.plan()), request, are_new);
-    SizingAnswer::from_fit(&onto, fit, price).ok_or_else(OpenError::worker_failed)
 }
 
 impl SizeCluster {
-    /// The request for a cluster as it is today, with the price of its licenses.
-    pub fn unchanged(plan: Shared<Plan>, numbers: Vec<(NumericInput, u64)>) -> SizeCluster {
-        SizeCluster {
-            vms: None,
-            platform: plan.platform_key().to_owned(),
-            clusters: vec![plan],
-            hosts: Hosts::Unchanged,
-            failures: 0,
-            storage: String::new(),
-            protection: None,
-            count_provisioned: None,
-            exclude: Vec::new(),
-            growth: Percent::default(),
-            years: 0,
-            numbers,
-        }
-    }
-
     /// The value of a number, if it was entered.
     pub fn number(&self, input: NumericInput) -> Option<u64> {
         let entry = self.numbers.iter().find(|(number, _)| *number == input);
@@ -181,9 +142,21 @@ impl SizeCluster {
 
     /// A plan of the manually entered VMs, if any. They share the total disk space and CPU load.
     fn manual_plan(&self) -> Option<Plan> {
-        let mut plan = Plan::empty("", PlatformId::Vsphere8);
-        plan.set_platform_key(&self.platform);
-        plan.vms = self.vms.clone()?;
+        let mut plan = Plan { vms: self.vms.clone()?, ..Plan::empty("", PlatformId::Vsphere8) };
+        plan.set_platform_key(
+            self.clusters.first().map_or(&self.platform, |own| own.platform_key()),
+        );
+        if let Some(own) = self.clusters.first() {
+            (plan.hosts, plan.storage) = (own.hosts.clone(), own.storage.clone());
+            (plan.network, plan.operations) = (own.network.clone(), own.operations);
+            (plan.policy, plan.costs) = (own.policy.clone(), own.costs.clone());
+            plan.edit_extras().inherit(own.extras(), "network.");
+            plan.edit_extras().inherit(own.extras(), CONTROL_PLANE_NODES);
+            // The measurements describe other VMs.
+            let policy = &mut plan.policy;
+            (policy.cpu_load_vcpus, policy.cpu_load_vm_sum) = (None, None);
+            (policy.cpu_load_is_peak, policy.memory_basis) = (None, None);
+        }
         let disk = self
             .number(NumericInput::TotalDisk)
             .and_then(|bytes| bytes.checked_div(plan.vm_count()));
@@ -203,9 +176,6 @@ impl SizeCluster {
             (integer(NumericInput::Drives), space(NumericInput::DriveSize));
         details.price = integer(NumericInput::HostPrice);
         let mut request = Request::default();
-        if let Hosts::New { memory, cores } = self.hosts {
-            request.hosts.push(HostModel { memory, cores });
-        }
         request.host_details.push(details);
         request.add_platform(&self.platform);
         request.replaces_manager = true;
@@ -220,7 +190,7 @@ impl SizeCluster {
             Some(totals)
         });
         request.exclude.clone_from(&self.exclude);
-        request.tolerate = Some(self.failures);
+        request.tolerate = self.failures;
         (request.growth, request.years) = (self.growth, self.years);
         (request.protection, request.count_provisioned) = (self.protection, self.count_provisioned);
         request.data_reduction =
@@ -251,7 +221,7 @@ mod tests {
             clusters: vec![Shared::new(example::plan())],
             platform: platform.facts().key.to_owned(),
             hosts: Hosts::New { memory: Memory::from_gib(256), cores: 32 },
-            failures: 1,
+            failures: None,
             storage: String::new(),
             protection: None,
             count_provisioned: None,
@@ -273,7 +243,7 @@ mod tests {
         let ceph = SizeCluster { storage: "hyperconverged".to_owned(), ..shared.clone() };
         let [shared, ceph] =
             [shared, ceph].map(|request| run_sync(request, &example::plan()).expect("a design"));
-        assert!(ceph.figures.iter().any(|(_, text)| text.starts_with("Ceph")));
+        assert!(ceph.overview.terms.iter().any(|(_, text)| text.starts_with("Ceph")));
         assert_eq!([shared, ceph].map(|answer| answer.purchase.expect("new hosts").hosts), [4, 5]);
     }
 

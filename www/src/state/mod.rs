@@ -24,6 +24,7 @@ mod proposal_slot;
 mod rebase;
 mod rows;
 pub mod rules;
+pub mod sizing;
 mod start;
 pub(crate) mod update;
 mod view_state;

@@ -30,6 +30,7 @@ use super::import_warnings::ImportWarnings;
 use super::messages::{InputWarning, InvalidInput, Messages};
 use super::place::id_from;
 use super::rows::remap_field;
+use super::sizing::{drop_copied_targets, is_only_sizing};
 use super::{
     AddressWarning, Document, Edit, Field, FleetState, LastInputs, Notice, NoticeButton, Origin,
     Tone, ViewState, ViewSubject,
@@ -167,7 +168,7 @@ impl Model {
     pub(crate) fn route(&self) -> &'static routes::Route {
         let is_known = !self.is_unknown_address();
         let default_view = if self.has_cluster() {
-            "overview"
+            if is_only_sizing(self.plan()) { "size" } else { "overview" }
         } else if is_known && self.clusters.is_some() {
             "clusters"
         } else {
@@ -354,6 +355,7 @@ impl Model {
                 }
             }
             Ok(()) => {
+                drop_copied_targets(self.plan(), &mut plan);
                 self.update_input_state(edit, &plan);
                 if plan != **self.plan() {
                     let before = self.plan().clone();

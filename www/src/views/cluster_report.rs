@@ -21,6 +21,7 @@ use crate::report::ReportAnswers;
 use crate::routes::ROUTES;
 use crate::shared::Shared;
 use crate::state::Action;
+use crate::state::sizing::is_only_sizing;
 
 /// The most warnings in the summary. The details list them all.
 const MAX_WARNINGS: usize = 2;
@@ -41,6 +42,9 @@ const APPENDIX_PARAM: &str = "appendix";
 
 /// The summary for a manager, followed by the selected parts.
 pub fn report(page: Page<'_>) -> Html {
+    if is_only_sizing(page.model.plan()) {
+        return html! { <Printable><div class="inline no-print"><PrintButton /></div><>{ sizing::replacement(page) }</></Printable> };
+    }
     let Some(answers) = page.model.answers() else {
         return page.no_results();
     };

@@ -5,31 +5,18 @@ mod screen;
 
 use headroom::base::code;
 use headroom::format::sizing::onto::{analyses, from_analyses};
-use headroom::model::ImportNote;
-use headroom::sizing::{self, Fit, Onto, OntoOption, Target, size_onto};
-use headroom::{Analysis, Plan, PlatformId, Problem};
-use headroom_analysis::sizing::Price;
+use headroom::sizing::{Fit, OntoOption, Target};
+use headroom::{Analysis, Problem};
+use headroom_analysis::sizing::{ColumnHosts, Columns};
 
 use super::Arguments;
+use super::warnings::concerns;
 use crate::answer::{Answer, Message, Output, Refusal, assessment_messages, messages, refusal};
 use crate::assess::requirement::{Requirement, no_vms};
 use crate::output_files::{Content, Request};
 use crate::terminal::progress;
 use crate::{save, wildcards};
 use inputs::Inputs;
-
-/// The warnings about how a cluster is set up today.
-const SETUP_CODES: [u16; 9] = [
-    code::CLUSTER_SAYS,
-    code::ASSUMED_HA,
-    code::HA_IS_OFF,
-    code::LOCAL_STORAGE,
-    code::DOWN_WITH_HOST,
-    code::RESTART_DISABLED,
-    code::HOST_MONITORING_OFF,
-    code::WITNESS_IS_DOWN,
-    code::BALANCER_IS_ON,
-];
 
 /// Builds and assesses a plan for each value of `--onto` and each platform.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
@@ -42,16 +29,17 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let mut results = Vec::new();
     for (target, request) in inputs.targets.iter().zip(&requests) {
         let target = target.as_ref().map_or(Target::Same, |target| Target::Cluster(&target.plan));
-        results.push(size_onto(&plans, target, &request.without_prices()).map_err(refusal)?);
+        results.push(Columns::new(&plans, ColumnHosts::Given(target), request).map_err(refusal)?);
     }
-    let analyses = Vec::from_iter(results.iter().map(analyses));
-    let options = choices(&inputs, &requests, &results, &analyses);
+    let analyses = Vec::from_iter(results.iter().map(|columns| analyses(&columns.onto)));
+    let options = choices(&results, &analyses);
     let mut answer = Answer::new(if arguments.format.is_json() {
         Output::Json(to_json(&results, &analyses))
     } else {
-        let today =
-            plans.first().filter(|plan| count > 1 && plans.len() == 1 && plan.host_count() > 0);
-        Output::Text(screen::outline(today, &options, arguments.link))
+        let has_today = count > 1 && matches!(&plans[..], [plan] if plan.host_count() > 0);
+        let today = has_today.then(|| Columns::new(&plans, ColumnHosts::Today, &requests[0]));
+        let today = today.and_then(Result::ok);
+        Output::Text(screen::outline(today.as_ref(), &options, arguments.link))
     });
     let fits = Vec::from_iter(options.iter().flat_map(|choice| &choice.option.fit));
     let mut warnings = import_warnings(&inputs, &fits);
@@ -80,37 +68,31 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
 struct Choice<'a> {
     /// Its platform, or its number if the hosts differ.
     name: String,
-    onto: &'a Onto,
+    columns: &'a Columns,
     option: &'a OntoOption,
     analysis: Option<&'a Analysis<'a>>,
-    price: Option<Price>,
 }
 
 fn choices<'a>(
-    inputs: &Inputs,
-    requests: &[sizing::Request],
-    results: &'a [Onto],
+    results: &'a [Columns],
     analyses: &'a [Vec<Option<Analysis<'a>>>],
 ) -> Vec<Choice<'a>> {
     let mut choices = Vec::new();
-    for (index, onto) in results.iter().enumerate() {
-        let are_new = inputs.targets[index].as_ref().is_some_and(|hosts| hosts.plan.vms.is_empty());
-        for (option, analysis) in onto.options.iter().zip(&analyses[index]) {
+    for (columns, analyses) in results.iter().zip(analyses) {
+        for (option, analysis) in columns.onto.options.iter().zip(analyses) {
             let name = match results.len() {
                 1 => option.platform.name.to_owned(),
                 _ => format!("Option {}", choices.len() + 1),
             };
-            let plan = option.fit.as_ref().ok().map(|fit| std::slice::from_ref(fit.plan()));
-            let price = plan.and_then(|plan| Price::new(plan, &requests[index], are_new));
-            choices.push(Choice { name, onto, option, analysis: analysis.as_ref(), price });
+            choices.push(Choice { name, columns, option, analysis: analysis.as_ref() });
         }
     }
     choices
 }
 
 /// The report of a single `--onto`, or an array of such reports.
-fn to_json(results: &[Onto], analyses: &[Vec<Option<Analysis>>]) -> String {
-    let reports = results.iter().zip(analyses);
+fn to_json(results: &[Columns], analyses: &[Vec<Option<Analysis>>]) -> String {
+    let reports = results.iter().map(|columns| &columns.onto).zip(analyses);
     let reports =
         Vec::from_iter(reports.map(|(onto, analyses)| from_analyses(onto, analyses).to_json()));
     match &reports[..] {
@@ -153,28 +135,12 @@ fn check_options(arguments: &Arguments) -> Result<(), Message> {
 fn import_warnings(inputs: &Inputs, fits: &[&Fit]) -> Vec<Message> {
     let mut problems = Vec::new();
     for opened in inputs.sources.iter().chain(inputs.targets.iter().flatten()) {
-        let applies =
-            |problem: &&Problem| fits.iter().any(|fit| concerns(problem, &opened.plan, fit));
+        let applies = |problem: &&Problem| {
+            fits.iter().any(|fit| concerns(problem, &opened.plan, fit.plan(), fit.keeps_running()))
+        };
         problems.extend(opened.problems.iter().filter(applies).cloned());
     }
     messages(&problems)
-}
-
-/// Whether a problem of the import of `source` still matters. One with a finding ends with that.
-fn concerns(problem: &Problem, source: &Plan, fit: &Fit) -> bool {
-    if problem.code.0 == code::UNKNOWN_SIZE {
-        // The hosts that count have sizes.
-        return false;
-    }
-    let is_finding = |note: &ImportNote| note.code == Some(problem.code.0.into());
-    if source.findings().any(is_finding) {
-        return fit.plan().findings().any(is_finding);
-    }
-    // On vSphere, this code reports settings such as vSAN's policy and port groups.
-    let is_about_vsphere = problem.code.0 == code::LOST_MEANING
-        && source.platform.is_same_product(PlatformId::Vsphere8);
-    let is_about_setup = is_about_vsphere || SETUP_CODES.contains(&problem.code.0);
-    !is_about_setup || fit.keeps_running() && source.name == fit.plan().name
 }
 
 /// The warnings that `assess` gives for a result, with the options of this command.

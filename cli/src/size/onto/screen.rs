@@ -1,15 +1,16 @@
 //! The text of `size --onto`. Several options get one column each, above their answers.
 
+use headroom::Analysis;
 use headroom::base::words::vms;
 use headroom::format::text::Outline;
 use headroom::model::ImportNote;
 use headroom::report::blocks::Cell;
-use headroom::sizing::Request;
-use headroom::{Analysis, Plan};
-use headroom_analysis::sizing::Price;
+use headroom_analysis::sizing::Columns;
 use headroom_text::report::brief::AdviceName;
 use headroom_text::report::sizing::onto::FitBrief;
-use headroom_text::report::sizing::options::{FAILURES, LABELS, OptionFigures};
+use headroom_text::report::sizing::options::{
+    COST, FAILURES, LABELS, OptionFigures, SharedTerms, today_title,
+};
 
 use super::Choice;
 
@@ -21,20 +22,21 @@ const FOOTER: &str =
     "For --details or --advice, save a result with --save and run “headroom assess”.";
 
 /// Builds the text output. `today` is the cluster with which the options are compared.
-pub fn outline(today: Option<&Plan>, choices: &[Choice], with_links: bool) -> Outline {
+pub fn outline(today: Option<&Columns>, choices: &[Choice], with_links: bool) -> Outline {
     let mut outline = Outline::new(true);
     let mut warnings = Vec::new();
-    for warning in choices.iter().flat_map(|choice| &choice.onto.warnings) {
+    for warning in choices.iter().flat_map(|choice| &choice.columns.onto.warnings) {
         if !warnings.contains(&warning) {
             outline.labeled("Warning:".into(), warning);
             warnings.push(warning);
         }
     }
     let is_comparison = choices.len() > 1;
-    let has_same_hosts = choices.iter().all(|choice| std::ptr::eq(choice.onto, choices[0].onto));
+    let has_same_hosts =
+        choices.iter().all(|choice| std::ptr::eq(choice.columns, choices[0].columns));
     if is_comparison {
         if has_same_hosts {
-            outline.heading(&choices[0].onto.title);
+            outline.heading(&choices[0].columns.onto.title);
         }
         add_table(&mut outline, today, choices, has_same_hosts);
     }
@@ -42,7 +44,7 @@ pub fn outline(today: Option<&Plan>, choices: &[Choice], with_links: bool) -> Ou
     let is_common =
         |text: &&String| briefs.iter().flatten().all(|brief| brief.assumptions.contains(text));
     for (choice, brief) in choices.iter().zip(&briefs) {
-        let (option, title) = (choice.option, &choice.onto.title);
+        let (option, title) = (choice.option, &choice.columns.onto.title);
         let mut heading = Vec::from_iter(match (is_comparison, has_same_hosts) {
             (false, _) => Some(title.clone()),
             (true, false) => Some(format!("{}: {title}", choice.name)),
@@ -83,21 +85,32 @@ type Column<'a> = (&'a str, &'a str, Option<OptionFigures>);
 
 fn add_table(
     outline: &mut Outline,
-    today: Option<&Plan>,
+    today: Option<&Columns>,
     choices: &[Choice],
     is_by_platform: bool,
 ) {
-    let mut columns: Vec<Column> = Vec::from_iter(today.map(|plan| {
-        let price = Price::new(std::slice::from_ref(plan), &Request::default(), false);
-        let analysis = Analysis::for_plan(plan);
-        let figures = analysis.overview().map(|overview| OptionFigures::new(overview, price));
-        ("Today", plan.platform_facts().name, figures)
+    let mut columns: Vec<Column> = Vec::from_iter(today.and_then(|today| {
+        let fit = today.first().ok()?;
+        let analysis = Analysis::for_plan(fit.plan());
+        let figures = analysis.overview().map(|overview| OptionFigures::new(today, fit, overview));
+        Some((
+            today_title(fit.demand().growth.is_some()),
+            fit.plan().platform_facts().name,
+            figures,
+        ))
     }));
     columns.extend(choices.iter().map(|choice| {
-        let overview = choice.analysis.and_then(Analysis::overview);
-        let figures = overview.map(|overview| OptionFigures::new(overview, choice.price));
+        let result =
+            choice.option.fit.as_ref().ok().zip(choice.analysis.and_then(Analysis::overview));
+        let figures =
+            result.map(|(fit, overview)| OptionFigures::new(choice.columns, fit, overview));
         (choice.name.as_str(), choice.option.platform.name, figures)
     }));
+    let results = || columns.iter().flat_map(|column| &column.2);
+    let shared = SharedTerms::new(results());
+    outline.paragraphs(0, [shared.workload() + ".", shared.conditions()]);
+    let terms = results().take(1).flat_map(|first| &first.terms).map(|(label, _)| label.as_str());
+    let labels = Vec::from_iter(LABELS.into_iter().chain(terms).chain([COST]));
     let width = columns.len().div_ceil(columns.len().div_ceil(MAX_COLUMNS));
     for columns in columns.chunks(width) {
         let row = |label: &str, cell: &dyn Fn(&Column) -> Option<Cell>| {
@@ -107,7 +120,9 @@ fn add_table(
             has_values.then(|| Vec::from_iter([Cell::from(label)].into_iter().chain(cells)))
         };
         let platforms = row("Platform", &|column| (!is_by_platform).then(|| column.1.into()));
-        let figures = LABELS.map(|label| row(label, &|column| cell(column.2.as_ref(), label)));
+        let figures = labels
+            .iter()
+            .map(|label| row(label, &|column| cell(column.2.as_ref(), &shared, label)));
         let headers = [""].into_iter().chain(columns.iter().map(|column| column.0));
         outline.blank();
         outline.columns(
@@ -118,9 +133,12 @@ fn add_table(
     }
 }
 
-fn cell(figures: Option<&OptionFigures>, label: &str) -> Option<Cell> {
+fn cell(figures: Option<&OptionFigures>, shared: &SharedTerms, label: &str) -> Option<Cell> {
     let Some(figures) = figures else { return (label == FAILURES).then(|| "No result".into()) };
-    let (_, text) = figures.rows.iter().find(|(own, _)| own == label)?;
+    if label == COST {
+        return figures.cost_text.as_ref().map(Cell::from);
+    }
+    let (_, text) = shared.rows(figures).find(|(own, _)| own == label)?;
     Some(match label {
         FAILURES => Cell::with_status(format!("{}: {text}", figures.label), figures.status.tone()),
         _ => text.into(),

@@ -8,10 +8,12 @@ use std::collections::BTreeMap;
 
 use headroom_assess::assess::Answers;
 use headroom_assess::assess::addition::HeadroomLimit;
+use headroom_assess::assess::checks::cpu::{vcpus_and_cores, vcpus_by_load};
 use headroom_assess::assess::checks::{Check, OneMore};
 use headroom_model::base::code;
 use headroom_model::model::{CheckKind, DiskBudget, FailureUnit, Plan, ProbeVm};
 use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::{CpuRatio, Percent};
 use headroom_solver::cluster::{Dimension, HostIndex, probe_vm};
 
 use super::recommendation::Change;
@@ -41,6 +43,7 @@ pub struct VerifiedHeadroom {
     target: u32,
     failure_unit: FailureUnit,
     shares_disk_space: bool,
+    cpu_targets: (Option<CpuRatio>, Option<Percent>),
 }
 
 impl VerifiedHeadroom {
@@ -60,7 +63,18 @@ impl VerifiedHeadroom {
             if matches!(check.kind, CheckKind::Capacity | CheckKind::Restart));
         let one_more =
             (vms == 0 && is_by_host && answers.max_additions(plan) > 0).then(|| answers.one_more());
+        let size = probe_vm(plan, &EffectivePolicy::from_plan(plan));
+        let (vcpus, cores) = vcpus_and_cores(plan, cluster);
+        let vcpus = vcpus + (u64::from(vms) + 1) * u64::from(size.vcpus);
+        let exceeds_ratio =
+            |ratio: &CpuRatio| vcpus * 1000 > cores.saturating_mul(ratio.thousandths());
+        let exceeds_load =
+            |_: &Percent| vcpus_by_load(plan, cluster).is_some_and(|max| vcpus > max);
         Some(VerifiedHeadroom {
+            cpu_targets: (
+                plan.policy.vcpu_target.filter(exceeds_ratio),
+                plan.policy.cpu_target.filter(exceeds_load),
+            ),
             target: answers.target(),
             failure_unit: cluster.failure_unit,
             first_host: match one_more {
@@ -68,7 +82,7 @@ impl VerifiedHeadroom {
                 _ => None,
             },
             one_more,
-            size: probe_vm(plan, &EffectivePolicy::from_plan(plan)),
+            size,
             vms,
             limit: match &cause {
                 Some(HeadroomLimit::Check(check) | HeadroomLimit::OverBudget(check)) => {
@@ -86,6 +100,12 @@ impl VerifiedHeadroom {
                 .any(|note| note.code == Some(code::SHARED_DATASTORE.into())),
             cause,
         })
+    }
+
+    /// The plan's targets for the vCPUs per core and for the CPU load, if one more VM exceeds them.
+    #[doc(hidden)]
+    pub fn limiting_cpu_targets(&self) -> (Option<CpuRatio>, Option<Percent>) {
+        self.cpu_targets
     }
 
     /// What one more VM would exceed. `None` if the count ended early.

@@ -96,27 +96,26 @@ pub(super) fn warnings(sources: &[Plan], gaps: &[ImportNote], kept_unit: Failure
 
 /// What a sizing of new hosts changes or ignores.
 pub(super) fn assumptions(sources: &[Plan]) -> Vec<String> {
-    let has_reserve = |plan: &Plan| plan.hosts.iter().any(|host| host.reserve.is_some());
     let sentences = [
         sources.iter().any(is_imported_vsan).then_some(
             "vSAN reports used space with its copies. Where the export has a VM's disk capacity, \
              its used space is divided by the ratio of provisioned space to that capacity.",
         ),
-        sources
-            .iter()
-            .any(has_reserve)
-            .then_some("The reserves of the present hosts do not apply to the new ones."),
         (sources.len() > 1)
             .then_some("The VMs of all inputs are merged, with the settings of the first."),
     ];
     let others = sentences.into_iter().flatten().map(str::to_owned);
-    vm_changes(sources, &[]).into_iter().chain(others).collect()
+    vm_changes(sources, &[]).1.into_iter().chain(others).collect()
 }
 
-/// How the new cluster treats the VMs differently. `hosts` is empty unless they are given.
-pub(super) fn vm_changes(sources: &[Plan], hosts: &[HostGroup]) -> Vec<String> {
-    let note_if_any = |is_true: &dyn Fn(&Plan) -> bool, text: &str| {
-        sources.iter().any(is_true).then(|| text.to_owned())
+/// How the new cluster treats the VMs differently, as short names and as sentences. `hosts` is empty
+/// unless they are given.
+pub(super) fn vm_changes(
+    sources: &[Plan],
+    hosts: &[HostGroup],
+) -> (Vec<&'static str>, Vec<String>) {
+    let note_if_any = |is_true: &dyn Fn(&Plan) -> bool, name: &'static str, text: &str| {
+        sources.iter().any(is_true).then(|| (name, text.to_owned()))
     };
     let is_restricted = |vm: &VmGroup| {
         vm.host_bound || vm.local_disks || !vm.usable_hosts().is_empty() || !vm.copies_on.is_empty()
@@ -132,34 +131,41 @@ pub(super) fn vm_changes(sources: &[Plan], hosts: &[HostGroup]) -> Vec<String> {
     };
     let sentences = [
         unprotected_vms(sources).map(|vms| {
-            format!(
+            let text = format!(
                 "The new cluster protects all VMs, including {vms} that HA does not restart today."
-            )
+            );
+            ("HA for all VMs", text)
         }),
         note_if_any(
             &|plan| EffectivePolicy::from_plan(plan).shed.value != Shed::Nothing,
+            "all priorities restart",
             "VMs of every priority keep running after a failure.",
         ),
-        running_vms(sources, is_restricted)
-            .map(|vms| format!("Restrictions to present hosts are ignored for {vms}.")),
+        running_vms(sources, is_restricted).map(|vms| {
+            ("no ties to hosts", format!("Restrictions to present hosts are ignored for {vms}."))
+        }),
         note_if_any(
             &has_domain_rule,
+            "one location",
             "The new hosts are in one location, so anti-affinity rules separate VMs only by host.",
         ),
         note_if_any(
             &|plan| plan.findings().any(lacks_rules),
+            "no placement rules",
             "The export contains no placement rules. Large anti-affinity rules may need more hosts.",
         ),
         note_if_any(
             &|plan| !plan.pools.is_empty(),
+            "one storage pool",
             "The disks of all storage pools move to one pool.",
         ),
         note_if_any(
             &|plan| !plan.services.is_empty(),
+            "no services",
             "The services of the plan are not carried over.",
         ),
     ];
-    sentences.into_iter().flatten().collect()
+    sentences.into_iter().flatten().unzip()
 }
 
 /// Names the settings of a source that a new plan does not have.

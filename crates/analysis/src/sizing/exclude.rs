@@ -71,3 +71,8 @@ pub fn hidden_exclusions(plan: &Plan, hidden: &Plan, patterns: &[String]) -> Vec
     omitted.extend(is_excluded(patterns, RESOURCE_BRIDGE).then(|| RESOURCE_BRIDGE.to_owned()));
     omitted
 }
+
+/// Whether a VM is a part of the platform that it runs on.
+pub(super) fn is_platform_vm(vm: &VmGroup) -> bool {
+    is_controller(&vm.name) || vm.name == RESOURCE_BRIDGE
+}

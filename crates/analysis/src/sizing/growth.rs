@@ -15,6 +15,7 @@ use headroom_model::units::{DiskSpace, Memory, Percent};
 use headroom_solver::cluster::sizing::{is_counted, running_memory};
 
 use super::errors::too_many_vms;
+use super::exclude::is_platform_vm;
 use super::request::Request;
 use super::totals::{Totals, push_renamed, total_space};
 
@@ -38,7 +39,7 @@ pub(super) fn grow(plan: &mut Plan, request: &Request) -> Result<Option<String>,
     }
     let (rate, policy) = (factor - ONE, EffectivePolicy::from_plan(plan));
     let mut new_vms_by_size: BTreeMap<(Memory, u32), u128> = BTreeMap::new();
-    for vm in plan.vms.iter().filter(|vm| is_counted(&policy, vm)) {
+    for vm in plan.vms.iter().filter(|vm| is_counted(&policy, vm) && !is_platform_vm(vm)) {
         let memory = running_memory(&policy, vm).max(vm.memory.assigned());
         *new_vms_by_size.entry((memory, vm.vcpus)).or_default() += u128::from(vm.count) * rate;
     }

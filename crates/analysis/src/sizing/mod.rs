@@ -2,11 +2,13 @@
 //!
 //! `workload` extracts the VMs, and `template` adds a platform, a host model and the `defaults`. `needs` bounds
 //! the host count, `search` runs a `trial` of each count from there, and `verify` gives the final verdict. `split`
-//! divides VMs that exceed the platform's cluster limits. `onto` puts the VMs onto given hosts instead.
+//! divides VMs that exceed the platform's cluster limits. `onto` puts the VMs onto given hosts instead, and
+//! `column` uses both for a comparison.
 
 mod bisect;
 mod breakdown;
 mod caveats;
+mod column;
 mod cpu_peak;
 mod defaults;
 mod design;
@@ -19,9 +21,11 @@ mod needs;
 mod onto;
 mod prices;
 mod request;
+mod reserve;
 mod restart;
 mod search;
 mod soft_rules;
+mod sources;
 mod split;
 mod storage;
 mod template;
@@ -32,6 +36,7 @@ mod workload;
 
 pub(crate) use bisect::first_passing;
 pub use breakdown::{Item, Line};
+pub use column::{ColumnHosts, Columns};
 pub use design::{Design, Minimum, StorageDesign};
 pub use limit::{Limit, Resource};
 pub use needs::{Constraint, Need};
@@ -43,6 +48,7 @@ pub use prices::Price;
 pub use request::{HYPERCONVERGED, HostDetails, HostModel, Request, STORAGE_KINDS};
 pub use template::Parameter;
 pub use totals::Totals;
+pub use workload::Demand;
 
 use headroom_model::base::problem::Problem;
 use headroom_model::base::sorting::sort_by_key;
@@ -50,7 +56,6 @@ use headroom_model::model::platform::Platform;
 use headroom_model::model::{Plan, PlatformId, PlatformVersion};
 use headroom_model::settings::{EffectivePolicy, Effort};
 use headroom_model::units::{DiskSpace, Memory};
-use headroom_solver::cluster::sizing::{is_counted, running_memory};
 use headroom_solver::packing::budget;
 
 use errors::invalid;
@@ -166,19 +171,18 @@ pub fn size_with_progress(
         return Err(problem.clone());
     }
     let policy = EffectivePolicy::from_plan(&workload.plan);
-    let counted_vms = || workload.plan.vms.iter().filter(|vm| is_counted(&policy, vm));
-    let memory = counted_vms().map(|vm| running_memory(&policy, vm).times(vm.count.into()));
+    let Demand { vms, memory, vcpus, storage, .. } = workload.demand;
     sort_by_key(&mut options, |option| {
         option.design.as_ref().ok().and_then(|design| design.cost).unwrap_or(u64::MAX)
     });
     let prices = price_assumption(request);
     Ok(Sizing {
-        vms: counted_vms().map(|vm| u64::from(vm.count)).sum(),
-        memory: memory.fold(Memory::ZERO, Memory::plus),
-        vcpus: counted_vms().map(|vm| u64::from(vm.vcpus) * u64::from(vm.count)).sum(),
+        vms,
+        memory,
+        vcpus,
         tolerate: policy.tolerate.value,
         options,
-        storage: totals::counted_space(&workload.plan, &workload.plan.vms),
+        storage,
         warnings: workload.warnings.texts(),
         report_warnings: workload.warnings.without_notes(),
         assumptions: workload.assumptions.into_iter().chain(prices).collect(),

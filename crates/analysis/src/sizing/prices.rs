@@ -23,19 +23,20 @@ pub struct Price {
 
 impl Price {
     /// Prices the hosts of some clusters on one platform. `are_new` is false for hosts that the user owns.
-    pub fn new(clusters: &[Plan], request: &Request, are_new: bool) -> Option<Price> {
-        let (first, hosts) = (clusters.first()?, clusters.iter().flat_map(|plan| &plan.hosts));
+    pub(super) fn new(first: &Plan, others: &[Plan], request: &Request, are_new: bool) -> Price {
+        let clusters = || [first].into_iter().chain(others);
+        let hosts = clusters().flat_map(|plan| &plan.hosts);
         let licensed_cores = licensed_cores(first, hosts.map(|host| (host.cores, host.count)));
         let host_price = request.host_details.first().and_then(|details| details.price);
-        let bought = clusters.iter().filter(|_| are_new).map(Plan::host_count).sum();
+        let bought = clusters().filter(|_| are_new).map(Plan::host_count).sum();
         let has_price = request.core_price_on(first.platform).is_some() || are_new;
-        Some(Price {
+        Price {
             licensed_cores,
             cost: cost(request, first.platform, (bought, host_price), licensed_cores)
                 .filter(|_| has_price),
             omits_hosts: are_new && host_price.is_none(),
             omits_licenses: request.core_price_on(first.platform).is_none(),
-        })
+        }
     }
 }
 

@@ -28,6 +28,7 @@ use super::errors::impossible;
 use super::exclude::{RESOURCE_BRIDGE, is_excluded};
 use super::fit::single_host;
 use super::request::{HostDetails, HostModel, Request, STORAGE_KINDS};
+use super::reserve::follow_present;
 use super::storage::{choose_protection, specified_raw};
 use super::totals::counted_space;
 use super::workload::Workload;
@@ -82,9 +83,9 @@ impl Template {
         let goal = Goal { has_margin: true, min_hosts: None, platform_vm: None };
         let notes = super::soft_rules::replace(&mut plan);
         let mut template = Template { plan, goal, parameters: Vec::new(), notes };
-        template.set_storage(request, details)?;
+        template.set_storage(request, details, workload)?;
         template.set_disk_space(request);
-        template.set_memory(request);
+        template.set_memory(request, workload);
         template.set_cpu(request, details, workload);
         template.set_platform_needs(request);
         // Called only for its errors, such as a VM that does not fit on this host.
@@ -109,7 +110,7 @@ impl Template {
         let goal = Goal { has_margin: false, min_hosts: None, platform_vm: None };
         let notes = super::soft_rules::replace(&mut plan);
         let mut template = Template { plan, goal, parameters: Vec::new(), notes };
-        template.set_storage(request, details)?;
+        template.set_storage(request, details, workload)?;
         template.set_platform_needs(request);
         template.set_protection(request)?;
         template.set_monitors();
@@ -172,7 +173,12 @@ impl Template {
     }
 
     /// Selects the storage type and drives. Fails if the platform does not support the type.
-    fn set_storage(&mut self, request: &Request, details: HostDetails) -> Result<(), Problem> {
+    fn set_storage(
+        &mut self,
+        request: &Request,
+        details: HostDetails,
+        workload: &Workload,
+    ) -> Result<(), Problem> {
         let (facts, current_kind) = (self.plan.platform_facts(), self.plan.storage_kind());
         let has_layout = details.drives.is_some() || request.protection.is_some();
         let wants_drives = request.is_hyperconverged || has_layout;
@@ -183,10 +189,13 @@ impl Template {
             .chain(STORAGE_KINDS.iter().copied())
             .find(|kind| facts.storages.contains(kind));
         let requested = request.storage.or(distributed.filter(|_| wants_drives));
-        let default =
-            facts.implied_storage.map_or((StorageKind::External, "Assumption"), |implied| {
-                (implied.value, "Part of the platform")
-            });
+        let own =
+            distributed.filter(|_| workload.lacks_shared_storage && !current_kind.is_on_hosts());
+        let default = match (facts.implied_storage, own) {
+            (Some(implied), _) => (implied.value, "Part of the platform"),
+            (None, Some(own)) => (own, "Assumption: on the hosts, as today"),
+            (None, None) => (StorageKind::External, "Assumption"),
+        };
         let (kind, source) = resolve(requested, self.plan.storage.kind, default);
         if !facts.has_storage(kind) {
             return Err(impossible(
@@ -199,7 +208,7 @@ impl Template {
         if kind != current_kind && current_kind != StorageKind::NotTold {
             *storage = portable_storage(storage);
         }
-        storage.kind = requested.or(storage.kind);
+        storage.kind = requested.or(storage.kind).or(own);
         if !kind.is_on_hosts() {
             (storage.drives, storage.drive_size, storage.raw, storage.protection) =
                 (None, None, None, None);
@@ -299,7 +308,7 @@ impl Template {
         self.record_setting("Storage target", fill.value, fill, request.storage_target.is_some());
     }
 
-    fn set_memory(&mut self, request: &Request) {
+    fn set_memory(&mut self, request: &Request, workload: &Workload) {
         let requested = request.memory_target.or(request.max_utilization);
         self.plan.policy.target = Some(self.choose(
             "Memory target",
@@ -307,8 +316,13 @@ impl Template {
             self.plan.policy.target,
             defaults::MEMORY_TARGET,
         ));
+        let follows_present = follow_present(&mut self.plan, workload);
         let reserve = host_reserve(&self.plan, &self.plan.hosts[0]);
-        self.record_setting("Host reserve", reserve.value, reserve, true);
+        if follows_present {
+            self.record("Host reserve", reserve.value, "Derived from the present hosts");
+        } else {
+            self.record_setting("Host reserve", reserve.value, reserve, true);
+        }
         let policy = EffectivePolicy::from_plan(&self.plan);
         match policy.vm_overhead.value {
             VmOverhead::Fixed(memory) => {
@@ -367,18 +381,12 @@ impl Template {
         );
         self.plan.policy.reserved_cores = Some(reserved);
         let has_load = plan_policy.cpu_load.is_some();
-        let has_reservations = self.plan.vms.iter().any(|vm| vm.cpu_reservation.mhz() > 0);
-        if has_load || has_reservations || details.clock.is_some() {
-            let slowest_clock = workload
-                .first_source
-                .hosts
-                .iter()
-                .map(|host| host.clock)
-                .filter(|clock| clock.mhz() > 0)
-                .min();
-            let default = slowest_clock.map_or((self.plan.hosts[0].clock, "Assumption"), |clock| {
-                (clock, "Assumption: as on the slowest present host")
-            });
+        if workload.needs_clock() || details.clock.is_some() {
+            let default = workload
+                .slowest_clock()
+                .map_or((self.plan.hosts[0].clock, "Assumption"), |clock| {
+                    (clock, "Assumption: as on the slowest present host")
+                });
             self.plan.hosts[0].clock = self.choose("Clock speed", details.clock, None, default);
         }
         if has_load || request.cpu_target.is_some() {

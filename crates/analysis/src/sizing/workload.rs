@@ -16,21 +16,55 @@ use headroom_model::model::{
     VmGroup,
 };
 use headroom_model::settings::EffectivePolicy;
-use headroom_model::settings::storage_memory::is_controller;
 use headroom_model::units::{DiskSpace, Megahertz, Memory, Percent};
-use headroom_solver::cluster::sizing::is_counted;
+use headroom_solver::cluster::sizing::{is_counted, running_memory};
 
 use super::caveats::{self, has_locations};
 use super::errors::{invalid, named_vms, no_vms, too_many_vms};
-use super::exclude::{RESOURCE_BRIDGE, exclude};
+use super::exclude::{exclude, is_platform_vm};
 use super::growth::grow;
 use super::request::{Request, STORAGE_KINDS};
+use super::sources::{detach, stores_on_hosts, without_host_findings};
 use super::totals::counted_space;
+
+/// The sums over the VMs that need capacity, with their growth and without a platform's own VMs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Demand {
+    /// Their number.
+    pub vms: u64,
+    /// Their memory, without overhead.
+    pub memory: Memory,
+    /// Their vCPUs.
+    pub vcpus: u64,
+    /// The disk space of all VMs, if it is known.
+    pub storage: Option<DiskSpace>,
+    /// The yearly growth and its years, if there is any.
+    pub growth: Option<(Percent, u32)>,
+}
+
+impl Demand {
+    fn new(plan: &Plan, growth: Option<(Percent, u32)>) -> Demand {
+        let policy = EffectivePolicy::from_plan(plan);
+        let counted_vms = || plan.vms.iter().filter(|vm| is_counted(&policy, vm));
+        let memory = counted_vms().map(|vm| running_memory(&policy, vm).times(vm.count.into()));
+        Demand {
+            vms: counted_vms().map(|vm| u64::from(vm.count)).sum(),
+            memory: memory.fold(Memory::ZERO, Memory::plus),
+            vcpus: counted_vms().map(|vm| u64::from(vm.vcpus) * u64::from(vm.count)).sum(),
+            storage: counted_space(plan, &plan.vms),
+            growth,
+        }
+    }
+}
 
 /// The VMs to size for.
 pub(super) struct Workload {
     /// A plan without hosts, on the platform of the first source.
     pub plan: Plan,
+    pub demand: Demand,
+    /// Whether the disks are on the hosts today, so that there is no SAN or NAS to use.
+    pub lacks_shared_storage: bool,
     /// The first source.
     pub first_source: Plan,
     /// The other sources, with their selected VMs.
@@ -47,9 +81,29 @@ pub(super) struct Workload {
     pub assumptions: Vec<String>,
 }
 
+impl Workload {
+    /// All sources, with their selected VMs.
+    pub fn sources(&self) -> impl Iterator<Item = &Plan> {
+        [&self.first_source].into_iter().chain(&self.other_sources)
+    }
+
+    /// Whether a measured load or a reservation is compared with the clock speed.
+    pub fn needs_clock(&self) -> bool {
+        self.plan.policy.cpu_load.is_some()
+            || self.plan.vms.iter().any(|vm| vm.cpu_reservation.mhz() > 0)
+    }
+
+    /// The clock speed that is assumed for new hosts.
+    pub fn slowest_clock(&self) -> Option<Megahertz> {
+        self.first_source.hosts.iter().map(|host| host.clock).filter(|clock| clock.mhz() > 0).min()
+    }
+}
+
 /// Merges the VMs of all plans and the request's totals, and applies exclusions and growth.
 pub(super) fn extract(plans: &[Plan], request: &Request) -> Result<Workload, Problem> {
-    extract_onto(plans, request, &[])
+    let mut sources = Vec::from_iter(plans.iter().map(without_host_findings));
+    detach(&mut sources);
+    extract_onto(&sources, request, &[])
 }
 
 /// Like [`extract`]. With given `hosts`, every stopped VM stays, and so do rules for their racks and sites.
@@ -104,11 +158,16 @@ pub(super) fn extract_onto(
     assumptions.extend(caveats::assumptions(&sources));
     assumptions.push(merge_cpu_load(&mut plan, &sources));
     let growth = grow(&mut plan, request)?;
+    let demand = Demand::new(&plan, growth.as_ref().map(|_| (request.growth, request.years)));
     selection.extend(growth.clone());
     assumptions.extend(growth);
     assumptions.push("Network bandwidth and storage performance are not sized.".to_owned());
+    // A bare list of VMs has no storage, even if its platform implies one.
+    let has_storage = sources[0].host_count() > 0 || sources[0].storage.kind.is_some();
     Ok(Workload {
         plan,
+        demand,
+        lacks_shared_storage: has_storage && stores_on_hosts(&sources[0]),
         first_source: sources.remove(0),
         other_sources: sources,
         selection,
@@ -153,11 +212,6 @@ fn all_vms(
     // Tie the measured CPU load to the present VMs before any are removed.
     sources.iter_mut().for_each(Plan::pin_cpu_load);
     Ok(sources)
-}
-
-/// Whether a VM is a part of the platform that it runs on.
-pub(super) fn is_platform_vm(vm: &VmGroup) -> bool {
-    is_controller(&vm.name) || vm.name == RESOURCE_BRIDGE
 }
 
 /// Removes the VMs that belong to a platform, and returns a sentence about them.

@@ -291,6 +291,11 @@ fn check_limit(check: &Check, uses_spare_memory: bool) -> String {
 
 /// States what limits the headroom, if that is known.
 fn limit_sentence(verified: &VerifiedHeadroom) -> Option<String> {
+    let (ratio, load) = verified.limiting_cpu_targets();
+    let ratio = ratio.map(|ratio| format!("vCPU-to-core target of {ratio}"));
+    if let Some(target) = ratio.or(load.map(|load| format!("CPU load target of {load}"))) {
+        return Some(format!("The plan's {target} is the limit."));
+    }
     Some(match verified.cause()? {
         HeadroomLimit::Check(check) => check_limit(check, uses_spare_memory(verified)),
         HeadroomLimit::OverBudget(check) if verified.is_far_below_spare() => format!(

@@ -3,13 +3,16 @@
 use std::rc::Rc;
 
 use headroom::base::words::list;
+use headroom_text::report::sizing::options::today_title;
 use yew::prelude::*;
 
 use super::inventory::Inventory;
 use super::jobs::{FinishedJob, Job};
-use super::request::SizingInputs;
+use super::request::{SizingInputs, sample_rows};
 use crate::report::sizing::SizingAnswer;
-use crate::requests::size::SizeCluster;
+use crate::requests::size::{Hosts, SizeCluster};
+use crate::state::sizing::host_target;
+use crate::views::start::vm_rows;
 
 /// An option, or the cluster as it is today.
 pub struct Column {
@@ -20,6 +23,7 @@ pub struct Column {
     /// The request, or why the inputs are invalid.
     pub request: Result<SizeCluster, String>,
     latest: Option<Rc<FinishedJob>>,
+    settled: Option<Rc<FinishedJob>>,
 }
 
 impl Column {
@@ -29,29 +33,38 @@ impl Column {
         inventory: &Inventory,
         has_today: bool,
     ) -> Vec<Column> {
-        let column = |name, position, request| Column { name, position, request, latest: None };
-        let today = options.first().filter(|_| has_today).and_then(|first| {
-            let [plan] = <[_; 1]>::try_from(first.plans(inventory)).ok()?;
-            let is_shared = options.iter().all(|other| other.plans(inventory) == [plan.clone()]);
-            let prices = first.license_prices(plan.platform_key());
-            (is_shared && plan.host_count() > 0).then(|| SizeCluster::unchanged(plan, prices))
+        let column = |name, position, request| Column {
+            name,
+            position,
+            request,
+            latest: None,
+            settled: None,
+        };
+        let request = |option: &SizingInputs| {
+            let (request, errors) = option.request(inventory, 0);
+            let error = errors.first_id().and_then(|id| errors.get(id)).unwrap_or_default();
+            request.ok_or_else(|| error.to_owned())
+        };
+        let today = today_inputs(options, inventory).filter(|_| has_today).map(|inputs| {
+            let request = request(&inputs).map(|same| SizeCluster { hosts: Hosts::Today, ..same });
+            let grows =
+                |request: &SizeCluster| request.growth.hundredths() > 0 && request.years > 0;
+            column(today_title(request.as_ref().is_ok_and(grows)).to_owned(), None, request)
         });
         let options = options.iter().enumerate().map(|(position, option)| {
-            let (request, errors) = option.request(inventory, position);
-            let error = errors.first_id().and_then(|id| errors.get(id)).unwrap_or_default();
-            let request = request.ok_or_else(|| error.to_owned());
-            column(format!("Option {}", position + 1), Some(position), request)
+            column(format!("Option {}", position + 1), Some(position), request(option))
         });
-        today
-            .map(|request| column("Today".to_owned(), None, Ok(request)))
-            .into_iter()
-            .chain(options)
-            .collect()
+        today.into_iter().chain(options).collect()
     }
 
     /// The latest result, which is outdated while the column [is pending](Column::is_pending).
     pub fn sizing(&self) -> Option<&SizingAnswer> {
         self.latest.as_ref()?.outcome.as_ref().ok()
+    }
+
+    /// Its result from the last time that no column was pending. Only those results can be compared.
+    pub fn settled(&self) -> Option<&SizingAnswer> {
+        self.settled.as_ref()?.outcome.as_ref().ok()
     }
 
     /// Whether it is still being calculated.
@@ -78,9 +91,28 @@ impl Column {
                 let names = list(request.clusters.iter().map(|plan| &plan.name), max_names);
                 if request.clusters.len() > 1 { format!("{names}, merged") } else { names }
             }
+            Ok(request)
+                if request.vms.as_deref().map(vm_rows::from_groups) == Some(sample_rows()) =>
+            {
+                "the example VMs".to_owned()
+            }
             _ => "the entered VMs".to_owned(),
         }
     }
+}
+
+/// The inputs for the present hosts, if all options use the VMs of one cluster that has some.
+pub fn today_inputs(options: &[SizingInputs], inventory: &Inventory) -> Option<SizingInputs> {
+    let [plan] = <[_; 1]>::try_from(options.first()?.plans(inventory)).ok()?;
+    let is_shared = options.iter().all(|other| other.plans(inventory) == [plan.clone()]);
+    let mut inputs = options[0].for_today(&plan);
+    // Where the sizing edits the plan's target, any other target belongs to its option.
+    if inventory.owner.is_some() && host_target(&plan).is_some()
+        || options.iter().any(|other| other.failures != inputs.failures)
+    {
+        inputs.failures.clear();
+    }
+    (is_shared && plan.host_count() > 0).then_some(inputs)
 }
 
 /// The latest result at each [`Column::position`].
@@ -115,6 +147,13 @@ pub fn use_results(columns: Vec<Column>) -> (Vec<Column>, Html) {
         jobs.push(
             html! { <Job key={column.name.clone()} request={request.clone()} {on_result} /> },
         );
+    }
+    let settled = use_mut_ref(Vec::new);
+    if !columns.iter().any(Column::is_pending) {
+        settled.replace(Vec::from_iter(columns.iter().map(|column| column.latest.clone())));
+    }
+    for (column, job) in columns.iter_mut().zip(settled.borrow().iter()) {
+        column.settled.clone_from(job);
     }
     (columns, jobs.into_iter().collect())
 }

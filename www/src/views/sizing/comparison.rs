@@ -18,6 +18,8 @@ pub struct Cells {
     pub header: Html,
     /// The label and the content of each cell.
     pub values: Vec<(String, Html)>,
+    /// The cells below those. They stay in place while results change, so an input keeps the focus.
+    pub footer: Vec<(String, Html)>,
     /// Whether the values are outdated.
     pub is_pending: bool,
 }
@@ -30,22 +32,30 @@ pub fn tables(corner: &'static str, columns: &[Cells]) -> Html {
 }
 
 fn table(corner: &'static str, columns: &[Cells]) -> Html {
-    let row = |label: &String| {
-        let cells = columns.iter().map(|column| {
-            let value = column.values.iter().find(|(key, _)| key == label).map(|(_, value)| value.clone());
-            let class = classes!(column.is_pending.then_some("is-pending"), value.is_none().then_some("is-empty"));
-            // On a phone, the columns are stacked and each cell shows its label.
+    let rows = |select: fn(&Cells) -> &Vec<(String, Html)>, has_placeholders: bool| {
+        let cell = |column: &Cells, label: &String| {
+            let value =
+                select(column).iter().find(|(key, _)| key == label).map(|(_, value)| value.clone());
+            let class = classes!(
+                column.is_pending.then_some("is-pending"),
+                value.is_none().then_some("is-empty")
+            );
             // The key replaces a placeholder, which would otherwise count as moved.
-            html! { <td {class} data-label={label.clone()}><div key={column.is_pending.to_string()}>{ value.unwrap_or_else(|| html! { "–" }) }</div></td> }
-        });
-        html! { <tr key={label.as_str()}><th scope="row">{ label }</th>{ for cells }</tr> }
+            let key = (has_placeholders && column.is_pending).to_string();
+            // On a phone, the columns are stacked and each cell shows its label.
+            html! { <td {class} data-label={label.clone()}><div {key}>{ value.unwrap_or_else(|| html! { "–" }) }</div></td> }
+        };
+        let row = |label: &String| {
+            html! { <tr key={label.as_str()}><th scope="row">{ label }</th>{ for columns.iter().map(|column| cell(column, label)) }</tr> }
+        };
+        Html::from_iter(labels(columns.iter().map(select)).into_iter().map(row))
     };
     let headers =
         columns.iter().map(|column| html! { <th scope="col">{ column.header.clone() }</th> });
     html! {
         <table class="sizing-table">
             <thead><tr><th scope="col"><span class="hidden">{ corner }</span></th>{ for headers }</tr></thead>
-            <tbody>{ for labels(columns.iter().map(|column| &column.values)).into_iter().map(row) }</tbody>
+            <tbody>{ rows(|column| &column.values, true) }{ rows(|column| &column.footer, false) }</tbody>
         </table>
     }
 }
@@ -66,10 +76,10 @@ fn labels<'a, T: 'a>(lists: impl Iterator<Item = &'a Vec<(String, T)>>) -> Vec<&
     labels
 }
 
-/// The labeled sentences of all answers, and the placements that given hosts need.
+/// The labeled sentences of all answers, and the placements that they need.
 pub fn lines(answers: &[Named<'_>]) -> Html {
-    let given = answers.iter().filter(|(_, answer)| answer.purchase.is_none());
-    let placements = Vec::from_iter(given.flat_map(|(_, answer)| answer.tables.clone()));
+    let placements =
+        Vec::from_iter(answers.iter().filter_map(|(_, answer)| answer.placement.clone()));
     html! {
         <>
             { labeled_list(answers, |answer| &answer.lines) }

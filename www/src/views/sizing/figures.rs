@@ -1,13 +1,12 @@
 //! The cells that compare the options, in the sizing and in the reports.
 
-use headroom_text::report::sizing::options::{
-    COST, FAILURES, HOSTS, LABELS, MEMORY, OptionFigures,
-};
+use headroom::base::words::capitalized;
+use headroom_text::report::sizing::options::{COST, FAILURES, HOSTS, LABELS, MEMORY, SharedTerms};
 use yew::prelude::*;
 
 use super::columns::Column;
 use super::comparison::{self, Cells, Named};
-use crate::report::sizing::{Labeled, SizingAnswer};
+use crate::report::sizing::SizingAnswer;
 use crate::requests::size::Hosts;
 use crate::views::three_answers::memory_bar;
 
@@ -17,65 +16,68 @@ pub fn answers(columns: &[Column]) -> Vec<Named<'_>> {
     options.filter_map(|column| Some((column.name.clone(), column.sizing()?))).collect()
 }
 
-/// The header of a column, and any labeled cell below its figures.
-type Frame = (Html, Option<(String, Html)>);
+/// What a view adds to the figures of a column.
+#[derive(Default)]
+pub struct Frame {
+    pub header: Html,
+    /// The labeled inputs above the cost.
+    pub prices: Vec<(String, Html)>,
+    /// A labeled cell at the end.
+    pub last: Option<(String, Html)>,
+}
+
+/// The terms that belong above the table.
+pub fn shared_terms(columns: &[Column]) -> SharedTerms<'_> {
+    SharedTerms::new(columns.iter().filter_map(|column| Some(&column.settled()?.overview)))
+}
 
 /// The table.
 pub fn table(columns: &[Column], frame: &dyn Fn(&Column) -> Frame) -> Html {
-    let figures = || columns.iter().filter_map(|column| column.sizing()?.overview.as_ref());
-    let remaining = figures().filter_map(|figures| figures.load.as_ref());
+    let figures = columns.iter().filter_map(|column| Some(&column.sizing()?.overview));
+    let remaining = figures.filter_map(|figures| figures.load.as_ref());
     let scale =
         remaining.map(|load| load.sum.remaining().max(load.sum.needed()).kib()).fold(1, u64::max);
     let (cheapest, names_subject) = (cheapest(columns), names_subject(columns));
+    let shared = shared_terms(columns);
     let cells = columns.iter().map(|column| {
-        let (header, footer) = frame(column);
+        let Frame { header, prices: mut footer, last } = frame(column);
         let mut values = Vec::new();
         if let Some(answer) = column.sizing() {
-            values
-                .extend(names_subject.then(|| ("Workload".to_owned(), html! { subject(column) })));
-            if let Some(figures) = &answer.overview {
-                let is_cheapest = cheapest.is_some() && column.position == cheapest;
-                values.extend(figures.rows.iter().map(|(label, text)| {
-                    (label.clone(), cell(answer, figures, (label, text), scale, is_cheapest))
-                }));
-            }
+            values.extend(names_subject.then(|| ("VMs".to_owned(), html! { subject(column, answer) })));
+            let rows = shared.rows(&answer.overview);
+            values.extend(rows.map(|(label, text)| (label.clone(), cell(answer, label, text, scale))));
+            let is_cheapest = cheapest.is_some() && column.position == cheapest;
+            footer.extend(answer.overview.cost_text.iter().map(|text| {
+                (COST.to_owned(), html! { <>{ text }if is_cheapest { { " " }<span class="pill info">{ "Cheapest" }</span> }</> })
+            }));
         } else if column.is_pending() {
             // The rows keep their place while they are calculated.
-            let labels = LABELS.into_iter().filter(|label| *label != COST);
-            values.extend(labels.map(|label| (label.to_owned(), placeholder(column, label))));
+            values.extend(LABELS.map(|label| (label.to_owned(), placeholder(column, label))));
         }
-        values.extend(footer);
-        Cells { header, values, is_pending: column.is_pending() }
+        footer.extend(last);
+        Cells { header, values, footer, is_pending: column.is_pending() }
     });
     comparison::tables("Result", &Vec::from_iter(cells))
 }
 
-/// A table of further texts, with a column for each option that has some.
-pub fn text_table(
-    columns: &[Column],
-    corner: &'static str,
-    select: fn(&SizingAnswer) -> &Labeled,
-) -> Html {
-    let answers = answers(columns).into_iter().filter(|(_, answer)| !select(answer).is_empty());
+/// The settings with which hosts were counted, with a column for each such option.
+pub fn settings_table(columns: &[Column]) -> Html {
+    let answers = answers(columns).into_iter().filter(|(_, answer)| !answer.settings.is_empty());
     let cells = answers.map(|(name, answer)| Cells {
-        header: html! { name },
-        values: select(answer)
+        header: html! { format!("{name} was counted with") },
+        values: answer
+            .settings
             .iter()
             .map(|(label, text)| (label.clone(), html! { text }))
             .collect(),
+        footer: Vec::new(),
         is_pending: false,
     });
-    comparison::tables(corner, &Vec::from_iter(cells))
+    comparison::tables("Setting", &Vec::from_iter(cells))
 }
 
-fn cell(
-    answer: &SizingAnswer,
-    figures: &OptionFigures,
-    (label, text): (&str, &str),
-    scale: u64,
-    is_cheapest: bool,
-) -> Html {
-    let text = text.to_owned();
+fn cell(answer: &SizingAnswer, label: &str, text: &str, scale: u64) -> Html {
+    let (text, figures) = (text.to_owned(), &answer.overview);
     match (label, &figures.load) {
         (HOSTS, _) => {
             html! { <><b>{ text }</b>if answer.purchase.is_some() { <small>{ &answer.reason }</small> }</> }
@@ -84,9 +86,6 @@ fn cell(
             <p class="sizing-status"><b class={figures.status.tone().key()}>{ &figures.label }{ ":" }</b>{ " " }{ text }</p>
         },
         (MEMORY, Some(load)) => html! { <>{ memory_bar(load, scale) }{ text }</> },
-        (COST, _) if is_cheapest => {
-            html! { <>{ text }{ " " }<span class="pill info">{ "Cheapest" }</span></> }
-        }
         _ => html! { text },
     }
 }
@@ -103,7 +102,7 @@ fn placeholder(column: &Column, label: &str) -> Html {
 }
 
 /// Whether the options differ in their VMs, or some merge clusters or use existing hosts.
-fn names_subject(columns: &[Column]) -> bool {
+pub fn names_subject(columns: &[Column]) -> bool {
     let options = columns.iter().filter(|column| column.position.is_some());
     let mut requests = options.filter_map(|column| column.request.as_ref().ok()).peekable();
     let Some(first) = requests.peek().copied() else { return false };
@@ -112,20 +111,13 @@ fn names_subject(columns: &[Column]) -> bool {
             || request.clusters.len() > 1
             || (&request.clusters, &request.vms, &request.exclude)
                 != (&first.clusters, &first.vms, &first.exclude)
-            || (request.growth, request.years) != (first.growth, first.years)
     })
 }
 
-fn subject(column: &Column) -> String {
-    match column.sizing() {
-        Some(answer) if answer.purchase.is_some() => {
-            format!(
-                "{}: {}",
-                headroom::base::words::capitalized(&column.scope(usize::MAX)),
-                answer.subject
-            )
-        }
-        answer => answer.map(|answer| answer.subject.clone()).unwrap_or_default(),
+fn subject(column: &Column, answer: &SizingAnswer) -> String {
+    match column.request.as_ref().map(|request| &request.hosts) {
+        Ok(Hosts::New { .. } | Hosts::Typed { .. }) => capitalized(&column.scope(usize::MAX)),
+        _ => answer.subject.clone(),
     }
 }
 
@@ -133,12 +125,14 @@ fn subject(column: &Column) -> String {
 fn cheapest(columns: &[Column]) -> Option<usize> {
     let mut costs = Vec::new();
     for column in columns.iter().filter(|column| column.position.is_some()) {
-        let figures = column.sizing().filter(|_| !column.is_pending())?.overview.as_ref()?;
+        let figures = &column.sizing().filter(|_| !column.is_pending())?.overview;
         costs.push((figures.cost?, figures.status.recovers(), column.position));
     }
     let ((cost, omitted), _, position) = *costs.iter().filter(|(_, passes, _)| *passes).min()?;
     let mut others = costs.iter().filter(|(_, _, other)| *other != position);
+    let omits_as_much =
+        |other: [bool; 3]| omitted.into_iter().zip(other).all(|(own, other)| other || !own);
     let is_sole =
-        others.all(|(other, passes, _)| other.1 == omitted && (other.0 > cost || !passes));
+        others.all(|(other, passes, _)| omits_as_much(other.1) && (other.0 > cost || !passes));
     position.filter(|_| is_sole && costs.len() > 1)
 }

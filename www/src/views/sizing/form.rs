@@ -12,27 +12,29 @@ use yew::prelude::*;
 
 use super::group::Group;
 use super::inventory::Inventory;
-use super::numbers::{CORE_PRICE, NumberSpec, SPECS, core_price_param, input_id};
+use super::numbers::{NumberSpec, SPECS, input_id};
 use super::option_inputs::{OptionInputs, select};
-use super::request::{
-    DEFAULT_STORAGE, PlatformChoice, SizingInputs, VmSource, id, param, platform_choices,
-    sample_rows,
-};
+use super::request::{DEFAULT_STORAGE, SizingInputs, VmSource, id, param, sample_rows};
+use super::store;
 use crate::kit::inputs::{FormErrors, TextInput};
-use crate::kit::{Segment, patches, segmented};
+use crate::kit::{Segment, patches, segmented, sends};
 use crate::requests::size::NumericInput;
 use crate::shared::Shared;
 use crate::state::{Action, Patch};
 use crate::views::start::vm_rows;
 
 /// The state that the sections of the form are rendered from.
+#[derive(Clone)]
 pub struct SizingForm<'a> {
     inputs: &'a SizingInputs,
     /// The options that have these inputs.
     options: Vec<&'a OptionInputs<'a>>,
     inventory: &'a Inventory,
     errors: FormErrors,
-    onchange: &'a Callback<Patch<SizingInputs>>,
+    selected: usize,
+    /// A source of VMs that is shown, and that only an entry selects.
+    viewed_source: UseStateHandle<Option<VmSource>>,
+    onchange: Callback<Patch<SizingInputs>>,
     dispatch: &'a Callback<Action>,
 }
 
@@ -41,14 +43,26 @@ impl<'a> SizingForm<'a> {
     pub fn new(
         all: &'a [OptionInputs<'a>],
         selected: usize,
-        onchange: &'a Callback<Patch<SizingInputs>>,
+        viewed_source: UseStateHandle<Option<VmSource>>,
     ) -> SizingForm<'a> {
         let OptionInputs { inputs, inventory, dispatch, .. } = all[selected];
         let options =
             Vec::from_iter(all.iter().filter(|other| other.inputs.shares_inputs_with(inputs)));
         // Some inputs apply only to some of the options.
         let errors = options.iter().map(|option| option.errors.clone()).collect();
-        SizingForm { inputs, options, inventory, errors, onchange, dispatch }
+        let onchange = dispatch.reform(move |patch: Patch<SizingInputs>| {
+            store::edit_shared(selected, move |option, _| patch.apply(option))
+        });
+        SizingForm {
+            inputs,
+            options,
+            inventory,
+            errors,
+            selected,
+            viewed_source,
+            onchange,
+            dispatch,
+        }
     }
 
     /// Renders the card, with or without the section for the VMs.
@@ -57,7 +71,7 @@ impl<'a> SizingForm<'a> {
             <section class="card stack sizing-inputs" aria-label="Inputs">
                 if has_vms { { self.vms() } }
                 { self.target() }{ self.number_inputs(&[NumericInput::Ratio]) }{ self.storage() }{ self.growth() }
-                <div>{ self.storage_details() }{ self.margins() }{ self.prices() }</div>
+                <div>{ self.storage_details() }{ self.margins() }{ self.licenses() }</div>
             </section>
         }
     }
@@ -66,7 +80,7 @@ impl<'a> SizingForm<'a> {
         &self,
         change: impl Fn(&mut SizingInputs, T) + 'static,
     ) -> Callback<T> {
-        patches(self.onchange, change)
+        patches(&self.onchange, change)
     }
 
     /// One button of a segmented control, which applies `change` when clicked.
@@ -99,18 +113,20 @@ impl<'a> SizingForm<'a> {
         self.edit(move |inputs, text| inputs.set(&name, text))
     }
 
-    fn number_input(&self, spec: &NumberSpec, name: &str, label: &str) -> Html {
-        let id = input_id(name);
+    fn number_input(&self, spec: &NumberSpec) -> Html {
+        let (id, name, label) = (input_id(spec.param), spec.param, spec.label);
         let input = TextInput::new(&id, label, self.inputs.get(name), self.setter(name));
         input.unit(spec.unit()).placeholder(spec.placeholder).labeled(&self.errors)
     }
 
     /// Renders the inputs for those `numbers` that apply to some option.
     fn number_inputs(&self, numbers: &[NumericInput]) -> Html {
-        let is_used = |number| self.options.iter().any(|option| option.inputs.uses(number));
+        let is_used = |number| {
+            self.inputs.uses(number) || self.options.iter().any(|option| option.inputs.uses(number))
+        };
         let specs =
             SPECS.iter().filter(|spec| numbers.contains(&spec.number) && is_used(spec.number));
-        specs.map(|spec| self.number_input(spec, spec.param, spec.label)).collect()
+        specs.map(|spec| self.number_input(spec)).collect()
     }
 
     fn has_any_value(&self, numbers: &[NumericInput]) -> bool {
@@ -133,11 +149,43 @@ impl<'a> SizingForm<'a> {
 
     /// Renders the choice of the VM source, and the inputs of that source.
     pub fn vms(&self) -> Html {
+        let Some(source) = *self.viewed_source else { return self.vm_inputs() };
+        let (mut inputs, selected) = (self.inputs.clone(), self.selected);
+        inputs.select_source(source, self.inventory);
+        let viewed = self.viewed_source.setter();
+        let dispatch = self.dispatch.clone();
+        let onchange = Callback::from(move |patch: Patch<SizingInputs>| {
+            dispatch.emit(store::edit_shared(selected, move |option, inventory| {
+                option.select_source(source, inventory);
+                patch.apply(option);
+            }));
+            viewed.set(None);
+        });
+        SizingForm { inputs: &inputs, options: Vec::new(), onchange, ..self.clone() }.vm_inputs()
+    }
+
+    /// The button for a source. One that has no VMs yet is only shown.
+    fn source_segment(&self, label: &str, source: VmSource) -> Segment {
+        let is_selected = self.inputs.source == source;
+        let is_look =
+            !self.inputs.has_vms_in(source, self.inventory) || *self.viewed_source == Some(source);
+        let select = store::edit_shared(self.selected, move |option, inventory| {
+            option.select_source(source, inventory)
+        });
+        let (viewed, dispatch) = (self.viewed_source.setter(), self.dispatch.clone());
+        let onclick = Callback::from(move |_| {
+            viewed.set(is_look.then_some(source));
+            if !is_look {
+                dispatch.emit(select.clone());
+            }
+        });
+        Segment { label: html! { label.to_owned() }, is_selected, onclick }
+    }
+
+    fn vm_inputs(&self) -> Html {
         use NumericInput::{TotalDisk, TotalLoad, TotalMemory, TotalVcpus, TotalVms};
         let inputs = self.inputs;
-        let segment = |(label, source): (&str, VmSource)| {
-            self.segment(label, inputs.source == source, move |inputs| inputs.select_source(source))
-        };
+        let segment = |(label, source)| self.source_segment(label, source);
         let cluster = self.inventory.cluster.as_ref().map(|_| ("This cluster", VmSource::Cluster));
         let fleet = self.inventory.fleet.first().map(|_| ("Clusters", VmSource::Fleet));
         let sources = cluster
@@ -169,6 +217,7 @@ impl<'a> SizingForm<'a> {
                         { self.number_inputs(&[TotalVms, TotalVcpus, TotalMemory, TotalDisk, TotalLoad]) }
                     }
                 </div>
+                <small>if self.viewed_source.is_some() { { "These values apply once you change one." } }</small>
             </div>
         }
     }
@@ -202,16 +251,17 @@ impl<'a> SizingForm<'a> {
 
     /// Renders the choice of how many host failures to survive.
     fn target(&self) -> Html {
-        let chosen =
-            self.inputs.failures.parse().ok().filter(|_| self.errors.get(id::FAILURES).is_none());
-        let segment = |failures: u64| {
+        let chosen = match self.inputs.failures.as_str() {
+            "" => Some(self.inputs.plan_target(self.inventory)),
+            own => own.parse().ok().filter(|_| self.errors.get(id::FAILURES).is_none()),
+        };
+        let segment = |failures: u32| {
             let label = match failures {
                 0 => "None".to_owned(),
-                _ => counted(failures, "host", "hosts"),
+                _ => counted(failures.into(), "host", "hosts"),
             };
-            self.segment(&label, chosen == Some(failures), move |inputs| {
-                inputs.failures = failures.to_string()
-            })
+            let onclick = sends(self.dispatch, store::set_target(self.selected, failures));
+            Segment { label: html! { label }, is_selected: chosen == Some(failures), onclick }
         };
         // The last button is 3, or a higher target from the URL or the open clusters.
         let choices = [0, 1, 2, chosen.unwrap_or_default().max(3)];
@@ -278,36 +328,14 @@ impl<'a> SizingForm<'a> {
         html! {
             <Group title="CPU and margins" is_used={self.has_any_value(&numbers)}>
                 { self.number_inputs(&numbers) }
-                <small>{ "Targets are averages after the failures. Each result lists the defaults and their sources." }</small>
+                <small>{ "Targets are averages after the failures. A default only finds a count, and your values apply to every column." }</small>
             </Group>
         }
     }
 
-    fn prices(&self) -> Html {
-        let today = self.inputs.plans(self.inventory);
-        let is_compared = |(key, _): &PlatformChoice| {
-            self.options.iter().any(|option| option.inputs.platform == *key)
-                || matches!(&today[..], [plan] if plan.platform_key() == *key)
-        };
-        let platforms = Vec::from_iter(platform_choices().filter(is_compared));
+    fn licenses(&self) -> Html {
         let numbers = [NumericInput::LicenseYears];
-        let bought =
-            self.options.iter().filter(|option| option.inputs.uses(NumericInput::HostPrice));
-        let has_host_price =
-            bought.clone().any(|option| !option.inputs.get(param::HOST_PRICE).is_empty());
-        let has_price =
-            |(key, _): &PlatformChoice| !self.inputs.get(&core_price_param(key)).is_empty();
-        let price = |&(key, facts): &PlatformChoice| {
-            let label = format!("Yearly price per core, {}", facts.name);
-            html! { <div {key} class="is-wide">{ self.number_input(&CORE_PRICE, &core_price_param(key), &label) }</div> }
-        };
-        html! {
-            <Group title="Prices" is_used={has_host_price || self.has_any_value(&numbers) || platforms.iter().any(has_price)}>
-                <>{ for bought.map(|option| html! { <div key={option.position} class="is-wide">{ option.host_price() }</div> }) }</>
-                <>{ for platforms.iter().map(price) }</>
-                { self.number_inputs(&numbers) }
-            </Group>
-        }
+        html! { <Group title="Licenses" is_used={self.has_any_value(&numbers)}>{ self.number_inputs(&numbers) }</Group> }
     }
 
     fn growth(&self) -> Html {

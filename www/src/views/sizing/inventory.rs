@@ -2,16 +2,19 @@
 
 use std::rc::Rc;
 
-use headroom::model::Plan;
+use headroom::model::{Plan, VmGroup};
 
 use crate::shared::Shared;
-use crate::state::Model;
+use crate::state::{Model, ViewSubject};
+use crate::views::start::vm_rows;
 
 /// The open cluster and the open fleet. The plans lack their saved options, so that an edit of one
 /// option leaves the requests of the others unchanged.
 #[derive(Clone, Default, PartialEq)]
 pub struct Inventory {
-    /// The open cluster, if it has VMs.
+    /// The open plan, if the options are saved with it.
+    pub owner: Option<Shared<Plan>>,
+    /// The open cluster, if it has VMs other than the [rows](Self::typed_vms) of the sizing.
     pub cluster: Option<Shared<Plan>>,
     /// The fleet's clusters that have VMs, each with its 1-based position in the fleet.
     pub fleet: Vec<(usize, Shared<Plan>)>,
@@ -27,15 +30,24 @@ impl Inventory {
         let entries = model.clusters.iter().flat_map(|fleet| &fleet.entries);
         let plans =
             (1..).zip(entries).filter_map(|(number, entry)| Some((number, entry.plan.as_ref()?)));
-        let has_vms = model.has_cluster() && !model.plan().vms.is_empty();
+        let has_vms = model.has_cluster()
+            && !model.plan().vms.is_empty()
+            && !vm_rows::are_whole_plan(model.plan());
+        let own = model.has_cluster().then(|| without_options(model.plan()));
         let open = plans.clone().find(|(_, plan)| has_vms && Rc::ptr_eq(plan, model.plan()));
         let plans = plans.map(|(number, plan)| (number, without_options(plan)));
         Inventory {
-            cluster: has_vms.then(|| without_options(model.plan())),
+            owner: own.clone().filter(|_| model.subject() == ViewSubject::Plan),
+            cluster: own.filter(|_| has_vms),
             fleet: plans.clone().filter(|(_, plan)| !plan.vms.is_empty()).collect(),
             targets: plans.filter(|(_, plan)| !plan.hosts.is_empty()).collect(),
             open_number: open.map(|(number, _)| number),
         }
+    }
+
+    /// The VMs of a plan without hosts, which the sizing edits as its rows.
+    pub fn typed_vms(&self) -> Option<&[VmGroup]> {
+        self.owner.as_ref().filter(|plan| vm_rows::are_whole_plan(plan)).map(|plan| &plan.vms[..])
     }
 
     /// The positions of the clusters in `fleet`.

@@ -1,9 +1,8 @@
 //! The sizing, which compares options side by side. An option has hosts and a platform, and the
-//! options share their VMs, growth and margins. They never change an answer for the open cluster.
+//! options share their VMs, growth and margins. The target is the plan's own.
 
 mod columns;
 mod comparison;
-mod copy_link;
 mod figures;
 mod form;
 mod group;
@@ -18,14 +17,15 @@ mod reasons;
 mod request;
 mod results;
 mod store;
+mod vm_sizes;
 
 use yew::prelude::*;
 
 use super::Page;
 use crate::kit::{Icon, sends};
-use crate::state::{Action, Patch};
+use crate::state::Action;
 pub use columns::{Column, use_results};
-use copy_link::CopyLink;
+use figures::Frame;
 use form::SizingForm;
 pub use group::Group;
 pub use inventory::Inventory;
@@ -44,7 +44,7 @@ const MAX_OPTIONS: usize = 6;
 pub fn sizing(page: Page<'_>) -> Html {
     let (inventory, store) = (Inventory::new(page.model), Store::of_view(page.model));
     html! {
-        <Sizing options={store::shown_options(page.model, &inventory)} {inventory} {store}
+        <Sizing options={store::shown_options(page.model, &inventory)} {inventory}
             is_saved={!store.saved(page.model).is_empty()} dispatch={page.dispatch.clone()} />
     }
 }
@@ -54,7 +54,6 @@ struct SizingProps {
     /// There is at least one.
     options: Vec<SizingInputs>,
     inventory: Inventory,
-    store: Store,
     /// Whether the plan or the fleet has saved options.
     is_saved: bool,
     dispatch: Callback<Action>,
@@ -81,31 +80,22 @@ fn Sizing(props: &SizingProps) -> Html {
         errors: &errors[position],
         dispatch,
     }));
-    let onchange = dispatch.reform(move |patch: Patch<SizingInputs>| {
-        store::edit(move |options, _| {
-            let Some(shown) = options.get(selected).cloned() else { return };
-            let sharing = options.iter_mut().filter(|option| option.shares_inputs_with(&shown));
-            sharing.for_each(|option| patch.apply(option));
-        })
-    });
-    let form = SizingForm::new(&own_inputs, selected, &onchange);
-    let header = |column: &Column| match column.position {
-        Some(position) => {
-            let chosen = chosen.setter();
-            let has_own_inputs = !options[position].shares_inputs_with(&options[selected]);
-            let choose = has_own_inputs.then(|| Callback::from(move |_| chosen.set(position)));
-            option_header(props, column, &own_inputs[position], choose)
-        }
-        None => {
-            html! { <><p class="sizing-name">{ &column.name }</p><p class="soft">{ for column.sizing().map(|answer| &answer.title) }</p></> }
-        }
+    let viewed_source = use_state(|| None);
+    let form = SizingForm::new(&own_inputs, selected, viewed_source);
+    let frame = |column: &Column| {
+        let Some(position) = column.position else { return today_frame(props, column) };
+        let (chosen, inputs) = (chosen.setter(), &own_inputs[position]);
+        let has_own_inputs = !options[position].shares_inputs_with(&options[selected]);
+        let choose = has_own_inputs.then(|| Callback::from(move |_| chosen.set(position)));
+        let header = option_header(props, column, inputs, choose);
+        Frame { header, prices: inputs.prices(&column.name), last: None }
     };
     // Without a cluster, the VMs are the first input.
     let starts_with_vms = inventory.cluster.is_none() && inventory.fleet.is_empty();
     html! {
         <div class="stack sizing" onfocusout={sends(dispatch, Action::EndTyping)}>
             <div>if starts_with_vms { <section class="card sizing-inputs is-first" aria-label="VMs">{ form.vms() }</section> }</div>
-            { results::card(&columns, &header, actions(props), dispatch) }
+            { results::card(&columns, &frame, actions(props), dispatch) }
             <div class="calc">
                 { form.card(!starts_with_vms) }
                 if *shows_reasons.borrow() { { reasons::cards(&columns) } }
@@ -120,16 +110,23 @@ fn actions(props: &SizingProps) -> Html {
         options.extend(options.last().cloned().filter(|_| options.len() < MAX_OPTIONS));
     });
     html! {
-        <>
-            // A plan or a fleet is shared from the top bar.
-            if props.store == Store::Address {
-                <CopyLink params={store::as_params(&props.options)} dispatch={&props.dispatch} />
-            }
-            <button type="button" class="primary no-print" disabled={props.options.len() >= MAX_OPTIONS} onclick={sends(&props.dispatch, add)}>
-                { Icon::Add.html() }{ "Add an option" }
-            </button>
-        </>
+        <button type="button" class="primary no-print" disabled={props.options.len() >= MAX_OPTIONS} onclick={sends(&props.dispatch, add)}>
+            { Icon::Add.html() }{ "Add an option" }
+        </button>
     }
+}
+
+/// The name of the present cluster, and the price of its licenses.
+fn today_frame(props: &SizingProps, column: &Column) -> Frame {
+    let SizingProps { options, inventory, dispatch, .. } = props;
+    let prices = columns::today_inputs(options, inventory).map(|inputs| {
+        // No option has this position, so the id is unique.
+        let position = options.len();
+        let errors = &inputs.request(inventory, position).1;
+        OptionInputs { position, inputs: &inputs, inventory, errors, dispatch }.prices("Today")
+    });
+    let header = html! { <><p class="sizing-name">{ &column.name }</p><p class="soft">{ for column.sizing().map(|answer| &answer.title) }</p></> };
+    Frame { header, prices: prices.unwrap_or_default(), last: None }
 }
 
 /// The name and the inputs of an option. `choose` shows its VMs and margins, if the form has others.

@@ -1,4 +1,4 @@
-//! The inputs above an option's column: its hosts and its platform.
+//! The inputs in an option's column: its hosts, its platform and its prices.
 
 use headroom::base::words::counted;
 use web_sys::HtmlSelectElement;
@@ -7,9 +7,11 @@ use yew::prelude::*;
 use super::host_file::HostFile;
 use super::host_source::HostSource;
 use super::inventory::Inventory;
+use super::numbers::core_price_param;
 use super::request::{SizingInputs, id, param, platform_choices};
 use super::store;
 use crate::kit::inputs::{FormErrors, TextInput};
+use crate::requests::size::NumericInput;
 use crate::state::Action;
 
 /// The state that the inputs of one option are rendered from.
@@ -34,17 +36,34 @@ impl OptionInputs<'_> {
         html! { <>{ self.hosts() }<div>{ details }</div>{ self.platform() }</> }
     }
 
-    /// The input for the price of one of its hosts.
-    pub fn host_price(&self) -> Html {
-        let (id, label) =
-            (self.id(id::HOST_PRICE), format!("Price per host, option {}", self.position + 1));
-        let input = TextInput::new(
-            &id,
-            &label,
-            self.inputs.get(param::HOST_PRICE),
-            self.setter(param::HOST_PRICE),
-        );
-        input.placeholder("None").labeled(self.errors)
+    /// The labeled inputs for the prices in the column with this name. A platform has one core price.
+    pub fn prices(&self, column: &str) -> Vec<(String, Html)> {
+        let input = |label: &str, id: &str, name: &str, oninput| {
+            let (id, full_label) = (self.id(id), format!("{label}, {}", column.to_lowercase()));
+            let input = TextInput::new(&id, &full_label, self.inputs.get(name), oninput);
+            let input = input.placeholder("None").in_row(self.errors);
+            (label.to_owned(), html! { <>{ input }{ self.errors.message(&id) }</> })
+        };
+        let of_host = self.inputs.uses(NumericInput::HostPrice).then(|| {
+            input(
+                "Price per host",
+                id::HOST_PRICE,
+                param::HOST_PRICE,
+                self.setter(param::HOST_PRICE),
+            )
+        });
+        let platform = self.inputs.platform.clone();
+        let name = core_price_param(&platform);
+        let oninput = self.dispatch.reform(move |text: String| {
+            let name = core_price_param(&platform);
+            store::edit(move |options, _| {
+                options.iter_mut().for_each(|option| option.set(&name, text.clone()))
+            })
+        });
+        of_host
+            .into_iter()
+            .chain([input("Yearly price per core", id::CORE_PRICE, &name, oninput)])
+            .collect()
     }
 
     fn id(&self, id: &str) -> String {

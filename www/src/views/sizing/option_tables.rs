@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::columns::{Column, use_results};
 use super::comparison;
-use super::figures::{self, answers};
+use super::figures::{self, Frame, answers};
 use super::inventory::Inventory;
 use super::request::SizingInputs;
 use super::store::{OPTION_KEY, options_in};
@@ -91,7 +91,7 @@ fn summary_sentence(option: &Column) -> Option<String> {
             format!("{name}: {hosts} for {} ({title}).", option.scope(MAX_NAMES))
         }
         None => {
-            let status = &answer.overview.as_ref()?.label;
+            let status = &answer.overview.label;
             format!("{name}: {} ({title}). {status}: {}", answer.subject, answer.reason)
         }
     })
@@ -101,14 +101,20 @@ fn summary_sentence(option: &Column) -> Option<String> {
 pub fn option_table(columns: &[Column], remove: &Callback<usize>) -> Html {
     let answers = answers(columns);
     let warnings = comparison::sentences(&answers, |answer| &answer.report_warnings);
+    let shared = figures::shared_terms(columns);
     let error = |column: &Column| {
         column.error().map(|text| html! { <p><b>{ &column.name }{ ". " }</b>{ text }</p> })
     };
     html! {
         <div class="card report-options">
             { for warnings.iter().map(|text| html! { <p class="sizing-warning"><b>{ "Warning: " }</b>{ text }</p> }) }
-            { figures::table(columns, &|column| (header(column, remove), None)) }
-            { figures::text_table(columns, "New hosts", |answer| &answer.figures) }
+            if let Some(column) = columns.iter().find(|column| column.settled().is_some()) {
+                <p class="sizing-terms">
+                    { shared.workload() }if !figures::names_subject(columns) { { format!(" ({})", column.scope(MAX_NAMES)) } }
+                    { ". " }{ shared.conditions() }
+                </p>
+            }
+            { figures::table(columns, &|column| Frame { header: header(column, remove), ..Frame::default() }) }
             { comparison::lines(&answers) }
             { for columns.iter().filter_map(error) }
         </div>
@@ -140,7 +146,7 @@ pub fn option_assumptions(columns: &[Column]) -> Html {
         if !answers.is_empty() {
             <Card title="Sizing assumptions" class="report-options">
                 { bullets(comparison::sentences(&answers, |answer| &answer.assumptions)) }
-                { figures::text_table(columns, "Setting", |answer| &answer.settings) }
+                { figures::settings_table(columns) }
             </Card>
         }
     }

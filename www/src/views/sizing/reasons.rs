@@ -23,7 +23,7 @@ pub fn cards(columns: &[Column]) -> Html {
             { errors_card(columns) }
             if answers.iter().any(|(_, answer)| !answer.lines.is_empty() || !answer.details.is_empty()) {
                 <Card title="What each option needs">
-                    { figures::text_table(columns, "New hosts", |answer| &answer.figures) }{ comparison::lines(&answers) }
+                    { comparison::lines(&answers) }
                 </Card>
             }
             { for chart_card(columns) }

@@ -11,8 +11,7 @@ use std::collections::BTreeMap;
 
 use headroom::model::bounds::MAX_HOSTS;
 use headroom::model::platform::Platform;
-use headroom::model::{FailureUnit, Plan, PlatformId, Protection};
-use headroom::settings::EffectivePolicy;
+use headroom::model::{Plan, PlatformId, Protection, VmGroup};
 use headroom::settings::choices::Choice;
 use headroom::sizing::Request;
 use headroom::units::{Memory, Percent, excerpt, parse_percent};
@@ -20,10 +19,12 @@ use headroom::units::{Memory, Percent, excerpt, parse_percent};
 use super::host_source::{HostSource, TYPED};
 use super::inventory::Inventory;
 use super::numbers::{CORE_PRICE, SPECS, core_price_param, input_id};
+use super::vm_sizes;
 use crate::kit::inputs::{self, FormErrors};
 use crate::percent::{escape, escape_row, parse_option, unescape, unescape_cells};
 use crate::requests::size::{Hosts, NumericInput, SizeCluster};
 use crate::shared::Shared;
+use crate::state::sizing::host_target;
 use crate::views::start::vm_rows::{self, MAX_ROWS, Row, TABLE_ID};
 
 /// The ids of the inputs.
@@ -39,9 +40,10 @@ pub mod id {
     pub const GROWTH: &str = "sizing-growth";
     pub const YEARS: &str = "sizing-years";
     pub const HOST_PRICE: &str = "sizing-hostprice";
+    pub const CORE_PRICE: &str = "sizing-coreprice";
 
     /// The inputs that each option has for itself.
-    pub const OWN: [&str; 6] = [HOSTS, COUNT, MEMORY, CORES, PLATFORMS, HOST_PRICE];
+    pub const OWN: [&str; 7] = [HOSTS, COUNT, MEMORY, CORES, PLATFORMS, HOST_PRICE, CORE_PRICE];
 
     /// The id of such an input in the option at this position.
     pub fn in_option(id: &str, position: usize) -> String {
@@ -70,6 +72,10 @@ pub const DEFAULT_STORAGE: &str = "default";
 /// The parameters that each option has for itself.
 const OWN_PARAMS: [&str; 7] =
     ["onto", param::COUNT, "memory", "cores", "platforms", param::HOST_FILE, param::HOST_PRICE];
+
+/// The parameter with the texts of the rows, while the plan has their VMs.
+const TYPED_ROWS: &str = "typedrows";
+const TOTALS: [&str; 3] = ["totalvms", "totalvcpus", "totalmemory"];
 
 const MAX_FAILURES: u32 = 32;
 const MAX_YEARS: u32 = 30;
@@ -133,7 +139,7 @@ pub struct SizingInputs {
     pub cores: String,
     /// The key of the platform or its version. Empty if the URL has no known one.
     pub platform: String,
-    /// The number of host failures to survive.
+    /// The host failures to survive. Empty unless they differ from the target of the plans.
     pub failures: String,
     /// `DEFAULT_STORAGE`, or one of `Request::storage_keys`.
     pub storage: String,
@@ -147,14 +153,18 @@ pub struct SizingInputs {
 }
 
 impl SizingInputs {
-    /// The default inputs. If clusters are open, the defaults use their VMs, their platforms, their
-    /// highest failure target and a host at least as large as their largest.
+    /// The default inputs. If clusters are open, the defaults use their VMs, their platforms
+    /// and a host at least as large as their largest.
     fn new(inventory: &Inventory, prefers_fleet: bool) -> (SizingInputs, Vec<String>) {
         let (source, plans): (VmSource, Vec<&Plan>) = match &inventory.cluster {
             Some(plan) if !prefers_fleet || inventory.fleet.is_empty() => {
                 (VmSource::Cluster, vec![plan])
             }
-            _ if inventory.fleet.is_empty() => (VmSource::Rows, Vec::new()),
+            _ if inventory.fleet.is_empty()
+                || inventory.typed_vms().is_some() && !prefers_fleet =>
+            {
+                (VmSource::Rows, Vec::new())
+            }
             _ => (VmSource::Fleet, inventory.fleet.iter().map(|(_, plan)| &**plan).collect()),
         };
         let hosts = || plans.iter().flat_map(|plan| &plan.hosts);
@@ -163,15 +173,6 @@ impl SizingInputs {
         // Round up to a common size or, above those, to whole TiB.
         let memory = HOST_SIZES.into_iter().find(|gib| *gib >= largest);
         let cores = hosts().map(|host| host.cores).filter(|cores| *cores > 0).max();
-        // A target in fault domains or sites is not a number of hosts, so it is ignored.
-        let counts_hosts =
-            |plan: &&Plan| plan.policy.failure_unit.is_none_or(|unit| unit == FailureUnit::Host);
-        let failures = plans
-            .iter()
-            .copied()
-            .filter(counts_hosts)
-            .map(|plan| EffectivePolicy::from_plan(plan).tolerate.value)
-            .max();
         let default_platforms = PLATFORMS_WITHOUT_CLUSTER.map(|platform| platform.facts().key);
         let platforms = if plans.is_empty() {
             default_platforms.to_vec()
@@ -179,15 +180,16 @@ impl SizingInputs {
             let keys = platform_choices().map(|(key, _)| key);
             keys.filter(|key| plans.iter().any(|plan| current_version(plan) == *key)).collect()
         };
+        let typed_vms = inventory.typed_vms().filter(|vms| !vms.is_empty());
         let inputs = SizingInputs {
             source,
             clusters: inventory.cluster_numbers(),
-            rows: sample_rows(),
+            rows: typed_vms.map_or_else(sample_rows, vm_rows::from_groups),
             hosts: HostSource::New,
             memory: memory.unwrap_or(largest.next_multiple_of(1024)).to_string(),
             cores: cores.unwrap_or(0).max(MIN_DEFAULT_CORES).to_string(),
             platform: String::new(),
-            failures: failures.unwrap_or(1).to_string(),
+            failures: String::new(),
             storage: DEFAULT_STORAGE.to_owned(),
             growth: "0".to_owned(),
             years: "3".to_owned(),
@@ -259,6 +261,12 @@ impl SizingInputs {
             ),
             Some("fleet") => inputs.read_clusters(param("clusters")),
             Some("cluster") if inventory.cluster.is_some() => {}
+            Some("cluster") if inventory.typed_vms().is_some_and(|vms| !vms.is_empty()) => {
+                inputs.read_rows(param(TYPED_ROWS).unwrap_or_default());
+                if inputs.typed_vms().as_deref() != inventory.typed_vms() {
+                    inputs.rows = vm_rows::from_groups(inventory.typed_vms().unwrap_or_default());
+                }
+            }
             Some("cluster") => inputs.url_errors.add(
                 id::SOURCE,
                 "This address needs the VMs of a cluster, but none is open. Open the cluster, or \
@@ -271,6 +279,11 @@ impl SizingInputs {
                     excerpt(&unescape(other))
                 ),
             ),
+        }
+        let counts_hosts =
+            inputs.settings(inventory).iter().all(|plan| host_target(plan).is_some());
+        if counts_hosts && inputs.failures.parse() == Ok(inputs.plan_target(inventory)) {
+            inputs.failures.clear();
         }
         platforms.into_iter().map(|key| inputs.clone().with_platform(key)).collect()
     }
@@ -291,7 +304,7 @@ impl SizingInputs {
     /// Whether another option has the same VMs, growth and margins.
     pub fn shares_inputs_with(&self, other: &SizingInputs) -> bool {
         let shared = |inputs: &SizingInputs| {
-            let mut params = inputs.params();
+            let mut params = inputs.params(None);
             params.retain(|(name, _)| !OWN_PARAMS.contains(&name.as_str()));
             params
         };
@@ -321,14 +334,61 @@ impl SizingInputs {
         self.optional.retain(|_, text| !text.is_empty());
     }
 
-    /// Changes the source of the VMs. Totals start with example values.
-    pub fn select_source(&mut self, source: VmSource) {
-        self.source = source;
-        for (name, example) in [("totalvms", "100"), ("totalvcpus", "400"), ("totalmemory", "1600")]
-        {
-            if source == VmSource::Totals && self.get(name).is_empty() {
-                self.set(name, example.to_owned());
+    /// Whether the source has VMs without any further entry. Example rows do not count beside real VMs.
+    pub fn has_vms_in(&self, source: VmSource, inventory: &Inventory) -> bool {
+        let has_real_vms = inventory.cluster.is_some() || !inventory.fleet.is_empty();
+        match source {
+            _ if source == self.source => true,
+            VmSource::Cluster | VmSource::Fleet => true,
+            VmSource::Rows => !has_real_vms || self.rows != sample_rows(),
+            VmSource::Totals => !self.get(TOTALS[0]).is_empty(),
+        }
+    }
+
+    /// Changes the source of the VMs. Rows and totals start from the present VMs.
+    pub fn select_source(&mut self, source: VmSource, inventory: &Inventory) {
+        if !self.has_vms_in(source, inventory) {
+            let of_plans = self.settings(inventory).into_iter().flat_map(|plan| plan.vms.clone());
+            let vms = self.typed_vms().unwrap_or_else(|| of_plans.collect());
+            if source == VmSource::Rows {
+                self.rows = vm_sizes::rows(&vms);
+            } else {
+                for (name, total) in TOTALS.into_iter().zip(vm_sizes::totals(&vms)) {
+                    self.set(name, total.to_string());
+                }
             }
+        }
+        self.source = source;
+    }
+
+    /// The VMs of the rows, if those are the source and are valid.
+    pub fn typed_vms(&self) -> Option<Vec<VmGroup>> {
+        let mut errors = FormErrors::default();
+        let vms = vm_rows::parse(&self.rows, &[], &mut errors);
+        (self.source == VmSource::Rows && errors.first_id().is_none()).then_some(vms)
+    }
+
+    /// The highest target of the plans, in host failures.
+    pub fn plan_target(&self, inventory: &Inventory) -> u32 {
+        self.settings(inventory).iter().filter_map(|plan| host_target(plan)).max().unwrap_or(1)
+    }
+
+    /// The plans that provide the target and the other settings, also for entered VMs.
+    fn settings(&self, inventory: &Inventory) -> Vec<Shared<Plan>> {
+        if self.source.is_inventory() {
+            self.plans(inventory)
+        } else {
+            Vec::from_iter(inventory.owner.clone())
+        }
+    }
+
+    /// The inputs for the present hosts of a plan, with this option's VMs, growth and margins.
+    pub fn for_today(&self, plan: &Plan) -> SizingInputs {
+        SizingInputs {
+            hosts: HostSource::Same,
+            platform: plan.platform_key().to_owned(),
+            url_errors: FormErrors::default(),
+            ..self.clone()
         }
     }
 
@@ -421,9 +481,12 @@ impl SizingInputs {
     }
 
     /// The URL parameters. Defaults are included, because they would differ for a recipient's
-    /// cluster.
-    pub fn params(&self) -> Vec<(String, String)> {
+    /// cluster. Rows that equal `plan_vms` refer to the plan, and so follow its later edits.
+    pub fn params(&self, plan_vms: Option<&[VmGroup]>) -> Vec<(String, String)> {
+        let is_in_plan = plan_vms.is_some_and(|vms| self.typed_vms().as_deref() == Some(vms))
+            && ["totaldisk", "totalload"].iter().all(|name| self.get(name).is_empty());
         let source = match self.source {
+            _ if is_in_plan => "cluster",
             VmSource::Cluster => "cluster",
             VmSource::Fleet => "fleet",
             VmSource::Rows => "rows",
@@ -436,13 +499,17 @@ impl SizingInputs {
         }
         if self.source == VmSource::Rows || self.rows != sample_rows() {
             let rows = self.rows.iter().map(escape_row);
-            params.push(("rows", rows.collect::<Vec<_>>().join(",")));
+            params.push((
+                if is_in_plan { TYPED_ROWS } else { "rows" },
+                rows.collect::<Vec<_>>().join(","),
+            ));
         }
         // Releases that know no count reject these hosts, instead of counting them.
         let typed = (self.hosts == HostSource::New && !self.is_sized()).then(|| TYPED.to_owned());
         params.extend(self.hosts.key().or(typed).map(|key| ("onto", key)));
         params.push(("platforms", self.platform.clone()));
         params.extend(self.clone().text_fields().map(|(name, text)| (name, escape(text))));
+        params.retain(|(name, text)| *name != "failures" || !text.is_empty());
         let is_used = |name: &str| match name {
             param::EXCLUDE => self.source.is_inventory(),
             param::HOST_FILE => self.hosts == HostSource::File,
@@ -467,19 +534,10 @@ impl SizingInputs {
         (request, errors.renamed(own_id))
     }
 
-    /// The inputs that price the licenses on a platform, as far as they are valid.
-    pub fn license_prices(&self, platform: &str) -> Vec<(NumericInput, u64)> {
-        let mut numbers = self.parse_numbers(platform, &mut FormErrors::default());
-        numbers.retain(|(input, _)| {
-            matches!(input, NumericInput::CorePrice | NumericInput::LicenseYears)
-        });
-        numbers
-    }
-
     /// Builds the request, and adds to `errors`. The result can be `Some` despite an error, so the
     /// caller must check both.
     fn parse(&self, inventory: &Inventory, errors: &mut FormErrors) -> Option<SizeCluster> {
-        let clusters = self.plans(inventory);
+        let clusters = self.settings(inventory);
         if self.source == VmSource::Fleet && clusters.is_empty() {
             errors.add(id::SOURCE, "Select at least one cluster.");
         }
@@ -496,7 +554,10 @@ impl SizingInputs {
         let invalid_message = |noun: &str, text: &str| {
             format!("The address has the invalid {noun} “{}”. Select one here.", excerpt(text))
         };
-        let failures = inputs::integer(&self.failures, 0..=MAX_FAILURES);
+        let failures = match self.failures.as_str() {
+            "" => Ok((clusters.len() > 1).then(|| self.plan_target(inventory))),
+            own => inputs::integer(own, 0..=MAX_FAILURES).map(Some),
+        };
         let failures = errors
             .check(id::FAILURES, failures.map_err(|_| invalid_message("target", &self.failures)));
         if self.storage != DEFAULT_STORAGE
@@ -520,7 +581,7 @@ impl SizingInputs {
                 errors.add(&input_id(name), invalid_message("value", self.get(name)));
             }
         }
-        let numbers = self.parse_numbers(&self.platform, errors);
+        let numbers = self.parse_numbers(errors);
         Some(SizeCluster {
             vms,
             clusters,
@@ -573,7 +634,7 @@ impl SizingInputs {
 
     /// Parses the numeric inputs that are filled in or required. A drive size requires a drive
     /// count.
-    fn parse_numbers(&self, platform: &str, errors: &mut FormErrors) -> Vec<(NumericInput, u64)> {
+    fn parse_numbers(&self, errors: &mut FormErrors) -> Vec<(NumericInput, u64)> {
         let mut numbers = Vec::new();
         for spec in SPECS.iter().filter(|spec| self.uses(spec.number)) {
             let text = self.get(spec.param).trim();
@@ -585,9 +646,9 @@ impl SizingInputs {
                 numbers.extend(value.map(|value| (spec.number, value)));
             }
         }
-        let name = core_price_param(platform);
+        let name = core_price_param(&self.platform);
         if !self.get(&name).trim().is_empty() {
-            let price = errors.check(&input_id(&name), CORE_PRICE.parse(self.get(&name)));
+            let price = errors.check(id::CORE_PRICE, CORE_PRICE.parse(self.get(&name)));
             numbers.extend(price.map(|price| (NumericInput::CorePrice, price)));
         }
         numbers
@@ -647,8 +708,8 @@ mod tests {
             request.map(|request| (request.clusters.len(), request.failures))
         };
         // Each cluster's target equals its number, so the highest is 4. There is no cluster 3.
-        assert_eq!(clusters_and_target(""), Some((3, 4)));
-        assert_eq!(clusters_and_target("vms=fleet&clusters=4,1,4"), Some((2, 4)));
+        assert_eq!(clusters_and_target(""), Some((3, Some(4))));
+        assert_eq!(clusters_and_target("vms=fleet&clusters=4,1,4"), Some((2, Some(4))));
         assert_eq!(clusters_and_target("vms=fleet&clusters=1,3"), None);
         assert_eq!(clusters_and_target("vms=fleet&clusters="), None);
     }
@@ -678,7 +739,10 @@ mod tests {
         inputs.rows[1] = ["1,000", "a:b", ""].map(str::to_owned);
         for cluster in [None, Some(Shared::new(example::plan()))] {
             let inventory = Inventory { cluster, ..Inventory::default() };
-            assert_eq!(SizingInputs::from_params(&inputs.params(), &inventory), [inputs.clone()]);
+            assert_eq!(
+                SizingInputs::from_params(&inputs.params(None), &inventory),
+                [inputs.clone()]
+            );
         }
     }
 
@@ -712,7 +776,7 @@ mod tests {
             ("drivesize=3.84", "sizing-drives"),
             ("protection=raid", "sizing-protection"),
             ("vms=totals", "sizing-totalvms"),
-            ("coreprice-proxmox-ve=x", "sizing-coreprice-proxmox-ve"),
+            ("coreprice-proxmox-ve=x", id::CORE_PRICE),
             ("vms=cluster", id::SOURCE),
             ("vms=fleet", id::SOURCE),
             ("rows=5:8", "size-1-vcpus"),

@@ -4,33 +4,30 @@ use headroom_text::report::sizing::host_range;
 use yew::prelude::*;
 
 use super::columns::Column;
+use super::figures::Frame;
 use super::{comparison, figures};
 use crate::state::Action;
 
-/// Renders the card. `header` gives the name and the inputs of a column.
+/// Renders the card. `inputs` gives the name and the inputs of a column.
 pub fn card(
     columns: &[Column],
-    header: &dyn Fn(&Column) -> Html,
+    inputs: &dyn Fn(&Column) -> Frame,
     actions: Html,
     dispatch: &Callback<Action>,
 ) -> Html {
     let options = Vec::from_iter(columns.iter().filter(|column| column.position.is_some()));
-    let is_valid = options.iter().all(|column| column.request.is_ok());
+    let is_valid = columns.iter().all(|column| column.request.is_ok());
     let is_pending = columns.iter().any(Column::is_pending);
     let answers = figures::answers(columns);
+    let shared = figures::shared_terms(columns);
     let state = match answers.first() {
         _ if !is_valid => "Correct the marked input to see the result.".to_owned(),
         _ if is_pending => "Calculating…".to_owned(),
         None => "These inputs have no result.".to_owned(),
-        Some((_, first))
-            if answers.iter().all(|(_, other)| first.demand.starts_with(&other.demand)) =>
-        {
-            format!("For {}", first.demand)
-        }
-        Some(_) => "For the VMs of each option".to_owned(),
+        Some(_) => shared.workload(),
     };
     let warnings = comparison::sentences(&answers, |answer| &answer.warnings);
-    let frame = |column: &Column| (header(column), open_buttons(column, dispatch));
+    let frame = |column: &Column| Frame { last: open_buttons(column, dispatch), ..inputs(column) };
     html! {
         <section class="card sizing-options" aria-label="Options">
             <div class="sizing-line">
@@ -40,6 +37,7 @@ pub fn card(
                 </div>
                 { actions }
             </div>
+            <p class="sizing-terms soft">{ shared.conditions() }</p>
             <div>{ figures::table(columns, &frame) }</div>
             <>{ for warnings.iter().map(|text| html! { <p class="sizing-warning"><b>{ "Warning: " }</b>{ text }</p> }) }</>
         </section>
@@ -54,7 +52,7 @@ fn result_line(options: &[&Column]) -> Option<String> {
     if let Some(totals) = totals.filter(|totals| !totals.is_empty()) {
         return Some(format!("You need {}", host_range(&totals)));
     }
-    let figures = || answers().filter_map(|answer| answer.overview.as_ref());
+    let figures = || answers().map(|answer| &answer.overview);
     let best = figures().max_by_key(|figures| figures.status)?;
     let scope = match (figures().filter(|other| other.label == best.label).count(), options.len()) {
         (_, 1) => "on these hosts".to_owned(),

@@ -1,16 +1,22 @@
 //! Reads and saves the options of the sizing.
 //!
-//! Options are saved with the fleet or the plan whose VMs they use, and else in the address. An
-//! address may add options to the saved ones, which the next edit saves too.
+//! Options are saved with the fleet or the plan whose VMs they use. Without either, the first edit
+//! makes a plan. An address may add options to the saved ones, which the next edit saves too.
 //!
 //! Invariant: an edit replaces only options that the view shows.
 
+use std::rc::Rc;
+
+use headroom::model::{Plan, PlatformId, VmGroup};
 use headroom_document::limits::DOCUMENT_TEXT_BYTES;
 
 use super::inventory::Inventory;
 use super::request::{SizingInputs, VmSource};
+use crate::browser::storage;
 use crate::percent::format_option;
-use crate::state::{Action, Edit, FleetAction, Model, Patch, ViewState, ViewSubject};
+use crate::state::sizing::host_target;
+use crate::state::{Action, Edit, FleetAction, Model, Notice, Patch, ViewState, ViewSubject};
+use crate::views::start::vm_rows;
 
 /// The key of an option in an address, and in the settings of a fleet's report. It may repeat.
 pub const OPTION_KEY: &str = "option";
@@ -18,7 +24,8 @@ pub const OPTION_KEY: &str = "option";
 /// Where options are saved.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Store {
-    Address,
+    /// A plan that the first edit makes.
+    NewPlan,
     Plan,
     Fleet,
 }
@@ -29,7 +36,7 @@ impl Store {
         match model.subject() {
             ViewSubject::Fleet if model.clusters.is_some() => Store::Fleet,
             ViewSubject::Plan if model.has_cluster() => Store::Plan,
-            _ => Store::Address,
+            _ => Store::NewPlan,
         }
     }
 
@@ -46,11 +53,6 @@ impl Store {
 /// The options among some parameters or settings.
 pub fn options_in(params: &[(String, String)]) -> Vec<String> {
     params.iter().filter(|(name, _)| name == OPTION_KEY).map(|(_, text)| text.clone()).collect()
-}
-
-/// The parameters that contain these options.
-pub fn as_params(options: &[SizingInputs]) -> Vec<(String, String)> {
-    options.iter().map(|option| (OPTION_KEY.to_owned(), format_option(&option.params()))).collect()
 }
 
 /// The state that opens the sizing of the fleet.
@@ -80,9 +82,11 @@ pub fn shown_options(model: &Model, inventory: &Inventory) -> Vec<SizingInputs> 
 pub fn edit(change: impl Fn(&mut Vec<SizingInputs>, &Inventory) + 'static) -> Action {
     Action::derive(move |model| {
         let inventory = Inventory::new(model);
-        let mut options = shown_options(model, &inventory);
+        let shown = shown_options(model, &inventory);
+        let mut options = shown.clone();
         change(&mut options, &inventory);
-        save(model, &inventory, options)
+        let has_errors = shown.iter().any(|option| option.url_errors.first_id().is_some());
+        if options == shown && !has_errors { Vec::new() } else { save(model, &inventory, options) }
     })
 }
 
@@ -90,6 +94,37 @@ pub fn edit(change: impl Fn(&mut Vec<SizingInputs>, &Inventory) + 'static) -> Ac
 pub fn step(change: impl Fn(&mut Vec<SizingInputs>, &Inventory) + 'static) -> Action {
     let action = edit(change);
     Action::derive(move |_| vec![Action::EndTyping, action.clone(), Action::EndTyping])
+}
+
+/// Changes the option at this position, and those that share its VMs and margins.
+pub fn edit_shared(
+    position: usize,
+    change: impl Fn(&mut SizingInputs, &Inventory) + 'static,
+) -> Action {
+    edit(move |options, inventory| {
+        let Some(shown) = options.get(position).cloned() else { return };
+        let sharing = options.iter_mut().filter(|option| option.shares_inputs_with(&shown));
+        sharing.for_each(|option| change(option, inventory));
+    })
+}
+
+/// Sets the plan's target, which those options then follow. In a fleet, or beside a target that
+/// counts racks or sites, they keep it as their own.
+pub fn set_target(position: usize, failures: u32) -> Action {
+    Action::derive(move |model| {
+        let target = Inventory::new(model).owner.and_then(|plan| host_target(&plan));
+        let mut actions = vec![Action::EndTyping];
+        if target.is_some_and(|target| target != failures) {
+            let patch = Patch::new(move |plan: &mut Plan| plan.policy.tolerate = Some(failures));
+            actions.push(Action::Edit(Edit::Keystroke(patch)));
+        }
+        actions.push(edit_shared(position, move |option, inventory| {
+            let is_own = failures != option.plan_target(inventory);
+            option.failures = if is_own { failures.to_string() } else { String::new() };
+        }));
+        actions.push(Action::EndTyping);
+        actions
+    })
 }
 
 fn save(model: &Model, inventory: &Inventory, mut options: Vec<SizingInputs>) -> Vec<Action> {
@@ -107,28 +142,73 @@ fn save(model: &Model, inventory: &Inventory, mut options: Vec<SizingInputs>) ->
     } else {
         shown
     };
-    let mut texts = if store == shown { Vec::new() } else { store.saved(model) };
-    let kept = texts.clone();
-    texts.extend(options_in(&as_params(&options)).into_iter().filter(|text| !kept.contains(text)));
+    let kept = if store == shown { Vec::new() } else { store.saved(model) };
     let as_param = |text: String| (OPTION_KEY.to_owned(), text);
-    let (params, saving) = match store {
-        Store::Address => (texts.into_iter().map(as_param).collect(), None),
-        Store::Plan => {
-            // A plan file with a longer text would not open.
-            let long = texts.extract_if(.., |text| text.len() > DOCUMENT_TEXT_BYTES).map(as_param);
-            let long = long.collect();
-            let patch =
-                Patch::new(move |plan: &mut headroom::Plan| plan.set_sizing_options(&texts));
-            (long, Some(Action::Edit(Edit::Keystroke(patch))))
-        }
-        Store::Fleet => {
-            let patch = Patch::new(move |settings: &mut Vec<(String, String)>| {
+    let (mut actions, mut params) = (Vec::new(), Vec::new());
+    if store == Store::Fleet {
+        let texts = joined(kept, &options, None);
+        actions.push(Action::Fleet(FleetAction::EditReport(Patch::new(
+            move |settings: &mut Vec<(String, String)>| {
                 settings.retain(|(name, _)| name != OPTION_KEY);
                 settings.extend(texts.iter().cloned().map(as_param));
-            });
-            (fleet_view_state().params, Some(Action::Fleet(FleetAction::EditReport(patch))))
+            },
+        ))));
+        params = fleet_view_state().params;
+    } else {
+        let mut plan = Plan::clone(model.plan());
+        if store == Store::NewPlan {
+            // The plan opens with the options as they were, so that the edit can be undone.
+            let mut before = shown_options(model, inventory);
+            plan = empty_plan(&before[0].platform);
+            take_target(&mut plan, &mut before);
+            write(&mut plan, Vec::new(), &before);
+            let notice = Notice::note("Your sizing is saved in this browser.");
+            actions.push(Action::Open(Rc::new(plan.clone()), notice));
+            take_target(&mut plan, &mut options);
         }
-    };
-    let view_state = ViewState { params, ..model.view_state.clone() };
-    saving.into_iter().chain([Action::Navigate(view_state)]).collect()
+        params.extend(write(&mut plan, kept, &options).into_iter().map(as_param));
+        params.extend((!params.is_empty()).then(|| ("vms".to_owned(), "cluster".to_owned())));
+        actions.push(Action::Edit(Edit::Describe(Rc::new(plan))));
+    }
+    actions.push(Action::Navigate(ViewState { params, ..model.view_state.with_view("size") }));
+    actions
+}
+
+fn empty_plan(platform: &str) -> Plan {
+    let platform = PlatformId::from_key(platform).unwrap_or(PlatformId::HyperV2025);
+    Plan::empty(&storage::unused_name("My sizing"), platform)
+}
+
+/// Moves a target that all options share into their new plan.
+fn take_target(plan: &mut Plan, options: &mut [SizingInputs]) {
+    let is_shared = options.windows(2).all(|pair| pair[0].failures == pair[1].failures);
+    plan.policy.tolerate =
+        options.first().filter(|_| is_shared).and_then(|first| first.failures.parse().ok());
+    if plan.policy.tolerate.is_some() {
+        options.iter_mut().for_each(|option| option.failures.clear());
+    }
+}
+
+/// Puts the options into a plan, and their rows too if it has nothing else. Returns those with which
+/// a plan file would be too long to open.
+fn write(plan: &mut Plan, kept: Vec<String>, options: &[SizingInputs]) -> Vec<String> {
+    let has_only_rows = vm_rows::are_whole_plan(plan);
+    if has_only_rows && !options.is_empty() {
+        plan.vms = options.iter().find_map(SizingInputs::typed_vms).unwrap_or_default();
+    }
+    let mut texts = joined(kept, options, has_only_rows.then_some(&plan.vms));
+    let long = texts.extract_if(.., |text| text.len() > DOCUMENT_TEXT_BYTES).collect();
+    plan.set_sizing_options(&texts);
+    long
+}
+
+/// The texts that are kept, followed by those of the options that they lack.
+fn joined(
+    kept: Vec<String>,
+    options: &[SizingInputs],
+    plan_vms: Option<&[VmGroup]>,
+) -> Vec<String> {
+    let texts = options.iter().map(|option| format_option(&option.params(plan_vms)));
+    let added = Vec::from_iter(texts.filter(|text| !kept.contains(text)));
+    [kept, added].concat()
 }

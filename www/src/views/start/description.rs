@@ -109,12 +109,13 @@ impl ClusterDescription {
             chosen_storage: plan.storage.kind,
             drives: plan.storage.drives.map(|drives| drives.to_string()).unwrap_or_default(),
             drive_size: plan.storage.drive_size.map(terabytes).unwrap_or_default(),
-            vms: plan
-                .vms
-                .iter()
-                .map(|vm| VMS.row(vm.count, vm.memory.assigned(), vm.vcpus))
-                .collect(),
+            vms: vm_rows::from_groups(&plan.vms),
         };
+        if vm_rows::are_whole_plan(plan) && !plan.sizing_options().is_empty() {
+            let vms = if form.vms.is_empty() { vm_rows::presets([""; 3]) } else { form.vms };
+            let hosts = vec![["", "256", "32"].map(str::to_owned)];
+            return Some(ClusterDescription { hosts, vms, ..form });
+        }
         (form.plan(Some(plan)).as_ref() == Ok(plan)).then_some(form)
     }
 

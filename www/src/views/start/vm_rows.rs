@@ -2,7 +2,7 @@
 
 use headroom::base::form_text::MemoryOwner;
 use headroom::base::words::capitalized;
-use headroom::model::VmGroup;
+use headroom::model::{Plan, VmGroup};
 use headroom::units::Memory;
 use headroom_model::edit::typed::parse::{check_total, max_count, row_memory};
 use headroom_model::edit::typed::{self, Size};
@@ -54,6 +54,18 @@ pub fn presets([small, medium, large]: [&str; 3]) -> Vec<Row> {
 /// Converts the rows to VM groups. Each keeps the other settings of the `existing` group at its position.
 pub fn parse(rows: &[Row], existing: &[VmGroup], errors: &mut FormErrors) -> Vec<VmGroup> {
     typed::vm_groups(&VMS.parse(rows, errors), existing)
+}
+
+/// A row for each VM group.
+pub fn from_groups(vms: &[VmGroup]) -> Vec<Row> {
+    vms.iter().map(|vm| VMS.row(vm.count, vm.memory.assigned(), vm.vcpus)).collect()
+}
+
+/// Whether a plan has no hosts, and no more about its VMs than such rows show.
+pub fn are_whole_plan(plan: &Plan) -> bool {
+    plan.hosts.is_empty()
+        && plan.vms.len() <= MAX_ROWS
+        && parse(&from_groups(&plan.vms), &[], &mut FormErrors::default()) == plan.vms
 }
 
 impl SizeTable {

@@ -14,8 +14,10 @@ use headroom_model::units::Memory;
 use headroom_solver::cluster::Dimension;
 use headroom_solver::cluster::sizing::{memory_breakdown, vm_demand};
 
-use super::inputs::{Inputs, needs_reinstall};
+use super::inputs::Inputs;
 use crate::advice::change::is_in_service;
+use crate::sizing::reserve::needs_reinstall;
+use crate::sizing::sources::stores_on_hosts;
 
 /// Whether memory suffices to reinstall one host at a time. Only the VMs that the hosts run today count.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -65,11 +67,6 @@ impl Conversion {
     pub fn keeps_spares(self) -> bool {
         matches!(self, Conversion::SpareHosts(3..))
     }
-}
-
-/// Whether the hosts' own drives store the disks.
-pub(super) fn stores_on_hosts(plan: &Plan) -> bool {
-    plan.storage_kind().is_on_hosts() || plan.storage.space_hosts.is_some()
 }
 
 /// The memory of the running VMs of `source`, as `platform` counts it.

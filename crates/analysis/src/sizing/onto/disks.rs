@@ -11,8 +11,9 @@ use headroom_model::edit::conversion::has_known_product;
 use headroom_model::model::{CheckKind, DiskBudget, ImportNote, NoteResult, Plan, PlatformId};
 use headroom_model::units::DiskSpace;
 
-use super::conversion::stores_on_hosts;
-use super::inputs::{is_same_cluster, needs_reinstall};
+use super::inputs::is_same_cluster;
+use crate::sizing::reserve::needs_reinstall;
+use crate::sizing::sources::stores_on_hosts;
 
 /// The disk space of arriving VMs that the target reaches, and that it may reach.
 #[derive(Default)]

@@ -6,19 +6,17 @@ use std::collections::BTreeSet;
 
 use headroom_model::base::problem::Problem;
 use headroom_model::base::words::{counted, list};
-use headroom_model::edit::conversion::{changes_product, has_known_product};
+use headroom_model::edit::conversion::has_known_product;
 use headroom_model::edit::names::{single_hosts, single_vms};
 use headroom_model::model::bounds::{MAX_HOSTS, MAX_VMS};
-use headroom_model::model::{
-    Assumable, CheckKind, HostGroup, HostState, PlacementRule, Plan, PlanPart, PlatformId,
-    RuleKind, VmGroup,
-};
+use headroom_model::model::{Assumable, HostGroup, HostState, Plan, VmGroup};
 use headroom_model::units::{Memory, count, excerpt};
 
 use super::Target;
 use crate::advice::change::is_in_service;
 use crate::sizing::errors::{invalid, no_vms, too_many_vms};
 use crate::sizing::request::Request;
+use crate::sizing::sources::{detach, without_host_findings};
 
 /// The most clusters that a title names.
 const MAX_NAMES: usize = 3;
@@ -67,16 +65,11 @@ impl<'a> Inputs<'a> {
         let occupied = owners.iter().copied().filter(|owner| owner.vm_count() > 0);
         let mut sources = Vec::from_iter(occupied.cloned().chain(arriving));
         if sources.is_empty() {
-            // This plan receives the totals.
-            sources.push(owners[0].clone());
+            // This plan receives the totals. Typed hosts have no settings for them.
+            let with_settings = others.first().filter(|_| is_typed(owners[0]));
+            sources.push(Plan::clone(with_settings.unwrap_or(&owners[0])));
         }
-        let default_hardness = sources[0].policy.anti_affinity_is_hard;
-        for source in &mut sources {
-            drop_access_findings(source);
-            if source.policy.anti_affinity_is_hard != default_hardness {
-                pin_hardness(source);
-            }
-        }
+        detach(&mut sources);
         let name = own_names.or(arriving_names).unwrap_or_else(|| "New cluster".to_owned());
         Ok(Inputs { owners, sources, hosts, has_arrivals, name, title })
     }
@@ -89,15 +82,17 @@ impl<'a> Inputs<'a> {
     /// The plan whose platform applies unless the request names one. A bare list of hosts has none.
     pub fn platform_source(&self) -> &Plan {
         let owner = self.owners[0];
-        let is_typed = owner.vms.is_empty() && owner.extras().is_assumed(Assumable::Platform);
-        if has_known_product(owner) && !is_typed { owner } else { &self.sources[0] }
+        if has_known_product(owner) && !is_typed(owner) { owner } else { &self.sources[0] }
+    }
+
+    /// Whether the hosts are typed as a size, so that their drives are to be bought.
+    pub fn has_new_hardware(&self) -> bool {
+        self.owners.iter().all(|owner| is_typed(owner) && !owner.is_imported())
     }
 }
 
-/// Whether hosts need another operating system to change between these platforms.
-pub(super) fn needs_reinstall(old: &Plan, new: &Plan) -> bool {
-    changes_product(old, new)
-        || (old.platform == PlatformId::AzureLocal) != (new.platform == PlatformId::AzureLocal)
+fn is_typed(owner: &Plan) -> bool {
+    owner.vms.is_empty() && owner.extras().is_assumed(Assumable::Platform)
 }
 
 fn check_hosts(hosts: &[HostGroup], target: Target) -> Result<(), Problem> {
@@ -133,8 +128,7 @@ fn check_hosts(hosts: &[HostGroup], target: Target) -> Result<(), Problem> {
 
 /// A source without the VMs that the target already has, and without findings about its own hosts.
 fn arrivals(source: &Plan, target: &Plan) -> Plan {
-    let mut plan = source.clone();
-    plan.edit_findings(|notes| notes.retain(|note| note.part() != Some(PlanPart::Hosts)));
+    let mut plan = without_host_findings(source);
     if source == target || is_same_cluster(source, target) {
         let present = BTreeSet::from_iter(target.vms.iter().flat_map(VmGroup::member_names));
         plan.pin_cpu_load();
@@ -154,36 +148,6 @@ pub(super) fn is_same_cluster(source: &Plan, target: &Plan) -> bool {
         && (source.has_own_name() || source.vms == target.vms)
         && source.host_count() == target.host_count()
         && host_names(source) == host_names(target)
-}
-
-/// Drops the findings about networks that only some hosts have, because those limits are dropped too.
-fn drop_access_findings(plan: &mut Plan) {
-    let limited = plan.vms.iter().filter(|vm| vm.is_bound_by_access());
-    let limited = BTreeSet::from_iter(limited.map(|vm| vm.name.clone()));
-    plan.edit_findings(|notes| {
-        notes.retain(|note| {
-            note.check != CheckKind::Rules
-                || note.vms.is_empty()
-                || !note.vms.iter().all(|vm| limited.contains(vm))
-        })
-    });
-}
-
-/// Copies a plan's setting for anti-affinity into its rules, so that another plan's does not apply.
-fn pin_hardness(plan: &mut Plan) {
-    let Some(is_hard) = plan.policy.anti_affinity_is_hard else { return };
-    for vm in &mut plan.vms {
-        if let Some(name) = vm.anti_affinity.take() {
-            let rule = PlacementRule { name, by: vm.anti_affinity_by, ..PlacementRule::default() };
-            vm.rules.push(rule.name.clone());
-            if !plan.rules.contains(&rule) {
-                plan.rules.push(rule);
-            }
-        }
-    }
-    for rule in plan.rules.iter_mut().filter(|rule| rule.kind == RuleKind::AntiAffinity) {
-        rule.hard.get_or_insert(is_hard);
-    }
 }
 
 /// The names of some plans, if each has one.

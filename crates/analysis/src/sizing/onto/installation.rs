@@ -9,27 +9,29 @@ use std::collections::BTreeSet;
 
 use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
-use headroom_model::edit::conversion::has_known_product;
 use headroom_model::edit::names::single_hosts;
 use headroom_model::model::{
     CheckKind, FailureUnit, HostGroup, ImportNote, NoteResult, Plan, Scheduler, StorageKind,
 };
 use headroom_model::settings::Effort;
 use headroom_model::settings::choices::Choice;
-use headroom_model::units::{DiskSpace, Percent};
+use headroom_model::units::DiskSpace;
 use headroom_solver::cluster::Cluster;
 use headroom_solver::survival::Health;
 use headroom_solver::survival::quorum::Quorum;
 
-use super::conversion::{Conversion, stores_on_hosts};
-use super::inputs::{Inputs, needs_reinstall};
+use super::conversion::Conversion;
+use super::inputs::Inputs;
 use super::{Fit, options, validated};
 use crate::advice::change::is_in_service;
 use crate::advice::fixes::restart::SIZE_AWARE;
 use crate::advice::recommendation::Assessed;
 use crate::capacity::memory_sum::MemorySum;
-use crate::sizing::caveats::{has_locations, is_gap, vm_changes};
+use crate::sizing::caveats::{dropped_settings, has_locations, is_gap, vm_changes};
+use crate::sizing::exclude::is_platform_vm;
 use crate::sizing::request::{Request, STORAGE_KINDS};
+use crate::sizing::reserve::{follow_present, has_same_software};
+use crate::sizing::sources::stores_on_hosts;
 use crate::sizing::storage::needed_raw;
 use crate::sizing::template::Template;
 use crate::sizing::trial::keeps_scheduler;
@@ -56,23 +58,73 @@ pub(super) fn build(
     set_hosts(&mut plan, inputs);
     keep_location_target(&mut plan, &workload.first_source, inputs);
     options::apply(&mut plan, request);
+    if inputs.occupied_owners() == 0 {
+        changes.extend(follow_present_hosts(&mut plan, workload));
+    }
     let cluster = validated(&plan)?;
-    let assumed_clock = assumed_clock(&plan).filter(|_| inputs.occupied_owners() == 0);
     let raw_per_host = complete_storage(&mut plan, &cluster, model);
-    if !plan.storage_kind().is_on_hosts() && completed.is_hyperconverged {
-        add_storage_finding(&mut plan, "The storage on the hosts needs a replacement.".to_owned());
+    let is_on_hosts = plan.storage_kind().is_on_hosts();
+    let lacks_storage = if is_on_hosts {
+        !has_known_drives(&plan)
+    } else {
+        workload.lacks_shared_storage || completed.is_hyperconverged
+    };
+    // Without disk sizes, the space is assumed to suffice.
+    let may_lack_space =
+        lacks_storage && !inputs.has_new_hardware() && workload.demand.storage.is_some();
+    if may_lack_space && (is_on_hosts || completed.is_hyperconverged) {
+        add_storage_finding(&mut plan, raw_per_host);
     }
     add_witness(&mut plan, &cluster)?;
     plan.policy.scheduler = scheduler(&plan)?;
 
-    let first = std::slice::from_ref(&workload.first_source);
-    let sources = [first, &workload.other_sources].concat();
-    let mut notes =
-        [workload.selection.clone(), vm_changes(&sources, &plan.hosts), changes].concat();
-    notes.extend(workload.replaced.iter().cloned().chain(assumed_clock));
-    let conversion = Conversion::new(inputs, &sources[..inputs.occupied_owners()], &plan);
-    let adds_vms = inputs.has_arrivals || request.years > 0 && request.growth > Percent::default();
-    Ok(Fit { plan, adds_vms, keeps_running: false, conversion, raw_per_host, notes })
+    let sources = Vec::from_iter(workload.sources().cloned());
+    let (of_vms, about_vms) = vm_changes(&sources, &plan.hosts);
+    let mut notes = [workload.selection.clone(), about_vms, changes].concat();
+    notes.extend(workload.replaced.iter().cloned().chain(dropped_setup(&sources[0], &plan)));
+    Ok(Fit {
+        demand: workload.demand,
+        adds_vms: inputs.has_arrivals || workload.demand.growth.is_some(),
+        keeps_running: false,
+        conversion: Conversion::new(inputs, &sources[..inputs.occupied_owners()], &plan),
+        raw_per_host,
+        buys_storage: lacks_storage && (inputs.has_new_hardware() || !is_on_hosts),
+        treatments: [treatments(&plan, workload), of_vms].concat(),
+        notes,
+        plan,
+    })
+}
+
+/// Names what an installation does differently than the present clusters, apart from [`vm_changes`].
+fn treatments(plan: &Plan, workload: &Workload) -> Vec<&'static str> {
+    let any_source = |is_true: &dyn Fn(&Plan) -> bool| workload.sources().any(is_true);
+    let is_placed = |source: &Plan| source.vms.iter().any(|vm| !vm.current_hosts.is_empty());
+    let has_own_setup = |source: &Plan| {
+        let mut open = source.findings().filter(|note| note.result == NoteResult::Unread);
+        open.any(|note| !is_gap(note))
+            || source.hosts.iter().any(|host| host.failover_only || host.votes.is_some())
+            || dropped_setup(source, plan).is_some()
+    };
+    let has_platform_vms = workload.replaced.is_some() || plan.vms.iter().any(is_platform_vm);
+    let has_other_rules = plan.rules != workload.plan.rules
+        || plan.policy.anti_affinity_is_hard != workload.plan.policy.anti_affinity_is_hard;
+    let names = [
+        (any_source(&is_placed), "even spread"),
+        (any_source(&has_own_setup), "default settings"),
+        (has_platform_vms, "the platform's own VMs"),
+        (has_other_rules, "no soft rules"),
+        (
+            plan.control_plane_nodes() > workload.plan.control_plane_nodes(),
+            "a larger control plane",
+        ),
+        (plan.specifies_monitors(), "a Ceph monitor on each host"),
+    ];
+    names.into_iter().filter_map(|(applies, name)| applies.then_some(name)).collect()
+}
+
+/// Names the dropped settings, except those of the storage, which is described separately.
+fn dropped_setup(source: &Plan, plan: &Plan) -> Option<String> {
+    dropped_settings(source, &Plan { storage: source.storage.clone(), ..plan.clone() })
 }
 
 /// The request, completed with the storage of the owners and the failure target of an empty one.
@@ -93,12 +145,18 @@ fn with_target_settings(inputs: &Inputs, request: &Request, key: &str) -> Reques
     request
 }
 
-/// Names the default clock, if a measured load is compared with it.
-fn assumed_clock(plan: &Plan) -> Option<String> {
-    let default = HostGroup::DEFAULT_CLOCK;
-    let is_default = plan.hosts.iter().all(|host| plan.extras().is_clock_assumed(host));
-    (is_default && plan.policy.cpu_load.is_some())
-        .then(|| format!("The cores count as {default}, which is assumed unless a clock is given."))
+/// Gives hosts without VMs the reserve and the clock that counted ones get, and names what is assumed.
+fn follow_present_hosts(plan: &mut Plan, workload: &Workload) -> Vec<String> {
+    const RESERVE: &str = "The host reserve is derived from that of the present hosts.";
+    let mut sentences = Vec::from_iter(follow_present(plan, workload).then(|| RESERVE.to_owned()));
+    if workload.needs_clock() && plan.hosts.iter().all(|host| plan.extras().is_clock_assumed(host))
+    {
+        let clock = workload.slowest_clock().unwrap_or(HostGroup::DEFAULT_CLOCK);
+        plan.hosts.iter_mut().for_each(|host| host.clock = clock);
+        sentences
+            .push(format!("The cores count as {clock}, which is assumed unless a clock is given."));
+    }
+    sentences
 }
 
 fn owner_has_drives(owner: &Plan) -> bool {
@@ -156,7 +214,9 @@ fn set_hosts(plan: &mut Plan, inputs: &Inputs) {
     }
     let smallest_raw = inputs.owners.iter().map(|owner| owner.storage.raw).min().flatten();
     plan.storage.raw = smallest_raw.filter(|_| plan.storage_kind().is_on_hosts());
-    (plan.storage.drives, plan.storage.drive_size) = (None, None);
+    // New hardware has as many drives as today, because they determine the memory for Ceph.
+    plan.storage.drives.take_if(|_| !inputs.has_new_hardware());
+    plan.storage.drive_size = None;
     let owner = inputs.owners[0];
     if owner.network.link_speed.is_some() && owner.vm_count() == 0 && !owner.has_guessed_link() {
         plan.set_link_speed(owner.network.link_speed);
@@ -166,11 +226,8 @@ fn set_hosts(plan: &mut Plan, inputs: &Inputs) {
 /// A host of `owner` as a part of `plan`. Its reserve stays only with the software that it is for.
 fn reinstalled(host: &HostGroup, owner: &Plan, plan: &Plan) -> HostGroup {
     let has_drives = plan.storage_kind().is_on_hosts();
-    let keeps_platform = !has_known_product(owner) || !needs_reinstall(owner, plan);
-    let keeps_storage = owner.storage_kind() == plan.storage_kind()
-        || !has_drives && !owner.storage_kind().is_on_hosts();
     HostGroup {
-        reserve: host.reserve.filter(|_| keeps_platform && keeps_storage),
+        reserve: host.reserve.filter(|_| has_same_software(owner, plan)),
         drives: host.drives.or(owner.storage.drives).filter(|_| has_drives),
         drive_size: host.drive_size.or(owner.storage.drive_size).filter(|_| has_drives),
         votes: None,
@@ -195,30 +252,22 @@ fn keep_location_target(plan: &mut Plan, source: &Plan, inputs: &Inputs) {
 }
 
 /// Specifies the protection of storage on the hosts, and returns the raw space that each host needs.
-/// Without drives, it leaves the storage check unconfirmed.
 fn complete_storage(plan: &mut Plan, cluster: &Cluster, model: HostGroup) -> Option<DiskSpace> {
     let pool = cluster.storage.first().filter(|pool| pool.kind.is_on_hosts())?;
-    let storage = &mut plan.storage;
-    storage.protection = Some(pool.protection);
-    let has_drives = |host: &HostGroup| {
-        let size = host.drive_size.or(storage.drive_size);
-        host.drives == Some(0) || host.drives.or(storage.drives).and(size).is_some()
-    };
-    let is_known = storage.raw.is_some() || plan.hosts.iter().all(has_drives);
+    plan.storage.protection = Some(pool.protection);
     let count = cluster.hosts_in_service().count() as u32;
     let mut uniform = Plan { hosts: vec![HostGroup { count, ..model }], ..plan.clone() };
     (uniform.policy.failure_unit, uniform.policy.witness_place) = (None, None);
     (uniform.storage.apart, uniform.storage.drive_size) = (None, None);
-    let raw = needed_raw(&uniform);
-    if is_known {
-        return raw;
-    }
-    let need = raw.map_or(String::new(), |raw| {
-        format!(" With {}, each host needs {raw} of raw space.", pool.protection.word().phrase)
-    });
-    let kind = storage_name(pool.kind);
-    add_storage_finding(plan, format!("The capacity of {kind} is unknown.{need}"));
-    raw
+    needed_raw(&uniform)
+}
+
+fn has_known_drives(plan: &Plan) -> bool {
+    let has_drives = |host: &HostGroup| {
+        let size = host.drive_size.or(plan.storage.drive_size);
+        host.drives == Some(0) || host.drives.or(plan.storage.drives).and(size).is_some()
+    };
+    plan.storage.raw.is_some() || plan.hosts.iter().all(has_drives)
 }
 
 /// The name of a storage type, distinct from that of its platform.
@@ -226,7 +275,16 @@ pub fn storage_name(kind: StorageKind) -> &'static str {
     if kind == StorageKind::Nutanix { "Nutanix AOS storage" } else { kind.word().label }
 }
 
-fn add_storage_finding(plan: &mut Plan, text: String) {
+/// Leaves the storage check unconfirmed. `raw` is the space that each host needs.
+fn add_storage_finding(plan: &mut Plan, raw: Option<DiskSpace>) {
+    let need = raw.zip(plan.storage.protection).map_or(String::new(), |(raw, protection)| {
+        format!(" With {}, each host needs {raw} of raw space.", protection.word().phrase)
+    });
+    let text = if plan.storage_kind().is_on_hosts() {
+        format!("The capacity of {} is unknown.{need}", storage_name(plan.storage_kind()))
+    } else {
+        "The storage on the hosts needs a replacement.".to_owned()
+    };
     let note = ImportNote::new(CheckKind::Storage, NoteResult::NotExported, text);
     plan.edit_findings(|notes| {
         notes.push(ImportNote { code: Some(code::NEW_STORAGE.into()), ..note })

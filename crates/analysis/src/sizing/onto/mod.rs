@@ -19,7 +19,7 @@ pub use margins::{Margin, exceeded_margins};
 
 use headroom_model::base::problem::{Problem, Severity};
 use headroom_model::edit::typed::{Size, TypedCluster};
-use headroom_model::model::{Plan, Platform, PlatformId, PlatformVersion};
+use headroom_model::model::{Plan, Platform, PlatformId, PlatformVersion, StorageKind};
 use headroom_model::settings::Effort;
 use headroom_model::units::DiskSpace;
 use headroom_solver::cluster::Cluster;
@@ -28,7 +28,7 @@ use headroom_solver::validate;
 
 use super::errors::no_vms;
 use super::request::{HostModel, Request};
-use super::workload::{self, Workload};
+use super::workload::{self, Demand, Workload};
 use inputs::Inputs;
 
 /// The hosts that receive the VMs.
@@ -72,10 +72,13 @@ pub struct OntoOption {
 #[derive(Debug, Clone, PartialEq)]
 pub struct Fit {
     plan: Plan,
+    demand: Demand,
     adds_vms: bool,
     keeps_running: bool,
     conversion: Option<Conversion>,
     raw_per_host: Option<DiskSpace>,
+    buys_storage: bool,
+    treatments: Vec<&'static str>,
     notes: Vec<String>,
 }
 
@@ -114,6 +117,29 @@ impl Fit {
     pub fn notes(&self) -> &[String] {
         &self.notes
     }
+
+    /// The workload.
+    #[doc(hidden)]
+    pub fn demand(&self) -> Demand {
+        self.demand
+    }
+
+    /// Whether the plan relies on shared storage or on drives that have yet to be bought.
+    #[doc(hidden)]
+    pub fn buys_storage(&self) -> bool {
+        self.buys_storage
+    }
+
+    /// Short names for the ways in which the VMs are treated differently than today.
+    #[doc(hidden)]
+    pub fn treatments(&self) -> &[&'static str] {
+        &self.treatments
+    }
+
+    /// This workload, with the plan of one of the clusters among which it is divided.
+    pub(super) fn narrowed_to(&self, part: Fit) -> Fit {
+        Fit { plan: part.plan, raw_per_host: part.raw_per_host, ..self.clone() }
+    }
 }
 
 /// Puts the VMs of these plans onto given hosts.
@@ -144,6 +170,7 @@ pub fn size_onto(plans: &[Plan], target: Target, request: &Request) -> Result<On
     options::check(request)?;
     let inputs = Inputs::new(plans, target, request)?;
     let mut workload = workload::extract_onto(&inputs.sources, request, &inputs.hosts)?;
+    workload.lacks_shared_storage &= inputs.owners[0].storage_kind() != StorageKind::External;
     if request.cpu_peak.is_some() && inputs.has_arrivals && inputs.occupied_owners() > 0 {
         workload
             .selection

@@ -13,14 +13,15 @@ use headroom_model::settings::Effort;
 use headroom_model::units::Megahertz;
 
 use super::disks::Reach;
-use super::inputs::{Inputs, needs_reinstall};
+use super::inputs::Inputs;
 use super::{Fit, options, validated};
 use crate::advice::change::placed;
 use crate::sizing::caveats::vm_changes;
-use crate::sizing::exclude::is_excluded;
+use crate::sizing::exclude::{is_excluded, is_platform_vm};
 use crate::sizing::growth::grow;
 use crate::sizing::request::Request;
-use crate::sizing::workload::{Workload, add_vms, is_platform_vm};
+use crate::sizing::reserve::needs_reinstall;
+use crate::sizing::workload::{Workload, add_vms};
 
 /// The target on the platform with this key. `None` if that, or the requested storage, needs a new
 /// installation.
@@ -90,11 +91,18 @@ pub(super) fn add_workload(
             plan = placed(&plan, &cluster, &found.placement);
         }
     }
-    let notes =
-        [workload.selection.clone(), about_disks, vm_changes(&workload.other_sources, &hosts)]
-            .concat();
-    let adds_vms = plan.vms.len() > own_groups;
-    Ok(Fit { plan, adds_vms, keeps_running: true, conversion: None, raw_per_host: None, notes })
+    let (treatments, about_vms) = vm_changes(&workload.other_sources, &hosts);
+    Ok(Fit {
+        adds_vms: plan.vms.len() > own_groups,
+        plan,
+        demand: workload.demand,
+        keeps_running: true,
+        conversion: None,
+        raw_per_host: None,
+        buys_storage: false,
+        treatments,
+        notes: [workload.selection.clone(), about_disks, about_vms].concat(),
+    })
 }
 
 /// The load of the workload, and of the platform's own VMs, which it omits.

@@ -7,17 +7,18 @@
 pub mod onto;
 pub mod options;
 mod tables;
+mod terms;
 
 pub use tables::{breakdown_table, needs_table, parameters_table};
 
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::Overview;
-use headroom_analysis::sizing::{Constraint, Design, Item, Sizing, SizingOption};
+use headroom_analysis::sizing::{Constraint, Design, Item, Resource, Sizing, SizingOption};
 use headroom_assess::assess::checks::Summary;
 use headroom_assess::assess::checks::words::memory_rounded_up;
 use headroom_model::base::words::{counted, list, vms};
 use headroom_model::settings::choices::Choice;
-use headroom_model::units::{Percent, count};
+use headroom_model::units::{DiskSpace, Memory, Percent, count};
 
 use super::blocks::Table;
 use tables::{NONE, without_empty_columns};
@@ -25,11 +26,10 @@ use tables::{NONE, without_empty_columns};
 const CANNOT_REBUILD: &str = "Rebuilding the data of a failed host would take another host.";
 
 /// The VMs and their total demand, as a noun phrase.
-pub fn demand(sizing: &Sizing) -> String {
-    let amounts =
-        [memory_rounded_up(sizing.memory.kib() as i64), counted(sizing.vcpus, "vCPU", "vCPUs")];
-    let disks = sizing.storage.map(|space| format!("{space} of disk space"));
-    format!("{} with {}", vms(sizing.vms), list(amounts.into_iter().chain(disks), usize::MAX))
+fn demand_phrase(number: u64, memory: Memory, vcpus: u64, disks: Option<DiskSpace>) -> String {
+    let amounts = [memory_rounded_up(memory.kib() as i64), counted(vcpus, "vCPU", "vCPUs")];
+    let disks = disks.map(|space| format!("{space} of disk space"));
+    format!("{} with {}", vms(number), list(amounts.into_iter().chain(disks), usize::MAX))
 }
 
 /// The host counts of some options, as in "11 to 12 hosts".
@@ -63,7 +63,8 @@ pub fn headline(sizing: &Sizing) -> String {
         }
         _ => String::new(),
     };
-    format!("You need {hosts} for {}, {target}.{note}", demand(sizing))
+    let demand = demand_phrase(sizing.vms, sizing.memory, sizing.vcpus, sizing.storage);
+    format!("You need {hosts} for {demand}, {target}.{note}")
 }
 
 /// A row for each platform and host model.
@@ -162,8 +163,7 @@ pub fn explanation(option: &SizingOption) -> Vec<String> {
     sentences
 }
 
-/// The parts of the [`explanation`] that a table of figures lacks, as labeled sentences. They omit
-/// the host count, so that options can share them.
+/// The parts of the [`explanation`] that a table of figures lacks, as labeled sentences.
 pub fn reasons(design: &Design) -> Vec<(&'static str, String)> {
     let mut lines = Vec::new();
     if design.is_undecided {
@@ -173,10 +173,11 @@ pub fn reasons(design: &Design) -> Vec<(&'static str, String)> {
         let result = format!("A smaller cluster {}.", smaller_result(design));
         lines.extend([result, design.limit.reason.clone()].map(|text| ("Why not fewer", text)));
     }
-    lines.extend(margin_sources(design).map(|text| ("Margin", text)));
+    lines.extend(bare_minimum(design).into_iter().flatten().map(|text| ("Margin", text)));
     lines.extend(large_vm_advice(design).map(|text| ("Large VMs", text)));
     let rebuild = design.storage.cannot_rebuild.then(|| CANNOT_REBUILD.to_owned());
-    let setup = cluster_sizes(design).into_iter().chain(requirements(design)).chain(rebuild);
+    let external = design.storage.external.and_then(|_| storage(design));
+    let setup = cluster_sizes(design).into_iter().chain(external).chain(rebuild);
     lines.extend(setup.map(|text| ("Set up", text)));
     lines
 }
@@ -257,14 +258,47 @@ pub fn one_fewer(design: &Design) -> String {
     }
     let hosts = counted(limit.hosts.into(), "host", "hosts");
     let text = format!("A cluster of {hosts} {}. {}", smaller_result(design), limit.reason);
-    match design.bare_minimum.zip(margin_sources(design)) {
-        Some((minimum, sources)) => {
-            let hosts = counted(minimum, "host", "hosts");
-            let condition =
-                if design.minimum_needs_placement() { " and a planned placement" } else { "" };
-            format!("{text} Every check passes with {hosts}{condition}. {sources}")
+    Vec::from_iter([text].into_iter().chain(bare_minimum(design).into_iter().flatten())).join(" ")
+}
+
+/// States the count without margins, and the margins that raise it.
+fn bare_minimum(design: &Design) -> Option<[String; 2]> {
+    let hosts = counted(design.bare_minimum?, "host", "hosts");
+    let condition = if design.minimum_needs_placement() { " and a planned placement" } else { "" };
+    Some([format!("Every check passes with {hosts}{condition}."), margin_sources(design)?])
+}
+
+/// The resource that rules out one host fewer, with the margin at which it was counted.
+pub fn set_by(design: &Design) -> String {
+    let most_hosts = design.needs.iter().map(|need| need.hosts).max();
+    let sets_count = |constraint| {
+        let mut needs = design.needs.iter();
+        needs.any(|need| need.constraint == constraint && Some(need.hosts) == most_hosts)
+    };
+    let with_margin = design.clusters.first().and_then(|plan| {
+        Some(match design.limit.resource {
+            Resource::Memory if sets_count(Constraint::Memory) => {
+                format!("memory, up to {} full", plan.policy.target?)
+            }
+            Resource::Cpu if sets_count(Constraint::CpuRatio) => {
+                format!("CPU, up to {}", terms::vcpus_per_core(plan.policy.vcpu_target?))
+            }
+            Resource::Cpu if sets_count(Constraint::CpuLoad) => {
+                format!("CPU, up to {} load", plan.policy.cpu_target?)
+            }
+            _ => return None,
+        })
+    });
+    match (with_margin, design.limit.resource) {
+        (Some(resource), _) => format!("Set by {resource}"),
+        (_, Resource::Memory)
+            if sets_count(Constraint::LargestVm) && !sets_count(Constraint::Placement) =>
+        {
+            "Set by the largest VM".to_owned()
         }
-        None => text,
+        (_, Resource::Minimum) => "Minimum cluster size".to_owned(),
+        (_, Resource::Cpu) => "Set by CPU".to_owned(),
+        _ => format!("Set by {}", design.limit_label().to_ascii_lowercase()),
     }
 }
 

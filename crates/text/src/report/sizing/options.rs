@@ -1,14 +1,16 @@
 //! The figures by which options are compared. Each comes from the overview of the option's plan.
 
 use headroom_analysis::analysis::overview::Overview;
-use headroom_analysis::sizing::Price;
-use headroom_assess::assess::checks::{SummaryStatus, words};
-use headroom_model::base::words::{counted, vms};
+use headroom_analysis::sizing::{Columns, Fit, Price};
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_assess::assess::checks::cpu::{load_and_capacity, vcpus_and_cores};
+use headroom_model::base::words::counted;
 use headroom_model::model::Plan;
-use headroom_model::units::{Memory, count};
+use headroom_model::units::count;
 use serde::{Deserialize, Serialize};
 
 use super::onto::{failure_figure, headroom_figure, now_and_then, second_plan_clause};
+use super::terms::{WORKLOAD, is_notable, terms};
 use crate::report::brief::{FailureLoad, drawn_loads, memory_amounts};
 use crate::report::migration::rounded_time;
 use crate::report::operations::update::shutdown_sentence;
@@ -22,17 +24,22 @@ pub const MEMORY: &str = "Memory";
 /// The label of the row with the cost.
 pub const COST: &str = "Cost";
 
-/// The labels of all rows, in their order.
+/// The labels of the figures, in their order. The terms and the cost follow them.
 pub const LABELS: [&str; 8] = [
     HOSTS,
     FAILURES,
     MEMORY,
+    "CPU",
     "Headroom",
     "Slowest migration",
     "Patching all hosts",
     "Licensed cores",
-    COST,
 ];
+
+/// The title of the column with the present hosts.
+pub fn today_title(has_growth: bool) -> &'static str {
+    if has_growth { "Today, with growth" } else { "Today" }
+}
 
 /// One column of the comparison.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -44,25 +51,30 @@ pub struct OptionFigures {
     pub label: String,
     /// The memory use after the target failures.
     pub load: Option<FailureLoad>,
-    /// The label and the text of each row. That of [`FAILURES`] follows the status.
+    /// The label and the text of each figure. That of [`FAILURES`] follows the status.
     pub rows: Vec<(String, String)>,
-    /// The cost, and what it omits. Only costs that omit the same can be compared.
-    pub cost: Option<(u64, [bool; 2])>,
+    /// The same for the conditions under which the figures hold.
+    pub terms: Vec<(String, String)>,
+    /// The text of the row [`COST`].
+    pub cost_text: Option<String>,
+    /// The cost, and what it omits. A cost is lower than another only if it omits no more.
+    pub cost: Option<(u64, [bool; 3])>,
 }
 
 impl OptionFigures {
-    /// Words the overview of an option's plan.
-    pub fn new(overview: Overview, price: Option<Price>) -> OptionFigures {
+    /// Words the overview of `fit`, which is one of `columns`.
+    pub fn new(columns: &Columns, fit: &Fit, overview: Overview) -> OptionFigures {
+        let (price, others) = (columns.price(fit), &columns.further_clusters);
         let (plan, load) = (overview.plan(), drawn_loads(overview).into_iter().next());
         let texts = [
-            Some(hosts(plan)),
+            Some(all_hosts(plan, others)),
             Some(failures(overview)),
             load.as_ref().map(memory),
+            cpu(overview),
             Some(now_and_then(overview, headroom_figure)),
             overview.migration().slowest().map(|vm| rounded_time(vm.total())),
             patch_time(overview),
-            price.map(|price| licensed_cores(plan, price)),
-            price.and_then(|price| cost(plan, price)),
+            Some(licensed_cores(plan, others, price)),
         ];
         let rows = LABELS.into_iter().zip(texts);
         let rows = rows.filter_map(|(label, text)| Some((label.to_owned(), text?)));
@@ -71,18 +83,59 @@ impl OptionFigures {
             label: overview.answers().uncounted_summary().label,
             load,
             rows: rows.collect(),
-            cost: price
-                .and_then(|price| Some((price.cost?, [price.omits_hosts, price.omits_licenses]))),
+            terms: terms(fit, overview).map(|(label, text)| (label.to_owned(), text)).into(),
+            cost_text: cost(plan, price),
+            cost: price.cost.map(|cost| {
+                let omits_storage = fit.buys_storage() && !plan.storage_kind().is_on_hosts();
+                (cost, [price.omits_hosts, price.omits_licenses, omits_storage])
+            }),
         }
     }
 }
 
-/// The VMs of a plan, such as `104 VMs with 1,376 GiB and 312 vCPUs`.
-pub fn workload(plan: &Plan) -> String {
-    let memory = plan.vms.iter().map(|vm| vm.memory.assigned().times(vm.count.into()));
-    let vcpus = plan.vms.iter().map(|vm| u64::from(vm.vcpus) * u64::from(vm.count)).sum();
-    let memory = words::memory_rounded_up(memory.fold(Memory::ZERO, Memory::plus).kib() as i64);
-    format!("{} with {memory} and {}", vms(plan.vm_count()), counted(vcpus, "vCPU", "vCPUs"))
+/// The terms that all columns of a comparison share.
+pub struct SharedTerms<'a> {
+    shared: Vec<&'a (String, String)>,
+    /// The first column's other terms.
+    differing: Vec<&'a (String, String)>,
+}
+
+impl<'a> SharedTerms<'a> {
+    /// Compares the columns that have a result.
+    pub fn new(columns: impl Iterator<Item = &'a OptionFigures> + Clone) -> SharedTerms<'a> {
+        let terms = columns.clone().take(1).flat_map(|first| &first.terms);
+        let (shared, differing) =
+            terms.partition(|term| columns.clone().all(|column| column.terms.contains(term)));
+        SharedTerms { shared, differing }
+    }
+
+    /// For example, `For 72 VMs with 864 GiB and 216 vCPUs`.
+    pub fn workload(&self) -> String {
+        let shared = self.shared.iter().find(|(label, _)| label == WORKLOAD);
+        format!("For {}", shared.map_or("the VMs of each option", |(_, text)| text))
+    }
+
+    /// The others, as in `Target: 1 host failure. Storage: SAN or NAS.`
+    pub fn conditions(&self) -> String {
+        let shown =
+            self.shared.iter().filter(|(label, text)| label != WORKLOAD && is_notable(text));
+        Vec::from_iter(shown.map(|(label, text)| format!("{label}: {text}."))).join(" ")
+    }
+
+    /// The figures of a column, and its terms that are not shared.
+    pub fn rows(&self, column: &'a OptionFigures) -> impl Iterator<Item = &'a (String, String)> {
+        let differs = |label: &String| self.differing.iter().any(|(other, _)| other == label);
+        column.rows.iter().chain(column.terms.iter().filter(move |(label, _)| differs(label)))
+    }
+}
+
+/// The hosts of all clusters. The other figures describe the first.
+fn all_hosts(first: &Plan, others: &[Plan]) -> String {
+    if others.is_empty() {
+        return hosts(first);
+    }
+    let total = count(others.iter().chain([first]).map(Plan::host_count).sum());
+    format!("{total} in {} clusters. The first has {}.", others.len() + 1, hosts(first))
 }
 
 /// For example, `4 × 768 GiB, 48 cores`. Unequal hosts are only counted.
@@ -120,6 +173,17 @@ fn memory(load: &FailureLoad) -> String {
     format!("{}% of {remaining} if {}{shortfall}", load.percent, load.failed)
 }
 
+/// The ratio and any measured load after the target failures, rounded up as in the CPU check.
+fn cpu(overview: Overview) -> Option<String> {
+    let (plan, cluster) = (overview.plan(), &overview.answers().cluster);
+    let (vcpus, cores) = Some(vcpus_and_cores(plan, cluster)).filter(|(_, cores)| *cores > 0)?;
+    let tenths = (vcpus * 10).div_ceil(cores);
+    let load = load_and_capacity(plan, cluster).map_or(String::new(), |(load, capacity)| {
+        format!(", {}% of {capacity}", load.times(100).mhz().div_ceil(capacity.mhz().max(1)))
+    });
+    Some(format!("{}.{} vCPUs per core{load}", tenths / 10, tenths % 10))
+}
+
 /// A schedule means nothing for VMs that do not all run.
 fn patch_time(overview: Overview) -> Option<String> {
     overview.memory_after(0).shortfall().is_none().then_some(())?;
@@ -129,8 +193,9 @@ fn patch_time(overview: Overview) -> Option<String> {
 }
 
 /// Names the license's minimum if it exceeds the hosts' cores.
-fn licensed_cores(plan: &Plan, price: Price) -> String {
-    let cores = plan.hosts.iter().map(|host| u64::from(host.cores) * u64::from(host.count));
+fn licensed_cores(plan: &Plan, others: &[Plan], price: Price) -> String {
+    let hosts = others.iter().chain([plan]).flat_map(|cluster| &cluster.hosts);
+    let cores = hosts.map(|host| u64::from(host.cores) * u64::from(host.count));
     let licensed = count(price.licensed_cores);
     if price.licensed_cores <= cores.sum() {
         return licensed;

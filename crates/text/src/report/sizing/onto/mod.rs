@@ -2,6 +2,8 @@
 
 mod sentences;
 
+pub(super) use sentences::witness;
+
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::sizing::{Fit, Onto};
 use headroom_assess::assess::checks::{Check, SummaryStatus, words};

@@ -126,16 +126,24 @@ pub(super) fn setup(fit: &Fit, overview: Overview) -> Option<String> {
         if may_grow { format!(" for {} hosts", plan.host_count()) } else { String::new() };
     let witness = witness(overview).map(|witness| format!("{witness}{condition}"));
     let parts = [Some(storage), witness, scheduler];
-    Some(format!("Use {}.", list(parts.into_iter().flatten(), usize::MAX)))
+    let purchase = match (fit.buys_storage(), fit.raw_per_host()) {
+        (true, Some(raw)) => format!(" Buy {raw} of raw space for each host."),
+        (true, None) if !kind.is_on_hosts() => " The shared storage must be bought.".to_owned(),
+        _ => String::new(),
+    };
+    Some(format!("Use {}.{purchase}", list(parts.into_iter().flatten(), usize::MAX)))
 }
 
-fn witness(overview: Overview) -> Option<&'static str> {
+/// The witness that the cluster relies on.
+pub fn witness(overview: Overview) -> Option<&'static str> {
     let (plan, answers) = (overview.plan(), overview.answers());
     let is_assumed = answers.uncounted_summary().state(CheckKind::Quorum) == CheckState::Assumed;
     let is_for_storage = answers.cluster.storage.iter().any(|pool| pool.witness.is_some());
     match plan.policy.witness {
+        _ if plan.is_kubevirt() => None,
         Some(Witness::QuorumDevice) => Some("a quorum device (QDevice) as a witness"),
         None if plan.assumes_two_node() => Some("Corosync's two_node option"),
+        Some(Witness::None) if !is_for_storage => None,
         None if !is_assumed && !is_for_storage => None,
         _ => Some("a witness outside the hosts"),
     }

@@ -1,0 +1,30 @@
+//! What the rest of the app needs to know about a plan's sizing options.
+
+use headroom::model::{FailureUnit, Plan};
+use headroom::settings::EffectivePolicy;
+
+use crate::percent::{format_option, parse_option};
+
+/// Whether the plan was made to size a cluster, and has no hosts of its own.
+pub fn is_only_sizing(plan: &Plan) -> bool {
+    plan.hosts.is_empty() && !plan.sizing_options().is_empty()
+}
+
+/// The host failures that a plan must survive. `None` if its target counts racks or sites.
+pub fn host_target(plan: &Plan) -> Option<u32> {
+    let counts_hosts = plan.policy.failure_unit.is_none_or(|unit| unit == FailureUnit::Host);
+    counts_hosts.then(|| EffectivePolicy::from_plan(plan).tolerate.value)
+}
+
+/// Lets the options follow a change of the target. Release 0.6.0 saved a copy of it in each.
+pub(super) fn drop_copied_targets(before: &Plan, plan: &mut Plan) {
+    let Some(old) = host_target(before).filter(|old| host_target(plan) != Some(*old)) else {
+        return;
+    };
+    let options = plan.sizing_options().iter().map(|option| {
+        let mut inputs = parse_option(option);
+        inputs.retain(|(name, value)| name != "failures" || value.parse() != Ok(old));
+        format_option(&inputs)
+    });
+    plan.set_sizing_options(&Vec::from_iter(options));
+}
