@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use headroom::Analysis;
 use headroom::format::document;
 use headroom::format::export::{Exported, explain_missing, for_fix, from_analysis, kinds};
+use headroom_text::report::advice::FixText;
 
 use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
 use crate::assess::clusters;
@@ -120,6 +121,10 @@ fn export_fix(analysis: &Analysis, number: u32, kind: &str) -> Result<Exported, 
         format!("There is no fix {number}. Run “headroom assess --advice” to list the fixes.")
     })?;
     for_fix(analysis.plan(), fix, kind, analysis.effort()).ok_or_else(|| {
+        if fix.changes_to_store().is_empty() {
+            let instructions = FixText::new(fix).paragraph();
+            return format!("Fix {number} changes nothing that can be exported. {instructions}");
+        }
         format!(
             "Fix {number} has no “{kind}” export. Use “placement” for the host of each VM after it."
         )

@@ -388,6 +388,19 @@ fn only_the_lower_crates_see_the_reserved_notes() {
     expect_none("Use Plan::findings or Plan::extras instead of import_notes", &paths);
 }
 
+/// The plan of an action has stand-ins for its unknowns.
+#[test]
+fn no_front_end_reads_the_trial_plan_of_a_fix() {
+    const READS: [&str; 3] = ["action.plan", "fix.plan", "fix().plan"];
+    let mut sources = files(&["src", "cli/src", "www/src"], &[".rs"]);
+    sources.retain(|(path, text)| {
+        let is_test = path.contains("tests") || path.ends_with("one_answer.rs");
+        !is_test && READS.iter().any(|read| production_code(text).contains(read))
+    });
+    let paths = Vec::from_iter(sources.into_iter().map(|(path, _)| path));
+    expect_none("Use Action::stored_plan instead of Action::plan", &paths);
+}
+
 #[test]
 fn files_form_no_cycles() {
     let mut violations = Vec::new();

@@ -25,6 +25,7 @@ mod row_order;
 mod scenarios;
 mod sentences;
 mod storage_changes;
+mod stored_fixes;
 mod tidy;
 mod update;
 mod vocabulary;

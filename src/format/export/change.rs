@@ -63,6 +63,8 @@ pub fn what_if_script_file(result: &WhatIf) -> Option<String> {
 }
 
 /// An export for a fix of `plan`. Scripts carry out the fix, and other kinds describe the cluster after it.
+///
+/// What the fix only assumes stays unconfirmed there. A fix that has nothing else has no such plan.
 pub fn for_fix(plan: &Plan, fix: &Action, kind: &str, effort: Effort) -> Option<Exported> {
     match kind {
         "moves" | "fewest-moves" => {
@@ -75,7 +77,7 @@ pub fn for_fix(plan: &Plan, fix: &Action, kind: &str, effort: Effort) -> Option<
             purpose.extend(text.lines());
             move_script(plan, &change, steps::for_advice(&change, purpose))
         }
-        "restart-preferences" => preferences_between(plan, &fix.plan, effort),
+        "restart-preferences" => preferences_between(plan, &fix.stored_plan(plan)?, effort),
         "placement" => {
             let change = check_fix(plan, fix, effort)?;
             Some(Exported {
@@ -84,7 +86,7 @@ pub fn for_fix(plan: &Plan, fix: &Action, kind: &str, effort: Effort) -> Option<
                 text: placement::for_advice(plan, &change),
             })
         }
-        _ => from_analysis(&Analysis::new(&fix.plan_to_store(plan), effort), kind),
+        _ => from_analysis(&Analysis::new(&fix.stored_plan(plan)?, effort), kind),
     }
 }
 

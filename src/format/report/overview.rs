@@ -463,6 +463,8 @@ struct OverviewFix {
     conditions: Vec<String>,
     /// The same as changes, which a what-if accepts.
     changes: Vec<ClusterChange>,
+    /// The changes for a plan that you save. They omit what only stands in for an unknown, such as the CPU load.
+    changes_to_store: Vec<ClusterChange>,
 }
 
 impl OverviewFix {
@@ -479,6 +481,7 @@ impl OverviewFix {
             conditions: text.conditions.iter().map(FixStep::text).collect(),
             title: text.title,
             changes: ClusterChange::list(&action.changes),
+            changes_to_store: ClusterChange::list(&action.changes_to_store()),
         }
     }
 }

@@ -103,6 +103,8 @@ pub struct AfterFix {
     pub title: String,
     /// The changes to the real cluster in a safe order, each with its side effect.
     pub steps: Vec<String>,
+    /// The changes for a plan that you save. They omit what only stands in for the `condition`.
+    pub changes_to_store: Vec<ClusterChange>,
 }
 
 impl AfterFix {
@@ -115,6 +117,7 @@ impl AfterFix {
             steps: text.steps.iter().map(|step| step.text()).collect(),
             title: text.title,
             changes: ClusterChange::list(&fix.changes),
+            changes_to_store: ClusterChange::list(&fix.changes_to_store()),
             condition: second.condition().map(condition::clause),
             status: after.status().key(),
             failures_tolerated: after.failures().count()?,

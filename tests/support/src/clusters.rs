@@ -2,7 +2,7 @@
 
 use headroom::assess::assess;
 use headroom::format::document;
-use headroom::model::{Priority, Scheduler};
+use headroom::model::{CheckKind, ImportNote, NoteResult, Priority, Scheduler};
 use headroom::units::Percent;
 use headroom::{Effort, HostGroup, Memory, Plan, PlatformId, Summary, VmGroup};
 
@@ -99,4 +99,22 @@ pub fn varied_plan(seed: u64) -> Plan {
     plan.policy.target = random.chance(15).then_some(Percent::new(80));
     plan.growth_per_month = None;
     if random.chance(25) { without_placement(plan) } else { plan }
+}
+
+/// A varied plan with an open finding, or with many vCPUs per core. Every third has HA off.
+pub fn doubtful_plan(seed: u64) -> Plan {
+    let mut plan = varied_plan(seed);
+    match [CheckKind::Inventory, CheckKind::Rules, CheckKind::Storage].get(seed as usize % 4) {
+        Some(check) => {
+            plan.import_notes.push(ImportNote::new(*check, NoteResult::Unread, "A row is unread."));
+        }
+        None => {
+            plan.vms.iter_mut().for_each(|vm| vm.vcpus = 16);
+            let idle = VmGroup::new("idle", Memory::from_mib(512), 16);
+            let current_hosts = plan.vms[0].current_hosts.clone();
+            plan.vms.push(VmGroup { count: 24, current_hosts, ..idle });
+        }
+    }
+    plan.policy.ha_enabled = (seed % 3 == 2).then_some(false);
+    plan
 }

@@ -110,6 +110,61 @@ pub fn ordinary_plan(shape: Shape, random: &mut Random) -> Plan {
     plan
 }
 
+/// Three to eight typed hosts of a usual size, with `large` VMs of over a third of a host. Smaller
+/// VMs fill them to this share of the memory that remains after one failure.
+fn filled_plan(large: u32, percent: u64, random: &mut Random) -> Plan {
+    const PLATFORMS: [&str; 5] =
+        ["hyper-v-2022", "vsphere-8", "proxmox-ve", "kvm-pacemaker", "xcp-ng"];
+    let mut plan =
+        Plan::empty("", document::platform(PLATFORMS[random.below(5) as usize]).unwrap());
+    let count = (3 + random.below(6) as u32).max(large + 2);
+    let gib = [128, 192, 256, 384, 512][random.below(5) as usize];
+    plan.hosts
+        .push(HostGroup { count, ..HostGroup::new(&host_name(0), Memory::from_gib(gib), 48) });
+    let large_gib = gib * (3 + random.below(3)) / 8;
+    let rest = u64::from(count - 1) * gib * percent / 100 - u64::from(large) * large_gib;
+    let sizes = [("web", 4 << random.below(2)), ("app", 16), ("db", 32)];
+    let sizes = &sizes[..2 + random.below(2) as usize];
+    for (name, size) in sizes {
+        let count = rest.div_ceil(size * sizes.len() as u64) as u32;
+        plan.vms.push(VmGroup { count, ..VmGroup::new(name, Memory::from_gib(*size), 2) });
+    }
+    plan.vms.push(VmGroup { count: large, ..VmGroup::new("erp", Memory::from_gib(large_gib), 8) });
+    plan.vms.retain(|vm| vm.count > 0);
+    plan
+}
+
+/// A typed cluster that fits by the memory sum, with one to three large VMs.
+pub fn plan_with_large_vms(seed: u64) -> Plan {
+    let random = &mut Random::new(seed + 1).fork();
+    filled_plan(1 + random.below(3) as u32, 55 + random.below(28), random)
+}
+
+/// A cluster that lacks memory. A third have one large VM or a rule, and half have current hosts.
+pub fn plan_lacking_memory(seed: u64) -> Plan {
+    let random = &mut Random::new(seed + 1).fork();
+    let mut plan = filled_plan(u32::from(seed.is_multiple_of(6)), 101 + random.below(15), random);
+    if seed % 6 == 3 {
+        plan.policy.anti_affinity_is_hard = Some(true);
+        plan.vms.push(VmGroup {
+            count: 2 + random.below(plan.host_count() - 1) as u32,
+            anti_affinity: Some("proxies".to_owned()),
+            ..VmGroup::new("proxy", Memory::from_gib(8), 2)
+        });
+    }
+    if random.chance(50) {
+        let mut loads = vec![0; plan.host_count() as usize];
+        for vm in plan.vms.iter_mut().rev() {
+            for _ in 0..vm.count {
+                let host = (0..loads.len()).min_by_key(|host| loads[*host]).unwrap();
+                loads[host] += vm.memory.assigned().kib();
+                vm.current_hosts.push(host_name(host));
+            }
+        }
+    }
+    plan
+}
+
 fn host_name(index: usize) -> String {
     format!("node{:02}", index + 1)
 }

@@ -47,7 +47,7 @@ pub struct FixOption {
     pub status: SummaryStatus,
     /// That status and the main gain, such as `Safe, and tolerates at least 2 failures`.
     pub result: String,
-    /// The proposed plan, or `None` if the result depends on a new import.
+    /// The proposed plan, or `None` if the fix has only unknowns.
     pub plan: Option<Shared<Plan>>,
 }
 
@@ -67,7 +67,7 @@ impl Fixes {
 impl FixOption {
     pub(super) fn new(plan: &Plan, current: &PlanEvaluation, action: &Action) -> FixOption {
         let is_predicted = !action.completes_inventory();
-        let proposed = action.plan_before_import(plan);
+        let proposed = action.stored_plan(plan);
         let mut result = result_label(action);
         if is_predicted && action.needs_import() && !action.awaits_only_cpu_load() {
             result = format!(
@@ -84,11 +84,8 @@ impl FixOption {
         };
         let text = FixText::new(action);
         FixOption {
-            change: ChangeSummary::between(
-                plan,
-                &proposed.clone().unwrap_or_else(|| action.plan_to_store(plan)),
-            )
-            .titled(text.title.clone()),
+            change: ChangeSummary::between(plan, proposed.as_ref().unwrap_or(plan))
+                .titled(text.title.clone()),
             cost: cost.to_owned(),
             is_free: action.is_free(),
             text,

@@ -41,13 +41,14 @@ impl PlacementAnswer {
     pub fn new(overview: Overview) -> PlacementAnswer {
         let (answers, mut title) = (overview.answers(), placement_title(overview));
         let is_known = answers.is_placement_known();
-        if let Some(fix) = overview.second_plan().map(|second| second.fix()) {
+        if let Some(second) = overview.second_plan() {
+            let fix = second.fix();
             if fix.moves_vms() && !is_known {
                 title = "Run the VMs like this".to_owned();
             }
             let after = &fix.then.answers;
             let moved = if is_known { moved_by(fix) } else { BTreeSet::new() };
-            let board = Board::new(&fix.plan, &after.cluster);
+            let board = Board::new(second.overview().plan(), &after.cluster);
             let layout = Layout::new(after.assumed_placement());
             let alternative = alternative_moves(overview, AdviceName::Section);
             return PlacementAnswer {

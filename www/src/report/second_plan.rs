@@ -38,7 +38,10 @@ impl Recovery {
 /// A second plan with its headroom.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct SecondPlan {
+    /// The plan to calculate with. It assumes the good case of each unknown.
     pub plan: Shared<Plan>,
+    /// The plan to preview, if there are free steps.
+    pub proposal: Option<Shared<Plan>>,
     pub recovery: Recovery,
     /// The names of the current plan and of this one.
     pub labels: [String; 2],
@@ -61,7 +64,9 @@ impl SecondPlan {
             _ if placed_plan(now).is_some() => "Placed as proposed",
             _ => "After the fix",
         };
+        let proposal = recovery.fix.as_ref().and_then(|_| second.fix().stored_plan(now.plan()));
         Some(SecondPlan {
+            proposal: proposal.map(Shared::new),
             plan: Shared::new(after.plan().clone()),
             labels: [if is_spread { "Spread evenly" } else { "Now" }, label].map(str::to_owned),
             leads: leading_plan(now).is_some(),

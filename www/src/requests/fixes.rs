@@ -172,6 +172,27 @@ mod tests {
     }
 
     #[test]
+    fn each_preview_is_the_plan_that_the_cli_exports() {
+        use headroom::format::{document, export::for_fix};
+        use test_support::clusters::{doubtful_plan, seeds};
+
+        use crate::report::second_plan::SecondPlan;
+
+        for plan in seeds(&[5, 11], 40).into_iter().map(doubtful_plan) {
+            let analysis = headroom::analyze(&plan);
+            let export = |fix| Some(for_fix(&plan, fix, "plan", analysis.effort())?.text);
+            let actions = &analysis.fixes(&mut |_| {}).expect("no errors").actions;
+            for (option, action) in run_sync(FindFixes, &plan).options.iter().zip(actions) {
+                assert_eq!(option.plan.as_deref().map(document::encode), export(action));
+            }
+            let second = analysis.overview().and_then(SecondPlan::new);
+            if let Some(proposal) = second.and_then(|second| second.proposal) {
+                assert_eq!(Some(document::encode(&proposal)), export(&actions[0]));
+            }
+        }
+    }
+
+    #[test]
     fn a_fix_that_needs_a_new_import_has_no_preview() {
         let mut plan = cluster(PlatformId::HyperV2022, &[(8, 1), (8, 2)]);
         plan.import_notes

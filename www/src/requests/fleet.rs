@@ -289,9 +289,10 @@ impl WorkerRequest for FindNextStep {
         let (current, action) = (analysis.plan(), advice.actions.first()?);
         let mut fixes = Fixes::new(current, advice, MAX_FIXES);
         let best = fixes.options.first()?.clone();
-        fixes.options.iter_mut().for_each(|fix| fix.plan = None);
+        fixes.options.iter_mut().for_each(|option| option.plan = None);
+        let proposed = best.plan.as_deref().unwrap_or(current);
 
-        let moves = best.change.is_unordered.then(|| ordered_moves(current, &action.plan));
+        let moves = best.change.is_unordered.then(|| ordered_moves(current, proposed));
         let moves = moves.flatten().map(|steps| {
             let rows =
                 steps.into_iter().map(|row| vec![row.step, row.vm, row.from, row.to, row.downtime]);
@@ -304,7 +305,7 @@ impl WorkerRequest for FindNextStep {
             title: best.change.title,
             is_purchase: action.cost() == Some(Cost::Purchase),
             is_complete: best.status.recovers() && (best.plan.is_some() || has_free_fix),
-            added: AddedHardware::between(current, &action.plan),
+            added: AddedHardware::between(current, proposed),
             fixes: Shared::new(fixes),
             moves,
         })

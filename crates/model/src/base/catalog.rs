@@ -692,6 +692,9 @@ problems! {
         UNKNOWN_REACH = 3472, [Warning],
             "The disks of merged clusters fit only if the target mounts their datastores. Only an import note records this.",
             "Check that every host mounts them, and mark the import note as resolved.";
+        ASSUMED_HARMLESS = 3479, [Warning],
+            "The changes of a fix have assumed that a finding is harmless. Only an import note records this.",
+            "Import the cluster again, or apply only the fix's changesToStore.";
         LEFTOVER_COLUMN = 3480, [Warning],
             "A column that may contain counts or sizes is not read, or a total does not divide evenly.",
             "Choose its meaning in the import preview or with --read-as.";

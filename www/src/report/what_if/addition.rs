@@ -3,7 +3,6 @@
 use headroom::Summary;
 use headroom::advice::RecommendedActions;
 use headroom::advice::fixes::{Action, Fix};
-use headroom::assess::Answers;
 use headroom::assess::checks::SummaryStatus;
 use headroom::cluster::VmIndex;
 use headroom::model::Plan;
@@ -62,7 +61,8 @@ impl Addition {
         let mut alternatives = Vec::new();
         if let Some(advice) = advice {
             let required = advice.actions.iter().filter(|action| {
-                !action.is_optional(&advice.now) && fix.is_none_or(|fix| fix.plan != action.plan)
+                !action.is_optional(&advice.now)
+                    && fix.is_none_or(|fix| fix.changes != action.changes)
             });
             alternatives.extend(
                 required
@@ -82,10 +82,9 @@ impl Addition {
 
 /// Builds the steps for adding the VMs, including the steps of `fix`.
 fn build_procedure(current: &Plan, result: &WhatIf, fix: Option<&Action>) -> Procedure {
-    let (plan, answers): (&Plan, &Answers) = match fix {
-        Some(fix) => (&fix.plan, &fix.then.answers),
-        None => (&result.plan, &result.after),
-    };
+    let stored = fix.and_then(|fix| fix.stored_plan(&result.plan));
+    let plan = stored.as_ref().unwrap_or(&result.plan);
+    let answers = fix.map_or(&result.after, |fix| &fix.then.answers);
     let first_new_vm = result.before.cluster.vms.len() as u32;
     let new_vms = (first_new_vm..answers.cluster.vms.len() as u32).map(VmIndex);
     let [before, after] = remedy_instructions(result);

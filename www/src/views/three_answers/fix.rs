@@ -38,12 +38,12 @@ pub fn next_step(shown: Shown<'_>, overview: &Overview) -> Html {
 
 /// The button that previews a free fix, or else leads to the advice.
 pub fn button(page: Page<'_>, overview: &Overview, is_current: bool) -> Html {
-    let fix = overview.second_plan.as_ref().filter(|second| second.recovery.fix.is_some());
+    let fix = overview.second_plan.as_ref().and_then(|second| second.proposal.as_ref());
     let (label, onclick) = match fix {
-        Some(second) => {
+        Some(proposal) => {
             let change = ProposedChange {
                 before: page.model.assessed_plan().clone(),
-                after: second.plan.0.clone(),
+                after: proposal.0.clone(),
             };
             ("Preview the fix", page.dispatch.reform(move |_| Action::Preview(change.clone())))
         }

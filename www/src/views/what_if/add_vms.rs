@@ -77,7 +77,7 @@ fn AdditionResult(props: &AdditionResultProps) -> Html {
         };
         let base = if second.is_some() { &props.inventory } else { current };
         let alternative = |fix: &FixOption| {
-            let fix = FixOption { plan: fix.plan.clone().filter(|_| can_apply), ..fix.clone() };
+            let fix = if can_apply { fix.clone() } else { FixOption { plan: None, ..fix.clone() } };
             compact_fix(&fix, base, &props.dispatch)
         };
         let procedure = addition.procedure.as_ref();

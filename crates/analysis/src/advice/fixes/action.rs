@@ -6,19 +6,20 @@ use std::sync::OnceLock;
 use headroom_assess::assess::Answers;
 use headroom_assess::assess::checks::Summary;
 use headroom_assess::assess::checks::SummaryStatus;
-use headroom_model::model::{CheckKind, NoteResult, Plan};
+use headroom_model::model::{CheckKind, Plan};
 use headroom_model::settings::Effort;
 use headroom_solver::cluster::HostIndex;
 use headroom_solver::survival::Verdict;
 
 use super::super::change::emptied_hosts;
 use super::super::change::split_added;
-use super::super::moves::moves_towards;
-use super::super::recommendation::{Assessed, Baseline, Rejection};
-use super::super::recommendation::{Change, record};
+use super::super::recommendation::edit::EditedPlan;
+use super::super::recommendation::record;
+use super::super::recommendation::{Assessed, Baseline, Change, Rejection};
 use super::evaluation::{Deficiency, PlanEvaluation};
 use super::no_fix::NoFix;
-use super::purpose::Fix;
+use super::part::{self, Part};
+use super::purpose::{Fix, Role};
 use super::sacrifice::{self, Sacrifice};
 use super::step::{Cost, HostPurchase, Step};
 
@@ -33,12 +34,14 @@ pub struct Action {
     pub fixes: Vec<Fix>,
     /// The steps and fixes as changes, which a what-if accepts.
     pub changes: Vec<Change>,
-    /// The plan with all these changes.
+    /// The plan with all these changes. It assumes the good case of each unknown.
     pub plan: Plan,
     /// The assessment of that plan.
     pub then: PlanEvaluation,
     /// The verdict for one failure more than the target, if the action adds the capacity for it.
     pub(super) beyond_target: Option<Summary>,
+    /// The source of `steps`, `fixes` and `changes`.
+    pub(super) parts: Vec<Part>,
     sacrifice: Option<Sacrifice>,
     headroom: OnceLock<u32>,
 }
@@ -46,55 +49,55 @@ pub struct Action {
 impl Action {
     /// The empty action, which leaves the plan unchanged.
     pub(super) fn unchanged(plan: &Plan, current: &PlanEvaluation) -> Action {
+        Action::from_result(Vec::new(), plan.clone(), current.clone())
+    }
+
+    fn from_result(parts: Vec<Part>, plan: Plan, then: PlanEvaluation) -> Action {
         Action {
-            steps: Vec::new(),
-            fixes: Vec::new(),
-            changes: Vec::new(),
-            plan: plan.clone(),
-            then: current.clone(),
+            steps: parts.iter().filter_map(Part::step).cloned().collect(),
+            fixes: parts.iter().filter_map(Part::fix).cloned().collect(),
+            changes: part::changes(&parts),
+            parts,
+            plan,
+            then,
             beyond_target: None,
             sacrifice: None,
             headroom: OnceLock::new(),
         }
     }
 
-    /// Checks some changes, whose purpose `steps` and `fixes` give.
-    pub(super) fn new(
-        baseline: Baseline,
-        steps: Vec<Step>,
-        fixes: Vec<Fix>,
-        changes: Vec<Change>,
-    ) -> Result<Action, NoFix> {
-        let Assessed { changes, plan, answers, problems, .. } =
-            Assessed::new(baseline.plan, changes, baseline.effort)?;
-        Ok(Action {
-            sacrifice: sacrifice::greatest(baseline, &steps, &fixes),
-            steps,
-            fixes,
-            then: PlanEvaluation::new(&plan, answers, problems, baseline.effort),
-            changes,
-            plan,
-            beyond_target: None,
-            headroom: OnceLock::new(),
-        })
+    /// Checks the changes of these parts. It needs at least one.
+    pub(super) fn new(baseline: Baseline, parts: Vec<Part>) -> Result<Action, NoFix> {
+        parts.first().ok_or(NoFix::NotFound)?;
+        let Assessed { plan, answers, problems, .. } =
+            Assessed::new(baseline.plan, part::changes(&parts), baseline.effort)?;
+        let then = PlanEvaluation::new(&plan, answers, problems, baseline.effort);
+        let action = Action::from_result(parts, plan, then);
+        let sacrifice = sacrifice::greatest(baseline, &action.steps, &action.fixes);
+        Ok(Action { sacrifice, ..action })
     }
 
     pub(super) fn from_steps(baseline: Baseline, steps: Vec<Step>) -> Result<Action, NoFix> {
-        let (mut plan, mut changes) = (baseline.plan.clone(), Vec::new());
-        for step in &steps {
-            changes.extend(step.apply_and_record(&mut plan));
-        }
-        Action::new(baseline, steps, Vec::new(), changes)
+        let mut plan = baseline.plan.clone();
+        let parts = steps.into_iter().map(|step| {
+            let changes = step.apply_and_record(&mut plan);
+            Part::from_step(step, changes)
+        });
+        Action::new(baseline, parts.collect())
     }
 
-    /// The action whose fixes set the fields in which `edited` differs. It needs at least one.
-    pub(super) fn from_fixes(
+    /// The action whose only fix sets the fields in which `edited` differs.
+    pub(super) fn from_fix(baseline: Baseline, fix: Fix, edited: &Plan) -> Result<Action, NoFix> {
+        Action::new(baseline, vec![Part::from_fix(fix, record::settings(baseline.plan, edited))])
+    }
+
+    /// The action that has only the other parts.
+    pub(super) fn without(
+        &self,
         baseline: Baseline,
-        fixes: Vec<Fix>,
-        edited: &Plan,
+        is_omitted: impl Fn(&Part) -> bool,
     ) -> Result<Action, NoFix> {
-        fixes.first().ok_or(NoFix::NotFound)?;
-        Action::new(baseline, Vec::new(), fixes, record::settings(baseline.plan, edited))
+        Action::new(baseline, self.parts.iter().filter(|part| !is_omitted(part)).cloned().collect())
     }
 
     /// The changed plan, as the start of further changes.
@@ -132,36 +135,24 @@ impl Action {
             && self.fixes.iter().all(|fix| *fix == Fix::MeasureCpu || !fix.traits().needs_import)
     }
 
-    /// The changed plan without the limit that only stands for enough CPU.
+    /// Whether its result rests on something that is yet to be measured, checked or imported.
     #[doc(hidden)]
-    pub fn plan_to_store(&self, before: &Plan) -> Plan {
-        let mut plan = self.plan.clone();
-        if self.fixes.contains(&Fix::MeasureCpu) {
-            plan.policy.vcpu_target = before.policy.vcpu_target;
-        }
-        plan
+    pub fn has_unknowns(&self) -> bool {
+        self.parts.iter().any(|part| part.role() == Role::Unknown)
     }
 
-    /// The changed plan, with the doubts of `before` that only a new import can remove. `None` if the
-    /// action has no other part, or corrects a finding of the import.
+    /// The changes of its work and its acceptances, which leave each unknown open.
     #[doc(hidden)]
-    pub fn plan_before_import(&self, before: &Plan) -> Option<Plan> {
-        let (awaited, others): (Vec<&Fix>, Vec<&Fix>) =
-            self.fixes.iter().partition(|fix| fix.traits().needs_import);
-        if awaited.is_empty() {
-            return Some(self.plan.clone());
-        }
-        let has_other_part = !self.steps.is_empty() || !others.is_empty();
-        (has_other_part && awaited.iter().all(|fix| fix.assumption().is_some())).then(|| {
-            let mut plan = self.plan_to_store(before);
-            let notes = plan.findings_mut().zip(before.findings());
-            for (note, original) in
-                notes.filter(|(_, original)| original.result != NoteResult::Failed)
-            {
-                note.clone_from(original);
-            }
-            plan
-        })
+    pub fn changes_to_store(&self) -> Vec<Change> {
+        part::changes(self.parts.iter().filter(|part| part.role() != Role::Unknown))
+    }
+
+    /// The plan for exports, links and previews, which is `before` with
+    /// [`Action::changes_to_store`]. `None` if the action has only unknowns.
+    #[doc(hidden)]
+    pub fn stored_plan(&self, before: &Plan) -> Option<Plan> {
+        let changes = Some(self.changes_to_store()).filter(|changes| !changes.is_empty())?;
+        Some(EditedPlan::new(before.clone(), &changes).ok()?.finish())
     }
 
     /// The hosts that must stay empty after its moves, although they run VMs now or in an even spread.
@@ -172,52 +163,14 @@ impl Action {
 
     /// This action, followed by one that starts from its plan.
     pub(super) fn followed_by(&self, next: Action) -> Action {
-        let mut steps = [self.steps.clone(), next.steps].concat();
-        // Two lists of moves become one, so that no VM moves twice.
-        if let [.., Step::Move(first), Step::Move(second)] = steps.as_mut_slice()
-            && first.cluster.apart.is_empty()
-            && first.places.len() == second.places.len()
-            && first.cluster.units.len() == next.then.answers.cluster.units.len()
-            && let Some(moves) = moves_towards(
-                &first.cluster,
-                &next.then.answers.placement,
-                &next.then.answers.migration,
-            )
-            && moves.stuck.is_empty()
-        {
-            (first.moves, first.places) = (Some(moves), second.places.clone());
-            steps.pop();
-        }
-        // Without current hosts, only the last placement matters.
-        let mut moves = (0..steps.len()).filter(|step| matches!(steps[*step], Step::Move(_)));
-        if let (Some(first), Some(last)) = (moves.next(), moves.next_back())
-            && let Ok([Step::Move(first), Step::Move(second)]) =
-                steps.get_disjoint_mut([first, last])
-            && first.moves.is_none()
-            && let Some(places) = second.places_in(&first.cluster)
-        {
-            first.places = places;
-            steps.remove(last);
-        }
-        let (mut fixes, mut changes) = (self.fixes.clone(), self.changes.clone());
-        // A later scheduler mode replaces an earlier one.
-        if next.fixes.iter().any(|fix| matches!(fix, Fix::SetScheduler(_))) {
-            fixes.retain(|fix| !matches!(fix, Fix::SetScheduler(_) | Fix::ConfirmVersion(_)));
-            changes.retain(
-                |change| !matches!(change, Change::Set { key, .. } if key == "policy.scheduler"),
-            );
-        }
-        fixes.extend(next.fixes);
-        if let [.., Fix::RaisePriority(first), Fix::RaisePriority(second)] = fixes.as_mut_slice() {
-            first.append(second);
-            fixes.pop();
+        let mut parts = self.parts.clone();
+        for part in next.parts {
+            part::append(&mut parts, part, &next.then.answers);
         }
         Action {
-            steps,
-            fixes,
-            changes: [changes, next.changes].concat(),
             sacrifice: self.sacrifice.max(next.sacrifice),
-            ..next
+            headroom: next.headroom,
+            ..Action::from_result(parts, next.plan, next.then)
         }
     }
 
@@ -254,7 +207,7 @@ impl Action {
     }
 
     pub(super) fn is_empty(&self) -> bool {
-        self.steps.is_empty() && self.fixes.is_empty()
+        self.parts.is_empty()
     }
 
     /// Whether the action may be listed: no check fails afterwards, none gets worse, and it does no harm.

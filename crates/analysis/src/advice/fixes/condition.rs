@@ -2,7 +2,7 @@
 //! stay down with their hosts.
 
 use super::action::Action;
-use super::purpose::{Assumption, Binding, Fix};
+use super::purpose::{Assumption, Binding, Fix, Role};
 
 /// The condition under which a cluster recovers. It has at least one assumption, tie or version.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -64,9 +64,7 @@ impl Fix {
     /// Whether it changes only the plan, and so is no step for the real cluster.
     #[doc(hidden)]
     pub fn edits_only_plan(&self) -> bool {
-        let is_limit =
-            matches!(self, Fix::LimitCpu(_) | Fix::LimitCpuByLoad(_) | Fix::AcceptCpuRatio(_));
-        is_limit || self.is_condition() || *self == Fix::RemoveOvercommit
+        self.role() != Role::Work
     }
 
     fn version(&self) -> Option<&'static str> {

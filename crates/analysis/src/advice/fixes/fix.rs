@@ -1,6 +1,6 @@
 //! Direct fixes for checks that no change of capacity, quorum or redundancy can make pass.
 //!
-//! Each function edits the plan as if the administrator had made the fix, and returns a `Fix` that
+//! Each function edits a draft as if the administrator had made the fix, and returns a `Fix` that
 //! describes it. Later fixes see the earlier edits, but `current` is not assessed again. For
 //! example, `share_disks` follows `enable_ha`, because it changes only protected (highly available)
 //! VMs.
@@ -9,7 +9,8 @@ use std::collections::BTreeSet;
 
 use headroom_assess::assess::Answers;
 use headroom_assess::assess::checks::cpu::{
-    MAX_VCPUS_PER_CORE, uses_default_ratio, vcpus_and_cores, vcpus_by_load,
+    MAX_VCPUS_PER_CORE, UNLIMITED_VCPUS_PER_CORE, uses_default_ratio, vcpus_and_cores,
+    vcpus_by_load,
 };
 use headroom_assess::assess::checks::{
     CheckState, Summary, decisive_guess, impossible_overcommit, tiering,
@@ -27,13 +28,11 @@ use headroom_solver::cluster::PlanRules;
 use headroom_solver::cluster::{Cluster, HostIndex, VmIndex};
 
 use super::PlanEvaluation;
-use super::purpose::Fix;
+use super::draft::Draft;
+use super::purpose::{Fix, Role};
 use super::restrictions::release_bound_vms;
 use super::search::Goal;
 use super::tied_vms::{expects_restart, may_need_device};
-
-/// The highest vCPU-to-core target that a plan accepts, which limits nothing.
-const UNLIMITED_VCPUS_PER_CORE: u64 = 1_000;
 
 /// Whether VMs or hosts may be missing. Missing vCPU counts alone do not suggest that.
 pub(crate) fn may_lack_inventory(plan: &Plan, summary: &Summary) -> bool {
@@ -44,105 +43,102 @@ pub(crate) fn may_lack_inventory(plan: &Plan, summary: &Summary) -> bool {
     !summary.state(CheckKind::Inventory).is_acceptable() && !lacks_only_vcpus
 }
 
-/// Changes the plan for each failed check that has a direct fix.
-pub(super) fn for_failed(plan: &mut Plan, current: &PlanEvaluation, goal: Goal) -> Vec<Fix> {
-    let fixes = restore_ha(plan, current);
-    remove_obstacles(plan, current, goal, fixes)
-}
-
 /// Returns the hosts that protected VMs need, and enables HA.
-pub(super) fn restore_ha(plan: &mut Plan, current: &PlanEvaluation) -> Vec<Fix> {
-    let mut fixes = Vec::from_iter(restore_hosts(plan, &current.answers.cluster));
+pub(super) fn restore_ha(draft: &mut Draft, current: &PlanEvaluation) {
+    draft.edit(|plan| restore_hosts(plan, &current.answers.cluster));
     if current.summary.state(CheckKind::Ha) == CheckState::Fail {
-        fixes.extend(enable_ha(plan));
+        enable_ha(draft);
     }
-    fixes
 }
 
-/// Appends the direct fixes for what keeps protected VMs from restarting.
-pub(super) fn remove_obstacles(
-    plan: &mut Plan,
-    current: &PlanEvaluation,
-    goal: Goal,
-    mut fixes: Vec<Fix>,
-) -> Vec<Fix> {
-    fixes.extend(release_bound_vms(plan, goal));
+/// Adds the direct fixes for what keeps protected VMs from restarting.
+pub(super) fn remove_obstacles(draft: &mut Draft, current: &PlanEvaluation, goal: Goal) {
+    draft.edit_vms(|plan| release_bound_vms(plan, goal));
     if goal == Goal::All {
-        fixes.extend(add_disk_space(plan));
+        draft.edit(add_disk_space);
     }
-    if plan.specifies_monitors() {
-        fixes.extend(add_monitors(plan, &current.answers));
+    if draft.plan().specifies_monitors() {
+        draft.edit(|plan| add_monitors(plan, &current.answers, current.answers.target()));
     }
-    fixes.extend(enlarge_control_plane(plan, &current.answers));
+    draft.edit(|plan| enlarge_control_plane(plan, &current.answers));
     if current.summary.state(CheckKind::Ha) == CheckState::Fail {
-        fixes.extend(share_disks(plan, goal));
+        draft.edit(|plan| share_disks(plan, goal));
     }
     // A finding about a device can only be corrected by removing the device.
+    let plan = draft.plan();
     let keeps_device = goal == Goal::Free
         && plan.vms.iter().any(|vm| may_need_device(vm) && expects_restart(plan, vm));
-    let is_correctable = |note: &ImportNote| {
-        note.result == NoteResult::Failed && !(keeps_device && note.is_about_local_storage())
-    };
-    let failed = resolve_notes(plan, &is_correctable).into_iter();
-    // Enabling HA already corrects the import's finding about HA.
-    let is_fixed = |kind: &CheckKind| *kind == CheckKind::Ha && fixes.contains(&Fix::EnableHa);
-    let failed: Vec<CheckKind> = failed.filter(|kind| !is_fixed(kind)).collect();
-    fixes.extend(failed.into_iter().map(Fix::CorrectFinding));
-    fixes
+    let enables_ha = draft.fixes().contains(&Fix::EnableHa);
+    resolve_notes(draft, &|note| match subject(note) {
+        _ if note.result != NoteResult::Failed || note.limits_to_dram() => None,
+        _ if keeps_device && note.is_about_local_storage() => None,
+        CheckKind::Ha if enables_ha => Some(Fix::EnableHa),
+        kind => Some(Fix::CorrectFinding(kind)),
+    });
 }
 
-/// Changes the plan for each unconfirmed check that has a direct fix. With `accepts_ratio`, the CPU limit is set to
-/// the present ratio.
-pub(super) fn for_unconfirmed(
-    plan: &mut Plan,
+/// The direct fixes for the unconfirmed checks. With `accepts_ratio`, the CPU limit is set to the
+/// present ratio.
+pub(super) fn for_unconfirmed<'a>(
+    plan: &'a Plan,
     current: &PlanEvaluation,
     accepts_ratio: bool,
-) -> Vec<Fix> {
+) -> Draft<'a> {
     let is_unconfirmed = |kind| current.summary.state(kind) == CheckState::Unconfirmed;
-    let mut fixes = Vec::new();
+    let (mut draft, answers) = (Draft::new(plan), &current.answers);
     if is_unconfirmed(CheckKind::Storage) {
-        fixes.extend(await_rebuild(plan, current));
-        fixes.extend(add_monitors(plan, &current.answers));
-        if !plan.storage.degraded_volumes.is_empty() {
-            fixes.push(Fix::RepairVolumes(std::mem::take(&mut plan.storage.degraded_volumes)));
-        }
-        if let Some(protection) = decisive_guess(plan, &current.answers) {
-            plan.storage.protection = Some(protection);
-            fixes.push(Fix::ConfirmProtection(protection));
-        }
-        // `ground.data` is the storage model, which is absent if no storage type is specified.
-        if current.answers.ground.data.is_none()
-            && current.answers.cluster.failure_unit == FailureUnit::Site
-        {
-            (plan.storage.kind, plan.storage.place) =
-                (Some(StorageKind::External), Some(WitnessPlace::Elsewhere));
-            fixes.push(Fix::ConfirmSiteStorage);
-        }
+        confirm_storage(&mut draft, current);
     }
     if is_unconfirmed(CheckKind::Restart) && impossible_overcommit(plan).is_some() {
-        plan.policy.memory_overcommit = None;
-        fixes.push(Fix::RemoveOvercommit);
+        draft.edit(|plan| plan.policy.memory_overcommit.take().map(|_| Fix::RemoveOvercommit));
     }
     if is_unconfirmed(CheckKind::Quorum) && plan.policy.two_node == Some(true) {
-        (plan.policy.two_node, plan.policy.witness) =
-            (Some(false), Some(current.answers.ground.quorum.recommended_witness()));
-        fixes.push(Fix::ReplaceTwoNode);
+        draft.edit(|plan| {
+            plan.policy.two_node = Some(false);
+            plan.policy.witness = Some(answers.ground.quorum.recommended_witness());
+            Some(Fix::ReplaceTwoNode)
+        });
     }
     if is_unconfirmed(CheckKind::Ha) && plan.vms.iter().all(|vm| vm.is_bound()) {
-        fixes.extend(protect_bound_vms(plan));
-        fixes.extend(share_disks(plan, Goal::All));
+        draft.edit(protect_bound_vms);
+        draft.edit(|plan| share_disks(plan, Goal::All));
     }
     if is_unconfirmed(CheckKind::Restart) {
-        fixes.extend(harden_rules(plan, &current.answers));
+        draft.edit(|plan| harden_rules(plan, answers));
     }
-    fixes.extend(confirm_active_memory(plan, &current.answers.cluster));
-    fixes.extend(inspect_findings(plan));
-    let unread = resolve_notes(plan, &|note| {
-        matches!(note.result, NoteResult::Unread | NoteResult::NotExported)
+    if tiering::check(plan, &answers.cluster).is_some() {
+        resolve_notes(&mut draft, &|note| {
+            note.limits_to_dram().then_some(Fix::ConfirmActiveMemory)
+        });
+    }
+    resolve_notes(&mut draft, &inspection);
+    resolve_notes(&mut draft, &|note| {
+        (is_unread(note) && !note.limits_to_dram()).then(|| Fix::SupplyInput(subject(note)))
     });
-    fixes.extend(unread.into_iter().map(Fix::SupplyInput));
-    fixes.extend(limit_cpu(plan, current, accepts_ratio));
-    fixes
+    draft.edit(|plan| limit_cpu(plan, current, accepts_ratio));
+    draft
+}
+
+fn confirm_storage(draft: &mut Draft, current: &PlanEvaluation) {
+    let answers = &current.answers;
+    draft.edit(|plan| await_rebuild(plan, current));
+    draft.edit(|plan| add_monitors(plan, answers, answers.target()));
+    draft.edit(|plan| {
+        let volumes = std::mem::take(&mut plan.storage.degraded_volumes);
+        (!volumes.is_empty()).then_some(Fix::RepairVolumes(volumes))
+    });
+    draft.edit(|plan| {
+        plan.storage.protection = Some(decisive_guess(plan, answers)?);
+        plan.storage.protection.map(Fix::ConfirmProtection)
+    });
+    // `ground.data` is the storage model, which is absent if no storage type is specified.
+    if answers.ground.data.is_none() && answers.cluster.failure_unit == FailureUnit::Site {
+        draft.edit(|plan| {
+            plan.storage.kind = Some(StorageKind::External);
+            plan.storage.place = Some(WitnessPlace::Elsewhere);
+            Some(Fix::ConfirmSiteStorage)
+        });
+    }
 }
 
 /// Lifts the default vCPU-to-core ratio if the cluster exceeds it. A measured load still applies,
@@ -189,9 +185,9 @@ fn limit_cpu(plan: &mut Plan, current: &PlanEvaluation, accepts_ratio: bool) -> 
     Some(Fix::LimitCpu(limit))
 }
 
-/// Adds Ceph monitors until a majority survives the target failures. They go to separate failure units.
-fn add_monitors(plan: &mut Plan, answers: &Answers) -> Option<Fix> {
-    let (cluster, target) = (&answers.cluster, answers.target());
+/// Adds Ceph monitors until a majority survives `target` failures. They go to separate failure units.
+pub(super) fn add_monitors(plan: &mut Plan, answers: &Answers, target: u32) -> Option<Fix> {
+    let cluster = &answers.cluster;
     let has_ceph = plan.storage_kinds().any(|kind| kind == StorageKind::Ceph);
     let is_needed = if plan.specifies_monitors() {
         answers.ground.data.as_ref()?.lacks_monitors(&[], target)
@@ -238,68 +234,51 @@ fn add_disk_space(plan: &mut Plan) -> Option<Fix> {
     Some(Fix::AddDiskSpace(added))
 }
 
-/// Resolves the note about memory tiering, if the VMs do not fit in DRAM.
-fn confirm_active_memory(plan: &mut Plan, cluster: &Cluster) -> Option<Fix> {
-    tiering::check(plan, cluster)?;
-    let note = plan.findings_mut().find(|note| note.limits_to_dram())?;
-    *note = ImportNote::read(note.check);
-    Some(Fix::ConfirmActiveMemory)
+fn is_unread(note: &ImportNote) -> bool {
+    matches!(note.result, NoteResult::Unread | NoteResult::NotExported)
 }
 
-/// Marks the notes that a new import would repeat as read.
-fn inspect_findings(plan: &mut Plan) -> Vec<Fix> {
-    let mut fixes = Vec::new();
-    for note in plan.findings_mut() {
-        if note.is_about_new_storage() && note.result != NoteResult::Read {
-            fixes.push(Fix::ConfirmDiskSpace);
-            *note = ImportNote::read(note.check);
-        } else if note.code == Some(code::UNKNOWN_REACH.into()) && note.result != NoteResult::Read {
-            fixes.push(Fix::ConfirmDatastores);
-            *note = ImportNote::read(note.check);
-        } else if note.needs_inspection()
-            && matches!(note.result, NoteResult::Unread | NoteResult::NotExported)
-        {
-            fixes.push(Fix::Inspect {
-                check: note.check,
-                finding: note.text.take().unwrap_or_default(),
-            });
-            *note = ImportNote::read(note.check);
-        }
+/// The check whose input a note is about.
+fn subject(note: &ImportNote) -> CheckKind {
+    if note.is_about_vcpus() { CheckKind::Cpu } else { note.check }
+}
+
+/// The fix for a note that a new import would repeat.
+fn inspection(note: &ImportNote) -> Option<Fix> {
+    if note.is_about_new_storage() {
+        Some(Fix::ConfirmDiskSpace)
+    } else if note.code == Some(code::UNKNOWN_REACH.into()) {
+        Some(Fix::ConfirmDatastores)
+    } else if note.needs_inspection() && is_unread(note) {
+        Some(Fix::Inspect { check: note.check, finding: note.text.clone().unwrap_or_default() })
+    } else {
+        None
     }
-    fixes
 }
 
 /// Enables HA for the cluster. Also protects the VMs, but only if no running VM is protected.
-pub(super) fn enable_ha(plan: &mut Plan) -> Vec<Fix> {
-    let mut fixes = Vec::new();
-    if plan.policy.ha_enabled == Some(false) {
-        plan.policy.ha_enabled = Some(true);
-        fixes.push(Fix::EnableHa);
-    }
+pub(super) fn enable_ha(draft: &mut Draft) {
+    draft.edit(|plan| {
+        *plan.policy.ha_enabled.as_mut().filter(|is_on| !**is_on)? = true;
+        Some(Fix::EnableHa)
+    });
     for (code, fix) in [
         (code::HOST_MONITORING_OFF, Fix::EnableHostMonitoring),
         (code::RESTART_DISABLED, Fix::ProtectVms),
     ] {
-        let is_open = |note: &&mut ImportNote| {
-            note.code == Some(code.into()) && note.result == NoteResult::Failed
-        };
-        if let Some(note) = plan.findings_mut().find(is_open) {
-            *note = ImportNote::read(note.check);
-            fixes.push(fix);
-        }
+        let open = (Some(code.into()), NoteResult::Failed);
+        resolve_notes(draft, &|note| ((note.code, note.result) == open).then(|| fix.clone()));
     }
-    let running = plan.vms.iter().filter(|vm| vm.count > 0 && vm.power == Power::Running);
-    if running.clone().any(|vm| vm.could_restart()) && !running.clone().any(|vm| vm.restarts()) {
+    draft.edit(|plan| {
+        let mut running = plan.vms.iter().filter(|vm| vm.count > 0 && vm.power == Power::Running);
+        if !running.clone().any(|vm| vm.could_restart()) || running.any(|vm| vm.restarts()) {
+            return None;
+        }
         for vm in plan.vms.iter_mut().filter(|vm| vm.could_restart()) {
-            vm.highly_available = true;
-            if vm.priority == Priority::NoAutoStart {
-                vm.priority = Priority::Low;
-            }
+            (vm.highly_available, vm.priority) = (true, vm.priority.min(Priority::Low));
         }
-        fixes.push(Fix::ProtectVms);
-    }
-    fixes.dedup();
-    fixes
+        Some(Fix::ProtectVms)
+    });
 }
 
 /// Removes the host binding of highly available VMs that cannot restart elsewhere. The nodes of a
@@ -367,17 +346,22 @@ fn await_rebuild(plan: &mut Plan, current: &PlanEvaluation) -> Option<Fix> {
     (!absent.is_empty()).then(|| Fix::AwaitRebuild(names.collect()))
 }
 
-/// Marks the selected import notes as read, and returns their checks.
-fn resolve_notes(
-    plan: &mut Plan,
-    is_selected: &dyn Fn(&ImportNote) -> bool,
-) -> BTreeSet<CheckKind> {
-    let mut kinds = BTreeSet::new();
-    for note in plan.findings_mut().filter(|note| is_selected(note) && !note.limits_to_dram()) {
-        kinds.insert(if note.is_about_vcpus() { CheckKind::Cpu } else { note.check });
-        *note = ImportNote::read(note.check);
+/// Marks each open import note that has a fix as read. For an unknown, the mark is an assumption.
+fn resolve_notes(draft: &mut Draft, fix_for: &dyn Fn(&ImportNote) -> Option<Fix>) {
+    let fix_for = |note: &ImportNote| fix_for(note).filter(|_| note.result != NoteResult::Read);
+    let next = |plan: &Plan| {
+        let fixes = plan.findings().filter_map(|note| Some((subject(note), fix_for(note)?)));
+        fixes.min_by_key(|(kind, _)| *kind)
+    };
+    while let Some((_, fix)) = next(draft.plan()) {
+        let code = (fix.role() == Role::Unknown).then_some(code::ASSUMED_HARMLESS.into());
+        draft.edit(|plan| {
+            for note in plan.findings_mut().filter(|note| fix_for(note).as_ref() == Some(&fix)) {
+                *note = ImportNote { code, ..ImportNote::read(note.check) };
+            }
+            Some(fix)
+        });
     }
-    kinds
 }
 
 /// Turns on HA for all running VMs if none has it. They also need [`share_disks`].

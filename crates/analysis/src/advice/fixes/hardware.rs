@@ -114,11 +114,7 @@ pub(super) fn add_memory(
         Some(hosts) => Fix::AddMemoryTo { hosts, memory: upgrade.added },
         None => Fix::AddMemory(upgrade.added),
     };
-    Action::from_fixes(
-        Baseline::new(plan, &current.answers, effort),
-        vec![fix],
-        &upgrade.applied_to(plan),
-    )
+    Action::from_fix(Baseline::new(plan, &current.answers, effort), fix, &upgrade.applied_to(plan))
 }
 
 /// The least memory per host with which a plan passes a test. It then leaves out each size of host

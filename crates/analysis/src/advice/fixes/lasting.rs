@@ -2,13 +2,12 @@
 //!
 //! The fewest moves pass only narrowly, so the next new VM often undoes them.
 
-use super::super::recommendation::{Baseline, Change};
+use super::super::recommendation::Baseline;
 use super::action::Action;
 use super::evaluation::PlanEvaluation;
-use super::no_fix::{NoFix, UnappliedFixes};
+use super::no_fix::UnappliedFixes;
 use super::purpose::Fix;
 use super::restart::{self, Method};
-use super::step::Step;
 
 /// The smallest gain in VMs that counts as much larger.
 const MIN_GAIN: u32 = 3;
@@ -49,7 +48,8 @@ pub(super) fn instead_of_moves(
         return None;
     }
 
-    let rest = unapplied.check(without_moves(baseline, current, by_moves))?;
+    let rest = unapplied.check(by_moves.without(baseline, |part| part.placement().is_some()));
+    let rest = rest.unwrap_or_else(|| Action::unchanged(baseline.plan, current));
     let start = rest.baseline(baseline.effort);
     let others = methods.iter().map(|method| method.fix(start, None));
     for setting in [restart::automate_drs(start)].into_iter().chain(others) {
@@ -62,18 +62,4 @@ pub(super) fn instead_of_moves(
         }
     }
     None
-}
-
-fn without_moves(
-    baseline: Baseline,
-    current: &PlanEvaluation,
-    action: &Action,
-) -> Result<Action, NoFix> {
-    let (mut steps, mut changes) = (action.steps.clone(), action.changes.clone());
-    steps.retain(|step| !matches!(step, Step::Move(_)));
-    changes.retain(|change| !matches!(change, Change::MoveVm { .. }));
-    if changes.is_empty() {
-        return Ok(Action::unchanged(baseline.plan, current));
-    }
-    Action::new(baseline, steps, action.fixes.clone(), changes)
 }

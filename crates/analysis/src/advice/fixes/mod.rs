@@ -9,9 +9,9 @@
 //! Invariant: an action is listed only if no check of the verdict fails afterward and none gets
 //! worse, so it contains every step that this takes, and no other.
 //!
-//! [`Step`] and [`Fix`] record the purpose of each part of an action, from which its cost and its
-//! wording follow. [`Action::changes`] is the only record of its effect. Each search records
-//! these changes with their purpose. They are what gets checked, and what a what-if accepts.
+//! An action consists of parts. Each has a [`Step`] or a [`Fix`], from which its cost and its wording
+//! follow, and its own changes. It is work, an acceptance or an unknown. All changes are checked, but
+//! [`Action::stored_plan`] applies none of an unknown.
 //!
 //! | File | Contents |
 //! |---|---|
@@ -24,6 +24,7 @@
 //! | `restrictions` | Missing networks, datastores and devices, and rules with one VM per host |
 //! | `hardware` | More memory or more hosts, with no other change |
 //! | `effect` | The cluster manager's immediate reaction, which must not interrupt a VM |
+//! | `part`, `draft` | A step or fix with its changes, and the recording of those |
 //! | `action`, `planner` | The combination of all these into actions |
 //! | `needed` | The last pass, which removes each step that the result does not need |
 //! | `recovery`, `lasting` | The choice of the action that leads to the second plan |
@@ -34,6 +35,7 @@
 mod action;
 mod condition;
 mod disks;
+mod draft;
 mod effect;
 pub mod evaluation;
 mod fix;
@@ -42,6 +44,7 @@ mod lasting;
 pub(crate) mod more_vms;
 pub(crate) mod needed;
 pub(crate) mod no_fix;
+mod part;
 mod planner;
 mod purpose;
 mod recovery;
@@ -144,7 +147,7 @@ pub(crate) fn from_assessment(
         Rc::new(PlanEvaluation::new(plan, assessment.answers?, assessment.problems, effort));
     let mut released = plan.clone();
     restrictions::release_bound_vms(&mut released, search::Goal::All);
-    let mut confirmations = fix::for_unconfirmed(&mut released, &current, false);
+    let mut confirmations = fix::for_unconfirmed(&released, &current, false).fixes();
     if exceeds_default_ratio(plan, &current.answers.cluster) {
         // The assumed ratio needs a measurement, and not a limit that the cluster would fail.
         let limits = confirmations.iter_mut().filter(|fix| matches!(fix, Fix::LimitCpu(_)));

@@ -81,8 +81,7 @@ pub(super) fn make_room(
         for method in [Method::Mode, Method::Priorities] {
             if let Some(fix) = unapplied.check(method.fix(larger, None))
                 && !raises_new_vm(&fix)
-                && let Some(action) =
-                    unapplied.check(Action::new(baseline, Vec::new(), fix.fixes, fix.changes))
+                && let Some(action) = unapplied.check(Action::new(baseline, fix.parts))
                 && has_room(&action)
             {
                 return Some(action);

@@ -14,14 +14,18 @@ use headroom_model::model::{CheckKind, Scheduler};
 use headroom_model::settings::Effort;
 use headroom_solver::survival::Verdict;
 
-use super::super::recommendation::{Baseline, Change, Rejection};
+use super::super::recommendation::{Baseline, Rejection};
 use super::super::shared::SharedSearches;
 use super::action::Action;
+use super::draft::Draft;
 use super::evaluation::PlanEvaluation;
-use super::fix::{assume_enough_cpu, for_failed, for_unconfirmed, may_lack_inventory};
+use super::fix::{
+    assume_enough_cpu, for_unconfirmed, may_lack_inventory, remove_obstacles, restore_ha,
+};
 use super::more_vms;
 use super::needed::only_needed;
 use super::no_fix::{NoFix, UnappliedFixes};
+use super::part::Part;
 use super::purpose::Fix;
 use super::restart::Method;
 use super::search::Goal;
@@ -127,9 +131,10 @@ impl<'a> ActionPlanner<'a> {
 
     fn run(&mut self) {
         let (baseline, current) = (self.baseline, self.current);
-        let mut fixed = baseline.plan.clone();
-        let fixes = for_failed(&mut fixed, current, self.goal);
-        let start = self.unapplied.check(Action::from_fixes(baseline, fixes, &fixed));
+        let mut draft = Draft::new(baseline.plan);
+        restore_ha(&mut draft, current);
+        remove_obstacles(&mut draft, current, self.goal);
+        let start = self.unapplied.check(Action::new(baseline, draft.parts));
         let start = start.unwrap_or_else(|| Action::unchanged(baseline.plan, current));
         if start.then.summary.status == SummaryStatus::Unconfirmed {
             self.confirm(&start);
@@ -305,9 +310,9 @@ impl<'a> ActionPlanner<'a> {
         if !is_open {
             return action;
         }
-        let mut plan = action.plan.clone();
-        let fixes = Vec::from_iter(assume_enough_cpu(&mut plan, &action.then.answers.cluster));
-        let condition = Action::from_fixes(action.baseline(self.effort), fixes, &plan);
+        let mut draft = Draft::new(&action.plan);
+        draft.edit(|plan| assume_enough_cpu(plan, &action.then.answers.cluster));
+        let condition = Action::new(action.baseline(self.effort), draft.parts);
         self.extended(action, condition)
     }
 
@@ -347,8 +352,8 @@ impl<'a> ActionPlanner<'a> {
             if accepts_ratio && self.goal == Goal::Free {
                 return;
             }
-            let mut plan = start.plan.clone();
-            let fixes = for_unconfirmed(&mut plan, &start.then, accepts_ratio);
+            let draft = for_unconfirmed(&start.plan, &start.then, accepts_ratio);
+            let fixes = draft.fixes();
             if accepts_ratio && !fixes.iter().any(|fix| matches!(fix, Fix::AcceptCpuRatio(_))) {
                 return;
             }
@@ -359,11 +364,7 @@ impl<'a> ActionPlanner<'a> {
             {
                 continue;
             }
-            match self.unapplied.check(Action::from_fixes(
-                start.baseline(self.effort),
-                fixes,
-                &plan,
-            )) {
+            match self.unapplied.check(Action::new(start.baseline(self.effort), draft.parts)) {
                 Some(action) if fails_non_restart_check(&action.then) => {
                     self.continue_from(&start.followed_by(action));
                 }
@@ -419,8 +420,10 @@ impl<'a> ActionPlanner<'a> {
         if self.goal == Goal::Free {
             self.record_free_steps(&action);
         }
-        if action.fixes.iter().any(is_load_limit) && action.is_fix_for(self.baseline) {
-            match self.unapplied.check(without_load_limit(self.baseline, action)) {
+        // This limit only leads the search to enough cores, and lowers no load.
+        let is_limit = |part: &Part| matches!(part.fix(), Some(Fix::LimitCpuByLoad(_)));
+        if action.parts.iter().any(is_limit) && action.is_fix_for(self.baseline) {
+            match self.unapplied.check(action.without(self.baseline, is_limit)) {
                 Some(real) if !is_short_of_cores(&real) => action = real,
                 _ => return,
             }
@@ -492,17 +495,4 @@ fn has_capacity(evaluation: &PlanEvaluation) -> bool {
 
 fn is_short_of_cores(action: &Action) -> bool {
     lacks_cores(&action.plan, &action.then.answers.cluster)
-}
-
-fn is_load_limit(fix: &Fix) -> bool {
-    matches!(fix, Fix::LimitCpuByLoad(_))
-}
-
-/// Removes the vCPU limit that stood for the measured load during the search. It lowers no load.
-fn without_load_limit(baseline: Baseline, mut action: Action) -> Result<Action, NoFix> {
-    action.fixes.retain(|fix| !is_load_limit(fix));
-    action.changes.retain(
-        |change| !matches!(change, Change::Set { key, .. } if key == "policy.vcpusPerCore"),
-    );
-    Action::new(baseline, action.steps, action.fixes, action.changes)
 }

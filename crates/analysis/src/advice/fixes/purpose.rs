@@ -164,6 +164,17 @@ impl Assumption {
     }
 }
 
+/// What a part of an action asks of the administrator.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Role {
+    /// A change to the real cluster.
+    Work,
+    /// A decision that only the plan records, such as a VM that may stay down.
+    Acceptance,
+    /// Something to find out. Its changes stand in for the answer, and are never stored.
+    Unknown,
+}
+
 /// How a fix takes part in an action.
 pub(super) struct Traits {
     cost: Cost,
@@ -220,6 +231,33 @@ impl Fix {
     /// The effort that the fix takes.
     pub fn cost(&self) -> Cost {
         self.traits().cost
+    }
+
+    pub(super) fn role(&self) -> Role {
+        match self {
+            Fix::LeaveDown { .. }
+            | Fix::LeaveBoundDown { .. }
+            | Fix::LimitCpu(_)
+            | Fix::AcceptCpuRatio(_)
+            | Fix::RemoveOvercommit => Role::Acceptance,
+            Fix::LimitCpuByLoad(_)
+            | Fix::ConfirmVersion(_)
+            | Fix::CorrectFinding(CheckKind::Inventory) => Role::Unknown,
+            _ if self.assumption().is_some() => Role::Unknown,
+            _ => Role::Work,
+        }
+    }
+
+    /// The VMs that it frees from their hosts, or lets stay down with them.
+    pub(super) fn vms(&self) -> &[String] {
+        match self {
+            Fix::ProvideAccess(gap) => gap.vms(),
+            Fix::ShareAccess(vms)
+            | Fix::ShareDisks(vms)
+            | Fix::LeaveDown { vms, .. }
+            | Fix::LeaveBoundDown { vms, .. } => vms,
+            _ => &[],
+        }
     }
 
     /// The good case that the result assumes, if the fix only supplies information.

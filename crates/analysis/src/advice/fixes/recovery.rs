@@ -18,6 +18,7 @@ use headroom_solver::packing::budget;
 use super::super::recommendation::Baseline;
 use super::super::shared::SharedSearches;
 use super::action::Action;
+use super::draft::Draft;
 use super::evaluation::PlanEvaluation;
 use super::no_fix::UnappliedFixes;
 use super::purpose::Fix;
@@ -127,11 +128,12 @@ fn after_concession(
 ) -> Option<Recovery> {
     let mut tried = None;
     for shares_access in [true, false] {
-        let (fixes, plan) = concession(baseline, current, shares_access);
-        if !fixes.iter().any(Fix::is_condition) || tried.as_ref() == Some(&plan) {
+        let draft = concession(baseline, current, shares_access);
+        let plan = draft.plan().clone();
+        if !draft.fixes().iter().any(Fix::is_condition) || tried.as_ref() == Some(&plan) {
             continue;
         }
-        if let Some(start) = unapplied.check(Action::from_fixes(baseline, fixes, &plan))
+        if let Some(start) = unapplied.check(Action::new(baseline, draft.parts))
             && let Some(recovery) = complete(baseline, start, unapplied)
         {
             return Some(recovery);
@@ -143,31 +145,41 @@ fn after_concession(
 
 /// The plan in which tied VMs stay down and the CPU suffices. With `shares_access`, the other hosts
 /// first get the disks and networks that they lack.
-fn concession(
-    baseline: Baseline,
+fn concession<'a>(
+    baseline: Baseline<'a>,
     current: &PlanEvaluation,
     shares_access: bool,
-) -> (Vec<Fix>, Plan) {
-    let (mut plan, cluster) = (baseline.plan.clone(), &current.answers.cluster);
-    let mut fixes =
-        if shares_access { fix::restore_ha(&mut plan, current) } else { fix::enable_ha(&mut plan) };
+) -> Draft<'a> {
+    let (mut draft, cluster) = (Draft::new(baseline.plan), &current.answers.cluster);
+    if shares_access {
+        fix::restore_ha(&mut draft, current);
+    } else {
+        fix::enable_ha(&mut draft);
+    }
     // A VM that its rule keeps down anyway gains nothing from shared disks, so it keeps its own.
-    let mut released = plan.clone();
+    let mut released = draft.clone();
     if shares_access {
-        fix::remove_obstacles(&mut released, current, Goal::Free, Vec::new());
+        fix::remove_obstacles(&mut released, current, Goal::Free);
     }
-    tied_vms::leave_bound_down(&mut released, cluster);
-    let mut ties = tied_vms::leave_separated_down(&mut plan, &released, cluster);
+    released.edit_vms(|plan| tied_vms::leave_bound_down(plan, cluster));
+    let mut ties = Vec::new();
+    draft.edit_vms(|plan| {
+        ties = tied_vms::leave_separated_down(plan, released.plan(), cluster);
+        tied_vms::settle_findings(plan, &ties);
+        ties.clone()
+    });
     if shares_access {
-        tied_vms::settle_findings(&mut plan, &ties);
-        fixes = fix::remove_obstacles(&mut plan, current, Goal::Free, fixes);
+        fix::remove_obstacles(&mut draft, current, Goal::Free);
     }
-    ties.extend(tied_vms::leave_bound_down(&mut plan, cluster));
-    tied_vms::settle_findings(&mut plan, &ties);
-    fixes.extend(tied_vms::protect_others(&mut plan, &ties).filter(|fix| !fixes.contains(fix)));
-    fixes.extend(ties);
-    fixes.extend(fix::assume_enough_cpu(&mut plan, cluster));
-    (fixes, plan)
+    draft.edit_vms(|plan| {
+        let bound = tied_vms::leave_bound_down(plan, cluster);
+        ties.extend_from_slice(&bound);
+        tied_vms::settle_findings(plan, &ties);
+        bound
+    });
+    draft.edit(|plan| tied_vms::protect_others(plan, &ties));
+    draft.edit(|plan| fix::assume_enough_cpu(plan, cluster));
+    draft
 }
 
 /// Adds the free steps that a concession needs. `None` if the cluster does not recover then.

@@ -23,6 +23,7 @@ use super::super::relocation::{Relocation, relocate};
 use super::super::shared::SharedSearches;
 use super::action::Action;
 use super::no_fix::NoFix;
+use super::part::Part;
 use super::purpose::Fix;
 use super::step::Step;
 use crate::advice::preferences;
@@ -142,7 +143,7 @@ fn mode_with_priorities(baseline: Baseline) -> Result<Action, NoFix> {
     }
     let needed = raise_priorities(set_mode(baseline, mode)?.baseline(effort))?;
     // The priorities come first, because the strategy alone would leave a VM down.
-    let raised = Action::new(baseline, Vec::new(), needed.fixes, needed.changes)?;
+    let raised = Action::new(baseline, needed.parts)?;
     Ok(raised.followed_by(set_mode(raised.baseline(effort), mode)?))
 }
 
@@ -188,13 +189,16 @@ fn newer_mode(baseline: Baseline) -> Result<Action, NoFix> {
     {
         return Err(NoFix::NotFound);
     }
-    let mut action = set_mode(baseline, mode)?;
-    action.fixes.push(Fix::ConfirmVersion(DYNAMIC_SINCE));
-    Ok(action)
+    let version = Part::from_fix(Fix::ConfirmVersion(DYNAMIC_SINCE), Vec::new());
+    Action::new(baseline, vec![mode_part(baseline, mode), version])
 }
 
 /// The action that sets a scheduler mode.
 pub(super) fn set_mode(baseline: Baseline, mode: Scheduler) -> Result<Action, NoFix> {
+    Action::new(baseline, vec![mode_part(baseline, mode)])
+}
+
+fn mode_part(baseline: Baseline, mode: Scheduler) -> Part {
     let mut proposed = baseline.plan.clone();
     proposed.policy.scheduler = Some(mode);
     // Pacemaker's placement strategies also enforce the CPU utilization attribute.
@@ -204,7 +208,7 @@ pub(super) fn set_mode(baseline: Baseline, mode: Scheduler) -> Result<Action, No
     if baseline.plan.pacemaker_configuration().is_some_and(has_cpu) {
         proposed.policy.vcpus_per_core = Some(CpuRatio::new(1));
     }
-    Action::from_fixes(baseline, vec![Fix::SetScheduler(mode)], &proposed)
+    Part::from_fix(Fix::SetScheduler(mode), record::settings(baseline.plan, &proposed))
 }
 
 /// Adds the host restrictions and restart preferences that steer each VM to a suitable host.
@@ -217,19 +221,19 @@ fn install_preferences(baseline: Baseline) -> Result<Action, NoFix> {
     if suggested.vm_count() == 0 || !suggested.unresolved.is_empty() {
         return Err(NoFix::NotFound);
     }
-    let (restricted, pinned) = (suggested.restrictions.len(), suggested.list.len());
-    let fixes = [
-        (restricted > 0).then_some(Fix::RestrictToDisks(restricted)),
-        (pinned > 0).then_some(Fix::InstallPreferences(pinned)),
+    let mut restricted = record::preferences(plan, &answers.cluster, &suggested);
+    let pinned = restricted.split_off(suggested.restrictions.len());
+    let mut parts = vec![
+        Part::from_fix(Fix::RestrictToDisks(restricted.len()), restricted),
+        Part::from_fix(Fix::InstallPreferences(pinned.len()), pinned),
     ];
-    let (cluster, fixes) = (&answers.cluster, fixes.into_iter().flatten().collect());
-    let preferences = record::preferences(plan, cluster, &suggested);
-    if answers.basis != Basis::Planned {
-        return Action::new(baseline, Vec::new(), fixes, preferences);
-    }
+    parts.retain(|part| !part.changes.is_empty());
     // Preferences work only in the placement that they were made for.
-    let changes = [record::moves_to(plan, cluster, &answers.placement), preferences].concat();
-    Action::new(baseline, vec![adoption(plan, answers)], fixes, changes)
+    if answers.basis == Basis::Planned {
+        let moves = record::moves_to(plan, &answers.cluster, &answers.placement);
+        parts.insert(0, Part::from_step(adoption(plan, answers), moves));
+    }
+    Action::new(baseline, parts)
 }
 
 /// Whether the cluster has DRS that is not fully automated, and some placement may have the capacity.
@@ -247,7 +251,7 @@ pub(super) fn automate_drs(baseline: Baseline) -> Result<Action, NoFix> {
     }
     let mut proposed = baseline.plan.clone();
     proposed.policy.after_failure = Some(AfterFailure::Rearrange);
-    budget::trial(|| Action::from_fixes(baseline, vec![Fix::AutomateDrs], &proposed))
+    budget::trial(|| Action::from_fix(baseline, Fix::AutomateDrs, &proposed))
 }
 
 /// Raises the priority of the VMs that are left down, so that they start while there is still capacity.
@@ -280,7 +284,7 @@ fn raise_priorities(baseline: Baseline) -> Result<Action, NoFix> {
         let (names, changes) = high_priority(plan, &raised);
         let result = Assessed::quick(plan, changes.clone(), effort)?;
         if result.answers().restart.state == RestartState::Pass {
-            return Action::new(baseline, Vec::new(), vec![Fix::RaisePriority(names)], changes);
+            return Action::new(baseline, vec![Part::from_fix(Fix::RaisePriority(names), changes)]);
         }
         finding = result.answers().restart.finding.clone();
     }
@@ -292,7 +296,7 @@ pub(super) fn raise_from_size(baseline: Baseline, size: i64) -> Result<Action, N
     let (names, changes) =
         high_priority(baseline.plan, &default_priority_from_size(baseline, size));
     changes.first().ok_or(NoFix::NotFound)?;
-    Action::new(baseline, Vec::new(), vec![Fix::RaisePriority(names)], changes)
+    Action::new(baseline, vec![Part::from_fix(Fix::RaisePriority(names), changes)])
 }
 
 /// The protected VMs with at least this much memory that have the default priority.

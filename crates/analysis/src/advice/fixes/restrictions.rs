@@ -7,6 +7,7 @@ use headroom_model::model::{CheckKind, ImportNote, Plan, Power, VmGroup};
 
 use super::super::recommendation::Baseline;
 use super::action::Action;
+use super::draft::Draft;
 use super::no_fix::NoFix;
 use super::purpose::Fix;
 use super::search::Goal;
@@ -81,9 +82,9 @@ fn limited_groups(plan: &Plan, goal: Goal) -> Vec<usize> {
 }
 
 fn close(baseline: Baseline, groups: &[usize]) -> Result<Action, NoFix> {
-    let mut plan = baseline.plan.clone();
-    let fixes = provide_access(&mut plan, groups);
-    Action::from_fixes(baseline, fixes, &plan)
+    let mut draft = Draft::new(baseline.plan);
+    draft.edit_vms(|plan| provide_access(plan, groups));
+    Action::new(baseline, draft.parts)
 }
 
 /// Provides every missing object.
@@ -109,7 +110,7 @@ pub(super) fn close_gaps(baseline: Baseline, goal: Goal) -> Result<Action, NoFix
 
 /// Lets the VMs of each rule with one VM per host stay down with their hosts.
 pub(super) fn leave_down(baseline: Baseline) -> Result<Action, NoFix> {
-    let mut plan = baseline.plan.clone();
-    let fixes = leave_separated_down(&mut plan, baseline.plan, &baseline.answers.cluster);
-    Action::from_fixes(baseline, fixes, &plan)
+    let mut draft = Draft::new(baseline.plan);
+    draft.edit_vms(|plan| leave_separated_down(plan, baseline.plan, &baseline.answers.cluster));
+    Action::new(baseline, draft.parts)
 }

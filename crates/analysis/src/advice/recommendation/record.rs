@@ -50,14 +50,20 @@ pub(crate) fn moves_to(plan: &Plan, cluster: &Cluster, placement: &Placement) ->
 
 /// A `Set` change for each field that differs.
 fn setting_changes<T: Entry>(before: &[T], after: &[T]) -> Vec<Change> {
-    let mut changes = Vec::new();
+    by_entry(before, after).into_iter().flat_map(|(_, changes)| changes).collect()
+}
+
+/// The same for each entry of `before` that differs.
+pub(crate) fn by_entry<'a, T: Entry>(before: &'a [T], after: &[T]) -> Vec<(&'a T, Vec<Change>)> {
+    let mut entries = Vec::new();
     if before == after {
-        return changes;
+        return entries;
     }
     for ((old, new), mut label) in before.iter().zip(after).zip(labels(before)) {
         if old == new {
             continue;
         }
+        let mut changes = Vec::new();
         for field in T::fields().filter(|field| field.entered(old) != field.entered(new)) {
             let value = field.entered(new).map_or_else(String::new, |value| field.text(value));
 
@@ -67,8 +73,9 @@ fn setting_changes<T: Entry>(before: &[T], after: &[T]) -> Vec<Change> {
             }
             changes.push(Change::Set { key, value });
         }
+        entries.push((old, changes));
     }
-    changes
+    entries
 }
 
 /// The changes that edit existing hosts and add new ones. A new group starts as the most common

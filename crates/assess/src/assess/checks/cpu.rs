@@ -24,6 +24,9 @@ use super::{Check, CheckState};
 /// version with such a limit. Applying it to physical cores and to other platforms is an assumption.
 pub const MAX_VCPUS_PER_CORE: u64 = 8;
 
+/// The highest target that a plan accepts. It limits nothing, and so stands for enough CPU.
+pub const UNLIMITED_VCPUS_PER_CORE: u64 = 1_000;
+
 /// The vCPUs of all VMs that count, and the cores that the worst target failure leaves.
 pub fn vcpus_and_cores(plan: &Plan, cluster: &Cluster) -> (u64, u64) {
     let counted = cluster.vms.iter().filter(|vm| vm.unit.is_some());

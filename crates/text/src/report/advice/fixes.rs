@@ -138,8 +138,8 @@ fn describe_actions(recommendations: &RecommendedActions, is_final: bool) -> Tex
             .filter(|(_, action)| action.is_optional(current) == is_optional);
         let rows = actions.map(|(number, action)| Row {
             details: action_move_details(action).filter(|_| is_final),
-            // Only a new import may clear the findings of an import.
-            changed: (is_final && !action.needs_import()).then(|| Box::new(action.plan.clone())),
+            // Without unknowns, the assessed plan is the one to store.
+            changed: (is_final && !action.has_unknowns()).then(|| Box::new(action.plan.clone())),
             ..row(
                 format!("{number}. {}", paragraph(action)),
                 if action.completes_inventory() { current } else { &action.then },

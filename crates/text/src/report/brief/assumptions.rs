@@ -1,8 +1,10 @@
 //! The line that lists what the answers rest on, with the field that would settle each item.
 
 use headroom_analysis::sizing::storage_name;
+use headroom_assess::assess::checks::cpu::UNLIMITED_VCPUS_PER_CORE;
 use headroom_assess::assess::checks::{CheckState, StorageGuess, Summary, storage_assumptions};
 use headroom_assess::assess::{Answers, Basis};
+use headroom_model::base::code;
 use headroom_model::base::words::{counted, list};
 use headroom_model::model::extras::{CONTROL_PLANE_NODES, INSECURE_MIGRATION};
 use headroom_model::model::{
@@ -13,7 +15,7 @@ use headroom_model::settings::host::host_reserve;
 use headroom_model::settings::transport::TransportOption;
 use headroom_model::settings::value::{Kind, Value};
 use headroom_model::settings::{EffectiveNetwork, HasSettings};
-use headroom_model::units::Memory;
+use headroom_model::units::{CpuRatio, Memory};
 use serde::{Deserialize, Serialize};
 
 use crate::report::cpu_capacity::assumed_clock;
@@ -66,6 +68,7 @@ impl Assumptions {
         line.add_platform(plan, summary);
         line.add_storage(plan, answers, summary);
         line.add_policy(plan, answers, summary);
+        line.add_stand_ins(plan);
         if let Some(phrase) = assumed_link(plan) {
             let speed = EffectiveNetwork::from_plan(plan).link_speed.value.bits_per_second();
             let value = AssumedValue::Amount(speed, Kind::BitRate.scale());
@@ -232,6 +235,22 @@ impl Assumptions {
                 AssumedValue::Blank,
                 format!("the control plane's hosts ({names})"),
             );
+        }
+    }
+
+    /// Names the values with which the changes of a fix stand in for an unknown.
+    fn add_stand_ins(&mut self, plan: &Plan) {
+        if plan.policy.vcpu_target == Some(CpuRatio::new(UNLIMITED_VCPUS_PER_CORE)) {
+            self.add_setting(plan, "policy.vcpusPerCoreTarget", "enough CPU");
+        }
+        for note in plan.findings().filter(|note| note.code == Some(code::ASSUMED_HARMLESS.into()))
+        {
+            let (path, phrase) = match note.check {
+                CheckKind::Inventory => ("vms", "a complete inventory"),
+                CheckKind::Rules => ("rules", "no further placement rules"),
+                _ => ("importNotes", "no obstacle in what the import left open"),
+            };
+            self.add(path, AssumedValue::Blank, phrase);
         }
     }
 

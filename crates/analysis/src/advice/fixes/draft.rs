@@ -1,0 +1,96 @@
+//! Collects direct fixes, each with the changes that its edit makes to a trial plan.
+
+use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
+
+use headroom_model::model::Plan;
+
+use super::super::recommendation::{Change, record};
+use super::part::Part;
+use super::purpose::Fix;
+
+/// The parts of an action that is not assessed yet.
+#[derive(Clone)]
+pub(super) struct Draft<'a> {
+    plan: Plan,
+    /// The plan before the edit in progress.
+    recorded: Cow<'a, Plan>,
+    pub(super) parts: Vec<Part>,
+}
+
+impl<'a> Draft<'a> {
+    pub(super) fn new(plan: &'a Plan) -> Draft<'a> {
+        Draft { plan: plan.clone(), recorded: Cow::Borrowed(plan), parts: Vec::new() }
+    }
+
+    /// The plan with all edits so far.
+    pub(super) fn plan(&self) -> &Plan {
+        &self.plan
+    }
+
+    pub(super) fn fixes(&self) -> Vec<Fix> {
+        self.parts.iter().filter_map(Part::fix).cloned().collect()
+    }
+
+    /// Makes an edit, which returns its fix if it applies. Equal fixes become one part.
+    pub(super) fn edit(&mut self, edit: impl FnOnce(&mut Plan) -> Option<Fix>) {
+        if let Some(fix) = edit(&mut self.plan) {
+            self.record(fix);
+        }
+    }
+
+    fn record(&mut self, fix: Fix) {
+        let changes = record::settings(&self.recorded, &self.plan);
+        match self.parts.iter_mut().find(|part| part.fix() == Some(&fix)) {
+            Some(part) => part.changes.extend(changes),
+            None => self.parts.push(Part::from_fix(fix, changes)),
+        }
+        self.recorded = Cow::Owned(self.plan.clone());
+    }
+
+    /// Edits VMs and the findings about them, for any number of fixes. Each fix gets the changes to
+    /// [its VMs](Fix::vms). An inventory can need hundreds, so the plan is compared only once.
+    pub(super) fn edit_vms(&mut self, edit: impl FnOnce(&mut Plan) -> Vec<Fix>) {
+        let fixes = edit(&mut self.plan);
+        if !fixes.is_empty() {
+            self.record_vms(fixes);
+        }
+    }
+
+    fn record_vms(&mut self, fixes: Vec<Fix>) {
+        let first_new = self.parts.len();
+        self.parts.extend(fixes.into_iter().map(|fix| Part::from_fix(fix, Vec::new())));
+        let mut by_vm: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+        for (position, part) in self.parts.iter().enumerate() {
+            for vm in part.fix().into_iter().flat_map(Fix::vms) {
+                by_vm.entry(vm.clone()).or_default().push(position);
+            }
+        }
+        let parts_of = |vms: &[String]| -> BTreeSet<usize> {
+            vms.iter().filter_map(|vm| by_vm.get(vm)).flatten().copied().collect()
+        };
+        let [old, new] =
+            [&*self.recorded, &self.plan].map(|plan| Vec::from_iter(plan.findings().cloned()));
+        for (note, changes) in record::by_entry(&old, &new) {
+            let mut owners = parts_of(&note.vms);
+            if owners.is_empty() {
+                owners.extend(by_vm.values().flatten());
+            }
+            share(&mut self.parts, owners, changes);
+        }
+        for (vm, changes) in record::by_entry(&self.recorded.vms, &self.plan.vms) {
+            let owners = parts_of(&Vec::from_iter(vm.member_names())).split_off(&first_new);
+            share(&mut self.parts, owners, changes);
+        }
+        self.recorded = Cow::Owned(self.plan.clone());
+    }
+}
+
+/// Gives the changes to the first of the parts that they need.
+fn share(parts: &mut [Part], mut owners: BTreeSet<usize>, changes: Vec<Change>) {
+    let Some(first) = owners.pop_first() else { return };
+    for other in owners {
+        parts[other].enables.extend_from_slice(&changes);
+    }
+    parts[first].changes.extend(changes);
+}

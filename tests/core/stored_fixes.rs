@@ -1,0 +1,77 @@
+//! The plan that is stored after a fix has its work and its acceptances, and leaves each unknown open.
+
+use headroom::advice::fixes::{Action, Fix};
+use headroom::assess::checks::CheckState;
+use headroom::format::document;
+use headroom::format::export::for_fix;
+use headroom::model::CheckKind;
+use headroom::{Plan, analyze};
+use headroom_text::report::brief::{AdviceName, Brief};
+use test_support::clusters::{doubtful_plan, reassess, seeds};
+
+/// The checks that the unknowns of an action settle.
+fn assumed_checks(action: &Action) -> Vec<CheckKind> {
+    let check = |fix: &Fix| match fix {
+        Fix::SupplyInput(check) | Fix::Inspect { check, .. } => Some(*check),
+        Fix::MeasureCpu => Some(CheckKind::Cpu),
+        _ => None,
+    };
+    action.fixes.iter().filter_map(check).collect()
+}
+
+fn last_line(plan: &Plan) -> String {
+    let reopened = document::decode(&document::encode(plan)).unwrap();
+    Brief::new(analyze(&reopened).overview().unwrap(), AdviceName::Section).assumptions.text()
+}
+
+#[test]
+fn a_check_that_only_an_unknown_settled_stays_unconfirmed() {
+    let (mut open, mut refused) = (0, 0);
+    for seed in seeds(&[0, 1, 2, 3, 4, 5], 100) {
+        let plan = doubtful_plan(seed);
+        let analysis = analyze(&plan);
+        for action in &analysis.fixes(&mut |_| {}).unwrap().actions {
+            let Some(file) = for_fix(&plan, action, "plan", analysis.effort()) else {
+                assert!(action.steps.is_empty(), "seed {seed}");
+                assert_eq!(assumed_checks(action).len(), action.fixes.len(), "seed {seed}");
+                refused += 1;
+                continue;
+            };
+            let stored = document::decode(&file.text).unwrap();
+            assert_eq!(stored.policy.vcpu_target, plan.policy.vcpu_target, "seed {seed}");
+            assert!(stored.findings().eq(plan.findings()), "seed {seed}");
+            if !action.has_unknowns() {
+                assert_eq!(file.text, document::encode(&action.plan), "seed {seed}");
+            }
+            for check in assumed_checks(action) {
+                assert_eq!(reassess(&stored).state(check), CheckState::Unconfirmed, "seed {seed}");
+                open += 1;
+            }
+        }
+    }
+    println!("{open} checks stay open, and {refused} fixes have no plan");
+    assert!(open > 0 && refused > 0);
+}
+
+#[test]
+fn a_plan_from_all_changes_names_what_they_assume() {
+    let mut named = 0;
+    for seed in 0..12 {
+        let plan = doubtful_plan(seed);
+        let analysis = analyze(&plan);
+        for action in analysis.fixes(&mut |_| {}).unwrap().actions.iter().take(1) {
+            let line = last_line(&analysis.what_if(&action.changes, &[]).unwrap().plan);
+            for check in assumed_checks(action) {
+                let phrase = match check {
+                    CheckKind::Cpu => "enough CPU",
+                    CheckKind::Inventory => "a complete inventory",
+                    CheckKind::Rules => "no further placement rules",
+                    _ => "no obstacle",
+                };
+                assert!(line.contains(phrase) && !last_line(&plan).contains(phrase), "{line}");
+                named += 1;
+            }
+        }
+    }
+    assert!(named >= 8, "{named}");
+}
