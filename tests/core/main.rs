@@ -28,6 +28,7 @@ mod storage_changes;
 mod stored_fixes;
 mod tidy;
 mod update;
+mod upgrades;
 mod vocabulary;
 mod what_if;
 

@@ -167,14 +167,20 @@ fn with_vms(plan: Plan, count: u32, gib: u64) -> Plan {
 
 /// Does what a printed condition states, and adds the VMs.
 fn follow(mut plan: Plan, condition: &str, count: u32, gib: u64) -> Plan {
-    if condition.starts_with("you put") {
+    if let Some((setting, _)) = condition.split_once("you put") {
+        let setting = setting.strip_suffix(", and ");
         let advice = headroom_text::report::headroom_advice(&analyze(&plan));
         let advice = headroom::format::text::section_lines(advice).join("\n");
         let hosts = if condition.contains("--advice") {
-            line(&advice, "If you choose").unwrap()
+            line(&advice, if setting.is_some() { "and chosen hosts" } else { "If you choose" })
+                .unwrap()
         } else {
             condition
         };
+        if let Some(setting) = setting {
+            plan = follow(plan, setting, 0, gib);
+        }
+        let hosts = hosts.split(". ").next().unwrap();
         let (mut plan, words) = (placed(plan), Vec::from_iter(hosts.split(' ')));
         let expected = plan.vms.len() + count as usize;
         for words in words.windows(3).filter(|words| words[1] == "on") {

@@ -128,10 +128,11 @@ fn severities_in_source() -> Severities {
 }
 
 /// The codes that only import notes have.
-const NOTE_CODES: [&str; 7] = [
+const NOTE_CODES: [&str; 8] = [
     "LOCAL_SNAPSHOT",
     "OLDER_SOFTWARE",
     "UNKNOWN_REACH",
+    "ASSUMED_HARMLESS",
     "HOST_USAGE",
     "NEW_STORAGE",
     "HOST_HAS_TEMPLATES",

@@ -65,13 +65,13 @@ test('an unsafe cluster is fixed, printed and shared in five steps', async (t) =
 
   const after = await statusOf(page, 'After this change');
   assert.match(after, /^(Safe|Tight)$/);
-  for (const part of [/Today Not safe/, new RegExp(`After this change ${after}`), /Add 384 GiB to each of 3 hosts Proposed, not done yet/, /for 2,431 GiB in total/, /Assumptions/]) {
+  for (const part of [/Today Not safe/, new RegExp(`After this change ${after}`), /Add 384 GiB to each of 2 hosts Proposed, not done yet/, /for 2,431 GiB in total/, /Assumptions/]) {
     assert.match(report, part);
   }
 
   const { hash } = new URL(await copied(page));
   const recipient = await openPage(await launchBrowser(t), served, { hash });
-  await recipient.page.getByRole('heading', { name: 'Add 384 GiB to each of 3 hosts' }).waitFor();
+  await recipient.page.getByRole('heading', { name: 'Add 384 GiB to each of 2 hosts' }).waitFor();
   assert.match(await verdictOf(recipient.page).innerText(), /^Not safe/);
   assert.deepEqual([await statusOf(recipient.page, 'Today'), await statusOf(recipient.page, 'After this change')], ['Not safe', after]);
   assert.match(await recipient.page.locator('body').innerText(), /payroll/);
@@ -88,7 +88,7 @@ test('an unsafe cluster is fixed, printed and shared in five steps', async (t) =
     clipboardData.setData('text/plain', text);
     document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
   }, served.url + hash);
-  await pasted.page.getByRole('heading', { name: 'Add 384 GiB to each of 3 hosts' }).waitFor();
+  await pasted.page.getByRole('heading', { name: 'Add 384 GiB to each of 2 hosts' }).waitFor();
   assert.deepEqual([await statusOf(pasted.page, 'Today'), await statusOf(pasted.page, 'After this change')], ['Not safe', after]);
 
   // The proposal of a refused link is not read for the plan that stays open.

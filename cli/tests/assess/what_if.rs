@@ -269,7 +269,9 @@ fn a_priority_is_given_to_all_vms_that_an_even_spread_cannot_tell_apart() {
 fn the_plan_of_a_fix_does_not_invent_a_cpu_limit() {
     let plan = typed("--hosts 3,256GiB,4 --vms 30,4GiB,4");
     assert!(run("assess", &["-", "--advice"], &plan).stdout.contains("if the peak CPU load fits"));
-    let fixed = run("export", &["plan", "-", "--fix", "1"], &plan).stdout;
+    assert_eq!(run("export", &["plan", "-", "--fix", "1"], &plan).status, 2);
+    let without_ha = ["plan", "-", "--fix", "1", "--set", "policy.haEnabled=false"];
+    let fixed = run("export", &without_ha, &plan).stdout;
     assert_eq!(run("assess", &["-", "--require", "1", "--strict"], &fixed).status, 1, "{fixed}");
 }
 

@@ -276,14 +276,14 @@ impl OverviewHeadroom {
     }
 }
 
-/// A much higher number of VMs, which needs a free change or certain hosts.
+/// A much higher number of VMs, which needs a free change, certain hosts or both.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 struct OverviewLargerHeadroom {
     vms: u32,
     fix: Option<OverviewFix>,
-    /// Empty if there is a fix.
+    /// Empty if the fix is enough by itself.
     hosts: Vec<NewVmsOnHost>,
 }
 

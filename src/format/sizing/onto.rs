@@ -71,6 +71,26 @@ struct OntoPurchase {
     needs_settings: bool,
     /// Whether it is undecided if fewer hosts are enough.
     hosts_are_upper_bound: bool,
+    /// That memory with the free changes that it needs, followed by larger upgrades that need fewer.
+    upgrades: Vec<OntoUpgrade>,
+    /// Any of `memory`, `cpu`, `no-spare`, `quorum`, `storage`, `rule`, `vm` and `fragmentation`.
+    forced_by: Vec<&'static str>,
+}
+
+/// More memory for some or all hosts.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+struct OntoUpgrade {
+    memory_mib_per_host: Number,
+    /// The hosts that get it, if the others need none.
+    upgraded_hosts: Option<Vec<String>>,
+    /// Whether it is enough only with a planned placement.
+    needs_moves: bool,
+    /// The same for free settings.
+    needs_settings: bool,
+    /// Whether it is undecided if less memory is enough.
+    is_upper_bound: bool,
 }
 
 /// Whether memory suffices to reinstall one host at a time.
@@ -149,7 +169,18 @@ fn result<'a>(
 
 fn purchase(purchase: &SmallestPurchase) -> OntoPurchase {
     let (hosts, model) = purchase.hosts().unzip();
+    let upgrades = purchase.upgrades().iter().filter_map(|(fix, needs)| {
+        fix.added_memory().map(|(memory, hosts)| OntoUpgrade {
+            memory_mib_per_host: Number::mib(memory),
+            upgraded_hosts: hosts.map(<[String]>::to_vec),
+            needs_moves: needs.moves,
+            needs_settings: needs.has_settings(),
+            is_upper_bound: needs.is_upper_bound,
+        })
+    });
     OntoPurchase {
+        upgrades: upgrades.collect(),
+        forced_by: purchase.grounds().causes.iter().map(|cause| cause.key()).collect(),
         memory_mib_per_host: purchase.memory_per_host().map(Number::mib),
         hosts,
         host_memory_mib: model.map(|host| Number::mib(host.memory)),

@@ -154,8 +154,8 @@ mod tests {
         );
         for (plan, title) in [
             (misplaced, "Move vm1 from node2 to node3"),
-            (full, "Add 32 GiB of memory to each host"),
-            (without_ha, "Enable HA and add 32 GiB to each host"),
+            (full, "Add 32 GiB of memory to each of node1 and node2"),
+            (without_ha, "Enable HA and add 32 GiB to each of 2 hosts"),
             (pair, "Add a quorum device"),
         ] {
             let fixes = run_sync(FindFixes, &plan);

@@ -29,6 +29,7 @@
 //! | [`bracket`] | The bisection that these analyses share |
 
 pub mod balance;
+pub(crate) mod bisect;
 pub mod bracket;
 pub mod change;
 mod domains;

@@ -3,7 +3,7 @@
 //! VMs are matched by position, so the proposed plan may split groups and append VMs.
 
 use headroom_assess::assess::decide;
-use headroom_model::edit::names::members;
+use headroom_model::edit::names::{members, single_hosts};
 use headroom_model::model::{HostState, Plan};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
@@ -68,11 +68,13 @@ pub(crate) fn route(start: Plan, proposed: &Plan) -> Option<Route> {
 /// The cluster while the VMs move. New hosts have joined it, and no host has left it yet.
 fn before_moves(current: &Plan, proposed: &Plan) -> Plan {
     let mut start = current.clone();
-    for group in &proposed.hosts {
+    // The proposal may have split a group.
+    start.hosts = current.hosts.iter().flat_map(single_hosts).collect();
+    for group in proposed.hosts.iter().flat_map(single_hosts) {
         match start.hosts.iter_mut().find(|existing| existing.name == group.name) {
-            Some(existing) if group.state == HostState::InService => existing.clone_from(group),
+            Some(existing) if group.state == HostState::InService => *existing = group,
             Some(_) => {}
-            None => start.hosts.push(group.clone()),
+            None => start.hosts.push(group),
         }
     }
     start

@@ -41,7 +41,7 @@ use headroom_solver::packing::budget::{self, Usage};
 use crate::advice::balance::{self, Balance};
 use crate::advice::drains;
 use crate::advice::fixes::no_fix::UnappliedFixes;
-use crate::advice::fixes::{HeadroomGain, Recovery, more_vms};
+use crate::advice::fixes::{Action, HeadroomGain, Recovery, more_vms};
 use crate::advice::growth::GrowthAlternatives;
 use crate::advice::headroom::{ChosenHosts, VerifiedHeadroom};
 use crate::advice::moves;
@@ -115,6 +115,7 @@ struct Results {
     smallest_purchase: OnceLock<Option<overview::SmallestPurchase>>,
     headroom_gain: OnceLock<Option<HeadroomGain>>,
     chosen_hosts: OnceLock<Option<ChosenHosts>>,
+    setting_with_hosts: OnceLock<Option<(Action, ChosenHosts)>>,
     failure_count: OnceLock<FailureCount>,
     mode_for_other_spreads: OnceLock<Option<headroom_model::model::Scheduler>>,
     tolerance: OnceLock<Tolerance>,

@@ -5,7 +5,6 @@
 //! divides VMs that exceed the platform's cluster limits. `onto` puts the VMs onto given hosts instead, and
 //! `column` uses both for a comparison.
 
-mod bisect;
 mod breakdown;
 mod caveats;
 mod column;
@@ -34,7 +33,6 @@ mod trial;
 mod verify;
 mod workload;
 
-pub(crate) use bisect::first_passing;
 pub use breakdown::{Item, Line};
 pub use column::{ColumnHosts, Columns};
 pub use design::{Design, Minimum, StorageDesign};

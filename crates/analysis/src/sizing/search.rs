@@ -10,13 +10,13 @@ use headroom_model::model::bounds::MAX_HOSTS;
 use headroom_model::settings::Effort;
 use headroom_solver::validate::supported_hosts;
 
-use super::bisect::first_passing;
 use super::errors::no_vms;
 use super::fit::single_host;
 use super::limit::Limit;
 use super::needs::{Constraint, Need, largest, needs};
 use super::template::Goal;
 use super::trial::{Trial, TrialOutcome};
+use crate::advice::bisect::first_passing;
 
 /// The maximum number of hosts added to an undecided count in order to reach a confirmed one.
 const MAX_HOSTS_TO_CONFIRM: u32 = 2;

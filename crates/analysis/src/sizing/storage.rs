@@ -18,9 +18,9 @@ use headroom_solver::survival::storage::Pool;
 use headroom_solver::survival::{Health, QuorumAndStorage};
 use headroom_solver::validate;
 
-use super::bisect::first_passing;
 use super::errors::impossible;
 use super::totals::counted_space;
+use crate::advice::bisect::first_passing;
 
 /// No protection needs more hosts than this.
 const MAX_HOSTS_FOR_PROTECTION: u32 = 9;

@@ -68,6 +68,18 @@ pub fn ways_to_raise_headroom(analysis: &Analysis) -> Vec<Block> {
         )));
         blocks.extend(move_table(&gain.action));
     }
+    if let Some(larger) = overview.larger_headroom().filter(|larger| !larger.hosts().is_empty())
+        && let Some(change) = larger.change()
+    {
+        let label =
+            |(host, vms): (String, u32)| (overview.plan().host_label(&host).to_owned(), vms);
+        blocks.push(Block::Note(format!(
+            "With a free change and chosen hosts, {} can be added: {}. {}",
+            count(larger.vms().into()),
+            host_counts(larger.hosts().into_iter().map(label), usize::MAX),
+            FixText::with_commands(change).paragraph()
+        )));
+    }
     blocks
 }
 

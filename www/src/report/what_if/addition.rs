@@ -23,8 +23,8 @@ use crate::report::board_view::{Arrival, BoardView};
 use crate::report::fixes::FixOption;
 use crate::shared::Shared;
 
-/// The maximum number of alternatives to offer.
-const MAX_ALTERNATIVES: usize = 3;
+/// The maximum number of alternatives to offer. Up to three are memory upgrades.
+const MAX_ALTERNATIVES: usize = 4;
 
 /// Whether some VMs can be added.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]

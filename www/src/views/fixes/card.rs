@@ -105,7 +105,7 @@ fn heading(status: SummaryStatus, fixes: Option<&Fixes>) -> (&'static str, &'sta
         {
             ("How to fix it", "No complete fix was found.")
         }
-        SummaryStatus::NotSafe => ("How to fix it", "Each option clears every failed check."),
+        SummaryStatus::NotSafe => ("How to fix it", "Choose one. Each clears every failed check."),
         SummaryStatus::Unconfirmed => ("How to fix it", "Choose one of these fixes."),
         SummaryStatus::NotApplicable => ("Next steps", "This plan has no failover to check."),
         _ if has_gaps => ("What to improve", "The target is met, but other risks remain."),

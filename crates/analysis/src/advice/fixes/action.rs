@@ -8,6 +8,7 @@ use headroom_assess::assess::checks::Summary;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::model::{CheckKind, Plan};
 use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
 use headroom_solver::cluster::HostIndex;
 use headroom_solver::survival::Verdict;
 
@@ -17,6 +18,7 @@ use super::super::recommendation::edit::EditedPlan;
 use super::super::recommendation::record;
 use super::super::recommendation::{Assessed, Baseline, Change, Rejection};
 use super::evaluation::{Deficiency, PlanEvaluation};
+use super::grounds::Grounds;
 use super::no_fix::NoFix;
 use super::part::{self, Part};
 use super::purpose::{Fix, Role};
@@ -42,6 +44,8 @@ pub struct Action {
     pub(super) beyond_target: Option<Summary>,
     /// The source of `steps`, `fixes` and `changes`.
     pub(super) parts: Vec<Part>,
+    pub(super) grounds: Grounds,
+    pub(super) is_upper_bound: bool,
     sacrifice: Option<Sacrifice>,
     headroom: OnceLock<u32>,
 }
@@ -54,13 +58,15 @@ impl Action {
 
     fn from_result(parts: Vec<Part>, plan: Plan, then: PlanEvaluation) -> Action {
         Action {
-            steps: parts.iter().filter_map(Part::step).cloned().collect(),
+            steps: parts.iter().filter_map(|part| part.step_in(&plan)).collect(),
             fixes: parts.iter().filter_map(Part::fix).cloned().collect(),
             changes: part::changes(&parts),
             parts,
             plan,
             then,
             beyond_target: None,
+            grounds: Grounds::default(),
+            is_upper_bound: false,
             sacrifice: None,
             headroom: OnceLock::new(),
         }
@@ -79,10 +85,7 @@ impl Action {
 
     pub(super) fn from_steps(baseline: Baseline, steps: Vec<Step>) -> Result<Action, NoFix> {
         let mut plan = baseline.plan.clone();
-        let parts = steps.into_iter().map(|step| {
-            let changes = step.apply_and_record(&mut plan);
-            Part::from_step(step, changes)
-        });
+        let parts = steps.into_iter().map(|step| Part::from_step(step, &mut plan));
         Action::new(baseline, parts.collect())
     }
 
@@ -114,6 +117,18 @@ impl Action {
     #[doc(hidden)]
     pub fn beyond_target(&self) -> Option<&Summary> {
         self.beyond_target.as_ref()
+    }
+
+    /// What forces its purchase, if it is the first fix.
+    #[doc(hidden)]
+    pub fn grounds(&self) -> &Grounds {
+        &self.grounds
+    }
+
+    /// Whether it is undecided if less memory is enough.
+    #[doc(hidden)]
+    pub fn is_upper_bound(&self) -> bool {
+        self.is_upper_bound
     }
 
     /// Whether the action takes effect only after the inventory is imported again.
@@ -169,6 +184,7 @@ impl Action {
         }
         Action {
             sacrifice: self.sacrifice.max(next.sacrifice),
+            is_upper_bound: self.is_upper_bound,
             headroom: next.headroom,
             ..Action::from_result(parts, next.plan, next.then)
         }
@@ -190,7 +206,8 @@ impl Action {
     pub(super) fn rank(&self, current: &PlanEvaluation) -> Option<(Cost, bool)> {
         let fixes = self.fixes.iter().map(|fix| match fix {
             Fix::InstallPreferences(_) => (Cost::Moves, true),
-            // This gives up a restart, so it follows the work that removes a cause.
+            // This gives up a restart, so it follows the work or the purchase that removes a cause.
+            Fix::LeaveDown { .. } if self.cost() == Some(Cost::Purchase) => (Cost::Wish, false),
             Fix::LeaveDown { .. } | Fix::LeaveBoundDown { .. } => (Cost::Work, true),
             other => (other.cost(), false),
         });
@@ -279,6 +296,28 @@ impl Action {
             && other.fixes.iter().all(has_fix)
             && result(self) == result(other)
             && self.purchase_size() >= other.purchase_size()
+            && self.upgrade_size() >= other.upgrade_size()
+    }
+
+    /// Whether its work has the same summary as that of another action. Two without work are compared by their conditions.
+    pub(super) fn resembles(&self, other: &Action) -> bool {
+        let [own, others] = [self, other].map(|action| {
+            Vec::from_iter(action.parts.iter().filter(|part| part.role() == Role::Work))
+        });
+        let covers = |parts: &[&Part], others: &[&Part]| {
+            parts.iter().all(|part| others.iter().any(|other| part.resembles(other)))
+        };
+        covers(&own, &others)
+            && covers(&others, &own)
+            && (!own.is_empty() || self.fixes == other.fixes)
+    }
+
+    /// The memory that it adds to present hosts in total, and the number of those.
+    pub(super) fn upgrade_size(&self) -> Option<(Memory, usize)> {
+        let (memory, hosts) = self.fixes.iter().find_map(Fix::added_memory)?;
+        let all = self.then.answers.cluster.hosts_in_service().count();
+        let hosts = hosts.map_or(all, <[String]>::len);
+        Some((memory.times(hosts as u64), hosts))
     }
 
     /// Whether another action recovers with fewer of the same hosts, plus settings or moves.

@@ -27,8 +27,10 @@ use headroom_model::units::CpuRatio;
 use headroom_solver::cluster::PlanRules;
 use headroom_solver::cluster::{Cluster, HostIndex, VmIndex};
 
+use super::super::recommendation::Change;
 use super::PlanEvaluation;
 use super::draft::Draft;
+use super::part::Part;
 use super::purpose::{Fix, Role};
 use super::restrictions::release_bound_vms;
 use super::search::Goal;
@@ -58,7 +60,7 @@ pub(super) fn remove_obstacles(draft: &mut Draft, current: &PlanEvaluation, goal
         draft.edit(add_disk_space);
     }
     if draft.plan().specifies_monitors() {
-        draft.edit(|plan| add_monitors(plan, &current.answers, current.answers.target()));
+        draft.parts.extend(add_monitors(draft.plan(), &current.answers, current.answers.target()));
     }
     draft.edit(|plan| enlarge_control_plane(plan, &current.answers));
     if current.summary.state(CheckKind::Ha) == CheckState::Fail {
@@ -122,7 +124,7 @@ pub(super) fn for_unconfirmed<'a>(
 fn confirm_storage(draft: &mut Draft, current: &PlanEvaluation) {
     let answers = &current.answers;
     draft.edit(|plan| await_rebuild(plan, current));
-    draft.edit(|plan| add_monitors(plan, answers, answers.target()));
+    draft.parts.extend(add_monitors(draft.plan(), answers, answers.target()));
     draft.edit(|plan| {
         let volumes = std::mem::take(&mut plan.storage.degraded_volumes);
         (!volumes.is_empty()).then_some(Fix::RepairVolumes(volumes))
@@ -186,7 +188,7 @@ fn limit_cpu(plan: &mut Plan, current: &PlanEvaluation, accepts_ratio: bool) -> 
 }
 
 /// Adds Ceph monitors until a majority survives `target` failures. They go to separate failure units.
-pub(super) fn add_monitors(plan: &mut Plan, answers: &Answers, target: u32) -> Option<Fix> {
+pub(super) fn add_monitors(plan: &Plan, answers: &Answers, target: u32) -> Option<Part> {
     let cluster = &answers.cluster;
     let has_ceph = plan.storage_kinds().any(|kind| kind == StorageKind::Ceph);
     let is_needed = if plan.specifies_monitors() {
@@ -198,21 +200,26 @@ pub(super) fn add_monitors(plan: &mut Plan, answers: &Answers, target: u32) -> O
     if !is_needed || cluster.failure_units.len() < needed {
         return None;
     }
-    let has_monitor = |plan: &Plan, host: &HostIndex| {
-        plan.hosts[cluster.host(*host).group].ceph_monitor == Some(true)
-    };
-    let before = plan.clone();
-    for unit in &cluster.failure_units {
-        let monitors = cluster.hosts_in_service().filter(|host| has_monitor(plan, host)).count();
-        if monitors < needed && !unit.hosts.iter().any(|host| has_monitor(plan, host)) {
-            plan.hosts[cluster.host(*unit.hosts.first()?).group].ceph_monitor = Some(true);
+    let group = |host: &HostIndex| &plan.hosts[cluster.host(*host).group];
+    let has_monitor = |host: &HostIndex| group(host).ceph_monitor == Some(true);
+    let missing = needed.saturating_sub(cluster.hosts_in_service().filter(has_monitor).count());
+    let units = cluster.failure_units.iter().filter(|unit| !unit.hosts.iter().any(has_monitor));
+    let added = Vec::from_iter(units.filter_map(|unit| unit.hosts.first().copied()).take(missing));
+    let mut changes = Vec::new();
+    for host in &added {
+        let set = |name: String, value: &str| Change::Set {
+            key: format!("hosts[{name}].cephMonitor"),
+            value: value.to_owned(),
+        };
+        // The first host of a group can have the group's name. Naming the second splits the group.
+        let name = cluster.host_name(*host);
+        if group(host).count > 1 && group(host).name == name {
+            changes.push(set(cluster.host_name(HostIndex(host.0 + 1)), ""));
         }
+        changes.push(set(name, "yes"));
     }
-    let added = cluster
-        .host_indices()
-        .filter(|host| has_monitor(plan, host) && !has_monitor(&before, host));
-    let names: Vec<String> = added.map(|host| cluster.host_label(host)).collect();
-    (!names.is_empty()).then_some(Fix::AddMonitors(names))
+    let names = Vec::from_iter(added.iter().map(|host| cluster.host_label(*host)));
+    (!names.is_empty()).then(|| Part::from_fix(Fix::AddMonitors(names), changes))
 }
 
 /// Gives KubeVirt the control-plane nodes of which a majority survives the target failures.

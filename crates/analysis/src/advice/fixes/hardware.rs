@@ -1,5 +1,4 @@
-//! Finds the least memory, by binary search, or the fewest hosts, by linear search, that fix a plan
-//! with no other change.
+//! Finds the least memory, or the fewest hosts, that fix a plan with no other change.
 //!
 //! Invariant: with the proposed hardware, the capacity and restart checks are acceptable and no
 //! other check fails.
@@ -9,28 +8,21 @@ use std::collections::BTreeSet;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_assess::assess::checks::cpu::lacks_cores;
 use headroom_model::base::sorting::sort_by_key;
-use headroom_model::edit::names::single_hosts;
 use headroom_model::model::{CheckKind, FailureUnit, HostGroup, HostState, Plan};
 use headroom_model::settings::{EffectivePolicy, Effort};
 use headroom_model::units::Memory;
 use headroom_solver::validate::{self, max_hosts};
 
-use super::super::change::is_in_service;
 use super::super::host_classes::{host_classes, most_common_host};
-use super::super::recommendation::Baseline;
-use super::super::recommendation::{Assessed, record};
+use super::super::recommendation::{Assessed, Baseline};
 use super::action::Action;
 use super::evaluation::PlanEvaluation;
 use super::no_fix::NoFix;
-use super::purpose::Fix;
 use super::step::{HostPurchase, Step};
+use super::upgrade;
 
 /// The most hosts that are proposed.
 const MAX_HOSTS: u32 = 3;
-/// The amounts that are tried for each host, in GiB. It is assumed that a host's memory can at most be doubled.
-const UPGRADES_GIB: [u64; 12] = [16, 32, 64, 96, 128, 192, 256, 384, 512, 768, 1024, 2048];
-/// The most host sizes that are tested without the upgrade. Each takes one quick assessment.
-const MAX_SKIPPED_SIZES: usize = 4;
 const CHECKS: [CheckKind; 2] = [CheckKind::Capacity, CheckKind::Restart];
 
 /// Whether the capacity or restart check has a problem that hardware can fix.
@@ -41,8 +33,8 @@ fn is_needed(current: &PlanEvaluation) -> bool {
     !is_misplaced && CHECKS.iter().any(|check| !current.summary.state(*check).is_acceptable())
 }
 
-fn passes(plan: &Plan, proposed: &Plan, effort: Effort) -> bool {
-    Assessed::quick(plan, record::settings(plan, proposed), effort).is_ok_and(|result| {
+fn passes(proposed: &Plan, effort: Effort) -> bool {
+    Assessed::quick(proposed, Vec::new(), effort).is_ok_and(|result| {
         result.summary().status != SummaryStatus::NotSafe
             && CHECKS.iter().all(|check| result.summary().state(*check).is_acceptable())
     })
@@ -50,94 +42,17 @@ fn passes(plan: &Plan, proposed: &Plan, effort: Effort) -> bool {
 
 impl HostPurchase {
     /// A sort key: the fewest hosts first, and then the smallest.
-    pub(crate) fn size(&self) -> (u32, Memory, u32) {
+    pub(super) fn size(&self) -> (u32, Memory, u32) {
         (self.count, self.like.memory, self.like.cores)
     }
 }
 
-/// The same amount of additional memory for some or all hosts in service.
-#[derive(Debug, Clone, PartialEq)]
-pub(crate) struct MemoryUpgrade {
-    pub(crate) added: Memory,
-    /// The sizes of the hosts that need none. See [`size_gib`].
-    skipped_sizes: Vec<u64>,
-}
-
-impl MemoryUpgrade {
-    fn of_all_hosts(added: Memory) -> MemoryUpgrade {
-        MemoryUpgrade { added, skipped_sizes: Vec::new() }
-    }
-
-    fn includes(&self, host: &HostGroup) -> bool {
-        is_in_service(host) && !self.skipped_sizes.contains(&size_gib(host))
-    }
-
-    fn applied_to(&self, plan: &Plan) -> Plan {
-        let (mut proposed, facts) = (plan.clone(), plan.platform_facts());
-        for host in proposed.hosts.iter_mut().filter(|host| self.includes(host)) {
-            let upgraded = host.memory.plus(self.added);
-            // A measured reserve grows with the memory, as the default does, unless it is far below that.
-            let [old, new] =
-                [host.memory, upgraded].map(|memory| facts.reserve_of(memory, Memory::ZERO));
-            if let Some(reserve) = &mut host.reserve
-                && plan.is_imported()
-                && reserve.times(3) >= old
-            {
-                *reserve = reserve.plus(new.minus(old));
-            }
-            host.memory = upgraded;
-        }
-        proposed
-    }
-
-    /// The names of its hosts. `None` if these are all hosts in service.
-    pub(crate) fn host_names(&self, plan: &Plan) -> Option<Vec<String>> {
-        let hosts = plan.hosts.iter().filter(|host| self.includes(host)).flat_map(single_hosts);
-        (!self.skipped_sizes.is_empty()).then(|| hosts.map(|host| host.name).collect())
-    }
-}
-
-/// The memory to the nearest GiB, because equal hosts report slightly different amounts.
-fn size_gib(host: &HostGroup) -> u64 {
-    (host.memory.kib() / 1024 + 512) / 1024
-}
-
-/// The smallest sufficient memory upgrade.
-pub(super) fn add_memory(
-    plan: &Plan,
-    current: &PlanEvaluation,
-    effort: Effort,
-) -> Result<Action, NoFix> {
-    let find = || least_memory(plan, |proposed| passes(plan, proposed, effort));
-    let upgrade = is_needed(current).then(find).flatten().ok_or(NoFix::NotFound)?;
-    let fix = match upgrade.host_names(plan) {
-        Some(hosts) => Fix::AddMemoryTo { hosts, memory: upgrade.added },
-        None => Fix::AddMemory(upgrade.added),
-    };
-    Action::from_fix(Baseline::new(plan, &current.answers, effort), fix, &upgrade.applied_to(plan))
-}
-
-/// The least memory per host with which a plan passes a test. It then leaves out each size of host
-/// that needs none, the largest first. Equal hosts stay equal.
-pub(crate) fn least_memory(plan: &Plan, passes: impl Fn(&Plan) -> bool) -> Option<MemoryUpgrade> {
-    let installed = most_common_host(plan)?.memory;
-    // Platforms report a few percent less memory than is installed.
-    let most = installed.kib().saturating_add(installed.kib() / 24);
-    let mut amounts = UPGRADES_GIB.map(Memory::from_gib).to_vec();
-    amounts.retain(|added| added.kib() <= most && added.times(8) >= installed);
-    let too_small = amounts
-        .partition_point(|added| !passes(&MemoryUpgrade::of_all_hosts(*added).applied_to(plan)));
-    let mut upgrade = MemoryUpgrade::of_all_hosts(*amounts.get(too_small)?);
-
-    let sizes: BTreeSet<u64> =
-        plan.hosts.iter().filter(|host| is_in_service(host)).map(size_gib).collect();
-    for size in sizes.iter().rev().take(MAX_SKIPPED_SIZES) {
-        upgrade.skipped_sizes.push(*size);
-        if upgrade.skipped_sizes.len() == sizes.len() || !passes(&upgrade.applied_to(plan)) {
-            upgrade.skipped_sizes.pop();
-        }
-    }
-    Some(upgrade)
+/// The smallest memory upgrade that is sufficient after `start`.
+pub(super) fn add_memory(start: &Action, effort: Effort) -> Result<Action, NoFix> {
+    let baseline = start.baseline(effort);
+    let mut test = |proposed: &Plan| passes(proposed, effort);
+    let found = is_needed(&start.then).then(|| upgrade::least(baseline, None, false, &mut test));
+    found.flatten().ok_or(NoFix::NotFound)?.action(baseline)
 }
 
 /// The smallest sufficient purchase of hosts of the most common class.
@@ -178,7 +93,7 @@ fn buy_hosts(
     let step = candidates.map(Step::Buy).find(|step| {
         let mut proposed = plan.clone();
         step.apply(&mut proposed);
-        has_cores(&proposed) && passes(plan, &proposed, effort)
+        has_cores(&proposed) && passes(&proposed, effort)
     });
     let step = step.ok_or(NoFix::NotFound)?;
     Action::from_steps(Baseline::new(plan, &current.answers, effort), vec![step])
@@ -191,7 +106,7 @@ pub(super) fn purchases(plan: &Plan) -> impl Iterator<Item = Vec<HostPurchase>> 
 }
 
 /// The same for any class, with up to `limit` hosts for each domain.
-pub(crate) fn purchases_of(
+pub(super) fn purchases_of(
     plan: &Plan,
     class: HostGroup,
     limit: u32,

@@ -1,11 +1,15 @@
 //! Replaces a fix by moves with a setting or priority that leaves much more headroom.
 //!
-//! The fewest moves pass only narrowly, so the next new VM often undoes them.
+//! The fewest moves pass only narrowly, so the next new VM often undoes them. A typed cluster has
+//! no placement to start from, so any setting that passes comes first.
+
+use headroom_assess::assess::Basis;
 
 use super::super::recommendation::Baseline;
 use super::action::Action;
 use super::evaluation::PlanEvaluation;
 use super::no_fix::UnappliedFixes;
+use super::part::Part;
 use super::purpose::Fix;
 use super::restart::{self, Method};
 
@@ -21,34 +25,34 @@ fn much_larger(headroom: u32) -> u32 {
     headroom.saturating_add(headroom.max(MIN_GAIN))
 }
 
-/// The fix with a setting or priority instead of its moves, if that leaves much more headroom.
+/// The fix with a setting or priority instead of its moves, if that takes precedence.
 pub(super) fn instead_of_moves(
     baseline: Baseline,
     current: &PlanEvaluation,
     by_moves: &Action,
     unapplied: &UnappliedFixes,
 ) -> Option<Action> {
+    let is_typed = baseline.answers.basis == Basis::Planned;
     // Restart preferences work only in the placement that they were made for.
-    let has_preferences =
-        by_moves.fixes.iter().any(|fix| matches!(fix, Fix::InstallPreferences(_)));
-    if !by_moves.moves_vms() || has_preferences {
+    let is_preference = |part: &Part| matches!(part.fix(), Some(Fix::InstallPreferences(_)));
+    if !by_moves.moves_vms() || !is_typed && by_moves.parts.iter().any(is_preference) {
         return None;
     }
     // With current hosts, the search tries modes and priorities before any move.
-    let methods: &[Method] = if baseline.answers.is_placement_known() {
-        &[]
-    } else {
-        &[Method::Mode, Method::Priorities]
-    };
+    let methods: &[Method] =
+        if baseline.answers.is_placement_known() { &[] } else { &Method::SETTINGS };
     if methods.is_empty() && !restart::can_automate_drs(baseline) {
         return None;
     }
-    let needed = much_larger(by_moves.headroom()?);
+    let needed = if is_typed { 0 } else { much_larger(by_moves.headroom()?) };
     if by_moves.then.answers.max_additions(&by_moves.plan) < needed {
         return None;
     }
 
-    let rest = unapplied.check(by_moves.without(baseline, |part| part.placement().is_some()));
+    let is_replaced = |part: &Part| {
+        part.placement().is_some() || is_typed && part.fix().is_some_and(is_restart_setting)
+    };
+    let rest = unapplied.check(by_moves.without(baseline, is_replaced));
     let rest = rest.unwrap_or_else(|| Action::unchanged(baseline.plan, current));
     let start = rest.baseline(baseline.effort);
     let others = methods.iter().map(|method| method.fix(start, None));
@@ -56,10 +60,20 @@ pub(super) fn instead_of_moves(
         if let Some(action) = unapplied.check(setting).map(|setting| rest.followed_by(setting))
             && action.then.summary.status.recovers()
             && action.is_fix_for(baseline)
-            && action.then.answers.additions_up_to(&action.plan, needed) == needed
+            && (is_typed || action.then.answers.additions_up_to(&action.plan, needed) == needed)
         {
             return Some(action);
         }
     }
     None
+}
+
+fn is_restart_setting(fix: &Fix) -> bool {
+    matches!(
+        fix,
+        Fix::SetScheduler(_)
+            | Fix::ConfirmVersion(_)
+            | Fix::RaisePriority(_)
+            | Fix::InstallPreferences(_)
+    )
 }

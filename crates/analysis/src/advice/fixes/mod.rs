@@ -23,6 +23,8 @@
 //! | `restart` | The search for fixes of the restart check |
 //! | `restrictions` | Missing networks, datastores and devices, and rules with one VM per host |
 //! | `hardware` | More memory or more hosts, with no other change |
+//! | [`purchase`], `upgrade` | The least hardware together with the free changes |
+//! | `cause`, [`grounds`] | What forces a purchase |
 //! | `effect` | The cluster manager's immediate reaction, which must not interrupt a VM |
 //! | `part`, `draft` | A step or fix with its changes, and the recording of those |
 //! | `action`, `planner` | The combination of all these into actions |
@@ -33,19 +35,22 @@
 //! | `no_fix` | Fixes that could not be applied |
 
 mod action;
+pub(crate) mod cause;
 mod condition;
 mod disks;
 mod draft;
 mod effect;
 pub mod evaluation;
 mod fix;
-pub(crate) mod hardware;
+pub mod grounds;
+mod hardware;
 mod lasting;
 pub(crate) mod more_vms;
 pub(crate) mod needed;
 pub(crate) mod no_fix;
 mod part;
 mod planner;
+pub mod purchase;
 mod purpose;
 mod recovery;
 pub(crate) mod restart;
@@ -56,12 +61,14 @@ mod search;
 pub mod setting_change;
 pub mod step;
 mod tied_vms;
+mod upgrade;
 mod witness;
 
 use std::cmp::Reverse;
 use std::rc::Rc;
 
 use headroom_assess::assess::Assessment;
+use headroom_assess::assess::checks::SummaryStatus;
 use headroom_assess::assess::checks::cpu::exceeds_default_ratio;
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::model::Plan;
@@ -81,6 +88,7 @@ use planner::ActionCandidates;
 pub use purpose::{Assumption, Binding, Fix};
 pub(crate) use recovery::Recovery;
 pub use setting_change::SettingChange;
+use step::Cost;
 pub use step::{HostPurchase, PlacementChange, Step};
 
 /// The most actions that are listed.
@@ -165,10 +173,28 @@ pub(crate) fn from_assessment(
     };
     let baseline = Baseline::new(plan, &current.answers, effort);
     let known = recovery.action.iter().chain(&recovery.by_moves).cloned().collect();
+    let free_steps = recovery.free_steps.as_ref();
+    let unchanged = Action::unchanged(plan, &current);
+    // New hardware changes which VMs have to move.
+    let start = free_steps.filter(|steps| !steps.moves_vms()).unwrap_or(&unchanged);
+    let must_buy = recovery.action.is_none()
+        && current.summary.status <= SummaryStatus::Unconfirmed
+        && free_steps.is_none_or(|steps| !purchase::passes(&steps.plan, &steps.then.answers));
     let candidates = budget::shared(effort, || {
-        planner::actions(baseline, &current, shared, known, unapplied, &mut progress)
+        let upgrades = must_buy.then(|| purchase::upgrade_actions(start, effort, unapplied));
+        let upgrades = upgrades.unwrap_or_default();
+        planner::actions(baseline, &current, shared, known, upgrades, unapplied, &mut progress)
     });
-    Some(to_result(&candidates))
+    let mut result = to_result(&candidates);
+    if let Some(best) = result.actions.first_mut()
+        && best.parts.iter().any(|part| part.cost() == Cost::Purchase)
+        && !best.is_optional(&current)
+    {
+        let memory = best.upgrade_size().map(|(total, _)| total);
+        let repaired = free_steps.unwrap_or(start).baseline(effort);
+        Rc::make_mut(best).grounds = cause::grounds(repaired, memory, best.purchase_size().1);
+    }
+    Some(result)
 }
 
 impl RecommendedActions {
@@ -239,12 +265,21 @@ impl RecommendedActions {
                 Reverse(recovers.then_some(action.then.summary.status)),
                 action.rank(current),
                 action.purchase_size(),
+                action.upgrade_size(),
                 deficiencies,
             )
         });
         // Growth may call for the same purchase as one more failure.
-        actions.dedup_by(|later, earlier| later.changes == earlier.changes);
-        actions.truncate(MAX_ACTIONS);
-        actions
+        let mut listed: Vec<Rc<Action>> = Vec::new();
+        for action in actions {
+            if !listed
+                .iter()
+                .any(|other| action.changes == other.changes || action.resembles(other))
+            {
+                listed.push(action);
+            }
+        }
+        listed.truncate(MAX_ACTIONS);
+        listed
     }
 }

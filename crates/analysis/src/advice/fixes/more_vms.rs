@@ -13,7 +13,7 @@ use headroom_model::settings::Effort;
 use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement};
 use headroom_solver::packing::budget;
 
-use super::super::headroom::VerifiedHeadroom;
+use super::super::headroom::{ChosenHosts, VerifiedHeadroom};
 use super::super::recommendation::{Assessed, Baseline};
 use super::super::relocation::{Relocation, existing_part, relocate_requiring};
 use super::action::Action;
@@ -59,6 +59,22 @@ pub(crate) fn find(
         by_setting.or_else(|| {
             may_move.then(|| gain(baseline, moves(baseline, vms + 1, &[]).ok()?, vms))?
         })
+    };
+    budget::separate(budget::limit(baseline.effort), search).0
+}
+
+/// A setting with which more than `vms` can be added on chosen hosts.
+pub(crate) fn with_chosen_hosts(baseline: Baseline, vms: u32) -> Option<(Action, ChosenHosts)> {
+    let search = || {
+        let setting = match (better_modes(baseline).first(), largest_sizes(baseline).first()) {
+            (Some(mode), _) => restart::set_mode(baseline, *mode),
+            (None, Some(size)) => restart::raise_from_size(baseline, *size),
+            (None, None) => return None,
+        };
+        let action = setting.ok().filter(|action| is_advisable(baseline, action))?;
+        let to_beat = vms + vms / MIN_GAIN_DIVISOR;
+        let hosts = ChosenHosts::new(&action.plan, &action.then.answers, to_beat)?;
+        Some((action, hosts))
     };
     budget::separate(budget::limit(baseline.effort), search).0
 }

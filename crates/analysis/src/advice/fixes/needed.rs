@@ -23,7 +23,8 @@ use super::tied_vms::{expects_restart, left_down};
 
 /// The action without the parts that its result does not need.
 pub(crate) fn only_needed(baseline: Baseline, mut action: Action) -> Action {
-    while let Some(shorter) = without_one(baseline, &action) {
+    while let Some(mut shorter) = without_one(baseline, &action) {
+        shorter.is_upper_bound = action.is_upper_bound;
         action = shorter;
     }
     action
@@ -85,7 +86,8 @@ fn is_kept(plan: &Plan, action: &Action, part: &Part) -> bool {
         }
         // The new restriction overwrites the old one in the plan, but not in the cluster.
         (Some(Step::Lift(_)), _) => has(|fix| matches!(fix, Fix::RestrictToDisks(_))),
-        (_, Some(Fix::ConfirmVersion(_))) => true,
+        // A VM without HA fails no check, and a version has no changes.
+        (_, Some(Fix::ProtectVms | Fix::ConfirmVersion(_))) => true,
         (_, Some(fix @ (Fix::ProvideAccess(_) | Fix::ShareAccess(_) | Fix::ShareDisks(_)))) => {
             needs_access(plan, action, fix.vms())
         }

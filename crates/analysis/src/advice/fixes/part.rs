@@ -1,13 +1,16 @@
 //! One part of an action: a step or a fix, with its own changes.
 
+use std::mem::discriminant;
 use std::sync::Arc;
 
 use headroom_assess::assess::Answers;
+use headroom_model::edit::names::single_hosts;
+use headroom_model::model::Plan;
 
 use super::super::moves::moves_towards;
 use super::super::recommendation::Change;
 use super::purpose::{Fix, Role};
-use super::step::{Cost, PlacementChange, Step};
+use super::step::{Cost, HostPurchase, PlacementChange, Step};
 
 #[derive(Debug, Clone)]
 enum Purpose {
@@ -22,15 +25,36 @@ pub(super) struct Part {
     pub(super) changes: Vec<Change>,
     /// The changes of earlier parts that need this one too, as for a VM that lacks two networks.
     pub(super) enables: Vec<Change>,
+    /// The names of the hosts that return to service.
+    returned: Vec<String>,
 }
 
 impl Part {
-    pub(super) fn from_step(step: Step, changes: Vec<Change>) -> Part {
-        Part { purpose: Purpose::Step(Arc::new(step)), changes, enables: Vec::new() }
+    /// Applies a step to a plan, and records its changes.
+    pub(super) fn from_step(step: Step, plan: &mut Plan) -> Part {
+        let groups = if let Step::Return(groups) = &step { &groups[..] } else { &[] };
+        let hosts = groups.iter().flat_map(|group| single_hosts(&plan.hosts[*group]));
+        Part {
+            returned: hosts.map(|host| host.name).collect(),
+            changes: step.apply_and_record(plan),
+            purpose: Purpose::Step(Arc::new(step)),
+            enables: Vec::new(),
+        }
     }
 
     pub(super) fn from_fix(fix: Fix, changes: Vec<Change>) -> Part {
-        Part { purpose: Purpose::Fix(fix), changes, enables: Vec::new() }
+        Part { purpose: Purpose::Fix(fix), changes, enables: Vec::new(), returned: Vec::new() }
+    }
+
+    /// Its step in the terms of the final plan, in which another part may have split a host group.
+    pub(super) fn step_in(&self, plan: &Plan) -> Option<Step> {
+        let returns = |group: &usize| {
+            single_hosts(&plan.hosts[*group]).any(|host| self.returned.contains(&host.name))
+        };
+        Some(match self.step()? {
+            Step::Return(_) => Step::Return((0..plan.hosts.len()).filter(returns).collect()),
+            step => step.clone(),
+        })
     }
 
     pub(super) fn step(&self) -> Option<&Step> {
@@ -56,6 +80,30 @@ impl Part {
 
     pub(super) fn role(&self) -> Role {
         self.fix().map_or(Role::Work, Fix::role)
+    }
+
+    /// Whether both are the same in a few words, which have the number of hosts or VMs but no names.
+    pub(super) fn resembles(&self, other: &Part) -> bool {
+        let sizes = |bought: &[HostPurchase]| {
+            Vec::from_iter(bought.iter().map(|bought| (bought.hosts(), bought.like.memory)))
+        };
+        match (self.step().zip(other.step()), self.fix().zip(other.fix())) {
+            (Some((Step::Move(a), Step::Move(b))), _) => a.moved_vms() == b.moved_vms(),
+            (Some((Step::Buy(a), Step::Buy(b))), _) => sizes(a) == sizes(b),
+            (Some((a, b)), _) => {
+                discriminant(a) == discriminant(b) && self.changes == other.changes
+            }
+            (_, Some((Fix::RaisePriority(a), Fix::RaisePriority(b)))) => a.len() == b.len(),
+            (_, Some((Fix::SetScheduler(a), Fix::SetScheduler(b)))) => a == b,
+            (_, Some((Fix::ProvideAccess(a), Fix::ProvideAccess(b)))) => a.kind() == b.kind(),
+            (_, Some((a, b))) => {
+                let [own, others] = [a, b].map(|fix| {
+                    fix.added_memory().map(|(memory, hosts)| (memory, hosts.map(<[_]>::len)))
+                });
+                discriminant(a) == discriminant(b) && own == others
+            }
+            (None, None) => false,
+        }
     }
 
     pub(super) fn cost(&self) -> Cost {

@@ -20,7 +20,8 @@ use super::action::Action;
 use super::draft::Draft;
 use super::evaluation::PlanEvaluation;
 use super::fix::{
-    assume_enough_cpu, for_unconfirmed, may_lack_inventory, remove_obstacles, restore_ha,
+    add_monitors, assume_enough_cpu, for_unconfirmed, may_lack_inventory, remove_obstacles,
+    restore_ha,
 };
 use super::more_vms;
 use super::needed::only_needed;
@@ -55,6 +56,7 @@ pub(super) fn actions(
     current: &PlanEvaluation,
     shared: &SharedSearches,
     known: Vec<Action>,
+    upgrades: Vec<Action>,
     unapplied: &UnappliedFixes,
     progress: &mut dyn FnMut(&ActionCandidates),
 ) -> ActionCandidates {
@@ -63,20 +65,27 @@ pub(super) fn actions(
     for action in known {
         planner.record(action);
     }
+    planner.has_upgrades = !upgrades.is_empty();
     planner.run();
+    for upgrade in upgrades {
+        planner.record_upgrade(upgrade);
+    }
     planner.candidates
 }
 
-/// Searches free actions, until one reaches Safe or Tight and leaves capacity for another VM.
+/// Searches free actions, until one reaches Safe or Tight. With `seeks_room`, it must also leave
+/// capacity for another VM.
 pub(super) fn free_actions(
     baseline: Baseline,
     current: &PlanEvaluation,
     shared: &SharedSearches,
     unapplied: &UnappliedFixes,
+    seeks_room: bool,
 ) -> ActionCandidates {
     let progress = &mut |_: &ActionCandidates| {};
     let mut planner =
         ActionPlanner::new(baseline, current, shared, Goal::Free, unapplied, progress);
+    planner.seeks_room = seeks_room;
     // The plan has no real placement, so a passing one changes nothing in the cluster. But a
     // scheduler that ignores memory passes only by chance.
     if current.answers.spread_concern().is_some() {
@@ -102,6 +111,9 @@ struct ActionPlanner<'a> {
     shared: &'a SharedSearches,
     effort: Effort,
     goal: Goal,
+    /// Whether the memory upgrades of the unchanged plan are known.
+    has_upgrades: bool,
+    seeks_room: bool,
     candidates: ActionCandidates,
     unapplied: &'a UnappliedFixes,
     progress: &'a mut dyn FnMut(&ActionCandidates),
@@ -123,6 +135,8 @@ impl<'a> ActionPlanner<'a> {
             shared,
             effort: baseline.effort,
             goal,
+            has_upgrades: false,
+            seeks_room: true,
             candidates,
             unapplied,
             progress,
@@ -197,11 +211,9 @@ impl<'a> ActionPlanner<'a> {
     /// Whether the search for the free fix has its result.
     fn is_done(&self) -> bool {
         self.goal == Goal::Free
-            && self
-                .candidates
-                .fixes
-                .iter()
-                .any(|action| action.then.summary.status.recovers() && action.leaves_room())
+            && self.candidates.fixes.iter().any(|action| {
+                action.then.summary.status.recovers() && (!self.seeks_room || action.leaves_room())
+            })
     }
 
     /// Offers an action by itself, and with whatever else its plan needs.
@@ -268,8 +280,8 @@ impl<'a> ActionPlanner<'a> {
     /// Offers an action with more memory, and with more hosts.
     fn add_hardware(&mut self, start: &Action) {
         let effort = self.effort;
-        if let Some(action) =
-            self.unapplied.check(hardware::add_memory(&start.plan, &start.then, effort))
+        if !(start.is_empty() && self.has_upgrades)
+            && let Some(action) = self.unapplied.check(hardware::add_memory(start, effort))
         {
             self.record(start.followed_by(action));
         }
@@ -284,6 +296,16 @@ impl<'a> ActionPlanner<'a> {
             self.record(start.followed_by(action));
         }
         self.add_cpu(start);
+    }
+
+    /// Offers an upgrade with the direct fixes that are not free, such as more disk space.
+    fn record_upgrade(&mut self, upgrade: Action) {
+        let mut draft = Draft::new(&upgrade.plan);
+        if upgrade.then.summary.status == SummaryStatus::NotSafe {
+            remove_obstacles(&mut draft, &upgrade.then, Goal::All);
+        }
+        let next = Action::new(upgrade.baseline(self.effort), draft.parts);
+        self.record(self.extended(upgrade, next));
     }
 
     /// Offers hosts for a measured CPU overload that every fix so far leaves. They follow a fix without
@@ -411,6 +433,43 @@ impl<'a> ActionPlanner<'a> {
         }
     }
 
+    /// Adds the verdict for one more failure, if the action adds the capacity for it. An optional
+    /// action also gets the Ceph monitors for that failure.
+    fn with_next_failure(&self, mut action: Action) -> Action {
+        let next = self.current.answers.cluster.failures.saturating_add(1);
+        if !action.then.survives(next) || self.current.answers.verdict_on(next) != Verdict::Fails {
+            return action;
+        }
+        let verdict =
+            |action: &Action| action.then.answers.summary_for(&action.plan, next, self.effort);
+        action.beyond_target = Some(verdict(&action));
+        if action.is_optional(self.current) && !tolerates_more(&action) {
+            let parts = Vec::from_iter(add_monitors(&action.plan, &action.then.answers, next));
+            if let Ok(monitors) = Action::new(action.baseline(self.effort), parts) {
+                let mut extended = action.followed_by(monitors);
+                extended.beyond_target = Some(verdict(&extended));
+                if tolerates_more(&extended) {
+                    return extended;
+                }
+            }
+        }
+        action
+    }
+
+    /// Whether an optional action raises the count of failures or the status, resolves a deficiency,
+    /// or serves growth or a service. Any hardware raises the headroom, so that counts only if it is free.
+    fn raises_figure(&self, action: &Action) -> bool {
+        let (Baseline { plan, answers, .. }, current) = (self.baseline, self.current);
+        let has = |is_kind: fn(&Step) -> bool| action.steps.iter().any(is_kind);
+        let is_more = |vms| answers.additions_up_to(plan, vms) < vms;
+        tolerates_more(action)
+            || current.lacks.iter().any(|lack| !action.then.lacks.contains(lack))
+            || has(|step| step.cost() == Cost::Later || matches!(step, Step::Mend(_)))
+            || action.then.summary.status > current.summary.status
+                && !has(|step| matches!(step, Step::Protect(_)))
+            || action.is_free() && action.headroom().is_some_and(is_more)
+    }
+
     /// Records an action as a fix if it is complete, or as the partial action if it is the best so
     /// far.
     fn record(&mut self, mut action: Action) {
@@ -429,7 +488,6 @@ impl<'a> ActionPlanner<'a> {
             }
         }
         action = self.with_cpu_condition(action);
-        let candidates = &mut self.candidates;
         if action.is_fix_for(self.baseline) {
             // A free action is shortened only once it is chosen, and has its condition.
             if self.goal == Goal::All {
@@ -438,18 +496,16 @@ impl<'a> ActionPlanner<'a> {
             let is_same = |existing: &Rc<Action>| {
                 existing.cost() == action.cost() && existing.plan == action.plan
             };
-            if !candidates.fixes.iter().any(is_same) {
-                let next = self.current.answers.cluster.failures.saturating_add(1);
-                if self.goal == Goal::All
-                    && action.then.survives(next)
-                    && self.current.answers.verdict_on(next) == Verdict::Fails
-                {
-                    action.beyond_target =
-                        Some(action.then.answers.summary_for(&action.plan, next, self.effort));
+            if !self.candidates.fixes.iter().any(is_same) {
+                if self.goal == Goal::All {
+                    action = self.with_next_failure(action);
+                    if action.is_optional(self.current) && !self.raises_figure(&action) {
+                        return;
+                    }
                 }
                 let action = Rc::new(action);
-                candidates.fixes.push(action.clone());
-                (self.progress)(candidates);
+                self.candidates.fixes.push(action.clone());
+                (self.progress)(&self.candidates);
                 // The free fix also covers the doubts that a failed check has hidden.
                 let was_unsafe = self.current.summary.status == SummaryStatus::NotSafe;
                 if self.goal == Goal::Free
@@ -466,6 +522,7 @@ impl<'a> ActionPlanner<'a> {
             let target = self.current.answers.cluster.failures;
             (std::cmp::Reverse(evaluation.concern_counts()), evaluation.survival_rank(target))
         };
+        let candidates = &mut self.candidates;
         let best = candidates.partial.as_ref().map_or(self.current, |existing| &existing.then);
         let rejection = action.rejection(self.baseline);
         // A direct fix can uncover a failure that it does not cause, so it is always worth continuing from.
@@ -487,6 +544,10 @@ fn needs_restart_fix(evaluation: &PlanEvaluation) -> bool {
     let is_unresolved = !evaluation.summary.state(CheckKind::Restart).is_acceptable()
         || evaluation.answers.spread_concern().is_some();
     is_unresolved && !fails_non_restart_check(evaluation)
+}
+
+fn tolerates_more(action: &Action) -> bool {
+    action.beyond_target().is_some_and(|summary| summary.status.recovers())
 }
 
 fn has_capacity(evaluation: &PlanEvaluation) -> bool {

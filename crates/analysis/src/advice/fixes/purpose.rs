@@ -248,6 +248,16 @@ impl Fix {
         }
     }
 
+    /// The memory that it adds to a host, and the hosts unless all get it.
+    #[doc(hidden)]
+    pub fn added_memory(&self) -> Option<(Memory, Option<&[String]>)> {
+        match self {
+            Fix::AddMemory(memory) => Some((*memory, None)),
+            Fix::AddMemoryTo { hosts, memory } => Some((*memory, Some(hosts))),
+            _ => None,
+        }
+    }
+
     /// The VMs that it frees from their hosts, or lets stay down with them.
     pub(super) fn vms(&self) -> &[String] {
         match self {

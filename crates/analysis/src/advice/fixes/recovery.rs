@@ -46,6 +46,22 @@ impl Recovery {
         shared: &SharedSearches,
         effort: Effort,
     ) -> Recovery {
+        Recovery::search_for(plan, assessment, shared, effort, true)
+    }
+
+    /// The same search, which ends with the first action that recovers, whatever its headroom.
+    /// No VM may stay down because of its anti-affinity rule.
+    pub(super) fn first(plan: &Plan, assessment: &Assessment, effort: Effort) -> Recovery {
+        Recovery::search_for(plan, assessment, &SharedSearches::default(), effort, false)
+    }
+
+    fn search_for(
+        plan: &Plan,
+        assessment: &Assessment,
+        shared: &SharedSearches,
+        effort: Effort,
+        seeks_best: bool,
+    ) -> Recovery {
         let answers = assessment.answers.as_ref();
         let Some(answers) =
             answers.filter(|answers| answers.summary().status <= SummaryStatus::Unconfirmed)
@@ -57,12 +73,12 @@ impl Recovery {
             let current =
                 PlanEvaluation::new(plan, answers.clone(), assessment.problems.clone(), effort);
             let baseline = Baseline::new(plan, &current.answers, effort);
-            let free = by_free_steps(baseline, &current, shared, &unapplied);
+            let free = by_free_steps(baseline, &current, shared, &unapplied, seeks_best);
             let found = if free.action.is_some() || fix::may_lack_inventory(plan, &current.summary)
             {
                 free
             } else {
-                after_concession(baseline, &current, &unapplied).unwrap_or(free)
+                after_concession(baseline, &current, &unapplied, seeks_best).unwrap_or(free)
             };
             let shorten = |action| needed::only_needed(baseline, action);
             let last_pass = || Recovery {
@@ -91,24 +107,30 @@ fn by_free_steps(
     current: &PlanEvaluation,
     shared: &SharedSearches,
     unapplied: &UnappliedFixes,
+    seeks_best: bool,
 ) -> Recovery {
-    let found = planner::free_actions(baseline, current, shared, unapplied);
+    let found = planner::free_actions(baseline, current, shared, unapplied, seeks_best);
     let recovering = found.fixes.iter().filter(|action| action.then.summary.status.recovers());
     let Some(best) = recovering
         .min_by_key(|action| (!action.leaves_room(), Reverse(action.then.summary.status)))
     else {
         return Recovery { free_steps: found.free_steps, ..Recovery::default() };
     };
+    if !seeks_best {
+        return Recovery { action: Some(Action::clone(best)), ..Recovery::default() };
+    }
     let (action, by_moves) = match lasting::instead_of_moves(baseline, current, best, unapplied) {
-        Some(by_setting) => (by_setting, Some(Action::clone(best))),
+        Some(by_setting) => {
+            (with_room(baseline, &by_setting, unapplied), Some(Action::clone(best)))
+        }
         None => (with_room(baseline, best, unapplied), None),
     };
     Recovery { action: Some(action), by_moves, ..Recovery::default() }
 }
 
-/// Extends a fix after which no VM can be added. Real VMs move no more often than the checks need.
+/// Extends a fix after which no VM can be added. It adds moves only to a proposed placement.
 fn with_room(baseline: Baseline, fix: &Action, unapplied: &UnappliedFixes) -> Action {
-    let may_move = !baseline.answers.is_placement_known();
+    let may_move = fix.moves_vms() && !baseline.answers.is_placement_known();
     if fix.then.answers.is_full()
         && let Some(next) = more_vms::make_room(fix.baseline(baseline.effort), may_move, unapplied)
     {
@@ -125,16 +147,19 @@ fn after_concession(
     baseline: Baseline,
     current: &PlanEvaluation,
     unapplied: &UnappliedFixes,
+    seeks_best: bool,
 ) -> Option<Recovery> {
     let mut tried = None;
     for shares_access in [true, false] {
         let draft = concession(baseline, current, shares_access);
-        let plan = draft.plan().clone();
-        if !draft.fixes().iter().any(Fix::is_condition) || tried.as_ref() == Some(&plan) {
+        let (plan, fixes) = (draft.plan().clone(), draft.fixes());
+        let is_excluded =
+            !seeks_best && fixes.iter().any(|fix| matches!(fix, Fix::LeaveDown { .. }));
+        if is_excluded || !fixes.iter().any(Fix::is_condition) || tried.as_ref() == Some(&plan) {
             continue;
         }
         if let Some(start) = unapplied.check(Action::new(baseline, draft.parts))
-            && let Some(recovery) = complete(baseline, start, unapplied)
+            && let Some(recovery) = complete(baseline, start, unapplied, seeks_best)
         {
             return Some(recovery);
         }
@@ -183,7 +208,12 @@ fn concession<'a>(
 }
 
 /// Adds the free steps that a concession needs. `None` if the cluster does not recover then.
-fn complete(baseline: Baseline, start: Action, unapplied: &UnappliedFixes) -> Option<Recovery> {
+fn complete(
+    baseline: Baseline,
+    start: Action,
+    unapplied: &UnappliedFixes,
+    seeks_best: bool,
+) -> Option<Recovery> {
     if !tied_vms::are_few(baseline.plan, &start.fixes) {
         return None;
     }
@@ -191,7 +221,13 @@ fn complete(baseline: Baseline, start: Action, unapplied: &UnappliedFixes) -> Op
         (start, None)
     } else {
         let shared = SharedSearches::default();
-        let next = by_free_steps(start.baseline(baseline.effort), &start.then, &shared, unapplied);
+        let next = by_free_steps(
+            start.baseline(baseline.effort),
+            &start.then,
+            &shared,
+            unapplied,
+            seeks_best,
+        );
         (start.followed_by(next.action?), next.by_moves.map(|moves| start.followed_by(moves)))
     };
     let is_fix = action.is_fix_for(baseline);

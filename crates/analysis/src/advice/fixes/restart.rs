@@ -65,6 +65,10 @@ impl Method {
         Method::NewerMode,
     ];
 
+    /// Those that move no VM, and have no condition.
+    pub(super) const SETTINGS: [Method; 3] =
+        [Method::Mode, Method::Priorities, Method::ModeWithPriorities];
+
     /// The action after which the restart check passes, if this method finds one.
     pub(crate) fn fix(
         self,
@@ -83,7 +87,7 @@ impl Method {
         }
         let action = budget::trial(|| match self {
             Method::Mode => switch_mode(baseline),
-            Method::Priorities => raise_priorities(baseline),
+            Method::Priorities => Action::new(baseline, vec![raise_priorities(baseline)?]),
             Method::Moves => move_vms(baseline, shared),
             Method::Preferences => install_preferences(baseline),
             Method::ModeWithPlacement => mode_with_placement(baseline),
@@ -141,10 +145,11 @@ fn mode_with_priorities(baseline: Baseline) -> Result<Action, NoFix> {
     {
         return Err(NoFix::NotFound);
     }
-    let needed = raise_priorities(set_mode(baseline, mode)?.baseline(effort))?;
+    let setting = mode_part(baseline, mode);
+    let switched = Assessed::quick(plan, setting.changes.clone(), effort)?;
+    let raised = raise_priorities(Baseline::new(switched.plan(), switched.answers(), effort))?;
     // The priorities come first, because the strategy alone would leave a VM down.
-    let raised = Action::new(baseline, needed.parts)?;
-    Ok(raised.followed_by(set_mode(raised.baseline(effort), mode)?))
+    Action::new(baseline, vec![raised, setting])
 }
 
 /// The modes to choose from. A platform with a single scheduler has no setting for it. A mode that
@@ -230,8 +235,7 @@ fn install_preferences(baseline: Baseline) -> Result<Action, NoFix> {
     parts.retain(|part| !part.changes.is_empty());
     // Preferences work only in the placement that they were made for.
     if answers.basis == Basis::Planned {
-        let moves = record::moves_to(plan, &answers.cluster, &answers.placement);
-        parts.insert(0, Part::from_step(adoption(plan, answers), moves));
+        parts.insert(0, Part::from_step(adoption(plan, answers), &mut plan.clone()));
     }
     Action::new(baseline, parts)
 }
@@ -256,7 +260,7 @@ pub(super) fn automate_drs(baseline: Baseline) -> Result<Action, NoFix> {
 
 /// Raises the priority of the VMs that are left down, so that they start while there is still capacity.
 /// After the first rounds, it raises all VMs that are at least as large.
-fn raise_priorities(baseline: Baseline) -> Result<Action, NoFix> {
+fn raise_priorities(baseline: Baseline) -> Result<Part, NoFix> {
     let Baseline { plan, answers, effort } = baseline;
     if !answers.simulator.gains_from_priorities() {
         return Err(NoFix::NotFound);
@@ -284,7 +288,7 @@ fn raise_priorities(baseline: Baseline) -> Result<Action, NoFix> {
         let (names, changes) = high_priority(plan, &raised);
         let result = Assessed::quick(plan, changes.clone(), effort)?;
         if result.answers().restart.state == RestartState::Pass {
-            return Action::new(baseline, vec![Part::from_fix(Fix::RaisePriority(names), changes)]);
+            return Ok(Part::from_fix(Fix::RaisePriority(names), changes));
         }
         finding = result.answers().restart.finding.clone();
     }

@@ -513,7 +513,7 @@ fn steps_before_purchase(
 }
 
 /// The step that returns all unavailable hosts to service, if there are any.
-fn return_to_service(plan: &Plan) -> Option<Step> {
+pub(super) fn return_to_service(plan: &Plan) -> Option<Step> {
     let groups = plan.hosts.iter().enumerate().filter(|(_, group)| {
         group.state != HostState::InService && group.count > 0 && group.memory > Memory::ZERO
     });

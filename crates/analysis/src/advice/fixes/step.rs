@@ -1,6 +1,6 @@
 //! The steps that an action can contain, and their relative cost.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use headroom_assess::assess::blocking_rules::VmRule;
 use headroom_assess::scheduler::even_spread;
@@ -105,6 +105,14 @@ impl PlacementChange {
             places[vm.group].push(hosts.get(own.member as usize).or(hosts.first())?.clone());
         }
         Some(places)
+    }
+
+    /// The number of VMs that move. `None` if their current hosts are unknown.
+    pub(super) fn moved_vms(&self) -> Option<usize> {
+        let moves = self.moves.as_ref()?;
+        let units =
+            BTreeSet::from_iter(moves.steps.iter().chain(&moves.stuck).map(|step| step.unit));
+        Some(units.into_iter().map(|unit| self.cluster.unit(unit).vms.len()).sum())
     }
 
     /// How many moves lead to the new placement from an even spread, if the plan has no current one.

@@ -3,8 +3,9 @@
 use headroom_solver::cluster::HostIndex;
 
 use super::Overview;
-use crate::advice::fixes::{Action, HeadroomGain, is_much_larger};
+use crate::advice::fixes::{Action, HeadroomGain, is_much_larger, more_vms};
 use crate::advice::headroom::{ChosenHosts, VerifiedHeadroom};
+use crate::advice::recommendation::Baseline;
 
 /// In a larger cluster whose headroom ran out of steps, the searches for more would do so too.
 const MAX_VMS_OVER_BUDGET: u64 = 1_000;
@@ -12,7 +13,7 @@ const MAX_VMS_OVER_BUDGET: u64 = 1_000;
 /// Above this number of failure sets times VMs, each candidate takes seconds to check.
 const MAX_SEARCH_SIZE: u64 = 500_000;
 
-/// A higher number of VMs that can be added after a free change, or on certain hosts.
+/// A higher number of VMs that can be added after a free change, on certain hosts, or both.
 #[derive(Clone, Copy)]
 pub struct LargerHeadroom<'a> {
     overview: Overview<'a>,
@@ -27,12 +28,12 @@ impl<'a> LargerHeadroom<'a> {
         self.vms
     }
 
-    /// The change that comes first. `None` if the VMs need certain [hosts](Self::hosts) instead.
+    /// The change that comes first. `None` if the VMs only need certain [hosts](Self::hosts).
     pub fn change(self) -> Option<&'a Action> {
         self.change
     }
 
-    /// The name of each host that gets VMs, with their number. Empty if there is a change.
+    /// The name of each host that gets VMs, with their number. Empty if the change is enough.
     pub fn hosts(self) -> Vec<(String, u32)> {
         let cluster = &self.overview.answers.cluster;
         self.hosts.iter().map(|(host, vms)| (cluster.host_name(*host), *vms)).collect()
@@ -42,29 +43,30 @@ impl<'a> LargerHeadroom<'a> {
 impl<'a> Overview<'a> {
     /// A way to add many more VMs. It is sought only if the headroom is under half of what the spare
     /// memory holds. A setting or priority takes precedence over chosen hosts, unless it gives under
-    /// half as many VMs.
+    /// half as many VMs. If neither fills half of the spare memory, they are combined.
     pub fn larger_headroom(self) -> Option<LargerHeadroom<'a>> {
         let (headroom, max_vms) = self.larger_headroom_limit()?;
         let gain = self.headroom_gain().filter(|gain| is_worth_showing(gain.vms, headroom));
         let to_beat = gain.map_or(0, |gain| 2 * gain.vms);
-        if max_vms > to_beat
-            && let Some(chosen) = self.chosen_hosts()
-            && chosen.vms() > to_beat
-            && is_worth_showing(chosen.vms(), headroom)
-        {
-            return Some(LargerHeadroom {
-                overview: self,
-                vms: chosen.vms(),
-                change: None,
-                hosts: chosen.hosts(),
-            });
-        }
-        gain.map(|gain| LargerHeadroom {
-            overview: self,
-            vms: gain.vms,
-            change: Some(&gain.action),
-            hosts: &[],
-        })
+        let chosen = (max_vms > to_beat).then(|| self.chosen_hosts()).flatten();
+        let best = chosen.map_or(headroom.vms, ChosenHosts::vms).max(to_beat);
+        let combined = (2 * best < max_vms).then(|| self.setting_with_hosts(best)).flatten();
+        let on_hosts = combined.map(|(change, chosen)| (Some(change), chosen));
+        let (vms, change, hosts) = match on_hosts.or(chosen.map(|chosen| (None, chosen))) {
+            Some((change, chosen))
+                if chosen.vms() > to_beat && is_worth_showing(chosen.vms(), headroom) =>
+            {
+                (chosen.vms(), change, chosen.hosts())
+            }
+            _ => (gain?.vms, Some(&gain?.action), &[][..]),
+        };
+        Some(LargerHeadroom { overview: self, vms, change, hosts })
+    }
+
+    fn setting_with_hosts(self, to_beat: u32) -> Option<&'a (Action, ChosenHosts)> {
+        let baseline = Baseline::new(self.plan(), self.answers, self.analysis.effort);
+        let find = || more_vms::with_chosen_hosts(baseline, to_beat);
+        self.analysis.results.setting_with_hosts.get_or_init(find).as_ref()
     }
 
     /// Whether [`Overview::larger_headroom`] has to search, which can take longer than all other answers.

@@ -177,7 +177,7 @@ fn restoring_an_offline_host_reduces_the_purchase() {
     plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
     plan.hosts[3].state = HostState::Offline;
     let next = next_actions(&plan);
-    let bought = next.actions.iter().map(|action| {
+    let bought = next.actions.iter().filter(|action| buys_hosts(action)).map(|action| {
         let steps = action.steps.iter();
         let bought = steps.filter_map(|step| match step {
             Step::Buy(purchases) => {
@@ -205,10 +205,12 @@ fn advises_hosts_and_a_third_site_witness_together() {
     plan.storage.place = Some(WitnessPlace::Elsewhere);
     plan.policy.witness = Some(Witness::None);
     let next = next_actions(&plan);
-    let first = &next.actions[0];
-    assert!(first.then.is_settled() && buys_hosts(first), "{:?}", first.steps);
-    assert_eq!(first.plan.policy.witness_place, Some(WitnessPlace::Elsewhere), "{:?}", first.steps);
-    assert_eq!(first.plan.sites().len(), 2);
+    let with_hosts = next.actions.iter().find(|action| buys_hosts(action)).unwrap();
+    for action in [&next.actions[0], with_hosts] {
+        assert!(action.then.is_settled(), "{:?}", action.steps);
+        assert_eq!(action.plan.policy.witness_place, Some(WitnessPlace::Elsewhere));
+        assert_eq!(action.plan.sites().len(), 2);
+    }
 }
 
 /// 12 VMs of 4 GiB use 48 of the 64 GiB that remain after a failure. At 10% growth a month, there

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use headroom_analysis::advice::RecommendedActions;
-use headroom_analysis::advice::fixes::step::Cost;
+use headroom_analysis::advice::fixes::grounds::{Cause, Grounds};
 use headroom_analysis::advice::fixes::{Action, Deficiency, Step};
 use headroom_analysis::advice::transition::AddedHardware;
 use headroom_analysis::capacity::memory_sum::MemorySum;
@@ -16,6 +16,7 @@ use headroom_model::settings::choices::Choice;
 use headroom_model::units::Memory;
 use headroom_solver::cluster::probe_vm;
 
+use super::grounds;
 use crate::report::advice::FixText;
 use crate::report::migration::rounded_time;
 use crate::report::verdict;
@@ -106,11 +107,28 @@ pub fn added_hardware_sentence(total: Option<AddedHardware>) -> String {
     }
 }
 
-/// If the best fix is a purchase, names an assumption or a single VM that forces it.
+/// The sentence for an upgrade that is not known to be the least.
+pub(in crate::report) const LESS_MEMORY: &str = "It is undecided whether less memory is enough.";
+
+/// If the best fix is a purchase, names what forces it.
 pub(super) fn purchase_note(advice: &RecommendedActions) -> Option<String> {
-    let (current, best) = (&advice.now, advice.actions.first()?);
-    let is_forced = best.cost() == Some(Cost::Purchase) && !best.is_optional(current);
-    is_forced.then(|| purchase_caution(&current.answers))?
+    let mut sentences = purchase_grounds(advice.actions.first()?.grounds(), &advice.now.answers);
+    if advice.actions.iter().any(|action| action.is_upper_bound()) {
+        sentences.push(LESS_MEMORY.to_owned());
+    }
+    (!sentences.is_empty()).then(|| sentences.join(" "))
+}
+
+/// The causes of a purchase, and what to look at first.
+pub(in crate::report) fn purchase_grounds(found: &Grounds, answers: &Answers) -> Vec<String> {
+    let caution = match found.causes.last() {
+        Some(Cause::Vms(names, _)) if answers.decisive_reserve().is_none() => {
+            Some(format!("Check whether {names} can be smaller before you buy."))
+        }
+        Some(Cause::CpuAtAssumedClock) => Some("Enter the real clock before you buy.".to_owned()),
+        cause => cause.and_then(|_| purchase_caution(answers)),
+    };
+    grounds::sentences(found).into_iter().chain(caution).collect()
 }
 
 /// What to look at before buying hardware for a cluster that does not recover.

@@ -189,6 +189,7 @@ fn order(action: &Action) -> Vec<Source<'_>> {
         action.steps.split_at(action.steps.iter().take_while(keeps_quorum).count());
     let is_early = |fix: &&Fix| match fix {
         Fix::SetScheduler(_) | Fix::RaisePriority(_) => !uses_pacemaker(&action.plan),
+        Fix::AddMonitors(_) => !action.steps.iter().any(|step| matches!(step, Step::Buy(_))),
         _ => !fix.comes_last(),
     };
     let (early, late): (Vec<&Fix>, Vec<&Fix>) =

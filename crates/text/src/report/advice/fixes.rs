@@ -47,6 +47,9 @@ pub fn numbered_fixes(recommendations: &RecommendedActions) -> Vec<(usize, Block
             }),
         ));
     }
+    if has_choice(recommendations) {
+        blocks.push((0, Block::Note("Choose one of these fixes.".to_owned())));
+    }
     for (number, action) in (1..).zip(&recommendations.actions) {
         let prefix = if action.is_optional(current) { "Optional: " } else { "" };
         let condition = result_condition(action);
@@ -69,6 +72,10 @@ pub fn numbered_fixes(recommendations: &RecommendedActions) -> Vec<(usize, Block
     }
     blocks.extend(notes(recommendations).into_iter().map(|note| (0, Block::Note(note))));
     blocks
+}
+
+fn has_choice(advice: &RecommendedActions) -> bool {
+    advice.actions.iter().filter(|action| !action.is_optional(&advice.now)).count() > 1
 }
 
 fn paragraph(action: &Action) -> String {
@@ -129,9 +136,12 @@ fn describe_actions(recommendations: &RecommendedActions, is_final: bool) -> Tex
         None => headline_without_fix(recommendations),
     };
     let mut blocks = Vec::new();
-    for (caption, is_optional) in
-        [("Fixes, cheapest first", false), ("Optional improvements", true)]
-    {
+    let fixes = if has_choice(recommendations) {
+        "Fixes, cheapest first (choose one)"
+    } else {
+        "Fixes, cheapest first"
+    };
+    for (caption, is_optional) in [(fixes, false), ("Optional improvements", true)] {
         // Number before filtering, so that both tables share one sequence.
         let actions = (1..)
             .zip(&recommendations.actions)

@@ -8,6 +8,7 @@ pub mod fix_summary;
 mod fix_text;
 mod fixes;
 mod frontier;
+mod grounds;
 mod growth;
 mod hosts;
 mod migrations;

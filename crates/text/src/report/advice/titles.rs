@@ -9,12 +9,13 @@ use super::hosts::nominal;
 use super::move_steps::moved_vms;
 use super::steps::Source;
 use crate::report::proposal::has_automated_drs;
+use crate::report::reason::rule;
 
 /// The most phrases in the title of a free fix.
 const MAX_PHRASES: usize = 3;
 
-/// Joins a phrase for each kind of step. Those beyond the first few are left out, unless that could
-/// hide a purchase or a risk.
+/// Joins a phrase for each kind of step. Of many, only the first and the last remain, unless that
+/// could hide a purchase or a risk. Alternatives differ in the last.
 pub(super) fn title<'a>(action: &Action, sources: impl Iterator<Item = Source<'a>>) -> String {
     let mut phrases = Vec::new();
     for source in sources {
@@ -29,13 +30,13 @@ pub(super) fn title<'a>(action: &Action, sources: impl Iterator<Item = Source<'a
         }
     }
     if action.is_free() && phrases.len() > MAX_PHRASES {
-        phrases.truncate(MAX_PHRASES - 1);
+        phrases.drain(1..phrases.len() - 1);
         phrases.push("make further changes".to_owned());
     }
     capitalized(&list(phrases, usize::MAX))
 }
 
-fn fix_phrase(fix: &Fix) -> String {
+pub(super) fn fix_phrase(fix: &Fix) -> String {
     let phrase = match fix {
         Fix::EnableHa | Fix::ProtectVms | Fix::EnableHostMonitoring => "enable HA",
         Fix::RestoreHosts { .. } => "return hosts to service",
@@ -125,7 +126,7 @@ fn step_phrase(step: &Step) -> String {
             return format!("add disk space before month {month}");
         }
         Step::Enlarge { .. } | Step::AddDrives { .. } => "add disk space",
-        Step::Lift(_) => "remove a placement rule",
+        Step::Lift(lifted) => return format!("remove {}", rule(lifted)),
     };
     phrase.to_owned()
 }

@@ -22,7 +22,14 @@ pub fn larger_headroom(
 ) -> Option<String> {
     let larger = overview.larger_headroom()?;
     let condition = match larger.change() {
-        Some(change) => change_clause(change, advice),
+        Some(change) if larger.hosts().is_empty() => change_clause(change, advice),
+        Some(change) => {
+            format!(
+                "{}, and {}",
+                change_clause(change, advice),
+                hosts_clause(overview, larger, advice)
+            )
+        }
         None => hosts_clause(overview, larger, advice),
     };
     let caution = match larger.change().zip(advice) {

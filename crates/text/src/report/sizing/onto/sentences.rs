@@ -1,17 +1,19 @@
 //! The sentences that an answer for given hosts adds to the overview.
 
+use headroom_analysis::advice::fixes::Fix;
+use headroom_analysis::advice::fixes::purchase::Needs;
 use headroom_analysis::analysis::overview::{Overview, SmallestPurchase};
 use headroom_analysis::sizing::{Conversion, Fit, Margin, exceeded_margins, storage_name};
 use headroom_assess::assess::checks::CheckState;
 use headroom_assess::assess::checks::cpu::MAX_VCPUS_PER_CORE;
 use headroom_assess::assess::checks::words::memory_rounded_up;
-use headroom_model::base::words::{capitalized, list};
+use headroom_model::base::words::{capitalized, list, vms};
 use headroom_model::model::{CheckKind, Plan, Witness};
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::processors::first_vendor_mismatch;
-use headroom_model::units::significant;
+use headroom_model::units::{Memory, significant};
 
-use crate::report::advice::fix_summary::purchase_caution;
+use crate::report::advice::fix_summary::{LESS_MEMORY, purchase_grounds};
 use crate::report::advice::{FixText, describe_purchase};
 use crate::report::brief::{Brief, hosts_by_size};
 use crate::report::quorum::PURCHASE_NEEDS_WITNESS;
@@ -26,8 +28,9 @@ pub(super) fn purchase(fit: &Fit, overview: Overview) -> Option<String> {
         sentences.push(PURCHASE_NEEDS_WITNESS.to_owned());
     }
     sentences.extend(overview.smallest_purchase().and_then(cpu_condition));
-    if !sentences.is_empty() {
-        sentences.extend(purchase_caution(
+    if let Some(bought) = overview.smallest_purchase() {
+        sentences.extend(purchase_grounds(
+            bought.grounds(),
             steps.map_or(overview.answers(), |steps| &steps.then.answers),
         ));
     }
@@ -43,25 +46,52 @@ pub(super) fn purchase(fit: &Fit, overview: Overview) -> Option<String> {
 }
 
 fn hardware(purchase: &SmallestPurchase, follows_steps: bool) -> String {
-    let upgraded = match purchase.upgraded_hosts() {
-        None => "each host".to_owned(),
-        Some([host]) => host.clone(),
-        Some(hosts) => format!("each of {}", list(hosts.iter().cloned(), usize::MAX)),
-    };
-    let memory = purchase.memory_per_host().map(|memory| format!("add {memory} to {upgraded}"));
-    let needs = [
-        purchase.needs_moves().then_some("a planned placement"),
-        purchase.needs_scheduler().map(|mode| mode.word().phrase),
-        purchase.needs_other_changes().then_some("the free fix that the cluster then gets"),
-    ];
-    let needs = list(needs.into_iter().flatten(), usize::MAX);
-    let needs = if needs.is_empty() { needs } else { format!(", which needs {needs}") };
-    let hosts =
-        purchase.host_purchase().map(|hosts| format!("buy {}{needs}", describe_purchase(hosts)));
-    let doubt = if purchase.is_upper_bound() { " Fewer hosts might be enough." } else { "" };
+    let host_needs = purchase.host_needs();
+    let mut upgrades = purchase.upgrades().iter().filter_map(|(fix, needs)| {
+        let (memory, hosts) = fix.added_memory()?;
+        Some(upgrade(memory, hosts) + &needs_clause(needs))
+    });
+    let (memory, larger) = (upgrades.next(), Vec::from_iter(upgrades).join(", or "));
+    let hosts = (purchase.host_purchase())
+        .map(|hosts| format!("buy {}{}", describe_purchase(hosts), needs_clause(host_needs)));
     let options = Vec::from_iter(memory.into_iter().chain(hosts)).join(", or ");
-    let sentence = if follows_steps { format!("Then {options}") } else { capitalized(&options) };
-    format!("{sentence}.{doubt}")
+    let options = if follows_steps { format!("Then {options}") } else { capitalized(&options) };
+    let sentences = [
+        Some(format!("{options}.")),
+        (!larger.is_empty()).then(|| format!("For less work, {larger}.")),
+        purchase
+            .upgrades()
+            .iter()
+            .any(|(_, needs)| needs.is_upper_bound)
+            .then(|| LESS_MEMORY.to_owned()),
+        host_needs.is_upper_bound.then(|| "Fewer hosts might be enough.".to_owned()),
+    ];
+    Vec::from_iter(sentences.into_iter().flatten()).join(" ")
+}
+
+fn upgrade(memory: Memory, hosts: Option<&[String]>) -> String {
+    match hosts {
+        None => format!("add {memory} to each host"),
+        Some([host]) => format!("add {memory} to {host}"),
+        Some(hosts) => format!("add {memory} to each of {}", list(hosts, usize::MAX)),
+    }
+}
+
+fn needs_clause(needs: &Needs) -> String {
+    let named = Vec::from_iter(needs.fixes.iter().filter_map(|fix| match fix {
+        Fix::SetScheduler(mode) => Some(mode.word().phrase.to_owned()),
+        Fix::RaisePriority(names) => {
+            Some(format!("a high restart priority for {}", vms(names.len() as u64)))
+        }
+        Fix::AutomateDrs => Some("fully automated DRS".to_owned()),
+        Fix::InstallPreferences(_) => Some("restart preferences".to_owned()),
+        _ => None,
+    }));
+    let has_others = needs.other_steps || named.len() < needs.fixes.len();
+    let others = has_others.then(|| "the free fix that the cluster then gets".to_owned());
+    let moves = needs.moves.then(|| "a planned placement".to_owned());
+    let all = list(moves.into_iter().chain(named).chain(others), usize::MAX);
+    if all.is_empty() { all } else { format!(", which needs {all}") }
 }
 
 /// Says which alternatives stay above the assumed vCPU-to-core ratio.

@@ -1,0 +1,67 @@
+//! What forces a purchase.
+
+use headroom_assess::assess::blocking_rules::VmRule;
+use headroom_model::units::Memory;
+
+use super::purpose::Fix;
+use super::step::HostPurchase;
+
+/// Why a cluster needs hardware.
+#[derive(Debug, Clone, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Grounds {
+    /// The causes. Rules or VMs come last.
+    pub causes: Vec<Cause>,
+    /// What suffices without those rules or VMs, together with the free changes.
+    pub remainder: Option<Remainder>,
+}
+
+/// One reason for a purchase.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Cause {
+    /// The memory sum is short by this amount.
+    Memory(Memory),
+    /// The measured load, or an entered ratio, needs more cores.
+    Cpu,
+    /// The measured load needs more cores at their assumed clock.
+    CpuAtAssumedClock,
+    /// The target failures leave no host.
+    NoSpare,
+    /// Too few votes remain.
+    Quorum,
+    /// The storage on the hosts needs more of them.
+    Storage,
+    /// No placement meets these rules after a failure.
+    Rules(Vec<VmRule>),
+    /// The largest VMs, as a phrase and with their number.
+    Vms(String, usize),
+    /// The sum suffices, but the VMs do not divide among the hosts.
+    Fragmentation,
+}
+
+impl Cause {
+    /// The value in JSON.
+    pub fn key(&self) -> &'static str {
+        match self {
+            Cause::Memory(_) => "memory",
+            Cause::Cpu | Cause::CpuAtAssumedClock => "cpu",
+            Cause::NoSpare => "no-spare",
+            Cause::Quorum => "quorum",
+            Cause::Storage => "storage",
+            Cause::Rules(_) => "rule",
+            Cause::Vms(..) => "vm",
+            Cause::Fragmentation => "fragmentation",
+        }
+    }
+}
+
+/// The purchase that remains without a cause.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Remainder {
+    /// The present hosts suffice.
+    Nothing,
+    /// A fix that adds memory.
+    Memory(Fix),
+    /// More hosts.
+    Hosts(Box<HostPurchase>),
+}

@@ -1,0 +1,215 @@
+//! Finds the least memory in total with which a plan passes a test.
+//!
+//! An upgrade gives the same amount to some hosts. For each amount, bisection finds how many of the
+//! ordered hosts need it. A descent then tries the neighbors of the best upgrade, because more memory
+//! does not always help a scheduler.
+//!
+//! Invariant: the result passes. It fails with the next smaller amount, and with one host fewer of any class.
+
+use std::collections::BTreeMap;
+
+use headroom_assess::assess::Answers;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::{HostGroup, Plan};
+use headroom_model::units::Memory;
+use headroom_solver::cluster::{Dimension, HostIndex};
+
+use super::super::host_classes::most_common_host;
+use super::super::recommendation::edit::EditedPlan;
+use super::super::recommendation::{Baseline, Change, record};
+use super::action::Action;
+use super::no_fix::NoFix;
+use super::part::Part;
+use super::purpose::Fix;
+
+/// The amounts for one host, in GiB. It is assumed that its memory can grow by an eighth at least,
+/// and be doubled at most.
+const AMOUNTS_GIB: [u64; 12] = [16, 32, 64, 96, 128, 192, 256, 384, 512, 768, 1024, 2048];
+
+/// The most hosts that are each tested without their upgrade.
+const MAX_DISTINCT_HOSTS: usize = 8;
+
+/// The same amount of additional memory for some or all hosts in service.
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) struct Upgrade {
+    added: Memory,
+    /// The hosts, from the one that is likely to need it most.
+    hosts: Vec<HostIndex>,
+}
+
+impl Upgrade {
+    pub(crate) fn total(&self) -> Memory {
+        self.added.times(self.hosts.len() as u64)
+    }
+
+    /// A sort key: the least memory first, and then the fewest hosts.
+    fn size(&self) -> (Memory, usize) {
+        (self.total(), self.hosts.len())
+    }
+
+    pub(crate) fn fix(&self, answers: &Answers) -> Fix {
+        let cluster = &answers.cluster;
+        if self.hosts.len() == cluster.hosts_in_service().count() {
+            return Fix::AddMemory(self.added);
+        }
+        let hosts = cluster.host_indices().filter(|host| self.hosts.contains(host));
+        let hosts = hosts.map(|host| cluster.host_name(host)).collect();
+        Fix::AddMemoryTo { hosts, memory: self.added }
+    }
+
+    pub(super) fn action(&self, baseline: Baseline) -> Result<Action, NoFix> {
+        let (_, changes) = self.apply(baseline)?;
+        Action::new(baseline, vec![Part::from_fix(self.fix(baseline.answers), changes)])
+    }
+
+    /// The upgraded plan, and the changes that lead to it. They split a group that is upgraded in part.
+    fn apply(&self, baseline: Baseline) -> Result<(Plan, Vec<Change>), NoFix> {
+        let (plan, cluster) = (baseline.plan, &baseline.answers.cluster);
+        let group = |host: &HostIndex| cluster.host(*host).group;
+        let mut changes = Vec::new();
+        for host in cluster.host_indices().filter(|host| self.hosts.contains(host)) {
+            let HostGroup { count, memory, cores, .. } = plan.hosts[group(&host)];
+            let members = self.hosts.iter().filter(|other| group(other) == group(&host));
+            if members.count() < count as usize {
+                let memory_mib = (memory.plus(self.added).kib() / 1024) as u32;
+                changes.push(Change::ResizeHost {
+                    host: cluster.host_name(host),
+                    memory_mib,
+                    cores,
+                });
+            }
+        }
+        let split = EditedPlan::new(plan.clone(), &changes)?.finish();
+        let (mut upgraded, mut first) = (split.clone(), HostIndex(0));
+        for host in &mut upgraded.hosts {
+            if host.count > 0 && self.hosts.contains(&first) {
+                let old = &plan.hosts[group(&first)];
+                (host.memory, host.threads) = (old.memory.plus(self.added), old.threads);
+                host.reserve = grown_reserve(plan, old, host.memory);
+            }
+            first.0 += host.count;
+        }
+        changes.extend(record::settings(&split, &upgraded));
+        Ok((upgraded, changes))
+    }
+}
+
+/// A measured reserve grows with the memory, as the default does, unless it is far below that.
+fn grown_reserve(plan: &Plan, host: &HostGroup, upgraded: Memory) -> Option<Memory> {
+    let (reserve, facts) = (host.reserve?, plan.platform_facts());
+    let [old, new] = [host.memory, upgraded].map(|memory| facts.reserve_of(memory, Memory::ZERO));
+    let grows = plan.is_imported() && reserve.times(3) >= old;
+    Some(if grows { reserve.plus(new.minus(old)) } else { reserve })
+}
+
+/// The least upgrade whose plan passes. `known` is one that does. Otherwise, the result is the last
+/// one that has passed the test. `may_move` is set if the test does not depend on where the VMs run.
+pub(super) fn least(
+    baseline: Baseline,
+    known: Option<Upgrade>,
+    may_move: bool,
+    test: &mut dyn FnMut(&Plan) -> bool,
+) -> Option<Upgrade> {
+    let mut results = BTreeMap::new();
+    let mut passes = |upgrade: &Upgrade| {
+        let mut hosts = upgrade.hosts.clone();
+        sort_by_key(&mut hosts, |host| *host);
+        let run = || upgrade.apply(baseline).is_ok_and(|(plan, _)| test(&plan));
+        *results.entry((upgrade.added, hosts)).or_insert_with(run)
+    };
+    let (amounts, orders) = (amounts(baseline.plan)?, host_orders(baseline));
+    let of_all = |added: &Memory| Upgrade { added: *added, hosts: orders[0].clone() };
+    let too_small = match known {
+        Some(_) => 0,
+        None => amounts.partition_point(|added| !passes(&of_all(added))),
+    };
+    let mut best = known.or(amounts.get(too_small).map(of_all))?;
+    for added in &amounts[too_small..] {
+        for order in &orders {
+            let prefix = |count| Upgrade { added: *added, hosts: order[..count].to_vec() };
+            let candidates = (1..=order.len()).map(prefix);
+            let smaller = Vec::from_iter(candidates.take_while(|other| other.size() < best.size()));
+            if let Some((_, others)) = smaller.split_last().filter(|(last, _)| passes(last)) {
+                best = smaller[others.partition_point(|other| !passes(other))].clone();
+            }
+        }
+    }
+    while let Some(smaller) =
+        neighbors(baseline, &amounts, &best, may_move).into_iter().find(&mut passes)
+    {
+        best = smaller;
+    }
+    Some(best)
+}
+
+fn amounts(plan: &Plan) -> Option<Vec<Memory>> {
+    let installed = most_common_host(plan)?.memory;
+    // Platforms report a few percent less memory than is installed.
+    let most = installed.kib().saturating_add(installed.kib() / 24);
+    let mut amounts = AMOUNTS_GIB.map(Memory::from_gib).to_vec();
+    amounts.retain(|added| added.kib() <= most && added.times(8) >= installed);
+    Some(amounts)
+}
+
+/// The memory to the nearest GiB, because equal hosts report slightly different amounts.
+fn size_gib(baseline: Baseline, host: HostIndex) -> i64 {
+    let memory = baseline.plan.hosts[baseline.answers.cluster.host(host).group].memory;
+    ((memory.kib() / 1024 + 512) / 1024) as i64
+}
+
+/// The hosts in service from the smallest, which adds most to the sum after a failure, and from the
+/// largest, which serves a large VM. Fault domains take turns. Among equal hosts, the overloaded
+/// come first, and then those with the most free memory.
+fn host_orders(baseline: Baseline) -> [Vec<HostIndex>; 2] {
+    let cluster = &baseline.answers.cluster;
+    let mut free =
+        Vec::from_iter(cluster.hosts.iter().map(|host| host.capacity[Dimension::Memory]));
+    for unit in cluster.unit_indices() {
+        if let Some(host) = cluster.unit(unit).current_host() {
+            free[host] -= cluster.kind_of(unit).running.demand[Dimension::Memory];
+        }
+    }
+    [1, -1].map(|direction| {
+        let need = |host: HostIndex| {
+            (direction * size_gib(baseline, host), free[host] >= 0, -free[host].abs(), host)
+        };
+        let mut turns = Vec::new();
+        for unit in &cluster.failure_units {
+            let mut hosts = unit.hosts.clone();
+            sort_by_key(&mut hosts, |host| need(*host));
+            turns.extend(hosts.into_iter().enumerate());
+        }
+        sort_by_key(&mut turns, |(turn, host)| (*turn, need(*host)));
+        turns.into_iter().map(|(_, host)| host).collect()
+    })
+}
+
+/// The upgrade with the next smaller amount, and those without the last host of a class. The hosts
+/// of a class have the same size and location, and may run the same VMs. If VMs stay on their
+/// current hosts, no two hosts are alike.
+fn neighbors(
+    baseline: Baseline,
+    amounts: &[Memory],
+    upgrade: &Upgrade,
+    may_move: bool,
+) -> Vec<Upgrade> {
+    let cluster = &baseline.answers.cluster;
+    let smaller = amounts.iter().rfind(|added| **added < upgrade.added);
+    let mut found =
+        Vec::from_iter(smaller.map(|added| Upgrade { added: *added, ..upgrade.clone() }));
+    let are_distinct = !may_move
+        && baseline.answers.is_placement_known()
+        && upgrade.hosts.len() <= MAX_DISTINCT_HOSTS;
+    let mut classes = Vec::new();
+    for host in upgrade.hosts.iter().rev().filter(|_| upgrade.hosts.len() > 1) {
+        let group = &baseline.plan.hosts[cluster.host(*host).group];
+        let vms = Vec::from_iter(cluster.vms.iter().map(|vm| cluster.is_allowed(&vm.claim, *host)));
+        let class = (size_gib(baseline, *host), &group.site, &group.fault_domain, vms);
+        if are_distinct || !classes.contains(&class) {
+            classes.push(class);
+            let hosts = upgrade.hosts.iter().copied().filter(|other| other != host).collect();
+            found.push(Upgrade { added: upgrade.added, hosts });
+        }
+    }
+    found
+}

@@ -1,0 +1,47 @@
+//! Says what forces a purchase, and what suffices without it.
+
+use headroom_analysis::advice::fixes::grounds::{Cause, Grounds, Remainder};
+use headroom_assess::assess::checks::words::memory_rounded_up;
+use headroom_model::base::words::list;
+
+use super::steps::describe_purchase;
+use super::titles::fix_phrase;
+use crate::report::reason::rule;
+
+/// The most rules that are named.
+const MAX_RULES: usize = 3;
+
+/// The sentences about the causes.
+pub(super) fn sentences(grounds: &Grounds) -> Vec<String> {
+    let subject = match grounds.causes.last() {
+        None => return Vec::new(),
+        Some(Cause::Vms(_, 1)) => "that VM",
+        Some(Cause::Vms(..)) => "those VMs",
+        Some(Cause::Rules(rules)) if rules.len() == 1 => "that rule",
+        Some(_) => "those rules",
+    };
+    let causes = list(grounds.causes.iter().map(phrase), usize::MAX);
+    let remainder = grounds.remainder.as_ref().map(|remainder| match remainder {
+        Remainder::Nothing => "these hosts suffice".to_owned(),
+        Remainder::Memory(fix) => format!("it suffices to {}", fix_phrase(fix)),
+        Remainder::Hosts(hosts) => format!("it suffices to buy {}", describe_purchase(hosts)),
+    });
+    let remainder = remainder.map(|clause| format!("Without {subject}, {clause}."));
+    [format!("The purchase is needed because of {causes}.")].into_iter().chain(remainder).collect()
+}
+
+fn phrase(cause: &Cause) -> String {
+    match cause {
+        Cause::Memory(missing) => {
+            format!("a memory shortfall of {}", memory_rounded_up(missing.kib() as i64))
+        }
+        Cause::Cpu => "the CPU demand".to_owned(),
+        Cause::CpuAtAssumedClock => "the CPU load at an assumed clock".to_owned(),
+        Cause::NoSpare => "the lack of a spare host".to_owned(),
+        Cause::Quorum => "quorum".to_owned(),
+        Cause::Storage => "the storage on the hosts".to_owned(),
+        Cause::Rules(rules) => list(rules.iter().map(rule), MAX_RULES),
+        Cause::Vms(names, _) => format!("the size of {names}"),
+        Cause::Fragmentation => "how the free memory is divided among the hosts".to_owned(),
+    }
+}

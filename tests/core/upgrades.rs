@@ -1,0 +1,208 @@
+//! Advice is the least that passes, is the same by every route, and names what forces it.
+
+use std::collections::BTreeSet;
+
+use headroom::advice::fixes::{Action, Fix};
+use headroom::model::{AfterFailure, Priority, Scheduler, StorageKind};
+use headroom::sizing::{Request, Target, size_onto};
+use headroom::{HostGroup, Memory, Plan, PlatformId, VmGroup, analyze};
+use headroom_analysis::advice::fixes::grounds::{Cause, Remainder};
+use headroom_model::edit::names::single_hosts;
+use headroom_text::report::advice::FixText;
+use test_support::clusters::{doubtful_plan, reassess, seeds};
+use test_support::oracle::is_full;
+use test_support::ordinary::{plan_lacking_memory, plan_with_large_vms};
+
+const AMOUNTS_GIB: [u64; 9] = [16, 32, 64, 96, 128, 192, 256, 384, 512];
+
+fn sample() -> Vec<u64> {
+    seeds(&[], if is_full() { 200 } else { 24 })
+}
+
+/// The advice for a plan, whose titles must differ.
+fn advice(plan: &Plan) -> Vec<Action> {
+    let analysis = analyze(plan);
+    let actions = &analysis.fixes(&mut |_| {}).unwrap().actions;
+    let titles = Vec::from_iter(actions.iter().map(|action| FixText::new(action).title));
+    assert_eq!(BTreeSet::from_iter(&titles).len(), titles.len(), "{titles:#?}");
+    assert_eq!(analysis.advice_problems(), []);
+    actions.iter().map(|action| Action::clone(action)).collect()
+}
+
+fn added_memory(action: &Action) -> Option<(Memory, Option<&[String]>)> {
+    action.fixes.iter().find_map(Fix::added_memory)
+}
+
+/// Whether a plan with this upgrade is Safe or Tight, or has a fix that gives up nothing.
+fn passes_with(plan: &Plan, added: Memory, names: &[String]) -> bool {
+    let mut plan =
+        Plan { hosts: plan.hosts.iter().flat_map(single_hosts).collect(), ..plan.clone() };
+    for host in plan.hosts.iter_mut().filter(|host| names.contains(&host.name)) {
+        host.memory = host.memory.plus(added);
+    }
+    let analysis = analyze(&plan);
+    let overview = analysis.overview().unwrap();
+    overview.status().recovers() || overview.second_plan().is_some_and(|second| !second.gives_up())
+}
+
+#[test]
+fn no_smaller_upgrade_has_a_free_fix_and_sizing_agrees() {
+    let (mut upgrades, mut undecided, mut faults) = (0, 0, Vec::new());
+    for seed in sample() {
+        let plan = plan_lacking_memory(seed);
+        let mut check = |holds: bool, fault| faults.extend((!holds).then_some((seed, fault)));
+        let actions = advice(&plan);
+        let best = &actions[0];
+        check(
+            reassess(&best.stored_plan(&plan).unwrap()).status.recovers() || best.has_unknowns(),
+            "result",
+        );
+
+        let onto =
+            size_onto(std::slice::from_ref(&plan), Target::Same, &Request::default()).unwrap();
+        let sized = analyze(onto.options[0].fit.as_ref().unwrap().plan());
+        let Some(bought) = sized.overview().unwrap().smallest_purchase() else {
+            check(best.plan.hosts == plan.hosts, "no purchase");
+            continue;
+        };
+        let memory = bought.memory_per_host().map(|memory| (memory, bought.upgraded_hosts()));
+        check(added_memory(best) == memory, "other memory");
+        check(best.grounds() == bought.grounds(), "other cause");
+        check(matches!(best.grounds().causes[..], [Cause::Memory(_), ..]), "no cause");
+        let Some((added, hosts)) = memory else {
+            let hosts = best.plan.host_count() - plan.host_count();
+            check(bought.hosts().map(|(count, _)| count.into()) == Some(hosts), "other hosts");
+            continue;
+        };
+        upgrades += 1;
+        if best.is_upper_bound() {
+            undecided += 1;
+            continue;
+        }
+        let all = Vec::from_iter(single_hosts(&plan.hosts[0]).map(|host| host.name));
+        let hosts = hosts.unwrap_or(&all);
+        let smaller = AMOUNTS_GIB.map(Memory::from_gib).into_iter().rfind(|less| *less < added);
+        if let Some(less) = smaller.filter(|less| less.times(8) >= plan.hosts[0].memory) {
+            check(!passes_with(&plan, less, hosts), "less memory");
+        }
+        check(!passes_with(&plan, added, &hosts[..hosts.len() - 1]), "one host fewer");
+    }
+    println!("{upgrades} upgrades, {undecided} undecided");
+    assert_eq!(faults, []);
+    assert!(2 * upgrades >= sample().len() && undecided <= sample().len().div_ceil(20));
+}
+
+/// The plan with each setting that an administrator could try.
+fn with_settings(plan: &Plan) -> Vec<Plan> {
+    let mut changed = plan.clone();
+    match plan.platform {
+        PlatformId::Proxmox => changed.policy.scheduler = Some(Scheduler::ProxmoxStatic),
+        PlatformId::KvmPacemaker => changed.policy.scheduler = Some(Scheduler::PacemakerBalanced),
+        PlatformId::Vsphere8 => changed.policy.after_failure = Some(AfterFailure::Rearrange),
+        _ => {}
+    }
+    let mut plans = vec![changed.clone()];
+    for group in (1..plan.vms.len()).rev() {
+        changed.vms[group].priority = Priority::High;
+        plans.push(changed.clone());
+    }
+    plans
+}
+
+#[test]
+fn a_typed_cluster_gets_no_placement_where_a_setting_passes() {
+    let (mut placements, mut faults) = (0, Vec::new());
+    for seed in [0].into_iter().chain(sample()) {
+        let plan = plan_with_large_vms(seed);
+        let analysis = analyze(&plan);
+        if analysis.overview().unwrap().second_plan().is_some_and(|second| second.fix().moves_vms())
+        {
+            placements += 1;
+            let passing =
+                with_settings(&plan).iter().position(|plan| reassess(plan).status.recovers());
+            faults.extend(passing.map(|setting| (seed, setting)));
+        }
+    }
+    println!("{placements} first fixes are placements");
+    assert_eq!(faults, []);
+    assert!(placements > 0);
+}
+
+#[test]
+fn no_two_fixes_have_the_same_title() {
+    let plans = seeds(&[], 24)
+        .into_iter()
+        .flat_map(|seed| [doubtful_plan(seed), plan_with_large_vms(seed)]);
+    assert!(plans.filter(|plan| advice(plan).len() > 1).count() > 0);
+}
+
+/// Equal hosts, and VMs by their count and GiB.
+fn typed(platform: PlatformId, (count, gib): (u32, u64), vms: &[(u32, u64)]) -> Plan {
+    let mut plan = Plan::empty("", platform);
+    plan.hosts.push(HostGroup { count, ..HostGroup::new("node1", Memory::from_gib(gib), 32) });
+    for (name, (count, gib)) in ["web", "app", "db"].into_iter().zip(vms) {
+        plan.vms.push(VmGroup { count: *count, ..VmGroup::new(name, Memory::from_gib(*gib), 2) });
+    }
+    plan
+}
+
+#[test]
+fn memory_for_one_vm_goes_to_two_hosts() {
+    let best = &advice(&typed(PlatformId::Vsphere8, (8, 256), &[(4, 4), (1, 260)]))[0];
+    let (added, hosts) = added_memory(best).unwrap();
+    assert_eq!((added, hosts.unwrap().len()), (Memory::from_gib(32), 2));
+    assert_eq!(best.grounds().causes, [Cause::Vms("app".to_owned(), 1)]);
+    assert_eq!(best.grounds().remainder, Some(Remainder::Nothing));
+}
+
+#[test]
+fn hosts_for_a_rule_name_it_and_the_purchase_without_it() {
+    for (vms, needs_memory) in [(10, false), (32, true)] {
+        let mut plan = typed(PlatformId::Vsphere8, (3, 256), &[(5, 4), (vms, 16)]);
+        plan.policy.anti_affinity_is_hard = Some(true);
+        plan.vms[0].anti_affinity = Some("front".to_owned());
+        let best = &advice(&plan)[0];
+        assert_eq!(best.plan.host_count(), 6);
+        assert!(matches!(best.grounds().causes[..], [.., Cause::Rules(_)]));
+        let remainder = best.grounds().remainder.as_ref().unwrap();
+        assert_eq!(matches!(remainder, Remainder::Memory(_)), needs_memory);
+    }
+}
+
+#[test]
+fn the_upgrades_that_need_less_work_stay_as_choices() {
+    let actions = advice(&typed(PlatformId::Proxmox, (6, 128), &[(98, 4), (20, 16)]));
+    let upgrades = Vec::from_iter(actions.iter().filter(|action| added_memory(action).is_some()));
+    let [least, with_setting, alone] = upgrades[..] else { panic!("{} upgrades", upgrades.len()) };
+    assert!(least.moves_vms() && with_setting.steps.is_empty() && alone.steps.is_empty());
+    assert_eq!(with_setting.fixes[1..], [Fix::SetScheduler(Scheduler::ProxmoxStatic)]);
+    assert_eq!(alone.fixes.len(), 1);
+}
+
+#[test]
+fn optional_advice_for_ceph_tolerates_another_failure_with_five_monitors() {
+    for hosts in [3, 5, 9] {
+        let mut plan = typed(PlatformId::Proxmox, (hosts, 256), &[(12, 8)]);
+        plan.storage.kind = Some(StorageKind::Ceph);
+        let [action] = &advice(&plan)[..] else { panic!("{hosts} hosts") };
+        let stored = action.stored_plan(&plan).unwrap();
+        assert_eq!(analyze(&stored).overview().unwrap().failures().count(), Some(2));
+        let monitors = stored.hosts.iter().filter(|host| host.ceph_monitor == Some(true));
+        assert_eq!(monitors.map(|host| host.count).sum::<u32>(), 5);
+    }
+}
+
+#[test]
+fn the_larger_headroom_adds_a_setting_to_its_chosen_hosts() {
+    let plan = typed(PlatformId::Proxmox, (5, 384), &[(61, 8), (20, 16), (1, 192)]);
+    let analysis = analyze(&plan);
+    let placed = analysis.overview().unwrap().second_plan().unwrap().overview();
+    let larger = placed.larger_headroom().unwrap();
+    let mut followed = larger.change().unwrap().stored_plan(placed.plan()).unwrap();
+    for (host, count) in larger.hosts() {
+        let vm = VmGroup::new(&format!("on-{host}-"), placed.headroom().unwrap().size.memory, 2);
+        followed.vms.push(VmGroup { count, current_hosts: vec![host], ..vm });
+    }
+    assert_eq!(followed.vm_count(), plan.vm_count() + u64::from(larger.vms()));
+    assert!(larger.vms() > 30 && reassess(&followed).status.recovers());
+}
