@@ -160,18 +160,21 @@ fn is_minor(problem: &Problem) -> bool {
     matches!(problem.code.0, code::STOPPED_VMS | code::VCPUS_EXCEED_CORES)
 }
 
-/// A message for each problem. An inventory without host sizes gives one error instead of two for each host.
+/// A message for each problem. Where the input lacks hosts or their sizes, the warning about that replaces the
+/// errors that follow from it.
 pub fn messages(problems: &[Problem]) -> Vec<Message> {
-    let is_size_error = |problem: &&Problem| {
-        [code::INVALID_HOST_MEMORY, code::INVALID_CPUS].contains(&problem.code.0)
+    const CONSEQUENCES: [u16; 3] = [code::NO_HOST, code::INVALID_HOST_MEMORY, code::INVALID_CPUS];
+    let follows = |problem: &Problem| {
+        problem.severity == Severity::Error && CONSEQUENCES.contains(&problem.code.0)
     };
-    let cause = problems.iter().position(|problem| problem.code.0 == code::UNKNOWN_SIZE);
+    let lacks_hosts =
+        |problem: &Problem| problem.code.0 == code::NO_HOST && problem.place == Place::Text;
+    let lacks_sizes = |problem: &Problem| problem.code.0 == code::UNKNOWN_SIZE;
+    let cause = problems.iter().position(lacks_hosts).or(problems.iter().position(lacks_sizes));
     let mut messages: Vec<Message> = problems.iter().map(Message::problem).collect();
-    if let Some(position) = cause
-        && problems.iter().any(|problem| is_size_error(&problem))
-    {
+    if let Some(position) = cause.filter(|_| problems.iter().any(follows)) {
         for (message, problem) in messages.iter_mut().zip(problems) {
-            message.is_detail |= is_size_error(&problem);
+            message.is_detail |= follows(problem);
         }
         messages[position] = Message::new("error", true, problems[position].to_string());
         messages[..=position].rotate_right(1);

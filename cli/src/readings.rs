@@ -1,8 +1,9 @@
 //! The option `--read-as`.
 
-use headroom::Problem;
 use headroom::base::code;
 use headroom::base::problem::Place;
+use headroom::units::{Memory, excerpt};
+use headroom::{Plan, Problem};
 use headroom_import::{Joined, Meaning, Question, Reading};
 use headroom_model::base::words::alternatives;
 
@@ -40,6 +41,13 @@ impl Readings {
                 error.action = options_for(table);
             }
         }
+        let skipped =
+            Vec::from_iter(questions.iter().filter(|question| question.is_skipped_table()));
+        for opened in imported.clusters.iter_mut().flat_map(|entry| &mut entry.opened) {
+            if lacks_hosts(&opened.plan) && !skipped.is_empty() {
+                opened.problems.push(skipped_hosts_warning(&skipped));
+            }
+        }
         for reading in &self.read_as {
             if !questions.iter().any(|question| reading.concerns(question.name())) {
                 imported.problems.push(unused_warning(reading));
@@ -67,13 +75,31 @@ fn unused_warning(reading: &Reading) -> Problem {
     Problem::warning(code::IGNORED_COLUMNS, Place::Text, cause, "Check the name.")
 }
 
+/// Whether the plan has no hosts, or only the names that its VMs refer to.
+pub fn lacks_hosts(plan: &Plan) -> bool {
+    plan.hosts.iter().all(|host| host.memory == Memory::ZERO && host.cores == 0)
+}
+
+/// Names the skipped tables of an input without hosts.
+fn skipped_hosts_warning(tables: &[&Question]) -> Problem {
+    let names = Vec::from_iter(tables.iter().map(|table| format!("“{}”", excerpt(table.name()))));
+    let cause = format!(
+        "No hosts were found, but the skipped table {} may list them.",
+        alternatives(&names)
+    );
+    let options = Vec::from_iter(tables.iter().map(|table| option(table, Meaning::Hosts)));
+    Problem::warning(code::NO_HOST, Place::Text, cause, &format!("Add {}.", alternatives(&options)))
+}
+
 /// The sentence with each option that settles a question.
 fn options_for(question: &Question) -> String {
+    let options = question.meanings().iter().map(|meaning| option(question, *meaning));
+    format!("Add {}.", alternatives(&Vec::from_iter(options)))
+}
+
+fn option(question: &Question, meaning: Meaning) -> String {
     let is_safe = |sign: char| !"\"$`\\!%".contains(sign) && !sign.is_control();
     let name = Some(question.name()).filter(|name| name.chars().all(is_safe)).unwrap_or("NAME");
     let quote = if name.chars().all(|sign| sign.is_ascii_alphanumeric()) { "" } else { "\"" };
-    let options = question.meanings().iter();
-    let options =
-        options.map(|meaning| format!("--read-as {quote}{name}={}{quote}", meaning.key()));
-    format!("Add {}.", alternatives(&Vec::from_iter(options)))
+    format!("--read-as {quote}{name}={}{quote}", meaning.key())
 }

@@ -15,3 +15,6 @@ export function buildCli() {
 
 /** What the CLI prints for these arguments and this input. */
 export const headroom = (args, input) => execFileSync(join(built, 'headroom'), args, { ...captured, input, stdio: 'pipe' });
+
+/** The importers' samples. `sets` has the files that are imported together. */
+export const inventorySamples = () => JSON.parse(execFileSync(join(built, 'examples/inventory-samples'), captured));

@@ -1,11 +1,11 @@
 // The JavaScript module and the CLI give the same bytes. The hostile inputs matter because `usize`
 // has 32 bits in WebAssembly.
 import assert from 'node:assert/strict';
-import { execFileSync, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, test } from 'node:test';
-import { buildCli, built, captured } from './cli.mjs';
+import { buildCli, built, captured, inventorySamples } from './cli.mjs';
 import { loadCore, repository, sample } from './harness.mjs';
 import { ganetiText, plain, plans } from './js-plans.mjs';
 
@@ -36,7 +36,7 @@ let inventories;
 before(async () => {
   core = await loadCore();
   buildCli();
-  const samples = JSON.parse(execFileSync(join(built, 'examples/inventory-samples'), captured));
+  const samples = inventorySamples().sets.flat();
   inventories = [...new Set(samples), ganetiText, list('examples/inventories').map(read).join('\n')];
 });
 

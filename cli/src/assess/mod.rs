@@ -1,6 +1,7 @@
 //! The `assess` subcommand, which checks a cluster and reports the result.
 
 pub mod clusters;
+mod completion;
 mod formats;
 pub mod history;
 mod multi_cluster;
@@ -46,7 +47,7 @@ settings, rules and storage. The web app's import and docs/collect have one for 
 
 Examples:
   headroom assess --hosts 4,256GiB,32 --vms 20,8GiB,2 --vms 2,64GiB,8 --link-speed 25
-  headroom assess hosts.csv vms.csv --platform proxmox
+  headroom assess vms.csv --hosts 3,256GiB,32 --platform proxmox
   headroom assess hosts.csv vms.csv --tolerate 2 --set storage.kind=external
   headroom assess plan.json new-export.xlsx --save plan.json
   headroom assess --cluster Prod --advice rvtools.xlsx

@@ -1,4 +1,4 @@
-//! The options `--hosts`, `--vms` and `--link-speed`, which describe a cluster without a file.
+//! The options `--hosts`, `--vms` and `--link-speed`, which describe a cluster without a file, or complete one.
 
 use std::path::PathBuf;
 
@@ -12,23 +12,22 @@ use headroom_import::ClusterOrigin;
 use headroom_model::edit::typed::{Size, TypedCluster, parse};
 
 use super::clusters::{Input, Query, Selection};
+use super::completion::{ask_for_hosts, complete};
 use super::history::History;
 use crate::answer::{Message, Refusal};
 use crate::overrides::Overrides;
 use crate::quantity;
 
-const HEADING: &str = "A cluster without a file";
+const HEADING: &str = "Hosts and VMs without a file";
 
 /// The inputs of the web app's cluster form.
 #[derive(clap::Args, Default)]
 pub struct TypedOptions {
     /// Hosts of one size, such as 4,256GiB,32; repeat it for other sizes. Cores count as 2.5 GHz, unless you add --set "hosts[].clockMhz=2GHz"
     #[arg(long, help_heading = HEADING, value_name = "COUNT,MEMORY,CORES", value_parser = parse_hosts)]
-    #[arg(requires = "vms", conflicts_with_all = ["files", "cluster"])]
     hosts: Vec<Size>,
     /// VMs of one size, such as 20,8GiB,2; repeat it for other sizes
     #[arg(long, help_heading = HEADING, value_name = "COUNT,MEMORY,VCPUS", value_parser = parse_vms)]
-    #[arg(requires = "hosts", conflicts_with_all = ["files", "cluster"])]
     vms: Vec<Size>,
     /// The migration links of a host in Gbit/s, such as 25 or 2x10; it also applies to files
     #[arg(long, help_heading = HEADING, value_name = "SPEED", value_parser = quantity::links)]
@@ -43,10 +42,11 @@ impl TypedOptions {
         files: &[PathBuf],
         overrides: &Overrides,
     ) -> Result<Input, Refusal> {
-        let mut input = if self.hosts.is_empty() {
-            query.open(files, overrides)?
+        self.check_counts()?;
+        let mut input = if files.is_empty() {
+            self.open(query, overrides)?
         } else {
-            self.open(overrides)?
+            complete(query.open(files, overrides)?, &self.hosts, &self.vms)?
         };
         if let Some((links, speed)) = self.link_speed {
             for opened in input.selection.entries_mut().into_iter().flatten() {
@@ -54,16 +54,34 @@ impl TypedOptions {
                 opened.plan.set_link_speed(Some(speed));
             }
         }
-        input.finish(overrides)
+        let mut input = input.finish(overrides)?;
+        input.selection.entries_mut().into_iter().flatten().for_each(ask_for_hosts);
+        Ok(input)
     }
 
-    fn open(&self, overrides: &Overrides) -> Result<Input, Message> {
+    fn check_counts(&self) -> Result<(), Message> {
         for (option, sizes, owner) in
             [("--hosts", &self.hosts, MemoryOwner::Host), ("--vms", &self.vms, MemoryOwner::Vm)]
         {
             parse::check_total(sizes.iter().map(|size| size.count), owner).map_err(|fix| {
                 Message::error(format!("The counts of {option} are too high. {fix}"))
             })?;
+        }
+        Ok(())
+    }
+
+    fn open(&self, query: &Query, overrides: &Overrides) -> Result<Input, Message> {
+        for (is_wrong, text) in [
+            (
+                self.hosts.is_empty(),
+                "The hosts are missing. Add --hosts, or a file that lists them.",
+            ),
+            (self.vms.is_empty(), "The VMs are missing. Add --vms, or a file that lists them."),
+            (!query.names.is_empty(), "--cluster selects a cluster of a file. Remove it."),
+        ] {
+            if is_wrong {
+                return Err(Message::error(text));
+            }
         }
         let cluster = TypedCluster {
             platform: overrides.platform.map(|(key, _)| key),

@@ -12,6 +12,7 @@ mod conversion;
 mod cpu_peak;
 mod doubts;
 mod estimate;
+mod first_attempts;
 mod fleet_sequences;
 mod inventories;
 mod kubevirt;

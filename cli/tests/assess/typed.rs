@@ -38,7 +38,7 @@ fn invalid_options_are_refused_with_their_fix() {
     for (options, reason) in [
         ("--hosts 4,256GiB,32", "--vms"),
         ("--vms 4,8GiB,2", "--hosts"),
-        ("- --vms 4,8GiB,2", "cannot be used with"),
+        ("--cluster A --hosts 4,256GiB,32 --vms 4,8GiB,2", "--cluster"),
         ("--hosts 4,256GiB --vms 4,8GiB,2", "such as 4,256GiB,32"),
         ("--hosts 4,256,32 --vms 4,8GiB,2", "256GiB"),
         ("--hosts 0,256GiB,32 --vms 4,8GiB,2", "The count is invalid"),

@@ -11,6 +11,8 @@ pub(crate) struct HostTotals {
     pub(crate) running_only: bool,
     pub(crate) vm_memory: Memory,
     pub(crate) used_memory: Memory,
+    /// The usage under any header. It may include a cache such as ZFS's, so it proves no missing VMs.
+    pub(crate) usage: Memory,
 }
 
 impl HostTotals {
@@ -20,6 +22,7 @@ impl HostTotals {
             (self.running_only, self.vms).max((other.running_only, other.vms));
         self.vm_memory = self.vm_memory.max(other.vm_memory);
         self.used_memory = self.used_memory.max(other.used_memory);
+        self.usage = self.usage.max(other.usage);
     }
 }
 

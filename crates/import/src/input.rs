@@ -25,7 +25,7 @@ use serde_json::Value;
 
 use crate::decode::sheet::{Row, Sheet};
 use crate::decode::{api_responses, console, csv, json_comments, text};
-use crate::formats::is_known;
+use crate::formats::{is_known, matching_formats};
 use crate::headers::header_row::{HeaderRow, Recognized};
 use crate::layout::paging::Page;
 use crate::layout::source::{Layout, Source};
@@ -243,9 +243,21 @@ impl Sources {
     }
 }
 
-/// Gives each table of a sheet one named row for each host, VM or group.
+/// Gives each table of a sheet one named row for each host, VM or group. A tool's export already has that.
 pub(crate) fn normalize_layout(sheet: Sheet) -> Sheet {
+    if is_export(&sheet) {
+        return sheet;
+    }
     size_tables::normalize(samples::summarize_by_server(transposed::normalize_orientation(sheet)))
+}
+
+/// Whether a sheet is one table of a known format, below any captions.
+fn is_export(sheet: &Sheet) -> bool {
+    let is_filled =
+        |row: &Row<'_>| row.cells().filter(|cell| !cell.trim().is_empty()).nth(1).is_some();
+    let mut rows = sheet.rows().skip_while(|row| !is_filled(row));
+    rows.next().is_some_and(|header| !matching_formats(&HeaderRow::new(&header)).is_empty())
+        && !rows.skip_while(|row| !row.is_blank()).any(|row| is_filled(&row))
 }
 
 fn from_workbook(file: &str, sheets: Vec<Sheet>) -> DecodedInput {
@@ -522,6 +534,9 @@ fn decode_delimited(
     {
         return Err(problem);
     }
+    if let Some(problem) = console::aligned_listing_error(text) {
+        return Err(problem);
+    }
     let header = find_header_line(text).or_else(|| find_bare_sizes(text));
     if header.is_none() {
         let input = decode_link(name, text, on_progress);
@@ -668,6 +683,9 @@ fn describe_text(text: &str) -> &'static str {
         Some(b'<') => "HTML or XML",
         _ if first_line.contains([',', ';', '\t']) => {
             "a table without host or VM columns that include memory"
+        }
+        _ if text.lines().filter(|line| line.trim().contains("  ")).count() > 2 => {
+            "a table that is aligned with spaces"
         }
         _ => "a plain text",
     }

@@ -19,6 +19,7 @@ use headroom_model::model::{
 };
 use headroom_model::units::Memory;
 
+use crate::layout::host_columns::ListedHosts;
 use crate::options::Options;
 use crate::problems::Problems;
 use crate::readings::{Questions, Subject};
@@ -66,6 +67,10 @@ pub(crate) struct HostNotes {
     pub(crate) is_explicit: bool,
     /// The text of the note; empty if there is none.
     pub(crate) text: String,
+    /// The index and the text of each note, and of each cell of a generic table that is not understood.
+    pub(crate) remarks: Vec<(usize, String)>,
+    /// Whether a cell other than a note shows that the row is a host, as its state or its rack does.
+    pub(crate) is_described: bool,
 }
 
 /// An ignored column that splits the hosts into two groups, and may show which are in service.
@@ -172,10 +177,11 @@ pub(crate) struct TableRecord {
 /// The interpretation of a generic table, which the user can change in the preview.
 #[derive(Debug, Clone)]
 pub(crate) struct GenericMapping {
-    /// The hash of the header row, which identifies the table in the import options.
-    pub(crate) fingerprint: String,
+    /// Identifies the table in the import options.
+    pub(crate) id: String,
     /// Whether the headers alone determine the row kind.
     pub(crate) is_recognized: bool,
+    pub(crate) is_skipped_by_choice: bool,
     pub(crate) kind: Option<RowKind>,
     /// Each column as (header, meaning, first non-empty cell).
     pub(crate) columns: Vec<(String, Option<Column>, String)>,
@@ -207,6 +213,9 @@ pub(crate) struct Inventory {
     /// The clusters and their members.
     pub(crate) clusters: Clusters,
     pub(crate) tables: Vec<TableRecord>,
+    pub(crate) listed_hosts: ListedHosts,
+    /// The numbers of the generic tables whose rows are only assumed to be single machines.
+    pub(crate) tables_without_counts: BTreeSet<usize>,
     /// The names of the input files, alone and with each of their sheets.
     pub(crate) file_names: BTreeSet<String>,
     /// The tables that were read.

@@ -4,13 +4,12 @@
 //! interpreting them. The column mapping of an unrecognized table is stored under the fingerprint of
 //! its headers, and applies to later files with the same headers.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use headroom_model::model::{Plan, PlatformId, PlatformVersion};
 
 use crate::cluster::Cluster;
-use crate::headers::columns::{CHOICES, Column};
-use crate::headers::header_row::RowKind;
 use crate::headers::meaning::Meaning;
 use crate::readings::{READING_FIELD, Reading};
 use crate::review::{SharedReview, UpdateReview};
@@ -51,7 +50,8 @@ pub struct Options {
     /// Whether the chosen KVM platform is KubeVirt.
     is_kubevirt: bool,
     pub(crate) review: Option<SharedReview>,
-    tables: Vec<TableMapping>,
+    /// The fields that choose the kind of a table or the meaning of a column.
+    mappings: BTreeMap<String, String>,
     /// The first reading for a name applies.
     readings: Vec<Reading>,
 }
@@ -80,23 +80,13 @@ pub enum HostsFrom {
     Present,
 }
 
-/// The user's column mapping for a table of no known format.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct TableMapping {
-    fingerprint: String,
-    /// The row kind, or `None` to skip the table.
-    pub(crate) kind: Option<RowKind>,
-    /// The meaning and index of each mapped column. If empty, the headers determine the mapping.
-    pub(crate) columns: Vec<(Column, usize)>,
-}
-
 /// The subset of [`Options`] that affects how rows are parsed.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct ParseOptions {
     hosts: Option<HostsFrom>,
     expand_ranges: bool,
     expects_vms: bool,
-    tables: Vec<TableMapping>,
+    mappings: BTreeMap<String, String>,
     readings: Vec<Reading>,
 }
 
@@ -107,7 +97,7 @@ impl Options {
             hosts: self.hosts,
             expand_ranges: self.expand_ranges,
             expects_vms: self.expects_vms,
-            tables: self.tables.clone(),
+            mappings: self.mappings.clone(),
             readings: self.readings.clone(),
         }
     }
@@ -133,7 +123,7 @@ impl Default for Options {
             confirms_update: false,
             is_kubevirt: false,
             review: None,
-            tables: Vec::new(),
+            mappings: BTreeMap::new(),
             readings: Vec::new(),
         }
     }
@@ -230,8 +220,7 @@ impl Options {
     pub fn merge_mappings(form: &str, saved: &str) -> String {
         let mut mappings: Vec<(String, String)> = Vec::new();
         for (name, value) in parse_form(form).into_iter().chain(parse_form(saved)) {
-            let is_mapping = name.starts_with("table-") || name.starts_with("column-");
-            if is_mapping && !mappings.iter().any(|(existing, _)| *existing == name) {
+            if is_mapping(&name) && !mappings.iter().any(|(existing, _)| *existing == name) {
                 mappings.push((name, value));
             }
         }
@@ -249,39 +238,25 @@ impl Options {
         Options { cluster: ClusterSelection::One(cluster.key.clone()), ..self.clone() }
     }
 
-    pub(crate) fn table_mapping(&self, fingerprint: &str) -> Option<&TableMapping> {
-        let mut tables = self.tables.iter();
-        tables.find(|table| table.fingerprint == fingerprint)
+    /// The value of `table-<id>` or `column-<id>-<index>`. The web app sends `-` for an empty one.
+    pub(crate) fn mapping_field(&self, name: &str) -> Option<&str> {
+        self.mappings.get(name).map(|value| value.trim_start_matches('-'))
     }
 
-    /// `table-<fingerprint>` sets the row kind, and `column-<fingerprint>-<index>` a column's
-    /// meaning. `read-as-<name>` is a reading. The first value wins.
+    /// Adds a reading or a field of a mapping. The first value wins.
     fn apply_mapping_field(&mut self, name: &str, value: &str) {
         if let Some(name) = name.strip_prefix(READING_FIELD) {
             if let Ok(reading) = Reading::parse(&format!("{name}={value}")) {
                 self.add_reading(reading);
             }
-        } else if let Some(fingerprint) = name.strip_prefix("table-") {
-            if self.table_mapping(fingerprint).is_none() {
-                self.tables.push(TableMapping {
-                    fingerprint: fingerprint.to_owned(),
-                    kind: parse_row_kind(value),
-                    columns: Vec::new(),
-                });
-            }
-        } else if let Some((fingerprint, index)) =
-            name.strip_prefix("column-").and_then(|rest| rest.split_once('-'))
-        {
-            let column = CHOICES.iter().find(|(_, key, _)| *key == value);
-            let mut tables = self.tables.iter_mut();
-            let table = tables.find(|table| table.fingerprint == fingerprint);
-            if let (Some(table), Some(&(column, ..)), Ok(index)) = (table, column, index.parse())
-                && !table.columns.iter().any(|(_, existing)| *existing == index)
-            {
-                table.columns.push((column, index));
-            }
+        } else if is_mapping(name) {
+            self.mappings.entry(name.to_owned()).or_insert_with(|| value.to_owned());
         }
     }
+}
+
+fn is_mapping(field: &str) -> bool {
+    field.starts_with("table-") || field.starts_with("column-")
 }
 
 fn parse_hosts_from(value: &str) -> Option<HostsFrom> {
@@ -289,14 +264,6 @@ fn parse_hosts_from(value: &str) -> Option<HostsFrom> {
         "listed" => Some(HostsFrom::Lists),
         "named" => Some(HostsFrom::Named),
         "present" => Some(HostsFrom::Present),
-        _ => None,
-    }
-}
-
-fn parse_row_kind(value: &str) -> Option<RowKind> {
-    match value {
-        "hosts" => Some(RowKind::Hosts),
-        "vms" => Some(RowKind::Vms),
         _ => None,
     }
 }
@@ -314,8 +281,7 @@ fn percent_decode(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{ClusterSelection, Options, RowKind};
-    use crate::headers::columns::Column;
+    use super::{ClusterSelection, Options};
 
     #[test]
     fn omitted_checkboxes_are_off_in_submitted_form() {
@@ -337,10 +303,9 @@ mod tests {
         let form = "form=1&table-ab=vms&column-ab-0=name&column-ab-2=memory&column-ab-3=";
         let saved = Options::merge_mappings(form, "table-ab=hosts&table-cd=none&");
         let options = Options::from_form(&saved);
-        let table = options.table_mapping("ab").expect("kept");
-        assert_eq!(table.kind, Some(RowKind::Vms));
-        assert_eq!(table.columns, [(Column::Name, 0), (Column::Memory, 2)]);
-        assert_eq!(options.table_mapping("cd").map(|table| table.kind), Some(None));
+        let values = ["table-ab", "column-ab-2", "column-ab-3", "table-cd"]
+            .map(|name| options.mapping_field(name));
+        assert_eq!(values, ["vms", "memory", "", "none"].map(Some));
         assert_eq!(Options::merge_mappings(&saved, ""), saved);
     }
 }

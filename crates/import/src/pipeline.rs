@@ -20,6 +20,7 @@ use crate::layout::{mixed, paging, platform};
 use crate::options::Options;
 use crate::problems::Problems;
 use crate::progress::{Progress, RowProgress};
+use crate::read::choices::choose_kinds;
 use crate::read::readings::chosen_kind;
 use crate::report::into_warning;
 use crate::report::unknown_table_error;
@@ -121,9 +122,7 @@ const CHECKS: &[Check] = &[
     |inventory, input, problems| inventory.check_zones(input.tables, problems),
     |inventory, input, problems| inventory.check_free_text(input.tables, input.sources, problems),
     |inventory, _, problems| inventory.check_totals(problems),
-    |inventory, input, problems| {
-        inventory.check_unread_files(input.sources, input.options, problems)
-    },
+    |inventory, input, problems| inventory.check_unread_files(input.sources, problems),
     |inventory, input, problems| inventory.check_nodes_without_guests(input.tables, problems),
     |inventory, _, problems| inventory.check_stretched_clusters(problems),
     |inventory, _, problems| inventory.check_vms_without_cluster(problems),
@@ -154,6 +153,7 @@ impl Inventory {
             (table.header, table.row_kind) =
                 (table.header.with_row_kind(RowKind::Vms), Some(RowKind::Vms));
         }
+        choose_kinds(&mut tables, options);
         let mut steps = RowProgress {
             progress,
             done: 0,

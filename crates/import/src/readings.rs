@@ -101,6 +101,11 @@ impl Question {
         }
     }
 
+    /// Whether it is about a table that is left out until it has a reading.
+    pub fn is_skipped_table(&self) -> bool {
+        self.subject == Subject::Table && self.answer.is_none()
+    }
+
     /// Whether a warning of the import is about this question.
     pub fn has_warning(&self, problem: &Problem) -> bool {
         self.warnings.iter().any(|warning| warning.cause == problem.cause)

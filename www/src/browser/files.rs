@@ -82,10 +82,14 @@ pub async fn save_as_png(name: &str, svg: &str) -> Option<()> {
     download_blob(name, &png)
 }
 
-/// The fields of a form as a URL-encoded string.
-pub fn encode_form(form: &NodeRef) -> String {
-    let data = form.cast::<HtmlFormElement>();
-    let data = data.and_then(|form| FormData::new_with_form(&form).ok());
-    let text = data.and_then(|data| UrlSearchParams::new_with_str_sequence_sequence(&data).ok());
-    text.map_or_else(String::new, |text| text.to_string().into())
+/// The fields of a form with these names, as a URL-encoded string.
+pub fn encode_fields(form: &NodeRef, names: &[String]) -> Option<String> {
+    let data = FormData::new_with_form(&form.cast::<HtmlFormElement>()?).ok()?;
+    let fields = UrlSearchParams::new().ok()?;
+    for name in names {
+        if let Some(value) = data.get(name).as_string() {
+            fields.set(name, &value);
+        }
+    }
+    Some(fields.to_string().into())
 }

@@ -66,6 +66,7 @@ pub fn assumption_target(plan: &Plan, path: &str) -> Option<Target> {
         "platform" => Some(Target::Field(Field::Platform)),
         "rules" => Some(Target::View("affinity")),
         "vms[].currentHosts" => Some(Target::View("placement")),
+        "vms[].count" => Some(Target::View("plan/vms")),
         "vms[].copiesOn" => Some(assumed_storage_link(plan).1),
         "vms[].ids" => {
             let position = plan.vms.iter().position(|vm| vm.ids.is_empty());

@@ -156,7 +156,7 @@ pub(crate) fn anonymize(plan: &mut Plan) {
     plan.name = "Imported cluster".to_owned();
     for host in &mut plan.hosts {
         host.name = hosts.alias_group(&host.name, host.count);
-        if let Some(domain) = &mut host.fault_domain {
+        for domain in [&mut host.fault_domain, &mut host.site].into_iter().flatten() {
             *domain = domains.alias(domain);
         }
     }

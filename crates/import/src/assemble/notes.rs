@@ -13,6 +13,7 @@ use headroom_model::model::{CheckKind, HostState, ImportNote, NoteResult, Plan};
 use headroom_model::units::Memory;
 
 use crate::assemble::selection::Selection;
+use crate::inventory::Inventory;
 use crate::problems::{PlanPart, Problems};
 
 /// Problems that fail no requirement, but after which the inventory is not known to be complete.
@@ -40,15 +41,29 @@ fn drop_unclear_subjects(plan: &mut Plan) {
 /// least two hosts are in service and all of those report it.
 pub(crate) fn add_host_usage(plan: &mut Plan, selection: &Selection<'_>, has_vms: bool) {
     let mut hosts = Vec::from_iter(selection.hosts.iter().map(|(record, _)| *record));
-    let amounts = hosts.iter().map(|row| row.totals.used_memory.times(row.host.count.into()));
+    let amounts = hosts.iter().map(|row| row.totals.usage.times(row.host.count.into()));
     let used = amounts.fold(Memory::ZERO, Memory::plus);
     hosts.retain(|row| row.host.state == HostState::InService);
     let is_measured = hosts.iter().map(|row| u64::from(row.host.count)).sum::<u64>() > 1
-        && hosts.iter().all(|row| row.totals.used_memory.min(row.host.memory) > Memory::ZERO);
+        && hosts.iter().all(|row| row.totals.usage.min(row.host.memory) > Memory::ZERO);
     if is_measured && (!has_vms || plan.import_notes.iter().any(ImportNote::reports_missing_vms)) {
         let text = format!("The hosts use {used}.");
         let note = ImportNote::new(CheckKind::Inventory, NoteResult::Read, text);
         plan.import_notes.push(ImportNote { code: Some(code::HOST_USAGE.into()), ..note });
+    }
+}
+
+/// Records that some VMs come from rows that could also stand for several.
+pub(crate) fn add_assumed_counts(
+    plan: &mut Plan,
+    inventory: &Inventory,
+    selection: &Selection<'_>,
+) {
+    let mut tables = selection.vms.iter().map(|(record, _)| record.table_number);
+    if tables.any(|number| inventory.tables_without_counts.contains(&number)) {
+        let text = format!("{}Each row is read as one VM.", PlanPart::Vms.note_prefix());
+        let note = ImportNote::new(CheckKind::Inventory, NoteResult::Read, text);
+        plan.import_notes.push(ImportNote { code: Some(code::ASSUMED_COUNTS.into()), ..note });
     }
 }
 

@@ -115,6 +115,7 @@ pub(crate) fn assemble(
     stated.has_product = evidence.has_product() || inventory.is_ganeti();
     add_notes(&mut plan, import_kind(inventory), &problems);
     notes::add_host_usage(&mut plan, &selection, stated.has_vms);
+    notes::add_assumed_counts(&mut plan, inventory, &selection);
     stated::apply_findings(&mut stated, &plan);
     inventory.questions.store(&mut plan);
     if stated.checks.contains(&CheckKind::Rules) {

@@ -6,6 +6,7 @@ pub(crate) mod host_notes;
 pub(crate) mod mapped_table;
 pub(crate) mod processors;
 pub(crate) mod records;
+pub(crate) mod row_evidence;
 pub(crate) mod state_codes;
 pub(crate) mod total_rows;
 pub(crate) mod totals;

@@ -74,6 +74,10 @@ pub(crate) fn parse_host(
     host.clock = read_clock(entry, cores, problems).unwrap_or(host.clock);
     host.reserve = entry.optional_amount(Column::Reserve, read_memory, problems);
     host.fault_domain = entry.text(Column::FaultDomain).and_then(|cell| fault_domain(cell).name);
+    host.site = entry.text(Column::Site).map(str::to_owned);
+    if !entry.has_column(Column::FaultDomain) {
+        host.fault_domain.clone_from(&host.site);
+    }
     host.state = state;
     host.processor = processors::read_model(entry);
     Ok(HostRecord {
@@ -496,6 +500,9 @@ pub(crate) fn add_to_host(
     let domain = entry.text(Column::FaultDomain).map(fault_domain).unwrap_or_default();
     if domain.name.is_some() {
         record.host.fault_domain = domain.name;
+    }
+    if let Some(site) = entry.text(Column::Site) {
+        record.host.site = Some(site.to_owned());
     }
     domain.has_multiple_levels
 }

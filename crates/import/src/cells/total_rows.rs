@@ -32,7 +32,7 @@ use crate::headers::header_row::RowKind;
 use crate::layout::captions;
 use crate::layout::labels::{Statistic, SummaryLabel, UNNAMED, is_group, parse_label};
 use crate::problems::Problems;
-use crate::report::{first_few, list_names};
+use crate::report::first_few;
 use crate::values::without_pieces;
 
 /// A longer table is an export.
@@ -73,6 +73,9 @@ pub(crate) fn find_total_rows(
         return totals;
     }
     let mut rows = LabeledRows::new(table, kind);
+    if !table.format.is_empty() && !rows.may_have_added_rows() {
+        return totals;
+    }
     let group_headings = match kind {
         RowKind::Hosts => rows.mark_group_headings(),
         _ => BTreeSet::new(),
@@ -134,9 +137,6 @@ pub(crate) fn find_total_rows(
     {
         problems.push(warning);
     }
-    if kind == RowKind::Hosts {
-        rows.warn_about_trailing_rows(table, &totals, problems);
-    }
     report(table, kind, &skipped, &ambiguous, problems);
     totals
 }
@@ -181,6 +181,23 @@ impl<'a> LabeledRows<'a> {
             has_identity: entries.iter().map(|entry| entry.has_any(&identity_columns)).collect(),
             entries,
         }
+    }
+
+    /// Whether someone may have added totals to an export. Without a sign of that, its names mean nothing.
+    fn may_have_added_rows(&self) -> bool {
+        let width =
+            self.entries.iter().take(self.values.len()).map(Entry::filled_cells).max().unwrap_or(0);
+        let smallest = self.values.iter().filter_map(|row| row.memory).fold(f64::MAX, f64::min);
+        self.entries.iter().zip(&self.values).enumerate().any(|(index, (entry, values))| {
+            let is_large = values.memory > Some(smallest);
+            if entry.text(Column::Name).is_some() && self.has_identity(index) {
+                self.labels[index].is_some()
+                    && is_large
+                    && self.is_statistic(index, values, Statistic::Sum, 2)
+            } else {
+                is_large || entry.filled_cells() < width
+            }
+        })
     }
 
     /// Labels headings such as “Cluster North” that contain the sums of the hosts below them, up to
@@ -410,47 +427,6 @@ impl<'a> LabeledRows<'a> {
         );
         let (place, action) = (Place::Row(entry.line()), "Remove the row if it is a total.");
         Some(Problem::warning(code::DOUBTFUL_TOTAL, place, cause, action))
-    }
-
-    /// Warns about rows below the numbered hosts that may be summaries, such as “Left after one failure”
-    /// or “Threshold”. Such rows are unnumbered and have no descriptive cells.
-    fn warn_about_trailing_rows(
-        &self,
-        table: &MappedTable<'_>,
-        totals: &BTreeMap<usize, String>,
-        problems: &mut Problems,
-    ) {
-        // A numbered name has letters and digits in its first word, such as “esx01”.
-        let is_numbered = |entry: &Entry<'_>| {
-            let name = entry.text(Column::Name).unwrap_or_default();
-            let first = name.split(' ').next().unwrap_or_default();
-            // “Spare” is a common name for an idle host.
-            first.eq_ignore_ascii_case("spare")
-                || first.contains(char::is_alphabetic)
-                    && first.contains(|c: char| c.is_ascii_digit())
-        };
-        let numbered = self.entries.iter().take_while(|entry| is_numbered(entry));
-        let numbered_count = numbered.count();
-        let mut rows_below = self.entries.iter().enumerate().skip(numbered_count);
-        let suspects = rows_below.clone().filter(|&(index, entry)| {
-            let is_counted = !totals.contains_key(&entry.line());
-            self.labels[index].is_none() && !self.has_identity(index) && is_counted
-        });
-        let names: Vec<&str> = suspects.filter_map(|(_, entry)| entry.text(Column::Name)).collect();
-        let are_last = rows_below.all(|(_, entry)| !is_numbered(entry));
-        if numbered_count > 1 && are_last && !names.is_empty() {
-            problems.warn_input(
-                code::DOUBTFUL_HOST,
-                format!(
-                    "{}{} the numbered hosts without matching their names: {}. Each such row \
-                     is counted as a host.",
-                    table.message_prefix(),
-                    counted(names.len() as u64, "row follows", "rows follow"),
-                    list_names(&names)
-                ),
-                "Remove rows that are not hosts, or add a State column for the hosts.",
-            );
-        }
     }
 
     /// Whether the last row equals the capacity of at least three hosts above it after one fails,

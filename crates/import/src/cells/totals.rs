@@ -4,6 +4,8 @@ use headroom_model::units::Memory;
 
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::headers::column_header::ColumnHeader;
+use crate::headers::columns::Column;
+use crate::headers::header_row::HeaderRow;
 use crate::host_evidence::HostTotals;
 use crate::values;
 use crate::values::amounts::read_memory;
@@ -32,12 +34,21 @@ fn is_memory_usage(header: &ColumnHeader) -> bool {
         && header.has_part("memory ram speicher mem")
 }
 
+/// Finds Proxmox VE's `mem`, or a plain “Used” that follows the memory with no disk between them.
+pub(crate) fn bare_usage_column(header: &HeaderRow) -> Option<usize> {
+    let columns = header.columns().enumerate().skip_while(|(_, header)| !header.matches("memory"));
+    let mut columns = columns.take_while(|(_, header)| !header.matches("disk"));
+    let plain = columns.find(|(_, header)| header.matches("used")).map(|(index, _)| index);
+    header.find_key("maxmem").and(header.find_key("mem")).or(plain)
+}
+
 /// The column indexes of the totals in a host table.
 pub(crate) struct TotalColumns<'a> {
     vms: Option<usize>,
     all_vms: Option<usize>,
     vm_memory: Option<usize>,
     usage: Option<(usize, &'a ColumnHeader)>,
+    bare_usage: Option<(usize, &'a ColumnHeader)>,
 }
 
 impl<'a> TotalColumns<'a> {
@@ -48,6 +59,8 @@ impl<'a> TotalColumns<'a> {
             all_vms: header.find_key(ALL_VMS),
             vm_memory: header.find_key(VM_MEMORY).filter(|_| table.format.starts_with("RVTools")),
             usage: header.columns().enumerate().find(|(_, header)| is_memory_usage(header)),
+            bare_usage: bare_usage_column(header)
+                .and_then(|index| header.columns().enumerate().nth(index)),
         }
     }
 
@@ -58,7 +71,12 @@ impl<'a> TotalColumns<'a> {
         };
         let used =
             self.usage.and_then(|(index, header)| used_memory(entry, index, header, installed));
+        let usage = self.usage.or(self.bare_usage).and_then(|(index, header)| {
+            used_memory(entry, index, header, installed)
+                .or_else(|| in_unit_of_memory(entry, index, installed))
+        });
         HostTotals {
+            usage: usage.filter(|usage| *usage <= installed).or(used).unwrap_or_default(),
             vms: number(self.vms.or(self.all_vms)),
             running_only: self.vms.is_some() && self.all_vms.is_some(),
             vm_memory: Memory::from_mib(number(self.vm_memory).into()),
@@ -87,4 +105,13 @@ fn used_memory(
     } else {
         read_memory(&format!("{cell} {}", header.unit)).ok()
     }
+}
+
+/// Reads a number in the unit of the installed memory, unless its column could have percentages.
+fn in_unit_of_memory(entry: &Entry<'_>, index: usize, installed: Memory) -> Option<Memory> {
+    const MAX_ROWS: usize = 64;
+    let number = |entry: &Entry<'_>| entry.parse_decimal(entry.cell(index));
+    entry.table().entries().take(MAX_ROWS).find(|row| number(row) > Some(100.0))?;
+    let share = number(entry)? / entry.decimal(Column::Memory)?;
+    Some(Memory::from_kib((installed.kib() as f64 * share).round() as u64))
 }

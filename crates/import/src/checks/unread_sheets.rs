@@ -18,7 +18,6 @@ use crate::input::Sources;
 use crate::inventory::{Inventory, TableRecord};
 use crate::layout::skipped_ha_state::note_skipped_ha_state;
 use crate::layout::source::Source;
-use crate::options::Options;
 use crate::problems::Problems;
 use crate::report::list_names;
 
@@ -158,12 +157,7 @@ fn find_near_match(source: &Source) -> Option<NearMatch> {
 
 impl Inventory {
     /// Reports each of several files in which no table was recognized. The exports of tools have many such files.
-    pub(crate) fn check_unread_files(
-        &self,
-        sources: &Sources,
-        options: &Options,
-        problems: &mut Problems,
-    ) {
+    pub(crate) fn check_unread_files(&self, sources: &Sources, problems: &mut Problems) {
         if self.mappings.iter().any(|table| !table.format.is_empty()) {
             return;
         }
@@ -171,7 +165,7 @@ impl Inventory {
             table.mapping.as_ref().is_some_and(|mapping| {
                 mapping.kind.is_none()
                     && table.skip_reason.is_empty()
-                    && options.table_mapping(&mapping.fingerprint).is_none()
+                    && !mapping.is_skipped_by_choice
             })
         };
         for file in

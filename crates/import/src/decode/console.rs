@@ -56,10 +56,12 @@ pub(crate) fn parse_bordered(text: &str) -> Option<BorderedTables> {
     if table_lines < 3 {
         return None;
     }
-    let (is_mostly_prose, mut follows_table) = (other_lines > table_lines, false);
+    let (is_mostly_prose, mut previous) = (other_lines > table_lines, ("", false));
     for (number, (line, is_table)) in (1..).zip(lines) {
-        // Without a gap, a paragraph would be a row of the table above.
-        if std::mem::replace(&mut follows_table, is_table) && !is_table && is_mostly_prose {
+        // Without a gap, a paragraph or a footer would be a row of the table above.
+        let (above, follows_table) = std::mem::replace(&mut previous, (line, is_table));
+        let is_footer = !above.contains(CELL_BORDERS) || line.starts_with('(');
+        if follows_table && !is_table && (is_mostly_prose || is_footer) {
             sheet.end_row(number);
         }
         if !is_table {
@@ -202,4 +204,16 @@ pub(crate) fn unsupported_listing_error(text: &str) -> Option<Problem> {
         format!("This looks like the console output of {name}, which cannot be imported."),
         &format!("Import the output of this command instead: {command}"),
     ))
+}
+
+/// The error for a text whose first table is aligned with spaces, and has dashes below each header.
+pub(crate) fn aligned_listing_error(text: &str) -> Option<Problem> {
+    const MAX_LINES: usize = 4;
+    let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty()).take(MAX_LINES);
+    lines.find(|line| line.contains("-- ") && line.chars().all(|c| matches!(c, '-' | ' ')))?;
+    let cause =
+        "The columns are aligned with spaces, as in console output, and cannot be imported.";
+    let action = "Save the table as CSV or JSON. In PowerShell, use Select-Object in place of \
+                  Format-Table, and add “| ConvertTo-Json”.";
+    unsupported_listing_error(text).or(Some(refusal(code::UNKNOWN_KIND, cause.to_owned(), action)))
 }

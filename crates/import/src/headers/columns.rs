@@ -33,6 +33,7 @@ pub(crate) enum Column {
     /// Whether a host's memory includes a tier that is slower than DRAM.
     MemoryTiering,
     FaultDomain,
+    Site,
     HostState,
     /// Whether a host is in maintenance mode.
     Maintenance,
@@ -269,8 +270,9 @@ pub(crate) const HOST_COLUMNS: ColumnPatterns = &[
     (ThreadsPerCore, "thread per core"),
     (Clock, "clock, cpu clock, clock core"),
     (Reserve, "reserved, host reserved, memory reserved, host memory reserved, host overhead"),
+    (Site, "site"),
     (FaultDomain, "faultdomain, faultdomain name, rack, site, chassis, zone"),
-    (HostState, "connection state, host state, state, power state"),
+    (ReportedState, "connection state, host state, state, power state"),
     (Maintenance, "maintenance, maintenance state, host maintenance, host maintenance state"),
     (Enabled, "enabled, host enabled"),
     (Live, "live, host live, live metrics"),
@@ -358,7 +360,8 @@ pub(crate) const CHOICES: &[(Column, &str, &str)] = &[
     (Clock, "clock", "Core clock speed"),
     (Reserve, "reserve", "Host's own memory"),
     (FaultDomain, "fault-domain", "Fault domain"),
-    (HostState, "host-state", "Host state"),
+    (Site, "site", "Site"),
+    (ReportedState, "host-state", "Host state"),
     (CurrentHost, "host", "Current host"),
     (Cluster, "cluster", "Cluster"),
     (Datacenter, "datacenter", "Datacenter"),

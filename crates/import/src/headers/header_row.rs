@@ -497,7 +497,11 @@ impl HeaderRow {
         }
         // Proxmox VE's `mem` is the memory in use, which is imported only for VMs.
         if self.has_key(PROXMOX_KEYS) {
-            let mem_columns = self.indexes_where(|header| header.key == "mem");
+            // `qm list` has the configured memory as “MEM(MB)”.
+            let sizes = self.indexes_where(|header| header.matches("memory, maximum memory")).len();
+            let mem_columns = self.indexes_where(|header| {
+                header.key == "mem" && (header.unit.is_empty() || sizes > 1)
+            });
             for (column, index) in &mut mapping {
                 if *column == Column::Memory && mem_columns.contains(index) {
                     *column = Column::MemoryInUse;

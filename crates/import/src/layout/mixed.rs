@@ -22,6 +22,7 @@ use crate::formats;
 use crate::headers::column_header::{ColumnHeader, compact};
 use crate::headers::columns::{Column, HOST_NAMES, VM_NAMES};
 use crate::headers::header_row::{Recognized, RowKind};
+use crate::layout::host_columns::ListedHosts;
 use crate::layout::platform;
 use crate::layout::row_kinds::split_by_row_kind;
 use crate::layout::split::Table;
@@ -41,6 +42,9 @@ pub(crate) fn classify_tables<'a>(
         if let Some(index) = table.product_column(&host_names) {
             table.header = table.header.ignoring_column(index);
         }
+        if table.has_vendor_format() {
+            continue;
+        }
         if let Some((index, meaning)) = table.count_column_with_names() {
             table.header.set_meaning(index, meaning);
         }
@@ -59,13 +63,21 @@ pub(crate) fn classify_tables<'a>(
         has_vm_table: tables.iter().any(has_row_kind(RowKind::Vms)),
         referenced_hosts: tables.iter().flat_map(Table::hosts_of_vms).collect(),
     };
-    tables
+    let mut tables: Vec<_> = tables
         .into_iter()
         .map(|table| table.classify(&evidence))
         .flat_map(|table| split_by_row_kind(table, problems))
         .flat_map(split_off_hosts)
         .map(with_clock_column)
-        .collect()
+        .collect();
+    let hosts = ListedHosts::new(&tables);
+    for table in &mut tables {
+        if let Some(index) = hosts.guest_name_column(table) {
+            table.header.set_meaning(index, "name");
+            table.row_kind = Some(RowKind::Vms);
+        }
+    }
+    tables
 }
 
 /// Reads a host column that is named only “GHz” or “MHz” as the clock, if its values are clocks of
@@ -205,21 +217,25 @@ impl Table<'_> {
         };
         let cells = self.rows.iter().map(|row| row.cell(index).trim());
         let mut seen = BTreeSet::new();
-        !self.has_vendor_format()
-            && cells.filter(|cell| !cell.is_empty()).any(|cell| !seen.insert(cell))
+        cells.filter(|cell| !cell.is_empty()).any(|cell| !seen.insert(cell))
     }
 
     /// The lowercase names of the hosts on which this table's VMs run.
     pub(crate) fn hosts_of_vms(&self) -> BTreeSet<String> {
+        self.values(RowKind::Vms, Column::CurrentHost)
+    }
+
+    /// The lowercase cells with this meaning, if the rows are of this kind.
+    pub(super) fn values(&self, kind: RowKind, meaning: Column) -> BTreeSet<String> {
         let formats = formats::matching_formats(&self.header);
-        let columns = match formats.iter().find(|format| format.rows == RowKind::Vms) {
+        let columns = match formats.iter().find(|format| format.rows == kind) {
             Some(format) => self.header.map_by_keys(format.rows, format.reads).0,
-            None if formats.is_empty() && has_row_kind(RowKind::Vms)(self) => {
-                self.header.map_by_words(RowKind::Vms).0
+            None if formats.is_empty() && has_row_kind(kind)(self) => {
+                self.header.map_by_words(kind).0
             }
             None => Vec::new(),
         };
-        let indices = columns.into_iter().filter(|(column, _)| *column == Column::CurrentHost);
+        let indices = columns.into_iter().filter(|(column, _)| *column == meaning);
         let indices: Vec<usize> = indices.map(|(_, index)| index).collect();
         let cells = self.rows.iter().flat_map(|row| indices.iter().map(|&index| row.cell(index)));
         // Remove duplicates first, so that each name is converted only once.

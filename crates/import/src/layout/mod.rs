@@ -1,6 +1,7 @@
 //! Finds the tables in sheets, JSON and labeled lines, and the rows that belong to none.
 
 pub(crate) mod captions;
+pub(crate) mod host_columns;
 pub(crate) mod json;
 pub(crate) mod json_cells;
 pub(crate) mod labeled;

@@ -1,7 +1,7 @@
 //! Classifies the rows of a server table as hosts, VMs or neither.
 //!
 //! The evidence is a type column (“Type”, “Role”), a yes/no column (“Virtual”), or a virtual hardware
-//! model.
+//! model. Under any other header, most cells must be words for hosts and VMs.
 
 use headroom_model::base::code;
 
@@ -86,11 +86,30 @@ impl LabelColumn {
             (|header| header.is_one_of(IS_VIRTUAL_HEADERS), label_from_yes_no),
             (|header| header.matches("model, host model"), label_from_model),
         ];
-        STRATEGIES.into_iter().find_map(|(matches_header, parse)| {
+        let by_header = STRATEGIES.into_iter().find_map(|(matches_header, parse)| {
             let indices = table.header.indexes_where(matches_header).into_iter();
             let mut candidates = indices.map(|index| LabelColumn { index, parse });
             candidates.find(|column| column.distinguishes_rows(table))
-        })
+        });
+        by_header.or_else(|| LabelColumn::find_by_cells(table))
+    }
+
+    fn find_by_cells(table: &Table<'_>) -> Option<LabelColumn> {
+        /// A longer table is an export.
+        const MAX_ROWS: usize = 1_000;
+        let may_be_mixed = table.rows.len() <= MAX_ROWS && table.header.has_memory();
+        let indices = table.header.indexes_where(|header| {
+            may_be_mixed && (header.is_unknown() || header.matches("type"))
+        });
+        indices.into_iter().map(|index| LabelColumn { index, parse: label_from_phrase }).find(
+            |column| {
+                let labels = Vec::from_iter(table.rows.iter().filter_map(|row| column.label(row)));
+                2 * labels.len() > table.rows.len()
+                    && labels.contains(&RowLabel::Vm)
+                    && (labels.contains(&RowLabel::Hypervisor)
+                        || labels.contains(&RowLabel::Physical))
+            },
+        )
     }
 
     fn label(&self, row: &Row<'_>) -> Option<RowLabel> {
@@ -115,6 +134,19 @@ fn label_from_keyword(cell: &str) -> Option<RowLabel> {
     let keyword = compact(cell);
     let entry = LABEL_KEYWORDS.iter().find(|(_, keywords)| is_one_of(&keyword, keywords));
     entry.map(|(label, _)| *label)
+}
+
+/// Also accepts the header words for a host or a VM, and a phrase such as “Linux VM”.
+fn label_from_phrase(cell: &str) -> Option<RowLabel> {
+    label_from_keyword(cell).or_else(|| match ColumnHeader::new(cell) {
+        words if words.matches("vm") || cell.ends_with(" VM") => Some(RowLabel::Vm),
+        words => words.matches("host").then_some(RowLabel::Physical),
+    })
+}
+
+/// Whether a cell is a word for a host of VMs.
+pub(crate) fn means_hypervisor(cell: &str) -> bool {
+    label_from_keyword(cell) == Some(RowLabel::Hypervisor)
 }
 
 fn label_from_yes_no(cell: &str) -> Option<RowLabel> {
@@ -175,10 +207,22 @@ pub(crate) fn split_by_row_kind<'a>(table: Table<'a>, problems: &mut Problems) -
         "marked as neither a host nor a VM and left out",
         "To include a row, set its type to “Host” or “VM”.",
     );
+    let has_hosts = hosts.iter().any(|(_, rows)| !rows.is_empty());
     let make_part = |kind, rows: Vec<Row<'a>>| {
-        let mut part = table.with_rows(kind, table.header.with_row_kind(kind), rows);
+        let lacks_name = table.header.recognize() == Recognized::No && column.index > 0;
+        let mut header = if lacks_name {
+            table.header.with_chosen_kind(kind)
+        } else {
+            table.header.with_row_kind(kind)
+        };
+        // Under “Cores / vCPUs”, the slash separates the two kinds of rows.
+        if let Some(index) = header.find_phrase("core per vcpu").filter(|_| has_vms && has_hosts) {
+            header.set_meaning(index, "core");
+        }
+        let mut part = table.with_rows(kind, header, rows);
         let label_header = table.header.raw().nth(column.index).map(str::to_owned);
         part.read_elsewhere.extend(label_header);
+        part.is_kind_stated = true;
         part
     };
     let hosts = hosts.into_iter().map(|(cluster, rows)| {

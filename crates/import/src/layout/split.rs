@@ -54,8 +54,20 @@ pub(crate) struct Table<'a> {
     pub(crate) is_planned: bool,
     /// Headers of columns that another table of the same rows reads, or that distinguish the tables.
     pub(crate) read_elsewhere: Vec<String>,
-    /// Whether a reading has set `row_kind`.
-    pub(crate) is_chosen: bool,
+    /// Whether a reading or a type column has set `row_kind`.
+    pub(crate) is_kind_stated: bool,
+    pub(crate) choice: TableChoice,
+}
+
+/// The place of a generic table in the preview's form.
+#[derive(Default)]
+pub(crate) struct TableChoice {
+    /// The table's part of the field names.
+    pub(crate) id: String,
+    /// The chosen or else the detected kind. `None` skips the table.
+    pub(crate) kind: Option<RowKind>,
+    /// The ID in a stored form with all columns, if that describes this table.
+    pub(crate) whole_form: Option<String>,
 }
 
 /// Returns the tables of a sheet and reports its orphan rows.
@@ -178,7 +190,8 @@ impl CaptionContext {
             follows_table: false,
             subheadings: Vec::new(),
             read_elsewhere: Vec::new(),
-            is_chosen: false,
+            is_kind_stated: false,
+            choice: TableChoice::default(),
         }
     }
 }
@@ -212,6 +225,14 @@ impl RowRole {
         let header = HeaderRow::new(row);
         if header.fingerprint() == table_above.header.fingerprint() {
             return RowRole::RepeatedHeader;
+        }
+        // In an export without numbers, names such as “Core” and “Memory” make a row look like a header.
+        if !may_start_table
+            && !table_above.rows_have_amounts()
+            && row.cells().count() == table_above.header.raw().count()
+            && formats::matching_formats(&header).is_empty()
+        {
+            return RowRole::Data;
         }
         // After a gap or a caption, weaker evidence is enough. Even unknown text, such as “Updated in
         // May”, cannot be data of a table whose rows have numbers.
@@ -425,7 +446,8 @@ impl<'a> Table<'a> {
             host: self.host.clone(),
             is_planned: self.is_planned,
             read_elsewhere: self.read_elsewhere.clone(),
-            is_chosen: self.is_chosen,
+            is_kind_stated: self.is_kind_stated,
+            choice: TableChoice::default(),
         }
     }
 

@@ -2,6 +2,7 @@
 //! first column.
 
 use crate::decode::sheet::{Row, Sheet};
+use crate::formats::matching_formats;
 use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
 
 /// A block with more rows than this is assumed to have its headers on top.
@@ -59,6 +60,10 @@ fn transpose_block(block: &[Row<'_>]) -> Option<Sheet> {
     let is_table_header =
         |header: &HeaderRow| header.recognize() != Recognized::No && header.has_size();
     if !(2..=MAX_HEADERS).contains(&block.len()) || is_table_header(&HeaderRow::new(first)) {
+        return None;
+    }
+    // The second row is the header if a caption precedes it.
+    if block[..2].iter().any(|row| !matching_formats(&HeaderRow::new(row)).is_empty()) {
         return None;
     }
     let column_count = block.iter().map(|row| row.cells().count()).max()?;

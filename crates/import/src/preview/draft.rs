@@ -16,7 +16,6 @@ use crate::assemble::current_plan::assemble_into;
 use crate::assemble::current_plan::keeps_hosts;
 use crate::assemble::host_sizes;
 use crate::headers::columns::CHOICES;
-use crate::headers::header_row::RowKind;
 use crate::headers::meaning::Meaning;
 use crate::input::Sources;
 use crate::inventory::{GenericMapping, Inventory, TableRecord, VmRole};
@@ -26,6 +25,7 @@ use crate::preview::form::{Choice, Controls, Input, owned_options};
 use crate::preview::slots::{self, ReportedSlots};
 use crate::problems::is_informational;
 use crate::progress::Progress;
+use crate::read::choices::{DETECTED, column_key, kind_key};
 use crate::readings::{Question, READING_FIELD, Subject};
 use crate::report::Opened;
 
@@ -217,31 +217,22 @@ fn option_inputs(inventory: &Inventory, options: &Options) -> Vec<Input> {
 /// Inputs that set the row kind and map the columns of a table of no known format.
 fn mapping_controls(table: &TableRecord, mapping: &GenericMapping) -> Controls {
     const MAX_COLUMNS: usize = 200;
-    let kind = match mapping.kind {
-        Some(RowKind::Hosts) => "hosts",
-        Some(_) => "vms",
-        None => "none",
-    };
     let kinds = [("vms", "VMs"), ("hosts", "hosts"), ("none", "neither (skip this table)")];
     let mut inputs = vec![Input {
-        name: format!("table-{}", mapping.fingerprint),
+        name: format!("table-{}", mapping.id),
         label: "Rows describe".to_owned(),
-        choice: Choice::One(owned_options(&kinds), kind.to_owned()),
+        choice: Choice::One(owned_options(&kinds), kind_key(mapping.kind).to_owned()),
     }];
-    let mut fields = vec![(String::new(), "ignored".to_owned())];
+    let mut fields = owned_options(&[("", "ignored"), (DETECTED, "as detected")]);
     fields.extend(CHOICES.iter().map(|&(_, key, label)| (key.to_owned(), label.to_owned())));
     for (index, (header, column, sample)) in mapping.columns.iter().enumerate().take(MAX_COLUMNS) {
-        let key = CHOICES.iter().find(|(candidate, ..)| Some(*candidate) == *column);
         inputs.push(Input {
-            name: format!("column-{}-{index}", mapping.fingerprint),
+            name: format!("column-{}-{index}", mapping.id),
             label: match sample.as_str() {
                 "" => excerpt(header),
                 sample => format!("{} (such as {})", excerpt(header), excerpt(sample)),
             },
-            choice: Choice::One(
-                fields.clone(),
-                key.map_or(String::new(), |&(_, key, _)| key.to_owned()),
-            ),
+            choice: Choice::One(fields.clone(), column_key(*column).to_owned()),
         });
     }
     let columns = match mapping.columns.len() {
@@ -315,6 +306,14 @@ fn partial_import_note(
     plan: &Plan,
 ) -> Option<String> {
     if plan.hosts.is_empty() {
+        if let Some(table) =
+            inventory.questions.0.iter().find(|question| question.is_skipped_table())
+        {
+            return Some(format!(
+                "If the table “{}” lists the hosts, read it as hosts.",
+                excerpt(table.name())
+            ));
+        }
         let note = "The plan will have no hosts, because the inventory contains none. Import a host table \
          together with it, or add hosts later.";
         return Some(note.to_owned());

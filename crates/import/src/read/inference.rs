@@ -2,7 +2,7 @@
 //!
 //! Throughout this module, `mapping` pairs the meaning of each mapped column with its index.
 //!
-//! [`map_columns`] runs first. For a host table that the user has not mapped,
+//! [`map_columns`] runs first. For a host table,
 //! [`map_extra_host_columns`] then finds more columns by their values. The warnings come last,
 //! because some depend on which columns remain unmapped.
 //!
@@ -26,42 +26,29 @@ use crate::inventory::{AmbiguousColumn, short_name};
 use crate::layout::captions::parse_cluster_name;
 use crate::layout::platform;
 use crate::layout::split::Table;
-use crate::options::TableMapping;
 use crate::problems::Problems;
 use crate::report::list_names;
 use crate::values::{self, ha, states, vm_ids};
 
-/// Maps additional state, cluster, note and reserve columns of a host table, and updates the
-/// `ignored` headers.
-///
-/// A state column with unrecognized values is ignored. It is returned if it may need a warning.
-pub(crate) fn map_extra_host_columns<'t>(
-    table: &'t Table<'_>,
+/// Maps additional state, cluster, note and reserve columns of a host table. Returns the state columns
+/// that are ignored, because their values are not recognized.
+pub(crate) fn map_extra_host_columns(
+    table: &Table<'_>,
     mapping: &mut Vec<(Column, usize)>,
-    ignored: &mut Vec<&'t str>,
-) -> Option<AmbiguousColumn> {
+) -> Vec<(Column, usize)> {
     // The order matters, because each search that takes `mapping` sees the earlier results.
     mapping.extend(table.header.extra_state_columns(mapping));
     map_out_of_service_notes(table, mapping);
     mapping.extend(find_cluster_column(table, mapping).map(|index| (Column::Cluster, index)));
     mapping.extend(table.header.note_columns());
     mapping.extend(find_reserve_column(table, mapping).map(|index| (Column::Reserve, index)));
-    let (usable, rejected): (Vec<_>, Vec<_>) = std::mem::take(mapping)
-        .into_iter()
-        .partition(|(column, index)| !is_state(*column) || contains_state(table, *index));
-    *mapping = usable;
-    let header_of = |(_, index): &(Column, usize)| table.header.raw().nth(*index);
-    // Update `ignored` to list the unmapped headers once each, in column order.
-    ignored.extend(rejected.iter().filter_map(header_of));
-    ignored.sort_by_key(|ignored| table.header.raw().position(|header| header == *ignored));
-    ignored.dedup();
-    let mapped_headers: Vec<&str> = mapping.iter().filter_map(header_of).collect();
-    ignored.retain(|header| !mapped_headers.contains(header));
-    find_unrecognized_flag(table, mapping, &rejected)
+    mapping
+        .extract_if(.., |(column, index)| is_state(*column) && !contains_state(table, *index))
+        .collect()
 }
 
 /// Finds a rejected yes/no column whose values are exactly two unrecognized words.
-fn find_unrecognized_flag(
+pub(crate) fn find_unrecognized_flag(
     table: &Table<'_>,
     mapping: &[(Column, usize)],
     rejected: &[(Column, usize)],
@@ -146,6 +133,7 @@ fn map_out_of_service_notes(table: &Table<'_>, mapping: &mut Vec<(Column, usize)
 pub(crate) fn find_ambiguous_flag(
     table: &Table<'_>,
     mapping: &[(Column, usize)],
+    chosen: &[usize],
 ) -> Option<AmbiguousColumn> {
     /// Features that can be on or off without taking a host out of service.
     const UNRELATED_PARTS: &str = "\
@@ -163,7 +151,7 @@ pub(crate) fn find_ambiguous_flag(
         let flags = || cells().filter(|cell| !cell.is_empty()).map(parse_flag);
         let is_unrelated = header.has_part(UNRELATED_PARTS);
         is_unread(*index)
-            && !is_unrelated
+ && !chosen.contains(index)            && !is_unrelated
             && !cells().any(|cell| cell == "-" || cell.parse::<f64>().is_ok())
             && flags().all(|flag| flag.is_ok())
             && flags().any(|flag| flag == Ok(true))
@@ -370,13 +358,8 @@ fn find_cluster_column(table: &Table<'_>, mapping: &[(Column, usize)]) -> Option
     candidates.find(has_shared_names)
 }
 
-/// Maps the columns by the user's `choice`, or else by their headers. Returns the mapping and the
-/// ignored headers.
-pub(crate) fn map_columns<'t>(
-    table: &'t Table<'_>,
-    kind: Option<RowKind>,
-    choice: Option<&TableMapping>,
-) -> (Vec<(Column, usize)>, Vec<&'t str>) {
+/// Maps the columns by their headers.
+pub(crate) fn map_columns(table: &Table<'_>, kind: Option<RowKind>) -> Vec<(Column, usize)> {
     let (mut mapping, _) = table.header.map_by_words(kind.unwrap_or(RowKind::Vms));
     remap_pinned_hosts(table, &mut mapping);
     remap_french_count(table, &mut mapping);
@@ -390,27 +373,15 @@ pub(crate) fn map_columns<'t>(
         cells.any(|cell| states::parse_bool(cell).is_ok())
     };
     mapping.retain(|(column, index)| *column != Column::Template || has_boolean(*index));
-    if let Some(choice) = choice.filter(|choice| !choice.columns.is_empty()) {
-        mapping.clear();
-        mapping.extend(choice.columns.iter().copied());
-    }
-    let headers = table.header.raw().enumerate();
-    let ignored = headers
-        .filter(|(index, header)| {
-            !header.is_empty() && !mapping.iter().any(|(_, mapped)| mapped == index)
-        })
-        .map(|(_, header)| header)
-        .collect();
-    (mapping, ignored)
+    mapping
 }
 
 /// Reads “Cores” beside “Sockets” as cores per socket, as Proxmox VE shows them, unless another
-/// column has the vCPUs. It warns if the cores could also be a total.
+/// column has the vCPUs. Returns a warning if the cores could also be a total.
 pub(crate) fn remap_cores_of_vms(
     table: &Table<'_>,
     mapping: &mut [(Column, usize)],
-    problems: &mut Problems,
-) {
+) -> Option<Problem> {
     let indexes = |wanted| {
         let columns = mapping.iter().filter(move |(column, _)| *column == wanted);
         Vec::from_iter(columns.map(|(_, index)| *index))
@@ -420,13 +391,10 @@ pub(crate) fn remap_cores_of_vms(
         &indexes(Column::Sockets)[..],
         &indexes(Column::CoresPerSocket)[..],
     ) else {
-        return;
+        return None;
     };
     let header = table.header.columns().nth(cores);
-    let Some(header) = header.filter(|header| header.matches("core, core vm") && !header.is_total)
-    else {
-        return;
-    };
+    let header = header.filter(|header| header.matches("core, core vm") && !header.is_total)?;
     for (column, _) in mapping.iter_mut().filter(|(column, _)| *column == Column::Vcpus) {
         *column = Column::CoresPerSocket;
     }
@@ -436,16 +404,17 @@ pub(crate) fn remap_cores_of_vms(
         has_several_sockets |= count(sockets) > 1;
         may_be_total &= count(cores).is_multiple_of(count(sockets));
     }
-    if has_several_sockets && may_be_total {
-        problems.warn_input(
+    (has_several_sockets && may_be_total).then(|| {
+        Problem::warning(
             code::LOST_MEANING,
+            Place::Text,
             format!(
                 "“{}” is read as cores per socket, so a VM has sockets × cores vCPUs.",
                 excerpt(&header.raw)
             ),
             "If the column has the total, rename it to “vCPUs”.",
-        );
-    }
+        )
+    })
 }
 
 /// “Nombre” is a name in Spanish, but a count in French. Small numbers beside other names decide.

@@ -14,7 +14,7 @@ use headroom_model::units::excerpt;
 use crate::cells::group_totals::GroupTotals;
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::headers::column_header::ColumnHeader;
-use crate::headers::columns::{Column, HOST_NAMES, POWER_COLUMNS, SERVER_NAMES, VM_NAMES};
+use crate::headers::columns::{Column, HOST_NAMES, SERVER_NAMES, VM_NAMES};
 use crate::headers::header_row::RowKind;
 use crate::headers::hints::IDENTIFIER;
 use crate::inventory::Inventory;
@@ -39,6 +39,7 @@ impl Inventory {
         table: &Table<'_>,
         mapped: &MappedTable<'a>,
         (first_host, first_vm): (usize, usize),
+        are_single_vms: bool,
         options: &Options,
     ) -> Vec<&'a str> {
         let hosts = self.hosts.iter().skip(first_host).map(|record| record.line);
@@ -47,7 +48,7 @@ impl Inventory {
         let entries = mapped.entries().filter(|entry| lines.contains(&entry.line())).collect();
         let rows = ReadRows { mapped, entries };
         self.report_empty_counts(table, &rows);
-        let (may_have_counts, mut headers) = (rows.may_be_groups(), Vec::new());
+        let (may_have_counts, mut headers) = (!are_single_vms && rows.may_be_groups(), Vec::new());
         let noun = if mapped.kind == RowKind::Vms { "VM" } else { "host" };
         let (named, unnamed) = (Vec::from_iter(mapped.header.columns()), ColumnHeader::new(""));
         for index in 0..table.source.width_below(named.len()) {
@@ -169,18 +170,10 @@ impl ReadRows<'_> {
         if 2 * numbers.len() >= self.cells(index).count() { numbers } else { Vec::new() }
     }
 
-    /// Whether a row may stand for several machines. One with a host, a state or an ID does not.
+    /// Whether a row may stand for several machines. One with an ID or a host's state does not.
     fn may_be_groups(&self) -> bool {
-        const HOST_STATES: [Column; 3] =
-            [Column::ReportedState, Column::HostState, Column::Maintenance];
-        let singles = POWER_COLUMNS.iter().chain(&[Column::CurrentHost, Column::VmId]);
-        // Under “Running”, numbers above 1 are no states.
-        let has_values = |column: &Column| {
-            self.mapped.index_of(*column).is_some_and(|index| {
-                let counts = self.mapped.header.find_phrase("running") == Some(index)
-                    && self.numbers(index).iter().any(|number| *number > 1);
-                !counts && self.cells(index).next().is_some()
-            })
+        let has_values = |column| {
+            self.mapped.index_of(column).is_some_and(|index| self.cells(index).next().is_some())
         };
         let has_ids = |(index, header): (usize, &ColumnHeader)| {
             let ids: BTreeSet<&str> = self.cells(index).collect();
@@ -188,7 +181,7 @@ impl ReadRows<'_> {
                 && ids.len() == self.entries.len()
                 && !is_numbering(&self.numbers(index), header)
         };
-        !singles.chain(&HOST_STATES).any(has_values)
+        ![Column::VmId, Column::ReportedState, Column::Maintenance].into_iter().any(has_values)
             && !self.mapped.header.columns().enumerate().any(has_ids)
             && (self.mapped.kind == RowKind::Vms || self.names_models())
     }

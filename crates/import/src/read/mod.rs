@@ -1,5 +1,6 @@
 //! Reads each table into the inventory, by its export format or its column headers.
 
+pub(crate) mod choices;
 pub(crate) mod inference;
 mod leftover_columns;
 pub(crate) mod readings;

@@ -92,7 +92,7 @@ impl Inventory {
                     self.questions.settle(&name, Subject::Table, meaning);
                     if is_open || is_alone && table.recognized() != Recognized::As(kind) {
                         table.header = table.header.with_chosen_kind(kind);
-                        (table.row_kind, table.is_chosen) = (Some(kind), true);
+                        (table.row_kind, table.is_kind_stated) = (Some(kind), true);
                     }
                     break;
                 }

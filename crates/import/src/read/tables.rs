@@ -1,7 +1,7 @@
 //! Maps the columns of each table, and rejects the tables that lack required ones.
 //!
 //! A table that matches a tool's export format uses that format's columns. Any other table is
-//! *generic*, and is mapped by the user's `choice` or else by its headers.
+//! *generic*, and is mapped by its headers and cells, and then by the user's choices.
 //!
 //! Errors are deferred, because another table may supply the data. `refusal` applies only if no
 //! hosts and no VMs are found, and `no_vms_error` only if no VMs are found.
@@ -13,9 +13,10 @@ use std::collections::BTreeSet;
 
 use headroom_model::base::code;
 use headroom_model::base::problem::{Code, Problem, Severity};
+use headroom_model::units::excerpt;
 
 use crate::cells::mapped_table::MappedTable;
-use crate::cells::{cpu_load, records, totals};
+use crate::cells::{cpu_load, records, row_evidence, totals};
 use crate::clusters::files::find_file_clusters;
 use crate::clusters::sections;
 use crate::formats;
@@ -23,15 +24,16 @@ use crate::headers::column_header::ColumnHeader;
 use crate::headers::columns::Column;
 use crate::headers::header_row::{Recognized, RowKind};
 use crate::inventory::{GenericMapping, Inventory, TableRecord};
+use crate::layout::host_columns::ListedHosts;
 use crate::layout::paging::has_entries;
 use crate::layout::platform;
 use crate::layout::skipped_ha_state::note_skipped_ha_state;
 use crate::layout::source::Layout;
 use crate::layout::split::{Table, rows_for_format};
-use crate::options::{Options, TableMapping};
+use crate::options::Options;
 use crate::problems::PlanPart;
 use crate::progress::RowProgress;
-use crate::read::inference;
+use crate::read::{choices, inference};
 use crate::report::{into_warning, list_names, refusal, unknown_table_error};
 
 impl Inventory {
@@ -43,6 +45,7 @@ impl Inventory {
         steps: &mut RowProgress<'_, '_>,
     ) -> Vec<MappedTable<'a>> {
         let file_clusters = find_file_clusters(tables);
+        self.listed_hosts = ListedHosts::new(tables);
         let mut mapped_tables = Vec::new();
         let mut sections = Vec::new();
         for table in tables {
@@ -141,30 +144,22 @@ impl Inventory {
         mapped_tables: &mut Vec<MappedTable<'a>>,
         steps: &mut RowProgress<'_, '_>,
     ) {
-        let fingerprint = table.header.fingerprint();
-        // The preview's form may still have the mapping from before a reading.
-        let choice = options.table_mapping(&fingerprint);
-        let choice = choice.filter(|choice| !table.is_chosen || choice.kind == table.row_kind);
-        let recognized = table.recognized();
+        let (kind, recognized) = (table.choice.kind, table.recognized());
         let source = table.source;
         let is_metadata = source.layout == Layout::Records && !has_entries(&source.sheet);
         if is_metadata && recognized == Recognized::No {
             return self.record_ignored_rows(source.location(), table.rows.len());
         }
-        let kind = match (choice, recognized) {
-            (Some(choice), _) => choice.kind,
-            (None, Recognized::As(kind)) => Some(kind),
-            (None, _) => None,
-        };
-        let (mapping, mut ignored) = self.map_generic_columns(table, kind, choice);
+        let (mapping, mut ignored) = self.map_generic_columns(table, options);
         self.tables.push(TableRecord {
             location: table.source.location(),
             description: kind.map_or(String::new(), |kind| describe_kind(kind).to_owned()),
             rows: table.rows.len(),
             ignored: ignored.iter().map(|header| (*header).to_owned()).collect(),
             mapping: Some(GenericMapping {
-                fingerprint,
+                id: table.choice.id.clone(),
                 is_recognized: matches!(recognized, Recognized::As(_)) || table.follows_table,
+                is_skipped_by_choice: kind.is_none() && !table.is_unrecognized(),
                 kind,
                 columns: inference::preview_columns(table, &mapping),
             }),
@@ -172,7 +167,7 @@ impl Inventory {
         });
         // A table with an unknown row kind is skipped, with a warning unless the user chose that.
         let Some(kind) = kind else {
-            if choice.is_none() {
+            if table.is_unrecognized() {
                 self.reject_unrecognized_table(table, recognized);
             }
             return;
@@ -188,7 +183,11 @@ impl Inventory {
         if let Some(mapped) = mapped_tables.get(position) {
             let rows_mark = self.problems.mark();
             self.divide_totals(table, mapped, first, options);
-            let leftovers = self.check_leftover_columns(table, mapped, first, options);
+            let are_single = row_evidence::shows_single_vms(mapped, &self.listed_hosts);
+            if !are_single && mapped.entries().all(|entry| entry.text(Column::Count).is_none()) {
+                self.tables_without_counts.insert(mapped.number);
+            }
+            let leftovers = self.check_leftover_columns(table, mapped, first, are_single, options);
             ignored.retain(|header| !leftovers.contains(header));
             let part = if kind == RowKind::Vms { PlanPart::Vms } else { PlanPart::Hosts };
             self.problems.attribute_to_part(rows_mark, part);
@@ -208,33 +207,51 @@ impl Inventory {
     fn map_generic_columns<'a>(
         &mut self,
         table: &'a Table<'a>,
-        kind: Option<RowKind>,
-        choice: Option<&TableMapping>,
+        options: &Options,
     ) -> (Vec<(Column, usize)>, Vec<&'a str>) {
-        let (mut mapping, mut ignored) = inference::map_columns(table, kind, choice);
-        let names_platform = |header: &str| platform::column_names_platform(table, header);
-        ignored.retain(|header| !(table.is_read_elsewhere(header) || names_platform(header)));
-        if kind == Some(RowKind::Hosts) {
-            ignored.retain(|header| !is_host_evidence(header));
+        let kind = table.choice.kind;
+        let are_hosts = kind == Some(RowKind::Hosts);
+        let mut mapping = inference::map_columns(table, kind);
+        let mut rejected = if are_hosts {
+            inference::map_extra_host_columns(table, &mut mapping)
+        } else {
+            Vec::new()
+        };
+        let cores_warning = (kind == Some(RowKind::Vms))
+            .then(|| inference::remap_cores_of_vms(table, &mut mapping))
+            .flatten();
+        // A size that yields to another column is understood, and so is not called ignored.
+        let mut understood = Vec::from_iter(mapping.iter().map(|(_, index)| *index));
+        if let Some(kind) = kind {
+            inference::prefer_single_sizes(table, kind, &mut mapping);
         }
-        // `ReportedState` is the variant of the host state for generic tables.
-        for (column, _) in mapping.iter_mut().filter(|(column, _)| *column == Column::HostState) {
-            *column = Column::ReportedState;
+        let chosen = choices::choose_columns(table, options, &mut mapping);
+        understood.retain(|index| !chosen.contains(index));
+        understood.extend(mapping.iter().map(|(_, index)| *index));
+        if let Some(warning) = cores_warning
+            && mapping.iter().any(|(column, _)| *column == Column::CoresPerSocket)
+        {
+            self.problems.push(warning);
         }
-        if kind == Some(RowKind::Hosts) && choice.is_none() {
-            let ambiguous = inference::map_extra_host_columns(table, &mut mapping, &mut ignored);
-            self.ambiguous_columns.extend(ambiguous);
-            self.ambiguous_columns.extend(inference::find_ambiguous_flag(table, &mapping));
+        if are_hosts {
+            rejected.retain(|(_, index)| !chosen.contains(index));
+            self.ambiguous_columns
+                .extend(inference::find_unrecognized_flag(table, &mapping, &rejected));
+            self.ambiguous_columns.extend(inference::find_ambiguous_flag(table, &mapping, &chosen));
             inference::warn_if_ha_off(table, &mut self.problems);
             inference::warn_about_possible_clusters(table, &mapping, &mut self.problems);
             inference::warn_about_non_hypervisors(table, &mut self.problems);
         }
-        if kind == Some(RowKind::Vms) && choice.is_none() {
-            inference::remap_cores_of_vms(table, &mut mapping, &mut self.problems);
-        }
-        if let Some(kind) = kind {
-            inference::prefer_single_sizes(table, kind, &mut mapping);
-        }
+        let usage = totals::bare_usage_column(&table.header).filter(|_| are_hosts);
+        let ignored = table.header.raw().enumerate().filter(|(index, header)| {
+            !(header.is_empty()
+                || understood.contains(index)
+                || usage == Some(*index)
+                || table.is_read_elsewhere(header)
+                || platform::column_names_platform(table, header)
+                || are_hosts && is_host_evidence(header))
+        });
+        let ignored = ignored.map(|(_, header)| header).collect();
         (mapping, ignored)
     }
 
@@ -353,6 +370,15 @@ fn check_required_columns(mapped: &MappedTable<'_>, kind: RowKind) -> Option<Pro
 }
 
 fn unrecognized_table_error(recognized: Recognized, table: &Table<'_>) -> Problem {
+    const MIXED: &str =
+        "If the table has both, add a column “Type” with “Host” or “VM” in each row.";
+    if recognized == Recognized::Ambiguous {
+        return refusal(
+            code::AMBIGUOUS_TABLE,
+            "The header does not show whether the rows are hosts or VMs.".to_owned(),
+            &format!("Call the column of names “Host” or “VM”. {MIXED}"),
+        );
+    }
     if let Some((format, missing)) = formats::near_match(&table.header) {
         return refusal(
             code::MISSING_COLUMN,
@@ -360,11 +386,17 @@ fn unrecognized_table_error(recognized: Recognized, table: &Table<'_>) -> Proble
             "Add the column to the view or command, and export again.",
         );
     }
-    if recognized == Recognized::Ambiguous {
+    if table.header.has_memory() {
+        let cause = format!(
+            "{}The table at row {} (“{}”) has memory sizes, but no known column of names.",
+            table.message_prefix(),
+            table.line,
+            excerpt(table.first_header())
+        );
         return refusal(
-            code::AMBIGUOUS_TABLE,
-            "The header does not show whether the rows are hosts or VMs.".to_owned(),
-            "Name the first column “Host” or “VM”.",
+            code::UNKNOWN_KIND,
+            cause,
+            &format!("Call that column “Host” or “VM”. {MIXED}"),
         );
     }
     unknown_table_error(&table.source.location())

@@ -72,6 +72,7 @@ fn merge_host(existing: &mut HostGroup, host: &HostGroup) -> bool {
     let unspecified = HostGroup::new("", Memory::ZERO, 0).clock;
     let clocks = [existing.clock, host.clock].into_iter().filter(|&clock| clock != unspecified);
     existing.clock = clocks.min().unwrap_or(unspecified);
+    existing.site = existing.site.take().or_else(|| host.site.clone());
     if existing.fault_domain.is_none() {
         existing.fault_domain.clone_from(&host.fault_domain);
     }

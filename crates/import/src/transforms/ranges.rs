@@ -4,7 +4,8 @@
 //! inventory is unconfirmed.
 //!
 //! The first pattern that matches wins. Hosts and VMs share bracket ranges, full ranges and
-//! counts. VMs then also try name lists, dotted ranges, short ranges and bare numbers.
+//! counts. VMs then also try name lists, dotted ranges, short ranges and bare numbers, and
+//! last the names in another column.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,10 +16,13 @@ use headroom_model::base::name_count::count_in_name;
 use headroom_model::model::{HostGroup, member_name};
 
 use crate::cells::mapped_table::MappedTable;
+use crate::cells::row_evidence::has_power_state;
 use crate::facts::Issue;
 use crate::headers::columns::Column;
+use crate::headers::header_row::RowKind;
 use crate::headers::vocabulary::is_one_of;
 use crate::inventory::{HostRecord, Inventory, VmRecord};
+use crate::values::states::means_none;
 
 /// The maximum number of machines that one name expands to. A larger number is assumed to be part
 /// of the name.
@@ -52,13 +56,19 @@ impl Inventory {
     /// count. A host that VMs reference by its exact name is a single host, regardless of
     /// its name pattern or count.
     pub(crate) fn handle_ranges(&mut self, tables: &[MappedTable<'_>], expand: bool) {
-        // The (table number, line) of each generic row without a count, and of those with a power state.
+        // The (table number, line) of each generic row without a count, and of those with a power state and a host.
         let (mut rows_without_count, mut rows_with_power) = (BTreeSet::new(), BTreeSet::new());
+        let mut members = BTreeMap::new();
         for table in tables.iter().filter(|table| table.format.is_empty()) {
+            let hosts = table.entries().filter_map(|row| row.text(Column::CurrentHost));
+            let has_hosts = self.listed_hosts.are_named_in(&hosts.collect());
+            if table.kind == RowKind::Vms {
+                members.extend(self.members_in_other_columns(table));
+            }
             for row in table.entries().filter(|row| row.text(Column::Count).is_none()) {
                 let key = (table.number, row.line());
                 rows_without_count.insert(key);
-                rows_with_power.extend(row.text(Column::Power).map(|_| key));
+                rows_with_power.extend((has_hosts && has_power_state(&row)).then_some(key));
             }
         }
         let referenced_hosts = self.vms.iter().flat_map(|vm| &vm.vm.current_hosts);
@@ -108,6 +118,7 @@ impl Inventory {
             let is_unique = stems.get(without_number(name)) == Some(&1);
             parse_vm_pattern(name)
                 .or_else(|| parse_bare_count(name).filter(|_| is_unique).map(NamePattern::Count))
+                .or_else(|| members.get(&key).cloned().map(NamePattern::Names))
         };
         let (host_matches, vm_matches) = (
             expand_or_flag(
@@ -120,6 +131,46 @@ impl Inventory {
             expand_or_flag(&mut self.vms, vm_name_and_count, vm_pattern, VmRecord::flag, expand),
         );
         self.possible_ranges = host_matches + vm_matches;
+    }
+
+    /// The machines that a row for a role lists in another column, by table number and line.
+    ///
+    /// No name of such a column recurs, unlike those of datastores, networks or dependencies.
+    fn members_in_other_columns(
+        &self,
+        table: &MappedTable<'_>,
+    ) -> Vec<((usize, usize), Vec<String>)> {
+        let mut members = Vec::new();
+        for (index, header) in table.header.columns().enumerate() {
+            let is_other = table.meanings(index).all(|column| column == Column::Name)
+                && table.index_of(Column::Name) != Some(index);
+            let is_about_names =
+                header.has_part("name") || header.matches("name, vm count, host count");
+            let (mut found, mut names) = (Vec::new(), Vec::new());
+            for row in table.entries().filter(|row| is_other && !means_none(row.cell(index))) {
+                let own = row.text(Column::Name).unwrap_or_default();
+                let is_role = own.contains(' ') || !own.ends_with(|c: char| c.is_ascii_digit());
+                let listed = parse_members(row.cell(index), is_about_names);
+                names.extend(listed.clone().unwrap_or_else(|| vec![row.cell(index).to_owned()]));
+                found.extend(
+                    listed.filter(|_| is_role).map(|names| ((table.number, row.line()), names)),
+                );
+            }
+            if !found.is_empty() {
+                names.extend(self.hosts.iter().map(|record| record.host.name.clone()));
+                names.extend(self.vms.iter().map(|record| record.vm.name.clone()));
+                let mut uses: BTreeMap<String, usize> = BTreeMap::new();
+                names.iter().for_each(|name| *uses.entry(name.to_lowercase()).or_default() += 1);
+                if found
+                    .iter()
+                    .flat_map(|(_, names)| names)
+                    .all(|name| uses.get(&name.to_lowercase()) == Some(&1))
+                {
+                    members.extend(found);
+                }
+            }
+        }
+        members
     }
 }
 
@@ -178,6 +229,29 @@ fn parse_vm_pattern(name: &str) -> Option<NamePattern> {
             parse_dotted_range(name).or_else(|| parse_short_range(name)).map(NamePattern::Names)
         })
         .or_else(|| count_in_name(name, MemoryOwner::Vm).map(NamePattern::Count))
+}
+
+/// Parses several hostnames. Unless the header is about names, each must end with a number.
+fn parse_members(cell: &str, is_about_names: bool) -> Option<Vec<String>> {
+    let expand = |text: &str| match parse_vm_pattern(text.trim()) {
+        Some(NamePattern::Names(names)) => Some(names),
+        _ => None,
+    };
+    let is_numbered = |name: &str| name.ends_with(|c: char| c.is_ascii_digit());
+    let is_spaced = cell.split(' ').all(is_numbered);
+    let names = expand(cell).unwrap_or_else(|| {
+        let parts = cell
+            .split(|c| matches!(c, ',' | ';' | '\n' | '、') || c == ' ' && is_spaced)
+            .map(str::trim);
+        let parts = parts.filter(|part| !part.is_empty());
+        parts.flat_map(|part| expand(part).unwrap_or_else(|| vec![part.to_owned()])).collect()
+    });
+    let is_hostname = |name: &String| {
+        name.starts_with(char::is_alphabetic)
+            && name.chars().all(|c| c.is_alphanumeric() || matches!(c, '-' | '_' | '.'))
+            && (is_about_names || is_numbered(name.split('.').next().unwrap_or_default()))
+    };
+    (names.len() > 1 && names.iter().all(is_hostname)).then_some(names)
 }
 
 /// Parses names with a common stem: `web1, web2, web3`, `web1 + web2` or `web1/2/3`.
@@ -272,7 +346,10 @@ fn parse_full_range(name: &str) -> Option<Vec<String>> {
         let (first, last) = name.split_once(separator)?;
         let ((stem, first), (last_stem, last)) =
             (split_trailing_number(first), split_trailing_number(last));
-        let is_series = stem.len() > 1 && stem == last_stem;
+        // A hyphen or a word may also precede a version, so only other signs allow `web01~10`.
+        let is_short = last_stem.is_empty() && !separator.contains(['-', ' ', '.']);
+        let is_series =
+            stem.len() > 1 && (stem == last_stem || is_short && stem.contains(char::is_alphabetic));
         is_series.then(|| expand_range(first, last, |number| format!("{stem}{number}")))?
     })
 }

@@ -103,3 +103,8 @@ pub(crate) fn is_agent_name(name: &str) -> bool {
 pub(crate) fn is_cluster_service(name: &str) -> bool {
     ["vCLS-", "vCLS ("].iter().any(|prefix| name.starts_with(prefix))
 }
+
+/// A host's name in lowercase, without its domain and its digits.
+pub(crate) fn name_stem(name: &str) -> String {
+    headroom_model::model::short_name(name).replace(|c: char| c.is_ascii_digit(), "")
+}

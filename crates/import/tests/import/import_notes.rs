@@ -27,11 +27,11 @@ pub fn with_file_names(files: &[String]) -> Vec<(&str, &str)> {
     names.into_iter().zip(files.iter().map(String::as_str)).collect()
 }
 
-/// The results of the plan's import notes for one check, except for the note about a guessed
-/// platform.
+/// The results of the plan's import notes for one check, except for those about an assumed
+/// platform or count.
 pub fn note_results(plan: &Plan, check: CheckKind) -> Vec<NoteResult> {
     let notes = plan.findings().filter(|note| note.check == check && !note.is_platform_guess());
-    notes.map(|note| note.result).collect()
+    notes.filter(|note| !note.assumes_single_vms()).map(|note| note.result).collect()
 }
 
 pub fn summary(plan: &Plan) -> Summary {

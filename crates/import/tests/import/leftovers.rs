@@ -27,7 +27,7 @@ fn totals(plan: &Plan) -> String {
 #[test]
 fn no_typed_list_is_silently_misread() {
     let (mut right, mut needless, mut questioned, mut refused) = (0, vec![], vec![], vec![]);
-    for list in include_str!("typed_lists.txt").split("=== ").skip(1) {
+    for list in test_support::samples::typed::LISTS.split("=== ").skip(1) {
         let (title, text) = list.split_once('\n').unwrap();
         let (name, expected) = title.trim().split_once(": ").unwrap();
         let Ok(opened) = detect_and_open_text(text, None) else {

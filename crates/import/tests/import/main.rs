@@ -5,6 +5,7 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)] // In tests they are assertions.
 
 mod api_responses;
+mod choices;
 mod clusters;
 #[cfg(unix)]
 mod collect;
@@ -34,6 +35,7 @@ mod options;
 mod pasted_tables;
 mod physical_servers;
 mod platform_rules;
+mod renaming;
 mod row_accounting;
 mod rules;
 mod rvtools_capacity;
@@ -47,6 +49,7 @@ mod states;
 mod table_detection;
 mod tool_output;
 mod typed_lists;
+mod unknown_columns;
 mod unlisted_hosts;
 mod unreadable_input;
 mod vendors;

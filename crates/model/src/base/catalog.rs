@@ -701,6 +701,9 @@ problems! {
         HOST_USAGE = 3481, [Warning],
             "The hosts report their memory in use, but VMs are missing. Only an import note records this.",
             "Import a complete list of the VMs.";
+        ASSUMED_COUNTS = 3485, [Warning],
+            "A table has no counts, hosts or power states, so each row is one VM. Only an import note records this.",
+            "If a row stands for several VMs, add a Count column.";
     }
 
     "Form input" {

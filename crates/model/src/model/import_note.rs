@@ -15,6 +15,7 @@ const MEMORY_TIERING: u32 = 3446;
 const NEW_STORAGE: u32 = 3471;
 const INCOMPLETE: u32 = 3427;
 const HOST_USAGE: u32 = 3481;
+const ASSUMED_COUNTS: u32 = 3485;
 
 /// A check of the verdict.
 #[derive(
@@ -189,6 +190,12 @@ impl ImportNote {
     #[doc(hidden)]
     pub fn is_about_host_usage(&self) -> bool {
         self.code == Some(HOST_USAGE)
+    }
+
+    /// Whether the note records that each row of a table is assumed to be one VM.
+    #[doc(hidden)]
+    pub fn assumes_single_vms(&self) -> bool {
+        self.code == Some(ASSUMED_COUNTS)
     }
 
     /// Whether the note reports that the inventory lacks VMs, and is not resolved.

@@ -3,3 +3,4 @@
 pub mod collected;
 pub mod inventories;
 pub mod platforms;
+pub mod typed;

@@ -8,7 +8,7 @@ use headroom::model::{ImportNote, NoteResult};
 use headroom::settings::choices::Choice as _;
 use headroom_import::READING_FIELD;
 use wasm_bindgen::JsCast;
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use crate::kit::answer::{AnswerBlock, render_blocks};
@@ -23,6 +23,23 @@ pub fn add_questions(legends: &mut Vec<String>, preview: &ImportPreview) {
             legends.push(group.controls.legend.clone());
         }
     }
+}
+
+/// Adds the name of the edited field.
+pub fn add_changed(names: &mut Vec<String>, event: &InputEvent) {
+    let name = event.target_dyn_into::<Element>().and_then(|field| field.get_attribute("name"));
+    if let Some(name) = name.filter(|name| !names.contains(name)) {
+        // This box is checked by default. With the field `form`, its absence means that it is not.
+        names.extend((name == "stopped").then(|| "form".to_owned()));
+        names.push(name);
+    }
+}
+
+/// The names in URL-encoded form fields.
+pub fn field_names(form: &str) -> Vec<String> {
+    let names =
+        form.split('&').filter_map(|field| Some(field.split_once('=')?.0.replace('+', " ")));
+    names.filter_map(|name| Some(js_sys::decode_uri_component(&name).ok()?.into())).collect()
 }
 
 /// Whether the form selects every cluster separately.

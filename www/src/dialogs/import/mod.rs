@@ -5,7 +5,8 @@
 //!
 //! The stages are `read_files`, `refresh_preview` after each change of the form, `submit` and
 //! `finish`. All use the same worker, because the files are sent to it only once. The options
-//! travel as URL-encoded form fields. Clusters that are imported separately form a *fleet*.
+//! that the user has changed travel as URL-encoded form fields, and the importer decides the others.
+//! Clusters that are imported separately form a *fleet*.
 
 mod destination;
 mod form;
@@ -27,7 +28,7 @@ use matching::{UpdateSearch, single_cluster};
 use yew::prelude::*;
 
 use super::unsaved::save_failure_notice;
-use crate::browser::files::encode_form;
+use crate::browser::files::encode_fields;
 use crate::browser::storage;
 use crate::browser::worker::{Worker, WorkerResponse, prestart_pool, send_pooled};
 use crate::example;
@@ -159,6 +160,12 @@ pub fn Import(props: &ImportProps) -> Html {
         pending_fleet: pending_fleet.setter(),
         previewed_plan: use_mut_ref(|| props.plan.clone()),
         questions: use_mut_ref(Vec::new),
+        changed: use_mut_ref(|| {
+            props
+                .revision
+                .as_ref()
+                .map_or_else(Vec::new, |revision| form::field_names(&revision.form))
+        }),
         input_count: use_mut_ref(|| 0),
     });
     {
@@ -207,6 +214,7 @@ pub fn Import(props: &ImportProps) -> Html {
         let (state, preview) = (state.clone(), preview.clone());
         move |event: InputEvent| {
             *state.input_count.borrow_mut() += 1;
+            form::add_changed(&mut state.changed.borrow_mut(), &event);
             preview.set(preview.as_ref().map(|latest| Rc::new(form::with_input(latest, &event))));
         }
     };
@@ -250,11 +258,17 @@ struct ImportState {
     /// The legends of the groups that are always shown. The list only grows, so that a group stays
     /// in place after the user has filled it in.
     questions: Rc<RefCell<Vec<String>>>,
+    /// The names of the fields that the user has changed.
+    changed: Rc<RefCell<Vec<String>>>,
     /// Counts input events, so that a late preview does not overwrite newer input.
     input_count: Rc<RefCell<u32>>,
 }
 
 impl ImportState {
+    fn changed_fields(&self) -> String {
+        encode_fields(&self.form, &self.changed.borrow()).unwrap_or_default()
+    }
+
     /// Sends the sources to the worker.
     fn read_files(self: &Rc<Self>, worker: &InventoryWorker) {
         let revision = self.props.revision.as_ref();
@@ -279,10 +293,8 @@ impl ImportState {
     fn refresh_preview(self: &Rc<Self>, worker: &InventoryWorker) {
         self.previewed_plan.replace(self.props.plan.clone());
         self.progress.set(Some(0.0));
-        let request = UpdatePreview {
-            form: encode_form(&self.form),
-            has_user_plan: self.user_plan.is_some(),
-        };
+        let request =
+            UpdatePreview { form: self.changed_fields(), has_user_plan: self.user_plan.is_some() };
         let state = self.clone();
         let count_at_request = *self.input_count.borrow();
         worker.send(request, self.user_plan.as_ref(), move |update| {
@@ -327,7 +339,7 @@ impl ImportState {
     /// Runs the import with the options in the form.
     fn submit(&self, worker: &InventoryWorker, imports_separately: bool) {
         self.progress.set(Some(0.0));
-        let (props, form) = (self.props.clone(), encode_form(&self.form));
+        let (props, form) = (self.props.clone(), self.changed_fields());
         if imports_separately {
             import_each_cluster(worker, props, form, self.pending_fleet.clone());
         } else {

@@ -39,7 +39,11 @@ impl<'a> Overview<'a> {
         if cluster.failure_unit != FailureUnit::Host || cluster.vms.is_empty() {
             return analyses;
         }
-        for unit in [FailureUnit::FaultDomain, FailureUnit::Site] {
+        // Fault domains that are the sites need no answer of their own.
+        let has_racks = self.plan().hosts.iter().any(|host| host.fault_domain != host.site);
+        for unit in
+            has_racks.then_some(FailureUnit::FaultDomain).into_iter().chain([FailureUnit::Site])
+        {
             let domains = count_domains(self.plan(), unit).unwrap_or(0);
             if (2..cluster.failure_units.len()).contains(&domains) {
                 let mut plan = self.plan().clone();

@@ -53,8 +53,8 @@ pub(super) fn check(answers: &Answers) -> Check {
 /// The plan's notes. Those about stopped VMs take effect if the plan counts such VMs.
 pub(super) fn effective_notes(plan: &Plan) -> Vec<ImportNote> {
     let mut notes = Vec::from_iter(plan.findings().cloned());
-    // The capacity check evaluates memory tiering itself.
-    notes.retain(|note| !note.limits_to_dram());
+    // The capacity check evaluates memory tiering itself, and assumed counts affect no check.
+    notes.retain(|note| !note.limits_to_dram() && !note.assumes_single_vms());
     for note in &mut notes {
         if note.is_about_stopped_vms() && EffectivePolicy::from_plan(plan).count_stopped.value {
             note.result = NoteResult::Unread;

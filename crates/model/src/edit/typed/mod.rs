@@ -114,7 +114,7 @@ pub fn storage_choices(platform: PlatformId) -> Vec<StorageKind> {
 }
 
 /// Converts the rows to host groups. Each keeps the other settings of the `existing` group at its position.
-fn host_groups(sizes: &[Size], existing: &[HostGroup]) -> Vec<HostGroup> {
+pub fn host_groups(sizes: &[Size], existing: &[HostGroup]) -> Vec<HostGroup> {
     let mut groups: Vec<HostGroup> = Vec::new();
     for &Size { row, count, memory, cpus } in sizes {
         let mut group =

@@ -66,6 +66,7 @@ impl Assumptions {
         line.add_hosts(answers, summary);
         let first = line.items.len();
         line.add_platform(plan, summary);
+        line.add_counts(plan);
         line.add_storage(plan, answers, summary);
         line.add_policy(plan, answers, summary);
         line.add_stand_ins(plan);
@@ -134,6 +135,18 @@ impl Assumptions {
             let product = name.split_once(", ").map_or(name, |(product, _)| product);
             let key = AssumedValue::Key(plan.platform_key().to_owned());
             self.add("platform", key, if is_in_headline { "" } else { product });
+        }
+    }
+
+    fn add_counts(&mut self, plan: &Plan) {
+        if plan.findings().any(ImportNote::assumes_single_vms) {
+            let limit =
+                if plan.vms.iter().any(|vm| vm.count > 1) { " without a count" } else { "" };
+            self.add(
+                "vms[].count",
+                AssumedValue::Amount(1, 1),
+                format!("one VM for each row{limit}"),
+            );
         }
     }
 

@@ -117,6 +117,7 @@ impl Conflicts<'_> {
         let collected = if replaces_thread_count { 0 } else { host.cores };
         host.cores = self.resolve_size(&host.name, " cores", collected, cores, Ordering::Less);
 
+        fill(&mut host.site, rows.iter().map(|row| &row.host.site));
         fill(&mut host.fault_domain, rows.iter().map(|row| &row.host.fault_domain));
         fill(&mut host.processor, rows.iter().map(|row| &row.host.processor));
         let out_of_service = rows.iter().find(|row| row.host.state != HostState::InService);

@@ -1,0 +1,25 @@
+//! Decides whether the rows of a generic table are known to be single machines.
+//!
+//! Only cells that are understood are evidence. A “Status” of “Existing” or a “Host” of “any” is none.
+
+use crate::cells::mapped_table::{Entry, MappedTable};
+use crate::headers::columns::Column;
+use crate::layout::host_columns::ListedHosts;
+use crate::values::states::{SpecialState, parse_power};
+
+/// Whether a row has a known power state.
+pub(crate) fn has_power_state(entry: &Entry<'_>) -> bool {
+    let state = entry.text(Column::Power).and_then(|cell| parse_power(cell).ok());
+    state.is_some_and(|(_, special)| special != Some(SpecialState::Unrecognized))
+}
+
+/// Whether the rows name listed hosts, or most of their power states are known.
+pub(crate) fn shows_single_vms(mapped: &MappedTable<'_>, hosts: &ListedHosts) -> bool {
+    let cells = |column| mapped.entries().filter_map(move |entry| entry.text(column));
+    // Under “Running”, numbers above 1 are no states.
+    let are_counts = mapped.header.find_phrase("running") == mapped.index_of(Column::Power)
+        && cells(Column::Power).any(|cell| cell.parse::<u32>().is_ok_and(|number| number > 1));
+    hosts.are_named_in(&cells(Column::CurrentHost).collect())
+        || !are_counts
+            && 2 * mapped.entries().filter(has_power_state).count() > cells(Column::Power).count()
+}
