@@ -1,11 +1,11 @@
 // Imports the same input in the web app and in the CLI.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { built, captured } from './cli.mjs';
-import { appStarted, rendered } from './harness.mjs';
+import { appStarted, dist, rendered } from './harness.mjs';
 
 const fileName = (index) => `input${index}`;
 
@@ -45,8 +45,8 @@ export const paste = (page, [text]) =>
 
 /** Opens the app without saved plans. The column mappings of earlier imports stay. */
 export async function restart(page, served) {
-  await page.route('**/blank', (route) => route.fulfill({ contentType: 'text/html', body: '' }), { times: 1 });
-  await page.goto(`${served.url}blank`);
+  // The app saves when it is left, so the storage is cleared from another document.
+  await page.goto(served.url + readdirSync(dist).find((name) => name.endsWith('.svg')));
   await page.evaluate(() => {
     sessionStorage.clear();
     for (const key of Object.keys(localStorage)) if (!key.includes('.columns.')) localStorage.removeItem(key);

@@ -23,6 +23,7 @@ use crate::headers::columns::{Column, split_commas};
 use crate::headers::header_row::{HeaderRow, RowKind};
 use crate::inventory::TableColumns;
 use crate::layout::size_tables::GENERATED_NAME;
+use crate::layout::source::Layout;
 use crate::layout::split::TableBody;
 use crate::problems::{Problems, RowProblem};
 use crate::values::amounts::{self, is_clock, is_unit, read_megahertz, read_memory};
@@ -50,6 +51,7 @@ pub(crate) struct MappedTable<'a> {
     decimal: DecimalSeparator,
     /// The delimiter between cells, which helps to interpret the separators within a number.
     separator: char,
+    pub(crate) layout: Layout,
     /// Whether its usage columns have fractions, as a spreadsheet stores percentages.
     has_fractions: bool,
 }
@@ -80,7 +82,7 @@ impl<'a> MappedTable<'a> {
         body: TableBody<'a>,
         problems: &mut Problems,
     ) -> MappedTable<'a> {
-        let TableBody { sheet, rows, separator, decimal } = body;
+        let TableBody { sheet, rows, separator, decimal, layout } = body;
         let mut table = MappedTable {
             kind,
             // Assigned when the table is added to the inventory.
@@ -94,6 +96,7 @@ impl<'a> MappedTable<'a> {
             decimal,
             rows,
             separator,
+            layout,
             has_fractions: false,
         };
         let are_hosts = mapping.iter().any(|(column, _)| column.is_host_only());

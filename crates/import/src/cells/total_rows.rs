@@ -31,6 +31,7 @@ use crate::headers::columns::Column;
 use crate::headers::header_row::RowKind;
 use crate::layout::captions;
 use crate::layout::labels::{Statistic, SummaryLabel, UNNAMED, is_group, parse_label};
+use crate::layout::source::Layout;
 use crate::problems::Problems;
 use crate::report::first_few;
 use crate::values::without_pieces;
@@ -73,7 +74,8 @@ pub(crate) fn find_total_rows(
         return totals;
     }
     let mut rows = LabeledRows::new(table, kind);
-    if !table.format.is_empty() && !rows.may_have_added_rows() {
+    if !table.format.is_empty() && (table.layout == Layout::Records || !rows.may_have_added_rows())
+    {
         return totals;
     }
     let group_headings = match kind {

@@ -3,14 +3,19 @@
 //! The evidence is a type column (“Type”, “Role”), a yes/no column (“Virtual”), or a virtual hardware
 //! model. Under any other header, most cells must be words for hosts and VMs.
 
+use std::collections::BTreeSet;
+
 use headroom_model::base::code;
 
 use crate::decode::sheet::Row;
 use crate::headers::column_header::{ColumnHeader, compact};
 use crate::headers::header_row::{Recognized, RowKind};
 use crate::headers::vocabulary::is_one_of;
+use crate::layout::labels::{Statistic, parse_label};
 use crate::layout::split::Table;
 use crate::problems::Problems;
+use crate::report::list_names;
+use crate::values::platforms::is_product;
 use crate::values::states::parse_bool;
 
 /// The classification of a row.
@@ -133,7 +138,8 @@ impl LabelColumn {
 fn label_from_keyword(cell: &str) -> Option<RowLabel> {
     let keyword = compact(cell);
     let entry = LABEL_KEYWORDS.iter().find(|(_, keywords)| is_one_of(&keyword, keywords));
-    entry.map(|(label, _)| *label)
+    let is_host_of_product = keyword.strip_suffix("host").is_some_and(is_product);
+    entry.map(|(label, _)| *label).or(is_host_of_product.then_some(RowLabel::Hypervisor))
 }
 
 /// Also accepts the header words for a host or a VM, and a phrase such as “Linux VM”.
@@ -171,10 +177,12 @@ fn label_from_model(cell: &str) -> Option<RowLabel> {
 pub(crate) fn split_by_row_kind<'a>(table: Table<'a>, problems: &mut Problems) -> Vec<Table<'a>> {
     let column = if table.has_vendor_format() { None } else { LabelColumn::find(&table) };
     let Some(column) = column else {
+        warn_about_unknown_types(&table, problems);
         return vec![table];
     };
     let has_label = |label| table.rows.iter().any(|row| column.label(row) == Some(label));
     let (has_hypervisors, has_vms) = (has_label(RowLabel::Hypervisor), has_label(RowLabel::Vm));
+    let has_hosts = has_hypervisors || has_label(RowLabel::Physical);
     // The host rows under each cluster heading. The first group has no heading.
     let mut hosts: Vec<(String, Vec<Row<'a>>)> = vec![(String::new(), Vec::new())];
     let (mut vms, mut skipped) = (Vec::new(), Vec::new());
@@ -189,6 +197,9 @@ pub(crate) fn split_by_row_kind<'a>(table: Table<'a>, problems: &mut Problems) -
                 if let Some((_, rows)) = hosts.last_mut() {
                     rows.push(*row);
                 }
+            }
+            None if has_vms && has_hosts && is_blank && is_total_of_hosts(column.row_name(row)) => {
+                skipped.push(column.row_name(row))
             }
             // An unknown type, such as an appliance, is assumed to run on a host.
             None if has_vms => vms.push(*row),
@@ -207,7 +218,6 @@ pub(crate) fn split_by_row_kind<'a>(table: Table<'a>, problems: &mut Problems) -
         "marked as neither a host nor a VM and left out",
         "To include a row, set its type to “Host” or “VM”.",
     );
-    let has_hosts = hosts.iter().any(|(_, rows)| !rows.is_empty());
     let make_part = |kind, rows: Vec<Row<'a>>| {
         let lacks_name = table.header.recognize() == Recognized::No && column.index > 0;
         let mut header = if lacks_name {
@@ -216,7 +226,9 @@ pub(crate) fn split_by_row_kind<'a>(table: Table<'a>, problems: &mut Problems) -
             table.header.with_row_kind(kind)
         };
         // Under “Cores / vCPUs”, the slash separates the two kinds of rows.
-        if let Some(index) = header.find_phrase("core per vcpu").filter(|_| has_vms && has_hosts) {
+        if let Some(index) =
+            header.find_phrase("core per vcpu, cpu core").filter(|_| has_vms && has_hosts)
+        {
             header.set_meaning(index, "core");
         }
         let mut part = table.with_rows(kind, header, rows);
@@ -235,6 +247,35 @@ pub(crate) fn split_by_row_kind<'a>(table: Table<'a>, problems: &mut Problems) -
     let hosts: Vec<Table<'a>> = hosts.collect();
     let parts = hosts.into_iter().chain([make_part(RowKind::Vms, vms)]);
     parts.filter(|part| !part.rows.is_empty()).collect()
+}
+
+/// Whether a name is a phrase such as “Total physical”.
+fn is_total_of_hosts(name: &str) -> bool {
+    let means_hosts =
+        |word| matches!(label_from_keyword(word), Some(RowLabel::Hypervisor | RowLabel::Physical));
+    parse_label(name).is_some_and(|label| label.statistic == Statistic::Sum)
+        && name.trim_end_matches('s').split(' ').any(means_hosts)
+}
+
+/// Warns if a type column marks only some rows of a host table as hosts.
+fn warn_about_unknown_types(table: &Table<'_>, problems: &mut Problems) {
+    let are_hosts =
+        table.recognized() == Recognized::As(RowKind::Hosts) && !table.has_vendor_format();
+    let Some(index) = table.header.find_phrase("type").filter(|_| are_hosts) else { return };
+    let types = BTreeSet::from_iter(
+        table.rows.iter().map(|row| row.cell(index).trim()).filter(|cell| !cell.is_empty()),
+    );
+    let (known, unknown): (Vec<_>, Vec<_>) =
+        types.into_iter().partition(|cell| label_from_phrase(cell).is_some());
+    if !known.is_empty() && !unknown.is_empty() {
+        let cause =
+            format!("The rows with these types are read as hosts: {}.", list_names(&unknown));
+        problems.warn_input(
+            code::LOST_MEANING,
+            cause,
+            "If some are VMs, use the types “Host” and “VM”.",
+        );
+    }
 }
 
 impl LabelColumn {

@@ -466,6 +466,7 @@ impl<'a> Table<'a> {
             rows,
             separator: self.source.separator,
             decimal: self.source.decimal,
+            layout: self.source.layout,
         }
     }
 
@@ -582,4 +583,5 @@ pub(crate) struct TableBody<'a> {
     pub(crate) rows: Vec<Row<'a>>,
     pub(crate) separator: char,
     pub(crate) decimal: DecimalSeparator,
+    pub(crate) layout: Layout,
 }

@@ -370,16 +370,10 @@ fn check_required_columns(mapped: &MappedTable<'_>, kind: RowKind) -> Option<Pro
 }
 
 fn unrecognized_table_error(recognized: Recognized, table: &Table<'_>) -> Problem {
-    const MIXED: &str =
-        "If the table has both, add a column “Type” with “Host” or “VM” in each row.";
-    if recognized == Recognized::Ambiguous {
-        return refusal(
-            code::AMBIGUOUS_TABLE,
-            "The header does not show whether the rows are hosts or VMs.".to_owned(),
-            &format!("Call the column of names “Host” or “VM”. {MIXED}"),
-        );
-    }
-    if let Some((format, missing)) = formats::near_match(&table.header) {
+    // A table of flavors has the columns of any typed list.
+    let near_match =
+        formats::near_match(&table.header).filter(|(format, _)| format.rows != RowKind::Sizes);
+    if let Some((format, missing)) = near_match {
         return refusal(
             code::MISSING_COLUMN,
             format!("This looks like {}, but the column “{missing}” is missing.", format.name),
@@ -387,17 +381,24 @@ fn unrecognized_table_error(recognized: Recognized, table: &Table<'_>) -> Proble
         );
     }
     if table.header.has_memory() {
+        let code = if recognized == Recognized::Ambiguous {
+            code::AMBIGUOUS_TABLE
+        } else {
+            code::UNKNOWN_KIND
+        };
         let cause = format!(
-            "{}The table at row {} (“{}”) has memory sizes, but no known column of names.",
+            "{}The header of the table “{}” does not show whether the rows are hosts or VMs.",
             table.message_prefix(),
-            table.line,
             excerpt(table.first_header())
         );
-        return refusal(
-            code::UNKNOWN_KIND,
-            cause,
-            &format!("Call that column “Host” or “VM”. {MIXED}"),
+        let has_names = table.header.with_chosen_kind(RowKind::Vms).recognize() != Recognized::No;
+        let option =
+            if has_names { ", or use --read-as TABLE=hosts or TABLE=vms in the CLI" } else { "" };
+        let action = format!(
+            "Call the column of names “Host” or “VM”{option}. A table with both needs the columns “Name” and \
+             “Type”, with the types “Host” and “VM”."
         );
+        return refusal(code, cause, &action);
     }
     unknown_table_error(&table.source.location())
 }

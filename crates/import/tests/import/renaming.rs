@@ -7,8 +7,8 @@ use headroom::format::import::{Opened, Options, open_each};
 use headroom_import::formats_described;
 use proptest::prelude::RngExt as _;
 use proptest::test_runner::{RngAlgorithm, TestRng};
-use test_support::clusters::seeds;
 use test_support::inventories::sources;
+use test_support::oracle::{is_full, rotating};
 use test_support::samples::{collected, inventories, platforms};
 
 /// Marks the start and the end of a name in a template.
@@ -158,7 +158,7 @@ fn figures(clusters: &[Opened]) -> Vec<String> {
 fn header_words_as_names_change_no_answer() {
     let (words, mut faults, mut assessed) = (header_words(), Vec::new(), 0);
     for (number, template) in (0..).zip([table_templates(), sample_templates()].concat()) {
-        for seed in seeds(&[], 4) {
+        for seed in if is_full() { 0..24 } else { rotating(1) } {
             let mut rng = TestRng::from_seed(
                 RngAlgorithm::ChaCha,
                 &(seed << 16 | number).to_le_bytes().repeat(4),

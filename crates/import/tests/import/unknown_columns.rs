@@ -97,7 +97,11 @@ fn a_guests_own_hostname_is_no_host() {
         let [a, b] = cells;
         let opened =
             open(&format!("{HOSTS}Role,Hostname,vCPU,RAM (GB)\nMail,{a},2,8\nShop,{b},2,8"));
-        assert_eq!((opened.plan.vm_count(), is_incomplete(&opened)), (2, is_doubt), "{cells:?}");
+        assert_eq!(
+            (opened.plan.vm_count(), has(&opened, code::UNLISTED_HOST)),
+            (2, is_doubt),
+            "{cells:?}"
+        );
     }
 }
 
@@ -128,10 +132,14 @@ fn the_cells_of_a_column_can_separate_hosts_from_vms() {
         ("Name,P/V,Cores", "Physical", "Virtual"),
         ("Nom,Type,Cores", "Serveur physique", "Machine virtuelle"),
         ("Name,Type,Cores / vCPUs", "Host", "VM"),
+        ("Name,Type,CPU cores", "Proxmox host", "VM"),
         ("Thing,Sort of thing,Cores", "ESXi host", "Linux VM"),
     ] {
-        let text = format!("{header},RAM (GB)\nn1,{host},16,128\nn2,{host},16,128\nweb,{vm},4,8");
+        let text = format!(
+            "{header},RAM (GB)\nn1,{host},16,128\nn2,{host},16,128\nweb,{vm},4,8\nTotal physical,,32,256"
+        );
         let plan = open(&text).plan;
+        assert_eq!(plan.vm_count(), 1, "{text}");
         assert_eq!(
             (plan.host_count(), plan.hosts[0].cores, plan.vms[0].vcpus),
             (2, 16, 4),
@@ -146,4 +154,10 @@ fn mem_with_a_unit_is_the_configured_memory() {
         open("VMID,Name,Mem (MB)\n100,web,2048").plan.vms[0].memory.assigned().kib(),
         2 << 20
     );
+}
+
+#[test]
+fn an_unknown_type_beside_hosts_is_named() {
+    let opened = open("Nome,Tipo,Core,RAM (GB)\nn1,Nodo,16,128\nweb,Ospite,2,8");
+    assert!(opened.problems.iter().any(|problem| problem.cause.contains("Ospite")), "{opened:?}");
 }
