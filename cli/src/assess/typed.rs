@@ -55,7 +55,9 @@ impl TypedOptions {
             }
         }
         let mut input = input.finish(overrides)?;
-        input.selection.entries_mut().into_iter().flatten().for_each(ask_for_hosts);
+        if let Selection::One(opened) = &mut input.selection {
+            ask_for_hosts(opened);
+        }
         Ok(input)
     }
 

@@ -23,7 +23,10 @@ fn options_complete_a_file_as_a_second_table_does() {
     ] {
         let completed = run_assess(&["-", option, size], file);
         assert_eq!(completed.stdout, run_assess(&["-"], &format!("{file}\n{table}")).stdout);
-        assert!(completed.status == 0 && completed.stdout.contains("Safe"), "{completed:?}");
+        assert!(
+            completed.status == 0 && completed.stdout.contains("hosts can fail"),
+            "{completed:?}"
+        );
     }
 }
 

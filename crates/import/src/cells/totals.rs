@@ -38,7 +38,9 @@ fn is_memory_usage(header: &ColumnHeader) -> bool {
 pub(crate) fn bare_usage_column(header: &HeaderRow) -> Option<usize> {
     let columns = header.columns().enumerate().skip_while(|(_, header)| !header.matches("memory"));
     let mut columns = columns.take_while(|(_, header)| !header.matches("disk"));
-    let plain = columns.find(|(_, header)| header.matches("used")).map(|(index, _)| index);
+    let plain = columns
+        .find(|(_, header)| ColumnHeader::new(&header.key).matches("used"))
+        .map(|(index, _)| index);
     header.find_key("maxmem").and(header.find_key("mem")).or(plain)
 }
 

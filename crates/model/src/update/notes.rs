@@ -35,6 +35,10 @@ pub(super) fn update(
         incoming.push(note);
     }
     let has_vms = !plan.vms.is_empty();
+    // VMs with a host are known to be single machines.
+    if plan.vms.iter().all(|vm| vm.current_host(0).is_some()) {
+        incoming.retain(|note| !note.assumes_single_vms() || earlier.contains(note));
+    }
     plan.edit_findings(|notes| {
         notes.retain(|old| {
             !old.is_about_host_usage() && still_holds(old, &incoming, &closed_gaps, stated)
