@@ -91,7 +91,7 @@ test('three clusters are sized together and reported in eight steps', async (t) 
   await button(page, 'Edit the replacement options').click();
   await page.getByRole('button', { name: /^Open as a plan/ }).first().click();
   await verdictOf(page).getByText(/Any 1 of 3 hosts can fail/).waitFor();
-  assert.match(await page.locator('header.top').innerText(), /New cluster on .*3 hosts · 18 VMs/s);
+  assert.match(await page.locator('header.top').innerText(), /North on Proxmox VE.*3 hosts · 18 VMs/s);
   assert.deepEqual(problems, []);
 });
 
