@@ -16,6 +16,14 @@
   // Whoever has a plan, opens a link or another view does not see the example first.
   if ((kept('headroom.last.v2') ?? kept('headroom.plan.v1')) !== null || location.hash.length > 1) root.dataset.opening = '';
 
+  // The bar counts the bytes of the code for a first answer, as they are after decompression.
+  let downloaded = 0;
+  const advance = (bytes) => {
+    downloaded += bytes;
+    document.querySelector('#opening progress')?.setAttribute('value', downloaded);
+  };
+  globalThis.download = ({ body }) => body.pipeTo(new WritableStream({ write: ({ length }) => advance(length) })).catch(() => {});
+
   // A worker compiles the module beside the first paint; nothing where that fails. From a distant server its script
   // would cost a round trip before the module even sets out: then that is asked for at once, and `main.js` compiles it.
   const [{ requestStart, responseEnd } = {}] = performance.getEntriesByType('navigation');
@@ -29,7 +37,7 @@
     globalThis.compiled = new Promise((resolve) => {
       try {
         const loader = new Worker('./load.js', { type: 'module' });
-        loader.onmessage = ({ data }) => resolve(data);
+        loader.onmessage = ({ data }) => (typeof data === 'number' ? advance(data) : resolve(data));
         loader.onerror = () => resolve(null);
       } catch {
         resolve(null);

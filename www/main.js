@@ -5,6 +5,7 @@ import { joinTo, prefetch } from './parts.js';
 async function compile(address) {
   const response = await fetch(address);
   if (!response.ok) throw new Error(`${response.status} for ${address.pathname}`);
+  globalThis.download(response.clone());
   // Some hosts do not know the type of such files.
   return response.headers.get('content-type')?.startsWith('application/wasm')
     ? WebAssembly.compileStreaming(response)

@@ -43,6 +43,6 @@ export const __wasm_split_load_views = loader(...FILES.views);
 
 /** Downloads the code for the first answers while the user types, and then the other views. */
 export async function prefetch() {
-  await Promise.allSettled(FILES.usual.map(async (file) => (await fetch(new URL(file, import.meta.url))).blob()));
+  await Promise.allSettled(FILES.usual.map(async (file) => globalThis.download(await fetch(new URL(file, import.meta.url)))));
   await Promise.allSettled(FILES.ui.map(join));
 }

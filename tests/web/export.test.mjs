@@ -151,7 +151,7 @@ test('the summary has one page, the details at most four, and the appendices eve
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   const summary = await printed(page, 'short');
   assert.equal(summary.length, 1);
-  for (const part of [/^1 \/ \d Example: 120 virtual servers on 12 hosts/, /Safe: Any 1 of 12 hosts can fail/, /Down after a host failure [\d.]+ min/, / 5 more VMs of 8 GiB/, /Nothing needs fixing\. Optional: Buy 1 host of 96 GiB and \d+ cores\./, /Hosts fail simultaneously/]) {
+  for (const part of [/^1 \/ \d Example: 120 virtual servers on 12 hosts/, /Safe: Any 1 of 12 hosts can fail/, /Down after a host failure: [\d.]+ min/, / 5 more VMs of 8 GiB/, /Nothing needs fixing\. Optional: Buy 1 host of 96 GiB and \d+ cores\./, /Hosts fail simultaneously/]) {
     assert.match(inOneLine(summary), part);
   }
   assert.equal(await page.getByRole('img', { name: 'A link to this plan, without names' }).count(), 1);
@@ -160,7 +160,7 @@ test('the summary has one page, the details at most four, and the appendices eve
 
   const detailed = await printed(page, 'report');
   assert.ok(detailed.length <= 4, `${detailed.length} pages`);
-  assert.match(inOneLine(detailed), /hosts can fail.* moves in .* Spread the VMs evenly .* Findings .* What happens if .* Patching takes about /);
+  assert.match(inOneLine(detailed), /hosts can fail.* moves in .* Spread the VMs evenly\. .* Findings .* If hv\d+ fails .* Patching takes about /);
   assert.doesNotMatch(inOneLine(detailed), /Appendix|Calculating/);
 
   const pages = await printed(page, 'report', includeAppendices);

@@ -371,6 +371,11 @@ export async function hideNames(page, isHidden = true) {
 /** The status and the headline, which the overview's header and the top bar of other views contain. */
 export const verdictOf = (page) => page.locator('output.verdict');
 
+/** Unfolds the overview's advice. */
+export async function openAdvice(page) {
+  if ((await page.locator('#fixes > details').getAttribute('open')) === null) await page.locator('#advice').click();
+}
+
 /** Shows the script of a change, copies it, and returns the copied text. */
 export async function copyCommands(page) {
   await page.evaluate(() => {

@@ -27,7 +27,6 @@ test('the overview draws the worst failure to scale', async (t) => {
   await context.addInitScript((plan) => localStorage.setItem('headroom.plan.v1', plan), JSON.stringify(clusterAtRisk('hyper-v-2022')));
   const { page, problems } = await openPage(context, await servePage(t));
   const card = page.locator('#worst-failure');
-  await card.getByRole('button', { name: 'Show the worst failure' }).click();
   await card.getByRole('button', { name: 'Fail pve-01', pressed: true }).waitFor();
   const down = card.locator('.board-row.is-down');
   assert.equal(await down.locator('> :last-child').innerText(), '7 GiB short on pve-03');
@@ -37,6 +36,7 @@ test('the overview draws the worst failure to scale', async (t) => {
   await card.getByRole('button', { name: 'Restore all hosts' }).click();
   await down.waitFor({ state: 'detached' });
   await card.getByRole('button', { name: 'Fail pve-04' }).press('Enter');
+  await card.getByRole('button', { name: 'After the fix' }).click();
   await card.getByText('4 VMs restarted here.').waitFor();
   await card.getByRole('button', { name: 'Now', exact: true }).click();
   await card.getByText('3 VMs restarted here.').waitFor();
@@ -53,12 +53,9 @@ test('the overview draws the predicted restarts of a scheduler that overcommits'
   await page.locator('.verdict').getByText('If pve-01 fails, HA restarts db, but pve-02 is overcommitted by 8 GiB').waitFor();
   await page.locator('.next-step-line').waitFor();
   assert.equal(await page.locator('[data-check="restart"]').count(), 0, 'one cause has one line');
-  await card.getByRole('button', { name: 'Show the worst failure' }).click();
-  await card.getByText('pve-02 is also at risk').waitFor();
-  await card.getByRole('button', { name: 'Restore all hosts' }).click();
+  await card.getByText('8 GiB over').waitFor();
   await card.getByRole('button', { name: 'Fail pve-02', pressed: false }).click();
-  await card.getByRole('button', { name: 'Now', exact: true }).click();
-  await card.getByText('What happens if pve-02 fails').waitFor();
+  await card.getByText('If pve-02 fails').waitFor();
   await card.getByText('Its only VM restarts. This outcome is possible, not certain.').waitFor();
   await card.getByText(/^\d+ GiB over$/).waitFor();
   await card.getByRole('link', { name: 'What to do' }).click();

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { getDocumentProxy } from 'unpdf';
-import { accessibilityProblems, appStarted, copyCommands, journey, launchBrowser, openPage, openView, servePage, settled, verdictOf } from './harness.mjs';
+import { accessibilityProblems, appStarted, copyCommands, journey, launchBrowser, openAdvice, openPage, openView, servePage, settled, verdictOf } from './harness.mjs';
 import { plain } from './js-plans.mjs';
 
 const region = (page, name) => page.getByRole('region', { name, exact: true });
@@ -116,12 +116,13 @@ test('a preview survives a reload, follows undo, and changes the plan only when 
   // With both small VMs on one host, any host could fail.
   const { page, problems } = await openCluster(t, await servePage(t), plain([64, 64, 64], [[48, 0], [24, 1], [24, 2]]));
   await settled(page);
+  await openAdvice(page);
   const [, vm, from, to] = /(v\d)\s+(h\d) → (h\d)/.exec(await page.locator('#fixes').innerText());
   assert.ok((await copyCommands(page)).includes(`Name = '${vm}'; From = '${from}'; To = '${to}'`));
 
   await page.waitForFunction(() => storedPlan());
   const today = await stored(page);
-  await button(page, 'Preview this fix').click();
+  await button(page, 'Preview the fix').click();
   await page.waitForFunction(() => Object.keys(localStorage).some((key) => key.includes('.proposal.')));
   await page.reload();
   await appStarted(page);
@@ -163,7 +164,7 @@ test('the summary of 64 hosts with long names and several findings has one page'
   for (const one of plan.vms) one.currentHosts = one.currentHosts.map(long);
   const { page, problems } = await openCluster(t, await servePage(t), plan);
   await settled(page);
-  await button(page, 'Preview this fix').click();
+  await button(page, /^Preview (the|this) fix$/).click();
   await openView(page, 'short');
   await region(page, 'After this change').locator('.pill').waitFor();
   assert.match(await onePage(page), /Change settings, move \d+ VMs.*Today Not safe.*After this change Unconfirmed/);

@@ -27,7 +27,7 @@ async function describeCluster(page, user, chooseStorage) {
 
 test('four Proxmox hosts with Ceph and three VM sizes get their verdict in seven steps', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
-  const capacity = page.locator('.failure-loads .board-row').first().getByText('short');
+  const capacity = page.locator('.load-figures dd').first().getByText('short');
 
   const user = journey();
   await describeCluster(page, user, async () => {

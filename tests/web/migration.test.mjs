@@ -103,8 +103,8 @@ test('the transport that the overview recommends can be chosen for the cluster',
     vms: [{ name: 'db', memoryMib: 65536, vcpus: 4, currentHosts: ['pve1'] }],
   }));
   await page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer });
-  const card = page.locator('[aria-label="Migration downtime"]');
-  const [, seconds] = /would take (\d+)/.exec(await card.getByText('insecure mode').textContent());
+  const card = page.locator('[aria-label=Migration]');
+  const [, seconds] = /would take (\d+)/.exec(await page.locator('.migration-line', { hasText: 'insecure mode' }).textContent());
   await openView(page, 'migration');
   await page.getByLabel('Insecure (unencrypted)').click();
   await page.locator('.migration-effect').getByText(`takes ${seconds} s`).waitFor();

@@ -1,7 +1,7 @@
 // What happens to the plan of somebody who uses the page?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, chooseFromMenu, hideNames, launchBrowser, openField, openPage, openPlan, openView, partOf, servePage, settled, verdictOf, viewOf } from './harness.mjs';
+import { accessibilityProblems, chooseFromMenu, hideNames, launchBrowser, openAdvice, openField, openPage, openPlan, openView, partOf, servePage, settled, verdictOf, viewOf } from './harness.mjs';
 
 const HOSTS = { hash: '#/plan' };
 const name = (page) => page.getByLabel('Plan name');
@@ -377,6 +377,7 @@ test('a range from a spreadsheet goes into the table, which can be sorted and ch
 test('what-if controls open a preview and leave the plan unchanged', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   const side = (name) => page.getByRole('region', { name, exact: true });
+  await openAdvice(page);
   await page.getByText('What if I add hosts or VMs?').click();
   await page.getByRole('button', { name: 'More: More hosts like hv10' }).click();
   await side('After this change').getByText('Any 2 of 13 hosts can fail').waitFor();

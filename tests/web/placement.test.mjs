@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 
-import { accessibilityProblems, copyCommands, FULL_ONLY, launchBrowser, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
+import { accessibilityProblems, copyCommands, FULL_ONLY, launchBrowser, openAdvice, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
 import { plain } from './js-plans.mjs';
 
 const button = (scope, name) => scope.getByRole('button', { name, exact: true });
@@ -44,7 +44,8 @@ test('an unsafe placement leads with the moves of the first fix, which are previ
   await page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer });
   await verdictOf(page).getByText('Not safe').waitFor();
   await settled(page);
-  assert.match(await page.locator('#fixes h3').first().innerText(), /^Move \S+ from \S+ to \S+$/);
+  assert.match(await page.locator('.next-step-line li').innerText(), /^Move \S+ from \S+ to \S+\./);
+  await openAdvice(page);
   const [, vm, host] = /(v[12])\s+h[12] → (h[12])/.exec(await page.locator('#fixes').innerText());
   const title = `Move ${vm} to ${host}`;
   const fixScript = await copyCommands(page);
@@ -170,7 +171,7 @@ test('dragged VMs survive edits, another view, a new visit and a link, and undo 
   await button(page, 'Use this placement').click();
   await openView(page, 'overview');
   await page.getByText('Your VMs keep their hosts').waitFor();
-  await has(page, 5);
+  await page.getByRole('img', { name: /^host02: (failed with )?5 VMs/ }).waitFor();
   assert.deepEqual(problems, []);
 });
 

@@ -65,7 +65,6 @@ test('a pasted cluster is answered, and a pasted list updates its VMs', async (t
   await page.getByRole('dialog').getByRole('button', { name: 'Import' }).click();
   await verdict(page).getByText(/If \S+ fails, .* cannot restart/).waitFor();
   await settled(page);
-  await page.getByRole('button', { name: 'Show the worst failure' }).click();
   await page.locator('#worst-failure .is-down').getByText(/^2 GiB short on /).waitFor();
   await paste(page, 'Name;Memory (GB);vCPU;Host\nsql;1,5;2;one\nweb;1;1;two\nbad;lots;1;two\n');
   await page.getByRole('dialog').getByRole('listitem').getByText(/“lots” is not a number/).waitFor();

@@ -23,8 +23,8 @@ const assertIncludes = (whole, part) => assert.ok(whole.includes(part), `“${pa
 
 /** The statements of the three cards, without their controls and the references to the advice, which reports omit. */
 async function cards(scope) {
-  const parts = await texts(scope, '.verdict-card h2, .second-plan, .failure-loads > :first-child, .answer-card h2, .answer-card .board');
-  const lines = await texts(scope, '.headroom-line > p:first-child, .larger-headroom > b');
+  const parts = await texts(scope, '.verdict-card h2, .second-plan, .failure-loads > :first-child, .hero, .figure-line, .picture-head > p, .verdict-picture .board');
+  const lines = await texts(scope, '.headroom-line, .larger-headroom > b');
   return [...parts.map((part) => part.replace(/ See the advice for [^.]+\./g, '')), ...lines];
 }
 
@@ -35,7 +35,7 @@ async function readOverview(page) {
   const step = (await texts(page, '.next-step-line :is(p, li)')).join(' ');
   const leads = headline.endsWith('as below.');
   const single = (figure = '0') => (leads ? ['0', figure] : [figure]);
-  const advice = await texts(page, '#fixes .is-best h3');
+  const advice = await page.locator('#fixes .is-best h3').evaluateAll((titles) => titles.map(({ title, textContent }) => title || textContent));
   return {
     status: await text(page, '.verdict .word'),
     failures: table.length > 0 ? table.slice(0, 2) : single(/Any (\d+) of/.exec(headline)?.[1]),
@@ -134,8 +134,6 @@ test('every view and both reports match the overview', async (t) => {
       assert.deepEqual([overview.status, overview.failures], expected);
       assert.doesNotMatch(overview.cards[0], /list:|check is unconfirmed/);
       if (name === 'Typed') await assertOnePlacement(page);
-      await page.getByRole('button', { name: 'Show the worst failure' }).click();
-      await page.locator('.failure-outcome').waitFor();
       await forEachPlan(page, overview, () => settled(page));
 
       for (const key of Object.keys(ROUTES).filter((route) => !['overview', 'clusters', 'new'].includes(route))) {
@@ -170,8 +168,8 @@ async function assertOnePlacement(page) {
   const board = page.locator('#worst-failure');
   const own = () => board.locator('.board-bar').evaluateAll((bars) => bars.map((bar) => bar.querySelectorAll('.vm:not(.is-moved) title')).map((titles) => [...titles].map((title) => title.textContent)));
   const before = await own();
-  await board.getByRole('button', { name: /^Fail / }).first().click();
-  await board.locator('.is-failed').waitFor();
+  await board.getByRole('button', { name: /^Fail /, pressed: false }).first().click();
+  await settled(page);
   assert.deepEqual(await own(), before);
   await board.getByRole('button', { name: 'Restore all hosts' }).click();
   await board.locator('.is-failed').waitFor({ state: 'detached' });

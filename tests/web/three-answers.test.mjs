@@ -45,10 +45,12 @@ async function openFreshProfile(t, options, url) {
 
 async function readAnswers(page) {
   await read(page, '.verdict', /^Safe: Any 2 of 4 hosts can fail/);
+  await page.evaluate(() => document.querySelector('.answer-foot details').setAttribute('open', ''));
   await read(page, '.memory-sum', /^The VMs need \d+\sGiB with overhead\. Without one host.*2 hosts fail.*free\s+3 hosts fail.*short/s);
   await read(page, '.headroom-line', /^\d+ more VMs of 4 GiB/);
-  await read(page, '[aria-label="Migration downtime"]', /48\sGiB VM moves in \d+\ss, and pauses for \d+\sms.*At 25 Gbit\/s.*quick migration/s);
-  await read(page, '[aria-label=Placement]', /host01.*host04.*48/s);
+  await read(page, '[aria-label=Migration]', /\d+\sms\spause.*48\sGiB VM moves in \d+\ss/s);
+  await read(page, '.migration-line', /quick migration/);
+  await read(page, '.verdict-picture .board', /host01.*host04.*48/s);
   return read(page, '.three-answers', /^(?!.*Calculating)./s);
 }
 
@@ -94,8 +96,8 @@ test('a phone shows the answers of a saved cluster first, and Migration starts f
   const status = await page.locator('.top-status').boundingBox();
   assert.ok(status.y >= 0 && status.y < 56, 'the status stays in view');
 
-  const title = await page.locator('[aria-label="Migration downtime"] h2').textContent();
-  const times = /moves in (.*), and pauses for (.*)/.exec(title.replaceAll('\u00a0', ' ')).slice(1);
+  const figure = await page.locator('[aria-label=Migration]').textContent();
+  const times = /^Migration(.*) pause.* moves in (.*? \w+)\./.exec(figure.replaceAll('\u00a0', ' ')).slice(1);
   await openView(page, 'migration');
   await settled(page);
   assert.match(await page.locator('.migration-subject').innerText(), /^96 GiB VM.*25 GbE/);
@@ -120,7 +122,7 @@ test('the cards change together, and outdated ones are marked and keep their pla
       const current = (selector) => [...document.querySelectorAll(selector)].find((element) => !element.closest('.pending, .stale'));
       const counts = [
         /of (\d+) hosts/.exec(current('.verdict')?.textContent)?.[1],
-        current('[aria-label=Placement]')?.querySelectorAll('.board-row').length,
+        current('.verdict-picture')?.querySelectorAll('[data-fail]').length,
         current('.verdict-card') && document.querySelector('#host-size-1-count').getAttribute('data-typed'),
       ];
       globalThis.states.add(`${cards.length} cards, ${new Set(counts.filter(Boolean).map(Number)).size <= 1 ? 'one plan' : counts}`);
@@ -137,7 +139,7 @@ test('the cards change together, and outdated ones are marked and keep their pla
     await verdictOf(page).getByText(`of ${hosts} hosts`).waitFor();
     await settled(page);
   }
-  assert.deepEqual(await page.evaluate(() => [...globalThis.states]), ['3 cards, one plan']);
+  assert.deepEqual(await page.evaluate(() => [...globalThis.states]), ['4 cards, one plan']);
   assert.deepEqual(problems, []);
 });
 
@@ -160,6 +162,7 @@ test('the CPU peak and one link field edit the plan, and imported names stay out
 
   const field = page.getByRole('textbox', { name: 'Migration link' });
   await page.getByPlaceholder('10 (assumed)', { exact: true }).fill('2.5');
+  await page.getByText('Reasons and calculation').click();
   await page.getByText(/At 10\sGbit\/s it would take/).waitFor();
 
   await openView(page, 'migration');

@@ -71,7 +71,7 @@ function clustersWithFixes() {
   return platforms.flatMap((platform) => kinds.map((plan, at) => ({ ...plan, version: 3, platform, name: `${platform}-${at}` })));
 }
 
-test('a verdict with a fix or a condition starts with its status, and has a median of at most 90 words', async (t) => {
+test('a verdict with a fix or a condition starts with its status, and has a median of at most 90 words beside its board', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   const [card, words] = [page.locator('.verdict-card:not(.pending, .stale)'), []];
   for (const plan of clustersWithFixes()) {
@@ -82,7 +82,8 @@ test('a verdict with a fix or a condition starts with its status, and has a medi
     const text = await card.innerText();
     assert.match(text, /^(Not safe|Unconfirmed)/, plan.name);
     assert.equal(await card.locator('button.primary').count(), 1, plan.name);
-    words.push(text.match(/\S*[\p{L}\d]\S*/gu).length);
+    const count = (part) => part.match(/\S*[\p{L}\d]\S*/gu).length;
+    words.push(count(text) - count(await card.locator('.verdict-picture').innerText()));
   }
   words.sort((first, second) => first - second);
   t.diagnostic(`words: ${words}`);

@@ -1,7 +1,7 @@
 // The views "Add VMs" and "Host down or drained", and the overview that leads to them.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, copyCommands, hideNames, journey, launchBrowser, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
+import { accessibilityProblems, copyCommands, hideNames, journey, launchBrowser, openAdvice, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
 import { plain } from './js-plans.mjs';
 
 const PHONE = { width: 390, height: 844 };
@@ -198,7 +198,6 @@ test('everyday tasks', async (t) => {
     const plan = { ...plain([64, 64, 64], [[48, 0], [20, 1], [24, 2], [8, 0]]), version: 2 };
     plan.hosts[0].state = 'offline';
     await open('Offline', plan);
-    await button(page, 'Show the worst failure').click();
     await page.locator('#worst-failure .is-down').getByText('4 GiB short on h1').waitFor();
     await link(page, 'Get the recovery steps').click();
     await answer(page, '2 VMs are down.');
@@ -211,9 +210,10 @@ test('everyday tasks', async (t) => {
     await page.evaluate(() => globalThis.holdResults());
     await open('Searching', misplaced());
     const fixes = page.locator('#fixes');
+    await openAdvice(page);
     await fixes.getByText('Calculating more options…').waitFor();
-    assert.match((await fixes.locator('h3').allInnerTexts()).join('|'), /^Move \S+ from \S+ to [^|]+$/);
-    assert.ok(await button(fixes, 'Preview this fix').isEnabled());
+    assert.deepEqual(await fixes.locator('h3').allInnerTexts(), ['The free fix']);
+    assert.ok(await button(fixes, 'Show commands').isEnabled());
     await page.evaluate(() => globalThis.releaseResults());
     await settled(page);
     await fixes.getByRole('heading', { name: 'Buy 1 host of 64 GiB' }).waitFor();
@@ -239,7 +239,10 @@ test('everyday tasks', async (t) => {
     for (const [view, label] of [['overview', 'More hosts like h2'], ['add', 'Row 1: Count']]) {
       await open(`Typing in ${view}`, misplaced());
       await openView(page, view);
-      if (view === 'overview') await page.getByText('What if I add hosts or VMs?').click();
+      if (view === 'overview') {
+        await openAdvice(page);
+        await page.getByText('What if I add hosts or VMs?').click();
+      }
       const field = page.getByLabel(label, { exact: true });
       await field.selectText();
       await page.keyboard.type('12');

@@ -6,6 +6,9 @@
   /** @type {File[]} */
   const waiting = [];
 
+  /** @type {string[]} The IDs of the clicked controls. */
+  const clicks = [];
+
   /** Drops the waiting files on the app. */
   const handOver = () => {
     if (waiting.length === 0) return;
@@ -45,6 +48,28 @@
     if (isPrerendered() && target instanceof Element && target.closest('.picks-files')) picker.click();
   };
 
+  /** @param {MouseEvent} event */
+  const holdClick = ({ target }) => {
+    const control = target instanceof Element && target.closest('[data-fail], #board-switch, #calculation, #share-example');
+    if (!control || !isPrerendered()) return;
+    clicks.push(control.id);
+    control.classList.toggle('is-chosen');
+    control.closest('.verdict-picture')?.querySelector('p')?.replaceChildren('The board follows as soon as Headroom has loaded.');
+  };
+
+  /** Repeats the clicks in the app, which renders between them. */
+  const replay = () => {
+    const id = clicks.shift();
+    if (!id) return;
+    document.getElementById(id)?.click();
+    setTimeout(replay);
+  };
+
+  /** A link leaves the example, and its view has to wait for the app. */
+  const showProgress = () => {
+    if (isPrerendered()) document.documentElement.toggleAttribute('data-opening', location.hash.length > 1);
+  };
+
   /** The example's answers do not describe an edited form. */
   const markOutdated = () => {
     if (!isPrerendered()) return;
@@ -57,9 +82,12 @@
   addEventListener('drop', acceptFiles, options);
   addEventListener('paste', acceptPaste, options);
   addEventListener('click', pickFiles, options);
+  addEventListener('click', holdClick, options);
+  addEventListener('hashchange', showProgress, options);
   addEventListener('input', markOutdated, options);
   addEventListener('app-listening', () => {
     untilListening.abort();
     handOver();
+    setTimeout(replay);
   });
 }

@@ -73,7 +73,19 @@ pub fn prepare(mut sources: Files) -> TaskResult<Files> {
         *content = minify::minify(name, std::mem::take(content));
     }
     inline::inline_files(&mut sources, "index.html")?;
+    let bytes = first_answer_bytes(&sources).to_string();
+    if let Some(document) = sources.get_mut("index.html") {
+        *document = String::from_utf8_lossy(document).replace("@download@", &bytes).into_bytes();
+    }
     Ok(sources)
+}
+
+/// The size of the first part and of the files that `parts.js` lists for `usual`, for the progress bar.
+fn first_answer_bytes(files: &Files) -> usize {
+    let loader = String::from_utf8_lossy(files.get("parts.js").map_or(&[], Vec::as_slice));
+    let usual = loader.split_once("usual: [").and_then(|(_, rest)| rest.split(']').next());
+    let names = usual.unwrap_or_default().split(['/', '\'']).chain(["headroom_bg.wasm"]);
+    names.filter_map(|name| files.get(name)).map(Vec::len).sum()
 }
 
 /// The marker in `index.html` that the prerendered view replaces.

@@ -1,4 +1,4 @@
-//! Loads the views and dialogs that the first screen does not need.
+//! Loads the views, the dialogs and the advice, which a first answer does not need.
 //!
 //! The app reaches them only through [`DeferredUi`], so the build can put them into a part of their own.
 
@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use crate::dialogs::import::{Import, revision};
 use crate::page::{Opened, Page};
+use crate::report::ReportAnswers;
 use crate::routes::{Route, Section};
 use crate::{dialogs, views};
 
@@ -16,12 +17,13 @@ use crate::{dialogs, views};
 pub struct DeferredUi {
     pub(super) view: fn(&Route, Page<'_>) -> Html,
     pub(super) dialog: fn(Opened, Page<'_>, Callback<()>) -> Html,
+    pub(super) fixes: fn(Page<'_>, &ReportAnswers) -> Html,
     pub(super) import: fn(Page<'_>) -> Html,
 }
 
 /// Links the deferred part into the caller.
 pub fn deferred_ui() -> DeferredUi {
-    DeferredUi { view: views::render, dialog: dialogs::dialog, import }
+    DeferredUi { view: views::render, dialog: dialogs::dialog, fixes: views::fixes, import }
 }
 
 /// Loads the part, and calls back with `None` if that fails.

@@ -126,7 +126,7 @@ pub fn App(props: &AppProps) -> Html {
                 WindowEvent::Help => open_dialog.set(Some(Opened::Keys)),
                 event => handle_event(event, &dispatch),
             });
-            dom::request_early_files();
+            dom::request_early_input();
             move || drop(listeners)
         });
     }
@@ -138,8 +138,10 @@ pub fn App(props: &AppProps) -> Html {
         let open_dialog = open_dialog.setter();
         Callback::from(move |()| open_dialog.set(None))
     };
-    let needs_ui =
-        !model.route().is_first_screen() || open_dialog.is_some() || model.importing.is_some();
+    let needs_ui = !model.route().is_first_screen()
+        || open_dialog.is_some()
+        || model.importing.is_some()
+        || model.has_cluster() && model.answers().is_some();
     let deferred = deferred::use_deferred_ui(needs_ui, model.retry_count);
     let retry = Retry {
         count: model.retry_count,

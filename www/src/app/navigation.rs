@@ -134,8 +134,15 @@ pub fn view(page: Page<'_>, deferred: Loading) -> Html {
         matches!(route.section, Section::Sizing | Section::Fleet) && page.model.has_form_errors();
     let age = (has_problems && page.model.has_form_errors()).then_some("stale");
     let class = classes!("view", format!("is-{}", route.key.replace('/', "-")), age);
+    let fixes = match deferred {
+        Loading::Ready(ui) => ui.fixes,
+        Loading::Pending => {
+            |_: Page<'_>, _: &_| html! { <p class="state soft is-awaited">{ "Calculating…" }</p> }
+        }
+        Loading::Failed => |_: Page<'_>, _: &_| Html::default(),
+    };
     let content = match deferred {
-        _ if route.is_first_screen() => Some(overview(page)),
+        _ if route.is_first_screen() => Some(overview(page, fixes)),
         Loading::Ready(ui) => Some((ui.view)(route, page)),
         Loading::Pending | Loading::Failed => None,
     };

@@ -31,6 +31,7 @@ use crate::state::place::{Id, Place, cluster_id};
 use crate::state::{
     self, Action, FleetState, Model, Notice, NoticeButton, ProposalAction, StartupInputs, Visit,
 };
+use crate::views::starter_visit;
 
 /// The state of loading one URL, passed from step to step.
 struct Loader {
@@ -226,7 +227,10 @@ impl Loader {
         let Some(text) = self.link.take() else {
             return self.finish(true);
         };
-        if inventory::is_inventory(&text) {
+        if text == state::STARTER_LINK {
+            self.visit = Visit { view_state: self.address.view_state.clone(), ..starter_visit() };
+            self.finish(true);
+        } else if inventory::is_inventory(&text) {
             let import = Action::open_text(&format!("#{text}"), "the inventory in the link");
             self.actions_before.push(import);
             self.finish(false);

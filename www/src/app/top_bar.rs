@@ -11,7 +11,7 @@ use crate::page::{Opened, Page};
 use crate::plan::menu::PlanMenu;
 use crate::routes::Section;
 use crate::state::{Action, Model, ViewSubject};
-use crate::views::verdict;
+use crate::views::{starter_visit, verdict};
 
 /// The name of the open cluster.
 pub fn cluster_name(model: &Model) -> String {
@@ -63,6 +63,11 @@ pub fn bar(page: Page<'_>) -> Html {
                     <b>{ "Headroom" }</b>{ " shows how many hosts your cluster can lose" }
                     <span class="desktop-only">{ ", how long migrations take, and where VMs should run" }</span>{ "." }
                 </p>
+                <div class="actions desktop-only">
+                    <button type="button" id="share-example" disabled={!model.view_state.params.is_empty()} onclick={share_example(page)}>
+                        { Icon::Share.html() }<span>{ "Share" }</span>
+                    </button>
+                </div>
             } else if model.clusters.is_some() && section == Section::Fleet {
                 <div class="actions" role="group" aria-label="Actions">
                     <button type="button" onclick={sends(page.open, Opened::ShareFleet)}>{ Icon::Share.html() }<span>{ "Share" }</span></button>
@@ -70,6 +75,15 @@ pub fn bar(page: Page<'_>) -> Html {
             }
         </header>
     }
+}
+
+/// Opens the example of the form, and then the dialog with its link.
+fn share_example(page: Page<'_>) -> Callback<MouseEvent> {
+    let dispatch = page.dispatch.clone();
+    page.open.reform(move |_| {
+        dispatch.emit(Action::Visit(Box::new(starter_visit())));
+        Opened::Share
+    })
 }
 
 /// The platform, the storage type and the size of a cluster.

@@ -169,9 +169,14 @@ pub fn activate_new_version() {
     signal("take-version");
 }
 
-/// Signals `early-input.js` to drop the files again that arrived before the app listened.
-pub fn request_early_files() {
+/// Signals `early-input.js` to repeat the input that arrived before the app listened.
+pub fn request_early_input() {
     signal("app-listening");
+}
+
+/// Signals `restart-motion.js` that a board has been drawn.
+pub fn show_restarts() {
+    signal("board-drawn");
 }
 
 fn signal(name: &str) {

@@ -8,6 +8,7 @@ use headroom::base::sorting::sort_by_key;
 use headroom::cluster::{Cluster, Dimension, HostIndex, Placement, VmIndex};
 use headroom::model::Plan;
 use headroom::units::{Memory, count};
+use headroom_assess::assess::checks::words::generated_size;
 use headroom_text::report::words::size_counts;
 use serde::{Deserialize, Serialize};
 
@@ -47,9 +48,18 @@ impl VmBlock {
         self.sizes.iter().copied().fold(Memory::ZERO, Memory::plus)
     }
 
+    /// Whether the name is the user's, and not one that the form has generated.
+    pub fn is_named(&self) -> bool {
+        generated_size(&self.name).is_none()
+    }
+
     /// The name and the memory, as in "db1 (64 GiB)".
     pub fn label(&self) -> String {
-        format!("{} ({})", self.name, self.memory())
+        if self.is_named() {
+            format!("{} ({})", self.name, self.memory())
+        } else {
+            format!("VM of {}", self.memory())
+        }
     }
 }
 

@@ -15,6 +15,8 @@
 
 pub mod board;
 pub mod board_view;
+mod deciding_failure;
+pub mod figure;
 pub mod fixes;
 pub mod grouped;
 mod host_numbers;

@@ -3,9 +3,11 @@
 use headroom::Analysis;
 use headroom_text::report::advice::FixText;
 use headroom_text::report::brief::{self, AdviceName, Brief, FailureLoad};
-use headroom_text::report::{HeadroomText, headroom_answer};
+use headroom_text::report::{HeadroomText, headroom_answer, keeping_target};
 use serde::{Deserialize, Serialize};
 
+use super::WorstFailure;
+use super::figure::Figure;
 use super::placement_answer::PlacementAnswer;
 use super::second_plan::SecondPlan;
 use crate::shared::Shared;
@@ -14,6 +16,8 @@ use crate::shared::Shared;
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Overview {
     pub brief: Brief,
+    /// The headline's plan after the failure that decides its status.
+    pub failure: Shared<WorstFailure>,
     /// The next step for a report, in which the advice follows it directly.
     pub step_above_advice: Option<(String, String)>,
     /// Whether the shown placement is the only condition.
@@ -26,6 +30,7 @@ pub struct Overview {
     /// The number of VMs that can be added.
     pub more_vms: u32,
     pub headroom: HeadroomText,
+    pub headroom_figure: Figure,
     /// The headroom and its limit, as far as the comparison lacks them.
     pub headroom_line: Option<String>,
     /// The larger headroom with its condition. With a second plan, it belongs to that plan.
@@ -60,8 +65,11 @@ impl Overview {
         let passing = second.map_or(overview, |second| second.overview());
         let searched = Some(passing).filter(|_| with_larger);
         let change = searched.and_then(|passing| passing.larger_headroom()?.change());
+        let second_plan = SecondPlan::new(overview);
         Some(Overview {
             brief,
+            failure: Shared::new(WorstFailure::for_verdict(shown, None)),
+            headroom_figure: headroom_figure(passing, second_plan.as_ref()),
             step_above_advice: brief::next_step(overview, None),
             is_placed,
             short_status: match failures.map(|count| (count, model.counted(count.into()))) {
@@ -80,8 +88,23 @@ impl Overview {
             seeks_larger: passing.seeks_larger_headroom(),
             awaits_larger: !with_larger && passing.seeks_larger_headroom(),
             side_effects: change.map(|change| FixText::new(change).lines()).unwrap_or_default(),
-            second_plan: SecondPlan::new(overview).map(Shared::new),
+            second_plan: second_plan.map(Shared::new),
             placement: PlacementAnswer::new(overview),
         })
     }
+}
+
+/// The headroom of the plan that passes. If that is the `second` one, the figure rises from zero.
+fn headroom_figure(passing: headroom::Overview, second: Option<&SecondPlan>) -> Figure {
+    let text = headroom_answer(passing.analysis());
+    let Some(headroom) = passing.headroom().filter(|headroom| headroom.vms > 0) else {
+        return Figure::new("0", "more VMs", text.sentence);
+    };
+    let number = if text.exact { text.number } else { format!("{}+", text.number) };
+    let (value, condition) = match second {
+        Some(second) => (format!("0 → {number}"), format!(", {}", second.labels[1].to_lowercase())),
+        None => (number, keeping_target(headroom)),
+    };
+    let (unit, each) = if headroom.vms == 1 { ("more VM", "") } else { ("more VMs", " each") };
+    Figure::new(&value, unit, format!("Of {}{each}{condition}.", headroom.size.memory))
 }

@@ -1,117 +1,81 @@
-//! The overview's answer on where the VMs should run. It shows the placement after the free fix, if
+//! The overview's answer on where the VMs should run. It describes the placement after the free fix, if
 //! there is one.
 
-use std::collections::BTreeSet;
-
 use headroom::Overview;
-use headroom::advice::fixes::{Action, Step};
+use headroom::advice::fixes::Step;
+use headroom::assess::Basis;
 use headroom::base::words::list;
+use headroom::units::count;
 use headroom_text::report::brief::{AdviceName, alternative_moves, placement_title, spread_method};
 use serde::{Deserialize, Serialize};
 
 use super::board::{Board, Layout};
-use super::board_view::BoardView;
-use crate::shared::Shared;
-
-/// The most hosts that are drawn.
-const MAX_HOSTS: usize = 6;
+use super::figure::Figure;
 
 /// The most hosts that a line of [`PlacementAnswer::lines`] names.
 const MAX_NAMES: usize = 8;
 
-/// The placement in words, and the VMs of a few hosts.
+/// The placement in words.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct PlacementAnswer {
-    pub title: String,
+    pub figure: Figure,
     /// The sentences that make an even spread exact. It may be empty.
     pub method: String,
-    /// The moves that would replace the setting of the fix, or that the moves do not suffice.
-    pub alternative: Option<String>,
-    /// Whether it differs from the placement that the status describes.
-    pub is_proposed: bool,
-    /// The drawn hosts and their VMs.
-    pub board: Shared<BoardView>,
-    /// A sentence on the hosts in service that get no VMs, if there are any.
-    pub spares: Option<String>,
-    /// Hosts with the sizes of their VMs, for a report. Empty if the plan has a placement of its own.
+    /// The moves that would replace the setting of the fix, that the moves do not suffice, and the spare hosts.
+    pub notes: Vec<String>,
+    /// Hosts with the sizes of their proposed VMs, for a report. Empty if the plan has a placement of its own.
     pub lines: Vec<String>,
 }
 
 impl PlacementAnswer {
     pub fn new(overview: Overview) -> PlacementAnswer {
-        let (answers, mut title) = (overview.answers(), placement_title(overview));
-        let is_known = answers.is_placement_known();
-        if let Some(second) = overview.second_plan() {
-            let fix = second.fix();
-            if fix.moves_vms() && !is_known {
-                title = "Run the VMs like this".to_owned();
-            }
-            let after = &fix.then.answers;
-            let moved = if is_known { moved_by(fix) } else { BTreeSet::new() };
-            let board = Board::new(second.overview().plan(), &after.cluster);
-            let layout = Layout::new(after.assumed_placement());
-            let alternative = alternative_moves(overview, AdviceName::Section);
-            return PlacementAnswer {
-                alternative,
-                method: spread_method(overview),
-                is_proposed: fix.moves_vms(),
-                ..PlacementAnswer::from_board(title, &board, &layout, &moved, is_known)
-            };
-        }
-
-        let change = overview.placement().ok();
-        let current = Layout::new(answers.assumed_placement());
-        let layout = change
-            .map_or(current.clone(), |change| Layout::new(&change.placement_in(&answers.cluster)));
-        let board = Board::new(overview.plan(), &answers.cluster);
-        let moved = (0..board.blocks.len())
-            .filter(|block| is_known && layout.0[*block] != current.0[*block])
-            .map(|block| board.blocks[block].name.clone());
-        let is_proposed = layout.0 != current.0;
-        let is_partial = is_proposed && !overview.status_after_moves().recovers();
-        PlacementAnswer {
-            is_proposed,
+        let (answers, fix) =
+            (overview.answers(), overview.second_plan().map(|second| second.fix()));
+        let passing = overview.second_plan().map_or(overview, |second| second.overview());
+        let after = fix.map_or(answers, |fix| &fix.then.answers);
+        let proposed = match fix {
+            Some(fix) => fix.moves_vms().then(|| after.assumed_placement().clone()),
+            None => (overview.placement().ok())
+                .map(|change| change.placement_in(&answers.cluster))
+                .filter(|placement| placement != answers.assumed_placement()),
+        };
+        let mut answer = PlacementAnswer {
+            figure: figure(overview, proposed.is_some()),
             method: spread_method(overview),
-            alternative: is_partial.then(|| "That alone is not enough.".to_owned()),
-            ..PlacementAnswer::from_board(title, &board, &layout, &moved.collect(), is_known)
+            notes: Vec::from_iter(alternative_moves(overview, AdviceName::Section)),
+            lines: Vec::new(),
+        };
+        let Some(proposed) = proposed else { return answer };
+        if fix.is_none() && !overview.status_after_moves().recovers() {
+            answer.notes.push("That alone is not enough.".to_owned());
         }
-    }
-
-    /// `moved` has the names of the blocks that move.
-    fn from_board(
-        title: String,
-        whole: &Board,
-        layout: &Layout,
-        moved: &BTreeSet<String>,
-        is_known: bool,
-    ) -> PlacementAnswer {
-        let by_host = whole.blocks_by_host(layout);
-        let has_moved = |block: usize| moved.contains(&whole.blocks[block].name);
-        let mut board = BoardView::from_layout(Shared::new(whole.clone()), layout, has_moved);
-        board.keep_most_relevant(MAX_HOSTS);
-        let lines = if is_known { Vec::new() } else { lines(whole, &by_host) };
-        PlacementAnswer {
-            title,
-            method: String::new(),
-            alternative: None,
-            is_proposed: false,
-            board: Shared::new(board),
-            spares: spares(whole, &by_host),
-            lines,
+        let board = Board::new(passing.plan(), &after.cluster);
+        let by_host = board.blocks_by_host(&Layout::new(&proposed));
+        answer.notes.extend(spares(&board, &by_host));
+        if !answers.is_placement_known() {
+            answer.lines = lines(&board, &by_host);
         }
+        answer
     }
 }
 
-/// The names of the blocks that a fix moves.
-fn moved_by(fix: &Action) -> BTreeSet<String> {
-    let mut moved = BTreeSet::new();
-    for step in &fix.steps {
-        if let Step::Move(relocation) = step {
-            let moves = relocation.moves.iter().flat_map(|moves| &moves.steps);
-            moved.extend(moves.map(|step| relocation.cluster.unit_name(step.unit)));
-        }
+/// The number of moves or, if the current hosts are unknown, the kind of placement.
+fn figure(overview: Overview, is_proposed: bool) -> Figure {
+    let (answers, fix) = (overview.answers(), overview.second_plan().map(|second| second.fix()));
+    let line = match fix {
+        Some(_) if is_proposed => "As part of the free fix.".to_owned(),
+        _ => format!("{}.", placement_title(overview)),
+    };
+    let moves_in = |step: &Step| match step {
+        Step::Move(relocation) => relocation.moves.iter().map(|moves| moves.steps.len()).sum(),
+        _ => 0,
+    };
+    match fix.map_or_else(|| overview.moves().len(), |fix| fix.steps.iter().map(moves_in).sum()) {
+        0 if is_proposed => Figure::new("Chosen", "hosts", line),
+        0 if answers.basis == Basis::Planned => Figure::new("Even", "spread", line),
+        1 => Figure::new("1", "move", line),
+        moves => Figure::new(&count(moves as u64), "moves", line),
     }
-    moved
 }
 
 /// Explains the empty hosts, which would otherwise look like an oversight.

@@ -9,7 +9,7 @@ use headroom::model::CheckKind;
 use headroom::report::failure::failure;
 use headroom::report::predicted::predicted;
 use headroom::survival::{FailureOutcome, Health, Verdict};
-use headroom::{CheckState, Plan};
+use headroom::{CheckState, Overview, Plan};
 use headroom_analysis::analysis::chosen_failure::evaluate_failure;
 use headroom_analysis::capacity::load::Loads;
 use headroom_text::report::failure::finding::{Finding, existing_problem};
@@ -19,9 +19,10 @@ use headroom_text::report::failure::sentences::{
 use serde::{Deserialize, Serialize};
 
 use super::board_view::{Arrival, BoardView};
+use super::deciding_failure::deciding_hosts;
 use super::host_numbers::{host_numbers, hosts_from_numbers};
 use super::hosts::host_reserve_sentence;
-use super::scenarios::FailureScenarios;
+use super::scenarios::{FailureScenario, FailureScenarios};
 use crate::shared::Shared;
 
 /// The note for a scheduler whose start order the plan does not specify.
@@ -38,12 +39,10 @@ pub struct WorstFailure {
     pub outcome: String,
     pub is_beyond_target: bool,
     pub board: Shared<BoardView>,
-    /// Why usable and installed memory differ.
-    pub reserve_note: String,
+    /// Why usable and installed memory differ, and which start order is drawn.
+    pub basis: String,
     /// Causes and risks that the chart cannot show.
     pub notes: Vec<ChartNote>,
-    /// The failures to choose from.
-    pub scenarios: FailureScenarios,
 }
 
 /// A note below the chart.
@@ -52,14 +51,11 @@ pub struct ChartNote {
     /// The introductory sentence.
     pub lead: String,
     pub text: String,
-    /// The 1-based host numbers of a failure whose simulation explains the note. Empty if there is
-    /// none.
-    pub failed: Vec<u32>,
 }
 
 impl ChartNote {
     fn new(lead: impl Into<String>, text: String) -> ChartNote {
-        ChartNote { lead: lead.into(), text, failed: Vec::new() }
+        ChartNote { lead: lead.into(), text }
     }
 }
 
@@ -82,15 +78,44 @@ impl WorstFailure {
         let worst = worst.map_or_else(Vec::new, |worst| hosts_from_numbers(cluster, &worst.hosts));
         let chosen = hosts_from_numbers(cluster, chosen);
         let failed = if chosen.is_empty() { &worst } else { &chosen };
+        WorstFailure::draw(plan, failures, failed, &scenarios.list, max_hosts)
+    }
+
+    /// The verdict's board, with every host. Without a choice, it has the failure that decides the status.
+    pub fn for_verdict(overview: Overview, chosen: Option<&[u32]>) -> WorstFailure {
+        let failures = overview.answers().failures();
+        let failed = match chosen {
+            Some(numbers) => hosts_from_numbers(failures.cluster(), numbers),
+            None => deciding_hosts(overview),
+        };
+        let mut view = WorstFailure::draw(overview.plan(), &failures, &failed, &[], usize::MAX);
+        // The headline already has the cause.
+        if chosen.is_none() {
+            view.notes.clear();
+        }
+        if failed.is_empty() && existing_problem(&failures).is_some() {
+            view.outcome.clear();
+        }
+        view
+    }
+
+    /// `ranked` has the failures to compare it with, the worst first.
+    fn draw(
+        plan: &Plan,
+        failures: &Failures,
+        failed: &[HostIndex],
+        ranked: &[FailureScenario],
+        max_hosts: usize,
+    ) -> WorstFailure {
+        let cluster = failures.cluster();
         let mut view = WorstFailure {
             failed: host_numbers(failed),
-            title: "Memory before any failure".to_owned(),
+            title: "Before any failure".to_owned(),
             outcome: String::new(),
             is_beyond_target: failures.is_beyond_target(failed),
             board: Shared::default(),
-            reserve_note: host_reserve_sentence(plan, cluster),
+            basis: host_reserve_sentence(plan, cluster),
             notes: Vec::new(),
-            scenarios,
         };
         let (loads, cause) = if failed.is_empty() {
             let loads = Loads::current(cluster, failures.placement);
@@ -98,11 +123,13 @@ impl WorstFailure {
                 .unwrap_or_else(|| fullest_host_sentence(cluster, &loads));
             (loads, None)
         } else {
-            view.title = format!("What happens if {}", failed_clause(cluster, failed));
-            view.explain(failures, failed, *failed == worst)
+            view.title = format!("If {}", failed_clause(cluster, failed));
+            view.explain(failures, failed, ranked)
         };
         let mut board = BoardView::from_loads(plan, &loads, Arrival::Restarted, cause);
-        board.keep_most_relevant(max_hosts);
+        if cluster.hosts.len() > max_hosts {
+            board.keep_most_relevant(max_hosts);
+        }
         view.board = Shared::new(board);
         view
     }
@@ -113,8 +140,10 @@ impl WorstFailure {
         &mut self,
         failures: &Failures<'a>,
         failed: &[HostIndex],
-        is_worst: bool,
+        ranked: &[FailureScenario],
     ) -> (Loads<'a>, Option<&'static str>) {
+        let is_worst = !self.is_beyond_target
+            && ranked.first().is_some_and(|worst| worst.hosts == self.failed);
         let result = evaluate_failure(failures, failed);
         let (outcome, loads) = (&result.expected, Loads::expected(failures, &result));
         let text = failure(failures.cluster(), failures.placement, outcome);
@@ -181,17 +210,16 @@ impl WorstFailure {
             cluster.vms.iter().filter(|vm| vm.home.is_some_and(|home| failed.contains(&home)));
         let has_order = result.predicted.is_some() && lost.count() != 1;
         if has_order && failures.answers.simulator.assumes_start_order() {
-            sentences.push(UNKNOWN_ORDER.to_owned());
+            self.basis = format!("{} {UNKNOWN_ORDER}", self.basis);
         }
-        let all_recover =
-            self.scenarios.list.iter().all(|scenario| scenario.finding().tone == Status::Ok);
+        let all_recover = ranked.iter().all(|scenario| scenario.finding().tone == Status::Ok);
         if is_worst && all_recover {
             sentences.push("This is the tightest failure.".to_owned());
         }
         self.outcome = sentences.join(" ");
         let lacks_memory =
             loads.shortage().is_some_and(|shortage| shortage.dimension == Dimension::Memory);
-        let scheduler_note = self.scheduler_note(failures, &result);
+        let scheduler_note = self.scheduler_note(failures, &result, ranked);
         let is_certain = result.predicted.iter().all(|prediction| prediction.succeeds());
         let cause = match (result.best_case.verdict, text.why) {
             (Verdict::Undecided, _) => {
@@ -209,21 +237,22 @@ impl WorstFailure {
 
     /// A note about a failure in which the VMs would fit but the scheduler misplaces them. Prefers
     /// the failure that is shown.
-    fn scheduler_note(&self, failures: &Failures, shown: &FailureResult) -> Option<ChartNote> {
+    fn scheduler_note(
+        &self,
+        failures: &Failures,
+        shown: &FailureResult,
+        ranked: &[FailureScenario],
+    ) -> Option<ChartNote> {
         let explain = |result: &FailureResult, lead: String| {
             let prediction =
                 result.predicted.as_ref().filter(|prediction| !prediction.succeeds())?;
-            Some(ChartNote {
-                lead,
-                text: predicted(failures.answers, prediction)?.sentence,
-                failed: host_numbers(&prediction.failed),
-            })
+            Some(ChartNote { lead, text: predicted(failures.answers, prediction)?.sentence })
         };
         let lead = "The VMs would fit in another arrangement.";
         let shown_note =
             (shown.best_case.verdict == Verdict::Survives).then(|| explain(shown, lead.to_owned()));
         shown_note.flatten().or_else(|| {
-            let mut others = self.scenarios.list.iter().filter(|other| other.hosts != self.failed);
+            let mut others = ranked.iter().filter(|other| other.hosts != self.failed);
             let other = others.find(|other| {
                 other.best_case.tone == Status::Ok && other.scheduler.tone != Status::Ok
             })?;

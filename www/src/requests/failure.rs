@@ -15,8 +15,6 @@ use crate::shared::Shared;
 pub struct DrawFailure {
     /// The numbers of the failed hosts, from 1. An empty list selects the worst failure.
     pub failed: Vec<u32>,
-    /// Whether the request goes to a pool worker, which has no provisional analysis.
-    pub is_pooled: bool,
     /// The placement before the failure, instead of the tested one.
     pub layout: Option<Shared<Layout>>,
     /// The most hosts to draw.
@@ -27,7 +25,7 @@ impl WorkerRequest for DrawFailure {
     type Response = Option<WorstFailure>;
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
-        let analysis = if self.is_pooled { cache.analysis() } else { cache.decided() };
+        let analysis = cache.analysis();
         let draw = |analysis: &Analysis| {
             let failures = analysis.overview()?.answers().failures();
             Some(WorstFailure::new(
@@ -53,6 +51,18 @@ impl WorkerRequest for DrawFailure {
             }
             _ => draw(analysis),
         }
+    }
+}
+
+/// Requests the verdict's board after these hosts fail, or else after the failure that decides the status.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DrawVerdict(pub Option<Vec<u32>>);
+
+impl WorkerRequest for DrawVerdict {
+    type Response = Option<WorstFailure>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        Some(WorstFailure::for_verdict(cache.decided().overview()?, self.0.as_deref()))
     }
 }
 

@@ -185,6 +185,7 @@ request_set! {
     fleet::FindNextStep,
     failure::DrawFailure,
     failure::DrawPlacement,
+    failure::DrawVerdict,
     failure::ListFailures,
     fleet::RateCluster,
     fleet::RateFleet,

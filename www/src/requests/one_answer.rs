@@ -97,7 +97,9 @@ impl Routes<'_> {
             self.assert_printed(&format!("{figure} fit if"));
         }
         let card = self.web.0.answers.as_ref().and_then(|answers| answers.downtime.as_ref());
-        assert!(self.texts[0].contains(&card.expect("running VMs").title));
+        let figure = &card.expect("running VMs").figure;
+        let clause = figure.line.trim_end_matches('.');
+        assert!(self.texts[0].contains(&format!("{clause}, and pauses for {}", figure.value)));
     }
 
     /// Compares the moves of the overview, the report, `--moves` and `compare`, and follows them.
@@ -200,7 +202,7 @@ impl Routes<'_> {
         let placement = ProposalText::new(&self.analysis, PlacementGoal::Fewest).expect("a text");
         assert!(
             self.overview().second_plan().is_some()
-                || self.web.1.placement.title == placement.title
+                || self.web.1.placement.figure.line == format!("{}.", placement.title)
         );
         self.assert_proposed(&placement.title, &placement.explanation);
 

@@ -9,6 +9,9 @@ use super::history::History;
 use super::place::Id;
 use super::proposal_slot::ProposalSlot;
 
+/// The link of the example in the form, as in `#example&/placement`.
+pub const STARTER_LINK: &str = "example";
+
 /// The source of a plan, which determines where it is saved.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Origin {
@@ -83,9 +86,14 @@ impl Document {
         self.origin == Origin::Own && typed::is_typed(self.plan())
     }
 
+    /// Whether it is the unedited example of the form.
+    pub(super) fn is_starter(&self) -> bool {
+        self.link.as_deref() == Some(STARTER_LINK)
+    }
+
     /// The link for the address bar. Imported names stay out of the browser's history.
     pub fn link_in_address(&self) -> Option<String> {
-        let is_shown = self.origin == Origin::Shared || self.is_typed();
+        let is_shown = matches!(self.origin, Origin::Shared | Origin::Example) || self.is_typed();
         self.link.as_deref().filter(|_| is_shown).map(str::to_owned)
     }
 

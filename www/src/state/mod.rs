@@ -31,7 +31,7 @@ mod view_state;
 mod visit;
 
 pub use action::Action;
-pub use document::{Document, Origin};
+pub use document::{Document, Origin, STARTER_LINK};
 pub use edit::Edit;
 pub use fields::{
     DisplayValue, Field, IS_DYNAMIC, Path, VM_MEMORY, input_paths, is_dynamic, rule_inputs,

@@ -216,8 +216,9 @@ impl Model {
 
     /// Shows the example if the view needs a cluster and none is open.
     pub(super) fn reveal_example(&mut self) {
-        let refers_to_plan =
-            !self.view_state.failed.is_empty() || self.view_state.param("vms") == Some("cluster");
+        // The form of a new cluster has an example of its own.
+        let has_failure = !self.view_state.failed.is_empty() && self.view_state.view != "new";
+        let refers_to_plan = has_failure || self.view_state.param("vms") == Some("cluster");
         if !self.has_cluster()
             && (self.route().needs_cluster || refers_to_plan && !self.is_unknown_address())
         {
@@ -423,6 +424,9 @@ impl Model {
 
     /// Records an edit by the user. The plan becomes their own, unless it is shared.
     fn mark_edited(&mut self) {
+        if self.document.is_starter() {
+            self.document.link = None;
+        }
         if !self.is_shared() {
             self.document.origin = Origin::Own;
         }

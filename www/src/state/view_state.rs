@@ -40,11 +40,14 @@ impl ViewState {
         param.map(|(_, value)| value.as_str())
     }
 
-    /// Another view with the same simulated failures.
+    /// Another view with the same simulated failures. The form of a new cluster has other hosts, and
+    /// Placement opens with all hosts running, so that VMs can be moved.
     pub fn with_view(&self, view: &str) -> ViewState {
         if view == self.view {
             return self.clone();
         }
-        ViewState { view: view.to_owned(), failed: self.failed.clone(), params: Vec::new() }
+        let restores = self.view == "new" || matches!(view, "new" | "placement");
+        let failed = if restores { Vec::new() } else { self.failed.clone() };
+        ViewState { view: view.to_owned(), failed, params: Vec::new() }
     }
 }

@@ -34,11 +34,11 @@ use yew::Html;
 use crate::page::{Page, focus_field};
 use crate::plan;
 use crate::routes;
-pub use fixes::proposal_banner;
+pub use fixes::{fixes, proposal_banner};
 pub use overview::overview;
 pub use print_header::print_header;
 pub use problems::problems;
-pub use start::{starter_plan, typed_before_start};
+pub use start::{starter_plan, starter_visit, typed_before_start};
 
 type Renderer = fn(Page<'_>) -> Html;
 

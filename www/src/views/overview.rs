@@ -2,16 +2,17 @@
 
 use yew::prelude::*;
 
-use super::fixes::fixes;
 use super::start::{self, ClusterDescription, ClusterForm};
 use super::three_answers::{self, Shown};
 use super::{Page, problems, verdict};
 use crate::kit::Card;
+use crate::report::ReportAnswers;
 use crate::routes::Section;
 use crate::state::Freshness;
 
-/// Renders the overview of the open cluster, or the form of a new one with an example.
-pub fn overview(page: Page<'_>) -> Html {
+/// Renders the overview of the open cluster, or the form of a new one with an example. `fixes`
+/// renders the advice, whose code loads after that of the answers.
+pub fn overview(page: Page<'_>, fixes: fn(Page<'_>, &ReportAnswers) -> Html) -> Html {
     let model = page.model;
     let is_new = model.route().section == Section::Start;
     let has_form = is_new || ClusterDescription::from_plan(model.plan()).is_some();
@@ -54,7 +55,7 @@ fn introduction(page: Page<'_>) -> Html {
         return html! { <p key="loading" class="state soft" role="status">{ "Calculating…" }</p> };
     };
     let age = (!model.view_state.params.is_empty()).then_some("stale");
-    three_answers::cards(Shown { answers, age, page: None, has_form: true }, Html::default())
+    three_answers::cards(Shown { answers, age, page: Some(page), has_form: true }, Html::default())
 }
 
 /// The three answers, or the reason that there are none.

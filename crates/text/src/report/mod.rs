@@ -74,7 +74,8 @@ pub mod words;
 
 pub use failure_model::FailureModel;
 pub use headroom::{
-    HeadroomText, best_case_sentence, headroom, headroom_evidence, probe, verified_headroom,
+    HeadroomText, best_case_sentence, headroom, headroom_evidence, keeping_target, probe,
+    verified_headroom,
 };
 pub use headroom_answer::{headroom_advice, headroom_answer, ways_to_raise_headroom};
 pub use headroom_model::presentation::{blocks, input};

@@ -5,7 +5,14 @@ use super::*;
 #[test]
 fn prerendered_view_has_the_form_and_a_labeled_example() {
     let html = first_view();
-    for task in ["Check my cluster", "Migration link", "This is an example", "hosts can fail"] {
+    for task in [
+        "Check my cluster",
+        "Migration link",
+        "This is an example",
+        "hosts can fail",
+        "Fail host01",
+        "#example&",
+    ] {
         assert!(html.contains(task), "{task}: {html}");
     }
     assert!(!html.contains("Calculating"), "{html}");
@@ -54,7 +61,7 @@ fn every_dialog_states_its_purpose_and_can_be_closed() {
 
 #[test]
 fn views_name_their_subject() {
-    check_view("overview", "pauses for");
+    check_view("overview", "moves in");
     check_view("failures", "Failures tolerated");
     check_view("checks", "Any 1 of 12 hosts can fail");
     check_view("placement", "Where should each VM run?");

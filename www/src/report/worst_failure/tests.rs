@@ -4,9 +4,10 @@ use headroom::model::{FailureUnit, Scheduler, VmOverhead, Witness};
 use headroom::{HostGroup, Memory, Plan, PlatformId, Status, VmGroup};
 
 use super::WorstFailure;
+use crate::report::FailureScenarios;
 use crate::report::board_view::RowState;
 use crate::requests::assess::Assess;
-use crate::requests::failure::DrawFailure;
+use crate::requests::failure::{DrawFailure, ListFailures};
 use crate::requests::run_sync;
 use crate::state::{Edit, Field};
 
@@ -31,9 +32,12 @@ fn cluster(platform: PlatformId, hosts: &[(u64, &[u64])]) -> Plan {
 
 /// Requests the chart for these 1-based host numbers, or the default chart if `failed` is empty.
 fn draw_failure(plan: &Plan, failed: &[u32]) -> WorstFailure {
-    let request =
-        DrawFailure { failed: failed.to_vec(), is_pooled: false, layout: None, max_hosts: 8 };
+    let request = DrawFailure { failed: failed.to_vec(), layout: None, max_hosts: 8 };
     run_sync(request, plan).expect("a valid plan")
+}
+
+fn scenarios(plan: &Plan) -> FailureScenarios {
+    run_sync(ListFailures, plan).expect("a valid plan")
 }
 
 fn bar_values(failure: &WorstFailure) -> Vec<&str> {
@@ -47,14 +51,16 @@ fn a_vm_that_stays_down_is_marked_with_what_it_lacks() {
         &[(100, &[60]), (100, &[30, 25]), (100, &[25, 25]), (100, &[30, 30])],
     );
     let worst = draw_failure(&plan, &[]);
-    assert_eq!(worst.title, "What happens if h1 fails");
+    assert_eq!(worst.title, "If h1 fails");
     let values = ["Failed", "45 GiB free", "50 GiB free", "40 GiB free", "10 GiB short on h3"];
     assert_eq!(bar_values(&worst), values);
     let [down] = worst.board.rows[4].blocks[..] else { panic!("one VM") };
     assert_eq!(worst.board.board.blocks[down].label(), "vm1-1 (60 GiB)");
-    let failing =
-        worst.scenarios.list.iter().filter(|scenario| scenario.finding().tone == Status::Broken);
-    assert_eq!(failing.map(|scenario| scenario.hosts.clone()).collect::<Vec<_>>(), [[1]]);
+    let failing = scenarios(&plan)
+        .list
+        .into_iter()
+        .filter(|scenario| scenario.finding().tone == Status::Broken);
+    assert_eq!(failing.map(|scenario| scenario.hosts).collect::<Vec<_>>(), [[1]]);
     assert_eq!(draw_failure(&plan, &[3]).outcome, "Both of its VMs restart.");
 }
 
@@ -83,7 +89,7 @@ fn nothing_restarts_without_quorum_or_without_ha() {
         assert!(worst.board.rows.iter().any(|row| row.state == survivor));
         assert!(worst.board.rows.iter().all(|row| row.arrivals.is_empty()));
         assert_eq!(worst.board.rows[2].state, RowState::Down);
-        assert_eq!(worst.scenarios.list[0].finding().tone, Status::Broken);
+        assert_eq!(scenarios(&plan).list[0].finding().tone, Status::Broken);
     }
 }
 
@@ -117,9 +123,7 @@ fn overloaded_cluster_is_shown_without_a_failure() {
         "{current:?}"
     );
     assert_eq!(bar_values(&current), ["12 GiB over", "90 GiB free", "90 GiB free"]);
-    assert!(
-        current.scenarios.list.iter().all(|scenario| scenario.finding().tone == Status::Broken)
-    );
+    assert!(scenarios(&plan).list.iter().all(|scenario| scenario.finding().tone == Status::Broken));
 }
 
 #[test]
@@ -128,15 +132,15 @@ fn scenarios_use_the_failure_target_and_unit() {
     assert!(draw_failure(&plan, &[1, 2]).is_beyond_target);
     plan.policy.tolerate = Some(2);
     let pair = draw_failure(&plan, &[]);
-    assert_eq!((pair.failed.len(), pair.scenarios.total, pair.is_beyond_target), (2, 15, false));
+    assert_eq!((pair.failed.len(), scenarios(&plan).total, pair.is_beyond_target), (2, 15, false));
     plan.policy.tolerate = Some(1);
     plan.policy.failure_unit = Some(FailureUnit::FaultDomain);
     for (index, host) in plan.hosts.iter_mut().enumerate() {
         host.fault_domain = Some(format!("rack{}", index / 2 + 1));
     }
     let rack = draw_failure(&plan, &[]);
-    assert_eq!((rack.title.as_str(), rack.failed), ("What happens if rack1 fails", vec![1, 2]));
-    assert_eq!((rack.scenarios.list.len(), rack.is_beyond_target), (3, false));
+    assert_eq!((rack.title.as_str(), rack.failed), ("If rack1 fails", vec![1, 2]));
+    assert_eq!((scenarios(&plan).list.len(), rack.is_beyond_target), (3, false));
 }
 
 #[test]
@@ -149,8 +153,8 @@ fn scheduler_overcommit_is_shown_alongside_the_best_case() {
     let worst = draw_failure(&plan, &[1]);
     assert_eq!(worst.outcome, "Its only VM restarts. Memory is overcommitted.");
     assert_eq!(bar_values(&worst)[1], "10 GiB over");
-    assert_eq!(worst.notes[0].failed, [1]);
-    let scenario = &worst.scenarios.list[0];
+    assert_eq!(worst.notes[0].lead, "The VMs would fit in another arrangement.");
+    let scenario = &scenarios(&plan).list[0];
     assert_eq!((scenario.best_case.tone, scenario.scheduler.tone), (Status::Ok, Status::Broken));
 }
 
@@ -185,9 +189,9 @@ fn the_views_agree_whichever_check_fails() {
         let tolerance = crate::requests::assess::streamed(plan).2;
         assert!(tolerance.count.starts_with("0 "), "{kind:?}");
         let worst = draw_failure(plan, &[]);
-        assert_eq!(worst.title, format!("What happens if {} fails", case.worst));
+        assert_eq!(worst.title, format!("If {} fails", case.worst));
         assert_eq!(
-            worst.scenarios.list[0].finding().tone == Status::Broken,
+            scenarios(plan).list[0].finding().tone == Status::Broken,
             case.problem.is_some(),
             "{kind:?}"
         );

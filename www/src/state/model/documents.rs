@@ -113,11 +113,14 @@ impl Model {
     /// Shows the plan from a link. For a pasted link, `link` is `None` until a worker has encoded
     /// it.
     pub(super) fn open_link(&mut self, plan: Rc<Plan>, link: Option<Rc<str>>) {
-        let document = Document {
+        let mut document = Document {
             loaded: link.as_ref().map(|_| plan.clone()),
             link,
             ..Document::new(self.new_id(), Origin::Shared, plan)
         };
+        if document.is_starter() {
+            (document.origin, document.loaded) = (Origin::Example, None);
+        }
         self.show(document);
     }
 

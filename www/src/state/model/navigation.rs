@@ -51,6 +51,12 @@ impl Model {
         let requested_fleet = visit.place.fleet_id();
         let has_fleet = requested_fleet.is_none() || requested_fleet == open_fleet;
         let is_home = visit.view_state == ViewState::default();
+        // Back leads from a view of the form's example to the first screen.
+        let is_first_screen = is_home || visit.view_state.view == "new";
+        if is_first_screen && !has_link && visit.place.plan.is_none() && self.document.is_starter()
+        {
+            self.close();
+        }
         self.navigate(visit.view_state);
         let subject = self.subject();
         let is_found = match subject {

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::Reducible;
 
 use super::Model;
+use crate::routes::Section;
 use crate::state::panels::route_of;
 use crate::state::rows::remap_host_numbers;
 use crate::state::{
@@ -123,7 +124,12 @@ impl Reducible for Model {
             Action::AssessmentFailed(plan) => model.failed_plan = Some(plan),
             Action::Retry => model.retry(),
 
-            Action::SetFailedHosts(hosts) => model.set_failed_hosts(hosts),
+            Action::SetFailedHosts(hosts) => {
+                if model.route().section == Section::Start {
+                    model.view_state = model.view_state.with_view("new");
+                }
+                model.set_failed_hosts(hosts);
+            }
             Action::Navigate(view_state) => model.navigate(view_state),
             Action::FocusField(field) => {
                 model.view_state = model.view_state.with_view(route_of(field));

@@ -150,7 +150,7 @@ impl Editor {
             html! { <option value={position.to_string()} disabled={!self.accepts_vms(row)}>{ &row.label }</option> }
         });
         let status = match selected.map(|(block, _)| &self.view.board.blocks[block]) {
-            Some(block) => format!("{}, {}. Drag it, or press ↑ or ↓.", block.name, block.memory()),
+            Some(block) => format!("{}. Drag it, or press ↑ or ↓.", block.label()),
             None if !self.query.trim().is_empty() => "No VM is selected.".to_owned(),
             None => "Drag a VM, or select one with ← and →. The status follows.".to_owned(),
         };

@@ -41,6 +41,8 @@ pub struct HostRowProps {
     pub movable: Option<Vec<usize>>,
     /// Whether the name is a button that fails the host.
     pub can_fail: bool,
+    /// Whether the user has selected the host, and its failure is still being calculated.
+    pub is_chosen: bool,
     /// Whether the host does not exist yet.
     pub is_proposed: bool,
 }
@@ -65,17 +67,23 @@ pub fn HostRow(props: &HostRowProps) -> Html {
     let state = match row.state {
         RowState::Failed => Some("is-failed"),
         RowState::Stopped | RowState::Down => Some("is-down"),
-        RowState::Serving | RowState::Maintenance => None,
+        RowState::Serving => Some("is-serving"),
+        RowState::Maintenance => None,
     };
     let can_fail = props.can_fail && !matches!(row.state, RowState::Maintenance | RowState::Down);
     // The names say most about the VMs that change.
     let named = if row.arrivals.is_empty() { &row.blocks } else { &row.arrivals };
-    let names = list(named.iter().map(|block| board.blocks[*block].label()), MAX_NAMES);
+    let names = if named.iter().all(|block| board.blocks[*block].is_named()) {
+        list(named.iter().map(|block| board.blocks[*block].label()), MAX_NAMES)
+    } else {
+        board.describe(named, MAX_NAMES)
+    };
     html! {
-        <div class={classes!("board-row", state, row.is_short.then_some("is-over"))} data-row={props.position.to_string()}>
+        <div class={classes!("board-row", state, row.is_short.then_some("is-over"), row.host.is_none().then_some("is-unplaced"))} data-row={props.position.to_string()}>
             <b title={row.label.clone()}>
                 if let Some(host) = row.host.filter(|_| can_fail) {
-                    <button type="button" data-fail={(host + 1).to_string()} aria-label={format!("Fail {}", row.label)}
+                    <button type="button" id={format!("fail-host-{}", host + 1)} class={props.is_chosen.then_some("is-chosen")}
+                        data-fail={(host + 1).to_string()} aria-label={format!("Fail {}", row.label)}
                         aria-pressed={(row.state == RowState::Failed).to_string()}>{ &row.label }</button>
                 } else {
                     { &row.label }
@@ -170,13 +178,16 @@ fn mark(props: &HostRowProps, group: &[usize], start: f64, width: f64) -> Html {
     let has_label = width >= MIN_LABELED_WIDTH.max((text.chars().count() - 1) as f64 * DIGIT_WIDTH);
     let name_width = (block.name.chars().count() + 1) as f64 * LETTER_WIDTH;
     let (y, height) = if is_arrival { ("15%", "70%") } else { ("0", "100%") };
+    // `restart-motion.js` finds the origin of a restarted VM by these.
+    let members = (is_arrival || matches!(props.row.state, RowState::Failed | RowState::Down))
+        .then(|| Vec::from_iter(group.iter().map(usize::to_string)).join(" "));
     html! {
         <>
-            <rect {class} data-block={is_movable.then(|| index.to_string())}
+            <rect {class} data-vms={members} data-block={is_movable.then(|| index.to_string())}
                 x={percent(start)} {y} width={percent(width)} {height} rx="3"><title>{ title }</title></rect>
             if has_label {
                 <text x={percent(start + width / 2.0)} y="50%">
-                    if group.len() == 1 && props.board.has_names() && name_width <= width {
+                    if group.len() == 1 && props.board.has_names() && block.is_named() && name_width <= width {
                         <tspan class="vm-name">if is_arrival { { "+" } }{ &block.name }</tspan>
                     }
                     <tspan>{ text }</tspan>

@@ -6,7 +6,8 @@ mod host_row;
 use headroom::base::words::{counted, vms};
 use yew::prelude::*;
 
-use crate::report::board_view::{BoardRow, BoardView};
+use crate::browser::dom;
+use crate::report::board_view::{BoardRow, BoardView, RowState};
 use crate::shared::Shared;
 use crate::state::Action;
 pub use editor::BoardEdit;
@@ -22,6 +23,12 @@ pub struct HostBoardProps {
     /// Whether it has lower rows, without counts and names.
     #[prop_or_default]
     pub is_compact: bool,
+    /// Whether the hosts are small, and in several columns.
+    #[prop_or_default]
+    pub is_tiled: bool,
+    /// The 1-based numbers of the hosts whose failure is still being calculated.
+    #[prop_or_default]
+    pub chosen: Vec<u32>,
     /// Receives the 1-based number of the host that the user fails or restores.
     #[prop_or_default]
     pub on_fail: Option<Callback<u32>>,
@@ -45,18 +52,23 @@ pub fn HostBoard(props: &HostBoardProps) -> Html {
         is_dragging: use_state_eq(|| false),
         query: use_state(String::new),
     };
-    let shows_all = use_state(|| !is_editable && props.on_fail.is_none());
+    let shows_all = use_state(|| !is_editable && props.on_fail.is_none() && !props.is_tiled);
+    use_effect_with(view.clone(), |_| dom::show_restarts());
     let (scale, selected) = (view.scale(), editor.selected().map(|(block, _)| block));
     let row = |(position, row): (usize, &BoardRow)| {
         let key = row.host.map_or_else(|| row.label.clone(), |host| host.to_string());
         let selected = selected.filter(|block| row.blocks.contains(block));
+        let is_chosen = row.host.is_some_and(|host| props.chosen.contains(&(host as u32 + 1)));
         html! {
-            <HostRow {key} board={view.board.clone()} row={row.clone()} {position} {selected} {scale} can_fail={props.on_fail.is_some()}
+            <HostRow {key} board={view.board.clone()} row={row.clone()} {position} {selected} {scale} {is_chosen} can_fail={props.on_fail.is_some()}
                 movable={is_editable.then(|| view.movable(row).to_vec())} is_proposed={props.proposed.contains(&row.label)} />
         }
     };
     let is_shown = |(position, row): &(usize, &BoardRow)| {
-        *shows_all || *position < INITIAL_HOSTS || row.host.is_none()
+        *shows_all
+            || *position < INITIAL_HOSTS
+            || row.is_short
+            || matches!(row.state, RowState::Failed | RowState::Down)
     };
     let shown = Vec::from_iter(view.rows.iter().enumerate().filter(is_shown));
     let on_fail = props.on_fail.clone();
@@ -68,6 +80,7 @@ pub fn HostBoard(props: &HostBoardProps) -> Html {
     let class = classes!(
         "board",
         props.is_compact.then_some("is-compact"),
+        props.is_tiled.then_some("is-tiled"),
         (shown.len() > 16).then_some("is-dense"),
         editor.is_dragging.then_some("is-dragging")
     );
@@ -81,7 +94,7 @@ pub fn HostBoard(props: &HostBoardProps) -> Html {
             if shown.len() < view.rows.len() {
                 <button type="button" class="plain" onclick={move |_| shows_all.set(true)}>{ "Show all hosts" }</button>
             }
-            { note(props) }
+            { note(props, view.omitted + view.rows.len() - shown.len()) }
             if is_editable { { editor.toolbar() } }
         </div>
     }
@@ -99,7 +112,7 @@ fn head(view: &BoardView) -> Html {
 }
 
 /// The legend, the hosts that are left out, and how to fail one.
-fn note(props: &HostBoardProps) -> Html {
+fn note(props: &HostBoardProps, omitted: usize) -> Html {
     let view = &props.view;
     let blocks = view.rows.iter().flat_map(|row| &row.arrivals);
     let arrivals: usize = blocks.map(|block| view.board.blocks[*block].sizes.len()).sum();
@@ -108,18 +121,23 @@ fn note(props: &HostBoardProps) -> Html {
     html! {
         <small class="board-note">
             if arrivals > 0 { <span><i>{ "+" }</i>{ format!("{subject} {}.", view.arrival.phrase()) }</span> }
-            if view.omitted > 0 { <span>{ counted(view.omitted as u64, "more host is", "more hosts are") }{ " not shown." }</span> }
+            if omitted > 0 { <span>{ counted(omitted as u64, "more host is", "more hosts are") }{ " not shown." }</span> }
             if props.on_fail.is_some() { <span class="no-print">{ "Select a host to fail it." }</span> }
             { props.children.clone() }
         </small>
     }
 }
 
-/// An action that fails or restores a host. `shown` has the failed hosts while the address has none.
+/// An action that fails or restores a host. `shown` has the failed hosts while the address has none,
+/// and any other host replaces them.
 pub fn toggle_failure(host: u32, shown: Vec<u32>) -> Action {
     Action::derive(move |model| {
         let current = &model.view_state.failed;
-        let mut failed = if current.is_empty() { shown.clone() } else { current.clone() };
+        let mut failed = if current.is_empty() && shown.contains(&host) {
+            shown.clone()
+        } else {
+            current.clone()
+        };
         if failed.contains(&host) {
             failed.retain(|other| *other != host);
         } else {

@@ -25,19 +25,24 @@ pub fn failure_link(view: &str, dispatch: &Callback<Action>, failed: &[u32], tex
     html! { <a {href} {onclick}>{ text }</a> }
 }
 
-/// What the board shows, in words. `link` gives the link that follows a note about some hosts.
-pub fn outcome(failure: &WorstFailure, link: &dyn Fn(&[u32]) -> Html) -> Html {
+/// The causes that the board cannot show.
+pub fn causes(failure: &WorstFailure) -> Html {
     let message = |message: &ChartNote| {
         let text = html! { <><b>{ &message.lead }</b>{ " " }{ &message.text }</> };
-        note(text, if message.failed.is_empty() { Html::default() } else { link(&message.failed) })
+        note(text, Html::default())
     };
+    failure.notes.iter().map(message).collect()
+}
+
+/// What the board shows, in words.
+pub fn outcome(failure: &WorstFailure) -> Html {
     html! {
         <div class="failure-outcome">
             <div role="status">
                 <p><b>{ &failure.title }</b>{ " " }if failure.is_beyond_target { { beyond_target_pill() } }</p>
-                <p>{ &failure.outcome }{ " " }<span class="soft">{ &failure.reserve_note }</span></p>
+                <p>{ &failure.outcome }{ " " }<span class="soft">{ &failure.basis }</span></p>
             </div>
-            { for failure.notes.iter().map(message) }
+            { causes(failure) }
         </div>
     }
 }
@@ -45,7 +50,7 @@ pub fn outcome(failure: &WorstFailure, link: &dyn Fn(&[u32]) -> Html) -> Html {
 /// The button that ends the simulation.
 pub fn restore_button(dispatch: &Callback<Action>) -> Html {
     let onclick = sends(dispatch, Action::SetFailedHosts(Vec::new()));
-    html! { <button type="button" class="plain no-print" {onclick}>{ "Restore all hosts" }</button> }
+    html! { <button type="button" class="plain no-print" {onclick}>{ "Restore all hosts to move VMs" }</button> }
 }
 
 /// Marks a failure that exceeds the target, and therefore does not affect the plan's status.

@@ -2,7 +2,8 @@
 //!
 //! The card renders again for each result of the running search. The *target* is the failures that
 //! the cluster must survive. If the cluster needs a fix, optional improvements are collapsed below
-//! the fixes. Otherwise they form the main list.
+//! the fixes. Otherwise they form the main list. The whole card is folded if nothing needs fixing, or if
+//! the verdict has a free fix or a condition.
 
 use std::rc::Rc;
 
@@ -15,7 +16,7 @@ use yew::prelude::*;
 use super::change::{fix_steps, lines, script_buttons};
 use super::search::use_fixes;
 use super::what_if::what_if;
-use crate::kit::{Card, note, sends};
+use crate::kit::{note, sends};
 use crate::page::Page;
 use crate::plan::resolution_link;
 use crate::report::ReportAnswers;
@@ -33,9 +34,12 @@ pub fn fixes(page: Page<'_>, answers: &ReportAnswers) -> Html {
     let unconfirmed = unconfirmed.filter(|check| check.state == CheckState::Unconfirmed);
     let links = unconfirmed.filter_map(|check| resolution_link(plan, check));
     let links: Html = links.map(|(text, target)| page.link_to(target, text)).collect();
+    let free_fix = answers.second_plan().and_then(|second| second.recovery.fix.as_ref());
+    let stated =
+        free_fix.and_then(|_| Some(answers.overview.as_ref()?.brief.fix.as_ref()?.title.clone()));
 
     html! {
-        <FixCard plan={ShownPlan(plan.clone())} status={summary.status} {links} recovery={recovery_note(page)} dispatch={page.dispatch.clone()}>
+        <FixCard {stated} has_second_plan={answers.second_plan().is_some()} plan={ShownPlan(plan.clone())} status={summary.status} {links} recovery={recovery_note(page)} dispatch={page.dispatch.clone()}>
             { what_if(page) }
         </FixCard>
     }
@@ -58,6 +62,9 @@ fn recovery_note(page: Page<'_>) -> Html {
 struct FixCardProps {
     plan: ShownPlan,
     status: SummaryStatus,
+    /// The title of the free fix that the verdict states.
+    stated: Option<String>,
+    has_second_plan: bool,
     /// Links to the inputs that resolve unconfirmed checks.
     links: Html,
 
@@ -73,30 +80,37 @@ fn FixCard(props: &FixCardProps) -> Html {
     let search = use_fixes();
     // Also true while the search has no result.
     let is_empty = search.fixes.iter().all(|fixes| fixes.options.is_empty());
-    let (title, subtitle) = heading(props.status, search.fixes.as_deref());
+    let (title, subtitle) = match props.stated {
+        Some(_) => ("Advice", "Commands and other fixes"),
+        None => heading(props.status, search.fixes.as_deref()),
+    };
+    let has_failed = search.is_done && search.fixes.is_none();
+    let open = has_failed || !props.status.recovers() && !props.has_second_plan;
     html! {
-        <Card {title} {subtitle} id="fixes" class={classes!("fix-card", (!search.is_done).then_some("is-searching"))}>
+        <section id="fixes" class={classes!("card", "fix-card", open.then_some("is-needed"), (!search.is_done).then_some("is-searching"))}>
             { props.recovery.clone() }
-            // The key recreates the element for each result, which avoids layout shifts.
-            <div class="fix-list" key={format!("{:?}", search.fixes.as_ref().map(Rc::as_ptr))}>
-                { for search.fixes.iter().map(|fixes| fix_list(props, fixes)) }
-                { search.status_line() }
-                // A new result would collapse the controls, so they appear only after the search
-                // ends.
-                if search.is_done {
-                    <details class="what-if-details no-print" open={is_empty}>
-                        <summary>{ "What if I add hosts or VMs?" }</summary>
-                        { props.children.clone() }
-                    </details>
-                }
-            </div>
-        </Card>
+            <details {open}>
+                <summary id="advice"><h2>{ title }</h2>{ " " }<span key={subtitle} class="soft">{ subtitle }</span></summary>
+                // The key recreates the element for each result, which avoids layout shifts.
+                <div class="fix-list" key={format!("{:?}", search.fixes.as_ref().map(Rc::as_ptr))}>
+                    { for search.fixes.iter().map(|fixes| fix_list(props, fixes)) }
+                    { search.status_line() }
+                    // A new result would collapse the controls, so they appear only after the search
+                    // ends.
+                    if search.is_done {
+                        <details class="what-if-details no-print" open={is_empty}>
+                            <summary>{ "What if I add hosts or VMs?" }</summary>
+                            { props.children.clone() }
+                        </details>
+                    }
+                </div>
+            </details>
+        </section>
     }
 }
 
 /// The card's title and subtitle. `fixes` is `None` until the search has a result.
 fn heading(status: SummaryStatus, fixes: Option<&Fixes>) -> (&'static str, &'static str) {
-    let has_no_fixes = fixes.is_some_and(|fixes| fixes.options.is_empty());
     let has_gaps = fixes.is_some_and(|fixes| fixes.has_gaps);
     match status {
         // The guard also matches a result without any options.
@@ -109,8 +123,7 @@ fn heading(status: SummaryStatus, fixes: Option<&Fixes>) -> (&'static str, &'sta
         SummaryStatus::Unconfirmed => ("How to fix it", "Choose one of these fixes."),
         SummaryStatus::NotApplicable => ("Next steps", "This plan has no failover to check."),
         _ if has_gaps => ("What to improve", "The target is met, but other risks remain."),
-        _ if has_no_fixes => ("Nothing needs fixing", "The cluster meets its target."),
-        _ => ("Nothing needs fixing", "These improvements are optional."),
+        _ => ("Nothing needs fixing", "Optional changes"),
     }
 }
 
@@ -167,18 +180,27 @@ fn on_preview(
 
 fn expanded_fix(props: &FixCardProps, remedy: &FixOption) -> Html {
     let change = &remedy.change;
+    // The verdict has its steps, but not the tests to run first.
+    let is_stated = props.stated.as_ref() == Some(&remedy.text.title);
+    let precautions = remedy.text.steps.iter().filter_map(|step| step.precaution.as_ref());
     html! {
         <div class="fix is-best">
             <div class="fix-title">
-                <h3>{ &change.title }</h3>
+                <h3 title={is_stated.then(|| change.title.clone())}>{ if is_stated { "The free fix" } else { &change.title } }</h3>
                 <span class={classes!("pill", remedy.is_free.then_some("ok"))}>{ &remedy.cost }</span>
             </div>
-            { fix_steps(&remedy.text) }
+            if is_stated {
+                { for precautions.map(|text| html! { <p>{ text }</p> }) }
+            } else {
+                { fix_steps(&remedy.text) }
+            }
             { lines(&change.lines) }
             <p class="caption">{ for remedy.duration.iter() }{ " After this change: " }{ &remedy.result }{ "." }</p>
             <div class="inline no-print">
                 if let Some(proposed) = &remedy.plan {
-                    <button type="button" onclick={on_preview(remedy, &props.plan, &props.dispatch)}>{ "Preview this fix" }</button>
+                    if !is_stated {
+                        <button type="button" onclick={on_preview(remedy, &props.plan, &props.dispatch)}>{ "Preview this fix" }</button>
+                    }
                     { script_buttons(change, [&props.plan.0, &proposed.0]) }
                 } else {
                     { props.links.clone() }

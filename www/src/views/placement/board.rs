@@ -37,7 +37,6 @@ pub fn PlacementBoard(props: &PlacementBoardProps) -> Html {
     latest.replace(props.layout.clone());
     let request = (props.onchange.is_some() && !props.failed.is_empty()).then(|| DrawFailure {
         failed: props.failed.clone(),
-        is_pooled: true,
         layout: Some(props.layout.clone()),
         max_hosts: u32::MAX,
     });
@@ -67,7 +66,7 @@ pub fn PlacementBoard(props: &PlacementBoardProps) -> Html {
     html! {
         <>
             <HostBoard {view} {on_edit} {on_fail}>if failure.is_some() { { restore_button(&props.dispatch) } }</HostBoard>
-            <div>{ for failure.map(|failure| outcome(failure, &|_| Html::default())) }{ reply.status_line() }</div>
+            <div>{ for failure.map(|failure| outcome(failure)) }{ reply.status_line() }</div>
         </>
     }
 }

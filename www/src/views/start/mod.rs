@@ -16,7 +16,7 @@ use yew::prelude::*;
 use super::Page;
 use crate::browser::dom::value_of;
 use crate::kit::{Icon, empty_state, link_field};
-use crate::state::{Action, ViewState};
+use crate::state::{Action, STARTER_LINK, ViewState, Visit};
 pub use description::ClusterDescription;
 use description::id;
 pub use exports::{drop_zone, hints};
@@ -26,6 +26,15 @@ pub use form::ClusterForm;
 pub fn starter_plan() -> Plan {
     let plan = ClusterDescription::starter().plan(None);
     plan.unwrap_or_else(|_| Plan::empty("", PlatformId::HyperV2022))
+}
+
+/// Opens that example on its overview, without saving it.
+pub fn starter_visit() -> Visit {
+    Visit {
+        plan: Some(Plan { name: "Example".to_owned(), ..starter_plan() }.into()),
+        link: Some(STARTER_LINK.into()),
+        ..Visit::default()
+    }
 }
 
 /// The action that takes over what the user has entered in the prerendered form.

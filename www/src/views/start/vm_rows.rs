@@ -42,6 +42,9 @@ pub const HOSTS: SizeTable = SizeTable {
     owner: MemoryOwner::Host,
 };
 
+/// A removed row. It keeps its position, by which the others find their settings and hosts.
+const REMOVED: [&str; 3] = ["", " ", " "];
+
 /// The id for errors that concern the table as a whole.
 pub const TABLE_ID: &str = "vm-rows";
 
@@ -97,13 +100,12 @@ impl SizeTable {
             }
         }
 
+        let first = self.id(rows.iter().position(|row| *row != REMOVED).unwrap_or(0), 0);
         if !rows.iter().any(has_count) {
-            errors.add(
-                &self.id(0, 0),
-                format!("Enter the number of {}s for at least one size.", self.noun),
-            );
+            errors
+                .add(&first, format!("Enter the number of {}s for at least one size.", self.noun));
         }
-        errors.check(&self.id(0, 0), check_total(sizes.iter().map(|size| size.count), self.owner));
+        errors.check(&first, check_total(sizes.iter().map(|size| size.count), self.owner));
         sizes
     }
 
@@ -146,7 +148,7 @@ impl SizeTable {
         })
     }
 
-    /// The rows as inputs, and a button that adds one.
+    /// The rows as inputs, and buttons that add and remove one.
     pub fn table(
         self,
         rows: &[Row],
@@ -155,6 +157,8 @@ impl SizeTable {
         dispatch: &Callback<Action>,
     ) -> Html {
         let headers = ["Count", "Memory", self.cpus];
+        let shown = Vec::from_iter((0..rows.len()).filter(|row| rows[*row] != REMOVED));
+        let number = |row: usize| shown.partition_point(|other| *other <= row);
         let cell = |row: usize, column: usize| {
             let (header, unit) = (headers[column], ["", "GiB", ""][column]);
             let oninput = patches(onchange, move |rows, text| {
@@ -164,25 +168,43 @@ impl SizeTable {
             });
             let (id, label) = (
                 self.id(row, column),
-                format!("{} size {}: {header}", capitalized(self.noun), row + 1),
+                format!("{} size {}: {header}", capitalized(self.noun), number(row)),
             );
             let input = TextInput::new(&id, &label, &rows[row][column], oninput).unit(unit);
             let input = input.placeholder(if column == 0 { "0" } else { "" }).in_row(errors);
             html! { <div onpaste={self.on_paste((row, column), onchange, dispatch)}>{ input }</div> }
         };
         let line = |row: usize| {
+            let neighbor = shown
+                .iter()
+                .copied()
+                .filter(|other| *other != row)
+                .min_by_key(|other| other.abs_diff(row));
+            let remove = onchange.reform(move |_: MouseEvent| {
+                focus_soon(self.id(neighbor.unwrap_or(row), 0));
+                Patch::new(move |rows: &mut Vec<Row>| {
+                    if let Some(row) = rows.get_mut(row) {
+                        *row = REMOVED.map(str::to_owned);
+                    }
+                })
+            });
             html! {
-                <div class="vm-sizes-row">
+                <div key={row} class="vm-sizes-row">
                     { cell(row, 0) }<span class="soft" aria-hidden="true">{ "×" }</span>{ cell(row, 1) }{ cell(row, 2) }
+                    // Tab goes from field to field. By keyboard, an empty count removes the size.
+                    <button type="button" tabindex="-1" class="quiet" disabled={neighbor.is_none()} onclick={remove}
+                        aria-label={format!("Delete {} size {}", self.noun, number(row))}>{ "✕" }</button>
                     { for (0..headers.len()).map(|column| errors.message(&self.id(row, column))) }
                 </div>
             }
         };
-        let next_row = rows.len();
+        let next_row = free_position(rows);
         let add = onchange.reform(move |_: MouseEvent| {
             focus_soon(self.id(next_row, 0));
             Patch::new(move |rows: &mut Vec<Row>| {
-                rows.push(self.new_row.map(str::to_owned));
+                let position = free_position(rows);
+                rows.resize(rows.len().max(position + 1), Row::default());
+                rows[position] = self.new_row.map(str::to_owned);
                 rows.truncate(MAX_ROWS);
             })
         });
@@ -190,14 +212,20 @@ impl SizeTable {
         html! {
             <div class="vm-sizes">
                 <div class="vm-sizes-row" aria-hidden="true">{ count }<span />{ memory }{ vcpus }</div>
-                { for (0..rows.len()).map(line) }
+                <>{ for shown.iter().copied().map(line) }</>
                 { errors.message(TABLE_ID) }
-                if rows.len() < MAX_ROWS {
+                if shown.len() < MAX_ROWS {
                     <button type="button" class="plain" onclick={add}>{ Icon::Add.html() }{ format!("Add a {} size", self.noun) }</button>
                 }
             </div>
         }
     }
+}
+
+/// The position for a new row. Only a full table reuses that of a removed one.
+fn free_position(rows: &[Row]) -> usize {
+    let removed = rows.iter().position(|row| *row == REMOVED);
+    removed.filter(|_| rows.len() >= MAX_ROWS).unwrap_or(rows.len())
 }
 
 /// Whether a row's count is neither empty nor zero.

@@ -6,15 +6,19 @@ use yew::prelude::*;
 use super::shown::Shown;
 use crate::page::Target;
 use crate::plan::assumption_target;
+use crate::state::panels::route_of;
+use crate::views::start::starter_plan;
 
 /// The line of assumptions, in which each links to its field.
 pub fn line(shown: Shown<'_>, assumptions: &Assumptions) -> Html {
+    let example = shown.is_example().then(starter_plan);
     let piece = |(text, path): &(String, Option<String>)| {
         let Some((page, path)) = shown.page.zip(path.as_deref()) else {
             return html! { text };
         };
-        match assumption_target(page.model.plan(), path) {
-            Some(Target::View(view)) => page.link(view, html! { text }),
+        match assumption_target(example.as_ref().unwrap_or(page.model.plan()), path) {
+            Some(Target::View(view)) => shown.link(view, text),
+            Some(Target::Field(field)) if example.is_some() => shown.link(route_of(field), text),
             Some(Target::Field(field)) => {
                 html! { <a href={page.href("plan")} onclick={page.focus_field(field).reform(|event: MouseEvent| { event.prevent_default(); event })}>{ text }</a> }
             }

@@ -1,4 +1,4 @@
-//! The first card: the verdict, the memory sum, the headroom and the free fix.
+//! The first card: the verdict, its board, the calculation and the free fix.
 
 use headroom::report::blocks::{Row, Table};
 use headroom::{Check, CheckState};
@@ -6,14 +6,15 @@ use headroom_text::report::brief::{FailureLoad, Headline};
 use yew::prelude::*;
 
 use super::cpu_peak::CpuPeakField;
+use super::figures::larger_headroom;
 use super::fix;
 use super::memory::bars;
+use super::picture::picture;
 use super::shown::{Shown, keep_units};
 use crate::kit::check_style;
 use crate::kit::stream::use_overview;
 use crate::plan::resolution_link;
 use crate::report::overview::Overview;
-use crate::routes::MORE_HEADROOM;
 use crate::shared::Shared;
 use crate::views::verdict;
 
@@ -21,11 +22,16 @@ use crate::views::verdict;
 const MAX_LARGE_HEADLINE: usize = 56;
 
 pub fn card(shown: Shown<'_>) -> Html {
+    let page = shown.page.filter(|_| !shown.is_example());
+    let target = page.map(|page| verdict::target_control(page, shown.answers, shown.has_form));
     html! {
         <section aria-label={shown.landmark("Verdict")} class={classes!("card", "verdict-card", shown.age)}>
-            { heading(shown) }
-            { for shown.overview().map(|overview| body(shown, overview)) }
-            if shown.page.is_some() { <Progress /> }
+            <div class="verdict-head">{ heading(shown) }{ for target }</div>
+            if let Some(overview) = &shown.answers.overview {
+                <div>{ picture(shown, overview) }</div>
+                { body(shown, overview) }
+            }
+            if page.is_some() { <Progress /> }
         </section>
     }
 }
@@ -66,81 +72,90 @@ pub fn Progress() -> Html {
 
 fn body(shown: Shown<'_>, overview: &Overview) -> Html {
     let brief = &overview.brief;
-    let sum = html! { <p class="soft">{ keep_units(&overview.memory) }</p> };
-    // Beside the figures of a fix, the calculation is folded, and so are the findings that its steps repair.
-    let is_folded = brief.comparison.is_some() && !shown.is_report();
-    let has_steps = is_folded && brief.fix.as_ref().is_some_and(|fix| !fix.steps.is_empty());
-    let concerns = || brief.concerns.iter().map(|(check, text)| concern(shown, check, text));
-    let figures = html! {
-        <>
-            { for concerns().filter(|_| has_steps) }
-            { headroom_line(shown, overview) }
-            { for overview.loads.iter().filter_map(obstacle_line) }
-            { for brief.domains.iter().map(|(_, text)| html! { <li class="domain-line">{ text }</li> }) }
-        </>
+    // Beside the figures of a fix, its racks are folded, and so are the findings that its steps repair.
+    let has_fix = brief.comparison.is_some() && !shown.is_report();
+    let has_steps = has_fix && brief.fix.as_ref().is_some_and(|fix| !fix.steps.is_empty());
+    let findings = |is_folded: bool| {
+        let concerns = brief.concerns.iter().filter(|_| has_steps == is_folded);
+        let domains = brief.domains.iter().filter(|_| has_fix == is_folded);
+        html! {
+            <>
+                { for concerns.map(|(check, text)| concern(shown, check, text)) }
+                { for domains.map(|(_, text)| html! { <li class="domain-line">{ text }</li> }) }
+            </>
+        }
     };
-    let loads = &overview.loads
-        [..if is_folded { overview.loads.len().min(1) } else { overview.loads.len() }];
-    let [shown_sum, shown_figures] =
-        [&sum, &figures].map(|part| (!is_folded).then(|| part.clone()));
-    let target =
-        shown.page.map(|page| verdict::target_control(page, shown.answers, shown.has_form));
+    let calculation = calculation(shown, overview, findings(true));
     html! {
         <>
-            <div class="verdict-body">
-                { for brief.comparison.as_ref().map(comparison_table) }
-                <div class="memory-sum">{ for shown_sum }{ bars(loads) }</div>
-            </div>
             <ul class="verdict-lines">
-                { for shown_figures }
                 { for headline_link(shown, overview) }
-                { for concerns().filter(|_| !has_steps) }
+                { findings(false) }
                 { for brief.failures.iter().filter(|_| shown.answers.target_and_max_failures.0 > 1).map(|text| html! { <li>{ text }</li> }) }
             </ul>
-            { fix::next_step(shown, overview) }
-            <div class="verdict-more">
-                if is_folded {
-                    <details><summary>{ "Reasons and calculation" }</summary>{ sum }<ul class="verdict-lines">{ figures }</ul></details>
-                }
+            <div class="verdict-body">
+                { brief.comparison.as_ref().map_or_else(|| load_figures(&overview.loads), comparison_table) }
+                { fix::next_step(shown, overview) }
             </div>
             if let Some(page) = shown.page {
                 <div class="answer-foot">
-                    <div>{ fix::button(page, overview, shown.age.is_none()) }</div>
-                    <CpuPeakField plan={Shared(page.model.plan().clone())} epoch={page.model.epoch} dispatch={page.dispatch} />
-                    { for target }
+                    <details><summary id="calculation">{ "Reasons and calculation" }</summary>{ calculation }</details>
+                    if !shown.is_example() {
+                        <CpuPeakField plan={Shared(page.model.plan().clone())} epoch={page.model.epoch} dispatch={page.dispatch} />
+                        { fix::button(page, overview, shown.age.is_none()) }
+                    }
                 </div>
+            } else {
+                { calculation }
             }
         </>
     }
 }
 
-/// The headroom and the larger one. A report has no link to the side effects, so it prints them.
-fn headroom_line(shown: Shown<'_>, overview: &Overview) -> Html {
-    let has_effects = !overview.side_effects.is_empty();
+/// The memory at the target, and why one failure more than the headline's is too many.
+fn load_figures(loads: &[FailureLoad]) -> Html {
+    let figure = |load: &FailureLoad| {
+        let (subject, value) = match (&load.obstacle, load.sum.shortfall()) {
+            (Some(obstacle), _) => ("If", obstacle.clone()),
+            (None, Some(_)) => ("Memory if", load.margin.clone()),
+            (None, None) => ("Memory if", format!("{}% full", load.percent)),
+        };
+        html! { <div><dt>{ format!("{subject} {}", load.failed) }</dt><dd class={load.obstacle.as_ref().map(|_| "is-clause")}>{ value }</dd></div> }
+    };
+    let beyond = loads.iter().skip(1).filter(|load| !load.is_tolerated);
+    html! { <dl class="load-figures">{ for loads.first().into_iter().chain(beyond).map(figure) }</dl> }
+}
+
+/// The memory sum, and what limits each figure.
+fn calculation(shown: Shown<'_>, overview: &Overview, findings: Html) -> Html {
+    // With a second plan, the other loads belong to that plan.
+    let has_second = overview.second_plan.is_some();
+    let loads = overview.loads.get(..1).filter(|_| has_second).unwrap_or(&overview.loads);
     html! {
-        if overview.headroom_line.is_some() || overview.seeks_larger {
-            <li class="headroom-line">
-                <p>{ for overview.headroom_line.iter() }</p>
-                // This line arrives later, so it keeps its place whatever the result is.
-                if let Some(text) = &overview.larger_headroom {
-                    <p key="found" class="larger-headroom">
-                        <b>{ text }</b>{ " " }
-                        { shown.link(MORE_HEADROOM, if has_effects { "Steps and side effects" } else { "Show how" }) }
-                        if shown.is_report() { <span class="soft">{ overview.side_effects.join(" ") }</span> }
-                    </p>
-                } else if overview.awaits_larger {
-                    <p key="awaited" class="larger-headroom state soft">{ "Calculating whether more can fit…" }</p>
-                } else if overview.seeks_larger && !shown.is_report() {
-                    <p key="none" class="larger-headroom soft">{ "No setting was found that lets many more fit." }</p>
+        <div class="calculation">
+            <div class="memory-sum"><p>{ keep_units(&overview.memory) }</p>{ bars(loads) }</div>
+            <ul>
+                { findings }
+                if let Some(text) = &overview.headroom_line { <li class="headroom-line">{ text }</li> }
+                if has_second {
+                    <li>{ larger_headroom(shown, overview) }</li>
+                    { for overview.loads.iter().filter_map(obstacle_line) }
                 }
-            </li>
-        }
+                <li>{ &overview.failure.basis }</li>
+                if let Some(downtime) = &shown.answers.downtime {
+                    <li class="migration-line">
+                        <b>{ "Migration. " }</b>{ for downtime.limit.iter() }
+                        { for downtime.figures.iter().map(|[label, value]| format!(" {label}: {value}.")) }
+                    </li>
+                }
+            </ul>
+        </div>
     }
 }
 
 fn obstacle_line(load: &FailureLoad) -> Option<Html> {
     let obstacle = load.obstacle.as_ref()?;
-    Some(html! { <li class="soft">{ format!("If {}, {obstacle}.", load.failed) }</li> })
+    Some(html! { <li>{ format!("If {}, {obstacle}.", load.failed) }</li> })
 }
 
 /// The link to the input that decides an unconfirmed check which only the headline describes.

@@ -24,7 +24,7 @@ pub fn next_step(shown: Shown<'_>, overview: &Overview) -> Html {
     html! {
         <div class="next-step-line">
             if overview.is_placed {
-                <p><b>{ label }{ ": " }</b>{ "Run the VMs as the board shows." }</p>
+                <p><b>{ label }{ ": " }</b>{ "Run the VMs as proposed." }</p>
             } else if let Some(fix) = fix {
                 <p><b>{ label }</b></p>
                 <ol>{ for fix.steps.iter().map(step) }</ol>
@@ -47,9 +47,13 @@ pub fn button(page: Page<'_>, overview: &Overview, is_current: bool) -> Html {
             };
             ("Preview the fix", page.dispatch.reform(move |_| Action::Preview(change.clone())))
         }
-        None if overview.brief.next_step.is_some() => {
-            ("Show the advice", Callback::from(|_| dom::scroll_to("fixes")))
-        }
+        None if overview.brief.next_step.is_some() => (
+            "Show the advice",
+            Callback::from(|_| {
+                dom::focus("advice");
+                dom::scroll_to("fixes");
+            }),
+        ),
         None => return Html::default(),
     };
     html! { <button type="button" class="primary no-print" disabled={!is_current} {onclick}>{ label }</button> }

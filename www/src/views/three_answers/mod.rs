@@ -1,14 +1,14 @@
-//! The three answers of the overview: failures, migration and placement.
+//! The answers of the overview: the verdict with its board, and three figures.
 //!
 //! Invariant: all cards are drawn from one report, so they always describe the same plan.
 
 mod assumptions;
 mod cpu_peak;
 mod failures;
+mod figures;
 mod fix;
 mod memory;
-mod migration;
-mod placement;
+mod picture;
 mod shown;
 
 use yew::prelude::*;
@@ -24,8 +24,7 @@ pub fn cards(shown: Shown<'_>, insert: Html) -> Html {
             { failures::card(shown) }
             { insert }
             if let Some((overview, downtime)) = shown.overview().zip(shown.answers.downtime.as_ref()) {
-                { migration::card(shown, downtime) }
-                { placement::card(shown, overview) }
+                { figures::cards(shown, overview, downtime) }
                 { assumptions::line(shown, &overview.brief.assumptions) }
             }
         </>

@@ -1,10 +1,12 @@
-//! The report that the three cards draw, and what they may do with it.
+//! The report that the cards draw, and what they may do with it.
 
 use yew::prelude::*;
 
 use crate::page::Page;
 use crate::report::ReportAnswers;
 use crate::report::overview::Overview;
+use crate::routes::Section;
+use crate::state::STARTER_LINK;
 
 /// The answers on the screen.
 #[derive(Clone, Copy)]
@@ -12,7 +14,7 @@ pub struct Shown<'a> {
     pub answers: &'a ReportAnswers,
     /// The class that marks answers which are not about the current plan.
     pub age: Option<&'static str>,
-    /// `None` for a report and for the example in the form, which link to no other views.
+    /// `None` for a report, which links to no other views.
     pub page: Option<Page<'a>>,
     /// Whether the form is beside the cards.
     pub has_form: bool,
@@ -26,7 +28,12 @@ impl<'a> Shown<'a> {
 
     /// Whether the cards are part of a report.
     pub(super) fn is_report(self) -> bool {
-        self.page.is_none() && !self.has_form
+        self.page.is_none()
+    }
+
+    /// Whether they describe the example in the form, and not the open plan.
+    pub(super) fn is_example(self) -> bool {
+        self.page.is_some_and(|page| page.model.route().section == Section::Start)
     }
 
     /// The name of a card as a landmark. A report can have many such cards, so there it has none.
@@ -35,7 +42,10 @@ impl<'a> Shown<'a> {
     }
 
     /// A link to another view of the cluster.
-    pub(super) fn link(self, view: &'static str, text: &'static str) -> Html {
+    pub(super) fn link(self, view: &'static str, text: &str) -> Html {
+        if self.is_example() {
+            return html! { <a href={format!("#{STARTER_LINK}&/{view}")}>{ text }</a> };
+        }
         self.page.map(|page| page.link(view, html! { text })).unwrap_or_default()
     }
 }

@@ -257,7 +257,8 @@ impl<'a> Failures<'a> {
     }
 
     /// The state of quorum and storage. A fault domain fails as a whole if all its hosts do.
-    pub(super) fn health(&self, hosts: &[HostIndex]) -> ClusterHealth {
+    #[doc(hidden)]
+    pub fn health(&self, hosts: &[HostIndex]) -> ClusterHealth {
         let mut domains = self.units(hosts);
         domains.retain(|unit| {
             unit.name.is_some() && unit.hosts.iter().all(|host| hosts.contains(host))

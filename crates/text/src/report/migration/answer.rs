@@ -10,10 +10,9 @@ use headroom_migration::{Environment, migration_times, ranges};
 use headroom_model::base::words::{counted, vms};
 use headroom_model::model::{Plan, VmGroup};
 use headroom_model::settings::EffectiveNetwork;
-use headroom_model::units::BitRate;
 
 use super::cautions::cautions;
-use super::limit::{brief_limit, limit_and_remedy, limit_beside_speed, links};
+use super::limit::{brief_limit, limit_and_remedy, links};
 use super::rounded::{time, with_range};
 
 /// The answer as paragraphs: the slowest live migration, the guests that cannot migrate live, and
@@ -65,17 +64,6 @@ pub fn title(plan: &Plan, answer: &MigrationAnswer) -> String {
     }
 }
 
-/// The sentences of [`lines`] that follow the [`title`].
-pub fn notes(plan: &Plan, answer: &MigrationAnswer) -> String {
-    Vec::from_iter(limit(plan, answer).into_iter().chain(exceptions(plan, answer))).join(" ")
-}
-
-/// The [`notes`] for an output that already has the time at the link speed `shown`.
-pub fn notes_beside_speed(plan: &Plan, answer: &MigrationAnswer, shown: BitRate) -> String {
-    let limit = answer.slowest().map(|live| limit_beside_speed(plan, live.speedups(), shown));
-    Vec::from_iter(limit.into_iter().chain(exceptions(plan, answer))).join(" ")
-}
-
 /// The links as a phrase, if their speed is assumed, or a number of them above one.
 pub fn assumed_link(plan: &Plan) -> Option<String> {
     let network = EffectiveNetwork::from_plan(plan);
@@ -97,13 +85,19 @@ pub(in crate::report) fn slowest_move(plan: &Plan, groups: BTreeSet<usize>) -> O
     Some(format!("{subject} moves in {} on its own. {limit}", time(live.total())))
 }
 
-fn limit(plan: &Plan, answer: &MigrationAnswer) -> Option<String> {
+/// What limits the time of the slowest live migration.
+pub fn limit(plan: &Plan, answer: &MigrationAnswer) -> Option<String> {
     Some(limit_and_remedy(plan, answer.slowest()?.speedups()))
 }
 
 fn live_clause(plan: &Plan, vm: &MovedVm, total: &str, pause: &str) -> String {
+    format!("{}, and pauses for {pause}", move_clause(plan, vm, total))
+}
+
+/// For example, `db1 (48 GiB) moves in 53 s`.
+pub fn move_clause(plan: &Plan, vm: &MovedVm, total: &str) -> String {
     let disks = if plan.vms[vm.position()].has_only_local_disks() { " with its disks" } else { "" };
-    format!("{} moves{disks} in {total}, and pauses for {pause}", sized_subject(plan, vm))
+    format!("{} moves{disks} in {total}", sized_subject(plan, vm))
 }
 
 fn outage_clause(plan: &Plan, outage: &MoveOutage) -> String {
@@ -123,7 +117,7 @@ fn outage_clause(plan: &Plan, outage: &MoveOutage) -> String {
 }
 
 /// The paragraphs on the guests that fare worse than the title states.
-fn exceptions(plan: &Plan, answer: &MigrationAnswer) -> Vec<String> {
+pub fn exceptions(plan: &Plan, answer: &MigrationAnswer) -> Vec<String> {
     let mut paragraphs = vec![outage_sentences(plan, answer)];
     if answer.slowest().is_some() {
         let mut sentences = cautions(plan);

@@ -30,14 +30,6 @@ fn unused_smb_limit(plan: &Plan) -> Option<String> {
     Some(format!("SMB is limited to {limit}."))
 }
 
-/// The same for an output that already has the time at the link speed `shown`.
-pub(super) fn limit_beside_speed(plan: &Plan, speedups: &Speedups, shown: BitRate) -> String {
-    if speedups.best().and_then(|best| best.link_speed()) != Some(shown) {
-        return limit_and_remedy(plan, speedups);
-    }
-    limit(plan, speedups).unwrap_or_else(|| "The link limits the time.".to_owned())
-}
-
 fn limit(plan: &Plan, speedups: &Speedups) -> Option<String> {
     let subject = match speedups.limit {
         MigrationLimit::Link => return None,

@@ -1,0 +1,72 @@
+//! Selects the failure that the verdict's board opens on.
+
+use headroom::assess::Failures;
+use headroom::cluster::HostIndex;
+use headroom::model::CheckKind;
+use headroom::survival::{Health, Sets, Verdict};
+use headroom::{Check, Overview, SummaryStatus};
+use headroom_analysis::analysis::chosen_failure::evaluate_failure;
+
+/// The most failures that are tried for one that loses quorum or storage.
+const MAX_SETS: usize = 5_000;
+
+/// The hosts whose failure decides the status, or the tightest failure if every check passes.
+/// Empty if no failure decides it.
+pub fn deciding_hosts(overview: Overview) -> Vec<HostIndex> {
+    let (failures, summary) =
+        (overview.answers().failures(), overview.answers().uncounted_summary());
+    if summary.status == SummaryStatus::NotApplicable || failures.cluster().vms.is_empty() {
+        return Vec::new();
+    }
+    let Some(check) = summary.leading_concern() else { return failures.worst() };
+    let reported = match check.kind {
+        CheckKind::Inventory => return Vec::new(),
+        CheckKind::Ha if failures.ha_blocker().is_some() => return Vec::new(),
+        CheckKind::Cpu => return failures.worst(),
+        CheckKind::Capacity | CheckKind::Restart => reported_hosts(&failures, check),
+        CheckKind::Quorum | CheckKind::Storage => stopping_hosts(&failures, check.kind),
+        CheckKind::Rules | CheckKind::Ha => None,
+    };
+    // A failure from which the cluster recovers explains no concern.
+    let is_a_concern =
+        |hosts: &Vec<HostIndex>| evaluate_failure(&failures, hosts).verdict != Verdict::Survives;
+    reported.or_else(|| Some(failures.worst()).filter(is_a_concern)).unwrap_or_default()
+}
+
+/// The failure that the capacity check or the restart check describes.
+fn reported_hosts(failures: &Failures, check: &Check) -> Option<Vec<HostIndex>> {
+    let restart = failures.restart.finding.as_ref();
+    let capacity = failures.capacity_finding().filter(|_| check.kind == CheckKind::Capacity);
+    let Some(hosts) = capacity.map(|set| &set.hosts) else {
+        return restart.map(|prediction| prediction.failed.clone());
+    };
+    // If the scheduler makes way for the VMs, the check leads with a failure that leaves one down.
+    let stranding = restart.filter(|prediction| {
+        check.effect.is_none()
+            && !hosts.is_empty()
+            && !prediction.stranded.is_empty()
+            && evaluate_failure(failures, hosts).down.is_empty()
+    });
+    Some(stranding.map_or(hosts, |prediction| &prediction.failed).clone())
+}
+
+/// The first failure within the target that is worst for quorum or storage, if any endangers it.
+fn stopping_hosts(failures: &Failures, kind: CheckKind) -> Option<Vec<HostIndex>> {
+    let units = &failures.cluster().failure_units;
+    let sets = Sets::new(units, units.len().min(failures.answers.target() as usize));
+    let mut worst = (Health::Kept, None);
+    for hosts in [Vec::new()].into_iter().chain(sets.take(MAX_SETS)) {
+        let health = failures.health(&hosts);
+        let health = if kind == CheckKind::Quorum { health.votes } else { health.data };
+        if health > worst.0 {
+            worst = (health, Some(hosts));
+        }
+        if health == Health::Lost {
+            break;
+        }
+    }
+    worst.1
+}
+
+#[cfg(test)]
+mod tests;
