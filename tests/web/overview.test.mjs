@@ -113,6 +113,16 @@ test('the board starts with the headline, fits a screen with the figures, and ha
   assert.deepEqual(problems, []);
 });
 
+test('the steps for a typed cluster describe its VMs by size', async (t) => {
+  const hash = '#/new&platform=hyper-v-2022&hosts=3&memory=256&rows=32:8:2,1:160:8';
+  const { page } = await openPage(await launchBrowser(t), await servePage(t), { hash });
+  await page.waitForFunction(() => globalThis.storedPlan());
+  await host(page, 'host01', false).click();
+  await openView(page, 'down');
+  await page.getByText('1 VM of 160 GiB is down.').waitFor();
+  assert.doesNotMatch(await page.locator('main').textContent(), /vm-\d+g-/);
+});
+
 test('a host that is selected before the app starts stays selected', OPTIMIZED_ONLY, async (t) => {
   const [context, served] = [await launchBrowser(t), await servePage(t)];
   const release = await hold(context, '**/headroom_bg-*.wasm');

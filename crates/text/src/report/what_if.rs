@@ -5,6 +5,7 @@ pub mod headlines;
 pub mod instructions;
 pub mod maintenance_mode;
 mod new_hosts;
+mod sizes;
 
 use headroom_analysis::advice::moves::{Move, MoveMethod};
 use headroom_analysis::what_if::prerequisites::Prerequisite;
@@ -41,6 +42,8 @@ pub fn conditions(result: &WhatIf) -> Vec<String> {
 }
 
 fn clause(result: &WhatIf, prerequisite: &Prerequisite) -> String {
+    let names =
+        |all: &[String]| sizes::by_size(result.original(), all).unwrap_or_else(|| names(all));
     match prerequisite {
         Prerequisite::Provide(need) => new_hosts::clause(need, MAX_NAMES),
         Prerequisite::SetUpQuorumDevice { is_odd } => {

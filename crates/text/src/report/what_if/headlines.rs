@@ -26,6 +26,7 @@ use serde::{Deserialize, Serialize};
 
 use super::cautions::{self, caused_cpu_shortage};
 use super::instructions::remedy_instructions;
+use super::sizes::by_size;
 use crate::report::advice::action_with_status;
 use crate::report::cpu_capacity::CpuShortage;
 use crate::report::migration::rounded_time;
@@ -384,14 +385,15 @@ fn later_moves_sentence(result: &WhatIf) -> Option<String> {
 fn vm_outcome(result: &WhatIf) -> String {
     let is_uncertain =
         result.failure().is_some_and(|failure| failure.verdict == Verdict::Undecided);
+    let named = |down| by_size(result.original(), down).unwrap_or_else(|| name_list(down));
     match result.down() {
         [] if result.failure().is_some_and(|failure| failure.is_overcommitted) => {
             "HA restarts every VM, but overcommits memory.".to_owned()
         }
         [] if result.restarted.is_empty() => "No VM is down.".to_owned(),
         [] => "HA restarts every VM.".to_owned(),
-        down if is_uncertain => format!("{} may be down.", name_list(down)),
-        [vm] => format!("{} is down.", excerpt(vm)),
+        down if is_uncertain => format!("{} may be down.", named(down)),
+        down @ [_] => format!("{} is down.", named(down)),
         down => format!("{} are down.", vms(down.len() as u64)),
     }
 }

@@ -62,6 +62,7 @@ impl Instruction {
     fn from_move(steps: &Steps, step: &Move) -> Instruction {
         let cluster = &steps.answers.cluster;
         let vm = unit_name(cluster, step.unit);
+        let vm = super::sizes::by_size(&steps.plan, std::slice::from_ref(&vm)).unwrap_or(vm);
         let [from, to] = [step.from, step.to].map(|host| cluster.host_label(host));
         if step.time.way == MoveMethod::Start {
             let note = format!(

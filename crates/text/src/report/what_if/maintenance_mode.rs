@@ -206,5 +206,8 @@ fn automatic_moves(result: &WhatIf) -> Vec<ChangeLine> {
         let vms = routes.entry(format!("{method}, probably to {host}")).or_default();
         vms.push(unit_name(cluster, step.unit));
     }
-    routes.into_iter().map(|(route, vms)| ChangeLine::new(route, vms.join(", "))).collect()
+    let named = |vms: &[String]| {
+        super::sizes::by_size(result.original(), vms).unwrap_or_else(|| vms.join(", "))
+    };
+    routes.into_iter().map(|(route, vms)| ChangeLine::new(route, named(&vms))).collect()
 }
