@@ -18,7 +18,7 @@ pub struct Overview {
     pub brief: Brief,
     /// The headline's plan after the failure that decides its status.
     pub failure: Shared<WorstFailure>,
-    /// The next step for a report, in which the advice follows it directly.
+    /// The next step without a reference to the advice.
     pub step_above_advice: Option<(String, String)>,
     /// Whether the shown placement is the only condition.
     pub is_placed: bool,

@@ -141,14 +141,16 @@ fn fix_list(props: &FixCardProps, fixes: &Fixes) -> Html {
     let (optional, listed): (Vec<_>, Vec<_>) =
         fixes.options.iter().partition(|remedy| is_needed && remedy.is_optional);
     let options = || listed.iter().copied().enumerate();
-    let hidden_count = listed.len().saturating_sub(MAX_VISIBLE_FIXES) as u64;
+    // A card that starts open has only the best fix.
+    let visible = if is_needed && !props.has_second_plan { 1 } else { MAX_VISIBLE_FIXES };
+    let hidden_count = listed.len().saturating_sub(visible) as u64;
     html! {
         <>
-            { for options().take(MAX_VISIBLE_FIXES).map(option) }
+            { for options().take(visible).map(option) }
             if hidden_count > 0 {
                 <details class="fix-more">
                     <summary>{ counted(hidden_count, "more option", "more options") }</summary>
-                    { for options().skip(MAX_VISIBLE_FIXES).map(option) }
+                    { for options().skip(visible).map(option) }
                 </details>
             }
             if !optional.is_empty() {

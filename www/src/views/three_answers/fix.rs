@@ -12,7 +12,9 @@ use crate::state::{Action, ProposedChange};
 /// The next step. In a report, the advice follows with the steps.
 pub fn next_step(shown: Shown<'_>, overview: &Overview) -> Html {
     let brief = &overview.brief;
-    let next_step = if shown.is_report() { &overview.step_above_advice } else { &brief.next_step };
+    // Without steps of its own, it stands beside the button that leads to the advice.
+    let is_above_advice = shown.is_report() || brief.fix.is_none();
+    let next_step = if is_above_advice { &overview.step_above_advice } else { &brief.next_step };
     let Some((label, text)) = next_step else { return Html::default() };
     let fix = brief.fix.as_ref().filter(|fix| !shown.is_report() && !fix.steps.is_empty());
     // The steps replace their title, and the comparison has the conditions.
