@@ -33,7 +33,7 @@ async function readOverview(page) {
   const [headline, table] = [await text(page, '.verdict'), await texts(page, '.second-plan tbody td')];
   const [headroom] = await texts(page, '.headroom-line');
   const step = (await texts(page, '.next-step-line :is(p, li)')).join(' ');
-  const leads = headline.endsWith('as below.');
+  const leads = headline.endsWith('as proposed.');
   const single = (figure = '0') => (leads ? ['0', figure] : [figure]);
   const advice = await page.locator('#fixes .is-best h3').evaluateAll((titles) => titles.map(({ title, textContent }) => title || textContent));
   return {
