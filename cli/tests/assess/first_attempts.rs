@@ -95,5 +95,9 @@ fn one_vm_for_each_row_is_named_also_after_saving() {
         assert!(status == 0 && text.contains("one VM for each row"), "{text}");
         assert!(assess("--format overview", input).1.contains("vms[].count"));
     }
+    for hosts in ["--onto=2,256GiB,16", "--host=256GiB,16"] {
+        let text = support::run("size", &["-", hosts, "--details"], VMS).stdout;
+        assert!(Vec::from_iter(text.split_whitespace()).join(" ").contains("one VM for each row"));
+    }
     assert!(!assess("", &format!("{HOSTS}\n{PLACED}")).1.contains("each row"));
 }

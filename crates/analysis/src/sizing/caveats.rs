@@ -94,6 +94,11 @@ pub(super) fn warnings(sources: &[Plan], gaps: &[ImportNote], kept_unit: Failure
     }
 }
 
+/// The note that each row of a list is assumed to be one VM. It stays with those VMs.
+pub(super) fn assumed_counts(sources: &[Plan]) -> Option<&ImportNote> {
+    sources.iter().flat_map(Plan::findings).find(|note| note.assumes_single_vms())
+}
+
 /// What a sizing of new hosts changes or ignores.
 pub(super) fn assumptions(sources: &[Plan]) -> Vec<String> {
     let sentences = [
@@ -101,6 +106,7 @@ pub(super) fn assumptions(sources: &[Plan]) -> Vec<String> {
             "vSAN reports used space with its copies. Where the export has a VM's disk capacity, \
              its used space is divided by the ratio of provisioned space to that capacity.",
         ),
+        assumed_counts(sources).map(|_| "The list has no counts, so there is one VM for each row."),
         (sources.len() > 1)
             .then_some("The VMs of all inputs are merged, with the settings of the first."),
     ];

@@ -139,6 +139,7 @@ pub(super) fn extract_onto(
     }
     let unit = sources[0].policy.failure_unit.filter(|unit| has_locations(hosts, *unit));
     let mut warnings = caveats::warnings(&sources, &gaps, unit.unwrap_or(FailureUnit::Host));
+    gaps.extend(caveats::assumed_counts(&sources).cloned());
     let lacks_disk = |vm: &VmGroup| vm.disk.or(vm.disk_used).is_none();
     if counted_space(&plan, &plan.vms).is_some() {
         let without_disk_size = named_vms(plan.vms.iter().filter(|vm| lacks_disk(vm)));
