@@ -70,6 +70,25 @@ fn with_one_fewer(action: &Action, before: &Plan) -> Plan {
     plan
 }
 
+fn only_buys(action: &Action) -> bool {
+    matches!(action.steps[..], [Step::Buy(_)]) && action.fixes.iter().all(|fix| fix.is_condition())
+}
+
+#[test]
+fn the_least_purchase_without_other_work_is_another_choice() {
+    let has_both = |seed| {
+        let plan = full_plan(seed);
+        let analysis = analyze(&plan);
+        let advice = analysis.fixes(&mut |_| {}).unwrap();
+        let buys = |action: &&std::rc::Rc<Action>| {
+            !action.is_optional(&advice.now) && action.plan.host_count() > plan.host_count()
+        };
+        matches!(Vec::from_iter(advice.actions.iter().filter(buys))[..], [least, plain]
+            if !only_buys(least) && only_buys(plain) && least.plan.host_count() < plain.plan.host_count())
+    };
+    assert!([592, 613].into_iter().any(has_both));
+}
+
 /// The plans with one host fewer than each recommended purchase, and the source of that purchase.
 fn smaller_purchases(overview: Overview) -> Vec<(&'static str, Plan)> {
     let (plan, analysis, mut plans) = (overview.plan(), overview.analysis(), Vec::new());
@@ -80,8 +99,15 @@ fn smaller_purchases(overview: Overview) -> Vec<(&'static str, Plan)> {
     }
     let advice = analysis.fixes(&mut |_| {}).unwrap();
     let needed = advice.actions.iter().filter(|action| !action.is_optional(&advice.now));
-    for action in needed.filter(|_| overview.second_plan().is_none()) {
-        if action.steps.iter().any(|step| matches!(step, Step::Buy(_))) {
+    for action in needed.clone().filter(|_| overview.second_plan().is_none()) {
+        let smaller = plan.host_count() + 1..action.plan.host_count();
+        if only_buys(action)
+            && needed.clone().any(|other| smaller.contains(&other.plan.host_count()))
+        {
+            // This is the other choice, which is the least without moves or a setting.
+            let fewer = with_one_fewer(action, plan);
+            assert!(!analyze(&fewer).overview().unwrap().status().recovers());
+        } else if action.steps.iter().any(|step| matches!(step, Step::Buy(_))) {
             plans.push(("advice", with_one_fewer(action, plan)));
         }
     }

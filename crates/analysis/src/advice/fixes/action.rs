@@ -321,17 +321,24 @@ impl Action {
     }
 
     /// Whether another action recovers with fewer of the same hosts, plus settings or moves.
+    /// A purchase without other work stays as a choice beside a smaller one with such work.
     pub(super) fn buys_more_than(&self, other: &Action) -> bool {
         let ((domains, hosts), (other_domains, other_hosts)) =
             (self.purchase_size(), other.purchase_size());
         let is_same_model =
             |bought: &HostPurchase| self.purchases().any(|own| own.like == bought.like);
         (1..hosts).contains(&other_hosts)
+            && (!self.only_buys() || other.only_buys())
             && other_domains <= domains
             && other.purchases().all(is_same_model)
             && other.steps.iter().all(|step| matches!(step, Step::Buy(_) | Step::Move(_)))
             && other.then.summary.status.recovers()
             && !other.gives_up()
+    }
+
+    /// Whether new hosts are its only work.
+    pub(super) fn only_buys(&self) -> bool {
+        matches!(self.steps[..], [Step::Buy(_)]) && self.fixes.iter().all(Fix::is_condition)
     }
 
     /// The hosts that it buys now.

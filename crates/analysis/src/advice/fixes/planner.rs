@@ -288,6 +288,7 @@ impl<'a> ActionPlanner<'a> {
         let buys_hosts = |action: &Rc<Action>| {
             !action.is_optional(self.current)
                 && action.steps.iter().any(|step| matches!(step, Step::Buy(_)))
+                && (!start.is_empty() || action.only_buys())
         };
         if (needs_restart_fix(&start.then) || !self.candidates.fixes.iter().any(buys_hosts))
             && let Some(action) =
