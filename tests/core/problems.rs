@@ -128,12 +128,13 @@ fn severities_in_source() -> Severities {
 }
 
 /// The codes that only import notes have.
-const NOTE_CODES: [&str; 8] = [
+const NOTE_CODES: [&str; 9] = [
     "LOCAL_SNAPSHOT",
     "OLDER_SOFTWARE",
     "UNKNOWN_REACH",
     "ASSUMED_HARMLESS",
     "HOST_USAGE",
+    "ASSUMED_COUNTS",
     "NEW_STORAGE",
     "HOST_HAS_TEMPLATES",
     "DOWN_WITH_HOST",

@@ -96,7 +96,7 @@ fn one_vm_for_each_row_is_named_also_after_saving() {
         assert!(assess("--format overview", input).1.contains("vms[].count"));
     }
     for hosts in ["--onto=2,256GiB,16", "--host=256GiB,16"] {
-        let text = support::run("size", &["-", hosts, "--details"], VMS).stdout;
+        let text = support::run("size", &["-", hosts], VMS).stdout;
         assert!(Vec::from_iter(text.split_whitespace()).join(" ").contains("one VM for each row"));
     }
     assert!(!assess("", &format!("{HOSTS}\n{PLACED}")).1.contains("each row"));

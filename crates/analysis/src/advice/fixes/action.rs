@@ -286,6 +286,9 @@ impl Action {
         let has_fix = |fix: &Fix| {
             self.fixes.iter().any(|included| discriminant(included) == discriminant(fix))
         };
+        let bought_memory = |action: &Action| -> u64 {
+            action.purchases().map(|bought| bought.like.memory.kib() * bought.hosts()).sum()
+        };
         let part_count = |action: &Action| action.steps.len() + action.fixes.len();
         let result = |action: &Action| {
             let after = &action.then;
@@ -296,6 +299,7 @@ impl Action {
             && other.fixes.iter().all(has_fix)
             && result(self) == result(other)
             && self.purchase_size() >= other.purchase_size()
+            && bought_memory(self) >= bought_memory(other)
             && self.upgrade_size() >= other.upgrade_size()
     }
 

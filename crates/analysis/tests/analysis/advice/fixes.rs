@@ -124,7 +124,7 @@ fn restart_fixes_are_listed_cheapest_first() {
         ([Fix::InstallPreferences(_)], []) => "preferences",
         ([], [Step::Move(_)]) => "moves",
         ([], [Step::Buy(_)]) => "hosts",
-        ([Fix::AddMemory(_)], []) => "memory",
+        ([Fix::AddMemoryTo { .. }], []) => "memory",
         _ => "other",
     });
     // The moves leave a host empty, which is the last of the free fixes.
