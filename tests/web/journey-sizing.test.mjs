@@ -298,7 +298,7 @@ test('an RVTools export gives a printed comparison of two platforms on the same 
   assert.deepEqual(await cells('Headroom'), quoted);
   await button(page, 'Open as a plan: Option 1').click();
   await verdictOf(page).getByText(/Any 1 of 3 hosts can fail/).waitFor();
-  await page.getByText(`${Number.parseInt(quoted[0], 10)} more VMs`).first().waitFor();
+  await page.locator('.hero').filter({ hasText: new RegExp(`^${Number.parseInt(quoted[0], 10)}\\D`) }).first().waitFor();
   assert.deepEqual(problems, []);
 });
 

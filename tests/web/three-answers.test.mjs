@@ -46,7 +46,7 @@ async function openFreshProfile(t, options, url) {
 async function readAnswers(page) {
   await read(page, '.verdict', /^Safe: Any 2 of 4 hosts can fail/);
   await page.evaluate(() => document.querySelector('.answer-foot details').setAttribute('open', ''));
-  await read(page, '.memory-sum', /^The VMs need \d+\sGiB with overhead\. Without one host.*2 hosts fail.*free\s+3 hosts fail.*short/s);
+  await read(page, '.memory-sum', /^The VMs need \d+\sGiB with overhead\. Without the largest host.*2 hosts fail.*free\s+3 hosts fail.*short/s);
   await read(page, '.headroom-line', /^\d+ more VMs of 4 GiB/);
   await read(page, '[aria-label=Migration]', /\d+\sms\spause.*48\sGiB VM moves in \d+\ss/s);
   await read(page, '.migration-line', /quick migration/);

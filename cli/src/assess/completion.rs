@@ -3,6 +3,7 @@
 use headroom::base::code;
 use headroom::base::problem::{Place, Problem};
 use headroom::base::words::counted;
+use headroom::format::import::Kind;
 use headroom::model::{CheckKind, HostGroup, ImportNote, NoteResult};
 use headroom::{Opened, Plan};
 use headroom_model::edit::typed::{Size, host_groups, vm_groups};
@@ -33,9 +34,12 @@ pub(super) fn complete(mut input: Input, hosts: &[Size], vms: &[Size]) -> Result
     Ok(input)
 }
 
-/// Names `--hosts` if the hosts are missing.
-pub(super) fn ask_for_hosts(Opened { plan, problems, .. }: &mut Opened) {
-    if !lacks_hosts(plan) || problems.iter().any(|problem| problem.code.0 == code::NO_HOST) {
+/// Names `--hosts` for a list of VMs without hosts.
+pub(super) fn ask_for_hosts(Opened { plan, problems, kind }: &mut Opened) {
+    if *kind != Kind::VmList
+        || !lacks_hosts(plan)
+        || problems.iter().any(|problem| problem.code.0 == code::NO_HOST)
+    {
         return;
     }
     let count = if plan.hosts.is_empty() { 3 } else { plan.host_count() };

@@ -32,6 +32,10 @@ impl ImportCache {
     /// the fraction of the import that is then complete.
     pub fn take_files(&mut self, on_progress: &mut dyn FnMut(f64)) -> (Vec<File>, f64) {
         let mut files = std::mem::take(&mut self.files);
+        // As in the CLI, names only tell several files apart. They would otherwise reach the plan.
+        if let [file] = &mut files[..] {
+            file.name.clear();
+        }
         let size = |file: &File| match &file.content {
             Content::Bytes(bytes) => bytes.len() as f64,
             Content::Sheets(_) | Content::Refused(_) => 0.0,

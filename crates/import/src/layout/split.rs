@@ -66,6 +66,8 @@ pub(crate) struct TableChoice {
     pub(crate) id: String,
     /// The chosen or else the detected kind. `None` skips the table.
     pub(crate) kind: Option<RowKind>,
+    /// Whether a kind was detected.
+    pub(crate) is_detected: bool,
     /// The ID in a stored form with all columns, if that describes this table.
     pub(crate) whole_form: Option<String>,
 }

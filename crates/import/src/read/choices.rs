@@ -59,7 +59,8 @@ pub(crate) fn choose_kinds(tables: &mut [Table<'_>], options: &Options) {
             (table.header, table.row_kind) = (table.header.with_chosen_kind(kind), Some(kind));
         }
         let whole_form = (stored == Some(kind_key(kind))).then_some(headers);
-        table.choice = TableChoice { id: id.clone(), kind, whole_form };
+        table.choice =
+            TableChoice { id: id.clone(), kind, is_detected: detected.is_some(), whole_form };
     }
 }
 

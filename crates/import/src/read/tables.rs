@@ -158,7 +158,7 @@ impl Inventory {
             ignored: ignored.iter().map(|header| (*header).to_owned()).collect(),
             mapping: Some(GenericMapping {
                 id: table.choice.id.clone(),
-                is_recognized: matches!(recognized, Recognized::As(_)) || table.follows_table,
+                is_recognized: table.choice.is_detected || table.follows_table,
                 is_skipped_by_choice: kind.is_none() && !table.is_unrecognized(),
                 kind,
                 columns: inference::preview_columns(table, &mapping),
