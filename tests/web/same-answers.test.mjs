@@ -166,7 +166,7 @@ test('every view and both reports match the overview', async (t) => {
 async function assertOnePlacement(page) {
   await settled(page);
   const board = page.locator('#worst-failure');
-  const own = () => board.locator('.board-bar').evaluateAll((bars) => bars.map((bar) => bar.querySelectorAll('.vm:not(.is-moved) title')).map((titles) => [...titles].map((title) => title.textContent)));
+  const own = () => board.locator('.board-row:not(.is-unplaced) .board-bar').evaluateAll((bars) => bars.map((bar) => bar.querySelectorAll('.vm:not(.is-moved) title')).map((titles) => [...titles].map((title) => title.textContent)));
   const before = await own();
   await board.getByRole('button', { name: /^Fail /, pressed: false }).first().click();
   await settled(page);
