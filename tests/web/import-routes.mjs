@@ -5,7 +5,11 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { built, captured } from './cli.mjs';
-import { appStarted, dist, rendered } from './harness.mjs';
+import { appStarted, dist, loadCore, rendered } from './harness.mjs';
+
+const core = await loadCore();
+/** In a fleet, the web app names each plan as `--cluster` does. The CLI's plan can have a longer name, such as “Ganeti group one”. */
+const named = (link, name) => link && core.encodeLink({ ...core.decodeLink(link.trim()), name });
 
 const fileName = (index) => `input${index}`;
 
@@ -18,7 +22,7 @@ export function links(contents) {
     const link = (...options) => spawnSync(join(built, 'headroom'), ['link', ...options, ...paths], captured);
     const { stdout, stderr } = link();
     const clusters = /with --cluster: (.*)\./.exec(stderr.replace(/\s+/g, ' '))?.[1].split(', ');
-    return (clusters?.map((name) => link(`--cluster=${name}`).stdout) ?? [stdout]).filter(Boolean);
+    return (clusters?.map((name) => named(link(`--cluster=${name}`).stdout, name)) ?? [stdout]).filter(Boolean);
   } finally {
     rmSync(folder, { recursive: true });
   }
