@@ -6,3 +6,5 @@ mod assess;
 mod internals;
 mod schedule;
 mod scheduler;
+
+test_support::use_fast_allocator!();

@@ -33,3 +33,5 @@ mod vocabulary;
 mod what_if;
 
 test_support::skip_without_unix!(pacemaker);
+
+test_support::use_fast_allocator!();

@@ -75,3 +75,5 @@ fn assert_near(actual: f64, expected: f64, tolerance: f64) {
         "found {actual}, expected {expected} to within {tolerance}"
     );
 }
+
+test_support::use_fast_allocator!();

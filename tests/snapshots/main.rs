@@ -56,3 +56,5 @@ examples! {
     two_nodes_with_their_own_disks: "two-nodes-with-their-own-disks",
     zero_one_or_two_failures: "zero-one-or-two-failures",
 }
+
+test_support::use_fast_allocator!();

@@ -6,3 +6,5 @@ mod internals;
 mod placement;
 mod survival;
 mod validate;
+
+test_support::use_fast_allocator!();

@@ -85,3 +85,6 @@ pub fn handle_request<Q: RequestSet>(
 pub fn add_file(name: String, bytes: Vec<u8>) {
     CACHE.with_borrow_mut(|cache| cache.tables.add(name, bytes));
 }
+
+#[cfg(test)]
+test_support::use_fast_allocator!();

@@ -40,6 +40,19 @@ pub mod wording;
 #[cfg(not(target_family = "wasm"))]
 pub use tools::{find_tool, require, require_tool};
 
+#[cfg(not(target_family = "wasm"))]
+pub use mimalloc::MiMalloc;
+
+/// Gives a test program the CLI's allocator, which is faster than the system's.
+#[macro_export]
+macro_rules! use_fast_allocator {
+    () => {
+        #[cfg(not(target_family = "wasm"))]
+        #[global_allocator]
+        static ALLOCATOR: $crate::MiMalloc = $crate::MiMalloc;
+    };
+}
+
 /// The root of the repository.
 pub const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 

@@ -14,3 +14,5 @@ mod readiness;
 mod rules;
 mod second_plan;
 mod sizing;
+
+test_support::use_fast_allocator!();

@@ -4,3 +4,5 @@
 
 mod document;
 mod link;
+
+test_support::use_fast_allocator!();

@@ -55,3 +55,5 @@ mod unreadable_input;
 mod vendors;
 
 test_support::skip_without_unix!(collect);
+
+test_support::use_fast_allocator!();

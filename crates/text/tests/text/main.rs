@@ -406,3 +406,5 @@ fn formats_lists_and_amounts() {
     assert_eq!(words::sets(2, 66), "66 pairs");
     assert_eq!(words::sets(4, 495), "495 sets of 4");
 }
+
+test_support::use_fast_allocator!();
