@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 
 use headroom::Analysis;
+use headroom::advice::fixes::Action;
 use headroom::format::document;
 use headroom::format::export::{Exported, explain_missing, for_fix, from_analysis, kinds};
 use headroom_text::report::advice::FixText;
@@ -83,13 +84,16 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let (plan, kind) = (&opened.plan, arguments.kind.as_str());
     progress::stage("Preparing the export");
     let analysis = headroom::analyze(plan);
-    let file = match arguments.fix {
+    let fix = arguments.fix.map(|number| Ok((number, find_fix(&analysis, number)?)));
+    let fix = fix.transpose().map_err(|text: String| Message::error(text))?;
+    let file = match fix {
         None => from_analysis(&analysis, kind).ok_or_else(|| explain_missing(&analysis, kind)),
-        Some(number) => export_fix(&analysis, number, kind),
+        Some((number, fix)) => export_fix(&analysis, number, fix, kind),
     };
     let file = file.map_err(Message::error)?;
     let mut answer = Answer::new(Output::File(String::new()));
     answer.messages = messages(&opened.problems);
+    answer.messages.extend(fix.map(|(_, fix)| fix_message(fix)));
     let Some(path) = &arguments.save else {
         answer.output =
             if kind == "plan" { Output::Json(file.text) } else { Output::File(file.text) };
@@ -113,13 +117,31 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     Ok(answer)
 }
 
-/// Exports a file for one of the fixes of `assess --advice`, which are numbered from 1.
-fn export_fix(analysis: &Analysis, number: u32, kind: &str) -> Result<Exported, String> {
+/// One of the fixes of `assess --advice`, which are numbered from 1.
+fn find_fix<'a>(analysis: &'a Analysis, number: u32) -> Result<&'a Action, String> {
     let fixes = analysis.fixes(&mut |_| {});
     let fix = fixes.and_then(|fixes| fixes.actions.get(number as usize - 1));
-    let fix = fix.ok_or_else(|| {
+    fix.map(|fix| &**fix).ok_or_else(|| {
         format!("There is no fix {number}. Run “headroom assess --advice” to list the fixes.")
-    })?;
+    })
+}
+
+/// Names the fix, because its number means another one once the plan has changed.
+fn fix_message(fix: &Action) -> Message {
+    let title = FixText::new(fix).title;
+    if fix.buys_hardware() {
+        Message::warning(format!("The export counts this purchase as installed: {title}."))
+    } else {
+        Message::result("fix:", format!("{title}."))
+    }
+}
+
+fn export_fix(
+    analysis: &Analysis,
+    number: u32,
+    fix: &Action,
+    kind: &str,
+) -> Result<Exported, String> {
     for_fix(analysis.plan(), fix, kind, analysis.effort()).ok_or_else(|| {
         if fix.changes_to_store().is_empty() {
             let instructions = FixText::new(fix).paragraph();

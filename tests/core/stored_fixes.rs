@@ -4,7 +4,10 @@ use headroom::advice::fixes::{Action, Fix};
 use headroom::assess::checks::CheckState;
 use headroom::format::document;
 use headroom::format::export::for_fix;
-use headroom::model::CheckKind;
+use headroom::model::{
+    CheckKind, FailureUnit, HostGroup, ImportNote, PlatformId, StorageKind, VmGroup,
+};
+use headroom::units::Memory;
 use headroom::{Plan, analyze};
 use headroom_text::report::brief::{AdviceName, Brief};
 use test_support::clusters::{doubtful_plan, reassess, seeds};
@@ -74,4 +77,30 @@ fn a_plan_from_all_changes_names_what_they_assume() {
         }
     }
     assert!(named >= 8, "{named}");
+}
+
+#[test]
+fn a_plan_from_all_changes_names_the_storage_that_they_assume() {
+    let mut cluster = Plan::empty("", PlatformId::HyperV2022);
+    for site in ["a", "b", "c"] {
+        let hosts = HostGroup::new(site, Memory::from_gib(256), 32);
+        cluster.hosts.push(HostGroup { count: 2, site: Some(site.into()), ..hosts });
+    }
+    cluster.vms.push(VmGroup { count: 6, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
+    let (mut stretched, mut mirrored) = (cluster.clone(), cluster);
+    stretched.policy.failure_unit = Some(FailureUnit::Site);
+    mirrored.hosts.iter_mut().for_each(|host| host.site = None);
+    mirrored.storage.kind = Some(StorageKind::StorageSpacesDirect);
+    mirrored.policy.tolerate = Some(2);
+    mirrored.import_notes.push(ImportNote::read(CheckKind::Inventory));
+
+    for (plan, phrase) in [(stretched, "the loss of a site"), (mirrored, "default data protection")]
+    {
+        let analysis = analyze(&plan);
+        let action = &analysis.fixes(&mut |_| {}).unwrap().actions[0];
+        assert!(action.stored_plan(&plan).is_none(), "{phrase}");
+        let changed = analysis.what_if(&action.changes, &[]).unwrap().plan;
+        assert!(reassess(&changed).status.recovers(), "{phrase}");
+        assert!(last_line(&changed).contains(phrase), "{}", last_line(&changed));
+    }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use headroom::advice::fixes::{Action, Fix};
-use headroom::model::{AfterFailure, Priority, Scheduler, StorageKind};
+use headroom::model::{AfterFailure, CheckKind, Priority, Scheduler, StorageKind};
 use headroom::sizing::{Request, Target, size_onto};
 use headroom::{HostGroup, Memory, Plan, PlatformId, VmGroup, analyze};
 use headroom_analysis::advice::fixes::grounds::{Cause, Remainder};
@@ -33,13 +33,18 @@ fn added_memory(action: &Action) -> Option<(Memory, Option<&[String]>)> {
     action.fixes.iter().find_map(Fix::added_memory)
 }
 
-/// Whether a plan with this upgrade is Safe or Tight, or has a fix that gives up nothing.
-fn passes_with(plan: &Plan, added: Memory, names: &[String]) -> bool {
+fn upgraded(plan: &Plan, added: Memory, names: &[String]) -> Plan {
     let mut plan =
         Plan { hosts: plan.hosts.iter().flat_map(single_hosts).collect(), ..plan.clone() };
     for host in plan.hosts.iter_mut().filter(|host| names.contains(&host.name)) {
         host.memory = host.memory.plus(added);
     }
+    plan
+}
+
+/// Whether a plan with this upgrade is Safe or Tight, or has a fix that gives up nothing.
+fn passes_with(plan: &Plan, added: Memory, names: &[String]) -> bool {
+    let plan = upgraded(plan, added, names);
     let analysis = analyze(&plan);
     let overview = analysis.overview().unwrap();
     overview.status().recovers() || overview.second_plan().is_some_and(|second| !second.gives_up())
@@ -65,7 +70,12 @@ fn no_smaller_upgrade_has_a_free_fix_and_sizing_agrees() {
             check(best.plan.hosts == plan.hosts, "no purchase");
             continue;
         };
-        let memory = bought.memory_per_host().map(|memory| (memory, bought.upgraded_hosts()));
+        let all = Vec::from_iter(single_hosts(&plan.hosts[0]).map(|host| host.name));
+        if let Some(added) = bought.memory_per_host().filter(|_| !best.has_unknowns()) {
+            let upgraded = upgraded(&plan, added, bought.upgraded_hosts().unwrap_or(&all));
+            check(reassess(&upgraded).state(CheckKind::Restart).is_acceptable(), "needs a fix");
+        }
+        let memory = bought.upgrades().first().and_then(|(fix, _)| fix.added_memory());
         check(added_memory(best) == memory, "other memory");
         check(best.grounds() == bought.grounds(), "other cause");
         check(matches!(best.grounds().causes[..], [Cause::Memory(_), ..]), "no cause");
@@ -79,7 +89,6 @@ fn no_smaller_upgrade_has_a_free_fix_and_sizing_agrees() {
             undecided += 1;
             continue;
         }
-        let all = Vec::from_iter(single_hosts(&plan.hosts[0]).map(|host| host.name));
         let hosts = hosts.unwrap_or(&all);
         let smaller = AMOUNTS_GIB.map(Memory::from_gib).into_iter().rfind(|less| *less < added);
         if let Some(less) = smaller.filter(|less| less.times(8) >= plan.hosts[0].memory) {

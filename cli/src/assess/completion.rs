@@ -61,7 +61,7 @@ fn add_hosts(plan: &mut Plan, sizes: &[Size]) -> Result<(), Message> {
     const OTHER_HOSTS: &str = "To try the VMs on other hosts, use “headroom size FILE --onto”.";
     if !lacks_hosts(plan) {
         return Err(Message::error(format!(
-            "The input already has hosts, so it takes no --hosts. {OTHER_HOSTS} To add some, use \
+            "The input already has hosts, so leave out --hosts. {OTHER_HOSTS} To add some, use \
              “headroom what-if FILE --add-hosts”."
         )));
     }
@@ -92,7 +92,7 @@ fn add_hosts(plan: &mut Plan, sizes: &[Size]) -> Result<(), Message> {
 fn add_vms(plan: &mut Plan, sizes: &[Size], stated: Option<&Stated>) -> Result<(), Message> {
     if !plan.vms.is_empty() {
         return Err(Message::error(
-            "The input already has VMs, so it takes no --vms. To add some, use “headroom what-if FILE --add-vms”.",
+            "The input already has VMs, so leave out --vms. To add some, use “headroom what-if FILE --add-vms”.",
         ));
     }
     plan.vms = vm_groups(sizes, &[]);

@@ -288,3 +288,34 @@ fn a_measured_reserve_grows_with_added_memory() {
     // The default rises from 8 GiB to 8 GiB and 15 MiB per GiB.
     assert_eq!(reserve, 10_240.0 + 15.0 * 192.0);
 }
+
+#[test]
+fn an_export_names_its_fix_and_warns_of_a_purchase() {
+    let plan = typed("--hosts 3,256GiB,32 --vms 40,8GiB,2");
+    let free =
+        run("export", &["plan", "-", "--fix", "1", "--set", "policy.haEnabled=false"], &plan);
+    assert!(free.stderr.contains("fix: ") && !free.stderr.contains("purchase"), "{}", free.stderr);
+    let optional = run("export", &["plan", "-", "--fix", "1"], &plan).stderr;
+    assert!(
+        optional.contains("purchase as installed") && optional.contains("1 host"),
+        "{optional}"
+    );
+}
+
+#[test]
+fn lost_quorum_leads_a_shortage_of_memory() {
+    let sizes = "--platform proxmox-ve --hosts 2,192GiB,16 --vms 14,16GiB,2";
+    let text = run("assess", &Vec::from_iter(sizes.split(' ')), "").stdout;
+    assert!(
+        text.contains("Not safe: The cluster can lose quorum") && text.contains("GiB short"),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_bought_host_gets_the_ceph_monitors_that_the_target_needs() {
+    let sizes = "--platform proxmox-ve --hosts 4,384GiB,32 --vms 20,16GiB,2 --set storage.kind=ceph --tolerate 2";
+    let plan = run("assess", &Vec::from_iter(sizes.split(' ').chain(["--save", "-"])), "").stdout;
+    let fixed = run("export", &["plan", "-", "--fix", "1"], &plan).stdout;
+    assert_eq!(run("assess", &["-", "--require", "2", "--strict"], &fixed).status, 0, "{fixed}");
+}

@@ -55,6 +55,7 @@ struct OntoResult<Document> {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 struct OntoPurchase {
+    /// The least upgrade that needs no other change.
     memory_mib_per_host: Option<Number>,
     hosts: Option<u32>,
     host_memory_mib: Option<Number>,
@@ -71,7 +72,7 @@ struct OntoPurchase {
     needs_settings: bool,
     /// Whether it is undecided if fewer hosts are enough.
     hosts_are_upper_bound: bool,
-    /// That memory with the free changes that it needs, followed by larger upgrades that need fewer.
+    /// The least upgrade with the free changes that it needs, followed by larger upgrades that need fewer.
     upgrades: Vec<OntoUpgrade>,
     /// Any of `memory`, `cpu`, `no-spare`, `quorum`, `storage`, `rule`, `vm` and `fragmentation`.
     forced_by: Vec<&'static str>,

@@ -19,6 +19,8 @@ pub struct Price {
     pub omits_hosts: bool,
     /// Whether it omits the licenses.
     pub omits_licenses: bool,
+    /// The years of licenses in the cost. `None` if they are omitted or free.
+    pub license_years: Option<u32>,
 }
 
 impl Price {
@@ -36,6 +38,8 @@ impl Price {
                 .filter(|_| has_price),
             omits_hosts: are_new && host_price.is_none(),
             omits_licenses: request.core_price_on(first.platform).is_none(),
+            license_years: (request.core_price_on(first.platform) > Some(0))
+                .then(|| request.license_years.unwrap_or(1)),
         }
     }
 }

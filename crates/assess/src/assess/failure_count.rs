@@ -182,7 +182,7 @@ impl<'a> Ascent<'a> {
 
 /// The end of the count, if a check of this summary does not pass.
 fn end_of(answers: &Answers, summary: &Summary) -> Option<End> {
-    let check = summary.leading_concern()?;
+    let check = summary.limiting_concern()?;
     let is_search = matches!(check.kind, CheckKind::Capacity | CheckKind::Restart);
     Some(if is_search && answers.is_over_budget() {
         End::Undecided

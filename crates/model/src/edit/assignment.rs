@@ -219,7 +219,12 @@ impl Assignment {
         let numbered = self
             .name
             .contains('#')
-            .then(|| labels(entries).iter().position(|label| *label == self.name))
+            .then(|| {
+                let labels = labels(entries);
+                let find = |name: &str| labels.iter().position(|label| label == name);
+                // The first entry of a name has no number if it is the only one.
+                find(&self.name).or_else(|| find(self.name.strip_suffix("#1")?))
+            })
             .flatten();
         let is_selected = |position: &usize| {
             self.name.is_empty()

@@ -416,6 +416,15 @@ impl ExtrasEditor<'_> {
 }
 
 impl Plan {
+    /// Whether the changes of a fix have assumed the data protection.
+    #[doc(hidden)]
+    pub fn accepts_assumed_protection(&self) -> bool {
+        self.extras().is_assumed(Assumable::Protection)
+            && self
+                .findings()
+                .any(|note| note.check == CheckKind::Storage && note.is_assumed_harmless())
+    }
+
     /// The additional settings and the assumptions.
     #[doc(hidden)]
     pub fn extras(&self) -> Extras<'_> {

@@ -14,6 +14,7 @@ const WITNESS_IS_DOWN: u32 = 3437;
 const MEMORY_TIERING: u32 = 3446;
 const NEW_STORAGE: u32 = 3471;
 const INCOMPLETE: u32 = 3427;
+const ASSUMED_HARMLESS: u32 = 3479;
 const HOST_USAGE: u32 = 3481;
 const ASSUMED_COUNTS: u32 = 3485;
 
@@ -190,6 +191,12 @@ impl ImportNote {
     #[doc(hidden)]
     pub fn is_about_host_usage(&self) -> bool {
         self.code == Some(HOST_USAGE)
+    }
+
+    /// Whether the changes of a fix have assumed that a doubt is harmless.
+    #[doc(hidden)]
+    pub fn is_assumed_harmless(&self) -> bool {
+        self.code == Some(ASSUMED_HARMLESS)
     }
 
     /// Whether the note records that each row of a table is assumed to be one VM.

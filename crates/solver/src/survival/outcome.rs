@@ -254,6 +254,31 @@ impl FailureOutcome {
                 None => self.left_over.push(unit),
             }
         }
+        // A unit that stays could take the capacity of a sheddable VM.
+        if !cluster.sheds() {
+            self.drop_needless_moves(cluster, placement, restarts.breaks_soft_exclusion);
+        }
+    }
+
+    /// Leaves each unit that still fits there on its host. The packing ignores where units run.
+    fn drop_needless_moves(
+        &mut self,
+        cluster: &Cluster,
+        placement: &Placement,
+        ignore_exclusions: bool,
+    ) {
+        let mut free = self.capacity_afterward(cluster, placement, ignore_exclusions);
+        let mut earlier_count = usize::MAX;
+        while self.moves.len() < earlier_count {
+            earlier_count = self.moves.len();
+            self.moves.retain(|(unit, target)| {
+                let claim = &cluster.kind_of(*unit).kept;
+                free.take_back(claim, *target, 1);
+                let home = placement.host_of(*unit).filter(|home| free.accepts(claim, *home));
+                free.put(claim, home.unwrap_or(*target), 1);
+                home.is_none()
+            });
+        }
     }
 
     /// Keeps or restarts each sheddable VM that still fits, and adds the others to `shed`.
@@ -271,19 +296,7 @@ impl FailureOutcome {
             return;
         }
         let mut hosts = self.hosts_afterward(cluster, placement);
-        let mut free =
-            FreeCapacity::empty(cluster, !ignore_exclusions).after_failure_of(&self.failed);
-        // Deduct the VMs that must run. Neither `restart` nor `kept` includes sheddable VMs.
-        for unit in cluster.unit_indices() {
-            let kind = cluster.kind_of(unit);
-            match hosts[unit] {
-                Some(host) if self.is_on_failed_host(placement, unit) => {
-                    free.put(&kind.restart, host, 1)
-                }
-                Some(host) => free.put(&kind.kept, host, 1),
-                None => {}
-            }
-        }
+        let mut free = self.capacity_afterward(cluster, placement, ignore_exclusions);
         for index in self.sheddable_by_priority(cluster, placement) {
             let vm = &cluster.vms[index];
             let Some(unit) = vm.unit else { continue };
@@ -315,6 +328,28 @@ impl FailureOutcome {
         }
         sort_by(&mut self.restarts, Ord::cmp);
         sort_by(&mut self.shed, Ord::cmp);
+    }
+
+    /// The capacity that the VMs that must run leave. Neither `restart` nor `kept` includes sheddable VMs.
+    fn capacity_afterward<'a>(
+        &self,
+        cluster: &'a Cluster,
+        placement: &Placement,
+        ignore_exclusions: bool,
+    ) -> FreeCapacity<'a> {
+        let mut free =
+            FreeCapacity::empty(cluster, !ignore_exclusions).after_failure_of(&self.failed);
+        for (unit, host) in cluster.unit_indices().zip(self.hosts_afterward(cluster, placement)) {
+            let kind = cluster.kind_of(unit);
+            match host {
+                Some(host) if self.is_on_failed_host(placement, unit) => {
+                    free.put(&kind.restart, host, 1)
+                }
+                Some(host) => free.put(&kind.kept, host, 1),
+                None => {}
+            }
+        }
+        free
     }
 
     /// The host of each unit after the restarts and moves so far.

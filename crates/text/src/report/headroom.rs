@@ -106,6 +106,7 @@ pub fn verified_headroom(verified: Option<&VerifiedHeadroom>) -> HeadroomText {
 }
 
 /// The target as a phrase, such as `, keeping N+1`. Empty if no failure must be tolerated.
+#[doc(hidden)]
 pub fn keeping_target(verified: &VerifiedHeadroom) -> String {
     match verified.target() {
         (0, _) => String::new(),

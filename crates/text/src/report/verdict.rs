@@ -84,9 +84,10 @@ pub fn checks_table(summary: &Summary) -> Table {
 
 /// Joins the reasons of the checks that are not acceptable, without repeating the headline.
 pub(super) fn concerns(summary: &Summary) -> String {
-    let reasons = summary.concerns().map(|check| {
-        if check.finding == summary.headline { check.detail.clone() } else { check.reason() }
-    });
+    let (leading, others): (Vec<_>, Vec<_>) =
+        summary.concerns().partition(|check| check.finding == summary.headline);
+    let reasons = leading.iter().map(|check| check.detail.clone());
+    let reasons = reasons.chain(others.iter().map(|check| check.reason()));
     let reasons: Vec<String> = reasons.filter(|reason| !reason.is_empty()).collect();
     reasons.join(" ")
 }

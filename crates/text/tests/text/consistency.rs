@@ -158,7 +158,7 @@ fn combines_host_purchase_with_storage_fixes() {
     assert!(actions.iter().any(|steps| steps.starts_with(&expected)), "{actions:?}");
     let results = answers(&plan);
     assert_contains_all(
-        &verdict(&results, &results.levels).detail,
+        &verdict(&results, &results.levels).headline,
         &["Disks can become unavailable if 1 fault domain fails."],
     );
 }

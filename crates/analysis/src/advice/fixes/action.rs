@@ -254,6 +254,12 @@ impl Action {
         self.sacrifice == Some(Sacrifice::Redundancy)
     }
 
+    /// Whether any part is a purchase, now or later.
+    #[doc(hidden)]
+    pub fn buys_hardware(&self) -> bool {
+        self.parts.iter().any(|part| matches!(part.cost(), Cost::Purchase | Cost::Later))
+    }
+
     /// Whether it changes the placement.
     #[doc(hidden)]
     pub fn moves_vms(&self) -> bool {

@@ -3,8 +3,9 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-use headroom_model::model::Plan;
+use headroom_model::model::{Assumable, Plan};
 
+use super::super::recommendation::edit::assumption;
 use super::super::recommendation::{Change, record};
 use super::part::Part;
 use super::purpose::Fix;
@@ -36,6 +37,15 @@ impl<'a> Draft<'a> {
     pub(super) fn edit(&mut self, edit: impl FnOnce(&mut Plan) -> Option<Fix>) {
         if let Some(fix) = edit(&mut self.plan) {
             self.record(fix);
+        }
+    }
+
+    /// Makes an edit that stands in for an unknown, and marks its field as assumed.
+    pub(super) fn assume(&mut self, field: Assumable, edit: impl FnOnce(&mut Plan) -> Option<Fix>) {
+        let position = self.parts.len();
+        self.edit(edit);
+        if let Some(part) = self.parts.get_mut(position) {
+            part.changes.push(assumption(field));
         }
     }
 

@@ -20,8 +20,8 @@ use headroom_model::base::code;
 use headroom_model::model::Scheduler;
 use headroom_model::model::extras::CONTROL_PLANE_NODES;
 use headroom_model::model::{
-    CheckKind, ControlPlane, DiskBudget, FailureUnit, HostState, ImportNote, NoteResult, Plan,
-    Power, Priority, StorageKind, WitnessPlace,
+    Assumable, CheckKind, ControlPlane, DiskBudget, FailureUnit, HostState, ImportNote, NoteResult,
+    Plan, Power, Priority, StorageKind, WitnessPlace,
 };
 use headroom_model::units::CpuRatio;
 use headroom_solver::cluster::PlanRules;
@@ -129,13 +129,13 @@ fn confirm_storage(draft: &mut Draft, current: &PlanEvaluation) {
         let volumes = std::mem::take(&mut plan.storage.degraded_volumes);
         (!volumes.is_empty()).then_some(Fix::RepairVolumes(volumes))
     });
-    draft.edit(|plan| {
+    draft.assume(Assumable::Protection, |plan| {
         plan.storage.protection = Some(decisive_guess(plan, answers)?);
         plan.storage.protection.map(Fix::ConfirmProtection)
     });
     // `ground.data` is the storage model, which is absent if no storage type is specified.
     if answers.ground.data.is_none() && answers.cluster.failure_unit == FailureUnit::Site {
-        draft.edit(|plan| {
+        draft.assume(Assumable::StorageKind, |plan| {
             plan.storage.kind = Some(StorageKind::External);
             plan.storage.place = Some(WitnessPlace::Elsewhere);
             Some(Fix::ConfirmSiteStorage)

@@ -325,6 +325,20 @@ impl<'a> ActionPlanner<'a> {
         }
     }
 
+    /// Adds the Ceph monitors for which only the bought hosts make room.
+    fn with_monitors(&self, action: Action) -> Action {
+        let is_open = action.steps.iter().any(|step| matches!(step, Step::Buy(_)))
+            && action.then.summary.state(CheckKind::Storage) == CheckState::Unconfirmed;
+        let answers = &action.then.answers;
+        match is_open.then(|| add_monitors(&action.plan, answers, answers.target())).flatten() {
+            Some(monitors) => {
+                let next = Action::new(action.baseline(self.effort), vec![monitors]);
+                self.extended(action, next)
+            }
+            None => action,
+        }
+    }
+
     /// Makes the assumed vCPU-to-core ratio a condition of a purchase, so that it favors no larger one.
     fn with_cpu_condition(&self, action: Action) -> Action {
         let is_open = action.cost() == Some(Cost::Purchase)
@@ -488,7 +502,7 @@ impl<'a> ActionPlanner<'a> {
                 _ => return,
             }
         }
-        action = self.with_cpu_condition(action);
+        action = self.with_cpu_condition(self.with_monitors(action));
         if action.is_fix_for(self.baseline) {
             // A free action is shortened only once it is chosen, and has its condition.
             if self.goal == Goal::All {

@@ -15,8 +15,8 @@ use headroom_model::edit::{
     Assignment, move_to, names, new_vms, remove_host, remove_vm, resize_host, resize_vm, set_state,
 };
 use headroom_model::model::bounds::{MAX_HOSTS, MAX_VMS};
+use headroom_model::model::{Assumable, CheckKind, ImportNote, member_index, member_name};
 use headroom_model::model::{HostGroup, HostState, NoteResult, Plan, ProbeVm, VmGroup, fresh_name};
-use headroom_model::model::{member_index, member_name};
 use headroom_model::units::{Memory, excerpt};
 
 use super::change::Change;
@@ -134,6 +134,7 @@ impl EditedPlan {
             Change::Retire { host } => self.depart(host, Departure::Retire)?,
             Change::Fail { host } => self.depart(host, Departure::Fail)?,
             Change::PowerOff { host } => self.depart(host, Departure::PowerOff)?,
+            Change::Set { key, value } if key == ASSUMED_KEY => assume(plan, value)?,
             Change::Set { key, value } => set_field(plan, key, value)?,
             Change::SetPriority { vm, priority } => set_priority(plan, vm, priority)?,
             Change::PreferHosts { vm, hosts } => {
@@ -282,6 +283,29 @@ fn set_field(plan: &mut Plan, key: &str, value: &str) -> Result<(), Problem> {
     let changed = Assignment::new(key, value)
         .and_then(|assignment| assignment.require_match(assignment.replay(plan)?));
     changed.map_err(|action| invalid(format!("“{}” cannot be set.", excerpt(key)), &action))?;
+    Ok(())
+}
+
+/// The key of the change that marks a value as assumed. Its value is the field's path.
+const ASSUMED_KEY: &str = "assumed";
+
+/// The change that marks the present value of a field as assumed.
+pub(crate) fn assumption(field: Assumable) -> Change {
+    Change::Set { key: ASSUMED_KEY.to_owned(), value: field.path().to_owned() }
+}
+
+fn assume(plan: &mut Plan, path: &str) -> Result<(), Problem> {
+    let field = Assumable::from_path(path).ok_or_else(|| {
+        let cause = format!("“{}” cannot be marked as assumed.", excerpt(path));
+        invalid(cause, "Use a key such as storage.kind or storage.protection.")
+    })?;
+    plan.edit_extras().assume(field);
+    // Otherwise, the storage check of an import doubts an assumed protection.
+    if field == Assumable::Protection && plan.is_imported() && !plan.accepts_assumed_protection() {
+        let code = Some(code::ASSUMED_HARMLESS.into());
+        let note = ImportNote { code, ..ImportNote::read(CheckKind::Storage) };
+        plan.edit_findings(|notes| notes.push(note));
+    }
     Ok(())
 }
 

@@ -117,7 +117,7 @@ impl<'a> Overview<'a> {
             return ToleratedFailures {
                 count: tolerance.count(),
                 is_lower_bound: tolerance.next().is_some() && decided.is_none(),
-                limit: decided.and_then(|row| row.summary.leading_concern()),
+                limit: decided.and_then(|row| row.summary.limiting_concern()),
             };
         }
         let counted = self.analysis.count_failures(self.answers);

@@ -21,20 +21,19 @@ pub struct SmallestPurchase {
 }
 
 impl SmallestPurchase {
-    /// The memory to add to each upgraded host, which may [need a free fix](Self::memory_needs_fix).
-    /// `None` if doubling it is not enough.
+    /// The memory to add to each upgraded host, with no other change. `None` if doubling it is not enough.
     pub fn memory_per_host(&self) -> Option<Memory> {
-        Some(self.upgrades.first()?.0.added_memory()?.0)
+        Some(self.upgrade_without_fix()?.0)
     }
 
     /// The names of the hosts that get the memory, if the others need none.
     pub fn upgraded_hosts(&self) -> Option<&[String]> {
-        self.upgrades.first()?.0.added_memory()?.1
+        self.upgrade_without_fix()?.1
     }
 
-    /// Whether that memory is enough only with the free fix that the upgraded cluster gets.
-    pub fn memory_needs_fix(&self) -> bool {
-        self.upgrades.first().is_some_and(|(_, needs)| needs.moves || needs.has_settings())
+    fn upgrade_without_fix(&self) -> Option<(Memory, Option<&[String]>)> {
+        let mut upgrades = self.upgrades.iter();
+        upgrades.find(|(_, needs)| !needs.moves && !needs.has_settings())?.0.added_memory()
     }
 
     /// The least upgrade with what it needs, followed by larger ones that need less.

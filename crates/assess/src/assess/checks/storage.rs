@@ -274,6 +274,8 @@ fn is_protection_guessed(plan: &Plan, pool: &Pool) -> bool {
 fn guessed_protection(plan: &Plan, answers: &Answers, pool: &Pool) -> Option<Check> {
     if !plan.is_imported()
         || !is_protection_guessed(plan, pool)
+        || plan.accepts_assumed_protection()
+            && !matches!(plan.pool_index(&pool.storage.name), Some(1..))
         || pool.survives(&[], answers.target()) != Health::Kept
     {
         return None;

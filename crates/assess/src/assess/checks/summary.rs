@@ -219,13 +219,19 @@ impl Summary {
         leading_concern(&self.checks)
     }
 
+    /// The check that ends the count of tolerated failures.
+    #[doc(hidden)]
+    pub fn limiting_concern(&self) -> Option<&Check> {
+        limiting_concern(&self.checks)
+    }
+
     /// The checks that make a requirement fail. With `strict`, every unconfirmed check does.
     pub fn unmet(&self, strict: bool) -> impl Iterator<Item = &Check> {
         self.concerns().filter(move |check| strict || check.blocks_requirement)
     }
 }
 
-/// The failed check for the headline. HA that is off comes first, and VMs that stay down precede overcommitment.
+/// The first failed check. HA that is off comes first, and VMs that stay down precede overcommitment.
 fn leading_failure(checks: &[Check]) -> Option<&Check> {
     let failed = checks.iter().filter(|check| check.state == CheckState::Fail);
     failed.min_by_key(|check| match check.effect {
@@ -236,7 +242,17 @@ fn leading_failure(checks: &[Check]) -> Option<&Check> {
 }
 
 /// The leading failure, or else an unconfirmed check. One about restarts comes first.
-fn leading_concern(checks: &[Check]) -> Option<&Check> {
+fn limiting_concern(checks: &[Check]) -> Option<&Check> {
     let unconfirmed = checks.iter().filter(|check| check.state == CheckState::Unconfirmed);
     leading_failure(checks).or_else(|| unconfirmed.min_by_key(|check| check.effect.is_none()))
+}
+
+/// The same, but lost quorum or storage stops every VM, and so precedes a finding about restarts.
+fn leading_concern(checks: &[Check]) -> Option<&Check> {
+    let first = limiting_concern(checks)?;
+    let is_about_restarts = matches!(first.kind, CheckKind::Capacity | CheckKind::Restart);
+    let mut failed = checks.iter().filter(|check| check.state == CheckState::Fail);
+    let stopping =
+        failed.find(|check| matches!(check.kind, CheckKind::Quorum | CheckKind::Storage));
+    stopping.filter(|_| is_about_restarts).or(Some(first))
 }

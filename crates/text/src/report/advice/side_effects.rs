@@ -136,7 +136,8 @@ pub(super) fn for_step(action: &Action, step: &Step) -> Option<String> {
             "This removes redundancy, because its VMs may then fail together."
         }
         Step::Protect(_) if action.weakens_protection() => "This gives up a copy of the data.",
-        Step::Protect(_) | Step::KeepCopiesApart(_) => "This copies data between the hosts.",
+        Step::Protect(_) => "This copies data, and can need more disk space.",
+        Step::KeepCopiesApart(_) => "This copies data between the hosts.",
         _ => return None,
     };
     Some(text.to_owned())

@@ -4,11 +4,10 @@ use headroom_analysis::sizing::storage_name;
 use headroom_assess::assess::checks::cpu::UNLIMITED_VCPUS_PER_CORE;
 use headroom_assess::assess::checks::{CheckState, StorageGuess, Summary, storage_assumptions};
 use headroom_assess::assess::{Answers, Basis};
-use headroom_model::base::code;
 use headroom_model::base::words::{counted, list};
 use headroom_model::model::extras::{CONTROL_PLANE_NODES, INSECURE_MIGRATION};
 use headroom_model::model::{
-    Assumable, CheckKind, HostGroup, ImportNote, Plan, StorageKind, Witness,
+    Assumable, CheckKind, HostGroup, ImportNote, Plan, StorageKind, Witness, WitnessPlace,
 };
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::host::host_reserve;
@@ -157,7 +156,10 @@ impl Assumptions {
         let is_assumed = summary.state(CheckKind::Storage) == CheckState::Assumed;
         match plan.platform_facts().implied_storage {
             _ if plan.extras().is_assumed(Assumable::StorageKind) => {
-                self.add(KIND, key(kind), storage_name(kind));
+                let spans_sites = kind == StorageKind::External
+                    && plan.storage.place == Some(WitnessPlace::Elsewhere);
+                let reach = if spans_sites { " that survives the loss of a site" } else { "" };
+                self.add(KIND, key(kind), format!("{}{reach}", storage_name(kind)));
             }
             Some(own) if kind == StorageKind::External => {
                 let own = storage_name(own.value);
@@ -256,11 +258,13 @@ impl Assumptions {
         if plan.policy.vcpu_target == Some(CpuRatio::new(UNLIMITED_VCPUS_PER_CORE)) {
             self.add_setting(plan, "policy.vcpusPerCoreTarget", "enough CPU");
         }
-        for note in plan.findings().filter(|note| note.code == Some(code::ASSUMED_HARMLESS.into()))
-        {
+        for note in plan.findings().filter(|note| note.is_assumed_harmless()) {
             let (path, phrase) = match note.check {
                 CheckKind::Inventory => ("vms", "a complete inventory"),
                 CheckKind::Rules => ("rules", "no further placement rules"),
+                CheckKind::Storage if plan.accepts_assumed_protection() => {
+                    (Assumable::Protection.path(), "the default data protection")
+                }
                 _ => ("importNotes", "no obstacle in what the import left open"),
             };
             self.add(path, AssumedValue::Blank, phrase);

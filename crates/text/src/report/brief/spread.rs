@@ -23,6 +23,9 @@ pub fn spread_method(overview: Overview) -> String {
             .then_some("Give each VM, largest first, to the least full host."),
         match (has_equal_hosts, is_uniform) {
             (true, true) => None,
+            (true, false) if spread != Spread::LargestFirst => {
+                Some("The spread breaks ties by host name.")
+            }
             (true, false) => Some("Break ties by host name."),
             (false, _) => Some("Break ties by host size, largest first, and then by name."),
         },

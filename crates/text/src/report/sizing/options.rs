@@ -207,7 +207,7 @@ fn licensed_cores(plan: &Plan, others: &[Plan], price: Price) -> String {
     )
 }
 
-/// The cost, with the items that it omits.
+/// The cost, with the items that it omits and the term of its licenses.
 fn cost(plan: &Plan, price: Price) -> Option<String> {
     let omitted = [
         (price.omits_hosts, " + hosts"),
@@ -215,5 +215,7 @@ fn cost(plan: &Plan, price: Price) -> Option<String> {
         (!plan.storage_kind().is_on_hosts(), " + SAN"),
     ];
     let omitted = omitted.into_iter().filter_map(|(applies, text)| applies.then_some(text));
-    Some(count(price.cost?) + &String::from_iter(omitted))
+    let years = price.license_years.map(|years| counted(years.into(), "year", "years"));
+    let term = years.map_or(String::new(), |years| format!(", with {years} of licenses"));
+    Some(count(price.cost?) + &String::from_iter(omitted) + &term)
 }

@@ -7,6 +7,7 @@
 use headroom_analysis::advice::moves::MoveMethod;
 use headroom_analysis::capacity::memory_sum::MemorySum;
 use headroom_analysis::what_if::doubts::Doubt;
+use headroom_analysis::what_if::prerequisites::Prerequisite;
 use headroom_analysis::what_if::step_times::{
     has_move_between_starts, leading_move_count, total_time,
 };
@@ -21,7 +22,7 @@ use headroom_model::base::words::{counted, list, vms};
 use headroom_model::model::CheckKind;
 use headroom_model::units::excerpt;
 use headroom_solver::cluster::VmIndex;
-use headroom_solver::survival::Verdict;
+use headroom_solver::survival::{Health, Verdict};
 use serde::{Deserialize, Serialize};
 
 use super::cautions::{self, caused_cpu_shortage};
@@ -366,11 +367,21 @@ fn recovery_headline(result: &WhatIf, doubts: &[Doubt]) -> Headline {
         &join([
             later_moves_sentence(result),
             reboot_sentence(result),
-            required_work(result),
+            further_work(result),
             duration_sentence(result),
             Some(coverage),
         ]),
     )
+}
+
+/// The work of a recovery. If one VM is down, the first line has its start and the moves.
+fn further_work(result: &WhatIf) -> Option<String> {
+    let is_stated = |work: &Prerequisite| match work {
+        Prerequisite::Start(vms) => vms == result.down(),
+        _ => matches!(work, Prerequisite::Move(_)),
+    };
+    let is_repeated = result.down().len() == 1 && result.prerequisites().iter().all(is_stated);
+    required_work(result).filter(|_| !is_repeated)
 }
 
 /// Counts the moves that follow the last start, which the first line omits.
@@ -495,6 +506,13 @@ fn missing_object(result: &WhatIf, lost: &[String]) -> Option<String> {
 
 fn obstacle_reason(result: &WhatIf, obstacle: &Obstacle) -> String {
     match obstacle {
+        Obstacle::Check(check)
+            if check.kind == CheckKind::Quorum
+                && result.failure().is_none()
+                && result.after.ground.quorum.after(0) == Health::Lost =>
+        {
+            format!("The cluster would have no quorum. {}", check.detail)
+        }
         Obstacle::Check(check) => {
             let total_shortfall =
                 (check.kind == CheckKind::Capacity).then(|| memory_shortfall_sentence(result));

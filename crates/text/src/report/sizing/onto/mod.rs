@@ -211,7 +211,10 @@ pub(super) fn second_plan_clause(overview: Overview) -> Option<String> {
 pub(super) fn now_and_then(overview: Overview, figure: fn(Overview) -> String) -> String {
     match overview.second_plan().zip(second_plan_clause(overview)) {
         Some((second, clause)) => {
-            format!("{} ({} {clause})", figure(overview), figure(second.overview()))
+            let [now, then] = [overview, second.overview()].map(figure);
+            // Without a headroom, the figure has no VM size.
+            let is_same = then == now || then.starts_with(&format!("{now} "));
+            if is_same { then } else { format!("{now} ({then} {clause})") }
         }
         None => figure(overview),
     }

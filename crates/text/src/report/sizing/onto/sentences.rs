@@ -36,7 +36,7 @@ pub(super) fn purchase(fit: &Fit, overview: Overview) -> Option<String> {
     }
     if overview.lacks_disk_space() && overview.second_plan().is_none() {
         sentences.push(match fit.raw_per_host() {
-            Some(raw) => format!("Give each of the present hosts {raw} of raw space."),
+            Some(raw) => format!("Give each of these hosts {raw} of raw space."),
             None => "Add disk space.".to_owned(),
         });
     }
