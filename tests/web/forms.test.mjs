@@ -162,6 +162,14 @@ test('a file that is dropped before the app has started is opened', async (t) =>
   await page.getByRole('dialog').getByText('Read from “early.csv”').waitFor();
 });
 
+test('sizes that are deleted or added before the app has started stay so', OPTIMIZED_ONLY, async (t) => {
+  const { page, start } = await openBeforeStart(t);
+  for (const name of ['Delete VM size 2', 'Delete VM size 3', 'Add a host size']) await page.getByRole('button', { name }).click();
+  await start();
+  await page.locator('.top').getByText('4 hosts · 20 VMs').waitFor();
+  await page.getByLabel('Host size 3: Count').waitFor();
+});
+
 test('the texts, the selection and a file chooser from before the app has started are kept', OPTIMIZED_ONLY, async (t) => {
   const { page, start } = await openBeforeStart(t);
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.getByRole('button', { name: 'import your inventory' }).click()]);

@@ -486,3 +486,34 @@ test('the first edit without a cluster makes a plan, which is undone, kept, shar
   assert.match((await terms(returned))[0], /^For 65 VMs/);
   assert.deepEqual(problems, []);
 });
+
+test('each column keeps its own license price, and its cost names the years', async (t) => {
+  const hash = '#/new&platform=proxmox-ve&hostrows=3:256:32&rows=20:8:2';
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash });
+  await follow(page, 'Sizing');
+  await button(page, 'Add an option').click();
+  for (const [column, price] of [['today', '10'], ['option 1', '20'], ['option 2', '30']]) await field(page, `Yearly price per core, ${column}`).fill(price);
+  await field(page, 'Years of licenses').fill('5');
+  await calculated(page);
+  await page.reload();
+  const prices = (await columns(page)).map((column) => Number.parseInt(column.Cost.replace(',', ''), 10) / column['Licensed cores']);
+  assert.deepEqual(prices, [50, 100, 150]);
+  assert.equal(await page.getByRole('cell', { name: 'with 5 years of licenses' }).count(), 3);
+  assert.deepEqual(problems, []);
+});
+
+test('the example VMs stay out of a saved sizing, whose options follow the VMs that are entered later', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '#/size' });
+  await button(page, '2 hosts').click();
+  await page.waitForFunction(() => storedPlan());
+  await page.reload();
+  await page.getByText(/^For 100 VMs/).waitFor();
+  assert.deepEqual(JSON.parse(await stored(page)).vms ?? [], []);
+  await follow(page, 'Overview');
+  await field(page, 'Host size 1: Count').fill('5');
+  await field(page, 'VM size 1: Count').fill('7');
+  await page.locator('.top').getByText('5 hosts · 7 VMs').waitFor();
+  await follow(page, 'Sizing');
+  await page.getByText(/^For 7 VMs/).waitFor();
+  assert.deepEqual(problems, []);
+});

@@ -42,3 +42,13 @@ test(`the first paint takes at most ${PAINTED / 1000} KB, and who edits loads at
   }
   assert.deepEqual(served.requests.filter((path) => path.includes('inventory')), [], 'views need no other module');
 });
+
+test('the offline cache has every module', OPTIMIZED_ONLY, async (t) => {
+  const served = await servePage(t);
+  const { page } = await openPage(await launchBrowser(t, { serviceWorkers: 'allow' }), served, { hash: '' });
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+  const files = await sizes();
+  const names = new Set(served.requests.map((path) => path.split('/').pop() || 'index.html'));
+  t.diagnostic(`${[...names].reduce((sum, name) => sum + files[name].brotli, 0)} bytes with the offline cache`);
+  assert.deepEqual(Object.keys(files).filter((name) => name.endsWith('.wasm') && !names.has(name)), []);
+});

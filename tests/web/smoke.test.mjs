@@ -40,7 +40,7 @@ test('nothing is written inline but the first script and the style, and nothing 
   const html = await readFile(join(dist, 'index.html'), 'utf8');
   assert.deepEqual(html.match(/<style|\sstyle=|\son\w+=|<script(?![^>]*\ssrc=)/gi), ['<script', '<style']);
   for (const [, address] of html.matchAll(/\s(?:src|href)="([^"]*)"/g)) {
-    assert.match(address, /^(\.\/[\w.-]+|#\/\w*|#[\w-]+)$/);
+    assert.match(address, /^(\.\/[\w.-]+|#\/\w*|#[\w-]+|#example&amp;\/[\w/]*)$/);
   }
 });
 

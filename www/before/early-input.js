@@ -50,7 +50,7 @@
 
   /** @param {MouseEvent} event */
   const holdClick = ({ target }) => {
-    const control = target instanceof Element && target.closest('[data-fail], #board-switch, #calculation, #share-example');
+    const control = target instanceof Element && target.closest('[data-fail], #board-switch, #calculation, #share-example, .vm-sizes > button');
     if (!control || !isPrerendered()) return;
     clicks.push(control.id);
     control.classList.toggle('is-chosen');
@@ -78,11 +78,23 @@
     document.querySelector('.verdict-card h2')?.setAttribute('aria-label', 'Outdated');
   };
 
+  /**
+   * An empty count removes a size, as its button does in the app.
+   * @param {MouseEvent} event
+   */
+  const clearRow = ({ target }) => {
+    const count = target instanceof Element && target.closest('.vm-sizes-row > button')?.parentElement?.querySelector('input');
+    if (!count || !isPrerendered()) return;
+    count.value = '';
+    markOutdated();
+  };
+
   addEventListener('dragover', acceptFiles, options);
   addEventListener('drop', acceptFiles, options);
   addEventListener('paste', acceptPaste, options);
   addEventListener('click', pickFiles, options);
   addEventListener('click', holdClick, options);
+  addEventListener('click', clearRow, options);
   addEventListener('hashchange', showProgress, options);
   addEventListener('input', markOutdated, options);
   addEventListener('app-listening', () => {

@@ -164,7 +164,7 @@ impl BoardView {
             .partition(|vm| cluster.vms[*vm].restarts || cause.is_some());
         if !down.is_empty() {
             let label = if loads.failed().is_empty() { "No host" } else { "Down" };
-            let value = cause.map_or_else(|| lack(loads), str::to_owned);
+            let value = cause.map_or_else(|| lack(loads, down.len()), str::to_owned);
             rows.push(BoardRow::without_host(&board, label, blocks(&down), value));
         }
         let drawn = rows
@@ -276,11 +276,14 @@ fn host_value(loads: &Loads, host: HostIndex, excess: Option<(Dimension, i64)>) 
     }
 }
 
-/// What the VMs without a host lack, on the host that is the closest fit.
-fn lack(loads: &Loads) -> String {
+/// What a VM without a host lacks, on the host that is the closest fit. Several are only counted.
+fn lack(loads: &Loads, down: usize) -> String {
     loads.shortage().map_or_else(
         || "No eligible host".to_owned(),
         |shortage| {
+            if down > 1 && shortage.dimension == Dimension::Memory {
+                return format!("{} do not fit", vms(down as u64));
+            }
             let host = loads.cluster.host_label(shortage.host);
             format!("{} short on {host}", amount(shortage.dimension, shortage.missing))
         },

@@ -1,9 +1,9 @@
 //! View data for one option of a sizing, on new hosts or on given ones.
 
-use headroom::Analysis;
 use headroom::model::Plan;
 use headroom::report::blocks::Block;
 use headroom::sizing::Sizing;
+use headroom::{Analysis, SummaryStatus};
 use headroom_analysis::sizing::Columns;
 use headroom_text::report::brief::AdviceName;
 use headroom_text::report::sizing::onto::{FitBrief, LineKind, placement_table};
@@ -54,6 +54,8 @@ pub struct SizingAnswer {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Purchase {
     pub hosts: u64,
+    /// The hosts that pass without the default margins.
+    pub bare_minimum: u64,
     /// The hosts that each resource needs by itself.
     pub minimums: Vec<Minimum>,
 }
@@ -105,7 +107,7 @@ impl SizingAnswer {
     }
 
     fn add_brief(&mut self, brief: FitBrief) {
-        if !brief.status.recovers() {
+        if brief.status != SummaryStatus::Safe {
             self.lines.push(("Status".to_owned(), brief.headline.clone()));
         }
         for line in brief.lines {
@@ -125,7 +127,11 @@ impl SizingAnswer {
             hosts: need.hosts,
             is_limit: design.needs.iter().all(|other| other.hosts <= need.hosts),
         });
-        self.purchase = Some(Purchase { hosts: design.hosts(), minimums: minimums.collect() });
+        self.purchase = Some(Purchase {
+            hosts: design.hosts(),
+            bare_minimum: design.bare_minimum.unwrap_or(design.hosts()),
+            minimums: minimums.collect(),
+        });
         (self.title, self.reason) = (title(option), set_by(design));
         self.lines.extend(labeled(reasons(design)));
         let settings =

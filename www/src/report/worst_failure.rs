@@ -1,5 +1,7 @@
 //! View data for the board after one failure, by default the worst.
 
+use std::collections::BTreeSet;
+
 use headroom::assess::checks::words::failed_clause;
 use headroom::assess::{FailureResult, Failures};
 use headroom::base::Status;
@@ -126,7 +128,7 @@ impl WorstFailure {
             view.title = format!("If {}", failed_clause(cluster, failed));
             view.explain(failures, failed, ranked)
         };
-        let mut board = BoardView::from_loads(plan, &loads, Arrival::Restarted, cause);
+        let mut board = BoardView::from_loads(plan, &loads, arrival(&loads), cause);
         if cluster.hosts.len() > max_hosts {
             board.keep_most_relevant(max_hosts);
         }
@@ -190,6 +192,7 @@ impl WorstFailure {
         let mut sentences = vec![restarts_sentence(failures, outcome)];
         let caveat = match (result.verdict, result.is_overcommitted) {
             (Verdict::Fails, true) => Some("Memory is overcommitted."),
+            (Verdict::Undecided, true) => Some("Memory may be overcommitted."),
             (Verdict::Undecided, _) if result.follows_scheduler => {
                 Some("This outcome is possible, not certain.")
             }
@@ -261,6 +264,18 @@ impl WorstFailure {
             let hosts = hosts_from_numbers(failures.cluster(), &other.hosts);
             explain(&evaluate_failure(failures, &hosts), lead)
         })
+    }
+}
+
+/// How VMs reach their new hosts. Those of other hosts than the failed ones migrate.
+fn arrival(loads: &Loads) -> Arrival {
+    let lost = loads.failed().iter().flat_map(|host| &loads.hosts[*host].members[0]);
+    let lost = BTreeSet::from_iter(lost.map(|vm| vm.position()));
+    let mut arrivals = loads.hosts.iter().flat_map(|host| &host.members[1]);
+    if arrivals.all(|vm| lost.contains(&vm.position())) {
+        Arrival::Restarted
+    } else {
+        Arrival::Moved
     }
 }
 

@@ -96,6 +96,8 @@ fn check(seed: u64) -> Vec<&'static str> {
     expect("overcommitted", has("overcommit"), names_over);
     expect("quorum", has("lose quorum"), has_value("No quorum") && units == now.target());
     expect("storage", has("become unavailable"), has_value("No storage") && units == now.target());
+    let stops = has_value("No quorum") || has_value("No storage");
+    expect("stops", stops, !has("cannot restart") && !has("overcommit"));
     expect("over capacity", has("before any"), claims_nothing && names_over);
     expect("HA off", plan.policy.ha_enabled == Some(false), claims_nothing);
     kinds

@@ -1,11 +1,11 @@
 //! Tests that the failure chart agrees with the verdict for every cause of failure.
 
-use headroom::model::{FailureUnit, Scheduler, VmOverhead, Witness};
+use headroom::model::{AfterFailure, FailureUnit, Scheduler, VmOverhead, Witness};
 use headroom::{HostGroup, Memory, Plan, PlatformId, Status, VmGroup};
 
 use super::WorstFailure;
 use crate::report::FailureScenarios;
-use crate::report::board_view::RowState;
+use crate::report::board_view::{Arrival, RowState};
 use crate::requests::assess::Assess;
 use crate::requests::failure::{DrawFailure, ListFailures};
 use crate::requests::run_sync;
@@ -214,4 +214,15 @@ fn domain_is_stripped_from_displayed_host_names_only() {
     assert_eq!(answers.verdict.headline, "If h1 fails, db.lab.example.org cannot restart.");
     let export = run_sync(crate::requests::plan_io::ToExport("restarts".to_owned()), &plan);
     assert!(export.expect("a file").text.contains("h1.lab.example,"));
+}
+
+#[test]
+fn a_rearrangement_moves_only_the_vms_that_make_room() {
+    let small = (256, &[8; 15][..]);
+    let mut plan = cluster(PlatformId::Vsphere8, &[(256, &[160]), small, small, small]);
+    plan.policy.after_failure = Some(AfterFailure::Rearrange);
+    let board = draw_failure(&plan, &[1]).board;
+    // A host has 136 GiB free, so three VMs must leave it.
+    let arrivals: usize = board.rows.iter().map(|row| row.arrivals.len()).sum();
+    assert_eq!((arrivals, board.arrival), (1 + 3, Arrival::Moved));
 }

@@ -80,7 +80,9 @@ fn cell(answer: &SizingAnswer, label: &str, text: &str, scale: u64) -> Html {
     let (text, figures) = (text.to_owned(), &answer.overview);
     match (label, &figures.load) {
         (HOSTS, _) => {
-            html! { <><b>{ text }</b>if answer.purchase.is_some() { <small>{ &answer.reason }</small> }</> }
+            let smaller = answer.purchase.as_ref().filter(|hosts| hosts.bare_minimum < hosts.hosts);
+            let minimum = smaller.map(|hosts| format!(". Without margins: {}", hosts.bare_minimum));
+            html! { <><b>{ text }</b>if answer.purchase.is_some() { <small>{ &answer.reason }{ for minimum }</small> }</> }
         }
         (FAILURES, _) => html! {
             <p class="sizing-status"><b class={figures.status.tone().key()}>{ &figures.label }{ ":" }</b>{ " " }{ text }</p>

@@ -20,6 +20,7 @@ use crate::kit::inputs::{FormErrors, TextInput};
 use crate::kit::{Segment, patches, segmented, sends};
 use crate::requests::size::NumericInput;
 use crate::shared::Shared;
+use crate::state::sizing::host_target;
 use crate::state::{Action, Patch};
 use crate::views::start::vm_rows;
 
@@ -265,7 +266,15 @@ impl<'a> SizingForm<'a> {
         };
         // The last button is 3, or a higher target from the URL or the open clusters.
         let choices = [0, 1, 2, chosen.unwrap_or_default().max(3)];
-        self.choice(id::FAILURES, "Must survive the failure of", choices.map(segment))
+        let owner = self.inventory.owner.as_ref();
+        let edits_cluster =
+            owner.is_some_and(|plan| plan.host_count() > 0 && host_target(plan).is_some());
+        html! {
+            <>
+                { self.choice(id::FAILURES, "Must survive the failure of", choices.map(segment)) }
+                if edits_cluster { <small>{ "This also sets the target of today's cluster." }</small> }
+            </>
+        }
     }
 
     fn storage(&self) -> Html {
@@ -335,7 +344,8 @@ impl<'a> SizingForm<'a> {
 
     fn licenses(&self) -> Html {
         let numbers = [NumericInput::LicenseYears];
-        html! { <Group title="Licenses" is_used={self.has_any_value(&numbers)}>{ self.number_inputs(&numbers) }</Group> }
+        let is_used = self.has_any_value(&numbers) || !self.inputs.core_price().is_empty();
+        html! { <Group title="Licenses" {is_used}>{ self.number_inputs(&numbers) }</Group> }
     }
 
     fn growth(&self) -> Html {

@@ -123,7 +123,7 @@ fn today_frame(props: &SizingProps, column: &Column) -> Frame {
         // No option has this position, so the id is unique.
         let position = options.len();
         let errors = &inputs.request(inventory, position).1;
-        OptionInputs { position, inputs: &inputs, inventory, errors, dispatch }.prices("Today")
+        OptionInputs { position, inputs: &inputs, inventory, errors, dispatch }.today_prices()
     });
     let header = html! { <><p class="sizing-name">{ &column.name }</p><p class="soft">{ for column.sizing().map(|answer| &answer.title) }</p></> };
     Frame { header, prices: prices.unwrap_or_default(), last: None }

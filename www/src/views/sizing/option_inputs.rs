@@ -14,6 +14,10 @@ use crate::kit::inputs::{FormErrors, TextInput};
 use crate::requests::size::NumericInput;
 use crate::state::Action;
 
+/// The label and the id of each price.
+const HOST_PRICE: [&str; 2] = ["Price per host", id::HOST_PRICE];
+const CORE_PRICE: [&str; 2] = ["Yearly price per core", id::CORE_PRICE];
+
 /// The state that the inputs of one option are rendered from.
 pub struct OptionInputs<'a> {
     pub position: usize,
@@ -36,34 +40,40 @@ impl OptionInputs<'_> {
         html! { <>{ self.hosts() }<div>{ details }</div>{ self.platform() }</> }
     }
 
-    /// The labeled inputs for the prices in the column with this name. A platform has one core price.
+    /// The labeled inputs for the prices of the option with this name.
     pub fn prices(&self, column: &str) -> Vec<(String, Html)> {
-        let input = |label: &str, id: &str, name: &str, oninput| {
-            let (id, full_label) = (self.id(id), format!("{label}, {}", column.to_lowercase()));
-            let input = TextInput::new(&id, &full_label, self.inputs.get(name), oninput);
-            let input = input.placeholder("None").in_row(self.errors);
-            (label.to_owned(), html! { <>{ input }{ self.errors.message(&id) }</> })
-        };
         let of_host = self.inputs.uses(NumericInput::HostPrice).then(|| {
-            input(
-                "Price per host",
-                id::HOST_PRICE,
-                param::HOST_PRICE,
-                self.setter(param::HOST_PRICE),
-            )
+            let texts = [self.inputs.get(param::HOST_PRICE), ""];
+            self.price(HOST_PRICE, column, texts, self.setter(param::HOST_PRICE))
         });
-        let platform = self.inputs.platform.clone();
-        let name = core_price_param(&platform);
-        let oninput = self.dispatch.reform(move |text: String| {
-            let name = core_price_param(&platform);
+        let oninput =
+            self.edit(|inputs, text| inputs.set(&core_price_param(&inputs.platform), text));
+        let of_core = self.price(CORE_PRICE, column, [self.inputs.core_price(), ""], oninput);
+        of_host.into_iter().chain([of_core]).collect()
+    }
+
+    /// The same for today's cluster, whose price is saved with every option.
+    pub fn today_prices(&self) -> Vec<(String, Html)> {
+        let oninput = self.dispatch.reform(|text: String| {
             store::edit(move |options, _| {
-                options.iter_mut().for_each(|option| option.set(&name, text.clone()))
+                options.iter_mut().for_each(|option| option.set(param::TODAY_PRICE, text.clone()))
             })
         });
-        of_host
-            .into_iter()
-            .chain([input("Yearly price per core", id::CORE_PRICE, &name, oninput)])
-            .collect()
+        let texts = [self.inputs.get(param::TODAY_PRICE), self.inputs.core_price()];
+        vec![self.price(CORE_PRICE, "Today", texts, oninput)]
+    }
+
+    fn price(
+        &self,
+        [label, id]: [&str; 2],
+        column: &str,
+        [text, default]: [&str; 2],
+        oninput: Callback<String>,
+    ) -> (String, Html) {
+        let (id, full_label) = (self.id(id), format!("{label}, {}", column.to_lowercase()));
+        let placeholder = if default.is_empty() { "None" } else { default };
+        let input = TextInput::new(&id, &full_label, text, oninput).placeholder(placeholder);
+        (label.to_owned(), html! { <>{ input.in_row(self.errors) }{ self.errors.message(&id) }</> })
     }
 
     fn id(&self, id: &str) -> String {

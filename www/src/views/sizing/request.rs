@@ -59,6 +59,8 @@ pub mod param {
     /// The number of typed hosts. Without it, they are counted.
     pub const COUNT: &str = "count";
     pub const HOST_PRICE: &str = "hostprice";
+    /// The core price of today's cluster. Its default is the first option's price for that platform.
+    pub const TODAY_PRICE: &str = "coreprice-today";
     pub const PROTECTION: &str = "protection";
     pub const DISK_SPACE: &str = "space";
 }
@@ -224,8 +226,14 @@ impl SizingInputs {
                 *text = unescape(value);
             }
         }
-        let text_params =
-            [param::COUNT, param::EXCLUDE, param::HOST_FILE, param::PROTECTION, param::DISK_SPACE];
+        let text_params = [
+            param::COUNT,
+            param::EXCLUDE,
+            param::HOST_FILE,
+            param::PROTECTION,
+            param::DISK_SPACE,
+            param::TODAY_PRICE,
+        ];
         let names = SPECS.iter().map(|spec| spec.param).chain(text_params).map(str::to_owned);
         for name in names.chain(platform_choices().map(|(key, _)| core_price_param(key))) {
             inputs.set(&name, unescape(param(&name).unwrap_or_default()));
@@ -267,6 +275,7 @@ impl SizingInputs {
                     inputs.rows = vm_rows::from_groups(inventory.typed_vms().unwrap_or_default());
                 }
             }
+            Some("cluster") if inventory.typed_vms().is_some() && param(TYPED_ROWS).is_some() => {}
             Some("cluster") => inputs.url_errors.add(
                 id::SOURCE,
                 "This address needs the VMs of a cluster, but none is open. Open the cluster, or \
@@ -305,7 +314,9 @@ impl SizingInputs {
     pub fn shares_inputs_with(&self, other: &SizingInputs) -> bool {
         let shared = |inputs: &SizingInputs| {
             let mut params = inputs.params(None);
-            params.retain(|(name, _)| !OWN_PARAMS.contains(&name.as_str()));
+            params.retain(|(name, _)| {
+                !OWN_PARAMS.contains(&name.as_str()) && !name.starts_with(CORE_PRICE.param)
+            });
             params
         };
         shared(self) == shared(other)
@@ -326,6 +337,11 @@ impl SizingInputs {
     /// The text of an optional input.
     pub fn get(&self, name: &str) -> &str {
         self.optional.get(name).map_or("", String::as_str)
+    }
+
+    /// The text of the core price on its platform.
+    pub fn core_price(&self) -> &str {
+        self.get(&core_price_param(&self.platform))
     }
 
     /// Changes an optional input.
@@ -361,6 +377,11 @@ impl SizingInputs {
         self.source = source;
     }
 
+    /// Whether its VMs are the unchanged example.
+    pub fn is_example(&self) -> bool {
+        self.source == VmSource::Rows && self.rows == sample_rows()
+    }
+
     /// The VMs of the rows, if those are the source and are valid.
     pub fn typed_vms(&self) -> Option<Vec<VmGroup>> {
         let mut errors = FormErrors::default();
@@ -384,12 +405,16 @@ impl SizingInputs {
 
     /// The inputs for the present hosts of a plan, with this option's VMs, growth and margins.
     pub fn for_today(&self, plan: &Plan) -> SizingInputs {
-        SizingInputs {
+        let mut today = SizingInputs {
             hosts: HostSource::Same,
             platform: plan.platform_key().to_owned(),
             url_errors: FormErrors::default(),
             ..self.clone()
+        };
+        if let Some(price) = self.optional.get(param::TODAY_PRICE) {
+            today.set(&core_price_param(plan.platform_key()), price.clone());
         }
+        today
     }
 
     /// Changes the source of the hosts. The same hosts start with one cluster instead of all, which
@@ -481,9 +506,13 @@ impl SizingInputs {
     }
 
     /// The URL parameters. Defaults are included, because they would differ for a recipient's
-    /// cluster. Rows that equal `plan_vms` refer to the plan, and so follow its later edits.
+    /// cluster. Rows that equal `plan_vms` refer to the plan, and so follow its later edits. So do
+    /// the example's rows while the plan has no VMs.
     pub fn params(&self, plan_vms: Option<&[VmGroup]>) -> Vec<(String, String)> {
-        let is_in_plan = plan_vms.is_some_and(|vms| self.typed_vms().as_deref() == Some(vms))
+        let has_vms = |vms: &[VmGroup]| {
+            self.typed_vms().as_deref() == Some(vms) || vms.is_empty() && self.is_example()
+        };
+        let is_in_plan = plan_vms.is_some_and(has_vms)
             && ["totaldisk", "totalload"].iter().all(|name| self.get(name).is_empty());
         let source = match self.source {
             _ if is_in_plan => "cluster",
@@ -646,9 +675,8 @@ impl SizingInputs {
                 numbers.extend(value.map(|value| (spec.number, value)));
             }
         }
-        let name = core_price_param(&self.platform);
-        if !self.get(&name).trim().is_empty() {
-            let price = errors.check(id::CORE_PRICE, CORE_PRICE.parse(self.get(&name)));
+        if !self.core_price().trim().is_empty() {
+            let price = errors.check(id::CORE_PRICE, CORE_PRICE.parse(self.core_price()));
             numbers.extend(price.map(|price| (NumericInput::CorePrice, price)));
         }
         numbers

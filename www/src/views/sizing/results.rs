@@ -50,7 +50,11 @@ fn result_line(options: &[&Column]) -> Option<String> {
     let totals: Option<Vec<u64>> =
         answers().map(|answer| Some(answer.purchase.as_ref()?.hosts)).collect();
     if let Some(totals) = totals.filter(|totals| !totals.is_empty()) {
-        return Some(format!("You need {}", host_range(&totals)));
+        let mut sizes =
+            answers().filter_map(|answer| Some(answer.clusters.first()?.hosts.first()?.memory));
+        let size = sizes.next().filter(|first| sizes.all(|other| other == *first));
+        let size = size.map_or(String::new(), |memory| format!(" of {memory}"));
+        return Some(format!("You need {}{size}", host_range(&totals)));
     }
     let figures = || answers().map(|answer| &answer.overview);
     let best = figures().max_by_key(|figures| figures.status)?;

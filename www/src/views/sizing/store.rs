@@ -117,6 +117,11 @@ pub fn set_target(position: usize, failures: u32) -> Action {
         if target.is_some_and(|target| target != failures) {
             let patch = Patch::new(move |plan: &mut Plan| plan.policy.tolerate = Some(failures));
             actions.push(Action::Edit(Edit::Keystroke(patch)));
+            // A lower target can make today's cluster Safe.
+            if target > Some(failures) && model.plan().host_count() > 0 {
+                let text = format!("The target of today's cluster is now N+{failures} too.");
+                actions.push(Action::Notify(Notice::note(text)));
+            }
         }
         actions.push(edit_shared(position, move |option, inventory| {
             let is_own = failures != option.plan_target(inventory);
@@ -194,7 +199,9 @@ fn take_target(plan: &mut Plan, options: &mut [SizingInputs]) {
 fn write(plan: &mut Plan, kept: Vec<String>, options: &[SizingInputs]) -> Vec<String> {
     let has_only_rows = vm_rows::are_whole_plan(plan);
     if has_only_rows && !options.is_empty() {
-        plan.vms = options.iter().find_map(SizingInputs::typed_vms).unwrap_or_default();
+        // The example's rows become VMs of the plan only once they are edited.
+        let mut own = options.iter().filter(|option| !plan.vms.is_empty() || !option.is_example());
+        plan.vms = own.find_map(SizingInputs::typed_vms).unwrap_or_default();
     }
     let mut texts = joined(kept, options, has_only_rows.then_some(&plan.vms));
     let long = texts.extract_if(.., |text| text.len() > DOCUMENT_TEXT_BYTES).collect();

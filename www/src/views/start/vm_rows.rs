@@ -215,7 +215,7 @@ impl SizeTable {
                 <>{ for shown.iter().copied().map(line) }</>
                 { errors.message(TABLE_ID) }
                 if shown.len() < MAX_ROWS {
-                    <button type="button" class="plain" onclick={add}>{ Icon::Add.html() }{ format!("Add a {} size", self.noun) }</button>
+                    <button type="button" id={format!("{}-add", self.prefix)} class="plain" onclick={add}>{ Icon::Add.html() }{ format!("Add a {} size", self.noun) }</button>
                 }
             </div>
         }
