@@ -1,4 +1,4 @@
-// The views that the docs show, for `docs/views/`: `cargo xtask screenshots`.
+// The views that the docs show, for `docs/views/`: `cargo xtask screenshots`. Install the font Inter first.
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { launchBrowser, openPage, repository, servePage, settled } from './harness.mjs';

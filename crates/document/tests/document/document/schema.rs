@@ -22,7 +22,7 @@ const SCHEMAS: [&str; 8] = [
 ];
 
 /// The fields and constraints of the versions up to this one never change.
-const LAST_FROZEN_VERSION: u32 = 7;
+const LAST_FROZEN_VERSION: u32 = 8;
 
 fn schema(version: u32) -> Value {
     serde_json::from_str(SCHEMAS[version as usize - 1]).unwrap()
