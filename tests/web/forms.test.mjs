@@ -188,3 +188,13 @@ test('the texts, the selection and a file chooser from before the app has starte
   await chooser.setFiles({ name: 'early.csv', mimeType: 'text/csv', buffer: Buffer.from(INVENTORY) });
   await page.getByRole('dialog').getByText('Read from “early.csv”').waitFor();
 });
+
+test("the example's VMs stay marked after an edit, and an import takes none of its hosts", async (t) => {
+  const { page } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
+  await page.getByLabel('Platform').selectOption('vsphere-8');
+  await page.getByText('Example VMs remain.').waitFor();
+  const file = { name: 'vms.csv', mimeType: 'text/csv', buffer: Buffer.from('VM,Memory (GiB),vCPUs\nerp,12,4\nmail,8,2\n') };
+  await page.locator('input[type=file]').first().setInputFiles(file);
+  await page.getByRole('dialog').getByRole('button', { name: 'Import', exact: true }).click();
+  await page.locator('.top').getByText('0 hosts · 2 VMs').waitFor();
+});

@@ -174,7 +174,7 @@ test('1 TiB hosts are counted for Azure Local and Proxmox VE in five steps, and 
   await page.keyboard.press('Escape');
   await page.getByText('CPU and margins', { exact: true }).click();
   await field(page, 'Minimum hosts').fill('10');
-  await page.getByText('You need 10 hosts').waitFor();
+  await page.getByText('You need 10 new hosts').waitFor();
   const [promised] = /\d+ of 10/.exec((await columns(page)).at(-1)['Hosts that can fail']);
   assert.doesNotMatch(promised, /^2 /);
   await button(page, 'Open as a plan: Option 2').click();
@@ -516,4 +516,19 @@ test('the example VMs stay out of a saved sizing, whose options follow the VMs t
   await follow(page, 'Sizing');
   await page.getByText(/^For 7 VMs/).waitFor();
   assert.deepEqual(problems, []);
+});
+
+test('closing a link with edited options asks first, until a copy is saved', async (t) => {
+  buildCli();
+  const { hash } = new URL(headroom(['link', '-'], JSON.stringify(plan)).trim(), 'http://localhost');
+  const { page } = await openPage(await launchBrowser(t), await servePage(t), { hash });
+  const asks = () => page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
+  await follow(page, 'Sizing');
+  assert.equal(await asks(), false);
+  await field(page, 'Price per host, option 1').fill('9000');
+  await page.waitForFunction((old) => !location.hash.startsWith(old), hash);
+  assert.equal(await asks(), true);
+  await button(page, 'Save a copy').click();
+  await page.waitForFunction(() => /hostprice=9000/.test(storedPlan()));
+  assert.equal(await asks(), false);
 });

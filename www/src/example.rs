@@ -3,7 +3,10 @@
 //! Its sizes give an instructive result: it survives any one host failure, and all but a few pairs.
 
 use headroom::format::document;
+use headroom::format::import::without_example_data;
 use headroom::model::{Plan, PlatformId};
+use headroom::units::Memory;
+use headroom_model::edit::typed::{Size, host_groups, vm_groups};
 
 const MAIN: &str = include_str!("../../examples/plans/120-servers-on-12-hosts.json");
 
@@ -101,9 +104,22 @@ pub fn by_name(name: &str) -> Option<Plan> {
     document::decode(example.document).ok()
 }
 
-/// The plans of all examples.
-pub fn all() -> Vec<Plan> {
-    EXAMPLES.iter().filter_map(|example| by_name(example.name)).collect()
+/// The count, GiB and cores or vCPUs of the example in the form.
+const STARTER_HOSTS: [(u32, u64, u32); 1] = [(4, 256, 32)];
+const STARTER_VMS: [(u32, u64, u32); 3] = [(20, 4, 2), (16, 16, 4), (2, 64, 8)];
+
+/// A plan without the hosts or VMs that it still has from an example. `None` if it is an example.
+pub fn own_part(plan: &Plan) -> Option<Plan> {
+    let size = |(count, gib, cpus)| Size { row: 0, count, memory: Memory::from_gib(gib), cpus };
+    let starter = Plan {
+        hosts: host_groups(&STARTER_HOSTS.map(size), &[]),
+        vms: vm_groups(&STARTER_VMS.map(size), &[]),
+        ..Plan::empty("", plan.platform)
+    };
+    // Many real clusters have these hosts, so they count as an example only beside its VMs.
+    let starter = (plan.vms == starter.vms).then_some(starter);
+    let examples = EXAMPLES.iter().filter_map(|example| by_name(example.name));
+    without_example_data(plan, &Vec::from_iter(examples.chain(starter)))
 }
 
 #[cfg(test)]
@@ -118,7 +134,7 @@ mod tests {
             let plan = super::by_name(example.name).expect(example.name);
             assert!(headroom::validate::check(&plan).cluster.is_some(), "{}", example.name);
         }
-        assert_eq!(super::all().len(), super::EXAMPLES.len());
+        assert!(super::EXAMPLES.iter().all(|example| super::by_name(example.name).is_some()));
     }
 
     #[test]

@@ -7,7 +7,6 @@
 //! |---|---|
 //! | `shared` | Reference-counted values with cheap comparisons |
 //! | `percent` | Percent-encoding of URL parameters |
-//! | `typed` | The names that the cluster form generates |
 //! | `example` | The example plans |
 //! | `routes` | The sections, tabs and URL keys of the views |
 //! | `report` | The text, tables and charts that workers return |

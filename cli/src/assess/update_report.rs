@@ -33,7 +33,7 @@ impl UpdateReport {
     /// Describes the update in an input. Status changes and removals come first.
     pub fn new(input: &Input, overrides: &Overrides) -> UpdateReport {
         let history = &input.history;
-        let mut with_old_vms = Vec::new();
+        let (mut with_old_vms, mut with_old_hosts) = (Vec::new(), Vec::new());
         let (mut clusters, mut warnings) = (Vec::new(), Vec::new());
         for ((name, opened), origin) in input.selection.entries().into_iter().zip(&history.origins)
         {
@@ -41,6 +41,8 @@ impl UpdateReport {
             let update = origin.update.as_ref();
             if unrefreshed_part(&opened.plan, origin) == Some(PlanPart::Vms) {
                 with_old_vms.push(name.clone());
+            } else if update.is_some() && origin.stated.iter().any(|stated| !stated.has_hosts) {
+                with_old_hosts.push(name.clone());
             }
             let is_new = origin.stored.is_none() && !history.stored.clusters.is_empty();
             if is_new || update.is_some_and(|update| !update.changes.is_empty()) {
@@ -73,6 +75,10 @@ impl UpdateReport {
             lines.push(format!(
                 "The VMs of {names} were not refreshed, because the input lists none."
             ));
+        }
+        if !with_old_hosts.is_empty() {
+            let names = list(with_old_hosts, 3);
+            lines.push(format!("The input lists no hosts, so those of {names} are as saved, with any planned purchase."));
         }
         UpdateReport { lines, warnings }
     }

@@ -209,6 +209,9 @@ fn a_sizing_that_quorum_sets_names_the_count_with_a_witness() {
     let input = tables(&[(128, 16); 2], &[(16, 2, 1), (16, 2, 2)]);
     let text = ask("size --host 128GiB,16 --platform proxmox-ve", &input);
     assert_contains(&text, "With a witness, 2 hosts would keep it.");
+    let mirrored =
+        "size --host 128GiB,16 --platform hyper-v-2025 --storage hyperconverged --tolerate 2";
+    assert_contains(&ask(mirrored, &input), "With a witness, 4 hosts would keep it.");
     assert!(!ask("size --host 128GiB,16 --platform hyper-v-2025", &input).contains("would keep"));
 }
 

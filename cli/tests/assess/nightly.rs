@@ -672,3 +672,12 @@ fn an_export_that_ends_inside_a_number_does_not_start_to_pass() {
     let job = Job::new("cut-confirmed", &export("61440"), &[]);
     assert_eq!(job.update(&export("6144"), &["--confirm-update"]).status, 0);
 }
+
+#[test]
+fn an_export_of_only_vms_says_that_the_hosts_are_as_saved() {
+    let full = export(SMALL, BETA);
+    let job = Job::new("saved-hosts", &full, &[]);
+    let only_vms = without(&full, &["Cores", ",100,"]);
+    assert!(job.assert_passes(&only_vms, &[]).stdout.contains("Alpha and Beta are as saved"));
+    assert!(!job.assert_passes(&full, &[]).stdout.contains("as saved"));
+}

@@ -297,7 +297,7 @@ fn an_export_names_its_fix_and_warns_of_a_purchase() {
     assert!(free.stderr.contains("fix: ") && !free.stderr.contains("purchase"), "{}", free.stderr);
     let optional = run("export", &["plan", "-", "--fix", "1"], &plan).stderr;
     assert!(
-        optional.contains("purchase as installed") && optional.contains("1 host"),
+        optional.contains("purchase as installed") && optional.contains("Buy 2 hosts"),
         "{optional}"
     );
 }
@@ -318,4 +318,17 @@ fn a_bought_host_gets_the_ceph_monitors_that_the_target_needs() {
     let plan = run("assess", &Vec::from_iter(sizes.split(' ').chain(["--save", "-"])), "").stdout;
     let fixed = run("export", &["plan", "-", "--fix", "1"], &plan).stdout;
     assert_eq!(run("assess", &["-", "--require", "2", "--strict"], &fixed).status, 0, "{fixed}");
+}
+
+#[test]
+fn a_purchase_names_the_assumption_that_enlarges_it() {
+    let advice = |sizes: &str| {
+        let text = run("assess", &Vec::from_iter(sizes.split(' ').chain(["--advice"])), "").stdout;
+        Vec::from_iter(text.split_whitespace()).join(" ")
+    };
+    let ceph = "--platform proxmox-ve --hosts 3,80GiB,16 --vms 20,8GiB,2 --set storage.kind=ceph";
+    assert!(advice(ceph).contains("instead of 20 GiB, so enter the drives"), "{}", advice(ceph));
+    assert!(!advice(&format!("{ceph} --set storage.drivesPerHost=2")).contains("enter the drives"));
+    let spread = advice("--hosts 3,192GiB,24 --vms 18,8GiB,2 --vms 1,144GiB,8");
+    assert!(spread.contains("only let the VMs stay evenly spread"), "{spread}");
 }

@@ -5,7 +5,7 @@ use headroom::model::Plan;
 use headroom::report::blocks::Table;
 use headroom::report::hosts::load;
 use headroom::report::words::exact_memory;
-use headroom::units::{Memory, Percent, count};
+use headroom::units::{Memory, Percent, count, significant};
 use headroom_analysis::capacity::load::Loads;
 
 use super::board::gib;
@@ -23,8 +23,8 @@ pub(super) fn host_reserve_sentence(plan: &Plan, cluster: &Cluster) -> String {
     match common_size {
         _ if is_overcommitted => "Usable memory includes the permitted overcommit.".to_owned(),
         Some((installed, usable)) => {
-            let reserve = gib(installed).saturating_sub(gib(usable));
-            format!("Each host reserves {} of its {} GiB.", count(reserve), count(gib(installed)))
+            let reserve = significant(Memory::from_kib((installed - usable).max(0) as u64).gib());
+            format!("Each host reserves {reserve} of its {} GiB.", count(gib(installed)))
         }
         None => "Usable memory excludes each host's reserve.".to_owned(),
     }

@@ -2,7 +2,7 @@
 
 use headroom::base::sorting::sort_by_key;
 use headroom::format::document;
-use headroom::format::import::{requirements, without_example_data};
+use headroom::format::import::requirements;
 use headroom::format::report::fleet::UpdateLine;
 use headroom::model::Plan;
 use headroom::units::{Memory, count};
@@ -129,7 +129,7 @@ impl FindUpdates {
                 };
                 // Imported VMs do not run on the hosts of an example.
                 let own = if stated.extends_plan {
-                    Shared::new(without_example_data(own, &example::all())?)
+                    Shared::new(example::own_part(own)?)
                 } else {
                     own.clone()
                 };

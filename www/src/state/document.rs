@@ -76,6 +76,11 @@ impl Document {
         self.origin == Origin::Own && !self.proposal.is_stored()
     }
 
+    /// Whether it came from a link, and has edits that only the address holds.
+    pub fn is_edited_link(&self) -> bool {
+        self.origin == Origin::Shared && self.history.can_undo()
+    }
+
     /// Applies the proposed change to the current plan.
     pub(super) fn sync_proposal(&mut self) {
         self.proposal.follow(self.history.plan(), self.history.step_count());

@@ -40,6 +40,7 @@ pub struct VerifiedHeadroom {
     first_host: Option<String>,
     one_more: Option<OneMore>,
     spare_vms: u32,
+    has_one_size: bool,
     target: u32,
     failure_unit: FailureUnit,
     shares_disk_space: bool,
@@ -93,6 +94,10 @@ impl VerifiedHeadroom {
             is_over_budget: matches!(cause, None | Some(HeadroomLimit::OverBudget(_))),
             memory_percent: sum.percent_with(each_kib * i64::from(vms)),
             spare_vms: u32::try_from(sum.spare().kib() / each_kib as u64).unwrap_or(u32::MAX),
+            has_one_size: cluster
+                .vms
+                .iter()
+                .all(|vm| vm.claim.demand[Dimension::Memory] == each_kib),
             checks_disk_space: answers.checks_disk_space(),
             disk_budget: cluster.disk_budget,
             shares_disk_space: plan
@@ -124,6 +129,12 @@ impl VerifiedHeadroom {
     #[doc(hidden)]
     pub fn spare_vms(&self) -> u32 {
         self.spare_vms
+    }
+
+    /// Whether all VMs have the memory of the new ones, so that their order makes no difference.
+    #[doc(hidden)]
+    pub fn has_one_size(&self) -> bool {
+        self.has_one_size
     }
 
     /// Whether the spare memory holds over twice as many VMs, and at least three more.

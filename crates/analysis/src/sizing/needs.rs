@@ -154,10 +154,13 @@ pub(super) fn needs(plan: &Plan, cluster: &Cluster, goal: &Goal) -> Result<Vec<N
 
 /// States that a witness keeps quorum with fewer than `hosts`, if it does. It starts with a space.
 fn quorum_with_witness(plan: &Plan, hosts: u32) -> Option<String> {
-    let mut witnesses = plan.platform_facts().witnesses.iter();
+    // The storage may rule out some kinds of witness.
+    let witnesses = plan.platform_facts().witnesses.iter();
     let mut plan = plan.clone();
-    plan.policy.witness = Some(*witnesses.find(|witness| **witness != Witness::None)?);
-    let fewer = Skeleton::new(&plan).hosts_for_quorum().filter(|fewer| *fewer < hosts)?;
+    let fewer = witnesses.filter(|witness| **witness != Witness::None).find_map(|witness| {
+        plan.policy.witness = Some(*witness);
+        Skeleton::new(&plan).hosts_for_quorum().filter(|fewer| *fewer < hosts)
+    })?;
     Some(format!(" With a witness, {} would keep it.", counted(fewer.into(), "host", "hosts")))
 }
 

@@ -230,7 +230,7 @@ impl RowRole {
         }
         // In an export without numbers, names such as “Core” and “Memory” make a row look like a header.
         if !may_start_table
-            && !table_above.rows_have_amounts()
+            && (!table_above.rows_have_amounts() || table_above.has_only_text_so_far())
             && row.cells().count() == table_above.header.raw().count()
             && formats::matching_formats(&header).is_empty()
         {
@@ -391,6 +391,12 @@ impl<'a> Table<'a> {
                 RowKind::Hosts | RowKind::Vms | RowKind::Clusters | RowKind::Sizes
             )
         })
+    }
+
+    /// Whether it is an export whose last row has no numbers, as in a list of VMs with named sizes.
+    fn has_only_text_so_far(&self) -> bool {
+        self.rows.last().map_or(!self.header.has_memory(), |row| has_no_amount(row))
+            && self.has_vendor_format()
     }
 
     /// Every line of a note, including its header, identified by its first non-empty cell.

@@ -158,7 +158,7 @@ fn figures(clusters: &[Opened]) -> Vec<String> {
 fn header_words_as_names_change_no_answer() {
     let (words, mut faults, mut assessed) = (header_words(), Vec::new(), 0);
     for (number, template) in (0..).zip([table_templates(), sample_templates()].concat()) {
-        for seed in if is_full() { 0..24 } else { rotating(1) } {
+        for seed in if is_full() { 0..24 } else { rotating(1) }.chain([21]) {
             let mut rng = TestRng::from_seed(
                 RngAlgorithm::ChaCha,
                 &(seed << 16 | number).to_le_bytes().repeat(4),

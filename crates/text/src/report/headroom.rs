@@ -246,6 +246,7 @@ fn range_text(
 /// memory remains on each host in any placement.
 const MIN_USED_PERCENT: u64 = 90;
 
+const BY_HOST: &str = "Free memory per host";
 const BY_MEMORY: &str = "Memory is the limit.";
 
 /// States what limits the headroom, unless the memory sum shows it.
@@ -258,7 +259,8 @@ fn uses_spare_memory(verified: &VerifiedHeadroom) -> bool {
 }
 
 /// States why a check does not pass with one more VM.
-fn check_limit(check: &Check, uses_spare_memory: bool) -> String {
+fn check_limit(check: &Check, verified: &VerifiedHeadroom) -> String {
+    let uses_spare_memory = uses_spare_memory(verified);
     let is_overloaded = check.effect == Some(RestartEffect::HostOverloaded);
     let Some(vm) = &check.vm else {
         return match check.kind {
@@ -269,9 +271,11 @@ fn check_limit(check: &Check, uses_spare_memory: bool) -> String {
         };
     };
     let limit = match (check.kind, check.state) {
-        (CheckKind::Restart, CheckState::Unconfirmed) if !is_overloaded => "The restart order",
+        (CheckKind::Restart, CheckState::Unconfirmed) if !is_overloaded => {
+            if verified.has_one_size() { BY_HOST } else { "The restart order" }
+        }
         (CheckKind::Restart, _) => "The HA scheduler",
-        _ => "Free memory per host",
+        _ => BY_HOST,
     };
     let hosts = if vm.is_restricted { "a host that may run it" } else { "one host" };
     let name = if vm.is_unnamed { "one VM" } else { &vm.name };
@@ -298,7 +302,7 @@ fn limit_sentence(verified: &VerifiedHeadroom) -> Option<String> {
         return Some(format!("The plan's {target} is the limit."));
     }
     Some(match verified.cause()? {
-        HeadroomLimit::Check(check) => check_limit(check, uses_spare_memory(verified)),
+        HeadroomLimit::Check(check) => check_limit(check, verified),
         HeadroomLimit::OverBudget(check) if verified.is_far_below_spare() => format!(
             "The limit is the {} check, which could not confirm more.",
             check.kind.word().phrase

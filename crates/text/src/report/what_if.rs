@@ -143,7 +143,10 @@ pub fn what_if(result: &WhatIf) -> TextSection {
     };
     let note = |step: Instruction| Block::Note(step.text());
     blocks.extend(result.reboot_obstacle.iter().map(|check| {
-        Block::Note(format!("Do not reboot or power off the drained hosts. {}", check.finding))
+        Block::Note(format!(
+            "Do not reboot or power off the drained hosts. If you do: {}",
+            check.finding
+        ))
     }));
     blocks.extend(instructions::before_moves(result).into_iter().map(note));
     blocks.extend(table(

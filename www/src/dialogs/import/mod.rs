@@ -18,7 +18,6 @@ use std::rc::Rc;
 
 use crate::state::update::UpdateInput;
 use headroom::base::words::counted;
-use headroom::format::import::without_example_data;
 use headroom::model::Plan;
 use headroom::report::blocks::TextSection;
 use headroom_import::Reading;
@@ -148,9 +147,8 @@ pub fn Import(props: &ImportProps) -> Html {
     let details = use_details(preview.as_deref());
     let progress = use_state(|| Some(0.0));
     let pending_fleet = use_state(|| None::<FleetState>);
-    let user_plan = use_memo(Shared(props.plan.clone()), |Shared(plan)| {
-        without_example_data(plan, &example::all()).map(Rc::new)
-    });
+    let user_plan =
+        use_memo(Shared(props.plan.clone()), |Shared(plan)| example::own_part(plan).map(Rc::new));
     let state = Rc::new(ImportState {
         props: props.clone(),
         user_plan: Option::clone(&user_plan),

@@ -63,10 +63,9 @@ impl Departure {
             let units = steps.moves.steps.iter().map(|step| steps.answers.cluster.unit(step.unit));
             units.flat_map(|unit| unit.vms.iter().copied())
         });
-        let reboot_warnings = result
-            .reboot_obstacle
-            .iter()
-            .map(|check| format!("Do not reboot or power off {hosts}. {}", check.finding));
+        let reboot_warnings = result.reboot_obstacle.iter().map(|check| {
+            format!("Do not reboot or power off {hosts}. If you do: {}", check.finding)
+        });
         Departure {
             event,
             headline: answer(result),

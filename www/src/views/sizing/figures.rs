@@ -31,6 +31,14 @@ pub fn shared_terms(columns: &[Column]) -> SharedTerms<'_> {
     SharedTerms::new(columns.iter().filter_map(|column| Some(&column.settled()?.overview)))
 }
 
+/// Those terms as sentences.
+pub fn conditions(columns: &[Column]) -> String {
+    let mut counts = columns.iter().filter_map(|column| column.settled()?.purchase.as_ref());
+    let has_margin = counts.any(|count| count.bare_minimum < count.hosts);
+    shared_terms(columns).conditions()
+        + if has_margin { " Counts include default margins." } else { "" }
+}
+
 /// The table.
 pub fn table(columns: &[Column], frame: &dyn Fn(&Column) -> Frame) -> Html {
     let figures = columns.iter().filter_map(|column| Some(&column.sizing()?.overview));
@@ -80,9 +88,10 @@ fn cell(answer: &SizingAnswer, label: &str, text: &str, scale: u64) -> Html {
     let (text, figures) = (text.to_owned(), &answer.overview);
     match (label, &figures.load) {
         (HOSTS, _) => {
-            let smaller = answer.purchase.as_ref().filter(|hosts| hosts.bare_minimum < hosts.hosts);
-            let minimum = smaller.map(|hosts| format!(". Without margins: {}", hosts.bare_minimum));
-            html! { <><b>{ text }</b>if answer.purchase.is_some() { <small>{ &answer.reason }{ for minimum }</small> }</> }
+            let reasons = answer.purchase.as_ref().map(|count| {
+                html! { <small>{ &answer.reason }<br />{ format!("Without margins: {}", count.bare_minimum) }</small> }
+            });
+            html! { <><b>{ text }</b>{ for reasons }</> }
         }
         (FAILURES, _) => html! {
             <p class="sizing-status"><b class={figures.status.tone().key()}>{ &figures.label }{ ":" }</b>{ " " }{ text }</p>
@@ -97,7 +106,7 @@ fn placeholder(column: &Column, label: &str) -> Html {
     let is_sized =
         column.request.as_ref().is_ok_and(|request| matches!(request.hosts, Hosts::New { .. }));
     match label {
-        HOSTS => html! { <><b>{ "…" }</b>if is_sized { <small>{ "\u{a0}" }</small> }</> },
+        HOSTS => html! { <><b>{ "…" }</b>if is_sized { <small><br />{ "\u{a0}" }</small> }</> },
         FAILURES => html! { <p class="sizing-status">{ "…" }</p> },
         _ => html! { "…" },
     }

@@ -111,7 +111,7 @@ pub fn option_table(columns: &[Column], remove: &Callback<usize>) -> Html {
             if let Some(column) = columns.iter().find(|column| column.settled().is_some()) {
                 <p class="sizing-terms">
                     { shared.workload() }if !figures::names_subject(columns) { { format!(" ({})", column.scope(MAX_NAMES)) } }
-                    { ". " }{ shared.conditions() }
+                    { ". " }{ figures::conditions(columns) }
                 </p>
             }
             { figures::table(columns, &|column| Frame { header: header(column, remove), ..Frame::default() }) }

@@ -32,12 +32,12 @@ pub fn card(
         <section class="card sizing-options" aria-label="Options">
             <div class="sizing-line">
                 <div role="status">
-                    <p class={classes!("big", is_pending.then_some("soft"))}>{ for result_line(&options) }</p>
+                    <p class={classes!("big", is_pending.then_some("soft"))}>{ for result_line(&options, columns.len() > options.len()) }</p>
                     <p class={classes!("state", if is_valid { "soft" } else { "error" })}>{ state }</p>
                 </div>
                 { actions }
             </div>
-            <p class="sizing-terms soft">{ shared.conditions() }</p>
+            <p class="sizing-terms soft">{ figures::conditions(columns) }</p>
             <div>{ figures::table(columns, &frame) }</div>
             <>{ for warnings.iter().map(|text| html! { <p class="sizing-warning"><b>{ "Warning: " }</b>{ text }</p> }) }</>
         </section>
@@ -45,16 +45,16 @@ pub fn card(
 }
 
 /// The range of the host counts, or the best status.
-fn result_line(options: &[&Column]) -> Option<String> {
+fn result_line(options: &[&Column], has_today: bool) -> Option<String> {
     let answers = || options.iter().filter_map(|column| column.sizing());
     let totals: Option<Vec<u64>> =
         answers().map(|answer| Some(answer.purchase.as_ref()?.hosts)).collect();
     if let Some(totals) = totals.filter(|totals| !totals.is_empty()) {
-        let mut sizes =
-            answers().filter_map(|answer| Some(answer.clusters.first()?.hosts.first()?.memory));
-        let size = sizes.next().filter(|first| sizes.all(|other| other == *first));
-        let size = size.map_or(String::new(), |memory| format!(" of {memory}"));
-        return Some(format!("You need {}{size}", host_range(&totals)));
+        let hosts = host_range(&totals);
+        return Some(format!(
+            "You need {}",
+            if has_today { hosts.replace("host", "new host") } else { hosts }
+        ));
     }
     let figures = || answers().map(|answer| &answer.overview);
     let best = figures().max_by_key(|figures| figures.status)?;

@@ -75,6 +75,11 @@ impl ClusterDescription {
         form
     }
 
+    /// Whether several VM sizes are still those of the example. A single one may be equal by chance.
+    pub fn has_example_vms(&self) -> bool {
+        ClusterDescription::starter().vms.iter().filter(|row| self.vms.contains(row)).count() > 1
+    }
+
     /// The form for a plan, or `None` if the form could not edit it without losing something.
     pub fn from_plan(plan: &Plan) -> Option<ClusterDescription> {
         // The form keeps the placement of VMs that it describes by size.
@@ -295,6 +300,19 @@ mod tests {
         );
         form.hosts[0][0] = "3".to_owned();
         assert!(form.plan(Some(&plan)).expect("a plan").vms[2].current_hosts.is_empty());
+    }
+
+    #[test]
+    fn an_import_keeps_only_what_was_changed_in_the_example() {
+        let counts = |edit: fn(&mut ClusterDescription)| {
+            let mut form = ClusterDescription::starter();
+            edit(&mut form);
+            let plan = Plan { name: "Mine".to_owned(), ..form.plan(None).expect("a plan") };
+            crate::example::own_part(&plan).map(|own| (own.host_count(), own.vm_count()))
+        };
+        assert_eq!(counts(|form| form.platform = Some(PlatformId::Vsphere8)), Some((0, 0)));
+        assert_eq!(counts(|form| form.hosts[0][0] = "5".to_owned()), Some((5, 0)));
+        assert_eq!(counts(|form| form.vms.truncate(1)), Some((4, 20)));
     }
 
     #[test]

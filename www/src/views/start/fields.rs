@@ -1,11 +1,11 @@
 //! The inputs of the cluster form. They are native controls, which work before the app has started.
 
-use headroom::assess::checks::words::memory_rounded_up;
 use headroom::base::words::counted;
 use headroom::model::{FailureUnit, Plan, Scheduler, StorageKind};
 use headroom::scheduler::schedulers_of;
 use headroom::settings::choices::Choice;
 use headroom::settings::host::host_reserve;
+use headroom::units::significant;
 use yew::prelude::*;
 
 use super::description::{ClusterDescription, id};
@@ -127,7 +127,7 @@ impl Fields<'_> {
                 if form.has_drives() {
                     <div class="entries">{ drives.labeled(self.errors) }{ size.unit("TB").labeled(self.errors) }</div>
                     if let Some(reserve) = reserve {
-                        <small class="quick-reserve">{ format!("The first host reserves {}, including storage.", memory_rounded_up(reserve.kib() as i64)) }</small>
+                        <small class="quick-reserve">{ format!("The first host reserves {} GiB, including storage.", significant(reserve.gib())) }</small>
                     }
                 }
             </>

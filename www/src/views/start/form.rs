@@ -52,7 +52,13 @@ pub fn ClusterForm(props: &ClusterFormProps) -> Html {
         <section class={classes!("card", "quick-form", "no-print", draft.base.is_none().then_some("is-new"))} aria-label="Cluster"
             onfocusout={sends(&props.dispatch, Action::EndTyping)}>
             <p class="soft form-lead">
-                if is_starter { <b>{ "This is an example. " }</b>{ "Change any value, or " } } else { { "The answers follow as you type. Or " } }
+                if is_starter {
+                    <b>{ "This is an example. " }</b>{ "Change any value, or " }
+                } else if content.has_example_vms() {
+                    <b>{ "Example VMs remain. " }</b>{ "Change them, or " }
+                } else {
+                    { "The answers follow as you type. Or " }
+                }
                 <button type="button" class="plain picks-files" onclick={|_| dom::pick_files()}>{ "import your inventory" }</button>{ "." }
             </p>
             { fields.render() }

@@ -11,8 +11,9 @@ use headroom_assess::assess::checks::CheckState;
 use headroom_assess::migration::timeout;
 use headroom_model::base::words::list;
 use headroom_model::model::pacemaker::INFINITY;
-use headroom_model::model::{CheckKind, Plan, PlatformId, Scheduler};
+use headroom_model::model::{CheckKind, HostGroup, Plan, PlatformId, Scheduler};
 use headroom_model::settings::choices::Choice;
+use headroom_model::settings::storage_memory::assumed_for_ceph;
 
 use crate::report::moves::failback_note;
 use crate::report::quorum::{PURCHASE_NEEDS_WITNESS, REMOVE_QUORUM_DEVICE, after_device_removal};
@@ -107,7 +108,25 @@ pub(super) fn for_fix(plan: &Plan, fix: &Fix) -> Option<String> {
         }
         _ => return None,
     };
-    Some(text.to_owned())
+    Some(
+        ceph_caution(plan, fix)
+            .map_or_else(|| text.to_owned(), |caution| format!("{text} {caution}")),
+    )
+}
+
+/// Asks for the drives if the memory that is assumed for Ceph has grown with an upgrade.
+fn ceph_caution(upgraded: &Plan, fix: &Fix) -> Option<String> {
+    let (added, names) = fix.added_memory()?;
+    let is_upgraded = |host: &HostGroup| {
+        names.is_none_or(|names| names.iter().any(|name| host.member(name).is_some()))
+    };
+    let mut hosts =
+        upgraded.hosts.iter().filter(|host| host.reserve.is_none() && is_upgraded(host));
+    hosts.find_map(|host| {
+        let earlier = HostGroup { memory: host.memory.minus(added), ..host.clone() };
+        let (old, new) = assumed_for_ceph(upgraded, &earlier).zip(assumed_for_ceph(upgraded, host))?;
+        (old < new).then(|| format!("Ceph is then assumed to use {new} instead of {old}, so enter the drives per host before you buy."))
+    })
 }
 
 /// Whether a status that the action promises depends on a witness that the plan does not name.

@@ -297,6 +297,9 @@ pub fn set_by(design: &Design) -> String {
             "Set by the largest VM".to_owned()
         }
         (_, Resource::Minimum) => "Minimum cluster size".to_owned(),
+        (_, Resource::Quorum) if !design.needs_witness => {
+            "Set by quorum, without a witness".to_owned()
+        }
         (_, Resource::Cpu) => "Set by CPU".to_owned(),
         _ => format!("Set by {}", design.limit_label().to_ascii_lowercase()),
     }
