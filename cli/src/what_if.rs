@@ -7,7 +7,7 @@ use headroom::format::export::what_if_script_file;
 use headroom::format::text::Outline;
 use headroom::report;
 use headroom::what_if::{Change, WhatIf};
-use headroom_text::report::what_if::migration_limit;
+use headroom_text::report::what_if::{migration_limit, overload};
 
 use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
 use crate::assess::clusters;
@@ -183,7 +183,9 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     if let Some(failures) =
         arguments.require.or(arguments.strict.then_some(result.after.cluster.failures))
     {
-        if result.is_possible() {
+        if let Some(overload) = overload(&result) {
+            unmet = Some(Message::requirement(false, format!("not met. {overload}")));
+        } else if result.is_possible() {
             let requirement =
                 Requirement::new(&result.plan, &result.after, failures, arguments.strict);
             messages.extend(requirement.caveat());

@@ -374,6 +374,22 @@ fn an_omission_cannot_meet_a_higher_requirement() {
 }
 
 #[test]
+fn vms_that_stop_with_their_host_do_not_make_a_cluster_pass() {
+    let export = |gib: u32, [host, vm]: [&str; 2]| {
+        format!(
+            "Host,Memory (GiB),Cores,State\nh1,100,32,Up\nh2,100,32,Up\nh3,100,32,Up\nh4,100,32,{host}\n\n\
+             VM,Memory (GiB),vCPUs,Host,Power state\na,30,1,h1,Running\nb,30,1,h2,Running\n\
+             c,30,1,h3,Running\nd,{gib},1,h4,{vm}\ne,{gib},1,h4,{vm}\n"
+        )
+    };
+    let job = |name, gib| Job::new(name, &export(gib, ["Up", "Running"]), &[]);
+    let (large, down) = (job("down-large", 45), ["Down", "Off"]);
+    large.assert_doubts(&export(45, down), &[], "stopped with their host: d and e");
+    large.assert_passes(&export(45, ["Up", "Off"]), &[]);
+    job("down-small", 4).assert_passes(&export(4, down), &[]);
+}
+
+#[test]
 fn entered_settings_are_named_when_their_vm_is_missing() {
     let full = export(SMALL, BETA);
     let job = Job::new(

@@ -129,6 +129,16 @@ fn rolling_update_is_checked_against_maintenance_window() {
 }
 
 #[test]
+fn a_drain_that_overloads_the_cpus_meets_no_requirement() {
+    // Three of the hosts have 240 GHz.
+    for (peak, status) in [("200GHz", 0), ("250GHz", 1)] {
+        let output = run_what_if(&plan(), &format!("--drain h4 --cpu-peak {peak} --require 0"));
+        let is_approved = support::json(&output)["answer"].as_str().unwrap().starts_with("yes");
+        assert_eq!((output.status, is_approved), (status, status == 0), "{}", output.stderr);
+    }
+}
+
+#[test]
 fn script_for_a_fix_contains_its_moves() {
     let vm = |name: &str, gib: u32, host: &str| json!({"name": name, "memoryMib": gib * 1024, "vcpus": 2, "currentHosts": [host]});
     let mut plan = plan();

@@ -14,6 +14,7 @@ use headroom_model::units::excerpt;
 use crate::cells::mapped_table::Entry;
 use crate::headers::columns::Column;
 use crate::inventory::{HostNotes, HostRecord, Inventory, short_name};
+use crate::layout::captions::is_planned_or_retired;
 use crate::layout::row_kinds::means_hypervisor;
 use crate::report::list_names;
 use crate::values::is_amount;
@@ -75,6 +76,12 @@ pub(crate) fn is_absent(entry: &Entry<'_>) -> bool {
         || name.starts_with('(') && name.ends_with(')')
         || name_parts.is_some_and(|(_, text)| states::is_absent(text))
         || cells.any(states::is_absent)
+        || entry.texts(Column::ReportedState).any(is_retired)
+}
+
+/// Whether a state means that a host has left service for good, and is not merely off.
+fn is_retired(state: &str) -> bool {
+    states::is_out_of_service(state) && is_planned_or_retired(state)
 }
 
 impl Inventory {

@@ -218,6 +218,16 @@ fn reads_single_letter_template_flags() {
     assert_problem(&cloned, 3404, &["Template"]);
 }
 
+#[test]
+fn a_retired_host_is_left_out_and_an_offline_one_is_kept() {
+    for (state, hosts) in [("Retired", 2), ("Decommissioned", 2), ("Offline", 3), ("New", 3)] {
+        let rows = format!("k1,64,8,Active\nk2,64,8,Active\nk3,64,8,{state}\n");
+        let opened = open(&format!("Host,Memory (GB),Cores,Status\n{rows}"));
+        assert_eq!(opened.plan.host_count(), hosts, "{state}");
+        assert_eq!(opened.problems.iter().any(leaves_rows_out), hosts == 2, "{state}");
+    }
+}
+
 /// Spreadsheets mark unavailable hosts under many different headers, and sometimes with symbols.
 #[test]
 fn detects_out_of_service_hosts_under_many_headers() {

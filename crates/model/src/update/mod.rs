@@ -69,6 +69,8 @@ pub struct Update {
     removal: Option<Box<Omission>>,
     /// The last VM, if its memory may be cut short.
     cut_size: Option<Box<Omission>>,
+    /// The VMs that have stopped with their host.
+    down: Option<Box<Omission>>,
     /// Whether the hosts of the input's VMs are those that the plan has in service.
     shows_hosts: bool,
     /// Why the removal of hosts needs confirmation.
@@ -136,6 +138,7 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
     let removal = Omission::running(&removed, versions).map(Box::new);
     let restored = removal.as_ref().map_or(&plan, |removal| &removal.restored);
     let cut_size = Omission::cut_size(&singles, before, restored).map(Box::new);
+    let down = Omission::down_with_host(before, &plan).map(Box::new);
     let shows_hosts = hosts::are_shown_by_vms(&plan, &singles);
     groups::rejoin(&mut plan, input, current);
     Update {
@@ -149,6 +152,7 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
         omission,
         removal,
         cut_size,
+        down,
         shows_hosts,
         host_doubt,
     }
@@ -185,13 +189,15 @@ impl Update {
             omission: None,
             removal: None,
             cut_size: None,
+            down: None,
             shows_hosts: false,
             host_doubt: None,
         }
     }
 
     /// Explains that hosts with running VMs or entered settings are missing, that running VMs with
-    /// entered rules are, or that the cluster starts to pass only because VMs are missing that may still exist.
+    /// entered rules are, or that the cluster starts to pass only because VMs are missing that may still exist,
+    /// or have stopped with their host.
     /// `passes` lists the results of a plan for each requirement, and nothing for an invalid plan.
     pub fn doubtful_omission(
         &self,
@@ -202,7 +208,7 @@ impl Update {
         if self.host_doubt.is_some() || self.omission.as_ref().is_some_and(|vms| vms.loses_rule) {
             return self.suspect_removal();
         }
-        self.omission.as_ref().or(self.removal.as_ref()).or(self.cut_size.as_ref())?;
+        [&self.omission, &self.removal, &self.cut_size, &self.down].into_iter().flatten().next()?;
         let (after, earlier) = (passes(&self.plan), LazyCell::new(|| passes(before)));
         let is_met = |results: &[Requirement], index: usize| {
             results.get(index).is_some_and(|result| result.is_met)
@@ -218,6 +224,11 @@ impl Update {
         let mut met = Vec::from_iter((0..after.len()).filter(|index| after[*index].is_met));
         if let Some(suspects) = self.omission.as_ref().filter(|vms| decides(vms, &met)) {
             return Some(suspects.sentences(OPENING));
+        }
+        if let Some(down) = self.down.as_ref().filter(|vms| decides(vms, &met)) {
+            return Some(down.sentences(
+                "The cluster would pass only because these VMs have stopped with their host:",
+            ));
         }
         met.retain(|index| after[*index].is_demanded && !is_met(&earlier, *index));
         if let Some(removal) = self.removal.as_ref().filter(|vms| decides(vms, &met)) {

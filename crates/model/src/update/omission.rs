@@ -4,6 +4,7 @@
 //! all VMs of a host, with or without that host, and VMs with settings that no later input can restore.
 //! Their removal is also doubtful if it keeps a cluster passing. It is always doubtful if a running VM
 //! takes a placement rule with it, because the VM could return and break that rule unnoticed.
+//! A VM that has stopped on an offline host is suspect too, because it may be waiting for a restart.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +17,7 @@ use super::{devices, rules, vms};
 use crate::base::{Interner, Lookup};
 use crate::edit::names::members;
 use crate::model::bounds::MAX_VMS;
-use crate::model::{Plan, Power, VmGroup, short_name};
+use crate::model::{HostState, Plan, Power, VmGroup, short_name};
 use crate::settings::HasSettings;
 use crate::units::excerpt;
 
@@ -59,6 +60,27 @@ impl Omission {
         let mut restored = restored.clone();
         restored.vms.iter_mut().find(|vm| vm.name == last.name)?.memory = earlier.memory;
         let vms = vec![last.name.clone()];
+        Some(Omission { hosts: Vec::new(), vms, settings: Vec::new(), loses_rule: false, restored })
+    }
+
+    /// The VMs that were running, and are now stopped on an offline host.
+    pub(super) fn down_with_host(before: &Plan, after: &Plan) -> Option<Omission> {
+        let offline = after.hosts.iter().filter(|host| host.state == HostState::Offline);
+        let offline: Interner<&str> = offline.map(|host| host.name.as_str()).collect();
+        if offline.is_empty() {
+            return None;
+        }
+        let (mut restored, mut vms) = (after.clone(), Vec::new());
+        for (vm, earlier) in restored.vms.iter_mut().zip(Pairs::new(before, after).vms) {
+            if vm.power != Power::Running
+                && earlier.is_some_and(|earlier| before.vms[earlier].power == Power::Running)
+                && vm.current_host(0).is_some_and(|host| offline.contains(host))
+            {
+                vm.power = Power::Running;
+                vms.push(vm.name.clone());
+            }
+        }
+        vms.first()?;
         Some(Omission { hosts: Vec::new(), vms, settings: Vec::new(), loses_rule: false, restored })
     }
 

@@ -36,6 +36,11 @@ pub fn headline(result: &WhatIf) -> String {
     headlines::answer(result).text()
 }
 
+/// Describes the CPU shortage because of which the answer advises against the changes.
+pub fn overload(result: &WhatIf) -> Option<String> {
+    cautions::caused_cpu_shortage(result).map(|shortage| shortage.sentence())
+}
+
 /// The prerequisites of the changes, each as a clause that follows "if you".
 pub fn conditions(result: &WhatIf) -> Vec<String> {
     result.prerequisites().iter().map(|prerequisite| clause(result, prerequisite)).collect()
