@@ -233,7 +233,7 @@ test('totals, drives and prices give a ranked count with its overheads', async (
   const typed = { 'Total memory': '1600', 'Total vCPUs': '120', 'Total disk space': '54', 'Drives per host': '6', 'Drive size': '3.84', 'Price per host, option 1': '1000', 'Price per host, option 2': '1000' };
   for (const [label, text] of Object.entries(typed)) await field(page, label).fill(text);
   assert.deepEqual(Object.values(await totals(page)), [10, 7]);
-  assert.deepEqual((await columns(page)).map(({ Cost }) => Cost.replace(' + licenses', '')), ['10,000', '7,000 Cheapest']);
+  assert.deepEqual((await columns(page)).map(({ Cost }) => Cost.replace(' + licenses', '')), ['10,000', '7,000 Cheapest that passes']);
 
   await page.getByText('Storage details', { exact: true }).click();
   await field(page, 'Data protection').selectOption('three-copies');
@@ -260,8 +260,7 @@ test('an RVTools export gives a printed comparison of two platforms on the same 
   await choose(page.locator('input[type=file]').first(), 'rvtools.xlsx', rvtools(200, 4));
   await button(page, 'Size a replacement').click();
   await select(1, 'Hosts', 'same');
-  await subject(/^Cluster 1 on its 4 hosts/);
-  await box(/^Cluster 2/).check();
+  // The choice of hosts leaves the selected VMs alone.
   await subject(/^Merged into one cluster of 5 hosts/);
   await box(/^Cluster 2/).uncheck();
   await select(1, 'Platform', 'proxmox-ve');

@@ -112,6 +112,14 @@ mod tests {
     }
 
     #[test]
+    fn undoing_the_first_plan_returns_to_the_first_screen() {
+        let undone = apply_actions(initial_model(Some(Ok(user_plan())), None), [Action::Undo]);
+        assert_eq!((undone.has_cluster(), undone.route().key), (false, "new"));
+        let redone = undone.reduce(Action::Redo);
+        assert_eq!((redone.plan(), redone.route().key), (&user_plan(), "overview"));
+    }
+
+    #[test]
     fn damaged_link_keeps_the_user_plan_open() {
         let error = OpenError {
             cause: "The link is incomplete.".to_owned(),

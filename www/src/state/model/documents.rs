@@ -145,6 +145,10 @@ impl Model {
         let (current_id, previous) = (self.document.id.clone(), self.document.previous.clone());
         if previous.is_some_and(|id| self.switch_to(&id)) {
             self.document.next = Some(current_id);
+            // Without a cluster, this view would show an example that the user has never opened.
+            if !self.has_cluster() && self.route().needs_cluster {
+                self.view_state = ViewState::default();
+            }
         }
     }
 

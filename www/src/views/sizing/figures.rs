@@ -36,7 +36,7 @@ pub fn conditions(columns: &[Column]) -> String {
     let mut counts = columns.iter().filter_map(|column| column.settled()?.purchase.as_ref());
     let has_margin = counts.any(|count| count.bare_minimum < count.hosts);
     shared_terms(columns).conditions()
-        + if has_margin { " Counts include default margins." } else { "" }
+        + if has_margin { " Calculated counts use default margins." } else { "" }
 }
 
 /// The table.
@@ -56,7 +56,7 @@ pub fn table(columns: &[Column], frame: &dyn Fn(&Column) -> Frame) -> Html {
             values.extend(rows.map(|(label, text)| (label.clone(), cell(answer, label, text, scale))));
             let is_cheapest = cheapest.is_some() && column.position == cheapest;
             footer.extend(answer.overview.cost_text.iter().map(|text| {
-                (COST.to_owned(), html! { <>{ text }if is_cheapest { { " " }<span class="pill info">{ "Cheapest" }</span> }</> })
+                (COST.to_owned(), html! { <>{ text }if is_cheapest { { " " }<span class="pill info">{ "Cheapest that passes" }</span> }</> })
             }));
         } else if column.is_pending() {
             // The rows keep their place while they are calculated.

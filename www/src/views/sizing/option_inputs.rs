@@ -112,15 +112,9 @@ impl OptionInputs<'_> {
         choices.push((key(HostSource::File), "Hosts from a file".to_owned()));
         let position = self.position;
         let onchange = self.dispatch.reform(move |key: String| {
-            store::edit(move |options, inventory| {
-                let Some(before) = options.get(position).cloned() else { return };
-                options[position]
-                    .select_hosts(HostSource::from_key(&key).unwrap_or(before.hosts), inventory);
-                // The choice may narrow the clusters, which the options share.
-                let clusters = options[position].clusters.clone();
-                for option in options.iter_mut().filter(|option| option.shares_inputs_with(&before))
-                {
-                    option.clusters.clone_from(&clusters);
+            store::edit(move |options, _| {
+                if let Some(option) = options.get_mut(position) {
+                    option.hosts = HostSource::from_key(&key).unwrap_or(option.hosts);
                 }
             })
         });

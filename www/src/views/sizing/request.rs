@@ -417,18 +417,6 @@ impl SizingInputs {
         today
     }
 
-    /// Changes the source of the hosts. The same hosts start with one cluster instead of all, which
-    /// would be merged.
-    pub fn select_hosts(&mut self, hosts: HostSource, inventory: &Inventory) {
-        let has_all = inventory.fleet.iter().all(|(number, _)| self.clusters.contains(number));
-        if hosts == HostSource::Same && self.hosts != hosts && has_all {
-            let first = inventory.fleet.iter().min_by_key(|(_, plan)| plan.host_count() < 2);
-            let number = inventory.open_number.or(first.map(|(number, _)| *number));
-            self.clusters = Vec::from_iter(number);
-        }
-        self.hosts = hosts;
-    }
-
     /// Whether a number applies to the sources of the VMs and the hosts.
     pub fn uses(&self, number: NumericInput) -> bool {
         match number {
@@ -740,21 +728,6 @@ mod tests {
         assert_eq!(clusters_and_target("vms=fleet&clusters=4,1,4"), Some((2, Some(4))));
         assert_eq!(clusters_and_target("vms=fleet&clusters=1,3"), None);
         assert_eq!(clusters_and_target("vms=fleet&clusters="), None);
-    }
-
-    #[test]
-    fn the_same_hosts_start_with_one_cluster_unless_some_were_chosen() {
-        let fleet = [1, 2, 4].map(|number| (number, Shared::new(example::plan()))).into();
-        let inventory = Inventory { fleet, ..Inventory::default() };
-        for (query, expected) in [
-            ("vms=fleet", &[1][..]),
-            ("vms=fleet&clusters=2,4", &[2, 4]),
-            ("vms=fleet&onto=same", &[1, 2, 4]),
-        ] {
-            let mut inputs = parse_query(query, &inventory);
-            inputs.select_hosts(HostSource::Same, &inventory);
-            assert_eq!((inputs.hosts, &inputs.clusters[..]), (HostSource::Same, expected));
-        }
     }
 
     #[test]
