@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use headroom::advice::fixes::{Action, Fix};
+use headroom::advice::fixes::{Action, Fix, Step};
 use headroom::model::{AfterFailure, CheckKind, Priority, Scheduler, StorageKind};
 use headroom::sizing::{Request, Target, size_onto};
+use headroom::what_if::Change;
 use headroom::{HostGroup, Memory, Plan, PlatformId, VmGroup, analyze};
 use headroom_analysis::advice::fixes::grounds::{Cause, Remainder};
 use headroom_model::edit::names::single_hosts;
@@ -198,6 +199,48 @@ fn optional_advice_for_ceph_tolerates_another_failure_with_five_monitors() {
         assert_eq!(analyze(&stored).overview().unwrap().failures().count(), Some(2));
         let monitors = stored.hosts.iter().filter(|host| host.ceph_monitor == Some(true));
         assert_eq!(monitors.map(|host| host.count).sum::<u32>(), 5);
+    }
+}
+
+#[test]
+fn drives_come_before_a_host_for_storage_that_is_too_full() {
+    let mut plan = typed(PlatformId::Proxmox, (4, 256), &[(30, 8)]);
+    let settings = [
+        ("storage.kind", "ceph"),
+        ("storage.drivesPerHost", "4"),
+        ("storage.driveGigabytes", "1920"),
+        ("vms[].diskMib", "250GiB"),
+    ];
+    let changes = settings.map(|(key, value)| Change::Set { key: key.into(), value: value.into() });
+    plan = analyze(&plan).what_if(&changes, &[]).unwrap().plan;
+    let actions = advice(&plan);
+    assert!(matches!(actions[0].steps[..], [Step::AddDrives { .. }]), "{:?}", actions[0].steps);
+    assert!(actions[1..].iter().any(|action| action.plan.host_count() > 4));
+}
+
+#[test]
+fn an_upgrade_far_above_the_shortfall_names_the_smallest_amount() {
+    for (vms, is_rounded_up) in [(45, true), (52, false)] {
+        let best = &advice(&typed(PlatformId::HyperV2022, (2, 768), &[(vms, 16)]))[0];
+        assert_eq!(best.grounds().is_rounded_up, is_rounded_up, "{:?}", best.fixes);
+    }
+}
+
+#[test]
+fn optional_advice_raises_a_figure() {
+    let figures = |plan: &Plan| {
+        let analysis = analyze(plan);
+        let overview = analysis.overview().unwrap();
+        (overview.status(), overview.failures().count(), overview.headroom().map(|found| found.vms))
+    };
+    for platform in [PlatformId::Proxmox, PlatformId::KvmPacemaker, PlatformId::HyperV2022] {
+        for (hosts, vms) in [(4, 20), (4, 70), (5, 100), (6, 130)] {
+            let plan = typed(platform, (hosts, 256), &[(vms, 8)]);
+            for action in advice(&plan) {
+                let changed = action.stored_plan(&plan).unwrap();
+                assert!(figures(&changed) > figures(&plan), "{platform:?} {hosts} {vms}");
+            }
+        }
     }
 }
 

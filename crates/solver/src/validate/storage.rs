@@ -294,7 +294,7 @@ pub(super) fn check_e1047_pool_full(plan: &Plan, cluster: &Cluster, problems: &m
             code::POOL_TOO_FULL,
             pool_field(index, "storage.kind", "pools[].kind"),
             format!(
-                "The VM disks use {used}, but the usable capacity of {pool_name} is {capacity}."
+                "The VM disks use {used}, but {pool_name} holds {capacity} up to its fill limit."
             ),
             if pool.is_external() {
                 "Add storage capacity, or remove disks."

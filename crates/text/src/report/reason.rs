@@ -251,6 +251,7 @@ fn fits_nowhere(
         Some(unit) => unit_verb(cluster, unit, "need"),
         None => verb(1 + u64::from(is_split_group()), "need"),
     };
+    let name = if unit.is_some() || is_split_group() { name.to_owned() } else { capitalized(name) };
     format!(
         "{name} {need_verb} {}. {}",
         amount(dimension, claim.demand[dimension]),

@@ -96,7 +96,7 @@ pub(crate) fn kind_name(cluster: &Cluster, kind: KindIndex, down: &[UnitIndex]) 
             names.collect::<Vec<String>>().join(" + ")
         }
         (None, None) => {
-            format!("A VM of {}", memory(cluster.kind(kind).running.demand[Dimension::Memory]))
+            format!("a VM of {}", memory(cluster.kind(kind).running.demand[Dimension::Memory]))
         }
     }
 }

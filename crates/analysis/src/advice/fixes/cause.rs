@@ -29,7 +29,7 @@ pub(crate) fn grounds(baseline: Baseline, memory: Option<Memory>, hosts: u64) ->
     let Baseline { plan, answers, effort } = baseline;
     let (cluster, summary) = (&answers.cluster, answers.summary());
     if cluster.failure_units.len() <= cluster.failures as usize {
-        return Grounds { causes: vec![Cause::NoSpare], remainder: None };
+        return Grounds { causes: vec![Cause::NoSpare], ..Grounds::default() };
     }
     let is_overloaded = load_and_capacity(plan, cluster)
         .is_some_and(|(load, capacity)| load > allowed_load(plan, capacity));
@@ -61,7 +61,9 @@ pub(crate) fn grounds(baseline: Baseline, memory: Option<Memory>, hosts: u64) ->
     if causes.is_empty() && !passes(plan, answers) {
         causes.push(Cause::Fragmentation);
     }
-    Grounds { causes, remainder }
+    let is_rounded_up = matches!((&causes[..], memory), ([Cause::Memory(shortfall)], Some(total))
+        if upgrade::is_rounded_up(baseline, total, *shortfall));
+    Grounds { causes, remainder, is_rounded_up }
 }
 
 /// The rules that no placement can meet after the failures, and the plan without them.

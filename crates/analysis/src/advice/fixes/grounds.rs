@@ -14,6 +14,8 @@ pub struct Grounds {
     pub causes: Vec<Cause>,
     /// What suffices without those rules or VMs, together with the free changes.
     pub remainder: Option<Remainder>,
+    /// Whether the smallest assumed amount per host makes an upgrade much larger than the shortfall.
+    pub is_rounded_up: bool,
 }
 
 /// One reason for a purchase.

@@ -262,7 +262,9 @@ impl RecommendedActions {
                 action.then.concern_counts(),
                 Reverse(action.then.survival_rank(target)),
                 !action.then.improves_on(current),
-                Reverse(recovers.then_some(action.then.summary.status)),
+                Reverse(
+                    (recovers && action.is_optional(current)).then_some(action.then.summary.status),
+                ),
                 action.rank(current),
                 action.purchase_size(),
                 action.upgrade_size(),

@@ -18,7 +18,7 @@ use super::super::recommendation::{Baseline, Rejection};
 use super::super::shared::SharedSearches;
 use super::action::Action;
 use super::draft::Draft;
-use super::evaluation::PlanEvaluation;
+use super::evaluation::{Deficiency, PlanEvaluation};
 use super::fix::{
     add_monitors, assume_enough_cpu, for_unconfirmed, may_lack_inventory, remove_obstacles,
     restore_ha,
@@ -31,6 +31,7 @@ use super::purpose::Fix;
 use super::restart::Method;
 use super::search::Goal;
 use super::step::Cost;
+use super::witness::TIE_CHECK;
 use super::{Step, hardware, restart, restrictions, search};
 
 /// How often the search continues from the best action that leaves the cluster unsafe.
@@ -473,12 +474,14 @@ impl<'a> ActionPlanner<'a> {
 
     /// Whether an optional action raises the count of failures or the status, resolves a deficiency,
     /// or serves growth or a service. Any hardware raises the headroom, so that counts only if it is free.
+    /// A witness that only breaks a tie raises no figure.
     fn raises_figure(&self, action: &Action) -> bool {
         let (Baseline { plan, answers, .. }, current) = (self.baseline, self.current);
         let has = |is_kind: fn(&Step) -> bool| action.steps.iter().any(is_kind);
         let is_more = |vms| answers.additions_up_to(plan, vms) < vms;
+        let is_tie = |lack: &Deficiency| matches!(lack, Deficiency::Danger { code: TIE_CHECK, .. });
         tolerates_more(action)
-            || current.lacks.iter().any(|lack| !action.then.lacks.contains(lack))
+            || current.lacks.iter().any(|lack| !is_tie(lack) && !action.then.lacks.contains(lack))
             || has(|step| step.cost() == Cost::Later || matches!(step, Step::Mend(_)))
             || action.then.summary.status > current.summary.status
                 && !has(|step| matches!(step, Step::Protect(_)))

@@ -151,6 +151,17 @@ fn amounts(plan: &Plan) -> Option<Vec<Memory>> {
     Some(amounts)
 }
 
+/// Whether a total is several times the shortfall, although it needs no more than the smallest amount for
+/// each host, and smaller amounts exist.
+pub(super) fn is_rounded_up(baseline: Baseline, total: Memory, shortfall: Memory) -> bool {
+    let hosts = baseline.answers.cluster.hosts_in_service().count() as u64;
+    let smallest = amounts(baseline.plan).and_then(|amounts| amounts.first().copied());
+    smallest.is_some_and(|smallest| {
+        smallest > Memory::from_gib(AMOUNTS_GIB[0])
+            && (shortfall.times(3)..=smallest.times(hosts)).contains(&total)
+    })
+}
+
 /// The memory to the nearest GiB, because equal hosts report slightly different amounts.
 fn size_gib(baseline: Baseline, host: HostIndex) -> i64 {
     let memory = baseline.plan.hosts[baseline.answers.cluster.host(host).group].memory;

@@ -7,9 +7,12 @@ use headroom_solver::survival::quorum::{Quorum, Remedy};
 
 use super::{Deficiency, PlanEvaluation, Step};
 
-/// Whether the votes can split into equal halves because there is no witness (readiness check N3).
+/// The readiness check that a cluster with an even number of votes has a witness.
+pub(super) const TIE_CHECK: &str = "N3";
+
+/// Whether the votes can split into equal halves because there is no witness.
 pub(super) fn can_tie(evaluation: &PlanEvaluation) -> bool {
-    evaluation.fails_readiness("N3")
+    evaluation.fails_readiness(TIE_CHECK)
 }
 
 /// A witness change that may let either site survive alone, if a readiness check for sites (code

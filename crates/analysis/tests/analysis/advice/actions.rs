@@ -205,7 +205,7 @@ fn recommends_moving_witness_to_a_third_site() {
 /// Any of three two-host sites can fail, with or without a witness. However, a 3:3 network split
 /// stops both halves, although no set of whole sites has three votes.
 #[test]
-fn recommends_external_witness_for_even_votes_in_three_sites() {
+fn a_witness_that_only_breaks_a_tie_is_an_open_issue_and_no_action() {
     let mut plan = Plan::empty("six", PlatformId::Proxmox);
     plan.hosts = ["A", "B", "C"]
         .map(|site| HostGroup {
@@ -220,10 +220,7 @@ fn recommends_external_witness_for_even_votes_in_three_sites() {
     plan.storage.place = Some(WitnessPlace::Elsewhere);
     let fixes = recommend(&plan, 1);
     assert_eq!(failed_checks(&fixes.now.lacks), ["N3"]);
-    let action = &fixes.actions[0];
-    assert_eq!(action.plan.policy.witness, Some(Witness::QuorumDevice));
-    assert_eq!(action.plan.policy.witness_place, Some(WitnessPlace::Elsewhere));
-    assert!(action.then.is_settled());
+    assert!(fixes.actions.iter().all(|action| action.plan.policy.witness.is_none()));
 }
 
 #[test]

@@ -19,6 +19,9 @@ use super::outcome::{status_cell, verdict_line};
 use super::steps::fix;
 use crate::report::advice::method_note;
 
+/// The next step for a standalone host.
+pub(in crate::report) const ADD_A_HOST: &str = "Add a host so that VMs can fail over.";
+
 /// Describes the recommended actions in a headline and tables.
 pub fn recommendations(recommendations: &RecommendedActions) -> TextSection {
     describe_actions(recommendations, true)
@@ -55,7 +58,7 @@ pub fn numbered_fixes(recommendations: &RecommendedActions) -> Vec<(usize, Block
         let condition = result_condition(action);
         let (text, result) = (FixText::with_commands(action), result_label(action));
         let mut result = vec![format!("Result: {result}{condition}.")];
-        result.extend(readiness_gain(action, current));
+        result.extend(unseen_gain(action, current));
         result.extend(headroom_sentence(action));
         if text.numbered().is_empty() {
             let line = format!("{number}. {prefix}{} {}", text.paragraph(), result.join(" "));
@@ -82,11 +85,14 @@ fn paragraph(action: &Action) -> String {
     FixText::with_commands(action).paragraph()
 }
 
-/// The readiness check that an optional action makes pass, which its result does not show.
-fn readiness_gain(action: &Action, current: &PlanEvaluation) -> Option<String> {
+/// The deficiency that an action resolves, if its result does not show that.
+fn unseen_gain(action: &Action, current: &PlanEvaluation) -> Option<String> {
     let mut resolved = current.lacks.iter().filter(|lack| !action.then.lacks.contains(lack));
-    match resolved.next().filter(|_| action.is_optional(current))? {
-        Deficiency::Danger { code, title, .. } => {
+    match resolved.next()? {
+        Deficiency::DiskSpace if action.then.summary.status == current.summary.status => {
+            Some("The disks then have enough space.".to_owned())
+        }
+        Deficiency::Danger { code, title, .. } if action.is_optional(current) => {
             Some(format!("It meets readiness check {code}, “{title}”."))
         }
         _ => None,
@@ -249,10 +255,10 @@ fn headline_without_fix(recommendations: &RecommendedActions) -> String {
         (None, SummaryStatus::NotSafe | SummaryStatus::Unconfirmed) => {
             parts.push("No fix was found.".to_owned())
         }
+        (None, _) if current.answers.cluster.vms.is_empty() => return parts.concat(),
+        (None, SummaryStatus::NotApplicable) => return format!("{} {ADD_A_HOST}", parts.concat()),
         (None, _) if current.lacks.is_empty() => {}
-        (None, _) => {
-            parts.push(format!("No fix was found for the open issues ({}).", open_issues(current)))
-        }
+        (None, _) => parts.push(format!("Still open: {}.", open_issues(current))),
     }
     parts.extend(current.lacks.iter().filter_map(|deficiency| match deficiency {
         Deficiency::Danger { remedy, .. } => Some((*remedy).to_owned()),

@@ -27,7 +27,11 @@ pub(super) fn sentences(grounds: &Grounds) -> Vec<String> {
         Remainder::Hosts(hosts) => format!("it suffices to buy {}", describe_purchase(hosts)),
     });
     let remainder = remainder.map(|clause| format!("Without {subject}, {clause}."));
-    [format!("The purchase is needed because of {causes}.")].into_iter().chain(remainder).collect()
+    let minimum = grounds
+        .is_rounded_up
+        .then(|| "An upgrade is assumed to add at least an eighth of a host's memory.".to_owned());
+    let cause = format!("The purchase is needed because of {causes}.");
+    [Some(cause), remainder, minimum].into_iter().flatten().collect()
 }
 
 fn phrase(cause: &Cause) -> String {

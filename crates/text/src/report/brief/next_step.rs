@@ -7,7 +7,7 @@ use headroom_model::model::{ImportNote, Plan, Witness};
 
 use super::AdviceName;
 use crate::report::advice::fix_summary::purchase_caution;
-use crate::report::advice::{FixText, condition};
+use crate::report::advice::{ADD_A_HOST, FixText, condition};
 
 const NEXT_STEP: &str = "Next step";
 
@@ -73,7 +73,7 @@ fn other_step(overview: Overview, advice: Option<AdviceName>) -> Option<String> 
         _ if overview.answers().cluster.vms.is_empty() => {
             "Add VMs to the plan, or assess an inventory that lists them."
         }
-        SummaryStatus::NotApplicable => "Add a host so that VMs can fail over.",
+        SummaryStatus::NotApplicable => ADD_A_HOST,
         SummaryStatus::NotSafe | SummaryStatus::Unconfirmed => {
             return Some(partial_steps(overview, advice));
         }

@@ -20,14 +20,14 @@ pub fn spread_method(overview: Overview) -> String {
     // Equally full hosts may run VMs of different sizes, so a tie can decide the last VM of the headroom.
     let method = [
         (spread == Spread::LargestFirst)
-            .then_some("Give each VM, largest first, to the least full host."),
+            .then_some("The spread puts each VM, largest first, on the least full host."),
         match (has_equal_hosts, is_uniform) {
             (true, true) => None,
             (true, false) if spread != Spread::LargestFirst => {
                 Some("The spread breaks ties by host name.")
             }
-            (true, false) => Some("Break ties by host name."),
-            (false, _) => Some("Break ties by host size, largest first, and then by name."),
+            (true, false) => Some("Ties go by host name."),
+            (false, _) => Some("Ties go to the largest host, and then by name."),
         },
     ];
     let method = method.into_iter().flatten().map(str::to_owned);

@@ -265,7 +265,7 @@ pub fn one_fewer(design: &Design) -> String {
 fn bare_minimum(design: &Design) -> Option<[String; 2]> {
     let hosts = counted(design.bare_minimum?, "host", "hosts");
     let condition = if design.minimum_needs_placement() { " and a planned placement" } else { "" };
-    Some([format!("Every check passes with {hosts}{condition}."), margin_sources(design)?])
+    Some([format!("The target is met with {hosts}{condition}."), margin_sources(design)?])
 }
 
 /// The resource that rules out one host fewer, with the margin at which it was counted.

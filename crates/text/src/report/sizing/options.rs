@@ -200,6 +200,9 @@ fn licensed_cores(plan: &Plan, others: &[Plan], price: Price) -> String {
     if price.licensed_cores <= cores.sum() {
         return licensed;
     }
+    if price.licensed_cores == u64::from(plan.platform_facts().licensed_cores.value.in_all) {
+        return format!("{licensed} (the minimum order)");
+    }
     let sockets = headroom_model::settings::EffectiveCosts::from_plan(plan).processors.value;
     format!(
         "{licensed} (the minimum with {} assumed per host)",
