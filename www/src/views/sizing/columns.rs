@@ -8,11 +8,11 @@ use yew::prelude::*;
 
 use super::inventory::Inventory;
 use super::jobs::{FinishedJob, Job};
-use super::request::{SizingInputs, sample_rows};
+use super::request::SizingInputs;
 use crate::report::sizing::SizingAnswer;
 use crate::requests::size::{Hosts, SizeCluster};
 use crate::state::sizing::host_target;
-use crate::views::start::vm_rows;
+use crate::views::start::vm_rows::{self, sample_rows};
 
 /// An option, or the cluster as it is today.
 pub struct Column {

@@ -14,7 +14,7 @@ use super::group::Group;
 use super::inventory::Inventory;
 use super::numbers::{NumberSpec, SPECS, input_id};
 use super::option_inputs::{OptionInputs, select};
-use super::request::{DEFAULT_STORAGE, SizingInputs, VmSource, id, param, sample_rows};
+use super::request::{DEFAULT_STORAGE, SizingInputs, VmSource, id, param};
 use super::store;
 use crate::kit::inputs::{FormErrors, TextInput};
 use crate::kit::{Segment, patches, segmented, sends};
@@ -193,7 +193,7 @@ impl<'a> SizingForm<'a> {
             .into_iter()
             .chain(fleet)
             .chain([("VM sizes", VmSource::Rows), ("Totals", VmSource::Totals)]);
-        let is_sample = inputs.source == VmSource::Rows && inputs.rows == sample_rows();
+        let is_sample = inputs.source == VmSource::Rows && vm_rows::has_examples(&inputs.rows);
         let exclude = TextInput::new(
             "sizing-exclude",
             "Exclude VMs by name",
@@ -202,7 +202,7 @@ impl<'a> SizingForm<'a> {
         );
         html! {
             <div class="sizing-vms">
-                <span class="label">{ "VMs" }if is_sample { <span class="soft">{ " (example values)" }</span> }</span>
+                <span class="label">{ "VMs" }if is_sample { <span class="soft">{ " (with example values)" }</span> }</span>
                 { segmented("VMs", sources.map(segment)) }
                 { self.errors.message(id::SOURCE) }
                 if inputs.source == VmSource::Fleet {

@@ -25,7 +25,7 @@ use crate::percent::{escape, escape_row, parse_option, unescape, unescape_cells}
 use crate::requests::size::{Hosts, NumericInput, SizeCluster};
 use crate::shared::Shared;
 use crate::state::sizing::host_target;
-use crate::views::start::vm_rows::{self, MAX_ROWS, Row, TABLE_ID};
+use crate::views::start::vm_rows::{self, MAX_ROWS, Row, TABLE_ID, sample_rows};
 
 /// The ids of the inputs.
 pub mod id {
@@ -681,11 +681,6 @@ fn read_platforms(keys: &str) -> Vec<String> {
     }
     platforms.resize(platforms.len().max(1), String::new());
     platforms
-}
-
-/// The rows that the calculator starts with.
-pub fn sample_rows() -> Vec<Row> {
-    vm_rows::presets(["60", "30", "10"])
 }
 
 /// Parses an optional percentage within a range.

@@ -68,16 +68,11 @@ impl ClusterDescription {
     pub fn starter() -> ClusterDescription {
         let mut form = ClusterDescription {
             platform: Some(PlatformId::HyperV2022),
-            vms: vm_rows::presets(["20", "16", "2"]),
+            vms: vm_rows::starter_rows(),
             ..ClusterDescription::default()
         };
         "4".clone_into(&mut form.hosts[0][0]);
         form
-    }
-
-    /// Whether several VM sizes are still those of the example. A single one may be equal by chance.
-    pub fn has_example_vms(&self) -> bool {
-        ClusterDescription::starter().vms.iter().filter(|row| self.vms.contains(row)).count() > 1
     }
 
     /// The form for a plan, or `None` if the form could not edit it without losing something.
@@ -300,6 +295,16 @@ mod tests {
         );
         form.hosts[0][0] = "3".to_owned();
         assert!(form.plan(Some(&plan)).expect("a plan").vms[2].current_hosts.is_empty());
+    }
+
+    #[test]
+    fn rows_of_either_example_stay_marked_until_one_is_left() {
+        for mut rows in [vm_rows::starter_rows(), vm_rows::sample_rows()] {
+            for (row, remain) in [(0, true), (1, false)] {
+                rows[row][0] = "77".to_owned();
+                assert_eq!(vm_rows::has_examples(&rows), remain);
+            }
+        }
     }
 
     #[test]

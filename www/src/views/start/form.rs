@@ -54,7 +54,7 @@ pub fn ClusterForm(props: &ClusterFormProps) -> Html {
             <p class="soft form-lead">
                 if is_starter {
                     <b>{ "This is an example. " }</b>{ "Change any value, or " }
-                } else if content.has_example_vms() {
+                } else if vm_rows::has_examples(&content.vms) {
                     <b>{ "Example VMs remain. " }</b>{ "Change them, or " }
                 } else {
                     { "The answers follow as you type. Or " }

@@ -54,6 +54,22 @@ pub fn presets([small, medium, large]: [&str; 3]) -> Vec<Row> {
     rows.map(|row| row.map(str::to_owned)).to_vec()
 }
 
+/// The example of the first screen.
+pub fn starter_rows() -> Vec<Row> {
+    presets(["20", "16", "2"])
+}
+
+/// The example of the sizing.
+pub fn sample_rows() -> Vec<Row> {
+    presets(["60", "30", "10"])
+}
+
+/// Whether several rows are still those of an example. A single one may be equal by chance.
+pub fn has_examples(rows: &[Row]) -> bool {
+    let remain = |example: &Vec<Row>| example.iter().filter(|row| rows.contains(row)).count() > 1;
+    [starter_rows(), sample_rows()].iter().any(remain)
+}
+
 /// Converts the rows to VM groups. Each keeps the other settings of the `existing` group at its position.
 pub fn parse(rows: &[Row], existing: &[VmGroup], errors: &mut FormErrors) -> Vec<VmGroup> {
     typed::vm_groups(&VMS.parse(rows, errors), existing)
