@@ -23,6 +23,18 @@ fn ties_and_the_faster_link_are_details() {
 }
 
 #[test]
+fn a_witness_is_named_if_the_count_above_the_target_depends_on_it() {
+    for (vms, witness, count, is_named) in
+        [(40, "", 2, true), (40, "none", 1, false), (40, "cloud", 2, false), (70, "", 1, false)]
+    {
+        let cluster = format!("--platform hyper-v --hosts 4,256GiB,32 --vms {vms},8GiB,2");
+        let brief = screen(&format!("{cluster} --set policy.witness={witness}"), "");
+        assert!(brief.contains(&format!("Any {count} of 4")), "{brief}");
+        assert_eq!(brief.contains("a witness"), is_named, "{brief}");
+    }
+}
+
+#[test]
 fn a_proposed_placement_names_its_export() {
     let cluster = "--platform xcp-ng --hosts 4,256GiB,32 --vms 40,8GiB,2 --vms 1,192GiB,8";
     let (brief, details) = (screen(cluster, ""), screen(&format!("{cluster} --details"), ""));

@@ -135,6 +135,8 @@ fn a_drain_that_overloads_the_cpus_meets_no_requirement() {
         let output = run_what_if(&plan(), &format!("--drain h4 --cpu-peak {peak} --require 0"));
         let is_approved = support::json(&output)["answer"].as_str().unwrap().starts_with("yes");
         assert_eq!((output.status, is_approved), (status, status == 0), "{}", output.stderr);
+        let failure = support::json(&run_what_if(&plan(), &format!("--fail h4 --cpu-peak {peak}")));
+        assert_eq!(failure["headline"].as_str().unwrap().contains("have 240 GHz"), status == 1);
     }
 }
 

@@ -187,7 +187,7 @@ impl OverviewAnswers {
         let (summary, failures) = (overview.summary(), overview.failures());
         let domains =
             if overview.second_plan().is_none() { overview.domain_failures() } else { Vec::new() };
-        let assumptions = Assumptions::new(overview.plan(), overview.answers(), &summary);
+        let assumptions = Assumptions::new(overview, &summary);
         OverviewAnswers {
             status: summary.status.key(),
             concerns: summary.concerns().map(SummaryCheck::new).collect(),

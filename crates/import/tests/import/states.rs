@@ -224,7 +224,8 @@ fn a_retired_host_is_left_out_and_an_offline_one_is_kept() {
         let rows = format!("k1,64,8,Active\nk2,64,8,Active\nk3,64,8,{state}\n");
         let opened = open(&format!("Host,Memory (GB),Cores,Status\n{rows}"));
         assert_eq!(opened.plan.host_count(), hosts, "{state}");
-        assert_eq!(opened.problems.iter().any(leaves_rows_out), hosts == 2, "{state}");
+        let is_named = opened.problems.iter().any(|problem| problem.code.0 == 3409);
+        assert_eq!(is_named, hosts == 2, "{state}");
     }
 }
 

@@ -32,11 +32,14 @@ impl CpuShortage {
     }
 
     pub(super) fn sentence(self) -> String {
+        format!("CPU is short before any failure: {}.", self.amounts())
+    }
+
+    /// The load and the capacity, as a clause.
+    pub(super) fn amounts(self) -> String {
         let [load, capacity] =
             [self.load, self.capacity].map(|mhz| significant(mhz as f64 / 1000.0));
-        format!(
-            "CPU is short before any failure: the load is {load} GHz, and the hosts in service have {capacity} GHz."
-        )
+        format!("the load is {load} GHz, and the hosts in service have {capacity} GHz")
     }
 }
 

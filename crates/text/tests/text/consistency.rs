@@ -312,7 +312,7 @@ fn purchase_options_distinguish_hosts_by_drives() {
 /// With three racks, the witness is in a fourth location, so the text must not call it a third.
 #[test]
 fn witness_for_three_domains_needs_a_separate_location() {
-    let text = advice_text(&sites(PlatformId::Proxmox, &[2, 2, 2]), "next");
+    let text = advice_text(&sites(PlatformId::Proxmox, &[2, 1, 1]), "next");
     assert_contains_all(&text, &["Add a quorum device in a separate location."]);
 }
 

@@ -1,5 +1,6 @@
 //! The line that lists what the answers rest on, with the field that would settle each item.
 
+use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::sizing::storage_name;
 use headroom_assess::assess::checks::cpu::UNLIMITED_VCPUS_PER_CORE;
 use headroom_assess::assess::checks::{CheckState, StorageGuess, Summary, storage_assumptions};
@@ -15,6 +16,7 @@ use headroom_model::settings::transport::TransportOption;
 use headroom_model::settings::value::{Kind, Value};
 use headroom_model::settings::{EffectiveNetwork, HasSettings};
 use headroom_model::units::{CpuRatio, Memory};
+use headroom_solver::survival::Health;
 use serde::{Deserialize, Serialize};
 
 use crate::report::cpu_capacity::assumed_clock;
@@ -60,14 +62,15 @@ pub struct Assumptions {
 
 impl Assumptions {
     /// Collects them for an assessed plan.
-    pub fn new(plan: &Plan, answers: &Answers, summary: &Summary) -> Assumptions {
+    pub fn new(overview: Overview, summary: &Summary) -> Assumptions {
+        let (plan, answers) = (overview.plan(), overview.answers());
         let mut line = Assumptions::default();
         line.add_hosts(answers, summary);
         let first = line.items.len();
         line.add_platform(plan, summary);
         line.add_counts(plan);
         line.add_storage(plan, answers, summary);
-        line.add_policy(plan, answers, summary);
+        line.add_policy(overview, summary);
         line.add_stand_ins(plan);
         if let Some(phrase) = assumed_link(plan) {
             let speed = EffectiveNetwork::from_plan(plan).link_speed.value.bits_per_second();
@@ -198,11 +201,12 @@ impl Assumptions {
         }
     }
 
-    fn add_policy(&mut self, plan: &Plan, answers: &Answers, summary: &Summary) {
+    fn add_policy(&mut self, overview: Overview, summary: &Summary) {
+        let (plan, answers) = (overview.plan(), overview.answers());
         let is_assumed = |kind| summary.state(kind) == CheckState::Assumed;
         if is_assumed(CheckKind::Quorum) && plan.assumes_two_node() {
             self.add("policy.twoNode", AssumedValue::Flag(true), "Corosync's two_node option");
-        } else if is_assumed(CheckKind::Quorum) {
+        } else if is_assumed(CheckKind::Quorum) || count_assumes_witness(overview) {
             self.add_setting(plan, WITNESS, "a witness");
         }
         let quorum = &answers.ground.quorum;
@@ -366,6 +370,15 @@ impl Assumptions {
         }
         self.pieces.push((".".to_owned(), None));
     }
+}
+
+/// Whether the hosts that can fail, now or after the fix, are fewer without the assumed witness.
+fn count_assumes_witness(overview: Overview) -> bool {
+    let shown = overview.second_plan().map_or(overview, |second| second.overview());
+    let without = shown.answers().ground.quorum.without_assumed_witness();
+    without.is_some_and(|quorum| {
+        shown.failures().count().is_some_and(|count| quorum.after(count) == Health::Lost)
+    })
 }
 
 /// The piece between two sentences.

@@ -97,7 +97,8 @@ fn obstacle(check: &Check) -> String {
         (_, Some(vm)) if vm.is_restricted => format!("too few hosts may run {}", vm.name),
         (_, Some(vm)) if fails => format!("no host has capacity for {}", vm.name),
         (_, Some(vm)) if vm.lacks == Some(Dimension::Memory) => {
-            format!("{} may lack memory", vm.name)
+            // The check reports one VM, and an unnamed one would read as a count.
+            format!("{}{} may lack memory", if vm.is_unnamed { "at least " } else { "" }, vm.name)
         }
         (_, Some(vm)) => format!("{} may find no host", vm.name),
         (CheckKind::Quorum, _) if fails => "quorum is lost".to_owned(),

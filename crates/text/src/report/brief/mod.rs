@@ -123,7 +123,7 @@ impl Brief {
             domains: memory::domain_lines(passing, second.is_some()),
             migration: migration::answer::brief_lines(overview.plan(), overview.migration()),
             placement: placement::sentence(overview, advice),
-            assumptions: Assumptions::new(overview.plan(), overview.answers(), &summary),
+            assumptions: Assumptions::new(overview, &summary),
         }
     }
 }

@@ -289,7 +289,15 @@ pub fn set_by(design: &Design) -> String {
             _ => return None,
         })
     });
+    let reserved = design.clusters.first().and_then(|plan| plan.policy.reserved_cores);
+    let reserved = u64::from(reserved.unwrap_or(0));
     match (with_margin, design.limit.resource) {
+        (Some(resource), Resource::Cpu) if reserved > 0 => {
+            format!(
+                "Set by {resource}, after {}",
+                counted(reserved, "reserved core", "reserved cores")
+            )
+        }
         (Some(resource), _) => format!("Set by {resource}"),
         (_, Resource::Memory)
             if sets_count(Constraint::LargestVm) && !sets_count(Constraint::Placement) =>

@@ -26,9 +26,16 @@ pub(super) fn sentences(result: &WhatIf) -> Vec<String> {
         return Vec::new();
     }
     let remaining = cpu_shortage(result).filter(|_| caused_cpu_shortage(result).is_none());
-    let sentences =
-        [remaining.map(CpuShortage::sentence), witness(result), clock(result), lower_peak(result)];
+    let shortage = remaining.map(CpuShortage::sentence).or_else(|| shortage_after_failure(result));
+    let sentences = [shortage, witness(result), clock(result), lower_peak(result)];
     sentences.into_iter().flatten().collect()
+}
+
+/// States that the hosts which remain after a failure do not carry the load.
+fn shortage_after_failure(result: &WhatIf) -> Option<String> {
+    let shortage = CpuShortage::find(&result.plan, &result.after.cluster)
+        .filter(|_| !result.request().failed.is_empty())?;
+    Some(format!("CPU is then short: {}.", shortage.amounts()))
 }
 
 /// What quorum assumes, if that is new or the voters change.
