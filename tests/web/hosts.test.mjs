@@ -56,7 +56,7 @@ test('the overview draws the predicted restarts of a scheduler that overcommits'
   await card.getByText('8 GiB over').waitFor();
   await card.getByRole('button', { name: 'Fail pve-02', pressed: false }).click();
   await card.getByText('If pve-02 fails').waitFor();
-  await card.getByText('Its only VM restarts. This outcome is possible, not certain.').waitFor();
+  await card.getByText('Its only VM restarts. Memory may be overcommitted.').waitFor();
   await card.getByText(/^\d+ GiB over$/).waitFor();
   await card.getByRole('link', { name: 'What to do' }).click();
   await hashIs(page, '#/down&failed=2');

@@ -266,7 +266,7 @@ test('an RVTools export gives a printed comparison of two platforms on the same 
   await select(1, 'Platform', 'proxmox-ve');
   await button(page, 'Add an option').click();
   await select(2, 'Platform', 'hyper-v-2025');
-  await subject(/^Cluster 1 on its 4 hosts/);
+  assert.deepEqual(await cells('VMs'), [undefined, undefined], 'equal VMs have no row');
   assert.deepEqual(await cells('Hosts that can fail'), ['Safe: 1 of 4', 'Safe: 1 of 4']);
   assert.equal(await page.locator('.sizing-line .big').innerText(), 'Safe with both options');
   const more = await cells('Headroom');

@@ -127,8 +127,9 @@ impl FindUpdates {
                 } else {
                     stated.extends_plan || !evidence.is_other_cluster()
                 };
-                // Imported VMs do not run on the hosts of an example.
-                let own = if stated.extends_plan {
+                // Imported hosts or VMs are not joined with those of an example.
+                let is_half = !stated.is_whole_plan && stated.has_hosts != stated.has_vms;
+                let own = if stated.extends_plan || is_half && !evidence.is_certain() {
                     Shared::new(example::own_part(own)?)
                 } else {
                     own.clone()

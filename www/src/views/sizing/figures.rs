@@ -112,13 +112,13 @@ fn placeholder(column: &Column, label: &str) -> Html {
     }
 }
 
-/// Whether the options differ in their VMs, or some merge clusters or use existing hosts.
+/// Whether the options differ in their VMs, or some merge clusters or use the hosts of another cluster or a file.
 pub fn names_subject(columns: &[Column]) -> bool {
     let options = columns.iter().filter(|column| column.position.is_some());
     let mut requests = options.filter_map(|column| column.request.as_ref().ok()).peekable();
     let Some(first) = requests.peek().copied() else { return false };
     requests.any(|request| {
-        !matches!(request.hosts, Hosts::New { .. } | Hosts::Typed { .. })
+        !matches!(request.hosts, Hosts::New { .. } | Hosts::Typed { .. } | Hosts::Same)
             || request.clusters.len() > 1
             || (&request.clusters, &request.vms, &request.exclude)
                 != (&first.clusters, &first.vms, &first.exclude)
