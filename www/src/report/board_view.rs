@@ -281,7 +281,8 @@ fn lack(loads: &Loads, down: usize) -> String {
     loads.shortage().map_or_else(
         || "No eligible host".to_owned(),
         |shortage| {
-            if down > 1 && shortage.dimension == Dimension::Memory {
+            // Without a failure, the row also has VMs that fit, and only wait for a start.
+            if down > 1 && !loads.failed().is_empty() && shortage.dimension == Dimension::Memory {
                 return format!("{} do not fit", vms(down as u64));
             }
             let host = loads.cluster.host_label(shortage.host);
