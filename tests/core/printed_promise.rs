@@ -89,7 +89,7 @@ fn real_cluster(plan: &Plan, words: &str, random: &mut Random) -> Plan {
         if !words.contains("by host name") && !words.contains("by name") {
             shuffle(random, &mut order);
         }
-        if words.contains("by host size") {
+        if words.contains("to the largest host") {
             order.sort_by_key(|host| std::cmp::Reverse(hosts[*host].1));
         }
         // The other descriptions allow the same placements, which `printed_words_describe_the_spread` checks.
