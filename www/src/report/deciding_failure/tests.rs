@@ -105,8 +105,14 @@ fn check(seed: u64) -> Vec<&'static str> {
 
 #[test]
 fn the_board_opens_on_the_failure_and_the_plan_of_the_headline() {
-    // These seeds have each kind of headline.
-    let seeds = seeds(&[0, 1, 4, 5, 10, 15, 17, 18, 22, 43, 56], 100);
+    for seed in seeds(&[], 100) {
+        check(seed);
+    }
+}
+
+#[test]
+fn the_board_agrees_with_each_kind_of_headline() {
+    let seeds = [0, 1, 4, 5, 10, 13, 15, 17, 18, 22, 43, 56];
     let kinds = BTreeSet::from_iter(seeds.into_iter().flat_map(check));
     for kind in ["quorum", "storage", "N+2", "rack", "start order", "second plan", "HA off"] {
         assert!(kinds.contains(kind), "{kind}");
