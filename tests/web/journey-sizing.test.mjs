@@ -416,6 +416,21 @@ function terminalRow(text, label) {
   return [0, 1].map((at) => lines.map((line) => line.slice(starts[at], starts[at + 1])).join(' ').replace(/\s+/g, ' ').trim());
 }
 
+test('each choice in a list is an undo step of its own', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: TYPED });
+  await verdictOf(page).getByText('of 4 hosts').waitFor();
+  await follow(page, 'Sizing');
+  const platform = page.locator('#sizing-platforms-1');
+  await platform.selectOption('proxmox-ve');
+  await platform.selectOption('kubevirt');
+  await field(page, 'Years').fill('7');
+  for (const expected of ['kubevirt', 'proxmox-ve', 'vsphere-8']) {
+    await button(page, 'Undo').click();
+    assert.deepEqual([await platform.inputValue(), await field(page, 'Years').inputValue()], [expected, '3']);
+  }
+  assert.deepEqual(problems, []);
+});
+
 test('a saved copy of the target follows the plan, and an option with its own keeps it', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
   const sizingOptions = [1, 3].map((failures) => `vms=cluster;onto=typed;platforms=vsphere-8;memory=1024;cores=64;failures=${failures};storage=default;growth=0;years=3;count=4`);

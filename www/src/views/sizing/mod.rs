@@ -92,8 +92,9 @@ fn Sizing(props: &SizingProps) -> Html {
     };
     // Without a cluster, the VMs are the first input.
     let starts_with_vms = inventory.cluster.is_none() && inventory.fleet.is_empty();
+    // An undo step ends when the user leaves a field, or makes a choice in a list or a checkbox.
     html! {
-        <div class="stack sizing" onfocusout={sends(dispatch, Action::EndTyping)}>
+        <div class="stack sizing" onfocusout={sends(dispatch, Action::EndTyping)} onchange={sends(dispatch, Action::EndTyping)}>
             <div>if starts_with_vms { <section class="card sizing-inputs is-first" aria-label="VMs">{ form.vms() }</section> }</div>
             { results::card(&columns, &frame, actions(props), dispatch) }
             <div class="calc">
