@@ -4,7 +4,7 @@ use headroom::assess::assess;
 use headroom::assess::blocking_rules::VmRule;
 use headroom::base::problem::Code;
 use headroom::cluster::{HostIndex, UnitIndex};
-use headroom::model::{FailureUnit, Plan};
+use headroom::model::{FailureUnit, HostGroup, PlacementRule, Plan, RuleKind};
 use headroom::placement::Answer;
 use headroom::settings::Effort;
 use headroom::survival::Verdict;
@@ -88,6 +88,56 @@ fn site_affinity_is_compatible_with_host_anti_affinity() {
         vm.anti_affinity_by = FailureUnit::Site;
     }
     assert!(codes(&plan).contains(&Code(1019)));
+}
+
+/// The hosts 0 and 2 are in one fault domain, and the hosts 1 and 3 in another. Two VMs on the
+/// hosts 0 and 2 must share a fault domain, but no site.
+fn crossed_plan(sites: [Option<&str>; 4]) -> Plan {
+    let mut plan = affinity_plan(8, [0, 2]);
+    for (index, (host, site)) in plan.hosts.iter_mut().zip(sites).enumerate() {
+        host.fault_domain = Some(format!("feed{}", index % 2));
+        host.site = site.map(str::to_owned);
+    }
+    for vm in &mut plan.vms {
+        vm.affinity_by = FailureUnit::FaultDomain;
+        vm.anti_affinity = Some("nodes".to_owned());
+        vm.anti_affinity_by = FailureUnit::Site;
+    }
+    plan
+}
+
+#[test]
+fn domain_affinity_conflicts_with_site_anti_affinity_only_if_each_domain_is_in_one_site() {
+    let (a, b) = (Some("a"), Some("b"));
+    assert!(codes(&crossed_plan([a, b, a, b])).contains(&Code(1019)));
+    for sites in [[a, a, b, b], [a, b, None, b], [None, b, a, b], [None; 4]] {
+        let mut plan = crossed_plan(sites);
+        plan.policy.anti_affinity_is_hard = Some(true);
+        assert!(!codes(&plan).contains(&Code(1019)), "{sites:?}");
+        // Both rules hold now. After a failure, the domain has one host left for both VMs.
+        let result = answers(&plan);
+        assert!(!result.cluster.breaks_rules(), "{sites:?}");
+        assert_eq!(result.levels[0].verdict, Verdict::Survives, "{sites:?}");
+        assert_eq!(result.levels[1].verdict, Verdict::Fails, "{sites:?}");
+    }
+}
+
+/// Each fault domain has two hosts in each site, so a VM restarts next to its failed host.
+#[test]
+fn soft_domain_affinity_is_kept_in_a_domain_across_sites() {
+    let mut plan = crossed_plan([Some("a"), Some("a"), Some("b"), Some("b")]);
+    let spare_hosts = plan.hosts.clone().into_iter();
+    plan.hosts
+        .extend(spare_hosts.map(|host| HostGroup { name: format!("{}x", host.name), ..host }));
+    plan.policy.anti_affinity_is_hard = Some(true);
+    let (name, by) = ("feed".to_owned(), FailureUnit::FaultDomain);
+    for vm in &mut plan.vms {
+        vm.affinity = None;
+        vm.rules.push(name.clone());
+    }
+    plan.rules.push(PlacementRule { name, kind: RuleKind::Affinity, hard: Some(false), by });
+    assert!(!codes(&plan).contains(&Code(1074)));
+    assert!(!answers(&plan).breaks_soft_rule());
 }
 
 /// Two VMs run in site b and one in site a, which is the one that must move.

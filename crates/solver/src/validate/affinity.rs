@@ -163,9 +163,31 @@ struct Conflict<'a> {
     vms: u64,
 }
 
+/// Whether two hosts share a fault domain, but no site.
+fn has_domain_across_sites(plan: &Plan) -> bool {
+    let mut sites = BTreeMap::new();
+    plan.hosts.iter().any(|host| {
+        let Some(domain) = &host.fault_domain else {
+            return false;
+        };
+        match (sites.insert(domain, &host.site), &host.site) {
+            (Some(other), Some(_)) => *other != host.site,
+            (Some(_), None) => true,
+            (None, site) => site.is_none() && host.count > 1,
+        }
+    })
+}
+
 /// At most one conflict for each anti-affinity rule. Those with hard affinity take precedence.
 fn conflicts<'a>(plan: &Plan, rules: &'a PlanRules<'a>) -> Vec<Conflict<'a>> {
     let merged = SCOPES.map(|by| rules.merged_affinity(by));
+    let domains_are_in_sites = !has_domain_across_sites(plan);
+    // Anti-affinity with a narrower scope is compatible, such as different hosts in one site.
+    let are_opposed =
+        |affinity: FailureUnit, anti_affinity: FailureUnit| match (affinity, anti_affinity) {
+            (FailureUnit::FaultDomain, FailureUnit::Site) => domains_are_in_sites,
+            _ => anti_affinity >= affinity,
+        };
     // Keyed by `(anti-affinity rule, affinity is soft, affinity rule)`, so hard affinity sorts
     // first.
     let mut pairs: BTreeMap<(usize, bool, usize), Conflict> = BTreeMap::new();
@@ -175,10 +197,9 @@ fn conflicts<'a>(plan: &Plan, rules: &'a PlanRules<'a>) -> Vec<Conflict<'a>> {
         let soft = vm_rules().filter(|index| is_affinity(index) && !rules.all[*index].is_hard);
         for affinity_index in merged.iter().filter_map(|sets| sets[group]).chain(soft) {
             let affinity = &rules.all[affinity_index];
-            // Anti-affinity with a narrower scope is compatible, such as different hosts in one
-            // site.
-            let is_opposed =
-                |index: &usize| !is_affinity(index) && rules.all[*index].by >= affinity.by;
+            let is_opposed = |index: &usize| {
+                !is_affinity(index) && are_opposed(affinity.by, rules.all[*index].by)
+            };
             for anti_affinity_index in vm_rules().filter(is_opposed) {
                 let conflict = pairs
                     .entry((anti_affinity_index, !affinity.is_hard, affinity_index))
