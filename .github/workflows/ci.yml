@@ -34,22 +34,13 @@ jobs:
           init-shell: none
       - run: .ci/run ${{ inputs.full && '--full' || '' }}
 
-  # The README's commands. Tests that need Linux, or a tool that the runner lacks, report a skip.
+  # A release calls these itself, so that a failure holds back only the files of that system.
   portability:
+    if: ${{ !inputs.full }}
     strategy:
       fail-fast: false
       matrix:
         system: [windows-2025, macos-15]
-    runs-on: ${{ matrix.system }}
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@v6
-        with:
-          persist-credentials: false
-      - name: Install Rust
-        run: |
-          rustup toolchain install 1.95 --profile minimal
-          rustup default 1.95
-      # The build that `cargo xtask serve` serves.
-      - run: cargo xtask site
-      - run: cargo test --workspace --no-fail-fast
+    uses: ./.github/workflows/portability.yml
+    with:
+      system: ${{ matrix.system }}
