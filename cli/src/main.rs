@@ -81,7 +81,7 @@ enum Command {
     Learn(learn::Arguments),
     /// Print a plan as a link
     Link(link::Arguments),
-    /// Serve the web app on this machine
+    #[command(about = serve::ABOUT)]
     Serve(serve::Arguments),
     /// Explain the code of an error or a warning
     Explain(explain::Arguments),

@@ -12,6 +12,13 @@ use crate::assess::clusters;
 use crate::overrides::Overrides;
 use crate::terminal;
 
+/// The description in the help.
+pub const ABOUT: &str = if cfg!(feature = "page") {
+    "Serve the web app on this machine"
+} else {
+    "Serve the web app (not included in this build; “cargo xtask cli” builds a CLI that has it)"
+};
+
 const AFTER_HELP: &str = "\
 Examples:
   headroom serve
