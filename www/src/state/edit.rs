@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use headroom::model::{
-    HostGroup, HostState, PlacementRule, Plan, Pool, ProbeVm, Service, VmGroup, fresh_name,
+    HostGroup, PlacementRule, Plan, Pool, ProbeVm, Service, VmGroup, fresh_name,
 };
 use headroom::units::{Memory, Percent};
 use headroom_model::edit::references::follow_renames;
@@ -47,8 +47,6 @@ pub enum Edit {
     Assign(RuleId, Vec<usize>, bool),
     /// Marks an import note as resolved. It stays in the plan, so that an update recognizes it.
     ResolveNote(usize),
-    /// Sets the number of simultaneous failures to tolerate. `None` restores the default.
-    SetTolerate(Option<u32>),
     /// Sets the VM size in which headroom is counted. `None` selects the most common size.
     SetProbe(Option<ProbeVm>),
     /// Sets a second probe VM size. `None` selects the most common size other than the first
@@ -56,8 +54,6 @@ pub enum Edit {
     SetSecondProbe(Option<ProbeVm>),
     /// Sets the monthly growth in the number of VMs. `None` means no growth.
     SetGrowth(Option<Percent>),
-    /// Takes a host group into service or out of it.
-    SetHostState(usize, HostState),
     /// Sorts hosts or VMs by a column.
     Sort(TableKind, Path),
     /// Writes this text into one field of these rows.
@@ -132,16 +128,9 @@ impl Edit {
             Edit::RemoveRule(index) => remove_rule(plan, *index),
             Edit::Assign(rule, vms, is_member) => rule.assign(plan, vms, *is_member),
             Edit::ResolveNote(index) => resolve_note(plan, *index),
-            Edit::SetTolerate(failures) => plan.policy.tolerate = *failures,
             Edit::SetProbe(probe) => plan.probe = *probe,
             Edit::SetSecondProbe(probe) => plan.second_probe = *probe,
-
             Edit::SetGrowth(growth) => plan.growth_per_month = *growth,
-            Edit::SetHostState(index, state) => {
-                if let Some(group) = plan.hosts.get_mut(*index) {
-                    group.state = *state;
-                }
-            }
             Edit::Sort(table, path) => table.sort(plan, path),
             Edit::SetInRows(table, rows, path, text) => {
                 for row in rows {

@@ -354,12 +354,6 @@ impl<'a> Analysis<'a> {
         self.results.failure_count.get_or_init(|| FailureCount::new(&self.plan, answers))
     }
 
-    /// The exact count, with the verdict for each number of failures.
-    #[doc(hidden)]
-    pub fn tolerance(&self) -> Option<&Tolerance> {
-        Some(self.count_exactly(self.target_answers()?))
-    }
-
     fn count_exactly(&self, answers: &Answers) -> &Tolerance {
         let compute = || Tolerance::reusing(&self.plan, answers, self.known_levels());
         self.results.tolerance.get_or_init(compute)

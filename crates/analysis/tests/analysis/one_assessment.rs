@@ -140,10 +140,10 @@ fn the_exact_count_does_not_depend_on_the_levels_that_were_computed_before() {
     let plan = ordinary_plan(shape, &mut Random::new(1));
     let (fresh, with_levels) = (analyze(&plan), analyze(&plan));
     let levels = &with_levels.answers().unwrap().levels;
-    let count = fresh.tolerance().unwrap().count().unwrap();
+    let count = fresh.overview().unwrap().tolerance().count().unwrap();
     let next = levels.iter().find(|level| level.failures == count + 1).unwrap();
     assert!(next.tested == next.survived && next.tested < next.sets, "{next:?}");
-    assert_eq!(fresh.tolerance(), with_levels.tolerance());
+    assert_eq!(fresh.overview().unwrap().tolerance(), with_levels.overview().unwrap().tolerance());
 }
 
 #[test]
@@ -153,7 +153,8 @@ fn the_brief_count_is_exact_or_a_lower_bound_beyond_the_next_failure() {
         let plan =
             if seed % 2 == 0 { varied_plan(seed) } else { mid_sized_plan(seed, 30 + seed % 40) };
         let analysis = analyze(&plan);
-        let (brief, exact) = (analysis.failure_count().unwrap(), analysis.tolerance().unwrap());
+        let (brief, exact) =
+            (analysis.failure_count().unwrap(), analysis.overview().unwrap().tolerance());
         let target = analysis.target_answers().unwrap().target();
         if brief.count() != exact.count() {
             assert!(brief.is_lower_bound() && brief.count() < exact.count(), "seed {seed}");

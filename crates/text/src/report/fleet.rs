@@ -243,13 +243,8 @@ impl FleetCluster {
         ]
     }
 
-    /// The cells of a short row, in the order of [`BRIEF_HEADERS`].
-    #[doc(hidden)]
-    pub fn brief_cells(&self) -> Vec<Cell> {
-        self.cells_with(self.after_fix.as_ref(), false)
-    }
-
-    /// The same for any second plan. `is_lower_bound` applies to the last count of failures.
+    /// The cells of a short row with any second plan, in the order of [`BRIEF_HEADERS`]. `is_lower_bound` applies to
+    /// the last count of failures.
     pub(super) fn cells_with(&self, after: Option<&AfterFix>, is_lower_bound: bool) -> Vec<Cell> {
         let [name, label, _, mut more_vms, ..] = self.texts();
         let mut failures =
