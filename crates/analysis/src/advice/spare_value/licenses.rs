@@ -25,7 +25,7 @@ pub fn windows_cores(cores: u32, processors: u32) -> u64 {
 /// processor and per order.
 pub fn hypervisor_cores(rule: LicensedCores, cores: u32, processors: u32, hosts: u32) -> u64 {
     let per_host = billable_cores(cores, processors, rule.each_processor.into());
-    (per_host * u64::from(hosts)).max(rule.in_all.into())
+    per_host.saturating_mul(hosts.into()).max(rule.in_all.into())
 }
 
 /// The cores of a host, raised to the minimum per processor.
@@ -61,8 +61,9 @@ pub fn windows(
         return Some((Edition::Standard, 0));
     }
     let cores = windows_cores(cores, processors);
-    let price =
-        |price: u32, licenses: u64| (u64::from(price) * cores * licenses).div_ceil(CORES_PER_PRICE);
+    let price = |price: u32, licenses: u64| {
+        u64::from(price).saturating_mul(cores).saturating_mul(licenses).div_ceil(CORES_PER_PRICE)
+    };
     let standard = standard.map(|unit_price| {
         (Edition::Standard, price(unit_price, vms.div_ceil(VMS_PER_STANDARD_LICENSE)))
     });
