@@ -22,7 +22,8 @@ fn plan_without_saved_vms(seed: u64) -> Plan {
 
 #[test]
 fn a_drain_has_the_moves_and_the_time_of_its_wave() {
-    for seed in seeds(&[], 24) {
+    let mut compared = 0;
+    for seed in seeds(&[1, 2, 3, 4], 24) {
         let plan = plan_without_saved_vms(seed);
         let analysis = Analysis::new(&plan, Effort::THOROUGH);
         let answers = analysis.answers().unwrap();
@@ -40,7 +41,9 @@ fn a_drain_has_the_moves_and_the_time_of_its_wave() {
         };
         assert_eq!(steps.moves.leads_to(&steps.answers.cluster), wave.placement, "seed {seed}");
         assert_eq!(steps.moves.total, lane.empty, "seed {seed}");
+        compared += 1;
     }
+    assert!(compared > 0);
 }
 
 #[test]

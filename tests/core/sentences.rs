@@ -41,8 +41,9 @@ fn check_text(errors: &mut Vec<String>, seed: u64, text: &str) {
 #[test]
 fn all_sentences_are_well_formed() {
     let mut errors = Vec::new();
+    let (seeds, mut assessed) = (sample(plan_count()), 0);
     // The last plan has an unnamed VM that cannot be live migrated.
-    for seed in sample(plan_count()).into_iter().chain([3_271_285_461]) {
+    for seed in seeds.iter().copied().chain([3_271_285_461]) {
         let plan = edge_case_plan(seed);
         let assessment = assess(&plan, EFFORT);
         for problem in &assessment.problems {
@@ -52,6 +53,7 @@ fn all_sentences_are_well_formed() {
         let Some(answers) = &assessment.answers else {
             continue;
         };
+        assessed += 1;
         let options = Options {
             restart_plans: true,
             rules: true,
@@ -73,6 +75,7 @@ fn all_sentences_are_well_formed() {
             check_text(&mut errors, seed, &report.text);
         }
     }
+    assert!(assessed > seeds.len() / 2, "{assessed} of {} plans are valid", seeds.len());
     let examples: Vec<&String> = errors.iter().take(60).collect();
     assert!(errors.is_empty(), "{} lines, such as {examples:#?}", errors.len());
 }

@@ -16,11 +16,6 @@ use headroom::units::{BitRate, ByteRate, Memory, Percent};
 use proptest::option;
 use proptest::prelude::*;
 
-/// Disables failure persistence, because the tests also run on targets without a file system.
-fn config() -> ProptestConfig {
-    ProptestConfig { failure_persistence: None, ..ProptestConfig::with_cases(128) }
-}
-
 /// A mix of small, realistic and extreme numbers.
 fn any_number() -> impl Strategy<Value = u64> {
     prop_oneof![
@@ -220,7 +215,7 @@ fn is_within_max_duration(time: Duration) -> bool {
 }
 
 proptest! {
-    #![proptest_config(config())]
+    #![proptest_config(test_support::strategies::config_with_cases(128))]
 
     #[test]
     fn every_migration_has_a_consistent_outcome(migration in any_migration()) {
@@ -270,6 +265,7 @@ proptest! {
             prop_assert!(after.rounds <= before.rounds);
         }
         prop_assert!(!slow.converges() || fast.converges(), "{:?} then {:?}", slow, fast);
+        prop_assume!(slow.times().is_some());
     }
 
     /// In QEMU's loop, the downtime may exceed the limit by the time for the socket buffers and one
@@ -308,6 +304,7 @@ proptest! {
     #[test]
     fn remedies_converge(migration in realistic_migration()) {
         let remedy = precopy::remedy(&migration);
+        prop_assume!(remedy.goodput.is_some() || remedy.downtime_limit.is_some());
         if let Some(goodput) = remedy.goodput {
             let outcome = precopy::outcome(&migration.with_goodput(goodput));
             prop_assert!(outcome.converges(), "{:?}: {:?}", remedy, outcome);
@@ -323,12 +320,13 @@ proptest! {
     /// The downtime of a migration that converges keeps to the platform's limit.
     #[test]
     fn a_converging_downtime_keeps_its_limit(migration in realistic_migration()) {
-        if let Outcome::Converged(times) = precopy::outcome(&migration) {
-            let limit = migration.rule.remaining_fits.unwrap_or_default();
-            // One page may always remain.
-            let page = Duration::from_secs_f64(4096.0 / 1e6);
-            prop_assert!(times.downtime <= limit.max(page) + migration.fixed.resume + Duration::from_micros(1));
-        }
+        let Outcome::Converged(times) = precopy::outcome(&migration) else {
+            return Err(TestCaseError::reject("it does not converge"));
+        };
+        let limit = migration.rule.remaining_fits.unwrap_or_default();
+        // One page may always remain.
+        let page = Duration::from_secs_f64(4096.0 / 1e6);
+        prop_assert!(times.downtime <= limit.max(page) + migration.fixed.resume + Duration::from_micros(1));
     }
 
     /// A sequential writer dirties at least as much as a random one of the same rate.

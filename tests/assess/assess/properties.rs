@@ -15,7 +15,8 @@ use headroom_solver::packing::budget;
 use proptest::prelude::*;
 
 use test_support::arbitrary;
-use test_support::strategies::{clusters, mostly_valid};
+use test_support::extreme_plans::extreme_plans;
+use test_support::strategies::{clusters, config};
 
 /// An effort that decides most of these clusters, and is fast enough for hundreds of them.
 const EFFORT: Effort = Effort {
@@ -51,12 +52,6 @@ fn levels_of_both<'a>(
     first.levels.iter().zip(&second.levels)
 }
 
-/// Disables the file of failing seeds. The failing plan is printed, and is more useful as a
-/// scenario.
-fn config() -> ProptestConfig {
-    ProptestConfig { failure_persistence: None, ..ProptestConfig::default() }
-}
-
 proptest! {
     #![proptest_config(config())]
 
@@ -75,6 +70,7 @@ proptest! {
         for (unit, home) in units {
             prop_assert!(unit.home.is_none() || unit.home == *home, "a placed VM was moved");
         }
+        prop_assume!(matches!(answers.planned, Answer::Placed(_)));
     }
 
     #[test]
@@ -148,30 +144,30 @@ proptest! {
         let target_failures = answers.cluster.failures as usize;
         let level = answers.levels.get(target_failures);
         let survives = level.is_some_and(|level| level.verdict == Verdict::Survives);
-        if survives && audit::placement(&answers.cluster, &answers.placement).is_empty() {
-            prop_assert!(matches!(answers.planned, Answer::Placed(_)), "{:?}", answers.planned);
-        }
+        prop_assume!(survives && audit::placement(&answers.cluster, &answers.placement).is_empty());
+        prop_assert!(matches!(answers.planned, Answer::Placed(_)), "{:?}", answers.planned);
     }
 
     #[test]
     fn planned_placement_survives_as_current_placement(plan in clusters()) {
         let first = answers(&plan);
-        if let Answer::Placed(planned) = &first.planned {
-            let mut given = plan.clone();
-            for (index, vm) in given.vms.iter_mut().enumerate() {
-                let group = first.cluster.vms.iter().filter(|vm| vm.group == index);
-                vm.current_hosts = group
-                    .map(|vm| planned.placement.host_of(vm.unit.unwrap()).unwrap())
-                    .map(|host| first.cluster.host_name(host))
-                    .collect();
-            }
-            let reassessed = answers(&given);
-            prop_assert_eq!(&reassessed.basis, &Basis::Given);
-            let target_failures = first.cluster.failures as usize;
-            // There is no level for more failures than hosts.
-            if let Some(level) = reassessed.levels.get(target_failures) {
-                prop_assert_eq!(level.verdict, Verdict::Survives);
-            }
+        let Answer::Placed(planned) = &first.planned else {
+            return Err(TestCaseError::reject("no placement survives"));
+        };
+        let mut given = plan.clone();
+        for (index, vm) in given.vms.iter_mut().enumerate() {
+            let group = first.cluster.vms.iter().filter(|vm| vm.group == index);
+            vm.current_hosts = group
+                .map(|vm| planned.placement.host_of(vm.unit.unwrap()).unwrap())
+                .map(|host| first.cluster.host_name(host))
+                .collect();
+        }
+        let reassessed = answers(&given);
+        prop_assert_eq!(&reassessed.basis, &Basis::Given);
+        let target_failures = first.cluster.failures as usize;
+        // There is no level for more failures than hosts.
+        if let Some(level) = reassessed.levels.get(target_failures) {
+            prop_assert_eq!(level.verdict, Verdict::Survives);
         }
     }
 
@@ -278,8 +274,8 @@ proptest! {
     }
 
     #[test]
-    fn nearly_valid_plan_is_assessed_or_rejected(plan in mostly_valid(arbitrary::plans())) {
-        check_assessed_or_rejected(&plan)?;
+    fn valid_plan_with_extreme_values_is_assessed(plan in extreme_plans()) {
+        prop_assert!(check_assessed_or_rejected(&plan)?);
     }
 }
 
@@ -304,8 +300,8 @@ fn check_consistent(first: &Answers, second: &Answers) -> Result<(), TestCaseErr
 }
 
 /// Checks that a plan gets either results or an actionable error, within its step budget and
-/// without a panic.
-fn check_assessed_or_rejected(plan: &Plan) -> Result<(), TestCaseError> {
+/// without a panic. Returns whether it gets results.
+fn check_assessed_or_rejected(plan: &Plan) -> Result<bool, TestCaseError> {
     let (assessment, mut steps) = budget::count_steps(|| assess(plan, EFFORT));
     let is_error = |problem: &headroom::base::problem::Problem| {
         problem.severity == headroom::base::problem::Severity::Error
@@ -322,7 +318,7 @@ fn check_assessed_or_rejected(plan: &Plan) -> Result<(), TestCaseError> {
         steps += budget::count_steps(|| answers.fail(&all_hosts, EFFORT)).1;
     }
     prop_assert!(steps <= 4 * budget::verdict_limit(EFFORT), "{steps} steps");
-    Ok(())
+    Ok(!is_rejected)
 }
 
 /// The same cluster, hosts and VMs in another order.

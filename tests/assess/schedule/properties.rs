@@ -13,11 +13,8 @@ use proptest::prelude::*;
 
 use super::{answers, drain, find_flaws, schedule_update};
 use test_support::arbitrary;
-use test_support::strategies::{clusters, mostly_valid};
-
-fn config() -> ProptestConfig {
-    ProptestConfig { failure_persistence: None, ..ProptestConfig::default() }
-}
+use test_support::extreme_plans::extreme_plans;
+use test_support::strategies::{clusters, config};
 
 /// The cluster with the wave's hosts out of service, and the placement during that wave.
 fn cluster_during(cluster: &Cluster, wave: &Wave) -> (Cluster, Placement) {
@@ -70,10 +67,10 @@ proptest! {
         let mut plan = plan;
         plan.operations.hosts_at_once = Some(wave_size);
         let answers = answers(&plan);
-        for wave in &schedule_update(&plan, &answers).waves {
-            if !wave.is_proved() || !wave.down.is_empty() {
-                continue;
-            }
+        let mut waves = schedule_update(&plan, &answers).waves;
+        waves.retain(|wave| wave.is_proved() && wave.down.is_empty());
+        prop_assume!(!waves.is_empty());
+        for wave in &waves {
             let (remaining, placement) = cluster_during(&answers.cluster, wave);
             let units = remaining.failure_units.len() as u32;
             let violations = audit::placement(&remaining, &placement);
@@ -96,6 +93,7 @@ proptest! {
         let mut current = answers.placement.clone();
         let mut steps = update.schedule.steps.clone();
         steps.sort_by_key(|step| (step.end, step.vm));
+        let mut is_checked = false;
         for step in steps {
             current.0[step.unit] = Some(step.to);
             let wave = &update.waves[step.wave as usize];
@@ -117,7 +115,9 @@ proptest! {
             }
             let level = survival::level(&state, remaining.failures, Effort::THOROUGH);
             prop_assert!(level.verdict != Verdict::Fails, "OUT {:?} STEP {:?} AT {:?} WAVE {:?} W {:?}", snapshot.hosts, step, current, wave, level.worst);
+            is_checked = true;
         }
+        prop_assume!(is_checked);
     }
 
     /// Every VM of a drained host either leaves it or is shut down.
@@ -179,12 +179,11 @@ proptest! {
 
     /// Covers arbitrary plans, including zero and extreme values.
     #[test]
-    fn scheduling_terminates_for_any_plan(plan in mostly_valid(arbitrary::plans())) {
-        if let Some(answers) = headroom::assess::assess(&plan, Effort::INTERACTIVE).answers {
-            let update = schedule_update(&plan, &answers);
-            let flaws = find_flaws(&plan, &answers, &update.schedule, true);
-            prop_assert!(flaws.is_empty(), "{:?}", flaws);
-        }
+    fn scheduling_terminates_for_any_plan(plan in extreme_plans()) {
+        let answers = headroom::assess::assess(&plan, Effort::INTERACTIVE).answers.unwrap();
+        let update = schedule_update(&plan, &answers);
+        let flaws = find_flaws(&plan, &answers, &update.schedule, true);
+        prop_assert!(flaws.is_empty(), "{:?}", flaws);
     }
 }
 

@@ -232,11 +232,7 @@ fn shutdown_count(update: &RollingUpdate) -> usize {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig {
-        failure_persistence: None,
-        cases: 800,
-        ..ProptestConfig::default()
-    })]
+    #![proptest_config(test_support::strategies::config_with_cases(800))]
 
     /// The failure tolerance that an update claims applies whenever a host is being patched.
     #[test]
@@ -244,6 +240,7 @@ proptest! {
         let plan = plan_of(&case);
         let answers = answers(&plan);
         let update = schedule_update(&plan, &answers);
+        prop_assume!(update.waves.iter().any(|wave| wave.tolerates.is_some() && wave.down.is_empty()));
         for (wave, patching, vm_hosts) in replay(&case, &update) {
             let wave = &update.waves[wave as usize];
             // Skip waves that claim nothing or shut down VMs (`down`).

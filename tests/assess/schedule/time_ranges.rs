@@ -18,8 +18,9 @@ use proptest::prelude::*;
 
 use super::{answers, schedule_update};
 use test_support::arbitrary;
+use test_support::extreme_plans::extreme_plans;
 use test_support::simple::{simple_plan, with_fixed_timings};
-use test_support::strategies::{clusters, mostly_valid};
+use test_support::strategies::clusters;
 
 /// The goodput of 1 GbE in bytes per second.
 const GOODPUT: f64 = 117_685_305.0;
@@ -273,19 +274,18 @@ fn all_ranges(estimates: &ScheduleRanges) -> impl Iterator<Item = &Range> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(test_support::strategies::config())]
 
     /// Covers arbitrary plans, including zero and extreme values.
     #[test]
-    fn the_likely_time_is_within_its_range(plan in mostly_valid(arbitrary::plans())) {
-        if let Some(answers) = headroom::assess::assess(&plan, Effort::INTERACTIVE).answers {
-            let update = schedule_update(&plan, &answers);
-            let (estimates, _) = update_ranges(&plan);
-            prop_assert!(all_ranges(&estimates).all(contains_likely));
-            prop_assert_eq!(estimates.total.likely, update.schedule.total);
-            for drain in drain_ranges(&plan) {
-                prop_assert!(all_ranges(&drain).all(contains_likely));
-            }
+    fn the_likely_time_is_within_its_range(plan in extreme_plans()) {
+        let answers = headroom::assess::assess(&plan, Effort::INTERACTIVE).answers.unwrap();
+        let update = schedule_update(&plan, &answers);
+        let (estimates, _) = update_ranges(&plan);
+        prop_assert!(all_ranges(&estimates).all(contains_likely));
+        prop_assert_eq!(estimates.total.likely, update.schedule.total);
+        for drain in drain_ranges(&plan) {
+            prop_assert!(all_ranges(&drain).all(contains_likely));
         }
     }
 

@@ -8,6 +8,7 @@ pub mod arbitrary;
 pub mod clusters;
 pub mod corpus;
 pub mod dropped_rows;
+pub mod extreme_plans;
 pub mod failing_checks;
 pub mod fleet_steps;
 pub mod inventories;

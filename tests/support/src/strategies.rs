@@ -1,10 +1,7 @@
-//! Proptest strategies for plans: valid clusters that are often nearly full and have placement
-//! rules, and mostly valid plans with extreme values.
+//! A proptest strategy for valid clusters that are often nearly full and have placement rules, and the
+//! configuration of property tests.
 
-use headroom::model::{
-    FailureUnit, HostGroup, HostState, Plan, PlatformId, VmGroup, VmOverhead, member_name,
-};
-use headroom::settings::choices::Choice;
+use headroom::model::{FailureUnit, HostGroup, HostState, Plan, PlatformId, VmGroup, VmOverhead};
 use headroom::units::{CpuRatio, Memory};
 use proptest::collection::vec;
 use proptest::option;
@@ -150,63 +147,23 @@ fn host_name(index: usize) -> String {
     format!("host{index}x")
 }
 
-/// Adjusts arbitrary plans so that many pass validation and reach the solver. Counts become small
-/// and host references valid, while other extreme values remain.
-pub fn mostly_valid(plans: impl Strategy<Value = Plan>) -> impl Strategy<Value = Plan> {
-    (plans, any::<u64>()).prop_map(|(mut plan, seed)| {
-        let mut state = seed;
-        // A linear congruential generator.
-        let mut random_below = |bound: u64| {
-            state = state
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1_442_695_040_888_963_407);
-            (state >> 33) % bound
-        };
-        for (index, host) in plan.hosts.iter_mut().enumerate() {
-            host.name = format!("h{index}-");
-            host.count %= 4;
-            host.cores = host.cores % 65_536 + 1;
-            if random_below(3) > 0 {
-                host.reserve = None;
-            }
-        }
-        let names: Vec<String> = plan
-            .hosts
-            .iter()
-            .flat_map(|host| {
-                (0..host.count).map(|index| member_name(&host.name, host.count, index))
-            })
-            .collect();
-        let mut random_scopes =
-            || [FailureUnit::ALL, FailureUnit::ALL].map(|scopes| scopes[random_below(3) as usize]);
-        let (anti_affinity_by, affinity_by) = (random_scopes(), random_scopes());
-        for vm in &mut plan.vms {
-            vm.count %= 6;
-            vm.vcpus %= 65_536;
-            let group = random_below(2);
-            vm.affinity = (random_below(4) == 0).then(|| format!("t{group}"));
-            vm.affinity_by = affinity_by[group as usize];
-            let group = random_below(2);
-            vm.anti_affinity = (random_below(4) == 0).then(|| format!("a{group}"));
-            vm.anti_affinity_by = anti_affinity_by[group as usize];
-            if !names.is_empty() {
-                let mut pick = || names[random_below(names.len() as u64) as usize].clone();
-                vm.current_hosts = vec![pick()];
-                vm.possible_owners.truncate(1);
-                vm.possible_owners.iter_mut().for_each(|name| *name = pick());
-                vm.preferred_owners.iter_mut().for_each(|name| *name = pick());
-            }
-            if random_below(3) == 0 {
-                vm.current_hosts.clear();
-            }
-        }
-        let policy = &mut plan.policy;
-        policy.tolerate = policy.tolerate.map(|tolerate| tolerate % 5);
-        policy.memory_reserve = None;
-        if random_below(2) == 0 {
-            policy.memory_overcommit = None;
-            policy.vcpus_per_core = None;
-        }
-        plan
-    })
+/// The configuration of a property test. It writes no file of failing seeds, because the printed plan is more useful.
+///
+/// A test whose assertions apply only to some cases calls `prop_assume!` for the others. Those do not count, so the
+/// test fails if fewer than one case in 50 reaches its assertions.
+pub fn config_with_cases(cases: u32) -> ProptestConfig {
+    let default = ProptestConfig::default();
+    let max_rejects = 50 * cases.max(32);
+    ProptestConfig {
+        cases,
+        max_global_rejects: max_rejects,
+        max_local_rejects: max_rejects,
+        failure_persistence: None,
+        ..default
+    }
+}
+
+/// The same for the number of cases in `PROPTEST_CASES`.
+pub fn config() -> ProptestConfig {
+    config_with_cases(ProptestConfig::default().cases)
 }

@@ -11,10 +11,9 @@ use headroom::settings::Effort;
 use headroom::units::ByteRate;
 use proptest::prelude::*;
 
-use test_support::arbitrary;
+use test_support::extreme_plans::extreme_plans;
 use test_support::simple::simple_plan;
 use test_support::sites::sites;
-use test_support::strategies::mostly_valid;
 use test_support::tables::tables;
 
 fn topic_text(plan: &Plan, topic: &str) -> TextSection {
@@ -245,20 +244,20 @@ fn each_topic_is_offered() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(test_support::strategies::config())]
 
     /// All formatted numbers are finite, for any plan.
     #[test]
-    fn text_never_contains_nan_or_infinity(plan in mostly_valid(arbitrary::plans())) {
+    fn text_never_contains_nan_or_infinity(plan in extreme_plans()) {
         for (topic, _) in TOPICS {
-            if let Some(text) = advice(&plan, topic, Effort::INTERACTIVE) {
-                let mut cells = vec![text.headline.clone()];
-                for table in tables(&text) {
-                    cells.extend(table.rows.iter().flat_map(|row| row.texts()));
-                }
-                for cell in &cells {
-                    prop_assert!(!cell.contains("NaN") && !cell.contains("inf"), "{cell}");
-                }
+            let text = advice(&plan, topic, Effort::INTERACTIVE).unwrap();
+            let mut cells = vec![text.headline.clone()];
+            for table in tables(&text) {
+                cells.extend(table.rows.iter().flat_map(|row| row.texts()));
+            }
+            for cell in &cells {
+                let mut words = cell.split(|letter: char| !letter.is_alphabetic());
+                prop_assert!(!words.any(|word| ["NaN", "inf"].contains(&word)), "{cell}");
             }
         }
     }

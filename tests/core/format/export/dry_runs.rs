@@ -190,7 +190,8 @@ fn collect(lab: &Lab) -> Plan {
 
 #[test]
 fn pacemaker_scripts_pass_and_drain_to_the_predicted_nodes() {
-    for seed in seeds(&[], 6) {
+    let mut drained = 0;
+    for seed in seeds(&[0], 6) {
         let random = &mut Random::new(seed);
         let (guests, mut constraints) = (guests(random), String::new());
         for Guest { id, host, .. } in &guests {
@@ -226,7 +227,9 @@ fn pacemaker_scripts_pass_and_drain_to_the_predicted_nodes() {
             undo.succeeded && !lab.read("cib.xml").contains("headroom-"),
             "seed {seed}: {undo:#?}"
         );
+        drained += 1;
     }
+    assert!(drained > 0);
 }
 
 fn listed(sizes: [(u64, &'static str); 3]) -> Vec<Guest> {

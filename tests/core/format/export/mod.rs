@@ -102,7 +102,7 @@ proptest! {
 
     #[test]
     fn any_plan_exports_with_safe_file_names(
-        plan in prop_oneof![strategies::mostly_valid(arbitrary::plans()), strategies::clusters()],
+        plan in prop_oneof![test_support::extreme_plans::extreme_plans(), strategies::clusters()],
     ) {
         // The frontier is the slowest export, and one chart of a rolling update is enough here.
         let kinds = kinds().iter().map(|(kind, _)| *kind);

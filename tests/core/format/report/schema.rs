@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use test_support::json_schema::schema_violations;
 use test_support::small_cluster::three_hosts;
-use test_support::{arbitrary, strategies};
+use test_support::strategies;
 
 const SCHEMA: &str = include_str!("../../../../docs/schema/report-v1.schema.json");
 
@@ -103,7 +103,7 @@ proptest! {
 
     #[test]
     fn every_report_is_valid(
-        plan in prop_oneof![strategies::mostly_valid(arbitrary::plans()), strategies::clusters()],
+        plan in prop_oneof![test_support::extreme_plans::extreme_plans(), strategies::clusters()],
     ) {
         let options = Options { effort: Effort::Interactive, ..Options::default() };
         let report = report_json(&plan, &options);

@@ -15,10 +15,10 @@ use headroom::units::Memory;
 use proptest::prelude::*;
 
 use crate::advice::{EFFORT, property_case_count};
-use test_support::arbitrary;
+use test_support::extreme_plans::extreme_plans;
 use test_support::simple::simple_plan;
 use test_support::sites::{in_site, sites};
-use test_support::strategies::{clusters, mostly_valid};
+use test_support::strategies::{clusters, config_with_cases};
 use test_support::wording;
 
 /// Returns the recommended actions, after asserting how many failures the unchanged plan tolerates.
@@ -327,21 +327,10 @@ fn moving_to_a_replica_host_reverses_replication() {
     wording::check(&text.headline, &["v1", "h1", "h2"]);
 }
 
-/// Disables seed files, because the printed failing plan is more informative.
-fn config() -> ProptestConfig {
-    ProptestConfig {
-        failure_persistence: None,
-        cases: property_case_count(),
-        ..ProptestConfig::default()
-    }
-}
-
 /// Checks that no action reduces fault tolerance, that a thorough assessment confirms each
 /// prediction, and that the most effective actions come first.
 fn check_actions(plan: &Plan) -> Result<(), TestCaseError> {
-    let Some(fixes) = recommend_actions(plan, EFFORT) else {
-        return Ok(());
-    };
+    let fixes = recommend_actions(plan, EFFORT).unwrap();
     let target = fixes.now.answers.cluster.failures;
     let tolerated_failures = |plan: &Plan| {
         let answers = assess(plan, Effort::THOROUGH.to_decide(plan)).answers;
@@ -365,7 +354,7 @@ fn check_actions(plan: &Plan) -> Result<(), TestCaseError> {
 }
 
 proptest! {
-    #![proptest_config(config())]
+    #![proptest_config(config_with_cases(property_case_count()))]
 
     #[test]
     fn actions_give_predicted_result_for_random_clusters(plan in clusters()) {
@@ -373,7 +362,7 @@ proptest! {
     }
 
     #[test]
-    fn actions_give_predicted_result_for_arbitrary_plans(plan in mostly_valid(arbitrary::plans())) {
+    fn actions_give_predicted_result_for_arbitrary_plans(plan in extreme_plans()) {
         check_actions(&plan)?;
     }
 }

@@ -60,6 +60,7 @@ fn mix_is_proved_cheapest_only_if_every_priced_class_is_compared() {
 /// the largest hosts.
 #[test]
 fn cheapest_mix_matches_exhaustive_search() {
+    let mut compared = 0;
     for seed in test_support::oracle::rotating(40) {
         let mut random = Random::new(seed);
         let classes: Vec<(u64, u32)> = (0..2 + random.below(2))
@@ -102,6 +103,8 @@ fn cheapest_mix_matches_exhaustive_search() {
             }
             assert!(mix.is_cheapest, "seed {seed}: {mix:?}");
             assert_eq!(mix.price, min_price, "seed {seed}: {mix:?}");
+            compared += 1;
         }
     }
+    assert!(compared >= 40, "{compared} purchases");
 }

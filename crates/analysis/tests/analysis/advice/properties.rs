@@ -2,7 +2,6 @@
 
 use headroom::advice::growth::{grown, growth};
 use headroom::advice::{change, frontier, hosts_to_buy};
-use headroom::model::{HostGroup, HostState};
 use headroom::report::advice::{advice, topics};
 use headroom::units::Percent;
 use headroom::validate;
@@ -10,16 +9,11 @@ use proptest::prelude::*;
 use test_support::replay::{self, Check};
 
 use crate::advice::{EFFORT, is_proved, verified_bounds};
-use test_support::arbitrary;
-use test_support::strategies::{clusters, mostly_valid};
-
-/// Disables seed files, because the printed failing plan is more informative.
-fn config() -> ProptestConfig {
-    ProptestConfig { failure_persistence: None, cases: 48, ..ProptestConfig::default() }
-}
+use test_support::extreme_plans::extreme_plans;
+use test_support::strategies::{clusters, config, config_with_cases};
 
 proptest! {
-    #![proptest_config(config())]
+    #![proptest_config(config_with_cases(config().cases.max(48)))]
 
     #[test]
     fn both_purchase_bounds_are_proved(plan in clusters()) {
@@ -36,26 +30,21 @@ proptest! {
     }
 
     #[test]
-    fn every_valid_plan_gets_advice_on_every_topic(plan in mostly_valid(arbitrary::plans())) {
+    fn every_valid_plan_gets_advice_on_every_topic(plan in extreme_plans()) {
         for (topic, _) in topics(&plan) {
-            let text = advice(&plan, topic, EFFORT);
-            // A plan with no host in service is invalid, but still gets the number of hosts needed.
-            let is_in_service = |host: &HostGroup| host.state == HostState::InService && host.count > 0;
-            match validate::check(&plan).cluster {
-                Some(_) => prop_assert!(text.is_some(), "{:?}", topic),
-                None => prop_assert!(text.is_none() || !plan.hosts.iter().any(is_in_service), "{:?}", topic),
-            }
+            prop_assert!(advice(&plan, topic, EFFORT).is_some(), "{:?}", topic);
         }
     }
 
     #[test]
     fn one_more_failure_needs_no_fewer_hosts(plan in clusters()) {
         let options = hosts_to_buy(&plan, EFFORT);
-        for (one_failure, two_failures) in options[0].classes.iter().zip(&options[1].classes) {
-            let (below, above) = (&one_failure.hosts.below, &two_failures.hosts.above);
-            if let (Some(below), Some(above)) = (below, above) {
-                prop_assert!(below.number < above.number);
-            }
+        let classes = options[0].classes.iter().zip(&options[1].classes);
+        let bounds = classes.filter_map(|(one, two)| one.hosts.below.as_ref().zip(two.hosts.above.as_ref()));
+        let bounds: Vec<_> = bounds.collect();
+        prop_assume!(!bounds.is_empty());
+        for (below, above) in bounds {
+            prop_assert!(below.number < above.number);
         }
     }
 

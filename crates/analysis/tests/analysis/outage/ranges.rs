@@ -12,9 +12,9 @@ use headroom::units::{BitRate, ByteRate, Memory};
 use proptest::prelude::*;
 
 use super::{answers, assert_seconds, failure_timelines};
-use test_support::arbitrary;
+use test_support::extreme_plans::extreme_plans;
 use test_support::simple::{simple_plan, with_fixed_timings};
-use test_support::strategies::{clusters, mostly_valid};
+use test_support::strategies::clusters;
 use test_support::wording;
 
 /// Asserts the [low, likely, high] values of a range, in seconds.
@@ -219,10 +219,7 @@ fn contains_likely(range: &Range) -> bool {
 fn all_ranges(plan: &Plan) -> Vec<Range> {
     let mut ranges =
         vec![Detection::from_plan(plan).range(), GuestFailover::from_plan(plan).total()];
-    let assessment = headroom::assess::assess(plan, Effort::INTERACTIVE);
-    let Some(answers) = assessment.answers else {
-        return ranges;
-    };
+    let answers = headroom::assess::assess(plan, Effort::INTERACTIVE).answers.unwrap();
     let failures = timelines(plan, &answers, Effort::INTERACTIVE);
     for class in failures.iter().flat_map(|failure| failure.classes()) {
         ranges.extend([class.first, class.median, class.last]);
@@ -237,11 +234,11 @@ fn all_ranges(plan: &Plan) -> Vec<Range> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(test_support::strategies::config())]
 
     /// Covers arbitrary plans, including zero and extreme values.
     #[test]
-    fn likely_time_is_within_its_range(plan in mostly_valid(arbitrary::plans())) {
+    fn likely_time_is_within_its_range(plan in extreme_plans()) {
         for range in all_ranges(&plan) {
             prop_assert!(contains_likely(&range), "{:?}", range);
         }

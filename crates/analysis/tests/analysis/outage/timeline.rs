@@ -17,9 +17,9 @@ use headroom::units::{ByteRate, Memory, Percent};
 use proptest::prelude::*;
 
 use super::{answers, assert_seconds, failure_timelines};
-use test_support::arbitrary;
+use test_support::extreme_plans::extreme_plans;
 use test_support::simple::simple_plan;
-use test_support::strategies::{clusters, mostly_valid};
+use test_support::strategies::clusters;
 use test_support::wording;
 
 /// Four VMs on the first of two hosts, on vSphere, booting for 60 s.
@@ -238,7 +238,7 @@ fn nothing_restarts_with_zero_throughput_or_concurrency() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(test_support::strategies::config())]
 
     /// No VM recovers sooner than it would alone, and every VM of the failed hosts is accounted
     /// for.
@@ -283,22 +283,21 @@ proptest! {
     }
 
     #[test]
-    fn arbitrary_plans_give_consistent_results(plan in mostly_valid(arbitrary::plans())) {
-        if let Some(answers) = headroom::assess::assess(&plan, Effort::INTERACTIVE).answers {
-            let failures = timelines(&plan, &answers, Effort::INTERACTIVE);
-            let host_failures = failures.iter().filter(|failure| failure.is_host_failure()).count();
-            prop_assert_eq!(host_failures, answers.cluster.hosts_in_service().count());
-            let year = headroom::outage::availability::year(&plan, &answers, &failures);
-            let concurrent_starts = EffectiveOperations::from_plan(&plan).starts_at_once.value;
-            for failure in failures.iter().filter(|failure| !failure.restarted().is_empty()) {
-                prop_assert!(concurrent_starts > 0 && failure.last() >= failure.detection.total());
-            }
-            prop_assert!(year.beyond.is_none_or(|chance| (0.0..=1.0).contains(&chance)));
-            for (_, method) in &year.methods {
-                if let Ok(method) = method {
-                    let availability = headroom::outage::availability::availability(method.downtime().likely);
-                    prop_assert!((0.0..=1.0).contains(&availability));
-                }
+    fn arbitrary_plans_give_consistent_results(plan in extreme_plans()) {
+        let answers = headroom::assess::assess(&plan, Effort::INTERACTIVE).answers.unwrap();
+        let failures = timelines(&plan, &answers, Effort::INTERACTIVE);
+        let host_failures = failures.iter().filter(|failure| failure.is_host_failure()).count();
+        prop_assert_eq!(host_failures, answers.cluster.hosts_in_service().count());
+        let year = headroom::outage::availability::year(&plan, &answers, &failures);
+        let concurrent_starts = EffectiveOperations::from_plan(&plan).starts_at_once.value;
+        for failure in failures.iter().filter(|failure| !failure.restarted().is_empty()) {
+            prop_assert!(concurrent_starts > 0 && failure.last() >= failure.detection.total());
+        }
+        prop_assert!(year.beyond.is_none_or(|chance| (0.0..=1.0).contains(&chance)));
+        for (_, method) in &year.methods {
+            if let Ok(method) = method {
+                let availability = headroom::outage::availability::availability(method.downtime().likely);
+                prop_assert!((0.0..=1.0).contains(&availability));
             }
         }
     }

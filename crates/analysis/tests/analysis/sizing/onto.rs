@@ -115,10 +115,12 @@ fn every_vm_arrives_once_with_its_rules_and_the_saved_plan_has_the_same_answers(
 
 #[test]
 fn the_recommended_hosts_pass() {
+    let mut checked = 0;
     for seed in quarter(rotating(96)) {
         let random = &mut Random::new(seed);
         let (plan, mut request) = random_case(random.below(8), random);
         let [sized] = &first_design(&plan, &request).clusters[..] else { continue };
+        checked += 1;
         let (model, mut quote) = (request.hosts.remove(0), Plan::empty("", plan.platform));
         let host = HostGroup::new("host01", model.memory, model.cores);
         quote.hosts.push(HostGroup { count: sized.hosts[0].count, ..host });
@@ -132,6 +134,7 @@ fn the_recommended_hosts_pass() {
             document::encode(result.plan())
         );
     }
+    assert!(checked >= 12, "{checked} designs have one cluster");
 }
 
 #[test]

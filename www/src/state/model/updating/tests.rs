@@ -61,6 +61,7 @@ fn new_model() -> Model {
 
 #[test]
 fn random_sequences_give_the_clusters_of_the_cli() {
+    let mut imports = 0;
     for seed in oracle::quarter(oracle::cases(160)) {
         let ((first, steps), mut model) = (steps(seed), new_model());
         import(&mut model, &first);
@@ -80,11 +81,13 @@ fn random_sequences_give_the_clusters_of_the_cli() {
                     let Some(plans) = updated(&expected, &text) else { continue };
                     expected = plans;
                     import(&mut model, &text);
+                    imports += 1;
                 }
             }
             assert_eq!(fleet_plans(&model).1, expected, "seed {seed}, step {number}");
         }
     }
+    assert!(imports >= 40, "{imports} imports");
 }
 
 #[test]
