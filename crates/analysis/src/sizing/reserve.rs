@@ -1,16 +1,8 @@
-//! Derives the reserve of new hosts from the one that the present hosts have.
-//!
-//! The present hosts of the nearest size give their highest reserve, which changes by as much as the
-//! default does between the two hosts.
-//!
-//! Invariant: a host of today's size never reserves less than any of today's.
-
-use std::cmp::Reverse;
+//! Gives new hosts a reserve that follows the present hosts with the same software.
 
 use headroom_model::edit::conversion::{changes_product, has_known_product};
-use headroom_model::model::{HostGroup, Plan, PlatformId};
-use headroom_model::settings::host::host_reserve;
-use headroom_model::units::Memory;
+use headroom_model::edit::reserve::new_host_reserve;
+use headroom_model::model::{Plan, PlatformId};
 
 use super::workload::Workload;
 
@@ -30,8 +22,9 @@ pub(super) fn has_same_software(old: &Plan, new: &Plan) -> bool {
 pub(super) fn follow_present(plan: &mut Plan, workload: &Workload) -> bool {
     let mut is_changed = false;
     for position in 0..plan.hosts.len() {
+        let sources = workload.sources().filter(|source| has_same_software(source, plan));
         if plan.hosts[position].reserve.is_none()
-            && let Some(reserve) = derived(plan, &plan.hosts[position], workload)
+            && let Some(reserve) = new_host_reserve(sources, plan, &plan.hosts[position])
         {
             plan.hosts[position].reserve = Some(reserve);
             plan.edit_extras().assume_reserve(reserve);
@@ -39,23 +32,4 @@ pub(super) fn follow_present(plan: &mut Plan, workload: &Workload) -> bool {
         }
     }
     is_changed
-}
-
-fn derived(plan: &Plan, host: &HostGroup, workload: &Workload) -> Option<Memory> {
-    let sources = workload.sources().filter(|source| has_same_software(source, plan));
-    let present = sources.flat_map(|source| source.hosts.iter().map(move |old| (source, old)));
-    let present = present.filter(|(_, old)| old.count > 0 && old.memory > Memory::ZERO);
-    // Equal hosts report slightly different amounts.
-    let gib_apart = |old: &HostGroup| (old.memory.gib() - host.memory.gib()).abs().round() as u64;
-    let (source, old) = present
-        .min_by_key(|(source, old)| (gib_apart(old), Reverse(host_reserve(source, old).value)))?;
-    let reserve = old.reserve?;
-    let memory = if gib_apart(old) == 0 { host.memory } else { old.memory };
-    let old_default =
-        host_reserve(source, &HostGroup { memory, reserve: None, ..old.clone() }).value;
-    let new_default = host_reserve(plan, host).value;
-    let kib = reserve.plus(new_default).minus(old_default).max(reserve.min(new_default)).kib();
-    let rounded =
-        if new_default == old_default { reserve } else { Memory::from_mib(kib.div_ceil(1024)) };
-    Some(rounded).filter(|reserve| *reserve < host.memory)
 }

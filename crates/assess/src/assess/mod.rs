@@ -23,6 +23,7 @@ mod extras;
 mod failure;
 pub mod failure_count;
 pub mod memory_target;
+pub mod memory_totals;
 mod proposal;
 mod refinement;
 pub mod restart_headroom;

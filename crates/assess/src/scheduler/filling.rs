@@ -5,7 +5,7 @@
 //! checked. Capacity, the guarantee and most bounds only get harder with more VMs, so bisection finds
 //! their limits. In a large cluster whose scheduler balances memory, one more VM changes a recovery
 //! only slightly. There, only some of the numbers that leave a wide margin on each host are checked.
-//! If bounds or samples show that a large cluster can double its VMs, that lower bound is the result.
+//! With another scheduler, if bounds show that a large cluster can double its VMs, that is the result.
 //! So is the highest number that leaves Pacemaker slack, if the budget does not reach it one by one.
 //!
 //! Invariant: the checks pass for the resulting number.
@@ -94,7 +94,8 @@ impl<'a> Filling<'a> {
         }
         let steps = (self.cluster.units.len() * self.cluster.hosts.len()) as u64 * max as u64;
         let (is_monotonic, mut step) = (state.engine.is_monotonic(), 1);
-        if steps > MAX_UNSAMPLED_STEPS && state.engine.balances_memory() {
+        let balances_memory = state.engine.balances_memory();
+        if steps > MAX_UNSAMPLED_STEPS && balances_memory {
             passing = state.count_with_margin();
         }
         if steps > MAX_UNSAMPLED_STEPS
@@ -103,7 +104,12 @@ impl<'a> Filling<'a> {
             return count;
         }
         let can_double = passing >= self.start.0.iter().flatten().count();
-        if steps > MAX_UNSAMPLED_STEPS && can_double && !is_monotonic && factor == 1 {
+        if steps > MAX_UNSAMPLED_STEPS
+            && can_double
+            && !is_monotonic
+            && !balances_memory
+            && factor == 1
+        {
             return passing;
         }
         while passing < max {

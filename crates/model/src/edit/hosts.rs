@@ -5,6 +5,7 @@ use std::ops::Range;
 
 use super::BuiltStorage;
 use super::references::remove_subject;
+use super::reserve::{derived_reserve, new_host_reserve};
 use crate::model::{Assumable, HostGroup, HostState, Plan, member_name};
 use crate::units::Memory;
 
@@ -30,10 +31,40 @@ pub fn admit_hosts(plan: &mut Plan, added: Range<usize>) {
     }
 }
 
-/// Sets the memory and cores, and keeps the number of threads per core.
-pub fn resize_host(host: &mut HostGroup, memory_mib: u32, cores: u32) {
-    host.threads = host.threads.map(|threads| (threads / host.cores.max(1)).saturating_mul(cores));
-    (host.memory, host.cores) = (Memory::from_mib(memory_mib.into()), cores);
+/// Sets the memory and cores of the host group at this position. Its reserve follows its memory.
+pub fn resize_host(plan: &mut Plan, position: usize, memory_mib: u32, cores: u32) {
+    let old = &plan.hosts[position];
+    let mut host = with_size(old, memory_mib, cores);
+    host.reserve = derived_reserve((plan, old), plan, &host);
+    mark_derived_reserve(plan, &host);
+    plan.hosts[position] = host;
+}
+
+/// A host like `template` with this memory and these cores, which is to be added to the plan.
+pub fn new_host(plan: &mut Plan, template: &HostGroup, memory_mib: u32, cores: u32) -> HostGroup {
+    let mut host = with_size(template, memory_mib, cores);
+    host.reserve = new_host_reserve([&*plan], plan, &host);
+    mark_derived_reserve(plan, &host);
+    host
+}
+
+/// Keeps the number of threads per core.
+fn with_size(host: &HostGroup, memory_mib: u32, cores: u32) -> HostGroup {
+    HostGroup {
+        threads: host.threads.map(|threads| (threads / host.cores.max(1)).saturating_mul(cores)),
+        memory: Memory::from_mib(memory_mib.into()),
+        cores,
+        ..host.clone()
+    }
+}
+
+/// Records a reserve that no host of the plan has as assumed.
+fn mark_derived_reserve(plan: &mut Plan, host: &HostGroup) {
+    if let Some(reserve) = host.reserve
+        && plan.hosts.iter().all(|other| other.reserve != host.reserve)
+    {
+        plan.edit_extras().assume_reserve(reserve);
+    }
 }
 
 /// Records that the field with this path was entered for the host groups at these positions.

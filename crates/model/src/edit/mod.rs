@@ -10,12 +10,13 @@ mod moves;
 pub mod names;
 mod notes;
 pub mod references;
+pub mod reserve;
 pub mod typed;
 mod vms;
 
 pub use assignment::Assignment;
 pub use defaults::BuiltStorage;
-pub use hosts::{admit_hosts, confirm_host_field, remove_host, resize_host, set_state};
+pub use hosts::{admit_hosts, confirm_host_field, new_host, remove_host, resize_host, set_state};
 pub use moves::{move_member, move_to};
 pub use notes::resolve_note;
 pub use vms::{mean_disks, new_vms, remove_vm, resize_vm};

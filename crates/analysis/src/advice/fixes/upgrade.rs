@@ -10,6 +10,7 @@ use std::collections::BTreeMap;
 
 use headroom_assess::assess::Answers;
 use headroom_model::base::sorting::sort_by_key;
+use headroom_model::edit::reserve::derived_reserve;
 use headroom_model::model::{HostGroup, Plan};
 use headroom_model::units::Memory;
 use headroom_solver::cluster::{Dimension, HostIndex};
@@ -85,21 +86,13 @@ impl Upgrade {
             if host.count > 0 && self.hosts.contains(&first) {
                 let old = &plan.hosts[group(&first)];
                 (host.memory, host.threads) = (old.memory.plus(self.added), old.threads);
-                host.reserve = grown_reserve(plan, old, host.memory);
+                host.reserve = derived_reserve((plan, old), plan, host);
             }
             first.0 += host.count;
         }
         changes.extend(record::settings(&split, &upgraded));
         Ok((upgraded, changes))
     }
-}
-
-/// A measured reserve grows with the memory, as the default does, unless it is far below that.
-fn grown_reserve(plan: &Plan, host: &HostGroup, upgraded: Memory) -> Option<Memory> {
-    let (reserve, facts) = (host.reserve?, plan.platform_facts());
-    let [old, new] = [host.memory, upgraded].map(|memory| facts.reserve_of(memory, Memory::ZERO));
-    let grows = plan.is_imported() && reserve.times(3) >= old;
-    Some(if grows { reserve.plus(new.minus(old)) } else { reserve })
 }
 
 /// The least upgrade whose plan passes. `known` is one that does. Otherwise, the result is the last

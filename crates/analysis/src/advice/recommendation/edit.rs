@@ -12,7 +12,8 @@ use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::{Interner, code};
 use headroom_model::edit::references::remove_subject;
 use headroom_model::edit::{
-    Assignment, move_to, names, new_vms, remove_host, remove_vm, resize_host, resize_vm, set_state,
+    Assignment, move_to, names, new_host, new_vms, remove_host, remove_vm, resize_host, resize_vm,
+    set_state,
 };
 use headroom_model::model::bounds::{MAX_HOSTS, MAX_VMS};
 use headroom_model::model::{Assumable, CheckKind, ImportNote, member_index, member_name};
@@ -128,7 +129,7 @@ impl EditedPlan {
             }
             Change::ResizeHost { host, memory_mib, cores } => {
                 let position = names::isolate_host(plan, host)?;
-                resize_host(&mut plan.hosts[position], *memory_mib, *cores);
+                resize_host(plan, position, *memory_mib, *cores);
             }
             Change::Drain { host } => self.depart(host, Departure::Drain)?,
             Change::Retire { host } => self.depart(host, Departure::Retire)?,
@@ -272,10 +273,9 @@ impl EditedPlan {
 
 fn add_hosts(plan: &mut Plan, count: u32, memory_mib: u32, cores: u32) -> Result<(), Problem> {
     check_count(count, plan.host_count(), MAX_HOSTS, "hosts")?;
-    let mut template =
-        most_common_host(plan).unwrap_or_else(|| HostGroup::new("", Memory::ZERO, 0));
-    resize_host(&mut template, memory_mib, cores);
-    *plan = with_hosts(plan, &template, count);
+    let template = most_common_host(plan).unwrap_or_else(|| HostGroup::new("", Memory::ZERO, 0));
+    let host = new_host(plan, &template, memory_mib, cores);
+    *plan = with_hosts(plan, &host, count);
     Ok(())
 }
 

@@ -10,17 +10,17 @@ use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
 use headroom_model::base::words::{are, capitalized, verb};
 use headroom_model::model::{CheckKind, Plan};
-use headroom_model::settings::host::host_reserve;
 use headroom_solver::cluster::{Cluster, Dimension, VmIndex};
 use headroom_solver::packing::bounds::Reason;
 use headroom_solver::survival::{FailingSet, Health, Level, Verdict};
 
 use super::rules::describe_blocked_restart;
 use super::words::{
-    any_of, by_size, failed_clause, failures_clause, max_vcpus, memory_rounded_up, order_suffix,
-    shortfall, vm_names, vms_of,
+    any_of, by_size, failed_clause, failure_noun, failures_clause, max_vcpus, memory_rounded_up,
+    order_suffix, shortfall, vm_names, vms_of,
 };
 use super::{Check, CheckState, LimitingVm, RestartEffect, describe_effect};
+use crate::assess::memory_totals::MemoryTotals;
 use crate::assess::{Answers, Basis};
 
 /// Whether a problem reports that the VMs exceed a limit of the platform.
@@ -43,7 +43,7 @@ pub(super) fn check(answers: &Answers, levels: &[Level]) -> Check {
         (Verdict::Survives, _) => pass(answers),
         (Verdict::Fails, _) if let Some(check) = &answers.findings.oversized => check.clone(),
         (Verdict::Fails, Some(worst)) if worst.reason.is_some() => {
-            with_blocking_rule(answers, worst, describe_failure(answers, worst))
+            with_blocking_rule(answers, worst, describe_failure(answers, worst, answers.target()))
         }
         (Verdict::Fails, _) => refuted(answers),
         (Verdict::Undecided, _) => undecided(answers),
@@ -114,31 +114,6 @@ fn memory_assumptions<'a>(
     sentences
 }
 
-/// Names the default reserve of the closest-fitting host, if the missing memory is less than that.
-pub(super) fn assumed_reserve(plan: &Plan, answers: &Answers) -> Option<String> {
-    let (Verdict::Fails, Some(level)) = answers.capacity_in(&answers.levels) else {
-        return None;
-    };
-    let (cluster, worst) = (&answers.cluster, level.worst.as_ref()?);
-    let shortage = worst.shortage.filter(|shortage| shortage.dimension == Dimension::Memory)?;
-    let reserve = host_reserve(plan, &plan.hosts[cluster.host(shortage.host).group]);
-    let hosts = match worst.reason {
-        Some(Reason::Sum { hosts: None, .. }) if !worst.hosts.is_empty() => {
-            cluster.hosts_in_service().count().saturating_sub(worst.hosts.len())
-        }
-        _ => 1,
-    };
-    let decides = reserve.is_default()
-        && (missing_memory(worst) as u64) < reserve.value.times(hosts as u64).kib();
-    decides.then(|| {
-        format!(
-            "This depends on the default host reserve, which is {} on {}.",
-            reserve.value,
-            cluster.host_label(shortage.host)
-        )
-    })
-}
-
 fn fail(finding: impl Into<String>) -> Check {
     Check::new(CheckKind::Capacity, CheckState::Fail, finding)
 }
@@ -185,8 +160,8 @@ fn already_down(cluster: &Cluster) -> Option<Check> {
 }
 
 /// The failed result for `worst`. A set without hosts means that capacity is short before any
-/// failure.
-pub(super) fn describe_failure(answers: &Answers, worst: &FailingSet) -> Check {
+/// failure. `failures` is the number that was tested.
+pub(super) fn describe_failure(answers: &Answers, worst: &FailingSet, failures: u32) -> Check {
     let cluster = &answers.cluster;
     let largest = vms_of(cluster, &worst.left_over).into_iter().rev();
     let largest = largest.max_by_key(|vm| cluster.vms[*vm].to_restart[Dimension::Memory]);
@@ -194,11 +169,48 @@ pub(super) fn describe_failure(answers: &Answers, worst: &FailingSet) -> Check {
         vm: largest.map(|vm| {
             LimitingVm::new(cluster, vm, worst.shortage.map(|shortage| shortage.dimension))
         }),
-        ..describe_shortage(answers, worst)
+        ..describe_shortage(answers, worst, TotalShortfall::new(answers, failures).as_ref())
     }
 }
 
-fn describe_shortage(answers: &Answers, worst: &FailingSet) -> Check {
+/// What the remaining hosts lack together. It replaces the shortfall of a single host or VM, so that
+/// the check and the memory sum have one figure.
+struct TotalShortfall {
+    missing_kib: i64,
+    sentence: String,
+}
+
+impl TotalShortfall {
+    /// `None` if the total memory is enough, or if no host remains.
+    fn new(answers: &Answers, failures: u32) -> Option<TotalShortfall> {
+        let cluster = &answers.cluster;
+        let totals = MemoryTotals::new(cluster, answers.assumed_placement(), failures);
+        let missing_kib = totals.missing_kib().filter(|_| totals.remaining_kib > 0)?;
+        let short = format!("{} short of memory", memory_rounded_up(missing_kib));
+        let sentence = match (failures, totals.is_any) {
+            (0, _) => format!("The hosts are {short}."),
+            (1, true) => {
+                format!("If a {} fails, the others are {short}.", failure_noun(cluster, 1))
+            }
+            (_, true) => {
+                format!("If {}, the others are {short}.", failures_clause(cluster, failures))
+            }
+            (_, false) => {
+                format!(
+                    "If {}, the other hosts are {short}.",
+                    failed_clause(cluster, &totals.failed())
+                )
+            }
+        };
+        Some(TotalShortfall { missing_kib, sentence })
+    }
+}
+
+fn describe_shortage(
+    answers: &Answers,
+    worst: &FailingSet,
+    total: Option<&TotalShortfall>,
+) -> Check {
     let cluster = &answers.cluster;
     let further = if cluster.hosts.iter().all(|host| host.in_service) { "" } else { "further " };
     let first_unplaced = worst.left_over.first();
@@ -232,20 +244,20 @@ fn describe_shortage(answers: &Answers, worst: &FailingSet) -> Check {
                 ));
                 return check
                     .with_effect(RestartEffect::VmsDown)
-                    .with_shortage(evidence(cluster, worst));
+                    .with_shortage(evidence(cluster, worst, total));
             } else if keeps_running
-                && let Some(check) = scheduler_finding(answers, worst, &clause, &names)
+                && let Some(check) = scheduler_finding(answers, worst, total, &clause, &names)
             {
                 return check;
             } else {
                 let check = fail(format!("If {clause}, {names} cannot restart."));
                 return check
                     .with_effect(RestartEffect::VmsDown)
-                    .with_shortage(evidence(cluster, worst));
+                    .with_shortage(evidence(cluster, worst, total));
             }
         }
     };
-    fail(finding).with_shortage(evidence(cluster, worst))
+    fail(finding).with_shortage(evidence(cluster, worst, total))
 }
 
 /// The memory shortfall in KiB, of the entire cluster or else of the closest-fitting host.
@@ -268,30 +280,35 @@ fn missing_memory(worst: &FailingSet) -> i64 {
 fn scheduler_finding(
     answers: &Answers,
     worst: &FailingSet,
+    total: Option<&TotalShortfall>,
     clause: &str,
     names: &str,
 ) -> Option<Check> {
     let (cluster, failures) = (&answers.cluster, answers.tested_failures());
     let predicted = failures.scheduler_matters().then(|| failures.predictor()(&worst.hosts))?;
     if failures.overcommits(&predicted, worst.shortage) {
-        // The scheduler may choose a worse host than the closest fit.
-        let (subject, missing) = match predicted.overcommitted.first() {
-            Some(fullest) if fullest.excess_kib > missing_memory(worst) => {
-                (cluster.host_label(fullest.host), fullest.excess_kib)
-            }
-            _ => ("memory".to_owned(), missing_memory(worst)),
-        };
-        let missing = memory_rounded_up(missing);
         let restarts = describe_restarts(answers, worst, names);
         let risk = if answers.simulator.admits_below_demand() {
             "slow down"
         } else {
             "slow down or be killed"
         };
-        let check =
-            fail(format!("If {clause}, {restarts} {subject} is overcommitted by {missing}."));
-        let check =
-            check.with_shortage(format!("No host has capacity for {names}, so VMs may {risk}."));
+        let check = if let Some(total) = total {
+            fail(&total.sentence).with_shortage(format!(
+                "If {clause}, {restarts} memory is overcommitted, so VMs may {risk}."
+            ))
+        } else {
+            // The scheduler may choose a worse host than the closest fit.
+            let (subject, missing) = match predicted.overcommitted.first() {
+                Some(fullest) if fullest.excess_kib > missing_memory(worst) => {
+                    (cluster.host_label(fullest.host), fullest.excess_kib)
+                }
+                _ => ("memory".to_owned(), missing_memory(worst)),
+            };
+            let missing = memory_rounded_up(missing);
+            fail(format!("If {clause}, {restarts} {subject} is overcommitted by {missing}."))
+                .with_shortage(format!("No host has capacity for {names}, so VMs may {risk}."))
+        };
         return Some(check.with_effect(RestartEffect::Overcommitted));
     }
     // The scheduler also leaves these VMs down, so its prediction adds nothing.
@@ -323,7 +340,7 @@ fn scheduler_finding(
         }
         None => fail(shortage_sentence),
     };
-    Some(check.with_shortage(evidence(cluster, worst)))
+    Some(check.with_shortage(evidence(cluster, worst, total)))
 }
 
 /// What HA does if it overcommits memory, as a clause with the conjunction for the next one.
@@ -345,7 +362,7 @@ fn describe_restarts(answers: &Answers, worst: &FailingSet, names: &str) -> Stri
 }
 
 /// A sentence that states the shortfall after a failure.
-fn evidence(cluster: &Cluster, worst: &FailingSet) -> String {
+fn evidence(cluster: &Cluster, worst: &FailingSet, total: Option<&TotalShortfall>) -> String {
     let first_unplaced = worst.left_over.get(..1).unwrap_or_default();
     let name = vm_names(cluster, &vms_of(cluster, first_unplaced));
     let needs = verb(vms_of(cluster, first_unplaced).len() as u64, "need");
@@ -359,6 +376,11 @@ fn evidence(cluster: &Cluster, worst: &FailingSet) -> String {
             format!("No remaining host may run {name}.")
         };
     };
+    if let Some(total) = total.filter(|total| {
+        shortage.dimension == Dimension::Memory && total.missing_kib != missing_memory(worst)
+    }) {
+        return total.sentence.clone();
+    }
     // A shortfall of the entire cluster (`hosts: None`) takes precedence over that of one host.
     if let Some(Reason::Sum { dimension, needed, room: available, hosts: None }) = worst.reason
         && needed > available
@@ -372,7 +394,7 @@ fn evidence(cluster: &Cluster, worst: &FailingSet) -> String {
     match shortage.dimension {
         Dimension::Memory => format!(
             "{name} {needs} {}, and the closest fit, {host}, is {} short.",
-            memory_rounded_up(demand.map(|claim| claim.demand[Dimension::Memory]).sum()),
+            Dimension::Memory.show(demand.map(|claim| claim.demand[Dimension::Memory]).sum()),
             memory_rounded_up(shortage.missing)
         ),
         _ => format!("The closest fit for {name}, {host}, is {missing} short."),
@@ -390,7 +412,11 @@ fn too_few_processors(cluster: &Cluster, worst: &FailingSet) -> Option<u32> {
 fn refuted(answers: &Answers) -> Check {
     let failures = answers.refuted().unwrap_or(answers.target());
     let clause = failures_clause(&answers.cluster, failures);
-    fail(format!("The VMs do not fit if {clause}, whatever their placement."))
+    let refutation = format!("The VMs do not fit if {clause}, whatever their placement.");
+    match TotalShortfall::new(answers, answers.target()) {
+        Some(total) => fail(total.sentence).and(refutation).with_shortage(String::new()),
+        None => fail(refutation),
+    }
 }
 
 fn undecided(answers: &Answers) -> Check {

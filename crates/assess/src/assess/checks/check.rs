@@ -6,7 +6,7 @@ use headroom_model::units::excerpt;
 use headroom_solver::cluster::{Cluster, Dimension, VmIndex};
 use serde::{Deserialize, Serialize};
 
-use super::words::{by_size, vm_name};
+use super::words::{by_size, generated_size, vm_name};
 
 /// The outcome of a check.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -101,6 +101,8 @@ pub struct LimitingVm {
     pub name: String,
     /// Whether that only states its size.
     pub is_unnamed: bool,
+    /// That size, in GiB.
+    pub unnamed_gib: Option<u64>,
     /// Whether it needs more memory than a VM of typical size.
     pub is_large: bool,
     /// The memory that it needs to restart, in KiB.
@@ -115,9 +117,11 @@ impl LimitingVm {
     pub(super) fn new(cluster: &Cluster, vm: VmIndex, lacks: Option<Dimension>) -> LimitingVm {
         let memory_kib = cluster.vms[vm].to_restart[Dimension::Memory];
         let typical = cluster.kind(cluster.probe).restart.demand[Dimension::Memory];
+        let is_unnamed = by_size(cluster, &[vm]).is_some();
         LimitingVm {
             name: excerpt(&vm_name(cluster, vm)),
-            is_unnamed: by_size(cluster, &[vm]).is_some(),
+            is_unnamed,
+            unnamed_gib: generated_size(&cluster.vm_name(vm)).filter(|_| is_unnamed),
             is_large: memory_kib > typical,
             memory_kib,
             lacks,

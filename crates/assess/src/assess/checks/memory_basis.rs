@@ -75,7 +75,12 @@ fn capacity_by(
 ) -> Option<Verdict> {
     let mut plan = plan.clone();
     plan.policy.memory_basis = Some(basis);
-    let cluster = validate::cluster(&plan)?;
+    capacity_of(&plan, answers, effort)
+}
+
+/// The capacity verdict of a plan that only counts memory in another way than that of `answers`.
+pub(super) fn capacity_of(plan: &Plan, answers: &Answers, effort: Effort) -> Option<Verdict> {
+    let cluster = validate::cluster(plan)?;
     let planned = match answers.basis {
         Basis::Given => Answer::Undecided,
         _ => placement::plan(&cluster, cluster.failures, effort.at_most(Effort::QUICK)),

@@ -11,6 +11,7 @@ mod ha;
 mod inventory;
 mod memory_basis;
 mod quorum;
+mod reserve;
 mod restart;
 mod rules;
 mod scope;
@@ -102,7 +103,7 @@ pub struct Findings {
     pub(super) access_gaps: Vec<AccessGap>,
     /// The hosts whose failure a rule or a missing object blocks, if a shortage hides that, with those rules.
     pub(super) conflict: Option<(Vec<HostIndex>, BlockingRules)>,
-    /// The sentence about a default host reserve that exceeds the missing memory.
+    /// The sentence about a default host reserve, if the VMs would fit with a smaller one.
     assumed_reserve: Option<String>,
     assumes_two_node: bool,
 }
@@ -168,7 +169,7 @@ impl Answers {
         self.findings.oversized.as_ref()?.vm.as_ref()
     }
 
-    /// The sentence about a default host reserve, if that exceeds the missing memory.
+    /// The sentence about a default host reserve, if the VMs would fit with a smaller one.
     #[doc(hidden)]
     pub fn decisive_reserve(&self) -> Option<&str> {
         self.findings.assumed_reserve.as_deref()
@@ -207,7 +208,7 @@ impl Answers {
         let worst = level.worst.as_ref().filter(|worst| worst.reason.is_some());
         let all_hosts_fail = level.failures as usize >= self.cluster.failure_units.len();
         let checks = [
-            worst.map(|worst| capacity::describe_failure(self, worst)),
+            worst.map(|worst| capacity::describe_failure(self, worst, level.failures)),
             Some(quorum::check(self, level.failures)),
             storage::availability(self, level.failures),
         ];
@@ -285,11 +286,12 @@ impl Answers {
         self.restart = CheckedPlacement::find(checked, &self.placement)
             .unwrap_or_else(|| self.simulator.check(&self.cluster, &self.placement));
         self.evaluate_tested_placement(plan, effort);
+        self.findings.assumed_reserve = reserve::deciding_default(plan, self, effort);
         self.findings.spread = spread::check(plan, self, checked);
     }
 
     /// Evaluates the checks from the levels and the restart check, without comparing the other memory
-    /// basis or an even spread.
+    /// basis, a smaller reserve or an even spread.
     pub(super) fn evaluate_tested_placement(&mut self, plan: &Plan, effort: Effort) {
         (self.findings.spread, self.findings.ha) =
             (None, ha::HaGaps::result(plan, &self.cluster, &self.findings.notes));
@@ -298,7 +300,7 @@ impl Answers {
         self.findings.exceeds_target = exceeded_target(plan, &self.cluster).is_some();
         self.findings.tiering = tiering::check(plan, &self.cluster);
         self.findings.oversized = capacity::oversized_vm(plan, &self.cluster);
-        self.findings.assumed_reserve = capacity::assumed_reserve(plan, self);
+        self.findings.assumed_reserve = None;
         self.findings.soft_affinity = rules::affinity_broken_by_failure(plan, self, effort);
         self.findings.precomputed = vec![
             (restart::impossible_overcommit(plan).into_iter())

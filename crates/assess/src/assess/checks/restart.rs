@@ -284,7 +284,10 @@ pub fn describe_shortfall(cluster: &Cluster, prediction: &Prediction) -> String 
                 cluster.host_label(host)
             );
         }
-        let needed = shortfall(deficit.dimension, deficit.needed);
+        let needed = match deficit.dimension {
+            Dimension::Memory => format!("{} of memory", Dimension::Memory.show(deficit.needed)),
+            dimension => shortfall(dimension, deficit.needed),
+        };
         return match deficit.most_free {
             Some(free) => format!(
                 "Once the other VMs have started, the best host for {name} ({needed}) lacks {}.",

@@ -117,7 +117,7 @@ pub(super) fn concerns(overview: Overview, summary: &Summary) -> Vec<(Check, Str
         let text = match headlined {
             _ if is_caused_by_tie(overview, check) => continue,
             Some(leading) if leading.finding == check.finding => evidence(overview, check),
-            _ if follows_from_capacity(summary, check) => continue,
+            _ if follows_from_capacity(overview, summary, check) => continue,
             _ => &check.finding,
         };
         let text = with_shortage(overview, check, text);
@@ -142,12 +142,13 @@ fn evidence<'a>(overview: Overview, check: &'a Check) -> &'a str {
 }
 
 /// Whether this is a restart check that cannot pass because the VMs do not fit.
-fn follows_from_capacity(summary: &Summary, check: &Check) -> bool {
+fn follows_from_capacity(overview: Overview, summary: &Summary, check: &Check) -> bool {
     let capacity =
         summary.check(CheckKind::Capacity).filter(|capacity| capacity.state == CheckState::Fail);
     check.kind == CheckKind::Restart
         && capacity.is_some_and(|capacity| {
             capacity.effect == Some(RestartEffect::VmsDown)
-                || capacity.vm.is_some() && check.vm.is_some()
+                || (capacity.vm.is_some() || overview.memory().shortfall().is_some())
+                    && check.vm.is_some()
         })
 }
