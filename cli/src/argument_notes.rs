@@ -7,7 +7,7 @@ use headroom::base::form_text::{MemoryOwner, ambiguous_memory_warning};
 use headroom::units::BitRate;
 
 use crate::answer::{Message, Output};
-use crate::{platform, quantity};
+use crate::quantity;
 
 /// The notes about the arguments of a subcommand that has made this output.
 pub fn all(matches: &ArgMatches, output: &Output) -> Vec<Message> {
@@ -16,7 +16,6 @@ pub fn all(matches: &ArgMatches, output: &Output) -> Vec<Message> {
     for id in arguments.ids().map(|id| id.as_str()) {
         let values = arguments.try_get_raw(id).ok().flatten().into_iter().flatten();
         notes.extend(values.filter_map(|value| value.to_str()).filter_map(|value| match id {
-            "platform" => platform::version_note(value),
             "link" | "link_speed" => swapped_links(value),
             "output" => other_file_type(Path::new(value), output),
             "cpu_peak" | "cpu_load" | "clock" => grouped_frequency(id, value),

@@ -16,11 +16,11 @@ use crate::{platform, quantity};
 
 const AFTER_HELP: &str = "\
 Examples:
-  headroom estimate --memory 64GiB --in-use 40GiB --link 10GbE
+  headroom estimate --memory 64GiB --in-use 40GiB --link-speed 10GbE
   headroom estimate --memory 32GiB --platform proxmox-ve --disk 500GB
   headroom estimate --memory 256GiB --workload busy --max-duration 5min
 
-The earlier spelling --json still works.";
+The earlier spellings --link and --json still work.";
 
 /// The arguments of `estimate`.
 #[derive(clap::Args)]
@@ -33,8 +33,8 @@ pub struct Arguments {
     #[arg(long, value_name = "SIZE", value_parser = quantity::memory, allow_hyphen_values = true)]
     in_use: Option<Memory>,
     /// The migration links, such as 2.5, 25G or 2x25G (default: 10G)
-    #[arg(long, value_name = "SPEED", value_parser = quantity::links, allow_hyphen_values = true)]
-    link: Option<(Option<u32>, BitRate)>,
+    #[arg(long, alias = "link", value_name = "SPEED", value_parser = quantity::links, allow_hyphen_values = true)]
+    link_speed: Option<(Option<u32>, BitRate)>,
     /// The platform: hyper-v, vmware, proxmox, xcp-ng, xenserver, kvm, kubevirt (or openshift, harvester),
     /// nutanix, azure-local or ganeti. A version may follow, as in hyper-v-2025 (default: kvm)
     #[arg(long, value_name = "NAME", value_parser = platform::parser(), hide_possible_values = true)]
@@ -119,12 +119,13 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     if let Some((key, _)) = arguments.platform {
         request.set_platform_key(key);
     }
-    request.link_speed = arguments.link.map(|(_, speed)| speed);
+    request.link_speed = arguments.link_speed.map(|(_, speed)| speed);
     request.workload = arguments.workload;
     request.transport = arguments.transport;
-    request.links = match (arguments.links, arguments.link.and_then(|(count, _)| count)) {
+    request.links = match (arguments.links, arguments.link_speed.and_then(|(count, _)| count)) {
         (Some(links), Some(count)) if links != count => {
-            let text = "--link and --links give different numbers of links. Remove one of them.";
+            let text =
+                "--link-speed and --links give different numbers of links. Remove one of them.";
             return Err(Message::error(text).into());
         }
         (links, count) => links.or(count),

@@ -52,7 +52,7 @@ Start with “headroom assess --help”, which shows how to describe your cluste
 Examples:
   headroom assess hosts.csv vms.csv
   headroom assess --require 1 rvtools.xlsx
-  headroom estimate --memory 64GiB --link 10GbE
+  headroom estimate --memory 64GiB --link-speed 10GbE
   headroom size rvtools.xlsx --host 1TiB,64
 
 The exit status is 0 for a result, 1 if a requirement is not met, and 2 for an error.

@@ -2,10 +2,8 @@
 
 use clap::builder::TypedValueParser;
 use headroom::PlatformId;
-use headroom::base::words::list;
 use headroom::model::{Platform, PlatformVersion};
 
-use crate::answer::Message;
 use crate::suggesting::suggesting;
 
 /// The key of a platform or of one of its versions, and that platform.
@@ -87,25 +85,6 @@ impl Product {
     fn keys(&self) -> Vec<&'static str> {
         choices().map(|(key, _)| key).filter(|key| key.starts_with(self.prefix)).collect()
     }
-}
-
-/// Says which version an everyday name selects, if its product has several.
-pub fn version_note(text: &str) -> Option<Message> {
-    if find_key(&compact(text)).is_some() {
-        return None;
-    }
-    let is_named =
-        |product: &&Product| product.names.iter().any(|name| compact(name) == compact(text));
-    let product = PRODUCTS.iter().find(is_named)?;
-    let chosen = product.default.facts();
-    let mut others = product.keys();
-    others.retain(|key| *key != chosen.key);
-    if others.is_empty() {
-        return None;
-    }
-    let (name, others) = (chosen.name, list(others.iter(), others.len()));
-    let text = format!("“--platform {text}” selects {name}. Other versions: {others}.");
-    Some(Message::result("note:", text))
 }
 
 fn choices() -> impl Iterator<Item = (&'static str, &'static Platform)> {

@@ -73,17 +73,17 @@ fn a_link_that_is_2_percent_faster_raises_the_rate_by_at_most_2_percent() {
 
 /// The request after the remedy in a text, with the time that the text promises.
 fn follow<'a>(request: &EstimateRequest, text: &'a str) -> Option<(EstimateRequest, &'a str)> {
-    let (before, after) = text.split_once(" would take ")?;
+    let (before, after) = text.split_once(", it would take ")?;
     let (change, mut changed) = (before.rsplit(". ").next()?, *request);
-    match change {
+    match change.split(" instead of ").next()?.trim_start_matches("With ") {
         "SMB Direct on RDMA adapters" => changed.transport = Some(TransportOption::Rdma),
-        "8 connections (multifd)" => changed.transport = Some(TransportOption::Parallel),
+        "8 parallel connections (multifd)" => changed.transport = Some(TransportOption::Parallel),
         "SMB" => changed.transport = Some(TransportOption::Smb),
-        "Plain TCP" => changed.transport = Some(TransportOption::Tcp),
-        "Compression" => changed.transport = Some(TransportOption::Compression),
-        "Insecure mode (unencrypted memory)" => changed.transport = Some(TransportOption::Insecure),
+        "plain TCP" => changed.transport = Some(TransportOption::Tcp),
+        "compression" => changed.transport = Some(TransportOption::Compression),
+        "Without encryption (insecure mode)" => changed.transport = Some(TransportOption::Insecure),
         _ => {
-            let gigabits = change.rsplit(' ').nth(2).unwrap().parse().unwrap();
+            let gigabits = change.rsplit(' ').nth(1).unwrap().parse().unwrap();
             changed.link_speed = Some(BitRate::from_gigabits(gigabits));
         }
     }
@@ -96,10 +96,10 @@ fn check_sentences(request: &EstimateRequest) -> bool {
         return false;
     };
     let text = text(&plan(request));
-    assert!(text.contains(&format!("moves in {},", rounded_time(now))), "{text}");
+    assert!(text.contains(&format!("moves in about {},", rounded_time(now))), "{text}");
     let limit = answer(&plan(request)).slowest().unwrap().limit();
     let blames_link = matches!(limit, MigrationLimit::Link | MigrationLimit::LinkShare);
-    assert_ne!(blames_link, text.contains("limit.") || text.contains("under 10%"), "{text}");
+    assert_ne!(blames_link, text.contains("slows the copy") || text.contains("than 10%"), "{text}");
     if !blames_link {
         let common = [10, 25, 40, 100].map(BitRate::from_gigabits).into_iter();
         for speed in common.filter(|speed| Some(*speed) > request.link_speed) {
@@ -140,16 +140,16 @@ fn an_estimate_is_short_and_has_the_remedy_of_a_cluster() {
         let request = request(platform, None);
         let screen = to_text(&estimate(&request).unwrap());
         assert_eq!(follow(&request, &screen), follow(&request, &text(&plan(&request))), "{screen}");
-        assert!(screen.split_whitespace().count() <= 110, "{screen}");
+        assert!(screen.split_whitespace().count() <= 130, "{screen}");
     }
 }
 
 #[test]
 fn remedies_have_the_names_of_their_platform() {
     for (platform, expected) in [
-        (PlatformId::HyperV2022, "Compression is the assumed limit. SMB would"),
-        (PlatformId::KvmPacemaker, "8 connections (multifd) would"),
-        (PlatformId::Proxmox, "The SSH tunnel is the assumed limit. Insecure mode"),
+        (PlatformId::HyperV2022, "Compression probably slows the copy. With SMB, it would"),
+        (PlatformId::KvmPacemaker, "With 8 parallel connections (multifd), it would"),
+        (PlatformId::Proxmox, "The SSH tunnel probably slows the copy. Without encryption"),
     ] {
         let text =
             text(&plan(&request(platform, None).with_link_speed(BitRate::from_gigabits(25))));
@@ -168,7 +168,7 @@ fn azure_local_assumes_the_smallest_smb_example() {
 #[test]
 fn no_remedy_bypasses_the_smb_limit() {
     let text = text(&plan(&request(PlatformId::AzureLocal, Some(TransportOption::Rdma))));
-    assert!(text.contains("40 Gbit/s it would take"), "{text}");
+    assert!(text.contains("40 Gbit/s, it would take"), "{text}");
 }
 
 #[test]
@@ -200,4 +200,27 @@ fn the_longest_outage_is_named_with_its_method() {
     assert!(text(&plan).contains(expected), "{}", text(&plan));
     plan.vms.remove(0);
     assert!(text(&plan).starts_with(expected), "{}", text(&plan));
+}
+
+#[test]
+fn the_printed_share_of_memory_explains_a_time_that_beats_the_link() {
+    let mut request =
+        request(PlatformId::Vsphere8, None).with_link_speed(BitRate::from_gigabits(25));
+    request.memory = Memory::from_gib(512);
+    let seconds_on_link = request.memory.bytes() * 8.0 / 25e9;
+    let mut plan = plan(&request);
+    for (in_use, opening, share) in [
+        (None, "If db (512 GiB) uses 70% of its memory, it moves", 0.7),
+        (Some(128), "db (512 GiB), which uses 25% of its memory, moves", 0.25),
+        (Some(512), "db (512 GiB), which uses all of its memory, moves", 1.0),
+    ] {
+        plan.vms[0].memory_in_use = in_use.map(Memory::from_gib);
+        assert!(text(&plan).starts_with(opening), "{}", text(&plan));
+        let ratio =
+            answer(&plan).slowest().unwrap().total().as_secs_f64() / (share * seconds_on_link);
+        assert!((1.0..1.25).contains(&ratio), "{opening}: {ratio}");
+    }
+    (plan.vms[0].count, plan.vms[0].memory_in_use) = (2, None);
+    assert!(text(&plan).starts_with("A 512 GiB VM that uses 70% of its memory moves"));
+    assert!(to_text(&estimate(&request).unwrap()).contains("uses 70% of its memory"));
 }

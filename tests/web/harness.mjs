@@ -274,6 +274,7 @@ export const ROUTES = {
   calculator: [],
   migration: ['Migration', 'Downtime'],
   maintenance: ['Migration', 'Patch window'],
+  year: ['Migration', 'Host cluster or guest cluster?'],
   placement: ['Placement', 'VMs by host'],
   affinity: ['Placement', 'Affinity rules'],
   plan: ['Inventory', 'Hosts'],

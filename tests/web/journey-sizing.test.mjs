@@ -67,7 +67,7 @@ function assertAssessed(column, plan) {
   const [, status, failures, hosts] = /(Safe|Tight): Any (\d+) of (\d+) hosts/.exec(text);
   const [, percent, remaining] = /(\d+)% full.*? ([\d,]+) GiB remain/.exec(text);
   const [, more, size] = /(\d+) more VMs of (\d+ GiB)/.exec(text);
-  const [, migration] = /moves in (.+?), and/.exec(text);
+  const [, migration] = /moves in about (.+?), and/.exec(text);
   const [{ memoryMib, cores }] = JSON.parse(plan).hosts;
   assert.equal(column.Hosts, `${hosts} × ${memoryMib / 1024} GiB, ${cores} cores`);
   assert.equal(column['Hosts that can fail'], `${status}: ${failures} of ${hosts}`);

@@ -32,11 +32,14 @@ test('the calculator leads with the effect, and takes the memory in use and the 
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash });
   const effect = page.locator('.migration-effect');
   await effect.getByText('Connections may drop').waitFor();
+  await effect.getByText('This assumes that the VM uses 92% of its memory.').waitFor();
   for (const edit of [() => page.getByLabel('Memory in use').fill('20'), () => page.getByLabel('SMB Direct').check()]) {
     const before = await effect.textContent();
     await edit();
     await effect.filter({ hasNotText: before }).waitFor();
   }
+  await effect.getByText('The VM uses 31% of its memory.').waitFor();
+  assert.match(await page.locator('.downtime-causes').innerText(), /shortens the copy, but hardly the pause.*500 ms.*Quick migration stops the VM first/s);
   assert.deepEqual(problems, []);
 });
 
@@ -107,12 +110,12 @@ test('the transport that the overview recommends can be chosen for the cluster',
   const [, seconds] = /would take (\d+)/.exec(await page.locator('.migration-line', { hasText: 'insecure mode' }).textContent());
   await openView(page, 'migration');
   await page.getByLabel('Insecure (unencrypted)').click();
-  await page.locator('.migration-effect').getByText(`takes ${seconds} s`).waitFor();
+  await page.locator('.migration-effect').getByText(`takes about ${seconds} s`).waitFor();
   assert.equal(await page.getByRole('combobox', { name: 'Transport' }).count(), 0);
   // The button shows only while the plan differs from the trial.
   await page.getByRole('button', { name: 'Use for the cluster' }).click();
   await openView(page, 'overview');
-  await card.getByText(`moves in ${seconds}`).waitFor();
+  await card.getByText(`${seconds} s to move db (64 GiB)`).waitFor();
   await page.getByRole('link', { name: 'Migration is unencrypted' }).click();
   await page.waitForFunction(() => document.activeElement.id.includes('insecure'));
   assert.deepEqual(problems, []);

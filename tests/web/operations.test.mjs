@@ -1,4 +1,4 @@
-// The outage after a host failure and the yearly downtime.
+// The outage after a host failure, and the yearly downtime by method.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { launchBrowser, openPage, partOf, servePage, settled } from './harness.mjs';
@@ -15,5 +15,20 @@ test('the outage view has estimates, charts and the figures behind them', async 
     await card.getByText(sentence).waitFor();
     assert.ok((await card.getByRole('row').count()) > 3, title);
   }
+  assert.deepEqual(problems, []);
+});
+
+test('a tab under Migration compares a host cluster with a guest cluster, and follows its inputs', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '#/migration' });
+  await page.getByRole('link', { name: 'Host cluster or guest cluster?' }).click();
+  const answer = page.locator('#methods');
+  await answer.getByText(/about 65 min a year in a host cluster with live migration, compared with .* in a guest cluster/).waitFor();
+  const methods = ['No cluster', 'Host cluster with quick migration', 'Host cluster with live migration', 'Guest cluster'];
+  assert.deepEqual(await answer.getByRole('rowheader').allInnerTexts(), methods);
+  // Twelve patches of two minutes replace twelve of five.
+  await page.locator('#setting-operations-guestPatchMinutes').fill('2');
+  await answer.getByText('about 29 min a year').waitFor();
+  await page.getByText('Details and calculation').click();
+  await page.getByRole('columnheader', { name: 'Guest crashes' }).waitFor();
   assert.deepEqual(problems, []);
 });

@@ -48,7 +48,7 @@ async function readAnswers(page) {
   await page.evaluate(() => document.querySelector('.answer-foot details').setAttribute('open', ''));
   await read(page, '.memory-sum', /^The VMs need \d+\sGiB with overhead\. Without the largest host.*2 hosts fail.*free\s+3 hosts fail.*short/s);
   await read(page, '.headroom-line', /^\d+ more VMs of 4 GiB/);
-  await read(page, '[aria-label=Migration]', /\d+\sms\spause.*48\sGiB VM moves in \d+\ss/s);
+  await read(page, '[aria-label=Migration]', /\d+\ss\sto move a 48\sGiB VM.*pause of about \d+\sms.*92%\sof its memory/s);
   await read(page, '.migration-line', /quick migration/);
   await read(page, '.verdict-picture .board', /host01.*host04.*48/s);
   return read(page, '.three-answers', /^(?!.*Calculating)./s);
@@ -97,7 +97,7 @@ test('a phone shows the answers of a saved cluster first, and Migration starts f
   assert.ok(status.y >= 0 && status.y < 56, 'the status stays in view');
 
   const figure = await page.locator('[aria-label=Migration]').textContent();
-  const times = /^Migration(.*) pause.* moves in (.*? \w+)\./.exec(figure.replaceAll('\u00a0', ' ')).slice(1);
+  const times = /^Migration(.*) to move.* pause of about (.*? \w+)\./.exec(figure.replaceAll('\u00a0', ' ')).slice(1);
   await openView(page, 'migration');
   await settled(page);
   assert.match(await page.locator('.migration-subject').innerText(), /^96 GiB VM.*25 GbE/);
@@ -163,7 +163,7 @@ test('the CPU peak and one link field edit the plan, and imported names stay out
   const field = page.getByRole('textbox', { name: 'Migration link' });
   await page.getByPlaceholder('10 (assumed)', { exact: true }).fill('2.5');
   await page.getByText('Reasons and calculation').click();
-  await page.getByText(/At 10\sGbit\/s it would take/).waitFor();
+  await page.getByText(/At 10\sGbit\/s, it would take/).waitFor();
 
   await openView(page, 'migration');
   assert.equal(await field.inputValue(), '2.5');
@@ -181,7 +181,7 @@ test('the CPU peak and one link field edit the plan, and imported names stay out
   await openView(page, 'maintenance');
   await page.getByText('Schedule, drains and calculation').click();
   await page.getByText('Slowest migration', { exact: true }).click();
-  await page.getByText(`moves in ${total} on its own`).waitFor();
+  await page.getByText(`moves in about ${total} on its own`).waitFor();
   await page.waitForFunction(() => globalThis.storedPlan()?.includes('"links":2'));
   assert.match(page.url(), /#id=\w+&\/maintenance$/);
   assert.deepEqual(problems, []);

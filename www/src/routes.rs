@@ -184,6 +184,10 @@ pub static ROUTES: &[Route] = {
             )
             .letter('a')
             .appendix("Patch window"),
+        Route::new("year", Migration, "Host cluster or guest cluster?").heading(
+            "Host cluster or guest cluster?",
+            "Compare how long an application is down in a year, for patches and failures.",
+        ),
         Route::new(CALCULATOR, Migration, "Calculator")
             .heading(
                 "How long is a VM down when it moves?",

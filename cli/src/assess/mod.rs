@@ -12,6 +12,7 @@ pub mod update_report;
 use std::path::PathBuf;
 
 use headroom::Analysis;
+use headroom::base::code;
 use headroom::base::problem::Severity;
 use headroom::format::export::markdown;
 use headroom::format::import::Opened;
@@ -20,6 +21,7 @@ use headroom::format::report::{self, Options, Report};
 use headroom::format::text::{self, Outline};
 use headroom::report::fleet::FleetCluster;
 use headroom::report::{summary, title};
+use headroom_text::report::brief::is_platform_assumed;
 
 use crate::answer::{Answer, ERROR_STATUS, Message, Output, Refusal, assessment_messages};
 use crate::memory::MemoryOption;
@@ -129,7 +131,7 @@ pub struct Arguments {
     /// Estimate how long VMs are down after a host failure
     #[arg(long, help_heading = SECTIONS)]
     outage: bool,
-    /// Estimate the yearly downtime for each HA method
+    /// Compare the yearly downtime in a host cluster, in a guest cluster and without a cluster
     #[arg(long, help_heading = SECTIONS)]
     year: bool,
     #[command(flatten)]
@@ -238,6 +240,9 @@ fn assess_single(opened: Opened, arguments: &Arguments) -> Answer {
     if arguments.require.is_none() && assessed.reports_hosts_needed(arguments.format()) {
         assessed.status = 0;
     }
+    if arguments.format() == Format::Text && !arguments.needs_sections() {
+        assessed.drop_repeated_platform_warning();
+    }
     progress::stage("Preparing the report");
     let output = match arguments.format() {
         Format::Json => Output::Json(report::to_json(&assessed.report())),
@@ -304,6 +309,18 @@ impl AssessedPlan {
             assessed.fail_requirement(message);
         }
         assessed
+    }
+
+    /// Drops the warning about an assumed platform if the overview names that assumption.
+    fn drop_repeated_platform_warning(&mut self) {
+        let overview = self.analysis.overview();
+        let has_answers =
+            overview.is_some_and(|overview| !overview.answers().cluster.vms.is_empty());
+        if has_answers && is_platform_assumed(self.analysis.plan()) {
+            self.messages.retain(|message| {
+                message.kind.as_ref().is_none_or(|(code, _)| *code != code::ASSUMED_PLATFORM)
+            });
+        }
     }
 
     fn fail_requirement(&mut self, message: Message) {

@@ -95,22 +95,22 @@ fn the_help_explains_every_export() {
 #[test]
 fn everyday_platform_names_select_a_version_and_name_it() {
     let estimate = |name| run("estimate", &["--memory", "8GiB", "--platform", name], "");
-    for (name, key, has_note) in [
-        ("hyperv", "hyper-v-2022", true),
-        ("Hyper-V-2022", "hyper-v-2022", false),
-        ("Hyper-V 2012 R2", "hyper-v-2012-r2", false),
-        ("VMware", "vsphere-8", true),
-        ("ESXi 7", "vsphere-7", false),
-        ("proxmox", "proxmox-ve", true),
-        ("pve8", "proxmox-ve-8", false),
-        ("xenserver", "xenserver-8", true),
-        ("xcpng", "xcp-ng", false),
-        ("kvm", "kvm-pacemaker", false),
-        ("nutanix", "nutanix-ahv", false),
+    for (name, key) in [
+        ("hyperv", "hyper-v-2022"),
+        ("Hyper-V-2022", "hyper-v-2022"),
+        ("Hyper-V 2012 R2", "hyper-v-2012-r2"),
+        ("VMware", "vsphere-8"),
+        ("ESXi 7", "vsphere-7"),
+        ("proxmox", "proxmox-ve"),
+        ("pve8", "proxmox-ve-8"),
+        ("xenserver", "xenserver-8"),
+        ("xcpng", "xcp-ng"),
+        ("kvm", "kvm-pacemaker"),
+        ("nutanix", "nutanix-ahv"),
     ] {
         let output = estimate(name);
         assert_eq!((output.status, &output.stdout), (0, &estimate(key).stdout), "{name}");
-        assert_eq!(output.stderr.starts_with("note:"), has_note, "{name}: {}", output.stderr);
+        assert_eq!(output.stderr, "", "{name}");
     }
     let unknown = estimate("vmware-5");
     assert!(unknown.status == 2 && unknown.stderr.contains("vsphere-6"), "{unknown:?}");

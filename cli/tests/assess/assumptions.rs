@@ -223,3 +223,26 @@ fn a_measured_reserve_replaces_a_larger_or_smaller_default() {
         assert_eq!(imported(&export("measured", mib, 10_000), None)["hosts"][0]["reserveMib"], mib);
     }
 }
+
+#[test]
+fn an_assumed_platform_is_named_once() {
+    let overview = run_assess(&TYPED, "");
+    assert!(
+        overview.stdout.contains("Assumes Hyper-V") && overview.stderr.is_empty(),
+        "{overview:?}"
+    );
+    // These outputs have no line of assumptions.
+    for options in [&["--year"][..], &["--format", "json"]] {
+        let output = run_assess(&[&TYPED[..], options].concat(), "");
+        assert!(output.stderr.contains("E3412"), "{output:?}");
+    }
+}
+
+#[test]
+fn the_memory_in_use_is_assumed_until_it_is_entered() {
+    const PATH: &str = "vms[].memoryInUseMib";
+    assert!(assumed(&saved(&TYPED, "")).get(PATH).is_some());
+    let entered = saved(&[&TYPED[..], &["--set", "vms[].memoryInUseMib=4GiB"]].concat(), "");
+    assert!(assumed(&entered).get(PATH).is_none());
+    assert!(screen(&entered).contains("uses 6% of its memory"), "{}", screen(&entered));
+}

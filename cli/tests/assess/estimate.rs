@@ -70,6 +70,7 @@ fn zero_negative_and_ambiguous_values_are_rejected() {
 fn the_text_starts_with_the_answer() {
     let _wording = wording::snapshot!();
     let comparison = estimate(&["--memory", "64GiB", "--link", "10G"]);
+    assert_eq!(estimate(&["--memory", "64GiB", "--link-speed", "10"]).stdout, comparison.stdout);
     let first = comparison.stdout.lines().next().unwrap();
     assert!(first.contains("pauses the VM"));
     assert!(comparison.stdout.lines().count() <= 24 && !comparison.stdout.contains("Quick"));

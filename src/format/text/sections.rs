@@ -45,7 +45,13 @@ pub(super) fn selected(
         section(&mut outline, "Outage after a host failure", operations::describe_outage(analysis));
     }
     if options.year {
-        section(&mut outline, "Yearly downtime", operations::describe_year(analysis));
+        let comparison = operations::compare_methods(analysis);
+        section(&mut outline, "Host cluster or guest cluster?", comparison);
+        if details {
+            section(&mut outline, "Yearly downtime", operations::describe_year(analysis));
+        } else {
+            outline.mark_shortened();
+        }
     }
     outline
 }

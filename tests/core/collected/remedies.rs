@@ -106,17 +106,20 @@ impl Network {
 
     /// The cluster after an administrator has made the printed change.
     fn after(mut self, change: &str) -> Network {
+        let change = change.trim_start_matches("With ");
         match change {
             "SMB" | "SMB Direct" => {
                 assert_eq!(self.has_rdma, change.ends_with("Direct"), "{self:?}");
                 self.setting = "SMB";
             }
-            "Compression" => self.setting = "Compression",
-            "Plain TCP" => self.setting = if self.collector == HyperV { "TCPIP" } else { "" },
-            "Insecure mode (unencrypted memory)" => self.setting = "insecure",
-            "8 connections (multifd)" => self.setting = "--parallel --parallel-connections 8",
+            "compression" => self.setting = "Compression",
+            "plain TCP" => self.setting = if self.collector == HyperV { "TCPIP" } else { "" },
+            "Without encryption (insecure mode)" => self.setting = "insecure",
+            "8 parallel connections (multifd)" => {
+                self.setting = "--parallel --parallel-connections 8"
+            }
             _ => {
-                let gigabits = change.rsplit(' ').nth(2).unwrap().parse().expect(change);
+                let gigabits = change.rsplit(' ').nth(1).unwrap().parse().expect(change);
                 match &mut self.first_gigabits {
                     Some(first) if self.setting != "SMB" => *first = gigabits,
                     _ => self.gigabits = gigabits,
@@ -173,10 +176,10 @@ fn every_kind_of_remedy_gives_its_time_after_a_new_import_or_an_update() {
     for network in &networks {
         let plan = network.plan();
         let text = answer(&plan).1;
-        let Some((before, promised)) = text.split_once(" would take ") else {
+        let Some((before, promised)) = text.split_once(", it would take ") else {
             continue;
         };
-        let change = before.rsplit(". ").next().unwrap();
+        let change = before.rsplit(". ").next().unwrap().split(" instead of ").next().unwrap();
         let (changed, promised) = (network.after(change), promised.trim_end_matches('.'));
         assert_eq!(answer(&changed.plan()).0, promised, "{text} {network:?}");
         // A guessed link speed replaces no earlier one in an update.
@@ -194,10 +197,10 @@ fn every_kind_of_remedy_gives_its_time_after_a_new_import_or_an_update() {
 #[test]
 fn a_setting_comes_before_faster_links() {
     let two_adapters = Network { adapters: 2, ..Network::new(HyperV, "Compression", 10) };
-    assert!(two_adapters.text().contains("SMB would"), "{}", two_adapters.text());
+    assert!(two_adapters.text().contains("With SMB"), "{}", two_adapters.text());
     // A link of 10 Gbit/s would save more.
     let slow = Network::new(HyperV, "TCPIP", 1);
-    assert!(slow.text().contains("Compression would"), "{}", slow.text());
+    assert!(slow.text().contains("With compression instead of plain TCP"), "{}", slow.text());
 }
 
 #[test]
@@ -205,11 +208,11 @@ fn a_configured_limit_is_named_and_no_remedy_exceeds_it() {
     let smb =
         Network { adapters: 2, has_rdma: true, limit: 715, ..Network::new(HyperV, "SMB", 25) };
     for (network, ending) in [
-        (smb, "The SMB bandwidth limit of 750 MB/s decides the time."),
+        (smb, "The SMB bandwidth limit of 750 MB/s slows the copy."),
         (Network { setting: "Compression", ..smb }, "SMB is limited to 750 MB/s."),
         (
             Network { limit: 100, ..Network::new(Proxmox, "secure", 10) },
-            "The configured bandwidth limit of 105 MB/s decides the time.",
+            "The configured bandwidth limit of 105 MB/s slows the copy.",
         ),
     ] {
         assert!(network.text().ends_with(ending), "{}", network.text());

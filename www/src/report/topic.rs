@@ -3,10 +3,14 @@
 use headroom::Analysis;
 use headroom::report::blocks::{Block, TextSection};
 use headroom::report::pairs::{MAX_HOSTS, Matrix};
+use headroom_text::report::operations::compare_methods;
 
 /// Returns `None` if the topic is unknown or the plan has errors.
 #[allow(clippy::disallowed_methods, reason = "the levels are evidence, and give no count")]
 pub fn describe_web_topic(analysis: &Analysis, topic: &str) -> Option<TextSection> {
+    if topic == "methods" {
+        return compare_methods(analysis);
+    }
     if topic != "pairs" {
         return None;
     }

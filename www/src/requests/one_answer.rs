@@ -98,8 +98,11 @@ impl Routes<'_> {
         }
         let card = self.web.0.answers.as_ref().and_then(|answers| answers.downtime.as_ref());
         let figure = &card.expect("running VMs").figure;
-        let clause = figure.line.trim_end_matches('.');
-        assert!(self.texts[0].contains(&format!("{clause}, and pauses for {}", figure.value)));
+        let (_, rest) = figure.line.split_once("a pause of about ").expect("a pause");
+        let (pause, share) = rest.split_once(". ").expect("a second sentence");
+        let (_, share) = share.trim_end_matches('.').split_once("VM uses ").expect("a share");
+        let times = format!("in about {}, and pauses for {pause}.", figure.value);
+        assert!(self.texts[0].contains(&times) && self.texts[0].contains(share));
     }
 
     /// Compares the moves of the overview, the report, `--moves` and `compare`, and follows them.

@@ -51,6 +51,7 @@ fn renderer(key: &str) -> Option<Renderer> {
         "checks" => checks::all_checks,
         "calculator" | "migration" => migration::downtime,
         "maintenance" => migration::patch_window,
+        "year" => migration::yearly_downtime,
         "placement" => placement::placement,
         "affinity" => plan::affinity,
         "plan" => plan::hosts,

@@ -20,6 +20,9 @@ pub mod learned;
 pub mod limit;
 pub mod link_speeds;
 pub mod measure;
+#[doc(hidden)]
+pub mod memory_share;
+mod pause;
 pub(super) mod rounded;
 pub mod times;
 

@@ -285,3 +285,37 @@ fn patch_that_stops_the_cluster_causes_downtime_for_every_vm() {
     let file = exported(&plan, "schedule", Effort::INTERACTIVE).unwrap().text;
     assert_eq!(file.matches("every VM").count(), 2, "{file}");
 }
+
+#[test]
+fn the_comparison_of_methods_has_the_totals_of_the_yearly_downtime() {
+    use headroom_analysis::analysis::Analysis;
+    use headroom_text::report::operations::compare_methods;
+
+    let first_table = |text: &TextSection| {
+        let mut blocks = text.blocks.iter();
+        blocks.find_map(
+            |block| if let Block::Table(table) = block { Some(table.clone()) } else { None },
+        )
+    };
+    let mut plan = three_hosts();
+    let text = compare_methods(&Analysis::new(&plan, Effort::THOROUGH)).unwrap();
+    let (short, full) =
+        (first_table(&text).unwrap(), first_table(&topic_text(&plan, "year")).unwrap());
+    assert_eq!(short.rows.len(), 4);
+    for (short, full) in short.rows.iter().zip(&full.rows) {
+        assert_eq!([&short.cells[0], &short.cells[1]], [&full.cells[0], &full.cells[4]]);
+        assert_eq!(short.cells[2].text, full.cells[1].text);
+    }
+    let [alone, _, live, guests] = [0, 1, 2, 3].map(|row| &short.rows[row].cells[1].text);
+    assert_eq!(
+        text.headline,
+        format!(
+            "An application is down for about {live} a year in a host cluster with live migration, \
+             compared with {guests} in a guest cluster and {alone} without a cluster."
+        )
+    );
+
+    plan.operations.host_mtbf_hours = Some(0);
+    let text = compare_methods(&Analysis::new(&plan, Effort::THOROUGH)).unwrap();
+    assert_contains_all(&text.headline, &["cannot be calculated"]);
+}

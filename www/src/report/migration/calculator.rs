@@ -12,6 +12,7 @@ use headroom::units::{count, significant};
 use headroom_analysis::advice::link_speeds::{SpeedEstimate, compare_link_speeds};
 use headroom_analysis::analysis::migration_answer::MigrationAnswer;
 use headroom_text::report::migration::link_speeds::{self, ethernet_label};
+use headroom_text::report::migration::memory_share::MemoryShare;
 use headroom_text::report::migration::{evidence, impact, rounded_time};
 use serde::{Deserialize, Serialize};
 
@@ -31,6 +32,8 @@ pub struct Calculation {
     pub chart: TimeChart,
     /// Whether a faster link helps.
     pub takeaway: String,
+    /// Why each method has its downtime.
+    pub causes: Vec<String>,
     /// Other changes that would each make the live migration converge.
     pub remedies: Vec<String>,
     /// The evidence behind the live migration times, and the input to measure next.
@@ -67,16 +70,26 @@ pub fn calculate(
     let selected = &estimates[position];
     Ok(Calculation {
         subject: subject(selected),
-        effect: impact::effect(&selected.plan, &selected.scenario),
+        effect: effect(selected),
         cards: cards(selected),
         chart: chart(&estimates, selected),
         takeaway: link_speeds::takeaway(&estimates, selected),
+        causes: link_speeds::downtime_causes(&estimates, selected),
         remedies: link_speeds::remedies(selected),
         evidence: evidence_notes(selected),
         assumptions: assumptions(selected),
         plan: selected.plan.clone(),
         vm_position: base.map_or(0, |(_, vm)| vm),
     })
+}
+
+fn effect(selected: &SpeedEstimate) -> [String; 2] {
+    let [times, impact] = impact::effect(&selected.plan, &selected.scenario);
+    if selected.scenario.finishing.is_none() {
+        return [times, impact];
+    }
+    let share = MemoryShare::new(&selected.scenario.vm, selected.plan.platform);
+    [times, format!("{} {impact}", share.sentence())]
 }
 
 fn subject(selected: &SpeedEstimate) -> String {

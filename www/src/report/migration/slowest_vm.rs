@@ -5,7 +5,8 @@ use headroom::migration::{Environment, VmTimes};
 use headroom::model::{Plan, Power, VmGroup};
 use headroom::report::migration::rounded_time;
 use headroom_analysis::analysis::migration_answer::MigrationAnswer;
-use headroom_text::report::migration::answer::{exceptions, limit, move_clause, title};
+use headroom_text::report::migration::answer::{exceptions, limit, sized_name, title};
+use headroom_text::report::migration::memory_share::MemoryShare;
 use headroom_text::report::migration::range_ends;
 use serde::{Deserialize, Serialize};
 
@@ -71,8 +72,15 @@ impl DowntimeAnswer {
 
 fn figure(plan: &Plan, answer: &MigrationAnswer) -> Figure {
     if let Some(live) = answer.slowest() {
-        let clause = move_clause(plan, live.vm(), &rounded_time(live.total()));
-        return Figure::new(&rounded_time(live.pause()), "pause", format!("{clause}."));
+        let vm = &plan.vms[live.vm().position()];
+        let disks = if vm.has_only_local_disks() { " with its disks" } else { "" };
+        let unit = format!("to move {}{disks}", sized_name(plan, live.vm()));
+        let line = format!(
+            "It keeps running, except for a pause of about {}. {}",
+            rounded_time(live.pause()),
+            MemoryShare::new(vm, plan.platform).sentence()
+        );
+        return Figure::new(&rounded_time(live.total()), &unit, line);
     }
     let line = format!("{}.", title(plan, answer));
     match answer.longest_outage() {

@@ -160,6 +160,7 @@ fn result_cards(calculation: &Calculation) -> Html {
             <Card title="Would a faster link help?" class="time-chart-card" actions={results::legend()}>
                 { results::chart(&calculation.chart, "Method and link") }
                 { note(html! { <b aria-live="polite">{ &calculation.takeaway }</b> }, explain_button) }
+                <ul class="migration-notes downtime-causes">{ for calculation.causes.iter().map(|text| html! { <li>{ text }</li> }) }</ul>
                 if !calculation.remedies.is_empty() {
                     <details>
                         <summary>{ "Other ways to make it converge" }</summary>

@@ -1,4 +1,4 @@
-//! The Migration section: the calculator, all VMs, the patch window and calibration.
+//! The Migration section: the calculator, all VMs, the patch window, the yearly downtime and calibration.
 
 mod all_vms;
 mod calculator;
@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use super::Page;
 use super::plan_choice::{PlanChoice, offered};
+use super::topic::Topic;
 use crate::kit::{Card, sends};
 use crate::page::Opened;
 use crate::plan::inputs::FormInputs;
@@ -46,7 +47,7 @@ pub fn downtime(page: Page<'_>) -> Html {
             }
             { calculator(page) }
             <all_vms::AllVms />
-            { settings_card(page, "Migration network", &paths, button) }
+            { settings_card(page, "Migration network", &paths, html! { <>{ button }{ more_settings(page) }</> }) }
         </>
     }
 }
@@ -59,8 +60,30 @@ pub fn patch_window(page: Page<'_>) -> Html {
     let paths = ["operations.patchMinutes", "operations.hostsAtOnce", "network.concurrent"];
     html! {
         <PlanChoice offered={offered(page.model)}>
-            <window::Window inputs={FormInputs::from_page(page)} settings={settings_card(page, "Update settings", &paths, Html::default())} />
+            <window::Window inputs={FormInputs::from_page(page)} settings={settings_card(page, "Update settings", &paths, more_settings(page))} />
         </PlanChoice>
+    }
+}
+
+/// The yearly downtime in a host cluster, in a guest cluster and without a cluster.
+pub fn yearly_downtime(page: Page<'_>) -> Html {
+    if page.model.answers().is_none() {
+        return page.no_results();
+    }
+    let paths = [
+        "operations.guestPatchesPerYear",
+        "operations.guestPatchMinutes",
+        "operations.applicationSeconds",
+        "operations.patchesPerYear",
+        "operations.hostMtbfHours",
+        "operations.repairHours",
+    ];
+    html! {
+        <>
+            <Topic topic="methods" />
+            { settings_card(page, "Patches and failures", &paths, Html::default()) }
+            <Topic topic="year" title="Details and calculation" on_demand=true />
+        </>
     }
 }
 
@@ -76,12 +99,15 @@ fn settings_card(
     html! {
         <Card {title} subtitle="Edits here are saved in the plan." class="migration-settings">
             <div class="migration-fields">{ for paths.iter().map(input) }</div>
-            <div class="inline no-print">
-                { actions }
-                <button type="button" class="plain" aria-haspopup="dialog" onclick={sends(page.open, Opened::Settings)}>
-                    { "More migration settings…" }
-                </button>
-            </div>
+            <div class="inline no-print">{ actions }</div>
         </Card>
+    }
+}
+
+fn more_settings(page: Page<'_>) -> Html {
+    html! {
+        <button type="button" class="plain" aria-haspopup="dialog" onclick={sends(page.open, Opened::Settings)}>
+            { "More migration settings…" }
+        </button>
     }
 }

@@ -23,6 +23,7 @@ use crate::report::cpu_capacity::assumed_clock;
 use crate::report::cpu_snapshot;
 use crate::report::migration::answer::assumed_link;
 use crate::report::migration::limit::transport;
+use crate::report::migration::memory_share::MemoryShare;
 use crate::report::quorum::has_last_man_standing;
 
 /// The value of an [`Assumption`], as a plan file has it.
@@ -77,6 +78,7 @@ impl Assumptions {
             let value = AssumedValue::Amount(speed, Kind::BitRate.scale());
             line.add(Assumable::LinkSpeed.path(), value, phrase);
         }
+        line.add_memory_in_use(overview);
         line.list_from(first);
         line.add_transport(plan);
         if let Some(sentence) = assumed_clock(plan, answers) {
@@ -131,7 +133,7 @@ impl Assumptions {
 
     fn add_platform(&mut self, plan: &Plan, summary: &Summary) {
         let is_guessed = plan.findings().any(ImportNote::is_platform_guess);
-        if is_guessed || plan.extras().is_assumed(Assumable::Platform) {
+        if is_platform_assumed(plan) {
             let is_in_headline = is_guessed && summary.success().is_some();
             let name = plan.platform_facts().name;
             let product = name.split_once(", ").map_or(name, |(product, _)| product);
@@ -291,6 +293,15 @@ impl Assumptions {
         self.add(Assumable::HostReserve.path(), value, "default reserves");
     }
 
+    /// The migration line has the share.
+    fn add_memory_in_use(&mut self, overview: Overview) {
+        let plan = overview.plan();
+        let vm = overview.migration().slowest().map(|live| &plan.vms[live.vm().position()]);
+        if vm.is_some_and(|vm| MemoryShare::new(vm, plan.platform).is_assumed()) {
+            self.add("vms[].memoryInUseMib", AssumedValue::Blank, "");
+        }
+    }
+
     /// Names a transport other than the platform's default.
     fn add_transport(&mut self, plan: &Plan) {
         let option = TransportOption::from_plan(plan);
@@ -370,6 +381,12 @@ impl Assumptions {
         }
         self.pieces.push((".".to_owned(), None));
     }
+}
+
+/// Whether the overview names the platform as an assumption.
+pub fn is_platform_assumed(plan: &Plan) -> bool {
+    plan.findings().any(ImportNote::is_platform_guess)
+        || plan.extras().is_assumed(Assumable::Platform)
 }
 
 /// Whether the hosts that can fail, now or after the fix, are fewer without the assumed witness.

@@ -13,7 +13,7 @@ mod spread;
 
 use serde::{Deserialize, Serialize};
 
-pub use assumptions::{AssumedValue, Assumption, Assumptions};
+pub use assumptions::{AssumedValue, Assumption, Assumptions, is_platform_assumed};
 pub use clauses::larger_headroom;
 pub(super) use comparison::at_least;
 pub use headline::{Headline, leading_plan, placed_plan};

@@ -7,12 +7,13 @@ use headroom_analysis::analysis::migration_answer::{
 };
 use headroom_assess::assess::checks::words::generated_size;
 use headroom_migration::{Environment, migration_times, ranges};
-use headroom_model::base::words::{counted, vms};
+use headroom_model::base::words::{capitalized, counted, vms};
 use headroom_model::model::{Plan, VmGroup};
 use headroom_model::settings::EffectiveNetwork;
 
 use super::cautions::cautions;
 use super::limit::{brief_limit, limit_and_remedy, links};
+use super::memory_share::MemoryShare;
 use super::rounded::{time, with_range};
 
 /// The answer as paragraphs: the slowest live migration, the guests that cannot migrate live, and
@@ -81,8 +82,7 @@ pub(in crate::report) fn slowest_move(plan: &Plan, groups: BTreeSet<usize>) -> O
     let plan = Plan { vms, ..plan.clone() };
     let answer = MigrationAnswer::new(&plan, &migration_times(&plan));
     let (live, limit) = (answer.slowest()?, limit(&plan, &answer)?);
-    let subject = sized_subject(&plan, live.vm());
-    Some(format!("{subject} moves in {} on its own. {limit}", time(live.total())))
+    Some(format!("{} on its own. {limit}", move_clause(&plan, live.vm(), &time(live.total()))))
 }
 
 /// What limits the time of the slowest live migration.
@@ -94,10 +94,17 @@ fn live_clause(plan: &Plan, vm: &MovedVm, total: &str, pause: &str) -> String {
     format!("{}, and pauses for {pause}", move_clause(plan, vm, total))
 }
 
-/// For example, `db1 (48 GiB) moves in 53 s`.
-pub fn move_clause(plan: &Plan, vm: &MovedVm, total: &str) -> String {
-    let disks = if plan.vms[vm.position()].has_only_local_disks() { " with its disks" } else { "" };
-    format!("{} moves{disks} in {total}", sized_subject(plan, vm))
+/// For example, `A 48 GiB VM that uses 70% of its memory moves in about 53 s`.
+fn move_clause(plan: &Plan, vm: &MovedVm, total: &str) -> String {
+    let group = &plan.vms[vm.position()];
+    let (name, share) = (sized_subject(plan, vm), MemoryShare::new(group, plan.platform));
+    let subject = match (real_name(plan, vm), share.phrase()) {
+        (None, phrase) => format!("{name} that uses {phrase}"),
+        (Some(_), phrase) if share.is_assumed() => format!("If {name} uses {phrase}, it"),
+        (Some(_), phrase) => format!("{name}, which uses {phrase},"),
+    };
+    let disks = if group.has_only_local_disks() { " with its disks" } else { "" };
+    format!("{subject} moves{disks} in about {total}")
 }
 
 fn outage_clause(plan: &Plan, outage: &MoveOutage) -> String {
@@ -167,8 +174,14 @@ fn has_device(plan: &Plan, vm: &MovedVm) -> bool {
     !plan.vms[vm.position()].limited_by.devices.is_empty()
 }
 
-/// A VM at the start of a sentence, such as `db1 (48 GiB)` or `A 48 GiB VM`.
+/// A VM at the start of a sentence.
 fn sized_subject(plan: &Plan, vm: &MovedVm) -> String {
+    let name = sized_name(plan, vm);
+    if real_name(plan, vm).is_some() { name } else { capitalized(&name) }
+}
+
+/// A VM inside a sentence, such as `db1 (48 GiB)` or `a 48 GiB VM`.
+pub fn sized_name(plan: &Plan, vm: &MovedVm) -> String {
     let memory = vm.memory();
     if let Some(name) = real_name(plan, vm) {
         return format!("{name} ({memory})");
@@ -177,7 +190,7 @@ fn sized_subject(plan: &Plan, vm: &MovedVm) -> String {
     while number >= 1024 {
         number /= 1024;
     }
-    let article = if matches!(number, 8 | 11 | 18 | 80..=89 | 800..=899) { "An" } else { "A" };
+    let article = if matches!(number, 8 | 11 | 18 | 80..=89 | 800..=899) { "an" } else { "a" };
     format!("{article} {memory} VM")
 }
 

@@ -60,7 +60,10 @@ fn describe(plan: &Plan, scenario: &Scenario, is_brief: bool) -> [String; 2] {
             .push("If the VM is busier than assumed, the migration may not finish.".to_owned());
     }
     let (total, pause) = (time(live.total.likely), time(live.downtime.likely));
-    [format!("Live migration takes {total}, and pauses the VM for {pause}."), sentences.join(" ")]
+    [
+        format!("Live migration takes about {total}, and pauses the VM for {pause}."),
+        sentences.join(" "),
+    ]
 }
 
 /// The name of a move by saved state. Only Microsoft's platforms have a quick migration.

@@ -1,7 +1,6 @@
 //! States what limits a live migration, and what would shorten it.
 
 use headroom_migration::speedup::{MigrationLimit, MigrationRemedy, Speedups};
-use headroom_model::base::words::capitalized;
 use headroom_model::model::{ClusterManager, Plan, PlatformId};
 use headroom_model::settings::transport::PARALLEL_STREAMS;
 use headroom_model::settings::transport::TransportOption;
@@ -12,7 +11,8 @@ use super::rounded::time;
 
 /// The limit, unless it is the link, and the change that helps most.
 pub fn limit_and_remedy(plan: &Plan, speedups: &Speedups) -> String {
-    let best = speedups.best().map(|best| remedy(plan, &best)).or_else(|| unused_smb_limit(plan));
+    let best = speedups.best().map(|best| remedy(plan, speedups, &best));
+    let best = best.or_else(|| unused_smb_limit(plan));
     Vec::from_iter(limit(plan, speedups).into_iter().chain(best)).join(" ")
 }
 
@@ -31,14 +31,15 @@ fn unused_smb_limit(plan: &Plan) -> Option<String> {
 }
 
 fn limit(plan: &Plan, speedups: &Speedups) -> Option<String> {
+    let probably = if speedups.is_limit_assumed { "probably " } else { "" };
     let subject = match speedups.limit {
         MigrationLimit::Link => return None,
         MigrationLimit::LinkShare => {
             let share = EffectiveNetwork::from_plan(plan).share.value;
-            let assumed = if speedups.is_limit_assumed { "an assumed " } else { "" };
-            return Some(format!("It gets {assumed}{share} of the bandwidth."));
+            let verb = if speedups.is_limit_assumed { "is assumed to get" } else { "gets" };
+            return Some(format!("Migration {verb} {share} of the link's bandwidth."));
         }
-        MigrationLimit::Connection => "The speed per connection",
+        MigrationLimit::Connection => "The top speed of each network connection",
         MigrationLimit::Tunnel if plan.platform == PlatformId::Proxmox => "The SSH tunnel",
         MigrationLimit::Tunnel => "The encrypted tunnel",
         MigrationLimit::Compression => "Compression",
@@ -46,26 +47,34 @@ fn limit(plan: &Plan, speedups: &Speedups) -> Option<String> {
             let network = EffectiveNetwork::from_plan(plan);
             let kind = if network.has_smb_limit() { "SMB" } else { "configured" };
             let rate = network.bandwidth_cap.value?;
-            return Some(format!("The {kind} bandwidth limit of {rate} decides the time."));
+            return Some(format!("The {kind} bandwidth limit of {rate} slows the copy."));
         }
-        MigrationLimit::Cap => "The bandwidth cap",
+        MigrationLimit::Cap => "The platform's default bandwidth limit",
         MigrationLimit::Storage => "The storage",
-        _ => return Some("A faster link would save under 10%.".to_owned()),
+        _ => return Some("A faster link would save less than 10% of that time.".to_owned()),
     };
-    let assumed = if speedups.is_limit_assumed { "assumed " } else { "" };
-    Some(format!("{subject} is the {assumed}limit."))
+    Some(format!("{subject} {probably}slows the copy."))
 }
 
 /// A change with its time.
-pub(super) fn remedy(plan: &Plan, remedy: &MigrationRemedy) -> String {
-    let total = time(remedy.total());
-    match remedy.transport() {
-        Some(option) => format!("{} would take {total}.", capitalized(&transport(plan, option))),
-        None => format!(
-            "At {} it would take {total}.",
-            links(plan, remedy.link_speed().unwrap_or_default())
-        ),
-    }
+pub(super) fn remedy(plan: &Plan, speedups: &Speedups, remedy: &MigrationRemedy) -> String {
+    // Only Windows has transports that replace one another, and the limit may have named this one.
+    let names_current = plan.platform.is_windows() && speedups.limit != MigrationLimit::Compression;
+    let change = match remedy.transport() {
+        Some(TransportOption::Insecure) => "Without encryption (insecure mode)".to_owned(),
+        Some(option) if names_current => {
+            let current = match TransportOption::from_plan(plan) {
+                current @ (TransportOption::Compression | TransportOption::Tcp) => {
+                    transport(plan, current)
+                }
+                current => current.label_on(plan.platform).to_owned(),
+            };
+            format!("With {} instead of {current}", transport(plan, option))
+        }
+        Some(option) => format!("With {}", transport(plan, option)),
+        None => format!("At {}", links(plan, remedy.link_speed().unwrap_or_default())),
+    };
+    format!("{change}, it would take {}.", time(remedy.total()))
 }
 
 /// A transport inside a sentence, with what it needs if the cluster may lack that.
@@ -80,7 +89,7 @@ pub(in crate::report) fn transport(plan: &Plan, option: TransportOption) -> Stri
                 Some(ClusterManager::OpenStack) => ", from OpenStack 2026.1",
                 _ => "",
             };
-            format!("{PARALLEL_STREAMS} connections (multifd{since})")
+            format!("{PARALLEL_STREAMS} parallel connections (multifd{since})")
         }
         _ if option.may_need_adapters(plan) => {
             format!("{} on RDMA adapters", option.label_on(plan.platform))

@@ -8,7 +8,7 @@ use headroom_model::settings::EffectiveNetwork;
 use headroom_model::units::{BitRate, significant};
 
 use crate::report::migration::limit::limit_and_remedy;
-use crate::report::migration::{effects, rounded_time};
+use crate::report::migration::{effects, pause, rounded_time};
 
 /// Compares the selected link speed with the others, which are sorted from slow to fast.
 pub fn takeaway(estimates: &[SpeedEstimate], selected: &SpeedEstimate) -> String {
@@ -40,6 +40,15 @@ pub fn takeaway(estimates: &[SpeedEstimate], selected: &SpeedEstimate) -> String
         };
     };
     limit_and_remedy(&selected.plan, speedups)
+}
+
+/// Explains the downtime of each method that can move the VM, in a paragraph for each.
+pub fn downtime_causes(estimates: &[SpeedEstimate], selected: &SpeedEstimate) -> Vec<String> {
+    let times = Vec::from_iter(estimates.iter().filter_map(SpeedEstimate::live_times));
+    let live = selected.live_times().and_then(|_| pause::live(&selected.plan, &times));
+    let saved = (selected.quick_time())
+        .and_then(|_| pause::saved_state(&selected.plan, selected.has_local_disks()));
+    live.into_iter().chain(saved).collect()
 }
 
 /// Explains why a migration is no faster at this link speed than at the next slower one.

@@ -3,6 +3,7 @@
 mod drain_chart;
 #[doc(hidden)]
 pub mod drains;
+mod methods;
 mod outage;
 mod ranges;
 mod safety;
@@ -21,6 +22,7 @@ use super::blocks::{Block, Details, Table};
 use crate::report::blocks::TextSection;
 
 pub use headroom_analysis::analysis::other_failure_tolerance;
+pub use methods::compare_methods;
 pub use outage::{describe_outage, outage};
 pub use update::{
     COLUMNS, RollingUpdateText, cluster_stop_rows, describe_maintenance_window, maintenance_window,

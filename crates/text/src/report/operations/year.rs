@@ -57,32 +57,37 @@ pub fn describe_year(analysis: &Analysis) -> Option<TextSection> {
     let resiliency_warning =
         timelines.first().and_then(|timeline| resiliency_period_warning(&timeline.detection));
     blocks.extend(resiliency_warning.map(Block::Note));
+    Some(TextSection { headline: with_caveats(headline(year), answers, timelines), blocks })
+}
+
+/// A headline, followed by what goes wrong in the worst failure, and by the condition of the figures.
+pub(super) fn with_caveats(headline: String, answers: &Answers, timelines: &[Timeline]) -> String {
+    let problem = worst(timelines).and_then(|worst| problem(&answers.cluster, &worst.result));
     let (quorum_and_storage, failures) = (&answers.ground, answers.cluster.failures);
     let health = quorum_and_storage.after(failures);
     let condition = (health.overall() == Health::IfElsewhere)
         .then(|| location_caveat(quorum_and_storage, health, failures));
-    let sentences = [headline(year)].into_iter().chain(problem).chain(condition);
-    Some(TextSection { headline: sentences.collect::<Vec<_>>().join(" "), blocks })
+    Vec::from_iter([headline].into_iter().chain(problem).chain(condition)).join(" ")
 }
 
-fn method_name(method: Method) -> &'static str {
+pub(super) fn method_name(method: Method) -> &'static str {
     match method {
         Method::Alone => "No cluster",
-        Method::Quick => "Quick migration and restart",
-        Method::Live => "Live migration and restart",
+        Method::Quick => "Host cluster with quick migration",
+        Method::Live => "Host cluster with live migration",
         Method::Guests => "Guest cluster",
     }
 }
 
 /// The yearly downtime with one method, or `None` if it cannot be calculated.
-fn method_result(year: &Year, wanted: Method) -> Option<&MethodYear> {
+pub(super) fn method_result(year: &Year, wanted: Method) -> Option<&MethodYear> {
     let mut methods = year.methods.iter();
     let (_, result) = methods.find(|(method, _)| *method == wanted)?;
     result.as_ref().ok()
 }
 
 /// The result for live migration if it is possible, or else for quick migration.
-fn best_migration_result(year: &Year) -> Option<&MethodYear> {
+pub(super) fn best_migration_result(year: &Year) -> Option<&MethodYear> {
     method_result(year, Method::Live).or(method_result(year, Method::Quick))
 }
 
@@ -132,7 +137,7 @@ fn headline(year: &Year) -> String {
 
 /// Formats the availability, down to the first digit that varies across its range. Adds decimals,
 /// up to six, to avoid rounding to 100%.
-fn availability_percent(downtime: &Range) -> String {
+pub(super) fn availability_percent(downtime: &Range) -> String {
     const MAX_DECIMALS: usize = 6;
     let percent = |time| 100.0 * availability(time);
     let likely = percent(downtime.likely);
@@ -246,7 +251,7 @@ fn method_table(year: &Year) -> Table {
     )
 }
 
-fn no_result_reason(reason: NoEstimate) -> &'static str {
+pub(super) fn no_result_reason(reason: NoEstimate) -> &'static str {
     match reason {
         NoEstimate::NoLiveMigration => "the platform has no live migration",
         NoEstimate::NothingRuns => "no VM runs",

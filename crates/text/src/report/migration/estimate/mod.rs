@@ -14,8 +14,9 @@ use headroom_model::units::BitRate;
 
 use super::answer::assumed_link;
 use super::impact::{brief_effect, effect, saved_move_name};
+use super::memory_share::MemoryShare;
 use super::rounded::{cell, time};
-use super::{evidence, limit};
+use super::{evidence, limit, pause};
 use crate::report::blocks::{Block, Cell, Row, Table, TextSection};
 
 pub use assumptions::{Assumption, assumptions};
@@ -49,7 +50,7 @@ pub fn describe(estimate: &Estimate) -> TextSection {
     let TextSection { headline, mut blocks } =
         answer(estimate, effect(&estimate.request.plan(), &estimate.main));
     blocks.extend(other_remedies(estimate).map(Block::Note));
-    blocks.extend(pause_note(&estimate.main).map(Block::Note));
+    blocks.extend(pause_note(estimate).map(Block::Note));
     blocks.extend(remedies::required_links(estimate).into_iter().skip(1).map(Block::Note));
     if estimate.idle_and_busy.is_some() {
         blocks.push(Block::Table(times_table(estimate)));
@@ -146,9 +147,11 @@ fn main_assumptions(estimate: &Estimate) -> Option<String> {
     if request.platform.is_none() {
         phrases.push(format!("{} (--platform)", plan.platform_facts().name));
     }
-    phrases.extend(assumed_link(&plan));
+    phrases.extend(assumed_link(&plan).map(|link| format!("{link} (--link-speed)")));
     if request.memory_in_use.is_none() && estimate.main.times.live.is_some() {
-        phrases.push(format!("{} in use (--in-use)", estimate.main.inputs.in_use));
+        let share = MemoryShare::new(&estimate.main.vm, plan.platform).phrase();
+        let amount = estimate.main.inputs.in_use;
+        phrases.push(format!("a VM that uses {share}, which is {amount} (--in-use)"));
     }
     (!phrases.is_empty()).then(|| format!("Assumes {}.", list(phrases, usize::MAX)))
 }
@@ -220,24 +223,18 @@ fn link_speed_table(scenario: &Scenario) -> Table {
     Table::new("By link speed", ["Link", "Pause", "Total time"], merged)
 }
 
-/// Explains a pause that changes by less than half although the total time changes by more.
-fn pause_note(scenario: &Scenario) -> Option<String> {
-    let mut finishing = scenario.links.iter().filter_map(|link| link.live);
-    let fastest = finishing.next_back()?;
-    let is_steady = finishing.any(|slower| {
-        slower.total.likely > fastest.total.likely.mul_f64(1.5)
-            && slower.downtime.likely < fastest.downtime.likely.mul_f64(1.5)
-    });
-    let note = "The pause hardly depends on the link, because the hypervisor copies until the rest \
-                fits its downtime limit.";
-    is_steady.then(|| note.to_owned())
+fn pause_note(estimate: &Estimate) -> Option<String> {
+    let finishing = estimate.main.links.iter().filter_map(|link| link.live);
+    let times = Vec::from_iter(finishing.map(|live| (live.total.likely, live.downtime.likely)));
+    pause::live(&estimate.request.plan(), &times)
 }
 
 /// The changes that help, other than the one in the headline.
 fn other_remedies(estimate: &Estimate) -> Option<String> {
     let (speedups, plan) = (estimate.speedups(&estimate.main)?, estimate.request.plan());
     let others = speedups.remedies.iter().filter(|remedy| Some(**remedy) != speedups.best());
-    let sentences: Vec<String> = others.map(|remedy| limit::remedy(&plan, remedy)).collect();
+    let sentences: Vec<String> =
+        others.map(|remedy| limit::remedy(&plan, &speedups, remedy)).collect();
     (!sentences.is_empty()).then(|| sentences.join(" "))
 }
 
