@@ -15,7 +15,8 @@ use headroom_solver::validate;
 
 use super::proposal::prefer_passing;
 use super::{
-    Answers, Assessment, Basis, blocking_rules, restarts, soft_affinity, tested_placement,
+    Answers, Assessment, Basis, blocking_rules, questioned_hosts, restarts, soft_affinity,
+    tested_placement,
 };
 use crate::migration::timeout;
 use crate::scheduler::{CheckedPlacement, Simulator};
@@ -38,6 +39,16 @@ pub fn decide_target(
     checked: &[CheckedPlacement],
 ) -> Assessment {
     Decision::new(plan, effort, Some(failures), checked).run()
+}
+
+impl Answers {
+    /// Lets the hosts that may not belong to the cluster pass a requirement that is met without them.
+    pub(super) fn test_without_questioned_hosts(&mut self, plan: &Plan, effort: Effort) {
+        let without = questioned_hosts::remove(plan).and_then(|plan| decide(&plan, effort).answers);
+        if without.is_some_and(|answers| answers.summary().unmet(false).next().is_none()) {
+            self.findings.excuse_questioned_hosts();
+        }
+    }
 }
 
 /// The inputs and the side results of one assessment.
@@ -89,6 +100,7 @@ impl<'a> Decision<'a> {
         let (cluster, effort) = (&answers.cluster, self.short_effort);
         answers.headroom = placement::headroom(cluster, cluster.failures, &answers.planned, effort);
         answers.derive_results(plan, &self.checked, effort);
+        answers.test_without_questioned_hosts(plan, self.full_effort);
         self.problems.extend(timeout::warnings(plan, &answers.migration));
         answers
     }

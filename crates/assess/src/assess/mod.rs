@@ -25,6 +25,7 @@ pub mod failure_count;
 pub mod memory_target;
 pub mod memory_totals;
 mod proposal;
+mod questioned_hosts;
 mod refinement;
 pub mod restart_headroom;
 mod restarts;

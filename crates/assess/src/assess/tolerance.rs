@@ -269,6 +269,7 @@ impl Answers {
             other.planned = placement::plan(&other.cluster, failures, effort.to_decide(&plan));
         }
         other.evaluate_checks_with(&plan, checked, effort);
+        other.test_without_questioned_hosts(&plan, effort);
         if failures > 0 && other.summary().status == SummaryStatus::Safe {
             other.check_one_more(&plan, effort);
         }

@@ -521,9 +521,9 @@ problems! {
         OPEN_QUOTE = 3401, [Error, Warning],
             "A quoted cell is not closed (error), or has text after its closing quote (warning).",
             "Fix the quotation marks.";
-        AMBIGUOUS_TABLE = 3402, [Error],
-            "The rows of a table could be either hosts or VMs.",
-            "Name the first column “Host” or “VM”.";
+        AMBIGUOUS_TABLE = 3402, [Error, Warning],
+            "The rows of a table could be either hosts or VMs. This is only a warning if they are read as hosts.",
+            "Name the first column “Host” or “VM”, or choose in the import preview or with --read-as.";
         MISSING_COLUMN = 3403, [Error, Warning],
             "A table lacks a size column. This is only a warning if hosts lack just memory or just cores, or if \
              another table has the VMs.",
@@ -601,18 +601,23 @@ problems! {
             "Some hosts are offline, so their quorum votes count as missing.",
             "Remove hosts that are no longer in the cluster.";
         INCOMPLETE = 3427, [Error, Warning],
-            "The inventory lacks pages, sizes, nodes, VMs or secondary copies that it refers to. This is an error if \
-             no VM remains.",
-            "Add the files that the message names.";
+            "A table or sheet that may list hosts or VMs is left out, or the inventory lacks pages, sizes, nodes, VMs \
+             or secondary copies that it refers to. This is an error if no VM remains.",
+            "For a table or sheet, choose its meaning in the import preview, or add the --read-as option that the \
+             message names. For missing data, export the whole cluster again, or add the files that the message names.";
         DOUBTFUL_HOST = 3428, [Warning],
-            "A host row may be a total, or an unrecognized column may mark hosts as out of service.",
-            "Remove the row, or name the column “In service” or “Maintenance”.";
+            "A host row may be a total or another kind of server, or a column may mark hosts as out of service.",
+            "Remove the row, or name the column “In service” or “Maintenance”. If all hosts are in service, ignore the \
+             column in the import preview or with --read-as.";
         UNCLEAR_CLUSTERS = 3429, [Warning],
-            "Several host tables are assumed to describe one cluster.",
-            "Add a Cluster column.";
+            "Several host tables, or the groups of hosts in a column, are assumed to form one cluster.",
+            "Add a Cluster column. If the message names a column, you can also ignore it in the import preview or with \
+             --read-as.";
         SEVERAL_IN_NAME = 3430, [Warning],
-            "A name such as db[1-4] may stand for several hosts or VMs, but counts as one.",
-            "Add a Count column, or expand the name in the import preview.";
+            "A name such as db[1-4], or a role with several names in another column, may stand for several hosts or \
+             VMs, but counts as one.",
+            "Add a Count column, or expand the name in the import preview. Another column can be ignored there, or with \
+             --read-as.";
         HA_IS_OFF = 3431, [Warning],
             "HA is disabled, or protects no VM.",
             "Enable HA.";
@@ -630,7 +635,8 @@ problems! {
             "Collect the cluster with the current script.";
         NEEDS_INSPECTION = 3436, [Warning],
             "The cluster has something that no inventory describes fully, so a new import gives the same finding.",
-            "Check it on the cluster, then remove the import note from the plan.";
+            "Check it on the cluster. Then mark the import note as resolved, in the web app under Inventory → Import \
+             notes, or with an option such as --set \"importNotes[storage].result=read\".";
         WITNESS_IS_DOWN = 3437, [Warning],
             "The cluster's witness is not online, so it has no vote.",
             "Repair the witness.";

@@ -14,6 +14,7 @@ const WITNESS_IS_DOWN: u32 = 3437;
 const MEMORY_TIERING: u32 = 3446;
 const NEW_STORAGE: u32 = 3471;
 const INCOMPLETE: u32 = 3427;
+const DOUBTFUL_HOST: u32 = 3428;
 const ASSUMED_HARMLESS: u32 = 3479;
 const HOST_USAGE: u32 = 3481;
 const ASSUMED_COUNTS: u32 = 3485;
@@ -211,6 +212,14 @@ impl ImportNote {
         self.code == Some(INCOMPLETE)
             && self.result != NoteResult::Read
             && self.part() != Some(PlanPart::Hosts)
+    }
+
+    /// Whether the note asks if its hosts belong to the cluster, and is not resolved.
+    #[doc(hidden)]
+    pub fn questions_hosts(&self) -> bool {
+        self.code == Some(DOUBTFUL_HOST)
+            && self.result == NoteResult::Unread
+            && !self.hosts.is_empty()
     }
 
     /// Whether the note reports a witness that exists, but is not online.

@@ -101,10 +101,11 @@ fn unknown_vms_sentence(plan: &Plan, stated: &Stated) -> Option<String> {
     })
 }
 
-/// Whether a finding of the input leaves the inventory of `plan` unconfirmed.
+/// Whether a finding of the input about the inventory makes `plan` fail every requirement.
 pub(super) fn has_open_finding(plan: &Plan, input: &Plan) -> bool {
     input.import_notes.iter().any(|note| {
         (note.check, note.result) == (CheckKind::Inventory, NoteResult::Unread)
+            && !note.questions_hosts()
             && !plan.import_notes.iter().any(|old| resolves(old, note))
     })
 }
@@ -173,7 +174,16 @@ pub(super) fn resolves(old: &ImportNote, new: &ImportNote) -> bool {
     }
     // The text names only the first few subjects, so it changes when their number does.
     let is_identical = (&old.text, &old.vms, &old.hosts) == (&new.text, &new.vms, &new.hosts);
-    is_identical || has_shrunk(&old.vms, &new.vms) || has_shrunk(&old.hosts, &new.hosts)
+    is_identical
+        || adds_place(old, new)
+        || has_shrunk(&old.vms, &new.vms)
+        || has_shrunk(&old.hosts, &new.hosts)
+}
+
+/// Whether `new` only adds a sentence on where to find the cell, which stored notes may lack.
+fn adds_place(old: &ImportNote, new: &ImportNote) -> bool {
+    let texts = old.text.as_deref().zip(new.text.as_deref());
+    texts.and_then(|(old, new)| new.strip_prefix(old)).is_some_and(|rest| rest.starts_with(" See"))
 }
 
 /// Whether `new` has some of the names in `old`, but not all, and no others.

@@ -36,13 +36,15 @@ use super::restrictions::release_bound_vms;
 use super::search::Goal;
 use super::tied_vms::{expects_restart, may_need_device};
 
-/// Whether VMs or hosts may be missing. Missing vCPU counts alone do not suggest that.
+/// Whether VMs or hosts may be missing. Neither missing vCPU counts nor a format without host
+/// states suggest that.
 pub(crate) fn may_lack_inventory(plan: &Plan, summary: &Summary) -> bool {
     let mut doubts = plan
         .findings()
         .filter(|note| note.check == CheckKind::Inventory && note.result != NoteResult::Read);
-    let lacks_only_vcpus = doubts.clone().count() > 0 && doubts.all(ImportNote::is_about_vcpus);
-    !summary.state(CheckKind::Inventory).is_acceptable() && !lacks_only_vcpus
+    let lacks_only_details =
+        doubts.clone().count() > 0 && doubts.all(|note| subject(note) != CheckKind::Inventory);
+    !summary.state(CheckKind::Inventory).is_acceptable() && !lacks_only_details
 }
 
 /// Returns the hosts that protected VMs need, and enables HA.
@@ -247,7 +249,12 @@ fn is_unread(note: &ImportNote) -> bool {
 
 /// The check whose input a note is about.
 fn subject(note: &ImportNote) -> CheckKind {
-    if note.is_about_vcpus() { CheckKind::Cpu } else { note.check }
+    match note.check {
+        _ if note.is_about_vcpus() => CheckKind::Cpu,
+        // Such a format lists every host, but not which of them are up.
+        CheckKind::Inventory if note.is_gap() => CheckKind::Quorum,
+        check => check,
+    }
 }
 
 /// The fix for a note that a new import would repeat.

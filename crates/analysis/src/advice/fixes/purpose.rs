@@ -352,13 +352,13 @@ impl Fix {
             }
             Fix::ConfirmDiskSpace => "Enter the type and the drives of the new storage.".to_owned(),
             Fix::Inspect { check, finding } if finding.is_empty() => format!(
-                "Check the import note about the {} check on the cluster, and remove it if it \
-                 blocks no restart.",
+                "Check the import note about the {} check on the cluster, and mark it as \
+                 resolved if it blocks no restart.",
                 check.word().phrase
             ),
             Fix::Inspect { finding, .. } => format!(
-                "Check this on the cluster, and remove its import note if it blocks no restart: \
-                 {finding}"
+                "Check this on the cluster, and mark its import note as resolved if it blocks no \
+                 restart: {finding}"
             ),
             Fix::CorrectFinding(kind) => format!(
                 "Correct what the import found for the {} check, and import the cluster again.",

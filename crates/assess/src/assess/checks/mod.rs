@@ -35,7 +35,7 @@ use headroom_model::base::access_gap::AccessGap;
 use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
 use headroom_model::base::words::capitalized;
-use headroom_model::model::{CheckKind, ImportNote, MemoryBasis, Plan};
+use headroom_model::model::{CheckKind, ImportNote, MemoryBasis, NoteResult, Plan};
 use headroom_model::settings::Effort;
 use headroom_model::settings::choices::Choice;
 use headroom_solver::cluster::{Cluster, HostIndex, Placement};
@@ -138,6 +138,13 @@ impl Findings {
             return Findings { warnings: self.warnings.clone(), ..Findings::new(plan, &[]) };
         }
         Findings::new(plan, &validate::check(plan).problems)
+    }
+
+    /// Keeps the notes about hosts that may not belong to the cluster from failing a requirement.
+    pub(super) fn excuse_questioned_hosts(&mut self) {
+        for note in self.notes.iter_mut().filter(|note| note.questions_hosts()) {
+            note.result = NoteResult::NotExported;
+        }
     }
 
     /// Whether the plan has a warning with this code.

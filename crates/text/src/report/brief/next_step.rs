@@ -1,9 +1,12 @@
 //! The free fix, the condition, or what else to do.
 
+use std::collections::BTreeSet;
+
 use headroom_analysis::advice::fixes::{Action, Fix};
 use headroom_analysis::analysis::overview::{Overview, SecondPlan};
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::model::{ImportNote, Plan, Witness};
+use headroom_model::settings::choices::Choice;
 
 use super::AdviceName;
 use crate::report::advice::fix_summary::purchase_caution;
@@ -14,11 +17,9 @@ const NEXT_STEP: &str = "Next step";
 /// The label and the text. Without `advice`, the text does not refer to it.
 pub fn next_step(overview: Overview, advice: Option<AdviceName>) -> Option<(String, String)> {
     let (label, text) = match overview.second_plan() {
-        Some(second) if is_inspection(second.fix()) => (
-            NEXT_STEP,
-            "Check this on the cluster, and remove its import note if it blocks no restart."
-                .to_owned(),
-        ),
+        Some(second) if is_inspection(second.fix()) => {
+            (NEXT_STEP, inspection_step(second.fix(), advice))
+        }
         Some(second) => second_plan_step(second, advice),
         None => (NEXT_STEP, other_step(overview, advice)?),
     };
@@ -37,9 +38,27 @@ pub(super) fn fix_text(overview: Overview, advice: AdviceName) -> Option<FixText
     (!is_inspection(fix) && !is_acceptance(fix, &text)).then_some(text)
 }
 
-/// Whether it only asks to verify a finding, which is already on the screen.
+/// Whether it only asks to verify findings, which are already on the screen.
 fn is_inspection(fix: &Action) -> bool {
-    fix.steps.is_empty() && matches!(fix.fixes[..], [Fix::Inspect { .. }])
+    fix.steps.is_empty()
+        && !fix.fixes.is_empty()
+        && fix.fixes.iter().all(|fix| matches!(fix, Fix::Inspect { .. }))
+}
+
+/// Asks to verify the findings, and tells how to record the result.
+fn inspection_step(fix: &Action, advice: Option<AdviceName>) -> String {
+    let options = fix.fixes.iter().filter_map(|fix| match fix {
+        Fix::Inspect { check, .. } => {
+            Some(format!("--set \"importNotes[{}].result=read\"", check.word().key))
+        }
+        _ => None,
+    });
+    let how = if advice == Some(AdviceName::Option) {
+        format!("add {}", Vec::from_iter(BTreeSet::from_iter(options)).join(" "))
+    } else {
+        "select “Mark as resolved” under Inventory → Import notes in the web app".to_owned()
+    };
+    format!("Check this on the cluster. If it blocks no restart, {how}.")
 }
 
 /// Whether it only lets some VMs stay down.
