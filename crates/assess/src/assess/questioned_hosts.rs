@@ -3,7 +3,7 @@
 //! Invariant: those hosts stop failing a requirement only if the cluster meets it without all of
 //! them together. The inventory stays unconfirmed either way.
 
-use headroom_model::edit::hosts::remove_host;
+use headroom_model::edit::remove_host;
 use headroom_model::model::{HostGroup, Plan, Power};
 
 /// The plan without those hosts and their notes. `None` if it has none, or if one runs a VM.
