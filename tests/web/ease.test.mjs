@@ -95,7 +95,7 @@ test('dialogs that are cancelled leave nothing behind, and the focus where it wa
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     assert.ok(await opener.evaluate((button) => button === document.activeElement), words);
   };
-  const all = async () => { for (const words of ['Share', 'Export…', 'Keyboard shortcuts']) await cancel(words); };
+  const all = async () => { for (const words of ['Share', 'Export…', 'Help']) await cancel(words); };
   await all();
   const before = await counted();
   for (let time = 0; time < 20; time += 1) await all();
@@ -142,7 +142,7 @@ test('without a mouse one gets to everything in a few steps', async (t) => {
   // Past the rows, where a letter is no text.
   await tabTo('main button:not(.rows *)', 4);
   await press(page, '?');
-  const keys = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
+  const keys = page.getByRole('dialog', { name: 'Help' });
   await keys.waitFor();
   await press(page, 'Escape');
   await keys.waitFor({ state: 'detached' });

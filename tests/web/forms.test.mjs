@@ -59,12 +59,13 @@ test('no form loses an edit that arrives before the next render', async (t) => {
     for (let pass = 0; pass < PASSES; pass += 1) {
       if (pass > 0) await chooseFromMenu(page, 'Check another cluster…');
       await page.getByText('This is an example.').waitFor();
-      const hosts = [12, 384 + pass, 48, 10, 768, 64];
+      const hosts = [12, 384 + pass, 48];
       const vms = [10 + pass, 12, 10, 24, 32, 12, 11, 96, 16];
       await page.locator('#host-size-1-count').selectText();
       await session.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
-      // A button follows each table.
-      await typeSteadily(session, [...hosts, '', ...vms, '', 25].join('\t'));
+      // A button follows each table, and each of several rows.
+      const rows = [0, 3, 6].flatMap((first) => [...vms.slice(first, first + 3), '']);
+      await typeSteadily(session, [...hosts, '', ...rows, '', 25].join('\t'));
       await session.send('Emulation.setCPUThrottlingRate', { rate: 1 });
 
       await page.waitForFunction(() => globalThis.storedPlan()?.includes('"linkGigabitsPerSecond":25'));
@@ -76,7 +77,7 @@ test('no form loses an edit that arrives before the next render', async (t) => {
   });
 
   for (const [view, texts] of [
-    ['overview', { 'host-size-1-count': '3', 'host-size-2-count': '2', 'size-2-count': '5', 'size-3-count': '2' }],
+    ['overview', { 'host-size-1-count': '3', 'host-size-1-cores': '24', 'size-2-count': '5', 'size-3-count': '2' }],
     ['plan', { 'host-0-hosts---cores': '40', 'host-1-hosts---cores': '56' }],
     ['add', { 'new-vms-0-0': 'web', 'new-vms-0-1': '12', 'growth-memory': '24 GiB', 'growth-vcpus': '6' }],
     ['migration', { 'estimate-memory': '48', 'estimate-in-use': '20', 'estimate-link': '40' }],
@@ -167,7 +168,7 @@ test('sizes that are deleted or added before the app has started stay so', OPTIM
   for (const name of ['Delete VM size 2', 'Delete VM size 3', 'Add a host size']) await page.getByRole('button', { name }).click();
   await start();
   await page.locator('.top').getByText('4 hosts · 20 VMs').waitFor();
-  await page.getByLabel('Host size 3: Count').waitFor();
+  await page.getByLabel('Host size 2: Count').waitFor();
 });
 
 test('the texts, the selection and a file chooser from before the app has started are kept', OPTIMIZED_ONLY, async (t) => {

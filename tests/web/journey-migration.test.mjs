@@ -48,6 +48,8 @@ test('a 64 GiB SQL VM at 10 and 25 GbE, and by quick migration', async (t) => {
   });
 
   await t.test('gives the same result to a recipient on another platform', async () => {
+    await page.goto('about:blank');
+    await page.goto(`${served.url}#/calculator&memory=64&workload=database-write`);
     await page.getByRole('button', { name: 'Edit' }).click();
     await page.getByLabel('Number of links').fill('2');
     await page.getByLabel('Storage throughput').pressSequentially('2 GB/s');

@@ -256,8 +256,7 @@ test('saved work', async (t) => {
       await page.goto(served.url + hash);
       for (const tab of [page, await open(hash)]) {
         await warning(tab).getByText('is not available in this browser').waitFor();
-        await viewOf(tab, 'start').waitFor();
-        await tab.locator('.quick-form').getByText('This is an example.').waitFor();
+        assert.equal(await tab.locator('.verdict, .quick-form').count(), 0);
         assert.equal(await hashOf(tab), hash);
       }
       await page.goBack();

@@ -59,6 +59,8 @@ for (const [name, options] of Object.entries(BROWSERS)) {
     const served = await servePage(t);
     const page = await openFreshProfile(t, options(), served.url);
     await page.select('#quick-platform', 'hyper-v-2025');
+    await page.click('#host-size-add');
+    await read(page, '.vm-sizes:has(#host-size-2-count:focus)', /Count/);
     for (const [id, text] of Object.entries(FIELDS)) {
       await page.focus(`#${id}`);
       await page.evaluate(() => document.activeElement.select());

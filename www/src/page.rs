@@ -34,8 +34,8 @@ pub enum Opened {
     Settings,
     /// The example plans.
     Examples,
-    /// The keyboard shortcuts.
-    Keys,
+    /// The statuses, terms, limits and keyboard shortcuts.
+    Help,
 }
 
 /// The destination of a link.

@@ -123,7 +123,12 @@ pub fn App(props: &AppProps) -> Html {
                         event.prevent_default();
                     }
                 }
-                WindowEvent::Help => open_dialog.set(Some(Opened::Keys)),
+                WindowEvent::Help => open_dialog.set(Some(Opened::Help)),
+                WindowEvent::ViewShortcut(letter) => {
+                    if let Some(key) = shortcut(letter) {
+                        navigation::open_view(&autosaver.model(), key, &dispatch);
+                    }
+                }
                 event => handle_event(event, &dispatch),
             });
             dom::request_early_input();
@@ -187,11 +192,6 @@ fn handle_event(event: WindowEvent, dispatch: &Callback<Action>) {
             None => dispatch.emit(Action::open_text(&text, "the pasted text")),
         },
         WindowEvent::PastedIntoImport(text) => dispatch.emit(Action::ExtendImport(text)),
-        WindowEvent::ViewShortcut(letter) => {
-            if let Some(key) = shortcut(letter) {
-                dispatch.emit(Action::Navigate(address::view_state().with_view(key)));
-            }
-        }
         WindowEvent::NewVersion => {
             let notice = Notice::note("A new version of Headroom is available.");
             dispatch.emit(Action::Notify(notice.with_button(NoticeButton::NewVersion)));
@@ -200,6 +200,7 @@ fn handle_event(event: WindowEvent, dispatch: &Callback<Action>) {
         | WindowEvent::StorageChanged(..)
         | WindowEvent::VisibilityChanged
         | WindowEvent::Closing(_)
+        | WindowEvent::ViewShortcut(_)
         | WindowEvent::Help => {}
     }
 }

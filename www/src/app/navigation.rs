@@ -1,36 +1,32 @@
 //! The sidebar, which is a bottom bar on phones, and the heading and tabs of the open view.
 
+use headroom::model::Plan;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
 use super::deferred::Loading;
+use crate::browser::address;
 use crate::browser::dom::on_arrow_key;
 use crate::kit::WorkerError;
-use crate::kit::{Icon, roving_tabindex};
-use crate::page::Page;
-use crate::routes::{CALCULATOR, Route, Section};
+use crate::kit::{Icon, roving_tabindex, sends};
+use crate::page::{Opened, Page};
+use crate::routes::{self, CALCULATOR, Route, Section};
+use crate::shared::Shared;
 use crate::state::sizing::is_only_sizing;
+use crate::state::{Action, Model, STARTER_LINK};
 use crate::views::{overview, problems, proposal_banner, verdict};
 
 /// The name, the subtitle and the icon of a link in the sidebar.
 type SidebarEntry = (&'static str, &'static str, Icon);
 
-/// The sidebar entries shown while no cluster is open, each with the key of its view.
-const TASKS: [(&str, SidebarEntry); 3] = [
-    ("new", ("Check", "Can I lose a host?", Icon::Shield)),
-    ("calculator", ("Migration", "How long is a VM down?", Icon::Migrate)),
-    ("size", ("Sizing", "How many hosts to buy?", Icon::Add)),
-];
-
-/// The sidebar.
+/// The sidebar. It has the same sections whether or not a cluster is open.
 pub fn sidebar(page: Page<'_>) -> Html {
-    let current = page.model.route();
-    let section_link = |section: Section| {
-        let key = section.routes().next().map_or("", |route| route.key);
-        link(page, key, current.section == section, section_entry(section))
+    let model = page.model;
+    let cluster = match first_of_fleet(model) {
+        _ if model.has_cluster() => super::top_bar::cluster_name(model),
+        Some((_, plan)) => plan.name.clone(),
+        None => "Example".to_owned(),
     };
-    let task_link = |(key, entry)| link(page, key, current.key == key, entry);
-    let has_cluster = page.model.has_cluster();
     html! {
         <aside class="side" aria-label="Headroom">
             <p class="brand">
@@ -40,18 +36,47 @@ pub fn sidebar(page: Page<'_>) -> Html {
                 { "Headroom" }
             </p>
             <nav aria-label="Sections">
-                if page.model.clusters.is_some() {
-                    <div class="fleet-entry">{ section_link(Section::Fleet) }</div>
+                if model.clusters.is_some() {
+                    <div class="fleet-entry">{ link(page, Section::Fleet) }</div>
                 }
-                if has_cluster {
-                    <p class="group">{ super::top_bar::cluster_name(page.model) }</p>
-                    { for Section::CLUSTER_SECTIONS.map(section_link) }
-                } else {
-                    { for TASKS.map(task_link) }
-                }
+                <p class="group">{ cluster }</p>
+                { for Section::CLUSTER_SECTIONS.map(|section| link(page, section)) }
             </nav>
+            <button type="button" id="help" aria-haspopup="dialog" onclick={sends(page.open, Opened::Help)}>
+                { Icon::Help.html() }{ "Help " }<small>{ concat!("Version ", env!("CARGO_PKG_VERSION")) }</small>
+            </button>
             <p class="foot">{ Icon::Lock.html() }<small>{ "Runs in your browser." }<br />{ "Nothing is uploaded." }</small></p>
         </aside>
+    }
+}
+
+/// The ID and the plan of the first cluster in the open fleet.
+fn first_of_fleet(model: &Model) -> Option<(String, Shared<Plan>)> {
+    model.clusters.as_ref()?.plans_by_id().next()
+}
+
+/// The URL fragment that opens a view on another plan than the open one, if it needs that.
+///
+/// Without an open cluster, views show the first one of the fleet, or else the example of the
+/// first screen. That screen is the example's overview.
+fn fragment_with_cluster(model: &Model, key: &str) -> Option<String> {
+    let is_overview = key == "overview";
+    if model.has_cluster() {
+        return (is_overview && model.document().is_starter()).then(|| "/new".to_owned());
+    }
+    routes::find(key).filter(|route| route.needs_cluster)?;
+    Some(match first_of_fleet(model) {
+        Some((id, _)) => format!("id={id}&/{key}"),
+        None if is_overview => "/new".to_owned(),
+        None => format!("{STARTER_LINK}&/{key}"),
+    })
+}
+
+/// Opens a view as its link in the sidebar does.
+pub fn open_view(model: &Model, key: &str, dispatch: &Callback<Action>) {
+    match fragment_with_cluster(model, key) {
+        Some(fragment) => address::navigate(&fragment),
+        None => dispatch.emit(Action::Navigate(address::view_state().with_view(key))),
     }
 }
 
@@ -72,10 +97,26 @@ fn section_entry(section: Section) -> SidebarEntry {
     (section.title(), subtitle, icon)
 }
 
-fn link(page: Page<'_>, key: &'static str, is_current: bool, entry: SidebarEntry) -> Html {
-    let (name, subtitle, icon) = entry;
+fn link(page: Page<'_>, section: Section) -> Html {
+    let (model, (name, subtitle, icon)) = (page.model, section_entry(section));
+    let key = section.routes().next().map_or("", |route| route.key);
+    let is_current = match model.route().section {
+        _ if model.is_unknown_address() => false,
+        Section::Start => {
+            section == Section::Overview && !model.has_cluster() && model.clusters.is_none()
+        }
+        current => current == section,
+    };
+    let (href, onclick) = match fragment_with_cluster(model, key) {
+        // Following the address would clear the form.
+        Some(fragment) if is_current && model.route().section == Section::Start => {
+            (format!("#{fragment}"), Some(page.on_link("new")))
+        }
+        Some(fragment) => (format!("#{fragment}"), None),
+        None => (page.href(key), Some(page.on_link(key))),
+    };
     html! {
-        <a href={page.href(key)} aria-current={is_current.then_some("page")} onclick={page.on_link(key)}>
+        <a {href} aria-current={is_current.then_some("page")} {onclick}>
             { icon.html() }
             <span><span>{ name }</span>if !subtitle.is_empty() { <small>{ subtitle }</small> }</span>
         </a>
@@ -124,6 +165,9 @@ fn heading(page: Page<'_>, current: &'static Route) -> Html {
 
 /// The open view under its heading.
 pub fn view(page: Page<'_>, deferred: Loading) -> Html {
+    if page.model.is_unknown_address() {
+        return super::notices::missing_plan(page);
+    }
     let route = page.model.route();
     let problems_if = |is_shown: bool| is_shown.then(|| problems(page, route.key));
     // Problems follow a form, so that nothing moves while the user types. The overview places its own.

@@ -106,6 +106,21 @@ fn on_offer(page: Page<'_>, offer: NoticeButton, index: usize) -> Callback<Mouse
     }
 }
 
+/// The whole view for a URL with the ID of a plan or fleet that this browser lacks.
+pub fn missing_plan(page: Page<'_>) -> Html {
+    html! {
+        <section class="card empty-state" aria-label="About this address">
+            <span class="emblem">{ Icon::Link.html() }</span>
+            <h1>{ "The cluster in this address is not available in this browser" }</h1>
+            <p>
+                { "It was saved in another browser, or deleted. Ask the sender to use Share, which \
+                   puts the whole cluster into a link." }
+            </p>
+            <a class="button" href={page.href("new")} onclick={page.on_link("new")}>{ "Check my cluster" }</a>
+        </section>
+    }
+}
+
 /// The banner for a URL that does not contain the plan or fleet that its sender had open.
 pub fn address_warning(page: Page<'_>) -> Html {
     let model = page.model;
@@ -114,10 +129,7 @@ pub fn address_warning(page: Page<'_>) -> Html {
     };
     let no_cluster = "The address contains no cluster.";
     let (result, reason) = match warning {
-        AddressWarning::Unknown(_) => (
-            "The cluster in this address is not available in this browser.",
-            "It was saved in another browser, or deleted.",
-        ),
+        AddressWarning::Unknown(_) => return Html::default(),
         AddressWarning::NoFleet => ("These are your own clusters.", no_cluster),
         AddressWarning::NoPlan(Origin::Own) => ("This is your own plan.", no_cluster),
         AddressWarning::NoPlan(Origin::Shared) => {
@@ -131,10 +143,8 @@ pub fn address_warning(page: Page<'_>) -> Html {
         <section class="address-warning no-print" aria-label="About this address">
             { Icon::Info.html() }
             <p><b>{ result }</b>{ format!(" {reason} Ask the sender to use Share.") }</p>
-            if !model.is_unknown_address() {
-                <button type="button" class="quiet" onclick={sends(page.dispatch, Action::DismissWarning)}
-                    aria-label="Hide this note">{ "✕" }</button>
-            }
+            <button type="button" class="quiet" onclick={sends(page.dispatch, Action::DismissWarning)}
+                aria-label="Hide this note">{ "✕" }</button>
         </section>
     }
 }

@@ -57,7 +57,7 @@ pub fn bar(page: Page<'_>) -> Html {
                     <a class="button" href={page.href("short")} onclick={page.on_link("short")}>{ Icon::Report.html() }<span>{ "Report" }</span></a>
                     <button type="button" onclick={sends(page.open, Opened::Share)}>{ Icon::Share.html() }<span>{ "Share" }</span></button>
                 </div>
-            } else if section == Section::Start {
+            } else if section == Section::Start && !model.is_unknown_address() {
                 <span class="pill info">{ "Example" }</span>
                 <p class="purpose">
                     <b>{ "Headroom" }</b>{ " shows how many hosts your cluster can lose" }

@@ -2,9 +2,9 @@
 
 mod examples;
 pub mod exports;
+mod help;
 mod hosted_address;
 pub mod import;
-mod keys;
 mod settings;
 pub mod share;
 pub mod unsaved;
@@ -39,7 +39,7 @@ pub fn dialog(opened: Opened, page: Page<'_>, on_close: Callback<()>) -> Html {
         }
         Opened::Settings => html! { <settings::Settings {plan} {dispatch} {on_close} /> },
         Opened::Examples => html! { <examples::Examples {plan} {dispatch} {on_close} /> },
-        Opened::Keys => keys::keys(on_close),
+        Opened::Help => help::help(on_close),
     }
 }
 

@@ -11,6 +11,7 @@ pub enum Icon {
     Copy,
     Dropdown,
     Gauge,
+    Help,
     Home,
     Info,
     Layers,
@@ -44,6 +45,9 @@ impl Icon {
             Icon::Copy => "M9 9h11v11H9zM5 15H4V4h11v1",
             Icon::Dropdown => "m6 9 6 6 6-6",
             Icon::Gauge => "M3.5 18a10 10 0 1 1 17 0M12 14l4-5",
+            Icon::Help => {
+                "M12 2.5a9.5 9.5 0 1 0 0 19 9.5 9.5 0 0 0 0-19zM9 9.5a3 3 0 1 1 3 3v1M12 17v.1"
+            }
             Icon::Home => "M4 11l8-7 8 7v9h-5v-6H9v6H4z",
             Icon::Info => "M12 2.5a9.5 9.5 0 1 0 0 19 9.5 9.5 0 0 0 0-19zM12 11v5M12 8v.1",
             Icon::Layers => "m12 3 9 5-9 5-9-5zM3 12.5l9 5 9-5M3 17l9 5 9-5",

@@ -119,7 +119,7 @@ pub fn PlanMenu(props: &PlanMenuProps) -> Html {
                 }
                 <ul>
                     <li><ThemeButton /></li>
-                    { item("Keyboard shortcuts", sends(&props.open, Opened::Keys)) }
+                    { item("Help", sends(&props.open, Opened::Help)) }
                     if *has_single_file {
                         <li><a class="button" href="./headroom.html" download="headroom.html">{ "Download Headroom as one file" }</a></li>
                     }

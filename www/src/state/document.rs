@@ -92,7 +92,7 @@ impl Document {
     }
 
     /// Whether it is the unedited example of the form.
-    pub(super) fn is_starter(&self) -> bool {
+    pub fn is_starter(&self) -> bool {
         self.link.as_deref() == Some(STARTER_LINK)
     }
 

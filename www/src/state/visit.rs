@@ -35,6 +35,6 @@ pub enum AddressWarning {
     NoPlan(Origin),
     /// The URL identifies no fleet, so the user's own is shown.
     NoFleet,
-    /// This browser does not have the plan or the fleet, so the start page is shown.
+    /// This browser does not have the plan or the fleet, so only a notice is shown.
     Unknown(Place),
 }

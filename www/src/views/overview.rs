@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::start::{self, ClusterDescription, ClusterForm};
+use super::start::{self, ClusterDescription, ClusterForm, DropZone};
 use super::three_answers::{self, Shown};
 use super::{Page, problems, verdict};
 use crate::kit::Card;
@@ -23,7 +23,11 @@ pub fn overview(page: Page<'_>, fixes: fn(Page<'_>, &ReportAnswers) -> Html) -> 
                 if has_form {
                     <ClusterForm draft={model.form_draft()} dispatch={page.dispatch} />
                 }
-                <div class="three-answers">{ if is_new { introduction(page) } else { answers(page, has_form) } }</div>
+                <div class="three-answers">
+                    { if is_new { introduction(page) } else { answers(page, has_form) } }
+                    // The example's answers would move it when they arrive.
+                    if is_new && model.starter.is_some() { <DropZone dispatch={page.dispatch} /> }
+                </div>
             </div>
             if let Some(answers) = model.answers().filter(|_| !is_new) {
                 <div class={classes!("stack", "advice", verdict::age_class(model))}>
@@ -34,9 +38,7 @@ pub fn overview(page: Page<'_>, fixes: fn(Page<'_>, &ReportAnswers) -> Html) -> 
                     }
                 </div>
             }
-            if is_new {
-                <div class="cols2">{ start::drop_zone() }{ start::hints(page.dispatch) }</div>
-            } else if !has_errors(page) {
+            if !is_new && !has_errors(page) {
                 { problems(page, "overview") }
             }
         </>

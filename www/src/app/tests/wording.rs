@@ -15,7 +15,27 @@ fn prerendered_view_has_the_form_and_a_labeled_example() {
     ] {
         assert!(html.contains(task), "{task}: {html}");
     }
-    assert!(!html.contains("Calculating"), "{html}");
+    for view in ["down", "migration", "placement", "plan"] {
+        assert!(html.contains(&format!("href=\"#example&amp;/{view}\"")), "{view}: {html}");
+    }
+    assert!(!html.contains("Calculating") && !html.contains("Host size 2"), "{html}");
+}
+
+#[test]
+fn the_address_of_a_missing_plan_shows_only_its_notice() {
+    use crate::state::Visit;
+    use crate::state::place::Place;
+    let html = render::<App>(|| {
+        let place = Place { plan: Some("0123456789".into()), fleet: None };
+        let start = StartupInputs {
+            starter: Some(Rc::new(run_sync(Assess, &crate::views::starter_plan()))),
+            actions: vec![Action::Visit(Box::new(Visit { place, ..Visit::default() }))],
+            ..StartupInputs::for_example(Rc::default())
+        };
+        AppProps { start: Rc::new(start) }
+    });
+    assert!(html.contains("is not available in this browser"), "{html}");
+    assert!(!html.contains("verdict") && !html.contains("quick-form"), "{html}");
 }
 
 #[test]
@@ -49,7 +69,8 @@ fn every_dialog_states_its_purpose_and_can_be_closed() {
         (Opened::Versions, "Save all plans as one file"),
         (Opened::Settings, "Empty fields use the default"),
         (Opened::Examples, "Three nodes with Ceph"),
-        (Opened::Keys, "<kbd>"),
+        (Opened::Help, "<kbd>"),
+        (Opened::Help, env!("CARGO_PKG_VERSION")),
     ];
     for (opened, expected) in dialogs {
         let html = render::<TestDialog>(move || TestDialogProps { opened });

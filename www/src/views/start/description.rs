@@ -51,7 +51,7 @@ impl Default for ClusterDescription {
             platform: None,
             version: None,
             scheduler: None,
-            hosts: [["3", "256", "32"], ["", "512", "32"]].map(|row| row.map(str::to_owned)).into(),
+            hosts: vec![["3", "256", "32"].map(str::to_owned)],
             link: "10".to_owned(),
             chosen_storage: None,
             // Without drives, the core assumes a reserve that suits the size of each host.

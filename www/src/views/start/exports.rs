@@ -1,10 +1,11 @@
-//! The cards that open an inventory export and explain how to get one.
+//! The drop zone, which opens an inventory export and explains how to get one.
 
+use web_sys::HtmlDetailsElement;
 use yew::prelude::*;
 
 use crate::browser::dom::pick_files;
 use crate::browser::{files, worker};
-use crate::kit::{Card, CollapsibleCard, Icon};
+use crate::kit::Icon;
 use crate::requests::collect::Script;
 use crate::requests::open::OpenError;
 use crate::state::{Action, Notice};
@@ -28,21 +29,41 @@ const SCRIPTS: [(&str, &str, Script, &str); 5] = [
     ("KVM with Pacemaker", "Run ", Script::Pacemaker, " as root on a node."),
 ];
 
-/// The card that opens files. The whole window accepts dropped files.
-pub fn drop_zone() -> Html {
+/// Properties of [`DropZone`].
+#[derive(Properties, PartialEq)]
+pub struct DropZoneProps {
+    pub dispatch: Callback<Action>,
+}
+
+/// The invitation to import an inventory. The whole window accepts dropped files.
+#[component]
+pub fn DropZone(props: &DropZoneProps) -> Html {
+    // The hints are rendered on demand, which keeps them out of the prerendered page.
+    let is_open = use_state_eq(|| false);
+    let ontoggle = {
+        let is_open = is_open.setter();
+        Callback::from(move |event: Event| {
+            is_open.set(event.target_unchecked_into::<HtmlDetailsElement>().open());
+        })
+    };
     html! {
-        <Card title="Or import your inventory" subtitle="An export also shows where each VM runs today.">
-            <div class="start-drop">
-                <span class="emblem">{ Icon::Upload.html() }</span>
-                <p><b class="desktop-only">{ "Drop files here, or paste a table" }</b><small>{ "Excel, CSV, JSON or a plan file" }</small></p>
-                <button type="button" class="picks-files" onclick={|_| pick_files()}>{ "Choose files…" }</button>
+        <section class="start-drop no-print">
+            <span class="emblem">{ Icon::Upload.html() }</span>
+            <div>
+                <h2>{ "Import your inventory to check where the VMs really run" }</h2>
+                <p class="soft desktop-only">{ "Drop an Excel, CSV or JSON file here, or paste a table." }</p>
             </div>
-        </Card>
+            <button type="button" class="picks-files" onclick={|_| pick_files()}>{ "Choose files…" }</button>
+            <details {ontoggle}>
+                <summary id="export-hints">{ "How to get an export" }</summary>
+                if *is_open { { hints(&props.dispatch) } }
+            </details>
+        </section>
     }
 }
 
-/// The card that explains how to get an export on each platform.
-pub fn hints(dispatch: &Callback<Action>) -> Html {
+/// How to get an export on each platform.
+fn hints(dispatch: &Callback<Action>) -> Html {
     let hint = |(platform, before, script, after): (
         &'static str,
         &'static str,
@@ -62,7 +83,8 @@ pub fn hints(dispatch: &Callback<Action>) -> Html {
         }
     };
     html! {
-        <CollapsibleCard title="How to get an export" subtitle="The scripts change nothing. Paste their output on this page.">
+        <>
+            <p class="soft">{ "The scripts change nothing. Paste their output on this page." }</p>
             <dl class="start-hints">
                 { for SCRIPTS.map(hint) }
                 <div><dt>{ "Nutanix" }</dt><dd>{ "Use a Prism or Nutanix Collector export." }</dd></div>
@@ -71,7 +93,7 @@ pub fn hints(dispatch: &Callback<Action>) -> Html {
                     <dd>{ "List the hosts (Host, Memory, Cores) and the VMs (VM, Memory, vCPUs, Host) in a spreadsheet." }</dd>
                 </div>
             </dl>
-        </CollapsibleCard>
+        </>
     }
 }
 

@@ -19,7 +19,7 @@ use crate::kit::{Icon, empty_state, link_field};
 use crate::state::{Action, STARTER_LINK, ViewState, Visit};
 pub use description::ClusterDescription;
 use description::id;
-pub use exports::{drop_zone, hints};
+pub use exports::DropZone;
 pub use form::ClusterForm;
 
 /// The plan of the example in the form.

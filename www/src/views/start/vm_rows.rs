@@ -207,8 +207,7 @@ impl SizeTable {
             html! {
                 <div key={row} class="vm-sizes-row">
                     { cell(row, 0) }<span class="soft" aria-hidden="true">{ "×" }</span>{ cell(row, 1) }{ cell(row, 2) }
-                    // Tab goes from field to field. By keyboard, an empty count removes the size.
-                    <button type="button" tabindex="-1" class="quiet" disabled={neighbor.is_none()} onclick={remove}
+                    <button type="button" class="quiet" disabled={neighbor.is_none()} onclick={remove}
                         aria-label={format!("Delete {} size {}", self.noun, number(row))}>{ "✕" }</button>
                     { for (0..headers.len()).map(|column| errors.message(&self.id(row, column))) }
                 </div>
