@@ -2,6 +2,8 @@
 
 use headroom::advice::growth::{grown, growth};
 use headroom::advice::{change, frontier, hosts_to_buy};
+use headroom::assess::Basis;
+use headroom::model::{HostGroup, HostState};
 use headroom::report::advice::{advice, topics};
 use headroom::units::Percent;
 use headroom::validate;
@@ -31,8 +33,15 @@ proptest! {
 
     #[test]
     fn every_valid_plan_gets_advice_on_every_topic(plan in extreme_plans()) {
+        let answers = headroom::assess::assess(&plan, EFFORT).answers.unwrap();
+        let takes_vms = |host: &HostGroup| host.count > 0 && host.state == HostState::InService && !host.failover_only;
         for (topic, _) in topics(&plan) {
-            prop_assert!(advice(&plan, topic, EFFORT).is_some(), "{:?}", topic);
+            let applies = match topic {
+                "balance" => answers.basis == Basis::Given && plan.hosts.iter().any(takes_vms),
+                "start" => answers.basis != Basis::Planned,
+                _ => true,
+            };
+            prop_assert_eq!(advice(&plan, topic, EFFORT).is_some(), applies, "{:?}", topic);
         }
     }
 

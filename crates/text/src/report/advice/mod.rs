@@ -103,7 +103,8 @@ pub fn topics(plan: &Plan) -> Vec<(&'static str, &'static str)> {
     topics
 }
 
-/// Describes a topic, given by its key. `None` if the plan has errors, or there is no such topic.
+/// Describes a topic, given by its key. `None` if the plan has errors, if there is no such topic, or if the topic needs
+/// the current hosts of VMs and the plan lacks them.
 ///
 /// ```
 /// use headroom::report::advice::advice;
