@@ -68,7 +68,7 @@ fn typed_hosts_are_compared_side_by_side() {
             "Today Option 1 Option 2",
             "2 × 512 GiB, 32 cores 2 × 256 GiB, 32 cores",
             "Safe: 1 of 2 Not safe: 0 of 2",
-            "Licensed cores 96 (the minimum with 2 sockets",
+            "Licensed cores 96 (the license's minimum,",
             "133% of 244 GiB",
             "244 GiB remain",
             "1,800",

@@ -9,7 +9,7 @@ use headroom_text::report::brief::AdviceName;
 use headroom_text::report::sizing::onto::{FitBrief, LineKind, placement_table};
 use headroom_text::report::sizing::options::OptionFigures;
 use headroom_text::report::sizing::{
-    breakdown_table, needs_table, parameters_table, reasons, set_by, title,
+    breakdown_table, needs_table, parameters_table, reasons, title,
 };
 use serde::{Deserialize, Serialize};
 
@@ -132,7 +132,7 @@ impl SizingAnswer {
             bare_minimum: design.bare_minimum.unwrap_or(design.hosts()),
             minimums: minimums.collect(),
         });
-        (self.title, self.reason) = (title(option), set_by(design));
+        self.title = title(option);
         self.lines.extend(labeled(reasons(design)));
         let settings =
             design.parameters.iter().map(|setting| (setting.label, setting.value.clone()));

@@ -9,13 +9,16 @@ use headroom_analysis::sizing::Columns;
 use headroom_text::report::brief::AdviceName;
 use headroom_text::report::sizing::onto::FitBrief;
 use headroom_text::report::sizing::options::{
-    COST, FAILURES, LABELS, OptionFigures, SharedTerms, today_title,
+    COST, FAILURES, HEADROOM, LABELS, OptionFigures, SharedTerms, today_title,
 };
+use headroom_text::report::sizing::today_heading;
 
 use super::Choice;
 
 /// The most options that fit side by side in a terminal.
 const MAX_COLUMNS: usize = 3;
+/// The label of the row below the status.
+const REASON: &str = "Reason";
 const STORAGE_HINT: &str =
     "Enter the drives of each host with --drives COUNT,SIZE, or add --storage external.";
 const FOOTER: &str =
@@ -92,7 +95,10 @@ fn add_table(
     let mut columns: Vec<Column> = Vec::from_iter(today.and_then(|today| {
         let fit = today.first().ok()?;
         let analysis = Analysis::for_plan(fit.plan());
-        let figures = analysis.overview().map(|overview| OptionFigures::new(today, fit, overview));
+        let figures = analysis.overview().map(|overview| {
+            outline.heading(&format!("{}.", today_heading(fit, overview)));
+            OptionFigures::new(today, fit, overview)
+        });
         Some((
             today_title(fit.demand().growth.is_some()),
             fit.plan().platform_facts().name,
@@ -110,7 +116,10 @@ fn add_table(
     let shared = SharedTerms::new(results());
     outline.paragraphs(0, [shared.workload() + ".", shared.conditions()]);
     let terms = results().take(1).flat_map(|first| &first.terms).map(|(label, _)| label.as_str());
-    let labels = Vec::from_iter(LABELS.into_iter().chain(terms).chain([COST]));
+    let figures = LABELS
+        .into_iter()
+        .flat_map(|label| [label].into_iter().chain((label == FAILURES).then_some(REASON)));
+    let labels = Vec::from_iter(figures.chain(terms).chain([COST]));
     let width = columns.len().div_ceil(columns.len().div_ceil(MAX_COLUMNS));
     for columns in columns.chunks(width) {
         let row = |label: &str, cell: &dyn Fn(&Column) -> Option<Cell>| {
@@ -138,9 +147,16 @@ fn cell(figures: Option<&OptionFigures>, shared: &SharedTerms, label: &str) -> O
     if label == COST {
         return figures.cost_text.as_ref().map(Cell::from);
     }
+    if label == REASON {
+        return Some(Cell::from(&figures.reason));
+    }
     let (_, text) = shared.rows(figures).find(|(own, _)| own == label)?;
     Some(match label {
         FAILURES => Cell::with_status(format!("{}: {text}", figures.label), figures.status.tone()),
+        HEADROOM => match &figures.headroom_note {
+            Some(note) => format!("{text}. {note}").into(),
+            None => text.into(),
+        },
         _ => text.into(),
     })
 }

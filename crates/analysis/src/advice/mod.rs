@@ -48,6 +48,7 @@ pub mod moves;
 pub mod power_off;
 pub(crate) mod preferences;
 mod projection;
+pub(crate) mod protection;
 pub mod recommendation;
 pub(crate) mod relocation;
 #[doc(hidden)]

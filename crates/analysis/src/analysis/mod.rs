@@ -108,6 +108,7 @@ struct Results {
     checked: Vec<headroom_assess::scheduler::CheckedPlacement>,
     moves: OnceLock<(moves::Advice, Option<Summary>)>,
     headroom: OnceLock<Option<VerifiedHeadroom>>,
+    headroom_with_more_space: OnceLock<Option<VerifiedHeadroom>>,
     restart_headroom: OnceLock<RestartHeadroom>,
     recovery: OnceLock<Recovery>,
     conditional_plan: OnceLock<Option<ConditionalPlan>>,

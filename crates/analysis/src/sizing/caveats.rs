@@ -144,20 +144,23 @@ pub(super) fn vm_changes(
         }),
         note_if_any(
             &|plan| EffectivePolicy::from_plan(plan).shed.value != Shed::Nothing,
-            "all priorities restart",
+            "VMs of every priority restart",
             "VMs of every priority keep running after a failure.",
         ),
         running_vms(sources, is_restricted).map(|vms| {
-            ("no ties to hosts", format!("Restrictions to present hosts are ignored for {vms}."))
+            (
+                "any VM may run on any host",
+                format!("Restrictions to present hosts are ignored for {vms}."),
+            )
         }),
         note_if_any(
             &has_domain_rule,
-            "one location",
+            "all hosts in one location",
             "The new hosts are in one location, so anti-affinity rules separate VMs only by host.",
         ),
         note_if_any(
             &|plan| plan.findings().any(lacks_rules),
-            "no placement rules",
+            "placement rules unknown",
             "The export contains no placement rules. Large anti-affinity rules may need more hosts.",
         ),
         note_if_any(
@@ -167,7 +170,7 @@ pub(super) fn vm_changes(
         ),
         note_if_any(
             &|plan| !plan.services.is_empty(),
-            "no services",
+            "services not carried over",
             "The services of the plan are not carried over.",
         ),
     ];

@@ -21,6 +21,7 @@ use super::limit::{Limit, Resource, demand};
 use super::needs::{Constraint, Need};
 use super::prices::{cost, licensed_cores};
 use super::request::Request;
+use super::san::San;
 use super::search::ClusterSize;
 use super::split::size_clusters;
 use super::storage::specified_raw;
@@ -78,6 +79,7 @@ pub struct Design {
     pub parameters: Vec<Parameter>,
     /// Sentences about the inputs that this option changes or ignores.
     pub notes: Vec<String>,
+    present_san: Option<DiskSpace>,
     /// The results for each of `clusters`.
     answers: Vec<Answers>,
     minimum_needs_placement: bool,
@@ -131,6 +133,12 @@ impl Design {
     #[doc(hidden)]
     pub fn minimum_needs_placement(&self) -> bool {
         self.minimum_needs_placement
+    }
+
+    /// The size of the SAN or NAS that stores the disks today, if it is known.
+    #[doc(hidden)]
+    pub fn present_san(&self) -> Option<DiskSpace> {
+        self.present_san
     }
 
     /// Each cluster's plan, with the results of its checks.
@@ -202,6 +210,7 @@ impl Design {
                 })
                 .min(),
             storage: storage(&template.plan, &verdicts),
+            present_san: San::new(Vec::from_iter(workload.sources()).into_iter()).map(San::size),
             licensed_cores,
             cost: cost(
                 request,

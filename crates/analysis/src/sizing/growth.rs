@@ -67,7 +67,7 @@ pub(super) fn grow(plan: &mut Plan, request: &Request) -> Result<Option<String>,
         (vm.disk, vm.disk_used) = (disk, used.filter(|_| used != disk));
     }
     Ok(Some(format!(
-        "Growth of {} a year for {} adds {} without placement rules. Memory, CPU and disk space grow at the same rate.",
+        "Growth of {} a year for {} adds {}, which have no placement rules. Memory, CPU and disk space grow at the same rate.",
         request.growth,
         counted(request.years.into(), "year", "years"),
         vms(added)

@@ -188,7 +188,7 @@ fn needs_from_totals(plan: &Plan, cluster: &Cluster) -> Result<Vec<Need>, Proble
         ));
     }
     let reason = format!(
-        "The VMs need {}, and a host offers {} at {target}.",
+        "The VMs need {}, and a host offers {} if it is {target} full.",
         memory_rounded_up(memory as i64),
         per_host.usable
     );
@@ -213,7 +213,9 @@ fn needs_from_totals(plan: &Plan, cluster: &Cluster) -> Result<Vec<Need>, Proble
             Constraint::CpuLoad,
             load.mhz(),
             per_host.mhz(),
-            format!("The load is {load} ({kind}), and a host offers {per_host} at {target}."),
+            format!(
+                "The load is {load} ({kind}), and a host offers {per_host} if it is {target} busy."
+            ),
         );
     }
     for (constraint, dimension) in [
@@ -265,7 +267,10 @@ fn storage_needs(plan: &Plan, skeleton: &mut Skeleton, goal: &Goal) -> Result<Ve
     let shortage_reason = skeleton.pool(hosts - 1).filter(|_| hosts > min_hosts).and_then(|pool| {
         let usable = (0..=failures).filter_map(|failed| pool.usable(failed)).min()?;
         let [used, usable] = DiskSpace::compared([used, usable]);
-        Some(format!("The disks need {used}, and {} hosts safely store {usable}.", hosts - 1))
+        Some(format!(
+            "The disks need {used}, but {} hosts can store only {usable} with the margins.",
+            hosts - 1
+        ))
     });
     Ok(match shortage_reason {
         Some(reason) => vec![Need::new(Constraint::DiskSpace, hosts.into(), reason), protection],

@@ -112,20 +112,39 @@ pub(super) fn specified_raw(plan: &Plan) -> Option<DiskSpace> {
     drives.map(|(count, size)| size.times(count.into())).or(plan.storage.raw)
 }
 
-/// The raw capacity that each host needs for the disks, one more average VM and a rebuild, in steps of 100 GB.
-pub(super) fn needed_raw(plan: &Plan) -> Option<DiskSpace> {
+/// The raw capacity that each host needs for the disks, some more average VMs and a rebuild, in
+/// steps of 100 GB.
+pub(super) fn needed_raw(plan: &Plan, more_vms: u32) -> Option<DiskSpace> {
     const STEP: DiskSpace = DiskSpace::from_gigabytes(100);
     let mut skeleton = Skeleton::new(plan);
-    let with_disks = plan.vms.iter().filter(|vm| vm.disk.or(vm.disk_used).is_some());
-    let vms: u64 = with_disks.map(|vm| u64::from(vm.count)).sum();
-    let disk = skeleton.plan.vms[0].disk.as_mut()?;
-    *disk = disk.mul_div(vms + 1, vms.max(1));
+    skeleton.plan.vms[0].disk = Some(space_with_more_vms(plan, more_vms)?);
     let steps = first_passing(1, 1 << 20, |steps| {
         skeleton.plan.storage.raw = Some(STEP.times(steps.into()));
-        let pool = skeleton.pool(plan.host_count() as u32);
-        pool.is_some_and(|pool| pool.data_fits(skeleton.failures))
+        skeleton.pool(plan.host_count() as u32).is_some_and(|pool| {
+            pool.data_fits(skeleton.failures) && pool.max_capacity() >= Some(pool.storage.used)
+        })
     });
-    Some(STEP.times(steps?.into()))
+    Some(rounded_up(STEP.times(steps?.into())))
+}
+
+/// The disk space of the VMs and of some more average ones, before data reduction.
+pub(super) fn space_with_more_vms(plan: &Plan, more_vms: u32) -> Option<DiskSpace> {
+    let total = counted_space(plan, &plan.vms)?;
+    let with_disks = plan.vms.iter().filter(|vm| vm.disk.or(vm.disk_used).is_some());
+    let vms: u64 = with_disks.map(|vm| u64::from(vm.count)).sum();
+    Some(total.plus(in_whole_mib(total.mul_div(1, vms.max(1))).times(more_vms.into())))
+}
+
+/// The next size that a disk in a plan file can have.
+pub(super) fn in_whole_mib(space: DiskSpace) -> DiskSpace {
+    DiskSpace::from_bytes(space.bytes().div_ceil(1 << 20).saturating_mul(1 << 20))
+}
+
+/// Rounds up to whole gigabytes and three digits, so that the printed amount is enough.
+pub(super) fn rounded_up(space: DiskSpace) -> DiskSpace {
+    let gigabytes = space.bytes().div_ceil(1_000_000_000);
+    let step = 10_u64.pow(gigabytes.max(1).ilog10().saturating_sub(2));
+    DiskSpace::from_gigabytes(gigabytes.next_multiple_of(step))
 }
 
 /// Raises the protection until it survives the failures, and returns whether it changed. If the

@@ -122,7 +122,7 @@ fn final_plan(trial: &Trial, gaps: &[ImportNote]) -> Plan {
         vm.current_hosts.clear();
     }
     if plan.storage_kind().is_on_hosts() && specified_raw(&plan).is_none() {
-        plan.storage.raw = needed_raw(&plan);
+        plan.storage.raw = needed_raw(&plan, 1);
     }
     plan.edit_findings(|notes| *notes = gaps.to_vec());
     plan

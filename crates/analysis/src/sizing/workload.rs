@@ -220,7 +220,9 @@ fn remove_platform_vms(sources: &mut [Plan]) -> Option<String> {
     let is_replaced = |vm: &mut VmGroup| vm.count == 0 || is_platform_vm(vm);
     let replaced: Vec<VmGroup> =
         sources.iter_mut().flat_map(|source| source.vms.extract_if(.., is_replaced)).collect();
-    named_vms(&replaced).map(|vms| format!("The new platform's overhead replaces {vms}."))
+    named_vms(&replaced).map(|vms| {
+        format!("The new platform has its own system services, so the sizing omits {vms}.")
+    })
 }
 
 /// A plan without hosts and VMs, with the settings that do not describe the present hardware.

@@ -12,6 +12,7 @@ mod fix_text;
 mod fleet;
 mod moves;
 mod operations;
+mod option_space;
 mod options;
 mod platform;
 mod predicted;

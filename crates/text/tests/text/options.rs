@@ -7,8 +7,8 @@ use headroom::units::{DiskSpace, Megahertz, Memory, Percent};
 use headroom::{Effort, SummaryStatus, analyze};
 use headroom_analysis::sizing::{ColumnHosts, Columns, typed_hosts};
 use headroom_text::report::headroom_answer;
+use headroom_text::report::sizing::both_counts;
 use headroom_text::report::sizing::options::{OptionFigures, SharedTerms};
-use headroom_text::report::sizing::set_by;
 use test_support::oracle::{Random, is_full, quarter, rotating};
 
 const SETUPS: [(PlatformId, Option<StorageKind>); 14] = [
@@ -107,8 +107,7 @@ fn equal_hosts_give_equal_cells() {
         // Replicated disks become Ceph.
         let keeps_storage = plan.storage_kind() != StorageKind::Replicated;
         assert!(!keeps_storage || is_equal("Reserve per host"), "seed {seed}");
-        // Drives to buy explain no difference.
-        if cell(&same, "Storage").starts_with(cell(&today, "Storage"))
+        if cell(&same, "Storage") == cell(&today, "Storage")
             && ["Scheduler", "Witness", "Other changes"].into_iter().all(is_equal)
         {
             assert_eq!((today.status, &today.rows), (same.status, &same.rows), "seed {seed}");
@@ -154,7 +153,7 @@ fn storage_on_the_hosts_becomes_each_platforms_own_unless_one_is_chosen() {
     let shared = SharedTerms::new([&ceph, &external].into_iter());
     let differing = shared.rows(&ceph).skip(ceph.rows.len()).map(|(label, _)| label);
     assert_eq!(Vec::from_iter(differing), ["Storage", "Reserve per host"]);
-    assert!(shared.conditions().starts_with("Target: 1 host failure. Margins: None entered."));
+    assert!(shared.conditions().starts_with("Target: 1 host failure."));
 }
 
 #[test]
@@ -188,13 +187,18 @@ fn hosts_for_several_clusters_keep_the_whole_workload_and_get_no_default_margin(
 fn a_default_margin_is_named_below_its_count_and_where_it_lowers_a_saved_headroom() {
     let (plans, mut request) = ([cluster(Proxmox, (4, 512), [150, 0])], Request::default());
     for (host, reason, limit) in [
-        (model(384, 64), "Set by memory, up to 90% full", "memory target of 90%"),
-        (model(1024, 20), "Set by CPU, up to 4 vCPUs per core", "vCPU-to-core target of 4:1"),
+        (model(308, 64), "to keep memory at most 90% full", "memory target of 90%"),
+        (model(1024, 20), "to stay within 4 vCPUs per core", "vCPU-to-core target of 4:1"),
     ] {
         request.hosts = vec![host];
         let design =
             size(&plans, &request, Effort::THOROUGH).unwrap().options.remove(0).design.unwrap();
-        assert_eq!(set_by(&design), reason);
+        let counts = both_counts(&design).unwrap();
+        assert!(counts.contains(reason), "{counts}");
+        assert!(
+            counts.ends_with(&format!("you need {}.", design.bare_minimum.unwrap())),
+            "{counts}"
+        );
         let headroom = headroom_answer(&analyze(&design.clusters[0])).text();
         assert!(headroom.contains(limit), "{headroom}");
     }

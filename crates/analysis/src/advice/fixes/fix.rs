@@ -236,7 +236,7 @@ fn enlarge_control_plane(plan: &mut Plan, answers: &Answers) -> Option<Fix> {
 }
 
 /// Enlarges the measured space so that the disks fit, with those of one more VM.
-fn add_disk_space(plan: &mut Plan) -> Option<Fix> {
+pub(super) fn add_disk_space(plan: &mut Plan) -> Option<Fix> {
     let budget = DiskBudget::new(plan)?;
     let added = budget.shortfall()?.plus(budget.per_vm());
     plan.set_free_space(budget.per_vm(), plan.storage.space_hosts.is_some());

@@ -86,6 +86,10 @@ fn is_kept(plan: &Plan, action: &Action, part: &Part) -> bool {
         }
         // The new restriction overwrites the old one in the plan, but not in the cluster.
         (Some(Step::Lift(_)), _) => has(|fix| matches!(fix, Fix::RestrictToDisks(_))),
+        // A later addition records the total space, which includes this one.
+        (_, Some(Fix::AddDiskSpace(_))) => {
+            action.fixes.iter().filter(|fix| matches!(fix, Fix::AddDiskSpace(_))).count() > 1
+        }
         // A VM without HA fails no check, and a version has no changes.
         (_, Some(Fix::ProtectVms | Fix::ConfirmVersion(_))) => true,
         (_, Some(fix @ (Fix::ProvideAccess(_) | Fix::ShareAccess(_) | Fix::ShareDisks(_)))) => {

@@ -341,7 +341,9 @@ impl Fix {
                 "Run a Ceph monitor on {}.",
                 list(hosts.iter().map(|name| excerpt(name)), 7)
             ),
-            Fix::AddDiskSpace(space) => format!("Free or add {space} on the shared datastores."),
+            Fix::AddDiskSpace(space) => {
+                format!("Free or add {space} of usable space on the shared datastores.")
+            }
             Fix::RepairVolumes(volumes) => format!("Let the repair of {} finish.", names(volumes)),
             Fix::ConfirmProtection(protection) => format!(
                 "Check that all data is stored with {}, and enter that as the data protection.",

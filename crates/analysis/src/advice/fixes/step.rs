@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use headroom_assess::assess::blocking_rules::VmRule;
 use headroom_assess::scheduler::even_spread;
-use headroom_model::edit::conversion::edit_field;
 use headroom_model::edit::move_to;
 use headroom_model::model::{
     FailureUnit, HostGroup, HostState, Plan, Protection, Witness, WitnessPlace,
@@ -15,6 +14,7 @@ use headroom_solver::cluster::{Cluster, VmIndex};
 use super::super::change::host_names_by_group;
 use super::super::change::{add_drives, with_hosts, with_hosts_in};
 use super::super::moves::Moves;
+use super::super::protection::change_protection;
 use super::super::recommendation::{Change, record};
 use super::super::relocation::Relocation;
 use super::setting_change::SettingChange;
@@ -203,6 +203,12 @@ impl Step {
         self.apply(plan);
         match self {
             Step::Move(moved) => record::moves_to_hosts(&before, &moved.places),
+            // The change scales the measured space by itself, whatever precedes it.
+            Step::Protect(_) => {
+                let mut unscaled = plan.clone();
+                unscaled.storage.space = before.storage.space;
+                record::settings(&before, &unscaled)
+            }
             _ => record::settings(&before, plan),
         }
     }
@@ -227,9 +233,7 @@ impl Step {
                     move_to(group, hosts);
                 }
             }
-            Step::Protect(protection) => edit_field(plan, "storage.protection", |plan| {
-                plan.storage.protection = Some(*protection)
-            }),
+            Step::Protect(protection) => change_protection(plan, *protection),
             Step::KeepCopiesApart(unit) => {
                 plan.storage.apart = Some(*unit);
                 for pool in plan.pools.iter_mut().filter(|pool| pool.apart.is_some()) {

@@ -24,6 +24,7 @@ use super::change::Change;
 use crate::advice::change::with_hosts;
 use crate::advice::host_classes::most_common_host;
 use crate::advice::projection::{MAX_MONTHS, grown};
+use crate::advice::protection::{PROTECTION_PATH, scale_measured_space};
 
 /// How a host leaves the cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -280,9 +281,13 @@ fn add_hosts(plan: &mut Plan, count: u32, memory_mib: u32, cores: u32) -> Result
 }
 
 fn set_field(plan: &mut Plan, key: &str, value: &str) -> Result<(), Problem> {
+    let before = (key == PROTECTION_PATH).then(|| plan.clone());
     let changed = Assignment::new(key, value)
         .and_then(|assignment| assignment.require_match(assignment.replay(plan)?));
     changed.map_err(|action| invalid(format!("“{}” cannot be set.", excerpt(key)), &action))?;
+    if let Some(before) = before {
+        scale_measured_space(&before, plan);
+    }
     Ok(())
 }
 

@@ -3,6 +3,7 @@
 //! Invariant: it only reads the caches of its [`Analysis`], so each answer is computed on first use,
 //! and once.
 
+mod disk_limit;
 mod domains;
 mod larger_headroom;
 mod moves;

@@ -3,7 +3,7 @@
 //! The hosts keep their hardware and location, and the settings come from sizing's template. The VMs
 //! get no hosts, which stands for an even spread.
 //!
-//! Invariant: no measured disk space is carried over.
+//! Invariant: a SAN or NAS keeps its known size. Storage on the hosts is built again, so its size is dropped.
 
 use std::collections::BTreeSet;
 
@@ -22,6 +22,7 @@ use headroom_solver::survival::quorum::Quorum;
 
 use super::conversion::Conversion;
 use super::inputs::Inputs;
+use super::space::{self, SpacePurchase};
 use super::{Fit, options, validated};
 use crate::advice::change::is_in_service;
 use crate::advice::fixes::restart::SIZE_AWARE;
@@ -32,7 +33,6 @@ use crate::sizing::exclude::is_platform_vm;
 use crate::sizing::request::{Request, STORAGE_KINDS};
 use crate::sizing::reserve::{follow_present, has_same_software};
 use crate::sizing::sources::stores_on_hosts;
-use crate::sizing::storage::needed_raw;
 use crate::sizing::template::Template;
 use crate::sizing::trial::keeps_scheduler;
 use crate::sizing::workload::Workload;
@@ -49,7 +49,7 @@ pub(super) fn build(
     let completed = with_target_settings(inputs, request, key);
     let details = options::details(request);
     let Template { mut plan, goal, notes: mut changes, .. } =
-        Template::for_given_hosts(workload, &completed, key, model.clone(), details)?;
+        Template::for_given_hosts(workload, &completed, key, model, details)?;
     plan.name.clone_from(&inputs.name);
     changes
         .extend(goal.platform_vm.iter().map(|vm| format!("The platform adds the VM {}.", vm.name)));
@@ -62,7 +62,7 @@ pub(super) fn build(
         changes.extend(follow_present_hosts(&mut plan, workload));
     }
     let cluster = validated(&plan)?;
-    let raw_per_host = complete_storage(&mut plan, &cluster, model);
+    let raw_per_host = complete_storage(&mut plan, &cluster);
     let is_on_hosts = plan.storage_kind().is_on_hosts();
     let lacks_storage = if is_on_hosts {
         !has_known_drives(&plan)
@@ -72,9 +72,20 @@ pub(super) fn build(
     // Without disk sizes, the space is assumed to suffice.
     let may_lack_space =
         lacks_storage && !inputs.has_new_hardware() && workload.demand.storage.is_some();
-    if may_lack_space && (is_on_hosts || completed.is_hyperconverged) {
+    let space_purchase = if may_lack_space && (is_on_hosts || completed.is_hyperconverged) {
         add_storage_finding(&mut plan, raw_per_host);
-    }
+        None
+    } else if is_on_hosts {
+        let bought = raw_per_host.filter(|_| lacks_storage);
+        plan.storage.raw = bought.or(plan.storage.raw);
+        bought.map(SpacePurchase::Drives)
+    } else if let Some(san) = space::present_san(inputs, workload) {
+        space::keep_san(&mut plan, san)
+    } else if lacks_storage {
+        space::buy_san(&mut plan)
+    } else {
+        None
+    };
     add_witness(&mut plan, &cluster)?;
     plan.policy.scheduler = scheduler(&plan)?;
 
@@ -88,6 +99,7 @@ pub(super) fn build(
         keeps_running: false,
         conversion: Conversion::new(inputs, &sources[..inputs.occupied_owners()], &plan),
         raw_per_host,
+        space_purchase,
         buys_storage: lacks_storage && (inputs.has_new_hardware() || !is_on_hosts),
         treatments: [treatments(&plan, workload), of_vms].concat(),
         notes,
@@ -109,10 +121,10 @@ fn treatments(plan: &Plan, workload: &Workload) -> Vec<&'static str> {
     let has_other_rules = plan.rules != workload.plan.rules
         || plan.policy.anti_affinity_is_hard != workload.plan.policy.anti_affinity_is_hard;
     let names = [
-        (any_source(&is_placed), "even spread"),
-        (any_source(&has_own_setup), "default settings"),
-        (has_platform_vms, "the platform's own VMs"),
-        (has_other_rules, "no soft rules"),
+        (any_source(&is_placed), "VMs spread evenly"),
+        (any_source(&has_own_setup), "default cluster settings"),
+        (has_platform_vms, "other system VMs"),
+        (has_other_rules, "soft rules made mandatory or dropped"),
         (
             plan.control_plane_nodes() > workload.plan.control_plane_nodes(),
             "a larger control plane",
@@ -147,14 +159,16 @@ fn with_target_settings(inputs: &Inputs, request: &Request, key: &str) -> Reques
 
 /// Gives hosts without VMs the reserve and the clock that counted ones get, and names what is assumed.
 fn follow_present_hosts(plan: &mut Plan, workload: &Workload) -> Vec<String> {
-    const RESERVE: &str = "The host reserve is derived from that of the present hosts.";
+    const RESERVE: &str =
+        "The memory that each new host keeps for itself is estimated from today's hosts.";
     let mut sentences = Vec::from_iter(follow_present(plan, workload).then(|| RESERVE.to_owned()));
     if workload.needs_clock() && plan.hosts.iter().all(|host| plan.extras().is_clock_assumed(host))
     {
         let clock = workload.slowest_clock().unwrap_or(HostGroup::DEFAULT_CLOCK);
         plan.hosts.iter_mut().for_each(|host| host.clock = clock);
-        sentences
-            .push(format!("The cores count as {clock}, which is assumed unless a clock is given."));
+        sentences.push(format!(
+            "The new cores are assumed to run at {clock}, because no clock speed was entered."
+        ));
     }
     sentences
 }
@@ -252,14 +266,10 @@ fn keep_location_target(plan: &mut Plan, source: &Plan, inputs: &Inputs) {
 }
 
 /// Specifies the protection of storage on the hosts, and returns the raw space that each host needs.
-fn complete_storage(plan: &mut Plan, cluster: &Cluster, model: HostGroup) -> Option<DiskSpace> {
+fn complete_storage(plan: &mut Plan, cluster: &Cluster) -> Option<DiskSpace> {
     let pool = cluster.storage.first().filter(|pool| pool.kind.is_on_hosts())?;
     plan.storage.protection = Some(pool.protection);
-    let count = cluster.hosts_in_service().count() as u32;
-    let mut uniform = Plan { hosts: vec![HostGroup { count, ..model }], ..plan.clone() };
-    (uniform.policy.failure_unit, uniform.policy.witness_place) = (None, None);
-    (uniform.storage.apart, uniform.storage.drive_size) = (None, None);
-    needed_raw(&uniform)
+    space::raw_per_host(plan, 1)
 }
 
 fn has_known_drives(plan: &Plan) -> bool {

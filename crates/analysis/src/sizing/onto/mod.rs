@@ -12,14 +12,16 @@ mod installation;
 mod margins;
 mod options;
 mod running;
+mod space;
 
 pub use conversion::Conversion;
 pub use installation::storage_name;
 pub use margins::{Margin, exceeded_margins};
+pub use space::SpacePurchase;
 
 use headroom_model::base::problem::{Problem, Severity};
 use headroom_model::edit::typed::{Size, TypedCluster};
-use headroom_model::model::{Plan, Platform, PlatformId, PlatformVersion, StorageKind};
+use headroom_model::model::{DiskBudget, Plan, Platform, PlatformId, PlatformVersion, StorageKind};
 use headroom_model::settings::Effort;
 use headroom_model::units::DiskSpace;
 use headroom_solver::cluster::Cluster;
@@ -28,6 +30,7 @@ use headroom_solver::validate;
 
 use super::errors::no_vms;
 use super::request::{HostModel, Request};
+use super::san::{needed_usable, set_usable, whole_gigabytes};
 use super::workload::{self, Demand, Workload};
 use inputs::Inputs;
 
@@ -77,6 +80,7 @@ pub struct Fit {
     keeps_running: bool,
     conversion: Option<Conversion>,
     raw_per_host: Option<DiskSpace>,
+    space_purchase: Option<SpacePurchase>,
     buys_storage: bool,
     treatments: Vec<&'static str>,
     notes: Vec<String>,
@@ -130,6 +134,18 @@ impl Fit {
         self.buys_storage
     }
 
+    /// The disk space to buy, which the plan already includes.
+    #[doc(hidden)]
+    pub fn space_purchase(&self) -> Option<SpacePurchase> {
+        self.space_purchase
+    }
+
+    /// The disk space to buy instead, so that this many more average VMs fit.
+    #[doc(hidden)]
+    pub fn space_for(&self, more_vms: u32) -> Option<SpacePurchase> {
+        SpacePurchase::for_more_vms(&self.plan, self.space_purchase, more_vms)
+    }
+
     /// Short names for the ways in which the VMs are treated differently than today.
     #[doc(hidden)]
     pub fn treatments(&self) -> &[&'static str] {
@@ -138,7 +154,20 @@ impl Fit {
 
     /// This workload, with the plan of one of the clusters among which it is divided.
     pub(super) fn narrowed_to(&self, part: Fit) -> Fit {
-        Fit { plan: part.plan, raw_per_host: part.raw_per_host, ..self.clone() }
+        let Fit { mut plan, raw_per_host, space_purchase, .. } = part;
+        if plan.storage_kind().is_on_hosts() {
+            return Fit { plan, raw_per_host, space_purchase, ..self.clone() };
+        }
+        // All clusters share the external storage, so each may use its free space.
+        if let Some(budget) = DiskBudget::new(&self.plan) {
+            plan.set_free_space(budget.free(), false);
+        }
+        let needed = |plan: &Plan| needed_usable(plan, 0).unwrap_or_default();
+        if let Some(usable) = self.plan.storage.usable {
+            let own = usable.minus(needed(&self.plan)).plus(needed(&plan));
+            set_usable(&mut plan, whole_gigabytes(own));
+        }
+        Fit { plan, ..self.clone() }
     }
 }
 

@@ -5,7 +5,7 @@
 use headroom_assess::scheduler::Simulator;
 use headroom_assess::scheduler::search::Search;
 use headroom_model::base::problem::Problem;
-use headroom_model::edit::conversion::{edit_field, has_known_product, move_to_platform};
+use headroom_model::edit::conversion::{has_known_product, move_to_platform};
 use headroom_model::edit::names::vm_labels;
 use headroom_model::edit::remove_vm;
 use headroom_model::model::{Plan, Power, VmGroup};
@@ -16,6 +16,7 @@ use super::disks::Reach;
 use super::inputs::Inputs;
 use super::{Fit, options, validated};
 use crate::advice::change::placed;
+use crate::advice::protection::change_protection;
 use crate::sizing::caveats::vm_changes;
 use crate::sizing::exclude::{is_excluded, is_platform_vm};
 use crate::sizing::growth::grow;
@@ -75,10 +76,8 @@ pub(super) fn add_workload(
     }
     plan.edit_findings(|notes| notes.extend(workload.gaps.iter().cloned()));
     plan.deduplicate_notes();
-    if request.protection.is_some() {
-        edit_field(&mut plan, "storage.protection", |plan| {
-            plan.storage.protection = request.protection;
-        });
+    if let Some(protection) = request.protection {
+        change_protection(&mut plan, protection);
     }
     options::apply(&mut plan, request);
     let about_disks = reach.apply(&mut plan);
@@ -99,6 +98,7 @@ pub(super) fn add_workload(
         keeps_running: true,
         conversion: None,
         raw_per_host: None,
+        space_purchase: None,
         buys_storage: false,
         treatments,
         notes: [workload.selection.clone(), about_disks, about_vms].concat(),

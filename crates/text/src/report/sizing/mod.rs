@@ -6,14 +6,17 @@
 
 pub mod onto;
 pub mod options;
+mod space;
+mod status;
 mod tables;
 mod terms;
 
+pub use status::today_heading;
 pub use tables::{breakdown_table, needs_table, parameters_table};
 
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::Overview;
-use headroom_analysis::sizing::{Constraint, Design, Item, Resource, Sizing, SizingOption};
+use headroom_analysis::sizing::{Constraint, Design, Item, Sizing, SizingOption};
 use headroom_assess::assess::checks::Summary;
 use headroom_assess::assess::checks::words::memory_rounded_up;
 use headroom_model::base::words::{counted, list, vms};
@@ -23,7 +26,8 @@ use headroom_model::units::{DiskSpace, Memory, Percent, count};
 use super::blocks::Table;
 use tables::{NONE, without_empty_columns};
 
-const CANNOT_REBUILD: &str = "Rebuilding the data of a failed host would take another host.";
+const CANNOT_REBUILD: &str =
+    "If a host fails, its data cannot be rebuilt until it returns, unless you add another host.";
 
 /// The VMs and their total demand, as a noun phrase.
 fn demand_phrase(number: u64, memory: Memory, vcpus: u64, disks: Option<DiskSpace>) -> String {
@@ -55,7 +59,10 @@ pub fn headline(sizing: &Sizing) -> String {
         [only] => {
             let lower_minimum = only.bare_minimum.filter(|min| *min < only.hosts());
             lower_minimum.map_or(String::new(), |min| {
-                format!(" The bare minimum, without any margin, is {}.", count(min))
+                format!(
+                    " The bare minimum, without any margin, is {}.",
+                    counted(min, "host", "hosts")
+                )
             })
         }
         _ if designs.iter().any(|design| design.is_undecided) => {
@@ -176,8 +183,7 @@ pub fn reasons(design: &Design) -> Vec<(&'static str, String)> {
     lines.extend(bare_minimum(design).into_iter().flatten().map(|text| ("Margin", text)));
     lines.extend(large_vm_advice(design).map(|text| ("Large VMs", text)));
     let rebuild = design.storage.cannot_rebuild.then(|| CANNOT_REBUILD.to_owned());
-    let external = design.storage.external.and_then(|_| storage(design));
-    let setup = cluster_sizes(design).into_iter().chain(external).chain(rebuild);
+    let setup = cluster_sizes(design).into_iter().chain(rebuild);
     lines.extend(setup.map(|text| ("Set up", text)));
     lines
 }
@@ -195,7 +201,7 @@ fn cluster_sizes(design: &Design) -> Option<String> {
 fn requirements(design: &Design) -> impl Iterator<Item = String> {
     let scheduler = design.scheduler.map(|mode| mode.word().phrase);
     let witness = design.needs_witness.then_some("a witness outside the hosts");
-    scheduler.into_iter().chain(witness).map(|need| format!("This needs {need}."))
+    scheduler.into_iter().chain(witness).map(|need| format!("The new cluster needs {need}."))
 }
 
 /// Advice for a design in which the largest VMs need at least two more hosts than any other
@@ -206,8 +212,9 @@ fn large_vm_advice(design: &Design) -> Option<String> {
     let hosts_by_totals = others.iter().map(|need| need.hosts).max()?;
     (largest.first()?.hosts > hosts_by_totals + 1).then(|| {
         format!(
-            "The totals alone need {} hosts. Compare a larger host, or exclude the largest VMs \
-             and size them separately.",
+            "The largest VMs raise the count, because each must find enough free memory on one \
+             host. By their totals, all VMs would fit on {} hosts. Compare a larger host, or exclude \
+             the largest VMs and size them separately.",
             count(hosts_by_totals)
         )
     })
@@ -226,7 +233,9 @@ fn utilization(design: &Design) -> String {
     ];
     let mut text = format!("{condition}, {}.", list(parts.into_iter().flatten(), usize::MAX));
     if let Some(margin) = design.cpu_margin {
-        text += &format!(" CPU is a snapshot; the cores suffice for {margin}.");
+        text += &format!(
+            " The CPU load was measured at one moment, and the cores suffice for {margin}."
+        );
     }
     text
 }
@@ -235,14 +244,20 @@ fn utilization(design: &Design) -> String {
 fn storage(design: &Design) -> Option<String> {
     let storage = &design.storage;
     let Some(protection) = storage.protection else {
-        return storage
-            .external
-            .map(|space| format!("The SAN or NAS needs {space} of usable space."));
+        let needed = storage.external?;
+        let present = match design.present_san() {
+            Some(size) if size < needed => {
+                format!(" Today's has {size}, which is {} too little.", needed.minus(size))
+            }
+            Some(size) => format!(" Today's has {size}."),
+            None => String::new(),
+        };
+        return Some(format!("The SAN or NAS needs {needed} of usable space.{present}"));
     };
     let (kind, protection) = (storage.kind.word().label, protection.word().phrase);
     let layout = match storage.raw_per_host {
         Some(raw) => format!(
-            "Each host needs {raw} of raw space for {kind} with {protection}. Specify the drives to count the hosts for them."
+            "Each host needs {raw} of raw space for {kind} with {protection}. If you enter the drives instead, Headroom counts the hosts that they need."
         ),
         None => format!("{kind} uses {protection}."),
     };
@@ -265,52 +280,43 @@ pub fn one_fewer(design: &Design) -> String {
 fn bare_minimum(design: &Design) -> Option<[String; 2]> {
     let hosts = counted(design.bare_minimum?, "host", "hosts");
     let condition = if design.minimum_needs_placement() { " and a planned placement" } else { "" };
-    Some([format!("The target is met with {hosts}{condition}."), margin_sources(design)?])
+    Some([
+        format!("Without margins, you would need only {hosts}{condition}."),
+        margin_sources(design)?,
+    ])
 }
 
-/// The resource that rules out one host fewer, with the margin at which it was counted.
-pub fn set_by(design: &Design) -> String {
-    let most_hosts = design.needs.iter().map(|need| need.hosts).max();
-    let sets_count = |constraint| {
-        let mut needs = design.needs.iter();
-        needs.any(|need| need.constraint == constraint && Some(need.hosts) == most_hosts)
-    };
-    let with_margin = design.clusters.first().and_then(|plan| {
-        Some(match design.limit.resource {
-            Resource::Memory if sets_count(Constraint::Memory) => {
-                format!("memory, up to {} full", plan.policy.target?)
-            }
-            Resource::Cpu if sets_count(Constraint::CpuRatio) => {
-                format!("CPU, up to {}", terms::vcpus_per_core(plan.policy.vcpu_target?))
-            }
-            Resource::Cpu if sets_count(Constraint::CpuLoad) => {
-                format!("CPU, up to {} load", plan.policy.cpu_target?)
-            }
-            _ => return None,
-        })
-    });
-    let reserved = design.clusters.first().and_then(|plan| plan.policy.reserved_cores);
-    let reserved = u64::from(reserved.unwrap_or(0));
-    match (with_margin, design.limit.resource) {
-        (Some(resource), Resource::Cpu) if reserved > 0 => {
-            format!(
-                "Set by {resource}, after {}",
-                counted(reserved, "reserved core", "reserved cores")
-            )
+/// Gives both counts if a default margin raises the count, and names that margin.
+pub fn both_counts(design: &Design) -> Option<String> {
+    let minimum = design.bare_minimum.filter(|minimum| *minimum < design.hosts())?;
+    let placement = if design.minimum_needs_placement() { " and a planned placement" } else { "" };
+    Some(format!(
+        "It takes {} hosts {}. Without margins, you need {}{placement}.",
+        count(design.hosts()),
+        purpose(design).unwrap_or_else(|| "to leave a safety margin".to_owned()),
+        count(minimum)
+    ))
+}
+
+/// The margin that needs the most hosts, as in `to keep memory at most 90% full`.
+fn purpose(design: &Design) -> Option<String> {
+    let policy = &design.clusters.first()?.policy;
+    let most = design.needs.iter().map(|need| need.hosts).max()?;
+    Some(match design.needs.iter().find(|need| need.hosts == most)?.constraint {
+        Constraint::Memory => format!("to keep memory at most {} full", policy.target?),
+        Constraint::CpuRatio => {
+            let reserved = policy.reserved_cores.filter(|cores| *cores > 0).map(|cores| {
+                format!(", with {} reserved on each host", counted(cores.into(), "core", "cores"))
+            });
+            let ratio = terms::vcpus_per_core(policy.vcpu_target?);
+            format!("to stay within {ratio}{}", reserved.unwrap_or_default())
         }
-        (Some(resource), _) => format!("Set by {resource}"),
-        (_, Resource::Memory)
-            if sets_count(Constraint::LargestVm) && !sets_count(Constraint::Placement) =>
-        {
-            "Set by the largest VM".to_owned()
-        }
-        (_, Resource::Minimum) => "Minimum cluster size".to_owned(),
-        (_, Resource::Quorum) if !design.needs_witness => {
-            "Set by quorum, without a witness".to_owned()
-        }
-        (_, Resource::Cpu) => "Set by CPU".to_owned(),
-        _ => format!("Set by {}", design.limit_label().to_ascii_lowercase()),
-    }
+        Constraint::CpuLoad => format!("to keep the CPU load within {}", policy.cpu_target?),
+        Constraint::LargestVm => "to restart the largest VM wherever the others run".to_owned(),
+        Constraint::DiskSpace => "to rebuild the data of a failed host".to_owned(),
+        Constraint::MinHosts => "to reach the minimum cluster size".to_owned(),
+        _ => return None,
+    })
 }
 
 /// The result of a cluster with one host fewer, as a predicate.
@@ -320,7 +326,7 @@ fn smaller_result(design: &Design) -> &'static str {
     } else if !design.limit.is_proved {
         "does not pass with the VMs spread evenly"
     } else if design.bare_minimum.is_none_or(|min| min < design.hosts()) {
-        "has too little margin"
+        "would not keep the margins"
     } else {
         "is not enough"
     }
@@ -359,5 +365,5 @@ fn margin_sources(design: &Design) -> Option<String> {
         })
     });
     let margins = list(margins, usize::MAX);
-    (!margins.is_empty()).then(|| format!("The margin comes from {margins}."))
+    (!margins.is_empty()).then(|| format!("The additional hosts are for {margins}."))
 }

@@ -10,7 +10,10 @@ use headroom_model::units::count;
 use serde::{Deserialize, Serialize};
 
 use super::onto::{failure_figure, headroom_figure, now_and_then, second_plan_clause};
-use super::terms::{WORKLOAD, is_notable, terms};
+use super::space::LargerSpace;
+use super::status::reason;
+use super::terms::terms;
+pub use super::terms::{MARGINS, STORAGE, TARGET, WORKLOAD, is_notable};
 use crate::report::brief::{FailureLoad, drawn_loads, memory_amounts};
 use crate::report::migration::rounded_time;
 use crate::report::operations::update::shutdown_sentence;
@@ -21,6 +24,10 @@ pub const HOSTS: &str = "Hosts";
 pub const FAILURES: &str = "Hosts that can fail";
 /// The label of the row with the memory sum.
 pub const MEMORY: &str = "Memory";
+/// The label of the row with the vCPUs per core.
+pub const CPU: &str = "CPU";
+/// The label of the row with the VMs that can be added.
+pub const HEADROOM: &str = "Headroom";
 /// The label of the row with the cost.
 pub const COST: &str = "Cost";
 
@@ -29,8 +36,8 @@ pub const LABELS: [&str; 8] = [
     HOSTS,
     FAILURES,
     MEMORY,
-    "CPU",
-    "Headroom",
+    CPU,
+    HEADROOM,
     "Slowest migration",
     "Patching all hosts",
     "Licensed cores",
@@ -49,6 +56,10 @@ pub struct OptionFigures {
     pub status: SummaryStatus,
     /// Its name, such as "Safe".
     pub label: String,
+    /// The sentences that explain it.
+    pub reason: String,
+    /// The larger headroom that more disk space would give.
+    pub headroom_note: Option<String>,
     /// The memory use after the target failures.
     pub load: Option<FailureLoad>,
     /// The label and the text of each figure. That of [`FAILURES`] follows the status.
@@ -78,7 +89,10 @@ impl OptionFigures {
         ];
         let rows = LABELS.into_iter().zip(texts);
         let rows = rows.filter_map(|(label, text)| Some((label.to_owned(), text?)));
+        let passing = overview.second_plan().map_or(overview, |second| second.overview());
         OptionFigures {
+            reason: reason(fit, overview),
+            headroom_note: LargerSpace::new(fit, passing).map(|larger| larger.note()),
             status: overview.status(),
             label: overview.answers().uncounted_summary().label,
             load,
@@ -201,11 +215,11 @@ fn licensed_cores(plan: &Plan, others: &[Plan], price: Price) -> String {
         return licensed;
     }
     if price.licensed_cores == u64::from(plan.platform_facts().licensed_cores.value.in_all) {
-        return format!("{licensed} (the minimum order)");
+        return format!("{licensed} (the smallest order that the vendor accepts)");
     }
     let sockets = headroom_model::settings::EffectiveCosts::from_plan(plan).processors.value;
     format!(
-        "{licensed} (the minimum with {} assumed per host)",
+        "{licensed} (the license's minimum, assuming {} per host)",
         counted(sockets.into(), "socket", "sockets")
     )
 }

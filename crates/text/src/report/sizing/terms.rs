@@ -2,7 +2,7 @@
 //! table, and any other has a row.
 
 use headroom_analysis::analysis::overview::Overview;
-use headroom_analysis::sizing::{Demand, Fit, storage_name};
+use headroom_analysis::sizing::{Demand, Fit, SpacePurchase, storage_name};
 use headroom_model::base::words::{capitalized, counted};
 use headroom_model::model::{MemoryBasis, Plan};
 use headroom_model::settings::choices::Choice;
@@ -14,7 +14,14 @@ use super::onto::witness;
 use crate::report::FailureModel;
 
 /// The label of the term with the VMs.
-pub(super) const WORKLOAD: &str = "Workload";
+pub const WORKLOAD: &str = "Workload";
+/// The label of the term with the failures to survive.
+pub const TARGET: &str = "Target";
+/// The label of the term with the entered margins.
+pub const MARGINS: &str = "Margins";
+/// The label of the term with the storage type and its space.
+pub const STORAGE: &str = "Storage";
+const NONE_ENTERED: &str = "None entered";
 const NONE: &str = "None";
 const BUILT_IN: &str = "Built in";
 
@@ -29,9 +36,9 @@ pub(super) fn terms(fit: &Fit, overview: Overview) -> [(&'static str, String); 8
     let or_none = |text: &str| if text.is_empty() { NONE.to_owned() } else { capitalized(text) };
     [
         (WORKLOAD, workload(fit.demand())),
-        ("Target", capitalized(&target)),
-        ("Margins", if margins.is_empty() { "None entered".to_owned() } else { margins }),
-        ("Storage", storage(fit, overview)),
+        (TARGET, capitalized(&target)),
+        (MARGINS, if margins.is_empty() { NONE_ENTERED.to_owned() } else { margins }),
+        (STORAGE, storage(fit, overview)),
         ("Reserve per host", reserve(plan)),
         ("Scheduler", if has_modes { scheduler } else { BUILT_IN }.to_owned()),
         ("Witness", or_none(witness(overview).unwrap_or_default())),
@@ -40,8 +47,8 @@ pub(super) fn terms(fit: &Fit, overview: Overview) -> [(&'static str, String); 8
 }
 
 /// Whether a term is worth stating even though all columns share it.
-pub(super) fn is_notable(text: &str) -> bool {
-    ![NONE, BUILT_IN].contains(&text)
+pub fn is_notable(text: &str) -> bool {
+    ![NONE, NONE_ENTERED, BUILT_IN].contains(&text)
 }
 
 fn workload(demand: Demand) -> String {
@@ -88,17 +95,21 @@ fn storage(fit: &Fit, overview: Overview) -> String {
         }
         None => "SAN or NAS".to_owned(),
     };
-    let space = match (fit.raw_per_host(), storage.drives.zip(storage.drive_size)) {
-        (Some(raw), _) if fit.buys_storage() => Some(format!("{raw} raw per host to buy")),
+    let size = storage.space.into_iter().chain(storage.usable).min();
+    let drives = storage.drives.zip(storage.drive_size);
+    let space = match (fit.space_purchase(), drives, fit.raw_per_host()) {
+        (Some(SpacePurchase::Drives(raw)), ..) => Some(format!("{raw} raw per host to buy")),
+        (Some(SpacePurchase::NewSan(usable)), ..) => Some(format!("{usable} usable to buy")),
+        (Some(SpacePurchase::Addition { added, .. }), ..) => Some(format!("{added} to add")),
+        (_, Some((drives, size)), _) => Some(format!("{drives} × {size} per host")),
+        (_, _, Some(raw)) => Some(format!("needs {raw} raw per host")),
+        _ if size.is_some() => size.map(|size| format!("{size} usable")),
         _ if fit.buys_storage() && pool.is_none() => Some("which must be bought".to_owned()),
-        (_, Some((drives, size))) => Some(format!("{drives} × {size} per host")),
-        (Some(raw), _) => Some(format!("needs {raw} raw per host")),
-        _ => match (storage.space.or(storage.usable), fit.demand().storage) {
-            (Some(space), _) => Some(format!("{space} usable")),
-            (None, disks) => {
-                disks.filter(|_| pool.is_none()).map(|_| "enough space assumed".to_owned())
-            }
-        },
+        _ => fit
+            .demand()
+            .storage
+            .filter(|_| pool.is_none())
+            .map(|_| "enough space assumed".to_owned()),
     };
     let reduction = storage.data_reduction.filter(|share| *share != Percent::HUNDRED);
     let reduction = reduction.map(|share| format!("{}:1 reduction", significant(share.factor())));

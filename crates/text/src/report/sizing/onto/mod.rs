@@ -11,6 +11,7 @@ use headroom_model::base::words::capitalized;
 use headroom_model::model::CheckKind;
 use serde::{Deserialize, Serialize};
 
+use super::space::{self, LargerSpace};
 use crate::report::advice::{condition, free_steps_title};
 use crate::report::blocks::Table;
 use crate::report::brief::{AdviceName, Brief, at_least, hosts_by_size, next_step, placed_plan};
@@ -169,7 +170,7 @@ fn answer_lines<'a>(
     let recovers = passing.status().recovers();
     let mut lines = vec![
         (Finding, "Memory", (!lacks_memory(overview)).then(|| brief.memory.clone())),
-        (Headroom, "Headroom", recovers.then(|| headroom_line(overview, passing, brief))),
+        (Headroom, "Headroom", recovers.then(|| headroom_line(fit, overview, passing, brief))),
     ];
     lines.extend(
         brief.domains.iter().map(|(label, text)| (Finding, label.as_str(), Some(text.clone()))),
@@ -178,6 +179,7 @@ fn answer_lines<'a>(
         (Placement, "Placement", sentences::placement(fit, overview, brief).filter(|_| recovers)),
         (Finding, "Margin", sentences::margin(overview).filter(|_| recovers)),
         (Step, "Set up", sentences::setup(fit, overview)),
+        (Step, "Disk space", space::line(fit, passing)),
         (Finding, "Migration", sentences::mixed_vendors(overview.plan())),
         (Step, "Conversion", sentences::conversion(fit)),
     ]);
@@ -185,7 +187,7 @@ fn answer_lines<'a>(
 }
 
 /// The headroom. For a second plan, its condition and its count of failures come first.
-fn headroom_line(overview: Overview, passing: Overview, brief: &Brief) -> String {
+fn headroom_line(fit: &Fit, overview: Overview, passing: Overview, brief: &Brief) -> String {
     let mut sentences = Vec::from_iter(second_plan_clause(overview).map(|clause| {
         let count = passing.failures().count().unwrap_or(0);
         let failed = words::any_of(&passing.answers().cluster, count);
@@ -193,6 +195,7 @@ fn headroom_line(overview: Overview, passing: Overview, brief: &Brief) -> String
     }));
     sentences.push(headroom_answer(passing.analysis()).text());
     sentences.extend(brief.larger_headroom.clone());
+    sentences.extend(LargerSpace::new(fit, passing).map(|larger| larger.sentences()));
     sentences.join(" ")
 }
 

@@ -37,7 +37,10 @@ pub(super) fn purchase(fit: &Fit, overview: Overview) -> Option<String> {
     if overview.lacks_disk_space() && overview.second_plan().is_none() {
         sentences.push(match fit.raw_per_host() {
             Some(raw) => format!("Give each of these hosts {raw} of raw space."),
-            None => "Add disk space.".to_owned(),
+            None => match overview.answers().cluster.disk_shortfall() {
+                Some(missing) => format!("Add at least {missing} of usable disk space."),
+                None => "Add disk space.".to_owned(),
+            },
         });
     }
     sentences.first()?;
@@ -102,7 +105,7 @@ fn cpu_condition(purchase: &SmallestPurchase) -> Option<String> {
         _ => "That",
     };
     Some(format!(
-        "{subject} leaves over {MAX_VCPUS_PER_CORE} vCPUs per core, so it is enough if the peak CPU load fits."
+        "{subject} still leaves over {MAX_VCPUS_PER_CORE} vCPUs per core, so check that the hosts can carry your peak CPU load."
     ))
 }
 
@@ -124,7 +127,7 @@ pub(super) fn placement(fit: &Fit, overview: Overview, brief: &Brief) -> Option<
 /// The margins for new hosts that these hosts exceed.
 pub(super) fn margin(overview: Overview) -> Option<String> {
     let phrase = |margin| match margin {
-        Margin::Memory(share) => format!("{share} of memory"),
+        Margin::Memory(share) => format!("{share} memory use"),
         Margin::CpuRatio(ratio) => {
             format!("{} vCPUs per core", significant(ratio.thousandths() as f64 / 1000.0))
         }
@@ -133,7 +136,7 @@ pub(super) fn margin(overview: Overview) -> Option<String> {
     let exceeded = exceeded_margins(overview.plan(), &overview.answers().cluster);
     let limits = list(exceeded.into_iter().map(phrase), usize::MAX);
     (!limits.is_empty())
-        .then(|| format!("New hosts would be sized for at most {limits}, which these exceed."))
+        .then(|| format!("After the failures, these hosts exceed {limits}. When Headroom counts new hosts, it stays within that margin."))
 }
 
 /// The scheduler, the witness and the storage of a new installation.
@@ -156,11 +159,8 @@ pub(super) fn setup(fit: &Fit, overview: Overview) -> Option<String> {
         if may_grow { format!(" for {} hosts", plan.host_count()) } else { String::new() };
     let witness = witness(overview).map(|witness| format!("{witness}{condition}"));
     let parts = [Some(storage), witness, scheduler];
-    let purchase = match (fit.buys_storage(), fit.raw_per_host()) {
-        (true, Some(raw)) => format!(" Buy {raw} of raw space for each host."),
-        (true, None) if !kind.is_on_hosts() => " The shared storage must be bought.".to_owned(),
-        _ => String::new(),
-    };
+    let lacks_size = fit.buys_storage() && !kind.is_on_hosts() && fit.disk_space().is_none();
+    let purchase = if lacks_size { " You must buy that shared storage." } else { "" };
     Some(format!("Use {}.{purchase}", list(parts.into_iter().flatten(), usize::MAX)))
 }
 
@@ -181,7 +181,10 @@ pub fn witness(overview: Overview) -> Option<&'static str> {
 
 pub(super) fn mixed_vendors(plan: &Plan) -> Option<String> {
     first_vendor_mismatch(plan)?;
-    Some("The hosts have Intel and AMD CPUs. No VM migrates live between them.".to_owned())
+    Some(
+        "The hosts have Intel and AMD CPUs. VMs cannot migrate live between the two kinds."
+            .to_owned(),
+    )
 }
 
 /// Whether the hosts can be reinstalled one at a time.
@@ -196,20 +199,23 @@ pub(super) fn conversion(fit: &Fit) -> Option<String> {
 fn conversion_result(conversion: Conversion) -> String {
     match conversion {
         Conversion::Short { missing, is_on_present_platform } => format!(
-            "The largest host cannot be emptied{}. Borrow a host, or stop {} of VMs.",
-if is_on_present_platform { " on the present platform" } else { "" },
+            "To reinstall the largest host, its VMs must move, but they do not fit on the others{}. \
+             Borrow a host, or stop {} of VMs.",
+            if is_on_present_platform { " on the present platform" } else { "" },
             memory_rounded_up(missing.kib() as i64)
         ),
         _ if conversion.keeps_spares() => {
-            "Memory suffices to convert one host at a time and keep N+1, given a witness while \
-             either cluster has two hosts."
+            "There is enough memory to convert one host at a time, and to survive a host failure \
+             meanwhile. The old or the new cluster needs a witness while it has only two hosts."
                 .to_owned()
         }
         Conversion::SpareHosts(_) => {
-            "Memory suffices to convert one host at a time, but not to keep N+1 meanwhile."
+            "There is enough memory to convert one host at a time, but not to survive a host \
+             failure meanwhile."
                 .to_owned()
         }
-        _ => "With storage on the hosts, the conversion needs temporary storage, and was not checked."
+        _ => "Because the disks are stored on the hosts, you need temporary storage during the \
+              conversion. Headroom has not checked the conversion."
             .to_owned(),
     }
 }
