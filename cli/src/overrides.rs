@@ -124,10 +124,11 @@ impl Overrides {
     }
 
     fn set_platform_and_policy(&self, plan: &mut Plan) {
-        if let Some((key, base)) = self.platform {
+        if let Some((key, _)) = self.platform {
             // `kvm` keeps the manager that a KVM cluster has.
-            let key =
-                if plan.is_kubevirt() && base == plan.platform { plan.platform_key() } else { key };
+            let keeps_manager =
+                plan.foreign_manager().is_some() && key == plan.platform.facts().key;
+            let key = if keeps_manager { plan.platform_key() } else { key };
             conversion::move_to_platform(plan, key);
         }
         plan.policy.tolerate = self.tolerate.or(plan.policy.tolerate);

@@ -10,7 +10,7 @@ use crate::suggesting::suggesting;
 pub type Selected = (&'static str, PlatformId);
 
 /// The help text of `--platform` for a command that reads plans.
-pub const HELP: &str = "The platform: hyper-v, vmware, proxmox, xcp-ng, xenserver, kvm, kubevirt (or openshift, harvester), nutanix, azure-local or ganeti. \
+pub const HELP: &str = "The platform: hyper-v, vmware, proxmox, xcp-ng, xenserver, kvm, kubevirt (or openshift, harvester), cloudstack, opennebula, openstack, ovirt, nutanix, azure-local or ganeti. \
                         A version may follow, as in hyper-v-2025 [default: detected]";
 
 /// A product whose keys are its prefix and a version.
@@ -44,7 +44,7 @@ const PRODUCTS: [Product; 8] = [
 pub fn parser() -> impl TypedValueParser<Value = Selected> {
     let mut names: Vec<&str> = PRODUCTS.iter().map(|product| product.names[0]).collect();
     names.extend(choices().map(|(key, _)| key));
-    names.extend(&PlatformVersion::KUBEVIRT_KEYS[1..]);
+    names.extend(PlatformVersion::managers().flat_map(|manager| manager.keys().skip(1)));
     suggesting(names, parse)
 }
 
@@ -54,10 +54,11 @@ pub fn parse(text: &str) -> Result<Selected, String> {
     if let Some(selected) = find_key(&typed) {
         return Ok(selected);
     }
-    // KubeVirt has one model for all versions.
+    // A cluster manager has one model for all versions.
     let name = typed.trim_end_matches(|last: char| last.is_ascii_digit() || last == '.');
-    if PlatformVersion::KUBEVIRT_KEYS.iter().any(|key| compact(key) == name) {
-        return Ok((PlatformVersion::KUBEVIRT.key(), PlatformVersion::KUBEVIRT.base()));
+    let mut managers = PlatformVersion::managers();
+    if let Some(manager) = managers.find(|manager| manager.keys().any(|key| compact(key) == name)) {
+        return Ok((manager.key(), manager.base()));
     }
     for product in &PRODUCTS {
         for name in product.names {
@@ -71,7 +72,8 @@ pub fn parse(text: &str) -> Result<Selected, String> {
         }
     }
     Err("Use hyper-v, vmware, proxmox, xcp-ng, xenserver, kvm, kubevirt, openshift, harvester, \
-         nutanix, azure-local or ganeti. A version may follow, as in vsphere-8 or proxmox-ve-8."
+         cloudstack, opennebula, openstack, ovirt, nutanix, azure-local or ganeti. \
+         A version may follow, as in vsphere-8 or proxmox-ve-8."
         .to_owned())
 }
 
@@ -83,7 +85,9 @@ impl Product {
     }
 
     fn keys(&self) -> Vec<&'static str> {
-        choices().map(|(key, _)| key).filter(|key| key.starts_with(self.prefix)).collect()
+        let is_manager = |key| PlatformVersion::managers().any(|manager| manager.key() == key);
+        let keys = choices().map(|(key, _)| key);
+        keys.filter(|key| key.starts_with(self.prefix) && !is_manager(*key)).collect()
     }
 }
 

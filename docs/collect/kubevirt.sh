@@ -1,6 +1,6 @@
 #!/bin/sh
 # Prints the inventory of a KubeVirt cluster as a link that Headroom opens.
-# It changes nothing and sends nothing. The link contains host and VM names, and the labels that VMs select.
+# It changes nothing and sends nothing. The link contains host and VM names, the roles of nodes, and the labels that VMs select.
 # HEADROOM_PAGE is the address of the web app.
 set -eu
 
@@ -52,6 +52,7 @@ inventory=$(printf '%s' "$objects" | jq --compact-output '
     | (map(select(instance | not)) | grouped(.spec.nodeName)) as $others
     | ([
         "kubernetes.io/hostname", "kubevirt.io/schedulable", "cpumanager", "kubevirt.io/cpumanager",
+        "node-role.kubernetes.io/" + ("etcd", "control-plane", "controlplane", "master", "arbiter"),
         ($items[].spec | (.template.spec // .)
             | (.nodeSelector // {} | keys[]), (.affinity | .. | objects | (.matchLabels // {} | keys[]), (.key | strings)))
     ] | grouped(.)) as $selected
@@ -61,6 +62,7 @@ inventory=$(printf '%s' "$objects" | jq --compact-output '
     } * if .kind == "Node" then {
         spec: (.spec | {unschedulable, taints: [.taints[]? | {key, effect}]}),
         status: (.status | {capacity, allocatable, conditions: (.conditions | conditions)}),
+        otherPods: ($others[.metadata.name] // [] | length),
         otherPodRequests: ($others[.metadata.name] // [] | requests)
     } elif .kind == "VirtualMachine" then {
         spec: (.spec | {

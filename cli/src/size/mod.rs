@@ -172,7 +172,7 @@ fn open_inputs(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
     {
         let mut empty =
             Opened { plan: Plan::empty("", platform), problems: Vec::new(), kind: Kind::Document };
-        if key == headroom::model::PlatformVersion::KUBEVIRT.key() {
+        if headroom::model::PlatformVersion::managers().any(|manager| manager.key() == key) {
             empty.plan.set_platform_key(key);
         }
         overrides.apply(vec![&mut empty])?;

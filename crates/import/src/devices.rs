@@ -30,6 +30,9 @@ pub(crate) enum Device {
     Port,
     /// A virtual TPM whose certificates are not on all hosts.
     Tpm,
+    /// A directory of its node that a container mounts without `shared=1`. HA starts the container
+    /// on any node, but a migration is refused.
+    BindMount,
     /// A setting that prevents a live migration, such as nested virtualization.
     Setting,
     /// An unknown cause for which the platform refuses a live migration.
@@ -55,6 +58,7 @@ enum Move {
     AfterEjecting,
     AfterDisconnecting,
     AfterCopyingCertificates,
+    AfterSharingMount,
     ByRestart,
     /// Nothing shows that a VM without HA can run elsewhere, so it stays.
     ByRestartIfProtected,
@@ -72,7 +76,8 @@ impl Device {
             Device::ImageAtPath => (Unconfirmed(&LOCAL_IMAGE), AfterEjecting),
             Device::ImageOnHost => (Unlikely(&LOCAL_IMAGE), AfterEjecting),
             Device::Drive => (Anywhere, AfterDisconnecting),
-            Device::Port => (Unconfirmed(&HOST_DEVICES), AfterDisconnecting),
+            Device::Port => (Unconfirmed(&PORTS), AfterDisconnecting),
+            Device::BindMount => (Unconfirmed(&BIND_MOUNTS), AfterSharingMount),
             Device::Tpm => (Unconfirmed(&CERTIFICATES), AfterCopyingCertificates),
             Device::Unexplained => (Unconfirmed(&UNKNOWN_DEVICE), ByRestartIfProtected),
             Device::UnexplainedVolume => (Unconfirmed(&UNKNOWN_VOLUME), ByRestartIfProtected),
@@ -92,6 +97,7 @@ impl Device {
             Move::AfterEjecting => vm.limited_by.add(AccessKind::Image, name),
             Move::AfterDisconnecting => vm.limited_by.connected_devices.push(excerpt(name)),
             Move::AfterCopyingCertificates => vm.limited_by.needs_certificates = true,
+            Move::AfterSharingMount => vm.limited_by.bind_mount = true,
             Move::ByRestart => {
                 vm.restarts_to_move = true;
                 vm.limited_by.add(AccessKind::Device, name);
@@ -125,8 +131,28 @@ pub(crate) const LOCAL_IMAGE: Issue = Issue {
     action: "Eject the image.",
 };
 
+const PORTS: Issue = Issue {
+    code: code::REMOVABLE_DEVICE,
+    note: Some((CheckKind::Rules, NoteResult::Unread)),
+    text: (
+        "VM is connected to a port of its host, and can run only on hosts that have it",
+        "VMs are connected to a port of their host, and can run only on hosts that have it",
+    ),
+    action: "Disconnect the port, or check that every host has it.",
+};
+
+const BIND_MOUNTS: Issue = Issue {
+    code: code::REMOVABLE_DEVICE,
+    note: Some((CheckKind::Storage, NoteResult::NotExported)),
+    text: (
+        "container has a bind mount, and restarts only on nodes that have its directory",
+        "containers have a bind mount, and restart only on nodes that have its directory",
+    ),
+    action: "If every node has the directory, add shared=1 to the mount point.",
+};
+
 const CERTIFICATES: Issue = Issue {
-    code: code::NEEDS_INSPECTION,
+    code: code::REMOVABLE_DEVICE,
     note: Some((CheckKind::Rules, NoteResult::NotExported)),
     text: (
         "VM has a virtual TPM, and runs only on nodes with its certificates",

@@ -47,8 +47,8 @@ pub struct Options {
     pub expects_vms: bool,
     /// Whether an inventory updates its plan even if it may be incomplete or describe another cluster.
     pub confirms_update: bool,
-    /// Whether the chosen KVM platform is KubeVirt.
-    is_kubevirt: bool,
+    /// The cluster manager that was chosen with the KVM platform.
+    manager: Option<PlatformVersion>,
     pub(crate) review: Option<SharedReview>,
     /// The fields that choose the kind of a table or the meaning of a column.
     mappings: BTreeMap<String, String>,
@@ -121,7 +121,7 @@ impl Default for Options {
             expand_ranges: false,
             expects_vms: false,
             confirms_update: false,
-            is_kubevirt: false,
+            manager: None,
             review: None,
             mappings: BTreeMap::new(),
             readings: Vec::new(),
@@ -172,17 +172,16 @@ impl Options {
     pub fn set_platform_key(&mut self, key: &str) {
         let version = PlatformVersion::from_key(key);
         self.platform = version.map(PlatformVersion::base).or(PlatformId::from_key(key));
-        self.is_kubevirt = version == Some(PlatformVersion::KUBEVIRT);
+        self.manager = version.filter(|version| version.manager().is_some());
     }
 
-    pub(crate) fn chooses_kubevirt(&self) -> bool {
-        self.is_kubevirt && self.platform == Some(PlatformVersion::KUBEVIRT.base())
+    pub(crate) fn chosen_manager(&self) -> Option<PlatformVersion> {
+        self.manager.filter(|manager| self.platform == Some(manager.base()))
     }
 
     /// The key of the chosen platform.
     pub(crate) fn platform_key(&self) -> Option<&'static str> {
-        let kubevirt = self.chooses_kubevirt().then(|| PlatformVersion::KUBEVIRT.key());
-        kubevirt.or(self.platform.map(|id| id.facts().key))
+        self.chosen_manager().map(PlatformVersion::key).or(self.platform.map(|id| id.facts().key))
     }
 
     /// Parses URL-encoded form fields. An empty string gives the defaults.

@@ -154,6 +154,8 @@ pub enum Preparation {
     CopyCertificates,
     /// Disconnect a drive or a port that the host or a client provides.
     DisconnectDevice,
+    /// Mark a container's bind mounts as shared.
+    ShareMount,
 }
 
 /// The running VMs that need this step before a move to some host.
@@ -168,6 +170,7 @@ pub fn vms_to_prepare(plan: &Plan, step: Preparation) -> Vec<&VmGroup> {
         Preparation::DisconnectDevice => {
             running.filter(|vm| !vm.limited_by.connected_devices.is_empty()).collect()
         }
+        Preparation::ShareMount => running.filter(|vm| vm.limited_by.bind_mount).collect(),
         // It depends on the hosts alone.
         Preparation::UpdateTarget => Vec::new(),
         Preparation::CheckCpu if cpu_compatibility(plan) != CpuCompatibility::No => Vec::new(),

@@ -24,7 +24,7 @@ pub struct EstimateReport {
     pub platform: &'static str,
     /// The key of the platform's version, if one was requested.
     pub platform_version: Option<&'static str>,
-    /// `kubevirt` for KubeVirt, whose key is `kvm-pacemaker`. Other platforms omit it.
+    /// The `policy.manager` of KVM without Pacemaker, such as `kubevirt`. Its key is `kvm-pacemaker`. Other platforms omit it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub manager: Option<&'static str>,
     /// The evidence behind the live migration times.
@@ -228,7 +228,7 @@ impl EstimateReport {
                 total_seconds: Number::seconds(remedy.total()),
             }),
             platform: plan.platform_facts().key,
-            manager: plan.is_kubevirt().then(|| plan.platform_key()),
+            manager: plan.foreign_manager().map(|manager| manager.word().key),
             platform_version: plan.platform_version.map(|version| version.key()),
             basis: estimate.basis.key(),
             memory_mib: Number::mib(estimate.request.memory),

@@ -4,6 +4,7 @@
 
 use headroom_assess::scheduler;
 use headroom_model::model::{ClusterManager, Plan, PlatformId, PlatformVersion, Pool};
+use headroom_model::settings::choices::Choice;
 use headroom_model::settings::fields::Field;
 use headroom_model::settings::pool::POOL;
 use headroom_model::settings::value::{AsValue, Kind, Value};
@@ -32,18 +33,19 @@ struct PlatformJson {
     key: &'static str,
     /// The display name.
     name: &'static str,
-    /// `kubevirt` for KubeVirt, whose key is `kvm-pacemaker`. Other platforms omit it.
+    /// The `policy.manager` of KVM without Pacemaker, such as `kubevirt`. Its key is `kvm-pacemaker`. Other platforms omit it.
     #[serde(skip_serializing_if = "Option::is_none")]
     manager: Option<&'static str>,
 }
 
 impl From<Platform> for PlatformJson {
     fn from(Platform { key, name }: Platform) -> PlatformJson {
-        let kubevirt = PlatformVersion::KUBEVIRT;
-        if name == kubevirt.facts().name {
-            PlatformJson { key: kubevirt.facts().key, name, manager: Some(kubevirt.key()) }
-        } else {
-            PlatformJson { key, name, manager: None }
+        match PlatformVersion::managers().find(|managed| managed.facts().name == name) {
+            Some(managed) => {
+                let manager = managed.manager().map(|manager| manager.word().key);
+                PlatformJson { key: managed.facts().key, name, manager }
+            }
+            None => PlatformJson { key, name, manager: None },
         }
     }
 }

@@ -21,7 +21,7 @@ const DISK_SPACES: [&str; 2] = ["used", "provisioned"];
 pub struct SizingOptions {
     /// The host models to compare.
     pub hosts: Vec<SizingHost>,
-    /// Keys of platforms or their versions, or `kubevirt`. Default: the platform of the first plan.
+    /// Keys of platforms or their versions, or of a cluster manager such as `kubevirt` or `ovirt`. Default: the platform of the first plan.
     #[serde(default)]
     pub platforms: Vec<String>,
     /// Host failures to survive. Default: the target of the first plan.

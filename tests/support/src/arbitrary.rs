@@ -19,7 +19,10 @@ use headroom::model::{
 use headroom::settings::choices::Choice;
 use headroom::units::{BitRate, ByteRate, CpuRatio, DiskSpace, Megahertz, Memory, Percent};
 use headroom_model::model::Assumable;
-use headroom_model::model::extras::{AUTO_BALANCE, CONTROL_PLANE_NODES, INSECURE_MIGRATION};
+use headroom_model::model::extras::{
+    AUTO_BALANCE, CONTROL_PLANE_NODES, CONTROL_PLANE_NODES_ELSEWHERE, INSECURE_MIGRATION,
+    MEMORY_REQUEST,
+};
 use headroom_model::settings::smb::{
     SMB_DIRECT, SMB_LIMIT, SMB_LINK_SPEED, SMB_LINKS, TCP_LINK_SPEED,
 };
@@ -40,6 +43,8 @@ pub fn plans() -> impl Strategy<Value = Plan> {
         extras.set_number(INSECURE_MIGRATION, insecure.map(u64::from));
         extras.set_number(AUTO_BALANCE, balances.map(u64::from));
         extras.set_number(CONTROL_PLANE_NODES, smb.0);
+        extras.set_number(CONTROL_PLANE_NODES_ELSEWHERE, smb.3.filter(|_| assumed < 64));
+        extras.set_number(MEMORY_REQUEST, smb.0.map(|tenths| 1_000 * (tenths + 1)));
         let paths = [SMB_LINKS, SMB_LINK_SPEED, TCP_LINK_SPEED, SMB_DIRECT, SMB_LIMIT];
         for (path, number) in paths.into_iter().zip(<[Option<u64>; 5]>::from(smb)) {
             extras.set_number(path, number);
@@ -528,7 +533,7 @@ pub fn probes() -> impl Strategy<Value = ProbeVm> {
 
 fn access_limits() -> impl Strategy<Value = AccessLimits> {
     let rare_name = || proptest::option::weighted(0.1, names());
-    let flags = proptest::array::uniform4(proptest::bool::weighted(0.1));
+    let flags = proptest::array::uniform5(proptest::bool::weighted(0.1));
     (proptest::array::uniform4(vec(names(), 0..2)), flags, rare_name(), rare_name()).prop_map(
         |(lists, flags, avoided, connected)| {
             let mut limits = AccessLimits::default();
@@ -539,6 +544,7 @@ fn access_limits() -> impl Strategy<Value = AccessLimits> {
                 limits.local_snapshot,
                 limits.needs_certificates,
                 limits.manual_shutdown,
+                limits.bind_mount,
             ] = flags;
             [limits.networks, limits.datastores, limits.images, limits.devices] = lists;
             limits

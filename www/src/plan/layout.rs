@@ -199,9 +199,13 @@ fn applies(field: Field, plan: &Plan) -> bool {
         }
         "policy.twoNode" => facts.uses_corosync,
         "hosts[].votes" => facts.uses_corosync || plan.control_plane().is_some(),
-        "policy.controlPlaneNodes" => plan.is_kubevirt(),
+        "policy.controlPlaneNodes"
+        | "policy.controlPlaneNodesElsewhere"
+        | "policy.memoryRequestPercent" => plan.is_kubevirt(),
         "hosts[].failoverOnly" => facts.move_tool == MoveTool::PowerCli,
-        "vms[].ownerPriorities" | "vms[].failback" => plan.platform == PlatformId::Proxmox,
+        "vms[].ownerPriorities" | "vms[].failback" | "vms[].bindMount" => {
+            plan.platform == PlatformId::Proxmox
+        }
         "storage.spaceByDatastore" => false,
         "vms[].localSnapshot" => plan.platform == PlatformId::Proxmox,
         "vms[].needsCertificates" => plan.platform.is_windows(),

@@ -99,6 +99,7 @@ pub static PANELS: [Panel; 10] = [
         common: &["policy.vcpusPerCore", "policy.memoryReservePercent", "policy.memoryBasis"],
         on_demand: &[
             "policy.memoryOvercommitPercent",
+            "policy.memoryRequestPercent",
             "policy.dynamicMemory",
             "policy.vmOverheadMib",
             "policy.countStopped",
@@ -118,7 +119,12 @@ pub static PANELS: [Panel; 10] = [
         route: POLICY,
         title: "Quorum",
         subtitle: "The votes that keep the cluster running.",
-        common: &["policy.witness", "policy.witnessPlace", "policy.controlPlaneNodes"],
+        common: &[
+            "policy.witness",
+            "policy.witnessPlace",
+            "policy.controlPlaneNodes",
+            "policy.controlPlaneNodesElsewhere",
+        ],
         on_demand: &["policy.quorum", "policy.twoNode"],
         fallback_prefix: None,
     },

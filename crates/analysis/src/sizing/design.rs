@@ -162,8 +162,10 @@ impl Design {
         // A sizing needs the status, but neither the headroom nor failures beyond the target.
         let effort = Effort { tries: 0, counts: false, failures: 1, ..effort };
         let mut results = size_clusters(&template.plan, &template.goal, effort)?;
-        let verdicts =
-            results.iter_mut().map(|result| verify(result, &template, &workload.gaps, effort));
+        let verdicts = results.iter_mut().map(|result| {
+            let sized = verify(result, &template, &workload.gaps, effort)?;
+            super::control_plane::restore(sized, &template.plan, effort)
+        });
         let verdicts: Vec<Assessed> = verdicts.collect::<Result<_, _>>()?;
         sort_by_key(&mut results, |result| Reverse(result.hosts()));
         let hosts = verdicts.iter().map(|cluster| cluster.plan().host_count()).sum();

@@ -8,6 +8,7 @@
 mod breakdown;
 mod caveats;
 mod column;
+mod control_plane;
 mod cpu_peak;
 mod defaults;
 mod design;
@@ -200,17 +201,19 @@ fn platforms(
         selected.push((current.platform, None));
     }
     let kvm = PlatformVersion::KUBEVIRT.base();
-    let (pacemaker, kubevirt) = ((kvm, None), (kvm, Some(PlatformVersion::KUBEVIRT)));
-    if current.is_kubevirt() && !request.replaces_manager && !selected.contains(&kubevirt) {
+    // KVM keeps the cluster's manager, unless both are compared.
+    let own = (kvm, current.foreign_manager().and(current.selected_version()));
+    if !request.replaces_manager && !selected.contains(&own) {
         selected
             .iter_mut()
-            .filter(|choice| **choice == pacemaker)
-            .for_each(|choice| *choice = kubevirt);
+            .filter(|choice| **choice == (kvm, None))
+            .for_each(|choice| *choice = own);
     }
-    let has_both = selected.contains(&pacemaker) && selected.contains(&kubevirt);
-    if has_both && request.core_prices.iter().any(|(platform, _)| *platform == kvm) {
+    let mut managers = selected.iter().filter(|(platform, _)| *platform == kvm);
+    let has_several = managers.next().is_some_and(|first| managers.any(|other| other != first));
+    if has_several && request.core_prices.iter().any(|(platform, _)| *platform == kvm) {
         return Err(invalid(
-            "KubeVirt and KVM with Pacemaker cannot have separate core prices.",
+            "The cluster managers of KVM, such as KubeVirt and Pacemaker, cannot have separate core prices.",
             "Size them one at a time.",
         ));
     }

@@ -58,7 +58,7 @@ pub struct Request {
     pub platforms: Vec<PlatformId>,
     /// Platform versions to compare, after `platforms`.
     pub versions: Vec<PlatformVersion>,
-    /// Whether KVM means Pacemaker even for a KubeVirt cluster. It always does beside KubeVirt.
+    /// Whether KVM means Pacemaker even for a cluster with another manager. It always does beside that one.
     #[doc(hidden)]
     pub replaces_manager: bool,
     /// The host failures to survive. `None` means the first plan's target.

@@ -31,6 +31,8 @@ pub(super) fn size_clusters(
     goal: &Goal,
     effort: Effort,
 ) -> Result<Vec<ClusterSize>, Problem> {
+    let counted = super::control_plane::for_counting(plan);
+    let plan = counted.as_ref().unwrap_or(plan);
     let cluster = single_host(plan)?;
     let (host_limit, failures) = (max_hosts(plan), cluster.failures);
     let platform = plan.platform_facts();

@@ -36,8 +36,7 @@ impl Skeleton {
         let mut plan = Plan::empty("", full.platform);
         (plan.hosts, plan.policy, plan.storage) =
             (full.hosts.clone(), full.policy.clone(), full.storage.clone());
-        plan.edit_extras()
-            .set_number(CONTROL_PLANE_NODES, full.control_plane_nodes().map(u64::from));
+        plan.edit_extras().inherit(full.extras(), CONTROL_PLANE_NODES);
         plan.vms.push(VmGroup {
             disk: counted_space(full, &full.vms),
             ..VmGroup::new("vm", Memory::from_mib(64), 1)

@@ -11,10 +11,9 @@ use std::fmt::Display;
 use headroom_model::base::problem::Problem;
 use headroom_model::base::words::capitalized;
 use headroom_model::edit::conversion::move_to_platform;
-use headroom_model::model::extras::CONTROL_PLANE_NODES;
 use headroom_model::model::{
-    ControlPlane, HostGroup, MemoryBasis, Plan, PlatformId, QuorumRule, SharedStorage, StorageKind,
-    VmGroup, VmOverhead,
+    HostGroup, MemoryBasis, Plan, PlatformId, QuorumRule, SharedStorage, StorageKind, VmGroup,
+    VmOverhead,
 };
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::host::host_reserve;
@@ -92,7 +91,7 @@ impl Template {
         single_host(&template.plan)?;
         template.set_protection(request)?;
         template.set_monitors();
-        template.set_control_plane();
+        template.notes.extend(super::control_plane::condition(&template.plan));
         template.notes.extend(dropped_settings(&workload.first_source, &template.plan));
         Ok(template)
     }
@@ -114,7 +113,6 @@ impl Template {
         template.set_platform_needs(request);
         template.set_protection(request)?;
         template.set_monitors();
-        template.set_control_plane();
         Ok(template)
     }
 
@@ -250,16 +248,6 @@ impl Template {
                 "Ceph needs at least {} monitors. The plan has one on each host.",
                 2 * failures + 1
             ));
-        }
-    }
-
-    /// Enlarges KubeVirt's control plane if the target needs that, and adds a note.
-    fn set_control_plane(&mut self) {
-        let needed = ControlPlane::nodes_for(self.plan.policy.tolerate.unwrap_or(1));
-        if self.plan.control_plane().is_some_and(|present| present.nodes < needed) {
-            self.plan.edit_extras().set_number(CONTROL_PLANE_NODES, Some(needed.into()));
-            self.notes
-                .push(format!("The target needs {needed} control-plane nodes among these hosts."));
         }
     }
 

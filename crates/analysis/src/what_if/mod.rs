@@ -15,6 +15,7 @@ mod hold;
 pub mod locations;
 pub mod new_hosts;
 mod overload;
+mod preparations;
 pub mod prerequisites;
 mod proposal;
 mod relocate;

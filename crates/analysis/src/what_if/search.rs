@@ -293,7 +293,15 @@ impl<'a> ChangeSearch<'a> {
             .concat();
         let mut plan = match (exact_plan, &proposal) {
             (Some(exact_plan), _) => exact_plan.clone(),
-            (_, Some(proposal)) => placed(unplaced, &answers.cluster, &proposal.placement),
+            (_, Some(proposal)) => {
+                let mut moved = placed(unplaced, &answers.cluster, &proposal.placement);
+                super::preparations::apply(
+                    &mut moved,
+                    &self.answers.cluster,
+                    &proposal.moves.steps,
+                );
+                moved
+            }
             (_, None) => unplaced.clone(),
         };
         set_state(&mut plan, &self.edited.departing_hosts(Departure::PowerOff), HostState::Offline);

@@ -61,6 +61,7 @@ pub fn preparations(
         (Preparation::UpdateTarget, member.moves_running && cluster.has_older_software(to, from)),
         (Preparation::CopyCertificates, !member.is_stopped && has_tpm),
         (Preparation::DisconnectDevice, member.moves_running && has_device),
+        (Preparation::ShareMount, has(|limits| limits.bind_mount)),
     ];
     steps.into_iter().filter_map(|(step, is_needed)| is_needed.then_some(step)).collect()
 }

@@ -4,13 +4,15 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use headroom_model::model::DynamicMemoryCount;
+use headroom_model::model::extras::MEMORY_REQUEST;
 use headroom_model::model::platform::MoveTool;
 use headroom_model::model::{
     FailureUnit, PlacementRule, Plan, PlatformId, Power, RuleKind, Scheduler, SearchBudget,
     VmGroup, VmMemory,
 };
 use headroom_model::settings::EffectivePolicy;
-use headroom_model::units::Memory;
+use headroom_model::settings::extra;
+use headroom_model::units::{Memory, Percent};
 use headroom_solver::cluster::sizing::{memory_breakdown, restart_memory, vm_overhead};
 use headroom_solver::cluster::{Cluster, HostIndex, PlanRules, Vm, VmIndex};
 
@@ -49,6 +51,9 @@ pub struct Simulator {
     pub admits_by_reservation: bool,
     /// Whether some VM starts with less memory than it has now, as dynamic memory does on Hyper-V.
     pub(crate) admits_by_startup: bool,
+    /// The share of their memory that KubeVirt's VMs request, if that is not all of it. The
+    /// simulation still counts all, so this only describes a failure that lacks memory.
+    pub(crate) request_share: Option<Percent>,
     /// Whether an unknown scheduler is known to start higher priorities first.
     pub(super) orders_by_priority: bool,
     /// Whether the platform stops running VMs of a lower priority to free capacity.
@@ -190,6 +195,8 @@ impl Simulator {
             has_start_order: plan.platform != PlatformId::Proxmox
                 && plan.schedulers() != [Scheduler::Any],
             admits_by_reservation,
+            request_share: extra::get(plan, MEMORY_REQUEST)
+                .filter(|share| plan.is_kubevirt() && *share < Percent::HUNDRED),
             orders_by_priority: matches!(tool, MoveTool::PowerShell | MoveTool::PowerCli),
             preempts: is_pacemaker || tool == MoveTool::PowerShell,
             honors_preferences: supports_preferences(plan.platform)

@@ -362,6 +362,10 @@ pub struct Vm {
     #[cfg_attr(feature = "schema", schemars(extend("since8" = true)))]
     #[serde(default, skip_serializing_if = "is_default")]
     pub manual_shutdown: bool,
+    /// Whether a container has a bind mount without `shared=1`, with which Proxmox VE does not migrate it. Default: false.
+    #[serde(default, skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "schema", schemars(extend("since9" = true)))]
+    pub bind_mount: bool,
     /// Whether its disks are on its host's local storage. A migration copies them. Without `copiesOn`, the VM cannot restart on another host.
     #[cfg_attr(feature = "schema", schemars(extend("since3" = true)))]
     #[serde(default, skip_serializing_if = "is_default")]
@@ -526,6 +530,14 @@ pub struct Policy {
     /// are not 0, spread over sites and fault domains. Default: 3, unless the plan has a `quorum`.
     #[cfg_attr(feature = "schema", schemars(extend("since8" = true)))]
     pub control_plane_nodes: Option<Whole>,
+    /// How many other machines run etcd, such as dedicated control-plane nodes or a witness node. They are assumed to stay
+    /// up, and lower the default of `controlPlaneNodes` by their number. Default: 0.
+    #[cfg_attr(feature = "schema", schemars(extend("since9" = true)))]
+    pub control_plane_nodes_elsewhere: Option<Whole>,
+    /// The share of their memory that KubeVirt's VMs request. With less than 100, a failure that lacks memory may overcommit
+    /// the hosts instead of leaving VMs down. It changes no status. Default: 100.
+    #[cfg_attr(feature = "schema", schemars(extend("since9" = true)))]
+    pub memory_request_percent: Option<PercentNumber>,
 }
 
 /// Maintenance, failure rates and restart times.

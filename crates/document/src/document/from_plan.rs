@@ -179,6 +179,7 @@ pub(super) fn newest_field(plan: &Plan) -> Option<(&'static str, u32)> {
         .chain(field_versions(&plan.rules))
         .chain(field_versions(&notes))
         .chain(plan.extras().software_ages().map(|_| ("softwareAges", 8)))
+        .chain(plan.extras().is_assumed(Assumable::VmsPerHost).then_some(("assumed.vmsPerHost", 9)))
         .chain(plan.effective_version().map(|_| ("platformVersion", 4)))
         .chain(plan.pacemaker.iter().map(|_| ("pacemaker", 4)));
     // Of equal versions, keep the first field. `max_by_key` would return the last.

@@ -88,7 +88,13 @@ fn add_notes(plan: &mut Plan, notes: Vec<ImportNote>) {
 
 /// Marks the fields that still have their assumed value.
 fn mark_assumed(plan: &mut Plan, assumed: &fields::Assumed) {
-    if assumed.platform.as_deref() == Some(plan.platform_key()) {
+    // Earlier releases wrote the key of the base platform for a cluster manager.
+    let base = plan.foreign_manager().map(|_| plan.platform.facts().key);
+    if assumed
+        .platform
+        .as_deref()
+        .is_some_and(|key| key == plan.platform_key() || Some(key) == base)
+    {
         plan.edit_extras().assume(Assumable::Platform);
     }
     for reserve in assumed.reserve_mib.iter().map(|kib| Memory::from_kib(kib.0)) {
@@ -112,8 +118,10 @@ fn mark_assumed(plan: &mut Plan, assumed: &fields::Assumed) {
 pub fn platform(key: &str) -> Result<PlatformId, Problem> {
     PlatformId::from_key(key).ok_or_else(|| {
         let valid_keys: Vec<&str> = PlatformId::all().map(|id| id.facts().key).collect();
-        let action = if PlatformVersion::KUBEVIRT_KEYS.contains(&key) {
-            "In a plan file, use “kvm-pacemaker”, and set policy.manager to “kubevirt”.".to_owned()
+        let manager = PlatformVersion::from_key(key).and_then(PlatformVersion::manager);
+        let action = if let Some(manager) = manager {
+            let manager = manager.word().key;
+            format!("In a plan file, use “kvm-pacemaker”, and set policy.manager to “{manager}”.")
         } else {
             format!("Use one of: {}.", valid_keys.join(", "))
         };

@@ -1,6 +1,6 @@
 //! Finds the links in a message, and the whole fragment of each with its view and its proposal.
 
-use super::pasted::{is_payload_char, is_wrapping, join_lines, unwrapped_fragment};
+use super::pasted::{is_base64, is_payload_char, is_wrapping, join_lines, unwrapped_fragment};
 use super::v2;
 use crate::limits;
 
@@ -38,7 +38,7 @@ pub fn split(text: &str) -> Vec<&str> {
 }
 
 fn is_same_link(a: &str, b: &str) -> bool {
-    let is_plan = a.starts_with(|c: char| c.is_ascii_digit());
+    let is_plan = a.starts_with(v2::is_known_version);
     a.starts_with(b)
         || b.starts_with(a)
         || is_plan && a.get(..CHECKSUM_CHARACTERS) == b.get(..CHECKSUM_CHARACTERS)
@@ -75,13 +75,9 @@ fn link_starts(text: &str) -> Vec<usize> {
 
 /// Distinguishes Base64 from the anchors of other web pages.
 fn starts_with_payload(fragment: &str) -> bool {
-    const MIN_LENGTH: usize = 16;
     let data = [FLEET_PREFIX, "i1"].iter().find_map(|prefix| fragment.strip_prefix(prefix));
-    let data = data.or(fragment.strip_prefix(|c: char| c.is_ascii_digit())).unwrap_or_default();
-    let data = data.split(|c| !is_payload_char(c)).next().unwrap_or_default();
-    data.len() >= MIN_LENGTH
-        && data.contains(char::is_lowercase)
-        && data.matches(char::is_uppercase).count() * 8 >= data.len()
+    let data = data.or(fragment.strip_prefix(v2::is_known_version)).unwrap_or_default();
+    is_base64(data)
 }
 
 /// The fragment of the link at the start of a text. Line breaks are removed up to the first space or empty line.

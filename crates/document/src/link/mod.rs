@@ -100,10 +100,11 @@ pub fn decode(text: &str) -> Result<Plan, Problem> {
 /// Decodes a payload according to its version character.
 fn decode_payload(payload: &str) -> Result<Plan, Problem> {
     let mut characters = payload.chars();
-    match characters.next() {
-        Some(v1::VERSION) => v1::decode(characters.as_str()),
-        Some(v2::VERSION_2..=v2::NEWEST) => v2::decode(characters.as_str()),
-        Some(version @ 'A'..='Z') => Err(newer_version(version)),
+    let first = characters.next();
+    match first.and_then(v2::version) {
+        _ if first == Some(v1::VERSION) => v1::decode(characters.as_str()),
+        Some(2..=v2::NEWEST) => v2::decode(characters.as_str()),
+        Some(version) if version > v2::NEWEST => Err(newer_version(version)),
         _ => Err(not_a_link()),
     }
 }
@@ -152,7 +153,7 @@ fn damaged() -> Problem {
     )
 }
 
-fn newer_version(version: char) -> Problem {
+fn newer_version(version: u32) -> Problem {
     Problem::error(
         code::NEWER_LINK,
         Place::Text,

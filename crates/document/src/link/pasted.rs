@@ -101,20 +101,31 @@ fn unwrap_scanner_url(text: &str) -> Option<String> {
 pub(super) fn looks_like_link(text: &str) -> bool {
     let text = text.trim_start_matches(is_wrapping);
     let text = text.trim_start();
-    let begins_with_digit = |text: &str| {
-        let text = text.strip_prefix(INVENTORY_MARKER).unwrap_or(text);
-        text.starts_with(|c: char| c.is_ascii_digit())
+    let begins_with_version = |text: &str| {
+        let digits = text.strip_prefix(INVENTORY_MARKER).unwrap_or(text);
+        digits.starts_with(|c: char| c.is_ascii_digit())
+            // Words start with letters too, so the rest must look like Base64.
+            || text.starts_with(super::v2::is_known_version) && is_base64(&text[1..])
     };
     let is_url = ["http://", "https://", "file://"].iter().any(|start| text.starts_with(start))
-        || text.strip_prefix('#').is_some_and(begins_with_digit);
+        || text.strip_prefix('#').is_some_and(begins_with_version);
     is_url
-        || begins_with_digit(text)
+        || begins_with_version(text)
             && text.trim_end_matches(is_wrapping).chars().all(|c| {
                 is_payload_char(c) || c.is_whitespace()
             })
             // Spaces indicate ordinary text, because only line breaks can split a payload.
             && !text.trim().contains([' ', '\t'])
             && join_lines(text).len() >= MIN_BARE_LENGTH
+}
+
+/// Whether a text starts with enough characters of both cases to be no word or name.
+pub(super) fn is_base64(text: &str) -> bool {
+    const MIN_LENGTH: usize = 16;
+    let data = text.split(|c| !is_payload_char(c)).next().unwrap_or_default();
+    data.len() >= MIN_LENGTH
+        && data.contains(char::is_lowercase)
+        && data.matches(char::is_uppercase).count() * 8 >= data.len()
 }
 
 /// Joins the text into one line, and removes whitespace, surrounding punctuation and email quoting.

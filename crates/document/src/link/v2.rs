@@ -1,6 +1,6 @@
-//! Link versions 2 to 9, which contain plan files of versions 1 to 8.
+//! Link versions 2 to 10, which contain plan files of versions 1 to 9.
 //!
-//! All are packed in the same way: the version's digit, then base64url without padding of
+//! All are packed in the same way: the version's digit, or `A` for 10, then base64url without padding of
 //!
 //! | bytes | content |
 //! |---|---|
@@ -17,22 +17,32 @@ use super::framing::{self, Payload};
 use super::{damaged, oversized};
 use crate::{document, link_codec};
 
-/// First character of a payload with a document of version 1.
-pub(super) const VERSION_2: char = '2';
-/// The same for the newest version. Each link version is one higher than its document's.
-pub(super) const NEWEST: char = (b'1' + document::VERSION as u8) as char;
+/// The newest version. Each link version is one higher than its document's.
+pub(super) const NEWEST: u32 = document::VERSION + 1;
+/// Versions continue with capital letters after the digits.
+const RADIX: u32 = 36;
 
 const CHECKSUM_BYTES: usize = 3;
 /// The field that links omit, because its value is implied.
 const IMPLIED_FIELD: &str = "format";
+
+/// The version for which a payload starts with this character.
+pub(super) fn version(first: char) -> Option<u32> {
+    first.to_digit(RADIX).filter(|_| !first.is_ascii_lowercase())
+}
+
+/// Whether a payload that this release can read may start with this character.
+pub(super) fn is_known_version(first: char) -> bool {
+    version(first).is_some_and(|version| version <= NEWEST)
+}
 
 pub(super) fn encode(plan: &Plan) -> String {
     let mut document = document::to_value(plan);
     if let Some(fields) = document.as_object_mut() {
         fields.remove(IMPLIED_FIELD);
     }
-    let version = document["version"].as_u64().and_then(|own| char::from_digit(own as u32 + 1, 10));
-    let version = version.unwrap_or(NEWEST);
+    let version = document["version"].as_u64().map_or(NEWEST, |own| own as u32 + 1);
+    let version = char::from_digit(version, RADIX).unwrap_or_default().to_ascii_uppercase();
     let packed = link_codec::pack(&document);
     framing::encode_frame::<CHECKSUM_BYTES>(version, &[packed.len()], &packed)
 }

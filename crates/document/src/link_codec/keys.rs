@@ -287,4 +287,7 @@ pub const KEYS: &[&str] = &[
     "connectedDevices",
     "manualShutdown",
     "controlPlaneNodes",
+    "controlPlaneNodesElsewhere",
+    "memoryRequestPercent",
+    "bindMount",
 ];

@@ -19,6 +19,7 @@ use crate::problems::Problems;
 use crate::report::Opened;
 use crate::values::platforms::is_version_specific;
 use crate::values::vm_ids::is_proxmox_id;
+use crate::vendors::shows_manager;
 
 /// The evidence about a cluster's platform.
 pub(super) struct PlatformEvidence {
@@ -62,12 +63,15 @@ impl PlatformEvidence {
         let version = versions.next().flatten().filter(|&first| {
             options.platform.is_none() && versions.all(|other| other == Some(first))
         });
-        let is_kubevirt =
-            options.chooses_kubevirt() && from_format.is_none() && chosen == options.platform;
+        let manager = options
+            .chosen_manager()
+            .filter(|_| from_format.is_none() && chosen == options.platform);
+        let shows_manager = from_format == Some(PlatformId::KvmPacemaker)
+            && inventory.mappings.iter().any(|table| shows_manager(table.format));
         PlatformEvidence {
             version,
-            manager: is_kubevirt.then_some(ClusterManager::KubeVirt),
-            named: chosen.or(named),
+            manager: manager.and_then(PlatformVersion::manager),
+            named: chosen.or(named).or(from_format.filter(|_| shows_manager)),
             from_format,
             likely,
             fallback: fallback(selection),
@@ -130,7 +134,7 @@ fn fallback(selection: &Selection<'_>) -> PlatformId {
 pub(super) fn move_to_chosen(opened: &mut Opened, stated: &mut Stated, options: &Options) {
     let Opened { plan, problems, .. } = opened;
     let is_other = options.platform != Some(plan.platform)
-        || options.chooses_kubevirt() && !plan.is_kubevirt();
+        || options.chosen_manager().is_some_and(|manager| plan.selected_version() != Some(manager));
     let Some(key) = options.platform_key().filter(|_| is_other) else { return };
     let before = plan.clone();
     plan.set_platform_key(key);

@@ -67,7 +67,7 @@ fn collected_fields(platform: PlatformId) -> [&'static str; 2] {
         ],
         PlatformId::Proxmox => [
             ACCESS,
-            "hosts[].votes vms[].possibleOwners vms[].restartsToMove vms[].copiesOn vms[].ownerPriorities vms[].failback vms[].localSnapshot",
+            "hosts[].votes vms[].possibleOwners vms[].restartsToMove vms[].copiesOn vms[].bindMount vms[].connectedDevices vms[].ownerPriorities vms[].failback vms[].localSnapshot",
         ],
         PlatformId::XcpNg => [ACCESS, "vms[].priority"],
         _ if platform.is_same_product(PlatformId::Vsphere8) => [
@@ -130,6 +130,10 @@ pub(super) fn describe(
     if inventory.is_ganeti() {
         fields.extend([COLLECTED, "vms[].possibleOwners vms[].copiesOn vms[].localDisks vms[].hostBound vms[].antiAffinity"]);
     }
+    if plan.control_plane_nodes().is_some() {
+        fields.push("hosts[].votes policy.controlPlaneNodesElsewhere");
+    }
+    fields.extend((plan.is_kubevirt() && stated.has_vms).then_some("policy.memoryRequestPercent"));
     if stated.is_collected {
         fields.push(COLLECTED);
         fields.extend(collected_fields(plan.platform));

@@ -122,7 +122,10 @@ pub(crate) const FORMATS: &[Format] = &[
             (Threads, "statuscapacitycpu"),
             (Maintenance, "specunschedulable"),
             (NodeConditions, "statusconditions, spectaints"),
-            (Detail, "statusallocatablememory, metadatalabelskubevirtio/schedulable"),
+            (
+                Detail,
+                "statusallocatablememory, statusallocatablepods, metadatalabelskubevirtio/schedulable",
+            ),
         ],
         memory_unit: "b",
         row_filter: "kind: Node",

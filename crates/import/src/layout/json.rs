@@ -407,6 +407,8 @@ impl<'de> ValueSink<'de> for RowSink<'_> {
     }
 
     fn text<E: Error>(self, text: &str) -> Result<(), E> {
+        let text =
+            if text.is_empty() && json_cells::is_node_role(&self.path) { "true" } else { text };
         self.cells.push((self.path, text.to_owned()));
         Ok(())
     }

@@ -30,6 +30,11 @@ pub(crate) fn null_means_none(field: &str) -> bool {
     field.eq_ignore_ascii_case("QuorumResource")
 }
 
+/// Whether a field is the label for a role of a Kubernetes node, which counts even with an empty value.
+pub(crate) fn is_node_role(field: &str) -> bool {
+    field.starts_with("metadata.labels.node-role.")
+}
+
 /// Summarizes an object in a row's array as one cell, such as `Ready:True`, `dedicated:NoSchedule`,
 /// `host anti-affinity:databases`, `app=db:kubernetes.io/hostname` or an id.
 ///

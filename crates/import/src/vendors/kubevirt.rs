@@ -1,4 +1,4 @@
-//! Applies KubeVirt's run strategies, volumes and huge pages, and the limits of its nodes.
+//! Applies KubeVirt's run strategies, volumes and huge pages, and the roles and limits of its nodes.
 //!
 //! A `VirtualMachine` defines a VM, and an *instance* (`VirtualMachineInstance`) is a running one.
 //! Instances have the format `INSTANCES_OF_VMS` if their file also has VMs, and otherwise
@@ -9,7 +9,9 @@
 //!
 //! Source: the KubeVirt user guide ("Run strategies", "Unresponsive nodes", "Hugepages support").
 
+mod pods;
 mod requests;
+mod roles;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -95,6 +97,15 @@ fn instances<'l>(tables: &'l [MappedTable<'_>]) -> impl Iterator<Item = Entry<'l
     super::rows(tables, INSTANCES_OF_VMS).chain(super::rows(tables, INSTANCES))
 }
 
+/// The rows of nodes, by the cluster of their file. That is empty unless each file is a cluster.
+fn nodes_by_cluster<'l>(tables: &'l [MappedTable<'_>]) -> BTreeMap<&'l str, Vec<Entry<'l>>> {
+    let mut clusters: BTreeMap<&str, Vec<Entry<'_>>> = BTreeMap::new();
+    for table in tables.iter().filter(|table| table.format == NODES) {
+        clusters.entry(&table.cluster).or_default().extend(table.entries());
+    }
+    clusters
+}
+
 /// Adds the instances that have no VirtualMachine. They take memory like any VM.
 pub(crate) fn add_bare_instances(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     let key = |entry: &Entry<'_>| (entry.table().cluster.clone(), vm_id(entry));
@@ -131,6 +142,11 @@ fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     inventory.edit_vms(super::rows(tables, VMS).chain(instances(tables)), read_guest);
     apply_huge_pages(inventory, tables);
     requests::apply(inventory, tables);
+    for (cluster, nodes) in nodes_by_cluster(tables) {
+        let origin = Origin { file: cluster.to_owned(), ..Origin::default() };
+        roles::apply(inventory, &origin, &nodes);
+        pods::apply(inventory, &origin, &nodes);
+    }
     for table in tables.iter().filter(|table| [VMS, INSTANCES].contains(&table.format)) {
         inventory.add_note_for_table(table, &ImportNote::read(CheckKind::Rules));
         let problem = Problem::warning(

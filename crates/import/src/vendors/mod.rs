@@ -112,7 +112,8 @@ fn note_no_rules(inventory: &mut Inventory, tables: &[MappedTable<'_>], formats:
     }
 }
 
-/// Records which management server restarts and moves the VMs of some formats. Its hosts need no quorum.
+/// Records which management server restarts and moves the VMs of some formats. Except on
+/// KubeVirt, its hosts need no quorum.
 fn set_manager(
     inventory: &mut Inventory,
     tables: &[MappedTable<'_>],
@@ -126,9 +127,24 @@ fn set_manager(
                     plan.policy.manager = Some(manager);
                 }
             });
-            inventory.add_guesses(origin, |_| vec![Guess::NoQuorum]);
+            if manager != ClusterManager::KubeVirt {
+                inventory.add_guesses(origin, |_| vec![Guess::NoQuorum]);
+            }
         }
     }
+}
+
+/// Whether a format is that of a cluster manager other than Pacemaker, and so shows the platform.
+pub(crate) fn shows_manager(format: &str) -> bool {
+    let vendors = [
+        &kubevirt::VENDOR,
+        &ovirt::VENDOR,
+        &openstack::VENDOR,
+        &cloudstack::VENDOR,
+        &opennebula::VENDOR,
+    ];
+    let mut formats = vendors.into_iter().flat_map(|vendor| vendor.formats);
+    format == crate::formats::misc_tools::INCUS || formats.any(|own| own.name == format)
 }
 
 fn has_format(table: &MappedTable<'_>, formats: &[Format]) -> bool {

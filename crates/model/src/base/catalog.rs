@@ -710,6 +710,12 @@ problems! {
         ASSUMED_COUNTS = 3485, [Warning],
             "A table has no counts, hosts or power states, so each row is one VM. Only an import note records this.",
             "If a row stands for several VMs, add a Count column.";
+        REMOVABLE_DEVICE = 3495, [Warning],
+            "A VM has a port, a virtual TPM or a bind mount that other hosts may lack. Only an import note records this.",
+            "Take the step that the note names, then collect the cluster again.";
+        CONTROL_PLANE_NODE_DOWN = 3496, [Warning],
+            "A control-plane node without VMs is not ready, so its vote is not counted.",
+            "Repair the node, then collect the cluster again.";
     }
 
     "Form input" {

@@ -5,6 +5,7 @@
 pub mod assignment;
 pub mod conversion;
 mod defaults;
+pub mod devices;
 mod hosts;
 mod moves;
 pub mod names;

@@ -9,6 +9,10 @@ pub fn resolve_note(plan: &mut Plan, index: usize) {
     };
     note.result = NoteResult::Read;
     let note = note.clone();
+    if note.is_about_removable_device() && note.check == CheckKind::Storage {
+        let named = plan.vms.iter_mut().filter(|vm| note.vms.contains(&vm.name));
+        named.for_each(|vm| vm.limited_by.bind_mount = false);
+    }
     let is_about_access = note.is_about_local_storage() || note.check == CheckKind::Rules;
     let open = plan
         .findings()

@@ -28,6 +28,8 @@ pub struct AccessLimits {
     pub connected_devices: Vec<String>,
     /// Whether the platform cannot shut the guest down cleanly.
     pub manual_shutdown: bool,
+    /// Whether a container mounts a directory of its node that is not marked as shared.
+    pub bind_mount: bool,
 }
 
 /// The kind of an object in [`AccessLimits`].
@@ -65,6 +67,7 @@ impl AccessLimits {
         self.local_snapshot
             || self.needs_certificates
             || self.manual_shutdown
+            || self.bind_mount
             || !self.connected_devices.is_empty()
     }
 

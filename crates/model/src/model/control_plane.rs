@@ -1,16 +1,18 @@
 //! The hosts of a KubeVirt cluster that run etcd. Without a majority of them, no VM restarts.
 
-use super::extras::CONTROL_PLANE_NODES;
+use super::extras::{CONTROL_PLANE_NODES, CONTROL_PLANE_NODES_ELSEWHERE};
 use super::platform::Fact;
 use super::{Assumable, Plan, QuorumRule};
 
-/// A control plane that runs on the cluster's own hosts.
+/// A control plane that runs on the cluster's own hosts, at least in part.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ControlPlane {
-    /// The number of its nodes, if the cluster has that many hosts.
+    /// The number of hosts that run it, if the cluster has that many.
     pub nodes: u32,
-    /// Whether that number is the default.
+    /// The number of its nodes that are not hosts. They are assumed to stay up.
+    pub elsewhere: u32,
+    /// Whether the number of hosts is the default.
     pub is_assumed: bool,
 }
 
@@ -23,6 +25,13 @@ impl ControlPlane {
     pub fn nodes_for(failures: u32) -> u32 {
         failures.saturating_mul(2).saturating_add(1)
     }
+
+    /// The number of hosts that must run it to survive this many host failures, if that is more
+    /// than now.
+    pub fn enlarged_for(self, failures: u32) -> Option<u32> {
+        let needed = ControlPlane::nodes_for(failures).saturating_sub(self.elsewhere);
+        (self.nodes < needed && self.elsewhere <= self.nodes).then_some(needed)
+    }
 }
 
 impl Plan {
@@ -33,9 +42,24 @@ impl Plan {
         u32::try_from(nodes).ok()
     }
 
+    /// The number of KubeVirt's control-plane nodes that are not hosts.
+    #[doc(hidden)]
+    pub fn control_plane_nodes_elsewhere(&self) -> u32 {
+        let nodes = self.is_kubevirt().then(|| self.extras().number(CONTROL_PLANE_NODES_ELSEWHERE));
+        nodes.flatten().and_then(|nodes| u32::try_from(nodes).ok()).unwrap_or(0)
+    }
+
+    /// The hosts that run the control plane, if the plan describes it. By default, they complete
+    /// the nodes elsewhere to three.
+    fn described_control_plane(&self) -> Option<u32> {
+        let elsewhere = self.control_plane_nodes_elsewhere();
+        let rest = ControlPlane::DEFAULT_NODES.value.saturating_sub(elsewhere);
+        self.control_plane_nodes().or((elsewhere > 0).then_some(rest))
+    }
+
     /// The plan's own quorum rule. An entered control plane replaces an assumed one.
     pub(crate) fn specified_quorum(&self) -> Option<QuorumRule> {
-        match self.control_plane_nodes() {
+        match self.described_control_plane() {
             Some(0) => Some(QuorumRule::NotNeeded),
             Some(_) if self.extras().is_assumed(Assumable::Quorum) => None,
             _ => self.policy.quorum,
@@ -45,12 +69,15 @@ impl Plan {
     /// The control plane of a KubeVirt cluster, unless it runs elsewhere or a quorum rule replaces it.
     #[doc(hidden)]
     pub fn control_plane(&self) -> Option<ControlPlane> {
-        let entered = self.control_plane_nodes();
+        let described = self.described_control_plane();
         let applies = match self.specified_quorum() {
             None => self.is_kubevirt(),
-            Some(rule) => rule == QuorumRule::Majority && entered.is_some(),
+            Some(rule) => rule == QuorumRule::Majority && described.is_some(),
         };
-        let nodes = entered.unwrap_or(ControlPlane::DEFAULT_NODES.value);
-        applies.then_some(ControlPlane { nodes, is_assumed: entered.is_none() })
+        applies.then(|| ControlPlane {
+            nodes: described.unwrap_or(ControlPlane::DEFAULT_NODES.value),
+            elsewhere: self.control_plane_nodes_elsewhere(),
+            is_assumed: self.control_plane_nodes().is_none(),
+        })
     }
 }

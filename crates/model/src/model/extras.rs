@@ -29,6 +29,10 @@ pub const TCP_LINK_SPEED: &str = "network.tcpLinkGigabitsPerSecond";
 pub const AUTO_BALANCE: &str = "policy.autoBalance";
 /// The path of the number of hosts that run Kubernetes' control plane.
 pub const CONTROL_PLANE_NODES: &str = "policy.controlPlaneNodes";
+/// The same for its nodes that are not hosts. [`ExtrasEditor::inherit`] copies both by that path.
+pub const CONTROL_PLANE_NODES_ELSEWHERE: &str = "policy.controlPlaneNodesElsewhere";
+/// The path of the share of their memory that KubeVirt's VMs request.
+pub const MEMORY_REQUEST: &str = "policy.memoryRequestPercent";
 /// The path of the meanings that the user gave to columns and sheets, each as `NAME=MEANING`.
 pub const READ_AS: &str = "readAs";
 /// The path of the options in the web app's sizing, each as `NAME=VALUE;NAME=VALUE`.
@@ -59,11 +63,13 @@ pub enum Assumable {
     StorageKind,
     /// The data protection of that pool.
     Protection,
+    /// The limit of VMs on a host.
+    VmsPerHost,
 }
 
 impl Assumable {
     /// All such fields.
-    pub const ALL: [Assumable; 7] = [
+    pub const ALL: [Assumable; 8] = [
         Assumable::Platform,
         Assumable::HostReserve,
         Assumable::VcpusPerCore,
@@ -71,6 +77,7 @@ impl Assumable {
         Assumable::LinkSpeed,
         Assumable::StorageKind,
         Assumable::Protection,
+        Assumable::VmsPerHost,
     ];
 
     /// Its path in a plan file.
@@ -83,6 +90,7 @@ impl Assumable {
             Assumable::LinkSpeed => "network.linkGigabitsPerSecond",
             Assumable::StorageKind => "storage.kind",
             Assumable::Protection => "storage.protection",
+            Assumable::VmsPerHost => "policy.vmsPerHost",
         }
     }
 
@@ -101,6 +109,7 @@ impl Assumable {
             Assumable::LinkSpeed => plan.network.link_speed.map(BitRate::bits_per_second),
             Assumable::StorageKind => plan.storage.kind.map(|kind| kind as u64),
             Assumable::Protection => plan.storage.protection.map(|protection| protection as u64),
+            Assumable::VmsPerHost => plan.policy.vms_per_host.map(u64::from),
         }
     }
 }

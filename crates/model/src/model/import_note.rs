@@ -18,6 +18,7 @@ const DOUBTFUL_HOST: u32 = 3428;
 const ASSUMED_HARMLESS: u32 = 3479;
 const HOST_USAGE: u32 = 3481;
 const ASSUMED_COUNTS: u32 = 3485;
+const REMOVABLE_DEVICE: u32 = 3495;
 
 /// A check of the verdict.
 #[derive(
@@ -179,7 +180,14 @@ impl ImportNote {
     /// Whether importing the same cluster again would give the same note.
     #[doc(hidden)]
     pub fn needs_inspection(&self) -> bool {
-        self.code == Some(NEEDS_INSPECTION)
+        self.code == Some(NEEDS_INSPECTION) || self.is_about_removable_device()
+    }
+
+    /// Whether the note reports ports, TPM certificates or bind mounts, which a step before a move
+    /// deals with.
+    #[doc(hidden)]
+    pub fn is_about_removable_device(&self) -> bool {
+        self.code == Some(REMOVABLE_DEVICE)
     }
 
     /// Whether the note asks for the capacity of storage that has replaced the imported one.

@@ -40,6 +40,7 @@ pub use extras::{Assumable, Extras, ExtrasEditor};
 pub use host::{HostGroup, HostState};
 pub use import_note::{CheckKind, ImportNote, NoteResult, PlanPart};
 pub use label_style::HostLabels;
+pub use manager::ASSUMED_OTHER_PODS;
 pub use names::{
     NEW_HOST_PREFIX, NameKey, Numbering, fresh_name, host_key, member_index, member_name,
     short_name,

@@ -154,14 +154,17 @@ impl Plan {
 
     /// The platform's version. It is ignored if a program has since changed `platform` alone.
     pub fn effective_version(&self) -> Option<PlatformVersion> {
-        let version = self.platform_version.filter(|version| *version != PlatformVersion::KUBEVIRT);
+        let version = self.platform_version.filter(|version| version.manager().is_none());
         version.filter(|version| version.base() == self.platform)
     }
 
     /// The version that selects the plan's platform in a form or a request.
     #[doc(hidden)]
     pub fn selected_version(&self) -> Option<PlatformVersion> {
-        self.effective_version().or(self.is_kubevirt().then_some(PlatformVersion::KUBEVIRT))
+        self.effective_version().or_else(|| {
+            let manager = self.foreign_manager()?;
+            PlatformVersion::managers().find(|version| version.manager() == Some(manager))
+        })
     }
 
     /// The key that [`Plan::set_platform_key`] takes for this platform and version.
@@ -170,6 +173,8 @@ impl Plan {
     }
 
     /// Selects a platform or a version by its key. Returns false if the key is unknown.
+    ///
+    /// `kvm-pacemaker` keeps a cluster manager other than KubeVirt.
     pub fn set_platform_key(&mut self, key: &str) -> bool {
         let version = PlatformVersion::from_key(key);
         let Some(platform) = version.map(PlatformVersion::base).or(PlatformId::from_key(key))
@@ -177,9 +182,7 @@ impl Plan {
             return false;
         };
         self.policy.manager.take_if(|manager| *manager == ClusterManager::KubeVirt);
-        if version == Some(PlatformVersion::KUBEVIRT) {
-            self.policy.manager = Some(ClusterManager::KubeVirt);
-        }
+        self.policy.manager = version.and_then(PlatformVersion::manager).or(self.policy.manager);
         self.platform_version = version;
         self.set_platform(platform);
         true

@@ -363,24 +363,7 @@ impl Platform {
     /// The reserves in MiB, by host size in GiB, up to the size from which `host_reserve` applies.
     #[doc(hidden)]
     pub fn small_host_reserves(&self) -> curve::Curve {
-        let mut curves = table::SMALL_HOST_RESERVES.iter();
-        curves.find(|(formula, _)| *formula == self.host_reserve.value).map_or(&[], |row| row.1)
-    }
-
-    /// Whether these are the facts of KubeVirt, which has the `id` and the `key` of KVM with Pacemaker.
-    #[doc(hidden)]
-    pub fn is_kubevirt(&self) -> bool {
-        self.name == PlatformVersion::KUBEVIRT.facts().name
-    }
-
-    /// The name in a selection list.
-    #[doc(hidden)]
-    pub fn choice_label(&self) -> &'static str {
-        if self.is_kubevirt() {
-            "KubeVirt (OpenShift Virtualization, Harvester)"
-        } else {
-            self.name
-        }
+        table::small_host_reserves(self)
     }
 
     /// Whether the platform supports this storage type.

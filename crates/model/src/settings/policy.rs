@@ -5,12 +5,13 @@ use super::extra::{self, extra};
 use super::fields::{Field, optional, setting, unlisted};
 use super::value::{AsValue, Kind, Value};
 use crate::base::code;
-use crate::model::extras::{AUTO_BALANCE, CONTROL_PLANE_NODES};
+use crate::model::extras::{
+    AUTO_BALANCE, CONTROL_PLANE_NODES, CONTROL_PLANE_NODES_ELSEWHERE, MEMORY_REQUEST,
+};
 use crate::model::platform::Fact;
 use crate::model::{
-    AfterFailure, ClusterManager, ControlPlane, DynamicMemoryCount, FailureOrder, FailureUnit,
-    MemoryBasis, Plan, QuorumRule, SearchBudget, Shed, StorageKind, VmOverhead, Witness,
-    WitnessPlace,
+    AfterFailure, ControlPlane, DynamicMemoryCount, FailureOrder, FailureUnit, MemoryBasis, Plan,
+    QuorumRule, SearchBudget, Shed, StorageKind, VmOverhead, Witness, WitnessPlace,
 };
 use crate::units::{CpuRatio, Memory, Percent, excerpt};
 
@@ -111,13 +112,7 @@ impl EffectivePolicy {
 
 /// The platform's quorum rule. Storage Spaces Direct adds pool quorum.
 fn default_quorum(plan: &Plan) -> Fact<QuorumRule> {
-    let fact = match plan.foreign_manager() {
-        None | Some(ClusterManager::KubeVirt) => plan.platform_facts().quorum,
-        Some(_) => Fact::unverified(
-            QuorumRule::NotNeeded,
-            "assumption: the cluster manager needs no quorum of the hosts",
-        ),
-    };
+    let fact = plan.platform_facts().quorum;
     let has_pool = plan.storage_kinds().any(|kind| kind == StorageKind::StorageSpacesDirect);
     match (has_pool, fact.value) {
         (true, QuorumRule::Dynamic) => Fact::verified(
@@ -286,10 +281,7 @@ pub static POLICY: &[Field<Plan>] = &[
         .since(4),
     optional!(Plan, policy.manager: "policy.manager", "KVM cluster manager")
         .placeholder("Pacemaker")
-        .help(
-            "The software that moves and restarts VMs. It applies only to the platform KVM \
-               with Pacemaker.",
-        )
+        .help("The software that moves and restarts VMs. It applies only to KVM.")
         .since(3),
     optional!(Plan, policy.scheduler: "policy.scheduler", "Scheduler")
         .placeholder("platform default")
@@ -313,7 +305,7 @@ pub static POLICY: &[Field<Plan>] = &[
         .help("Hyper-V's VM load balancing, or Proxmox VE's rebalancing. It can undo moves."),
     extra!(u32: CONTROL_PLANE_NODES, "Control-plane nodes")
         .default(|plan, _| {
-            let default = plan.control_plane().map(|_| ControlPlane::DEFAULT_NODES.value);
+            let default = plan.control_plane().map(|control_plane| control_plane.nodes);
             let entered = extra::get::<u32>(plan, CONTROL_PLANE_NODES).map(Some);
             Setting::new(entered, ControlPlane::DEFAULT_NODES.with(default)).into_value()
         })
@@ -323,6 +315,20 @@ pub static POLICY: &[Field<Plan>] = &[
             "How many of these hosts run etcd for KubeVirt. Enter 0 if it runs on other machines.",
         )
         .since(8),
+    extra!(u32: CONTROL_PLANE_NODES_ELSEWHERE, "Control-plane nodes without VMs")
+        .placeholder("none")
+        .help("Dedicated control-plane and witness nodes. They vote, but are not hosts.")
+        .max(1_000, code::INVALID_POLICY_VALUE)
+        .since(9),
+    extra!(Percent: MEMORY_REQUEST, "Memory that VMs request")
+        .placeholder("100")
+        .help(
+            "The share of their memory that the VMs' pods request. With less than 100%, KubeVirt \
+             can overcommit a host.",
+        )
+        .min(1, code::INVALID_POLICY_VALUE)
+        .max(10_000, code::INVALID_POLICY_VALUE)
+        .since(9),
 ];
 
 const NO_BALANCER: Fact<bool> = Fact::unverified(false, "assumption: VMs stay where they are put");

@@ -231,6 +231,9 @@ pub static VM: &[Field<VmGroup>] = &[
     always!(VmGroup, limited_by.manual_shutdown: "vms[].manualShutdown", "Manual shutdown")
         .help("Without guest tools, you must shut it down from inside the guest.")
         .since(8),
+    always!(VmGroup, limited_by.bind_mount: "vms[].bindMount", "Bind mount that is not shared")
+        .help("The container moves only after you add shared=1 to its mount point.")
+        .since(9),
     always!(VmGroup, local_disks: "vms[].localDisks", "Local disks")
         .help(
             "A migration copies them. Without a replica, the VM cannot restart on another \

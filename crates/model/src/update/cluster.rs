@@ -79,10 +79,14 @@ fn update_transport(plan: &mut Plan, input: &Plan) -> Option<&'static str> {
 
 fn update_platform(plan: &mut Plan, input: &Plan, stated: &Stated) {
     let guess = input.import_notes.iter().find(|note| note.is_platform_guess());
-    let changes_manager =
-        input.is_kubevirt() != plan.is_kubevirt() && (input.is_kubevirt() || stated.is_collected);
+    let changes_manager = match (plan.foreign_manager(), input.foreign_manager()) {
+        (Some(old), Some(new)) => old != new,
+        (Some(_), None) => stated.is_collected,
+        (None, _) => input.is_kubevirt(),
+    };
     if stated.has_product && (changes_manager || !plan.platform.is_same_product(input.platform)) {
         let before = plan.clone();
+        plan.policy.manager = None;
         plan.set_platform_key(input.platform_key());
         plan.import_notes.extend(guess.cloned());
         // Only the input can show which storage the cluster has now.
@@ -104,6 +108,10 @@ fn update_platform(plan: &mut Plan, input: &Plan, stated: &Stated) {
 
 /// Clears the fields that belong to a value that the input replaces.
 fn clear_outdated(plan: &mut Plan, input: &Plan, stated: &Stated) {
+    // Earlier releases assumed that KubeVirt needs no quorum.
+    if input.is_kubevirt() && stated.has_hosts && plan.extras().is_assumed(Assumable::Quorum) {
+        plan.policy.quorum = None;
+    }
     let policy = &mut plan.policy;
     if input.policy.cpu_load.is_some() {
         (policy.cpu_load_vcpus, policy.cpu_load_vm_sum, policy.cpu_load_is_peak) =

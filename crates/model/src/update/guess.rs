@@ -19,6 +19,8 @@ pub enum Guess {
     NoQuorum,
     /// The VMs are sized for their peak load, so each vCPU needs a core.
     NoCpuOvercommit,
+    /// The VMs that a node may run, from its pod limit and an assumed number of other pods.
+    VmsPerHost(u32),
     /// The memory that a host keeps for itself.
     Reserve {
         /// The name of the host.
@@ -40,6 +42,7 @@ impl Guess {
             Guess::Storage(kind) => fill(&mut plan.storage.kind, *kind),
             Guess::NoQuorum => fill(&mut plan.policy.quorum, QuorumRule::NotNeeded),
             Guess::NoCpuOvercommit => fill(&mut plan.policy.vcpus_per_core, CpuRatio::new(1)),
+            Guess::VmsPerHost(limit) => fill(&mut plan.policy.vms_per_host, *limit),
             Guess::Reserve { host, amount, read } => find_host(plan, host).is_some_and(|host| {
                 host.reserve.take_if(|reserve| *reserve < *read);
                 fill(&mut host.reserve, *amount)
@@ -74,6 +77,7 @@ impl Guess {
             Guess::Storage(_) => Assumable::StorageKind,
             Guess::NoQuorum => Assumable::Quorum,
             Guess::NoCpuOvercommit => Assumable::VcpusPerCore,
+            Guess::VmsPerHost(_) => Assumable::VmsPerHost,
             Guess::Reserve { .. } => Assumable::HostReserve,
         }
     }
@@ -85,6 +89,7 @@ impl Guess {
             Guess::Storage(_) => plan.storage.kind = None,
             Guess::NoQuorum => plan.policy.quorum = None,
             Guess::NoCpuOvercommit => plan.policy.vcpus_per_core = None,
+            Guess::VmsPerHost(_) => plan.policy.vms_per_host = None,
             Guess::Reserve { host, .. } => {
                 if let Some(host) = find_host(plan, host) {
                     host.reserve = None;

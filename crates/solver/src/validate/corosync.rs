@@ -3,7 +3,7 @@
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::words::counted;
-use headroom_model::model::{Plan, PlatformId, Witness};
+use headroom_model::model::{Plan, PlatformId, QuorumRule, Witness};
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::units::{count, excerpt};
 
@@ -38,7 +38,7 @@ pub(super) fn check_e1080_votes(
     let votes = counted(host.votes.unwrap_or(1).into(), "vote", "votes");
     let name = excerpt(&host.name);
     let mut hosts = plan.hosts.iter();
-    let marks_worker = plan.control_plane().is_some() && host.votes == Some(0);
+    let marks_worker = plan.is_kubevirt() && host.votes == Some(0);
     if !uses_votequorum(plan, policy) && !marks_worker {
         problems.push(Problem::warning(
             code::VOTES_IGNORED,
@@ -46,7 +46,10 @@ pub(super) fn check_e1080_votes(
             format!("“{name}” has {votes}, which is ignored. {ONLY_COROSYNC}"),
             "Remove the votes.",
         ));
-    } else if hosts.all(|host| host.count == 0 || host.votes == Some(0)) {
+    } else if policy.quorum.value == QuorumRule::Majority
+        && plan.control_plane_nodes_elsewhere() == 0
+        && hosts.all(|host| host.count == 0 || host.votes == Some(0))
+    {
         problems.push(Problem::error(
             code::NO_VOTES,
             place,

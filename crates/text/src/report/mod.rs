@@ -84,7 +84,6 @@ pub use reason::{reason, refutation};
 pub use verdict::{VerdictText, WITH_PLANNED, checks_table, describe_variant, verdict};
 
 use headroom_model::model::Plan;
-use headroom_model::settings::choices::Choice;
 
 /// The title of a plan: its name and its platform.
 pub fn title(plan: &Plan) -> String {
@@ -97,8 +96,5 @@ pub fn title(plan: &Plan) -> String {
 
 /// The [`title`] without the name of the plan.
 pub fn platform_title(plan: &Plan) -> String {
-    match plan.foreign_manager().filter(|_| !plan.is_kubevirt()) {
-        Some(manager) => format!("KVM with {}", manager.word().phrase),
-        None => plan.platform_facts().name.to_owned(),
-    }
+    plan.platform_facts().name.to_owned()
 }

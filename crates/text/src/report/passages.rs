@@ -50,6 +50,7 @@ pub(crate) fn preparation_clause(preparation: Preparation, vms: &str) -> String 
         Preparation::UpdateTarget => format!("update the target host of {vms}"),
         Preparation::CopyCertificates => format!("copy the certificates of {vms}"),
         Preparation::DisconnectDevice => format!("disconnect {vms}"),
+        Preparation::ShareMount => format!("mark the bind mounts of {vms} as shared"),
     }
 }
 
@@ -68,6 +69,10 @@ pub(crate) fn preparation_reason(preparation: Preparation) -> &'static str {
         }
         Preparation::DisconnectDevice => {
             "A VM does not migrate while it is connected to a device of its host or of a client."
+        }
+        Preparation::ShareMount => {
+            "Proxmox VE does not migrate a container with a bind mount. Check that every node has \
+             the directory, and add shared=1 to the mount point."
         }
         Preparation::CheckCpu => {
             "Without compatibility mode, a VM migrates to a newer CPU, but not to an older one. If the \

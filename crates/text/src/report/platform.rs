@@ -150,7 +150,7 @@ fn reserve(reserve: HostReserve) -> String {
 
 fn overhead(facts: &Platform, formula: OverheadFormula) -> String {
     match formula {
-        _ if facts.is_kubevirt() => "260 MiB, 8 MiB per vCPU and 2 MiB per GiB".to_owned(),
+        _ if facts.is_kubevirt() => "293 MiB, 8 MiB per vCPU and 2 MiB per GiB".to_owned(),
         OverheadFormula::None => unknown(),
         OverheadFormula::FirstGibAndEachFurther { first, further } => {
             format!("{first} for the first GiB, {further} per additional GiB")

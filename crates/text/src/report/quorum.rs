@@ -145,7 +145,8 @@ fn voters(quorum: &Quorum) -> String {
     let voting = quorum.voting;
     let hosts = match (voting.rule, quorum.missing.hosts) {
         _ if quorum.control_plane.is_some() => {
-            let nodes = quorum.unequal_host_votes().unwrap_or(voting.hosts.into());
+            let nodes = quorum.unequal_host_votes().unwrap_or(voting.hosts.into())
+                + u64::from(quorum.votes_elsewhere());
             counted(nodes, "control-plane node", "control-plane nodes")
         }
         (_, 0) => counted(voting.hosts.into(), "host", "hosts"),
@@ -223,7 +224,11 @@ pub(super) fn primary_remedy(
             ),
             None if quorum.control_plane.is_some() => format!(
                 "Quorum needs control-plane nodes on {} separate {}.",
-                count(ControlPlane::nodes_for(failures).into()),
+                count(
+                    ControlPlane::nodes_for(failures)
+                        .saturating_sub(quorum.votes_elsewhere())
+                        .into()
+                ),
                 failure_model.noun(2)
             ),
             None => "Add hosts, or lower the target.".to_owned(),

@@ -90,6 +90,7 @@ pub const IRRELEVANT: &[&str] = &[
     "vms.needsCertificates",
     "vms.connectedDevices",
     "vms.manualShutdown",
+    "vms.bindMount",
     "softwareAges.",
     // The budget affects how many results are undecided, but never changes a decided one.
     "policy.searchBudget",
@@ -132,6 +133,8 @@ pub const IRRELEVANT: &[&str] = &[
     "vms.failback",
     "policy.manager",
     "policy.controlPlaneNodes",
+    "policy.controlPlaneNodesElsewhere",
+    "policy.memoryRequestPercent",
     "policy.cpuLoadMhz",
     "policy.cpuLoadVcpus",
     "policy.cpuLoadIsPeak",

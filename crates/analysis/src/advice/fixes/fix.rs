@@ -18,10 +18,9 @@ use headroom_assess::assess::checks::{
 use headroom_assess::scheduler::Evidence;
 use headroom_model::base::code;
 use headroom_model::model::Scheduler;
-use headroom_model::model::extras::CONTROL_PLANE_NODES;
 use headroom_model::model::{
-    Assumable, CheckKind, ControlPlane, DiskBudget, FailureUnit, HostState, ImportNote, NoteResult,
-    Plan, Power, Priority, StorageKind, WitnessPlace,
+    Assumable, CheckKind, DiskBudget, FailureUnit, HostState, ImportNote, NoteResult, Plan, Power,
+    Priority, StorageKind, WitnessPlace,
 };
 use headroom_model::units::CpuRatio;
 use headroom_solver::cluster::PlanRules;
@@ -29,6 +28,7 @@ use headroom_solver::cluster::{Cluster, HostIndex, VmIndex};
 
 use super::super::recommendation::Change;
 use super::PlanEvaluation;
+use super::control_plane::enlarge_control_plane;
 use super::draft::Draft;
 use super::part::Part;
 use super::purpose::{Fix, Role};
@@ -222,17 +222,6 @@ pub(super) fn add_monitors(plan: &Plan, answers: &Answers, target: u32) -> Optio
     }
     let names = Vec::from_iter(added.iter().map(|host| cluster.host_label(*host)));
     (!names.is_empty()).then(|| Part::from_fix(Fix::AddMonitors(names), changes))
-}
-
-/// Gives KubeVirt the control-plane nodes of which a majority survives the target failures.
-fn enlarge_control_plane(plan: &mut Plan, answers: &Answers) -> Option<Fix> {
-    let (present, needed) = (plan.control_plane()?, ControlPlane::nodes_for(answers.target()));
-    // An assumption is no reason to buy hosts.
-    let lacks_hosts = present.is_assumed && answers.cluster.failure_units.len() < needed as usize;
-    (present.nodes < needed && !lacks_hosts).then(|| {
-        plan.edit_extras().set_number(CONTROL_PLANE_NODES, Some(needed.into()));
-        Fix::EnlargeControlPlane(needed)
-    })
 }
 
 /// Enlarges the measured space so that the disks fit, with those of one more VM.

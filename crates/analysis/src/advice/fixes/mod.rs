@@ -37,6 +37,7 @@
 mod action;
 pub(crate) mod cause;
 mod condition;
+mod control_plane;
 mod disks;
 mod draft;
 mod effect;

@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 use headroom_assess::assess::checks::cpu::{exceeds_default_ratio, lacks_cores};
 use headroom_assess::assess::checks::{CheckState, SummaryStatus};
-use headroom_model::model::{CheckKind, Scheduler};
+use headroom_model::model::{CheckKind, Plan, Scheduler};
 use headroom_model::settings::Effort;
 use headroom_solver::survival::Verdict;
 
@@ -32,7 +32,7 @@ use super::restart::Method;
 use super::search::Goal;
 use super::step::Cost;
 use super::witness::TIE_CHECK;
-use super::{Step, hardware, restart, restrictions, search};
+use super::{Step, control_plane, hardware, restart, restrictions, search};
 
 /// How often the search continues from the best action that leaves the cluster unsafe.
 const MAX_CONTINUATIONS: u32 = 2;
@@ -145,8 +145,18 @@ impl<'a> ActionPlanner<'a> {
     }
 
     fn run(&mut self) {
+        // A third host would also give the vote, so both are offered.
+        if control_plane::lacks_witness_node(self.baseline.plan, &self.current.answers) {
+            self.run_after(control_plane::add_witness_node);
+        }
+        self.run_after(|_| None);
+    }
+
+    /// Searches the actions that start with this edit.
+    fn run_after(&mut self, first: fn(&mut Plan) -> Option<Fix>) {
         let (baseline, current) = (self.baseline, self.current);
         let mut draft = Draft::new(baseline.plan);
+        draft.edit(first);
         restore_ha(&mut draft, current);
         remove_obstacles(&mut draft, current, self.goal);
         let start = self.unapplied.check(Action::new(baseline, draft.parts));

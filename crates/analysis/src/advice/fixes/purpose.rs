@@ -115,6 +115,8 @@ pub enum Fix {
     ConfirmVersion(&'static str),
     /// Run KubeVirt's control plane on this many hosts.
     EnlargeControlPlane(u32),
+    /// Add a node that runs only etcd beside the two hosts of a KubeVirt cluster.
+    AddWitnessNode,
 }
 
 /// What binds a VM to its hosts.
@@ -200,6 +202,7 @@ impl Fix {
             | Fix::LeaveBoundDown { .. }
             | Fix::AddMonitors(_)
             | Fix::EnlargeControlPlane(_)
+            | Fix::AddWitnessNode
             | Fix::RepairVolumes(_)
             | Fix::ConfirmProtection(_)
             | Fix::ConfirmVersion(_)
@@ -335,8 +338,14 @@ impl Fix {
                 format!("Check that the cluster has {release} or later.")
             }
             Fix::EnlargeControlPlane(nodes) => format!(
-                "Run the control plane on {nodes} hosts, if your distribution supports that."
+                "Run the control plane on {nodes} hosts if your distribution supports that, or \
+                 else on separate machines."
             ),
+            Fix::AddWitnessNode => {
+                "Add a small witness node that runs no VMs, so that it and both \
+                 hosts vote. OpenShift calls it an arbiter."
+                    .to_owned()
+            }
             Fix::AddMonitors(hosts) => format!(
                 "Run a Ceph monitor on {}.",
                 list(hosts.iter().map(|name| excerpt(name)), 7)

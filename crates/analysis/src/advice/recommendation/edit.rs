@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::{Interner, code};
-use headroom_model::edit::references::remove_subject;
+use headroom_model::edit::devices::end_image_findings;
 use headroom_model::edit::{
     Assignment, move_to, names, new_host, new_vms, remove_host, remove_vm, resize_host, resize_vm,
     set_state,
@@ -256,13 +256,7 @@ impl EditedPlan {
             }
         }
         // The failure that an image causes ends with its ejection.
-        self.plan.edit_findings(|notes| {
-            notes.retain_mut(|note| {
-                !(note.is_about_local_storage()
-                    && note.result == NoteResult::Failed
-                    && released.iter().any(|vm| remove_subject(&mut note.vms, vm)))
-            })
-        });
+        end_image_findings(&mut self.plan, &released, |note| note.result == NoteResult::Failed);
     }
 
     /// The hosts that leave in this way.

@@ -125,10 +125,6 @@ fn treatments(plan: &Plan, workload: &Workload) -> Vec<&'static str> {
         (any_source(&has_own_setup), "default cluster settings"),
         (has_platform_vms, "other system VMs"),
         (has_other_rules, "soft rules made mandatory or dropped"),
-        (
-            plan.control_plane_nodes() > workload.plan.control_plane_nodes(),
-            "a larger control plane",
-        ),
         (plan.specifies_monitors(), "a Ceph monitor on each host"),
     ];
     names.into_iter().filter_map(|(applies, name)| applies.then_some(name)).collect()

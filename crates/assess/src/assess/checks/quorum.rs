@@ -32,8 +32,14 @@ pub(super) fn check(answers: &Answers, target: u32) -> Check {
         .and("Enter their number (policy.controlPlaneNodes), or 0 if they are other machines.")
         .blocking(),
         Health::Lost => {
-            result(CheckState::Fail, format!("The cluster can lose quorum if {clause}."))
-                .and(describe_votes(quorum.failing_tally(&[], target), "left"))
+            let check =
+                result(CheckState::Fail, format!("The cluster can lose quorum if {clause}."))
+                    .and(describe_votes(quorum.failing_tally(&[], target), "left"));
+            if quorum.control_plane.is_some_and(|plane| plane.is_assumed) {
+                check.and("If the control plane runs on other machines, set policy.controlPlaneNodes to 0.")
+            } else {
+                check
+            }
         }
         Health::IfElsewhere => result(
             CheckState::Unconfirmed,

@@ -127,6 +127,14 @@ pub(super) fn reconcile(answers: &Answers, checks: &mut [Check]) {
                     "The scheduler does not run while HA is off.",
                 )
             }
+            (CheckKind::Restart, _, Some(RestartEffect::Overcommitted))
+                if answers.simulator.request_share.is_some() =>
+            {
+                let finding =
+                    "Kubernetes admits each VM by its request, which is less than its memory.";
+                *check =
+                    new_check(CheckState::Pass, finding).with_effect(RestartEffect::Overcommitted);
+            }
             // The VMs restart by overcommitting memory, so both checks report that effect.
             (CheckKind::Restart, state, Some(RestartEffect::Overcommitted))
                 if state == CheckState::Pass

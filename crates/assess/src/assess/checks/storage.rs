@@ -27,6 +27,10 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
             return new_check(CheckState::Unconfirmed, finding)
                 .and("Enter the storage type and its location.");
         }
+        let mut protected = plan.vms.iter().filter(|vm| vm.count > 0 && vm.restarts()).peekable();
+        if protected.peek().is_some() && protected.all(|vm| !vm.copies_on.is_empty()) {
+            return new_check(CheckState::Pass, "Every protected VM restarts from a replica.");
+        }
         let storage = match failure_noun(&answers.cluster, 1).as_str() {
             "host" => "Shared storage".to_owned(),
             noun => format!("Shared storage that survives a {noun} failure"),

@@ -5,6 +5,7 @@
 //! on surviving hosts are dropped. Only those that the scheduler makes remain.
 
 use headroom_model::base::sorting::sort_by_key;
+use headroom_model::units::Memory;
 use headroom_solver::cluster::Vm;
 use headroom_solver::cluster::{Dimension, FreeCapacity, HostIndex, VmIndex};
 use headroom_solver::packing::bounds::Shortage;
@@ -23,6 +24,7 @@ impl Failures<'_> {
         simulator.admits_below_demand()
             || !simulator.checks_capacity()
             || simulator.effective.is_stated
+            || simulator.request_share.is_some()
     }
 
     /// Whether the platform starts every VM in spite of a shortage.
@@ -31,10 +33,46 @@ impl Failures<'_> {
         prediction: &Prediction,
         shortage: Option<Shortage>,
     ) -> bool {
-        prediction.stranded.is_empty()
-            && shortage.is_some_and(|shortage| shortage.dimension == Dimension::Memory)
+        let starts_all = prediction.stranded.is_empty()
             && (self.answers.simulator.admits_below_demand()
-                || !prediction.overcommitted.is_empty())
+                || !prediction.overcommitted.is_empty());
+        shortage.is_some_and(|shortage| shortage.dimension == Dimension::Memory)
+            && (starts_all || self.requests_fit(&prediction.failed))
+    }
+
+    /// Whether every VM finds a host if only the memory that it requests counts. Like kube-scheduler,
+    /// this takes the host with the most free memory.
+    fn requests_fit(&self, failed: &[HostIndex]) -> bool {
+        let Some(share) = self.answers.simulator.request_share else { return false };
+        let cluster = self.cluster();
+        let mut free =
+            FreeCapacity::empty(cluster, cluster.exclusion_is_hard).after_failure_of(failed);
+        let request = |unit| {
+            let mut claim = cluster.kind_of(unit).running.clone();
+            let memory = Memory::from_kib(claim.demand[Dimension::Memory] as u64);
+            claim.demand[Dimension::Memory] = memory.share(share).kib() as i64;
+            claim
+        };
+        let mut restarting = Vec::new();
+        for unit in cluster.unit_indices() {
+            match self.placement.host_of(unit) {
+                Some(host) if !failed.contains(&host) => free.put(&request(unit), host, 1),
+                _ if cluster.unit(unit).vms.iter().any(|vm| cluster.vms[*vm].restarts) => {
+                    restarting.push(request(unit))
+                }
+                _ => {}
+            }
+        }
+        restarting.iter().all(|claim| {
+            let has_capacity = |host: &HostIndex| {
+                let mut dimensions = Dimension::ALL.into_iter();
+                free.is_legal(claim, *host)
+                    && dimensions.all(|each| claim.demand[each] <= free.on_host(*host)[each])
+            };
+            let hosts = free.open_hosts().filter(has_capacity);
+            let host = hosts.min_by_key(|host| -free.on_host(*host)[Dimension::Memory]);
+            host.map(|host| free.put(claim, host, 1)).is_some()
+        })
     }
 
     /// Returns the scheduler's outcome and whether it overcommits memory, or `None` if the best

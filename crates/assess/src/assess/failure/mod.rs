@@ -184,6 +184,12 @@ impl<'a> Failures<'a> {
             Verdict::Fails
         };
         down.extend(expected.vms(VmOutcome::FindsNoRoom).chain(expected.vms(VmOutcome::Stops)));
+        // A prediction that counts all memory does not apply if the VMs start by their requests.
+        let predicted = predicted.filter(|prediction| {
+            !is_overcommitted
+                || prediction.stranded.is_empty()
+                || self.answers.simulator.request_share.is_none()
+        });
         let mut result = FailureResult {
             verdict,
             blocker,

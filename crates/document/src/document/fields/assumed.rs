@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::super::number::{Gigabits, Mib, Ratio};
+use super::super::number::{Gigabits, Mib, Ratio, Whole};
 use super::{Protection, QuorumRule, StorageKind};
 
 /// The values that Headroom has assumed. Each applies only while the field of the same name has that value.
@@ -25,4 +25,7 @@ pub struct Assumed {
     pub kind: Option<StorageKind>,
     /// The default data protection from before hosts were added or removed.
     pub protection: Option<Protection>,
+    /// The limit of VMs on a host, from a pod limit and an assumed number of other pods.
+    #[cfg_attr(feature = "schema", schemars(extend("since9" = true)))]
+    pub vms_per_host: Option<Whole>,
 }

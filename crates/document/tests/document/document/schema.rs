@@ -10,7 +10,7 @@ use test_support::arbitrary;
 use test_support::json_schema::schema_violations;
 use test_support::wording;
 
-const SCHEMAS: [&str; 8] = [
+const SCHEMAS: [&str; 9] = [
     include_str!("../../../../../docs/schema/plan-v1.schema.json"),
     include_str!("../../../../../docs/schema/plan-v2.schema.json"),
     include_str!("../../../../../docs/schema/plan-v3.schema.json"),
@@ -19,6 +19,7 @@ const SCHEMAS: [&str; 8] = [
     include_str!("../../../../../docs/schema/plan-v6.schema.json"),
     include_str!("../../../../../docs/schema/plan-v7.schema.json"),
     include_str!("../../../../../docs/schema/plan-v8.schema.json"),
+    include_str!("../../../../../docs/schema/plan-v9.schema.json"),
 ];
 
 /// The fields and constraints of the versions up to this one never change.
@@ -394,8 +395,8 @@ fn assert_rejected(change: impl Fn(&mut Value)) {
 #[test]
 fn schema_and_decoder_both_reject_invalid_documents() {
     assert_rejected(|document| document["format"] = "other".into());
-    // Version 9 does not exist, and `witnessPlace` needs version 2.
-    assert_rejected(|document| document["version"] = 9.into());
+    // Version 10 does not exist, and `witnessPlace` needs version 2.
+    assert_rejected(|document| document["version"] = 10.into());
     assert_rejected(|document| document["network"] = json!({"insecure": true}));
     assert_rejected(|document| document["assumed"] = json!({"platform": "proxmox-ve"}));
     assert_rejected(|document| document["policy"] = json!({"witnessPlace": "elsewhere"}));
@@ -491,6 +492,26 @@ fn the_fields_for_moves_need_version_8() {
         assert!(!schema_errors(&document).is_empty(), "{field}");
         assert!(document::from_value(document.clone()).is_err(), "{field}");
         document["version"] = json!(8);
+        let written = document::to_value(&document::from_value(document).unwrap());
+        assert_eq!(schema_errors(&written), Vec::<String>::new(), "{field}");
+        assert_eq!(written.pointer(pointer).unwrap()[field], value);
+    }
+}
+
+#[test]
+fn the_fields_for_node_roles_and_mounts_need_version_9() {
+    for (pointer, field, value) in [
+        ("/policy", "controlPlaneNodesElsewhere", json!(1)),
+        ("/policy", "memoryRequestPercent", json!(67)),
+        ("", "assumed", json!({"vmsPerHost": 150})),
+        ("/vms/0", "bindMount", json!(true)),
+    ] {
+        let mut document = noted_facts();
+        (document["version"], document["policy"]) = (json!(8), json!({"vmsPerHost": 150}));
+        document.pointer_mut(pointer).unwrap()[field] = value.clone();
+        assert!(!schema_errors(&document).is_empty(), "{field}");
+        assert!(document::from_value(document.clone()).is_err(), "{field}");
+        document["version"] = json!(9);
         let written = document::to_value(&document::from_value(document).unwrap());
         assert_eq!(schema_errors(&written), Vec::<String>::new(), "{field}");
         assert_eq!(written.pointer(pointer).unwrap()[field], value);

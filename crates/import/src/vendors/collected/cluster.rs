@@ -406,8 +406,9 @@ impl CollectedCluster {
             let cause = counted(names.len() as u64, issue.text.0, issue.text.1);
             let mut text = format!("{cause}: {}.", list_names(&names));
             // The advice has a fix for local storage. `finish` marks the rest for an inspection.
-            let code = (issue.code == code::LOCAL_STORAGE).then_some(issue.code.into());
-            text.extend(code.is_none().then(|| format!(" {}", issue.action)));
+            let is_kept = [code::LOCAL_STORAGE, code::REMOVABLE_DEVICE].contains(&issue.code);
+            let code = is_kept.then_some(issue.code.into());
+            text.extend((issue.code != code::LOCAL_STORAGE).then(|| format!(" {}", issue.action)));
             let check = unconfirmed_check(issue.code).unwrap_or_default();
             let (check, result) = issue.note.unwrap_or((check, NoteResult::Unread));
             let mut note = ImportNote { code, ..ImportNote::new(check, result, text) };

@@ -266,8 +266,14 @@ fn apply_config<'a>(
         let storage_and_image =
             volume.split_once(':').filter(|_| !is_device && !volume.starts_with('/'));
         let Some((name, image)) = storage_and_image else {
-            // A device or a host path exists only on the current node.
-            cluster.add_device(index, Device::Fixed, key);
+            // qemu-server starts a VM without a drive that the node lacks (`get_cdrom_path`). HA only
+            // moves a container's configuration (`steal_service`), so its directory may be there.
+            let device = match kind {
+                "mp" | "rootfs" if !volume.starts_with("/dev/") => Device::BindMount,
+                _ if volume == "cdrom" => Device::Drive,
+                _ => Device::Fixed,
+            };
+            cluster.add_device(index, device, key);
             continue;
         };
         let Some(storage) = storages.get(name) else {

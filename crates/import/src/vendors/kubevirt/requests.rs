@@ -5,14 +5,17 @@
 //!
 //! Source: `pkg/virt-controller/services/renderresources.go` in KubeVirt.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::model::extras::MEMORY_REQUEST;
 use headroom_model::model::platform::kubevirt_overhead;
 use headroom_model::model::{CheckKind, HostGroup, ImportNote, NoteResult, VmMemory};
-use headroom_model::units::{Megahertz, Memory};
+use headroom_model::settings::extra;
+use headroom_model::units::{Megahertz, Memory, Percent};
 
 use super::{instances, parse_quantity};
 use crate::cells::mapped_table::{Entry, MappedTable};
+use crate::facts::Origin;
 use crate::formats::kubevirt::{NODES, VMS};
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, VmRecord};
@@ -46,6 +49,7 @@ pub(super) fn apply(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
         }
     });
     limit_connections(inventory, tables);
+    record_request_share(inventory, tables);
     for table in tables.iter().filter(|table| table.format == NODES) {
         let (result, text) = if table.entries().all(|node| other_pods_memory(&node).is_some()) {
             (
@@ -71,6 +75,28 @@ fn limit_connections(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     });
     for origin in BTreeSet::from_iter(limited.map(|entry| entry.table().origin())) {
         inventory.add_fact(origin, |plan| plan.network.streams = Some(1));
+    }
+}
+
+/// Records the share of their memory that the running VMs request, if that is not all of it.
+/// Harvester requests two thirds by default.
+fn record_request_share(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
+    let mut sums: BTreeMap<&str, [Memory; 2]> = BTreeMap::new();
+    for entry in instances(tables) {
+        let amount = |key| domain_field(&entry, key).and_then(parse_quantity);
+        let (guest, request) = (amount("memoryguest"), amount("resourcesrequestsmemory"));
+        let Some(size) = guest.max(request).or(amount("resourceslimitsmemory")) else { continue };
+        // The share also applies to the overhead, which is requested in full.
+        let overhead = kubevirt_overhead(size, 1);
+        let [requested, all] = sums.entry(&entry.table().cluster).or_default();
+        *requested = requested.plus(request.unwrap_or(size)).plus(overhead);
+        *all = all.plus(size).plus(overhead);
+    }
+    for (cluster, [requested, all]) in sums {
+        let percent = requested.kib().saturating_mul(100).div_ceil(all.kib().max(1));
+        let share = (percent < 100).then(|| Percent::new(percent));
+        let origin = Origin { file: cluster.to_owned(), ..Origin::default() };
+        inventory.add_fact(origin, move |plan| extra::set(plan, MEMORY_REQUEST, share));
     }
 }
 

@@ -33,6 +33,8 @@ pub fn convert(before: &Plan, plan: &mut Plan) {
     if is_other_product {
         platform::convert(plan, before.is_imported());
         storage::replace_unsupported(plan);
+        // On KubeVirt, that is the limit of pods.
+        plan.policy.vms_per_host.take_if(|_| before.is_kubevirt());
     }
     let is_other_storage = storage::is_replaced(before, plan, is_other_product);
     if is_other_storage {
@@ -52,6 +54,9 @@ pub fn convert(before: &Plan, plan: &mut Plan) {
 pub fn move_to_platform(plan: &mut Plan, key: &str) -> bool {
     let before = plan.clone();
     let is_known = plan.set_platform_key(key);
+    if key == PlatformId::KvmPacemaker.facts().key && plan.foreign_manager().is_some() {
+        plan.policy.manager = None;
+    }
     convert(&before, plan);
     is_known
 }
@@ -83,9 +88,10 @@ pub fn is_other_product(old: PlatformId, new: PlatformId) -> bool {
     !(old.is_same_product(new) || uses_xapi(old) && uses_xapi(new))
 }
 
-/// The same for two plans, of which one may have KubeVirt.
+/// The same for two plans, which may also differ in their cluster manager.
 pub fn changes_product(before: &Plan, plan: &Plan) -> bool {
-    is_other_product(before.platform, plan.platform) || before.is_kubevirt() != plan.is_kubevirt()
+    is_other_product(before.platform, plan.platform)
+        || before.foreign_manager() != plan.foreign_manager()
 }
 
 fn changes_platform(before: &Plan, plan: &Plan) -> bool {

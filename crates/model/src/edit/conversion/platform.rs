@@ -2,8 +2,8 @@
 
 use crate::base::{Interner, code};
 use crate::model::{
-    AccessLimits, CheckKind, FailoverPolicy, HostGroup, ImportNote, MigrationNetwork, Operations,
-    Plan, Platform, Power, VmGroup, Witness,
+    AccessLimits, CheckKind, ClusterManager, FailoverPolicy, HostGroup, ImportNote,
+    MigrationNetwork, Operations, Plan, Platform, PlatformId, Power, VmGroup, Witness,
 };
 
 /// The paths of the extra settings that also apply on another platform.
@@ -94,6 +94,7 @@ fn release(vm: &mut VmGroup) -> bool {
         needs_certificates: _,
         connected_devices: _,
         manual_shutdown: _,
+        bind_mount: _,
     } = &vm.limited_by;
     let is_released =
         datastores.is_empty() && devices.is_empty() && !(networks.is_empty() && images.is_empty());
@@ -184,7 +185,9 @@ fn convert_policy(policy: &mut FailoverPolicy, facts: &Platform, is_imported: bo
         vcpu_target: _,
     } = policy;
     (*after_failure, *scheduler) = (None, None);
-    manager.take_if(|_| !facts.is_kubevirt());
+    manager.take_if(|manager| {
+        facts.id != PlatformId::KvmPacemaker || *manager == ClusterManager::Pacemaker
+    });
     (*quorum, *two_node, *reserved_cores) = (None, None, None);
     witness.take_if(|witness| *witness != Witness::None && !facts.witnesses.contains(witness));
     ha_enabled.take_if(|is_enabled| !*is_enabled);

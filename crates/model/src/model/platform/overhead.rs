@@ -53,6 +53,9 @@ pub(super) fn xapi_hvm(memory: Memory, vcpus: u32) -> Memory {
 
 /// The memory that KubeVirt's `GetMemoryOverhead` adds to the pod of a default x86 VM: 220 MiB for
 /// processes, 32 MiB for video, 8 MiB for the I/O thread and for each vCPU, and the page tables.
+/// The container for the console log requests another 35 MB.
 pub fn kubevirt(memory: Memory, vcpus: u32) -> Memory {
-    Memory::from_mib(260 + 8 * u64::from(vcpus)).plus(Memory::from_kib(memory.kib().div_ceil(512)))
+    const CONSOLE_LOG: Memory = Memory::from_kib(35_000_000_u64.div_ceil(1024));
+    let page_tables = Memory::from_kib(memory.kib().div_ceil(512));
+    Memory::from_mib(260 + 8 * u64::from(vcpus)).plus(page_tables).plus(CONSOLE_LOG)
 }

@@ -9,8 +9,8 @@ pub(super) mod versions;
 mod vsphere;
 mod xen;
 
+use super::Platform;
 use super::curve::Curve;
-use super::{HostReserve, Platform};
 
 /// Hypervisor and version.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
@@ -78,11 +78,15 @@ pub(super) static PLATFORMS: [Platform; 19] = [
     row(PlatformId::Ganeti, kvm::GANETI),
 ];
 
-/// The reserve formulas that are too high for small hosts, with the curves that lead up to them.
-pub(super) const SMALL_HOST_RESERVES: &[(HostReserve, Curve)] = &[
-    (vsphere::VSPHERE.host_reserve.value, vsphere::SMALL_HOSTS),
-    (kvm::KUBEVIRT.host_reserve.value, kvm::SMALL_KUBEVIRT_HOSTS),
-];
+/// The curve that leads up to a platform's reserve formula, if that is too high for small hosts.
+pub(super) fn small_host_reserves(platform: &Platform) -> Curve {
+    use PlatformId::*;
+    match platform.id {
+        Vsphere6 | Vsphere7 | Vsphere8 | Vsphere9 => vsphere::SMALL_HOSTS,
+        _ if platform.is_kubevirt() => kvm::SMALL_KUBEVIRT_HOSTS,
+        _ => &[],
+    }
+}
 
 /// Completes `facts` with the platform's id, key and display name.
 const fn row(id: PlatformId, facts: Platform) -> Platform {

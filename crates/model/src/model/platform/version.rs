@@ -4,33 +4,34 @@ use std::fmt;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-use super::table::versions::{KUBEVIRT, VERSIONS, Version};
+use super::table::versions::{MANAGERS, Managed, VERSIONS, Version};
 use super::{Platform, PlatformId};
+use crate::model::ClusterManager;
 
 /// A version of a platform that has no [`PlatformId`] of its own.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PlatformVersion(u16);
 
 impl PlatformVersion {
-    /// Selects KubeVirt in a request. It is not among [`PlatformVersion::all`], because a plan stores
-    /// it as `policy.manager`.
+    /// Selects KubeVirt in a request.
     #[doc(hidden)]
     pub const KUBEVIRT: PlatformVersion = PlatformVersion(u16::MAX);
 
-    /// The keys that select KubeVirt.
+    /// What selects each cluster manager of KVM other than Pacemaker in a request. They are not among
+    /// [`PlatformVersion::all`], because a plan stores them as `policy.manager`.
     #[doc(hidden)]
-    pub const KUBEVIRT_KEYS: [&str; 4] =
-        ["kubevirt", "openshift", "openshift-virtualization", "harvester"];
+    pub fn managers() -> impl Iterator<Item = PlatformVersion> {
+        (0..=u16::MAX).rev().take(MANAGERS.len()).map(PlatformVersion)
+    }
 
     /// Every version. Those of one platform are ordered from old to new.
     pub fn all() -> impl Iterator<Item = PlatformVersion> {
         (0..).take(VERSIONS.len()).map(PlatformVersion)
     }
 
-    /// The version with this key. `kubevirt`, `openshift` and `harvester` select KubeVirt.
+    /// The version with this key. A key such as `kubevirt` or `ovirt` selects KVM with that manager.
     pub fn from_key(key: &str) -> Option<PlatformVersion> {
-        let kubevirt = Self::KUBEVIRT_KEYS.contains(&key).then_some(Self::KUBEVIRT);
-        Self::all().find(|version| version.key() == key).or(kubevirt)
+        Self::all().chain(Self::managers()).find(|version| version.keys().any(|own| own == key))
     }
 
     /// The version that covers a release number such as `5.1.2`. For Proxmox VE, pass that of pve-ha-manager.
@@ -41,7 +42,24 @@ impl PlatformVersion {
     }
 
     fn row(self) -> &'static Version {
-        VERSIONS.get(usize::from(self.0)).unwrap_or(&KUBEVIRT)
+        self.managed().map_or_else(|| &VERSIONS[usize::from(self.0)], |managed| &managed.row)
+    }
+
+    fn managed(self) -> Option<&'static Managed> {
+        MANAGERS.get(usize::from(u16::MAX - self.0))
+    }
+
+    /// The cluster manager that it selects, if it is one of [`PlatformVersion::managers`].
+    #[doc(hidden)]
+    pub fn manager(self) -> Option<ClusterManager> {
+        self.managed().map(|managed| managed.manager)
+    }
+
+    /// Its key, and the other keys that select it.
+    #[doc(hidden)]
+    pub fn keys(self) -> impl Iterator<Item = &'static str> {
+        let aliases = self.managed().map_or(&[][..], |managed| managed.aliases);
+        std::iter::once(self.key()).chain(aliases.iter().copied())
     }
 
     /// Its key in plan files and on the command line.
@@ -90,17 +108,38 @@ impl PlatformId {
         PlatformVersion::all().filter(move |version| version.base() == self)
     }
 
-    /// The keys and facts of this platform and its versions, for a selection list.
+    /// The keys and facts of this platform, its cluster managers and its versions, for a selection list.
     #[doc(hidden)]
     pub fn choices(self) -> impl Iterator<Item = (&'static str, &'static Platform)> {
-        let versions = self.versions().map(|version| (version.key(), version.facts()));
-        self.products().chain(versions)
+        self.with_managers().chain(self.versions().map(|version| (version.key(), version.facts())))
     }
 
-    /// The same without versions: this platform, and any other product that has its ID.
+    /// The same without versions.
+    #[doc(hidden)]
+    pub fn with_managers(self) -> impl Iterator<Item = (&'static str, &'static Platform)> {
+        let managers = PlatformVersion::managers().filter(move |manager| manager.base() == self);
+        let managers = managers.map(|manager| (manager.key(), manager.facts()));
+        std::iter::once((self.facts().key, self.facts())).chain(managers)
+    }
+
+    /// The same for a comparison. It omits the managers that size hosts and VMs as KVM does.
     #[doc(hidden)]
     pub fn products(self) -> impl Iterator<Item = (&'static str, &'static Platform)> {
-        let other = (self == KUBEVIRT.facts.id).then_some((KUBEVIRT.key, &KUBEVIRT.facts));
-        std::iter::once((self.facts().key, self.facts())).chain(other)
+        self.with_managers().filter(|(key, facts)| *key == facts.key || facts.is_kubevirt())
+    }
+}
+
+impl Platform {
+    /// Whether these are the facts of KubeVirt, which has the `id` and the `key` of KVM with Pacemaker.
+    #[doc(hidden)]
+    pub fn is_kubevirt(&self) -> bool {
+        self.name == PlatformVersion::KUBEVIRT.facts().name
+    }
+
+    /// The name in a selection list.
+    #[doc(hidden)]
+    pub fn choice_label(&self) -> &'static str {
+        let managed = MANAGERS.iter().find(|managed| managed.row.facts.name == self.name);
+        managed.map_or(self.name, |managed| managed.label)
     }
 }

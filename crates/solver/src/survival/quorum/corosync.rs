@@ -17,9 +17,14 @@ use super::{LostVotes, Quorum, Tally};
 use crate::cluster::{Ballot, HostIndex};
 
 impl Quorum {
-    /// Whether `two_node` or per-node votes apply.
+    /// Whether `two_node`, per-node votes or the votes of machines other than hosts apply.
     pub(super) fn has_corosync_options(&self) -> bool {
-        self.voters.is_two_node() || !self.voters.weights.is_empty()
+        self.voters.is_two_node() || !self.voters.weights.is_empty() || self.votes_elsewhere() > 0
+    }
+
+    /// The votes of the control-plane nodes that are not hosts, and so are never lost.
+    pub fn votes_elsewhere(&self) -> u32 {
+        self.control_plane.map_or(0, |control_plane| control_plane.elsewhere)
     }
 
     /// The tally when `newly_lost` votes are lost after the `already_lost` ones.
@@ -32,7 +37,7 @@ impl Quorum {
         Tally {
             is_two_node: self.voters.is_two_node(),
             ..Tally::new(
-                self.voters.host_votes() as u32 + witness,
+                self.voters.host_votes() as u32 + witness + self.votes_elsewhere(),
                 already_lost.hosts + newly_lost.hosts + lost_witness,
             )
         }

@@ -52,7 +52,7 @@ impl Quorum {
     /// `None` if the witness may fail together with hosts, or no number within the search limit is
     /// enough.
     pub fn hosts_for(&self, failures: u32) -> Option<u32> {
-        let lacks_nodes = |plane: ControlPlane| plane.nodes < ControlPlane::nodes_for(failures);
+        let lacks_nodes = |plane: ControlPlane| plane.enlarged_for(failures).is_some();
         if self.witness_may_fail() || self.control_plane.is_some_and(lacks_nodes) {
             return None;
         }

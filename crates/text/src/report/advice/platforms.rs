@@ -65,7 +65,8 @@ pub fn platforms(analysis: &Analysis, has_details: bool) -> Option<TextSection> 
     let current = PlatformResult::new(analysis, has_details)?;
     let others = PlatformId::all().flat_map(PlatformId::products);
     let others = others.filter(|(_, facts)| {
-        facts.id != plan.platform || facts.is_kubevirt() != plan.is_kubevirt()
+        facts.id != plan.platform
+            || facts.id == PlatformId::KvmPacemaker && facts.name != plan.platform_facts().name
     });
     let others: Vec<PlatformResult> = others
         .filter_map(|(key, _)| PlatformResult::new(&analysis.moved_to(key), has_details))

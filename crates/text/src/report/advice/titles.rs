@@ -72,6 +72,7 @@ pub(super) fn fix_phrase(fix: &Fix) -> String {
         Fix::ReplaceTwoNode => "add a quorum device",
         Fix::AddMonitors(_) => "add Ceph monitors",
         Fix::EnlargeControlPlane(_) => "add control-plane nodes",
+        Fix::AddWitnessNode => "add a witness node",
         Fix::AddDiskSpace(_) => "add disk space",
         Fix::AutomateDrs => "fully automate DRS",
         Fix::LeaveDown { vms: names, .. } | Fix::LeaveBoundDown { vms: names, .. } => {

@@ -5,8 +5,7 @@ use headroom_analysis::sizing::storage_name;
 use headroom_assess::assess::checks::cpu::UNLIMITED_VCPUS_PER_CORE;
 use headroom_assess::assess::checks::{CheckState, StorageGuess, Summary, storage_assumptions};
 use headroom_assess::assess::{Answers, Basis};
-use headroom_model::base::words::{counted, list};
-use headroom_model::model::extras::{CONTROL_PLANE_NODES, INSECURE_MIGRATION};
+use headroom_model::model::extras::INSECURE_MIGRATION;
 use headroom_model::model::{
     Assumable, CheckKind, HostGroup, ImportNote, Plan, StorageKind, Witness, WitnessPlace,
 };
@@ -19,6 +18,7 @@ use headroom_model::units::{CpuRatio, Memory};
 use headroom_solver::survival::Health;
 use serde::{Deserialize, Serialize};
 
+use super::manager;
 use crate::report::cpu_capacity::assumed_clock;
 use crate::report::cpu_snapshot;
 use crate::report::migration::answer::assumed_link;
@@ -215,15 +215,23 @@ impl Assumptions {
         if quorum.counts_votes() && has_last_man_standing(quorum) {
             self.add_setting(plan, WITNESS, "the quorum device's “lms” algorithm");
         }
-        self.add_control_plane(plan, answers);
-        if plan.extras().is_assumed(Assumable::Quorum) && plan.control_plane_nodes().is_none() {
+        for (path, phrase) in manager::quorum(plan, answers) {
+            self.add_setting(plan, path, &phrase);
+        }
+        if plan.extras().is_assumed(Assumable::Quorum)
+            && plan.control_plane_nodes().is_none()
+            && plan.control_plane_nodes_elsewhere() == 0
+        {
             self.add_setting(plan, Assumable::Quorum.path(), "no need for quorum");
         }
         if plan.extras().is_assumed(Assumable::VcpusPerCore) {
             self.add_setting(plan, Assumable::VcpusPerCore.path(), "a core for each vCPU");
         }
         if is_assumed(CheckKind::Ha) {
-            self.add("policy.haEnabled", AssumedValue::Flag(true), "HA");
+            self.add("policy.haEnabled", AssumedValue::Flag(true), manager::restart_phrase(plan));
+        }
+        if let Some((path, phrase)) = manager::pod_limit(overview) {
+            self.add_setting(plan, path, &phrase);
         }
         if is_assumed(CheckKind::Rules) {
             self.add("rules", AssumedValue::Blank, "no placement rules");
@@ -236,27 +244,6 @@ impl Assumptions {
             self.add("vms[].ids", AssumedValue::Blank, phrase);
         }
         self.add_reserves(plan);
-    }
-
-    /// Names the hosts of KubeVirt's control plane, unless the plan determines them.
-    fn add_control_plane(&mut self, plan: &Plan, answers: &Answers) {
-        let cluster = &answers.cluster;
-        let Some(control_plane) = cluster.control_plane else { return };
-        let has_vote = |host: &_| cluster.voters.votes_of(*host) > 0;
-        let (nodes, workers): (Vec<_>, Vec<_>) = cluster.host_indices().partition(has_vote);
-        let number = counted(nodes.len() as u64, "control-plane node", "control-plane nodes");
-        let names = list(nodes.iter().map(|host| cluster.host_label(*host)), 5);
-        if control_plane.is_assumed {
-            let phrase = if workers.is_empty() { number } else { format!("{number} ({names})") };
-            self.add_setting(plan, CONTROL_PLANE_NODES, &phrase);
-        } else if workers.iter().any(|host| plan.hosts[cluster.host(*host).group].votes != Some(0))
-        {
-            self.add(
-                "hosts[].votes",
-                AssumedValue::Blank,
-                format!("the control plane's hosts ({names})"),
-            );
-        }
     }
 
     /// Names the values with which the changes of a fix stand in for an unknown.

@@ -6,6 +6,7 @@ mod assumptions;
 mod clauses;
 mod comparison;
 mod headline;
+mod manager;
 mod memory;
 mod next_step;
 mod placement;

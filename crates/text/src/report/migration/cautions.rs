@@ -38,6 +38,9 @@ pub(super) fn cautions(plan: &Plan) -> Vec<String> {
     if let Some(vms) = names(vms_to_prepare(plan, Preparation::DisconnectDevice)) {
         sentences.push(format!("Disconnect the drive or port of {vms} before a migration."));
     }
+    if let Some(vms) = names(vms_to_prepare(plan, Preparation::ShareMount)) {
+        sentences.push(format!("Add shared=1 to the bind mounts of {vms} before a migration."));
+    }
     if first_vendor_mismatch(plan).is_some() {
         sentences.push("No VM migrates live between CPUs of different vendors.".to_owned());
     } else if let Some(vms) = names(vms_to_prepare(plan, Preparation::CheckCpu)) {

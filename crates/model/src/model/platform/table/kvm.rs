@@ -1,4 +1,4 @@
-//! Platforms based on KVM: Proxmox VE, Pacemaker, KubeVirt, Nutanix AHV and Ganeti.
+//! Platforms based on KVM: Proxmox VE, Pacemaker and other managers, Nutanix AHV and Ganeti.
 
 use std::time::Duration;
 
@@ -164,6 +164,16 @@ pub(super) const KVM_PACEMAKER: Platform = Platform {
     ..KVM
 };
 
+/// KVM under a management server, such as that of oVirt, OpenStack, CloudStack or OpenNebula.
+pub(super) const MANAGED: Platform = Platform {
+    quorum: Fact::unverified(
+        QuorumRule::NotNeeded,
+        "assumption: the cluster manager needs no quorum of the hosts",
+    ),
+    failover: &failover::OTHER_MANAGER,
+    ..KVM
+};
+
 /// OpenShift reserves 1 GiB for the first 8 GiB, and 6% of the rest up to 128 GiB.
 pub(super) const SMALL_KUBEVIRT_HOSTS: Curve = &[(0, 1_024), (128, 8_704)];
 
@@ -173,7 +183,22 @@ pub(super) const KUBEVIRT: Platform = Platform {
         "OpenShift's automatic system reserve (kubelet-auto-sizing.yaml) and 360 MiB for KubeVirt, rounded; other pods are not included",
     ),
     // `OverheadFormula` cannot gain a variant for `kubevirt_overhead`.
-    vm_overhead: Fact::verified(OverheadFormula::None, "KubeVirt's GetMemoryOverhead"),
+    vm_overhead: Fact::verified(
+        OverheadFormula::None,
+        "KubeVirt's GetMemoryOverhead, and 35 MB for the console log (serialconsolelog.go)",
+    ),
+    vms_per_host: Fact::unverified(
+        None,
+        "the pod limit depends on the distribution: 110 by default in Kubernetes, 200 on Harvester and 250 on OpenShift",
+    ),
+    live_fixed: Fact::unverified(
+        LiveOverhead { setup: Duration::from_secs(9), ..QEMU_LIVE_OVERHEAD.value },
+        "one public log of KubeVirt, in which the target pod took 9 s from Scheduled to Running",
+    ),
+    longest_fixed: Fact::unverified(
+        LiveOverhead { setup: Duration::from_secs(18), ..KVM.longest_fixed.value },
+        "assumption: twice the setup time of that log, and benchmarks exceeded QEMU's downtime limit by up to 400 ms",
+    ),
     anti_affinity_is_hard: Fact::unverified(true, "assumption: required pod anti-affinity"),
     quorum: Fact::unverified(
         QuorumRule::Majority,

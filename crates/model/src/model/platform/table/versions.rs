@@ -1,6 +1,7 @@
 //! The versions that refine a [`PlatformId`], which cannot gain variants. A new version is one row.
 
 use super::{PlatformId, kvm, row, xen};
+use crate::model::ClusterManager;
 use crate::model::platform::{Fact, Platform, sizes};
 
 /// A row of [`VERSIONS`].
@@ -60,10 +61,47 @@ pub(in crate::model::platform) static VERSIONS: &[Version] = &[
     },
 ];
 
-/// KubeVirt is selected like a version, but a plan stores it as its cluster manager.
-pub(in crate::model::platform) static KUBEVIRT: Version = Version {
-    key: "kubevirt",
-    first_release: &[],
-    facts: named_row(PlatformId::KvmPacemaker, "KubeVirt", kvm::KUBEVIRT),
-    counts_unmanaged_guests: None,
-};
+/// A cluster manager of KVM. It is selected like a version, but a plan stores it as `policy.manager`.
+pub(in crate::model::platform) struct Managed {
+    pub manager: ClusterManager,
+    /// The keys that select it beside that of its row.
+    pub aliases: &'static [&'static str],
+    /// Its name in a selection list.
+    pub label: &'static str,
+    pub row: Version,
+}
+
+impl Managed {
+    const fn new(
+        manager: ClusterManager,
+        key: &'static str,
+        name: &'static str,
+        facts: Platform,
+    ) -> Managed {
+        let facts = named_row(PlatformId::KvmPacemaker, name, facts);
+        let row = Version { key, first_release: &[], facts, counts_unmanaged_guests: None };
+        Managed { manager, aliases: &[], label: name, row }
+    }
+}
+
+/// The managers other than Pacemaker. KubeVirt is the first.
+pub(in crate::model::platform) static MANAGERS: [Managed; 5] = [
+    Managed {
+        aliases: &["openshift", "openshift-virtualization", "harvester"],
+        label: "KubeVirt (OpenShift Virtualization, Harvester)",
+        ..Managed::new(ClusterManager::KubeVirt, "kubevirt", "KubeVirt", kvm::KUBEVIRT)
+    },
+    Managed::new(ClusterManager::CloudStack, "cloudstack", "KVM with CloudStack", kvm::MANAGED),
+    Managed::new(ClusterManager::OpenStack, "openstack", "KVM with OpenStack", kvm::MANAGED),
+    Managed::new(ClusterManager::Ovirt, "ovirt", "KVM with oVirt", kvm::MANAGED),
+    Managed {
+        aliases: &["opennebula"],
+        label: "KVM with OpenNebula or another cluster manager",
+        ..Managed::new(
+            ClusterManager::Other,
+            "kvm-other",
+            "KVM with another cluster manager",
+            kvm::MANAGED,
+        )
+    },
+];

@@ -59,10 +59,6 @@ pub(super) const XEN: Platform = Platform {
         QuorumRule::NotNeeded,
         "xhad uses heartbeats and a state file; only GFS2 needs a Corosync majority",
     ),
-    only_hosts_in_service_vote: Fact::verified(
-        true,
-        "xen-api, ocaml/xapi/xapi_ha_vm_failover.ml: (n − disabled − 1) / 2 hosts may fail",
-    ),
     hosts_per_cluster: Fact::unverified(Some(64), "XenServer configuration limits"),
     vms_per_host: limit(1000, CITRIX_LIMITS),
     live_migration: Fact::verified(true, "XenMotion"),

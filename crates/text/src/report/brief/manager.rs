@@ -1,0 +1,93 @@
+//! The assumptions about a KVM cluster that KubeVirt or a management server runs.
+
+use headroom_analysis::analysis::overview::Overview;
+use headroom_assess::assess::Answers;
+use headroom_model::base::words::{counted, list};
+use headroom_model::model::extras::{CONTROL_PLANE_NODES, CONTROL_PLANE_NODES_ELSEWHERE};
+use headroom_model::model::{ASSUMED_OTHER_PODS, Assumable, Plan};
+use headroom_model::units::count;
+use headroom_solver::cluster::Dimension;
+
+/// Kubernetes runs 110 pods on a node by default, and some of them are not VMs.
+const MAX_VMS_WITHIN_ANY_POD_LIMIT: u64 = 100;
+
+/// The path of a setting, and the words for what is assumed about it.
+type Item = (&'static str, String);
+
+/// What is assumed about quorum.
+pub(super) fn quorum(plan: &Plan, answers: &Answers) -> Vec<Item> {
+    if plan.is_kubevirt() {
+        return control_plane_hosts(plan, answers).into_iter().chain(other_nodes(plan)).collect();
+    }
+    let is_assumed = plan.policy.quorum.is_none() || plan.extras().is_assumed(Assumable::Quorum);
+    let phrase = "a cluster manager that keeps running without a quorum of hosts";
+    let applies = plan.foreign_manager().is_some() && is_assumed;
+    Vec::from_iter(applies.then(|| (Assumable::Quorum.path(), phrase.to_owned())))
+}
+
+/// Names the hosts of KubeVirt's control plane, unless the plan determines them.
+fn control_plane_hosts(plan: &Plan, answers: &Answers) -> Option<Item> {
+    let cluster = &answers.cluster;
+    let has_vote = |host: &_| cluster.voters.votes_of(*host) > 0;
+    let (nodes, workers): (Vec<_>, Vec<_>) = cluster.host_indices().partition(has_vote);
+    let number = counted(nodes.len() as u64, "control-plane node", "control-plane nodes");
+    let names = list(nodes.iter().map(|host| cluster.host_label(*host)), 5);
+    if cluster.control_plane?.is_assumed {
+        let phrase = if workers.is_empty() { number } else { format!("{number} ({names})") };
+        return Some((CONTROL_PLANE_NODES, phrase));
+    }
+    let is_open = workers.iter().any(|host| plan.hosts[cluster.host(*host).group].votes != Some(0));
+    is_open.then(|| ("hosts[].votes", format!("the control plane's hosts ({names})")))
+}
+
+/// Only hosts fail in an assessment.
+fn other_nodes(plan: &Plan) -> Option<Item> {
+    let phrase = match plan.control_plane_nodes_elsewhere() {
+        0 => return None,
+        1 if plan.control_plane().is_some() => "a witness node that stays up".to_owned(),
+        1 => "a separate control-plane node that stays up".to_owned(),
+        nodes => format!("{} separate control-plane nodes that stay up", count(nodes.into())),
+    };
+    Some((CONTROL_PLANE_NODES_ELSEWHERE, phrase))
+}
+
+/// The words for the assumption that HA is on.
+pub(super) fn restart_phrase(plan: &Plan) -> &'static str {
+    match plan.foreign_manager() {
+        None => "HA",
+        Some(_) if plan.is_kubevirt() => "automatic fencing of failed nodes",
+        Some(_) => "automatic restart of VMs",
+    }
+}
+
+/// What is assumed about the pods that a node of KubeVirt may run.
+pub(super) fn pod_limit(overview: Overview) -> Option<Item> {
+    let plan = Some(overview.plan()).filter(|plan| plan.is_kubevirt())?;
+    let phrase = match plan.policy.vms_per_host {
+        Some(limit) if plan.extras().is_assumed(Assumable::VmsPerHost) => format!(
+            "up to {} other pods on a node (which leaves {} for VMs)",
+            ASSUMED_OTHER_PODS.value,
+            count(limit.into())
+        ),
+        Some(_) => return None,
+        None => {
+            let shown = overview.second_plan().map_or(overview, |second| second.overview());
+            let vms =
+                most_vms_on_a_host(shown).filter(|vms| *vms > MAX_VMS_WITHIN_ANY_POD_LIMIT)?;
+            format!("a pod limit that allows {} VMs on a node", count(vms))
+        }
+    };
+    Some((Assumable::VmsPerHost.path(), phrase))
+}
+
+/// The VMs on the largest host after the target failures, with the headroom, if each host gets its
+/// share by memory.
+fn most_vms_on_a_host(overview: Overview) -> Option<u64> {
+    let (cluster, failed) = (&overview.answers().cluster, overview.memory().failed());
+    let remaining = cluster.hosts_in_service().filter(|host| !failed.contains(host));
+    let sizes = remaining.map(|host| cluster.host(host).capacity[Dimension::Memory].max(0) as u128);
+    let sizes = Vec::from_iter(sizes);
+    let running = cluster.vms.iter().filter(|vm| vm.unit.is_some()).count() as u128;
+    let vms = running + overview.headroom().map_or(0, |headroom| u128::from(headroom.vms));
+    u64::try_from((vms * sizes.iter().max()?).div_ceil(sizes.iter().sum::<u128>().max(1))).ok()
+}
