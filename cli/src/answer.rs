@@ -221,7 +221,8 @@ pub fn condense(messages: Vec<Message>) -> Vec<Message> {
         }
     }
     for (message, repeats) in kept.iter_mut().filter(|(_, repeats)| *repeats > 0) {
-        message.text += &format!(" “headroom assess --details” lists {repeats} more of this kind.");
+        message.text +=
+            &format!(" To list {repeats} more of this kind, assess the input with --details.");
     }
     kept.into_iter().map(|(message, _)| message).collect()
 }

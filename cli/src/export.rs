@@ -9,7 +9,10 @@ use headroom::format::export::{Exported, explain_missing, for_fix, from_analysis
 use headroom_text::report::advice::FixText;
 
 use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
-use crate::assess::clusters;
+use crate::assess::clusters::Query;
+use crate::assess::typed::TypedOptions;
+use crate::input_arguments::InputArguments;
+use crate::memory::MemoryOption;
 use crate::output_files::{Content, Request};
 use crate::overrides::Overrides;
 use crate::save;
@@ -48,6 +51,7 @@ For an independent check that the VMs cannot fit (docs/reference/export.md):
 
 Examples:
   headroom export plan hosts.csv vms.csv --save plan.json
+  headroom export report --hosts 4,256GiB,32 --vms 20,8GiB,2 --save report.md
   headroom export placement plan.json --save placement.csv
   headroom export moves --fix 1 plan.json --save moves.sh";
 
@@ -55,11 +59,14 @@ Examples:
 #[derive(clap::Args)]
 #[command(after_help = AFTER_HELP)]
 pub struct Arguments {
+    // Parsing the other fields takes their values away, so this one comes first.
+    #[command(flatten)]
+    input: InputArguments,
     /// The kind of file, from the list below
     #[arg(hide_possible_values = true, value_parser = clap::builder::PossibleValuesParser::new(kinds().iter().map(|(kind, _)| *kind)))]
     kind: String,
     /// Plan files, links or inventories; “-” reads standard input
-    #[arg(required = true, value_name = "FILE")]
+    #[arg(required_unless_present_any = ["hosts", "vms"], value_name = "FILE")]
     files: Vec<PathBuf>,
     /// The cluster to use, if the inventory has several
     #[arg(long, value_name = "NAME")]
@@ -73,18 +80,25 @@ pub struct Arguments {
     #[arg(long, requires = "save", help = save::FORCE_HELP)]
     force: bool,
     #[command(flatten)]
+    memory: MemoryOption,
+    #[command(flatten)]
     overrides: Overrides,
+    #[command(flatten)]
+    typed: TypedOptions,
 }
 
 /// Writes the file.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
-    let input =
-        clusters::find(&arguments.files, arguments.cluster.as_deref(), &arguments.overrides)?;
+    let overrides =
+        Overrides { memory_basis: arguments.memory.basis(), ..arguments.overrides.clone() };
+    let query = Query { names: arguments.cluster.as_slice(), ..Query::default() };
+    let input = arguments.typed.input(&query, &arguments.files, &overrides)?;
     let opened = input.selection.into_one()?;
     let (plan, kind) = (&opened.plan, arguments.kind.as_str());
     progress::stage("Preparing the export");
     let analysis = headroom::analyze(plan);
-    let fix = arguments.fix.map(|number| Ok((number, find_fix(&analysis, number)?)));
+    let fix =
+        arguments.fix.map(|number| Ok((number, find_fix(&analysis, number, &arguments.input)?)));
     let fix = fix.transpose().map_err(|text: String| Message::error(text))?;
     let file = match fix {
         None => from_analysis(&analysis, kind).ok_or_else(|| explain_missing(&analysis, kind)),
@@ -118,11 +132,16 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
 }
 
 /// One of the fixes of `assess --advice`, which are numbered from 1.
-fn find_fix<'a>(analysis: &'a Analysis, number: u32) -> Result<&'a Action, String> {
+fn find_fix<'a>(
+    analysis: &'a Analysis,
+    number: u32,
+    input: &InputArguments,
+) -> Result<&'a Action, String> {
     let fixes = analysis.fixes(&mut |_| {});
     let fix = fixes.and_then(|fixes| fixes.actions.get(number as usize - 1));
     fix.map(|fix| &**fix).ok_or_else(|| {
-        format!("There is no fix {number}. Run “headroom assess --advice” to list the fixes.")
+        let command = input.command("assess --advice");
+        format!("There is no fix {number}. Run “{command}” to list the fixes.")
     })
 }
 

@@ -17,6 +17,7 @@ mod export;
 mod fleet;
 mod format;
 mod input;
+mod input_arguments;
 mod learn;
 mod link;
 mod memory;

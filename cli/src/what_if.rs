@@ -13,6 +13,7 @@ use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
 use crate::assess::clusters;
 use crate::assess::history::{History, without_doubt};
 use crate::assess::requirement::Requirement;
+use crate::assess::typed::TypedOptions;
 use crate::format::TextOrJson;
 use crate::memory::MemoryOption;
 use crate::output_files::{Content, Request};
@@ -26,6 +27,7 @@ Changes can be repeated and combined. Only --save can alter an input.
 
 Examples:
   headroom what-if rvtools.xlsx --add-vms 5,16GiB,4 --require 1
+  headroom what-if --hosts 4,256GiB,32 --vms 20,8GiB,2 --add-vms 2,64GiB,8
   headroom what-if cluster.txt --drain node3 --script drain.sh
   headroom what-if plan.json --retire node1 --add-hosts 1,1TiB,64 --save next.json
 
@@ -36,7 +38,7 @@ The earlier spelling --json still works.";
 #[command(after_help = AFTER_HELP)]
 pub struct Arguments {
     /// Plan files, links or inventories; “-” reads standard input
-    #[arg(required = true, value_name = "FILE")]
+    #[arg(required_unless_present_any = ["hosts", "vms"], value_name = "FILE")]
     files: Vec<PathBuf>,
     /// Add VMs, such as 5,16GiB,4
     #[arg(long, value_name = "COUNT,MEMORY,VCPUS", value_parser = parse_add_vms)]
@@ -94,6 +96,8 @@ pub struct Arguments {
     memory: MemoryOption,
     #[command(flatten)]
     overrides: Overrides,
+    #[command(flatten)]
+    typed: TypedOptions,
 }
 
 /// Splits `SUBJECT,MEMORY,CPUS`, and returns the memory in MiB. The subject may contain commas.
@@ -172,7 +176,8 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         required: arguments.require,
         ..Default::default()
     };
-    let input = query.find(&arguments.files, overrides)?.with_strictness(arguments.strict);
+    let input = arguments.typed.input(&query, &arguments.files, overrides)?;
+    let input = input.with_strictness(arguments.strict);
     let opened = input.selection.into_one()?;
     let mut messages = messages(&opened.problems);
     progress::stage("Checking the changes");
@@ -259,6 +264,10 @@ fn build_outline(result: &WhatIf, arguments: &Arguments) -> Outline {
     {
         outline.blank();
         outline.paragraphs(0, [limit]);
+    }
+    if result.fits_only_by_consumed_memory() {
+        outline.blank();
+        outline.paragraphs(0, ["To count consumed memory instead, add --memory consumed."]);
     }
     if result.steps.is_some() && result.is_placement_known() && arguments.script.is_none() {
         outline.blank();

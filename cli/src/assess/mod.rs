@@ -2,6 +2,7 @@
 
 pub mod clusters;
 mod completion;
+mod exports;
 mod formats;
 pub mod history;
 mod multi_cluster;
@@ -24,6 +25,7 @@ use headroom::report::{summary, title};
 use headroom_text::report::brief::is_platform_assumed;
 
 use crate::answer::{Answer, ERROR_STATUS, Message, Output, Refusal, assessment_messages};
+use crate::input_arguments::InputArguments;
 use crate::memory::MemoryOption;
 use crate::output_files::{Content, Request};
 use crate::overrides::Overrides;
@@ -71,6 +73,9 @@ const SECTIONS: &str = "Further answers";
 #[derive(clap::Args, Default)]
 #[command(after_help = AFTER_HELP, args_override_self = true)]
 pub struct Arguments {
+    // Parsing the other fields takes their values away, so this one comes first.
+    #[command(flatten)]
+    input: InputArguments,
     /// Plan files, links or inventories; an inventory updates the plan of its cluster; “-” reads standard input
     #[arg(required_unless_present_any = ["hosts", "vms"], value_name = "FILE")]
     files: Vec<PathBuf>,
@@ -96,7 +101,7 @@ pub struct Arguments {
     save: Option<PathBuf>,
     #[arg(long, help = save::FORCE_HELP)]
     force: bool,
-    /// The released form of `--tolerate`. It checks no other number, and `--save` ignores it.
+    /// The released form of `--tolerate`. It lists no other level, and `--save` ignores it.
     #[arg(long, hide = true, value_name = "K", value_parser = quantity::hosts, conflicts_with = "tolerate")]
     failures: Option<u32>,
     /// Exit with status 1 unless any K hosts can fail
@@ -250,7 +255,7 @@ fn assess_single(opened: Opened, arguments: &Arguments) -> Answer {
             let analysis = &assessed.analysis;
             Output::Json(OverviewReport::new(&analysis.plan().name, analysis).to_json())
         }
-        Format::Text => Output::Text(assessed.outline(arguments.details)),
+        Format::Text => Output::Text(assessed.outline(arguments, &arguments.input)),
         Format::Markdown => Output::File(assessed.markdown()),
         format => Output::File(formats::render(format, &[assessed.single_cluster_result()])),
     };
@@ -344,9 +349,17 @@ impl AssessedPlan {
     }
 
     /// The content of the text output.
-    fn outline(&self, details: bool) -> Outline {
+    fn outline(&self, arguments: &Arguments, input: &InputArguments) -> Outline {
         let platforms = self.compares_platforms.then_some(&self.analysis);
-        text::outline(&self.analysis, &self.options, platforms, details)
+        let mut outline =
+            text::outline(&self.analysis, &self.options, platforms, arguments.details);
+        if let Some(overview) = self.analysis.overview() {
+            let sections = Options { failures: None, ..self.options.clone() };
+            let is_overview =
+                !arguments.details && platforms.is_none() && sections == Options::default();
+            exports::suggest(&mut outline, overview, (&self.options, is_overview), input);
+        }
+        outline
     }
 
     /// Renders the Markdown report.

@@ -45,7 +45,8 @@ impl Finished {
                 ClusterOutput::Report(Box::new(ClusterReport::new(cluster, report)))
             }
             (Format::Text, Ok(assessed)) if !is_table => {
-                ClusterOutput::Section(assessed.outline(arguments.details))
+                let input = arguments.input.for_cluster(&cluster.label);
+                ClusterOutput::Section(assessed.outline(arguments, &input))
             }
             (Format::Text, Err(_)) if !is_table => ClusterOutput::Section(Outline::default()),
             (Format::Text, _) => ClusterOutput::Line(Box::new(match &assessed {

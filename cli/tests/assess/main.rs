@@ -18,6 +18,7 @@ mod inventories;
 mod kubevirt;
 mod layout;
 mod nightly;
+mod one_figure;
 mod onto;
 mod overrides;
 mod platform_behavior;
@@ -31,12 +32,15 @@ mod screen;
 mod size;
 mod streams;
 mod subcommands;
+#[cfg(unix)]
+mod suggestions;
 mod support;
 mod typed;
 mod update;
 mod what_if;
 
 test_support::skip_without_unix!(save);
+test_support::skip_without_unix!(suggestions);
 
 use headroom::format::{document, link};
 use support::{json, plan, run_assess};

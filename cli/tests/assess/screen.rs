@@ -35,10 +35,10 @@ fn a_witness_is_named_if_the_count_above_the_target_depends_on_it() {
 }
 
 #[test]
-fn a_proposed_placement_names_its_export() {
+fn a_proposed_placement_is_listed_in_the_details() {
     let cluster = "--platform xcp-ng --hosts 4,256GiB,32 --vms 40,8GiB,2 --vms 1,192GiB,8";
     let (brief, details) = (screen(cluster, ""), screen(&format!("{cluster} --details"), ""));
-    assert!(brief.contains("placed as proposed") && brief.contains("export placement"), "{brief}");
+    assert!(brief.contains("placed as proposed") && !brief.contains("export"), "{brief}");
     assert!(!brief.contains("× 8 GiB") && details.contains("× 8 GiB"), "{details}");
 }
 

@@ -22,6 +22,14 @@ fn the_options_their_plan_and_their_link_give_one_answer() {
         let screen = run_assess(&words(&options), "").stdout;
         for input in [saved.stdout, run("link", &words(&options), "").stdout] {
             assert_eq!(run_assess(&["-"], &input).stdout, screen);
+            for (command, question) in [("what-if", "--drain host02"), ("export", "report")] {
+                let typed = run(command, &words(&format!("{question} {options}")), "");
+                assert_eq!(typed.status, 0, "{typed:?}");
+                assert_eq!(
+                    run(command, &words(&format!("{question} -")), &input).stdout,
+                    typed.stdout
+                );
+            }
         }
     }
 }

@@ -234,7 +234,7 @@ pub fn explain_missing(analysis: &Analysis, kind: &str) -> String {
     } else {
         analysis.overview().map(|overview| overview.answers())
     }) else {
-        return "The plan has errors. Run “headroom assess” to list them.".to_owned();
+        return "The plan has errors. Assess it to list them.".to_owned();
     };
     let explanation = match (kind, proof::refutation(answers).map(|explanation| explanation.reason))
     {

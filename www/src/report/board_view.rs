@@ -164,7 +164,7 @@ impl BoardView {
             .partition(|vm| cluster.vms[*vm].restarts || cause.is_some());
         if !down.is_empty() {
             let label = if loads.failed().is_empty() { "No host" } else { "Down" };
-            let value = cause.map_or_else(|| lack(loads, down.len()), str::to_owned);
+            let value = cause.map_or_else(|| lack(loads, &down), str::to_owned);
             rows.push(BoardRow::without_host(&board, label, blocks(&down), value));
         }
         let drawn = rows
@@ -175,8 +175,15 @@ impl BoardView {
         let mut left =
             blocks(&Vec::from_iter(BTreeSet::from_iter(lost.copied().chain(unprotected))));
         left.retain(|block| !drawn.contains(block));
-        if !left.is_empty() {
-            rows.push(BoardRow::without_host(&board, "Left off", left, "No HA restart".to_owned()));
+        let (tied, others): (Vec<_>, Vec<_>) = left.into_iter().partition(|block| {
+            let vm = &plan.vms[cluster.vms[VmIndex(*block as u32)].group];
+            !vm.restarts() && !vm.could_restart()
+        });
+        let tie = if tied.len() == 1 { "Tied to its host" } else { "Tied to their hosts" };
+        for (blocks, cause) in [(tied, tie), (others, "No HA restart")] {
+            if !blocks.is_empty() {
+                rows.push(BoardRow::without_host(&board, "Left off", blocks, cause.to_owned()));
+            }
         }
         BoardView { board: Shared::new(board), rows, omitted: 0, arrival }
     }
@@ -264,31 +271,54 @@ pub fn row_state(loads: &Loads, host: HostIndex) -> RowState {
 }
 
 fn host_value(loads: &Loads, host: HostIndex, excess: Option<(Dimension, i64)>) -> String {
+    let (used, usable) =
+        (gib(loads.hosts[host].used(Dimension::Memory)), gib(loads.usable_kib(host)));
+    let has_other_shortfall = || loads.failed().is_empty() || missing_in_total(loads, &[]) > 0;
     match (row_state(loads, host), excess) {
+        // The excess of one host would read as the shortfall of the cluster.
+        (_, Some((Dimension::Memory, _))) if used > usable && has_other_shortfall() => {
+            format!("{} of {} GiB", count(used), count(usable))
+        }
         (_, Some((dimension, excess))) => format!("{} over", amount(dimension, excess)),
         (RowState::Failed, _) => "Failed".to_owned(),
         (RowState::Stopped, _) => "VMs stop".to_owned(),
         (RowState::Maintenance, _) => "Not in service".to_owned(),
-        _ => {
-            let used = gib(loads.hosts[host].used(Dimension::Memory));
-            format!("{} GiB free", count(gib(loads.usable_kib(host)).saturating_sub(used)))
-        }
+        _ => format!("{} GiB free", count(usable.saturating_sub(used))),
     }
 }
 
-/// What a VM without a host lacks, on the host that is the closest fit. Several are only counted.
-fn lack(loads: &Loads, down: usize) -> String {
-    loads.shortage().map_or_else(
-        || "No eligible host".to_owned(),
-        |shortage| {
-            // Without a failure, the row also has VMs that fit, and only wait for a start.
-            if down > 1 && !loads.failed().is_empty() && shortage.dimension == Dimension::Memory {
-                return format!("{} do not fit", vms(down as u64));
-            }
-            let host = loads.cluster.host_label(shortage.host);
-            format!("{} short on {host}", amount(shortage.dimension, shortage.missing))
-        },
-    )
+/// What a VM without a host lacks, on the host that is the closest fit. They are only counted if there
+/// are several, or if the hosts together lack another amount.
+fn lack(loads: &Loads, down: &[VmIndex]) -> String {
+    let Some(shortage) = loads.shortage() else {
+        return "No eligible host".to_owned();
+    };
+    let host = loads.cluster.host_label(shortage.host);
+    let closest_fit = format!("{} short on {host}", amount(shortage.dimension, shortage.missing));
+    // Without a failure, the row also has VMs that fit, and only wait for a start.
+    let may_wait =
+        loads.failed().is_empty() && down.iter().any(|vm| loads.cluster.vms[*vm].off.is_some());
+    let total = missing_in_total(loads, down);
+    match down.len() as u64 {
+        _ if shortage.dimension != Dimension::Memory => closest_fit,
+        1 if total <= 0
+            || total == shortage.missing && (may_wait || !loads.failed().is_empty()) =>
+        {
+            closest_fit
+        }
+        1 => "1 VM does not fit".to_owned(),
+        _ if may_wait && total > 0 => "Not all fit".to_owned(),
+        _ if may_wait => format!("One is {closest_fit}"),
+        several => format!("{} do not fit", vms(several)),
+    }
+}
+
+/// The memory that the serving hosts lack together for their VMs and those that are down, in KiB.
+fn missing_in_total(loads: &Loads, down: &[VmIndex]) -> i64 {
+    let serving = loads.cluster.host_indices().filter(|host| loads.is_serving(*host));
+    let excess =
+        serving.map(|host| loads.hosts[host].used(Dimension::Memory) - loads.usable_kib(host));
+    excess.chain(down.iter().map(|vm| loads.cluster.vms[*vm].to_restart[Dimension::Memory])).sum()
 }
 
 fn describe(loads: &Loads, host: HostIndex, name: &str, arrival: Arrival) -> String {

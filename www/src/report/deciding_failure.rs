@@ -1,6 +1,7 @@
 //! Selects the failure that the verdict's board opens on.
 
 use headroom::assess::Failures;
+use headroom::assess::checks::RestartEffect;
 use headroom::cluster::HostIndex;
 use headroom::model::CheckKind;
 use headroom::survival::{Health, Sets, Verdict};
@@ -19,10 +20,19 @@ pub fn deciding_hosts(overview: Overview) -> Vec<HostIndex> {
         return Vec::new();
     }
     let Some(check) = summary.leading_concern() else { return failures.worst() };
+    let sum = overview.memory();
     let reported = match check.kind {
         CheckKind::Inventory => return Vec::new(),
         CheckKind::Ha if failures.ha_blocker().is_some() => return Vec::new(),
         CheckKind::Cpu => return failures.worst(),
+        // The headline then names the hosts of the memory sum.
+        CheckKind::Capacity
+            if check.effect == Some(RestartEffect::Overcommitted)
+                && sum.shortfall().is_some()
+                && !sum.is_any() =>
+        {
+            Some(sum.failed())
+        }
         CheckKind::Capacity | CheckKind::Restart => reported_hosts(&failures, check),
         CheckKind::Quorum | CheckKind::Storage => stopping_hosts(&failures, check.kind),
         CheckKind::Rules | CheckKind::Ha => None,

@@ -40,13 +40,14 @@ impl ViewState {
         param.map(|(_, value)| value.as_str())
     }
 
-    /// Another view with the same simulated failures. The form of a new cluster has other hosts, and
-    /// Placement opens with all hosts running, so that VMs can be moved.
+    /// Another view with the same simulated failures. The form of a new cluster has other hosts, the
+    /// overview opens on the failure of its headline, and Placement opens with all hosts running, so
+    /// that VMs can be moved.
     pub fn with_view(&self, view: &str) -> ViewState {
         if view == self.view {
             return self.clone();
         }
-        let restores = self.view == "new" || matches!(view, "new" | "placement");
+        let restores = self.view == "new" || matches!(view, "" | "overview" | "new" | "placement");
         let failed = if restores { Vec::new() } else { self.failed.clone() };
         ViewState { view: view.to_owned(), failed, params: Vec::new() }
     }

@@ -88,6 +88,12 @@ impl MemorySum {
         self.totals.failed()
     }
 
+    /// Whether every failure of as many units has this sum.
+    #[doc(hidden)]
+    pub fn is_any(&self) -> bool {
+        self.totals.is_any
+    }
+
     /// Whether no other failure leaves less memory.
     #[doc(hidden)]
     pub fn is_largest(&self) -> bool {

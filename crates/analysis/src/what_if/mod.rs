@@ -49,7 +49,7 @@ use headroom_model::base::problem::Problem;
 use headroom_model::base::sorting::sort_by_key;
 pub use headroom_model::edit::Assignment;
 use headroom_model::edit::set_state;
-use headroom_model::model::{CheckKind, HostState, Plan};
+use headroom_model::model::{CheckKind, HostState, MemoryBasis, Plan};
 use headroom_model::settings::Effort;
 use headroom_solver::cluster::{HostIndex, VmIndex};
 use headroom_solver::packing::budget;
@@ -101,6 +101,8 @@ pub struct WhatIf {
     new_vm_hosts: NewVmHosts,
     /// What the changed plan assumes about the new hosts.
     needs: Vec<new_hosts::Need>,
+    /// Whether changes that lack memory are possible if the VMs count with their consumed memory.
+    is_possible_by_consumed_memory: bool,
 }
 
 /// Where new VMs must run for the checks to pass.
@@ -277,6 +279,14 @@ impl WhatIf {
         self.new_vm_hosts
     }
 
+    /// Whether the VMs lack memory after the changes only because their configured memory counts.
+    #[doc(hidden)]
+    pub fn fits_only_by_consumed_memory(&self) -> bool {
+        let is_temporary = !self.request.drained.is_empty() || !self.request.failed.is_empty();
+        self.is_possible_by_consumed_memory
+            || self.is_possible() && !is_temporary && self.after.fits_only_by_consumed_memory()
+    }
+
     /// Whether the changes are possible, and the checks that depend on the VMs' hosts pass.
     fn passes(&self) -> bool {
         self.is_possible() && self.after.placement_passes() && self.after.spread_concern().is_none()
@@ -397,6 +407,7 @@ impl WhatIf {
             separated: Vec::new(),
             remedy: None,
             needs: Vec::new(),
+            is_possible_by_consumed_memory: false,
             new_vm_hosts: NewVmHosts::Emptiest,
         })
     }
@@ -455,6 +466,20 @@ pub(crate) fn from_baseline(
     changes: &[Change],
     names: &[&str],
 ) -> Result<WhatIf, Problem> {
+    let mut result = apply(baseline, changes, names)?;
+    let lacks_capacity = matches!(&result.obstacle, Some(Obstacle::Check(check)) if check.kind == CheckKind::Capacity);
+    let basis = baseline.answers.memory_comparison().map(|comparison| comparison.basis);
+    if lacks_capacity && basis == Some(MemoryBasis::Configured) {
+        let (mut plan, effort) = (baseline.plan.clone(), baseline.effort);
+        plan.policy.memory_basis = Some(MemoryBasis::Consumed);
+        let other = answers_or_error(assess_current(&plan, effort))
+            .and_then(|before| apply(Baseline::new(&plan, &before, effort), changes, names));
+        result.is_possible_by_consumed_memory = other.is_ok_and(|other| other.is_possible());
+    }
+    Ok(result)
+}
+
+fn apply(baseline: Baseline, changes: &[Change], names: &[&str]) -> Result<WhatIf, Problem> {
     let Baseline { plan, answers: before, effort } = baseline;
     let requested = EditedPlan::new(plan.clone(), changes)?.with_names(names)?;
     let (request, exact_plan) = (Request::new(plan, changes, &requested), exact_plan(&requested));

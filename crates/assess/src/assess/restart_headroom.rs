@@ -79,8 +79,14 @@ impl Answers {
     #[doc(hidden)]
     pub fn count_additions(&self, plan: &Plan, max_vms: u32) -> (u32, Option<HeadroomLimit>) {
         let vms = self.additions_up_to(plan, max_vms);
+        (vms, self.limit_beyond(plan, vms))
+    }
+
+    /// What one VM more than this count would exceed.
+    #[doc(hidden)]
+    pub fn limit_beyond(&self, plan: &Plan, vms: u32) -> Option<HeadroomLimit> {
         let mut addition = Addition::new(plan, self, Effort::thorough(plan));
-        (vms, addition.limit(vms + 1).or_else(|| addition.limit_when_typed(vms + 1)))
+        addition.limit(vms + 1).or_else(|| addition.limit_when_typed(vms + 1))
     }
 
     /// The count of [`Answers::count_additions`] alone.

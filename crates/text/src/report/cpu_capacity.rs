@@ -7,7 +7,7 @@ use headroom_assess::assess::checks::cpu::load_and_capacity;
 use headroom_model::base::words::counted;
 use headroom_model::model::{CheckKind, HostGroup, Plan};
 use headroom_model::units::{Megahertz, significant};
-use headroom_solver::cluster::Cluster;
+use headroom_solver::cluster::{Cluster, HostIndex};
 
 /// A CPU load above the capacity of all hosts in service.
 #[derive(Clone, Copy)]
@@ -18,8 +18,19 @@ pub(super) struct CpuShortage {
 
 impl CpuShortage {
     pub(super) fn find(plan: &Plan, cluster: &Cluster) -> Option<CpuShortage> {
+        CpuShortage::without(plan, cluster, &[])
+    }
+
+    /// The shortage while these hosts are drained.
+    pub(super) fn without(
+        plan: &Plan,
+        cluster: &Cluster,
+        drained: &[HostIndex],
+    ) -> Option<CpuShortage> {
         let load = load_and_capacity(plan, cluster)?.0.mhz();
-        let capacity = hosts_in_service(plan, cluster)
+        let hosts = cluster.hosts_in_service().filter(|host| !drained.contains(host));
+        let capacity = hosts
+            .map(|host| &plan.hosts[cluster.host(host).group])
             .map(|host| host.clock.times(plan.cores_for_vms(host).into()).mhz())
             .fold(0, u64::saturating_add);
         (capacity > 0 && load > capacity).then_some(CpuShortage { load, capacity })

@@ -133,7 +133,7 @@ pub fn failure(cluster: &Cluster, placement: &Placement, outcome: &FailureOutcom
         sentence,
         why: unplaced_reason(cluster, placement, outcome),
         room_made: rearrangement_note(outcome),
-        not_restarted: not_restarted_note(outcome),
+        not_restarted: not_restarted_note(cluster, outcome),
     }
 }
 
@@ -395,14 +395,7 @@ fn rearrangement_note(outcome: &FailureOutcome) -> Option<String> {
     })
 }
 
-fn not_restarted_note(outcome: &FailureOutcome) -> Option<String> {
-    let vm_count = outcome.vms(VmOutcome::NotRestarted).count() as u64;
-    (vm_count > 0).then(|| {
-        format!(
-            "{} {} not restarted (not highly available, no automatic start, or \
-             host-bound).",
-            vms(vm_count),
-            are(vm_count)
-        )
-    })
+fn not_restarted_note(cluster: &Cluster, outcome: &FailureOutcome) -> Option<String> {
+    let left_off = Vec::from_iter(outcome.vms(VmOutcome::NotRestarted));
+    (!left_off.is_empty()).then(|| format!("HA does not restart {}.", vm_names(cluster, &left_off)))
 }

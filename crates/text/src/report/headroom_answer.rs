@@ -5,6 +5,7 @@ use headroom_analysis::advice::moves::Advice;
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::edit::typed::has_unnamed_hosts;
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::units::count;
 
@@ -51,20 +52,28 @@ pub fn ways_to_raise_headroom(analysis: &Analysis) -> Vec<Block> {
         return Vec::new();
     };
     let (answers, mut blocks) = (overview.answers(), Vec::new());
+    let counts = |hosts: Vec<(String, u32)>| {
+        if has_unnamed_hosts(overview.plan()) {
+            String::new()
+        } else {
+            format!(": {}", host_counts(hosts.into_iter(), usize::MAX))
+        }
+    };
     if let Some(chosen) = overview.chosen_hosts() {
         let hosts =
             chosen.hosts().iter().map(|(host, vms)| (answers.cluster.host_label(*host), *vms));
         blocks.push(Block::Note(format!(
-            "If you choose the hosts, {} can be added: {}.",
+            "If you choose the hosts, {} can be added{}.",
             count(chosen.vms().into()),
-            host_counts(hosts, usize::MAX)
+            counts(hosts.collect())
         )));
     }
     if let Some(gain) = overview.headroom_gain() {
         blocks.push(Block::Note(format!(
-            "A free change raises the headroom to {}. {}",
+            "A free change raises the headroom to {}{}. {}",
+            if gain.is_lower_bound() { "at least " } else { "" },
             count(gain.vms.into()),
-            FixText::with_commands(&gain.action).paragraph()
+            FixText::new(&gain.action).paragraph()
         )));
         blocks.extend(move_table(&gain.action));
     }
@@ -74,10 +83,10 @@ pub fn ways_to_raise_headroom(analysis: &Analysis) -> Vec<Block> {
         let label =
             |(host, vms): (String, u32)| (overview.plan().host_label(&host).to_owned(), vms);
         blocks.push(Block::Note(format!(
-            "With a free change and chosen hosts, {} can be added: {}. {}",
+            "With a free change and chosen hosts, {} can be added{}. {}",
             count(larger.vms().into()),
-            host_counts(larger.hosts().into_iter().map(label), usize::MAX),
-            FixText::with_commands(change).paragraph()
+            counts(larger.hosts().into_iter().map(label).collect()),
+            FixText::new(change).paragraph()
         )));
     }
     blocks

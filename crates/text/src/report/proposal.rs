@@ -224,4 +224,4 @@ pub fn moves_with_status(analysis: &Analysis) -> Option<MovesText> {
 }
 
 /// The note for a proposal that includes VMs without a current host.
-pub const UNKNOWN_HOSTS: &str = "The plan does not specify the current host of every VM, so no moves are listed for those. “headroom export placement” lists their proposed hosts.";
+pub const UNKNOWN_HOSTS: &str = "The plan does not specify the current host of every VM, so no moves are listed for those. The placement export lists their proposed hosts.";

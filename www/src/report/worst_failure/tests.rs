@@ -122,7 +122,7 @@ fn overloaded_cluster_is_shown_without_a_failure() {
         current.failed.is_empty() && current.outcome.starts_with("h1 is over capacity"),
         "{current:?}"
     );
-    assert_eq!(bar_values(&current), ["12 GiB over", "90 GiB free", "90 GiB free"]);
+    assert_eq!(bar_values(&current), ["112 of 100 GiB", "90 GiB free", "90 GiB free"]);
     assert!(scenarios(&plan).list.iter().all(|scenario| scenario.finding().tone == Status::Broken));
 }
 

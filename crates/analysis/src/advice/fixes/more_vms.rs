@@ -7,7 +7,7 @@
 
 use std::collections::BTreeSet;
 
-use headroom_assess::assess::addition::with_probes;
+use headroom_assess::assess::addition::{HeadroomLimit, with_probes};
 use headroom_model::model::{CheckKind, Priority, Scheduler};
 use headroom_model::settings::Effort;
 use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement};
@@ -36,6 +36,15 @@ pub struct HeadroomGain {
     pub action: Action,
     /// The VMs that can then be added.
     pub vms: u32,
+    is_lower_bound: bool,
+}
+
+impl HeadroomGain {
+    /// Whether the count ended early, so that more VMs may fit.
+    #[doc(hidden)]
+    pub fn is_lower_bound(&self) -> bool {
+        self.is_lower_bound
+    }
 }
 
 /// The change that raises the headroom most. Moves are tried only if `may_move` and no setting helps.
@@ -56,9 +65,12 @@ pub(crate) fn find(
         let may_move = by_setting.is_none()
             && (vms == 0 || baseline.answers.is_placement_known())
             && may_move();
-        by_setting.or_else(|| {
+        let found = by_setting.or_else(|| {
             may_move.then(|| gain(baseline, moves(baseline, vms + 1, &[]).ok()?, vms))?
-        })
+        })?;
+        let limit = found.action.then.answers.limit_beyond(&found.action.plan, found.vms);
+        let is_lower_bound = matches!(limit, None | Some(HeadroomLimit::OverBudget(_)));
+        Some(HeadroomGain { is_lower_bound, ..found })
     };
     budget::separate(budget::limit(baseline.effort), search).0
 }
@@ -220,5 +232,5 @@ fn gain(baseline: Baseline, action: Action, before: u32) -> Option<HeadroomGain>
         return None;
     }
     let vms = action.headroom()?;
-    is_gain(before, vms).then_some(HeadroomGain { action, vms })
+    is_gain(before, vms).then_some(HeadroomGain { action, vms, is_lower_bound: false })
 }

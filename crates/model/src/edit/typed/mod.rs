@@ -9,7 +9,7 @@ use crate::model::{
 };
 use crate::units::Memory;
 use names::{FIRST_HOST, vm_name};
-pub use names::{is_generated_vm_name, is_typed};
+pub use names::{has_unnamed_hosts, is_generated_vm_name, is_typed};
 
 /// Some hosts or VMs of one size.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

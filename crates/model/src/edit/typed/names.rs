@@ -1,6 +1,6 @@
 //! The generated names of a typed cluster. A plan with only such names reveals no inventory.
 
-use crate::model::Plan;
+use crate::model::{NEW_HOST_PREFIX, Plan};
 use crate::units::Memory;
 
 /// The name of the first host.
@@ -19,13 +19,25 @@ pub fn is_generated_vm_name(name: &str) -> bool {
 
 /// Whether the plan was typed, and has got no names from elsewhere.
 pub fn is_typed(plan: &Plan) -> bool {
-    let is_generated_host = |name: &str| name.strip_prefix("host").is_some_and(is_number);
     !plan.hosts.is_empty()
         && !plan.vms.is_empty()
         && !plan.is_imported()
         && plan.pacemaker.is_none()
-        && plan.hosts.iter().all(|host| is_generated_host(&host.name))
+        && plan.hosts.iter().all(|host| is_generated_host_name(&host.name))
         && plan.vms.iter().all(|vm| is_generated_vm_name(&vm.name) && vm.ids.is_empty())
+}
+
+/// Whether the hosts were typed as counts and sizes, so that the user never named them.
+pub fn has_unnamed_hosts(plan: &Plan) -> bool {
+    // An inventory lists each host, and may use such names too.
+    plan.hosts
+        .iter()
+        .all(|host| is_generated_host_name(&host.name) || host.name.starts_with(NEW_HOST_PREFIX))
+        && (!plan.is_imported() || plan.hosts.iter().any(|host| host.count > 1))
+}
+
+fn is_generated_host_name(name: &str) -> bool {
+    name.strip_prefix("host").is_some_and(is_number)
 }
 
 fn is_number(text: &str) -> bool {

@@ -57,16 +57,9 @@ impl FixText {
         FixText::from_steps(action, ordered_steps(action))
     }
 
-    /// The same with the CLI commands that write the scripts of its steps.
+    /// The same. The CLI adds its commands itself, because only it knows their input.
     pub fn with_commands(action: &Action) -> FixText {
-        let mut steps = ordered_steps(action);
-        let has_script = |source: &Source| {
-            matches!(source, Source::Fix(Fix::InstallPreferences(_) | Fix::RestrictToDisks(_)))
-        };
-        if let Some((_, step)) = steps.iter_mut().rfind(|(source, _)| has_script(source)) {
-            step.add_effect("“headroom export restart-preferences” writes the script.");
-        }
-        FixText::from_steps(action, steps)
+        FixText::new(action)
     }
 
     fn from_steps(action: &Action, steps: Vec<(Source, FixStep)>) -> FixText {

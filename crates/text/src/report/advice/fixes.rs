@@ -196,14 +196,7 @@ fn notes(recommendations: &RecommendedActions) -> Vec<String> {
         .flat_map(|action| &action.steps)
         .any(|step| matches!(step, Step::Move(_)))
     {
-        let has_scripts =
-            recommendations.actions.iter().all(|action| action.plan.foreign_manager().is_none());
-        let export = if has_scripts {
-            "scripts of fix N, run “headroom export --fix N” with “moves” or “restart-preferences”"
-        } else {
-            "moves of fix N, run “headroom export --fix N” with “moves”"
-        };
-        notes.push(format!("A load balancer may undo moves. For the {export}."));
+        notes.push("A load balancer may undo moves.".to_owned());
     }
     if recommendations.actions.iter().all(|action| action.is_optional(current)) {
         let concerns = current.summary.concerns();

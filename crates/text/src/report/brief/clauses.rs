@@ -1,7 +1,9 @@
 //! Words a free change as the condition of a figure.
 
-use headroom_analysis::advice::fixes::{Action, Fix};
+use headroom_analysis::advice::fixes::{Action, Fix, HeadroomGain};
 use headroom_analysis::analysis::overview::{LargerHeadroom, Overview};
+use headroom_model::base::words::vms;
+use headroom_model::edit::typed::has_unnamed_hosts;
 use headroom_model::model::Scheduler;
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::count;
@@ -21,35 +23,52 @@ pub fn larger_headroom(
     advice: Option<AdviceName>,
 ) -> Option<String> {
     let larger = overview.larger_headroom()?;
-    let condition = match larger.change() {
-        Some(change) if larger.hosts().is_empty() => change_clause(change, advice),
-        Some(change) => {
-            format!(
-                "{}, and {}",
-                change_clause(change, advice),
-                hosts_clause(overview, larger, advice)
-            )
+    let start = if follows_fix { "After the fix, if" } else { "If" };
+    let (total, on_hosts) = (larger.vms().into(), || hosts_clause(overview, larger, advice));
+    let sentence = match larger.change() {
+        None => format!("{start} {}, you can add {}.", on_hosts(), vms(total)),
+        Some(change) if larger.hosts().is_empty() => {
+            let is_bound = overview.headroom_gain().is_some_and(HeadroomGain::is_lower_bound);
+            let bound = if is_bound { "at least " } else { "" };
+            format!("{start} {}, you can add {bound}{}.", change_clause(change, advice), vms(total))
         }
-        None => hosts_clause(overview, larger, advice),
+        Some(change) => {
+            let (condition, now) = (change_clause(change, advice), overview.headroom()?.vms);
+            match change.headroom().filter(|alone| *alone > now) {
+                Some(alone) => format!(
+                    "{start} {condition}, you can add {}, or {} if {}.",
+                    vms(alone.into()),
+                    count(total),
+                    on_hosts()
+                ),
+                None => {
+                    format!("{start} {condition} and {}, you can add {}.", on_hosts(), vms(total))
+                }
+            }
+        }
     };
     let caution = match larger.change().zip(advice) {
         Some((change, advice))
             if change.steps.is_empty() && FixText::new(change).has_side_effects() =>
         {
-            format!(" See {} first.", advice.phrase())
+            format!(" See {} for the side effects.", advice.phrase())
         }
         _ => String::new(),
     };
-    let then = if follows_fix { " new VMs then" } else { "" };
-    Some(format!("{}{then} fit if {condition}.{caution}", count(larger.vms().into())))
+    Some(sentence + &caution)
 }
 
 fn hosts_clause(overview: Overview, larger: LargerHeadroom, advice: Option<AdviceName>) -> String {
     let hosts = larger.hosts();
+    if has_unnamed_hosts(overview.plan()) {
+        return "you plan where each new VM runs".to_owned();
+    }
     if hosts.len() > MAX_NAMED_HOSTS {
         return match advice {
-            Some(advice) => format!("you put them on the hosts that {} lists", advice.phrase()),
-            None => "you choose their hosts".to_owned(),
+            Some(advice) => {
+                format!("you put the new VMs on the hosts that {} lists", advice.phrase())
+            }
+            None => "you choose the hosts of the new VMs".to_owned(),
         };
     }
     let labeled =

@@ -60,10 +60,10 @@ pub(super) fn sentence(overview: Overview, advice: AdviceName) -> String {
 
 fn moves_of_fix(overview: Overview, advice: AdviceName) -> Vec<String> {
     let is_known = overview.answers().is_placement_known();
-    let export = (!is_known && advice == AdviceName::Option)
-        .then(|| "See --details, or “headroom export placement --fix 1 FILE”.".to_owned());
-    let moves = match overview.moves().as_slice() {
-        [] if export.is_some() => return Vec::from_iter(export),
+    vec![match overview.moves().as_slice() {
+        [] if !is_known && advice == AdviceName::Option => {
+            "Add --details to see which sizes of VM go on each host.".to_owned()
+        }
         [] => format!("{}.", placement_title(overview)),
         moves if moves.len() <= MAX_MOVES_IN_FIX && is_known => {
             "No other VM needs to move.".to_owned()
@@ -73,8 +73,7 @@ fn moves_of_fix(overview: Overview, advice: AdviceName) -> Vec<String> {
             Some(named) => format!("In this order, move {named}."),
             None => format!("See {} for the {} in order.", advice.phrase(), move_count(moves)),
         },
-    };
-    [moves].into_iter().chain(export).collect()
+    }]
 }
 
 /// The moves for a cluster whose license or policy rules out the setting of its fix.
@@ -87,7 +86,7 @@ pub fn alternative_moves(overview: Overview, advice: AdviceName) -> Option<Strin
     let named = named_moves(&moves).filter(|_| balancer_instruction(overview.plan()).is_none());
     let source = if advice == AdviceName::Option { "--moves" } else { "Placement" };
     Some(match named {
-        _ if moves.is_empty() => format!("Without the fix, see {source}."),
+        _ if moves.is_empty() => "Without the fix, the VMs need a planned placement.".to_owned(),
         Some(named) => format!("Without the fix, move {named}."),
         None => format!("Without the fix, see {source} for {}.", move_count(&moves)),
     })

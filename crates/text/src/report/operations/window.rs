@@ -3,24 +3,48 @@
 use headroom_analysis::advice::moves::Moves;
 use headroom_analysis::advice::moves::{Move, MoveMethod, MoveTime};
 use headroom_analysis::analysis::{Maintenance, WindowFit};
+use headroom_assess::assess::checks::words::host_names;
 use headroom_assess::assess::{Answers, Basis};
 use headroom_assess::migration::schedule::RollingUpdate;
 use headroom_assess::scheduler::even_spread;
-use headroom_model::base::words::{counted, list};
+use headroom_model::base::words::{are, counted, list};
+use headroom_model::model::Plan;
 use headroom_model::units::duration;
 use headroom_solver::cluster::Cluster;
 
+use crate::report::cpu_capacity::CpuShortage;
 use crate::report::migration::rounded_time;
 use crate::report::passages::preparation_steps;
 use crate::report::words::{unit_name, vm_name};
 
-pub(super) fn fit_sentence(window: WindowFit) -> String {
+pub(super) fn fit_sentence(window: WindowFit, overloads_cpu: bool) -> String {
     let length = duration(window.length);
     match (window.fits, window.fits_range) {
+        (true, _) if overloads_cpu => {
+            format!("Do not patch at this CPU load, even with {length} to do it.")
+        }
         (true, true) => format!("Fits in {length}."),
         (true, false) => format!("Probably fits in {length}, but may take longer."),
         (false, _) => format!("Does not fit in {length}."),
     }
+}
+
+/// Describes the first wave that leaves too little CPU, for which a what-if advises against the drain.
+pub(super) fn cpu_overload(
+    plan: &Plan,
+    cluster: &Cluster,
+    update: &RollingUpdate,
+) -> Option<String> {
+    update.waves.iter().find_map(|wave| {
+        let shortage = CpuShortage::without(plan, cluster, &wave.hosts)?;
+        Some(format!(
+            "The VMs would run slowly while {} {} drained, because {}. Patch when the load is lower, \
+             or shut down some VMs first.",
+            host_names(cluster, &wave.hosts),
+            are(wave.hosts.len() as u64),
+            shortage.amounts()
+        ))
+    })
 }
 
 /// States that the schedule of a plan without hosts starts from another placement than the even spread.

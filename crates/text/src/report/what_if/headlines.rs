@@ -124,6 +124,13 @@ pub fn answer(result: &WhatIf) -> Headline {
     // The reason of a No comes before the doubts.
     let position = if headline.tone == Status::Broken { 0 } else { sentences.len() };
     sentences.insert(position, headline.reason);
+    // Any other obstacle has these sentences from its check.
+    if result.fits_only_by_consumed_memory()
+        && (result.is_possible() || memory_shortfall_sentence(result).is_some())
+    {
+        let basis = "This counts configured memory. By consumed memory, all VMs fit.";
+        sentences.insert(position + 1, basis.to_owned());
+    }
     sentences.extend(cautions::sentences(result));
     sentences.retain(|sentence| !sentence.is_empty());
     Headline { reason: sentences.join(" "), ..headline }
