@@ -7,7 +7,7 @@ use headroom::{Plan, Problem};
 use headroom_import::{Joined, Meaning, Question, Reading};
 use headroom_model::base::words::alternatives;
 
-/// The meanings of the columns and the sheets that an import would leave over.
+/// The answers to an import's questions about columns and tables.
 #[derive(clap::Args, Clone, Default)]
 pub struct Readings {
     /// Read a column as count, memory, total or each, or a sheet as vms or hosts, or ignore either; a saved plan remembers it
@@ -22,23 +22,29 @@ impl Readings {
     }
 
     /// Makes the warnings about open questions name this option, and warns about its unused values.
-    pub fn advise(&self, joined: &mut Joined) {
+    /// The importer does not know the name of an only `file`.
+    pub fn advise(&self, joined: &mut Joined, file: Option<&str>) {
         let Joined { imported, questions, .. } = joined;
         let opened = imported.clusters.iter_mut().flat_map(|entry| &mut entry.opened);
         for problem in opened.flat_map(|opened| &mut opened.problems).chain(&mut imported.problems)
         {
-            if let Some(question) = questions.iter().find(|question| question.has_warning(problem))
-            {
-                problem.action = options_for(question);
+            let action =
+                |question: &Question| Some(question.options(question.correction_for(problem)?));
+            if let Some(action) = questions.iter().find_map(action) {
+                problem.action = action;
+                problem.cause.insert_str(
+                    0,
+                    &file.map_or(String::new(), |file| format!("{}: ", excerpt(file))),
+                );
             }
         }
         // The only table that may list VMs was not recognized.
-        let table = questions.iter().find(|question| question.meanings().contains(&Meaning::Vms));
+        let table = questions.iter().find(|question| question.is_skipped_table());
         for entry in &mut imported.clusters {
             if let (Err(error), Some(table)) = (&mut entry.opened, table)
                 && error.code.0 == code::UNREAD_LIST
             {
-                error.action = options_for(table);
+                error.action = table.options("");
             }
         }
         let skipped =
@@ -49,7 +55,7 @@ impl Readings {
             }
         }
         for reading in &self.read_as {
-            if !questions.iter().any(|question| reading.concerns(question.name())) {
+            if !questions.iter().any(|question| question.is_answered_by(reading)) {
                 imported.problems.push(unused_warning(reading));
             }
         }
@@ -69,10 +75,15 @@ impl Readings {
 
 fn unused_warning(reading: &Reading) -> Problem {
     let cause = format!(
-        "--read-as has no effect on “{}”, because no such column or sheet is left over.",
+        "--read-as has no effect on “{}”, because the import has no question about such a column or table.",
         reading.name
     );
-    Problem::warning(code::IGNORED_COLUMNS, Place::Text, cause, "Check the name.")
+    Problem::warning(
+        code::IGNORED_COLUMNS,
+        Place::Text,
+        cause,
+        "Check the name, or leave the option out.",
+    )
 }
 
 /// Whether the plan has no hosts, or only the names that its VMs refer to.
@@ -87,19 +98,20 @@ fn skipped_hosts_warning(tables: &[&Question]) -> Problem {
         "No hosts were found, but the skipped table {} may list them.",
         alternatives(&names)
     );
-    let options = Vec::from_iter(tables.iter().map(|table| option(table, Meaning::Hosts)));
+    let options = Vec::from_iter(tables.iter().map(|table| table.option(Meaning::Hosts)));
     Problem::warning(code::NO_HOST, Place::Text, cause, &format!("Add {}.", alternatives(&options)))
 }
 
-/// The sentence with each option that settles a question.
-fn options_for(question: &Question) -> String {
-    let options = question.meanings().iter().map(|meaning| option(question, *meaning));
-    format!("Add {}.", alternatives(&Vec::from_iter(options)))
-}
-
-fn option(question: &Question, meaning: Meaning) -> String {
-    let is_safe = |sign: char| !"\"$`\\!%".contains(sign) && !sign.is_control();
-    let name = Some(question.name()).filter(|name| name.chars().all(is_safe)).unwrap_or("NAME");
-    let quote = if name.chars().all(|sign| sign.is_ascii_alphanumeric()) { "" } else { "\"" };
-    format!("--read-as {quote}{name}={}{quote}", meaning.key())
+/// Warns about a cluster without VMs, if its only table may list VMs instead of hosts.
+pub fn warn_if_hosts_may_be_vms(joined: &mut Joined) {
+    let Some(table) = joined.questions.iter().find(|question| question.assumes_hosts()) else {
+        return;
+    };
+    let mut plans = joined.imported.clusters.iter().flat_map(|entry| &entry.opened);
+    if plans.all(|opened| opened.plan.vms.is_empty()) {
+        let cause = format!("The rows of the table “{}” are read as hosts.", excerpt(table.name()));
+        let action = "If they are VMs, add the count, memory and cores of your hosts, as in --hosts 3,256GiB,32.";
+        let warning = Problem::warning(code::AMBIGUOUS_TABLE, Place::Text, cause, action);
+        joined.imported.problems.insert(0, warning);
+    }
 }

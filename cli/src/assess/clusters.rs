@@ -19,6 +19,7 @@ use super::history::{History, mark_doubt, mark_unrefreshed};
 use crate::answer::{Message, Refusal, messages, refusal};
 use crate::confirmation::Confirmation;
 use crate::overrides::{Overrides, reinstallation_hint};
+use crate::readings::warn_if_hosts_may_be_vms;
 use crate::{input, wildcards};
 
 /// The selected clusters of the input, and what they were made from.
@@ -145,7 +146,7 @@ pub fn find(
 }
 
 /// The clusters that a command asks for.
-#[derive(Default)]
+#[derive(Clone, Copy, Default)]
 pub struct Query<'a> {
     /// Their names. An empty list selects all clusters.
     pub names: &'a [String],
@@ -157,6 +158,20 @@ pub struct Query<'a> {
     pub is_strict: bool,
     /// Whether a single table of no known format lists VMs.
     pub expects_vms: bool,
+    /// What the options add to the files.
+    pub typed: Typed,
+}
+
+/// The part of a cluster that `--hosts` and `--vms` describe.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub enum Typed {
+    /// The command has no such options, or the files may list only hosts.
+    #[default]
+    Other,
+    /// Neither is given, so the files should list hosts and VMs.
+    Nothing,
+    /// Only the hosts, so the files list the VMs.
+    Hosts,
 }
 
 /// Judges an update as the command will judge its result.
@@ -213,12 +228,20 @@ impl Query<'_> {
             required: self.required,
             is_strict: self.is_strict,
         };
-        let mut options =
-            Options::default().with_review(review).with_readings(overrides.readings.all());
+        let mut options = Options::default()
+            .with_review(review)
+            .with_readings(overrides.readings.all())
+            .with_other_hosts(self.typed == Typed::Hosts);
         options.set_platform_key(overrides.platform.map_or("", |(key, _)| key));
         options.expects_vms = self.expects_vms;
         let mut joined = join(&sources, &options).map_err(refusal)?;
-        overrides.readings.advise(&mut joined);
+        let is_file = |_: &String| paths.len() == 1 && paths[0].is_file();
+        overrides
+            .readings
+            .advise(&mut joined, input::names(&paths).pop().filter(is_file).as_deref());
+        if self.typed == Typed::Nothing {
+            warn_if_hosts_may_be_vms(&mut joined);
+        }
         let mut imported = joined.imported;
         (history.origins, history.merged, history.report) =
             (joined.origins, joined.merged, joined.report);

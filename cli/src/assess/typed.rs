@@ -11,7 +11,7 @@ use headroom::{Opened, Plan};
 use headroom_import::ClusterOrigin;
 use headroom_model::edit::typed::{Size, TypedCluster, parse};
 
-use super::clusters::{Input, Query, Selection};
+use super::clusters::{Input, Query, Selection, Typed};
 use super::completion::{ask_for_hosts, complete};
 use super::history::History;
 use crate::answer::{Message, Refusal};
@@ -46,7 +46,12 @@ impl TypedOptions {
         let mut input = if files.is_empty() {
             self.open(query, overrides)?
         } else {
-            complete(query.open(files, overrides)?, &self.hosts, &self.vms)?
+            let typed = match (self.hosts.is_empty(), self.vms.is_empty()) {
+                (true, true) => Typed::Nothing,
+                (false, true) => Typed::Hosts,
+                _ => Typed::Other,
+            };
+            complete(Query { typed, ..*query }.open(files, overrides)?, &self.hosts, &self.vms)?
         };
         if let Some((links, speed)) = self.link_speed {
             for opened in input.selection.entries_mut().into_iter().flatten() {

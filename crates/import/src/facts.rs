@@ -5,9 +5,10 @@
 
 use std::fmt;
 use std::panic::{RefUnwindSafe, UnwindSafe};
+use std::sync::Arc;
 
 use headroom_model::base::code;
-use headroom_model::base::problem::Place;
+use headroom_model::base::problem::{Place, Problem};
 use headroom_model::model::platform::HostReserve;
 use headroom_model::model::{
     AfterFailure, CheckKind, HostGroup, NoteResult, Plan, StorageKind, VmGroup,
@@ -84,11 +85,23 @@ pub(crate) const HOST_MONITORING_OFF: &str =
     "Host monitoring is disabled, so no VM restarts after a host failure.";
 
 /// An issue of one host or VM.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Finding {
     pub(crate) issue: &'static Issue,
     /// A detail to show after the host or VM name; may be empty.
     pub(crate) value: String,
+    /// The warning of the question about its column, if it has one. That names the column, and
+    /// replaces the issue's action.
+    pub(crate) question: Option<Arc<Problem>>,
+}
+
+impl Finding {
+    /// Adds it to the findings of a host or VM, unless they have it.
+    pub(crate) fn add_to(self, findings: &mut Vec<Finding>) {
+        if !findings.contains(&self) {
+            findings.push(self);
+        }
+    }
 }
 
 /// The clusters that a fact or problem concerns.

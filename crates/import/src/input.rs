@@ -244,11 +244,13 @@ impl Sources {
 }
 
 /// Gives each table of a sheet one named row for each host, VM or group. A tool's export already has that.
-pub(crate) fn normalize_layout(sheet: Sheet) -> Sheet {
+pub(crate) fn normalize_layout(sheet: Sheet, layout: Layout) -> Sheet {
     if is_export(&sheet) {
         return sheet;
     }
-    size_tables::normalize(samples::summarize_by_server(transposed::normalize_orientation(sheet)))
+    size_tables::normalize(samples::summarize_by_server(transposed::normalize_orientation(
+        sheet, layout,
+    )))
 }
 
 /// Whether a sheet is one table of a known format, below any captions.
@@ -264,7 +266,7 @@ fn from_workbook(file: &str, sheets: Vec<Sheet>) -> DecodedInput {
     let sources = sheets.into_iter().map(|sheet| Source {
         file: file.to_owned(),
         decimal: DecimalSeparator::detect_in_workbook(&sheet),
-        sheet: normalize_layout(sheet),
+        sheet: normalize_layout(sheet, Layout::Workbook),
         separator: ',',
         layout: Layout::Workbook,
     });
@@ -278,6 +280,14 @@ fn decode_file(
 ) -> Result<DecodedInput, Problem> {
     if bytes.len() > limits::IMPORT_BYTES {
         return Err(too_large_error(limits::IMPORT_BYTES));
+    }
+    // Excel also stores a workbook with a password in its old container.
+    if bytes.starts_with(b"\xd0\xcf\x11\xe0") {
+        return Err(refusal(
+            code::UNKNOWN_KIND,
+            "This looks like an old Excel workbook (.xls), or one with a password.".to_owned(),
+            "Open it in Excel or LibreOffice, and save it as .xlsx without a password.",
+        ));
     }
     if let Some(description) = describe_binary(bytes) {
         return Err(unknown_format_error(description));
@@ -637,7 +647,7 @@ fn from_sheets(name: &str, sheets: Vec<Sheet>, separator: char, layout: Layout) 
         },
         sheet: match layout {
             Layout::Records => sheet,
-            _ => normalize_layout(sheet),
+            _ => normalize_layout(sheet, layout),
         },
         separator,
         layout,
@@ -662,9 +672,8 @@ fn multiple_ganeti_error() -> Problem {
 
 /// Describes a binary file by its magic number. Returns `None` if there is no known one.
 fn describe_binary(bytes: &[u8]) -> Option<&'static str> {
-    const MAGIC_NUMBERS: [(&[u8], &str); 7] = [
+    const MAGIC_NUMBERS: [(&[u8], &str); 6] = [
         (b"PK\x03\x04", "an Excel workbook or another zip archive"),
-        (b"\xd0\xcf\x11\xe0", "an old Excel workbook"),
         (b"%PDF", "a PDF document"),
         (b"\x89PNG", "a picture"),
         (b"\xff\xd8\xff", "a picture"),

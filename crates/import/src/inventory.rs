@@ -22,7 +22,7 @@ use headroom_model::units::Memory;
 use crate::layout::host_columns::ListedHosts;
 use crate::options::Options;
 use crate::problems::Problems;
-use crate::readings::{Questions, Subject};
+use crate::readings::{Inquiry, Questions};
 use crate::values::states::SpecialState;
 
 /// The index of each VM in an inventory, by each of its names and ids.
@@ -67,6 +67,10 @@ pub(crate) struct HostNotes {
     pub(crate) is_explicit: bool,
     /// The text of the note; empty if there is none.
     pub(crate) text: String,
+    /// The name of its column.
+    pub(crate) column: String,
+    /// The number of the table that has the notes.
+    pub(crate) table_number: usize,
     /// The index and the text of each note, and of each cell of a generic table that is not understood.
     pub(crate) remarks: Vec<(usize, String)>,
     /// Whether a cell other than a note shows that the row is a host, as its state or its rack does.
@@ -76,8 +80,8 @@ pub(crate) struct HostNotes {
 /// An ignored column that splits the hosts into two groups, and may show which are in service.
 #[derive(Debug)]
 pub(crate) struct AmbiguousColumn {
-    /// The warning, which is dropped if both groups run VMs.
-    pub(crate) problem: Problem,
+    /// The question, which is dropped if both groups run VMs.
+    pub(crate) inquiry: Inquiry,
     /// The host names in each group.
     pub(crate) hosts: [Vec<String>; 2],
 }
@@ -243,8 +247,9 @@ pub(crate) struct Inventory {
     pub(crate) vms_without_memory: Vec<String>,
     /// Those of them with a vCPU count, which can complete a collected VM.
     pub(crate) vcpu_rows: Vec<VmRecord>,
-    /// Ignored columns that may show which hosts are in service.
-    pub(crate) ambiguous_columns: Vec<AmbiguousColumn>,
+    /// Ignored columns that may show which hosts are in service. The first of each list decides
+    /// whether any is asked about.
+    pub(crate) ambiguous_columns: Vec<Vec<AmbiguousColumn>>,
     /// The columns and tables that need a reading, or have one.
     pub(crate) questions: Questions,
     /// The error to return if no hosts and no VMs are found.
@@ -254,12 +259,16 @@ pub(crate) struct Inventory {
 impl Inventory {
     /// The file and sheet of the table with this number, for messages.
     pub(crate) fn table_location(&self, table_number: usize) -> String {
-        let table = table_number.checked_sub(1).and_then(|index| self.tables.get(index));
-        let table = table.filter(|table| !table.location.is_empty());
+        let table = self.table(table_number).filter(|table| !table.location.is_empty());
         table.map_or_else(
             || format!("table {}", table_number.max(1)),
             |table| table.location.clone(),
         )
+    }
+
+    /// The table with this number.
+    pub(crate) fn table(&self, table_number: usize) -> Option<&TableRecord> {
+        self.tables.get(table_number.checked_sub(1)?)
     }
 
     /// The short names of the hosts that these VMs refer to, by name or by id.
@@ -290,19 +299,24 @@ impl Inventory {
         }
     }
 
-    /// Leaves the inventory unconfirmed with a warning, unless the user ignores the column or the table.
-    pub(crate) fn ask(
-        &mut self,
-        name: &str,
-        subject: Subject,
-        warning: Problem,
-        options: &Options,
-    ) {
-        if options.reading(name) == Some(Meaning::Ignore) {
-            return self.questions.settle(name, subject, Meaning::Ignore);
+    /// Leaves a check unconfirmed with a warning, unless the user ignores the column or the table.
+    pub(crate) fn ask(&mut self, inquiry: &Inquiry, options: &Options) {
+        if let Some(warning) = self.open_question(inquiry, options) {
+            self.problems.push(warning);
         }
-        self.questions.open(name, subject, warning.clone());
-        self.problems.push(warning);
+    }
+
+    /// Records a question. Returns its warning, unless the user ignores the column or the table.
+    pub(crate) fn open_question(
+        &mut self,
+        inquiry: &Inquiry,
+        options: &Options,
+    ) -> Option<Problem> {
+        if options.ignores(&inquiry.name, inquiry.subject) {
+            self.questions.settle(&inquiry.name, inquiry.subject, Meaning::Ignore);
+            return None;
+        }
+        Some(self.questions.open(inquiry))
     }
 
     /// Records an unreadable table. `error` applies if nothing else is imported, and `warning`

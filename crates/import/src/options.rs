@@ -11,7 +11,7 @@ use headroom_model::model::{Plan, PlatformId, PlatformVersion};
 
 use crate::cluster::Cluster;
 use crate::headers::meaning::Meaning;
-use crate::readings::{READING_FIELD, Reading};
+use crate::readings::{READING_FIELD, Reading, Subject};
 use crate::review::{SharedReview, UpdateReview};
 
 /// Options that control which records are imported, and how.
@@ -35,6 +35,10 @@ pub struct Options {
     pub host_memory: String,
     /// The core count for hosts that lack a value, as the user typed it.
     pub host_cores: String,
+    /// The number of hosts for an inventory that names none, as the user typed it.
+    host_count: String,
+    /// Whether the hosts come from elsewhere, so that the only table lists VMs.
+    pub(crate) has_other_hosts: bool,
     /// Whether the current plan's hosts and VMs are kept in addition to the imported ones.
     pub keeps_present: bool,
     /// The plan's platform. `None` takes it from the inventory or the current plan.
@@ -86,6 +90,7 @@ pub(crate) struct ParseOptions {
     hosts: Option<HostsFrom>,
     expand_ranges: bool,
     expects_vms: bool,
+    has_other_hosts: bool,
     mappings: BTreeMap<String, String>,
     readings: Vec<Reading>,
 }
@@ -97,6 +102,7 @@ impl Options {
             hosts: self.hosts,
             expand_ranges: self.expand_ranges,
             expects_vms: self.expects_vms,
+            has_other_hosts: self.has_other_hosts,
             mappings: self.mappings.clone(),
             readings: self.readings.clone(),
         }
@@ -115,6 +121,8 @@ impl Default for Options {
             hosts: None,
             host_memory: String::new(),
             host_cores: String::new(),
+            host_count: String::new(),
+            has_other_hosts: false,
             keeps_present: false,
             platform: None,
             name: String::new(),
@@ -147,6 +155,19 @@ impl Options {
         options
     }
 
+    /// These options for an input that will get other hosts. Its only table then lists VMs, unless
+    /// it clearly lists hosts.
+    #[doc(hidden)]
+    pub fn with_other_hosts(self, has_other_hosts: bool) -> Options {
+        Options { has_other_hosts, ..self }
+    }
+
+    /// The number of hosts for an inventory that names none, as the user typed it.
+    #[doc(hidden)]
+    pub fn host_count(&self) -> &str {
+        &self.host_count
+    }
+
     fn add_reading(&mut self, reading: Reading) {
         if self.reading(&reading.name).is_none() {
             self.readings.push(reading);
@@ -165,6 +186,17 @@ impl Options {
     /// The meaning of the column or the table with this name.
     pub(crate) fn reading(&self, name: &str) -> Option<Meaning> {
         self.readings.iter().find(|reading| reading.concerns(name)).map(|reading| reading.meaning)
+    }
+
+    /// Whether the answer to a question about this column or table is to ignore it.
+    pub(crate) fn ignores(&self, name: &str, subject: Subject) -> bool {
+        let key = subject.key(name);
+        let mut readings = self.readings.iter();
+        let answer = readings.find(|reading| {
+            reading.concerns(&key)
+                || !reading.is_exact && reading.meaning == Meaning::Ignore && reading.concerns(name)
+        });
+        answer.is_some_and(|reading| reading.meaning == Meaning::Ignore)
     }
 
     /// Chooses the platform with this key, without its version. An unknown key chooses none.
@@ -205,6 +237,7 @@ impl Options {
                 ("hosts", value) => options.hosts = parse_hosts_from(value),
                 ("host-memory", value) => options.host_memory = value.trim().to_owned(),
                 ("host-cores", value) => options.host_cores = value.trim().to_owned(),
+                ("host-count", value) => options.host_count = value.trim().to_owned(),
                 ("present", value) => options.keeps_present = value == "kept",
                 ("platform", value) => options.set_platform_key(value),
                 ("plan-name", value) => options.name = value.trim().to_owned(),
@@ -245,7 +278,7 @@ impl Options {
     /// Adds a reading or a field of a mapping. The first value wins.
     fn apply_mapping_field(&mut self, name: &str, value: &str) {
         if let Some(name) = name.strip_prefix(READING_FIELD) {
-            if let Ok(reading) = Reading::parse(&format!("{name}={value}")) {
+            if let Some(reading) = Reading::parse_exact(&format!("{name}={value}")) {
                 self.add_reading(reading);
             }
         } else if is_mapping(name) {

@@ -10,7 +10,7 @@ use std::cell::RefCell;
 use headroom_model::model::{CheckKind, NoteResult};
 
 use crate::cells::mapped_table::MappedTable;
-use crate::checks::unread_columns;
+use crate::checks::{unread_columns, zones};
 use crate::facts::Origin;
 use crate::headers::header_row::RowKind;
 use crate::input::Sources;
@@ -22,6 +22,7 @@ use crate::problems::Problems;
 use crate::progress::{Progress, RowProgress};
 use crate::read::choices::choose_kinds;
 use crate::read::readings::chosen_kind;
+use crate::readings::Inquiry;
 use crate::report::into_warning;
 use crate::report::unknown_table_error;
 use crate::transforms::{physical, rules};
@@ -61,7 +62,7 @@ const TRANSFORMS: &[Transform] = &[
         inventory.record_unread_sheets(sources, &leftovers);
     },
     |inventory, input| inventory.virtualize_physical_servers(input.tables),
-    |inventory, input| inventory.handle_ranges(input.mapped_tables, input.options.expand_ranges),
+    |inventory, input| inventory.handle_ranges(input.mapped_tables, input.options),
     // Before duplicates, which are found by the name of their cluster.
     |inventory, _| inventory.resolve_cluster_ids(),
     |inventory, input| inventory.merge_duplicates(input.mapped_tables),
@@ -87,12 +88,12 @@ const TRANSFORMS: &[Transform] = &[
         inventory.join_hosts(input.of_kind(RowKind::HostFacts), &mut input.steps.borrow_mut())
     },
     |inventory, input| inventory.flag_nonmembers(input.of_kind(RowKind::HostFacts)),
-    |inventory, _| inventory.apply_host_notes(),
+    |inventory, input| inventory.apply_host_notes(input.options),
     // No record from a table is added or removed by the next five steps.
     |inventory, input| rules::apply_tables(inventory, input.of_kind(RowKind::Rules).collect()),
     |inventory, input| kubernetes::apply_selectors(inventory, input.tables),
     |inventory, input| {
-        unread_columns::flag(inventory, input.tables, input.mapped_tables, input.options.platform)
+        unread_columns::flag(inventory, input.tables, input.mapped_tables, input.options)
     },
     |inventory, _| nutanix::record_controllers(inventory),
     |inventory, input| vendors::finish(inventory, input.mapped_tables),
@@ -108,18 +109,22 @@ const TRANSFORMS: &[Transform] = &[
     |inventory, _| inventory.inherit_restart_settings(),
 ];
 
+type Search = fn(&Inventory, &PipelineInput<'_, '_>) -> Vec<Inquiry>;
+
+/// The steps that find columns and tables to ask about.
+const QUESTIONS: &[Search] = &[
+    |inventory, input| inventory.columns_with_names(input.tables),
+    |inventory, input| inventory.unread_rule_tables(input.tables, input.sources),
+    |inventory, input| inventory.placement_notes(input.tables),
+    |inventory, input| inventory.local_disks(input.tables),
+    |_, input| zones::zones(input.tables),
+];
+
 type Check = fn(&Inventory, &PipelineInput<'_, '_>, &mut Problems);
 
 /// The steps that only report problems. Their order is that of the warnings.
 const CHECKS: &[Check] = &[
     |inventory, _, problems| inventory.check_vms_without_memory(problems),
-    |inventory, input, problems| inventory.check_columns_with_names(input.tables, problems),
-    |inventory, input, problems| {
-        inventory.check_unread_rule_tables(input.tables, input.sources, problems)
-    },
-    |inventory, input, problems| inventory.check_placement_notes(input.tables, problems),
-    |inventory, input, problems| inventory.check_local_disks(input.tables, problems),
-    |inventory, input, problems| inventory.check_zones(input.tables, problems),
     |inventory, input, problems| inventory.check_free_text(input.tables, input.sources, problems),
     |inventory, _, problems| inventory.check_totals(problems),
     |inventory, input, problems| inventory.check_unread_files(input.sources, problems),
@@ -145,6 +150,7 @@ impl Inventory {
         let sources = marked.as_ref().unwrap_or(sources);
         let mut tables = collect_tables(sources, options, &mut inventory.problems);
         inventory.choose_tables(&mut tables, options);
+        inventory.choose_vms(&mut tables, sources, options);
         if let [table] = tables.as_mut_slice()
             && options.expects_vms
             && sources.collected.is_empty()
@@ -154,6 +160,7 @@ impl Inventory {
                 (table.header.with_row_kind(RowKind::Vms), Some(RowKind::Vms));
         }
         choose_kinds(&mut tables, options);
+        inventory.offer_vms(&tables, sources);
         let mut steps = RowProgress {
             progress,
             done: 0,
@@ -173,6 +180,11 @@ impl Inventory {
         };
         for transform in TRANSFORMS {
             transform(&mut inventory, &input);
+        }
+        for search in QUESTIONS {
+            for inquiry in search(&inventory, &input) {
+                inventory.ask(&inquiry, options);
+            }
         }
         // Moved out, so that a check can add problems while it borrows the inventory.
         let mut problems = std::mem::take(&mut inventory.problems);

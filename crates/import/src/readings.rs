@@ -2,12 +2,20 @@
 //!
 //! A *reading* gives a meaning to the column or the table with some name. A plan remembers the
 //! readings that its import has used, and its updates apply them again.
+//!
+//! Invariant: a remembered answer settles only the question that it was given for. One column can
+//! raise several, so the later kinds of questions are stored with a topic, as in “Notes (hosts)”.
 
-use headroom_model::base::problem::Problem;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::words::alternatives;
 use headroom_model::model::Plan;
 use headroom_model::model::extras::READ_AS;
+use headroom_model::units::excerpt;
 
+use crate::decode::sheet::Row;
+use crate::headers::header_row::HeaderRow;
 use crate::headers::meaning::Meaning;
+use crate::layout::split::Table;
 
 /// The prefix of the form field for a reading. The name follows it.
 pub const READING_FIELD: &str = "read-as-";
@@ -20,6 +28,8 @@ pub struct Reading {
     pub name: String,
     /// How it is read.
     pub meaning: Meaning,
+    /// Whether it answers one question, and not all about that name.
+    pub(crate) is_exact: bool,
 }
 
 impl Reading {
@@ -27,7 +37,8 @@ impl Reading {
     pub fn parse(text: &str) -> Result<Reading, String> {
         let (name, key) = text.rsplit_once('=').unwrap_or_default();
         let meaning = Meaning::from_key(key).filter(|_| !name.trim().is_empty());
-        meaning.map(|meaning| Reading { name: name.trim().to_owned(), meaning }).ok_or_else(|| {
+        let reading = |meaning| Reading { name: name.trim().to_owned(), meaning, is_exact: false };
+        meaning.map(reading).ok_or_else(|| {
             format!(
                 "Enter a column or a sheet and its meaning, such as Amount=count. The meanings are {}.",
                 headroom_model::base::words::list(Meaning::keys(), usize::MAX)
@@ -38,7 +49,12 @@ impl Reading {
     /// The readings that a plan remembers.
     pub fn of_plan(plan: &Plan) -> impl Iterator<Item = Reading> {
         let texts = plan.extras().values(READ_AS).unwrap_or_default();
-        texts.iter().filter_map(|text| Reading::parse(text).ok())
+        texts.iter().filter_map(|text| Reading::parse_exact(text))
+    }
+
+    /// Parses the answer to one question.
+    pub(crate) fn parse_exact(text: &str) -> Option<Reading> {
+        Some(Reading { is_exact: true, ..Reading::parse(text).ok()? })
     }
 
     /// The reading as a URL-encoded form field, which ends with `&`.
@@ -48,16 +64,36 @@ impl Reading {
         format!("{READING_FIELD}{name}={}&", self.meaning.key())
     }
 
-    /// Whether it is about this name, regardless of case and spaces.
+    /// Whether it is about this name, regardless of case and spaces. “?” stands for a character
+    /// that a shell would interpret.
     pub fn concerns(&self, name: &str) -> bool {
-        let letters = |text: &str| {
-            Vec::from_iter(text.chars().filter(|c| !c.is_whitespace()).flat_map(char::to_lowercase))
+        fn letters(text: &str) -> impl Iterator<Item = char> {
+            text.chars().filter(|c| !c.is_whitespace()).flat_map(char::to_lowercase)
+        }
+        let mut others = letters(name).enumerate();
+        let is_same = |own| {
+            let other = others.next();
+            other.is_some_and(|(at, other)| own == other || own == '?' && is_special(at, other))
         };
-        letters(&self.name) == letters(name)
+        letters(&self.name).all(is_same) && others.next().is_none()
     }
 }
 
-/// What an import would leave over.
+/// Whether a shell or the argument parser would interpret this character within double quotes.
+fn is_special(position: usize, character: char) -> bool {
+    "\"“”„$`\\!%".contains(character) || character.is_control() || (position, character) == (0, '-')
+}
+
+/// The CLI's option for a reading, as any shell accepts it.
+pub(crate) fn option(name: &str, meaning: Meaning) -> String {
+    let words = Vec::from_iter(name.split_whitespace()).join(" ");
+    let replace = |(at, character)| if is_special(at, character) { '?' } else { character };
+    let name = String::from_iter(words.chars().enumerate().map(replace));
+    let quote = if name.chars().all(|sign| sign.is_ascii_alphanumeric()) { "" } else { "\"" };
+    format!("--read-as {quote}{name}={}{quote}", meaning.key())
+}
+
+/// What an import asks about.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Subject {
     /// A column that may have counts.
@@ -72,16 +108,179 @@ pub(crate) enum Subject {
     Table,
     /// Rows that may describe machines, but have no header.
     Rows,
+    /// The only table, which is read as hosts but may list VMs.
+    Kind,
+    /// A column that may name the VMs of a role.
+    Members,
+    /// A column that may show that some hosts run no VMs of the cluster.
+    Hosts,
+    /// A column that may divide the hosts into clusters.
+    Clusters,
+    /// A column that may restrict where VMs run.
+    Rules,
+    /// A table that may do so.
+    RuleTable,
+    /// A column that may mark disks as local.
+    LocalDisks,
+}
+
+impl Subject {
+    /// The name under which the answer about a column or a table is stored.
+    pub(crate) fn key(self, name: &str) -> String {
+        let topic = match self {
+            Subject::Members => "names",
+            Subject::Hosts => "hosts",
+            Subject::Clusters => "clusters",
+            Subject::Rules | Subject::RuleTable => "rules",
+            Subject::LocalDisks => "disks",
+            _ => return name.to_owned(),
+        };
+        format!("{name} ({topic})")
+    }
+
+    /// The column or the table with this name, for the middle of a sentence.
+    pub(crate) fn phrase(self, name: &str) -> String {
+        let noun = match self {
+            Subject::Table | Subject::Kind | Subject::RuleTable => "table",
+            Subject::Rows => "rows in",
+            _ => "column",
+        };
+        format!("the {noun} “{}”", excerpt(name))
+    }
+
+    fn meanings(self) -> &'static [Meaning] {
+        match self {
+            Subject::Count => &[Meaning::Count, Meaning::Ignore],
+            Subject::Memory => &[Meaning::Memory, Meaning::Ignore],
+            Subject::Total => &[Meaning::Total, Meaning::Each],
+            Subject::Table => &[Meaning::Vms, Meaning::Hosts, Meaning::Ignore],
+            Subject::Kind => &[Meaning::Vms, Meaning::Hosts],
+            _ => &[Meaning::Ignore],
+        }
+    }
+
+    /// The label of an answer in the preview.
+    pub(crate) fn label(self, meaning: Meaning) -> &'static str {
+        match self {
+            Subject::Kind if meaning == Meaning::Vms => "Its rows describe VMs",
+            Subject::Kind => "Its rows describe hosts",
+            Subject::Members => "Ignore it: each row is one VM",
+            Subject::Hosts => "Ignore it: these are ordinary hosts of the cluster",
+            Subject::Clusters => "Ignore it: the hosts form one cluster",
+            Subject::Rules | Subject::RuleTable => "Ignore it: it does not limit where VMs run",
+            Subject::LocalDisks => "Ignore it: every host can reach the VMs' disks",
+            _ => meaning.label(),
+        }
+    }
+}
+
+/// A reason to ask about a column or a table.
+#[derive(Debug, Clone)]
+pub(crate) struct Inquiry {
+    pub(crate) name: String,
+    pub(crate) subject: Subject,
+    pub(crate) code: u16,
+    /// The finding, with the file and an example.
+    pub(crate) cause: String,
+    /// How to correct the input if no reading is right. It may be empty.
+    pub(crate) correction: &'static str,
+}
+
+impl Inquiry {
+    fn warning(&self) -> Problem {
+        let it = self.subject.phrase(&self.name);
+        let answer = match self.subject {
+            Subject::Count => format!("read {it} as the count, or ignore it"),
+            Subject::Memory => format!("read {it} as the memory, or ignore it"),
+            Subject::Total => format!("read {it} as a total, or as the size of each machine"),
+            Subject::Table => format!("read {it} as VMs or hosts, or ignore it"),
+            _ => format!("ignore {it}"),
+        };
+        Problem::warning(
+            self.code,
+            Place::Text,
+            self.cause.clone(),
+            &action(self.correction, &answer),
+        )
+    }
+}
+
+fn action(correction: &str, answer: &str) -> String {
+    match correction {
+        "" => format!("{}.", headroom_model::base::words::capitalized(answer)),
+        correction => format!("{correction} Otherwise, {answer}."),
+    }
+}
+
+/// The place of a column, for the last sentence of a finding.
+///
+/// Each such sentence starts with “See”, by which an update recognizes a finding that was resolved without it.
+pub(crate) struct ColumnPlace {
+    pub(crate) name: String,
+    /// The file and the sheet; empty if they have no name.
+    pub(crate) location: String,
+}
+
+impl ColumnPlace {
+    pub(crate) fn new(location: String, header: &HeaderRow, index: usize) -> ColumnPlace {
+        let name = column_name(header.raw().nth(index).unwrap_or_default(), index);
+        ColumnPlace { name, location }
+    }
+
+    /// For a finding that quotes a cell.
+    pub(crate) fn see_column(&self) -> String {
+        self.see(format!("See the column “{}”", excerpt(&self.name)))
+    }
+
+    /// For a finding that names the column.
+    pub(crate) fn see_cell(&self, cell: &str) -> String {
+        self.see(format!("See, for example, the cell “{}”", excerpt(cell.trim())))
+    }
+
+    /// For a finding that does neither.
+    pub(crate) fn see_both(&self, cell: &str) -> String {
+        self.see(format!("See “{}” in the column “{}”", excerpt(cell.trim()), excerpt(&self.name)))
+    }
+
+    fn see(&self, start: String) -> String {
+        match self.location.as_str() {
+            "" => format!("{start}."),
+            location => format!("{start} in {location}."),
+        }
+    }
+}
+
+/// The last sentence of a finding about a table, with one of its rows.
+pub(crate) fn see_row(row: &Row<'_>) -> String {
+    let cells = Vec::from_iter(row.cells().map(str::trim).filter(|cell| !cell.is_empty()));
+    format!("See, for example, the row “{}”.", excerpt(&cells.join(", ")))
+}
+
+impl Table<'_> {
+    /// The place of the column with this index.
+    pub(crate) fn place(&self, index: usize) -> ColumnPlace {
+        ColumnPlace::new(self.source.location(), &self.header, index)
+    }
+
+    /// The name for a reading of the table, which is that of its sheet if it is alone there.
+    pub(crate) fn reading_name(&self, is_alone: bool) -> String {
+        match &self.source.sheet.name {
+            sheet if is_alone && !sheet.is_empty() => sheet.clone(),
+            _ => column_name(self.first_header(), 0),
+        }
+    }
 }
 
 /// A column or a table that needs a reading, or has one.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Question {
     pub(crate) name: String,
+    /// See [`Subject::key`].
+    pub(crate) key: String,
     pub(crate) subject: Subject,
     pub(crate) answer: Option<Meaning>,
-    /// The warnings that stand for it while it has no answer.
-    pub(crate) warnings: Vec<Problem>,
+    /// The warnings that stand for it while it has no answer, each with its correction.
+    warnings: Vec<(Problem, &'static str)>,
 }
 
 impl Question {
@@ -90,15 +289,19 @@ impl Question {
         &self.name
     }
 
+    /// The name of its input in the preview's form.
+    pub fn field(&self) -> String {
+        format!("{READING_FIELD}{}", self.key)
+    }
+
     /// The meanings that settle it.
     pub fn meanings(&self) -> &'static [Meaning] {
-        match self.subject {
-            Subject::Count => &[Meaning::Count, Meaning::Ignore],
-            Subject::Memory => &[Meaning::Memory, Meaning::Ignore],
-            Subject::Total => &[Meaning::Total, Meaning::Each],
-            Subject::Table => &[Meaning::Vms, Meaning::Hosts, Meaning::Ignore],
-            Subject::Rows | Subject::Remark => &[Meaning::Ignore],
-        }
+        self.subject.meanings()
+    }
+
+    /// Whether a reading is about it.
+    pub fn is_answered_by(&self, reading: &Reading) -> bool {
+        reading.concerns(&self.name) || reading.concerns(&self.key)
     }
 
     /// Whether it is about a table that is left out until it has a reading.
@@ -106,13 +309,37 @@ impl Question {
         self.subject == Subject::Table && self.answer.is_none()
     }
 
-    /// Whether a warning of the import is about this question.
-    pub fn has_warning(&self, problem: &Problem) -> bool {
-        self.warnings.iter().any(|warning| warning.cause == problem.cause)
+    /// Whether it is about a table that counts as hosts until it has a reading.
+    pub fn assumes_hosts(&self) -> bool {
+        self.subject == Subject::Kind && self.answer.is_none()
+    }
+
+    /// The CLI's option that gives it this meaning.
+    pub fn option(&self, meaning: Meaning) -> String {
+        option(&self.name, meaning)
+    }
+
+    /// The sentence with each option that settles it, after a correction that may be empty.
+    pub fn options(&self, correction: &str) -> String {
+        let options = Vec::from_iter(self.meanings().iter().map(|meaning| self.option(*meaning)));
+        action(correction, &format!("add {}", alternatives(&options)))
+    }
+
+    /// If a warning of the import is about this question, how to correct the input instead of
+    /// answering. That may be empty.
+    pub fn correction_for(&self, problem: &Problem) -> Option<&'static str> {
+        // The finding about some VMs also has their names.
+        let is_same = |warning: &Problem| {
+            warning.action == problem.action && problem.cause.contains(&warning.cause)
+        };
+        self.warnings
+            .iter()
+            .find(|(warning, _)| is_same(warning))
+            .map(|(_, correction)| *correction)
     }
 }
 
-/// The questions of an import, each once and in the order of their names.
+/// The questions of an import, each once and in the order of their keys.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Questions(pub(crate) Vec<Question>);
 
@@ -122,16 +349,30 @@ impl Questions {
         self.entry(name, subject).answer = Some(answer);
     }
 
-    /// Records an open question.
-    pub(crate) fn open(&mut self, name: &str, subject: Subject, warning: Problem) {
-        self.entry(name, subject).warnings.push(warning);
+    /// Records an open question, and returns its warning.
+    pub(crate) fn open(&mut self, inquiry: &Inquiry) -> Problem {
+        let warning = inquiry.warning();
+        let question = self.entry(&inquiry.name, inquiry.subject);
+        question.warnings.push((warning.clone(), inquiry.correction));
+        warning
+    }
+
+    /// Records a question that may stay open without a warning.
+    pub(crate) fn offer(&mut self, name: &str, subject: Subject) {
+        self.entry(name, subject);
+    }
+
+    /// Drops the questions about something that no longer applies.
+    pub(crate) fn withdraw(&mut self, subject: Subject) {
+        self.0.retain(|question| question.subject != subject);
     }
 
     fn entry(&mut self, name: &str, subject: Subject) -> &mut Question {
-        let position = self.0.binary_search_by(|question| question.name.as_str().cmp(name));
+        let key = subject.key(name);
+        let position = self.0.binary_search_by(|question| question.key.cmp(&key));
         let position = position.unwrap_or_else(|position| {
-            let name = name.to_owned();
-            self.0.insert(position, Question { name, subject, answer: None, warnings: Vec::new() });
+            let (name, warnings) = (name.to_owned(), Vec::new());
+            self.0.insert(position, Question { name, key, subject, answer: None, warnings });
             position
         });
         &mut self.0[position]
@@ -140,7 +381,7 @@ impl Questions {
     /// Makes a plan remember the answers.
     pub(crate) fn store(&self, plan: &mut Plan) {
         let text =
-            |question: &Question| Some(format!("{}={}", question.name, question.answer?.key()));
+            |question: &Question| Some(format!("{}={}", question.key, question.answer?.key()));
         plan.edit_extras().set_values(READ_AS, &Vec::from_iter(self.0.iter().filter_map(text)));
     }
 }

@@ -74,7 +74,9 @@ fn no_verdict_message(model: &Model) -> (&'static str, &'static str) {
         ("This plan could not be calculated.", "Undo the last change, or try again.")
     } else if model.needs_assessment() {
         ("Calculating…", "")
-    } else if crate::state::sizing::is_only_sizing(plan) {
+    } else if crate::state::sizing::is_only_sizing(plan)
+        || plan.hosts.is_empty() && !plan.vms.is_empty()
+    {
         (
             "The plan has no hosts yet.",
             "Enter your present hosts, or compare new ones under Sizing.",

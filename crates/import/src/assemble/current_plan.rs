@@ -7,6 +7,7 @@ use headroom_model::model::Plan;
 use headroom_model::update::{Match, Stated, update};
 
 use crate::assemble::host_names::HostNames;
+use crate::assemble::host_sizes;
 use crate::assemble::plan::assemble;
 use crate::inventory::Inventory;
 use crate::options::{HostsFrom, Options};
@@ -63,9 +64,16 @@ pub(crate) fn assemble_for(
     current: Option<&Plan>,
 ) -> Result<(Opened, Stated), Problem> {
     let kept_hosts = current.filter(|_| options.keeps_present).map_or(&[][..], |plan| &plan.hosts);
-    let (opened, mut stated) = assemble(inventory, options, true, kept_hosts)?;
+    let (mut opened, mut stated) = assemble(inventory, options, true, kept_hosts)?;
     let keeps_hosts = keeps_hosts(inventory, options, current);
     stated.has_hosts = !keeps_hosts && (stated.has_hosts || options.hosts.is_some());
+    if !keeps_hosts
+        && opened.plan.hosts.is_empty()
+        && let Some(hosts) = host_sizes::entered(options)
+    {
+        (opened.plan.hosts, stated.has_hosts) = (hosts, true);
+        stated.fields.extend(["hosts[].memoryMib", "hosts[].cores"].map(str::to_owned));
+    }
     stated.extends_plan =
         current.is_some() && (keeps_hosts || options.keeps_present || !stated.has_vms);
     Ok((opened, stated))

@@ -1,5 +1,7 @@
 //! Groups the issues of single hosts and VMs into one warning for each issue.
 
+use std::sync::Arc;
+
 use headroom_model::base::problem::Problem;
 use headroom_model::base::words::counted;
 use headroom_model::model::{CheckKind, Plan, Power, VmGroup};
@@ -48,9 +50,16 @@ fn affected_check(issue: &Issue) -> Option<CheckKind> {
     issue.note.map(|(check, _)| check).or(unconfirmed_check(issue.code))
 }
 
+/// An issue, with the warning of the question that it belongs to.
+type Kind = (&'static Issue, Option<Arc<Problem>>);
+
+fn kind(finding: &Finding) -> Kind {
+    (finding.issue, finding.question.clone())
+}
+
 /// The hosts or VMs that have one issue.
 struct IssueGroup {
-    issue: &'static Issue,
+    kind: Kind,
     /// For powered-off VMs, the check that the issue affects if the plan counts them.
     check_if_counted: Option<CheckKind>,
     names: Vec<String>,
@@ -66,18 +75,23 @@ fn report_by_issue<'a>(
 ) {
     let mut groups: Vec<IssueGroup> = Vec::new();
     for (name, findings, is_stopped) in records {
-        for issue in distinct_issues(&findings) {
-            let check = affected_check(issue);
-            let group = find_or_add(&mut groups, issue, check.filter(|_| is_stopped));
+        for kind in distinct_kinds(&findings) {
+            let (check, label) = (affected_check(kind.0), label(name, &findings, &kind));
+            let group = find_or_add(&mut groups, kind, check.filter(|_| is_stopped));
             group.names.push(name.clone());
-            group.labels.push(label(name, &findings, issue));
+            group.labels.push(label);
         }
     }
-    for IssueGroup { issue, check_if_counted, names, labels } in groups {
+    for IssueGroup { kind: (issue, question), check_if_counted, names, labels } in groups {
         let text = counted(names.len() as u64, issue.text.0, issue.text.1);
         let cause = format!("{text}: {}.", first_few(labels.into_iter()));
-        let (problem, mark) =
-            (Problem::warning(issue.code, issue.place(), cause, issue.action), problems.mark());
+        let problem = match question.as_deref() {
+            Some(warning) => {
+                Problem { cause: format!("{cause} {}", warning.cause), ..warning.clone() }
+            }
+            None => Problem::warning(issue.code, issue.place(), cause, issue.action),
+        };
+        let mark = problems.mark();
         match check_if_counted {
             Some(check) => problems.push_about_stopped(problem, check),
             None => problems.push_for(Origin::default(), problem, issue.note),
@@ -86,34 +100,34 @@ fn report_by_issue<'a>(
     }
 }
 
-fn distinct_issues(findings: &[Finding]) -> Vec<&'static Issue> {
-    let mut issues = Vec::new();
-    for finding in findings {
-        if !issues.contains(&finding.issue) {
-            issues.push(finding.issue);
+fn distinct_kinds(findings: &[Finding]) -> Vec<Kind> {
+    let mut kinds = Vec::new();
+    for kind in findings.iter().map(kind) {
+        if !kinds.contains(&kind) {
+            kinds.push(kind);
         }
     }
-    issues
+    kinds
 }
 
-fn find_or_add<'a>(
-    groups: &'a mut Vec<IssueGroup>,
-    issue: &'static Issue,
+fn find_or_add(
+    groups: &mut Vec<IssueGroup>,
+    kind: Kind,
     check_if_counted: Option<CheckKind>,
-) -> &'a mut IssueGroup {
+) -> &mut IssueGroup {
     let position = groups
         .iter()
-        .position(|group| group.issue == issue && group.check_if_counted == check_if_counted)
+        .position(|group| group.kind == kind && group.check_if_counted == check_if_counted)
         .unwrap_or(groups.len());
     if position == groups.len() {
-        groups.push(IssueGroup { issue, check_if_counted, names: Vec::new(), labels: Vec::new() });
+        groups.push(IssueGroup { kind, check_if_counted, names: Vec::new(), labels: Vec::new() });
     }
     &mut groups[position]
 }
 
-fn label(name: &str, findings: &[Finding], issue: &Issue) -> String {
+fn label(name: &str, findings: &[Finding], wanted: &Kind) -> String {
     let with_values =
-        findings.iter().filter(|finding| finding.issue == issue && !finding.value.is_empty());
+        findings.iter().filter(|finding| kind(finding) == *wanted && !finding.value.is_empty());
     let values: Vec<&str> = with_values.map(|finding| &*finding.value).collect();
     if values.is_empty() {
         excerpt(name)

@@ -3,8 +3,10 @@
 //! Without an entry, the size stays unknown. No default is assumed.
 
 use headroom_model::base::code;
+use headroom_model::base::form_text::MemoryOwner;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::words::counted;
+use headroom_model::edit::typed::{Size, host_groups, parse};
 use headroom_model::model::{HostGroup, HostState};
 use headroom_model::settings::value::Kind;
 use headroom_model::units::{Memory, excerpt};
@@ -36,6 +38,15 @@ pub(crate) fn apply(hosts: &mut [HostGroup], options: &Options, problems: &mut P
         }
     }
     report_unknown(hosts, problems);
+}
+
+/// The hosts that the user has entered for an inventory that names none. They need all three values.
+pub(crate) fn entered(options: &Options) -> Option<Vec<HostGroup>> {
+    let count =
+        parse::integer(options.host_count(), 1..=parse::max_count(MemoryOwner::Host)).ok()?;
+    let memory = parse::row_memory(&options.host_memory, MemoryOwner::Host).ok()?;
+    let cpus = parse::cpu_count(&options.host_cores).ok()?;
+    Some(host_groups(&[Size { row: 0, count, memory, cpus }], &[]))
 }
 
 /// Returns the number of hosts with unknown memory, and the number with unknown cores.

@@ -28,8 +28,14 @@ fn drop_unclear_subjects(plan: &mut Plan) {
     // These notes name guests that the plan lacks.
     let names_left_out = |note: &ImportNote| note.code == Some(code::DOWN_WITH_HOST.into());
     for note in plan.import_notes.iter_mut().filter(|note| !names_left_out(note)) {
+        let may_name_members = note.questions_hosts();
+        let is_member = |name: &String| {
+            let groups = plan.hosts.iter().filter(|host| host.member(name).is_some());
+            may_name_members && groups.count() == 1
+        };
         let is_clear = |name: &String| {
-            counts.get(name) == Some(&1) && !counts.contains_key(&format!("{name} (2)"))
+            (counts.get(name) == Some(&1) || is_member(name))
+                && !counts.contains_key(&format!("{name} (2)"))
         };
         if !note.hosts.iter().chain(&note.vms).all(is_clear) {
             (note.hosts, note.vms) = (Vec::new(), Vec::new());

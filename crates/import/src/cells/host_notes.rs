@@ -6,16 +6,21 @@
 //!
 //! Invariant: a note that is not understood removes no doubt.
 
+use std::collections::BTreeMap;
+
 use headroom_model::base::code;
 use headroom_model::base::words::counted;
-use headroom_model::model::{HostState, PlanPart, Power};
+use headroom_model::model::{HostState, PlanPart, Power, member_name};
 use headroom_model::units::excerpt;
 
 use crate::cells::mapped_table::Entry;
+use crate::facts::Origin;
 use crate::headers::columns::Column;
-use crate::inventory::{HostNotes, HostRecord, Inventory, short_name};
+use crate::inventory::{AmbiguousColumn, HostNotes, HostRecord, Inventory, short_name};
 use crate::layout::captions::is_planned_or_retired;
 use crate::layout::row_kinds::means_hypervisor;
+use crate::options::Options;
+use crate::readings::{ColumnPlace, Inquiry, Subject, column_name};
 use crate::report::list_names;
 use crate::values::is_amount;
 use crate::values::names::name_stem;
@@ -27,7 +32,8 @@ pub(crate) fn read(entry: &Entry<'_>) -> HostNotes {
     let note_cells = note_cells.map(|cell| (cell, states::parse_state_from_note(cell)));
     let conditions = entry.texts(Column::Condition);
     let conditions = conditions.map(|cell| (cell, states::condition_state(cell)));
-    let mut notes = HostNotes::default();
+    let table = entry.table();
+    let mut notes = HostNotes { table_number: table.number, ..HostNotes::default() };
     for (cell, state) in note_cells.chain(conditions) {
         let state = state.ok().filter(|state| *state != HostState::InService);
         notes.is_explicit |= state.is_some() && states::starts_with_state(cell);
@@ -35,9 +41,13 @@ pub(crate) fn read(entry: &Entry<'_>) -> HostNotes {
         // A value such as “OK” does not count as a note.
         if notes.text.is_empty() && !states::is_benign(cell) {
             cell.clone_into(&mut notes.text);
+            let is_source = |index: usize| {
+                entry.cell(index).trim() == cell.trim() && table.meanings(index).next().is_some()
+            };
+            let column = table.header.raw().enumerate().find(|(index, _)| is_source(*index));
+            notes.column = column.map_or_else(String::new, |(at, header)| column_name(header, at));
         }
     }
-    let table = entry.table();
     let attributes = table.attribute_columns();
     for (index, header) in table.header.columns().enumerate().filter(|_| table.format.is_empty()) {
         let (cell, meaning) = (entry.cell(index), table.meanings(index).next());
@@ -87,15 +97,18 @@ fn is_retired(state: &str) -> bool {
 impl Inventory {
     /// Applies the states in host notes and warns about suspicious hosts. The current hosts of the
     /// VMs must be known.
-    pub(crate) fn apply_host_notes(&mut self) {
+    pub(crate) fn apply_host_notes(&mut self, options: &Options) {
         let running_vms = self.vms.iter().filter(|vm| vm.vm.power == Power::Running);
         let busy_hosts = self.current_hosts_of(running_vms);
         let runs_vms = |name: &str| busy_hosts.contains(&short_name(name));
         // If hosts with both values of a column run VMs, it cannot mean “out of service”.
-        for column in std::mem::take(&mut self.ambiguous_columns) {
-            let are_idle = |hosts: &Vec<String>| !hosts.iter().any(|host| runs_vms(host));
-            if busy_hosts.is_empty() || column.hosts.iter().any(are_idle) {
-                self.problems.push(column.problem);
+        let are_idle = |hosts: &Vec<String>| !hosts.iter().any(|host| runs_vms(host));
+        let may_mark_hosts = |column: &&AmbiguousColumn| column.hosts.iter().any(are_idle);
+        for columns in std::mem::take(&mut self.ambiguous_columns) {
+            if columns.first().filter(may_mark_hosts).is_some() {
+                for column in columns.iter().filter(may_mark_hosts) {
+                    self.ask(&column.inquiry, options);
+                }
             }
         }
         for host in &mut self.hosts {
@@ -111,45 +124,106 @@ impl Inventory {
         let (mut noted, mut trailing) = (Vec::new(), Vec::new());
         for table in self.hosts.chunk_by(|a, b| a.table_number == b.table_number) {
             let first_trailing = first_trailing_row(table).unwrap_or(table.len());
+            let mut remarks = remarks_of_odd_hosts(table);
             for (position, host) in table.iter().enumerate().filter(|(_, host)| is_idle(host)) {
                 let stands_out = notes_are_rare && !busy_hosts.is_empty();
-                let note = Some(&host.notes.text).filter(|text| stands_out && !text.is_empty());
-                if let Some(text) = note.or_else(|| remark_of_odd_host(host, table)) {
-                    noted.push(format!("{} (“{}”)", excerpt(&host.host.name), excerpt(text)));
-                } else if position >= first_trailing && !host.notes.is_described {
-                    trailing.push(host.host.name.as_str());
+                let remarks = remarks.remove(&position).unwrap_or_default();
+                let notes = self.doubtful_notes(host, stands_out, &remarks);
+                if notes.is_empty() && position >= first_trailing && !host.notes.is_described {
+                    trailing.push(host.host.name.clone());
                 }
+                noted.extend(notes);
             }
         }
-        let noted = Vec::from_iter(noted.iter().map(String::as_str));
-        let causes = [
-            (!noted.is_empty()).then(|| {
-                format!(
-                    "These hosts run no listed VM and have a note that the other hosts lack: {}. \
-                     They are counted as in service.",
-                    list_names(&noted)
-                )
-            }),
-            (!trailing.is_empty()).then(|| {
-                format!(
-                    "{} the numbered hosts without matching their names: {}. Each such row is counted as a host.",
-                    counted(trailing.len() as u64, "row follows", "rows follow"),
-                    list_names(&trailing)
-                )
-            }),
-        ];
-        let mark = self.problems.mark();
-        let actions = [
-            "Remove a row that is no host of the cluster. Otherwise, remove its note.",
-            "Remove rows that are not hosts, or add a State column for the hosts.",
-        ];
-        for (cause, action) in
-            causes.into_iter().zip(actions).filter_map(|(cause, action)| Some((cause?, action)))
-        {
+        self.ask_about_notes(noted, options);
+        if !trailing.is_empty() {
+            let cause = format!(
+                "{} the numbered hosts without matching their names: {}. Each such row is counted as a host.",
+                counted(trailing.len() as u64, "row follows", "rows follow"),
+                list_names(&Vec::from_iter(trailing.iter().map(String::as_str)))
+            );
+            let action = "Remove rows that are not hosts, or add a State column for the hosts.";
+            let mark = self.problems.mark();
             self.problems.warn_input(code::DOUBTFUL_HOST, cause, action);
+            self.problems.attribute_to_part(mark, PlanPart::Hosts);
         }
-        self.problems.attribute_to_part(mark, PlanPart::Hosts);
     }
+
+    /// The note of an idle host if that `stands_out`, and these of its remarks.
+    fn doubtful_notes(
+        &self,
+        host: &HostRecord,
+        stands_out: bool,
+        remarks: &[&(usize, String)],
+    ) -> Vec<DoubtfulNote> {
+        let (notes, table) = (&host.notes, self.table(host.notes.table_number));
+        let mapping = table.and_then(|table| table.mapping.as_ref());
+        let remarks = remarks.iter().filter_map(|(index, text)| {
+            Some((column_name(&mapping?.columns.get(*index)?.0, *index), text))
+        });
+        let note =
+            (stands_out && !notes.text.is_empty()).then(|| (notes.column.clone(), &notes.text));
+        let is_other = |(column, _): &(String, _)| !stands_out || *column != notes.column;
+        let describe = |(name, text): (String, &String)| DoubtfulNote {
+            place: ColumnPlace {
+                name,
+                location: table.map(|table| table.location.clone()).unwrap_or_default(),
+            },
+            label: format!("{} (“{}”)", excerpt(&host.host.name), excerpt(text)),
+            count: host.host.count,
+            origin: Origin {
+                cluster: host.cluster.clone(),
+                host: host.host.name.clone(),
+                file: String::new(),
+            },
+        };
+        note.into_iter().chain(remarks.filter(is_other)).map(describe).collect()
+    }
+
+    /// Asks one question for each column and cluster. Its import note names the hosts, so that the
+    /// cluster can be tested without them.
+    fn ask_about_notes(&mut self, notes: Vec<DoubtfulNote>, options: &Options) {
+        const MAX_NAMED_HOSTS: u32 = 100;
+        let mut groups: BTreeMap<_, Vec<&DoubtfulNote>> = BTreeMap::new();
+        for note in &notes {
+            let key = (&note.place.location, &note.place.name, &note.origin.cluster);
+            groups.entry(key).or_default().push(note);
+        }
+        for group in groups.values() {
+            let Some(DoubtfulNote { place, .. }) = group.first() else { continue };
+            let cause = format!(
+                "These hosts run no listed VM and have a note that the other hosts lack: {}. They \
+                 are counted as in service. {}",
+                list_names(&Vec::from_iter(group.iter().map(|note| note.label.as_str()))),
+                place.see_column()
+            );
+            let inquiry = Inquiry {
+                name: place.name.clone(),
+                subject: Subject::Hosts,
+                code: code::DOUBTFUL_HOST,
+                cause,
+                correction: "If such a row is not a host of the cluster, remove it.",
+            };
+            let Some(warning) = self.open_question(&inquiry, options) else { continue };
+            let (mark, mut names) = (self.problems.mark(), Vec::new());
+            for DoubtfulNote { origin, count, .. } in group {
+                let members = 0..MAX_NAMED_HOSTS.min(*count);
+                names.extend(members.map(|member| member_name(&origin.host, *count, member)));
+                self.problems.push_for(origin.clone(), warning.clone(), None);
+            }
+            self.problems.attribute_to_names(mark, PlanPart::Hosts, &names);
+        }
+    }
+}
+
+/// A cell that may explain why a host runs no VMs.
+struct DoubtfulNote {
+    place: ColumnPlace,
+    /// The host with the cell.
+    label: String,
+    /// The number of hosts in the row.
+    count: u32,
+    origin: Origin,
 }
 
 /// Whether at most half of the hosts have something.
@@ -160,19 +234,45 @@ fn is_rare(hosts: &[HostRecord], has: impl Fn(&HostRecord) -> bool) -> bool {
     count(true) <= count(false)
 }
 
-/// A remark that is rare in its column, if no host without one has this host's size and naming.
-fn remark_of_odd_host<'a>(host: &'a HostRecord, table: &[HostRecord]) -> Option<&'a String> {
+/// The remarks that are rare in their column, if no host without one has the same size and naming.
+/// They are listed by the position of their row.
+fn remarks_of_odd_hosts(table: &[HostRecord]) -> BTreeMap<usize, Vec<&(usize, String)>> {
     /// A longer table is an export.
     const MAX_ROWS: usize = 200;
+    /// A host with more such remarks is asked about for the first.
+    const MAX_PER_HOST: usize = 5;
+    if table.len() > MAX_ROWS {
+        return BTreeMap::new();
+    }
+    let mut columns: BTreeMap<usize, Vec<_>> = BTreeMap::new();
+    for (position, row) in table.iter().enumerate() {
+        for remark in &row.notes.remarks {
+            columns.entry(remark.0).or_default().push((position, remark));
+        }
+    }
     let naming = |name: &str| is_numbered(name).then(|| name_stem(name));
     let traits = |row: &HostRecord| (row.host.cores, row.host.memory, naming(&row.host.name));
-    let remarks = host.notes.remarks.iter().filter(|_| table.len() <= MAX_ROWS);
-    let mut odd = remarks.filter(|(column, _)| {
-        let has_remark = |row: &HostRecord| row.notes.remarks.iter().any(|(own, _)| own == column);
-        is_rare(table, has_remark)
-            && table.iter().all(|row| has_remark(row) || traits(row) != traits(host))
-    });
-    odd.next().map(|(_, text)| text)
+    let traits = Vec::from_iter(table.iter().map(traits));
+    // The kind of a row is the position of the first one with its traits.
+    let kind = |own| traits.iter().position(|other| other == own).unwrap_or_default();
+    let kinds = Vec::from_iter(traits.iter().map(kind));
+    let mut rows_of_kind = vec![0; table.len()];
+    kinds.iter().for_each(|kind| rows_of_kind[*kind] += 1);
+    let hosts = |position: usize| u64::from(table[position].host.count);
+    let all_hosts: u64 = (0..table.len()).map(hosts).sum();
+    let mut odd: BTreeMap<usize, Vec<_>> = BTreeMap::new();
+    for remarks in columns.values() {
+        if 2 * remarks.iter().map(|(position, _)| hosts(*position)).sum::<u64>() > all_hosts {
+            continue;
+        }
+        let mut without_remark = rows_of_kind.clone();
+        remarks.iter().for_each(|(position, _)| without_remark[kinds[*position]] -= 1);
+        for (position, remark) in remarks.iter().filter(|(at, _)| without_remark[kinds[*at]] == 0) {
+            let own = odd.entry(*position).or_default();
+            own.extend((own.len() < MAX_PER_HOST).then_some(*remark));
+        }
+    }
+    odd
 }
 
 /// The position of the unnumbered rows that end a generic table of numbered hosts, such as “Threshold”.

@@ -8,7 +8,6 @@
 use std::collections::BTreeSet;
 
 use headroom_model::base::code;
-use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::words::counted;
 use headroom_model::model::Power;
 use headroom_model::units::{Memory, excerpt, read_decimal};
@@ -25,9 +24,10 @@ use crate::inventory::Inventory;
 use crate::layout::labels::parse_label;
 use crate::layout::source::{Layout, Source};
 use crate::layout::split::{Table, find_tables};
+use crate::layout::transposed;
 use crate::options::Options;
 use crate::problems::Problems;
-use crate::readings::{Subject, column_name};
+use crate::readings::{Inquiry, Subject, see_row};
 use crate::values::{self, is_amount};
 
 /// The name for the reading of the lines outside the tables.
@@ -75,16 +75,24 @@ impl Inventory {
         if !may_be_machines {
             return;
         }
-        if table.size_columns().is_empty() {
+        let sideways = self.sideways_machines(table);
+        if table.size_columns().is_empty() && sideways.is_none() {
             let subject =
                 format!("{}The table at row {}", table.source.message_prefix(), table.line);
-            let name = column_name(table.first_header(), 0);
+            let name = table.reading_name(false);
             self.check_cells(&name, &subject, table.rows.iter().copied(), options);
             return;
         }
         let skipped = table.skipped_warning();
         self.problems.withdraw_cause(&skipped.cause);
-        if !self.may_list_machines(table) {
+        if sideways.is_none() && !self.may_list_machines(table) {
+            // Without other hosts, the planned ones may be those to assess.
+            if table.is_planned
+                && !table.header.columns().any(ColumnHeader::suggests_vcpus)
+                && self.hosts.is_empty()
+            {
+                self.questions.offer(&table.reading_name(is_alone), Subject::Table);
+            }
             return self.problems.push(skipped);
         }
         let (location, sheet) = (table.source.location(), &table.source.sheet.name);
@@ -92,14 +100,30 @@ impl Inventory {
         for record in records.filter(|record| record.description.is_empty()) {
             record.skip_reason = SKIP_REASON;
         }
-        let (name, subject) = if is_alone && !sheet.is_empty() {
-            (sheet.clone(), sheet_phrase(table.source))
+        let subject = if is_alone && !sheet.is_empty() {
+            sheet_phrase(table.source)
         } else {
-            let prefix = table.message_prefix();
-            let subject = format!("{prefix}The table at row {}", table.line);
-            (column_name(table.first_header(), 0), subject)
+            format!("{}The table at row {}", table.message_prefix(), table.line)
         };
-        self.ask(&name, Subject::Table, table_warning(&subject, table.rows.len()), options);
+        let (name, example) =
+            (table.reading_name(is_alone), sideways.or(table.rows.first().copied()));
+        self.ask(&table_inquiry(name, &subject, table.rows.len(), example), options);
+    }
+
+    /// The row with the memory, if the table may have a machine in each column.
+    fn sideways_machines<'a>(&self, table: &Table<'a>) -> Option<Row<'a>> {
+        let row = transposed::memory_row(&table.rows)?;
+        let sizes = (0..row.cells().count()).map(|index| number(table, &row, index));
+        let sizes = Vec::from_iter(sizes.filter(|size| *size > 0.0));
+        let is_summary = self.sums().iter().any(|sums| {
+            let mut candidates = sizes.iter().copied().chain([sizes.iter().sum()]);
+            candidates.any(|size| UNITS.iter().any(|unit| is_close(size * unit, sums.gib)))
+        });
+        let names = self.machine_names();
+        let mut machines =
+            table.header.raw().enumerate().filter(|(at, _)| is_amount(row.cell(*at)));
+        let adds_details = machines.all(|(_, name)| names.contains(&name.trim().to_lowercase()));
+        (!table.is_planned && !table.is_unrelated() && !is_summary && !adds_details).then_some(row)
     }
 
     /// Returns whether the sheet needs a reading.
@@ -111,28 +135,31 @@ impl Inventory {
     ) -> bool {
         let mut readable = source.clone();
         readable.sheet.is_unread = false;
-        readable.sheet = normalize_layout(readable.sheet);
+        readable.sheet = normalize_layout(readable.sheet, source.layout);
         let mut tables = find_tables(&readable, &mut Problems::default());
         // A table of VMs without memory has its own finding.
         tables.retain(|table| {
             (table.is_unrecognized() || table.header.has_memory()) && self.may_list_machines(table)
+                || table.is_unrecognized() && self.sideways_machines(table).is_some()
         });
         let rows: usize = tables.iter().map(|table| table.rows.len()).sum();
         let (name, phrase) = (&source.sheet.name, sheet_phrase(source));
         if rows > 0 {
-            self.ask(name, Subject::Table, table_warning(&phrase, rows), options);
+            let example = tables.iter().find_map(|table| table.rows.first().copied());
+            self.ask(&table_inquiry(name.clone(), &phrase, rows, example), options);
             return true;
         }
         let continues = |row: Row<'_>| mapped_tables.iter().any(|mapped| continues(mapped, &row));
-        let is_continuation = source.sheet.rows().next().is_some_and(continues);
-        if is_continuation {
-            let cause =
-                format!("{phrase} has rows like those of the VMs, but no header, and is left out.");
-            let action = "Add the header to that sheet, or ignore it.";
-            let warning = Problem::warning(code::INCOMPLETE, Place::Text, cause, action);
-            self.ask(name, Subject::Rows, warning, options);
+        let continuation = source.sheet.rows().next().filter(|row| continues(*row));
+        if let Some(row) = &continuation {
+            let cause = format!(
+                "{phrase} has rows like those of the VMs, but no header, and is left out. {}",
+                see_row(row)
+            );
+            let correction = "If they are VMs, add the header to that sheet.";
+            self.ask(&rows_inquiry(name, cause, correction), options);
         }
-        is_continuation || self.check_cells(name, &phrase, source.sheet.rows(), options)
+        continuation.is_some() || self.check_cells(name, &phrase, source.sheet.rows(), options)
     }
 
     /// Asks about rows whose cells give the size of a VM under no known header. Returns whether it did.
@@ -146,9 +173,8 @@ impl Inventory {
         let mut lines = rows.map(|row| Vec::from_iter(row.cells()).join(" "));
         let Some(line) = lines.find(|line| gives_vm_size(line)) else { return false };
         let cause = format!("{subject} may list more VMs, as in “{}”.", excerpt(line.trim()));
-        let action = "Give it the columns “VM”, “vCPUs” and “Memory”, or ignore it.";
-        let warning = Problem::warning(code::INCOMPLETE, Place::Text, cause, action);
-        self.ask(name, Subject::Rows, warning, options);
+        let correction = "If it does, give it the columns “VM”, “vCPUs” and “Memory”.";
+        self.ask(&rows_inquiry(name, cause, correction), options);
         true
     }
 
@@ -163,9 +189,8 @@ impl Inventory {
                 source.message_prefix(),
                 excerpt(line)
             );
-            let action = "Put them in a table with borders, or ignore the text.";
-            let warning = Problem::warning(code::INCOMPLETE, Place::Text, cause, action);
-            self.ask(TEXT, Subject::Rows, warning, options);
+            let correction = "If it does, put them in a table with borders.";
+            self.ask(&rows_inquiry(TEXT, cause, correction), options);
         }
     }
 
@@ -178,11 +203,15 @@ impl Inventory {
             && (table.may_list_more_vms() || !self.has_all_names(table))
     }
 
+    /// The lowercase names of the hosts and VMs that were read.
+    fn machine_names(&self) -> BTreeSet<String> {
+        let hosts = self.hosts.iter().map(|row| row.host.name.to_lowercase());
+        hosts.chain(self.vms.iter().map(|row| row.vm.name.to_lowercase())).collect()
+    }
+
     /// Whether each row names a host or a VM that was read, so that the table only adds details.
     fn has_all_names(&self, table: &Table<'_>) -> bool {
-        let hosts = self.hosts.iter().map(|row| row.host.name.to_lowercase());
-        let vms = self.vms.iter().map(|row| row.vm.name.to_lowercase());
-        let names: BTreeSet<String> = hosts.chain(vms).collect();
+        let names = self.machine_names();
         let first = table.header.raw().position(|header| !header.is_empty()).unwrap_or(0);
         table.header.find_phrase("count, vm count, host count").is_none()
             && table.rows.iter().all(|row| names.contains(&row.cell(first).trim().to_lowercase()))
@@ -190,6 +219,11 @@ impl Inventory {
 
     /// Whether a table adds up to all hosts, all VMs or the running VMs.
     fn is_summary(&self, table: &Table<'_>, columns: &[usize]) -> bool {
+        self.sums().iter().any(|sums| sums.match_table(table, columns))
+    }
+
+    /// The sums of all hosts, of all VMs and of the running VMs.
+    fn sums(&self) -> [Sums; 3] {
         let hosts = self.hosts.iter().map(|row| (row.host.count, row.host.memory, 0));
         let vms = |is_running_only: bool| {
             let vms = self.vms.iter().map(|row| &row.vm);
@@ -197,9 +231,22 @@ impl Inventory {
             Sums::new(vms.map(|vm| (vm.count, vm.memory.assigned(), vm.vcpus)))
         };
         [Sums::new(hosts), vms(false), vms(true)]
-            .iter()
-            .any(|sums| sums.match_table(table, columns))
     }
+}
+
+/// GiB in each unit that a summary may use.
+const UNITS: [f64; 3] = [1.0, 1.0 / 1024.0, 1024.0];
+
+fn is_close(sum: f64, expected: f64) -> bool {
+    const TOLERANCE: f64 = 0.005;
+    (sum - expected).abs() < expected * TOLERANCE
+}
+
+/// The number in a cell without its unit, or 0.
+fn number(table: &Table<'_>, row: &Row<'_>, index: usize) -> f64 {
+    let cell = row.cell(index).trim().trim_end_matches(|c: char| !c.is_ascii_digit());
+    let text = values::normalize_number(cell, "", table.source.decimal, table.source.separator);
+    read_decimal(&text.text).map_or(0.0, |number| number.to_f64())
 }
 
 /// The sums over some machines.
@@ -226,24 +273,15 @@ impl Sums {
     /// Whether the table has this memory, and these vCPUs and this count if it may state them. `sizes`
     /// are its columns with memory or vCPUs.
     fn match_table(&self, table: &Table<'_>, sizes: &[usize]) -> bool {
-        /// GiB in each unit that a summary may use.
-        const UNITS: [f64; 3] = [1.0, 1.0 / 1024.0, 1024.0];
-        const TOLERANCE: f64 = 0.005;
-        let (rows, header, source) = (data_rows(table), &table.header, table.source);
-        let number = |row: &Row<'_>, index: usize| {
-            let cell = row.cell(index).trim().trim_end_matches(|c: char| !c.is_ascii_digit());
-            let text = values::normalize_number(cell, "", source.decimal, source.separator);
-            read_decimal(&text.text).map_or(0.0, |number| number.to_f64())
-        };
+        let (rows, header) = (data_rows(table), &table.header);
+        let number = |row: &Row<'_>, index: usize| number(table, row, index);
         let count = header.find_phrase("count, vm count, host count");
         let sum = |index: usize| rows.iter().map(|row| number(row, index)).sum::<f64>();
         // A size is either that of each machine, or the total of its row.
         let adds_up = |index: usize, unit: f64, expected: f64| {
             let weight = |row: &Row<'_>| count.map_or(1.0, |count| number(row, count));
             let weighted = rows.iter().map(|row| number(row, index) * weight(row)).sum::<f64>();
-            [sum(index), weighted]
-                .iter()
-                .any(|sum| (sum * unit - expected).abs() < expected * TOLERANCE)
+            [sum(index), weighted].iter().any(|sum| is_close(sum * unit, expected))
         };
         let vcpu_columns = header.indexes_where(ColumnHeader::suggests_vcpus);
         let (vcpus, memory): (Vec<usize>, Vec<usize>) =
@@ -297,11 +335,15 @@ fn sheet_phrase(source: &Source) -> String {
     }
 }
 
-fn table_warning(subject: &str, rows: usize) -> Problem {
+fn table_inquiry(name: String, subject: &str, rows: usize, example: Option<Row<'_>>) -> Inquiry {
     let rows = counted(rows as u64, "row", "rows");
-    let cause =
+    let mut cause =
         format!("{subject} may list more VMs or hosts, but is left out ({rows} with sizes).");
-    let action =
-        "Read it as VMs or hosts, or ignore it. A first header “VM” or “Host” also settles this.";
-    Problem::warning(code::INCOMPLETE, Place::Text, cause, action)
+    cause.extend(example.map(|row| format!(" {}", see_row(&row))));
+    Inquiry { name, subject: Subject::Table, code: code::INCOMPLETE, cause, correction: "" }
+}
+
+fn rows_inquiry(name: &str, cause: String, correction: &'static str) -> Inquiry {
+    let name = name.to_owned();
+    Inquiry { name, subject: Subject::Rows, code: code::INCOMPLETE, cause, correction }
 }

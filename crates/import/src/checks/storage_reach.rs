@@ -17,7 +17,7 @@ use crate::headers::header_row::Recognized;
 use crate::headers::vocabulary::is_one_of;
 use crate::inventory::{Inventory, VmRecord};
 use crate::layout::split::Table;
-use crate::problems::Problems;
+use crate::readings::{Inquiry, Subject};
 use crate::report::list_names;
 use crate::values::{self, states};
 
@@ -86,9 +86,9 @@ pub(crate) fn indicates_local(cell: &str) -> bool {
     words.any(|word| is_one_of(word, LOCAL)) && !is_shared
 }
 
-/// The cells of storage columns that indicate local disks. A Windows path counts if other paths in
-/// its column are on Cluster Shared Volumes and it is not.
-fn local_disk_cells<'t>(table: &'t Table<'_>) -> Vec<&'t str> {
+/// Each storage column, with its cells that indicate local disks. A Windows path counts if other
+/// paths in its column are on Cluster Shared Volumes and it is not.
+fn local_disk_cells<'t>(table: &'t Table<'_>) -> Vec<(usize, BTreeSet<&'t str>)> {
     const STORAGE_HEADERS: &str =
         "datastore storage speicherort ablage lun volume pfad path stockage almacenamiento";
     const SHARED: &str = "clusterstorage";
@@ -97,36 +97,47 @@ fn local_disk_cells<'t>(table: &'t Table<'_>) -> Vec<&'t str> {
         .indexes_where(|header| header.unit.is_empty() && header.has_part(STORAGE_HEADERS));
     let cells = |index: usize| table.rows.iter().map(move |row| row.cell(index).trim());
     let is_shared = |cell: &str| cell.to_lowercase().contains(SHARED);
-    let local = indexes.into_iter().flat_map(|index| {
+    let local = indexes.into_iter().map(|index| {
         let has_shared = cells(index).any(is_shared);
-        cells(index).filter(move |cell| {
+        let local = cells(index).filter(move |cell| {
             let is_path = cell.get(1..3) == Some(":\\");
             indicates_local(cell) || has_shared && is_path && !is_shared(cell)
-        })
+        });
+        (index, local.collect())
     });
     local.collect()
 }
 
 impl Inventory {
-    /// Warns if a column of a generic table marks disks as local.
-    pub(crate) fn check_local_disks(&self, tables: &[Table<'_>], problems: &mut Problems) {
+    /// Asks about the columns of generic tables that mark disks as local.
+    pub(crate) fn local_disks(&self, tables: &[Table<'_>]) -> Vec<Inquiry> {
         let generic_tables = tables.iter().filter(|table| {
             let is_recognized = matches!(table.recognized(), Recognized::As(_));
             is_recognized && formats::matching_formats(&table.header).is_empty()
         });
-        let cells: BTreeSet<&str> = generic_tables.flat_map(local_disk_cells).collect();
-        let cells: Vec<&str> = cells.into_iter().collect();
-        if !cells.is_empty() && !self.vms.is_empty() {
-            problems.warn_input(
-                code::LOCAL_STORAGE,
-                format!(
-                    "A column marks disks as local ({}). VMs with local disks cannot restart \
-                     on another host, but are counted as if they could.",
-                    list_names(&cells)
-                ),
-                LOCAL_DISKS.action,
-            );
+        let mut inquiries = Vec::new();
+        for table in generic_tables.filter(|_| !self.vms.is_empty()) {
+            let columns =
+                local_disk_cells(table).into_iter().filter(|(_, cells)| !cells.is_empty());
+            inquiries.extend(columns.map(|(index, cells)| {
+                let place = table.place(index);
+                let cause = format!(
+                    "A column marks disks as local ({}). VMs with local disks cannot restart on \
+                     another host, but are counted as if they could. {}",
+                    list_names(&Vec::from_iter(cells)),
+                    place.see_column()
+                );
+                Inquiry {
+                    name: place.name,
+                    subject: Subject::LocalDisks,
+                    code: code::LOCAL_STORAGE,
+                    cause,
+                    correction: "If VMs have such disks, move them to shared storage, or enter the \
+                                 hosts that have a replica.",
+                }
+            }));
         }
+        inquiries
     }
 
     /// Flags VMs whose disks only one host can reach, and binds them to that host.

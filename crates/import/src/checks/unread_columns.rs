@@ -8,6 +8,7 @@
 //! 3. In one warning for the table, if the row is in no mapped table.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
@@ -16,7 +17,7 @@ use headroom_model::model::{CheckKind, NoteResult, PlatformId};
 
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::devices::{Device, HOST_DEVICES};
-use crate::facts::{IGNORED_LIMIT, Issue, Origin};
+use crate::facts::{Finding, IGNORED_LIMIT, Issue, Origin};
 use crate::formats;
 use crate::headers::column_header::{ColumnHeader, compact};
 use crate::headers::columns::Column;
@@ -25,7 +26,9 @@ use crate::headers::vocabulary::is_one_of;
 use crate::inventory::{Inventory, VmLookup};
 use crate::layout::platform::is_vsphere;
 use crate::layout::split::Table;
+use crate::options::Options;
 use crate::problems::Problems;
+use crate::readings::{Inquiry, Subject};
 
 /// A column that is not imported, and the warning for its significant values.
 struct ColumnWarning {
@@ -242,9 +245,9 @@ pub(crate) fn flag(
     inventory: &mut Inventory,
     tables: &[Table<'_>],
     mapped_tables: &[MappedTable<'_>],
-    chosen_platform: Option<PlatformId>,
+    options: &Options,
 ) {
-    let platform = chosen_platform.or(inventory.named_platform).or(inventory.platform);
+    let platform = options.platform.or(inventory.named_platform).or(inventory.platform);
     let rule_tables = mapped_tables.iter().filter(|mapped| mapped.kind == RowKind::Rules);
     let described_rules = rule_tables.flat_map(MappedTable::entries);
     let described_rules: BTreeSet<String> =
@@ -279,6 +282,15 @@ pub(crate) fn flag(
             described_rules.contains(cell)
                 || cell.split(',').all(|name| described_rules.contains(name.trim()))
         };
+        let mapped = mapped_tables.iter().find(|mapped| std::ptr::eq(mapped.header, &table.header));
+        let is_typed =
+            |mapped: &&MappedTable<'_>| mapped.format.is_empty() && mapped.kind == RowKind::Vms;
+        if let Some(mapped) = mapped.filter(is_typed).filter(|_| warning.keys == RULES) {
+            for index in indexes {
+                ask_about_rules(inventory, &mut vm_index, (table, mapped), index, warning, options);
+            }
+            continue;
+        }
         // Rows are removed as they are handled. A value is empty if the warning does not show it.
         let mut values_by_line: BTreeMap<usize, Vec<&str>> = BTreeMap::new();
         // In a list of devices, one that is not connected limits nothing.
@@ -327,6 +339,46 @@ pub(crate) fn flag(
             let text = counted(values_by_line.len() as u64, singular, plural);
             let cause = format!("{}{text}, first in row {line}.", table.message_prefix());
             warning.warn(cause, &mut inventory.problems);
+        }
+    }
+}
+
+/// Asks about a column of a generic VM table, whose header only suggests that it has rules.
+fn ask_about_rules(
+    inventory: &mut Inventory,
+    vm_index: &mut Option<VmLookup>,
+    (table, mapped): (&Table<'_>, &MappedTable<'_>),
+    index: usize,
+    warning: &'static ColumnWarning,
+    options: &Options,
+) {
+    let lookup = vm_index.get_or_insert_with(|| inventory.index_vms());
+    // An expanded name is found by its line.
+    let own = (0..).zip(&inventory.vms).filter(|(_, record)| record.table_number == mapped.number);
+    let by_line = BTreeMap::from_iter(own.map(|(vm, record)| (record.line, vm)));
+    let find =
+        |entry: &Entry<'_>| by_line.get(&entry.line()).copied().or_else(|| entry.find_vm(lookup));
+    let entries = mapped.entries().filter(|entry| (warning.applies)(entry.cell(index).trim()));
+    // A row without a VM has its own warning, or is a total.
+    let cells =
+        Vec::from_iter(entries.filter_map(|entry| Some((find(&entry)?, entry.cell(index)))));
+    if cells.is_empty() {
+        return;
+    }
+    let place = table.place(index);
+    let inquiry = Inquiry {
+        cause: place.see_column(),
+        name: place.name,
+        subject: Subject::Rules,
+        code: warning.issue.code,
+        correction: "If the column has rules, enter them as affinity, anti-affinity, possible \
+                     owners or preferred owners.",
+    };
+    let Some(question) = inventory.open_question(&inquiry, options).map(Arc::new) else { return };
+    for (vm, cell) in cells {
+        if let Some(record) = inventory.vms.get_mut(vm as usize) {
+            let (value, question) = (cell.trim().to_owned(), Some(question.clone()));
+            Finding { issue: &warning.issue, value, question }.add_to(&mut record.findings);
         }
     }
 }

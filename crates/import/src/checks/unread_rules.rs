@@ -1,4 +1,4 @@
-//! Warns about placement rules that the input may contain, but that were not imported.
+//! Asks about placement rules that the input may contain, but that were not imported.
 //!
 //! Three independent checks look for them in:
 //!
@@ -12,6 +12,7 @@
 use std::collections::BTreeSet;
 
 use headroom_model::base::code;
+use headroom_model::units::excerpt;
 
 use crate::checks::unread_columns;
 use crate::decode::sheet::Row;
@@ -21,21 +22,20 @@ use crate::headers::header_row::{Recognized, RowKind};
 use crate::headers::vocabulary::is_one_of;
 use crate::input::Sources;
 use crate::inventory::{Inventory, short_name};
-use crate::layout::source::Source;
 use crate::layout::split::Table;
-use crate::problems::Problems;
+use crate::readings::{ColumnPlace, Inquiry, Subject, see_row};
 use crate::report::list_names;
 use crate::values;
 
 impl Inventory {
-    /// Warns about ignored columns of generic VM tables in which every value names hosts or other
+    /// Asks about ignored columns of generic VM tables in which every value names hosts or other
     /// VMs.
-    pub(crate) fn check_columns_with_names(&self, tables: &[Table<'_>], problems: &mut Problems) {
+    pub(crate) fn columns_with_names(&self, tables: &[Table<'_>]) -> Vec<Inquiry> {
         let candidates = tables.iter().map(|table| (table, candidate_columns(table)));
         let candidates: Vec<(&Table, Vec<usize>)> =
             candidates.filter(|(_, indexes)| !indexes.is_empty()).collect();
         if candidates.is_empty() {
-            return;
+            return Vec::new();
         }
         let hosts = self.hosts.iter().map(|host| short_name(&host.host.name));
         let vms = self.vms.iter().map(|vm| short_name(&vm.vm.name));
@@ -48,34 +48,33 @@ impl Inventory {
                 hosts.contains(&short) || vms.contains(&short) && !is_own_name
             })
         };
+        let mut inquiries = Vec::new();
         for (table, indexes) in candidates {
-            let headers = indexes.into_iter().filter(|&index| {
+            let indexes = indexes.into_iter().filter(|&index| {
                 let rows = table.rows.iter();
                 let mut rows = rows.filter(|row| !row.cell(index).trim().is_empty()).peekable();
                 rows.peek().is_some() && rows.all(|row| names_other_machines(row, index))
             });
-            let headers: Vec<&str> =
-                headers.filter_map(|index| table.header.raw().nth(index)).collect();
-            if !headers.is_empty() {
-                let (table_name, headers) = (table.message_prefix(), list_names(&headers));
-                problems.warn_input(
-                    code::RULE_NOT_TAKEN,
-                    format!(
-                        "{table_name}These ignored columns name hosts or other VMs and may contain \
-                     placement rules: {headers}."
-                    ),
-                    "If a column is a rule, rename it to “Anti-affinity”, “Affinity”, \
-                     “Possible owners” or “Preferred owners”. Otherwise, remove it.",
+            inquiries.extend(indexes.map(|index| {
+                let place = ColumnPlace::new(String::new(), &table.header, index);
+                let cause = format!(
+                    "{}These ignored columns name hosts or other VMs and may contain placement \
+                     rules: {}. {}",
+                    table.message_prefix(),
+                    excerpt(&place.name),
+                    place.see_cell(table.first_value(index))
                 );
-            }
+                let correction = "If the column is a rule, rename it to “Anti-affinity”, \
+                                  “Affinity”, “Possible owners” or “Preferred owners”.";
+                about_rules(place.name, Subject::Rules, cause, correction)
+            }));
         }
+        inquiries
     }
-}
 
-impl Inventory {
-    /// Warns about notes that restrict a VM's placement, such as “runs only on hv2” or “dongle in
+    /// Asks about notes that restrict a VM's placement, such as “runs only on hv2” or “dongle in
     /// hv2”.
-    pub(crate) fn check_placement_notes(&self, tables: &[Table<'_>], problems: &mut Problems) {
+    pub(crate) fn placement_notes(&self, tables: &[Table<'_>]) -> Vec<Inquiry> {
         const PINNING_WORDS: &str = "\
             only must pinned bound never same license licence dongle usb nur gebunden muss fest nie uniquement solo \
             siempre jamais toujours lokal local";
@@ -106,37 +105,34 @@ impl Inventory {
             table.recognized() == Recognized::As(RowKind::Vms)
                 && formats::matching_formats(&table.header).is_empty()
         });
-        let notes = vm_tables.flat_map(|table| {
+        let columns = vm_tables.flat_map(|table| {
             let indexes = table.unread_columns(|header| !header.raw.is_empty());
-            let cells = table
-                .rows
-                .iter()
-                .flat_map(move |row| indexes.clone().into_iter().map(|index| row.cell(index)));
-            cells.filter(|cell| restricts_placement(cell))
+            indexes.into_iter().map(move |index| (table, index))
         });
-        let notes: BTreeSet<&str> = notes.collect();
-        if !notes.is_empty() {
-            let notes: Vec<&str> = notes.into_iter().collect();
-            problems.warn_input(
-                code::RULE_NOT_TAKEN,
-                format!(
-                    "These notes may restrict where VMs run, but were not imported: {}.",
-                    list_names(&notes)
-                ),
-                "Enter each restriction as possible owners or as an affinity or anti-affinity \
-                 rule, or mark the VM as bound to its host.",
+        let describe = |(table, index): (&Table<'_>, usize)| {
+            let cells = table.rows.iter().map(|row| row.cell(index));
+            let notes = BTreeSet::from_iter(cells.filter(|cell| restricts_placement(cell)));
+            notes.first()?;
+            let place = table.place(index);
+            let cause = format!(
+                "These notes may restrict where VMs run, but were not imported: {}. {}",
+                list_names(&Vec::from_iter(notes)),
+                place.see_column()
             );
-        }
+            let correction = "If they do, enter each restriction as possible owners or as an \
+                              affinity or anti-affinity rule, or mark the VM as bound to its host.";
+            Some(about_rules(place.name, Subject::Rules, cause, correction))
+        };
+        columns.filter_map(describe).collect()
     }
 
-    /// Warns about unread tables that mention rules and name VMs, as in “Separate virtual machines:
+    /// Asks about unread tables that mention rules and name VMs, as in “Separate virtual machines:
     /// a, b”.
-    pub(crate) fn check_unread_rule_tables(
+    pub(crate) fn unread_rule_tables(
         &self,
         tables: &[Table<'_>],
         sources: &Sources,
-        problems: &mut Problems,
-    ) {
+    ) -> Vec<Inquiry> {
         let vms = self.vms.iter().map(|vm| short_name(&vm.vm.name));
         let vms: BTreeSet<String> = vms.collect();
         let is_unread = |table: &&Table<'_>| {
@@ -158,10 +154,12 @@ impl Inventory {
                 || rows.flat_map(|row| row.cells()).any(unread_columns::mentions_rules)
         };
         let rule_tables = tables.iter().filter(is_unread);
-        let rule_tables =
-            rule_tables.filter(|table| table.rows.iter().any(names_vm) && mentions_rules(table));
-        let rule_tables =
-            rule_tables.map(|table| format!("{}row {}", table.message_prefix(), table.line));
+        let rule_tables = rule_tables.filter_map(|table| {
+            let row =
+                table.rows.iter().copied().find(names_vm).filter(|_| mentions_rules(&table))?;
+            let location = format!("{}row {}", table.message_prefix(), table.line);
+            Some((table.reading_name(table.is_alone_in(tables)), location, row))
+        });
         // Only the headers of unrecognized sheets are read.
         let sheets = sources
             .sheets
@@ -173,19 +171,25 @@ impl Inventory {
             unread_columns::mentions_rules(&source.sheet.name)
                 || headers.any(unread_columns::mentions_rules)
         });
-        let locations: Vec<String> = rule_tables.chain(sheets.map(Source::location)).collect();
-        if !locations.is_empty() && !vms.is_empty() {
-            let locations: Vec<&str> = locations.iter().map(String::as_str).collect();
-            problems.warn_input(
-                code::RULE_NOT_TAKEN,
-                format!(
-                    "These tables seem to contain placement rules, but were not imported: {}.",
-                    list_names(&locations)
-                ),
-                "Enter the affinity rules, anti-affinity rules and possible owners of the VMs.",
+        let sheets = sheets.filter_map(|source| {
+            Some((source.sheet.name.clone(), source.location(), source.sheet.rows().next()?))
+        });
+        let describe = |(name, location, row): (String, String, Row<'_>)| {
+            let cause = format!(
+                "These tables seem to contain placement rules, but were not imported: {}. {}",
+                excerpt(&location),
+                see_row(&row)
             );
-        }
+            let correction = "If they do, enter the affinity rules, anti-affinity rules and possible \
+                              owners of the VMs.";
+            about_rules(name, Subject::RuleTable, cause, correction)
+        };
+        rule_tables.chain(sheets).filter(|_| !vms.is_empty()).map(describe).collect()
     }
+}
+
+fn about_rules(name: String, subject: Subject, cause: String, correction: &'static str) -> Inquiry {
+    Inquiry { name, subject, code: code::RULE_NOT_TAKEN, cause, correction }
 }
 
 /// Whether a note ties a VM to a device or disk of its host, as in “on local SSD” or “needs the

@@ -68,11 +68,7 @@ impl VmRecord {
 }
 
 fn add_finding(findings: &mut Vec<Finding>, issue: &'static Issue, value: &str) {
-    let value = value.to_owned();
-    let finding = Finding { issue, value };
-    if !findings.contains(&finding) {
-        findings.push(finding);
-    }
+    Finding { issue, value: value.to_owned(), question: None }.add_to(findings);
 }
 
 impl Inventory {

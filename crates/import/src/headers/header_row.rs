@@ -242,6 +242,29 @@ impl HeaderRow {
         self.may_be_vms
     }
 
+    /// Whether a table of hosts could as well list VMs, as “Name, Cores, Memory” could.
+    pub(crate) fn may_list_either(&self) -> bool {
+        self.may_be_vms
+            || self.has("vcpu")
+            || !self.has_strong_host_evidence() && !self.has_host_header()
+    }
+
+    /// Whether both the name column and another one are those of hosts, as in “Host, Cores”.
+    pub(crate) fn clearly_lists_hosts(&self) -> bool {
+        self.has_host_header() && self.has(ONLY_HOSTS) && !self.has("vcpu")
+    }
+
+    /// Whether a header is a word for a host as it was written.
+    fn has_host_header(&self) -> bool {
+        self.raw().any(|header| ColumnHeader::new(header).matches("host, server host, host count"))
+    }
+
+    /// Whether a header is a word for a machine or its name, and was not only taken for one.
+    pub(crate) fn names_machines(&self, index: usize) -> bool {
+        let header = ColumnHeader::new(self.raw().nth(index).unwrap_or_default());
+        [HOST_NAMES, VM_NAMES, SERVER_NAMES, "name"].iter().any(|names| header.matches(names))
+    }
+
     /// A copy whose name column is reinterpreted for rows that are known to be of this `kind`.
     pub(crate) fn with_row_kind(&self, kind: RowKind) -> HeaderRow {
         let mut row = self.clone();

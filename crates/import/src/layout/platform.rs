@@ -160,12 +160,15 @@ pub(crate) fn is_vsphere(platform: PlatformId) -> bool {
     platform.facts().key.starts_with("vsphere")
 }
 
-/// Whether a table's hosts run hypervisors from different vendors, and so cannot be one cluster.
-pub(crate) fn has_mixed_vendors(table: &Table<'_>) -> bool {
+/// The column and the text of the first cell that names another vendor than those before it. Such
+/// hosts cannot be one cluster.
+pub(crate) fn second_vendor<'a>(table: &Table<'a>) -> Option<(usize, &'a str)> {
     let indexes =
         table.header.indexes_where(|header| header.key == "os" || header.has_part(HEADER_PARTS));
-    let cells = table.rows.iter().flat_map(|row| indexes.iter().map(|&index| row.cell(index)));
-    cells.filter_map(vendor).collect::<BTreeSet<_>>().len() > 1
+    let cells = table.rows.iter().flat_map(|row| indexes.iter().map(|&at| (at, row.cell(at))));
+    let mut cells = cells.filter(|(_, cell)| vendor(cell).is_some());
+    let first = vendor(cells.next()?.1);
+    cells.find(|(_, cell)| vendor(cell) != first)
 }
 
 /// Whether any cell under this header names a platform.

@@ -370,6 +370,17 @@ impl<'a> Table<'a> {
         self.header.raw().find(|header| !header.is_empty()).unwrap_or_default()
     }
 
+    /// The first cell of a column that is not empty.
+    pub(crate) fn first_value(&self, index: usize) -> &'a str {
+        let mut cells = self.rows.iter().map(|row| row.cell(index).trim());
+        cells.find(|cell| !cell.is_empty()).unwrap_or_default()
+    }
+
+    /// Whether no other of these tables is in its sheet.
+    pub(crate) fn is_alone_in(&self, tables: &[Table<'_>]) -> bool {
+        tables.iter().filter(|other| std::ptr::eq(other.source, self.source)).count() == 1
+    }
+
     /// Whether the table's caption, sheet or first header shows that it lists other equipment, or
     /// the prices of sizes.
     pub(crate) fn is_unrelated(&self) -> bool {

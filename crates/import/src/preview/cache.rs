@@ -15,6 +15,7 @@ use crate::join::{join, only_cluster};
 use crate::options::{Options, ParseOptions};
 use crate::preview::draft::{Draft, preview_inventory};
 use crate::progress::Progress;
+use crate::readings::Question;
 use crate::report::Opened;
 
 /// Decoded input files, and the inventory that was last parsed from them.
@@ -82,6 +83,12 @@ impl InventoryCache {
         self.inventory(options, &mut Progress::new(&mut |_| {}));
         let (_, inventory) = self.cached.take().unwrap_or_default();
         assemble_each(inventory, options)
+    }
+
+    /// The questions of the last preview.
+    #[doc(hidden)]
+    pub fn questions(&self) -> &[Question] {
+        self.cached.as_ref().map_or(&[], |(_, inventory)| &inventory.questions.0)
     }
 
     fn inventory(&mut self, options: &Options, progress: &mut Progress<'_>) -> &Inventory {

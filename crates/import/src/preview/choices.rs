@@ -6,7 +6,7 @@ use headroom_model::model::{HostGroup, HostState, Plan, PlatformId};
 use crate::assemble::current_plan::keeps_hosts;
 use crate::assemble::host_sizes;
 use crate::inventory::{HostRecord, Inventory};
-use crate::options::{HostsFrom, Options};
+use crate::options::{ClusterSelection, HostsFrom, Options};
 use crate::preview::form::{Choice, Input};
 use crate::report::list_names;
 
@@ -38,7 +38,31 @@ pub(crate) fn host_inputs(
     if !keeps_current_hosts {
         inputs.extend(size_inputs(inventory, options));
     }
+    if !keeps_current_hosts && lacks_hosts(inventory, options) {
+        inputs.extend(new_host_inputs(options));
+    }
     inputs
+}
+
+/// Whether one plan gets VMs, but not even the names of hosts.
+fn lacks_hosts(inventory: &Inventory, options: &Options) -> bool {
+    inventory.hosts.is_empty()
+        && !inventory.vms.is_empty()
+        && (!inventory.clusters.has_multiple() || options.cluster != ClusterSelection::Undecided)
+}
+
+/// Inputs that describe the hosts for a list of only VMs.
+fn new_host_inputs(options: &Options) -> [Input; 3] {
+    [
+        ("host-count", "Number of hosts", options.host_count()),
+        ("host-memory", "Memory per host (GiB)", options.host_memory.as_str()),
+        ("host-cores", "Cores per host", options.host_cores.as_str()),
+    ]
+    .map(|(name, label, entered)| Input {
+        name: name.to_owned(),
+        label: label.to_owned(),
+        choice: Choice::Text(entered.to_owned()),
+    })
 }
 
 /// Inputs for the memory and cores of all hosts that lack these values.
@@ -83,7 +107,7 @@ fn host_sources(inventory: &Inventory, current: Option<&Plan>) -> Vec<(String, S
         return values;
     }
     values.push(if names.is_empty() {
-        value(HostsFrom::Lists, "none (add them later)".to_owned())
+        value(HostsFrom::Lists, "other hosts, or none yet".to_owned())
     } else {
         value(HostsFrom::Named, format!("{count} named by the VMs: {}", list_names(&names)))
     });

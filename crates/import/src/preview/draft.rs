@@ -7,7 +7,7 @@
 
 use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
-use headroom_model::base::words::{counted, list, vms};
+use headroom_model::base::words::{capitalized, counted, list, vms};
 use headroom_model::model::{Plan, Power};
 use headroom_model::presentation::blocks::{Block, Table, TextSection};
 use headroom_model::units::{Memory, excerpt};
@@ -26,7 +26,7 @@ use crate::preview::slots::{self, ReportedSlots};
 use crate::problems::is_informational;
 use crate::progress::Progress;
 use crate::read::choices::{DETECTED, column_key, kind_key};
-use crate::readings::{Question, READING_FIELD, Subject};
+use crate::readings::Question;
 use crate::report::Opened;
 
 /// The result that an import would have, and the form that adjusts it.
@@ -135,18 +135,14 @@ fn form_controls(
 
 /// A radio button for each meaning of a column or a table. The group is closed once it has one.
 fn question_controls(question: &Question) -> Controls {
-    let name = excerpt(&question.name);
+    let shown = if question.assumes_hosts() { Some(Meaning::Hosts) } else { question.answer };
     let radio_button = |meaning: &Meaning| Input {
-        name: format!("{READING_FIELD}{}", question.name),
-        label: meaning.label().to_owned(),
-        choice: Choice::Either(meaning.key().to_owned(), question.answer == Some(*meaning)),
+        name: question.field(),
+        label: question.subject.label(*meaning).to_owned(),
+        choice: Choice::Either(meaning.key().to_owned(), shown == Some(*meaning)),
     };
     Controls {
-        legend: match question.subject {
-            Subject::Table => format!("The table “{name}”"),
-            Subject::Rows => format!("The rows in “{name}”"),
-            _ => format!("The column “{name}”"),
-        },
+        legend: capitalized(&question.subject.phrase(&question.name)),
         inputs: question.meanings().iter().map(radio_button).collect(),
         closed: question.answer.is_some(),
     }
@@ -305,6 +301,9 @@ fn partial_import_note(
     keeps_current_hosts: bool,
     plan: &Plan,
 ) -> Option<String> {
+    if inventory.questions.0.iter().any(Question::assumes_hosts) && plan.vms.is_empty() {
+        return Some("The rows are read as hosts. If they are VMs, select that below.".to_owned());
+    }
     if plan.hosts.is_empty() {
         if let Some(table) =
             inventory.questions.0.iter().find(|question| question.is_skipped_table())
@@ -314,8 +313,8 @@ fn partial_import_note(
                 excerpt(table.name())
             ));
         }
-        let note = "The plan will have no hosts, because the inventory contains none. Import a host table \
-         together with it, or add hosts later.";
+        let note = "The list has no hosts. Enter their number, memory and cores, or import without \
+                    hosts to see under Sizing how many you need.";
         return Some(note.to_owned());
     }
     let (retained, imported) = match (keeps_current_hosts, inventory.vms.is_empty()) {

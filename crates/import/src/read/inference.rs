@@ -17,7 +17,7 @@ use headroom_model::model::HostState;
 use headroom_model::units::excerpt;
 
 use crate::decode::sheet::Row;
-use crate::headers::column_header::compact;
+use crate::headers::column_header::{ColumnHeader, compact};
 use crate::headers::columns::Column;
 use crate::headers::extra_columns::HA_KEYS;
 use crate::headers::header_row::RowKind;
@@ -27,6 +27,7 @@ use crate::layout::captions::parse_cluster_name;
 use crate::layout::platform;
 use crate::layout::split::Table;
 use crate::problems::Problems;
+use crate::readings::{ColumnPlace, Inquiry, Subject};
 use crate::report::list_names;
 use crate::values::{self, ha, states, vm_ids};
 
@@ -47,38 +48,49 @@ pub(crate) fn map_extra_host_columns(
         .collect()
 }
 
-/// Finds a rejected yes/no column whose values are exactly two unrecognized words.
-pub(crate) fn find_unrecognized_flag(
+/// Finds the rejected yes/no columns whose values are exactly two unrecognized words.
+pub(crate) fn find_unrecognized_flags(
     table: &Table<'_>,
     mapping: &[(Column, usize)],
     rejected: &[(Column, usize)],
-) -> Option<AmbiguousColumn> {
+) -> Vec<AmbiguousColumn> {
     /// Longer words are names, such as that of a host's administrator.
     const MAX_WORD_CHARS: usize = 6;
     let cells = |index: usize| table.rows.iter().map(move |row| row.cell(index).trim());
     let is_word = |cell: &str| {
         cell.chars().all(char::is_alphabetic) && cell.chars().count() <= MAX_WORD_CHARS
     };
-    let mut flag_columns = rejected.iter().filter(|(column, index)| {
+    let flag_columns = rejected.iter().filter(|(column, index)| {
         let words: BTreeSet<&str> = cells(*index).collect();
         let is_flag = matches!(column, Column::Maintenance | Column::Enabled | Column::Live);
         is_flag && words.len() == 2 && words.into_iter().all(is_word)
     });
-    let (_, index) = flag_columns.next()?;
-    let first = cells(*index).next()?;
-    Some(AmbiguousColumn {
-        problem: Problem::warning(
-            code::DOUBTFUL_HOST,
-            Place::Text,
-            format!(
-                "The column “{}” is ignored, because its values are not recognized. It may \
-                 mark some hosts as out of service.",
-                excerpt(table.header.raw().nth(*index)?)
-            ),
-            "Use yes or no in this column.",
-        ),
-        hosts: partition_hosts(table, mapping, &|row| row.cell(*index).trim() == first),
-    })
+    let describe = |&(_, index): &(Column, usize)| {
+        let first = table.first_value(index);
+        let place = table.place(index);
+        let cause = format!(
+            "The column “{}” is ignored, because its values are not recognized. It may mark some \
+             hosts as out of service. {}",
+            excerpt(&place.name),
+            place.see_cell(first)
+        );
+        AmbiguousColumn {
+            inquiry: about_hosts(place, cause, "If it does, use yes or no in this column."),
+            hosts: partition_hosts(table, mapping, &|row| row.cell(index).trim() == first),
+        }
+    };
+    flag_columns.map(describe).collect()
+}
+
+/// The question whether a column shows that some rows are no hosts in service.
+fn about_hosts(place: ColumnPlace, cause: String, correction: &'static str) -> Inquiry {
+    Inquiry {
+        name: place.name,
+        subject: Subject::Hosts,
+        code: code::DOUBTFUL_HOST,
+        cause,
+        correction,
+    }
 }
 
 /// The names of the hosts whose rows satisfy `predicate`, and the names of the others.
@@ -128,13 +140,13 @@ fn map_out_of_service_notes(table: &Table<'_>, mapping: &mut Vec<(Column, usize)
     }
 }
 
-/// Finds an unrecognized column that is yes for some hosts and no for others, because it may mark
-/// hosts as out of service.
-pub(crate) fn find_ambiguous_flag(
+/// Finds the unrecognized columns that are yes for some hosts and no for others, because they may
+/// mark hosts as out of service.
+pub(crate) fn find_ambiguous_flags(
     table: &Table<'_>,
     mapping: &[(Column, usize)],
     chosen: &[usize],
-) -> Option<AmbiguousColumn> {
+) -> Vec<AmbiguousColumn> {
     /// Features that can be on or off without taking a host out of service.
     const UNRELATED_PARTS: &str = "\
         gpu ssd nvme ssh ntp tpm drs vmotion evc backup monitor licen encrypt ipmi idrac ilo \
@@ -146,39 +158,43 @@ pub(crate) fn find_ambiguous_flag(
     };
     let headers = table.header.columns().enumerate();
     let is_unread = |index| !mapping.iter().any(|(_, mapped)| *mapped == index);
-    let mut ambiguous = headers.filter(|(index, header)| {
+    let ambiguous = headers.filter(|(index, header)| {
         let cells = || table.rows.iter().map(|row| row.cell(*index).trim());
         let flags = || cells().filter(|cell| !cell.is_empty()).map(parse_flag);
         let is_unrelated = header.has_part(UNRELATED_PARTS);
         is_unread(*index)
- && !chosen.contains(index)            && !is_unrelated
+            && !chosen.contains(index)
+            && !is_unrelated
             && !cells().any(|cell| cell == "-" || cell.parse::<f64>().is_ok())
             && flags().all(|flag| flag.is_ok())
             && flags().any(|flag| flag == Ok(true))
             // Among check marks, an empty cell means no.
             && (flags().any(|flag| flag == Ok(false)) || cells().any(str::is_empty))
     });
-    let (index, header) = ambiguous.next()?;
-    // A header such as “Under maintenance” needs a warning regardless of where VMs run.
-    let always_warn = header.has_part(MAINTENANCE) && !header.is_about_contract();
-    Some(AmbiguousColumn {
-        problem: Problem::warning(
-            code::DOUBTFUL_HOST,
-            Place::Text,
-            format!(
-                "The column “{}” is ignored, although it is yes for some hosts and no for others.",
-                excerpt(&header.raw)
-            ),
-            "If it shows which hosts can run VMs, rename it to “In service” or “Maintenance”. \
-             Otherwise, remove it.",
-        ),
-        // The warning is dropped if both groups run VMs, which empty groups never do.
-        hosts: if always_warn {
-            Default::default()
-        } else {
-            partition_hosts(table, mapping, &|row| parse_flag(row.cell(index).trim()) == Ok(true))
-        },
-    })
+    let describe = |(index, header): (usize, &ColumnHeader)| {
+        let place = table.place(index);
+        let cause = format!(
+            "The column “{}” is ignored, although it is yes for some hosts and no for others. {}",
+            excerpt(&place.name),
+            place.see_cell(table.first_value(index))
+        );
+        let correction =
+            "If it shows which hosts can run VMs, rename it to “In service” or “Maintenance”.";
+        // A header such as “Under maintenance” needs a warning regardless of where VMs run.
+        let always_warn = header.has_part(MAINTENANCE) && !header.is_about_contract();
+        AmbiguousColumn {
+            inquiry: about_hosts(place, cause, correction),
+            // The warning is dropped if both groups run VMs, which empty groups never do.
+            hosts: if always_warn {
+                Default::default()
+            } else {
+                partition_hosts(table, mapping, &|row| {
+                    parse_flag(row.cell(index).trim()) == Ok(true)
+                })
+            },
+        }
+    };
+    ambiguous.map(describe).collect()
 }
 
 /// Finds a column with the memory that hosts reserve for their own services, such as “Controller VM
@@ -225,18 +241,14 @@ pub(crate) fn warn_if_ha_off(table: &Table<'_>, problems: &mut Problems) {
     }
 }
 
-/// Warns if a table without a cluster column mixes hypervisors, or groups its hosts by a column
+/// Asks if a table without a cluster column mixes hypervisors, or groups its hosts by a column
 /// such as “Environment” or “Platform”.
-pub(crate) fn warn_about_possible_clusters(
-    table: &Table<'_>,
-    mapping: &[(Column, usize)],
-    problems: &mut Problems,
-) {
+pub(crate) fn possible_clusters(table: &Table<'_>, mapping: &[(Column, usize)]) -> Vec<Inquiry> {
     const KEYWORDS: &str = "\
         environment umgebung entorno environnement ambiente omgeving platform plattform plateforme plataforma \
         piattaforma tenant mandant";
     if mapping.iter().any(|(column, _)| *column == Column::Cluster) {
-        return;
+        return Vec::new();
     }
     // The column has several values, and at least two hosts share one.
     let forms_groups = |index: &usize| {
@@ -246,29 +258,33 @@ pub(crate) fn warn_about_possible_clusters(
         names.len() > 1 && names.len() < cells.len()
     };
     let indexes = table.header.indexes_where(|header| header.is_one_of(KEYWORDS));
-    if platform::has_mixed_vendors(table) {
-        problems.warn_input(
-            code::UNCLEAR_CLUSTERS,
-            "The hosts run hypervisors from different vendors and cannot form one cluster, but \
-             are counted as one."
-                .to_owned(),
-            "Add a “Cluster” column, or import the hosts of one vendor at a time.",
+    let inquiry = |place: ColumnPlace, cause, correction| Inquiry {
+        name: place.name,
+        subject: Subject::Clusters,
+        code: code::UNCLEAR_CLUSTERS,
+        cause,
+        correction,
+    };
+    let mixed = platform::second_vendor(table).map(|(index, cell)| {
+        let place = table.place(index);
+        let cause = format!(
+            "The hosts run hypervisors from different vendors and cannot form one cluster, but are \
+             counted as one. {}",
+            place.see_both(cell)
         );
-    }
-    let header =
-        indexes.into_iter().find(forms_groups).and_then(|index| table.header.raw().nth(index));
-    if let Some(header) = header {
-        problems.warn_input(
-            code::UNCLEAR_CLUSTERS,
-            format!(
-                "The column “{}” divides the hosts into groups that may be separate clusters. \
-                 They are counted as one cluster.",
-                excerpt(header)
-            ),
-            "If the groups are clusters, rename the column to “Cluster”. Otherwise, add a \
-             “Cluster” column.",
+        inquiry(place, cause, "If they are separate clusters, add a “Cluster” column.")
+    });
+    let groups = indexes.into_iter().filter(forms_groups).map(|index| {
+        let place = table.place(index);
+        let cause = format!(
+            "The column “{}” divides the hosts into groups that may be separate clusters. They are \
+             counted as one cluster. {}",
+            excerpt(&place.name),
+            place.see_cell(table.first_value(index))
         );
-    }
+        inquiry(place, cause, "If the groups are clusters, rename the column to “Cluster”.")
+    });
+    mixed.into_iter().chain(groups).collect()
 }
 
 /// Unmaps the columns that yield to another one for the same size, as “Total RAM” does to “RAM per host”.
@@ -295,8 +311,8 @@ pub(crate) fn prefer_single_sizes(
     });
 }
 
-/// Warns if a column mixes hypervisors with operating systems that may not run VMs.
-pub(crate) fn warn_about_non_hypervisors(table: &Table<'_>, problems: &mut Problems) {
+/// Asks about the columns that mix hypervisors with operating systems that may not run VMs.
+pub(crate) fn non_hypervisors(table: &Table<'_>) -> Vec<Inquiry> {
     const OTHER_SYSTEMS: &str = "ubuntu debian centos rhel redhat rocky almalinux suse sles truenas freenas synology qnap \
                           openmediavault veeam freebsd macos solaris";
     const HYPERVISORS: &str = "esxi vsphere proxmox xcpng xenserver hyperv ahv nutanix";
@@ -309,22 +325,18 @@ pub(crate) fn warn_about_non_hypervisors(table: &Table<'_>, problems: &mut Probl
         cells(*index).any(|cell| contains_any(cell, HYPERVISORS))
             && cells(*index).any(|cell| contains_any(cell, OTHER_SYSTEMS))
     };
-    let index = (0..table.header.raw().count()).find(is_mixed);
-    let systems =
-        index.into_iter().flat_map(cells).filter(|cell| contains_any(cell, OTHER_SYSTEMS));
-    let systems: BTreeSet<&str> = systems.collect();
-    let systems: Vec<&str> = systems.into_iter().collect();
-    if !systems.is_empty() {
-        problems.warn_input(
-            code::DOUBTFUL_HOST,
-            format!(
-                "These hosts have an operating system that may not be a hypervisor, but are \
-                 counted: {}.",
-                list_names(&systems)
-            ),
-            "Remove them from the table if they do not run VMs.",
+    let describe = |index: usize| {
+        let systems = cells(index).filter(|cell| contains_any(cell, OTHER_SYSTEMS));
+        let place = table.place(index);
+        let cause = format!(
+            "These hosts have an operating system that may not be a hypervisor, but are counted: \
+             {}. {}",
+            list_names(&Vec::from_iter(BTreeSet::from_iter(systems))),
+            place.see_column()
         );
-    }
+        about_hosts(place, cause, "If they do not run VMs, remove them from the table.")
+    };
+    (0..table.header.raw().count()).filter(is_mixed).map(describe).collect()
 }
 
 /// Finds a cluster column with an unrecognized header, such as “Server pool” or “Farm”, by values that
@@ -464,10 +476,8 @@ pub(crate) fn preview_columns(
     headers
         .map(|(index, header)| {
             let mapped = mapping.iter().find(|(_, mapped)| *mapped == index);
-            let mut cells = table.rows.iter().map(|row| row.cell(index).trim());
-            let sample = cells.find(|cell| !cell.is_empty()).unwrap_or_default();
             let column = mapped.map(|(column, _)| *column);
-            (header.to_owned(), column, sample.to_owned())
+            (header.to_owned(), column, table.first_value(index).to_owned())
         })
         .collect()
 }

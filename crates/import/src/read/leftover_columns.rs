@@ -8,20 +8,19 @@ use std::collections::BTreeSet;
 
 use headroom_model::base::code;
 use headroom_model::base::name_count::count_in_remark;
-use headroom_model::base::problem::{Place, Problem};
 use headroom_model::units::excerpt;
 
 use crate::cells::group_totals::GroupTotals;
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::headers::column_header::ColumnHeader;
-use crate::headers::columns::{Column, HOST_NAMES, SERVER_NAMES, VM_NAMES};
+use crate::headers::columns::Column;
 use crate::headers::header_row::RowKind;
 use crate::headers::hints::IDENTIFIER;
 use crate::inventory::Inventory;
 use crate::layout::split::Table;
 use crate::options::Options;
 use crate::problems::Problems;
-use crate::readings::{Subject, column_name};
+use crate::readings::{ColumnPlace, Inquiry, Subject, column_name};
 use crate::report::list_names;
 use crate::values::{self, states};
 
@@ -53,28 +52,25 @@ impl Inventory {
         let (named, unnamed) = (Vec::from_iter(mapped.header.columns()), ColumnHeader::new(""));
         for index in 0..table.source.width_below(named.len()) {
             let header = named.get(index).copied().unwrap_or(&unnamed);
-            let (subject, cause, action) = if may_have_counts && rows.may_be_count(index, header) {
+            let (subject, cause, example) = if may_have_counts && rows.may_be_count(index, header) {
                 let effect = if mapped.has(Column::Count) {
                     "is not counted".to_owned()
                 } else {
                     format!("each row is read as one {noun}")
                 };
                 let cause = format!("may have the number of {noun}s, but {effect}");
-                (Subject::Count, cause, "Read it as the count, or ignore it.")
+                let is_group = |cell: &&str| values::without_pieces(cell.trim()) != "1";
+                (Subject::Count, cause, rows.cells(index).find(is_group))
             } else if rows.may_be_memory(index, header) {
                 let cause =
                     format!("may have the memory of the {noun}s, but another column is read");
-                (Subject::Memory, cause, "Read it as the memory, or ignore it.")
+                (Subject::Memory, cause, rows.cells(index).next())
             } else if let Some(cell) = may_have_counts.then(|| rows.stated_count(index)).flatten() {
                 let cause = format!(
                     "may have the number of VMs, as in “{}”, but that row is read as one VM",
                     excerpt(cell)
                 );
-                (
-                    Subject::Remark,
-                    cause,
-                    "Enter the number in a column named Count, or ignore this.",
-                )
+                (Subject::Remark, cause, None)
             } else {
                 continue;
             };
@@ -82,7 +78,7 @@ impl Inventory {
                 continue;
             }
             let name = column_name(&header.raw, index);
-            self.ask(&name, subject, warning(table, &name, &cause, action), options);
+            self.ask(&inquiry(table, name, subject, &cause, example), options);
             headers.extend(named.get(index).map(|&header| header.raw.as_str()));
         }
         headers
@@ -126,9 +122,11 @@ impl Inventory {
                 let name = column_name(&header.raw, index);
                 let cause =
                     "does not divide evenly by the count, so the machines of a row may differ";
-                let action =
-                    "List each size in its own row, or read the column as a total or as each size.";
-                self.ask(&name, Subject::Total, warning(table, &name, cause, action), options);
+                let example = mapped
+                    .entries()
+                    .map(|entry| entry.cell(index))
+                    .find(|cell| values::is_amount(cell));
+                self.ask(&inquiry(table, name, Subject::Total, cause, example), options);
             } else {
                 divided.push(header.raw.as_str());
             }
@@ -145,9 +143,25 @@ impl Inventory {
     }
 }
 
-fn warning(table: &Table<'_>, name: &str, predicate: &str, action: &str) -> Problem {
-    let cause = format!("{}The column “{}” {predicate}.", table.message_prefix(), excerpt(name));
-    Problem::warning(code::LEFTOVER_COLUMN, Place::Text, cause, action)
+fn inquiry(
+    table: &Table<'_>,
+    name: String,
+    subject: Subject,
+    predicate: &str,
+    example: Option<&str>,
+) -> Inquiry {
+    let mut cause =
+        format!("{}The column “{}” {predicate}.", table.message_prefix(), excerpt(&name));
+    let place = ColumnPlace { name, location: String::new() };
+    cause.extend(example.map(|cell| format!(" {}", place.see_cell(cell))));
+    let correction = match subject {
+        Subject::Remark => {
+            "If the row stands for several VMs, enter their number in a column named Count."
+        }
+        Subject::Total => "If they differ, list each size in its own row.",
+        _ => "",
+    };
+    Inquiry { name: place.name, subject, code: code::LEFTOVER_COLUMN, cause, correction }
 }
 
 impl ReadRows<'_> {
@@ -199,13 +213,9 @@ impl ReadRows<'_> {
         );
         let has_model_numbers = numbers.iter().all(|number| *number >= Some(100));
         !is_series
-            && (has_model_numbers || self.has_small_numbers(index) || !self.has_name_header(index))
-    }
-
-    /// Whether a header is a word for a name, and was not only taken for one.
-    fn has_name_header(&self, index: usize) -> bool {
-        let header = ColumnHeader::new(self.mapped.header.raw().nth(index).unwrap_or_default());
-        [HOST_NAMES, VM_NAMES, SERVER_NAMES, "name"].iter().any(|names| header.matches(names))
+            && (has_model_numbers
+                || self.has_small_numbers(index)
+                || !self.mapped.header.names_machines(index))
     }
 
     /// Whether a column has numbers that are too small for IDs, which start at 100 on Proxmox VE.
@@ -224,7 +234,7 @@ impl ReadRows<'_> {
         let is_second_count =
             mapped.index_of(Column::Count) != Some(index) && !mapped.has_chosen_count();
         let is_unread = mapped.meanings(index).all(|column| match column {
-            Column::Name => !self.has_name_header(index) || self.has_small_numbers(index),
+            Column::Name => !mapped.header.names_machines(index) || self.has_small_numbers(index),
             Column::Container | Column::Contact => true,
             Column::Power => header.matches("running"),
             Column::Count => is_second_count && !self.repeats_count(index),

@@ -8,8 +8,10 @@ use crate::input::{Sources, normalize_layout};
 use crate::inventory::Inventory;
 use crate::layout::source::{Layout, Source};
 use crate::layout::split::Table;
+use crate::layout::transposed;
 use crate::options::Options;
 use crate::readings::{Subject, column_name};
+use crate::transforms::physical;
 use crate::values::has_no_amount;
 
 /// The row kind that a reading gives to the table with this name.
@@ -38,8 +40,11 @@ impl Inventory {
     fn mark_sheet(&mut self, source: &Source, options: &Options) -> Option<Sheet> {
         let (old, width) = (&source.sheet, source.width_below(0));
         let is_chosen = old.row_count() > 1 && chosen_kind(&old.name, options).is_some();
+        let may_turn = source.layout != Layout::Records && (is_chosen || !old.is_unread);
+        let turned = may_turn.then(|| self.turn_chosen(source, options)).flatten();
+        let old = turned.as_ref().unwrap_or(old);
         let has_marks = || old.rows().any(|row| !marks(&row, width, options).is_empty());
-        if !(if old.is_unread { is_chosen } else { has_marks() }) {
+        if turned.is_none() && !(if old.is_unread { is_chosen } else { has_marks() }) {
             return None;
         }
         let mut sheet = Sheet::new(&old.name);
@@ -59,7 +64,22 @@ impl Inventory {
             cells.iter().for_each(|cell| sheet.push(cell));
             sheet.end_row(row.line());
         }
-        Some(if source.layout == Layout::Records { sheet } else { normalize_layout(sheet) })
+        Some(if source.layout == Layout::Records {
+            sheet
+        } else {
+            normalize_layout(sheet, source.layout)
+        })
+    }
+
+    /// Transposes the tables that have a machine in each column, and a reading.
+    fn turn_chosen(&mut self, source: &Source, options: &Options) -> Option<Sheet> {
+        transposed::transpose_chosen(&source.sheet, source.layout, |header| {
+            [source.sheet.name.clone(), column_name(header, 0)].iter().find_map(|name| {
+                let kind = chosen_kind(name, options)?;
+                self.questions.settle(name, Subject::Table, options.reading(name)?);
+                Some(kind)
+            })
+        })
     }
 
     /// Gives the unrecognized tables their chosen kind, and removes those that are ignored.
@@ -101,6 +121,76 @@ impl Inventory {
         }
         true
     }
+
+    /// Reads a table as VMs although its headers suggest hosts, if its first header has that reading.
+    /// The only table needs none if the hosts come from elsewhere.
+    pub(crate) fn choose_vms(
+        &mut self,
+        tables: &mut [Table<'_>],
+        sources: &Sources,
+        options: &Options,
+    ) {
+        if !options.has_readings() && !options.has_other_hosts {
+            return;
+        }
+        let only = only_table(tables, sources);
+        for position in 0..tables.len() {
+            let (table, is_only) = (&tables[position], only == Some(position));
+            let are_hosts = table.recognized() == Recognized::As(RowKind::Hosts);
+            let is_open = are_hosts && !table.header.clearly_lists_hosts()
+                || is_only && table.is_unrecognized();
+            if !is_open || table.is_kind_stated || table.has_vendor_format() {
+                continue;
+            }
+            let name = table.reading_name(false);
+            // Beside other tables, the name must not mean the one that has the hosts.
+            let others = || tables.iter().filter(|other| !std::ptr::eq(*other, table));
+            let has_host_table = || {
+                others().any(Table::certainly_lists_hosts)
+                    && others().all(|other| other.reading_name(false) != name)
+            };
+            let implied = (is_only && options.has_other_hosts).then_some(Meaning::Vms);
+            match options.reading(&name).or(implied) {
+                Some(Meaning::Hosts) if is_only && are_hosts => {
+                    self.questions.settle(&name, Subject::Kind, Meaning::Hosts);
+                }
+                Some(Meaning::Vms) if is_only || has_host_table() => {
+                    self.questions.settle(&name, Subject::Kind, Meaning::Vms);
+                    let table = &mut tables[position];
+                    table.header = match are_hosts {
+                        true if table.header.find_phrase("name").is_none() => {
+                            table.header.with_row_kind(RowKind::Vms)
+                        }
+                        _ => table.header.with_chosen_kind(RowKind::Vms),
+                    };
+                    (table.row_kind, table.is_kind_stated) = (Some(RowKind::Vms), true);
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// Offers to read the only table as VMs, if nothing but a guess makes it one of hosts.
+    pub(crate) fn offer_vms(&mut self, tables: &[Table<'_>], sources: &Sources) {
+        if let Some(table) = only_table(tables, sources).and_then(|position| tables.get(position))
+            && table.choice.kind == Some(RowKind::Hosts)
+            && !table.is_kind_stated
+            && table.header.may_list_either()
+        {
+            self.questions.offer(&table.reading_name(false), Subject::Kind);
+        }
+    }
+}
+
+/// The position of the only table with memory, if the input has no export and no physical servers.
+fn only_table(tables: &[Table<'_>], sources: &Sources) -> Option<usize> {
+    let mut sized = tables.iter().enumerate().filter(|(_, table)| table.header.has_memory());
+    let (position, _) = sized.next()?;
+    let is_typed = sources.collected.is_empty()
+        && sources.ganeti.is_none()
+        && !tables.iter().any(Table::has_vendor_format);
+    (sized.next().is_none() && is_typed && physical::usage_headers(tables).is_empty())
+        .then_some(position)
 }
 
 /// The index and the meaning of each chosen column, if the row is the header of a generic table.

@@ -23,17 +23,19 @@ use crate::formats;
 use crate::headers::column_header::ColumnHeader;
 use crate::headers::columns::Column;
 use crate::headers::header_row::{Recognized, RowKind};
+use crate::headers::meaning::Meaning;
 use crate::inventory::{GenericMapping, Inventory, TableRecord};
 use crate::layout::host_columns::ListedHosts;
 use crate::layout::paging::has_entries;
-use crate::layout::platform;
 use crate::layout::skipped_ha_state::note_skipped_ha_state;
 use crate::layout::source::Layout;
 use crate::layout::split::{Table, rows_for_format};
+use crate::layout::{platform, transposed};
 use crate::options::Options;
 use crate::problems::PlanPart;
 use crate::progress::RowProgress;
 use crate::read::{choices, inference};
+use crate::readings;
 use crate::report::{into_warning, list_names, refusal, unknown_table_error};
 
 impl Inventory {
@@ -235,12 +237,15 @@ impl Inventory {
         }
         if are_hosts {
             rejected.retain(|(_, index)| !chosen.contains(index));
-            self.ambiguous_columns
-                .extend(inference::find_unrecognized_flag(table, &mapping, &rejected));
-            self.ambiguous_columns.extend(inference::find_ambiguous_flag(table, &mapping, &chosen));
+            self.ambiguous_columns.extend([
+                inference::find_unrecognized_flags(table, &mapping, &rejected),
+                inference::find_ambiguous_flags(table, &mapping, &chosen),
+            ]);
             inference::warn_if_ha_off(table, &mut self.problems);
-            inference::warn_about_possible_clusters(table, &mapping, &mut self.problems);
-            inference::warn_about_non_hypervisors(table, &mut self.problems);
+            let clusters = inference::possible_clusters(table, &mapping);
+            for inquiry in clusters.into_iter().chain(inference::non_hypervisors(table)) {
+                self.ask(&inquiry, options);
+            }
         }
         let usage = totals::bare_usage_column(&table.header).filter(|_| are_hosts);
         let ignored = table.header.raw().enumerate().filter(|(index, header)| {
@@ -370,6 +375,8 @@ fn check_required_columns(mapped: &MappedTable<'_>, kind: RowKind) -> Option<Pro
 }
 
 fn unrecognized_table_error(recognized: Recognized, table: &Table<'_>) -> Problem {
+    const MIXED: &str =
+        "A table with both needs the columns “Name” and “Type”, with the types “Host” and “VM”.";
     // A table of flavors has the columns of any typed list.
     let near_match =
         formats::near_match(&table.header).filter(|(format, _)| format.rows != RowKind::Sizes);
@@ -380,7 +387,8 @@ fn unrecognized_table_error(recognized: Recognized, table: &Table<'_>) -> Proble
             "Add the column to the view or command, and export again.",
         );
     }
-    if table.header.has_memory() {
+    let is_sideways = transposed::memory_row(&table.rows).is_some();
+    if table.header.has_memory() || is_sideways {
         let code = if recognized == Recognized::Ambiguous {
             code::AMBIGUOUS_TABLE
         } else {
@@ -392,12 +400,17 @@ fn unrecognized_table_error(recognized: Recognized, table: &Table<'_>) -> Proble
             excerpt(table.first_header())
         );
         let has_names = table.header.with_chosen_kind(RowKind::Vms).recognize() != Recognized::No;
-        let option =
-            if has_names { ", or use --read-as TABLE=hosts or TABLE=vms in the CLI" } else { "" };
-        let action = format!(
-            "Call the column of names “Host” or “VM”{option}. A table with both needs the columns “Name” and \
-             “Type”, with the types “Host” and “VM”."
-        );
+        let [hosts, vms] = [Meaning::Hosts, Meaning::Vms]
+            .map(|meaning| readings::option(&table.reading_name(false), meaning));
+        let action = match (is_sideways, has_names) {
+            (true, _) => format!(
+                "Enter “Host” or “VM” in its top left cell, or add {hosts} or {vms} in the CLI."
+            ),
+            (_, true) => format!(
+                "Call the column of names “Host” or “VM”, or add {hosts} or {vms} in the CLI. {MIXED}"
+            ),
+            _ => format!("Call the column of names “Host” or “VM”. {MIXED}"),
+        };
         return refusal(code, cause, &action);
     }
     unknown_table_error(&table.source.location())

@@ -216,7 +216,7 @@ impl Inventory {
                     existing.cpu_load = existing.cpu_load.max(host.cpu_load);
                     existing.platform.merge(host.platform);
                     for finding in &host.findings {
-                        existing.flag(finding.issue, &finding.value);
+                        finding.clone().add_to(&mut existing.findings);
                     }
                     if merge_host(&mut existing.host, &host.host) {
                         conflicts.push(self.describe_conflict(

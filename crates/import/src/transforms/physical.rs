@@ -24,6 +24,7 @@ use crate::inventory::{HostRecord, Inventory, VmRecord, short_name};
 use crate::layout::samples::{CPU, FREE, MEMORY, parse_usage};
 use crate::layout::split::Table;
 use crate::problems::Problems;
+use crate::readings::Subject;
 use crate::report::list_names;
 use crate::values::amounts;
 
@@ -169,6 +170,7 @@ impl Inventory {
         peaks: &BTreeMap<String, PeakUsage>,
     ) {
         self.problems.withdraw(&[code::DOUBTFUL_HOST, code::IGNORED_COLUMNS]);
+        self.questions.withdraw(Subject::Hosts);
         let is_sized = |host: &HostGroup| host.memory > Memory::ZERO && host.cores > 0;
         let sized = self.hosts.iter().filter(|server| is_sized(&server.host));
         let sized: BTreeSet<String> = sized.map(|server| short_name(&server.host.name)).collect();

@@ -4,10 +4,12 @@
 //! inventory is unconfirmed.
 //!
 //! The first pattern that matches wins. Hosts and VMs share bracket ranges, full ranges and
-//! counts. VMs then also try name lists, dotted ranges, short ranges and bare numbers, and
-//! last the names in another column.
+//! counts. VMs then also try name lists, dotted ranges, short ranges and bare numbers.
+//!
+//! Several names in another column are never expanded. They raise a question if the row has a role.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use headroom_model::base::Interner;
 use headroom_model::base::code;
@@ -17,11 +19,13 @@ use headroom_model::model::{HostGroup, member_name};
 
 use crate::cells::mapped_table::MappedTable;
 use crate::cells::row_evidence::has_power_state;
-use crate::facts::Issue;
+use crate::facts::{Finding, Issue};
 use crate::headers::columns::Column;
 use crate::headers::header_row::RowKind;
 use crate::headers::vocabulary::is_one_of;
 use crate::inventory::{HostRecord, Inventory, VmRecord};
+use crate::options::Options;
+use crate::readings::{ColumnPlace, Inquiry, Subject};
 use crate::values::states::means_none;
 
 /// The maximum number of machines that one name expands to. A larger number is assumed to be part
@@ -55,16 +59,13 @@ impl Inventory {
     /// Expands or flags name patterns in generic (non-vendor) tables, except in rows with a
     /// count. A host that VMs reference by its exact name is a single host, regardless of
     /// its name pattern or count.
-    pub(crate) fn handle_ranges(&mut self, tables: &[MappedTable<'_>], expand: bool) {
+    pub(crate) fn handle_ranges(&mut self, tables: &[MappedTable<'_>], options: &Options) {
+        let expand = options.expand_ranges;
         // The (table number, line) of each generic row without a count, and of those with a power state and a host.
         let (mut rows_without_count, mut rows_with_power) = (BTreeSet::new(), BTreeSet::new());
-        let mut members = BTreeMap::new();
         for table in tables.iter().filter(|table| table.format.is_empty()) {
             let hosts = table.entries().filter_map(|row| row.text(Column::CurrentHost));
             let has_hosts = self.listed_hosts.are_named_in(&hosts.collect());
-            if table.kind == RowKind::Vms {
-                members.extend(self.members_in_other_columns(table));
-            }
             for row in table.entries().filter(|row| row.text(Column::Count).is_none()) {
                 let key = (table.number, row.line());
                 rows_without_count.insert(key);
@@ -103,23 +104,29 @@ impl Inventory {
         for record in self.vms.iter().filter(|_| !rows_without_count.is_empty()) {
             *stems.entry(without_number(&record.vm.name).to_owned()).or_default() += 1;
         }
-        let vm_pattern = |record: &VmRecord| {
+        // A row with its own host and power state is one machine, unless its name is an explicit count.
+        let is_single_vm = |record: &VmRecord| {
             let (name, key) = (record.vm.name.trim(), (record.table_number, record.line));
-            // A row with its own host and power state is one machine, unless its name is an explicit count.
-            let is_single_vm = !rows_without_count.contains(&key)
+            !rows_without_count.contains(&key)
                 || record.vm.current_hosts.len() == 1
                     && rows_with_power.contains(&key)
                     && parse_bracket_range(name).is_none()
-                    && count_in_name(name, MemoryOwner::Vm).is_none();
-            if is_single_vm {
+                    && count_in_name(name, MemoryOwner::Vm).is_none()
+        };
+        let vm_pattern = |record: &VmRecord| {
+            let name = record.vm.name.trim();
+            if is_single_vm(record) {
                 return None;
             }
             // Next to “web”, “web (2)” is the second VM of that name.
             let is_unique = stems.get(without_number(name)) == Some(&1);
             parse_vm_pattern(name)
                 .or_else(|| parse_bare_count(name).filter(|_| is_unique).map(NamePattern::Count))
-                .or_else(|| members.get(&key).cloned().map(NamePattern::Names))
         };
+        for table in tables.iter().filter(|table| lists_roles(table)) {
+            let is_open = |record: &VmRecord| !is_single_vm(record) && vm_pattern(record).is_none();
+            self.ask_about_members(table, is_open, options);
+        }
         let (host_matches, vm_matches) = (
             expand_or_flag(
                 &mut self.hosts,
@@ -133,45 +140,94 @@ impl Inventory {
         self.possible_ranges = host_matches + vm_matches;
     }
 
-    /// The machines that a row for a role lists in another column, by table number and line.
-    ///
-    /// No name of such a column recurs, unlike those of datastores, networks or dependencies.
-    fn members_in_other_columns(
-        &self,
+    /// Asks about the columns in which a row for a role lists several machines. `is_open` tells
+    /// whether a VM's row could stand for several, and has no warning about its own name.
+    fn ask_about_members(
+        &mut self,
         table: &MappedTable<'_>,
-    ) -> Vec<((usize, usize), Vec<String>)> {
-        let mut members = Vec::new();
-        for (index, header) in table.header.columns().enumerate() {
-            let is_other = table.meanings(index).all(|column| column == Column::Name)
-                && table.index_of(Column::Name) != Some(index);
-            let is_about_names =
-                header.has_part("name") || header.matches("name, vm count, host count");
-            let (mut found, mut names) = (Vec::new(), Vec::new());
-            for row in table.entries().filter(|row| is_other && !means_none(row.cell(index))) {
-                let own = row.text(Column::Name).unwrap_or_default();
-                let is_role = own.contains(' ') || !own.ends_with(|c: char| c.is_ascii_digit());
-                let listed = parse_members(row.cell(index), is_about_names);
-                names.extend(listed.clone().unwrap_or_else(|| vec![row.cell(index).to_owned()]));
-                found.extend(
-                    listed.filter(|_| is_role).map(|names| ((table.number, row.line()), names)),
-                );
-            }
-            if !found.is_empty() {
-                names.extend(self.hosts.iter().map(|record| record.host.name.clone()));
-                names.extend(self.vms.iter().map(|record| record.vm.name.clone()));
-                let mut uses: BTreeMap<String, usize> = BTreeMap::new();
-                names.iter().for_each(|name| *uses.entry(name.to_lowercase()).or_default() += 1);
-                if found
-                    .iter()
-                    .flat_map(|(_, names)| names)
-                    .all(|name| uses.get(&name.to_lowercase()) == Some(&1))
-                {
-                    members.extend(found);
-                }
+        is_open: impl Fn(&VmRecord) -> bool,
+        options: &Options,
+    ) {
+        let hosts = self.hosts.iter().map(|record| &record.host.name);
+        let machines = hosts.chain(self.vms.iter().map(|record| &record.vm.name));
+        let machines = BTreeSet::from_iter(machines.map(|name| name.to_lowercase()));
+        for (index, _) in table.header.columns().enumerate() {
+            let cells = member_cells(table, index, &machines);
+            let has_members = |record: &VmRecord| {
+                record.table_number == table.number
+                    && cells.contains_key(&record.line)
+                    && is_open(record)
+            };
+            let mut vms = self.vms.iter().filter(|_| !cells.is_empty());
+            let Some(first) = vms.find(|record| has_members(record)) else { continue };
+            let location = self.table(table.number).map(|table| table.location.clone());
+            let place = ColumnPlace::new(location.unwrap_or_default(), table.header, index);
+            let inquiry = Inquiry {
+                cause: place.see_both(cells.get(&first.line).unwrap_or(&"")),
+                name: place.name,
+                subject: Subject::Members,
+                code: code::SEVERAL_IN_NAME,
+                correction: "If the cell lists VMs, add a Count column.",
+            };
+            let Some(warning) = self.open_question(&inquiry, options) else { continue };
+            let question = Some(Arc::new(warning));
+            let finding = Finding { issue: &POSSIBLE_RANGE, value: String::new(), question };
+            for record in self.vms.iter_mut().filter(|record| has_members(record)) {
+                record.findings.push(finding.clone());
             }
         }
-        members
     }
+}
+
+/// Whether the name column has roles, because its header is no word for a machine.
+fn lists_roles(table: &MappedTable<'_>) -> bool {
+    table.kind == RowKind::Vms
+        && table.format.is_empty()
+        && table.index_of(Column::Name).is_none_or(|index| !table.header.names_machines(index))
+}
+
+/// The cells of a column that list several machines beside a role, by their line.
+///
+/// No such name recurs or is one of `machines`, unlike those of datastores, networks or dependencies.
+fn member_cells<'a>(
+    table: &'a MappedTable<'_>,
+    index: usize,
+    machines: &BTreeSet<String>,
+) -> BTreeMap<usize, &'a str> {
+    /// A longer column is judged by its start.
+    const MAX_NAMES: usize = 10_000;
+    let is_other = table.meanings(index).all(|column| column == Column::Name)
+        && table.index_of(Column::Name) != Some(index);
+    let is_about_names = table.header.columns().nth(index).is_some_and(|header| {
+        header.has_part("name") || header.matches("name, vm count, host count")
+    });
+    let (mut cells, mut members, mut others) = (BTreeMap::new(), Vec::new(), Vec::new());
+    for row in table.entries().filter(|row| is_other && !means_none(row.cell(index))) {
+        let (own, cell) = (row.text(Column::Name).unwrap_or_default(), row.cell(index));
+        let is_role = own.contains(' ') || !own.ends_with(|c: char| c.is_ascii_digit());
+        match parse_members(cell, is_about_names) {
+            Some(names) if is_role => {
+                cells.insert(row.line(), cell);
+                members.extend(names);
+            }
+            Some(names) => others.extend(names),
+            None => {}
+        }
+        if members.len() + others.len() > MAX_NAMES {
+            break;
+        }
+    }
+    if cells.is_empty() {
+        return cells;
+    }
+    let single_cells = table.entries().map(|row| row.cell(index));
+    let others = others.iter().map(String::as_str).chain(single_cells);
+    let mut seen = BTreeSet::from_iter(others.map(str::to_lowercase));
+    let mut members = members.iter().map(|name| name.to_lowercase());
+    if !members.all(|name| !machines.contains(&name) && seen.insert(name)) {
+        cells.clear();
+    }
+    cells
 }
 
 fn host_name_and_count(record: &mut HostRecord) -> (&mut String, &mut u32) {
@@ -244,7 +300,8 @@ fn parse_members(cell: &str, is_about_names: bool) -> Option<Vec<String>> {
             .split(|c| matches!(c, ',' | ';' | '\n' | '、') || c == ' ' && is_spaced)
             .map(str::trim);
         let parts = parts.filter(|part| !part.is_empty());
-        parts.flat_map(|part| expand(part).unwrap_or_else(|| vec![part.to_owned()])).collect()
+        let names = parts.flat_map(|part| expand(part).unwrap_or_else(|| vec![part.to_owned()]));
+        names.take(MAX_EXPANSION as usize).collect()
     });
     let is_hostname = |name: &String| {
         name.starts_with(char::is_alphabetic)

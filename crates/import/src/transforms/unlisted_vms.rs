@@ -75,13 +75,29 @@ impl Inventory {
         vms.map(|vm| vm.name.as_str()).collect()
     }
 
-    /// Warns about the unlisted VMs of these clusters. Without a VM table, an update compares them
-    /// with the plan's VMs instead.
+    /// Warns about the unlisted VMs of these clusters. Without a VM table, that affects no check,
+    /// because an update compares them with the plan's VMs.
     pub(crate) fn report_unlisted_vms(&self, clusters: &[u32], problems: &mut Problems) {
-        if !self.vms.is_empty() {
+        let names = Vec::from_iter(self.unlisted_vms_of(clusters));
+        if self.vms.is_empty() {
+            let is_rvtools = self.mappings.iter().any(|table| table.format.starts_with("RVTools"));
+            let (predicate, action) = if is_rvtools {
+                (
+                    "named in other sheets, but not imported, because the sheet vInfo is missing",
+                    "Export all sheets from RVTools, or add vInfo as a second file.",
+                )
+            } else {
+                (
+                    "named in other tables, but not imported, because the VM table is missing",
+                    "Add the table that lists the VMs with their sizes.",
+                )
+            };
+            let subject = ("running VM is", "running VMs are");
+            problems.warn_names(code::LEFT_OUT_ROWS, &names, subject, predicate, action);
+        } else {
             problems.warn_names(
                 code::INCOMPLETE,
-                &Vec::from_iter(self.unlisted_vms_of(clusters)),
+                &names,
                 ("running VM is", "running VMs are"),
                 "listed in another table, but missing from the VM table",
                 "Export the VM table again, with the VMs of every host.",

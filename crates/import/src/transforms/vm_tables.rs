@@ -258,7 +258,7 @@ fn merge_details(existing: &mut VmRecord, row: VmRecord, is_ha_disputed: bool) {
         existing.join_rule(rule);
     }
     for finding in row.findings {
-        existing.flag(finding.issue, &finding.value);
+        finding.add_to(&mut existing.findings);
     }
 }
 

@@ -131,6 +131,7 @@ fn group(preview: &ImportPreview, group: &InputGroup, is_optional: bool) -> Html
     html! {
         <fieldset key={legend.as_str()}>
             <legend class={(!is_mapping && !is_reading).then_some("hidden")}>{ legend }</legend>
+            <div class="import-reasons">{ for group.reasons.iter().map(|reason| html! { <p>{ reason }</p> }) }</div>
             { fields }
         </fieldset>
     }

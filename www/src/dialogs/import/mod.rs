@@ -346,7 +346,7 @@ impl ImportState {
     }
 }
 
-/// Imports one plan, and opens its overview.
+/// Imports one plan, and opens its overview or its sizing.
 fn import_plan(
     worker: &InventoryWorker,
     props: ImportProps,
@@ -369,8 +369,10 @@ fn open_plan(props: ImportProps, result: OpenResult, stated: Option<Stated>) {
     let Some(plan) = result.outcome.clone().ok().filter(|_| !result.is_link) else {
         return finish(&props, [open]);
     };
+    // VMs without hosts have no verdict, but the sizing tells how many hosts they need.
+    let view = if plan.hosts.is_empty() && !plan.vms.is_empty() { "size" } else { "overview" };
     let overview = (stated.is_some() || props.is_update_requested)
-        .then(|| Action::Navigate(state::ViewState::default().with_view("overview")));
+        .then(|| Action::Navigate(state::ViewState::default().with_view(view)));
     let export = single_cluster(Shared::new(plan), result.warnings.clone(), stated);
     if props.revision.is_some() {
         return finish(&props, [open].into_iter().chain(overview));

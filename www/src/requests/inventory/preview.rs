@@ -8,6 +8,7 @@
 //! `(value, label)` options and the selected value, and `Choice::Either` is a radio button.
 
 use crate::requests::fleet::Export;
+use headroom::base::form_text::MemoryOwner;
 use headroom::base::problem::Problem;
 use headroom::base::words::{counted, vms};
 use headroom::format::code;
@@ -19,7 +20,8 @@ use headroom::model::{ImportNote, NoteResult, Plan};
 use headroom::report::blocks::TextSection;
 use headroom::settings::value::Kind;
 use headroom::units::Memory;
-use headroom_import::READING_FIELD;
+use headroom_import::{Question, READING_FIELD};
+use headroom_model::edit::typed::parse;
 use serde::{Deserialize, Serialize};
 
 use crate::requests::tables::{EACH_CLUSTER, ImportCache};
@@ -28,6 +30,7 @@ use crate::requests::tables::{EACH_CLUSTER, ImportCache};
 const PLATFORM: &str = "Platform";
 
 /// The names of the inputs for missing host sizes.
+const HOST_COUNT: &str = "host-count";
 const HOST_MEMORY: &str = "host-memory";
 const HOST_CORES: &str = "host-cores";
 
@@ -60,6 +63,8 @@ pub struct InputGroup {
     pub controls: Controls,
     /// Whether the user should review this group. Other groups are shown on demand.
     pub is_question: bool,
+    /// Why the import asks about a column or a table, while the question is open.
+    pub reasons: Vec<String>,
 }
 
 /// Builds the preview. Also returns the imported clusters if there are several and they need no
@@ -72,11 +77,14 @@ pub fn preview(
 ) -> (ImportPreview, Option<Export>) {
     let options = tables.options(form);
     let Draft { preview, note, slots } = tables.parsed.preview(&options, user_plan, progress);
+    let questions = tables.parsed.questions().to_vec();
+    let mut inputs = preview.controls.iter().flat_map(|controls| &controls.inputs);
+    let asks_for_hosts = inputs.any(|input| input.name == HOST_COUNT);
     let mut result = ImportPreview {
         headline: preview.outcome.headline,
         notes: Vec::new(),
         findings: Vec::new(),
-        errors: input_errors(&options),
+        errors: input_errors(&options, asks_for_hosts),
         can_import: false,
         separate_clusters: None,
         groups: input_groups(preview.controls, preview.clusters),
@@ -90,6 +98,7 @@ pub fn preview(
         let opened = tables.parsed.open(&options, user_plan, &mut Progress::new(ignore_progress));
         result.notes.extend(note);
         result.describe_plan(&opened, &options);
+        result.explain(&questions, opened.iter().flat_map(|opened| &opened.problems));
         return (result, None);
     }
     let (imported, stated) = match tables.parsed.open_each_for_update(&options) {
@@ -97,6 +106,10 @@ pub fn preview(
         Err(problem) => (Err(problem), Vec::new()),
     };
     result.describe_clusters(&imported, &options);
+    for imported in imported.iter() {
+        let own = opened_plans(imported).flat_map(|opened| &opened.problems);
+        result.explain(&questions, imported.problems.iter().chain(own));
+    }
     let has_hosts = |imported: &ImportedClusters| {
         opened_plans(imported).any(|opened| !opened.plan.hosts.is_empty())
     };
@@ -106,7 +119,10 @@ pub fn preview(
 }
 
 /// Validates the entered host sizes, and returns `(input name, error)` pairs.
-fn input_errors(options: &Options) -> Vec<(String, String)> {
+fn input_errors(options: &Options, asks_for_hosts: bool) -> Vec<(String, String)> {
+    if asks_for_hosts {
+        return new_host_errors(options);
+    }
     let sizes = [
         (HOST_MEMORY, Kind::Memory, &options.host_memory),
         (HOST_CORES, Kind::Whole, &options.host_cores),
@@ -119,6 +135,19 @@ fn input_errors(options: &Options) -> Vec<(String, String)> {
     errors.collect()
 }
 
+/// Validates the hosts for a list of only VMs, as the form of a cluster does.
+fn new_host_errors(options: &Options) -> Vec<(String, String)> {
+    let (count, memory, cores) =
+        (options.host_count(), &*options.host_memory, &*options.host_cores);
+    let fields = [
+        (HOST_COUNT, count, parse::integer(count, 1..=parse::max_count(MemoryOwner::Host)).err()),
+        (HOST_MEMORY, memory, parse::row_memory(memory, MemoryOwner::Host).err()),
+        (HOST_CORES, cores, parse::cpu_count(cores).err()),
+    ];
+    let entered = fields.into_iter().filter(|(_, text, _)| !text.is_empty());
+    entered.filter_map(|(name, _, error)| Some((name.to_owned(), error?))).collect()
+}
+
 fn opened_plans(imported: &ImportedClusters) -> impl Iterator<Item = &Opened> {
     imported.clusters.iter().flat_map(|cluster| &cluster.opened)
 }
@@ -126,10 +155,30 @@ fn opened_plans(imported: &ImportedClusters) -> impl Iterator<Item = &Opened> {
 impl ImportPreview {
     /// Whether the user should check which column has which value.
     pub(super) fn has_guessed_mapping(&self) -> bool {
-        self.groups.iter().any(|InputGroup { controls, is_question }| {
+        self.groups.iter().any(|InputGroup { controls, is_question, .. }| {
             *is_question && mapped_kind(controls).is_some()
                 || is_reading(controls) && !controls.closed
         })
+    }
+
+    /// Shows the warnings about each open question beside its answers, instead of among the findings.
+    fn explain<'a>(&mut self, questions: &[Question], problems: impl Iterator<Item = &'a Problem>) {
+        for problem in problems {
+            let asked = questions
+                .iter()
+                .find_map(|question| Some((question.field(), question.correction_for(problem)?)));
+            let Some((field, correction)) = asked else { continue };
+            let mut groups = self.groups.iter_mut();
+            let has_field = |group: &&mut InputGroup| {
+                group.controls.inputs.iter().any(|input| input.name == field)
+            };
+            let Some(group) = groups.find(has_field) else { continue };
+            let reason = format!("{} {correction}", problem.cause).trim_end().to_owned();
+            if !group.reasons.contains(&reason) {
+                group.reasons.push(reason);
+            }
+            self.findings.retain(|note| note.finding() != Some(&problem.cause));
+        }
     }
 
     /// Completes the preview of a single plan. After an error, `can_import` stays false.
@@ -224,7 +273,7 @@ fn input_groups(all_controls: Vec<Controls>, cluster_count: usize) -> Vec<InputG
                 inputs: vec![controls.inputs.remove(index)],
                 closed: false,
             };
-            groups.push(InputGroup { controls, is_question: false });
+            groups.push(InputGroup { controls, is_question: false, reasons: Vec::new() });
         }
         let is_unmapped = mapped_kind(&controls).is_some() && !controls.closed;
         groups.push(InputGroup {
@@ -234,6 +283,7 @@ fn input_groups(all_controls: Vec<Controls>, cluster_count: usize) -> Vec<InputG
                 || is_reading(&controls)
                 || requires_input(&controls),
             controls,
+            reasons: Vec::new(),
         });
     }
     groups
@@ -310,8 +360,16 @@ mod tests {
     #[test]
     fn a_column_that_may_have_counts_is_a_question() {
         let result = preview("VM,Amount,Memory (GiB),vCPUs\nweb,10,4,2\ndb,2,16,4\n");
-        assert_eq!(questions(&result), ["The column “Amount”", "Platform"]);
-        assert!(result.has_guessed_mapping() && result.findings.len() == 1, "{result:?}");
+        assert_eq!(questions(&result), ["The column “Amount”", "Hosts", "Platform"]);
+        assert!(result.has_guessed_mapping() && result.findings.is_empty(), "{result:?}");
+        assert!(result.groups[0].reasons[0].contains("“10”"), "{result:?}");
+    }
+
+    #[test]
+    fn a_table_that_may_list_hosts_or_vms_is_a_question() {
+        let result = preview("Hostname,vCPU,RAM (GB)\ndc01,2,8\nsql01,8,64\n");
+        assert_eq!(questions(&result)[0], "The table “Hostname”");
+        assert_eq!(questions(&preview("Host,Cores,RAM (GB)\nhv1,32,256\n")), ["Platform"]);
     }
 
     #[test]

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 
 use headroom::model::bounds::MAX_HOSTS;
 use headroom::model::platform::Platform;
-use headroom::model::{Plan, PlatformId, Protection, VmGroup};
+use headroom::model::{Plan, PlatformId, PlatformVersion, Protection, VmGroup};
 use headroom::settings::choices::Choice;
 use headroom::sizing::Request;
 use headroom::units::{Memory, Percent, excerpt, parse_percent};
@@ -674,7 +674,8 @@ impl SizingInputs {
 /// The distinct keys in a comma-separated list. An empty list gives one empty key.
 fn read_platforms(keys: &str) -> Vec<String> {
     let mut platforms = Vec::new();
-    for key in unescape(keys).split(',').filter(|key| !key.is_empty()).map(str::to_owned) {
+    for key in unescape(keys).split(',').filter(|key| !key.is_empty()) {
+        let key = PlatformVersion::from_key(key).map_or(key, |version| version.key()).to_owned();
         if !platforms.contains(&key) {
             platforms.push(key);
         }
