@@ -1,15 +1,15 @@
 //! View data for one option of a sizing, on new hosts or on given ones.
 
+use headroom::Analysis;
 use headroom::model::Plan;
 use headroom::report::blocks::Block;
 use headroom::sizing::Sizing;
-use headroom::{Analysis, SummaryStatus};
 use headroom_analysis::sizing::Columns;
 use headroom_text::report::brief::AdviceName;
 use headroom_text::report::sizing::onto::{FitBrief, LineKind, placement_table};
 use headroom_text::report::sizing::options::OptionFigures;
 use headroom_text::report::sizing::{
-    breakdown_table, needs_table, parameters_table, reasons, title,
+    both_counts, breakdown_table, needs_table, parameters_table, reasons, title, today_heading,
 };
 use serde::{Deserialize, Serialize};
 
@@ -27,8 +27,8 @@ pub struct SizingAnswer {
     pub title: String,
     /// The figures of its overview. With several clusters, they are those of the first.
     pub overview: OptionFigures,
-    /// What sets the count of new hosts, or the headline for given ones.
-    pub reason: String,
+    /// For today's hosts, whether they suffice.
+    pub heading: Option<String>,
     /// `None` for given hosts.
     pub purchase: Option<Purchase>,
     /// A plan for each cluster that the hosts form.
@@ -54,21 +54,8 @@ pub struct SizingAnswer {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Purchase {
     pub hosts: u64,
-    /// The hosts that pass without the default margins.
-    pub bare_minimum: u64,
-    /// The hosts that each resource needs by itself.
-    pub minimums: Vec<Minimum>,
-}
-
-/// The hosts that one resource needs.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct Minimum {
-    /// The name of the resource.
-    pub resource: String,
-    /// The hosts, including those that may fail.
-    pub hosts: u64,
-    /// Whether the resource sets the host count.
-    pub is_limit: bool,
+    /// The count without the default margins, if that is lower.
+    pub both_counts: Option<String>,
 }
 
 impl SizingAnswer {
@@ -81,7 +68,7 @@ impl SizingAnswer {
             subject: onto.title.clone(),
             title: fit.plan().platform_facts().name.to_owned(),
             overview: OptionFigures::new(columns, fit, overview),
-            reason: String::new(),
+            heading: is_today.then(|| today_heading(fit, overview)),
             purchase: None,
             clusters: Vec::new(),
             lines: Vec::new(),
@@ -107,31 +94,19 @@ impl SizingAnswer {
     }
 
     fn add_brief(&mut self, brief: FitBrief) {
-        if brief.status != SummaryStatus::Safe {
-            self.lines.push(("Status".to_owned(), brief.headline.clone()));
-        }
         for line in brief.lines {
             let list =
                 if line.kind == LineKind::Step { &mut self.lines } else { &mut self.details };
             list.push((line.label, line.text));
         }
-        (self.reason, self.assumptions) = (brief.headline, brief.assumptions);
+        self.assumptions = brief.assumptions;
     }
 
     /// Adds how the hosts were counted.
     fn add_count(&mut self, sizing: &Sizing) -> Option<()> {
         let option = sizing.options.first()?;
         let design = option.design.as_ref().ok()?;
-        let minimums = design.needs.iter().map(|need| Minimum {
-            resource: need.constraint.label().to_owned(),
-            hosts: need.hosts,
-            is_limit: design.needs.iter().all(|other| other.hosts <= need.hosts),
-        });
-        self.purchase = Some(Purchase {
-            hosts: design.hosts(),
-            bare_minimum: design.bare_minimum.unwrap_or(design.hosts()),
-            minimums: minimums.collect(),
-        });
+        self.purchase = Some(Purchase { hosts: design.hosts(), both_counts: both_counts(design) });
         self.title = title(option);
         self.lines.extend(labeled(reasons(design)));
         let settings =

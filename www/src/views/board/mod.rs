@@ -54,6 +54,9 @@ pub fn HostBoard(props: &HostBoardProps) -> Html {
     };
     let shows_all = use_state(|| !is_editable && props.on_fail.is_none() && !props.is_tiled);
     use_effect_with(view.clone(), |_| dom::show_restarts());
+    if view.board.blocks.is_empty() {
+        return html! { <p class="soft">{ "The inventory lists no running VMs. Add or import them to see how full each host is." }</p> };
+    }
     let (scale, selected) = (view.scale(), editor.selected().map(|(block, _)| block));
     let row = |(position, row): (usize, &BoardRow)| {
         let key = row.host.map_or_else(|| row.label.clone(), |host| host.to_string());

@@ -43,6 +43,11 @@ impl Column {
         let request = |option: &SizingInputs| {
             let (request, errors) = option.request(inventory, 0);
             let error = errors.first_id().and_then(|id| errors.get(id)).unwrap_or_default();
+            let error = if option.awaits_vms() {
+                "The cluster lists no VMs. Enter them under Sizing."
+            } else {
+                error
+            };
             request.ok_or_else(|| error.to_owned())
         };
         let today = today_inputs(options, inventory).filter(|_| has_today).map(|inputs| {
@@ -102,9 +107,16 @@ impl Column {
 }
 
 /// The inputs for the present hosts, if all options use the VMs of one cluster that has some.
+/// Entered VMs belong to the open cluster if it has none.
 pub fn today_inputs(options: &[SizingInputs], inventory: &Inventory) -> Option<SizingInputs> {
-    let [plan] = <[_; 1]>::try_from(options.first()?.plans(inventory)).ok()?;
-    let is_shared = options.iter().all(|other| other.plans(inventory) == [plan.clone()]);
+    let plans = |option: &SizingInputs| match inventory.cluster_without_vms() {
+        Some(plan) if !option.source.is_inventory() && option.shares_inputs_with(&options[0]) => {
+            vec![plan.clone()]
+        }
+        _ => option.plans(inventory),
+    };
+    let [plan] = <[_; 1]>::try_from(plans(options.first()?)).ok()?;
+    let is_shared = options.iter().all(|other| plans(other) == [plan.clone()]);
     let mut inputs = options[0].for_today(&plan);
     // Where the sizing edits the plan's target, any other target belongs to its option.
     if inventory.owner.is_some() && host_target(&plan).is_some()

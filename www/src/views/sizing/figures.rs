@@ -1,7 +1,10 @@
 //! The cells that compare the options, in the sizing and in the reports.
 
 use headroom::base::words::capitalized;
-use headroom_text::report::sizing::options::{COST, FAILURES, HOSTS, LABELS, MEMORY, SharedTerms};
+use headroom_text::report::sizing::options::{
+    COST, CPU, FAILURES, HEADROOM, HOSTS, LABELS, MARGINS, MEMORY, OptionFigures, STORAGE,
+    SharedTerms, TARGET, WORKLOAD,
+};
 use yew::prelude::*;
 
 use super::columns::Column;
@@ -16,12 +19,58 @@ pub fn answers(columns: &[Column]) -> Vec<Named<'_>> {
     options.filter_map(|column| Some((column.name.clone(), column.sizing()?))).collect()
 }
 
+/// The rows that the sizing shows for every column.
+const MAIN_ROWS: [&str; 5] = [FAILURES, MEMORY, CPU, HEADROOM, STORAGE];
+/// The terms that it shows too, if the columns differ in them.
+const MAIN_TERMS: [&str; 3] = [WORKLOAD, TARGET, MARGINS];
+
+/// A selection of the rows.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Rows {
+    /// Those of a report.
+    All,
+    /// Those that decide between the options.
+    Main,
+    /// The rest, apart from the hosts.
+    Other,
+}
+
+impl Rows {
+    /// The label and the text of these rows in a column.
+    fn select<'a>(
+        self,
+        shared: &SharedTerms<'a>,
+        figures: &'a OptionFigures,
+    ) -> Vec<&'a (String, String)> {
+        let mut rows = Vec::from_iter(shared.rows(figures));
+        let is_main = |label: &str| MAIN_ROWS.contains(&label) || MAIN_TERMS.contains(&label);
+        match self {
+            Rows::All => {}
+            Rows::Main => {
+                rows.retain(|(label, _)| is_main(label) && label != STORAGE);
+                rows.extend(figures.terms.iter().find(|(label, _)| label == STORAGE));
+            }
+            Rows::Other => rows.retain(|(label, _)| !is_main(label) && label != HOSTS),
+        }
+        rows
+    }
+
+    /// The labels of those that every result has.
+    fn labels(self) -> &'static [&'static str] {
+        match self {
+            Rows::All => &LABELS,
+            Rows::Main => &MAIN_ROWS,
+            Rows::Other => &[],
+        }
+    }
+}
+
 /// What a view adds to the figures of a column.
 #[derive(Default)]
 pub struct Frame {
     pub header: Html,
-    /// The labeled inputs above the cost.
-    pub prices: Vec<(String, Html)>,
+    /// The input beside the cost.
+    pub price: Option<Html>,
     /// A labeled cell at the end.
     pub last: Option<(String, Html)>,
 }
@@ -31,41 +80,47 @@ pub fn shared_terms(columns: &[Column]) -> SharedTerms<'_> {
     SharedTerms::new(columns.iter().filter_map(|column| Some(&column.settled()?.overview)))
 }
 
-/// Those terms as sentences.
-pub fn conditions(columns: &[Column]) -> String {
-    let mut counts = columns.iter().filter_map(|column| column.settled()?.purchase.as_ref());
-    let has_margin = counts.any(|count| count.bare_minimum < count.hosts);
-    shared_terms(columns).conditions()
-        + if has_margin { " Calculated counts use default margins." } else { "" }
+/// The hosts of a column, as in `4 × 768 GiB, 48 cores`.
+pub fn hosts(column: &Column) -> String {
+    let mut rows = column.sizing().into_iter().flat_map(|answer| &answer.overview.rows);
+    rows.find(|(label, _)| label == HOSTS).map(|(_, text)| text.clone()).unwrap_or_default()
 }
 
 /// The table.
-pub fn table(columns: &[Column], frame: &dyn Fn(&Column) -> Frame) -> Html {
+pub fn table(columns: &[Column], rows: Rows, frame: &dyn Fn(&Column) -> Frame) -> Html {
     let figures = columns.iter().filter_map(|column| Some(&column.sizing()?.overview));
     let remaining = figures.filter_map(|figures| figures.load.as_ref());
     let scale =
         remaining.map(|load| load.sum.remaining().max(load.sum.needed()).kib()).fold(1, u64::max);
-    let (cheapest, names_subject) = (cheapest(columns), names_subject(columns));
-    let shared = shared_terms(columns);
+    let (cheapest, shared) = (cheapest(columns), shared_terms(columns));
+    let names_subject = rows != Rows::Other && names_subject(columns);
     let cells = columns.iter().map(|column| {
-        let Frame { header, prices: mut footer, last } = frame(column);
+        let Frame { header, price, last } = frame(column);
         let mut values = Vec::new();
         if let Some(answer) = column.sizing() {
             values.extend(names_subject.then(|| ("VMs".to_owned(), html! { subject(column, answer) })));
-            let rows = shared.rows(&answer.overview);
-            values.extend(rows.map(|(label, text)| (label.clone(), cell(answer, label, text, scale))));
-            let is_cheapest = cheapest.is_some() && column.position == cheapest;
-            footer.extend(answer.overview.cost_text.iter().map(|text| {
-                (COST.to_owned(), html! { <>{ text }if is_cheapest { { " " }<span class="pill info">{ "Cheapest that passes" }</span> }</> })
-            }));
+            let selected = rows.select(&shared, &answer.overview).into_iter();
+            values.extend(selected.map(|(label, text)| (label.clone(), cell(answer, label, text, scale))));
         } else if column.is_pending() {
             // The rows keep their place while they are calculated.
-            values.extend(LABELS.map(|label| (label.to_owned(), placeholder(column, label))));
+            values.extend(rows.labels().iter().map(|label| ((*label).to_owned(), placeholder(column, label))));
+        } else if let Some(refusal) = column.refusal().filter(|_| rows == Rows::Main) {
+            values.push((FAILURES.to_owned(), html! { <><p class="sizing-status"><b>{ "No result" }</b></p><p class="sizing-reason">{ refusal }</p></> }));
         }
-        footer.extend(last);
-        Cells { header, values, footer, is_pending: column.is_pending() }
+        let is_cheapest = cheapest.is_some() && column.position == cheapest;
+        let cost = cost(column, price, is_cheapest).filter(|_| rows != Rows::Other);
+        Cells { header, values, footer: cost.into_iter().chain(last).collect(), is_pending: column.is_pending() }
     });
     comparison::tables("Result", &Vec::from_iter(cells))
+}
+
+/// The labeled cell with the input for the price, and the cost.
+fn cost(column: &Column, price: Option<Html>, is_cheapest: bool) -> Option<(String, Html)> {
+    let text = column.sizing().and_then(|answer| answer.overview.cost_text.clone());
+    (price.is_some() || text.is_some()).then(|| {
+        let pill = is_cheapest.then(|| html! { <>{ " " }<span class="pill info">{ "Cheapest that passes" }</span></> });
+        (COST.to_owned(), html! { <div class="sizing-cost">{ for price }<p><b>{ for text }</b>{ for pill }</p></div> })
+    })
 }
 
 /// The settings with which hosts were counted, with a column for each such option.
@@ -87,15 +142,21 @@ pub fn settings_table(columns: &[Column]) -> Html {
 fn cell(answer: &SizingAnswer, label: &str, text: &str, scale: u64) -> Html {
     let (text, figures) = (text.to_owned(), &answer.overview);
     match (label, &figures.load) {
-        (HOSTS, _) => {
-            let reasons = answer.purchase.as_ref().map(|count| {
-                html! { <small>{ &answer.reason }<br />{ format!("Without margins: {}", count.bare_minimum) }</small> }
-            });
-            html! { <><b>{ text }</b>{ for reasons }</> }
+        (FAILURES, _) => {
+            let counts =
+                answer.purchase.as_ref().and_then(|purchase| purchase.both_counts.as_ref());
+            html! {
+                <>
+                    <p class="sizing-status"><b class={figures.status.tone().key()}>{ &figures.label }{ ":" }</b>{ " " }{ text }</p>
+                    <p class={classes!("sizing-reason", answer.purchase.is_some().then_some("is-counted"))}>
+                        { &figures.reason }{ for counts.map(|text| format!(" {text}")) }
+                    </p>
+                </>
+            }
         }
-        (FAILURES, _) => html! {
-            <p class="sizing-status"><b class={figures.status.tone().key()}>{ &figures.label }{ ":" }</b>{ " " }{ text }</p>
-        },
+        (HEADROOM, _) => {
+            html! { <>{ text }if let Some(note) = &figures.headroom_note { <small>{ note }</small> }</> }
+        }
         (MEMORY, Some(load)) => html! { <>{ memory_bar(load, scale) }{ text }</> },
         _ => html! { text },
     }
@@ -106,8 +167,9 @@ fn placeholder(column: &Column, label: &str) -> Html {
     let is_sized =
         column.request.as_ref().is_ok_and(|request| matches!(request.hosts, Hosts::New { .. }));
     match label {
-        HOSTS => html! { <><b>{ "…" }</b>if is_sized { <small><br />{ "\u{a0}" }</small> }</> },
-        FAILURES => html! { <p class="sizing-status">{ "…" }</p> },
+        FAILURES => {
+            html! { <><p class="sizing-status">{ "…" }</p><p class={classes!("sizing-reason", is_sized.then_some("is-counted"))} /></> }
+        }
         _ => html! { "…" },
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! The form does not store the inputs. Each edit emits a patch of `SizingInputs`, whose
 //! texts the `request` module validates. An optional input is named by its URL parameter, and an
-//! empty text selects its default. Numeric inputs appear in the order of `SPECS`.
+//! empty text selects its default.
 
 use headroom::base::words::{counted, vms};
 use headroom::model::{Plan, Protection};
@@ -10,17 +10,16 @@ use headroom::settings::choices::Choice;
 use headroom::sizing::{HYPERCONVERGED, STORAGE_KINDS};
 use yew::prelude::*;
 
-use super::group::Group;
+use super::folded::{FoldedInput, Part, fold};
 use super::inventory::Inventory;
-use super::numbers::{NumberSpec, SPECS, input_id};
+use super::numbers::{SPECS, input_id};
 use super::option_inputs::{OptionInputs, select};
 use super::request::{DEFAULT_STORAGE, SizingInputs, VmSource, id, param};
 use super::store;
 use crate::kit::inputs::{FormErrors, TextInput};
-use crate::kit::{Segment, patches, segmented, sends};
+use crate::kit::patches;
 use crate::requests::size::NumericInput;
 use crate::shared::Shared;
-use crate::state::sizing::host_target;
 use crate::state::{Action, Patch};
 use crate::views::start::vm_rows;
 
@@ -66,14 +65,16 @@ impl<'a> SizingForm<'a> {
         }
     }
 
-    /// Renders the card, with or without the section for the VMs.
-    pub fn card(&self, has_vms: bool) -> Html {
+    /// Renders the row of inputs, the fold with these core prices, and the entries for the VMs.
+    pub fn html(&self, core_prices: Vec<FoldedInput>) -> Html {
         html! {
-            <section class="card stack sizing-inputs" aria-label="Inputs">
-                if has_vms { { self.vms() } }
-                { self.target() }{ self.number_inputs(&[NumericInput::Ratio]) }{ self.storage() }{ self.growth() }
-                <div>{ self.storage_details() }{ self.margins() }{ self.licenses() }</div>
-            </section>
+            <div class="sizing-inputs" role="group" aria-label="Inputs for all columns">
+                <div class="sizing-shared">
+                    { self.source() }{ self.growth() }{ self.target() }{ self.storage() }
+                    { fold("Margins, drives and licenses", &self.folded_parts(core_prices)) }
+                </div>
+                { self.vms() }
+            </div>
         }
     }
 
@@ -84,72 +85,74 @@ impl<'a> SizingForm<'a> {
         patches(&self.onchange, change)
     }
 
-    /// One button of a segmented control, which applies `change` when clicked.
-    fn segment(
-        &self,
-        label: &str,
-        is_selected: bool,
-        change: impl Fn(&mut SizingInputs) + 'static,
-    ) -> Segment {
-        Segment {
-            label: html! { label.to_owned() },
-            is_selected,
-            onclick: self.edit(move |inputs, _| change(inputs)),
-        }
-    }
-
-    /// A labeled segmented control, with the error of the input `id`.
-    fn choice(
-        &self,
-        id: &str,
-        label: &'static str,
-        segments: impl IntoIterator<Item = Segment>,
-    ) -> Html {
-        html! { <div><span class="label">{ label }</span>{ segmented(label, segments) }{ self.errors.message(id) }</div> }
-    }
-
     /// Returns a callback that sets the optional input `name`.
     fn setter(&self, name: &str) -> Callback<String> {
         let name = name.to_owned();
         self.edit(move |inputs, text| inputs.set(&name, text))
     }
 
-    fn number_input(&self, spec: &NumberSpec) -> Html {
-        let (id, name, label) = (input_id(spec.param), spec.param, spec.label);
-        let input = TextInput::new(&id, label, self.inputs.get(name), self.setter(name));
-        input.unit(spec.unit()).placeholder(spec.placeholder).labeled(&self.errors)
-    }
-
-    /// Renders the inputs for those `numbers` that apply to some option.
-    fn number_inputs(&self, numbers: &[NumericInput]) -> Html {
+    /// The inputs for those `numbers` that apply to some option.
+    fn numbers(&self, numbers: &[NumericInput]) -> Vec<FoldedInput> {
         let is_used = |number| {
             self.inputs.uses(number) || self.options.iter().any(|option| option.inputs.uses(number))
         };
         let specs =
-            SPECS.iter().filter(|spec| numbers.contains(&spec.number) && is_used(spec.number));
-        specs.map(|spec| self.number_input(spec)).collect()
+            numbers.iter().filter_map(|number| SPECS.iter().find(|spec| spec.number == *number));
+        let inputs = specs.filter(|spec| is_used(spec.number)).map(|spec| {
+            let (id, name) = (input_id(spec.param), spec.param);
+            let input = TextInput::new(&id, spec.label, self.inputs.get(name), self.setter(name));
+            FoldedInput::text(input.unit(spec.unit()).placeholder(spec.placeholder), &self.errors)
+        });
+        inputs.collect()
     }
 
-    fn has_any_value(&self, numbers: &[NumericInput]) -> bool {
-        SPECS
-            .iter()
-            .any(|spec| numbers.contains(&spec.number) && !self.inputs.get(spec.param).is_empty())
+    /// An optional input with a list. Each choice is a key and a label.
+    fn choice(&self, name: &str, label: &'static str, choices: &[(&str, &str)]) -> FoldedInput {
+        let (id, value) = (input_id(name), self.inputs.get(name));
+        let chosen = choices.iter().find(|(key, _)| *key == value);
+        let all = [("", "Default")].into_iter().chain(choices.iter().copied());
+        FoldedInput {
+            html: select(&id, (label, "label"), all, value, &self.setter(name), &self.errors),
+            change: chosen.map(|(_, text)| format!("{label}: {text}")),
+            is_invalid: self.errors.get(&id).is_some(),
+        }
     }
 
-    /// Renders a `<select>`. Each option is a key and a label.
-    fn select<'o>(
-        &self,
-        name: &str,
-        label: &'static str,
-        options: impl IntoIterator<Item = (&'o str, &'o str)>,
-        value: &str,
-        onchange: &Callback<String>,
-    ) -> Html {
-        select(&input_id(name), (label, "label"), options, value, onchange, &self.errors)
+    /// Renders the choice of where the VMs come from. A source that has no VMs yet is only shown.
+    fn source(&self) -> Html {
+        let cluster =
+            self.inventory.cluster.as_ref().map(|_| ("cluster", "This cluster", VmSource::Cluster));
+        let fleet = self.inventory.fleet.first().map(|_| ("fleet", "Clusters", VmSource::Fleet));
+        let entered =
+            [("rows", "VM sizes", VmSource::Rows), ("totals", "Totals", VmSource::Totals)];
+        let sources = Vec::from_iter(cluster.into_iter().chain(fleet).chain(entered));
+        let is_unknown = self.inputs.url_errors.get(id::SOURCE).is_some();
+        let shown = self.viewed_source.or((!is_unknown).then_some(self.inputs.source));
+        let value =
+            sources.iter().find(|(.., source)| Some(*source) == shown).map_or("", |(key, ..)| key);
+        let choices = Vec::from_iter(sources.iter().map(|&(key, _, source)| {
+            (key, source, self.inputs.has_vms_in(source, self.inventory))
+        }));
+        let (viewed, dispatch, selected) =
+            (self.viewed_source.setter(), self.dispatch.clone(), self.selected);
+        let onchange = Callback::from(move |chosen: String| {
+            let Some(&(_, source, has_vms)) = choices.iter().find(|(key, ..)| *key == chosen)
+            else {
+                return;
+            };
+            viewed.set((!has_vms).then_some(source));
+            if has_vms {
+                dispatch.emit(store::edit_shared(selected, move |option, inventory| {
+                    option.select_source(source, inventory)
+                }));
+            }
+        });
+        let labels = sources.iter().map(|&(key, label, _)| (key, label));
+        select(id::SOURCE, ("VMs", "label"), labels, value, &onchange, &self.errors)
     }
 
-    /// Renders the choice of the VM source, and the inputs of that source.
-    pub fn vms(&self) -> Html {
+    /// Renders the inputs of the shown source.
+    fn vms(&self) -> Html {
         let Some(source) = *self.viewed_source else { return self.vm_inputs() };
         let (mut inputs, selected) = (self.inputs.clone(), self.selected);
         inputs.select_source(source, self.inventory);
@@ -165,61 +168,30 @@ impl<'a> SizingForm<'a> {
         SizingForm { inputs: &inputs, options: Vec::new(), onchange, ..self.clone() }.vm_inputs()
     }
 
-    /// The button for a source. One that has no VMs yet is only shown.
-    fn source_segment(&self, label: &str, source: VmSource) -> Segment {
-        let is_selected = self.inputs.source == source;
-        let is_look =
-            !self.inputs.has_vms_in(source, self.inventory) || *self.viewed_source == Some(source);
-        let select = store::edit_shared(self.selected, move |option, inventory| {
-            option.select_source(source, inventory)
-        });
-        let (viewed, dispatch) = (self.viewed_source.setter(), self.dispatch.clone());
-        let onclick = Callback::from(move |_| {
-            viewed.set(is_look.then_some(source));
-            if !is_look {
-                dispatch.emit(select.clone());
-            }
-        });
-        Segment { label: html! { label.to_owned() }, is_selected, onclick }
-    }
-
     fn vm_inputs(&self) -> Html {
         use NumericInput::{TotalDisk, TotalLoad, TotalMemory, TotalVcpus, TotalVms};
         let inputs = self.inputs;
-        let segment = |(label, source)| self.source_segment(label, source);
-        let cluster = self.inventory.cluster.as_ref().map(|_| ("This cluster", VmSource::Cluster));
-        let fleet = self.inventory.fleet.first().map(|_| ("Clusters", VmSource::Fleet));
-        let sources = cluster
-            .into_iter()
-            .chain(fleet)
-            .chain([("VM sizes", VmSource::Rows), ("Totals", VmSource::Totals)]);
-        let is_sample = inputs.source == VmSource::Rows && vm_rows::has_examples(&inputs.rows);
-        let exclude = TextInput::new(
-            "sizing-exclude",
-            "Exclude VMs by name",
-            inputs.get(param::EXCLUDE),
-            self.setter(param::EXCLUDE),
-        );
+        // The heading already asks for the VMs.
+        let errors = if inputs.awaits_vms() { &FormErrors::default() } else { &self.errors };
+        let totals = self.numbers(&[TotalVms, TotalVcpus, TotalMemory, TotalDisk, TotalLoad]);
+        let note = if self.viewed_source.is_some() && self.inventory.cluster_without_vms().is_none()
+        {
+            "These values apply once you change one."
+        } else if inputs.source == VmSource::Rows && vm_rows::has_examples(&inputs.rows) {
+            "These VMs are an example. Replace them with your own."
+        } else {
+            ""
+        };
         html! {
-            <div class="sizing-vms">
-                <span class="label">{ "VMs" }if is_sample { <span class="soft">{ " (with example values)" }</span> }</span>
-                { segmented("VMs", sources.map(segment)) }
-                { self.errors.message(id::SOURCE) }
-                if inputs.source == VmSource::Fleet {
-                    { self.clusters() }
-                }
-                if inputs.source == VmSource::Rows {
-                    { vm_rows::VMS.table(&inputs.rows, &self.errors, &self.edit(|inputs, rows: Patch<_>| rows.apply(&mut inputs.rows)), self.dispatch) }
-                }
-                <div class="sizing-fields">
-                    if inputs.source.is_inventory() {
-                        { exclude.for_text().placeholder("Such as test-*, old-db").labeled(&self.errors) }
-                    } else {
-                        { self.number_inputs(&[TotalVms, TotalVcpus, TotalMemory, TotalDisk, TotalLoad]) }
+            if inputs.source != VmSource::Cluster {
+                <div class="sizing-vms">
+                    if inputs.source == VmSource::Fleet { { self.clusters() } }
+                    if inputs.source == VmSource::Rows {
+                        { vm_rows::VMS.table(&inputs.rows, errors, &self.edit(|inputs, rows: Patch<_>| rows.apply(&mut inputs.rows)), self.dispatch) }
                     }
+                    <div class="sizing-totals">{ for totals.into_iter().map(|input| input.html) }<small>{ note }</small></div>
                 </div>
-                <small>if self.viewed_source.is_some() { { "These values apply once you change one." } }</small>
-            </div>
+            }
         }
     }
 
@@ -256,96 +228,94 @@ impl<'a> SizingForm<'a> {
             "" => Some(self.inputs.plan_target(self.inventory)),
             own => own.parse().ok().filter(|_| self.errors.get(id::FAILURES).is_none()),
         };
-        let segment = |failures: u32| {
-            let label = match failures {
-                0 => "None".to_owned(),
-                _ => counted(failures.into(), "host", "hosts"),
-            };
-            let onclick = sends(self.dispatch, store::set_target(self.selected, failures));
-            Segment { label: html! { label }, is_selected: chosen == Some(failures), onclick }
-        };
-        // The last button is 3, or a higher target from the URL or the open clusters.
-        let choices = [0, 1, 2, chosen.unwrap_or_default().max(3)];
-        let owner = self.inventory.owner.as_ref();
-        let edits_cluster =
-            owner.is_some_and(|plan| plan.host_count() > 0 && host_target(plan).is_some());
-        html! {
-            <>
-                { self.choice(id::FAILURES, "Must survive the failure of", choices.map(segment)) }
-                if edits_cluster { <small>{ "This also sets the target of today's cluster." }</small> }
-            </>
-        }
+        // The address or the open clusters may have a higher target.
+        let targets = (0..=3).chain(chosen.filter(|failures| *failures > 3));
+        let choices = Vec::from_iter(targets.map(|failures: u32| match failures {
+            0 => ("0".to_owned(), "No failure".to_owned()),
+            _ => (failures.to_string(), counted(failures.into(), "host failure", "host failures")),
+        }));
+        let (selected, dispatch) = (self.selected, self.dispatch.clone());
+        let onchange = Callback::from(move |key: String| {
+            if let Ok(failures) = key.parse() {
+                dispatch.emit(store::set_target(selected, failures));
+            }
+        });
+        let value = chosen.map(|failures| failures.to_string()).unwrap_or_default();
+        let choices = choices.iter().map(|(key, label)| (key.as_str(), label.as_str()));
+        select(id::FAILURES, ("Must survive", "label"), choices, &value, &onchange, &self.errors)
     }
 
     fn storage(&self) -> Html {
-        let segment = |(label, key): (&str, &'static str)| {
-            self.segment(label, self.inputs.storage == key, move |inputs| {
-                key.clone_into(&mut inputs.storage)
-            })
-        };
-        let choices = [("Default", DEFAULT_STORAGE), ("Hyperconverged", HYPERCONVERGED)];
-        let hint = match self.inputs.storage.as_str() {
-            HYPERCONVERGED => "Ceph, vSAN or Storage Spaces Direct, where the platform has one.",
-            DEFAULT_STORAGE => {
-                "A SAN or NAS, unless you enter drives, or the platform or this cluster uses them."
-            }
-            _ => "The type is selected under Storage details.",
-        };
-        html! {
-            <div class="sizing-storage">
-                { self.choice(id::STORAGE, "Storage", choices.map(segment)) }<small>{ hint }</small>
-                <div class="sizing-fields">{ self.number_inputs(&[NumericInput::Drives, NumericInput::DriveSize]) }</div>
-            </div>
-        }
-    }
-
-    fn storage_details(&self) -> Html {
-        let (inputs, numbers) =
-            (self.inputs, [NumericInput::Reduction, NumericInput::StorageTarget]);
+        let has_storage = self.inputs.has_own_hosts()
+            && self.inputs.plans(self.inventory).iter().all(|plan| plan.host_count() > 0);
+        let default = if has_storage { "As today" } else { "Platform default" };
         let kinds = STORAGE_KINDS.iter().map(|kind| (kind.word().key, kind.word().label));
-        let protections = Protection::ALL
-            .iter()
-            .map(|protection| (protection.word().key, protection.word().label));
-        let is_used = self.has_any_value(&numbers)
-            || kinds.clone().any(|(key, _)| key == inputs.storage)
-            || [param::PROTECTION, param::DISK_SPACE]
-                .iter()
-                .any(|name| !inputs.get(name).is_empty());
-        let kinds = [(DEFAULT_STORAGE, "Default"), (HYPERCONVERGED, "Hyperconverged")]
+        let choices = [(DEFAULT_STORAGE, default), (HYPERCONVERGED, "Hyperconverged")]
             .into_iter()
             .chain(kinds);
-        let optional_select = |name, label, mut options: Vec<_>| {
-            options.insert(0, ("", "Default"));
-            self.select(name, label, options, inputs.get(name), &self.setter(name))
-        };
-        html! {
-            <Group title="Storage details" {is_used}>
-                { self.select("type", "Storage type", kinds, &inputs.storage, &self.edit(|inputs, key| inputs.storage = key)) }
-                { optional_select(param::PROTECTION, "Data protection", protections.collect()) }
-                { self.number_inputs(&numbers) }
-                { optional_select(param::DISK_SPACE, "Disk space", vec![("used", "Used"), ("provisioned", "Provisioned")]) }
-            </Group>
-        }
+        let onchange = self.edit(|inputs, key| inputs.storage = key);
+        select(
+            id::STORAGE,
+            ("Storage", "label"),
+            choices,
+            &self.inputs.storage,
+            &onchange,
+            &self.errors,
+        )
     }
 
-    fn margins(&self) -> Html {
-        use NumericInput::{
-            Clock, CpuTarget, HostReserve, MaxUtilization, MemoryTarget, MinHosts, ReservedCores,
-        };
-        let numbers =
-            [Clock, ReservedCores, CpuTarget, MemoryTarget, HostReserve, MaxUtilization, MinHosts];
-        html! {
-            <Group title="CPU and margins" is_used={self.has_any_value(&numbers)}>
-                { self.number_inputs(&numbers) }
-                <small>{ "Targets are averages after the failures. A default only finds a count, and your values apply to every column." }</small>
-            </Group>
-        }
-    }
-
-    fn licenses(&self) -> Html {
-        let numbers = [NumericInput::LicenseYears];
-        let is_used = self.has_any_value(&numbers) || !self.inputs.core_price().is_empty();
-        html! { <Group title="Licenses" {is_used}>{ self.number_inputs(&numbers) }</Group> }
+    fn folded_parts(&self, mut core_prices: Vec<FoldedInput>) -> [Part; 4] {
+        use NumericInput::*;
+        let margins = [
+            MemoryTarget,
+            MaxUtilization,
+            HostReserve,
+            Ratio,
+            CpuTarget,
+            ReservedCores,
+            Clock,
+            MinHosts,
+        ];
+        let protections =
+            Vec::from_iter(Protection::ALL.iter().map(|kind| (kind.word().key, kind.word().label)));
+        let mut drives = self.numbers(&[Drives, DriveSize, Reduction, StorageTarget]);
+        drives.push(self.choice(param::PROTECTION, "Data protection", &protections));
+        drives.push(self.choice(
+            param::DISK_SPACE,
+            "Disk space",
+            &[("used", "Used"), ("provisioned", "Provisioned")],
+        ));
+        core_prices.extend(self.numbers(&[LicenseYears]));
+        let exclude = self.inputs.source.is_inventory().then(|| {
+            let (text, oninput) = (self.inputs.get(param::EXCLUDE), self.setter(param::EXCLUDE));
+            let input = TextInput::new("sizing-exclude", "Exclude VMs by name", text, oninput);
+            FoldedInput::text(input.for_text().placeholder("Such as test-*, old-db"), &self.errors)
+        });
+        [
+            Part {
+                title: "Margins",
+                hint: "Headroom uses its default margins only to calculate a number of hosts. A value \
+                       that you enter applies to every column. Targets are averages over the hosts \
+                       that remain after the failures.",
+                inputs: self.numbers(&margins),
+            },
+            Part {
+                title: "Drives",
+                hint: "If you enter drives or a data protection, the options store the disks on their \
+                       hosts. Without a drive size, each option says how much space to buy.",
+                inputs: drives,
+            },
+            Part {
+                title: "Licenses",
+                hint: "The cost includes the licenses for all cores.",
+                inputs: core_prices,
+            },
+            Part {
+                title: "VMs to leave out",
+                hint: "Separate the names with commas. A * stands for any text.",
+                inputs: Vec::from_iter(exclude),
+            },
+        ]
     }
 
     fn growth(&self) -> Html {
@@ -362,7 +332,7 @@ impl<'a> SizingForm<'a> {
             &inputs.years,
             self.edit(|inputs, text| inputs.years = text),
         );
-        html! { <div class="entries">{ growth.unit("%").placeholder("0").labeled(errors) }{ years.labeled(errors) }</div> }
+        html! { <>{ growth.unit("%").placeholder("0").labeled(errors) }{ years.labeled(errors) }</> }
     }
 }
 

@@ -6,12 +6,15 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct GroupProps {
     pub title: &'static str,
-    /// Whether an input has a value.
+    /// Whether an input needs to be seen.
     pub is_used: bool,
+    /// A line below the title.
+    #[prop_or_default]
+    pub note: Option<String>,
     pub children: Html,
 }
 
-/// The group opens once it has a value, and stays open while the user clears that value.
+/// The group opens once it is used, and stays open while the user clears that input.
 #[component]
 pub fn Group(props: &GroupProps) -> Html {
     let was_used = use_mut_ref(|| false);
@@ -19,7 +22,7 @@ pub fn Group(props: &GroupProps) -> Html {
     let open = *was_used.borrow();
     html! {
         <details class="sizing-group" {open}>
-            <summary>{ props.title }</summary>
+            <summary>{ props.title }if let Some(note) = &props.note { <small>{ note }</small> }</summary>
             <div class="sizing-fields">{ props.children.clone() }</div>
         </details>
     }

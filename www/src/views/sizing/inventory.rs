@@ -50,6 +50,11 @@ impl Inventory {
         self.owner.as_ref().filter(|plan| vm_rows::are_whole_plan(plan)).map(|plan| &plan.vms[..])
     }
 
+    /// The open cluster, if it has hosts but no VMs. The sizing then asks for them.
+    pub fn cluster_without_vms(&self) -> Option<&Shared<Plan>> {
+        self.owner.as_ref().filter(|plan| plan.host_count() > 0 && plan.vms.is_empty())
+    }
+
     /// The positions of the clusters in `fleet`.
     pub fn cluster_numbers(&self) -> Vec<usize> {
         self.fleet.iter().map(|(number, _)| *number).collect()

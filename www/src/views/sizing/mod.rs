@@ -3,7 +3,10 @@
 
 mod columns;
 mod comparison;
+mod default_host;
+mod details;
 mod figures;
+mod folded;
 mod form;
 mod group;
 mod host_file;
@@ -13,7 +16,6 @@ mod jobs;
 mod numbers;
 mod option_inputs;
 mod option_tables;
-mod reasons;
 mod request;
 mod results;
 mod store;
@@ -26,8 +28,10 @@ use crate::kit::{Icon, sends};
 use crate::state::Action;
 pub use columns::{Column, use_results};
 use figures::Frame;
+use folded::FoldedInput;
 use form::SizingForm;
 pub use group::Group;
+use host_source::HostSource;
 pub use inventory::Inventory;
 use option_inputs::OptionInputs;
 pub use option_tables::{
@@ -66,9 +70,6 @@ fn Sizing(props: &SizingProps) -> Html {
     // Saved options may differ in their VMs and margins. The form edits those of one, and of its equals.
     let chosen = use_state(|| usize::MAX);
     let selected = (*chosen).min(options.len() - 1);
-    let shows_reasons = use_mut_ref(|| false);
-    // The reasons wait for every result, so that a late one does not shift the others.
-    *shows_reasons.borrow_mut() |= !columns.iter().any(Column::is_pending);
 
     let errors = Vec::from_iter(
         (0..).zip(options).map(|(position, option)| option.request(inventory, position).1),
@@ -83,24 +84,27 @@ fn Sizing(props: &SizingProps) -> Html {
     let viewed_source = use_state(|| None);
     let form = SizingForm::new(&own_inputs, selected, viewed_source);
     let frame = |column: &Column| {
-        let Some(position) = column.position else { return today_frame(props, column) };
+        let Some(position) = column.position else { return today_frame(column) };
         let (chosen, inputs) = (chosen.setter(), &own_inputs[position]);
         let has_own_inputs = !options[position].shares_inputs_with(&options[selected]);
         let choose = has_own_inputs.then(|| Callback::from(move |_| chosen.set(position)));
         let header = option_header(props, column, inputs, choose);
-        Frame { header, prices: inputs.prices(&column.name), last: None }
+        Frame { header, price: inputs.host_price(&column.name), last: None }
     };
-    // Without a cluster, the VMs are the first input.
-    let starts_with_vms = inventory.cluster.is_none() && inventory.fleet.is_empty();
+    let core_prices = columns.iter().filter_map(|column| match column.position {
+        Some(position) => Some(own_inputs[position].core_price(&column.name)),
+        None => today_price(props),
+    });
+    let awaits_vms = options.iter().all(SizingInputs::awaits_vms);
     // An undo step ends when the user leaves a field, or makes a choice in a list or a checkbox.
     html! {
         <div class="stack sizing" onfocusout={sends(dispatch, Action::EndTyping)} onchange={sends(dispatch, Action::EndTyping)}>
-            <div>if starts_with_vms { <section class="card sizing-inputs is-first" aria-label="VMs">{ form.vms() }</section> }</div>
-            { results::card(&columns, &frame, actions(props), dispatch) }
-            <div class="calc">
-                { form.card(!starts_with_vms) }
-                if *shows_reasons.borrow() { { reasons::cards(&columns) } }
-            </div>
+            <section class="card sizing-options" aria-label="Options">
+                <div class="sizing-line">{ results::heading(&columns, awaits_vms) }{ actions(props) }</div>
+                { form.html(core_prices.collect()) }
+                <div>{ results::table(&columns, &frame, dispatch) }</div>
+                { details::fold(&columns) }
+            </section>
             <>{ jobs }</>
         </div>
     }
@@ -117,17 +121,26 @@ fn actions(props: &SizingProps) -> Html {
     }
 }
 
-/// The name of the present cluster, and the price of its licenses.
-fn today_frame(props: &SizingProps, column: &Column) -> Frame {
+/// The name, the hosts and the platform of the present cluster.
+fn today_frame(column: &Column) -> Frame {
+    let header = html! {
+        <>
+            <p class="sizing-name">{ &column.name }</p>
+            <p class="soft sizing-hosts">{ figures::hosts(column) }</p>
+            <p class="soft">{ for column.sizing().map(|answer| &answer.title) }</p>
+        </>
+    };
+    Frame { header, ..Frame::default() }
+}
+
+/// The input for the price of its licenses.
+fn today_price(props: &SizingProps) -> Option<FoldedInput> {
     let SizingProps { options, inventory, dispatch, .. } = props;
-    let prices = columns::today_inputs(options, inventory).map(|inputs| {
-        // No option has this position, so the id is unique.
-        let position = options.len();
-        let errors = &inputs.request(inventory, position).1;
-        OptionInputs { position, inputs: &inputs, inventory, errors, dispatch }.today_prices()
-    });
-    let header = html! { <><p class="sizing-name">{ &column.name }</p><p class="soft">{ for column.sizing().map(|answer| &answer.title) }</p></> };
-    Frame { header, prices: prices.unwrap_or_default(), last: None }
+    let inputs = columns::today_inputs(options, inventory)?;
+    // No option has this position, so the id is unique.
+    let position = options.len();
+    let errors = &inputs.request(inventory, position).1;
+    Some(OptionInputs { position, inputs: &inputs, inventory, errors, dispatch }.today_price())
 }
 
 /// The name and the inputs of an option. `choose` shows its VMs and margins, if the form has others.
@@ -143,6 +156,10 @@ fn option_header(
             options.remove(position);
         }
     });
+    let answer = column.sizing();
+    // On the screen, the inputs already show the size of new hosts in one cluster.
+    let is_typed = inputs.inputs.hosts == HostSource::New
+        && answer.is_none_or(|answer| answer.clusters.len() < 2);
     html! {
         <div class="sizing-option" role="group" aria-label={column.name.clone()}>
             <p class="sizing-name">
@@ -151,7 +168,8 @@ fn option_header(
                     <button type="button" class="plain no-print" aria-label={format!("Remove {}", column.name)} onclick={sends(&props.dispatch, remove)}>{ "Remove" }</button>
                 }
             </p>
-            { inputs.html() }
+            { inputs.html(answer.and_then(|answer| Some(answer.purchase.as_ref()?.hosts))) }
+            <p class={classes!("soft", "sizing-hosts", is_typed.then_some("print-only"))}>{ figures::hosts(column) }</p>
             if let Some(onclick) = choose {
                 <button type="button" class="plain no-print" {onclick}>{ "Show its own VMs and margins" }</button>
             }

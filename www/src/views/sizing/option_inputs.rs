@@ -1,9 +1,10 @@
-//! The inputs in an option's column: its hosts, its platform and its prices.
+//! The inputs in an option's column: its hosts, its platform and its host price. Also its core price.
 
 use headroom::base::words::counted;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
+use super::folded::FoldedInput;
 use super::host_file::HostFile;
 use super::host_source::HostSource;
 use super::inventory::Inventory;
@@ -13,10 +14,6 @@ use super::store;
 use crate::kit::inputs::{FormErrors, TextInput};
 use crate::requests::size::NumericInput;
 use crate::state::Action;
-
-/// The label and the id of each price.
-const HOST_PRICE: [&str; 2] = ["Price per host", id::HOST_PRICE];
-const CORE_PRICE: [&str; 2] = ["Yearly price per core", id::CORE_PRICE];
 
 /// The state that the inputs of one option are rendered from.
 pub struct OptionInputs<'a> {
@@ -28,10 +25,10 @@ pub struct OptionInputs<'a> {
 }
 
 impl OptionInputs<'_> {
-    /// Renders the inputs.
-    pub fn html(&self) -> Html {
+    /// Renders the inputs. `counted` is the calculated number of hosts.
+    pub fn html(&self, counted: Option<u64>) -> Html {
         let details = match self.inputs.hosts {
-            HostSource::New => self.size(),
+            HostSource::New => self.size(counted),
             HostSource::Same | HostSource::Cluster(_) => Html::default(),
             HostSource::File => html! {
                 <HostFile has_file={!self.inputs.get(param::HOST_FILE).is_empty()} onchange={self.setter(param::HOST_FILE)} />
@@ -40,40 +37,46 @@ impl OptionInputs<'_> {
         html! { <>{ self.hosts() }<div>{ details }</div>{ self.platform() }</> }
     }
 
-    /// The labeled inputs for the prices of the option with this name.
-    pub fn prices(&self, column: &str) -> Vec<(String, Html)> {
-        let of_host = self.inputs.uses(NumericInput::HostPrice).then(|| {
-            let texts = [self.inputs.get(param::HOST_PRICE), ""];
-            self.price(HOST_PRICE, column, texts, self.setter(param::HOST_PRICE))
-        });
+    /// The input for the price of a host, if the option with this name buys hosts.
+    pub fn host_price(&self, column: &str) -> Option<Html> {
+        self.inputs.uses(NumericInput::HostPrice).then(|| {
+            let (id, label) = (self.id(id::HOST_PRICE), format!("Price per host, {}", column.to_lowercase()));
+            let input = TextInput::new(&id, &label, self.inputs.get(param::HOST_PRICE), self.setter(param::HOST_PRICE));
+            html! { <>{ input.placeholder("Price per host").in_row(self.errors) }{ self.errors.message(&id) }</> }
+        })
+    }
+
+    /// The input for the license price of the option with this name.
+    pub fn core_price(&self, column: &str) -> FoldedInput {
         let oninput =
             self.edit(|inputs, text| inputs.set(&core_price_param(&inputs.platform), text));
-        let of_core = self.price(CORE_PRICE, column, [self.inputs.core_price(), ""], oninput);
-        of_host.into_iter().chain([of_core]).collect()
+        self.core_price_input(column, [self.inputs.core_price(), ""], oninput)
     }
 
     /// The same for today's cluster, whose price is saved with every option.
-    pub fn today_prices(&self) -> Vec<(String, Html)> {
+    pub fn today_price(&self) -> FoldedInput {
         let oninput = self.dispatch.reform(|text: String| {
             store::edit(move |options, _| {
                 options.iter_mut().for_each(|option| option.set(param::TODAY_PRICE, text.clone()))
             })
         });
         let texts = [self.inputs.get(param::TODAY_PRICE), self.inputs.core_price()];
-        vec![self.price(CORE_PRICE, "Today", texts, oninput)]
+        self.core_price_input("Today", texts, oninput)
     }
 
-    fn price(
+    fn core_price_input(
         &self,
-        [label, id]: [&str; 2],
         column: &str,
         [text, default]: [&str; 2],
         oninput: Callback<String>,
-    ) -> (String, Html) {
-        let (id, full_label) = (self.id(id), format!("{label}, {}", column.to_lowercase()));
+    ) -> FoldedInput {
+        let (id, label) =
+            (self.id(id::CORE_PRICE), format!("Yearly price per core, {}", column.to_lowercase()));
         let placeholder = if default.is_empty() { "None" } else { default };
-        let input = TextInput::new(&id, &full_label, text, oninput).placeholder(placeholder);
-        (label.to_owned(), html! { <>{ input.in_row(self.errors) }{ self.errors.message(&id) }</> })
+        FoldedInput::text(
+            TextInput::new(&id, &label, text, oninput).placeholder(placeholder),
+            self.errors,
+        )
     }
 
     fn id(&self, id: &str) -> String {
@@ -102,7 +105,7 @@ impl OptionInputs<'_> {
     fn hosts(&self) -> Html {
         let key = |hosts: HostSource| hosts.key().unwrap_or_default();
         let mut choices = vec![(key(HostSource::New), "New hosts".to_owned())];
-        if self.inputs.source.is_inventory() || self.inputs.hosts == HostSource::Same {
+        if self.inputs.has_own_hosts() || self.inputs.hosts == HostSource::Same {
             choices.push((key(HostSource::Same), "The same hosts".to_owned()));
         }
         choices.extend(self.inventory.targets.iter().map(|(number, plan)| {
@@ -129,7 +132,8 @@ impl OptionInputs<'_> {
         )
     }
 
-    fn size(&self) -> Html {
+    fn size(&self, counted: Option<u64>) -> Html {
+        let auto = counted.map_or("Auto".to_owned(), |hosts| format!("Auto: {hosts}"));
         let ids = [id::COUNT, id::MEMORY, id::CORES].map(|id| self.id(id));
         let count = TextInput::new(
             &ids[0],
@@ -152,7 +156,7 @@ impl OptionInputs<'_> {
         html! {
             <>
                 <div class="sizing-size">
-                    { for [count.placeholder("Auto"), memory.unit("GiB"), cores].map(|input| input.without_error(self.errors)) }
+                    { for [count.placeholder(&auto), memory.unit("GiB"), cores].map(|input| input.without_error(self.errors)) }
                 </div>
                 <>{ for ids.iter().map(|id| self.errors.message(id)) }</>
             </>
@@ -160,9 +164,7 @@ impl OptionInputs<'_> {
     }
 
     fn platform(&self) -> Html {
-        let missing = self.inputs.platform.is_empty().then_some(("", "Select a platform"));
-        let choices =
-            missing.into_iter().chain(platform_choices().map(|(key, facts)| (key, facts.name)));
+        let choices = platform_choices().map(|(key, facts)| (key, facts.choice_label()));
         let onchange = self.edit(|inputs, key| inputs.platform = key);
         select(
             &self.id(id::PLATFORMS),
@@ -176,6 +178,7 @@ impl OptionInputs<'_> {
 }
 
 /// Renders a `<select>`. The label has its text and its class, and each option a key and a text.
+/// A value that is none of the keys appears as a request to choose.
 pub fn select<'o>(
     id: &str,
     (label, class): (&'static str, &'static str),
@@ -191,10 +194,14 @@ pub fn select<'o>(
         let selected = key == value;
         html! { <option key={format!("{key} {selected}")} value={key.to_owned()} {selected}>{ text.to_owned() }</option> }
     };
+    let options = Vec::from_iter(options);
+    let unknown = options.iter().all(|(key, _)| *key != value).then(|| {
+        html! { <option key="unknown" value="" selected=true disabled=true>{ "Select one" }</option> }
+    });
     html! {
         <div class="entry">
             <label {class} for={id.to_owned()}>{ label }</label>
-            <select id={id.to_owned()} {onchange} aria-describedby={errors.message_id(id)}>{ for options.into_iter().map(option) }</select>
+            <select id={id.to_owned()} {onchange} aria-describedby={errors.message_id(id)}>{ for unknown.into_iter().chain(options.into_iter().map(option)) }</select>
             { errors.message(id) }
         </div>
     }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::columns::{Column, use_results};
 use super::comparison;
-use super::figures::{self, Frame, answers};
+use super::figures::{self, Frame, Rows, answers};
 use super::inventory::Inventory;
 use super::request::SizingInputs;
 use super::store::{OPTION_KEY, options_in};
@@ -91,8 +91,8 @@ fn summary_sentence(option: &Column) -> Option<String> {
             format!("{name}: {hosts} for {} ({title}).", option.scope(MAX_NAMES))
         }
         None => {
-            let status = &answer.overview.label;
-            format!("{name}: {} ({title}). {status}: {}", answer.subject, answer.reason)
+            let (status, reason) = (&answer.overview.label, &answer.overview.reason);
+            format!("{name}: {} ({title}). {status}: {reason}", answer.subject)
         }
     })
 }
@@ -107,14 +107,15 @@ pub fn option_table(columns: &[Column], remove: &Callback<usize>) -> Html {
     };
     html! {
         <div class="card report-options">
+            { for columns.iter().filter_map(|column| column.sizing()?.heading.as_ref()).map(|text| html! { <p><b>{ text }{ "." }</b></p> }) }
             { for warnings.iter().map(|text| html! { <p class="sizing-warning"><b>{ "Warning: " }</b>{ text }</p> }) }
             if let Some(column) = columns.iter().find(|column| column.settled().is_some()) {
                 <p class="sizing-terms">
                     { shared.workload() }if !figures::names_subject(columns) { { format!(" ({})", column.scope(MAX_NAMES)) } }
-                    { ". " }{ figures::conditions(columns) }
+                    { ". " }{ shared.conditions() }
                 </p>
             }
-            { figures::table(columns, &|column| Frame { header: header(column, remove), ..Frame::default() }) }
+            { figures::table(columns, Rows::All, &|column| Frame { header: header(column, remove), ..Frame::default() }) }
             { comparison::lines(&answers) }
             { for columns.iter().filter_map(error) }
         </div>

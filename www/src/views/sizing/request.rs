@@ -14,8 +14,9 @@ use headroom::model::platform::Platform;
 use headroom::model::{Plan, PlatformId, PlatformVersion, Protection, VmGroup};
 use headroom::settings::choices::Choice;
 use headroom::sizing::Request;
-use headroom::units::{Memory, Percent, excerpt, parse_percent};
+use headroom::units::{Percent, excerpt, parse_percent};
 
+use super::default_host::default_host;
 use super::host_source::{HostSource, TYPED};
 use super::inventory::Inventory;
 use super::numbers::{CORE_PRICE, SPECS, core_price_param, input_id};
@@ -65,8 +66,6 @@ pub mod param {
     pub const DISK_SPACE: &str = "space";
 }
 
-/// Common amounts of host memory, in GiB.
-const HOST_SIZES: [u64; 5] = [256, 512, 768, 1024, 2048];
 /// The key that selects the open cluster's storage on its own platform, and the platform's default
 /// storage elsewhere.
 pub const DEFAULT_STORAGE: &str = "default";
@@ -84,9 +83,15 @@ const MAX_YEARS: u32 = 30;
 const PLATFORMS_WITHOUT_CLUSTER: [PlatformId; 3] =
     [PlatformId::HyperV2025, PlatformId::Vsphere8, PlatformId::Proxmox];
 
-/// The assumed size of a current host.
-const MIN_DEFAULT_MEMORY: Memory = Memory::from_gib(512);
-const MIN_DEFAULT_CORES: u32 = 32;
+/// The rows of a cluster without VMs, which have no counts.
+fn blank_rows() -> Vec<Row> {
+    vm_rows::presets([""; 3])
+}
+
+/// The rows before any entry. A real cluster gets no example VMs.
+fn initial_rows(lacks_vms: bool) -> Vec<Row> {
+    if lacks_vms { blank_rows() } else { sample_rows() }
+}
 
 /// The key of the version of a plan's platform that new hosts are assumed to run.
 fn current_version(plan: &Plan) -> &'static str {
@@ -150,31 +155,32 @@ pub struct SizingInputs {
     pub years: String,
     /// The optional inputs that are not empty, by URL parameter.
     optional: BTreeMap<String, String>,
+    /// Whether the open cluster has hosts but no VMs.
+    lacks_vms: bool,
     /// Errors in URL values that no input can display. The next edit drops those values.
     pub url_errors: FormErrors,
 }
 
 impl SizingInputs {
     /// The default inputs. If clusters are open, the defaults use their VMs, their platforms
-    /// and a host at least as large as their largest.
+    /// and their host size.
     fn new(inventory: &Inventory, prefers_fleet: bool) -> (SizingInputs, Vec<String>) {
+        let lacks_vms = inventory.cluster_without_vms().is_some();
         let (source, plans): (VmSource, Vec<&Plan>) = match &inventory.cluster {
             Some(plan) if !prefers_fleet || inventory.fleet.is_empty() => {
                 (VmSource::Cluster, vec![plan])
             }
             _ if inventory.fleet.is_empty()
-                || inventory.typed_vms().is_some() && !prefers_fleet =>
+                || (inventory.typed_vms().is_some() || lacks_vms) && !prefers_fleet =>
             {
-                (VmSource::Rows, Vec::new())
+                (
+                    VmSource::Rows,
+                    Vec::from_iter(inventory.cluster_without_vms().map(|plan| &**plan)),
+                )
             }
             _ => (VmSource::Fleet, inventory.fleet.iter().map(|(_, plan)| &**plan).collect()),
         };
-        let hosts = || plans.iter().flat_map(|plan| &plan.hosts);
-        let largest = hosts().map(|host| host.memory).max();
-        let largest = largest.unwrap_or_default().max(MIN_DEFAULT_MEMORY).gib().ceil() as u64;
-        // Round up to a common size or, above those, to whole TiB.
-        let memory = HOST_SIZES.into_iter().find(|gib| *gib >= largest);
-        let cores = hosts().map(|host| host.cores).filter(|cores| *cores > 0).max();
+        let (gib, cores) = default_host(&plans);
         let default_platforms = PLATFORMS_WITHOUT_CLUSTER.map(|platform| platform.facts().key);
         let platforms = if plans.is_empty() {
             default_platforms.to_vec()
@@ -186,16 +192,17 @@ impl SizingInputs {
         let inputs = SizingInputs {
             source,
             clusters: inventory.cluster_numbers(),
-            rows: typed_vms.map_or_else(sample_rows, vm_rows::from_groups),
+            rows: typed_vms.map_or_else(|| initial_rows(lacks_vms), vm_rows::from_groups),
             hosts: HostSource::New,
-            memory: memory.unwrap_or(largest.next_multiple_of(1024)).to_string(),
-            cores: cores.unwrap_or(0).max(MIN_DEFAULT_CORES).to_string(),
+            memory: gib.to_string(),
+            cores: cores.to_string(),
             platform: String::new(),
             failures: String::new(),
             storage: DEFAULT_STORAGE.to_owned(),
             growth: "0".to_owned(),
             years: "3".to_owned(),
             optional: BTreeMap::new(),
+            lacks_vms,
             url_errors: FormErrors::default(),
         };
         (inputs, platforms.into_iter().map(str::to_owned).collect())
@@ -268,7 +275,7 @@ impl SizingInputs {
                  it, or enter the VMs here.",
             ),
             Some("fleet") => inputs.read_clusters(param("clusters")),
-            Some("cluster") if inventory.cluster.is_some() => {}
+            Some("cluster") if inventory.cluster.is_some() || inputs.lacks_vms => {}
             Some("cluster") if inventory.typed_vms().is_some_and(|vms| !vms.is_empty()) => {
                 inputs.read_rows(param(TYPED_ROWS).unwrap_or_default());
                 if inputs.typed_vms().as_deref() != inventory.typed_vms() {
@@ -356,7 +363,7 @@ impl SizingInputs {
         match source {
             _ if source == self.source => true,
             VmSource::Cluster | VmSource::Fleet => true,
-            VmSource::Rows => !has_real_vms || self.rows != sample_rows(),
+            VmSource::Rows => !has_real_vms || self.rows != initial_rows(self.lacks_vms),
             VmSource::Totals => !self.get(TOTALS[0]).is_empty(),
         }
     }
@@ -370,11 +377,16 @@ impl SizingInputs {
                 self.rows = vm_sizes::rows(&vms);
             } else {
                 for (name, total) in TOTALS.into_iter().zip(vm_sizes::totals(&vms)) {
-                    self.set(name, total.to_string());
+                    self.set(name, if total > 0 { total.to_string() } else { String::new() });
                 }
             }
         }
         self.source = source;
+    }
+
+    /// Whether the open cluster has no VMs, and none were entered yet.
+    pub fn awaits_vms(&self) -> bool {
+        self.lacks_vms && self.source == VmSource::Rows && self.rows == blank_rows()
     }
 
     /// Whether its VMs are the unchanged example.
@@ -415,6 +427,11 @@ impl SizingInputs {
             today.set(&core_price_param(plan.platform_key()), price.clone());
         }
         today
+    }
+
+    /// Whether the VMs belong to a cluster with hosts.
+    pub fn has_own_hosts(&self) -> bool {
+        self.source.is_inventory() || self.lacks_vms
     }
 
     /// Whether a number applies to the sources of the VMs and the hosts.
@@ -503,7 +520,7 @@ impl SizingInputs {
         let is_in_plan = plan_vms.is_some_and(has_vms)
             && ["totaldisk", "totalload"].iter().all(|name| self.get(name).is_empty());
         let source = match self.source {
-            _ if is_in_plan => "cluster",
+            _ if is_in_plan || self.awaits_vms() => "cluster",
             VmSource::Cluster => "cluster",
             VmSource::Fleet => "fleet",
             VmSource::Rows => "rows",
@@ -514,7 +531,9 @@ impl SizingInputs {
             let numbers: Vec<String> = self.clusters.iter().map(usize::to_string).collect();
             params.push(("clusters", numbers.join(",")));
         }
-        if self.source == VmSource::Rows || self.rows != sample_rows() {
+        if self.source == VmSource::Rows && !self.awaits_vms()
+            || self.rows != initial_rows(self.lacks_vms)
+        {
             let rows = self.rows.iter().map(escape_row);
             params.push((
                 if is_in_plan { TYPED_ROWS } else { "rows" },
@@ -631,7 +650,7 @@ impl SizingInputs {
                     Some(count) => Hosts::Typed { count: count?, memory: memory?, cores: cores? },
                 })
             }
-            HostSource::Same if self.source.is_inventory() => Ok(Hosts::Same),
+            HostSource::Same if self.has_own_hosts() => Ok(Hosts::Same),
             HostSource::Same => Err("Entered VMs have no hosts yet. Select other hosts."),
             HostSource::Cluster(_) if self.source == VmSource::Cluster => {
                 Err("This cluster is not one of the imported ones. Take the hosts from a file.")
@@ -741,6 +760,19 @@ mod tests {
                 [inputs.clone()]
             );
         }
+    }
+
+    #[test]
+    fn a_cluster_without_vms_gets_no_example_and_its_options_follow_the_vms_that_it_gets() {
+        let full = Shared::new(example::plan());
+        let hosts = Shared::new(Plan { vms: Vec::new(), ..example::plan() });
+        let empty = Inventory { owner: Some(hosts), ..Inventory::default() };
+        let inputs = parse_query("count=4", &empty);
+        assert!(inputs.awaits_vms() && inputs.request(&empty, 0).0.is_none());
+        let saved = inputs.params(None);
+        assert_eq!(SizingInputs::from_params(&saved, &empty), [inputs]);
+        let filled = Inventory { owner: Some(full.clone()), cluster: Some(full), ..empty };
+        assert_eq!(SizingInputs::from_params(&saved, &filled)[0].source, VmSource::Cluster);
     }
 
     #[test]

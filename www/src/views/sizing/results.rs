@@ -1,60 +1,60 @@
-//! The card with the options side by side: one line of result, and a column for each.
+//! The heading of the sizing, and the table with the options side by side.
 
 use headroom_text::report::sizing::host_range;
 use yew::prelude::*;
 
 use super::columns::Column;
-use super::figures::Frame;
+use super::figures::{Frame, Rows};
 use super::{comparison, figures};
 use crate::state::Action;
 
-/// Renders the card. `inputs` gives the name and the inputs of a column.
-pub fn card(
-    columns: &[Column],
-    inputs: &dyn Fn(&Column) -> Frame,
-    actions: Html,
-    dispatch: &Callback<Action>,
-) -> Html {
-    let options = Vec::from_iter(columns.iter().filter(|column| column.position.is_some()));
-    let is_valid = columns.iter().all(|column| column.request.is_ok());
+/// The result in one line, and the VMs that it is for.
+pub fn heading(columns: &[Column], awaits_vms: bool) -> Html {
+    let is_valid = awaits_vms || columns.iter().all(|column| column.request.is_ok());
     let is_pending = columns.iter().any(Column::is_pending);
-    let answers = figures::answers(columns);
-    let shared = figures::shared_terms(columns);
-    let state = match answers.first() {
+    let state = match figures::answers(columns).first() {
+        _ if awaits_vms => "Enter their sizes below, or choose “Totals” under “VMs”.".to_owned(),
         _ if !is_valid => "Correct the marked input to see the result.".to_owned(),
         _ if is_pending => "Calculating…".to_owned(),
         None => "These inputs have no result.".to_owned(),
-        Some(_) => shared.workload(),
+        Some(_) => figures::shared_terms(columns).workload(),
     };
-    let warnings = comparison::sentences(&answers, |answer| &answer.warnings);
-    let frame = |column: &Column| Frame { last: open_buttons(column, dispatch), ..inputs(column) };
+    let result = match columns.iter().find(|column| column.position.is_none()) {
+        _ if awaits_vms => Some("Which VMs does this cluster run?".to_owned()),
+        Some(today) => today.sizing().and_then(|answer| answer.heading.clone()),
+        None => result_line(columns),
+    };
     html! {
-        <section class="card sizing-options" aria-label="Options">
-            <div class="sizing-line">
-                <div role="status">
-                    <p class={classes!("big", is_pending.then_some("soft"))}>{ for result_line(&options, columns.len() > options.len()) }</p>
-                    <p class={classes!("state", if is_valid { "soft" } else { "error" })}>{ state }</p>
-                </div>
-                { actions }
-            </div>
-            <p class="sizing-terms soft">{ figures::conditions(columns) }</p>
-            <div>{ figures::table(columns, &frame) }</div>
-            <>{ for warnings.iter().map(|text| html! { <p class="sizing-warning"><b>{ "Warning: " }</b>{ text }</p> }) }</>
-        </section>
+        <div role="status">
+            <p class={classes!("big", is_pending.then_some("soft"))}>{ for result }</p>
+            <p class={classes!("state", if is_valid { "soft" } else { "error" })}>{ state }</p>
+        </div>
     }
 }
 
-/// The range of the host counts, or the best status.
-fn result_line(options: &[&Column], has_today: bool) -> Option<String> {
+/// The main figures and the warnings. `inputs` gives the name and the inputs of a column.
+pub fn table(
+    columns: &[Column],
+    inputs: &dyn Fn(&Column) -> Frame,
+    dispatch: &Callback<Action>,
+) -> Html {
+    let warnings = comparison::sentences(&figures::answers(columns), |answer| &answer.warnings);
+    let frame = |column: &Column| Frame { last: open_buttons(column, dispatch), ..inputs(column) };
+    html! {
+        <>
+            { figures::table(columns, Rows::Main, &frame) }
+            <>{ for warnings.iter().map(|text| html! { <p class="sizing-warning"><b>{ "Warning: " }</b>{ text }</p> }) }</>
+        </>
+    }
+}
+
+/// Without a present cluster, the range of the host counts, or the best status.
+fn result_line(options: &[Column]) -> Option<String> {
     let answers = || options.iter().filter_map(|column| column.sizing());
     let totals: Option<Vec<u64>> =
         answers().map(|answer| Some(answer.purchase.as_ref()?.hosts)).collect();
     if let Some(totals) = totals.filter(|totals| !totals.is_empty()) {
-        let hosts = host_range(&totals);
-        return Some(format!(
-            "You need {}",
-            if has_today { hosts.replace("host", "new host") } else { hosts }
-        ));
+        return Some(format!("You need {}", host_range(&totals)));
     }
     let figures = || answers().map(|answer| &answer.overview);
     let best = figures().max_by_key(|figures| figures.status)?;
@@ -69,7 +69,8 @@ fn result_line(options: &[&Column], has_today: bool) -> Option<String> {
 
 /// A button for each cluster of an option, which opens it as a plan.
 fn open_buttons(column: &Column, dispatch: &Callback<Action>) -> Option<(String, Html)> {
-    let plans = &column.sizing().filter(|answer| !answer.clusters.is_empty())?.clusters;
+    column.position.filter(|_| column.sizing().is_some() || column.is_pending())?;
+    let plans = column.sizing().map_or(&[][..], |answer| &answer.clusters);
     let buttons = (1..).zip(plans).map(|(number, plan)| {
         let label = match plans.len() {
             1 => "Open as a plan".to_owned(),

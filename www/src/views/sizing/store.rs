@@ -117,9 +117,9 @@ pub fn set_target(position: usize, failures: u32) -> Action {
         if target.is_some_and(|target| target != failures) {
             let patch = Patch::new(move |plan: &mut Plan| plan.policy.tolerate = Some(failures));
             actions.push(Action::Edit(Edit::Keystroke(patch)));
-            // A lower target can make today's cluster Safe.
-            if target > Some(failures) && model.plan().host_count() > 0 {
-                let text = format!("The target of today's cluster is now N+{failures} too.");
+            if model.plan().host_count() > 0 {
+                let text =
+                    format!("Today's cluster now has the target N+{failures} too, in every view.");
                 actions.push(Action::Notify(Notice::note(text)));
             }
         }

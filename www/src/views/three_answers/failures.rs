@@ -28,7 +28,7 @@ pub fn card(shown: Shown<'_>) -> Html {
         <section aria-label={shown.landmark("Verdict")} class={classes!("card", "verdict-card", shown.age)}>
             <div class="verdict-head">{ heading(shown) }{ for target }</div>
             if let Some(overview) = &shown.answers.overview {
-                <div>{ picture(shown, overview) }</div>
+                if shown.has_vms() { <div>{ picture(shown, overview) }</div> }
                 { body(shown, overview) }
             }
             if page.is_some() { <Progress /> }
@@ -85,7 +85,7 @@ fn body(shown: Shown<'_>, overview: &Overview) -> Html {
             </>
         }
     };
-    let calculation = calculation(shown, overview, findings(true));
+    let calculation = shown.has_vms().then(|| calculation(shown, overview, findings(true)));
     html! {
         <>
             <ul class="verdict-lines">
@@ -94,19 +94,19 @@ fn body(shown: Shown<'_>, overview: &Overview) -> Html {
                 { for brief.failures.iter().filter(|_| shown.answers.target_and_max_failures.0 > 1).map(|text| html! { <li>{ text }</li> }) }
             </ul>
             <div class="verdict-body">
-                { brief.comparison.as_ref().map_or_else(|| load_figures(&overview.loads), comparison_table) }
+                if shown.has_vms() { { brief.comparison.as_ref().map_or_else(|| load_figures(&overview.loads), comparison_table) } }
                 { fix::next_step(shown, overview) }
             </div>
             if let Some(page) = shown.page {
                 <div class="answer-foot">
-                    <details><summary id="calculation">{ "Reasons and calculation" }</summary>{ calculation }</details>
+                    if let Some(calculation) = calculation { <details><summary id="calculation">{ "Reasons and calculation" }</summary>{ calculation }</details> }
                     if !shown.is_example() {
                         <CpuPeakField plan={Shared(page.model.plan().clone())} epoch={page.model.epoch} dispatch={page.dispatch} />
                         { fix::button(page, overview, shown.age.is_none()) }
                     }
                 </div>
             } else {
-                { calculation }
+                { calculation.unwrap_or_default() }
             }
         </>
     }

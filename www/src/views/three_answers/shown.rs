@@ -26,6 +26,11 @@ impl<'a> Shown<'a> {
         self.answers.overview.as_deref()
     }
 
+    /// Whether any VM runs. Without one, the hosts would look empty although they may be full.
+    pub(super) fn has_vms(self) -> bool {
+        self.answers.downtime.is_some()
+    }
+
     /// Whether the cards are part of a report.
     pub(super) fn is_report(self) -> bool {
         self.page.is_none()
