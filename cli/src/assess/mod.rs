@@ -29,7 +29,7 @@ use crate::input_arguments::InputArguments;
 use crate::memory::MemoryOption;
 use crate::output_files::{Content, Request};
 use crate::overrides::Overrides;
-use crate::terminal::progress;
+use crate::terminal::{self, progress, screen};
 use crate::{quantity, save};
 use clusters::{Query, Selection};
 use formats::ClusterResult;
@@ -194,12 +194,13 @@ impl Arguments {
 /// The JSON report of each cluster, as `--format json` prints it.
 pub fn json_reports(selection: Selection) -> Answer {
     let arguments = Arguments { format: Format::Json, ..Arguments::default() };
-    assess_selection(selection, &arguments)
+    assess_selection(selection, &arguments, false)
 }
 
-fn assess_selection(selection: Selection, arguments: &Arguments) -> Answer {
+/// With `may_print`, a verdict is printed before the search for its choices.
+fn assess_selection(selection: Selection, arguments: &Arguments, may_print: bool) -> Answer {
     match selection {
-        Selection::One(opened) => assess_single(*opened, arguments),
+        Selection::One(opened) => assess_single(*opened, arguments, may_print),
         Selection::Several(imported) => multi_cluster::assess_all(imported, arguments),
     }
 }
@@ -222,7 +223,8 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         refusal = input.history.unconfirmed_update();
         request.add(path, Content::Plans(save::plans::selected(&input, path)?));
     }
-    let mut answer = assess_selection(input.selection, arguments);
+    let may_print = arguments.save.is_none() && update_report.is_empty() && !screen::is_for_file();
+    let mut answer = assess_selection(input.selection, arguments, may_print);
     update_report.add_to(&mut answer);
     match refusal {
         Some(error) => answer.refuse_file(error),
@@ -232,7 +234,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
 }
 
 /// Assesses a single cluster, and renders the result in the selected format.
-fn assess_single(opened: Opened, arguments: &Arguments) -> Answer {
+fn assess_single(opened: Opened, arguments: &Arguments, may_print: bool) -> Answer {
     progress::stage("Assessing the cluster");
     let mut assessed = AssessedPlan::new(opened, arguments, false);
     // One of several clusters may be empty, but an input without any VM is the wrong input.
@@ -254,6 +256,9 @@ fn assess_single(opened: Opened, arguments: &Arguments) -> Answer {
         Format::Overview => {
             let analysis = &assessed.analysis;
             Output::Json(OverviewReport::new(&analysis.plan().name, analysis).to_json())
+        }
+        Format::Text if may_print && !arguments.needs_sections() => {
+            Output::Text(assessed.print_verdict(arguments))
         }
         Format::Text => Output::Text(assessed.outline(arguments, &arguments.input)),
         Format::Markdown => Output::File(assessed.markdown()),
@@ -358,6 +363,17 @@ impl AssessedPlan {
             let is_overview =
                 !arguments.details && platforms.is_none() && sections == Options::default();
             exports::suggest(&mut outline, overview, (&self.options, is_overview), input);
+        }
+        outline
+    }
+
+    /// Prints the verdict if its choices take a search, and returns the rest of the overview.
+    fn print_verdict(&self, arguments: &Arguments) -> Outline {
+        let printed = text::verdict_before_choices(&self.analysis).filter(terminal::print_early);
+        progress::stage("Looking for fixes");
+        let mut outline = self.outline(arguments, &arguments.input);
+        if let Some(verdict) = printed {
+            outline.remove_start(&verdict);
         }
         outline
     }

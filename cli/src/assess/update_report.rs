@@ -83,6 +83,11 @@ impl UpdateReport {
         UpdateReport { lines, warnings }
     }
 
+    /// Whether it adds no line to the output.
+    pub fn is_empty(&self) -> bool {
+        self.lines.is_empty()
+    }
+
     /// Puts the lines above a text. For other formats, they go to standard error.
     pub fn add_to(self, answer: &mut Answer) {
         answer.messages.retain(|message| !self.warnings.contains(&message.text));

@@ -9,6 +9,8 @@ pub mod usage;
 
 use std::io::{self, ErrorKind, Write};
 
+use headroom::format::text::Outline;
+
 pub use screen::MAX_WIDTH;
 
 use crate::answer::{Answer, ERROR_STATUS, Message, Output};
@@ -18,6 +20,13 @@ use screen::Screen;
 pub fn print(mut answer: Answer) -> u8 {
     let output = take_output(&mut answer);
     write_streams(&output, text::messages(&answer.messages, Screen::stderr()), answer.status)
+}
+
+/// Prints the start of the output while the rest is calculated. Returns whether it was written.
+pub fn print_early(start: &Outline) -> bool {
+    let is_written = write_output(&text::outline(start, Screen::stdout())).is_ok();
+    progress::start();
+    is_written
 }
 
 /// Renders the output of an answer, which then has none.

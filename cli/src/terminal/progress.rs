@@ -22,6 +22,7 @@ pub fn start() {
     if io::stderr().is_terminal()
         && let Ok(mut drawing) = DRAWING.lock()
     {
+        BAR.reset();
         stage("Working");
         let (sender, receiver) = mpsc::channel();
         *drawing = Some((sender, thread::spawn(move || draw(&receiver))));

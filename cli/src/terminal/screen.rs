@@ -25,6 +25,11 @@ pub fn lay_out_for_file() {
     IS_FOR_FILE.store(true, Ordering::Relaxed);
 }
 
+/// Whether a file receives the output.
+pub fn is_for_file() -> bool {
+    IS_FOR_FILE.load(Ordering::Relaxed)
+}
+
 /// How text is laid out on a stream.
 #[derive(Debug, Clone, Copy)]
 pub struct Screen {
@@ -37,7 +42,7 @@ pub struct Screen {
 impl Screen {
     /// Standard output, or the file that takes its place.
     pub fn stdout() -> Screen {
-        if IS_FOR_FILE.load(Ordering::Relaxed) {
+        if is_for_file() {
             return Screen { width: MAX_WIDTH, has_colors: false };
         }
         Screen::new(&Term::stdout(), console::colors_enabled())

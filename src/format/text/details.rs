@@ -26,8 +26,9 @@ pub(super) fn add(outline: &mut Outline, overview: Overview, summary: &Summary) 
     let brief = Brief::new(overview, AdviceName::Option);
     checks(outline, answers, summary);
     outline.blank();
-    overview::next_step(outline, answers, &brief);
-    overview::comparison(outline, &brief);
+    let beside = brief.clone().beside_choices(overview);
+    overview::next_step(outline, overview, &beside);
+    overview::comparison(outline, &beside);
     if !answers.cluster.vms.is_empty() {
         sections(outline, overview, &brief);
         load::host_load(outline, analysis, answers);

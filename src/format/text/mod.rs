@@ -4,6 +4,7 @@
 //! [`Display`](std::fmt::Display) of an [`Outline`] aligns the tables but wraps and colors nothing.
 //! The CLI lays out the same outline for the width of its terminal.
 
+mod choices;
 mod details;
 mod load;
 mod outline;
@@ -19,6 +20,7 @@ use headroom_analysis::analysis::Analysis;
 use headroom_model::base::problem::{Problem, Severity};
 use headroom_text::report::advice;
 use headroom_text::report::blocks::TextSection;
+use headroom_text::report::brief::{AdviceName, Brief};
 
 use crate::format::report::Options;
 
@@ -68,6 +70,18 @@ pub fn outline(
         outline.mention_details();
     }
     outline
+}
+
+/// The start of the overview in [`outline()`], if its choices are yet to be searched for.
+#[doc(hidden)]
+pub fn verdict_before_choices(analysis: &Analysis) -> Option<Outline> {
+    let (overview, mut outline) = (analysis.overview()?, Outline::new(false));
+    overview.has_choices().then(|| {
+        outline.heading(&overview::heading(analysis.plan(), true));
+        let brief = Brief::without_larger_headroom(overview, AdviceName::Option);
+        overview::verdict(&mut outline, overview, &brief);
+        outline
+    })
 }
 
 /// The section that compares the plan on every platform. `details` adds what differs on each.

@@ -171,6 +171,14 @@ impl Outline {
         self.items.extend(other.items);
     }
 
+    /// Removes the items of `start`, if it begins with them.
+    #[doc(hidden)]
+    pub fn remove_start(&mut self, start: &Outline) {
+        if self.items.starts_with(&start.items) {
+            self.items.drain(..start.items.len());
+        }
+    }
+
     /// Adds a line about `--details`, if anything was omitted.
     pub fn mention_details(&mut self) {
         if self.is_shortened {

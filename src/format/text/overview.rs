@@ -1,14 +1,15 @@
 //! The one-screen overview: the status and the answers, now and after the free fix.
 
 use headroom_analysis::analysis::overview::Overview;
-use headroom_assess::assess::Answers;
 use headroom_assess::assess::checks::Summary;
 use headroom_model::base::words::{counted, vms};
 use headroom_model::model::Plan;
 use headroom_text::report;
+use headroom_text::report::advice::ChoicesText;
 use headroom_text::report::blocks::Cell;
 use headroom_text::report::brief::{AdviceName, Brief, FailureLoad, placed_plan};
 
+use super::choices;
 use super::load::load_bar;
 use super::outline::Outline;
 
@@ -30,18 +31,24 @@ pub(super) fn status(outline: &mut Outline, summary: &Summary, headline: &str) {
     outline.labeled(label, headline);
 }
 
-/// Adds the overview.
-pub(super) fn add(outline: &mut Outline, overview: Overview) {
-    let (answers, brief) = (overview.answers(), Brief::new(overview, AdviceName::Option));
-    status(outline, &answers.uncounted_summary(), &brief.headline.text());
+/// Adds the status, and what explains it.
+pub(super) fn verdict(outline: &mut Outline, overview: Overview, brief: &Brief) {
+    status(outline, &overview.answers().uncounted_summary(), &brief.headline.text());
     let concerns = brief
         .concerns
         .iter()
         .map(|(check, text)| vec![Cell::from(check.label()), text.clone().into()]);
     add_rows(outline, 1, concerns.collect());
     add_rows(outline, 1, brief.loads.iter().map(load_row).collect());
-    if placed_plan(overview).is_none() {
-        next_step(outline, answers, &brief);
+}
+
+/// Adds the overview.
+pub(super) fn add(outline: &mut Outline, overview: Overview) {
+    let answers = overview.answers();
+    let brief = Brief::new(overview, AdviceName::Option).beside_choices(overview);
+    verdict(outline, overview, &brief);
+    if placed_plan(overview).is_none() || overview.has_choices() {
+        next_step(outline, overview, &brief);
     }
     if answers.cluster.vms.is_empty() {
         return;
@@ -52,6 +59,9 @@ pub(super) fn add(outline: &mut Outline, overview: Overview) {
     outline.blank();
     let footer = format!("{} See --details.", brief.assumptions.text());
     outline.paragraphs(0, [footer.trim_start()]);
+    if !overview.choices().is_empty() {
+        outline.paragraphs(0, ["Add --advice for the steps of each fix."]);
+    }
 }
 
 /// A row for each paragraph. The first of each answer has its label.
@@ -66,20 +76,23 @@ fn answer_rows(brief: &Brief) -> Vec<Vec<Cell>> {
     answers.push(("Placement", vec![&brief.placement]));
     let mut rows = Vec::new();
     for (mut label, paragraphs) in answers {
-        for text in paragraphs {
+        for text in paragraphs.into_iter().filter(|text| !text.is_empty()) {
             rows.push(vec![std::mem::take(&mut label).into(), text.as_str().into()]);
         }
     }
     rows
 }
 
-/// Adds the free fix, or what else to do.
-pub(super) fn next_step(outline: &mut Outline, answers: &Answers, brief: &Brief) {
+/// Adds the choices, the free fix, or what else to do.
+pub(super) fn next_step(outline: &mut Outline, overview: Overview, brief: &Brief) {
+    if let Some(text) = ChoicesText::new(overview) {
+        choices::add(outline, &text);
+    }
     if let Some((label, text)) = &brief.next_step {
         outline.labeled(format!("{label}:").into(), text);
         outline.paragraphs(1, brief.fix_lines());
     }
-    if answers.fits_only_by_consumed_memory() {
+    if overview.answers().fits_only_by_consumed_memory() {
         outline.paragraphs(
             0,
             ["By consumed memory, all VMs fit. To count that instead, add --memory consumed."],

@@ -5,10 +5,11 @@ use headroom::advice::fixes::step::Cost;
 use headroom::advice::fixes::{Action, PlanEvaluation};
 use headroom::assess::checks::SummaryStatus;
 use headroom::model::Plan;
+use headroom::{Analysis, Overview};
 use headroom_text::report::advice::fix_summary::{
     duration_sentence, limitation_notes, result_label,
 };
-use headroom_text::report::advice::{FixText, fix_sentence};
+use headroom_text::report::advice::{ChoicesText, FixText, fix_sentence};
 use headroom_text::report::change::ChangeSummary;
 use serde::{Deserialize, Serialize};
 
@@ -26,6 +27,26 @@ pub struct Fixes {
     pub notes: Vec<String>,
     /// Whether something is wrong that does not affect the status, such as a readiness check.
     pub has_gaps: bool,
+    /// The first alternatives as the verdict offers them, for a report.
+    pub choices: Option<ChoicesText>,
+}
+
+/// The choices of a verdict.
+#[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
+pub struct Choices {
+    pub text: Option<ChoicesText>,
+    /// The plan to preview for each, unless it has only unknowns.
+    pub plans: Vec<Option<Shared<Plan>>>,
+}
+
+impl Choices {
+    pub fn new(overview: Overview) -> Choices {
+        let stored = |action: &Action| action.stored_plan(overview.plan()).map(Shared::new);
+        Choices {
+            text: ChoicesText::new(overview),
+            plans: overview.choices().into_iter().map(stored).collect(),
+        }
+    }
 }
 
 /// One alternative way to fix a plan.
@@ -60,7 +81,13 @@ impl Fixes {
             confirmations: advice.open_confirmations().into_iter().map(fix_sentence).collect(),
             notes: limitation_notes(advice),
             has_gaps: !advice.now.lacks.is_empty(),
+            choices: None,
         }
+    }
+
+    /// Adds the choices of the plan's verdict.
+    pub fn with_choices(self, analysis: &Analysis) -> Fixes {
+        Fixes { choices: analysis.overview().and_then(ChoicesText::new), ..self }
     }
 }
 

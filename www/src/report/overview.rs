@@ -20,6 +20,8 @@ pub struct Overview {
     pub failure: Shared<WorstFailure>,
     /// The next step without a reference to the advice.
     pub step_above_advice: Option<(String, String)>,
+    /// The most choices that the verdict is likely to offer, which a later request finds. Zero if it has none.
+    pub expected_choices: u8,
     /// Whether the shown placement is the only condition.
     pub is_placed: bool,
     /// The status in a few words, with the count of failures.
@@ -67,10 +69,15 @@ impl Overview {
         let change = searched.and_then(|passing| passing.larger_headroom()?.change());
         let second_plan = SecondPlan::new(overview);
         Some(Overview {
-            brief,
+            brief: brief.beside_choices(overview),
+            expected_choices: match overview.has_choices() {
+                false => 0,
+                true if second.is_none() && overview.memory().shortfall().is_some() => 2,
+                true => 3,
+            },
             failure: Shared::new(WorstFailure::for_verdict(shown, None)),
             headroom_figure: headroom_figure(passing, second_plan.as_ref()),
-            step_above_advice: brief::next_step(overview, None),
+            step_above_advice: brief::next_step(overview, None).filter(|_| !overview.has_choices()),
             is_placed,
             short_status: match failures.map(|count| (count, model.counted(count.into()))) {
                 Some(_) if leading.is_some() => label,

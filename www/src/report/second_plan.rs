@@ -70,7 +70,7 @@ impl SecondPlan {
             plan: Shared::new(after.plan().clone()),
             labels: [if is_spread { "Spread evenly" } else { "Now" }, label].map(str::to_owned),
             leads: leading_plan(now).is_some(),
-            can_apply: recovery.condition.is_none() && !second.fix().needs_import(),
+            can_apply: recovery.condition.is_none() && !second.fix().has_unknowns(),
             recovery,
             more_vms: after.headroom().map_or(0, |headroom| headroom.vms),
             headroom: headroom_answer(after.analysis()),

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::plan_io::Exported;
 use super::{WorkerCache, WorkerRequest};
 use crate::report::Report;
-use crate::report::fixes::Fixes;
+use crate::report::fixes::{Choices, Fixes};
 use crate::shared::Shared;
 
 /// Requests the ranked fixes of the plan. The best one so far arrives as a partial response.
@@ -30,7 +30,20 @@ impl WorkerRequest for FindFixes {
                 emit(Fixes::new(plan, so_far, 1));
             }
         });
-        advice.map(|advice| Fixes::new(plan, advice, usize::MAX)).unwrap_or_default()
+        let fixes = advice.map(|advice| Fixes::new(plan, advice, usize::MAX));
+        fixes.unwrap_or_default().with_choices(analysis)
+    }
+}
+
+/// Requests the choices of the plan's verdict, which take less time than all fixes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FindChoices;
+
+impl WorkerRequest for FindChoices {
+    type Response = Choices;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Choices)) -> Choices {
+        cache.analysis().overview().map(Choices::new).unwrap_or_default()
     }
 }
 

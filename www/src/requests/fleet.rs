@@ -287,7 +287,7 @@ impl WorkerRequest for FindNextStep {
         let analysis = cache.analysis();
         let advice = analysis.fixes(&mut |_| {})?;
         let (current, action) = (analysis.plan(), advice.actions.first()?);
-        let mut fixes = Fixes::new(current, advice, MAX_FIXES);
+        let mut fixes = Fixes::new(current, advice, MAX_FIXES).with_choices(analysis);
         let best = fixes.options.first()?.clone();
         fixes.options.iter_mut().for_each(|option| option.plan = None);
         let proposed = best.plan.as_deref().unwrap_or(current);

@@ -181,6 +181,7 @@ request_set! {
     assess::CountFailures,
     assess::StreamAnswers,
     fixes::AssessProposal,
+    fixes::FindChoices,
     fixes::FindFixes,
     fleet::FindNextStep,
     failure::DrawFailure,

@@ -41,7 +41,7 @@ use headroom_solver::packing::budget::{self, Usage};
 use crate::advice::balance::{self, Balance};
 use crate::advice::drains;
 use crate::advice::fixes::no_fix::UnappliedFixes;
-use crate::advice::fixes::{Action, HeadroomGain, Recovery, more_vms};
+use crate::advice::fixes::{Action, Hardware, HeadroomGain, Recovery, more_vms};
 use crate::advice::growth::GrowthAlternatives;
 use crate::advice::headroom::{ChosenHosts, VerifiedHeadroom};
 use crate::advice::moves;
@@ -111,6 +111,7 @@ struct Results {
     headroom_with_more_space: OnceLock<Option<VerifiedHeadroom>>,
     restart_headroom: OnceLock<RestartHeadroom>,
     recovery: OnceLock<Recovery>,
+    hardware: OnceLock<Option<Hardware>>,
     conditional_plan: OnceLock<Option<ConditionalPlan>>,
     second_plan: OnceLock<Option<Analysis<'static>>>,
     smallest_purchase: OnceLock<Option<overview::SmallestPurchase>>,
@@ -484,14 +485,15 @@ impl<'a> Analysis<'a> {
         if let Some(cached) = cell.get() {
             return cached.as_ref();
         }
-        let (recovery, unapplied) = (self.recovery(), UnappliedFixes::default());
+        let (recovery, hardware) = (self.recovery(), self.hardware());
+        let unapplied = UnappliedFixes::after(hardware.map_or(&[], |found| &found.problems));
         // Compute outside the cell's initializer, because `progress` might reenter it.
         let compute = || {
             advice::fixes::from_assessment(
                 &self.plan,
                 self.decided().clone(),
                 &self.results.shared,
-                recovery,
+                (recovery, hardware),
                 &unapplied,
                 self.effort,
                 progress,

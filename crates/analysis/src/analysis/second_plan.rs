@@ -7,7 +7,7 @@ use headroom_model::base::problem::Problem;
 use headroom_model::model::{ImportNote, NoteResult};
 
 use super::Analysis;
-use crate::advice::fixes::{self, Action, Condition, Fix, Recovery};
+use crate::advice::fixes::{self, Action, Condition, Fix, Hardware, Recovery};
 
 /// The second plan of a cluster that recovers only under a condition.
 pub struct ConditionalPlan {
@@ -49,6 +49,11 @@ impl Analysis<'_> {
         let search =
             || Recovery::search(self.plan(), self.decided(), &self.results.shared, self.effort);
         self.results.recovery.get_or_init(search)
+    }
+
+    pub(super) fn hardware(&self) -> Option<&Hardware> {
+        let search = || Hardware::search(self.plan(), self.decided(), self.recovery(), self.effort);
+        self.results.hardware.get_or_init(search).as_ref()
     }
 
     /// The free action that reaches Safe or Tight without a condition.

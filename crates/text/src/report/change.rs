@@ -327,7 +327,14 @@ impl SummaryBuilder<'_> {
         }
         self.add_grouped_lines(names_by_detail, ["more host", "more hosts"]);
         self.describe_memory(&matched_hosts);
-        self.describe_fields(matched_hosts.into_iter());
+        // A reserve that follows the memory is no step for the real host.
+        let with_old_reserve = |(name, [before, after]): (String, [&HostGroup; 2])| {
+            let reserve =
+                if before.memory == after.memory { after.reserve } else { before.reserve };
+            (name, [before.clone(), HostGroup { reserve, ..after.clone() }])
+        };
+        let hosts = Vec::from_iter(matched_hosts.into_iter().map(with_old_reserve));
+        self.describe_fields(hosts.iter().map(|(name, pair)| (name.clone(), pair.each_ref())));
     }
 
     /// Describes changed host memory in sizes that can be ordered.

@@ -11,6 +11,7 @@ use headroom_model::settings::Effort;
 use headroom_model::units::count;
 use headroom_solver::placement::Answer;
 
+use super::advice::ChoicesText;
 use super::advice::FixText;
 use super::blocks::{Block, Cell, Row, Table};
 use super::brief::{AdviceName, Brief, memory_sentences, next_step};
@@ -90,8 +91,10 @@ fn verdict_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
     let summary = overview.map_or_else(|| text.summary.clone(), Overview::summary);
     let mut blocks = notes([format!("{}: {}", summary.label, summary.headline)]);
     if let Some(overview) = overview.filter(|_| !answers.cluster.vms.is_empty()) {
-        let brief = Brief::new(overview, AdviceName::Section);
-        let step = next_step(overview, None).map(|(label, text)| format!("{label}: {text}"));
+        let brief = Brief::new(overview, AdviceName::Section).beside_choices(overview);
+        blocks.extend(ChoicesText::new(overview).iter().flat_map(ChoicesText::blocks));
+        let step = brief.next_step.as_ref().and_then(|_| next_step(overview, None));
+        let step = step.map(|(label, text)| format!("{label}: {text}"));
         blocks.extend(notes(step));
         let fix = overview.second_plan().map(|second| second.fix()).or(overview.free_steps());
         let fix = fix.filter(|_| brief.fix.is_some());

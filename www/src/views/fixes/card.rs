@@ -3,7 +3,7 @@
 //! The card renders again for each result of the running search. The *target* is the failures that
 //! the cluster must survive. If the cluster needs a fix, optional improvements are collapsed below
 //! the fixes. Otherwise they form the main list. The whole card is folded if nothing needs fixing, or if
-//! the verdict has a free fix or a condition.
+//! the verdict has a free fix, a condition or choices.
 
 use std::rc::Rc;
 
@@ -38,8 +38,11 @@ pub fn fixes(page: Page<'_>, answers: &ReportAnswers) -> Html {
     let stated =
         free_fix.and_then(|_| Some(answers.overview.as_ref()?.brief.fix.as_ref()?.title.clone()));
 
+    let has_choices =
+        answers.overview.as_ref().is_some_and(|overview| overview.expected_choices > 0);
+    let is_answered = has_choices || answers.second_plan().is_some();
     html! {
-        <FixCard {stated} has_second_plan={answers.second_plan().is_some()} plan={ShownPlan(plan.clone())} status={summary.status} {links} recovery={recovery_note(page)} dispatch={page.dispatch.clone()}>
+        <FixCard {stated} {has_choices} {is_answered} plan={ShownPlan(plan.clone())} status={summary.status} {links} recovery={recovery_note(page)} dispatch={page.dispatch.clone()}>
             { what_if(page) }
         </FixCard>
     }
@@ -64,7 +67,9 @@ struct FixCardProps {
     status: SummaryStatus,
     /// The title of the free fix that the verdict states.
     stated: Option<String>,
-    has_second_plan: bool,
+    has_choices: bool,
+    /// Whether the verdict already says what to do.
+    is_answered: bool,
     /// Links to the inputs that resolve unconfirmed checks.
     links: Html,
 
@@ -82,10 +87,11 @@ fn FixCard(props: &FixCardProps) -> Html {
     let is_empty = search.fixes.iter().all(|fixes| fixes.options.is_empty());
     let (title, subtitle) = match props.stated {
         Some(_) => ("Advice", "Commands and other fixes"),
+        None if props.has_choices => ("Advice", "Steps, commands and other fixes"),
         None => heading(props.status, search.fixes.as_deref()),
     };
     let has_failed = search.is_done && search.fixes.is_none();
-    let open = has_failed || !props.status.recovers() && !props.has_second_plan;
+    let open = has_failed || !props.status.recovers() && !props.is_answered;
     html! {
         <section id="fixes" class={classes!("card", "fix-card", open.then_some("is-needed"), (!search.is_done).then_some("is-searching"))}>
             { props.recovery.clone() }
@@ -142,7 +148,7 @@ fn fix_list(props: &FixCardProps, fixes: &Fixes) -> Html {
         fixes.options.iter().partition(|remedy| is_needed && remedy.is_optional);
     let options = || listed.iter().copied().enumerate();
     // A card that starts open has only the best fix.
-    let visible = if is_needed && !props.has_second_plan { 1 } else { MAX_VISIBLE_FIXES };
+    let visible = if is_needed && !props.is_answered { 1 } else { MAX_VISIBLE_FIXES };
     let hidden_count = listed.len().saturating_sub(visible) as u64;
     html! {
         <>

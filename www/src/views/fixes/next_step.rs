@@ -1,4 +1,4 @@
-//! The recommendation in a report: the proposed change if there is one, or else the best fix.
+//! The recommendation in a report: the proposed change if there is one, or else the choices or the best fix.
 
 use headroom::assess::checks::SummaryStatus;
 use headroom_text::report::change::ChangeSummary;
@@ -10,6 +10,7 @@ use super::search::use_fixes;
 use crate::page::Page;
 use crate::report::ReportAnswers;
 use crate::report::fixes::Fixes;
+use crate::views::three_answers::choice_table;
 
 /// The maximum number of alternatives, and of notes, that a report lists.
 const MAX_EXTRAS: usize = 2;
@@ -72,6 +73,17 @@ pub fn best(status: SummaryStatus, fixes: &Fixes) -> Html {
     let is_needed = status <= SummaryStatus::Unconfirmed || fixes.has_gaps;
     if status.recovers() && !is_needed {
         return optional(fixes);
+    }
+    if let Some((choices, first)) = fixes.choices.as_ref().zip(fixes.options.first())
+        && !choices.rows.is_empty()
+    {
+        let label = if choices.rows.len() > 1 { "Steps of the first fix" } else { "Steps" };
+        return html! {
+            <>
+                { choice_table(choices, &|_, _| Html::default()) }
+                { change_summary(&first.change, label, fix_steps(&first.text)) }
+            </>
+        };
     }
     // Alternatives have only a title, so a partial fix would pass for a complete one.
     let listed =

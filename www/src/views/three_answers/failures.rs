@@ -1,10 +1,11 @@
-//! The first card: the verdict, its board, the calculation and the free fix.
+//! The first card: the verdict, its board, the calculation, and the free fix or the choices.
 
 use headroom::report::blocks::{Row, Table};
 use headroom::{Check, CheckState};
 use headroom_text::report::brief::{FailureLoad, Headline};
 use yew::prelude::*;
 
+use super::choices::choices;
 use super::cpu_peak::CpuPeakField;
 use super::figures::larger_headroom;
 use super::fix;
@@ -86,6 +87,12 @@ fn body(shown: Shown<'_>, overview: &Overview) -> Html {
         }
     };
     let calculation = shown.has_vms().then(|| calculation(shown, overview, findings(true)));
+    // With a second plan, the other loads belong to that plan.
+    let loads = overview
+        .loads
+        .get(..1)
+        .filter(|_| overview.second_plan.is_some())
+        .unwrap_or(&overview.loads);
     html! {
         <>
             <ul class="verdict-lines">
@@ -94,9 +101,10 @@ fn body(shown: Shown<'_>, overview: &Overview) -> Html {
                 { for brief.failures.iter().filter(|_| shown.answers.target_and_max_failures.0 > 1).map(|text| html! { <li>{ text }</li> }) }
             </ul>
             <div class="verdict-body">
-                if shown.has_vms() { { brief.comparison.as_ref().map_or_else(|| load_figures(&overview.loads), comparison_table) } }
+                if shown.has_vms() { { brief.comparison.as_ref().map_or_else(|| load_figures(loads), comparison_table) } }
                 { fix::next_step(shown, overview) }
             </div>
+            { choices(shown, overview) }
             if let Some(page) = shown.page {
                 <div class="answer-foot">
                     if let Some(calculation) = calculation { <details><summary id="calculation">{ "Reasons and calculation" }</summary>{ calculation }</details> }

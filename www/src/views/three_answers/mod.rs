@@ -3,6 +3,7 @@
 //! Invariant: all cards are drawn from one report, so they always describe the same plan.
 
 mod assumptions;
+mod choices;
 mod cpu_peak;
 mod failures;
 mod figures;
@@ -13,6 +14,7 @@ mod shown;
 
 use yew::prelude::*;
 
+pub use choices::choice_table;
 pub use failures::Progress;
 pub use memory::memory_bar;
 pub use shown::Shown;

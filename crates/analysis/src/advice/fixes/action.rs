@@ -1,7 +1,7 @@
 //! An action: all changes that belong together, and the assessment of the changed plan.
 
 use std::mem::discriminant;
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 use headroom_assess::assess::Answers;
 use headroom_assess::assess::checks::Summary;
@@ -46,6 +46,8 @@ pub struct Action {
     pub(super) parts: Vec<Part>,
     pub(super) grounds: Grounds,
     pub(super) is_upper_bound: bool,
+    /// The plan that a listed action starts from.
+    pub(super) origin: Option<Arc<Plan>>,
     sacrifice: Option<Sacrifice>,
     headroom: OnceLock<u32>,
 }
@@ -67,6 +69,7 @@ impl Action {
             beyond_target: None,
             grounds: Grounds::default(),
             is_upper_bound: false,
+            origin: None,
             sacrifice: None,
             headroom: OnceLock::new(),
         }
@@ -170,6 +173,12 @@ impl Action {
         Some(EditedPlan::new(before.clone(), &changes).ok()?.finish())
     }
 
+    /// The [`Action::stored_plan`] for the plan whose advice lists it.
+    #[doc(hidden)]
+    pub fn stored_for_origin(&self) -> Option<Plan> {
+        self.stored_plan(self.origin.as_ref()?)
+    }
+
     /// The hosts that must stay empty after its moves, although they run VMs now or in an even spread.
     #[doc(hidden)]
     pub fn emptied_hosts(&self, before: &Answers) -> Vec<HostIndex> {
@@ -188,6 +197,13 @@ impl Action {
             headroom: next.headroom,
             ..Action::from_result(parts, next.plan, next.then)
         }
+    }
+
+    /// This action after parts that lead from `baseline` to the plan from which it starts.
+    pub(super) fn preceded_by(self, baseline: Baseline, parts: Vec<Part>) -> Action {
+        let first = Action::from_result(parts, self.plan.clone(), self.then.clone());
+        let sacrifice = sacrifice::greatest(baseline, &first.steps, &first.fixes);
+        Action { sacrifice, ..first }.followed_by(self)
     }
 
     /// Whether the action is only an improvement, which resolves no check, missed target or disk
@@ -260,6 +276,24 @@ impl Action {
         self.parts.iter().any(|part| matches!(part.cost(), Cost::Purchase | Cost::Later))
     }
 
+    /// Whether it adds drives or storage space now.
+    #[doc(hidden)]
+    pub fn adds_disk_space(&self) -> bool {
+        self.fixes.iter().any(|fix| matches!(fix, Fix::AddDiskSpace(_)))
+            || self.steps.iter().any(|step| {
+                matches!(
+                    step,
+                    Step::Enlarge { month: None, .. } | Step::AddDrives { month: None, .. }
+                )
+            })
+    }
+
+    /// Whether it moves VMs, or gives single VMs hosts to restart on.
+    #[doc(hidden)]
+    pub fn needs_placement(&self) -> bool {
+        self.moves_vms() || self.fixes.iter().any(|fix| matches!(fix, Fix::InstallPreferences(_)))
+    }
+
     /// Whether it changes the placement.
     #[doc(hidden)]
     pub fn moves_vms(&self) -> bool {
@@ -323,7 +357,8 @@ impl Action {
     }
 
     /// The memory that it adds to present hosts in total, and the number of those.
-    pub(super) fn upgrade_size(&self) -> Option<(Memory, usize)> {
+    #[doc(hidden)]
+    pub fn upgrade_size(&self) -> Option<(Memory, usize)> {
         let (memory, hosts) = self.fixes.iter().find_map(Fix::added_memory)?;
         let all = self.then.answers.cluster.hosts_in_service().count();
         let hosts = hosts.map_or(all, <[String]>::len);
@@ -352,7 +387,8 @@ impl Action {
     }
 
     /// The hosts that it buys now.
-    fn purchases(&self) -> impl Iterator<Item = &HostPurchase> + Clone {
+    #[doc(hidden)]
+    pub fn purchases(&self) -> impl Iterator<Item = &HostPurchase> + Clone {
         self.steps.iter().flat_map(|step| match step {
             Step::Buy(bought) => bought.as_slice(),
             _ => &[],

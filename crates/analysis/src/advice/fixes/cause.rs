@@ -1,31 +1,30 @@
 //! Finds what forces a purchase. For a rule or a VM, it repeats the search without that.
 
-use headroom_assess::assess::blocking_rules::VmRule;
 use headroom_assess::assess::checks::CheckState;
 use headroom_assess::assess::checks::cpu::{allowed_load, lacks_cores, load_and_capacity};
 use headroom_assess::assess::checks::words::vm_names;
-use headroom_assess::assess::exhausted_rules::exhausted_rules;
 use headroom_model::edit::names::vm_labels;
 use headroom_model::model::{CheckKind, Plan};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
-use headroom_solver::cluster::{Cluster, Dimension, VmIndex};
 use headroom_solver::packing::budget;
+use headroom_solver::validate;
 
 use super::super::recommendation::edit::EditedPlan;
 use super::super::recommendation::{Baseline, Change, assess_current};
+use super::action::Action;
+use super::evaluation::PlanEvaluation;
+use super::exceptions::{blocking_rules, force_purchase, largest_vms};
 use super::grounds::{Cause, Grounds, Remainder};
-use super::purchase::{fewest_hosts, fits_by_sum, passes, upgrades, with_free_fix};
+use super::no_fix::UnappliedFixes;
+use super::purchase::PurchaseSearch;
+use super::trial::{Trial, fits_by_sum, passes, with_free_fix};
 use super::upgrade;
 use crate::capacity::memory_sum::MemorySum;
 
-/// A VM is large if it needs more than this fraction of the largest host.
-const LARGE_VM_DIVISOR: i64 = 4;
-/// More VMs than this, or than half of all, are the workload, and not an exception in it.
-const MAX_LARGE_VMS: usize = 3;
-
-/// Why the baseline needs this much memory in total, or else this number of hosts.
-pub(crate) fn grounds(baseline: Baseline, memory: Option<Memory>, hosts: u64) -> Grounds {
+/// Why the baseline needs the memory or the hosts of an action.
+pub(super) fn grounds(baseline: Baseline, action: &Action) -> Grounds {
+    let (memory, hosts) = (action.upgrade_size().map(|(total, _)| total), action.purchase_size().1);
     let Baseline { plan, answers, effort } = baseline;
     let (cluster, summary) = (&answers.cluster, answers.summary());
     if cluster.failure_units.len() <= cluster.failures as usize {
@@ -45,7 +44,10 @@ pub(crate) fn grounds(baseline: Baseline, memory: Option<Memory>, hosts: u64) ->
     ];
     let mut causes = Vec::from_iter(totals.into_iter().flatten());
     let is_far_above_sum = |total| {
-        let by_sum = upgrade::least(baseline, None, true, &mut fits_by_sum);
+        let fits = |plan: &Plan| validate::cluster(plan).is_some_and(|after| fits_by_sum(&after));
+        let mut upgrades = upgrade::by_size(baseline).into_iter();
+        let by_sum =
+            upgrades.find(|upgrade| upgrade.part(baseline).is_ok_and(|(plan, _)| fits(&plan)));
         by_sum.is_some_and(|by_sum| by_sum.total().times(2) <= total)
     };
     let is_unexplained = causes.is_empty()
@@ -68,17 +70,9 @@ pub(crate) fn grounds(baseline: Baseline, memory: Option<Memory>, hosts: u64) ->
 
 /// The rules that no placement can meet after the failures, and the plan without them.
 fn without_rules(baseline: Baseline) -> Option<(Cause, Plan)> {
-    let Baseline { plan, answers, .. } = baseline;
-    let mut exhausted = exhausted_rules(plan, &answers.cluster);
-    exhausted.retain(|(_, groups)| groups.iter().any(|group| plan.vms[*group].restarts()));
-    let mut rules =
-        Vec::from_iter(exhausted.into_iter().map(|(name, _)| VmRule::AntiAffinity(name)));
-    if rules.is_empty() {
-        let blame = &answers.blame_for_placement;
-        rules.extend(blame.rules.iter().take(if blame.together { usize::MAX } else { 1 }).cloned());
-    }
+    let rules = blocking_rules(baseline);
     rules.first()?;
-    let mut relaxed = plan.clone();
+    let mut relaxed = baseline.plan.clone();
     rules.iter().for_each(|rule| rule.remove_from(&mut relaxed));
     Some((Cause::Rules(rules), relaxed))
 }
@@ -92,20 +86,6 @@ fn without_vms(baseline: Baseline) -> Option<(Cause, Plan)> {
     Some((Cause::Vms(vm_names(cluster, &vms), vms.len()), relaxed))
 }
 
-/// The VMs that fit on no host, or else those of the largest size, if they are large and few.
-fn largest_vms(cluster: &Cluster) -> Option<Vec<VmIndex>> {
-    let capacity = |host| cluster.host(host).capacity[Dimension::Memory];
-    let offered = cluster.hosts_in_service().map(capacity).max()?;
-    let running = (0..).map(VmIndex).zip(&cluster.vms).filter(|(_, vm)| vm.unit.is_some());
-    let sizes =
-        running.map(|(index, vm)| (index, vm.claim.demand[Dimension::Memory].min(offered + 1)));
-    let largest = sizes.clone().map(|(_, size)| size).max()?;
-    let most = MAX_LARGE_VMS.min(sizes.clone().count() / 2);
-    let vms = Vec::from_iter(sizes.filter(|(_, size)| *size == largest).map(|(index, _)| index));
-    let is_exception = largest > offered / LARGE_VM_DIVISOR && vms.len() <= most;
-    (largest > offered || is_exception).then_some(vms)
-}
-
 /// What a plan still needs, if that is less than this memory or these hosts.
 fn smaller_purchase(
     relaxed: &Plan,
@@ -113,14 +93,25 @@ fn smaller_purchase(
     hosts: u64,
     effort: Effort,
 ) -> Option<Remainder> {
-    if relaxed.vm_count() == 0 || fits_by_sum(relaxed) && with_free_fix(relaxed, effort).is_some() {
+    let fits = validate::cluster(relaxed).is_some_and(|cluster| fits_by_sum(&cluster));
+    if relaxed.vm_count() == 0 || fits && with_free_fix(relaxed, effort).is_some() {
         return Some(Remainder::Nothing);
     }
     let answers = assess_current(relaxed, effort).answers?;
-    if let Some(found) = upgrades(Baseline::new(relaxed, &answers, effort)).first() {
-        let is_less = memory.is_none_or(|memory| found.upgrade.total() < memory);
-        return is_less.then(|| Remainder::Memory(found.upgrade.fix(&answers)));
+    let current = PlanEvaluation::new(relaxed, answers, Vec::new(), effort);
+    let baseline = Baseline::new(relaxed, &current.answers, effort);
+    let search = PurchaseSearch {
+        trial: Trial { baseline, unapplied: &UnappliedFixes::default() },
+        start: &Action::unchanged(relaxed, &current),
+        is_forced: force_purchase(baseline),
+        needs_room: false,
+    };
+    let upgrades = search.upgrades();
+    if let Some(found) = upgrades.with_room.or(upgrades.without_room) {
+        let total = found.upgrade_size()?.0;
+        let fix = found.fixes.into_iter().find(|fix| fix.added_memory().is_some())?;
+        return memory.is_none_or(|memory| total < memory).then_some(Remainder::Memory(fix));
     }
-    let (bought, _) = fewest_hosts(relaxed, effort)?;
+    let bought = search.hosts()?.action.purchases().next()?.clone();
     (memory.is_none() && bought.hosts() < hosts).then(|| Remainder::Hosts(Box::new(bought)))
 }

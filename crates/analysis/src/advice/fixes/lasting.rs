@@ -21,7 +21,7 @@ pub fn is_much_larger(larger: u32, headroom: u32) -> bool {
     larger >= much_larger(headroom)
 }
 
-fn much_larger(headroom: u32) -> u32 {
+pub(super) fn much_larger(headroom: u32) -> u32 {
     headroom.saturating_add(headroom.max(MIN_GAIN))
 }
 

@@ -1,7 +1,7 @@
 //! Recommended actions, each verified by assessing the plan that it leads to.
 //!
-//! The search generates candidates and tests each one. The action of the second plan comes first.
-//! The others follow by
+//! The search generates candidates and tests each one. The action of the second plan comes first,
+//! followed by the purchases that the verdict offers. The others follow by
 //! their result, and then by the least effort: a setting or priority, moves, preferences, infrastructure work, more memory, more
 //! hosts. Optional improvements follow the fixes. Dropping a rule is proposed only if nothing else
 //! is enough. For a cluster that meets its target, the search looks at one more failure.
@@ -22,9 +22,10 @@
 //! | `search`, `disks`, `witness` | The search for steps |
 //! | `restart` | The search for fixes of the restart check |
 //! | `restrictions` | Missing networks, datastores and devices, and rules with one VM per host |
-//! | `hardware` | More memory or more hosts, with no other change |
-//! | [`purchase`], `upgrade` | The least hardware together with the free changes |
-//! | `cause`, [`grounds`] | What forces a purchase |
+//! | `hardware` | More hosts, with no other change |
+//! | `choices` | The purchases that the verdict offers |
+//! | `purchase`, `upgrade`, `trial` | Their searches, the upgrades to try, and the test of each |
+//! | `cause`, `exceptions`, [`grounds`] | What forces a purchase |
 //! | `effect` | The cluster manager's immediate reaction, which must not interrupt a VM |
 //! | `part`, `draft` | A step or fix with its changes, and the recording of those |
 //! | `action`, `planner` | The combination of all these into actions |
@@ -35,13 +36,15 @@
 //! | `no_fix` | Fixes that could not be applied |
 
 mod action;
-pub(crate) mod cause;
+mod cause;
+mod choices;
 mod condition;
 mod control_plane;
 mod disks;
 mod draft;
 mod effect;
 pub mod evaluation;
+mod exceptions;
 mod fix;
 pub mod grounds;
 mod hardware;
@@ -51,7 +54,7 @@ pub(crate) mod needed;
 pub(crate) mod no_fix;
 mod part;
 mod planner;
-pub mod purchase;
+mod purchase;
 mod purpose;
 mod recovery;
 pub(crate) mod restart;
@@ -62,6 +65,7 @@ mod search;
 pub mod setting_change;
 pub mod step;
 mod tied_vms;
+pub(crate) mod trial;
 mod upgrade;
 mod witness;
 
@@ -69,23 +73,24 @@ use std::cmp::Reverse;
 use std::rc::Rc;
 
 use headroom_assess::assess::Assessment;
-use headroom_assess::assess::checks::SummaryStatus;
+use headroom_assess::assess::checks::CheckState;
 use headroom_assess::assess::checks::cpu::exceeds_default_ratio;
 use headroom_model::base::sorting::sort_by_key;
-use headroom_model::model::Plan;
+use headroom_model::model::{CheckKind, Plan};
 use headroom_model::settings::Effort;
 use headroom_solver::packing::budget;
 
 use super::recommendation::{Baseline, assess_current};
 use super::shared::SharedSearches;
 pub use action::Action;
+pub(crate) use choices::Hardware;
 pub use condition::{Condition, Tie};
 pub use evaluation::{Deficiency, PlanEvaluation};
 pub(crate) use fix::may_lack_inventory;
 pub use lasting::is_much_larger;
 pub use more_vms::HeadroomGain;
 use no_fix::UnappliedFixes;
-use planner::ActionCandidates;
+use planner::{ActionCandidates, KnownActions};
 pub use purpose::{Assumption, Binding, Fix};
 pub(crate) use recovery::Recovery;
 pub use setting_change::SettingChange;
@@ -137,8 +142,9 @@ pub fn recommend_with_progress(
 ) -> Option<RecommendedActions> {
     let (assessment, shared) = (assess_current(plan, effort), SharedSearches::default());
     let recovery = Recovery::search(plan, &assessment, &shared, effort);
-    let unapplied = UnappliedFixes::default();
-    from_assessment(plan, assessment, &shared, &recovery, &unapplied, effort, on_progress)
+    let hardware = Hardware::search(plan, &assessment, &recovery, effort);
+    let (known, unapplied) = ((&recovery, hardware.as_ref()), UnappliedFixes::default());
+    from_assessment(plan, assessment, &shared, known, &unapplied, effort, on_progress)
         .map(|actions| actions.with_all_levels(plan, effort))
 }
 
@@ -147,7 +153,7 @@ pub(crate) fn from_assessment(
     plan: &Plan,
     assessment: Assessment,
     shared: &SharedSearches,
-    recovery: &Recovery,
+    (recovery, hardware): (&Recovery, Option<&Hardware>),
     unapplied: &UnappliedFixes,
     effort: Effort,
     on_progress: &mut dyn FnMut(&RecommendedActions),
@@ -173,27 +179,32 @@ pub(crate) fn from_assessment(
         budget::separate(u64::MAX, || on_progress(&to_result(candidates))).0
     };
     let baseline = Baseline::new(plan, &current.answers, effort);
-    let known = recovery.action.iter().chain(&recovery.by_moves).cloned().collect();
-    let free_steps = recovery.free_steps.as_ref();
-    let unchanged = Action::unchanged(plan, &current);
-    // New hardware changes which VMs have to move.
-    let start = free_steps.filter(|steps| !steps.moves_vms()).unwrap_or(&unchanged);
-    let must_buy = recovery.action.is_none()
-        && current.summary.status <= SummaryStatus::Unconfirmed
-        && free_steps.is_none_or(|steps| !purchase::passes(&steps.plan, &steps.then.answers));
+    let mut known = KnownActions {
+        second_plan: recovery.action.as_ref(),
+        by_moves: recovery.by_moves.as_ref(),
+        leading: Vec::new(),
+        others: Vec::new(),
+    };
+    if let Some(hardware) = hardware {
+        known.leading = hardware.choices(plan, effort);
+        let mut others = hardware.other_upgrades(plan, effort);
+        others.extend(hardware.purchases().into_iter().filter(|_| known.leading.is_empty()));
+        others.retain(|action| action.is_fix_for(baseline));
+        if known.leading.is_empty() { &mut known.others } else { &mut known.leading }
+            .extend(others);
+    }
     let candidates = budget::shared(effort, || {
-        let upgrades = must_buy.then(|| purchase::upgrade_actions(start, effort, unapplied));
-        let upgrades = upgrades.unwrap_or_default();
-        planner::actions(baseline, &current, shared, known, upgrades, unapplied, &mut progress)
+        planner::actions(baseline, &current, shared, known, unapplied, &mut progress)
     });
     let mut result = to_result(&candidates);
     if let Some(best) = result.actions.first_mut()
         && best.parts.iter().any(|part| part.cost() == Cost::Purchase)
+        && best.grounds.causes.is_empty()
         && !best.is_optional(&current)
     {
-        let memory = best.upgrade_size().map(|(total, _)| total);
-        let repaired = free_steps.unwrap_or(start).baseline(effort);
-        Rc::make_mut(best).grounds = cause::grounds(repaired, memory, best.purchase_size().1);
+        let repaired =
+            recovery.free_steps.as_ref().map_or(baseline, |steps| steps.baseline(effort));
+        Rc::make_mut(best).grounds = cause::grounds(repaired, best);
     }
     Some(result)
 }
@@ -206,6 +217,20 @@ impl RecommendedActions {
             self.actions.first().is_some_and(|best| best.then.summary.status.recovers());
         let is_listed = |fix: &Fix| self.actions.iter().any(|action| action.fixes.contains(fix));
         self.confirmations.iter().filter(|fix| !is_enough && !is_listed(fix)).collect()
+    }
+
+    /// Whether hosts or VMs may be missing, so that no action buys hardware.
+    #[doc(hidden)]
+    pub fn may_lack_inventory(&self) -> bool {
+        let asks = |fix: &Fix| {
+            matches!(
+                fix,
+                Fix::SupplyInput(CheckKind::Inventory)
+                    | Fix::Inspect { check: CheckKind::Inventory, .. }
+            )
+        };
+        self.now.summary.state(CheckKind::Inventory) == CheckState::Fail
+            || self.confirmations.iter().any(asks)
     }
 
     /// A copy whose results have the levels beyond the target, as the released functions return them.
@@ -229,9 +254,9 @@ impl RecommendedActions {
     /// Drops redundant candidates, and returns the best of the others in order.
     fn best_actions(current: &PlanEvaluation, found: &ActionCandidates) -> Vec<Rc<Action>> {
         let candidates = &found.fixes;
-        let leading = candidates.first().filter(|_| found.has_second_plan);
-        let is_leading =
-            |action: &Rc<Action>| leading.is_some_and(|leading| Rc::ptr_eq(leading, action));
+        let position = |action: &Rc<Action>| {
+            candidates.iter().take(found.leading).position(|other| Rc::ptr_eq(other, action))
+        };
         let target = current.answers.cluster.failures;
         let is_settled = current.is_settled();
         let is_useful = |action: &&Rc<Action>| {
@@ -251,14 +276,14 @@ impl RecommendedActions {
             let buys_too_many = !action.is_optional(current)
                 && !current.summary.status.recovers()
                 && candidates.iter().any(|other| action.buys_more_than(other));
-            adds_something && helps && !is_avoidable && !buys_too_many || is_leading(action)
+            adds_something && helps && !is_avoidable && !buys_too_many || position(action).is_some()
         };
         let mut actions: Vec<Rc<Action>> = candidates.iter().filter(is_useful).cloned().collect();
         let recovers = current.summary.status.recovers();
         sort_by_key(&mut actions, |action| {
             let deficiencies = action.then.lacks.len();
             (
-                !is_leading(action),
+                position(action).unwrap_or(usize::MAX),
                 action.is_optional(current),
                 action.then.concern_counts(),
                 Reverse(action.then.survival_rank(target)),

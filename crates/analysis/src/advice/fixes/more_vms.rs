@@ -91,6 +91,19 @@ pub(crate) fn with_chosen_hosts(baseline: Baseline, vms: u32) -> Option<(Action,
     budget::separate(budget::limit(baseline.effort), search).0
 }
 
+/// The setting of the least effort after which this many VMs can be added.
+pub(super) fn setting_for(baseline: Baseline, vms: u32) -> Option<Action> {
+    if baseline.answers.max_additions(baseline.plan) < vms {
+        return None;
+    }
+    let modes = better_modes(baseline).into_iter().map(|mode| restart::set_mode(baseline, mode));
+    let priorities =
+        largest_sizes(baseline).into_iter().map(|size| restart::raise_from_size(baseline, size));
+    let drs = std::iter::once_with(|| restart::automate_drs(baseline));
+    let mut settings = modes.chain(priorities).chain(drs).flatten();
+    settings.find(|action| is_advisable(baseline, action) && action.headroom() >= Some(vms))
+}
+
 /// The change of the least effort after which a full cluster can take a VM.
 pub(super) fn make_room(
     baseline: Baseline,

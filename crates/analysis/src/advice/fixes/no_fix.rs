@@ -39,6 +39,11 @@ pub(crate) fn not_applied(error: &Problem) -> Problem {
 pub(crate) struct UnappliedFixes(RefCell<Vec<Problem>>);
 
 impl UnappliedFixes {
+    /// Continues with the warnings of an earlier search.
+    pub(crate) fn after(warnings: &[Problem]) -> UnappliedFixes {
+        UnappliedFixes(RefCell::new(warnings.to_vec()))
+    }
+
     /// Returns what was found, and records a failure to apply it.
     pub(crate) fn check<T>(&self, result: Result<T, NoFix>) -> Option<T> {
         if let Err(NoFix::NotApplied(error)) = &result {

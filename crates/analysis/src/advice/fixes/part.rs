@@ -106,6 +106,10 @@ impl Part {
         }
     }
 
+    pub(super) fn is_purchase(&self) -> bool {
+        self.cost() == Cost::Purchase
+    }
+
     pub(super) fn cost(&self) -> Cost {
         match &self.purpose {
             Purpose::Step(step) => step.cost(),

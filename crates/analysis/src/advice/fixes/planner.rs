@@ -7,6 +7,7 @@
 //! to apply.
 
 use std::rc::Rc;
+use std::sync::Arc;
 
 use headroom_assess::assess::checks::cpu::{exceeds_default_ratio, lacks_cores};
 use headroom_assess::assess::checks::{CheckState, SummaryStatus};
@@ -44,33 +45,48 @@ pub(super) struct ActionCandidates {
     pub(super) fixes: Vec<Rc<Action>>,
     /// Whether the first of them leads to the second plan.
     pub(super) has_second_plan: bool,
+    /// How many of the first ones keep their order, because they are the verdict's choices.
+    pub(super) leading: usize,
     /// The best one after which a check still fails.
     pub(super) partial: Option<Rc<Action>>,
     /// In a search for free actions, the one without a condition that repairs the most checks.
     pub(super) free_steps: Option<Action>,
 }
 
-/// Searches all actions for a plan. The first of `known` leads to the second plan. `progress`
-/// receives the result so far whenever it grows.
+/// The actions that other searches have found.
+pub(super) struct KnownActions<'a> {
+    /// The action that leads to the second plan.
+    pub(super) second_plan: Option<&'a Action>,
+    /// The fix by moves that has yielded to it.
+    pub(super) by_moves: Option<&'a Action>,
+    /// The purchases that follow it, in this order.
+    pub(super) leading: Vec<&'a Action>,
+    /// The purchases that are ranked with all other actions.
+    pub(super) others: Vec<&'a Action>,
+}
+
+/// Searches all actions for a plan. `progress` receives the result so far whenever it grows.
 pub(super) fn actions(
     baseline: Baseline,
     current: &PlanEvaluation,
     shared: &SharedSearches,
-    known: Vec<Action>,
-    upgrades: Vec<Action>,
+    known: KnownActions,
     unapplied: &UnappliedFixes,
     progress: &mut dyn FnMut(&ActionCandidates),
 ) -> ActionCandidates {
     let mut planner = ActionPlanner::new(baseline, current, shared, Goal::All, unapplied, progress);
-    planner.candidates.has_second_plan = !known.is_empty();
-    for action in known {
-        planner.record(action);
+    planner.candidates.has_second_plan = known.second_plan.is_some();
+    planner.candidates.leading = usize::from(known.second_plan.is_some()) + known.leading.len();
+    let purchases = known.leading.into_iter().chain(known.others);
+    for action in known.second_plan.into_iter().chain(purchases) {
+        planner.known_hosts =
+            planner.known_hosts.or(action.purchases().next().map(|_| action.purchase_size().1));
+        planner.add_fix(planner.with_next_failure(action.clone()));
     }
-    planner.has_upgrades = !upgrades.is_empty();
+    if let Some(action) = known.by_moves {
+        planner.record(action.clone());
+    }
     planner.run();
-    for upgrade in upgrades {
-        planner.record_upgrade(upgrade);
-    }
     planner.candidates
 }
 
@@ -112,8 +128,10 @@ struct ActionPlanner<'a> {
     shared: &'a SharedSearches,
     effort: Effort,
     goal: Goal,
-    /// Whether the memory upgrades of the unchanged plan are known.
-    has_upgrades: bool,
+    /// The number of hosts in the known purchase.
+    known_hosts: Option<u64>,
+    /// The unchanged plan, if the actions are listed.
+    origin: Option<Arc<Plan>>,
     seeks_room: bool,
     candidates: ActionCandidates,
     unapplied: &'a UnappliedFixes,
@@ -136,7 +154,8 @@ impl<'a> ActionPlanner<'a> {
             shared,
             effort: baseline.effort,
             goal,
-            has_upgrades: false,
+            known_hosts: None,
+            origin: (goal == Goal::All).then(|| Arc::new(baseline.plan.clone())),
             seeks_room: true,
             candidates,
             unapplied,
@@ -283,19 +302,14 @@ impl<'a> ActionPlanner<'a> {
                 },
             );
         }
-        if goal == Goal::All {
-            self.add_hardware(start);
+        if goal == Goal::All && self.known_hosts.is_none() {
+            self.add_hosts(start);
         }
     }
 
-    /// Offers an action with more memory, and with more hosts.
-    fn add_hardware(&mut self, start: &Action) {
+    /// Offers an action with more hosts.
+    fn add_hosts(&mut self, start: &Action) {
         let effort = self.effort;
-        if !(start.is_empty() && self.has_upgrades)
-            && let Some(action) = self.unapplied.check(hardware::add_memory(start, effort))
-        {
-            self.record(start.followed_by(action));
-        }
         let buys_hosts = |action: &Rc<Action>| {
             !action.is_optional(self.current)
                 && action.steps.iter().any(|step| matches!(step, Step::Buy(_)))
@@ -307,33 +321,26 @@ impl<'a> ActionPlanner<'a> {
         {
             self.record(start.followed_by(action));
         }
-        self.add_cpu(start);
     }
 
-    /// Offers an upgrade with the direct fixes that are not free, such as more disk space.
-    fn record_upgrade(&mut self, upgrade: Action) {
-        let mut draft = Draft::new(&upgrade.plan);
-        if upgrade.then.summary.status == SummaryStatus::NotSafe {
-            remove_obstacles(&mut draft, &upgrade.then, Goal::All);
+    /// Whether an action buys hardware too early, or hosts that are no better than the known ones.
+    fn is_poor_purchase(&self, action: &Action) -> bool {
+        if may_lack_inventory(self.baseline.plan, &self.current.summary) {
+            return action.buys_hardware();
         }
-        let next = Action::new(upgrade.baseline(self.effort), draft.parts);
-        self.record(self.extended(upgrade, next));
+        let (hosts, is_mix) = (action.purchase_size().1, action.purchases().count() > 1);
+        self.known_hosts.is_some_and(|known| {
+            let is_other_design = is_mix || hosts < known;
+            hosts > 0 && (!is_other_design || action.needs_placement() || is_short_of_cores(action))
+        })
     }
 
-    /// Offers hosts for a measured CPU overload that every fix so far leaves. They follow a fix without
-    /// a purchase, if there is one.
-    fn add_cpu(&mut self, start: &Action) {
-        let fixes = &self.candidates.fixes;
-        if fixes.is_empty() || !fixes.iter().all(|fix| is_short_of_cores(fix)) {
-            return;
-        }
-        let free =
-            fixes.iter().find(|fix| fix.is_free() && !fix.is_optional(self.current)).cloned();
-        let start = free.as_deref().unwrap_or(start);
-        let found = hardware::add_hosts_with_cpu(&start.plan, &start.then, self.effort);
-        if let Some(action) = self.unapplied.check(found) {
-            self.record(start.followed_by(action));
-        }
+    fn add_fix(&mut self, mut action: Action) -> Rc<Action> {
+        action.origin.clone_from(&self.origin);
+        let action = Rc::new(action);
+        self.candidates.fixes.push(action.clone());
+        (self.progress)(&self.candidates);
+        action
     }
 
     /// Adds the disk space that a stronger data protection needs.
@@ -514,7 +521,10 @@ impl<'a> ActionPlanner<'a> {
     /// Records an action as a fix if it is complete, or as the partial action if it is the best so
     /// far.
     fn record(&mut self, mut action: Action) {
-        if action.ignores_dependency() || self.goal == Goal::Free && !action.is_free() {
+        if action.ignores_dependency()
+            || self.goal == Goal::Free && !action.is_free()
+            || self.is_poor_purchase(&action)
+        {
             return;
         }
         if self.goal == Goal::Free {
@@ -544,9 +554,7 @@ impl<'a> ActionPlanner<'a> {
                         return;
                     }
                 }
-                let action = Rc::new(action);
-                self.candidates.fixes.push(action.clone());
-                (self.progress)(&self.candidates);
+                let action = self.add_fix(action);
                 // The free fix also covers the doubts that a failed check has hidden.
                 let was_unsafe = self.current.summary.status == SummaryStatus::NotSafe;
                 if self.goal == Goal::Free

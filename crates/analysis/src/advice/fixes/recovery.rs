@@ -151,7 +151,8 @@ fn after_concession(
 ) -> Option<Recovery> {
     let mut tried = None;
     for shares_access in [true, false] {
-        let draft = concession(baseline, current, shares_access);
+        let mut draft = with_tied_vms_down(baseline, current, shares_access, true);
+        draft.edit(|plan| fix::assume_enough_cpu(plan, &current.answers.cluster));
         let (plan, fixes) = (draft.plan().clone(), draft.fixes());
         let is_excluded =
             !seeks_best && fixes.iter().any(|fix| matches!(fix, Fix::LeaveDown { .. }));
@@ -168,12 +169,13 @@ fn after_concession(
     None
 }
 
-/// The plan in which tied VMs stay down and the CPU suffices. With `shares_access`, the other hosts
-/// first get the disks and networks that they lack.
-fn concession<'a>(
+/// The plan in which tied VMs stay down, also those of a rule if `accepts_rules`. With
+/// `shares_access`, the other hosts first get the disks and networks that they lack.
+pub(super) fn with_tied_vms_down<'a>(
     baseline: Baseline<'a>,
     current: &PlanEvaluation,
     shares_access: bool,
+    accepts_rules: bool,
 ) -> Draft<'a> {
     let (mut draft, cluster) = (Draft::new(baseline.plan), &current.answers.cluster);
     if shares_access {
@@ -188,11 +190,13 @@ fn concession<'a>(
     }
     released.edit_vms(|plan| tied_vms::leave_bound_down(plan, cluster));
     let mut ties = Vec::new();
-    draft.edit_vms(|plan| {
-        ties = tied_vms::leave_separated_down(plan, released.plan(), cluster);
-        tied_vms::settle_findings(plan, &ties);
-        ties.clone()
-    });
+    if accepts_rules {
+        draft.edit_vms(|plan| {
+            ties = tied_vms::leave_separated_down(plan, released.plan(), cluster);
+            tied_vms::settle_findings(plan, &ties);
+            ties.clone()
+        });
+    }
     if shares_access {
         fix::remove_obstacles(&mut draft, current, Goal::Free);
     }
@@ -203,7 +207,6 @@ fn concession<'a>(
         bound
     });
     draft.edit(|plan| tied_vms::protect_others(plan, &ties));
-    draft.edit(|plan| fix::assume_enough_cpu(plan, cluster));
     draft
 }
 

@@ -489,7 +489,7 @@ impl StepSearch<'_> {
 }
 
 /// Steps that may let quorum and storage survive these failures without additional hosts.
-fn quorum_and_storage_steps(plan: &Plan, answers: &Answers, failures: u32) -> Vec<Step> {
+pub(super) fn quorum_and_storage_steps(plan: &Plan, answers: &Answers, failures: u32) -> Vec<Step> {
     let quorum_step = match answers.ground.after(failures).votes {
         Health::Kept => None,
         _ => witness_for_quorum(&answers.ground.quorum),

@@ -1,10 +1,10 @@
-//! Finds the least memory in total with which a plan passes a test.
+//! The memory upgrades to try: for all hosts of a size, or for the single hosts that need one.
 //!
-//! An upgrade gives the same amount to some hosts. For each amount, bisection finds how many of the
-//! ordered hosts need it. A descent then tries the neighbors of the best upgrade, because more memory
-//! does not always help a scheduler.
+//! An upgrade gives the same amount to some hosts. For single hosts, bisection finds how many of the
+//! ordered hosts need each amount. A descent then tries the neighbors of the best upgrade, because
+//! more memory does not always help a scheduler.
 //!
-//! Invariant: the result passes. It fails with the next smaller amount, and with one host fewer of any class.
+//! Invariant: that result passes. It fails with the next smaller amount, and with one host fewer of any class.
 
 use std::collections::BTreeMap;
 
@@ -15,10 +15,8 @@ use headroom_model::model::{HostGroup, Plan};
 use headroom_model::units::Memory;
 use headroom_solver::cluster::{Dimension, HostIndex};
 
-use super::super::host_classes::most_common_host;
 use super::super::recommendation::edit::EditedPlan;
 use super::super::recommendation::{Baseline, Change, record};
-use super::action::Action;
 use super::no_fix::NoFix;
 use super::part::Part;
 use super::purpose::Fix;
@@ -27,19 +25,22 @@ use super::purpose::Fix;
 /// and be doubled at most.
 const AMOUNTS_GIB: [u64; 12] = [16, 32, 64, 96, 128, 192, 256, 384, 512, 768, 1024, 2048];
 
+/// Hosts whose memory differs by at most this percentage are of one size.
+const SAME_SIZE_PERCENT: u64 = 5;
+
 /// The most hosts that are each tested without their upgrade.
 const MAX_DISTINCT_HOSTS: usize = 8;
 
 /// The same amount of additional memory for some or all hosts in service.
 #[derive(Debug, Clone, PartialEq)]
-pub(crate) struct Upgrade {
+pub(super) struct Upgrade {
     added: Memory,
     /// The hosts, from the one that is likely to need it most.
     hosts: Vec<HostIndex>,
 }
 
 impl Upgrade {
-    pub(crate) fn total(&self) -> Memory {
+    pub(super) fn total(&self) -> Memory {
         self.added.times(self.hosts.len() as u64)
     }
 
@@ -48,7 +49,7 @@ impl Upgrade {
         (self.total(), self.hosts.len())
     }
 
-    pub(crate) fn fix(&self, answers: &Answers) -> Fix {
+    fn fix(&self, answers: &Answers) -> Fix {
         let cluster = &answers.cluster;
         if self.hosts.len() == cluster.hosts_in_service().count() {
             return Fix::AddMemory(self.added);
@@ -58,9 +59,17 @@ impl Upgrade {
         Fix::AddMemoryTo { hosts, memory: self.added }
     }
 
-    pub(super) fn action(&self, baseline: Baseline) -> Result<Action, NoFix> {
-        let (_, changes) = self.apply(baseline)?;
-        Action::new(baseline, vec![Part::from_fix(self.fix(baseline.answers), changes)])
+    /// The upgraded plan, and the part of an action that leads to it.
+    pub(super) fn part(&self, baseline: Baseline) -> Result<(Plan, Part), NoFix> {
+        let (plan, changes) = self.apply(baseline)?;
+        Ok((plan, Part::from_fix(self.fix(baseline.answers), changes)))
+    }
+
+    /// This upgrade, followed by the larger amounts for its hosts.
+    pub(super) fn and_larger(self, baseline: Baseline) -> Vec<Upgrade> {
+        let larger = amounts(baseline, &self.hosts).into_iter().filter(|added| *added > self.added);
+        let larger = larger.map(|added| Upgrade { added, hosts: self.hosts.clone() });
+        [self.clone()].into_iter().chain(larger).collect()
     }
 
     /// The upgraded plan, and the changes that lead to it. They split a group that is upgraded in part.
@@ -95,11 +104,31 @@ impl Upgrade {
     }
 }
 
-/// The least upgrade whose plan passes. `known` is one that does. Otherwise, the result is the last
-/// one that has passed the test. `may_move` is set if the test does not depend on where the VMs run.
+/// Whether two hosts count as equal in memory.
+pub(super) fn is_same_size(memory: Memory, other: Memory) -> bool {
+    memory.max(other).times(100) <= memory.min(other).times(100 + SAME_SIZE_PERCENT)
+}
+
+/// The upgrades that keep equal hosts equal, from the least memory. Each covers all hosts up to some
+/// size, because a failure is assumed to take the largest.
+pub(super) fn by_size(baseline: Baseline) -> Vec<Upgrade> {
+    let memory = |host: &HostIndex| installed(baseline, *host);
+    let mut hosts = Vec::from_iter(baseline.answers.cluster.hosts_in_service());
+    sort_by_key(&mut hosts, memory);
+    let (mut upgrades, mut count) = (Vec::new(), 0);
+    for size in hosts.chunk_by(|host, next| is_same_size(memory(host), memory(next))) {
+        count += size.len();
+        let amounts = amounts(baseline, &hosts[..count]).into_iter();
+        upgrades.extend(amounts.map(|added| Upgrade { added, hosts: hosts[..count].to_vec() }));
+    }
+    sort_by_key(&mut upgrades, Upgrade::size);
+    upgrades
+}
+
+/// The least upgrade of any hosts whose plan passes. `may_move` is set if the test does not depend on
+/// where the VMs run.
 pub(super) fn least(
     baseline: Baseline,
-    known: Option<Upgrade>,
     may_move: bool,
     test: &mut dyn FnMut(&Plan) -> bool,
 ) -> Option<Upgrade> {
@@ -110,13 +139,11 @@ pub(super) fn least(
         let run = || upgrade.apply(baseline).is_ok_and(|(plan, _)| test(&plan));
         *results.entry((upgrade.added, hosts)).or_insert_with(run)
     };
-    let (amounts, orders) = (amounts(baseline.plan)?, host_orders(baseline));
+    let orders = host_orders(baseline);
+    let amounts = amounts(baseline, &orders[0]);
     let of_all = |added: &Memory| Upgrade { added: *added, hosts: orders[0].clone() };
-    let too_small = match known {
-        Some(_) => 0,
-        None => amounts.partition_point(|added| !passes(&of_all(added))),
-    };
-    let mut best = known.or(amounts.get(too_small).map(of_all))?;
+    let too_small = amounts.partition_point(|added| !passes(&of_all(added)));
+    let mut best = amounts.get(too_small).map(of_all)?;
     for added in &amounts[too_small..] {
         for order in &orders {
             let prefix = |count| Upgrade { added: *added, hosts: order[..count].to_vec() };
@@ -135,30 +162,36 @@ pub(super) fn least(
     Some(best)
 }
 
-fn amounts(plan: &Plan) -> Option<Vec<Memory>> {
-    let installed = most_common_host(plan)?.memory;
+fn installed(baseline: Baseline, host: HostIndex) -> Memory {
+    baseline.plan.hosts[baseline.answers.cluster.host(host).group].memory
+}
+
+/// The amounts that suit the median of these hosts.
+fn amounts(baseline: Baseline, hosts: &[HostIndex]) -> Vec<Memory> {
+    let mut sizes = Vec::from_iter(hosts.iter().map(|host| installed(baseline, *host)));
+    sort_by_key(&mut sizes, |size| *size);
+    let installed = sizes.get(sizes.len() / 2).copied().unwrap_or(Memory::ZERO);
     // Platforms report a few percent less memory than is installed.
     let most = installed.kib().saturating_add(installed.kib() / 24);
     let mut amounts = AMOUNTS_GIB.map(Memory::from_gib).to_vec();
     amounts.retain(|added| added.kib() <= most && added.times(8) >= installed);
-    Some(amounts)
+    amounts
 }
 
 /// Whether a total is several times the shortfall, although it needs no more than the smallest amount for
 /// each host, and smaller amounts exist.
 pub(super) fn is_rounded_up(baseline: Baseline, total: Memory, shortfall: Memory) -> bool {
-    let hosts = baseline.answers.cluster.hosts_in_service().count() as u64;
-    let smallest = amounts(baseline.plan).and_then(|amounts| amounts.first().copied());
+    let hosts = baseline.answers.cluster.hosts_in_service().collect::<Vec<_>>();
+    let smallest = amounts(baseline, &hosts).first().copied();
     smallest.is_some_and(|smallest| {
         smallest > Memory::from_gib(AMOUNTS_GIB[0])
-            && (shortfall.times(3)..=smallest.times(hosts)).contains(&total)
+            && (shortfall.times(3)..=smallest.times(hosts.len() as u64)).contains(&total)
     })
 }
 
 /// The memory to the nearest GiB, because equal hosts report slightly different amounts.
 fn size_gib(baseline: Baseline, host: HostIndex) -> i64 {
-    let memory = baseline.plan.hosts[baseline.answers.cluster.host(host).group].memory;
-    ((memory.kib() / 1024 + 512) / 1024) as i64
+    ((installed(baseline, host).kib() / 1024 + 512) / 1024) as i64
 }
 
 /// The hosts in service from the smallest, which adds most to the sum after a failure, and from the

@@ -3,6 +3,7 @@
 //! Invariant: it only reads the caches of its [`Analysis`], so each answer is computed on first use,
 //! and once.
 
+mod choices;
 mod disk_limit;
 mod domains;
 mod larger_headroom;
@@ -13,7 +14,7 @@ mod second_plan;
 pub use domains::DomainFailure;
 pub use larger_headroom::LargerHeadroom;
 pub use moves::ProposedMove;
-pub use purchase::SmallestPurchase;
+pub use purchase::{Needs, SmallestPurchase};
 pub use second_plan::SecondPlan;
 
 use headroom_assess::assess::Answers;

@@ -1,20 +1,76 @@
-//! The least hardware for a cluster that has no second plan.
+//! The hardware for a cluster that has no second plan, as figures.
 
-use headroom_assess::assess::checks::SummaryStatus;
-use headroom_model::model::{HostGroup, Scheduler};
+use std::mem::discriminant;
+
+use headroom_assess::assess::checks::cpu::exceeds_default_ratio;
+use headroom_assess::assess::checks::{CheckState, SummaryStatus};
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::{CheckKind, HostGroup, Scheduler};
 use headroom_model::units::Memory;
-use headroom_solver::packing::budget;
 
 use super::Overview;
 use crate::advice::fixes::grounds::Grounds;
-use crate::advice::fixes::purchase::{Needs, fewest_hosts, lacks_disk_space, passes, upgrades};
-use crate::advice::fixes::{Action, Fix, HostPurchase, cause};
-use crate::advice::recommendation::Baseline;
+use crate::advice::fixes::trial::{lacks_disk_space, passes};
+use crate::advice::fixes::{Action, Fix, HostPurchase, Step};
+
+/// What new hardware needs to be enough.
+#[derive(Debug, Clone, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Needs {
+    /// A planned placement.
+    pub moves: bool,
+    /// Free fixes, such as a scheduler mode or a higher restart priority, and the VMs of a rule that stay down.
+    pub fixes: Vec<Fix>,
+    /// Any other free step.
+    pub other_steps: bool,
+    /// A witness that the plan does not name.
+    pub witness: bool,
+    /// A smaller purchase, with moves or for single hosts, was not ruled out.
+    pub is_upper_bound: bool,
+    /// The default vCPU-to-core ratio stays exceeded.
+    pub enough_cpu: bool,
+}
+
+impl Needs {
+    /// The parts of a purchase, apart from its hardware and the free steps that are `done`.
+    fn new(purchase: &Action, done: Option<&Action>, is_upper_bound: bool) -> Needs {
+        let is_needed = |fix: &&Fix| {
+            (!fix.is_condition() || matches!(fix, Fix::LeaveDown { .. }))
+                && fix.added_memory().is_none()
+                && !matches!(fix, Fix::AddDiskSpace(_))
+                && !done.is_some_and(|done| done.fixes.contains(fix))
+        };
+        let is_other = |step: &Step| {
+            let mut done = done.iter().flat_map(|done| &done.steps);
+            !matches!(
+                step,
+                Step::Buy(_) | Step::Move(_) | Step::Enlarge { .. } | Step::AddDrives { .. }
+            ) && !done.any(|done| discriminant(done) == discriminant(step))
+        };
+        let assumes_quorum = purchase.then.summary.state(CheckKind::Quorum) == CheckState::Assumed;
+        Needs {
+            moves: purchase.moves_vms(),
+            fixes: purchase.fixes.iter().filter(is_needed).cloned().collect(),
+            other_steps: purchase.steps.iter().any(is_other),
+            witness: assumes_quorum && !purchase.plan.assumes_two_node(),
+            is_upper_bound,
+            enough_cpu: purchase.fixes.contains(&Fix::MeasureCpu)
+                || exceeds_default_ratio(&purchase.plan, &purchase.then.answers.cluster),
+        }
+    }
+
+    /// Whether it needs a free change other than moves.
+    pub fn has_settings(&self) -> bool {
+        self.other_steps || !self.fixes.is_empty()
+    }
+}
 
 /// More memory and more hosts, as alternatives. It has at least one of them.
 #[derive(Debug, Clone, PartialEq)]
 pub struct SmallestPurchase {
     upgrades: Vec<(Fix, Needs)>,
+    /// The position of the upgrade that the verdict offers.
+    advised: usize,
     hosts: Option<HostPurchase>,
     needs: Needs,
     grounds: Grounds,
@@ -36,7 +92,13 @@ impl SmallestPurchase {
         upgrades.find(|(_, needs)| !needs.moves && !needs.has_settings())?.0.added_memory()
     }
 
-    /// The least upgrade with what it needs, followed by larger ones that need less.
+    /// The upgrade that the verdict offers, with what it needs.
+    #[doc(hidden)]
+    pub fn advised_upgrade(&self) -> Option<&(Fix, Needs)> {
+        self.upgrades.get(self.advised)
+    }
+
+    /// The smallest upgrade found, followed by those that leave more room or need less.
     #[doc(hidden)]
     pub fn upgrades(&self) -> &[(Fix, Needs)] {
         &self.upgrades
@@ -106,7 +168,7 @@ impl SmallestPurchase {
 }
 
 impl<'a> Overview<'a> {
-    /// The least hardware found with which the VMs fit, after any [free steps](Overview::free_steps).
+    /// The least memory for hosts of equal size, and the fewest hosts, with which the VMs fit, after any [free steps](Overview::free_steps).
     /// `None` if the cluster recovers, has a second plan, or may lack a part of its inventory.
     pub fn smallest_purchase(self) -> Option<&'a SmallestPurchase> {
         let is_needed = self.status() <= SummaryStatus::Unconfirmed
@@ -115,17 +177,36 @@ impl<'a> Overview<'a> {
         if !is_needed {
             return None;
         }
-        let effort = self.analysis.effort;
-        let [start, repaired] =
-            [self.steps_before_purchase(), self.free_steps()].map(|steps| match steps {
-                Some(steps) => Baseline::new(&steps.plan, &steps.then.answers, effort),
-                None => Baseline::new(self.plan(), self.answers, effort),
-            });
-        if passes(repaired.plan, repaired.answers) {
+        let repaired = self.free_steps().map(|steps| (&steps.plan, &steps.then.answers));
+        let (plan, answers) = repaired.unwrap_or((self.plan(), self.answers));
+        if passes(plan, answers) {
             return None;
         }
-        let find = || find(start, repaired);
-        self.analysis.results.smallest_purchase.get_or_init(find).as_ref()
+        self.analysis.results.smallest_purchase.get_or_init(|| self.purchase_figures()).as_ref()
+    }
+
+    fn purchase_figures(self) -> Option<SmallestPurchase> {
+        let (hardware, effort) = (self.analysis.hardware()?, self.analysis.effort);
+        let (done, advised) = (self.steps_before_purchase(), hardware.upgrade.as_ref());
+        let mut upgrades = Vec::from_iter(advised);
+        upgrades.extend(hardware.other_upgrades(self.plan(), effort));
+        sort_by_key(&mut upgrades, |action| action.upgrade_size());
+        let figures = |action: &&Action| {
+            let fix = action.fixes.iter().find(|fix| fix.added_memory().is_some())?;
+            Some((fix.clone(), Needs::new(action, done, hardware.is_upper_bound(action, effort))))
+        };
+        let hosts = hardware.hosts.as_ref();
+        let needs = hosts.map(|hosts| Needs::new(hosts, done, hardware.hosts_are_upper_bound));
+        Some(SmallestPurchase {
+            grounds: hardware.purchases().first()?.grounds().clone(),
+            advised: upgrades
+                .iter()
+                .take_while(|other| advised.is_some_and(|advised| !std::ptr::eq(**other, advised)))
+                .count(),
+            upgrades: upgrades.iter().filter_map(figures).collect(),
+            hosts: hosts.and_then(|hosts| hosts.purchases().next().cloned()),
+            needs: needs.unwrap_or_default(),
+        })
     }
 
     /// The free steps, unless they move VMs, which new hardware would move again.
@@ -139,25 +220,4 @@ impl<'a> Overview<'a> {
     pub fn lacks_disk_space(self) -> bool {
         lacks_disk_space(self.answers)
     }
-}
-
-/// The purchase for `baseline`, and its causes in the plan that all free steps have `repaired`.
-fn find(baseline: Baseline, repaired: Baseline) -> Option<SmallestPurchase> {
-    let Baseline { plan, answers, effort } = baseline;
-    let choices = upgrades(baseline);
-    let limit = budget::limit(effort.to_decide(plan));
-    let (hosts, needs) = budget::separate(limit, || fewest_hosts(plan, effort)).0.unzip();
-    (!choices.is_empty() || hosts.is_some()).then(|| SmallestPurchase {
-        grounds: cause::grounds(
-            repaired,
-            choices.first().map(|least| least.upgrade.total()),
-            hosts.as_ref().map_or(0, HostPurchase::hosts),
-        ),
-        upgrades: choices
-            .into_iter()
-            .map(|choice| (choice.upgrade.fix(answers), choice.needs))
-            .collect(),
-        hosts,
-        needs: needs.unwrap_or_default(),
-    })
 }

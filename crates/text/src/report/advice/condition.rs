@@ -11,10 +11,26 @@ const MAX_NAMES: usize = 3;
 /// The condition as a clause, such as `if dc1 or dc2 may stay down with its host`.
 pub fn clause(condition: &Condition) -> String {
     let mut clauses = Vec::from_iter(condition.gives_up().then(|| tied_clause(condition)));
-    clauses.extend(condition.assumptions().iter().copied().map(assumed_clause));
-    clauses
-        .extend(condition.version().map(|release| format!("the cluster has {release} or later")));
+    clauses.extend(unknown_clauses(condition));
     format!("if {}", list(clauses, usize::MAX))
+}
+
+/// What must be confirmed, such as `the CPU suffices`. `None` if VMs only stay down.
+pub(super) fn unknowns(condition: &Condition) -> Option<String> {
+    Some(list(unknown_clauses(condition), usize::MAX)).filter(|clause| !clause.is_empty())
+}
+
+fn unknown_clauses(condition: &Condition) -> impl Iterator<Item = String> {
+    let version = condition.version().map(|release| format!("the cluster has {release} or later"));
+    condition.assumptions().iter().copied().map(assumed_clause).chain(version)
+}
+
+/// The sentence on the VMs that do not restart, without a period.
+pub(super) fn staying_down(condition: &Condition) -> String {
+    match &labels(condition)[..] {
+        [name] => format!("If its host fails, {name} stays down"),
+        names => format!("If their hosts fail, {} stay down", list(names, MAX_NAMES)),
+    }
 }
 
 /// The title of the column with the answers under the condition. Unless the condition is a single

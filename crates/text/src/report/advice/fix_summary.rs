@@ -9,7 +9,7 @@ use headroom_analysis::advice::transition::AddedHardware;
 use headroom_analysis::capacity::memory_sum::MemorySum;
 use headroom_assess::assess::Answers;
 use headroom_assess::assess::checks::{CheckState, OneMore};
-use headroom_model::base::words::{counted, list, vms};
+use headroom_model::base::words::{counted, list};
 use headroom_model::model::{CheckKind, PlatformId};
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::settings::choices::Choice;
@@ -43,16 +43,24 @@ pub fn result_label(action: &Action) -> String {
     }
 }
 
-/// States the headroom after a free fix.
+/// States the headroom after a fix.
 pub fn headroom_sentence(action: &Action) -> Option<String> {
-    if !action.is_free() || action.completes_inventory() {
+    if action.completes_inventory() {
         return None;
     }
     let size = probe_vm(&action.plan, &EffectivePolicy::from_plan(&action.plan)).memory;
     let headroom = action.headroom()?;
     let is_by_host = headroom == 0 && matches!(action.then.answers.one_more(), OneMore::OnHost(_));
-    let limit = if is_by_host { ", unless you choose their hosts" } else { "" };
-    Some(format!("The headroom is then {} of {size}{limit}.", vms(headroom.into())))
+    Some(match headroom {
+        0 if is_by_host => {
+            format!("Another VM of {size} then fits only on a host that you choose.")
+        }
+        0 => format!("No further VM of {size} then fits."),
+        _ => format!(
+            "There is then room for {} of {size}.",
+            counted(headroom.into(), "more VM", "more VMs")
+        ),
+    })
 }
 
 /// States the total migration time of a fix, if it has any.
@@ -111,17 +119,19 @@ pub fn added_hardware_sentence(total: Option<AddedHardware>) -> String {
 }
 
 /// The sentence for an upgrade that is not known to be the least.
-pub(in crate::report) const LESS_MEMORY: &str = "It is undecided whether less memory is enough.";
+const LESS_MEMORY: &str = "Less memory might be enough, but the search for that ran out of steps.";
 
 /// If the best fix is a purchase, names what forces it. Otherwise, says if none is needed.
 pub(super) fn purchase_note(advice: &RecommendedActions) -> Option<String> {
     let mut sentences = purchase_grounds(advice.actions.first()?.grounds(), &advice.now.answers);
     let mut needed = advice.actions.iter().filter(|action| !action.is_optional(&advice.now));
     if advice.now.answers.spread_concern().is_some()
-        && needed.any(|action| action.is_free() && action.then.summary.status.recovers())
+        && needed
+            .next()
+            .is_some_and(|action| action.is_free() && action.then.summary.status.recovers())
         && needed.any(|action| action.buys_hardware() && !action.moves_vms())
     {
-        sentences.push("The purchases only let the VMs stay evenly spread. Import the real placement before you buy.".to_owned());
+        sentences.push("Fix 1 needs no purchase. Import your inventory to check where the VMs really run before you buy.".to_owned());
     }
     if advice.actions.iter().any(|action| action.is_upper_bound()) {
         sentences.push(LESS_MEMORY.to_owned());

@@ -22,6 +22,10 @@ use crate::report::advice::method_note;
 /// The next step for a standalone host.
 pub(in crate::report) const ADD_A_HOST: &str = "Add a host so that VMs can fail over.";
 
+/// The next step while hosts or VMs may be missing.
+pub(in crate::report) const COMPLETE_INVENTORY: &str =
+    "Complete or correct the inventory, then assess it again.";
+
 /// Describes the recommended actions in a headline and tables.
 pub fn recommendations(recommendations: &RecommendedActions) -> TextSection {
     describe_actions(recommendations, true)
@@ -154,8 +158,10 @@ fn describe_actions(recommendations: &RecommendedActions, is_final: bool) -> Tex
             .filter(|(_, action)| action.is_optional(current) == is_optional);
         let rows = actions.map(|(number, action)| Row {
             details: action_move_details(action).filter(|_| is_final),
-            // Without unknowns, the assessed plan is the one to store.
-            changed: (is_final && !action.has_unknowns()).then(|| Box::new(action.plan.clone())),
+            changed: (is_final && !action.has_unknowns())
+                .then(|| action.stored_for_origin())
+                .flatten()
+                .map(Box::new),
             ..row(
                 format!("{number}. {}", paragraph(action)),
                 if action.completes_inventory() { current } else { &action.then },
@@ -235,6 +241,7 @@ fn headline_without_fix(recommendations: &RecommendedActions) -> String {
         current.answers.cluster.exceeded_limit().is_some() && !current.limits.is_empty();
     let mut parts = vec![verdict_line(&current.summary)];
     match (&recommendations.partial, current.summary.status) {
+        _ if recommendations.may_lack_inventory() => parts.push(COMPLETE_INVENTORY.to_owned()),
         (Some(partial), _) => parts.push(format!(
             "No complete fix was found. {} That is not enough by itself. {}",
             paragraph(partial),

@@ -2,7 +2,9 @@
 //! [`blocks`](super::blocks) with the evidence.
 
 mod balance;
+mod choices;
 pub mod condition;
+mod drawback;
 mod effect;
 pub mod fix_summary;
 mod fix_text;
@@ -38,14 +40,16 @@ use super::rules::rules as describe_rules;
 use super::{readiness, storage};
 
 pub use super::proposal::{balancer_instruction, moves_with_status};
+#[doc(hidden)]
+pub use choices::{ChoiceText, ChoicesText};
 pub use effect::effect;
 pub(super) use fix_text::ordered_steps;
 #[doc(hidden)]
 pub use fix_text::{
     FixStep, FixText, free_steps_title, sentences as action_sentences, title as action_title,
 };
-pub(super) use fixes::ADD_A_HOST;
 pub(super) use fixes::with_status as action_with_status;
+pub(super) use fixes::{ADD_A_HOST, COMPLETE_INVENTORY};
 pub use fixes::{numbered_fixes, recommendations};
 pub use frontier::frontier;
 pub use growth::growth;

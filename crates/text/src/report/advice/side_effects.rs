@@ -15,6 +15,7 @@ use headroom_model::model::{CheckKind, HostGroup, Plan, PlatformId, Scheduler};
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::storage_memory::assumed_for_ceph;
 
+use super::drawback::uneven_load;
 use crate::report::moves::failback_note;
 use crate::report::quorum::{PURCHASE_NEEDS_WITNESS, REMOVE_QUORUM_DEVICE, after_device_removal};
 use crate::report::words::{unit_name, vm_name};
@@ -88,11 +89,11 @@ fn dry_run_instructions(action: &Action) -> String {
 pub(super) fn for_fix(plan: &Plan, fix: &Fix) -> Option<String> {
     let text = match (fix, plan.platform) {
         (Fix::RestoreHosts { .. }, _) => return failback_warning(plan),
-        (Fix::AddMemory(_), _) => {
-            "Each host must be shut down for this, with any VM that fits on no other host."
+        (Fix::AddMemoryTo { hosts, .. }, _) if hosts.len() == 1 => {
+            "VMs that fit on no other host must stop during the upgrade."
         }
-        (Fix::AddMemoryTo { .. }, _) => {
-            "Each upgraded host must be shut down, with any VM that fits on no other host."
+        (Fix::AddMemory(_) | Fix::AddMemoryTo { .. }, _) => {
+            "Upgrade the hosts one at a time. VMs that fit nowhere else must stop meanwhile."
         }
         (Fix::LeaveDown { .. } | Fix::LeaveBoundDown { .. }, _) => "Leave HA on.",
         (Fix::AutomateDrs, _) => {
@@ -229,5 +230,6 @@ fn for_moves(action: &Action, relocation: &PlacementChange) -> Option<String> {
         ));
         sentences.push(timeout::consequence(plan).to_string());
     }
+    sentences.extend(uneven_load(action, relocation));
     (!sentences.is_empty()).then(|| sentences.join(" "))
 }

@@ -4,6 +4,7 @@ use headroom_analysis::advice::fixes::{Action, Fix, HostPurchase, SettingChange,
 use headroom_model::base::words::{capitalized, counted, list, vms};
 use headroom_model::model::AccessKind;
 use headroom_model::settings::choices::Choice;
+use headroom_model::units::excerpt;
 
 use super::hosts::nominal;
 use super::move_steps::moved_vms;
@@ -14,10 +15,16 @@ use crate::report::reason::rule;
 /// The most phrases in the title of a free fix.
 const MAX_PHRASES: usize = 3;
 
-/// Joins a phrase for each kind of step. Of many, only the first and the last remain, unless that
+/// Joins a phrase for each kind of step, a purchase first. Of many, only the first and the last remain, unless that
 /// could hide a purchase or a risk. Alternatives differ in the last.
 pub(super) fn title<'a>(action: &Action, sources: impl Iterator<Item = Source<'a>>) -> String {
-    let mut phrases = Vec::new();
+    let is_purchase = |source: &Source| match source {
+        Source::Fix(fix) => fix.added_memory().is_some(),
+        Source::Step(step) => matches!(step, Step::Buy(_)),
+        Source::Balancer(_) => false,
+    };
+    let (purchases, others): (Vec<_>, Vec<_>) = sources.partition(is_purchase);
+    let (mut phrases, sources) = (Vec::new(), purchases.into_iter().chain(others));
     for source in sources {
         let phrase = match source {
             Source::Balancer(_) if has_automated_drs(&action.plan) => "add DRS rules".to_owned(),
@@ -45,8 +52,10 @@ pub(super) fn fix_phrase(fix: &Fix) -> String {
         Fix::SetScheduler(mode) => {
             // The key starts with the product, and the rest is that product's own name for the mode.
             let key = mode.word().key;
-            let name = key.split_once('-').map_or(key, |(_, name)| name);
-            return format!("set the scheduler to {name}");
+            return match key.split_once('-').unwrap_or(("", key)) {
+                ("pacemaker", name) => format!("set the placement strategy to {name}"),
+                (_, name) => format!("set the HA scheduler to {name}"),
+            };
         }
         Fix::InstallPreferences(_) => "install restart preferences",
         Fix::RestrictToDisks(_) => "keep VMs with their disks",
@@ -55,11 +64,10 @@ pub(super) fn fix_phrase(fix: &Fix) -> String {
         }
         Fix::AddMemory(memory) => return format!("add {memory} to each host"),
         Fix::AddMemoryTo { hosts, memory, .. } => {
-            let each = if hosts.len() > 1 { "each of " } else { "" };
-            return format!(
-                "add {memory} to {each}{}",
-                counted(hosts.len() as u64, "host", "hosts")
-            );
+            return match &hosts[..] {
+                [host] => format!("add {memory} to {}", excerpt(host)),
+                _ => format!("add {memory} to each of {} hosts", hosts.len()),
+            };
         }
         Fix::ProvideAccess(gap) => match gap.kind() {
             Some(AccessKind::Network) => "add missing networks",

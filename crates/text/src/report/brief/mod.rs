@@ -90,6 +90,21 @@ impl Brief {
         self.fix.as_ref().map(FixText::lines).unwrap_or_default()
     }
 
+    /// Leaves out what the verdict's choices say, if it has any.
+    #[must_use]
+    pub fn beside_choices(mut self, overview: Overview) -> Brief {
+        if !overview.has_choices() {
+            return self;
+        }
+        (self.next_step, self.fix, self.comparison) = (None, None, None);
+        (self.headroom, self.larger_headroom) = (None, None);
+        self.failures.take_if(|_| overview.failures().count().unwrap_or(0) == 0);
+        if !overview.second_plan().is_some_and(|second| second.fix().moves_vms()) {
+            self.placement.clear();
+        }
+        self
+    }
+
     /// Words all answers of an overview.
     pub fn new(overview: Overview, advice: AdviceName) -> Brief {
         let second = overview.second_plan();

@@ -10,7 +10,7 @@ use headroom_model::settings::choices::Choice;
 
 use super::AdviceName;
 use crate::report::advice::fix_summary::purchase_caution;
-use crate::report::advice::{ADD_A_HOST, FixText, condition};
+use crate::report::advice::{ADD_A_HOST, COMPLETE_INVENTORY, FixText, condition};
 
 const NEXT_STEP: &str = "Next step";
 
@@ -111,13 +111,15 @@ fn partial_steps(overview: Overview, advice: Option<AdviceName>) -> String {
         Vec::from_iter(steps.map(|steps| with_caution(&FixText::new(steps), advice)));
     sentences.extend(problems.iter().map(ToString::to_string));
     if overview.may_lack_inventory() {
-        sentences.push("Complete or correct the inventory, then assess it again.".to_owned());
+        sentences.push(COMPLETE_INVENTORY.to_owned());
         return sentences.join(" ");
     }
     if steps.is_some() {
         sentences.push("That alone is not enough.".to_owned());
+    } else if problems.is_empty() && overview.status() == SummaryStatus::NotSafe {
+        sentences.push("No setting or move is enough.".to_owned());
     } else if problems.is_empty() {
-        sentences.push("No free fix was found.".to_owned());
+        sentences.push("No setting or move was found that confirms the result.".to_owned());
     }
     sentences
         .extend(purchase_caution(steps.map_or(overview.answers(), |steps| &steps.then.answers)));

@@ -1,8 +1,7 @@
 //! The sentences that an answer for given hosts adds to the overview.
 
 use headroom_analysis::advice::fixes::Fix;
-use headroom_analysis::advice::fixes::purchase::Needs;
-use headroom_analysis::analysis::overview::{Overview, SmallestPurchase};
+use headroom_analysis::analysis::overview::{Needs, Overview, SmallestPurchase};
 use headroom_analysis::sizing::{Conversion, Fit, Margin, exceeded_margins, storage_name};
 use headroom_assess::assess::checks::CheckState;
 use headroom_assess::assess::checks::cpu::MAX_VCPUS_PER_CORE;
@@ -13,7 +12,7 @@ use headroom_model::settings::choices::Choice;
 use headroom_model::settings::processors::first_vendor_mismatch;
 use headroom_model::units::{Memory, significant};
 
-use crate::report::advice::fix_summary::{LESS_MEMORY, purchase_grounds};
+use crate::report::advice::fix_summary::purchase_grounds;
 use crate::report::advice::{FixText, describe_purchase};
 use crate::report::brief::{Brief, hosts_by_size};
 use crate::report::quorum::PURCHASE_NEEDS_WITNESS;
@@ -50,26 +49,19 @@ pub(super) fn purchase(fit: &Fit, overview: Overview) -> Option<String> {
 
 fn hardware(purchase: &SmallestPurchase, follows_steps: bool) -> String {
     let host_needs = purchase.host_needs();
-    let mut upgrades = purchase.upgrades().iter().filter_map(|(fix, needs)| {
+    let describe = |(fix, needs): &(Fix, Needs)| {
         let (memory, hosts) = fix.added_memory()?;
         Some(upgrade(memory, hosts) + &needs_clause(needs))
-    });
-    let (memory, larger) = (upgrades.next(), Vec::from_iter(upgrades).join(", or "));
+    };
+    let memory = purchase.advised_upgrade().and_then(describe);
     let hosts = (purchase.host_purchase())
         .map(|hosts| format!("buy {}{}", describe_purchase(hosts), needs_clause(host_needs)));
     let options = Vec::from_iter(memory.into_iter().chain(hosts)).join(", or ");
     let options = if follows_steps { format!("Then {options}") } else { capitalized(&options) };
-    let sentences = [
-        Some(format!("{options}.")),
-        (!larger.is_empty()).then(|| format!("For less work, {larger}.")),
-        purchase
-            .upgrades()
-            .iter()
-            .any(|(_, needs)| needs.is_upper_bound)
-            .then(|| LESS_MEMORY.to_owned()),
-        host_needs.is_upper_bound.then(|| "Fewer hosts might be enough.".to_owned()),
-    ];
-    Vec::from_iter(sentences.into_iter().flatten()).join(" ")
+    let advised = purchase.advised_upgrade().into_iter().map(|(_, needs)| needs);
+    let accepted = advised.chain([host_needs]).flat_map(|needs| &needs.fixes);
+    let accepted = accepted.filter(|fix| fix.is_condition()).take(1).map(Fix::instruction);
+    Vec::from_iter([format!("{options}.")].into_iter().chain(accepted)).join(" ")
 }
 
 fn upgrade(memory: Memory, hosts: Option<&[String]>) -> String {
@@ -90,7 +82,8 @@ fn needs_clause(needs: &Needs) -> String {
         Fix::InstallPreferences(_) => Some("restart preferences".to_owned()),
         _ => None,
     }));
-    let has_others = needs.other_steps || named.len() < needs.fixes.len();
+    let has_others = needs.other_steps
+        || named.len() < needs.fixes.iter().filter(|fix| !fix.is_condition()).count();
     let others = has_others.then(|| "the free fix that the cluster then gets".to_owned());
     let moves = needs.moves.then(|| "a planned placement".to_owned());
     let all = list(moves.into_iter().chain(named).chain(others), usize::MAX);

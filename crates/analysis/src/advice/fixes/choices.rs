@@ -1,0 +1,197 @@
+//! The purchases for a cluster that fails, which the verdict, the advice and the sizing all show.
+//!
+//! Invariant: nothing is bought while hosts or VMs may be missing from the inventory.
+
+use std::sync::OnceLock;
+
+use headroom_assess::assess::Assessment;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_assess::assess::checks::cpu::lacks_cores;
+use headroom_model::base::problem::Problem;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_solver::packing::budget;
+
+use super::super::recommendation::Baseline;
+use super::action::Action;
+use super::evaluation::PlanEvaluation;
+use super::fix::may_lack_inventory;
+use super::no_fix::UnappliedFixes;
+use super::purchase::{NewHosts, PurchaseSearch, Upgrades};
+use super::purpose::Fix;
+use super::recovery::Recovery;
+use super::trial::{Trial, fits_by_sum, passes, restarts_all};
+use super::{cause, exceptions, upgrade};
+
+/// More memory and more hosts, as complete actions. Disk space may still be missing after them.
+pub(crate) struct Hardware {
+    current: PlanEvaluation,
+    /// The repairs that precede an upgrade.
+    start: Action,
+    is_forced: bool,
+    needs_room: bool,
+    /// Whether memory or cores are what the cluster lacks.
+    is_cause: bool,
+    /// Whether the purchases are among the choices, and not only alternatives to a free fix.
+    leads: bool,
+    /// The upgrade to recommend.
+    pub(crate) upgrade: Option<Action>,
+    /// A smaller one that only just passes.
+    smaller_upgrade: Option<Action>,
+    plain_upgrade: OnceLock<Option<Action>>,
+    pub(crate) hosts: Option<Action>,
+    /// Whether fewer hosts might pass with a placement.
+    pub(crate) hosts_are_upper_bound: bool,
+    pub(crate) problems: Vec<Problem>,
+}
+
+impl Hardware {
+    /// `None` if the cluster recovers, or may lack a part of its inventory.
+    pub(crate) fn search(
+        plan: &Plan,
+        assessment: &Assessment,
+        recovery: &Recovery,
+        effort: Effort,
+    ) -> Option<Hardware> {
+        let answers = assessment.answers.as_ref()?;
+        let summary = answers.summary();
+        if summary.status > SummaryStatus::Unconfirmed || may_lack_inventory(plan, &summary) {
+            return None;
+        }
+        let search = || {
+            let problems = assessment.problems.clone();
+            let current = PlanEvaluation::new(plan, answers.clone(), problems, effort);
+            Hardware::for_plan(plan, current, recovery.action.as_ref(), effort)
+        };
+        Some(budget::separate(budget::limit(effort), search).0)
+    }
+
+    fn for_plan(
+        plan: &Plan,
+        current: PlanEvaluation,
+        free_fix: Option<&Action>,
+        effort: Effort,
+    ) -> Hardware {
+        let unapplied = UnappliedFixes::default();
+        let baseline = Baseline::new(plan, &current.answers, effort);
+        let trial = Trial { baseline, unapplied: &unapplied };
+        // No memory helps the VMs for which their rule leaves no host, but more hosts do.
+        let start = trial.start(&current, true);
+        let accepts_rule = start.fixes.iter().any(|fix| matches!(fix, Fix::LeaveDown { .. }));
+        let strict = accepts_rule.then(|| trial.start(&current, false));
+        let needs_room = free_fix.is_some_and(|fix| fix.headroom() == Some(0));
+        let leads = free_fix.is_none() || needs_room;
+        let search = |start| {
+            let baseline = Action::baseline(start, effort);
+            let is_forced = free_fix.is_none() && exceptions::force_purchase(baseline);
+            PurchaseSearch { trial, start, is_forced, needs_room }
+        };
+        let is_cause = needs_room || lacks_hardware(strict.as_ref().unwrap_or(&start));
+        let upgrades = if leads && (needs_room || lacks_hardware(&start)) {
+            search(&start).upgrades()
+        } else {
+            Upgrades::default()
+        };
+        let hosts = [strict.as_ref(), Some(&start)].into_iter().flatten().find_map(|start| {
+            let is_needed = needs_room || leads && !passes(&start.plan, &start.then.answers);
+            Some((start, is_needed.then(|| search(start).hosts())??))
+        });
+        let Upgrades { with_room, without_room, is_cut_short } = upgrades;
+        let mut upgrades = [with_room, without_room].into_iter().flatten().map(|mut action| {
+            action.is_upper_bound = is_cut_short;
+            trial.finished(action)
+        });
+        let (mut upgrade, smaller_upgrade) = (upgrades.next(), upgrades.next());
+        let hosts_are_upper_bound = hosts.as_ref().is_some_and(|(_, hosts)| hosts.is_upper_bound);
+        let mut hosts =
+            hosts.map(|(start, NewHosts { action, .. })| (start, trial.finished(action)));
+        if free_fix.is_none() {
+            let purchases = upgrade.as_mut().map(|action| (&start, action));
+            let others = hosts.as_mut().map(|(start, action)| (*start, action));
+            let first = purchases.into_iter().chain(others).min_by_key(|(_, action)| rank(action));
+            if let Some((start, action)) = first {
+                action.grounds = cause::grounds(start.baseline(effort), action);
+            }
+        }
+        let (hosts, is_forced) = (hosts.map(|(_, action)| action), search(&start).is_forced);
+        Hardware {
+            problems: unapplied.into_warnings(),
+            plain_upgrade: OnceLock::new(),
+            current,
+            start,
+            is_forced,
+            needs_room,
+            is_cause,
+            leads,
+            upgrade,
+            smaller_upgrade,
+            hosts,
+            hosts_are_upper_bound,
+        }
+    }
+
+    /// The upgrade and the hosts, the better one first.
+    pub(crate) fn purchases(&self) -> Vec<&Action> {
+        let mut purchases = Vec::from_iter(self.upgrade.iter().chain(&self.hosts));
+        sort_by_key(&mut purchases, |action| rank(action));
+        purchases
+    }
+
+    /// The purchases that follow the free fix on the verdict. Empty if something else is the cure.
+    pub(crate) fn choices(&self, plan: &Plan, effort: Effort) -> Vec<&Action> {
+        let baseline = Baseline::new(plan, &self.current.answers, effort);
+        let mut purchases = self.purchases();
+        purchases.retain(|action| self.is_cause && action.is_fix_for(baseline));
+        purchases
+    }
+
+    /// The upgrade that only just passes, and the smallest that needs no setting.
+    pub(crate) fn other_upgrades(&self, plan: &Plan, effort: Effort) -> Vec<&Action> {
+        let find_plain = || {
+            let unapplied = UnappliedFixes::default();
+            let baseline = Baseline::new(plan, &self.current.answers, effort);
+            let trial = Trial { baseline, unapplied: &unapplied };
+            let Hardware { is_forced, needs_room, .. } = *self;
+            let search = PurchaseSearch { trial, start: &self.start, is_forced, needs_room };
+            let is_needed = self.upgrade.is_some() || !self.leads && lacks_hardware(&self.start);
+            let find = || Some(trial.finished(search.plain_upgrade()?));
+            is_needed.then(|| budget::separate(budget::limit(effort), find).0)?
+        };
+        let is_new = |plain: &&Action| {
+            let mut known = self.upgrade.iter().chain(&self.smaller_upgrade);
+            !known.any(|other| plain.resembles(other))
+        };
+        let plain = self.plain_upgrade.get_or_init(find_plain).iter().filter(is_new);
+        self.smaller_upgrade.iter().chain(plain).collect()
+    }
+
+    /// Whether less memory might pass, with moves or on single hosts.
+    pub(crate) fn is_upper_bound(&self, action: &Action, effort: Effort) -> bool {
+        let by_sum = || {
+            let mut fits = |plan: &Plan| {
+                headroom_solver::validate::cluster(plan)
+                    .is_some_and(|cluster| fits_by_sum(&cluster))
+            };
+            upgrade::least(self.start.baseline(effort), true, &mut fits)
+        };
+        let total = action.upgrade_size().map(|(total, _)| total);
+        let is_searched = self.is_forced && !action.is_upper_bound();
+        !is_searched && by_sum().is_some_and(|least| Some(least.total()) < total)
+    }
+}
+
+/// A sort key. A purchase that keeps every restart, and leaves no check open, comes first.
+fn rank(action: &Action) -> (bool, bool) {
+    let gives_up_rule = action.fixes.iter().any(|fix| matches!(fix, Fix::LeaveDown { .. }));
+    (!action.then.summary.status.recovers(), gives_up_rule)
+}
+
+/// Whether more memory or cores can help after these repairs.
+fn lacks_hardware(start: &Action) -> bool {
+    let answers = &start.then.answers;
+    // If the scheduler picks a host without the VM's disks, only a rule fixes that reliably.
+    let is_misplaced = fits_by_sum(&answers.cluster)
+        && answers.restart.finding.iter().any(|finding| !finding.misplaced.is_empty());
+    !restarts_all(answers) && !is_misplaced || lacks_cores(&start.plan, &answers.cluster)
+}

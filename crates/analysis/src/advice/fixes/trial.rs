@@ -1,0 +1,250 @@
+//! Tests new hardware together with the free changes that it needs.
+//!
+//! Invariant: with each returned action, the capacity and restart checks are acceptable, the measured
+//! CPU load and any entered ratio fit, and quorum and the copies of data survive. Nothing is bought
+//! for the default vCPU-to-core ratio, which is an assumption.
+
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::cpu::lacks_cores;
+use headroom_assess::assess::checks::{CheckState, SummaryStatus};
+use headroom_model::model::{AfterFailure, CheckKind, Plan};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{Cluster, Dimension};
+
+use super::super::recommendation::{Assessed, Baseline, assess_current};
+use super::action::Action;
+use super::disks::disk_space_steps;
+use super::draft::Draft;
+use super::evaluation::PlanEvaluation;
+use super::fix::{add_monitors, assume_enough_cpu, for_unconfirmed, remove_obstacles, restore_ha};
+use super::lasting::much_larger;
+use super::needed::only_needed;
+use super::no_fix::UnappliedFixes;
+use super::part::{self, Part};
+use super::purpose::{Fix, Role};
+use super::recovery::{Recovery, with_tied_vms_down};
+use super::restart::{self, Method};
+use super::search::{Goal, quorum_and_storage_steps, return_to_service};
+use super::{more_vms, sacrifice, tied_vms};
+use crate::capacity::memory_sum::MemorySum;
+use crate::capacity::utilization::Utilization;
+
+/// The free changes that may follow new hardware.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Allowed {
+    /// Only the repairs of quorum and storage.
+    Repairs,
+    /// Also a scheduler mode, restart priorities or automatic DRS.
+    Settings,
+    /// Also moves and restart preferences.
+    Placement,
+}
+
+/// Tests purchases for one plan.
+#[derive(Clone, Copy)]
+pub(super) struct Trial<'a> {
+    /// The plan as it is.
+    pub(super) baseline: Baseline<'a>,
+    pub(super) unapplied: &'a UnappliedFixes,
+}
+
+impl Trial<'_> {
+    /// The repairs that precede every purchase. VMs that need their own hosts stay down if they are
+    /// few, and with `accepts_rules` so do those for which their anti-affinity rule leaves no host.
+    pub(super) fn start(self, current: &PlanEvaluation, accepts_rules: bool) -> Action {
+        let baseline = self.baseline;
+        let mut draft = with_tied_vms_down(baseline, current, true, accepts_rules);
+        if !tied_vms::are_few(baseline.plan, &draft.fixes()) {
+            draft = Draft::new(baseline.plan);
+            restore_ha(&mut draft, current);
+            remove_obstacles(&mut draft, current, Goal::All);
+        }
+        let returned = return_to_service(draft.plan())
+            .map(|step| Part::from_step(step, &mut draft.plan().clone()));
+        draft.parts.extend(returned);
+        let start = self.unapplied.check(Action::new(baseline, draft.parts));
+        let start = start.unwrap_or_else(|| Action::unchanged(baseline.plan, current));
+        let unknowns = unknowns(&start);
+        self.extended(start, unknowns)
+    }
+
+    /// The start, followed by the hardware and the least free changes with which it passes.
+    pub(super) fn passing(self, start: &Action, bought: Part, allowed: Allowed) -> Option<Action> {
+        let (baseline, effort) = (start.baseline(self.baseline.effort), self.baseline.effort);
+        let assess = |parts: &[Part]| {
+            let brief = effort.to_decide(&start.plan);
+            Assessed::quick(&start.plan, part::changes(parts), brief).ok()
+        };
+        let mut parts = vec![bought];
+        let mut tested = assess(&parts)?;
+        if !passes_totals(&tested.plan, &tested.answers) {
+            parts.extend(free_repairs(Baseline::new(&tested.plan, &tested.answers, effort))?);
+            tested = assess(&parts).filter(|next| passes_totals(&next.plan, &next.answers))?;
+        }
+        let equipped = Baseline::new(&tested.plan, &tested.answers, effort);
+        let next = if passes(equipped.plan, equipped.answers) {
+            self.unapplied.check(Action::new(baseline, parts))?
+        } else {
+            let setting = (allowed >= Allowed::Settings).then(|| passing_setting(equipped));
+            let placement = || {
+                (allowed == Allowed::Placement).then(|| with_free_fix(equipped.plan, effort))??
+            };
+            setting.flatten().or_else(placement)?.preceded_by(baseline, parts)
+        };
+        let action = start.followed_by(next);
+        passes(&action.plan, &action.then.answers).then(|| self.confirmed(action))
+    }
+
+    /// Adds a setting that gives a purchase much more headroom, or its first VM.
+    pub(super) fn with_gainful_setting(self, action: Action) -> Action {
+        let Some(headroom) = action.headroom() else { return action };
+        let needed = if headroom == 0 { 1 } else { much_larger(headroom) };
+        match more_vms::setting_for(action.baseline(self.baseline.effort), needed) {
+            Some(setting) => action.followed_by(setting),
+            None => action,
+        }
+    }
+
+    /// Adds the disk space that is still missing, and removes the repairs that the purchase replaces.
+    pub(super) fn finished(self, mut action: Action) -> Action {
+        if action.then.summary.status == SummaryStatus::NotSafe {
+            let mut draft = Draft::new(&action.plan);
+            remove_obstacles(&mut draft, &action.then, Goal::All);
+            let (mut plan, mut parts) = (draft.plan().clone(), draft.parts);
+            if lacks_disk_space(&action.then.answers) {
+                let steps = disk_space_steps(&plan, None).into_iter();
+                parts.extend(steps.map(|step| Part::from_step(step, &mut plan)));
+            }
+            action = self.confirmed(self.extended(action, parts));
+        }
+        let is_chosen = |part: &Part| part.is_purchase() || part.fix().is_some_and(is_setting);
+        if action.parts.iter().all(is_chosen) { action } else { only_needed(self.baseline, action) }
+    }
+
+    /// Turns what is still unknown into conditions, and adds Ceph monitors on new hosts.
+    fn confirmed(self, mut action: Action) -> Action {
+        if action.then.summary.status != SummaryStatus::Unconfirmed {
+            return action;
+        }
+        let parts = unknowns(&action);
+        action = self.extended(action, parts);
+        let (answers, mut draft) = (&action.then.answers, Draft::new(&action.plan));
+        draft.edit(|plan| assume_enough_cpu(plan, &answers.cluster));
+        let mut parts = draft.parts;
+        if action.then.summary.state(CheckKind::Storage) == CheckState::Unconfirmed {
+            parts.extend(add_monitors(&action.plan, answers, answers.target()));
+        }
+        self.extended(action, parts)
+    }
+
+    fn extended(self, action: Action, parts: Vec<Part>) -> Action {
+        match self.unapplied.check(Action::new(action.baseline(self.baseline.effort), parts)) {
+            Some(next) => action.followed_by(next),
+            None => action,
+        }
+    }
+}
+
+/// The good cases of what the input cannot show.
+fn unknowns(action: &Action) -> Vec<Part> {
+    let mut parts = for_unconfirmed(&action.plan, &action.then, false).parts;
+    parts.retain(|part| part.role() == Role::Unknown && part.fix().is_some_and(Fix::is_condition));
+    parts
+}
+
+/// Whether it changes how VMs restart, but not where they run.
+fn is_setting(fix: &Fix) -> bool {
+    matches!(fix, Fix::SetScheduler(_) | Fix::RaisePriority(_) | Fix::AutomateDrs)
+}
+
+/// The free steps that may let quorum and storage survive. `None` if there are none.
+fn free_repairs(baseline: Baseline) -> Option<Vec<Part>> {
+    let mut steps =
+        quorum_and_storage_steps(baseline.plan, baseline.answers, baseline.answers.target());
+    steps.retain(|step| sacrifice::greatest(baseline, std::slice::from_ref(step), &[]).is_none());
+    steps.first()?;
+    let mut plan = baseline.plan.clone();
+    Some(steps.into_iter().map(|step| Part::from_step(step, &mut plan)).collect())
+}
+
+/// The setting with which a plan passes. DRS needs a license, so it comes last.
+fn passing_setting(baseline: Baseline) -> Option<Action> {
+    let automate_drs = || {
+        // A full assessment would search long where DRS does not help.
+        let mut automated = baseline.plan.clone();
+        automated.policy.after_failure = Some(AfterFailure::Rearrange);
+        let helps = restart::can_automate_drs(baseline)
+            && passes_as_it_is(&automated, baseline.effort.at_most(Effort::INTERACTIVE));
+        helps.then(|| restart::automate_drs(baseline).ok())?
+    };
+    let others = Method::SETTINGS.iter().map(|method| method.fix(baseline, None).ok());
+    let mut settings = others.chain(std::iter::once_with(automate_drs)).flatten();
+    settings.find(|fix| passes(&fix.plan, &fix.then.answers))
+}
+
+/// Whether a plan [`passes`] with no change.
+pub(super) fn passes_as_it_is(plan: &Plan, effort: Effort) -> bool {
+    let result = Assessed::quick(plan, Vec::new(), effort.to_decide(plan));
+    result.is_ok_and(|result| passes(plan, result.answers()))
+}
+
+/// The free fix with which a plan passes, or `Some(None)` if it needs none. Only a VM that needs its
+/// own host may stay down.
+pub(super) fn with_free_fix(plan: &Plan, effort: Effort) -> Option<Option<Action>> {
+    let assessment = assess_current(plan, effort);
+    if passes(plan, assessment.answers.as_ref()?) {
+        return Some(None);
+    }
+    let found = Recovery::first(plan, &assessment, effort);
+    found.action.or(found.free_steps).filter(|fix| passes(&fix.plan, &fix.then.answers)).map(Some)
+}
+
+/// Whether the protected VMs fit by the sum of memory.
+pub(super) fn fits_by_sum(cluster: &Cluster) -> bool {
+    let sum = Utilization::new(cluster);
+    sum.needed_kib <= sum.available_kib
+}
+
+/// Whether one more typical VM fits. While a check is unconfirmed, only the memory sum can show that.
+pub(super) fn leaves_room(action: &Action) -> bool {
+    action.headroom().map_or_else(|| has_spare_memory(&action.then.answers), |vms| vms > 0)
+}
+
+/// Whether the memory sum suffices for one more typical VM.
+pub(super) fn has_spare_memory(answers: &Answers) -> bool {
+    let (sum, cluster) = (MemorySum::new(answers), &answers.cluster);
+    let probe = cluster.kind(cluster.probe).running.demand[Dimension::Memory].max(0) as u64;
+    sum.needed().kib().saturating_add(probe) <= sum.remaining().kib()
+}
+
+/// Whether a plan needs no more memory or hosts.
+pub(crate) fn passes(plan: &Plan, answers: &Answers) -> bool {
+    restarts_all(answers) && passes_totals(plan, answers)
+}
+
+/// Whether the capacity and restart checks are acceptable.
+pub(super) fn restarts_all(answers: &Answers) -> bool {
+    let summary = answers.summary();
+    [CheckKind::Capacity, CheckKind::Restart].map(|check| summary.state(check).is_acceptable())
+        == [true; 2]
+}
+
+/// The checks that do not depend on the placement.
+fn passes_totals(plan: &Plan, answers: &Answers) -> bool {
+    let summary = answers.summary();
+    let fails = |check| summary.state(check) == CheckState::Fail;
+    let lacks_copies = plan.storage_kind().is_on_hosts()
+        && fails(CheckKind::Storage)
+        && !lacks_disk_space(answers);
+    !fails(CheckKind::Cpu)
+        && !lacks_cores(plan, &answers.cluster)
+        && answers.cluster.exceeded_limit().is_none()
+        && !fails(CheckKind::Quorum)
+        && !lacks_copies
+}
+
+pub(crate) fn lacks_disk_space(answers: &Answers) -> bool {
+    let mut pools = answers.ground.data.iter().flat_map(|storage| &storage.pools);
+    answers.cluster.disk_shortfall().is_some()
+        || pools.any(|pool| pool.max_capacity().is_some_and(|space| pool.storage.used > space))
+}

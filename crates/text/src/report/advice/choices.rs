@@ -1,0 +1,196 @@
+//! [`ChoicesText`], the fixes that the verdict of a failing cluster offers.
+
+use headroom_analysis::advice::fixes::grounds::Cause;
+use headroom_analysis::advice::fixes::{Action, Fix, HostPurchase};
+use headroom_analysis::analysis::overview::Overview;
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::base::words::{capitalized, counted, list};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::count;
+use headroom_solver::cluster::probe_vm;
+use serde::{Deserialize, Serialize};
+
+use super::super::blocks::{Block, Cell, Row, Table};
+use super::fix_summary::{purchase_caution, purchase_grounds};
+use super::fix_text::{FixText, ordered_steps};
+use super::steps::Source;
+use super::{condition, drawback};
+
+/// The words for the choices of one cluster.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ChoicesText {
+    /// The size of the VMs that [`ChoiceText::headroom`] counts, such as `8 GiB`.
+    pub vm_size: String,
+    /// The first fixes of the advice. Empty if none was found.
+    pub rows: Vec<ChoiceText>,
+    /// What the results rest on, what forces a purchase, or else what to do without a fix.
+    pub notes: Vec<String>,
+}
+
+/// The words for one choice.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ChoiceText {
+    /// What to do, without a period.
+    pub title: String,
+    /// Its main drawback, as a sentence or two.
+    pub drawback: Option<String>,
+    /// What to buy, such as `192 GiB`, `1 host` or `Nothing`.
+    pub purchase: String,
+    /// The status afterward, if its condition holds.
+    pub status: SummaryStatus,
+    /// The name of that status, with a hint at its condition.
+    pub result: String,
+    /// How many more VMs then fit. `None` while a check is unconfirmed.
+    pub headroom: Option<u32>,
+}
+
+impl ChoiceText {
+    fn new(action: &Action, before: &Answers) -> ChoiceText {
+        let (text, summary) = (FixText::new(action), &action.then.summary);
+        let effect = ordered_steps(action).into_iter().find_map(|(source, step)| match source {
+            // The other effects reassure, or have a shorter form.
+            Source::Step(_) | Source::Fix(Fix::ShareDisks(_) | Fix::ReplaceTwoNode) => step.effect,
+            _ => None,
+        });
+        let hint = match action.condition() {
+            _ if action.has_unknowns() => " if confirmed",
+            Some(_) => " if accepted",
+            None => "",
+        };
+        let hint = if summary.status.recovers() { hint } else { "" };
+        ChoiceText {
+            title: text.title,
+            drawback: drawback::line(action, before, effect),
+            purchase: purchase(action),
+            status: summary.status,
+            result: format!("{}{hint}", summary.label),
+            headroom: action.headroom(),
+        }
+    }
+
+    /// The headroom as a table cell.
+    pub fn headroom_cell(&self) -> String {
+        self.headroom.map_or_else(|| "Not known".to_owned(), |vms| count(vms.into()))
+    }
+}
+
+impl ChoicesText {
+    /// Searches for the choices, and words them. `None` if the verdict offers none.
+    pub fn new(overview: Overview) -> Option<ChoicesText> {
+        if !overview.has_choices() {
+            return None;
+        }
+        let (plan, actions) = (overview.plan(), overview.choices());
+        let mut notes =
+            if actions.is_empty() { without_fix(overview) } else { conditions(&actions) };
+        notes.extend(overview.fix_problems().iter().map(ToString::to_string));
+        notes.extend(cautions(overview, &actions));
+        Some(ChoicesText {
+            vm_size: probe_vm(plan, &EffectivePolicy::from_plan(plan)).memory.to_string(),
+            rows: actions
+                .iter()
+                .map(|action| ChoiceText::new(action, overview.answers()))
+                .collect(),
+            notes,
+        })
+    }
+
+    /// The title of the list.
+    pub fn heading(&self) -> &'static str {
+        if self.rows.len() > 1 { "Choose one of these fixes" } else { "How to fix it" }
+    }
+
+    /// The titles of the columns that follow the fix.
+    pub fn headers(&self) -> [String; 3] {
+        [
+            "You buy".to_owned(),
+            "Result".to_owned(),
+            format!("Room for more VMs of {}", self.vm_size),
+        ]
+    }
+
+    /// The table and the notes, for a report.
+    pub fn blocks(&self) -> Vec<Block> {
+        let rows = (1..).zip(&self.rows).map(|(number, row)| {
+            let drawback = row.drawback.as_ref().map_or(String::new(), |text| format!(" {text}"));
+            Row::from(vec![
+                Cell::from(format!("{number}. {}.{drawback}", row.title)),
+                row.purchase.clone().into(),
+                Cell::with_status(row.result.clone(), row.status.tone()),
+                row.headroom_cell().into(),
+            ])
+        });
+        let [purchase, result, headroom] = self.headers();
+        let table = Table::new(self.heading(), ["Fix", &purchase, &result, &headroom], rows);
+        let table = (!self.rows.is_empty()).then_some(Block::Table(table));
+        table.into_iter().chain(self.notes.iter().cloned().map(Block::Note)).collect()
+    }
+}
+
+/// What an action buys, in a few words.
+fn purchase(action: &Action) -> String {
+    let hosts: u64 = action.purchases().map(HostPurchase::hosts).sum();
+    let parts = [
+        action.upgrade_size().map(|(total, _)| total.to_string()),
+        (hosts > 0).then(|| counted(hosts, "host", "hosts")),
+        action.adds_disk_space().then(|| "disk space".to_owned()),
+    ];
+    let bought = list(parts.into_iter().flatten(), usize::MAX);
+    match bought.as_str() {
+        "" if action.is_free() || action.gives_up() => "Nothing".to_owned(),
+        "" => "Other hardware".to_owned(),
+        _ => capitalized(&bought),
+    }
+}
+
+/// A sentence for each thing that must be confirmed, with the fixes that depend on it.
+fn conditions(actions: &[&Action]) -> Vec<String> {
+    let mut clauses: Vec<(String, Vec<usize>)> = Vec::new();
+    for (number, action) in (1..).zip(actions) {
+        let Some(clause) = action.condition().and_then(|found| condition::unknowns(&found)) else {
+            continue;
+        };
+        match clauses.iter_mut().find(|(other, _)| *other == clause) {
+            Some((_, numbers)) => numbers.push(number),
+            None => clauses.push((clause, vec![number])),
+        }
+    }
+    let sentence = |(clause, numbers): (String, Vec<usize>)| {
+        let scope = match numbers.len() {
+            all if all == actions.len() => "Confirm".to_owned(),
+            1 => format!("For fix {}, confirm", numbers[0]),
+            _ => format!("For fixes {}, confirm", list(numbers.iter().map(usize::to_string), 3)),
+        };
+        format!("{scope} that {clause}.")
+    };
+    clauses.into_iter().map(sentence).collect()
+}
+
+/// What forces the first purchase, unless the headline shows that, and what to check before buying.
+fn cautions(overview: Overview, actions: &[&Action]) -> Vec<String> {
+    let repaired = overview.free_steps().map_or(overview.answers(), |steps| &steps.then.answers);
+    let Some(first) = actions.first().filter(|first| first.buys_hardware()) else {
+        return Vec::from_iter(purchase_caution(repaired).filter(|_| actions.is_empty()));
+    };
+    let sentences = match first.grounds().causes[..] {
+        [] | [Cause::Memory(_)] => Vec::from_iter(purchase_caution(repaired)),
+        _ => purchase_grounds(first.grounds(), repaired),
+    };
+    Vec::from_iter(Some(sentences.join(" ")).filter(|text| !text.is_empty()))
+}
+
+fn without_fix(overview: Overview) -> Vec<String> {
+    let mut notes = vec![
+        "No change of settings, memory upgrade or number of the same hosts was found that is enough."
+            .to_owned(),
+    ];
+    notes.extend(
+        overview
+            .free_steps()
+            .map(|steps| format!("This step repairs a part of it: {}.", FixText::new(steps).title)),
+    );
+    notes
+}

@@ -1,0 +1,127 @@
+//! The main drawback of a fix, in one line.
+
+use headroom_analysis::advice::fixes::{Action, Deficiency, Fix, PlacementChange, Step};
+use headroom_analysis::capacity::load::Loads;
+use headroom_analysis::capacity::memory_sum::MemorySum;
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::CheckState;
+use headroom_model::base::words::list;
+use headroom_model::model::CheckKind;
+use headroom_solver::cluster::HostIndex;
+
+use super::condition;
+
+/// A host is nearly empty up to this percentage of its memory, and nearly full above the other.
+const NEARLY_EMPTY: i64 = 10;
+const NEARLY_FULL: i64 = 90;
+
+/// The most hosts that a sentence names.
+const MAX_NAMES: usize = 3;
+
+/// A second drawback is named if the line then has at most this many characters.
+const MAX_LENGTH: usize = 100;
+
+/// The readiness check that a cluster with an even number of votes has a witness.
+const TIE_CHECK: &str = "N3";
+
+/// The one or two worst drawbacks of an action that starts from `before`. `effect` is a side effect
+/// of its steps, which serves if it has no other.
+pub(super) fn line(action: &Action, before: &Answers, effect: Option<String>) -> Option<String> {
+    let moved = action.steps.iter().find_map(|step| match step {
+        Step::Move(moved) => Some(moved),
+        _ => None,
+    });
+    let down = action.condition().filter(|condition| condition.gives_up());
+    let drawbacks = [
+        down.map(|down| format!("{}.", condition::staying_down(&down))),
+        action.weakens_protection().then(|| "This gives up a copy of the data.".to_owned()),
+        moved.and_then(|moved| uneven_load(action, moved)),
+        placement(action, moved.map(|moved| &**moved)),
+        upgrade(action, before),
+        witness(action),
+        action.fixes.contains(&Fix::AutomateDrs).then(|| "DRS needs a license.".to_owned()),
+    ];
+    let mut drawbacks = drawbacks.into_iter().flatten();
+    let Some(first) = drawbacks.next() else { return effect };
+    let both = drawbacks.next().map(|second| format!("{first} {second}"));
+    Some(both.filter(|both| both.chars().count() <= MAX_LENGTH).unwrap_or(first))
+}
+
+/// Names the hosts that moves leave nearly empty or nearly full.
+pub(super) fn uneven_load(action: &Action, moved: &PlacementChange) -> Option<String> {
+    let (cluster, moves) = (&action.then.answers.cluster, moved.moves.as_ref()?);
+    let loads = Loads::without_failure(cluster, &action.then.answers.placement);
+    let percent = |host: &HostIndex| loads.memory_percent(*host);
+    let hosts = Vec::from_iter(cluster.hosts_in_service());
+    let is_busy = hosts.iter().any(|host| percent(host) > 50);
+    let select = |is_selected: &dyn Fn(i64) -> bool| {
+        Vec::from_iter(hosts.iter().copied().filter(|host| is_selected(percent(host))))
+    };
+    let empty = select(&|percent| is_busy && percent <= NEARLY_EMPTY);
+    let full = select(&|percent| percent > NEARLY_FULL);
+    moves.steps.iter().find(|step| empty.contains(&step.from) || full.contains(&step.to))?;
+    let names =
+        |hosts: &[HostIndex]| list(hosts.iter().map(|host| cluster.host_label(*host)), MAX_NAMES);
+    let mut parts = Vec::new();
+    if !empty.is_empty() {
+        let is_unused = |host| !action.then.answers.placement.0.contains(&Some(host));
+        let degree = if empty.iter().copied().all(is_unused) { "" } else { "nearly " };
+        parts.push(format!("{} {degree}empty", names(&empty)));
+    }
+    if let Some(least) = full.iter().map(percent).min() {
+        let is_rest =
+            !empty.is_empty() && full.len() > 1 && empty.len() + full.len() == hosts.len();
+        let subject = if is_rest { "the other hosts".to_owned() } else { names(&full) };
+        let bound = if full.iter().all(|host| percent(host) == least) { "" } else { "at least " };
+        parts.push(format!("{subject} {bound}{least}% full"));
+    }
+    Some(format!("The moves leave {}.", parts.join(" and ")))
+}
+
+/// Warns that a result depends on where each VM runs.
+fn placement(action: &Action, moved: Option<&PlacementChange>) -> Option<String> {
+    let is_planned = moved.is_some_and(|moved| moved.moves.is_none());
+    let has_preferences = action.fixes.iter().any(|fix| matches!(fix, Fix::InstallPreferences(_)));
+    let text = match action.needs_placement() {
+        _ if has_preferences => {
+            "The restart preferences must be renewed whenever a VM is added or moved."
+        }
+        _ if is_planned => "It works only while each VM stays on the host that was chosen for it.",
+        true if action.buys_hardware() => "The hardware is not enough without the moves.",
+        _ => return None,
+    };
+    Some(text.to_owned())
+}
+
+/// Says whether VMs must stop while a host is switched off for its new memory.
+fn upgrade(action: &Action, before: &Answers) -> Option<String> {
+    action.upgrade_size()?;
+    let are_equal = before.cluster.hosts_in_service().count() > 1 && {
+        let loads = Loads::without_failure(&before.cluster, &before.placement);
+        let sizes = || before.cluster.hosts_in_service().map(|host| loads.usable_kib(host));
+        sizes().min().map(|least| least + least / 20) >= sizes().max()
+    };
+    let fails_hosts = before.cluster.failure_units.iter().all(|unit| unit.hosts.len() == 1);
+    let is_short = MemorySum::after_failures(before, 1).shortfall().is_some();
+    let text = if are_equal && fails_hosts && is_short {
+        "Some VMs must stop while you upgrade the first host."
+    } else if before.tolerated() > Some(0) {
+        "Each host must be emptied in turn for the upgrade."
+    } else {
+        "VMs that fit nowhere else must stop while their host is upgraded."
+    };
+    Some(text.to_owned())
+}
+
+/// Names the witness that a cluster needs with its new hosts.
+fn witness(action: &Action) -> Option<String> {
+    action.purchases().next()?;
+    let hosts = action.plan.host_count();
+    let is_tie = |lack: &Deficiency| matches!(lack, Deficiency::Danger { code: TIE_CHECK, .. });
+    if action.then.summary.state(CheckKind::Quorum) == CheckState::Assumed {
+        Some(format!("With {hosts} hosts, the cluster needs a witness for quorum."))
+    } else {
+        let text = format!("With {hosts} hosts, the cluster should have a witness to break a tie.");
+        action.then.lacks.iter().any(is_tie).then_some(text)
+    }
+}
