@@ -133,11 +133,23 @@ fn printed_headroom(screen: &str) -> Option<(u32, u64)> {
             before(row, ", keeping")? as u64,
         ));
     }
-    if let Some(row) = line(screen, "GiB can be added") {
-        return Some((0, before(row, " can be added")? as u64));
+    let row = line(screen, "Headroom").filter(|row| row.contains(" and still "))?;
+    let (_, size) = row.split_once(" of ")?;
+    let vms = if row.contains("You can add") { before(row, " VM")? } else { 0.0 };
+    Some((vms as u32, number(size.split(' ').next()?)? as u64))
+}
+
+/// Each larger headroom, with its condition.
+fn larger_headrooms(screen: &str) -> Vec<(u32, String)> {
+    let Some(row) = line(screen, ", you can add ") else { return Vec::new() };
+    let (condition, counts) = row.split_once(", you can add ").unwrap();
+    let condition = condition.split_once("If ").or(condition.split_once(", if ")).unwrap().1;
+    let mut larger = vec![(before(counts, " VM").unwrap() as u32, condition.to_owned())];
+    if let Some((vms, hosts)) = counts.split_once(" if ") {
+        let vms = number(vms.rsplit(' ').next().unwrap()).unwrap();
+        larger.push((vms as u32, format!("{condition} and {hosts}")));
     }
-    let row = line(screen, " more VM").filter(|row| row.contains("GiB fit"))?;
-    Some((before(row, " more VM")? as u32, before(row, " fit")? as u64))
+    larger
 }
 
 /// Gives the VMs of a typed plan their proposed hosts.
@@ -168,7 +180,7 @@ fn with_vms(plan: Plan, count: u32, gib: u64) -> Plan {
 /// Does what a printed condition states, and adds the VMs.
 fn follow(mut plan: Plan, condition: &str, count: u32, gib: u64) -> Plan {
     if let Some((setting, _)) = condition.split_once("you put") {
-        let setting = setting.strip_suffix(", and ");
+        let setting = setting.strip_suffix(" and ");
         let advice = headroom_text::report::headroom_advice(&analyze(&plan));
         let advice = headroom::format::text::section_lines(advice).join("\n");
         let hosts = if condition.contains("--advice") {
@@ -227,13 +239,15 @@ fn check_screen(plan: &Plan, passing: &Plan, screen: &str) -> Option<bool> {
     let [needed, remaining, _] = sum_by_hand(plan);
     let (mut vms, gib) = printed_headroom(screen).unwrap_or((0, 8));
     let spare = ((remaining - needed) / (gib as f64 + OVERHEAD_GIB)) as u32;
-    assert!(!screen.contains("Memory is the limit") || 10 * vms >= 9 * spare, "unused memory");
+    assert!(!screen.contains("run out of memory") || 10 * vms >= 9 * spare, "unused memory");
     let mut filled = Vec::from_iter((vms > 0).then(|| with_vms(passing.clone(), vms, gib)));
-    if let Some(row) = line(screen, " fit if ").filter(|row| before(row, " fit if ").is_some()) {
-        let larger = before(row, " fit if ").unwrap() as u32;
-        assert!(2 * larger >= 3 * vms && larger >= vms + 3);
-        vms = larger;
-        filled.push(follow(passing.clone(), row.split_once(" fit if ").unwrap().1, vms, gib));
+    let larger = larger_headrooms(screen);
+    if let Some((largest, _)) = larger.last() {
+        assert!(2 * largest >= 3 * vms && *largest >= vms + 3);
+        vms = *largest;
+    }
+    for (count, condition) in larger {
+        filled.push(follow(passing.clone(), &condition, count, gib));
     }
     for plan in filled {
         let (summary, [needed, remaining, _]) = (reassess(&plan), sum_by_hand(&plan));
@@ -245,7 +259,13 @@ fn check_screen(plan: &Plan, passing: &Plan, screen: &str) -> Option<bool> {
         );
     }
 
-    let names_limit = ["is the limit", "The limit is", "for other fixes"];
+    let names_limit = [
+        "Beyond that",
+        "With one more VM",
+        "With more than",
+        "could not confirm",
+        "for other fixes",
+    ];
     let answer = screen.split("\nMigration").next().unwrap();
     assert!(
         spare < 10 || 2 * vms >= spare || names_limit.iter().any(|phrase| answer.contains(phrase)),

@@ -37,7 +37,7 @@ test('the VM sizes and the growth rate can be entered and reset, and invalid tex
   };
   const value = (label) => form.getByLabel(label).inputValue();
   await enter('VM size: memory', '16');
-  await page.getByText(/more VMs of 16 GiB fit/).waitFor();
+  await page.getByText(/You can add \d+ VMs of 16 GiB/).waitFor();
   assert.equal(await partOf(page, 'Capacity forecast').count(), 0);
   await enter('VM size: vCPUs', 'lots');
   await enter('Monthly growth', '2,5');
@@ -54,7 +54,7 @@ test('the VM sizes and the growth rate can be entered and reset, and invalid tex
 
   await form.getByRole('button', { name: 'Reset to no forecast' }).click();
   await form.getByRole('button', { name: 'Reset to the most frequent size' }).click();
-  await page.getByText(/more VMs of 8 GiB fit/).waitFor();
+  await page.getByText(/You can add \d+ VMs of 8 GiB/).waitFor();
   assert.equal(await value('VM size: vCPUs'), '2');
   assert.equal(await form.getByText('Default').count(), 2);
   assert.deepEqual(problems, []);

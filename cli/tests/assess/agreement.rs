@@ -52,7 +52,10 @@ fn a_drain_names_the_risk_of_its_reboot_first() {
     let plan = typed("--hosts 3,512GiB,32 --vms 9,8GiB,2 --platform proxmox-ve");
     let text = ask("what-if --drain host02", &plan);
     let (answer, _) = text.split_once("Put host02").unwrap();
-    assert_contains(answer, "During a reboot, it is Not safe. The cluster can lose quorum");
+    assert_contains(
+        answer,
+        "While a drained host reboots, the status is Not safe. The cluster can lose quorum",
+    );
 }
 
 #[test]

@@ -45,9 +45,12 @@ fn a_proposed_placement_is_listed_in_the_details() {
 #[test]
 fn memory_is_the_limit_only_if_the_headroom_uses_it() {
     let cluster = "--platform hyper-v --hosts 4,1024GiB,64 --vms 240,8GiB,2";
-    for (other, limit) in [("", "Memory"), ("--vms 4,96GiB,8", "The restart order")] {
+    for (other, limit) in [
+        ("", "the hosts could run out of memory"),
+        ("--vms 4,96GiB,8", "small VMs could restart first"),
+    ] {
         let text = screen(&format!("{cluster} {other}"), "");
-        assert!(text.contains(&format!("{limit} is the limit")), "{text}");
+        assert!(text.contains(&format!("Beyond that, {limit}")), "{text}");
     }
 }
 

@@ -49,7 +49,10 @@ fn overview(plan: &headroom::Plan) -> String {
 fn free_space_limits_the_headroom_and_new_vms() {
     for collector in [HyperV, PowerCli, Govc, Proxmox, Xapi] {
         let mut plan = Site { max_disks: 9, ..Site::new(3, 6) }.collect(collector);
-        assert_eq!(headroom(&plan), "3 more VMs of 8 GiB fit, keeping N+1.");
+        assert_eq!(
+            headroom(&plan),
+            "You can add 3 VMs of 8 GiB and still survive one host failure."
+        );
         assert!(!overview(&plan).contains(" enough "));
         assert!(add_vms(&plan, 3).is_possible() && !add_vms(&plan, 4).is_possible());
         assert!(headroom(&add_vms(&plan, 2).plan).starts_with("1 more VM "));

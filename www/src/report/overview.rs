@@ -3,7 +3,7 @@
 use headroom::Analysis;
 use headroom_text::report::advice::FixText;
 use headroom_text::report::brief::{self, AdviceName, Brief, FailureLoad};
-use headroom_text::report::{HeadroomText, headroom_answer, keeping_target};
+use headroom_text::report::{HeadroomText, headroom_answer, survived_failures};
 use serde::{Deserialize, Serialize};
 
 use super::WorstFailure;
@@ -105,13 +105,15 @@ impl Overview {
 fn headroom_figure(passing: headroom::Overview, second: Option<&SecondPlan>) -> Figure {
     let text = headroom_answer(passing.analysis());
     let Some(headroom) = passing.headroom().filter(|headroom| headroom.vms > 0) else {
-        return Figure::new("0", "more VMs", text.sentence);
+        return Figure::new("0", "more VMs", text.text());
     };
     let number = if text.exact { text.number } else { format!("{}+", text.number) };
-    let (value, condition) = match second {
-        Some(second) => (format!("0 → {number}"), format!(", {}", second.labels[1].to_lowercase())),
-        None => (number, keeping_target(headroom)),
+    let survive = survived_failures(headroom).map(|target| format!(" and still survive {target}"));
+    let addition = format!("can add this many{}.", survive.unwrap_or_default());
+    let (value, line) = match second {
+        Some(second) => (format!("0 → {number}"), format!("{}, you {addition}", second.labels[1])),
+        None => (number, format!("You {addition}")),
     };
-    let (unit, each) = if headroom.vms == 1 { ("more VM", "") } else { ("more VMs", " each") };
-    Figure::new(&value, unit, format!("Of {}{each}{condition}.", headroom.size.memory))
+    let unit = if headroom.vms == 1 { "more VM" } else { "more VMs" };
+    Figure::new(&value, &format!("{unit} of {}", headroom.size.memory), line)
 }

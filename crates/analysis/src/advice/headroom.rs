@@ -11,7 +11,7 @@ use headroom_assess::assess::addition::HeadroomLimit;
 use headroom_assess::assess::checks::cpu::{vcpus_and_cores, vcpus_by_load};
 use headroom_assess::assess::checks::{Check, OneMore};
 use headroom_model::base::code;
-use headroom_model::model::{CheckKind, DiskBudget, FailureUnit, Plan, ProbeVm};
+use headroom_model::model::{CheckKind, DiskBudget, FailureUnit, Plan, ProbeVm, Scheduler};
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::units::{CpuRatio, Percent};
 use headroom_solver::cluster::{Dimension, HostIndex, probe_vm};
@@ -45,6 +45,8 @@ pub struct VerifiedHeadroom {
     failure_unit: FailureUnit,
     shares_disk_space: bool,
     cpu_targets: (Option<CpuRatio>, Option<Percent>),
+    scheduler: Scheduler,
+    is_default_scheduler: bool,
 }
 
 impl VerifiedHeadroom {
@@ -76,6 +78,8 @@ impl VerifiedHeadroom {
                 plan.policy.vcpu_target.filter(exceeds_ratio),
                 plan.policy.cpu_target.filter(exceeds_load),
             ),
+            scheduler: answers.simulator.effective.scheduler,
+            is_default_scheduler: !answers.simulator.effective.is_stated,
             target: answers.target(),
             failure_unit: cluster.failure_unit,
             first_host: match one_more {
@@ -123,6 +127,12 @@ impl VerifiedHeadroom {
     #[doc(hidden)]
     pub fn target(&self) -> (u32, FailureUnit) {
         (self.target, self.failure_unit)
+    }
+
+    /// The scheduler that restarts the VMs, and whether it is only the platform's default.
+    #[doc(hidden)]
+    pub fn scheduler(&self) -> (Scheduler, bool) {
+        (self.scheduler, self.is_default_scheduler)
     }
 
     /// The VMs that the spare memory holds, as one sum.

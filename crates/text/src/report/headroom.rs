@@ -1,14 +1,11 @@
 //! Text for the headroom: how many more VMs fit, and what limits them.
 
 use headroom_analysis::advice::headroom::VerifiedHeadroom;
-use headroom_assess::assess::addition::HeadroomLimit;
-use headroom_assess::assess::checks::words::memory_rounded_up;
-use headroom_assess::assess::checks::{Check, CheckState, RestartEffect, SummaryStatus};
+use headroom_assess::assess::checks::SummaryStatus;
 use headroom_assess::assess::{Answers, Basis};
-use headroom_model::base::words::{counted, verb};
+use headroom_model::base::words::{counted, verb, vms};
 use headroom_model::model::{CheckKind, FailureUnit, Plan, ProbeVm};
 use headroom_model::settings::EffectivePolicy;
-use headroom_model::settings::choices::Choice;
 use headroom_model::units::count;
 use headroom_solver::cluster::{Cluster, Dimension, PlatformLimit, probe_vm};
 use headroom_solver::placement::{Answer, Headroom};
@@ -18,6 +15,7 @@ use serde::{Deserialize, Serialize};
 use super::FailureModel;
 use super::caveats::{health_at_target, with_caveat};
 use super::failure_model::noun;
+use super::headroom_limit::limit_sentence;
 use super::reason::{refutation, refutation_reason as certificate};
 
 /// How many more VMs fit, in sentences.
@@ -77,31 +75,45 @@ pub fn verified_headroom(verified: Option<&VerifiedHeadroom>) -> HeadroomText {
     };
     let is_by_cpu = verified.limit.as_ref().is_some_and(|check| check.kind == CheckKind::Cpu);
     let size = if is_by_cpu { vm_size(verified.size) } else { verified.size.memory.to_string() };
-    let (vms, keeping) =
-        (counted(verified.vms.into(), "more VM", "more VMs"), keeping_target(verified));
-    let fit = verb(verified.vms.into(), "fit");
+    let target = survived_failures(verified);
+    let surviving =
+        |verb: &str| target.as_ref().map(|target| format!(" and still {verb} {target}"));
+    let [survive, be_sure] =
+        ["survive", "be sure to survive"].map(|verb| surviving(verb).unwrap_or_default());
+    let added = vms(verified.vms.into());
     HeadroomText {
         number: count(verified.vms.into()),
         exact: !verified.is_over_budget,
         sentence: match (verified.vms, verified.is_over_budget) {
-            _ if verified.first_host().is_some() => {
-                format!("No VM of {size} can be added to the emptiest host{keeping}.")
-            }
+            _ if verified.first_host().is_some() => format!(
+                "You cannot add a VM of {size} to the host with the most free memory{be_sure}."
+            ),
             _ if verified.needs_spreading() => {
-                format!(
-                    "No VM of {size} can be added{keeping}, unless you spread all VMs evenly again."
-                )
+                format!("To add a VM of {size}{survive}, you must spread all VMs evenly again.")
             }
             _ if verified.needs_same_spread() => format!(
-                "No VM of {size} can be added{keeping}, unless it goes to the emptiest host and no \
-                 other VM moves."
+                "To add a VM of {size}{survive}, put it on the host with the most free memory, and \
+                 move no other VM."
             ),
-            (0, true) => format!("It is unconfirmed whether a VM of {size} can be added{keeping}."),
-            (0, false) => format!("No VM of {size} can be added{keeping}."),
-            (_, true) => format!("At least {vms} of {size} {fit}{keeping}."),
-            (_, false) => format!("{vms} of {size} {fit}{keeping}."),
+            (0, true) => format!("It is unconfirmed whether you can add a VM of {size}{survive}."),
+            // A margin or the disk space is no question of failures.
+            (0, false) if verified.limit.is_none() => format!("You cannot add a VM of {size}."),
+            (0, false) => format!("You cannot add a VM of {size}{be_sure}."),
+            (_, true) => format!("You can add at least {added} of {size}{survive}."),
+            (_, false) => format!("You can add {added} of {size}{survive}."),
         },
         limit: limit_sentence(verified),
+    }
+}
+
+/// The target as the object of "survive", such as `one host failure`. `None` if it is no failure.
+#[doc(hidden)]
+pub fn survived_failures(verified: &VerifiedHeadroom) -> Option<String> {
+    let (failures, unit) = verified.target();
+    match failures {
+        0 => None,
+        1 => Some(format!("one {} failure", noun(unit, 1))),
+        _ => Some(format!("{} {} failures", count(failures.into()), noun(unit, 1))),
     }
 }
 
@@ -240,87 +252,6 @@ fn range_text(
             None => bounds,
         }),
     }
-}
-
-/// The share of the spare memory that a headroom must use for the sum to count as its limit. Some
-/// memory remains on each host in any placement.
-const MIN_USED_PERCENT: u64 = 90;
-
-const BY_HOST: &str = "Free memory per host";
-const BY_MEMORY: &str = "Memory is the limit.";
-
-/// States what limits the headroom, unless the memory sum shows it.
-pub(super) fn unexpected_limit(verified: &VerifiedHeadroom) -> Option<String> {
-    limit_sentence(verified).filter(|_| !uses_spare_memory(verified))
-}
-
-fn uses_spare_memory(verified: &VerifiedHeadroom) -> bool {
-    100 * u64::from(verified.vms) >= MIN_USED_PERCENT * u64::from(verified.spare_vms())
-}
-
-/// States why a check does not pass with one more VM.
-fn check_limit(check: &Check, verified: &VerifiedHeadroom) -> String {
-    let uses_spare_memory = uses_spare_memory(verified);
-    let is_overloaded = check.effect == Some(RestartEffect::HostOverloaded);
-    let Some(vm) = &check.vm else {
-        return match check.kind {
-            CheckKind::Cpu => "CPU is the limit.".to_owned(),
-            CheckKind::Restart if uses_spare_memory => BY_MEMORY.to_owned(),
-            CheckKind::Restart => "The HA scheduler is the limit.".to_owned(),
-            _ => format!("With one more: {}", check.finding),
-        };
-    };
-    let limit = match (check.kind, check.state) {
-        (CheckKind::Restart, CheckState::Unconfirmed) if !is_overloaded => {
-            if verified.has_one_size() { BY_HOST } else { "The restart order" }
-        }
-        (CheckKind::Restart, _) => "The HA scheduler",
-        _ => BY_HOST,
-    };
-    let hosts = if vm.is_restricted { "a host that may run it" } else { "one host" };
-    let name = if vm.is_unnamed { "one VM" } else { &vm.name };
-    let needs = format!("needs {} on {hosts}", memory_rounded_up(vm.memory_kib));
-    match vm.lacks {
-        None => format!("The limit is {}, which only some hosts may run.", vm.name),
-        Some(Dimension::Vcpus | Dimension::Megahertz) => "CPU is the limit.".to_owned(),
-        Some(Dimension::Vms) => "The number of VMs per host is the limit.".to_owned(),
-        Some(Dimension::GpuParts) => "GPUs are the limit.".to_owned(),
-        _ if uses_spare_memory => BY_MEMORY.to_owned(),
-        _ if is_overloaded || !vm.is_large && !vm.is_restricted => format!("{limit} is the limit."),
-        _ if check.kind == CheckKind::Restart => {
-            format!("{limit} is the limit: {name} {needs}.")
-        }
-        _ => format!("The limit is restarting {name}, which {needs}."),
-    }
-}
-
-/// States what limits the headroom, if that is known.
-fn limit_sentence(verified: &VerifiedHeadroom) -> Option<String> {
-    let (ratio, load) = verified.limiting_cpu_targets();
-    let ratio = ratio.map(|ratio| format!("vCPU-to-core target of {ratio}"));
-    if let Some(target) = ratio.or(load.map(|load| format!("CPU load target of {load}"))) {
-        return Some(format!("The plan's {target} is the limit."));
-    }
-    Some(match verified.cause()? {
-        HeadroomLimit::Check(check) => check_limit(check, verified),
-        HeadroomLimit::OverBudget(check) if verified.is_far_below_spare() => format!(
-            "The limit is the {} check, which could not confirm more.",
-            check.kind.word().phrase
-        ),
-        HeadroomLimit::MemoryTarget(target) => {
-            format!("The plan's memory target of {target} is the limit.")
-        }
-        HeadroomLimit::DiskSpace => match verified.limiting_space() {
-            Some(space) => format!(
-                "Disk space is the limit: {} is free{}, and the average VM uses {}.",
-                space.free(),
-                if verified.shares_disk_space() { " (shared with another cluster)" } else { "" },
-                space.per_vm()
-            ),
-            None => "Disk space is the limit.".to_owned(),
-        },
-        _ => return None,
-    })
 }
 
 /// States how full the headroom leaves the cluster, and what one more VM would cause.

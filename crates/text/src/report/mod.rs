@@ -40,6 +40,7 @@ pub mod fleet;
 pub mod fleet_line;
 mod headroom;
 mod headroom_answer;
+mod headroom_limit;
 pub mod hosts;
 pub mod levels;
 pub mod migration;
@@ -75,7 +76,7 @@ pub mod words;
 pub use failure_model::FailureModel;
 pub use headroom::{
     HeadroomText, best_case_sentence, headroom, headroom_evidence, keeping_target, probe,
-    verified_headroom,
+    survived_failures, verified_headroom,
 };
 pub use headroom_answer::{headroom_advice, headroom_answer, ways_to_raise_headroom};
 pub use headroom_model::presentation::{blocks, input};

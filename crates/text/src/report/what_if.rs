@@ -16,6 +16,7 @@ use headroom_model::base::words::{counted, list};
 use headroom_model::units::{count, duration, excerpt};
 
 use super::blocks::{Block, Table, TextSection};
+use super::brief::follows_from_capacity;
 use super::migration::answer::slowest_move;
 use super::passages::{method, preparation_clause};
 use super::words::{host_counts, unit_name};
@@ -100,7 +101,10 @@ fn new_vms_clause(result: &WhatIf) -> String {
         (NewVmHosts::EvenSpread, _) => "spread all VMs evenly again".to_owned(),
         (_, [(host, 1)]) => format!("put the new VM on {host}"),
         (_, [(host, _)]) => format!("put the new VMs on {host}"),
-        _ => format!("divide the new VMs ({})", host_counts(by_host.into_iter(), MAX_NAMES)),
+        _ => format!(
+            "put the new VMs on certain hosts ({})",
+            host_counts(by_host.into_iter(), MAX_NAMES)
+        ),
     }
 }
 
@@ -169,8 +173,10 @@ pub fn what_if(result: &WhatIf) -> TextSection {
     blocks.extend(new_vms_table(result));
     blocks.push(Block::Table(verdict_table(result)));
     for (vm, added) in &result.request().enlarged {
-        blocks
-            .push(Block::Note(format!("All {added} that {} gains count as in use.", excerpt(vm))));
+        blocks.push(Block::Note(format!(
+            "This assumes that {} uses all of its additional {added}.",
+            excerpt(vm)
+        )));
     }
     blocks.extend(instructions::assumed_placement_note(result).map(Block::Note));
     TextSection { headline: headline(result), blocks }
@@ -198,7 +204,8 @@ fn verdict_table(result: &WhatIf) -> Table {
 }
 
 fn verdict_row(when: &str, summary: &Summary) -> Vec<String> {
-    let findings: Vec<&str> = summary.concerns().map(|check| check.finding.as_str()).collect();
+    let causes = summary.concerns().filter(|check| !follows_from_capacity(summary, check, true));
+    let findings: Vec<&str> = causes.map(|check| check.finding.as_str()).collect();
     let result = if findings.is_empty() { summary.headline.clone() } else { findings.join(" ") };
     vec![when.to_owned(), summary.label.clone(), result]
 }

@@ -12,6 +12,7 @@ use headroom_solver::cluster::{Cluster, Dimension, HostIndex};
 
 use super::words::{by_size, failed_clause, host_names, memory_rounded_up, shortfall, vm_name};
 use super::{Check, CheckState, LimitingVm, RestartEffect};
+use crate::assess::memory_totals::MemoryTotals;
 use crate::assess::{Answers, RestartBlocker};
 use crate::scheduler::{Evidence, Prediction, PredictionKind, RestartState, restrictions};
 
@@ -140,6 +141,10 @@ pub(super) fn reconcile(answers: &Answers, checks: &mut [Check]) {
                 if state == CheckState::Pass
                     || check.effect == Some(RestartEffect::HostOverloaded) =>
             {
+                if check.effect.is_some() && lacks_memory_in_total(answers) {
+                    let note = "That amount is the excess of one host, not what the cluster lacks in total.";
+                    *check = check.clone().and(note);
+                }
                 check.effect = capacity_effect
             }
             // The VMs do not fit, so a scheduler that checks their full size cannot start them all.
@@ -153,6 +158,13 @@ pub(super) fn reconcile(answers: &Answers, checks: &mut [Check]) {
             _ => {}
         }
     }
+}
+
+fn lacks_memory_in_total(answers: &Answers) -> bool {
+    let totals = MemoryTotals::new(&answers.cluster, answers.assumed_placement(), answers.target());
+    let remaining =
+        answers.cluster.hosts_in_service().count().saturating_sub(totals.failed().len());
+    totals.missing_kib().is_some() && remaining > 1
 }
 
 /// A warning about guests that reach a node with their disks only because of the present load.

@@ -269,11 +269,15 @@ fn headline_without_fix(recommendations: &RecommendedActions) -> String {
 
 /// Describes an action and its result, such as `Add a disk as witness. The status is then Safe.`
 pub(in crate::report) fn with_status(action: &Action) -> String {
-    let (steps, label) = (paragraph(action), &action.then.summary.label);
+    format!("{} {}", paragraph(action), status_after(action))
+}
+
+/// The status after an action, such as `The status is then Safe.`
+pub(in crate::report) fn status_after(action: &Action) -> String {
     if action.completes_inventory() {
-        format!("{steps} The status is not known until then.")
+        "The status is not known until then.".to_owned()
     } else {
-        format!("{steps} The status is then {label}{}.", result_condition(action))
+        format!("The status is then {}{}.", action.then.summary.label, result_condition(action))
     }
 }
 

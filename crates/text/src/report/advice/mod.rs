@@ -48,9 +48,9 @@ pub(super) use fix_text::ordered_steps;
 pub use fix_text::{
     FixStep, FixText, free_steps_title, sentences as action_sentences, title as action_title,
 };
-pub(super) use fixes::with_status as action_with_status;
 pub(super) use fixes::{ADD_A_HOST, COMPLETE_INVENTORY};
 pub use fixes::{numbered_fixes, recommendations};
+pub(super) use fixes::{status_after, with_status as action_with_status};
 pub use frontier::frontier;
 pub use growth::growth;
 #[doc(hidden)]

@@ -117,7 +117,9 @@ pub(super) fn concerns(overview: Overview, summary: &Summary) -> Vec<(Check, Str
         let text = match headlined {
             _ if is_caused_by_tie(overview, check) => continue,
             Some(leading) if leading.finding == check.finding => evidence(overview, check),
-            _ if follows_from_capacity(overview, summary, check) => continue,
+            _ if follows_from_capacity(summary, check, overview.memory().shortfall().is_some()) => {
+                continue;
+            }
             _ => &check.finding,
         };
         let text = with_shortage(overview, check, text);
@@ -142,13 +144,16 @@ fn evidence<'a>(overview: Overview, check: &'a Check) -> &'a str {
 }
 
 /// Whether this is a restart check that cannot pass because the VMs do not fit.
-fn follows_from_capacity(overview: Overview, summary: &Summary, check: &Check) -> bool {
+pub(in crate::report) fn follows_from_capacity(
+    summary: &Summary,
+    check: &Check,
+    lacks_memory: bool,
+) -> bool {
     let capacity =
         summary.check(CheckKind::Capacity).filter(|capacity| capacity.state == CheckState::Fail);
     check.kind == CheckKind::Restart
         && capacity.is_some_and(|capacity| {
             capacity.effect == Some(RestartEffect::VmsDown)
-                || (capacity.vm.is_some() || overview.memory().shortfall().is_some())
-                    && check.vm.is_some()
+                || (capacity.vm.is_some() || lacks_memory) && check.vm.is_some()
         })
 }

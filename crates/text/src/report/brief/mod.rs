@@ -17,6 +17,7 @@ use serde::{Deserialize, Serialize};
 pub use assumptions::{AssumedValue, Assumption, Assumptions, is_platform_assumed};
 pub use clauses::larger_headroom;
 pub(super) use comparison::at_least;
+pub(super) use headline::follows_from_capacity;
 pub use headline::{Headline, leading_plan, placed_plan};
 pub(crate) use memory::memory_amounts;
 pub use memory::{FailureLoad, drawn_loads, measured_vms, memory_sentences};
@@ -131,8 +132,8 @@ impl Brief {
             loads,
             failures: is_unanswered.then(|| comparison::failure_sentence(overview)),
             headroom: match second {
-                Some(_) => passing.headroom().and_then(super::headroom::unexpected_limit),
-                None if is_unanswered => Some("None until every check passes.".to_owned()),
+                Some(_) => passing.headroom().and_then(super::headroom_limit::unexpected_limit),
+                None if is_unanswered => None,
                 None => Some(headroom_answer(overview.analysis()).text()),
             },
             larger_headroom: None,

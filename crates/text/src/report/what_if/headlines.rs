@@ -4,6 +4,7 @@
 //! that the change needs. Its `obstacle` is the reason why the change is impossible or unconfirmed,
 //! and takes precedence over the status after the change. A [`Doubt`] qualifies or withholds a Yes.
 
+use headroom_analysis::advice::fixes::Action;
 use headroom_analysis::advice::moves::MoveMethod;
 use headroom_analysis::capacity::memory_sum::MemorySum;
 use headroom_analysis::what_if::doubts::Doubt;
@@ -14,7 +15,7 @@ use headroom_analysis::what_if::step_times::{
 use headroom_analysis::what_if::{Obstacle, WhatIf};
 use headroom_analysis::what_if::{Request, safety};
 use headroom_assess::assess::Answers;
-use headroom_assess::assess::checks::words::memory_rounded_up;
+use headroom_assess::assess::checks::words::{failures_clause, memory_rounded_up};
 use headroom_assess::assess::checks::{Summary, SummaryStatus};
 use headroom_model::base::Status;
 use headroom_model::base::access_gap::AccessGap;
@@ -28,7 +29,7 @@ use serde::{Deserialize, Serialize};
 use super::cautions::{self, caused_cpu_shortage};
 use super::instructions::remedy_instructions;
 use super::sizes::by_size;
-use crate::report::advice::action_with_status;
+use crate::report::advice::{FixText, action_with_status, status_after};
 use crate::report::cpu_capacity::CpuShortage;
 use crate::report::migration::rounded_time;
 use crate::report::what_if::conditions;
@@ -152,7 +153,7 @@ fn withheld_headline(result: &WhatIf, doubts: &[Doubt]) -> Headline {
         match result.remedy() {
             Some(fix) => Some(action_with_status(fix)),
             None => cause(after, doubts)
-                .map(|cause| format!("{} {cause}", exposure(result, "Afterward, a"))),
+                .map(|cause| format!("{} {cause}", exposure(result, "Afterward, the"))),
         },
     ];
     Headline::new(Status::Unknown, "Unconfirmed.", &rest, &join(reason))
@@ -165,7 +166,7 @@ fn cause(summary: &Summary, doubts: &[Doubt]) -> Option<String> {
 }
 
 /// The first doubt as the end of a sentence, without its period. Empty if there is none.
-fn reservation(doubts: &[Doubt]) -> String {
+fn reservation(doubts: &[Doubt], object: &str) -> String {
     let subject = match doubts.first().map(|doubt| doubt.check.kind) {
         None => return String::new(),
         Some(CheckKind::Rules) => "a rule or device",
@@ -174,7 +175,7 @@ fn reservation(doubts: &[Doubt]) -> String {
         Some(CheckKind::Ha | CheckKind::Restart) => "the HA configuration",
         Some(_) => "a lack of memory",
     };
-    format!(", unless {subject} prevents it")
+    format!(", unless {subject} prevents {object}")
 }
 
 /// Advises against a change that overloads the hosts even if none fails.
@@ -209,24 +210,34 @@ fn status_headline(result: &WhatIf, doubts: &[Doubt]) -> Headline {
             &format!("you cannot {task}."),
             &obstacle_reason(result, obstacle),
         ),
-        (None, Some(fix)) => {
-            let comes_first = !result.added.is_empty() && remedy_instructions(result)[1].is_empty();
-            let order = comes_first.then(|| "Make this change before you add the VMs.".to_owned());
-            let reason = [required_work(result), Some(action_with_status(fix)), order];
-            Headline::new(Status::Tight, "Only with another change.", "", &join(reason))
-        }
+        (None, Some(fix)) => remedy_headline(result, fix),
         _ if is_approved(result) => {
             let status = if after.concerns().next().is_none() {
                 status_sentences(result)
             } else if request.drained.is_empty() {
-                "The cluster needs another fix in any case.".to_owned()
+                "The cluster has a problem with or without this change.".to_owned()
             } else {
-                exposure(result, "Meanwhile, a")
+                exposure(result, "Meanwhile, the")
             };
             approval(result, &task, doubts, &join([Some(status), cause(after, doubts)]))
         }
         _ => warning(result, &task, doubts),
     }
+}
+
+/// The headline for a change that is safe only together with a free fix.
+fn remedy_headline(result: &WhatIf, fix: &Action) -> Headline {
+    let text = FixText::new(fix);
+    let comes_first = !result.added.is_empty() && remedy_instructions(result)[1].is_empty();
+    // The title is an instruction, so it starts with a verb.
+    let mut letters = text.title.chars();
+    let task = String::from_iter(
+        letters.next().map(|first| first.to_ascii_lowercase()).into_iter().chain(letters),
+    );
+    let rest = format!("{} you {task}.", if comes_first { "after" } else { "if" });
+    let work = requirements_clause(result).map(|clauses| format!("You must also {clauses}."));
+    let reason = text.lines().into_iter().map(Some).chain([work, Some(status_after(fix))]);
+    Headline::new(Status::Tight, "Yes,", &rest, &join(reason))
 }
 
 /// The change, as a phrase that completes "you can …".
@@ -244,13 +255,15 @@ fn task(request: &Request) -> String {
 
 fn approval(result: &WhatIf, task: &str, doubts: &[Doubt], reason: &str) -> Headline {
     let mut clauses = conditions(result);
-    clauses.extend(needs_acceptance(result).then(|| "accept an existing risk".to_owned()));
+    clauses.extend(
+        needs_acceptance(result).then(|| "accept a risk that the cluster already has".to_owned()),
+    );
     let is_clear =
         clauses.is_empty() && doubts.is_empty() && result.checked().after().status.recovers();
     let rest = if clauses.is_empty() {
-        format!("you can {task}{}.", reservation(doubts))
+        format!("you can {task}{}.", reservation(doubts, "it"))
     } else {
-        format!("if you {}{}.", list(clauses, usize::MAX), reservation(doubts))
+        format!("if you {}{}.", list(clauses, usize::MAX), reservation(doubts, "it"))
     };
     Headline::new(
         if is_clear { Status::Ok } else { Status::Tight },
@@ -264,11 +277,14 @@ fn approval(result: &WhatIf, task: &str, doubts: &[Doubt], reason: &str) -> Head
 fn warning(result: &WhatIf, task: &str, doubts: &[Doubt]) -> Headline {
     let [before, after] = result.own_summaries();
     let reason = join([cause(&after, doubts), required_work(result)]);
+    let cluster = &result.after.cluster;
+    let model = FailureModel::from_cluster(cluster);
+    let possible = possibility(result.request(), task);
     match (before.status, after.status) {
         (_, SummaryStatus::Unconfirmed) => Headline::new(
             Status::Unknown,
             "Unconfirmed.",
-            &format!("You can {task}, but failover is not confirmed."),
+            &format!("{possible}, but the cluster might not survive a failure."),
             &reason,
         ),
         (SummaryStatus::NotSafe, _) => {
@@ -277,19 +293,33 @@ fn warning(result: &WhatIf, task: &str, doubts: &[Doubt]) -> Headline {
                 .unwrap_or_default();
             Headline::new(
                 Status::Broken,
-                "Not safe,",
-                "with or without this change.",
-                &format!("You can {task}{condition}. {}", after.headline),
+                "No,",
+                "not until the cluster is safe.",
+                &format!(
+                    "{possible}{condition}, but the cluster is not safe with or without this change. {}",
+                    after.headline
+                ),
             )
         }
-        _ => Headline::new(
-            Status::Broken,
-            "No,",
-            "not safely.",
-            &format!(
-                "Every VM would fit while all hosts are up, but the cluster would miss its target. {reason}"
-            ),
-        ),
+        _ => {
+            let loss = match cluster.failures {
+                0 => "fail a check".to_owned(),
+                target => format!("not be safe against {}", model.events(target)),
+            };
+            let reason = format!(
+                "Every VM would fit while all hosts are up, but the cluster would {loss}. {reason}"
+            );
+            Headline::new(Status::Broken, "No,", "not safely.", &reason)
+        }
+    }
+}
+
+/// States that a change is possible, without reading as advice to make it.
+fn possibility(request: &Request, task: &str) -> String {
+    match (request.new_vms, request.drained.is_empty() && request.retired.is_empty()) {
+        (1, true) => "The new VM would start".to_owned(),
+        (2.., true) => "The new VMs would start".to_owned(),
+        _ => format!("It is possible to {task}"),
     }
 }
 
@@ -311,27 +341,34 @@ fn status_sentences(result: &WhatIf) -> String {
 fn reboot_exposure(result: &WhatIf) -> Option<String> {
     let summary = result.during_reboot.as_ref().filter(|_| result.reboot_obstacle.is_none())?;
     let check = summary.leading_concern()?;
-    Some(format!("During a reboot, it is {}. {}", summary.label, check.finding))
+    Some(format!(
+        "While a drained host reboots, the status is {}. {}",
+        summary.label, check.finding
+    ))
 }
 
 /// States that the cluster misses its target while hosts are out of service. `start` ends with an article.
 #[allow(clippy::disallowed_methods, reason = "it only counts below the target")]
 fn exposure(result: &WhatIf, start: &str) -> String {
-    let verb = match result.checked().after().status {
-        SummaryStatus::Unconfirmed => "may not be",
-        _ => "is not",
-    };
+    let is_certain = result.checked().after().status != SummaryStatus::Unconfirmed;
     let after = &result.after;
     let model = FailureModel::from_cluster(&after.cluster);
     let tolerated = after.failures_tolerated(&after.levels, result.checked().after());
     match (tolerated, after.cluster.failures) {
         (Some(tolerated @ 1..), target) if tolerated < target => format!(
-            "{start} further failure of {} is covered, and one of {} {verb}.",
-            model.counted(tolerated.into()),
+            "{start} cluster can safely lose {}, but {}not {}.",
+            more_units(model, tolerated),
+            if is_certain { "" } else { "perhaps " },
             tolerated + 1
         ),
-        _ => format!("{start} further failure {verb} covered."),
+        _ if is_certain => format!("{start} cluster cannot safely lose another {}.", model.noun(1)),
+        _ => format!("{start} cluster might not survive the failure of another {}.", model.noun(1)),
     }
+}
+
+/// For example, `1 more host`.
+fn more_units(model: FailureModel, number: u32) -> String {
+    format!("{number} more {}", model.noun(number.into()))
 }
 
 /// The headline for a host failure, which states the VMs that are down and the next action.
@@ -343,7 +380,7 @@ fn recovery_headline(result: &WhatIf, doubts: &[Doubt]) -> Headline {
     let make_moves = format!("Make {}", counted(move_count, "move", "moves"));
     let (tone, rest) = match (result.down().len(), move_count) {
         (0, 0) if result.steps.is_none() && !doubts.is_empty() => {
-            (Status::Tight, format!("That holds{}.", reservation(doubts)))
+            (Status::Tight, format!("No step is needed{}.", reservation(doubts, "a restart")))
         }
         (0, 0) if result.steps.is_none() => (Status::Ok, "No step is needed.".to_owned()),
         (0, 0) => (Status::Tight, "Follow the steps below.".to_owned()),
@@ -363,9 +400,15 @@ fn recovery_headline(result: &WhatIf, doubts: &[Doubt]) -> Headline {
         _ => (Status::Broken, format!("{make_moves}, then start them.")),
     };
     let coverage = if result.checked().after().status.recovers() {
-        "The remaining hosts still meet the plan's target.".to_owned()
+        match result.after.cluster.failures {
+            0 => "Every check still passes.".to_owned(),
+            target => {
+                let model = FailureModel::from_cluster(&result.after.cluster);
+                format!("The cluster can still safely lose {}.", more_units(model, target))
+            }
+        }
     } else {
-        exposure(result, "A")
+        exposure(result, "The")
     };
     Headline::new(
         tone,
@@ -483,7 +526,11 @@ fn duration_sentence(result: &WhatIf) -> Option<String> {
 fn memory_use_sentence(before: &Answers, after: &Answers) -> Option<String> {
     let [from, to] = [before, after].map(|answers| MemorySum::new(answers).percent());
     let (from, to, target) = (from?, to?, after.cluster.failures);
-    (to > from).then(|| format!("N+{target} memory use rises from {from}% to {to}%."))
+    let subject = match target {
+        0 => "Memory".to_owned(),
+        _ => format!("If {}, memory", failures_clause(&after.cluster, target)),
+    };
+    (to > from).then(|| format!("{subject} would be {to}% full instead of {from}%."))
 }
 
 /// Lists the first few names for use in a sentence.

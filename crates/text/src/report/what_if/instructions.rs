@@ -244,7 +244,7 @@ pub fn assumed_placement_note(result: &WhatIf) -> Option<String> {
     } else if result.added.is_empty() {
         "This assumes that VMs are spread evenly."
     } else {
-        "This assumes an even spread that includes the new VMs, so others may have to move."
+        "This assumes that the present and the new VMs are spread evenly, so some may have to move."
     };
     (!result.is_placement_known()).then(|| {
         format!("{assumption} Enter or import the host of each VM to get steps for your cluster.")

@@ -16,8 +16,8 @@ use crate::report::advice::{condition, free_steps_title};
 use crate::report::blocks::Table;
 use crate::report::brief::{AdviceName, Brief, at_least, hosts_by_size, next_step, placed_plan};
 use crate::report::cpu_capacity::with_shortage;
-use crate::report::headroom::unexpected_limit;
 use crate::report::headroom_answer;
+use crate::report::headroom_limit::unexpected_limit;
 
 /// The VMs and the hosts, such as "Ash on its 8 hosts".
 pub fn title(onto: &Onto) -> String {
