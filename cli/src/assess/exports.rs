@@ -27,7 +27,10 @@ pub(super) fn suggest(
         for (number, fix) in (1..).zip(fixes.iter().flat_map(|fixes| &fixes.actions)) {
             commands.extend(kinds(overview, fix).map(|kind| (kind, Some(number))));
         }
-    } else if is_overview && let Some(second) = overview.second_plan() {
+    } else if is_overview
+        && !overview.has_choices()
+        && let Some(second) = overview.second_plan()
+    {
         // The overview names the moves itself.
         let kinds = kinds(overview, second.fix()).filter(|kind| *kind != MOVES);
         commands.extend(kinds.map(|kind| (kind, Some(1))));

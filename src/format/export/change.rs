@@ -69,7 +69,7 @@ pub fn for_fix(plan: &Plan, fix: &Action, kind: &str, effort: Effort) -> Option<
     match kind {
         "moves" | "fewest-moves" => {
             let change = check_fix(plan, fix, effort)?;
-            let text = FixText::with_commands(fix);
+            let text = FixText::new(fix);
             let mut purpose = vec![
                 "These are the moves of a fix. The status after it needs all its steps.".to_owned(),
                 format!("{}.", text.title),

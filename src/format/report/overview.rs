@@ -469,7 +469,7 @@ struct OverviewFix {
 
 impl OverviewFix {
     fn new(action: &Action) -> OverviewFix {
-        let text = FixText::with_commands(action);
+        let text = FixText::new(action);
         let instruction = |step: &FixStep| OverviewInstruction {
             precaution: step.precaution.clone(),
             text: step.instruction.clone(),

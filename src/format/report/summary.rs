@@ -111,7 +111,7 @@ impl AfterFix {
     pub(super) fn new(overview: Overview) -> Option<AfterFix> {
         let second = overview.second_plan().filter(|second| !second.gives_up())?;
         let (fix, after) = (second.fix(), second.overview());
-        let (headroom, text) = (after.headroom()?, FixText::with_commands(fix));
+        let (headroom, text) = (after.headroom()?, FixText::new(fix));
         Some(AfterFix {
             fix: text.sentences().join(" "),
             steps: text.steps.iter().map(|step| step.text()).collect(),

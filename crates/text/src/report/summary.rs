@@ -98,7 +98,7 @@ fn verdict_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
         blocks.extend(notes(step));
         let fix = overview.second_plan().map(|second| second.fix()).or(overview.free_steps());
         let fix = fix.filter(|_| brief.fix.is_some());
-        blocks.extend(notes(fix.into_iter().flat_map(|fix| FixText::with_commands(fix).lines())));
+        blocks.extend(notes(fix.into_iter().flat_map(|fix| FixText::new(fix).lines())));
         blocks.extend(brief.comparison.map(Block::Table));
         blocks.extend(notes([memory_sentences(overview, true)]));
         if brief.larger_headroom.is_some() || overview.second_plan().is_some() {

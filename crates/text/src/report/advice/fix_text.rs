@@ -57,11 +57,6 @@ impl FixText {
         FixText::from_steps(action, ordered_steps(action))
     }
 
-    /// The same. The CLI adds its commands itself, because only it knows their input.
-    pub fn with_commands(action: &Action) -> FixText {
-        FixText::new(action)
-    }
-
     fn from_steps(action: &Action, steps: Vec<(Source, FixStep)>) -> FixText {
         let merged = merged_conditions(action);
         let conditions =
@@ -136,7 +131,7 @@ impl FixText {
 
 /// The text of each step of an action in order, followed by that of each condition.
 pub fn sentences(action: &Action) -> Vec<String> {
-    FixText::with_commands(action).sentences()
+    FixText::new(action).sentences()
 }
 
 /// The title of an action, without a period.

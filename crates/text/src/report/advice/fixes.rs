@@ -60,7 +60,7 @@ pub fn numbered_fixes(recommendations: &RecommendedActions) -> Vec<(usize, Block
     for (number, action) in (1..).zip(&recommendations.actions) {
         let prefix = if action.is_optional(current) { "Optional: " } else { "" };
         let condition = result_condition(action);
-        let (text, result) = (FixText::with_commands(action), result_label(action));
+        let (text, result) = (FixText::new(action), result_label(action));
         let mut result = vec![format!("Result: {result}{condition}.")];
         result.extend(unseen_gain(action, current));
         result.extend(headroom_sentence(action));
@@ -86,7 +86,7 @@ fn has_choice(advice: &RecommendedActions) -> bool {
 }
 
 fn paragraph(action: &Action) -> String {
-    FixText::with_commands(action).paragraph()
+    FixText::new(action).paragraph()
 }
 
 /// The deficiency that an action resolves, if its result does not show that.

@@ -126,7 +126,7 @@ impl Brief {
             headline: Headline::new(overview),
             concerns: headline::concerns(overview, &summary),
             next_step: next_step(overview, Some(advice)),
-            fix: next_step::fix_text(overview, advice),
+            fix: next_step::fix_text(overview),
             comparison: second.and_then(|second| comparison::table(overview, second)),
             memory: memory_sentences(overview, loads.is_empty()),
             loads,

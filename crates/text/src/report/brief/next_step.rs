@@ -28,12 +28,9 @@ pub fn next_step(overview: Overview, advice: Option<AdviceName>) -> Option<(Stri
 
 /// The steps and the conditions of the fix, unless [`next_step`] has them all. Tests to run first
 /// are left to the advice.
-pub(super) fn fix_text(overview: Overview, advice: AdviceName) -> Option<FixText> {
+pub(super) fn fix_text(overview: Overview) -> Option<FixText> {
     let fix = overview.second_plan().map(SecondPlan::fix).or_else(|| overview.free_steps())?;
-    let mut text = match advice {
-        AdviceName::Option => FixText::with_commands(fix),
-        AdviceName::Section => FixText::new(fix),
-    };
+    let mut text = FixText::new(fix);
     text.steps.iter_mut().for_each(|step| step.precaution = None);
     (!is_inspection(fix) && !is_acceptance(fix, &text)).then_some(text)
 }
