@@ -110,7 +110,35 @@ test('VMs without hosts do not land on those of the example', async (t) => {
   await open(page, ['vms.csv', 'VM,Memory (GB),vCPUs\na,8,2\n']);
   await dialog(page).getByText(/The plan will have no hosts, and 1 VM/).waitFor();
   await dialog(page).getByRole('button', { name: 'Import' }).click();
-  await page.getByText(/No host is in service/).first().waitFor();
+  await viewOf(page, 'size').getByRole('table').first().waitFor();
+  await openView(page, 'overview');
+  await page.getByText('The plan has no hosts yet.').first().waitFor();
+  assert.deepEqual(problems, []);
+});
+
+test('the preview asks what the rows are, and for the hosts of a list of VMs', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
+  await open(page, ['vms.csv', 'Hostname,vCPU,RAM (GB)\ndc01,2,8\nsql01,8,64\n']);
+  await dialog(page).getByLabel('Its rows describe VMs').check();
+  await dialog(page).getByLabel('Number of hosts').fill('3');
+  await dialog(page).getByLabel('Memory per host (GiB)').fill('256');
+  await dialog(page).getByLabel('Cores per host').fill('16');
+  assert.deepEqual(await accessibilityProblems(page), []);
+  await dialog(page).getByRole('button', { name: 'Import' }).click();
+  await viewOf(page, 'overview').getByText(/of 3 hosts can fail/).first().waitFor();
+  assert.deepEqual(problems, []);
+});
+
+test('one choice settles the note of a host', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
+  const hosts = 'Host,Cores,RAM (GB),Notes\nhv1,24,256,\nhv2,24,256,\nhv3,24,384,RAM upgraded in May\n';
+  await open(page, ['list.csv', `${hosts}\nVM,vCPU,RAM (GB)\ndc,2,8\n`]);
+  const question = dialog(page).getByRole('group', { name: 'The column “Notes”' });
+  await question.getByText(/RAM upgraded in May/).waitFor();
+  await question.getByRole('radio').check();
+  await question.getByText(/RAM upgraded in May/).waitFor({ state: 'detached' });
+  await dialog(page).getByRole('button', { name: 'Import' }).click();
+  await viewOf(page, 'overview').getByText(/of 3 hosts can fail/).first().waitFor();
   assert.deepEqual(problems, []);
 });
 

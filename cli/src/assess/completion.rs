@@ -59,15 +59,14 @@ pub(super) fn ask_for_hosts(Opened { plan, problems, kind }: &mut Opened) {
 /// Hosts that the VMs name keep their names and their VMs.
 fn add_hosts(plan: &mut Plan, sizes: &[Size]) -> Result<(), Message> {
     const OTHER_HOSTS: &str = "To try the VMs on other hosts, use “headroom size FILE --onto”.";
-    if !lacks_hosts(plan) && plan.vms.is_empty() {
-        return Err(Message::error(
-            "The input already has hosts, so leave out --hosts, and describe the VMs with --vms. If \
-             its rows are VMs, call the column of names “VM”.",
-        ));
-    }
     if !lacks_hosts(plan) {
+        let hint = if plan.vms.is_empty() {
+            " If its rows are VMs, call the column of names “VM”."
+        } else {
+            ""
+        };
         return Err(Message::error(format!(
-            "The input already has hosts, so leave out --hosts. {OTHER_HOSTS} To add some, use \
+            "The input already has hosts, so leave out --hosts.{hint} {OTHER_HOSTS} To add some, use \
              “headroom what-if FILE --add-hosts”."
         )));
     }

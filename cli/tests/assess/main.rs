@@ -23,6 +23,7 @@ mod onto;
 mod overrides;
 mod platform_behavior;
 mod protected_files;
+mod questions;
 mod refresh;
 mod report_files;
 mod requirement;

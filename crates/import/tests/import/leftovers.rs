@@ -413,3 +413,16 @@ fn a_total_is_compared_with_the_listed_vms() {
     let counted = "VM,Qty,RAM (GB),vCPU\nweb,3x,8,2\ndb,2 pcs,32,4\nTotal,5,88,14\n";
     assert_eq!(totals(&open(&format!("{HOSTS}{counted}")).plan), "2 hosts 1024 GiB, 5 VMs 88 GiB");
 }
+
+#[test]
+fn names_in_another_column_are_never_expanded() {
+    let text = format!("{HOSTS}Role,Hostnames,vCPU,RAM (GB)\nDirectory,\"dc1, dc2\",2,8\n");
+    let opened = read_as(&text, "ranges=on");
+    assert!(opened.plan.vm_count() == 1 && is_incomplete(&opened), "{:#?}", opened.problems);
+}
+
+#[test]
+fn an_old_workbook_is_refused_with_the_way_to_convert_it() {
+    let error = headroom::format::import::detect_and_open(b"\xd0\xcf\x11\xe0\xa1\xb1", None);
+    assert!(error.unwrap_err().action.contains("save it as .xlsx"));
+}

@@ -195,3 +195,33 @@ fn sizes_under_no_known_header_need_a_reading() {
     let notes = ("Notes", "Topic,Text\nBackup,Needs 500 GB\nSum,6 vCPU and 24 GB in total");
     assert!(is_confirmed(&import(&[("Hosts", HOSTS), ("VMs", VMS), notes], "").unwrap()));
 }
+
+#[test]
+fn a_sheet_with_one_vm_in_each_column_is_a_question() {
+    let sheets =
+        [("Hosts", HOSTS), ("VMs", VMS), ("More", "Spec,erp,crm\nvCPU,8,4\nRAM (GB),64,32")];
+    assert!(!is_confirmed(&import(&sheets, "").unwrap()));
+    let opened = import(&sheets, "read-as-More=vms").unwrap();
+    assert!(is_confirmed(&opened), "{:#?}", opened.problems);
+    assert_eq!(sizes(&opened), [(2, 8), (4, 16), (4, 32), (8, 64)]);
+}
+
+#[test]
+fn a_sheet_that_may_have_rules_is_a_question() {
+    let sheets =
+        [("Hosts", HOSTS), ("VMs", VMS), ("Firewall rules", "Port,Allowed from\n22,office")];
+    let has_finding = |form| {
+        let plan = import(&sheets, form).unwrap().plan;
+        plan.findings().any(|note| note.result == NoteResult::Unread)
+    };
+    assert!(has_finding("") && !has_finding("read-as-Firewall+rules+(rules)=ignore"));
+}
+
+#[test]
+fn an_export_without_vinfo_names_that_sheet_and_the_vms() {
+    let memory = "VM,Powerstate,Template,Size MiB,Overhead,Consumed,Host\nerp,poweredOn,False,8192,80,4096,esx1";
+    let hosts = "Host,Speed,# CPU,Cores per CPU,# Cores,# Memory\nesx1,2600,2,8,16,65536";
+    let problems = import(&[("vMemory", memory), ("vHost", hosts)], "").unwrap().problems;
+    let names_both = |cause: &str| cause.contains("vInfo") && cause.contains("erp");
+    assert!(problems.iter().any(|problem| names_both(&problem.cause)), "{problems:#?}");
+}

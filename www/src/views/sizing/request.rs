@@ -785,6 +785,11 @@ mod tests {
     }
 
     #[test]
+    fn another_name_of_a_platform_selects_it() {
+        assert_eq!(super::read_platforms("openshift,harvester,xcp-ng"), ["kubevirt", "xcp-ng"]);
+    }
+
+    #[test]
     fn an_invalid_url_value_is_reported_at_its_input() {
         for (query, input) in [
             ("memory=lots", id::MEMORY),
