@@ -52,3 +52,16 @@ impl ViewState {
         ViewState { view: view.to_owned(), failed, params: Vec::new() }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_host_that_was_selected_elsewhere_does_not_reach_the_overview() {
+        let drained = ViewState { view: "down".to_owned(), failed: vec![3], params: Vec::new() };
+        for (view, failed) in [("overview", vec![]), ("", vec![]), ("failures", vec![3])] {
+            assert_eq!(drained.with_view(view).failed, failed, "{view}");
+        }
+    }
+}

@@ -127,6 +127,28 @@ fn overloaded_cluster_is_shown_without_a_failure() {
 }
 
 #[test]
+fn no_row_has_another_shortfall_than_the_cluster() {
+    let mut plan =
+        cluster(PlatformId::Proxmox, &[(100, &[40, 30]), (100, &[80]), (100, &[30, 30])]);
+    plan.policy.scheduler = Some(Scheduler::ProxmoxBasic);
+    let overloaded = draw_failure(&plan, &[1]);
+    let values = bar_values(&overloaded);
+    assert!(values.iter().any(|value| value.ends_with(" of 100 GiB")), "{values:?}");
+    assert!(!values.iter().any(|value| value.ends_with("over")), "{values:?}");
+
+    let mut plan = cluster(PlatformId::Proxmox, &[(100, &[8; 15][..]); 2]);
+    plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
+    assert_eq!(bar_values(&draw_failure(&plan, &[])).last(), Some(&"6 VMs do not fit"));
+}
+
+#[test]
+fn a_tied_vm_is_told_apart_from_one_without_ha() {
+    let mut plan = cluster(PlatformId::Vsphere8, &[(100, &[10, 10, 10]), (100, &[10])]);
+    (plan.vms[0].local_disks, plan.vms[1].highly_available) = (true, false);
+    assert_eq!(bar_values(&draw_failure(&plan, &[1]))[2..], ["Tied to its host", "No HA restart"]);
+}
+
+#[test]
 fn scenarios_use_the_failure_target_and_unit() {
     let mut plan = cluster(PlatformId::HyperV2022, &[(100, &[10][..]); 6]);
     assert!(draw_failure(&plan, &[1, 2]).is_beyond_target);
