@@ -54,13 +54,18 @@ test('four Proxmox hosts with Ceph and three VM sizes get their verdict in seven
   assert.deepEqual(problems, []);
 });
 
-test('KubeVirt stays selected after a reload, and KVM with Pacemaker replaces it', async (t) => {
+test('a cluster manager stays selected after a reload, and KVM with Pacemaker replaces it', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
   await field(page, 'Platform').selectOption({ label: 'KubeVirt (OpenShift Virtualization, Harvester)' });
   await page.waitForFunction(() => globalThis.storedPlan()?.includes('"manager":"kubevirt"'));
   await page.reload();
   await page.getByText(/3 control-plane nodes \(/).first().waitFor();
   assert.equal(await field(page, 'Platform').inputValue(), 'kubevirt');
+  await field(page, 'Platform').selectOption({ label: 'KVM with CloudStack' });
+  await page.waitForFunction(() => globalThis.storedPlan()?.includes('"manager":"cloudstack"'));
+  await page.reload();
+  await page.getByText(/without a quorum of hosts/).first().waitFor();
+  assert.equal(await field(page, 'Platform').inputValue(), 'cloudstack');
   await field(page, 'Platform').selectOption('kvm-pacemaker');
   await page.locator('header.top').getByText('KVM with Pacemaker').waitFor();
   assert.deepEqual(problems, []);

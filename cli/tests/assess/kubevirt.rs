@@ -1,4 +1,4 @@
-//! KubeVirt as a platform of every command. The inputs are model-written.
+//! KubeVirt and KVM's other managers as platforms of every command. The inputs are model-written.
 
 use serde_json::{Value, json};
 
@@ -80,7 +80,7 @@ fn the_control_plane_limits_the_failures() {
         assert_eq!(assumed.contains("controlPlaneNodes"), nodes.is_none(), "{assumed}");
         assert_eq!(plan.contains("\"version\": 8"), nodes.is_some());
         let advice = cli("assess - --advice", &plan).stdout;
-        for foreign in ["device", "witness", "Corosync", "Pacemaker"] {
+        for foreign in ["device", "Corosync", "Pacemaker"] {
             assert!(!advice.contains(foreign), "{advice}");
         }
     }
@@ -104,13 +104,88 @@ fn the_control_plane_is_spread_over_racks_and_avoids_workers() {
 }
 
 #[test]
-fn sizing_has_the_control_plane_that_its_target_needs() {
-    for (entry, hosts, nodes) in [("", 5, 5), ("--set policy.controlPlaneNodes=0", 3, 0)] {
+fn sizing_keeps_the_control_plane_and_gives_the_status_of_an_assessment() {
+    for (nodes, hosts, status) in
+        [(None, 3, "unconfirmed"), (Some(0), 3, "safe"), (Some(3), 5, "not-safe")]
+    {
+        let entry = nodes.map_or(String::new(), |n| format!("--set policy.controlPlaneNodes={n}"));
         let plan = typed(4, &format!("--platform kubevirt {entry}"));
         let sized = &result("size - --json --host 256GiB,32 --tolerate 2", &plan)["results"][0];
         assert_eq!(sized["hosts"], hosts);
-        assert_eq!(sized["plans"][0]["policy"]["controlPlaneNodes"], nodes);
+        assert_eq!(sized["plans"][0]["policy"]["controlPlaneNodes"], json!(nodes));
+        assert_eq!(sized["summary"]["status"], status);
+        let assessed = result("assess - --format overview", &sized["plans"][0].to_string());
+        assert_eq!(assessed["now"]["status"], status);
+        let given = result("size - --json --onto 6,256GiB,32 --tolerate 2", &plan);
+        assert_eq!(given["results"][0]["plan"]["policy"]["controlPlaneNodes"], json!(nodes));
     }
+}
+
+#[test]
+fn two_hosts_are_offered_a_witness_node_before_a_host() {
+    let advice = cli("assess - --advice", &typed(2, "--platform harvester")).stdout;
+    let [witness, host] = ["witness node", "1 host of"].map(|fix| advice.find(fix));
+    assert!(witness.is_some() && witness < host, "{advice}");
+    let plan = typed(2, "--platform harvester --set policy.controlPlaneNodesElsewhere=1");
+    assert_eq!(result("assess - --format overview", &plan)["now"]["status"], "safe");
+}
+
+#[test]
+fn a_dense_cluster_names_the_pod_limit_that_it_needs() {
+    let assumed = |hosts: &str, options: &str| {
+        let line = format!(
+            "assess --hosts {hosts} --vms 60,4GiB,2 --platform kubevirt --format overview {options}"
+        );
+        result(&line, "")["now"]["assumedValues"].to_string().contains("policy.vmsPerHost")
+    };
+    assert!(assumed("3,1024GiB,64", ""));
+    assert!(!assumed("3,1024GiB,64", "--set policy.vmsPerHost=200"));
+    assert!(!assumed("3,256GiB,64", ""));
+}
+
+#[test]
+fn every_command_takes_the_other_managers() {
+    let list = "Host,Memory (GiB),Cores\na,64,8\nb,64,8\n\nVM,Memory (GiB),vCPUs,Host\nx,4,2,a\n";
+    let (vsphere, pacemaker) = (typed(2, "--platform vmware"), typed(2, "--platform kvm"));
+    for (name, manager) in [
+        ("oVirt", "ovirt"),
+        ("openstack", "openstack"),
+        ("cloudstack-4.20", "cloudstack"),
+        ("opennebula", "other"),
+    ] {
+        let (option, released) = (
+            format!("--platform {name}"),
+            typed(2, &format!("--platform kvm --set policy.manager={manager}")),
+        );
+        assert_eq!(typed(2, &option), released);
+        let estimate = result(&format!("estimate --memory 8GiB --json {option}"), "");
+        assert_eq!([&estimate["platform"], &estimate["manager"]], ["kvm-pacemaker", manager]);
+        for (input, option) in [
+            (&*released, ""),
+            (&released, "--platform kvm"),
+            (&vsphere, &option),
+            (&pacemaker, &option),
+            (list, &option),
+        ] {
+            let platform = &result(&format!("assess - --json {option}"), input)["platform"];
+            assert_eq!([&platform["key"], &platform["manager"]], ["kvm-pacemaker", manager]);
+            for hosts in ["--host 256GiB,32", "--onto 3,256GiB,32", "--onto same"] {
+                let sized =
+                    &result(&format!("size - --json {hosts} {option}"), input)["results"][0];
+                let plan = sized.get("plan").unwrap_or(&sized["plans"][0]);
+                assert_eq!(plan["policy"]["manager"], manager, "{hosts} {option}");
+            }
+        }
+        let drain = cli(&format!("what-if - --drain a {option}"), list).stdout;
+        assert!(drain.starts_with("Yes") && !drain.contains("pcs "), "{drain}");
+        let assumed =
+            result("assess - --format overview", &released)["now"]["assumedValues"].to_string();
+        assert!(
+            assumed.contains("policy.quorum") && assumed.contains("policy.haEnabled"),
+            "{assumed}"
+        );
+    }
+    assert!(cli("assess --hosts 3,64GiB,8 --vms 1,4GiB,1 --platform incus", "").stdout.is_empty());
 }
 
 #[test]

@@ -6,6 +6,7 @@
 mod devices;
 mod govc;
 mod kubevirt;
+mod kubevirt_nodes;
 mod labs;
 mod pacemaker;
 mod powershell;
@@ -21,7 +22,7 @@ use std::process::Command;
 use headroom::assess::assess;
 use headroom::assess::checks::{CheckState, Summary, SummaryStatus};
 use headroom::format::import::detect_and_open_text;
-use headroom::model::{CheckKind, Plan, VmGroup};
+use headroom::model::{CheckKind, NoteResult, Plan, VmGroup};
 use headroom::settings::Effort;
 use headroom::what_if::{Change, what_if};
 
@@ -213,6 +214,13 @@ fn assert_tied(plan: &Plan, name: &str, blockers: &[&str]) {
 fn drain(plan: &Plan, host: &str) -> String {
     let result = what_if(plan, &[Change::Drain { host: host.into() }], Effort::QUICK).unwrap();
     headroom::format::what_if::serializable(&result).headline
+}
+
+/// The findings that still affect a check after a drain of this host, as their texts.
+fn findings_after_drain(plan: &Plan, host: &str) -> Vec<String> {
+    let result = what_if(plan, &[Change::Drain { host: host.into() }], Effort::QUICK).unwrap();
+    let open = result.plan.findings().filter(|note| note.result != NoteResult::Read);
+    open.filter_map(|note| note.text.clone()).collect()
 }
 
 /// The plan after an update from a later inventory.

@@ -341,11 +341,9 @@ impl Fix {
                 "Run the control plane on {nodes} hosts if your distribution supports that, or \
                  else on separate machines."
             ),
-            Fix::AddWitnessNode => {
-                "Add a small witness node that runs no VMs, so that it and both \
-                 hosts vote. OpenShift calls it an arbiter."
-                    .to_owned()
-            }
+            Fix::AddWitnessNode => "Add a small witness node (an arbiter on OpenShift), which \
+                 votes with both hosts but runs no VMs."
+                .to_owned(),
             Fix::AddMonitors(hosts) => format!(
                 "Run a Ceph monitor on {}.",
                 list(hosts.iter().map(|name| excerpt(name)), 7)

@@ -257,6 +257,24 @@ fn distinguishes_links_from_tables() {
     }
 }
 
+#[test]
+fn a_link_whose_version_is_a_letter_is_found_like_any_other() {
+    let payload = include_str!("../../../../../tests/links/vA-nodes.txt").trim();
+    let plan = link::decode(payload).unwrap();
+    assert!(link::encode(&plan).starts_with('A'));
+    for text in
+        [payload.to_owned(), format!("#{payload}"), format!("<https://example.org/#{payload}>")]
+    {
+        assert!(link::looks_like_link(&text), "{text}");
+        assert_eq!(link::decode(&text).as_ref(), Ok(&plan));
+    }
+    let both = format!("{payload}\n\n{}", link::encode(&small_plan()));
+    assert_eq!(headroom_document::link::split(&both).len(), 2);
+    for text in ["#Accounting", "Accounting-server-1\nAccounting-server-2\nAccounting-server-3"] {
+        assert!(!link::looks_like_link(text), "{text}");
+    }
+}
+
 /// Pairs a link of every released version with the document of the expected plan.
 #[test]
 fn links_of_released_versions_still_open() {
@@ -316,6 +334,10 @@ fn links_of_released_versions_still_open() {
         (
             include_str!("../../../../../tests/links/v9-moves.txt"),
             include_str!("../../../../../tests/links/v9-moves.json"),
+        ),
+        (
+            include_str!("../../../../../tests/links/vA-nodes.txt"),
+            include_str!("../../../../../tests/links/vA-nodes.json"),
         ),
     ];
     for (payload, plan) in golden {

@@ -6,7 +6,9 @@ use headroom::what_if::{Change, what_if};
 use serde_json::{Value, json};
 use test_support::inventories::open_with_form;
 
-use super::{MockTool, drain, govc, open, proxmox, replace_text, script, summary};
+use super::{
+    MockTool, drain, findings_after_drain, govc, open, proxmox, replace_text, script, summary,
+};
 
 const PLAIN: &str = "Yes, you can";
 const EJECT: &str = "Yes, if you eject the ISO image of erp";
@@ -30,6 +32,11 @@ fn assert_agreement(
         let answer = drain(plan, host);
         assert!(answer.starts_with(start), "input {input} of {case}: {answer}");
         assert_eq!(steps(plan), steps(&plans[0]), "input {input} of {case}");
+        if status == Unconfirmed {
+            let is_removed = start == EJECT || start.contains("disconnect");
+            let left = findings_after_drain(plan, host);
+            assert_eq!(left.is_empty(), is_removed, "input {input} of {case}: {left:?}");
+        }
     }
 }
 
@@ -190,6 +197,43 @@ fn each_way_to_give_a_container_a_device_agrees() {
         assert_agreement(&plans, "pve2", (status, "Yes, if you"), path);
         assert!(drain(&plans[0], "pve2").contains("accept an interruption of dns"));
     }
+}
+
+#[test]
+fn a_bind_mount_is_unconfirmed_until_it_is_shared() {
+    let (cluster, script) = (proxmox::mock_pvesh("devices-mount"), script("proxmox-ve.sh"));
+    let collect =
+        |line: &str| cluster.collect_plan(&script, &[("rootfs:", &format!("{line}\nrootfs:"))]);
+    let plan = collect("mp0: /mnt/pve/nas/media,mp=/media");
+    assert_eq!(summary(&plan).status, Unconfirmed);
+    assert!(findings_after_drain(&plan, "pve1")[0].contains("shared=1"));
+    assert!(drain(&plan, "pve2").contains("mark the bind mounts of dns as shared"));
+    assert_eq!(findings_after_drain(&plan, "pve2"), [""; 0]);
+    assert_eq!(summary(&collect("mp0: /mnt/pve/nas/media,mp=/media,shared=1")).status, Safe);
+    assert_eq!(summary(&collect("mp0: /dev/sdb1,mp=/media")).status, NotSafe);
+}
+
+#[test]
+fn a_proxmox_vm_restarts_without_the_drive_of_its_host() {
+    let (cluster, script) = (proxmox::mock_pvesh("devices-drive"), script("proxmox-ve.sh"));
+    let edits = [("65498251264", "4294967296"), ("ide2: none", "ide2: cdrom")];
+    let plan = cluster.collect_plan(&script, &edits);
+    assert_agreement(&[plan], "pve1", (Safe, "Yes, if you disconnect ide2 of db"), "cdrom");
+}
+
+#[test]
+fn a_drain_leaves_the_finding_about_the_images_that_it_does_not_eject() {
+    let (cluster, script) = (proxmox::mock_pvesh("devices-images"), script("proxmox-ve.sh"));
+    let plan = cluster.collect_plan(
+        &script,
+        &[
+            ("65498251264", "4294967296"),
+            ("ide2: none", "ide2: tank:iso/a.iso"),
+            ("tank:vm-101-cloudinit", "tank:iso/b.iso"),
+        ],
+    );
+    let [left] = &findings_after_drain(&plan, "pve1")[..] else { panic!("not one finding") };
+    assert!(left.ends_with(&format!(": {}.", plan.vms[1].name)), "{left}");
 }
 
 #[test]

@@ -131,16 +131,16 @@ fn pod(name: &str, node: &str, request: Request) -> Value {
     json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "spec": spec})
 }
 
-fn node(name: &str, allocatable: Request) -> Value {
+fn node(name: &str, allocatable: Request, pods: i64) -> Value {
     let mut status = json!({"capacity": resource_list([1 << 20, 64_000]), "allocatable": resource_list(allocatable)});
-    status["allocatable"]["pods"] = json!("110");
+    status["allocatable"]["pods"] = json!(pods.to_string());
     let metadata = json!({"name": name, "labels": {"kubernetes.io/hostname": name}});
     json!({"apiVersion": "v1", "kind": "Node", "metadata": metadata, "status": status})
 }
 
 /// Builds scenario `number`. Returns the objects of a cluster with a large and a small node, and
 /// the pods that restart if the large node fails. The small node either barely fits them, or is
-/// barely short of memory or CPU.
+/// barely short of memory, CPU or pods.
 fn cluster(number: i64) -> [Vec<Value>; 2] {
     let (large, small) = (format!("large{number}"), format!("small{number}"));
     let mut other_pod = pod("other", &small, [1000, 500]);
@@ -184,15 +184,18 @@ fn cluster(number: i64) -> [Vec<Value>; 2] {
             restarted_pods.push(restarted);
         }
     }
-    let slack = [[4, 30], [-1, 30], [4, -1]][number as usize % 3];
-    initial_objects.push(node(&large, [1 << 19, 63_000]));
-    initial_objects.push(node(&small, [needed[0] + slack[0], needed[1] + slack[1]]));
+    let lacks_pods = number >= 24;
+    let slack = [[4, 30], [-1, 30], [4, -1]][if lacks_pods { 0 } else { number as usize % 3 }];
+    // Each VM and the other pod.
+    let pods = 3 + number % 4 - i64::from(lacks_pods);
+    initial_objects.push(node(&large, [1 << 19, 63_000], 110));
+    initial_objects.push(node(&small, [needed[0] + slack[0], needed[1] + slack[1]], pods));
     [initial_objects, restarted_pods]
 }
 
 #[test]
 fn kube_scheduler_places_the_pods_exactly_when_the_capacity_check_passes() {
-    const CLUSTERS: usize = 24;
+    const CLUSTERS: usize = 28;
     if !can_run("kube-scheduler") {
         return;
     }
@@ -205,7 +208,7 @@ fn kube_scheduler_places_the_pods_exactly_when_the_capacity_check_passes() {
     }
     let output = run("kube", &files, &[format!("{ROOT}/docs/collect/kubevirt.sh")]);
     assert_eq!(output.lines().count(), CLUSTERS);
-    assert_eq!(output.matches(" true ").count(), CLUSTERS / 3);
+    assert_eq!(output.matches(" true ").count(), 8);
     for line in output.lines() {
         // Each line has the scenario, whether all pods were scheduled, and the collector's link.
         let parts: Vec<&str> = line.split(' ').collect();

@@ -306,6 +306,7 @@ fn a_tpm_moves_once_its_certificates_are_copied() {
     };
     let mut plan = open(&links["tpm"]);
     assert!(needs_copy(&open(&headroom::format::link::encode(&plan))));
+    assert_eq!(super::findings_after_drain(&plan, "hv1"), [""; 0]);
     assert!(!needs_copy(&open(&links["tpm-shared"])));
     assert!(!needs_copy(&super::updated(&plan, &links["tpm-shared"])));
 

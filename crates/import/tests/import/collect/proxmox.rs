@@ -71,7 +71,7 @@ fn unsafe_clusters_are_never_safe() {
             ("scsi1: san:", "scsi1: tank:", Storage, Fail),
             ("scsihw:", "hostpci0: 0000:03:00.0,pcie=1\nscsihw:", Storage, Fail),
             ("scsihw:", "hostpci0: mapping=gpu\nscsihw:", Rules, Unconfirmed),
-            ("rootfs:", "mp0: /srv/data,mp=/data\nrootfs:", Storage, Fail),
+            ("rootfs:", "mp0: /srv/data,mp=/data\nrootfs:", Storage, Unconfirmed),
             ("ide2: none", "ide2: tank:iso/setup.iso", Storage, Unconfirmed),
             // `san` is not active on pve3.
             (

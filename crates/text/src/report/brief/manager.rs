@@ -32,8 +32,17 @@ fn control_plane_hosts(plan: &Plan, answers: &Answers) -> Option<Item> {
     let (nodes, workers): (Vec<_>, Vec<_>) = cluster.host_indices().partition(has_vote);
     let number = counted(nodes.len() as u64, "control-plane node", "control-plane nodes");
     let names = list(nodes.iter().map(|host| cluster.host_label(*host)), 5);
-    if cluster.control_plane?.is_assumed {
-        let phrase = if workers.is_empty() { number } else { format!("{number} ({names})") };
+    let control_plane = cluster.control_plane?;
+    if control_plane.is_assumed {
+        let phrase = if nodes.len() < control_plane.nodes as usize {
+            format!(
+                "a control plane on these hosts (set {CONTROL_PLANE_NODES} to 0 if it runs elsewhere)"
+            )
+        } else if workers.is_empty() {
+            number
+        } else {
+            format!("{number} ({names})")
+        };
         return Some((CONTROL_PLANE_NODES, phrase));
     }
     let is_open = workers.iter().any(|host| plan.hosts[cluster.host(*host).group].votes != Some(0));
