@@ -40,8 +40,8 @@ fn the_overview_has_one_shortfall() {
 
 #[test]
 fn a_default_reserve_decides_only_if_the_vms_fit_without_it() {
-    // Five hosts have 2,560 GiB, of which they keep 78.
-    for (vms, decides) in [(150, false), (129, false), (124, true)] {
+    // Five hosts have 2,560 GiB, of which they keep 78. With 124, only the sum would fit without that.
+    for (vms, decides) in [(150, false), (129, false), (124, false), (122, true)] {
         let cluster = format!("--hosts 6,512GiB,48 --vms {vms},16GiB,4 --vms 4,128GiB,16");
         let text = ask(&format!("assess {cluster} --platform vsphere --details"), "");
         assert!(text.contains("Not safe"), "{text}");

@@ -220,7 +220,7 @@ fn named_vms_without_hosts_are_sent_to_their_placement() {
     let mut shell = Shell::new("list");
     let vms = String::from_iter((1..=40).map(|number| format!("web{number},8,2\n")));
     shell.write("vms.csv", &format!("VM,Memory (GiB),vCPUs\nerp,192,8\n{vms}"));
-    shell.follow("headroom assess vms.csv --hosts 4,256GiB,32 --platform xcp-ng");
+    shell.follow("headroom assess vms.csv --hosts 4,256GiB,32 --platform xcp-ng --advice");
     let expected =
         "headroom export placement --fix 1 vms.csv --hosts 4,256GiB,32 --platform xcp-ng";
     assert_eq!(shell.printed, [expected]);

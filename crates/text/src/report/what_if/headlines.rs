@@ -215,7 +215,11 @@ fn status_headline(result: &WhatIf, doubts: &[Doubt]) -> Headline {
             let status = if after.concerns().next().is_none() {
                 status_sentences(result)
             } else if request.drained.is_empty() {
-                "The cluster has a problem with or without this change.".to_owned()
+                match after.status {
+                    SummaryStatus::NotSafe => "However, the cluster is still not safe afterward.",
+                    _ => "However, the status is Unconfirmed afterward.",
+                }
+                .to_owned()
             } else {
                 exposure(result, "Meanwhile, the")
             };
