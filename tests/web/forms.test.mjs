@@ -99,7 +99,7 @@ test('no form loses an edit that arrives before the next render', async (t) => {
     await session.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
     await typeSteadily(session, '12\t1536\t128');
     await session.send('Emulation.setCPUThrottlingRate', { rate: 1 });
-    await page.getByText('12 × 1,536 GiB, 128 cores').or(page.getByText('12 × 1.5 TiB, 128 cores')).first().waitFor();
+    await page.getByText('12 × 1,536 GiB, 128 cores').or(page.getByText('12 × 1.5 TiB, 128 cores')).first().waitFor({ state: 'attached' });
     assert.deepEqual(await valuesOf(page, '.sizing-size input'), ['9', '640', '56', '12', '1536', '128']);
   });
   assert.deepEqual(problems, []);

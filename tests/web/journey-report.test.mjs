@@ -6,7 +6,7 @@ import { accessibilityProblems, appStarted, hideNames, journey, launchBrowser, o
 import { inOneLine, pdfPages } from './paper.mjs';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
-const hostsOfOptions = (page) => page.locator('td[data-label=Hosts] b').allTextContents();
+const hostsOfOptions = (page) => page.locator('.sizing-option .sizing-hosts').allTextContents();
 const upload = (page, name, text) => page.locator('.menu input[type=file]').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
 
 /** Four clusters of three 128 GiB hosts, with VMs of 16 GiB. North cannot lose a host. */
@@ -130,17 +130,18 @@ test('an open cluster', async (t) => {
     assert.match(await print(page, 'Depot'), /This assumes a 10\sGbit\/s link/);
     await openView(page, 'size');
     const sizing = await print(page, 'Depot');
-    for (const part of [/For 80 VMs with 640 GiB/, /Must survive the failure of 1 host/, /Storage Default/]) assert.match(sizing, part);
+    for (const part of [/For 80 VMs with 640 GiB/, /Must survive.* 1 host failure/, /Storage.* As today/]) assert.match(sizing, part);
   });
 
   await t.test('has its sizing in its own report', async () => {
     await page.locator('#sizing-cores-1').fill('48');
     await openView(page, 'short');
-    await partOf(page, 'Replacement options').getByText('3 × 512 GiB, 48 cores').waitFor();
+    await partOf(page, 'Replacement options').getByText('4 × 256 GiB, 48 cores').waitFor();
   });
 
   await t.test('is shared without the names of excluded VMs', async () => {
     await openView(page, 'size');
+    await page.getByText('Margins, drives and licenses').click();
     await page.getByLabel('Exclude VMs by name').fill('app-7-x');
     await page.getByText('For 79 VMs').waitFor();
     await page.evaluate(() => { navigator.clipboard.writeText = async (text) => { globalThis.copied = text; }; });

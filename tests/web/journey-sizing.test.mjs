@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { buildCli, headroom } from './cli.mjs';
 import { accessibilityProblems, hideNames, isFull, journey, launchBrowser, loadCore, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
 import { inOneLine, pdfPages } from './paper.mjs';
+import { calculated, choose, columns, toggleDetails, toggleSettings } from './sizing.mjs';
 import { rvtools } from './workbook.mjs';
 
 const plan = {
@@ -23,18 +24,6 @@ const field = (page, name) => page.getByLabel(name, { exact: true });
 const stored = (page) => page.evaluate(() => storedPlan());
 
 const option = (page, number) => page.getByRole('group', { name: `Option ${number}` });
-const calculated = (page) => page.locator('.sizing-line .state').getByText(/^For /).waitFor({ timeout: 60_000 });
-
-/** The cells of each column by their labels, once all are calculated. */
-async function columns(page) {
-  await calculated(page);
-  const read = (tables) => tables.flatMap((table) => [...table.rows[0].cells].slice(1).map((header) => ({
-    name: header.querySelector('.sizing-name').firstChild.textContent,
-    platform: header.querySelector('[id^=sizing-platforms]')?.selectedOptions[0].text,
-    ...Object.fromEntries([...table.tBodies[0].rows].map(({ cells }) => [cells[0].textContent, cells[header.cellIndex].textContent.trim()])),
-  })));
-  return page.locator('.sizing-options table').evaluateAll(read);
-}
 
 /** The host count of each option, by its platform. */
 async function totals(page) {
@@ -91,7 +80,7 @@ test('four large hosts stand beside six small ones after two clicks, and stay wi
   await type(1, '4', '768', '48');
   await button(page, 'Add an option').click();
   await type(2, '6', '384', '32');
-  await page.getByText('6 × 384 GiB, 32 cores').waitFor();
+  await page.getByText('6 × 384 GiB, 32 cores').waitFor({ state: 'attached' });
   const shown = await columns(page);
   assert.deepEqual(shown.map(({ name }) => name), ['Today', 'Option 1', 'Option 2']);
   assert.deepEqual(await accessibilityProblems(page), []);
@@ -149,12 +138,13 @@ test('1 TiB hosts are counted for Azure Local and Proxmox VE in five steps, and 
   assert.deepEqual(counts, expected(core, options));
   // 2,880 GiB need four hosts at 90%, and one more may fail.
   assert.equal(counts['Proxmox VE'], 5);
-  assert.match((await columns(page)).at(-1).Hosts, /Set by memory/);
+  assert.equal(await page.locator('#sizing-count-2').getAttribute('placeholder'), 'Auto: 5');
+  assert.match((await columns(page)).at(-1).Reason, /It takes 5 hosts to keep memory at most 90% full\. Without margins, you need 4\./);
   const { y, height } = await page.getByRole('row', { name: /^Hosts that can fail/ }).boundingBox();
   assert.ok(y >= 0 && y + height <= page.viewportSize().height, 'the results are on the screen');
 
   await field(page, 'Yearly growth').fill('20');
-  await button(page, '2 hosts').click();
+  await choose(page, 'failures', '2');
   const grown = await totals(page);
   assert.deepEqual(grown, expected(core, { ...options, tolerate: 2, growthPercent: 20, years: 3 }));
   const { hosts, vms } = JSON.parse(before);
@@ -166,15 +156,14 @@ test('1 TiB hosts are counted for Azure Local and Proxmox VE in five steps, and 
   assert.deepEqual(await totals(recipient.page), grown);
   await recipient.page.locator('#sizing-memory-2').fill('24');
   await settled(recipient.page);
-  const refusal = await partOf(recipient.page, 'Why is there no result?').innerText();
+  const refusal = await recipient.page.getByRole('cell', { name: /^No result/ }).innerText();
   assert.match(refusal, /too small for \d+ VMs/);
   assert.doesNotMatch(refusal, /payroll/);
 
   // A minimum size lets more hosts fail than the target, and the opened plan agrees.
   await page.keyboard.press('Escape');
-  await page.getByText('CPU and margins', { exact: true }).click();
+  await toggleSettings(page);
   await field(page, 'Minimum hosts').fill('10');
-  await page.getByText('You need 10 new hosts').waitFor();
   const [promised] = /\d+ of 10/.exec((await columns(page)).at(-1)['Hosts that can fail']);
   assert.doesNotMatch(promised, /^2 /);
   await button(page, 'Open as a plan: Option 2').click();
@@ -214,9 +203,11 @@ test('typed VMs need no cluster, and a bad value in the address is explained bes
   await button(page, 'Remove Option 2').click();
   await page.locator('#sizing-memory-1').fill('256');
   assert.deepEqual(await totals(page), { 'Proxmox VE': 4 });
-  await button(page, 'Hyperconverged').click();
+  await choose(page, 'storage', 'hyperconverged');
   assert.deepEqual(await totals(page), { 'Proxmox VE': 5 });
-  assert.match(await page.locator('.sizing-minimums').innerText(), /Memory\s+5\s+hosts\s+CPU by ratio\s+3\s+hosts\s+Data protection\s+3\s+hosts\s+Quorum\s+3\s+hosts/);
+  await toggleDetails(page);
+  await page.getByText('How the hosts of Option 1 were counted').click();
+  assert.match(await page.getByRole('table', { name: /^Hosts that each resource needs/ }).innerText(), /Memory\s+5\s.*CPU by ratio\s+3\s.*Data protection\s+3\s.*Quorum\s+3\s/s);
 
   await button(page, 'Add an option').click();
   await field(option(page, 2), 'Platform').selectOption('kvm-pacemaker');
@@ -229,16 +220,17 @@ test('typed VMs need no cluster, and a bad value in the address is explained bes
 test('totals, drives and prices give a ranked count with its overheads', async (t) => {
   const hash = '#/size&platforms=proxmox-ve-9.2,nutanix-ahv';
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash });
-  await button(page, 'Totals').click();
+  await choose(page, 'source', 'totals');
+  await toggleSettings(page);
   const typed = { 'Total memory': '1600', 'Total vCPUs': '120', 'Total disk space': '54', 'Drives per host': '6', 'Drive size': '3.84', 'Price per host, option 1': '1000', 'Price per host, option 2': '1000' };
   for (const [label, text] of Object.entries(typed)) await field(page, label).fill(text);
   assert.deepEqual(Object.values(await totals(page)), [10, 7]);
   assert.deepEqual((await columns(page)).map(({ Cost }) => Cost.replace(' + licenses', '')), ['10,000', '7,000 Cheapest that passes']);
 
-  await page.getByText('Storage details', { exact: true }).click();
   await field(page, 'Data protection').selectOption('three-copies');
   assert.deepEqual(Object.values(await totals(page)), [10, 9]);
-  await page.getByText('Calculation, overheads and settings').last().click();
+  await toggleDetails(page);
+  await page.getByText('How the hosts of Option 2 were counted').click();
   assert.match(await page.getByRole('table', { name: 'Where the capacity goes' }).innerText(), /Data protection.*108 TB/);
   assert.deepEqual(await accessibilityProblems(page), []);
 
@@ -251,13 +243,13 @@ test('totals, drives and prices give a ranked count with its overheads', async (
 test('an RVTools export gives a printed comparison of two platforms on the same hosts', async (t) => {
   const served = await servePage(t);
   const { page, problems } = await openPage(await launchBrowser(t), served, { hash: '' });
-  const choose = (input, name, buffer) => input.setInputFiles({ name, mimeType: 'application/octet-stream', buffer });
+  const upload = (input, name, buffer) => input.setInputFiles({ name, mimeType: 'application/octet-stream', buffer });
   const box = (name) => page.getByRole('checkbox', { name });
   const subject = (text) => page.locator('td:not(.is-pending)').getByText(text).last().waitFor();
   const cells = async (label) => (await columns(page)).filter(({ platform }) => platform).map((column) => column[label]);
   const select = (number, label, key) => field(option(page, number), label).selectOption(key);
   // Two clusters, of four hosts and of one. The first has about 1,100 GiB of VMs on hosts of 512 GiB.
-  await choose(page.locator('input[type=file]').first(), 'rvtools.xlsx', rvtools(200, 4));
+  await upload(page.locator('input[type=file]').first(), 'rvtools.xlsx', rvtools(200, 4));
   await button(page, 'Size a replacement').click();
   await select(1, 'Hosts', 'same');
   // The choice of hosts leaves the selected VMs alone.
@@ -268,7 +260,7 @@ test('an RVTools export gives a printed comparison of two platforms on the same 
   await select(2, 'Platform', 'hyper-v-2025');
   assert.deepEqual(await cells('VMs'), [undefined, undefined], 'equal VMs have no row');
   assert.deepEqual(await cells('Hosts that can fail'), ['Safe: 1 of 4', 'Safe: 1 of 4']);
-  assert.equal(await page.locator('.sizing-line .big').innerText(), 'Safe with both options');
+  assert.equal(await page.locator('.sizing-line .big').innerText(), "Today's cluster is large enough");
   const more = await cells('Headroom');
   assert.deepEqual(await accessibilityProblems(page), []);
 
@@ -286,7 +278,7 @@ test('an RVTools export gives a printed comparison of two platforms on the same 
   await subject(/Cluster 2/);
 
   await select(1, 'Hosts', 'file');
-  await choose(page.locator('.sizing-file input'), 'quote.csv', Buffer.from('Host,Memory (GiB),Cores\noffer1,1024,96\noffer2,1024,96\noffer3,768,96'));
+  await upload(page.locator('.sizing-file input'), 'quote.csv', Buffer.from('Host,Memory (GiB),Cores\noffer1,1024,96\noffer2,1024,96\noffer3,768,96'));
   await subject('Cluster 1 on 3 given hosts');
   const quoted = await cells('Headroom');
   const { page: recipient } = await openPage(await launchBrowser(t), served, { hash: await copyLink(page) });
@@ -318,7 +310,7 @@ test('all saved options of a fleet open, each with its own clusters, growth and 
 
   await option(page, 2).getByRole('button', { name: 'Show its own VMs and margins' }).click();
   assert.equal(await field(page, 'Yearly growth').inputValue(), '10');
-  await button(page, '3 hosts').click();
+  await choose(page, 'failures', '3');
   assert.deepEqual(await counts(), expected.with(1, expected[1] + 1));
   assert.deepEqual(problems, []);
 });
@@ -346,7 +338,7 @@ test('after seeded edits, the table equals that of its link, the printed report 
   const edits = [
     () => onOverview(() => page.locator('#quick-target').selectOption(pick('1', '2'))),
     () => onOverview(() => page.locator('#size-1-count').fill(pick('20', '45', '70'))),
-    () => button(page, pick('1 host', '2 hosts')).click(),
+    () => choose(page, 'failures', pick('1', '2')),
     () => field(page, 'Yearly growth').fill(pick('0', '5', '15')),
     async () => (await ofOption('count')).fill(pick('', '3', '5')),
     async () => (await ofOption('memory')).fill(pick('384', '768', '1024')),
@@ -374,7 +366,7 @@ test('after seeded edits, the table equals that of its link, the printed report 
       left.delete(edit);
       await edit();
       const shown = [await columns(page), await terms(page)];
-      assert.match(shown[1].join(' '), /^For \d+ VMs .* Target: \d host failures?\. Margins: None entered\./);
+      assert.match(shown[1].join(' '), /^For \d+ VMs .* Target: \d host failures?\./);
       const { page: recipient } = await openPage(clean, served, { hash: await copyLink(page) });
       assert.deepEqual([await columns(recipient), await terms(recipient)], shown, String(edit));
       await recipient.evaluate(() => localStorage.clear());
@@ -403,7 +395,8 @@ test('after seeded edits, the table equals that of its link, the printed report 
   assert.ok(inOneLine(await pdfPages(page)).includes(workload));
   await page.emulateMedia({ media: 'print' });
   for (const label of ['Hosts', ...labels]) {
-    assert.deepEqual(await report.locator(`td[data-label="${label}"]:visible`).allTextContents(), [today, ...shown].map((column) => column[label]));
+    const cells = report.locator(`td[data-label="${label}"]:visible`);
+    assert.deepEqual(await (label === 'Hosts that can fail' ? cells.locator('.sizing-status') : cells).allTextContents(), [today, ...shown].map((column) => column[label]));
   }
   assert.deepEqual(problems, []);
 });
@@ -450,13 +443,13 @@ test("VM sizes and totals start from the cluster's VMs, and only an entry is sav
   await verdictOf(page).getByText('of 4 hosts').waitFor();
   await follow(page, 'Sizing');
   await page.locator('#sizing-count-1').fill('3');
-  await button(page, 'Totals').click();
+  await choose(page, 'source', 'totals');
   assert.equal(await field(page, 'Total memory').inputValue(), '864');
-  await button(page, 'VM sizes').click();
+  await choose(page, 'source', 'rows');
   await openView(page, 'short');
   await page.getByText('For 72 VMs with 864 GiB and 216 vCPUs (My cluster)').waitFor();
   await follow(page, 'Sizing');
-  await button(page, 'VM sizes').click();
+  await choose(page, 'source', 'rows');
   await page.locator('#size-1-count').selectText();
   await page.keyboard.type('100');
   await openView(page, 'short');
@@ -467,8 +460,8 @@ test("VM sizes and totals start from the cluster's VMs, and only an entry is sav
 test('the first edit without a cluster makes a plan, which is undone, kept, shared and given hosts', async (t) => {
   const [served, context] = [await servePage(t), await launchBrowser(t)];
   const { page, problems } = await openPage(context, served, { hash: '#/size' });
-  await button(page, 'Totals').click();
-  await button(page, 'VM sizes').click();
+  await choose(page, 'source', 'totals');
+  await choose(page, 'source', 'rows');
   await calculated(page);
   assert.equal(await stored(page), null);
   for (const [id, text] of [['size-1-count', '125'], ['sizing-hostprice-1', '9000']]) {
@@ -506,6 +499,7 @@ test('each column keeps its own license price, and its cost names the years', as
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash });
   await follow(page, 'Sizing');
   await button(page, 'Add an option').click();
+  await toggleSettings(page);
   for (const [column, price] of [['today', '10'], ['option 1', '20'], ['option 2', '30']]) await field(page, `Yearly price per core, ${column}`).fill(price);
   await field(page, 'Years of licenses').fill('5');
   await calculated(page);
@@ -518,7 +512,7 @@ test('each column keeps its own license price, and its cost names the years', as
 
 test('the example VMs stay out of a saved sizing, whose options follow the VMs that are entered later', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '#/size' });
-  await button(page, '2 hosts').click();
+  await choose(page, 'failures', '2');
   await page.waitForFunction(() => storedPlan());
   await page.reload();
   await page.getByText(/^For 100 VMs/).waitFor();

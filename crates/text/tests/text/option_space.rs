@@ -5,6 +5,7 @@ use headroom::model::{HostGroup, Plan, Protection, StorageKind, VmGroup};
 use headroom::sizing::{HostDetails, HostModel, Request, Target};
 use headroom::units::{DiskSpace, Memory, Percent};
 use headroom::{SummaryStatus, analyze};
+use headroom_analysis::advice::fixes::{Action, Fix};
 use headroom_analysis::sizing::{ColumnHosts, Columns, Fit, SpacePurchase, typed_hosts};
 use headroom_text::report::sizing::options::OptionFigures;
 use headroom_text::report::sizing::today_heading;
@@ -178,6 +179,9 @@ fn a_third_copy_is_free_only_if_it_fits_in_the_measured_space() {
             let space = second.and_then(|second| second.overview().plan().storage.space);
             let expected = is_free.then_some(DiskSpace::from_gigabytes(60_000));
             assert_eq!((second.is_some(), space), (is_free, expected), "{kind:?}");
+            let choices = analysis.overview().unwrap().choices();
+            let adds_space = |action: &&Action| matches!(action.fixes[..], [Fix::AddDiskSpace(_)]);
+            assert_eq!(choices.iter().any(adds_space), !is_free, "{kind:?}");
 
             let mut request = Request::default();
             request.protection = Some(Protection::ThreeCopies);

@@ -8,7 +8,7 @@
 use std::collections::BTreeMap;
 
 use headroom_assess::assess::Answers;
-use headroom_model::model::{FailureUnit, Plan};
+use headroom_model::model::{DiskBudget, FailureUnit, Plan};
 use headroom_model::units::{DiskSpace, Percent};
 use headroom_solver::survival::Health;
 use headroom_solver::survival::storage::{Pool, StorageModel};
@@ -16,6 +16,7 @@ use headroom_solver::validate;
 
 use super::super::change::add_drives;
 use super::Step;
+use super::purpose::Fix;
 
 /// Maximum drives per host: the bays of a 2U server.
 const MAX_DRIVES: u32 = 24;
@@ -57,6 +58,14 @@ pub(super) fn disk_space_steps(plan: &Plan, month: Option<u32>) -> Vec<Step> {
     let drives = more_drives(plan).filter(|pools| !pools.is_empty());
     let drives = drives.map(|pools| Step::AddDrives { month, pools });
     larger.into_iter().chain(drives).collect()
+}
+
+/// Enlarges the measured space so that the disks fit, with those of one more VM.
+pub(super) fn add_disk_space(plan: &mut Plan) -> Option<Fix> {
+    let budget = DiskBudget::new(plan)?;
+    let added = budget.shortfall()?.plus(budget.per_vm());
+    plan.set_free_space(budget.per_vm(), plan.storage.space_hosts.is_some());
+    Some(Fix::AddDiskSpace(added))
 }
 
 /// The index of each external pool that is too small, with a sufficient size in whole GB.

@@ -19,8 +19,8 @@ use headroom_assess::scheduler::Evidence;
 use headroom_model::base::code;
 use headroom_model::model::Scheduler;
 use headroom_model::model::{
-    Assumable, CheckKind, DiskBudget, FailureUnit, HostState, ImportNote, NoteResult, Plan, Power,
-    Priority, StorageKind, WitnessPlace,
+    Assumable, CheckKind, FailureUnit, HostState, ImportNote, NoteResult, Plan, Power, Priority,
+    StorageKind, WitnessPlace,
 };
 use headroom_model::units::CpuRatio;
 use headroom_solver::cluster::PlanRules;
@@ -29,6 +29,7 @@ use headroom_solver::cluster::{Cluster, HostIndex, VmIndex};
 use super::super::recommendation::Change;
 use super::PlanEvaluation;
 use super::control_plane::enlarge_control_plane;
+use super::disks::add_disk_space;
 use super::draft::Draft;
 use super::part::Part;
 use super::purpose::{Fix, Role};
@@ -222,14 +223,6 @@ pub(super) fn add_monitors(plan: &Plan, answers: &Answers, target: u32) -> Optio
     }
     let names = Vec::from_iter(added.iter().map(|host| cluster.host_label(*host)));
     (!names.is_empty()).then(|| Part::from_fix(Fix::AddMonitors(names), changes))
-}
-
-/// Enlarges the measured space so that the disks fit, with those of one more VM.
-pub(super) fn add_disk_space(plan: &mut Plan) -> Option<Fix> {
-    let budget = DiskBudget::new(plan)?;
-    let added = budget.shortfall()?.plus(budget.per_vm());
-    plan.set_free_space(budget.per_vm(), plan.storage.space_hosts.is_some());
-    Some(Fix::AddDiskSpace(added))
 }
 
 fn is_unread(note: &ImportNote) -> bool {

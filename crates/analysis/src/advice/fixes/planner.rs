@@ -21,8 +21,8 @@ use super::action::Action;
 use super::draft::Draft;
 use super::evaluation::{Deficiency, PlanEvaluation};
 use super::fix::{
-    add_disk_space, add_monitors, assume_enough_cpu, for_unconfirmed, may_lack_inventory,
-    remove_obstacles, restore_ha,
+    add_monitors, assume_enough_cpu, for_unconfirmed, may_lack_inventory, remove_obstacles,
+    restore_ha,
 };
 use super::more_vms;
 use super::needed::only_needed;
@@ -343,19 +343,6 @@ impl<'a> ActionPlanner<'a> {
         action
     }
 
-    /// Adds the disk space that a stronger data protection needs.
-    fn with_disk_space(&self, action: Action) -> Action {
-        let is_short = action.steps.iter().any(|step| matches!(step, Step::Protect(_)))
-            && action.then.answers.cluster.disk_shortfall().is_some();
-        if !is_short || self.goal == Goal::Free {
-            return action;
-        }
-        let mut draft = Draft::new(&action.plan);
-        draft.edit(add_disk_space);
-        let next = Action::new(action.baseline(self.effort), draft.parts);
-        self.extended(action, next)
-    }
-
     /// Adds the Ceph monitors for which only the bought hosts make room.
     fn with_monitors(&self, action: Action) -> Action {
         let is_open = action.steps.iter().any(|step| matches!(step, Step::Buy(_)))
@@ -538,7 +525,7 @@ impl<'a> ActionPlanner<'a> {
                 _ => return,
             }
         }
-        action = self.with_cpu_condition(self.with_monitors(self.with_disk_space(action)));
+        action = self.with_cpu_condition(self.with_monitors(action));
         if action.is_fix_for(self.baseline) {
             // A free action is shortened only once it is chosen, and has its condition.
             if self.goal == Goal::All {

@@ -28,7 +28,8 @@ use super::super::recommendation::{Assessed, Change};
 use super::super::relocation::{LARGE_CLUSTER_UNITS, Relocation, relocate};
 use super::super::shared::SharedSearches;
 use super::action::Action;
-use super::disks::{disk_space_steps, storage_survival_steps};
+use super::disks::{add_disk_space, disk_space_steps, storage_survival_steps};
+use super::draft::Draft;
 use super::hardware;
 use super::no_fix::UnappliedFixes;
 use super::witness::{
@@ -164,7 +165,22 @@ impl StepSearch<'_> {
         self.unapplied.check(Action::from_steps(self.baseline(), steps))
     }
 
+    /// Adds the disk space that a stronger data protection needs.
+    fn with_disk_space(&self, action: Action) -> Action {
+        let protects = action.steps.iter().any(|step| matches!(step, Step::Protect(_)));
+        if !protects || action.then.answers.cluster.disk_shortfall().is_none() {
+            return action;
+        }
+        let mut draft = Draft::new(&action.plan);
+        draft.edit(add_disk_space);
+        match self.unapplied.check(Action::new(action.baseline(self.effort), draft.parts)) {
+            Some(next) => action.followed_by(next),
+            None => action,
+        }
+    }
+
     fn record_if_better(&mut self, action: Action) {
+        let action = self.with_disk_space(action);
         let target = self.current.answers.cluster.failures;
         let is_better = |failures| action.then.is_better_than(self.current, failures);
         if is_better(self.failures) || is_better(target) {
