@@ -397,7 +397,11 @@ fn no_front_end_reads_the_trial_plan_of_a_fix() {
         let is_test = path.contains("tests") || path.ends_with("one_answer.rs");
         !is_test && READS.iter().any(|read| production_code(text).contains(read))
     });
-    let paths = Vec::from_iter(sources.into_iter().map(|(path, _)| path));
+    // Text may read the trial plan to word a fix, but hands out no copy of it.
+    let mut texts = files(&["crates/text/src"], &[".rs"]);
+    let copies = READS.map(|read| format!("{read}.clone()"));
+    texts.retain(|(_, text)| copies.iter().any(|copy| production_code(text).contains(copy)));
+    let paths = Vec::from_iter(sources.into_iter().chain(texts).map(|(path, _)| path));
     expect_none("Use Action::stored_plan instead of Action::plan", &paths);
 }
 

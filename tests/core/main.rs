@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)] // In tests they are assertions.
 
+mod choices;
 mod collected;
 mod consistency;
 mod drain_stages;

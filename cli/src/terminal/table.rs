@@ -11,12 +11,14 @@ use super::screen::{Screen, bind_units, release_units};
 const GAP: usize = 2;
 /// The maximum width of a cell that is never wrapped.
 const MAX_UNWRAPPED_WIDTH: usize = 14;
+/// A header with more words than this is wrapped to about two lines.
+const MAX_HEADER_WORDS: usize = 5;
 /// The maximum width of a word that is never broken.
 const MAX_WORD_WIDTH: usize = 32;
 
 /// Renders a table, indented by `depth` levels. `headers` may be empty. A table that is too wide
 /// becomes a grid with wrapped cells or a list of records, whichever has fewer lines. Without
-/// headers, the grid is preferred.
+/// headers, or with rows that continue the one above, the grid is preferred.
 pub fn render(depth: usize, headers: &[String], rows: &[Vec<Cell>], screen: Screen) -> String {
     let column_count = rows.iter().map(Vec::len).fold(headers.len(), usize::max);
     let available = screen.width.saturating_sub(2 * depth + GAP * column_count.saturating_sub(1));
@@ -31,8 +33,14 @@ pub fn render(depth: usize, headers: &[String], rows: &[Vec<Cell>], screen: Scre
     let records = render_records(depth, headers, rows, screen);
     let grid = shrink_to_fit(&columns, available)
         .map(|widths| render_grid(depth, headers, rows, &widths, screen));
-    grid.filter(|grid| headers.is_empty() || grid.lines().count() <= records.lines().count())
+    let prefers_grid = headers.is_empty() || rows.iter().any(|row| is_continuation(row));
+    grid.filter(|grid| prefers_grid || grid.lines().count() <= records.lines().count())
         .unwrap_or(records)
+}
+
+/// Whether a row belongs to the one above it.
+fn is_continuation(row: &[Cell]) -> bool {
+    row.first().is_some_and(|cell| cell.text.is_empty())
 }
 
 /// The widths that a column can have.
@@ -62,6 +70,10 @@ impl ColumnWidths {
             };
             body = body.max(display_width(&cell.full_text()));
             minimum = minimum.max(value_width).max(range_width);
+        }
+        // A long header above short figures would otherwise get a line for each word.
+        if header.split(' ').count() > MAX_HEADER_WORDS {
+            body = body.max(display_width(header) / 2 + 1);
         }
         ColumnWidths { natural: body.max(display_width(header)), body, minimum }
     }
@@ -144,7 +156,9 @@ fn render_records(depth: usize, headers: &[String], rows: &[Vec<Cell>], screen: 
             if index == 0 || cell.tone.is_some() {
                 line = screen.emphasized(&line, cell.tone);
             }
-            if let Some(header) = headers.get(index).filter(|header| !header.is_empty()) {
+            if let Some(header) =
+                headers.get(index).filter(|header| !header.is_empty() && !is_continuation(row))
+            {
                 line = format!("{header}: {line}");
             }
             let depth = depth + usize::from(index > 0);

@@ -7,6 +7,7 @@ mod arguments;
 mod assumptions;
 mod cautions;
 mod checks;
+mod choices;
 mod clusters;
 mod conversion;
 mod cpu_peak;

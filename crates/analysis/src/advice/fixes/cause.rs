@@ -48,7 +48,7 @@ pub(super) fn grounds(baseline: Baseline, action: &Action) -> Grounds {
         let mut upgrades = upgrade::by_size(baseline).into_iter();
         let by_sum =
             upgrades.find(|upgrade| upgrade.part(baseline).is_ok_and(|(plan, _)| fits(&plan)));
-        by_sum.is_some_and(|by_sum| by_sum.total().times(2) <= total)
+        by_sum.is_some_and(|by_sum| by_sum.total().times(2) < total)
     };
     let is_unexplained = causes.is_empty()
         || answers.oversized_vm().is_some()

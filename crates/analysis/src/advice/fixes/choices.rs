@@ -8,10 +8,11 @@ use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_assess::assess::checks::cpu::lacks_cores;
 use headroom_model::base::problem::Problem;
-use headroom_model::base::sorting::sort_by_key;
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
 use headroom_solver::packing::budget;
+use headroom_solver::validate;
 
 use super::super::recommendation::Baseline;
 use super::action::Action;
@@ -107,9 +108,12 @@ impl Hardware {
         let mut hosts =
             hosts.map(|(start, NewHosts { action, .. })| (start, trial.finished(action)));
         if free_fix.is_none() {
-            let purchases = upgrade.as_mut().map(|action| (&start, action));
-            let others = hosts.as_mut().map(|(start, action)| (*start, action));
-            let first = purchases.into_iter().chain(others).min_by_key(|(_, action)| rank(action));
+            let hosts_lead =
+                hosts_come_first(upgrade.as_ref(), hosts.as_ref().map(|(_, hosts)| hosts));
+            let first = match hosts.as_mut().filter(|_| hosts_lead) {
+                Some((start, action)) => Some((*start, action)),
+                None => upgrade.as_mut().map(|action| (&start, action)),
+            };
             if let Some((start, action)) = first {
                 action.grounds = cause::grounds(start.baseline(effort), action);
             }
@@ -134,7 +138,9 @@ impl Hardware {
     /// The upgrade and the hosts, the better one first.
     pub(crate) fn purchases(&self) -> Vec<&Action> {
         let mut purchases = Vec::from_iter(self.upgrade.iter().chain(&self.hosts));
-        sort_by_key(&mut purchases, |action| rank(action));
+        if hosts_come_first(self.upgrade.as_ref(), self.hosts.as_ref()) {
+            purchases.reverse();
+        }
         purchases
     }
 
@@ -169,10 +175,8 @@ impl Hardware {
     /// Whether less memory might pass, with moves or on single hosts.
     pub(crate) fn is_upper_bound(&self, action: &Action, effort: Effort) -> bool {
         let by_sum = || {
-            let mut fits = |plan: &Plan| {
-                headroom_solver::validate::cluster(plan)
-                    .is_some_and(|cluster| fits_by_sum(&cluster))
-            };
+            let mut fits =
+                |plan: &Plan| validate::cluster(plan).is_some_and(|cluster| fits_by_sum(&cluster));
             upgrade::least(self.start.baseline(effort), true, &mut fits)
         };
         let total = action.upgrade_size().map(|(total, _)| total);
@@ -181,10 +185,21 @@ impl Hardware {
     }
 }
 
-/// A sort key. A purchase that keeps every restart, and leaves no check open, comes first.
-fn rank(action: &Action) -> (bool, bool) {
-    let gives_up_rule = action.fixes.iter().any(|fix| matches!(fix, Fix::LeaveDown { .. }));
-    (!action.then.summary.status.recovers(), gives_up_rule)
+/// Whether the hosts are the better purchase: the upgrade leaves a check open, lets the VMs of a rule
+/// stay down, or buys as much memory as the hosts have while it leaves the CPU in doubt.
+fn hosts_come_first(upgrade: Option<&Action>, hosts: Option<&Action>) -> bool {
+    let Some((upgrade, hosts)) = upgrade.zip(hosts) else { return upgrade.is_none() };
+    let sizes = hosts.purchases().map(|bought| bought.like.memory.times(bought.hosts()));
+    let in_hosts = sizes.fold(Memory::ZERO, Memory::plus);
+    let is_large = upgrade.upgrade_size().is_some_and(|(total, _)| total >= in_hosts);
+    let faults = |action: &Action| {
+        (
+            !action.then.summary.status.recovers(),
+            action.fixes.iter().any(|fix| matches!(fix, Fix::LeaveDown { .. })),
+            is_large && action.fixes.contains(&Fix::MeasureCpu),
+        )
+    };
+    faults(hosts) < faults(upgrade)
 }
 
 /// Whether more memory or cores can help after these repairs.

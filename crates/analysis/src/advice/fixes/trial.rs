@@ -7,7 +7,7 @@
 use headroom_assess::assess::Answers;
 use headroom_assess::assess::checks::cpu::lacks_cores;
 use headroom_assess::assess::checks::{CheckState, SummaryStatus};
-use headroom_model::model::{AfterFailure, CheckKind, Plan};
+use headroom_model::model::{AfterFailure, CheckKind, Plan, Scheduler};
 use headroom_model::settings::Effort;
 use headroom_solver::cluster::{Cluster, Dimension};
 
@@ -179,7 +179,9 @@ fn passing_setting(baseline: Baseline) -> Option<Action> {
     };
     let others = Method::SETTINGS.iter().map(|method| method.fix(baseline, None).ok());
     let mut settings = others.chain(std::iter::once_with(automate_drs)).flatten();
-    settings.find(|fix| passes(&fix.plan, &fix.then.answers))
+    // This strategy packs the VMs onto the fewest hosts, which nobody buys hardware for.
+    let packs = Fix::SetScheduler(Scheduler::PacemakerMinimal);
+    settings.find(|fix| !fix.fixes.contains(&packs) && passes(&fix.plan, &fix.then.answers))
 }
 
 /// Whether a plan [`passes`] with no change.

@@ -11,18 +11,25 @@ const MAX_NAMES: usize = 3;
 /// The condition as a clause, such as `if dc1 or dc2 may stay down with its host`.
 pub fn clause(condition: &Condition) -> String {
     let mut clauses = Vec::from_iter(condition.gives_up().then(|| tied_clause(condition)));
-    clauses.extend(unknown_clauses(condition));
+    clauses.extend(unknown_clauses(condition, assumed_clause));
     format!("if {}", list(clauses, usize::MAX))
 }
 
-/// What must be confirmed, such as `the CPU suffices`. `None` if VMs only stay down.
+/// What must be confirmed, such as `the disks fit`. `None` if VMs only stay down.
 pub(super) fn unknowns(condition: &Condition) -> Option<String> {
-    Some(list(unknown_clauses(condition), usize::MAX)).filter(|clause| !clause.is_empty())
+    let word = |assumption| match assumption {
+        Assumption::EnoughCpu => "the CPU can carry the peak load after a failure".to_owned(),
+        other => assumed_clause(other),
+    };
+    Some(list(unknown_clauses(condition, word), usize::MAX)).filter(|clause| !clause.is_empty())
 }
 
-fn unknown_clauses(condition: &Condition) -> impl Iterator<Item = String> {
+fn unknown_clauses(
+    condition: &Condition,
+    word: fn(Assumption) -> String,
+) -> impl Iterator<Item = String> {
     let version = condition.version().map(|release| format!("the cluster has {release} or later"));
-    condition.assumptions().iter().copied().map(assumed_clause).chain(version)
+    condition.assumptions().iter().copied().map(word).chain(version)
 }
 
 /// The sentence on the VMs that do not restart, without a period.

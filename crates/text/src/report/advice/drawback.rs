@@ -49,6 +49,10 @@ pub(super) fn line(action: &Action, before: &Answers, effect: Option<String>) ->
 
 /// Names the hosts that moves leave nearly empty or nearly full.
 pub(super) fn uneven_load(action: &Action, moved: &PlacementChange) -> Option<String> {
+    // New hosts start empty, whatever the fix moves.
+    if action.purchases().next().is_some() {
+        return None;
+    }
     let (cluster, moves) = (&action.then.answers.cluster, moved.moves.as_ref()?);
     let loads = Loads::without_failure(cluster, &action.then.answers.placement);
     let percent = |host: &HostIndex| loads.memory_percent(*host);
@@ -103,7 +107,7 @@ fn upgrade(action: &Action, before: &Answers) -> Option<String> {
     };
     let fails_hosts = before.cluster.failure_units.iter().all(|unit| unit.hosts.len() == 1);
     let is_short = MemorySum::after_failures(before, 1).shortfall().is_some();
-    let text = if are_equal && fails_hosts && is_short {
+    let text = if are_equal && fails_hosts && is_short && !before.fits_only_by_consumed_memory() {
         "Some VMs must stop while you upgrade the first host."
     } else if before.tolerated() > Some(0) {
         "Each host must be emptied in turn for the upgrade."

@@ -9,7 +9,9 @@ use headroom_analysis::advice::fixes::{Action, Fix, HostPurchase, SettingChange,
 use headroom_assess::assess::checks::words::generated_size;
 use headroom_model::base::words::{counted, list, vms};
 use headroom_model::edit::names::{members, vm_labels};
-use headroom_model::model::{ImportNote, Plan, PlatformId, Priority, VmGroup, member_name};
+use headroom_model::model::{
+    HostGroup, ImportNote, Plan, PlatformId, Priority, VmGroup, member_name,
+};
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::{DiskSpace, excerpt};
 use headroom_solver::validate::pool_display_name;
@@ -208,8 +210,9 @@ fn sites_clause(plan: &Plan, purchases: &[HostPurchase]) -> String {
 
 /// Formats a purchase, such as `1 host of 256 GiB and 32 cores (1 in A)`.
 pub(in crate::report) fn describe_purchase(purchase: &HostPurchase) -> String {
-    let hosts =
-        format!("{} of {}", counted(purchase.hosts(), "host", "hosts"), host_size(&purchase.like));
+    // Nobody orders a reserve.
+    let size = host_size(&HostGroup { reserve: None, ..purchase.like.clone() });
+    let hosts = format!("{} of {size}", counted(purchase.hosts(), "host", "hosts"));
     match list_locations(&purchase.domains).as_str() {
         "" => hosts,
         locations => format!("{hosts} ({locations})"),

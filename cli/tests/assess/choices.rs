@@ -1,0 +1,53 @@
+//! The choices on the verdict in the terminal.
+
+use crate::support::{run, run_assess};
+
+const SHORT: [&str; 10] = [
+    "--platform",
+    "proxmox-ve",
+    "--hosts",
+    "3,256GiB,32",
+    "--vms",
+    "30,8GiB,2",
+    "--vms",
+    "12,16GiB,4",
+    "--vms",
+    "2,64GiB,8",
+];
+
+fn words(line: &str) -> String {
+    Vec::from_iter(line.split_whitespace()).join(" ")
+}
+
+#[test]
+fn each_choice_has_the_status_and_the_headroom_of_its_exported_plan() {
+    let screen = run_assess(&SHORT, "").stdout;
+    for (number, status, vms) in [("1", "safe", 1), ("2", "safe", 8)] {
+        let row = screen.lines().find(|line| line.starts_with(&format!("{number}. "))).unwrap();
+        assert!(words(row).ends_with(&format!("Safe {vms}")), "{screen}");
+        let plan = run("export", &[&["plan", "--fix", number], &SHORT[..]].concat(), "").stdout;
+        let after = crate::support::json(&run_assess(&["-", "--format", "overview"], &plan));
+        assert_eq!(
+            (&after["now"]["status"], &after["now"]["headroom"]["vms"]),
+            (&status.into(), &vms.into())
+        );
+    }
+}
+
+/// On standard output, the verdict is written before the search for its choices.
+#[test]
+fn the_screen_is_the_same_whether_or_not_the_verdict_is_printed_first() {
+    let path = format!("{}/choices.txt", env!("CARGO_TARGET_TMPDIR"));
+    run_assess(&[&SHORT[..], &["--output", &path]].concat(), "");
+    assert_eq!(run_assess(&SHORT, "").stdout, std::fs::read_to_string(&path).unwrap());
+}
+
+#[test]
+fn the_markdown_report_has_the_choices() {
+    let report = run_assess(&[&SHORT[..], &["--format", "markdown"]].concat(), "").stdout;
+    assert!(
+        report.contains("1. Add 64 GiB to each host and set the HA scheduler to static."),
+        "{report}"
+    );
+    assert!(!report.contains("Next step"), "{report}");
+}

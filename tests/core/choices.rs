@@ -1,0 +1,273 @@
+//! The choices on a verdict are practical, keep their promise, and are the same by every route.
+
+use std::collections::BTreeSet;
+
+use headroom::advice::fixes::{Action, Fix};
+use headroom::format::export::for_fix;
+use headroom::format::report::overview::OverviewReport;
+use headroom::format::{document, report};
+use headroom::model::{CheckKind, ImportNote, NoteResult};
+use headroom::report::fleet::FleetCluster;
+use headroom::sizing::{Request, Target, size_onto};
+use headroom::units::Megahertz;
+use headroom::{Analysis, HostGroup, Memory, Plan, PlatformId, SummaryStatus, VmGroup, analyze};
+use headroom_analysis::advice::fixes::grounds::Cause;
+use headroom_model::edit::names::single_hosts;
+use headroom_solver::packing::budget;
+use headroom_text::report::advice::ChoicesText;
+use test_support::clusters::seeds;
+use test_support::oracle::is_full;
+use test_support::ordinary::plan_lacking_memory;
+
+/// A cluster whose memory sum is short. Some have a larger host, or hosts that differ by a few MiB.
+fn short_plan(seed: u64) -> Plan {
+    let mut plan = plan_lacking_memory(seed);
+    if seed % 5 < 2 {
+        plan.hosts = single_hosts(&plan.hosts[0]).collect();
+        let first = &mut plan.hosts[0].memory;
+        *first = if seed.is_multiple_of(5) {
+            first.times(2)
+        } else {
+            first.minus(Memory::from_kib(65_536))
+        };
+    }
+    plan
+}
+
+fn sizes(plan: &Plan) -> Vec<Memory> {
+    plan.hosts.iter().flat_map(single_hosts).map(|host| host.memory).collect()
+}
+
+/// Whether hosts within 5% of each other get the same amount.
+fn keeps_hosts_equal(before: &Plan, after: &Plan) -> bool {
+    let hosts = Vec::from_iter(sizes(before).into_iter().zip(sizes(after)));
+    hosts.iter().all(|(old, new)| {
+        let mut equal =
+            hosts.iter().filter(|(other, _)| other.kib().abs_diff(old.kib()) * 20 <= old.kib());
+        equal.all(|(other, upgraded)| upgraded.minus(*other) == new.minus(*old))
+    })
+}
+
+fn saved(analysis: &Analysis, fix: &Action) -> Plan {
+    let file = for_fix(analysis.plan(), fix, "plan", analysis.effort()).unwrap();
+    document::decode(&file.text).unwrap()
+}
+
+#[test]
+fn each_choice_for_a_short_memory_sum_is_practical_and_keeps_its_promise() {
+    let (mut faults, mut rows, mut placements) = (Vec::new(), 0, Vec::new());
+    let seeds = seeds(&[], if is_full() { 200 } else { 48 });
+    for &seed in &seeds {
+        let mut check = |holds: bool, fault| faults.extend((!holds).then_some((seed, fault)));
+        let plan = short_plan(seed);
+        let analysis = analyze(&plan);
+        let overview = analysis.overview().unwrap();
+        assert!(overview.memory().shortfall().is_some(), "{seed}");
+        let Some(text) = ChoicesText::new(overview) else {
+            // The sum suffices if the VMs of a rule may stay down.
+            check(overview.second_plan().is_some_and(|second| second.gives_up()), "no choices");
+            continue;
+        };
+        let (choices, advice) = (overview.choices(), analysis.fixes(&mut |_| {}).unwrap());
+        check((1..=3).contains(&choices.len()), "count");
+        for ((choice, row), listed) in choices.iter().zip(&text.rows).zip(&advice.actions) {
+            rows += 1;
+            check(choice.changes == listed.changes, "other advice");
+            let stored = saved(&analysis, listed);
+            let reopened = analyze(&stored);
+            let mut after = reopened.overview().unwrap();
+            if row.result.ends_with("if confirmed") {
+                after = after.second_plan().unwrap().overview();
+            }
+            check(after.status() == row.status && row.status.recovers(), "status");
+            check(after.headroom().map(|found| found.vms) == row.headroom, "headroom");
+            check(keeps_hosts_equal(&plan, &stored), "unequal hosts");
+            check(choice.upgrade_size().is_none() || row.headroom > Some(0), "no room");
+            if choice.buys_hardware() && choice.needs_placement() {
+                placements.push(seed);
+                check(row.drawback.is_some(), "silent placement");
+            }
+        }
+        if overview.second_plan().is_some() {
+            continue;
+        }
+        check(matches!(choices[0].grounds().causes[..], [Cause::Memory(_), ..]), "no cause");
+        let onto =
+            size_onto(std::slice::from_ref(&plan), Target::Same, &Request::default()).unwrap();
+        let sized = analyze(onto.options[0].fit.as_ref().unwrap().plan());
+        let bought = sized.overview().unwrap().smallest_purchase().unwrap();
+        let upgrade = choices
+            .iter()
+            .flat_map(|choice| &choice.fixes)
+            .find(|fix| fix.added_memory().is_some());
+        check(upgrade == bought.advised_upgrade().map(|(fix, _)| fix), "other memory");
+        let hosts = choices.iter().find_map(|choice| choice.purchases().next());
+        check(hosts == bought.host_purchase(), "other hosts");
+    }
+    println!("{rows} choices for {} clusters, with a placement for {placements:?}", seeds.len());
+    assert_eq!(faults, []);
+    assert_eq!(placements, [0; 0]);
+    assert!(rows >= seeds.len());
+}
+
+/// Equal hosts with 32 cores, and VMs by their count and GiB.
+fn typed(platform: PlatformId, (count, gib): (u32, u64), vms: &[(u32, u64)]) -> Plan {
+    let mut plan = Plan::empty("", platform);
+    plan.hosts.push(HostGroup { count, ..HostGroup::new("node1", Memory::from_gib(gib), 32) });
+    for (name, (count, gib)) in ["web", "app", "db"].into_iter().zip(vms) {
+        plan.vms.push(VmGroup { count: *count, ..VmGroup::new(name, Memory::from_gib(*gib), 2) });
+    }
+    plan
+}
+
+fn text(plan: &Plan) -> ChoicesText {
+    ChoicesText::new(analyze(plan).overview().unwrap()).unwrap()
+}
+
+#[test]
+fn a_purchase_includes_the_setting_that_it_needs_or_that_doubles_its_headroom() {
+    let found = text(&typed(PlatformId::Proxmox, (3, 256), &[(30, 8), (12, 16), (2, 64)]));
+    let rows =
+        Vec::from_iter(found.rows.iter().map(|row| (&*row.title, &*row.purchase, row.headroom)));
+    assert_eq!(
+        rows,
+        [
+            ("Add 64 GiB to each host and set the HA scheduler to static", "192 GiB", Some(1)),
+            ("Buy 1 host of 256 GiB and set the HA scheduler to static", "1 host", Some(8)),
+        ]
+    );
+    assert_eq!(
+        found.rows[0].drawback.as_deref(),
+        Some("Some VMs must stop while you upgrade the first host.")
+    );
+}
+
+#[test]
+fn only_the_smaller_hosts_are_upgraded_if_that_is_enough() {
+    let mut plan = typed(PlatformId::HyperV2022, (2, 128), &[(50, 16)]);
+    plan.hosts.push(HostGroup { count: 2, ..HostGroup::new("big1", Memory::from_gib(512), 32) });
+    let analysis = analyze(&plan);
+    let upgraded = analysis.overview().unwrap().choices()[0].stored_plan(&plan).unwrap();
+    assert_eq!(sizes(&upgraded), [192, 192, 512, 512].map(Memory::from_gib));
+}
+
+#[test]
+fn a_free_fix_that_leaves_no_room_is_followed_by_purchases_and_names_its_drawback() {
+    let mut plan = typed(PlatformId::HyperV2022, (3, 256), &[]);
+    let vms = [
+        (128, 1),
+        (32, 1),
+        (64, 2),
+        (32, 2),
+        (32, 2),
+        (16, 2),
+        (64, 3),
+        (32, 3),
+        (32, 3),
+        (16, 3),
+        (16, 1),
+    ];
+    for (number, (gib, host)) in vms.into_iter().enumerate() {
+        let vm = VmGroup::new(&format!("vm{number}"), Memory::from_gib(gib), 2);
+        plan.vms.push(VmGroup { current_hosts: vec![format!("node{host}")], ..vm });
+    }
+    let found = text(&plan);
+    let [free, upgrade, host] = &found.rows[..] else { panic!("{found:?}") };
+    assert_eq!(
+        (&*free.purchase, free.status, free.headroom),
+        ("Nothing", SummaryStatus::Tight, Some(0))
+    );
+    assert!(free.drawback.as_ref().unwrap().contains("% full"), "{free:?}");
+    assert!(upgrade.title.contains("each host") && upgrade.headroom > Some(0), "{upgrade:?}");
+    assert!(host.purchase == "1 host" && host.headroom > Some(0), "{host:?}");
+}
+
+#[test]
+fn a_free_fix_that_leaves_room_gets_no_choices() {
+    let mut plan = typed(PlatformId::Vsphere8, (3, 256), &[(20, 8)]);
+    plan.policy.ha_enabled = Some(false);
+    let analysis = analyze(&plan);
+    let overview = analysis.overview().unwrap();
+    assert!(overview.status() == SummaryStatus::NotSafe && !overview.has_choices());
+}
+
+#[test]
+fn nothing_is_bought_while_the_inventory_may_be_incomplete() {
+    let mut plan = typed(PlatformId::Vsphere8, (3, 256), &[(40, 16)]);
+    assert!(analyze(&plan).overview().unwrap().has_choices());
+    plan.import_notes
+        .push(ImportNote { result: NoteResult::Unread, ..ImportNote::read(CheckKind::Inventory) });
+    let analysis = analyze(&plan);
+    let advice = analysis.fixes(&mut |_| {}).unwrap();
+    assert!(!analysis.overview().unwrap().has_choices());
+    assert!(!advice.actions.iter().chain(&advice.partial).any(|action| action.buys_hardware()));
+    let headline = headroom::report::advice::recommendations(advice).headline;
+    assert!(headline.contains("Complete or correct the inventory"), "{headline}");
+}
+
+#[test]
+fn a_cluster_that_lacks_cpu_buys_its_usual_model() {
+    let mut plan = typed(PlatformId::Vsphere8, (3, 512), &[(40, 8)]);
+    plan.hosts = single_hosts(&plan.hosts[0]).collect();
+    for (mib, host) in (1..).zip(&mut plan.hosts) {
+        host.memory = host.memory.minus(Memory::from_kib(mib * 1024));
+    }
+    plan.hosts.push(HostGroup::new("old", Memory::from_gib(512), 16));
+    // After a failure, 80 cores have 200 GHz.
+    plan.set_cpu_load(Megahertz::new(205_000), false);
+    let analysis = analyze(&plan);
+    let bought = analysis.overview().unwrap().choices()[0].purchases().next().unwrap();
+    assert_eq!((bought.hosts(), bought.like.cores), (1, 32));
+    assert_eq!(
+        analysis.overview().unwrap().smallest_purchase().unwrap().host_purchase(),
+        Some(bought)
+    );
+}
+
+#[test]
+fn a_large_vm_beside_a_rule_is_named_by_every_route() {
+    let mut plan = typed(PlatformId::Vsphere8, (4, 256), &[(4, 4), (10, 8), (1, 260)]);
+    plan.policy.anti_affinity_is_hard = Some(true);
+    plan.vms[0].anti_affinity = Some("front".to_owned());
+    let analysis = analyze(&plan);
+    let overview = analysis.overview().unwrap();
+    let cause = [Cause::Vms("db".to_owned(), 1)];
+    assert_eq!(overview.choices()[0].grounds().causes, cause);
+    assert!(
+        matches!(&overview.choices()[0].fixes[..], [Fix::LeaveDown { .. }, Fix::AddMemoryTo { hosts, .. }, ..] if hosts.len() == 2)
+    );
+    let bought = overview.smallest_purchase().unwrap();
+    assert_eq!((&bought.grounds().causes[..], bought.memory_per_host()), (&cause[..], None));
+}
+
+#[test]
+fn a_purchase_is_an_upper_bound_unless_the_sum_rules_out_less() {
+    let bounds = |plan: &Plan| {
+        let analysis = analyze(plan);
+        let bought = analysis.overview().unwrap().smallest_purchase().unwrap();
+        (bought.upgrades()[0].1.is_upper_bound, bought.is_upper_bound())
+    };
+    // Three of the seven hosts would cover the sum, and each of two hosts needs the memory.
+    assert_eq!(bounds(&typed(PlatformId::Vsphere8, (7, 256), &[(190, 8)])), (true, false));
+    assert_eq!(bounds(&typed(PlatformId::Vsphere8, (2, 256), &[(32, 8)])), (false, false));
+}
+
+#[test]
+fn json_and_the_fleet_table_do_not_search_for_choices() {
+    let plan = typed(PlatformId::Proxmox, (3, 256), &[(30, 8), (12, 16), (2, 64)]);
+    let work_for_choices = |earlier: &dyn Fn(&Analysis)| {
+        let analysis = analyze(&plan);
+        let overview = analysis.overview().unwrap();
+        assert!(overview.has_choices());
+        earlier(&analysis);
+        budget::count_tally(|| overview.choices().len()).1
+    };
+    let outputs: [&dyn Fn(&Analysis); 4] = [
+        &|_| {},
+        &|analysis| drop(OverviewReport::new("", analysis)),
+        &|analysis| drop(report::from_analysis(analysis, &report::Options::default())),
+        &|analysis| drop(FleetCluster::new("", analysis)),
+    ];
+    let work = BTreeSet::from_iter(outputs.map(work_for_choices));
+    assert!(work.len() == 1 && !work.contains(&0), "{work:?}");
+}
