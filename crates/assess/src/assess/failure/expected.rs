@@ -17,6 +17,17 @@ use crate::scheduler::{Prediction, PredictionKind};
 /// A VM with its new host, or with `None` if it does not run.
 type Decision = (VmIndex, Option<HostIndex>);
 
+/// Corrects a prediction that counts all memory, for VMs that all start because their requests fit.
+pub(super) fn start_by_requests(prediction: &mut Prediction, expected: &FailureOutcome) {
+    let restarts = expected.fates.iter().filter_map(|(vm, outcome)| match outcome {
+        VmOutcome::Restarts(host) | VmOutcome::HasRoom(host) => Some((*vm, Some(*host))),
+        _ => None,
+    });
+    prediction.restarts = restarts.collect();
+    (prediction.kind, prediction.shortfall) = (PredictionKind::Example, None);
+    prediction.stranded.clear();
+}
+
 impl Failures<'_> {
     /// Whether the scheduler can change the result of a failure with insufficient capacity.
     pub(in crate::assess) fn scheduler_matters(&self) -> bool {

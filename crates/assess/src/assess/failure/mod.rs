@@ -162,7 +162,7 @@ impl<'a> Failures<'a> {
             Some(Cause::Data) => Some(RestartBlocker::StorageLost),
             None => self.ha_blocker(),
         };
-        let predicted = blocker.is_none().then(|| predict(&best_case.failed));
+        let mut predicted = blocker.is_none().then(|| predict(&best_case.failed));
         let scheduled = predicted
             .as_ref()
             .and_then(|prediction| self.scheduler_outcome(&best_case, prediction));
@@ -184,12 +184,10 @@ impl<'a> Failures<'a> {
             Verdict::Fails
         };
         down.extend(expected.vms(VmOutcome::FindsNoRoom).chain(expected.vms(VmOutcome::Stops)));
-        // A prediction that counts all memory does not apply if the VMs start by their requests.
-        let predicted = predicted.filter(|prediction| {
-            !is_overcommitted
-                || prediction.stranded.is_empty()
-                || self.answers.simulator.request_share.is_none()
-        });
+        let starts_by_requests = is_overcommitted && self.answers.simulator.request_share.is_some();
+        if let Some(prediction) = predicted.as_mut().filter(|_| starts_by_requests) {
+            expected::start_by_requests(prediction, &expected);
+        }
         let mut result = FailureResult {
             verdict,
             blocker,

@@ -287,9 +287,7 @@ fn vms_that_request_less_than_their_memory_overcommit_the_hosts() {
         return;
     }
     // 12 VMs of 48 GiB on two hosts with 246 GiB.
-    for (request, words) in
-        [("32Gi", "overcommitted"), ("44Gi", "cannot restart"), ("48Gi", "cannot restart")]
-    {
+    for (request, all_start) in [("32Gi", true), ("44Gi", false), ("48Gi", false)] {
         let memory = format!(
             r#""memory":{{"guest":"48Gi"}},"resources":{{"requests":{{"memory":"{request}"}}}}"#
         );
@@ -298,9 +296,11 @@ fn vms_that_request_less_than_their_memory_overcommit_the_hosts() {
             r#""memory":{"guest":"8Gi"}"#,
             &memory,
         );
-        let summary =
-            summary(&open(&collect("kubevirt-requests", &script("kubevirt.sh"), &objects)));
-        assert_eq!(summary.status, SummaryStatus::NotSafe);
-        assert!(summary.headline.contains(words), "{request}: {}", summary.headline);
+        let plan = open(&collect("kubevirt-requests", &script("kubevirt.sh"), &objects));
+        assert_eq!(summary(&plan).status, SummaryStatus::NotSafe);
+        let is_overcommitted = summary(&plan).checks.iter().any(|check| check.is_overcommitted());
+        let failure =
+            what_if(&plan, &[Change::Fail { host: "node1".into() }], Effort::QUICK).unwrap();
+        assert_eq!([is_overcommitted, failure.down().is_empty()], [all_start; 2], "{request}");
     }
 }

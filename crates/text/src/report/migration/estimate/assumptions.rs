@@ -108,6 +108,8 @@ fn network_assumptions(environment: &Environment) -> Vec<Assumption> {
     let cap =
         (network.bandwidth_cap).map(|cap| cap.map_or("none".to_owned(), |cap| cap.to_string()));
     let throttling = (network.slows_guest).map(|slows| if slows { "on" } else { "off" });
+    let rests_on_one_log = environment.platform.is_kubevirt() && network.setup.is_default();
+    let source = if rests_on_one_log { ", from one public log" } else { "" };
     vec![
         assumption("Link speed", network.link_speed),
         assumption("Links", network.links),
@@ -125,7 +127,7 @@ fn network_assumptions(environment: &Environment) -> Vec<Assumption> {
         },
         assumption("Downtime limit", limit),
         assumption("Throttling of busy guests", throttling),
-        assumption("Setup time", network.setup.map(time)),
+        assumption("Setup time", network.setup.map(|setup| time(setup) + source)),
         assumption("Resume time", network.resume.map(time)),
         assumption("Network changeover", network.changeover.map(time)),
     ]
