@@ -225,7 +225,7 @@ test('totals, drives and prices give a ranked count with its overheads', async (
   const typed = { 'Total memory': '1600', 'Total vCPUs': '120', 'Total disk space': '54', 'Drives per host': '6', 'Drive size': '3.84', 'Price per host, option 1': '1000', 'Price per host, option 2': '1000' };
   for (const [label, text] of Object.entries(typed)) await field(page, label).fill(text);
   assert.deepEqual(Object.values(await totals(page)), [10, 7]);
-  assert.deepEqual((await columns(page)).map(({ Cost }) => Cost.replace(' + licenses', '')), ['10,000', '7,000 Cheapest that passes']);
+  assert.deepEqual((await columns(page)).map(({ Cost }) => Cost.replace(' + licenses', '')), ['10,000', '7,000 Cheapest']);
 
   await field(page, 'Data protection').selectOption('three-copies');
   assert.deepEqual(Object.values(await totals(page)), [10, 9]);

@@ -25,7 +25,6 @@ async function openSizing(t, content, viewport = { width: 1440, height: 900 }) {
   const { page, problems } = await openPage(await launchBrowser(t, { viewport }), await servePage(t), { hash: '' });
   const [name, text] = typeof content === 'string' ? ['hosts.csv', content] : ['plan.json', JSON.stringify(content)];
   await page.locator('input[type=file]').first().setInputFiles({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(text) });
-  if (typeof content === 'string') await page.getByRole('dialog').getByRole('button', { name: /^Import/ }).click();
   await page.waitForFunction(() => storedPlan()?.includes('esx'));
   await openView(page, 'size');
   return { page, problems };
@@ -53,7 +52,7 @@ test('at 1440 × 900, the inputs and the results of Today and three options need
   assert.match(today.Reason, /5\.42 TB short/);
   for (const option of options) {
     assert.match(option.Reason, /^If you add 5\.62 TB to the SAN/);
-    assert.match(option.Headroom, /^1 VM of 8 GiB.*Or \d+ VMs, with [\d.]+ TB added/);
+    assert.match(option.Headroom, /^1 VM of 8 GiB.*Or \d+ VMs with [\d.]+ TB added/);
   }
   const terminal = headroom(['size', '-', '--onto', '5,512GiB,40', '--onto', '3,1024GiB,40', '--growth', '15', '--years', '3'], JSON.stringify(san));
   assert.ok(terminal.includes(await heading(page)), terminal);

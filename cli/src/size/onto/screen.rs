@@ -5,6 +5,7 @@ use headroom::base::words::vms;
 use headroom::format::text::Outline;
 use headroom::model::ImportNote;
 use headroom::report::blocks::Cell;
+use headroom::units::count;
 use headroom_analysis::sizing::Columns;
 use headroom_text::report::brief::AdviceName;
 use headroom_text::report::sizing::onto::FitBrief;
@@ -145,7 +146,7 @@ fn add_table(
 fn cell(figures: Option<&OptionFigures>, shared: &SharedTerms, label: &str) -> Option<Cell> {
     let Some(figures) = figures else { return (label == FAILURES).then(|| "No result".into()) };
     if label == COST {
-        return figures.cost_text.as_ref().map(Cell::from);
+        return figures.cost.map(|(cost, _)| (count(cost) + &figures.cost_note).into());
     }
     if label == REASON {
         return Some(Cell::from(&figures.reason));

@@ -124,7 +124,7 @@ pub fn today_inputs(options: &[SizingInputs], inventory: &Inventory) -> Option<S
     {
         inputs.failures.clear();
     }
-    (is_shared && plan.host_count() > 0).then_some(inputs)
+    (is_shared && plan.host_count() > 0 && !inputs.awaits_vms()).then_some(inputs)
 }
 
 /// The latest result at each [`Column::position`].

@@ -46,7 +46,10 @@ fn table(corner: &'static str, columns: &[Cells]) -> Html {
             html! { <td {class} data-label={label.clone()}><div {key}>{ value.unwrap_or_else(|| html! { "–" }) }</div></td> }
         };
         let row = |label: &String| {
-            html! { <tr key={label.as_str()}><th scope="row">{ label }</th>{ for columns.iter().map(|column| cell(column, label)) }</tr> }
+            // So does that of a row, whose height depends on all results.
+            let pending =
+                columns.iter().filter(|column| has_placeholders && column.is_pending).count();
+            html! { <tr key={format!("{label} {pending}")}><th scope="row">{ label }</th>{ for columns.iter().map(|column| cell(column, label)) }</tr> }
         };
         Html::from_iter(labels(columns.iter().map(select)).into_iter().map(row))
     };

@@ -1,6 +1,7 @@
 //! The cells that compare the options, in the sizing and in the reports.
 
 use headroom::base::words::capitalized;
+use headroom::units::count;
 use headroom_text::report::sizing::options::{
     COST, CPU, FAILURES, HEADROOM, HOSTS, LABELS, MARGINS, MEMORY, OptionFigures, STORAGE,
     SharedTerms, TARGET, WORKLOAD,
@@ -107,19 +108,32 @@ pub fn table(columns: &[Column], rows: Rows, frame: &dyn Fn(&Column) -> Frame) -
         } else if let Some(refusal) = column.refusal().filter(|_| rows == Rows::Main) {
             values.push((FAILURES.to_owned(), html! { <><p class="sizing-status"><b>{ "No result" }</b></p><p class="sizing-reason">{ refusal }</p></> }));
         }
-        let is_cheapest = cheapest.is_some() && column.position == cheapest;
-        let cost = cost(column, price, is_cheapest).filter(|_| rows != Rows::Other);
-        Cells { header, values, footer: cost.into_iter().chain(last).collect(), is_pending: column.is_pending() }
+        let mark = cheapest.filter(|(position, _)| column.position == Some(*position));
+        let cost = cost(column, price, mark.map(|(_, mark)| mark)).filter(|_| rows != Rows::Other);
+        // The cost is more important than the storage, and must not be pushed off the screen.
+        let storage = values.extract_if(.., |(label, _)| rows == Rows::Main && label == STORAGE);
+        let footer = Vec::from_iter(cost.into_iter().chain(storage).chain(last));
+        Cells { header, values, footer, is_pending: column.is_pending() }
     });
     comparison::tables("Result", &Vec::from_iter(cells))
 }
 
-/// The labeled cell with the input for the price, and the cost.
-fn cost(column: &Column, price: Option<Html>, is_cheapest: bool) -> Option<(String, Html)> {
-    let text = column.sizing().and_then(|answer| answer.overview.cost_text.clone());
-    (price.is_some() || text.is_some()).then(|| {
-        let pill = is_cheapest.then(|| html! { <>{ " " }<span class="pill info">{ "Cheapest that passes" }</span></> });
-        (COST.to_owned(), html! { <div class="sizing-cost">{ for price }<p><b>{ for text }</b>{ for pill }</p></div> })
+/// The labeled cell with the input for the price, and the cost. `mark` sets the cheapest option apart.
+fn cost(
+    column: &Column,
+    price: Option<Html>,
+    mark: Option<&'static str>,
+) -> Option<(String, Html)> {
+    let figures = column.sizing().map(|answer| &answer.overview);
+    let total = figures.and_then(|figures| Some((count(figures.cost?.0), &figures.cost_note)));
+    (price.is_some() || total.is_some()).then(|| {
+        let pill = mark.map(|mark| html! { <>{ " " }<span class="pill info">{ mark }</span></> });
+        let total = total
+            .map(|(cost, note)| html! { <><b>{ cost }</b><small>{ note }{ for pill }</small></> });
+        (
+            COST.to_owned(),
+            html! { <div class="sizing-cost">{ for price }<p>{ for total }</p></div> },
+        )
     })
 }
 
@@ -148,8 +162,8 @@ fn cell(answer: &SizingAnswer, label: &str, text: &str, scale: u64) -> Html {
             html! {
                 <>
                     <p class="sizing-status"><b class={figures.status.tone().key()}>{ &figures.label }{ ":" }</b>{ " " }{ text }</p>
-                    <p class={classes!("sizing-reason", answer.purchase.is_some().then_some("is-counted"))}>
-                        { &figures.reason }{ for counts.map(|text| format!(" {text}")) }
+                    <p class={classes!("sizing-reason", counts.map(|_| "is-counted"))}>
+                        { &figures.reason }if let Some(text) = counts { { " " }<span>{ text }</span> }
                     </p>
                 </>
             }
@@ -194,8 +208,8 @@ fn subject(column: &Column, answer: &SizingAnswer) -> String {
     }
 }
 
-/// The position of the option that passes and costs least, if all have comparable costs.
-fn cheapest(columns: &[Column]) -> Option<usize> {
+/// The position of the option that passes and costs least, if all have comparable costs. Also its mark.
+fn cheapest(columns: &[Column]) -> Option<(usize, &'static str)> {
     let mut costs = Vec::new();
     for column in columns.iter().filter(|column| column.position.is_some()) {
         let figures = &column.sizing().filter(|_| !column.is_pending())?.overview;
@@ -207,5 +221,7 @@ fn cheapest(columns: &[Column]) -> Option<usize> {
         |other: [bool; 3]| omitted.into_iter().zip(other).all(|(own, other)| other || !own);
     let is_sole =
         others.all(|(other, passes, _)| omits_as_much(other.1) && (other.0 > cost || !passes));
-    position.filter(|_| is_sole && costs.len() > 1)
+    let is_lowest = costs.iter().all(|((other, _), ..)| *other >= cost);
+    let mark = if is_lowest { "Cheapest" } else { "Cheapest that passes" };
+    Some((position.filter(|_| is_sole && costs.len() > 1)?, mark))
 }

@@ -37,7 +37,7 @@ use option_inputs::OptionInputs;
 pub use option_tables::{
     option_assumptions, option_summary, option_table, remove_option, replacement, saved_columns,
 };
-use request::SizingInputs;
+use request::{SizingInputs, platform_choices};
 use store::Store;
 pub use store::{fleet_view_state, options_in};
 
@@ -157,6 +157,7 @@ fn option_header(
         }
     });
     let answer = column.sizing();
+    let platform = platform_choices().find(|(key, _)| *key == inputs.inputs.platform);
     // On the screen, the inputs already show the size of new hosts in one cluster.
     let is_typed = inputs.inputs.hosts == HostSource::New
         && answer.is_none_or(|answer| answer.clusters.len() < 2);
@@ -170,6 +171,7 @@ fn option_header(
             </p>
             { inputs.html(answer.and_then(|answer| Some(answer.purchase.as_ref()?.hosts))) }
             <p class={classes!("soft", "sizing-hosts", is_typed.then_some("print-only"))}>{ figures::hosts(column) }</p>
+            <p class="soft print-only">{ for platform.map(|(_, facts)| facts.name) }</p>
             if let Some(onclick) = choose {
                 <button type="button" class="plain no-print" {onclick}>{ "Show its own VMs and margins" }</button>
             }

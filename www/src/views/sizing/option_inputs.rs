@@ -42,7 +42,7 @@ impl OptionInputs<'_> {
         self.inputs.uses(NumericInput::HostPrice).then(|| {
             let (id, label) = (self.id(id::HOST_PRICE), format!("Price per host, {}", column.to_lowercase()));
             let input = TextInput::new(&id, &label, self.inputs.get(param::HOST_PRICE), self.setter(param::HOST_PRICE));
-            html! { <>{ input.placeholder("Price per host").in_row(self.errors) }{ self.errors.message(&id) }</> }
+            html! { <>{ input.unit("per host").placeholder("Price").in_row(self.errors) }{ self.errors.message(&id) }</> }
         })
     }
 

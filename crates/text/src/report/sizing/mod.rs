@@ -305,11 +305,7 @@ fn purpose(design: &Design) -> Option<String> {
     Some(match design.needs.iter().find(|need| need.hosts == most)?.constraint {
         Constraint::Memory => format!("to keep memory at most {} full", policy.target?),
         Constraint::CpuRatio => {
-            let reserved = policy.reserved_cores.filter(|cores| *cores > 0).map(|cores| {
-                format!(", with {} reserved on each host", counted(cores.into(), "core", "cores"))
-            });
-            let ratio = terms::vcpus_per_core(policy.vcpu_target?);
-            format!("to stay within {ratio}{}", reserved.unwrap_or_default())
+            format!("to stay within {}", terms::vcpus_per_core(policy.vcpu_target?))
         }
         Constraint::CpuLoad => format!("to keep the CPU load within {}", policy.cpu_target?),
         Constraint::LargestVm => "to restart the largest VM wherever the others run".to_owned(),

@@ -66,8 +66,8 @@ pub struct OptionFigures {
     pub rows: Vec<(String, String)>,
     /// The same for the conditions under which the figures hold.
     pub terms: Vec<(String, String)>,
-    /// The text of the row [`COST`].
-    pub cost_text: Option<String>,
+    /// The words that follow the cost: what it omits, and the term of its licenses.
+    pub cost_note: String,
     /// The cost, and what it omits. A cost is lower than another only if it omits no more.
     pub cost: Option<(u64, [bool; 3])>,
 }
@@ -98,9 +98,10 @@ impl OptionFigures {
             load,
             rows: rows.collect(),
             terms: terms(fit, overview).map(|(label, text)| (label.to_owned(), text)).into(),
-            cost_text: cost(plan, price),
+            cost_note: cost_note(plan, price),
             cost: price.cost.map(|cost| {
-                let omits_storage = fit.buys_storage() && !plan.storage_kind().is_on_hosts();
+                let buys_storage = fit.buys_storage() || fit.space_purchase().is_some();
+                let omits_storage = buys_storage && !plan.storage_kind().is_on_hosts();
                 (cost, [price.omits_hosts, price.omits_licenses, omits_storage])
             }),
         }
@@ -224,8 +225,7 @@ fn licensed_cores(plan: &Plan, others: &[Plan], price: Price) -> String {
     )
 }
 
-/// The cost, with the items that it omits and the term of its licenses.
-fn cost(plan: &Plan, price: Price) -> Option<String> {
+fn cost_note(plan: &Plan, price: Price) -> String {
     let omitted = [
         (price.omits_hosts, " + hosts"),
         (price.omits_licenses, " + licenses"),
@@ -234,5 +234,5 @@ fn cost(plan: &Plan, price: Price) -> Option<String> {
     let omitted = omitted.into_iter().filter_map(|(applies, text)| applies.then_some(text));
     let years = price.license_years.map(|years| counted(years.into(), "year", "years"));
     let term = years.map_or(String::new(), |years| format!(", with {years} of licenses"));
-    Some(count(price.cost?) + &String::from_iter(omitted) + &term)
+    String::from_iter(omitted) + &term
 }

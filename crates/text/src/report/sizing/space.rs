@@ -105,7 +105,7 @@ impl<'a> LargerSpace<'a> {
 
     /// For a table cell, below the present headroom.
     pub fn note(&self) -> String {
-        format!("Or {}, {}.", self.vms(), self.clause)
+        format!("Or {} {}.", self.vms(), self.clause)
     }
 
     /// For a line of text, with what limits the headroom then.
