@@ -156,6 +156,13 @@ fn descriptive_columns_raise_no_question() {
 }
 
 #[test]
+fn an_application_beside_a_server_and_its_host_is_only_a_description() {
+    let vms = with(&PLACED.replace("VM", "Server"), "Application|AD|SMB|SAP");
+    let plan = saved_plan(&[], &format!("{HOSTS}\n{vms}"));
+    assert_eq!((&*plan.vms[2].name, plan.vms[2].current_host(0)), ("sql", Some("hv3")));
+}
+
+#[test]
 fn hosts_with_a_note_fail_a_requirement_only_if_the_cluster_needs_them() {
     let status = |hosts: &str, gib: u32, options: &[&str]| {
         let text = format!("{hosts}\nVM,Count,vCPU,RAM (GB)\napp,12,2,{gib}\n");

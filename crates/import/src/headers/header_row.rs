@@ -205,7 +205,9 @@ impl HeaderRow {
             let is_workload =
                 |header: &ColumnHeader| header.is_one_of(WORKLOAD_KEYS) && header.unit.is_empty();
             let are_vms = self.has(ONLY_VMS) && !self.has(ONLY_HOSTS);
-            let workload = self.headers.iter().position(is_workload);
+            // In “Server, Host, Application”, the application only describes the server.
+            let server = self.find_phrase(SERVER_NAMES).unwrap_or(usize::MAX);
+            let workload = self.headers.iter().take(server).position(is_workload);
             if let Some(index) = workload {
                 // “Application, Host, RAM”.
                 self.set_meaning(index, "vm");

@@ -415,13 +415,6 @@ fn a_total_is_compared_with_the_listed_vms() {
 }
 
 #[test]
-fn names_in_another_column_are_never_expanded() {
-    let text = format!("{HOSTS}Role,Hostnames,vCPU,RAM (GB)\nDirectory,\"dc1, dc2\",2,8\n");
-    let opened = read_as(&text, "ranges=on");
-    assert!(opened.plan.vm_count() == 1 && is_incomplete(&opened), "{:#?}", opened.problems);
-}
-
-#[test]
 fn an_old_workbook_is_refused_with_the_way_to_convert_it() {
     let error = headroom::format::import::detect_and_open(b"\xd0\xcf\x11\xe0\xa1\xb1", None);
     assert!(error.unwrap_err().action.contains("save it as .xlsx"));

@@ -38,22 +38,22 @@ fn a_remark_on_an_odd_host_is_a_doubt_under_any_header() {
 
 #[test]
 fn several_names_in_another_column_are_a_doubt() {
-    for (header, cells, count) in [
-        ("Hostnames", ["mx1, mx2", "ts[1-3]"], 5),
-        ("Hostname", ["mx1, mx2", "ts1"], 3),
-        ("Servers", ["mx1 mx2", "ts01~04"], 6),
-        ("Members", ["mx1, relay2", "ts1"], 3),
-        ("VM names", ["castor, pollux", "ts"], 3),
-        ("Datastore", ["lun1, lun2", "lun1"], 2),
-        ("Address", ["10.0.0.5/24", "10.0.0.6, 10.0.0.7"], 2),
-        ("OS", ["Windows 2019/2022", "Linux"], 2),
-        ("Tags", ["prod, dmz", "test"], 2),
+    for (header, cells, is_asked) in [
+        ("Hostnames", ["mx1, mx2", "ts[1-3]"], true),
+        ("Hostname", ["mx1, mx2", "ts1"], true),
+        ("Servers", ["mx1 mx2", "ts01~04"], true),
+        ("Members", ["mx1, relay2", "ts1"], true),
+        ("VM names", ["castor, pollux", "ts"], true),
+        ("Datastore", ["lun1, lun2", "lun1"], false),
+        ("Address", ["10.0.0.5/24", "10.0.0.6, 10.0.0.7"], false),
+        ("OS", ["Windows 2019/2022", "Linux"], false),
+        ("Tags", ["prod, dmz", "test"], false),
     ] {
         let [a, b] = cells;
         let text =
             format!("{HOSTS}Role,{header},vCPU,RAM (GB)\nMail,\"{a}\",2,8\nDesktop,\"{b}\",2,8");
-        assert_eq!(has(&open(&text), code::SEVERAL_IN_NAME), count > 2, "{text}");
-        assert_eq!(open_with_form(&[("", &text)], "ranges=on").plan.vm_count(), count, "{text}");
+        assert_eq!(has(&open(&text), code::SEVERAL_IN_NAME), is_asked, "{text}");
+        assert_eq!(open_with_form(&[("", &text)], "ranges=on").plan.vm_count(), 2, "{text}");
     }
 }
 
