@@ -87,7 +87,7 @@ pub(super) fn simulate_waves(
         simulation.wave = index as u32;
         if index > 0 {
             // Storage resynchronizes between waves.
-            simulation.now += micros(input.limits.repair);
+            simulation.now = simulation.now.saturating_add(micros(input.limits.repair));
         }
         simulation.run_wave(wave);
     }

@@ -53,7 +53,7 @@ impl Pool {
             let holders = self.storage.holders.iter().filter(|holder| holder.is_up);
             let in_unit = holders
                 .filter(|holder| unit.contains(&holder.host) && !down.contains(&holder.host));
-            in_unit.map(|holder| holder.drives.max(1)).sum::<u32>()
+            in_unit.map(|holder| u64::from(holder.drives.max(1))).sum::<u64>()
         };
         let mut units: Vec<&Vec<HostIndex>> = self.storage.units.iter().collect();
         sort_by_key(&mut units, |unit| std::cmp::Reverse(drives(unit)));
