@@ -49,7 +49,6 @@ test('before a cluster of a fleet is opened, the sections lead to the first one'
   const hosts = ['North', 'South'].flatMap((name) => [1, 2, 3].map((number) => `${name}${number},64,16,${name}`));
   const lists = ['Host,Memory (GiB),Cores,Cluster', ...hosts, '', 'VM,Memory (GiB),vCPUs,Host', 'erp,8,2,North1', 'web,8,2,South1'];
   await upload(page, lists.join('\n'));
-  await page.getByRole('dialog').locator('button.primary').click();
   await viewOf(page, 'clusters').waitFor();
   await section(page, 'Placement').click();
   await viewOf(page, 'placement').waitFor();

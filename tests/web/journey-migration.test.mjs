@@ -42,7 +42,7 @@ test('a 64 GiB SQL VM at 10 and 25 GbE, and by quick migration', async (t) => {
   });
 
   await t.test('explains each method', async () => {
-    await page.getByRole('button', { name: /^How is this calculated/ }).click();
+    await page.getByRole('button', { name: 'How is this calculated? Migration times' }).click();
     await page.getByRole('dialog').getByRole('heading', { level: 3 }).nth(2).waitFor();
     await page.keyboard.press('Escape');
   });

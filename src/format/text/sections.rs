@@ -45,7 +45,7 @@ pub(super) fn selected(
         section(&mut outline, "Outage after a host failure", operations::describe_outage(analysis));
     }
     if options.year {
-        let comparison = operations::compare_methods(analysis);
+        let comparison = operations::compare_methods(analysis, true);
         section(&mut outline, "Host cluster or guest cluster?", comparison);
         if details {
             section(&mut outline, "Yearly downtime", operations::describe_year(analysis));

@@ -78,7 +78,7 @@ const LIMITS: [&str; 4] = [
      are not modeled.",
     "Headroom does not connect to your cluster. An answer covers only what you entered or \
      imported, and the line below it names what is assumed.",
-    "Where VMs restart is simulated. Only the simulations of Pacemaker and Proxmox VE were compared \
+    "Headroom simulates where each platform restarts VMs. Only the simulations of Pacemaker and Proxmox VE were compared \
      with the real program or its tests.",
     "Migration and outage times are estimates, with wide ranges until you enter measured values.",
 ];

@@ -9,7 +9,7 @@ use headroom_text::report::operations::compare_methods;
 #[allow(clippy::disallowed_methods, reason = "the levels are evidence, and give no count")]
 pub fn describe_web_topic(analysis: &Analysis, topic: &str) -> Option<TextSection> {
     if topic == "methods" {
-        return compare_methods(analysis);
+        return compare_methods(analysis, false);
     }
     if topic != "pairs" {
         return None;

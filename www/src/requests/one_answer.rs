@@ -97,9 +97,9 @@ impl Routes<'_> {
             self.assert_printed(&format!("{figure} fit if"));
         }
         let card = self.web.0.answers.as_ref().and_then(|answers| answers.downtime.as_ref());
-        let figure = &card.expect("running VMs").figure;
-        let (_, rest) = figure.line.split_once("a pause of about ").expect("a pause");
-        let (pause, share) = rest.split_once(". ").expect("a second sentence");
+        let card = card.expect("running VMs");
+        let (figure, share) = (&card.figure, card.memory_share.as_deref().expect("a share"));
+        let (_, pause) = figure.line.trim_end_matches('.').split_once("about ").expect("a pause");
         let (_, share) = share.trim_end_matches('.').split_once("VM uses ").expect("a share");
         let times = format!("in about {}, and pauses for {pause}.", figure.value);
         assert!(self.texts[0].contains(&times) && self.texts[0].contains(share));

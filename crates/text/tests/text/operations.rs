@@ -298,7 +298,7 @@ fn the_comparison_of_methods_has_the_totals_of_the_yearly_downtime() {
         )
     };
     let mut plan = three_hosts();
-    let text = compare_methods(&Analysis::new(&plan, Effort::THOROUGH)).unwrap();
+    let text = compare_methods(&Analysis::new(&plan, Effort::THOROUGH), true).unwrap();
     let (short, full) =
         (first_table(&text).unwrap(), first_table(&topic_text(&plan, "year")).unwrap());
     assert_eq!(short.rows.len(), 4);
@@ -316,6 +316,6 @@ fn the_comparison_of_methods_has_the_totals_of_the_yearly_downtime() {
     );
 
     plan.operations.host_mtbf_hours = Some(0);
-    let text = compare_methods(&Analysis::new(&plan, Effort::THOROUGH)).unwrap();
+    let text = compare_methods(&Analysis::new(&plan, Effort::THOROUGH), true).unwrap();
     assert_contains_all(&text.headline, &["cannot be calculated"]);
 }

@@ -19,6 +19,8 @@ pub struct DowntimeAnswer {
     /// The position of its group in the plan.
     pub position: usize,
     pub figure: Figure,
+    /// How much of its memory a live migration copies.
+    pub memory_share: Option<String>,
     /// The other times, as labels and values.
     pub figures: Vec<[String; 2]>,
     /// What limits the time.
@@ -63,6 +65,7 @@ impl DowntimeAnswer {
         Some(DowntimeAnswer {
             position,
             figure: figure(plan, answer),
+            memory_share: answer.slowest().map(|_| MemoryShare::new(vm, plan.platform).sentence()),
             figures,
             limit: limit(plan, answer),
             cautions: exceptions(plan, answer),
@@ -75,11 +78,8 @@ fn figure(plan: &Plan, answer: &MigrationAnswer) -> Figure {
         let vm = &plan.vms[live.vm().position()];
         let disks = if vm.has_only_local_disks() { " with its disks" } else { "" };
         let unit = format!("to move {}{disks}", sized_name(plan, live.vm()));
-        let line = format!(
-            "It keeps running, except for a pause of about {}. {}",
-            rounded_time(live.pause()),
-            MemoryShare::new(vm, plan.platform).sentence()
-        );
+        let pause = rounded_time(live.pause());
+        let line = format!("It keeps running, except for a pause of about {pause}.");
         return Figure::new(&rounded_time(live.total()), &unit, line);
     }
     let line = format!("{}.", title(plan, answer));

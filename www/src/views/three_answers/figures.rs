@@ -62,6 +62,7 @@ pub fn larger_headroom(shown: Shown<'_>, overview: &Overview) -> Html {
 fn migration(shown: Shown<'_>, answer: &DowntimeAnswer) -> Html {
     let rest = html! {
         <>
+            { notes(answer.memory_share.as_slice()) }
             { notes(&answer.cautions) }
             if let Some(page) = shown.page.filter(|_| !shown.has_form) {
                 <LinkField plan={Shared(page.model.plan().clone())} epoch={page.model.epoch} dispatch={page.dispatch} />

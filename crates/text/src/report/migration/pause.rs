@@ -29,7 +29,11 @@ pub(super) fn live(plan: &Plan, times: &[(Duration, Duration)]) -> Option<String
         }
         None => "little is left to send".to_owned(),
     };
-    Some(format!("A faster link shortens the copy, but hardly the pause. {method} once {end}."))
+    let falls_behind = slower.iter().any(|(_, pause)| *pause > fastest_pause.mul_f64(3.0));
+    let condition = if falls_behind { ", once it keeps up with the VM's writes" } else { "" };
+    Some(format!(
+        "A faster link shortens the copy, but hardly the pause{condition}. {method} when {end}."
+    ))
 }
 
 /// Explains the downtime of a move by saved state. KubeVirt restarts the VM instead.

@@ -19,14 +19,16 @@ const DIFFERENCE: &str = "A host cluster moves or restarts the whole VM, so the 
     application in VMs on different hosts, so another VM takes over.";
 
 /// One sentence that compares the methods, and a row for each. `None` if the plan has errors.
-pub fn compare_methods(analysis: &Analysis) -> Option<TextSection> {
+///
+/// `with_inputs` adds the rates of patches and failures, for an output that has no fields for them.
+pub fn compare_methods(analysis: &Analysis, with_inputs: bool) -> Option<TextSection> {
     let (answers, year) = (analysis.overview()?.answers(), analysis.year()?);
     let headers = ["Method", "Downtime per year", "Caused by hosts", "Availability"];
-    let blocks = vec![
+    let mut blocks = vec![
         Block::Table(Table::new("For an average VM", headers, year.methods.iter().map(row))),
         Block::Note(DIFFERENCE.to_owned()),
-        Block::Note(inputs(analysis.plan())),
     ];
+    blocks.extend(with_inputs.then(|| Block::Note(inputs(analysis.plan()))));
     Some(TextSection {
         headline: with_caveats(comparison(year), answers, analysis.timelines()),
         blocks,
