@@ -168,10 +168,10 @@ fn printed_words_describe_the_spread() {
         let assessment = headroom_assess::assess::assess_checks(&plan, headroom::Effort::QUICK);
         let answers = assessment.answers.unwrap();
         let summary = answers.summary();
-        if !summary.status.recovers() || summary.headline.contains("largest first") {
+        if !summary.status.recovers() || summary.headline.contains("with the largest") {
             continue;
         }
-        // Without “largest first”, only the smallest size may be uneven, and only by one VM.
+        // Without “starting with the largest”, only the smallest size may be uneven, and only by one VM.
         let mut counts = std::collections::BTreeMap::new();
         for vm in &answers.cluster.vms {
             let (row, host) = (&plan.vms[vm.group], answers.placement.host_of(vm.unit.unwrap()));
@@ -204,7 +204,7 @@ fn the_scheduler_setting_is_offered_only_if_another_even_spread_can_fail() {
         let plan = typed(platform, &[(3, 256)], &[(small, 10, 2), (3, 48, 8)]);
         let analysis = analyze(&plan);
         let brief = Brief::new(analysis.overview().unwrap(), AdviceName::Option);
-        assert!(brief.headline.text().contains("each size of VM spread evenly"), "{brief:?}");
+        assert!(brief.headline.text().contains("each size of VM is spread evenly"), "{brief:?}");
         assert_eq!(brief.placement.contains("static"), is_offered, "{}", brief.placement);
     }
 }

@@ -107,8 +107,9 @@ fn line<'a>(screen: &'a str, phrase: &str) -> Option<&'a str> {
 fn check_memory(plan: &Plan, screen: &str) {
     let [needed, remaining, reserve] = sum_by_hand(plan);
     let memory = line(screen, "The VMs need").unwrap();
+    let kept = if memory.contains(" for itself") { " for itself" } else { " for themselves" };
     let printed =
-        [" with overhead", " remain", " of reserve"].map(|phrase| before(memory, phrase).unwrap());
+        [" with overhead", " for VMs, after", kept].map(|phrase| before(memory, phrase).unwrap());
     let rounding = if needed > remaining { 1.0 } else { 0.5 };
     for (printed, expected) in printed.iter().zip([needed, remaining, reserve]) {
         assert!((printed - expected).abs() <= rounding, "{printed} instead of {expected}");

@@ -54,7 +54,7 @@ async function copyLink(page) {
 function assertAssessed(column, plan) {
   const text = headroom(['assess', '-'], plan).replace(/\s+/g, ' ');
   const [, status, failures, hosts] = /(Safe|Tight): Any (\d+) of (\d+) hosts/.exec(text);
-  const [, percent, remaining] = /(\d+)% full.*? ([\d,]+) GiB remain/.exec(text);
+  const [, percent, remaining] = /(\d+)% full.*? ([\d,]+) GiB for VMs/.exec(text);
   const [, more, size] = /(\d+) more VMs of (\d+ GiB)/.exec(text);
   const [, migration] = /moves in about (.+?), and/.exec(text);
   const [{ memoryMib, cores }] = JSON.parse(plan).hosts;

@@ -46,9 +46,10 @@ async function openFreshProfile(t, options, url) {
 async function readAnswers(page) {
   await read(page, '.verdict', /^Safe: Any 2 of 4 hosts can fail/);
   await page.evaluate(() => document.querySelector('.answer-foot details').setAttribute('open', ''));
-  await read(page, '.memory-sum', /^The VMs need \d+\sGiB with overhead\. Without the largest host.*2 hosts fail.*free\s+3 hosts fail.*short/s);
+  await read(page, '.memory-sum', /^The VMs need \d+\sGiB with overhead\. If the largest host fails.*2 hosts fail.*free\s+3 hosts fail.*short/s);
   await read(page, '.headroom-line', /^You can add \d+ VMs of 4 GiB/);
   await read(page, '[aria-label=Migration]', /\d+\ss\sto move a 48\sGiB VM.*pause of about \d+\sms.*92% of its memory/s);
+  await read(page, '[aria-label=Placement]', /\d+–\d+\sVMs per host.*real placement may be less safe/s);
   await read(page, '.migration-line', /quick migration/);
   await read(page, '.verdict-picture .board', /host01.*host04.*48/s);
   return read(page, '.three-answers', /^(?!.*Calculating)./s);

@@ -227,7 +227,10 @@ fn empty_host_cells_are_unknown_unless_they_look_merged() {
     assert_contains(&text, "with assumed hosts for 2 VMs");
     assert!(!ask_with(&[(8, 2, 1), (8, 2, 0), (8, 2, 2), (8, 2, 0)]).contains("assumed hosts"));
     let text = ask_with(&[(100, 2, 1), (90, 2, 2), (90, 2, 3), (8, 2, 0)]);
-    assert!(text.contains("Not safe") && text.contains("This is with app4 assumed on"), "{text}");
+    assert!(
+        text.contains("Not safe") && text.contains("calculated with app4 assumed on"),
+        "{text}"
+    );
 }
 
 #[test]

@@ -206,14 +206,15 @@ fn the_memory_sum_names_what_it_counts() {
         screen(&saved(&["-", "--set", "policy.memoryBasis=consumed"], &plan.to_string()))
     };
     let configured = screen(&plan(json!(16_384)));
-    assert!(configured.contains("GiB by configured memory"), "{configured}");
-    assert!(configured.contains("By consumed memory, it is"), "{configured}");
+    assert!(configured.contains("GiB of configured memory"), "{configured}");
+    assert!(configured.contains("Counting only consumed memory"), "{configured}");
     assert!(
         consumed(plan(json!(16_384))).contains("configured memory for 1 VM without a measurement")
     );
     let unmeasured = consumed(plan(Value::Null));
     assert!(
-        unmeasured.contains("by configured memory") && unmeasured.contains("no consumed memory")
+        unmeasured.contains("of configured memory")
+            && unmeasured.contains("No VM has a measurement")
     );
 }
 

@@ -70,7 +70,7 @@ fn typed_hosts_are_compared_side_by_side() {
             "Safe: 1 of 2 Not safe: 0 of 2",
             "Licensed cores 96 (the license's minimum,",
             "133% of 244 GiB",
-            "244 GiB remain",
+            "244 GiB for VMs",
             "1,800",
             "1,000",
         ],

@@ -7,7 +7,7 @@ const TABLES: &str = "Host,Memory (GiB),Cores\nh1,64,16\nh2,64,16\nh3,64,16\n\nV
 #[test]
 fn platform_flag_replaces_the_assumed_platform() {
     let guessed = run_assess(&["-"], TABLES);
-    assert!(guessed.stdout.contains("if the platform is") && !guessed.stderr.contains("E3412"));
+    assert!(guessed.stdout.contains("if the platform is") && guessed.stdout.contains("--platform"));
     let saved = run("export", &["plan", "-"], TABLES).stdout;
     for command in ["assess", "fleet"] {
         for input in [TABLES, &saved] {

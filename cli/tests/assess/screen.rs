@@ -15,7 +15,7 @@ fn screen(options: &str, input: &str) -> String {
 fn ties_and_the_faster_link_are_details() {
     let cluster = "--platform vsphere --hosts 4,256GiB,32 --vms 21,8GiB,2 --vms 7,16GiB,4";
     let (brief, details) = (screen(cluster, ""), screen(&format!("{cluster} --details"), ""));
-    for phrase in ["least full host", "Ties go by host name", "At 25 Gbit/s"] {
+    for phrase in ["least full host", "the first by name", "At 25 Gbit/s"] {
         assert!(!brief.contains(phrase) && details.contains(phrase), "{phrase}: {brief}");
     }
     assert_eq!(brief.matches("evenly").count(), 1, "{brief}");

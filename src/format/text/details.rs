@@ -7,7 +7,9 @@ use headroom_analysis::analysis::{PlacementGoal, Unchanged};
 use headroom_assess::assess::Answers;
 use headroom_assess::assess::checks::Summary;
 use headroom_text::report::blocks::{Cell, Table};
-use headroom_text::report::brief::{AdviceName, Brief, memory_sentences, spread_method};
+use headroom_text::report::brief::{
+    AdviceName, Brief, memory_sentences, spread_cautions, spread_method,
+};
 use headroom_text::report::migration::times::times_with_ranges;
 use headroom_text::report::proposal::ProposalText;
 use headroom_text::report::sizing::onto::placement_table;
@@ -140,6 +142,7 @@ fn proposed_placement(outline: &mut Outline, analysis: &Analysis, answers: &Answ
     outline
         .paragraphs(1, ProposalText::new(analysis, PlacementGoal::Fewest).map(|text| text.text()));
     outline.paragraphs(1, analysis.overview().map(spread_method));
+    outline.paragraphs(1, analysis.overview().into_iter().flat_map(spread_cautions));
     if let Some(counts) = analysis.overview().and_then(placement_table) {
         outline.table(1, &Table { caption: "VMs per host after the fix".to_owned(), ..counts });
     }

@@ -7,7 +7,9 @@ use headroom_model::model::Plan;
 use headroom_text::report;
 use headroom_text::report::advice::ChoicesText;
 use headroom_text::report::blocks::Cell;
-use headroom_text::report::brief::{AdviceName, Brief, FailureLoad, placed_plan};
+use headroom_text::report::brief::{
+    AdviceName, Brief, FailureLoad, is_platform_assumed, placed_plan,
+};
 
 use super::choices;
 use super::load::load_bar;
@@ -57,7 +59,12 @@ pub(super) fn add(outline: &mut Outline, overview: Overview) {
     outline.blank();
     add_rows(outline, 0, answer_rows(&brief));
     outline.blank();
-    let footer = format!("{} See --details.", brief.assumptions.text());
+    let platform = if is_platform_assumed(overview.plan()) {
+        " Choose your platform with --platform."
+    } else {
+        ""
+    };
+    let footer = format!("{}{platform} See --details.", brief.assumptions.text());
     outline.paragraphs(0, [footer.trim_start()]);
     if !overview.choices().is_empty() {
         outline.paragraphs(0, ["Add --advice for the steps of each fix."]);
@@ -95,7 +102,7 @@ pub(super) fn next_step(outline: &mut Outline, overview: Overview, brief: &Brief
     if overview.answers().fits_only_by_consumed_memory() {
         outline.paragraphs(
             0,
-            ["By consumed memory, all VMs fit. To count that instead, add --memory consumed."],
+            ["All VMs fit if only their consumed memory counts. To plan that way, add --memory consumed."],
         );
     }
 }

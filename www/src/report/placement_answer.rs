@@ -5,8 +5,11 @@ use headroom::Overview;
 use headroom::advice::fixes::Step;
 use headroom::assess::Basis;
 use headroom::base::words::list;
+use headroom::cluster::{Cluster, Placement};
 use headroom::units::count;
-use headroom_text::report::brief::{AdviceName, alternative_moves, placement_title, spread_method};
+use headroom_text::report::brief::{
+    AdviceName, alternative_moves, placement_title, spread_cautions, spread_method,
+};
 use serde::{Deserialize, Serialize};
 
 use super::board::{Board, Layout};
@@ -21,7 +24,7 @@ pub struct PlacementAnswer {
     pub figure: Figure,
     /// The sentences that make an even spread exact. It may be empty.
     pub method: String,
-    /// The moves that would replace the setting of the fix, that the moves do not suffice, and the spare hosts.
+    /// The alternative to the fix, the conditions of the placement, and the spare hosts.
     pub notes: Vec<String>,
     /// Hosts with the sizes of their proposed VMs, for a report. Empty if the plan has a placement of its own.
     pub lines: Vec<String>,
@@ -39,12 +42,15 @@ impl PlacementAnswer {
                 .map(|change| change.placement_in(&answers.cluster))
                 .filter(|placement| placement != answers.assumed_placement()),
         };
+        let per_host =
+            vms_per_host(&after.cluster, proposed.as_ref().unwrap_or(after.assumed_placement()));
         let mut answer = PlacementAnswer {
-            figure: figure(overview, proposed.is_some()),
+            figure: figure(overview, proposed.is_some(), per_host),
             method: spread_method(overview),
             notes: Vec::from_iter(alternative_moves(overview, AdviceName::Section)),
             lines: Vec::new(),
         };
+        answer.notes.extend(spread_cautions(overview));
         let Some(proposed) = proposed else { return answer };
         if fix.is_none() && !overview.status_after_moves().recovers() {
             answer.notes.push("That alone is not enough.".to_owned());
@@ -59,23 +65,41 @@ impl PlacementAnswer {
     }
 }
 
-/// The number of moves or, if the current hosts are unknown, the kind of placement.
-fn figure(overview: Overview, is_proposed: bool) -> Figure {
+/// The number of moves or, if the current hosts are unknown, the VMs per host.
+fn figure(overview: Overview, is_proposed: bool, per_host: Option<String>) -> Figure {
     let (answers, fix) = (overview.answers(), overview.second_plan().map(|second| second.fix()));
+    let passes = fix.is_some() || overview.status().recovers();
     let line = match fix {
-        Some(_) if is_proposed => "As part of the free fix.".to_owned(),
+        Some(_) if is_proposed => "This is part of the fix.".to_owned(),
+        _ if answers.basis == Basis::Planned && passes && !is_proposed => {
+            "The answers assume this even spread. Your real placement may be less safe.".to_owned()
+        }
         _ => format!("{}.", placement_title(overview)),
     };
     let moves_in = |step: &Step| match step {
         Step::Move(relocation) => relocation.moves.iter().map(|moves| moves.steps.len()).sum(),
         _ => 0,
     };
-    match fix.map_or_else(|| overview.moves().len(), |fix| fix.steps.iter().map(moves_in).sum()) {
-        0 if is_proposed => Figure::new("Chosen", "hosts", line),
-        0 if answers.basis == Basis::Planned => Figure::new("Even", "spread", line),
-        1 => Figure::new("1", "move", line),
-        moves => Figure::new(&count(moves as u64), "moves", line),
+    let moves =
+        fix.map_or_else(|| overview.moves().len(), |fix| fix.steps.iter().map(moves_in).sum());
+    match (moves, per_host) {
+        (0, Some(range)) if is_proposed || answers.basis == Basis::Planned => {
+            Figure::new(&range, if range == "1" { "VM per host" } else { "VMs per host" }, line)
+        }
+        (1, _) => Figure::new("1", "move", line),
+        _ => Figure::new(&count(moves as u64), "moves", line),
     }
+}
+
+/// The fewest and the most running VMs on a host in service. `None` if a VM has no host.
+fn vms_per_host(cluster: &Cluster, placement: &Placement) -> Option<String> {
+    let mut counts = vec![0; cluster.hosts.len()];
+    for unit in cluster.vms.iter().filter(|vm| !vm.is_stopped).filter_map(|vm| vm.unit) {
+        counts[placement.host_of(unit)?] += 1;
+    }
+    let counts = Vec::from_iter(cluster.hosts_in_service().map(|host| counts[host]));
+    let (fewest, most) = (count(*counts.iter().min()?), count(*counts.iter().max()?));
+    Some(if fewest == most { most } else { format!("{fewest}–{most}") })
 }
 
 /// Explains the empty hosts, which would otherwise look like an oversight.

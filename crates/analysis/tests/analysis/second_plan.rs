@@ -143,7 +143,12 @@ fn the_headline_counts_the_failures_beyond_the_target() {
     plan.platform = PlatformId::Vsphere8;
     let text = overview(&plan);
     assert!(text.contains("Safe: Any 3 of 4 hosts can fail."), "{text}");
-    assert!(text.contains("The VMs need 32 GiB. Without one host, 192 GiB remain."), "{text}");
+    assert!(
+        text.contains(
+            "The VMs need 32 GiB. If one host fails, the other hosts have 192 GiB for VMs."
+        ),
+        "{text}"
+    );
 }
 
 #[test]

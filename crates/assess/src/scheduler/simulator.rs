@@ -277,7 +277,8 @@ impl Simulator {
 
     /// Whether the restart check covers every start order, and not only the sample. Added VMs of one
     /// size leave a known order known.
-    pub(crate) fn takes_worst_order(&self) -> bool {
+    #[doc(hidden)]
+    pub fn takes_worst_order(&self) -> bool {
         self.counts_vms()
             && self.pacemaker.is_none()
             && (self.known_turns == 0 || self.orders.len() > 1)

@@ -216,7 +216,7 @@ fn headline_mentions_the_assumed_even_spread() {
     plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
     let answers = answers(&plan);
     let text = verdict(&answers, &answers.levels);
-    assert_eq!(text.headline, "Any 1 of 3 hosts can fail with the VMs spread evenly.");
+    assert_eq!(text.headline, "Any 1 of 3 hosts can fail if the VMs are spread evenly.");
     assert_eq!(text.short_headline.as_deref(), Some("Any 1 of 3 hosts can fail."));
 }
 

@@ -150,6 +150,7 @@ fn calculation(shown: Shown<'_>, overview: &Overview, findings: Html) -> Html {
                     { for overview.loads.iter().filter_map(obstacle_line) }
                 }
                 <li>{ &overview.failure.basis }</li>
+                <li>{ &overview.placement.method }</li>
                 if let Some(downtime) = &shown.answers.downtime {
                     <li class="migration-line">
                         <b>{ "Migration. " }</b>{ for downtime.limit.iter() }

@@ -27,7 +27,7 @@ pub fn picture(shown: Shown<'_>, overview: &Shared<Overview>) -> Html {
         return html! {
             <div class="verdict-picture">
                 <div class="picture-head"><p>{ caption(failure) }</p>if let Some(plan) = plan { <b>{ "Shown: " }{ plan }</b> }</div>
-                <HostBoard view={failure.board.clone()} is_compact=true is_tiled={is_tiled(failure)}>{ spread_note(overview) }</HostBoard>
+                <HostBoard view={failure.board.clone()} is_compact=true is_tiled={is_tiled(failure)}>{ unit_note(failure) }</HostBoard>
             </div>
         };
     };
@@ -104,7 +104,7 @@ fn LivePicture(props: &LivePictureProps) -> Html {
                 { control }
             </div>
             <HostBoard view={failure.board.clone()} is_compact=true is_tiled={is_tiled(failure)} {on_fail} {chosen}>
-                { spread_note(overview) }
+                { unit_note(failure) }
                 if has_link { <span class="no-print">{ failure_link(&props.href, dispatch, &failure.failed, html! { "What to do" }) }</span> }
             </HostBoard>
             <div class="failure-outcome">{ causes(failure) }</div>
@@ -130,8 +130,7 @@ fn caption(failure: &WorstFailure) -> Html {
     }
 }
 
-/// How the drawn spread breaks its ties.
-fn spread_note(overview: &Overview) -> Html {
-    let method = &overview.placement.method;
-    html! { if !method.is_empty() { <span class="spread-note">{ method }</span> } }
+/// The unit of the numbers on the VMs, which a tiled board does not show.
+fn unit_note(failure: &WorstFailure) -> Html {
+    html! { if !is_tiled(failure) { <span>{ "VM sizes are in GiB." }</span> } }
 }

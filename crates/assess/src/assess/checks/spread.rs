@@ -49,14 +49,12 @@ pub(super) fn check(
             results = Some((spread_answers.levels, spread_answers.restart));
             check
         }
-        None => {
-            Check::new(CheckKind::Capacity, CheckState::Fail, "They do not all fit in that way.")
-        }
+        None => Check::new(CheckKind::Capacity, CheckState::Fail, "Some VMs fit on no host."),
     };
     let check = Check::new(
         concern.kind,
         CheckState::Unconfirmed,
-        format!("An even spread of the VMs may not be enough. {}", concern.finding),
+        format!("{} This assumes that the VMs are spread evenly.", concern.finding),
     )
     .and(
         "The proposed placement passes this check, so adopt it or enter the current host of each \

@@ -10,7 +10,7 @@ use super::{Check, CheckState, RestartEffect};
 use crate::scheduler::Spread;
 
 /// The part of a headline that states that the plan has no current placement, if its VMs are equal.
-pub const WITH_PROPOSED: &str = " with the VMs spread evenly";
+pub const WITH_PROPOSED: &str = " if the VMs are spread evenly";
 
 /// The overall result for a cluster, ordered from worst to best.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -115,19 +115,22 @@ impl Success {
         self.ending_with(match self.spread {
             None => "",
             Some(Spread::Even) => WITH_PROPOSED,
-            Some(Spread::EachSize) => " with each size of VM spread evenly",
-            Some(Spread::LargestFirst) => " with the VMs spread evenly, largest first",
+            Some(Spread::EachSize) => " if each size of VM is spread evenly",
+            Some(Spread::LargestFirst) => {
+                " if the VMs are spread evenly, starting with the largest"
+            }
         })
     }
 
     /// The same with another phrase in place of the even spread. It starts with a space.
     pub fn ending_with(&self, condition: &str) -> String {
+        let conjunction = if condition.is_empty() { "" } else { ", and" };
         let parts = [
             self.protection().map(|clause| format!(" ({clause})")),
-            Some(condition.to_owned()),
             self.assumed_hosts.as_ref().map(|phrase| format!(" with {phrase}")),
+            Some(condition.to_owned()),
+            self.platform.as_ref().map(|name| format!("{conjunction} if the platform is {name}")),
             self.tight_reason.as_ref().map(|(clause, _)| format!(", but {clause}")),
-            self.platform.as_ref().map(|name| format!(", if the platform is {name}")),
         ];
         String::from_iter(parts.into_iter().flatten()) + "."
     }

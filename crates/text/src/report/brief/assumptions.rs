@@ -123,7 +123,11 @@ impl Assumptions {
         // The headline of a cluster that recovers has these hosts.
         match answers.assumed_hosts() {
             Some(phrase) if summary.success().is_none() => {
-                self.add_sentence(PATH, AssumedValue::Blank, format!("This is with {phrase}."));
+                self.add_sentence(
+                    PATH,
+                    AssumedValue::Blank,
+                    format!("These answers are calculated with {phrase}."),
+                );
                 self.add_sentence(PATH, AssumedValue::Blank, ENTER_HOSTS.to_owned());
             }
             None if answers.basis != Basis::Planned => {}
@@ -238,9 +242,12 @@ impl Assumptions {
         }
         let scheduler = answers.simulator.effective;
         if !scheduler.is_stated && scheduler.scheduler.counts_vms() && plan.pacemaker.is_none() {
-            self.add("policy.scheduler", key(scheduler.scheduler), "the default scheduler");
+            self.add("policy.scheduler", key(scheduler.scheduler), "the default HA scheduler");
         }
-        if let Some(phrase) = answers.simulator.start_order_assumption() {
+        if answers.simulator.start_order_assumption().is_some() {
+            // The worst order is a precaution, which only the details mention.
+            let is_worst = answers.simulator.takes_worst_order();
+            let phrase = if is_worst { "" } else { "no worse VM start order than those tested" };
             self.add("vms[].ids", AssumedValue::Blank, phrase);
         }
         self.add_reserves(plan);
@@ -258,7 +265,7 @@ impl Assumptions {
                 CheckKind::Storage if plan.accepts_assumed_protection() => {
                     (Assumable::Protection.path(), "the default data protection")
                 }
-                _ => ("importNotes", "no obstacle in what the import left open"),
+                _ => ("importNotes", "no problem in what the import could not read"),
             };
             self.add(path, AssumedValue::Blank, phrase);
         }
@@ -277,7 +284,7 @@ impl Assumptions {
         } else {
             AssumedValue::Blank
         };
-        self.add(Assumable::HostReserve.path(), value, "default reserves");
+        self.add(Assumable::HostReserve.path(), value, "default host reserves");
     }
 
     /// The migration line has the share.

@@ -63,7 +63,7 @@ fn other_nodes(plan: &Plan) -> Option<Item> {
 /// The words for the assumption that HA is on.
 pub(super) fn restart_phrase(plan: &Plan) -> &'static str {
     match plan.foreign_manager() {
-        None => "HA",
+        None => "HA turned on",
         Some(_) if plan.is_kubevirt() => "automatic fencing of failed nodes",
         Some(_) => "automatic restart of VMs",
     }

@@ -98,12 +98,16 @@ fn obstacle(check: &Check) -> String {
         (_, Some(vm)) if fails => format!("no host has capacity for {}", vm.name),
         (_, Some(vm)) if vm.lacks == Some(Dimension::Memory) => {
             // The check reports one VM, and an unnamed one would read as a count.
-            format!("{}{} may lack memory", if vm.is_unnamed { "at least " } else { "" }, vm.name)
+            format!(
+                "{}{} might find no host with enough memory",
+                if vm.is_unnamed { "at least " } else { "" },
+                vm.name
+            )
         }
-        (_, Some(vm)) => format!("{} may find no host", vm.name),
+        (_, Some(vm)) => format!("{} might find no host to restart on", vm.name),
         (CheckKind::Quorum, _) if fails => "quorum is lost".to_owned(),
         (CheckKind::Storage, _) if fails => "data becomes unavailable".to_owned(),
-        (CheckKind::Cpu, _) => "CPU is short".to_owned(),
+        (CheckKind::Cpu, _) => "there is too little CPU".to_owned(),
         _ if fails => format!("the {} check fails", check.kind.word().phrase),
         _ => format!("the {} check is unconfirmed", check.kind.word().phrase),
     }
@@ -113,34 +117,31 @@ fn obstacle(check: &Check) -> String {
 pub fn memory_sentences(overview: Overview, has_percent: bool) -> String {
     let (sum, policy) = (overview.memory(), EffectivePolicy::from_plan(overview.plan()));
     let [needed, remaining] = memory_amounts(&sum);
-    let remains = match overview.target() {
-        0 => format!("The hosts have {remaining}"),
-        _ => format!(
-            "Without {}, {remaining} remain",
-            failed_phrase(&overview.answers().cluster, &sum)
-        ),
-    };
-    let result = match (shortfall(&sum), sum.percent()) {
-        (Some(shortfall), _) => format!(" ({shortfall})"),
-        (None, Some(percent)) if has_percent => format!(" ({percent}% full)"),
-        _ => String::new(),
-    };
     let mut sentences = vec![
         format!("The VMs need {needed}{}.", demand_notes(overview, &policy, &sum)),
-        format!("{remains}{}{result}.", capacity_notes(overview, &policy, &sum)),
+        capacity_sentence(overview, &policy, &sum, &remaining),
     ];
+    sentences.extend(match (shortfall(&sum), sum.percent()) {
+        (Some(shortfall), _) => Some(format!("That is {shortfall}.")),
+        (None, Some(percent)) if has_percent => {
+            Some(format!("That memory would be {percent}% full."))
+        }
+        _ => None,
+    });
     if policy.memory_basis.value == MemoryBasis::Consumed {
         sentences.extend(match measured_vms(overview.plan()) {
             (measured, all) if measured == all => None,
-            (0, _) => Some("The plan has no consumed memory to count.".to_owned()),
+            (0, _) => Some("No VM has a measurement of its consumed memory.".to_owned()),
             (measured, all) => Some(format!(
-                "It counts configured memory for {} without a measurement.",
+                "For {} without a measurement, this counts the configured memory.",
                 vms(all - measured)
             )),
         });
     }
     let consumed = sum.shortfall().and_then(|_| overview.consumed_memory()?.percent());
-    sentences.extend(consumed.map(|percent| format!("By consumed memory, it is {percent}% full.")));
+    sentences.extend(consumed.map(|percent| {
+        format!("Counting only consumed memory, the hosts would be {percent}% full.")
+    }));
     sentences.extend(stopped_vms(overview.plan(), &policy));
     sentences.extend(absent_hosts(overview));
     sentences.join(" ")
@@ -172,38 +173,54 @@ fn demand_notes(overview: Overview, policy: &EffectivePolicy, sum: &MemorySum) -
     let (plan, mut notes) = (overview.plan(), String::new());
     let (measured, _) = measured_vms(plan);
     if policy.memory_basis.value == MemoryBasis::Consumed && measured > 0 {
-        notes += " by consumed memory";
+        notes += " of consumed memory";
     } else if policy.memory_basis.value == MemoryBasis::Consumed || measured > 0 {
-        notes += " by configured memory";
+        notes += " of configured memory";
     }
     if plan.vms.iter().any(|vm| vm_overhead(plan, policy, vm) > Memory::ZERO) {
         notes += if notes.is_empty() { " with overhead" } else { ", with overhead" };
     }
     if sum.not_restarted() > Memory::ZERO {
-        notes += &format!(", apart from {} that may stay down", sum.not_restarted());
+        notes += &format!(", not counting {} for VMs that may stay down", sum.not_restarted());
     }
     notes
 }
 
-/// Why the remainder differs from the installed memory of the remaining hosts.
-fn capacity_notes(overview: Overview, policy: &EffectivePolicy, sum: &MemorySum) -> String {
+/// The memory that the target failures leave, and why it differs from the installed memory.
+fn capacity_sentence(
+    overview: Overview,
+    policy: &EffectivePolicy,
+    sum: &MemorySum,
+    remaining: &str,
+) -> String {
     let (plan, cluster, failed) = (overview.plan(), &overview.answers().cluster, sum.failed());
-    let (mut reserve, mut notes) = (Memory::ZERO, String::new());
+    let (mut reserve, mut hosts) = (Memory::ZERO, 0);
     for host in cluster.hosts_in_service().filter(|host| !failed.contains(host)) {
         let parts = memory_breakdown(plan, policy, &plan.hosts[cluster.host(host).group]);
         reserve = reserve.plus(parts.reserve).plus(parts.kept_free);
+        hosts += 1;
     }
-    if reserve > Memory::ZERO {
-        notes += &format!(" after {reserve} of reserve");
-    }
-    if policy.memory_overcommit.value != Percent::HUNDRED {
-        notes += &format!(" at {} overcommit", policy.memory_overcommit.value);
-    }
-    notes
+    let subject = match (overview.target(), hosts) {
+        (0, 1) => "The host has".to_owned(),
+        (0, _) => "The hosts have".to_owned(),
+        (_, 0) => return format!("If {}, no host remains.", failure_clause(cluster, sum)),
+        (_, 1) => format!("If {}, the remaining host has", failure_clause(cluster, sum)),
+        _ => format!("If {}, the other hosts have", failure_clause(cluster, sum)),
+    };
+    let overcommit = match policy.memory_overcommit.value {
+        Percent::HUNDRED => String::new(),
+        percent => format!(" at {percent} overcommit"),
+    };
+    let kept = match hosts {
+        _ if reserve == Memory::ZERO => String::new(),
+        1 => format!(", after keeping {reserve} for itself"),
+        _ => format!(", after keeping a total of {reserve} for themselves"),
+    };
+    format!("{subject} {remaining} for VMs{overcommit}{kept}.")
 }
 
-/// The failed hosts: by name if their VMs change the sum, and by size if they differ in that.
-fn failed_phrase(cluster: &Cluster, sum: &MemorySum) -> String {
+/// The failure of some hosts: by name if their VMs change the sum, and by size if they differ in that.
+fn failure_clause(cluster: &Cluster, sum: &MemorySum) -> String {
     let model = FailureModel::from_cluster(cluster);
     let memory = |host: &HostIndex| cluster.host(*host).capacity[Dimension::Memory];
     let mut sizes =
@@ -211,11 +228,11 @@ fn failed_phrase(cluster: &Cluster, sum: &MemorySum) -> String {
     let are_equal = sizes.next().is_some_and(|first| sizes.all(|size| size == first));
     match cluster.target() {
         _ if !sum.is_largest() || sum.not_restarted() > Memory::ZERO => {
-            words::host_names(cluster, &sum.failed())
+            words::failed_clause(cluster, &sum.failed())
         }
-        1 if are_equal => format!("one {}", model.noun(1)),
-        1 => format!("the largest {}", model.noun(1)),
-        failures => format!("the {} largest {}", count(failures.into()), model.noun(2)),
+        1 if are_equal => format!("one {} fails", model.noun(1)),
+        1 => format!("the largest {} fails", model.noun(1)),
+        failures => format!("the {} largest {} fail", count(failures.into()), model.noun(2)),
     }
 }
 
@@ -247,7 +264,8 @@ fn absent_hosts(overview: Overview) -> Option<String> {
             ));
         }
     }
-    (!clauses.is_empty()).then(|| format!("{}, and not counted.", list(clauses, usize::MAX)))
+    (!clauses.is_empty())
+        .then(|| format!("{}, and therefore not counted.", list(clauses, usize::MAX)))
 }
 
 /// The label and the result for the loss of a rack, and of a site. `follows_fix` is set for a second plan.

@@ -23,7 +23,7 @@ pub(crate) use memory::memory_amounts;
 pub use memory::{FailureLoad, drawn_loads, measured_vms, memory_sentences};
 pub use next_step::next_step;
 pub use placement::{alternative_moves, hosts_by_size, placement_title};
-pub use spread::spread_method;
+pub use spread::{spread_cautions, spread_method};
 
 use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::checks::{Check, SummaryStatus};
@@ -122,6 +122,8 @@ impl Brief {
         let passing = second.map_or(overview, |second| second.overview());
         let loads = if summary.status.recovers() { drawn_loads(overview) } else { Vec::new() };
         let is_unanswered = summary.status <= SummaryStatus::Unconfirmed && second.is_none();
+        // A cluster that misses a target of one tolerates no failure.
+        let is_count_implied = overview.target() == 1;
         Brief {
             headline: Headline::new(overview),
             concerns: headline::concerns(overview, &summary),
@@ -130,7 +132,8 @@ impl Brief {
             comparison: second.and_then(|second| comparison::table(overview, second)),
             memory: memory_sentences(overview, loads.is_empty()),
             loads,
-            failures: is_unanswered.then(|| comparison::failure_sentence(overview)),
+            failures: (is_unanswered && !is_count_implied)
+                .then(|| comparison::failure_sentence(overview)),
             headroom: match second {
                 Some(_) => passing.headroom().and_then(super::headroom_limit::unexpected_limit),
                 None if is_unanswered => None,

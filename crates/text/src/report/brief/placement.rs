@@ -42,7 +42,9 @@ pub(super) fn sentence(overview: Overview, advice: AdviceName) -> String {
         Some((passing, spread)) => {
             // Without a second plan, the headline has the spread.
             let title = second.map(|_| match spread {
-                Spread::LargestFirst => "Spread evenly, largest first.".to_owned(),
+                Spread::LargestFirst => {
+                    "Spread the VMs evenly, starting with the largest.".to_owned()
+                }
                 _ => format!("{}.", placement_title(overview)),
             });
             title.into_iter().chain(spread::cautions(passing)).collect()
@@ -53,7 +55,12 @@ pub(super) fn sentence(overview: Overview, advice: AdviceName) -> String {
     let has_figures =
         second.is_some() || overview.status().recovers() || overview.failures().count() > Some(0);
     if overview.answers().basis == Basis::Planned && has_figures {
-        sentences.push("The real placement may give less. Import it to check.".to_owned());
+        let remedy = if overview.plan().is_imported() {
+            "Add the host of each VM to check where they really run."
+        } else {
+            "Import your inventory to check where the VMs really run."
+        };
+        sentences.push(format!("Your real placement may be less safe. {remedy}"));
     }
     sentences.join(" ")
 }
@@ -86,9 +93,14 @@ pub fn alternative_moves(overview: Overview, advice: AdviceName) -> Option<Strin
     let named = named_moves(&moves).filter(|_| balancer_instruction(overview.plan()).is_none());
     let source = if advice == AdviceName::Option { "--moves" } else { "Placement" };
     Some(match named {
-        _ if moves.is_empty() => "Without the fix, the VMs need a planned placement.".to_owned(),
-        Some(named) => format!("Without the fix, move {named}."),
-        None => format!("Without the fix, see {source} for {}.", move_count(&moves)),
+        _ if moves.is_empty() => {
+            "Instead of this fix, you can plan which VM runs on which host.".to_owned()
+        }
+        Some(named) => format!("Instead of this fix, you can move {named}."),
+        None => format!(
+            "Instead of this fix, you can make the {} listed under {source}.",
+            move_count(&moves)
+        ),
     })
 }
 

@@ -18,20 +18,23 @@ pub fn spread_method(overview: Overview) -> String {
     let is_uniform = spread != Spread::LargestFirst
         && cluster.units.len() % cluster.hosts_in_service().count().max(1) == 0;
     // Equally full hosts may run VMs of different sizes, so a tie can decide the last VM of the headroom.
-    let method = [
-        (spread == Spread::LargestFirst)
-            .then_some("The spread puts each VM, largest first, on the least full host."),
-        match (has_equal_hosts, is_uniform) {
-            (true, true) => None,
-            (true, false) if spread != Spread::LargestFirst => {
-                Some("The spread breaks ties by host name.")
-            }
-            (true, false) => Some("Ties go by host name."),
-            (false, _) => Some("Ties go to the largest host, and then by name."),
-        },
-    ];
-    let method = method.into_iter().flatten().map(str::to_owned);
-    Vec::from_iter(method.chain(cautions(passing))).join(" ")
+    let rule = (spread == Spread::LargestFirst)
+        .then_some("To spread the VMs, Headroom puts each one on the least full host, starting with the largest VM.");
+    let ties = match (has_equal_hosts, is_uniform) {
+        (true, true) => None,
+        (true, false) => Some("Among equally full hosts, it picks the first by name."),
+        (false, _) => {
+            Some("Among equally full hosts, it picks the largest, and then the first by name.")
+        }
+    };
+    let rule =
+        rule.or(ties.map(|_| "To spread the VMs, Headroom puts each one on the least full host."));
+    Vec::from_iter(rule.into_iter().chain(ties)).join(" ")
+}
+
+/// What else an even spread must respect for the status to hold.
+pub fn spread_cautions(overview: Overview) -> Vec<String> {
+    passing_spread(overview).map(|(passing, _)| cautions(passing)).unwrap_or_default()
 }
 
 /// The plan or its second plan, if that recovers with an even spread.
@@ -40,15 +43,18 @@ pub(super) fn passing_spread(overview: Overview<'_>) -> Option<(Overview<'_>, Sp
     Some((passing, passing.answers().spread().filter(|_| passing.status().recovers())?))
 }
 
-/// The sentences of the [`spread_method`] on which the status can depend.
+/// The [`spread_cautions`] of a plan that passes.
 pub(super) fn cautions(passing: Overview) -> Vec<String> {
     let cluster = &passing.answers().cluster;
     let mut protection = cluster.unit_indices().map(|unit| cluster.kind_of(unit).restarts);
     let is_mixed = protection.next().is_some_and(|first| protection.any(|other| other != first));
-    let separately = "Spread the protected VMs of each size separately, before the others.";
+    let separately = "For each size, spread the VMs that HA protects first, and then the others.";
     let mut sentences = Vec::from_iter(is_mixed.then(|| separately.to_owned()));
     if let Some(mode) = passing.mode_for_other_spreads() {
-        sentences.push(format!("Other even spreads can fail unless {}.", scheduler_clause(mode)));
+        sentences.push(format!(
+            "With a different even spread, a restart can fail unless {}.",
+            scheduler_clause(mode)
+        ));
     }
     sentences
 }
