@@ -81,6 +81,8 @@ fn change(site: &mut Site, random: &mut Random) -> Change {
 fn follow_steps(site: &mut Site, result: &WhatIf) {
     for vm in &mut site.vms {
         let moved = result.plan.vms.iter().find(|moved| moved.name == vm.name).unwrap();
+        // A move starts with ejecting the image.
+        vm.has_local_image &= vm.host == moved.current_hosts[0];
         vm.host.clone_from(&moved.current_hosts[0]);
     }
 }

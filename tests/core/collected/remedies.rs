@@ -225,7 +225,12 @@ fn a_configured_limit_is_named_and_no_remedy_exceeds_it() {
 fn kubevirt_has_its_own_connections_and_no_setting_for_them() {
     let usual = Network::new(KubeVirt, "", 25);
     let dedicated = Network { setting: r#","dedicatedCpuPlacement":true"#, ..usual };
-    let time = |network: Network| answer(&network.plan()).0;
+    // Only KubeVirt takes seconds to set a migration up.
+    let time = |network: Network| {
+        let mut plan = network.plan();
+        plan.network.setup = Some(std::time::Duration::ZERO);
+        answer(&plan).0
+    };
     assert_eq!(
         time(usual),
         time(Network::new(Pacemaker, "--parallel --parallel-connections 8", 25))

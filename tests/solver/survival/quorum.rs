@@ -112,13 +112,13 @@ fn host_in_maintenance_votes_but_offline_host_does_not() {
     // A storage pool still counts the offline hosts, and needs three of the five.
     five_hosts.policy.quorum = Some(QuorumRule::DynamicWithPool);
     assert_tolerance(&five_hosts, Some(0), Some(0), Status::Broken);
-    // xapi counts only the hosts that are not disabled.
+    // A pool on GFS2 has the static votes of Corosync.
     five_hosts.platform = PlatformId::XcpNg;
     five_hosts.policy.quorum = Some(QuorumRule::Majority);
     five_hosts.policy.witness = Some(Witness::None);
-    assert_tolerance(&five_hosts, Some(1), Some(1), Status::Ok);
-    five_hosts.hosts[2].state = HostState::Maintenance;
     assert_tolerance(&five_hosts, Some(0), Some(0), Status::Broken);
+    five_hosts.hosts[3].state = HostState::Maintenance;
+    assert_tolerance(&five_hosts, Some(1), Some(1), Status::Ok);
 }
 
 #[test]

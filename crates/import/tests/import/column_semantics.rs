@@ -1,7 +1,7 @@
 //! Columns other than sizes: host states, HA, placement and row types.
 
 use headroom::format::import::{Content, DecodedInput, File, Opened, decode_files};
-use headroom::model::{HostState, Plan, QuorumRule, VmMemory};
+use headroom::model::{HostState, Plan, VmMemory};
 use headroom::units::Memory;
 use test_support::inventories::{MERGE_CLUSTERS, open_with_form};
 use test_support::wording;
@@ -26,14 +26,13 @@ fn unready_or_tainted_nodes_are_out_of_service() {
         let node = NODE.replace("NAME", name).replace("SPEC", spec);
         node.replace("STATUS", status)
     };
-    let taint =
-        r#""taints":[{"effect":"NoSchedule","key":"node-role.kubernetes.io/control-plane"}]"#;
+    let taint = r#""taints":[{"effect":"NoSchedule","key":"dedicated"}]"#;
     let nodes = [node("n1", "", "True"), node("n2", taint, "True"), node("n3", "", "Unknown")];
     let plan = open(&[&format!(r#"{{"items":[{}]}}"#, nodes.join(","))]).plan;
     let expected = [HostState::InService, HostState::Maintenance, HostState::Offline];
     assert_eq!(host_states(&plan), expected);
-    // Kubernetes restarts VMs without a quorum among these hosts.
-    assert_eq!(plan.policy.quorum, Some(QuorumRule::NotNeeded));
+    // No node has a role, so the plan gets the default control plane.
+    assert!(plan.control_plane().is_some_and(|control_plane| control_plane.is_assumed));
 }
 
 #[test]

@@ -4,6 +4,7 @@
 pub const KUBEVIRT: &str = r#"{"kind":"List","items":[
 {"kind":"Node","metadata":{"name":"k1","labels":{"kubevirt.io/schedulable":"true"}},"status":{"capacity":{"cpu":"16","memory":"64Gi"},"allocatable":{"memory":"41943040Ki","hugepages-1Gi":"20Gi"}}},
 {"kind":"Node","metadata":{"name":"k2","labels":{"kubevirt.io/schedulable":"true"}},"status":{"capacity":{"cpu":"16","memory":"64Gi"},"allocatable":{"memory":"42949672960","hugepages-1Gi":"20Gi"}}},
+{"kind":"Node","metadata":{"name":"cp1"},"spec":{"taints":[{"key":"node-role.kubernetes.io/control-plane","effect":"NoSchedule"}]},"status":{"capacity":{"cpu":"4","memory":"16Gi"}}},
 {"kind":"VirtualMachine","metadata":{"name":"shop","namespace":"a"},"spec":{"runStrategy":"Always","template":{"metadata":{"labels":{"app":"web"}},"spec":{"domain":{"cpu":{"cores":2},"memory":{"guest":"6Gi"}}}}},"status":{"printableStatus":"Running"}},
 {"kind":"VirtualMachine","metadata":{"name":"blog","namespace":"a"},"spec":{"runStrategy":"RerunOnFailure","template":{"metadata":{"labels":{"app":"web"}},"spec":{"volumes":[{"name":"root","containerDisk":{}}],"domain":{"cpu":{"cores":2},"memory":{"guest":"4Gi"}}}}},"status":{"printableStatus":"Running"}},
 {"kind":"VirtualMachineInstance","metadata":{"name":"shop","namespace":"a"},"spec":{"domain":{"cpu":{"cores":2},"memory":{"guest":"6Gi"}}},"status":{"phase":"Running","nodeName":"k1"}},
