@@ -41,12 +41,13 @@ fn cases() -> Vec<(String, &'static str, &'static str)> {
         ),
         (vms(&VMS.replace("VM", "Role"), "Hostnames||fs1, fs2|"), "Hostnames", "fs1, fs2"),
         (vms(VMS, "Licensed host|||any Xeon"), "Licensed host", "any Xeon"),
+        (vms(VMS, "Priority|P1|P1|high"), "Priority", "P1"),
         (vms(PLACED, "Partner|||files"), "Partner", "files"),
         (vms(VMS, "Details|||runs only on hv2"), "Details", "runs only on hv2"),
         (vms(VMS, "Datastore|san|san|local-ssd"), "Datastore", "local-ssd"),
         (format!("{UPGRADED}\n{VMS}"), "Notes", "RAM upgraded in May"),
         (hosts("Insured|yes|yes|no"), "Insured", "yes"),
-        (hosts("Enabled|si|si|nah"), "Enabled", "si"),
+        (hosts("Maintenance|oikea|oikea|vaara"), "Maintenance", "oikea"),
         (hosts("Environment|Prod|Prod|Test"), "Environment", "Prod"),
         (
             hosts("Hypervisor|Proxmox VE 8.4|Proxmox VE 8.4|VMware ESXi 8.0"),
@@ -289,7 +290,7 @@ fn a_format_without_host_states_gets_a_conditional_answer() {
     let output = run_assess(&["-", "--require", "1"], &text);
     assert!(output.status == 0 && output.stdout.contains("Unconfirmed"), "{output:?}");
     let overview = crate::support::json(&run_assess(&["-", "--format", "overview"], &text));
-    assert!(overview.to_string().contains("no-further-rules"), "{overview}");
+    assert_eq!(overview["secondPlan"]["answers"]["status"], "safe", "{overview}");
     assert_eq!(run_assess(&["-", "--require", "1", "--strict"], &text).status, 1);
 }
 

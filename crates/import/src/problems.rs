@@ -1,6 +1,8 @@
 //! Collects the problems of an import, each with the cluster and the part of the plan that it
 //! concerns.
 
+use std::borrow::Cow;
+
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::words::counted;
 
@@ -27,7 +29,9 @@ pub(crate) struct RowProblem {
     pub(crate) sheet: String,
     pub(crate) line: usize,
     pub(crate) finding: String,
-    pub(crate) action: &'static str,
+    pub(crate) action: Cow<'static, str>,
+    /// The index of the optional column whose cell is invalid.
+    pub(crate) column: Option<usize>,
 }
 
 impl RowProblem {
@@ -38,7 +42,7 @@ impl RowProblem {
             sheet => format!("{}, row {}", excerpt(sheet), self.line),
         };
         let cause = format!("{location}{subjects}: {}", self.finding);
-        Problem::warning(self.code, Place::Row(self.line), cause, self.action)
+        Problem::warning(self.code, Place::Row(self.line), cause, &self.action)
     }
 }
 
@@ -203,6 +207,17 @@ impl Problems {
     pub(crate) fn attribute_to_row(&mut self, mark: usize, row: impl Fn() -> (String, Origin)) {
         for reported in self.since(mark) {
             (reported.subject, reported.origin) = row();
+        }
+    }
+
+    /// Makes the problems about the invalid cells of a column those of a question.
+    pub(crate) fn attribute_to_question(&mut self, mark: usize, column: usize, question: &Problem) {
+        for reported in self.entries.iter_mut().skip(mark) {
+            if let Some(row) = reported.row.as_mut().filter(|row| row.column == Some(column)) {
+                row.finding = format!("{} {}", row.finding, question.cause);
+                row.action = question.action.clone().into();
+                reported.problem = row.warning("");
+            }
         }
     }
 

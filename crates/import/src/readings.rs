@@ -122,6 +122,8 @@ pub(crate) enum Subject {
     RuleTable,
     /// A column that may mark disks as local.
     LocalDisks,
+    /// An optional column whose cells do not fit its header.
+    Values,
 }
 
 impl Subject {
@@ -133,6 +135,7 @@ impl Subject {
             Subject::Clusters => "clusters",
             Subject::Rules | Subject::RuleTable => "rules",
             Subject::LocalDisks => "disks",
+            Subject::Values => "values",
             _ => return name.to_owned(),
         };
         format!("{name} ({topic})")
@@ -169,6 +172,7 @@ impl Subject {
             Subject::Clusters => "Ignore it: the hosts form one cluster",
             Subject::Rules | Subject::RuleTable => "Ignore it: it does not limit where VMs run",
             Subject::LocalDisks => "Ignore it: every host can reach the VMs' disks",
+            Subject::Values => "Ignore the cells that are not recognized",
             _ => meaning.label(),
         }
     }

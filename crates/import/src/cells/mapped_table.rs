@@ -10,7 +10,8 @@
 //! - `optional`, `optional_amount` and `disk` warn and treat the cell as empty.
 //! - `machine_count` refuses the whole table.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
+use std::collections::{BTreeMap, BTreeSet};
 
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
@@ -54,6 +55,10 @@ pub(crate) struct MappedTable<'a> {
     pub(crate) layout: Layout,
     /// Whether its usage columns have fractions, as a spreadsheet stores percentages.
     has_fractions: bool,
+    /// The optional columns whose invalid cells the user ignores.
+    pub(crate) lenient_columns: Vec<usize>,
+    /// For each optional column, the lines of its invalid cells that were read so far.
+    pub(crate) invalid_cells: RefCell<BTreeMap<usize, BTreeSet<usize>>>,
 }
 
 /// The meaning, position and unit of one column.
@@ -98,6 +103,8 @@ impl<'a> MappedTable<'a> {
             separator,
             layout,
             has_fractions: false,
+            lenient_columns: Vec::new(),
+            invalid_cells: RefCell::default(),
         };
         let are_hosts = mapping.iter().any(|(column, _)| column.is_host_only());
         // Map the unit column first, because it affects the units of the other columns.
@@ -435,7 +442,8 @@ impl<'a> Entry<'a> {
 
     /// A problem with this row.
     pub(crate) fn problem(&self, code: u16, finding: String, action: &'static str) -> RowProblem {
-        RowProblem { code, sheet: self.table.sheet.to_owned(), line: self.line(), finding, action }
+        let (sheet, line) = (self.table.sheet.to_owned(), self.line());
+        RowProblem { code, sheet, line, finding, action: action.into(), column: None }
     }
 
     /// The name of the row's host, VM or cluster.
@@ -515,8 +523,7 @@ impl<'a> Entry<'a> {
         parse: fn(&str) -> Result<T, String>,
         problems: &mut Problems,
     ) -> Option<T> {
-        let parsed = self.text(column).map(parse).transpose();
-        self.value_or_warn(parsed, problems)
+        self.optional_value(column, self.text(column).map(parse).transpose(), problems)
     }
 
     /// Like [`Self::optional`], for a number with a unit.
@@ -526,7 +533,33 @@ impl<'a> Entry<'a> {
         parse: fn(&str) -> Result<T, String>,
         problems: &mut Problems,
     ) -> Option<T> {
-        self.value_or_warn(self.try_amount(column, parse), problems)
+        self.optional_value(column, self.try_amount(column, parse), problems)
+    }
+
+    /// Like [`Self::value_or_warn`], but records the column of an invalid cell.
+    fn optional_value<T>(
+        &self,
+        column: Column,
+        parsed: Result<Option<T>, String>,
+        problems: &mut Problems,
+    ) -> Option<T> {
+        parsed.unwrap_or_else(|cause| {
+            let columns = self.table.columns.iter().filter(|mapped| mapped.column == column);
+            let index =
+                columns.map(|mapped| mapped.index).find(|at| !is_empty(self.cell(*at).trim()));
+            if let Some(index) = index {
+                self.table.invalid_cells.borrow_mut().entry(index).or_default().insert(self.line());
+            }
+            if index.is_none_or(|index| !self.table.lenient_columns.contains(&index)) {
+                problems.push_row(RowProblem { column: index, ..self.invalid_cell(&cause) }, None);
+            }
+            None
+        })
+    }
+
+    fn invalid_cell(&self, cause: &str) -> RowProblem {
+        let finding = format!("{cause} The cell is treated as empty.");
+        self.problem(code::UNREADABLE_CELL, finding, FIX_CELL)
     }
 
     /// Unwraps a parsed cell, or warns and returns `None` if it was invalid.
@@ -536,8 +569,7 @@ impl<'a> Entry<'a> {
         problems: &mut Problems,
     ) -> Option<T> {
         parsed.unwrap_or_else(|cause| {
-            let finding = format!("{cause} The cell is treated as empty.");
-            problems.push_row(self.problem(code::UNREADABLE_CELL, finding, FIX_CELL), None);
+            problems.push_row(self.invalid_cell(&cause), None);
             None
         })
     }

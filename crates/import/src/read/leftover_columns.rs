@@ -84,6 +84,34 @@ impl Inventory {
         headers
     }
 
+    /// Asks about each optional column in which at least half of the values are invalid, as “P1” is
+    /// under “Priority”. Their warnings follow `mark`.
+    pub(super) fn ask_about_values(
+        &mut self,
+        table: &Table<'_>,
+        mapped: &MappedTable<'_>,
+        mark: usize,
+        options: &Options,
+    ) {
+        for (index, lines) in mapped.invalid_cells.take() {
+            let cells = mapped.entries().filter(|entry| !states::means_none(entry.cell(index)));
+            if 2 * lines.len() < cells.count() && !mapped.lenient_columns.contains(&index) {
+                continue;
+            }
+            let place = table.place(index);
+            let inquiry = Inquiry {
+                cause: place.see_column(),
+                name: place.name,
+                subject: Subject::Values,
+                code: code::UNREADABLE_CELL,
+                correction: "If the plan needs these values, correct the cells.",
+            };
+            if let Some(warning) = self.open_question(&inquiry, options) {
+                self.problems.attribute_to_question(mark, index, &warning);
+            }
+        }
+    }
+
     /// Names the rows whose count is empty. People leave it out for a single machine, so they pass.
     fn report_empty_counts(&mut self, table: &Table<'_>, rows: &ReadRows<'_>) {
         let Some(index) = rows.mapped.index_of(Column::Count) else { return };

@@ -2,6 +2,7 @@
 
 use crate::decode::sheet::{Row, Sheet};
 use crate::formats;
+use crate::headers::columns::HOST_NAMES;
 use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
 use crate::headers::meaning::Meaning;
 use crate::input::{Sources, normalize_layout};
@@ -122,7 +123,7 @@ impl Inventory {
         true
     }
 
-    /// Reads a table as VMs although its headers suggest hosts, if its first header has that reading.
+    /// Reads a table as VMs although its headers suggest hosts, if its name column has that reading.
     /// The only table needs none if the hosts come from elsewhere.
     pub(crate) fn choose_vms(
         &mut self,
@@ -142,12 +143,12 @@ impl Inventory {
             if !is_open || table.is_kind_stated || table.has_vendor_format() {
                 continue;
             }
-            let name = table.reading_name(false);
+            let name = name_for_kind(table);
             // Beside other tables, the name must not mean the one that has the hosts.
             let others = || tables.iter().filter(|other| !std::ptr::eq(*other, table));
             let has_host_table = || {
                 others().any(Table::certainly_lists_hosts)
-                    && others().all(|other| other.reading_name(false) != name)
+                    && others().all(|other| name_for_kind(other) != name)
             };
             let implied = (is_only && options.has_other_hosts).then_some(Meaning::Vms);
             match options.reading(&name).or(implied) {
@@ -177,9 +178,15 @@ impl Inventory {
             && !table.is_kind_stated
             && table.header.may_list_either()
         {
-            self.questions.offer(&table.reading_name(false), Subject::Kind);
+            self.questions.offer(&name_for_kind(table), Subject::Kind);
         }
     }
+}
+
+/// The header of a table's names, or else its first one.
+fn name_for_kind(table: &Table<'_>) -> String {
+    let index = table.header.find_phrase(HOST_NAMES).or_else(|| table.header.find_phrase("name"));
+    index.map_or_else(|| table.reading_name(false), |index| table.place(index).name)
 }
 
 /// The position of the only table with memory, if the input has no export and no physical servers.

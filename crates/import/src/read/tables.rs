@@ -35,7 +35,7 @@ use crate::options::Options;
 use crate::problems::PlanPart;
 use crate::progress::RowProgress;
 use crate::read::{choices, inference};
-use crate::readings;
+use crate::readings::{self, Subject};
 use crate::report::{into_warning, list_names, refusal, unknown_table_error};
 
 impl Inventory {
@@ -180,9 +180,13 @@ impl Inventory {
         let mut mapped =
             MappedTable::new(&table.header, kind, "", mapping, "", body, &mut self.problems);
         mapped.number = self.tables.len();
+        let is_lenient = |at: &usize| options.ignores(&table.place(*at).name, Subject::Values);
+        let columns = (0..table.header.raw().count()).filter(|_| options.has_readings());
+        mapped.lenient_columns = columns.filter(is_lenient).collect();
         let (first, position) = ((self.hosts.len(), self.vms.len()), mapped_tables.len());
         self.read_generic_rows(mapped, mapped_tables, steps);
         if let Some(mapped) = mapped_tables.get(position) {
+            self.ask_about_values(table, mapped, mark, options);
             let rows_mark = self.problems.mark();
             self.divide_totals(table, mapped, first, options);
             let are_single = row_evidence::shows_single_vms(mapped, &self.listed_hosts);
