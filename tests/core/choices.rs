@@ -17,22 +17,7 @@ use headroom_solver::packing::budget;
 use headroom_text::report::advice::ChoicesText;
 use test_support::clusters::seeds;
 use test_support::oracle::is_full;
-use test_support::ordinary::plan_lacking_memory;
-
-/// A cluster whose memory sum is short. Some have a larger host, or hosts that differ by a few MiB.
-fn short_plan(seed: u64) -> Plan {
-    let mut plan = plan_lacking_memory(seed);
-    if seed % 5 < 2 {
-        plan.hosts = single_hosts(&plan.hosts[0]).collect();
-        let first = &mut plan.hosts[0].memory;
-        *first = if seed.is_multiple_of(5) {
-            first.times(2)
-        } else {
-            first.minus(Memory::from_kib(65_536))
-        };
-    }
-    plan
-}
+use test_support::ordinary::plan_with_short_sum;
 
 fn sizes(plan: &Plan) -> Vec<Memory> {
     plan.hosts.iter().flat_map(single_hosts).map(|host| host.memory).collect()
@@ -59,7 +44,7 @@ fn each_choice_for_a_short_memory_sum_is_practical_and_keeps_its_promise() {
     let seeds = seeds(&[], if is_full() { 200 } else { 48 });
     for &seed in &seeds {
         let mut check = |holds: bool, fault| faults.extend((!holds).then_some((seed, fault)));
-        let plan = short_plan(seed);
+        let plan = plan_with_short_sum(seed);
         let analysis = analyze(&plan);
         let overview = analysis.overview().unwrap();
         assert!(overview.memory().shortfall().is_some(), "{seed}");

@@ -119,7 +119,8 @@ fn check_memory(plan: &Plan, screen: &str) {
         assert_eq!(shortfall, printed[0] - printed[1]);
         assert!((0.0..1.0).contains(&(shortfall - (needed - remaining))));
     } else {
-        assert_eq!(before(screen, "% full"), Some((100.0 * needed / remaining).ceil()));
+        let sum = if memory.contains("% full") { memory } else { screen };
+        assert_eq!(before(sum, "% full"), Some((100.0 * needed / remaining).ceil()));
     }
     for host in plan.hosts.iter().filter(|host| host.state == HostState::Maintenance) {
         assert!(memory.contains(&format!("{} is in maintenance", host.name)));
@@ -266,6 +267,7 @@ fn check_screen(plan: &Plan, passing: &Plan, screen: &str) -> Option<bool> {
         "With more than",
         "could not confirm",
         "for other fixes",
+        "You buy",
     ];
     let answer = screen.split("\nMigration").next().unwrap();
     assert!(

@@ -8,7 +8,7 @@ use headroom::format::document;
 use headroom::model::Plan;
 use test_support::clusters::{seeds, typical_plan};
 use test_support::oracle::is_full;
-use test_support::ordinary::{plan_lacking_memory, plan_with_large_vms};
+use test_support::ordinary::{plan_with_large_vms, plan_with_short_sum};
 
 use crate::support::{CliOutput, run_command};
 
@@ -183,7 +183,7 @@ fn follow_plan(name: &str, seed: u64, plan: &Plan) -> Vec<String> {
 #[test]
 fn the_suggestions_for_clusters_that_lack_memory_work() {
     for seed in seeds(&[], if is_full() { 200 } else { 12 }) {
-        follow_plan("short", seed, &plan_lacking_memory(seed));
+        follow_plan("short", seed, &plan_with_short_sum(seed));
     }
 }
 

@@ -55,7 +55,7 @@ fn free_space_limits_the_headroom_and_new_vms() {
         );
         assert!(!overview(&plan).contains(" enough "));
         assert!(add_vms(&plan, 3).is_possible() && !add_vms(&plan, 4).is_possible());
-        assert!(headroom(&add_vms(&plan, 2).plan).starts_with("1 more VM "));
+        assert!(headroom(&add_vms(&plan, 2).plan).starts_with("You can add 1 VM "));
         plan.storage.space = None;
         assert!(overview(&plan).contains(" enough "));
     }
@@ -95,7 +95,10 @@ fn one_local_image_delays_the_headroom_until_it_is_ejected() {
         let analysis = headroom::analyze(&plan);
         assert_eq!(headroom(analysis.second_plan().unwrap().plan()), settled);
         assert!(
-            settled.starts_with(&format!("{} more", analysis.headroom_when_settled().unwrap()))
+            settled.starts_with(&format!(
+                "You can add {} ",
+                analysis.headroom_when_settled().unwrap()
+            ))
         );
         assert_eq!(fixes(&plan)[0], format!("Eject the ISO image on {storage} from app2."));
     }

@@ -3,6 +3,7 @@
 use headroom::format::document;
 use headroom::model::Scheduler;
 use headroom::{HostGroup, Memory, Plan, PlatformId, VmGroup};
+use headroom_model::edit::names::single_hosts;
 
 use crate::oracle::Random;
 
@@ -161,6 +162,21 @@ pub fn plan_lacking_memory(seed: u64) -> Plan {
                 vm.current_hosts.push(host_name(host));
             }
         }
+    }
+    plan
+}
+
+/// A cluster whose memory sum is short. Some have a larger host, or hosts that differ by a few MiB.
+pub fn plan_with_short_sum(seed: u64) -> Plan {
+    let mut plan = plan_lacking_memory(seed);
+    if seed % 5 < 2 {
+        plan.hosts = single_hosts(&plan.hosts[0]).collect();
+        let first = &mut plan.hosts[0].memory;
+        *first = if seed.is_multiple_of(5) {
+            first.times(2)
+        } else {
+            first.minus(Memory::from_kib(65_536))
+        };
     }
     plan
 }
