@@ -49,8 +49,8 @@ test('three clusters are sized together and reported in eight steps', async (t) 
   await user.click(button(page, 'Add an option'));
   await user.select(page.locator('#sizing-platforms-2'), 'proxmox-ve');
   await page.getByText('For 33 VMs with 528 GiB and 66 vCPUs').waitFor();
-  // 528 GiB need two hosts of 512 GiB, and one more may fail.
-  assert.deepEqual(await hostsOfOptions(page), ['3 × 512 GiB, 32 cores', '3 × 512 GiB, 32 cores']);
+  // 528 GiB need five of today's hosts, and one more may fail.
+  assert.deepEqual(await hostsOfOptions(page), ['6 × 128 GiB, 32 cores', '6 × 128 GiB, 32 cores']);
   await assertUsable(page);
   await user.click(page.getByRole('link', { name: /^All clusters/ }).first());
   await user.click(button(page, 'Client report'));
@@ -69,7 +69,7 @@ test('three clusters are sized together and reported in eight steps', async (t) 
     /Option 2: 3 hosts for North, South and West/,
     /Not safe: .* The VMs need .* GiB short/,
     /Advice Add 32 GiB of memory to each host Purchase .* After this change: Tight/,
-    /Option 1 .* Option 2 Proxmox.* Hosts 3 × 512 GiB/,
+    /Option 1 .* Option 2 Proxmox.* Hosts 6 × 128 GiB/,
   ]) assert.match(text, part);
   assert.equal(text.split('storage performance are not sized').length, 2, 'an assumption appears once');
   assert.doesNotMatch(text, /Appendix|Calculating|Remove/);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { buildCli, headroom } from './cli.mjs';
-import { accessibilityProblems, hideNames, isFull, journey, launchBrowser, loadCore, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
+import { accessibilityProblems, hideNames, isFull, journey, launchBrowser, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
 import { inOneLine, pdfPages } from './paper.mjs';
 import { calculated, choose, columns, toggleDetails, toggleSettings } from './sizing.mjs';
 import { rvtools } from './workbook.mjs';
@@ -31,9 +31,12 @@ async function totals(page) {
   return Object.fromEntries(options.map(({ platform, Hosts }) => [platform, Number.parseInt(Hosts, 10)]));
 }
 
-/** The host counts of the core's own sizing. */
-function expected(core, options) {
-  return Object.fromEntries(core.size(plan, options).results.map(({ platform, hosts }) => [platform.name, hosts]));
+/** The results of the CLI's sizing for a plan file. The options are separated by spaces. */
+const sized = (text, options) => JSON.parse(headroom(['size', '-', '--json', ...options.split(' ')], text)).results;
+
+/** Its host counts for the plan, by platform. */
+function expected(options) {
+  return Object.fromEntries(sized(JSON.stringify(plan), options).map(({ platform, hosts }) => [platform.name, hosts]));
 }
 
 /** Copies the link of the plan without names. Returns its fragment. */
@@ -54,14 +57,14 @@ async function copyLink(page) {
 function assertAssessed(column, plan) {
   const text = headroom(['assess', '-'], plan).replace(/\s+/g, ' ');
   const [, status, failures, hosts] = /(Safe|Tight): Any (\d+) of (\d+) hosts/.exec(text);
-  const [, percent, remaining] = /(\d+)% full.*? ([\d,]+) GiB for VMs/.exec(text);
-  const [, more, size] = /(\d+) more VMs of (\d+ GiB)/.exec(text);
+  const { memory, headroom: more } = JSON.parse(headroom(['assess', '-', '--format', 'overview'], plan)).now;
   const [, migration] = /moves in about (.+?), and/.exec(text);
   const [{ memoryMib, cores }] = JSON.parse(plan).hosts;
   assert.equal(column.Hosts, `${hosts} × ${memoryMib / 1024} GiB, ${cores} cores`);
   assert.equal(column['Hosts that can fail'], `${status}: ${failures} of ${hosts}`);
-  assert.ok(column.Memory.startsWith(`${percent}% of ${remaining} GiB`), column.Memory);
-  assert.match(column.Headroom, new RegExp(`^${more}\\D+${size}`));
+  const [percent, remaining] = column.Memory.replaceAll(',', '').match(/\d+/g).map(Number);
+  assert.deepEqual([percent, remaining], [memory.fullPercent, Math.floor(memory.remainingMib / 1024)]);
+  assert.match(column.Headroom, new RegExp(`^(at least )?${more.vms}\\D+${more.memoryMib / 1024} GiB`));
   assert.equal(column['Slowest migration'], migration);
   const schedule = headroom(['assess', '-', '--schedule'], plan).replace(/\s+/g, ' ');
   assert.ok(schedule.includes(column['Patching all hosts']), `${column['Patching all hosts']}: ${schedule}`);
@@ -117,7 +120,8 @@ test('four large hosts stand beside six small ones after two clicks, and stay wi
 });
 
 test('1 TiB hosts are counted for Azure Local and Proxmox VE in five steps, and a link gives the same counts', async (t) => {
-  const [served, core] = [await servePage(t), await loadCore()];
+  buildCli();
+  const served = await servePage(t);
   const { page, problems } = await openPage(await launchBrowser(t), served, { hash: '' });
   const file = { name: 'plan.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(plan)) };
   await page.locator('input[type=file]').first().setInputFiles(file);
@@ -133,9 +137,9 @@ test('1 TiB hosts are counted for Azure Local and Proxmox VE in five steps, and 
   await user.select(field(option(page, 2), 'Platform'), 'proxmox-ve');
   assert.equal(user.steps, 5);
 
-  const options = { hosts: [{ memoryMib: 1024 * 1024, cores: 48 }], platforms: ['azure-local', 'proxmox-ve'] };
+  const options = '--host 1TiB,48 --platform azure-local --platform proxmox-ve';
   const counts = await totals(page);
-  assert.deepEqual(counts, expected(core, options));
+  assert.deepEqual(counts, expected(options));
   // 2,880 GiB need four hosts at 90%, and one more may fail.
   assert.equal(counts['Proxmox VE'], 5);
   assert.equal(await page.locator('#sizing-count-2').getAttribute('placeholder'), 'Auto: 5');
@@ -146,7 +150,7 @@ test('1 TiB hosts are counted for Azure Local and Proxmox VE in five steps, and 
   await field(page, 'Yearly growth').fill('20');
   await choose(page, 'failures', '2');
   const grown = await totals(page);
-  assert.deepEqual(grown, expected(core, { ...options, tolerate: 2, growthPercent: 20, years: 3 }));
+  assert.deepEqual(grown, expected(`${options} --tolerate 2 --growth 20 --years 3`));
   const { hosts, vms } = JSON.parse(before);
   assert.deepEqual(JSON.parse(await stored(page)).hosts, hosts);
   assert.deepEqual(JSON.parse(await stored(page)).vms, vms);
@@ -301,10 +305,9 @@ test('all saved options of a fleet open, each with its own clusters, growth and 
   const buffer = Buffer.from(JSON.stringify({ format: 'headroom-fleet', version: 1, plans, report }));
   await page.locator('.menu input[type=file]').setInputFiles({ name: 'fleet.json', mimeType: 'application/json', buffer });
   await button(page, 'Size a replacement').click();
-  const core = await loadCore();
-  const sized = (at) => core.size(JSON.parse(plans[at % 2]), { hosts: [{ memoryMib: 512 * 1024, cores: 48 }], tolerate: (at % 3) + 1, growthPercent: at * 5 + 5, years: 1 });
+  buildCli();
   const counts = async () => (await columns(page)).map(({ Hosts }) => Number.parseInt(Hosts, 10));
-  const expected = report.map((_, at) => sized(at).results[0].hosts);
+  const expected = report.map((_, at) => sized(plans[at % 2], `--host 512GiB,48 --tolerate ${(at % 3) + 1} --growth ${at * 5 + 5} --years 1`)[0].hosts);
   assert.deepEqual(await counts(), expected);
   assert.equal(await button(page, 'Add an option').isDisabled(), true);
 

@@ -49,7 +49,7 @@ test('at 1440 × 900, the inputs and the results of Today and three options need
 
   const [today, ...options] = await enterThreeOptions(page);
   assert.equal(await heading(page), "In 3 years, today's cluster lacks 5.42 TB of disk space");
-  assert.match(today.Reason, /5\.42 TB short/);
+  assert.match(today.Reason, /5\.42 TB too small/);
   for (const option of options) {
     assert.match(option.Reason, /^If you add 5\.62 TB to the SAN/);
     assert.match(option.Headroom, /^1 VM of 8 GiB.*Or \d+ VMs with [\d.]+ TB added/);

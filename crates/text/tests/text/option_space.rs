@@ -143,12 +143,23 @@ fn a_san_that_growth_fills_is_the_reason_for_today_and_a_condition_of_each_optio
         today_heading(fit, analyze(fit.plan()).overview().unwrap()),
         "In 1 year, today's cluster lacks 5 TB of disk space"
     );
-    assert!(figures(&today).reason.contains("5 TB short"));
+    assert!(figures(&today).reason.contains("5 TB too small"));
     let option = columns(&plans, Some((4, 768)), &request);
     assert_eq!(result(option.first().unwrap()), (SummaryStatus::Safe, Some(1)));
     let option = figures(&option);
     assert!(option.reason.starts_with("If you add 5.26 TB"), "{}", option.reason);
     assert!(option.headroom_note.is_some_and(|note| note.contains("TB added")));
+}
+
+#[test]
+fn an_entered_capacity_counts_like_a_measured_one() {
+    let mut plan = cluster(80, 250, StorageKind::External, 0);
+    (plan.storage.space, plan.storage.usable) = (None, Some(DiskSpace::from_gigabytes(18_000)));
+    let plans = [plan];
+    assert!(figures(&columns(&plans, None, &Request::default())).reason.contains("2 TB too small"));
+    let option = columns(&plans, Some((4, 768)), &Request::default());
+    assert_eq!(result(option.first().unwrap()), (SummaryStatus::Safe, Some(1)));
+    assert!(figures(&option).reason.starts_with("If you add 2.26 TB"));
 }
 
 #[test]

@@ -5,12 +5,24 @@ use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::sizing::{Fit, SpacePurchase};
 use headroom_model::base::words::counted;
 use headroom_model::model::{Plan, StorageKind};
+use headroom_model::units::DiskSpace;
 
 use crate::report::brief::at_least;
 use crate::report::headroom::verified_headroom;
 
 /// The number of drives that the storage model assumes for each host.
 const ASSUMED_DRIVES: u32 = 4;
+
+/// The amount by which the disks exceed their measured space, or the capacity of their pools.
+pub(super) fn shortfall(overview: Overview) -> Option<DiskSpace> {
+    let answers = overview.answers();
+    let pools = answers.ground.data.iter().flat_map(|storage| &storage.pools);
+    // A pool without a host for each copy has no capacity to compare with.
+    let pools = pools.filter(|pool| pool.usable(0).is_some_and(|space| space.bytes() > 0));
+    let excess = pools.filter_map(|pool| Some(pool.storage.used.minus(pool.max_capacity()?)));
+    let excess = excess.reduce(DiskSpace::plus).filter(|space| space.bytes() > 0);
+    answers.cluster.disk_shortfall().max(excess)
+}
 
 /// What to buy, as a sentence.
 pub(super) fn instruction(purchase: SpacePurchase, plan: &Plan) -> String {

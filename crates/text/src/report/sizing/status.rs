@@ -41,21 +41,27 @@ fn recovery(overview: Overview) -> String {
     result.to_owned() + &Headline::new(overview).ending
 }
 
-/// The missing memory and disk space, or else the headline.
+/// The missing memory or else the headline, and the missing disk space.
 fn causes(overview: Overview) -> Vec<Option<String>> {
-    let cluster = &overview.answers().cluster;
-    let Some(memory) = missing_memory(overview) else {
-        return vec![Some(Headline::new(overview).text())];
-    };
-    let memory = match overview.target() {
-        0 => format!("The hosts are {memory} short of memory."),
-        target => {
+    let (cluster, summary) = (&overview.answers().cluster, overview.answers().uncounted_summary());
+    let missing = space::shortfall(overview)
+        .filter(|_| summary.state(CheckKind::Storage) == CheckState::Fail);
+    let disks =
+        missing.map(|space| format!("The storage is {space} too small for the VMs' disks."));
+    let storage = summary.leading_concern().filter(|check| check.kind == CheckKind::Storage);
+    let first = match (missing_memory(overview), overview.target()) {
+        (Some(memory), 0) => Some(format!("The hosts are {memory} short of memory.")),
+        (Some(memory), target) => {
             let failure = failures_clause(cluster, target);
-            format!("If {failure}, the remaining hosts are {memory} short of memory.")
+            Some(format!("If {failure}, the remaining hosts are {memory} short of memory."))
         }
+        (None, _) if storage.is_some() && disks.is_some() => None,
+        (None, _) => Some(match storage.filter(|check| check.state == CheckState::Fail) {
+            Some(check) => check.reason(),
+            None => Headline::new(overview).text(),
+        }),
     };
-    let disks = cluster.disk_shortfall().map(|space| format!("The datastores are {space} short."));
-    vec![Some(memory), disks]
+    vec![first, disks]
 }
 
 fn missing_memory(overview: Overview) -> Option<String> {
@@ -95,7 +101,7 @@ fn sufficiency(overview: Overview) -> String {
 /// What a cluster lacks, or else what would happen to it.
 fn deficiency(overview: Overview) -> String {
     let (cluster, summary) = (&overview.answers().cluster, overview.answers().uncounted_summary());
-    let disks = match cluster.disk_shortfall() {
+    let disks = match space::shortfall(overview) {
         Some(space) => Some(format!("{space} of disk space")),
         None => overview.lacks_disk_space().then(|| "disk space".to_owned()),
     };

@@ -16,6 +16,7 @@ use crate::report::advice::fix_summary::purchase_grounds;
 use crate::report::advice::{FixText, describe_purchase};
 use crate::report::brief::{Brief, hosts_by_size};
 use crate::report::quorum::PURCHASE_NEEDS_WITNESS;
+use crate::report::sizing::space;
 
 /// The free steps, and the smallest purchase after them.
 pub(super) fn purchase(fit: &Fit, overview: Overview) -> Option<String> {
@@ -36,7 +37,7 @@ pub(super) fn purchase(fit: &Fit, overview: Overview) -> Option<String> {
     if overview.lacks_disk_space() && overview.second_plan().is_none() {
         sentences.push(match fit.raw_per_host() {
             Some(raw) => format!("Give each of these hosts {raw} of raw space."),
-            None => match overview.answers().cluster.disk_shortfall() {
+            None => match space::shortfall(overview) {
                 Some(missing) => format!("Add at least {missing} of usable disk space."),
                 None => "Add disk space.".to_owned(),
             },
