@@ -99,7 +99,7 @@ fn a_drain_that_fits_by_consumed_memory_says_so() {
         let command = "what-if - --platform vsphere --drain h1";
         let text = ask(command, &inventory);
         assert!(text.starts_with("No,"), "{text}");
-        assert_eq!(text.contains("--memory consumed"), fits, "{text}");
+        assert_eq!(text.contains("By consumed memory, all VMs fit"), fits, "{text}");
         let by_consumed = ask(&format!("{command} --memory consumed"), &inventory);
         assert_eq!(by_consumed.starts_with("Yes"), fits, "{by_consumed}");
     }
