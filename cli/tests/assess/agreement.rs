@@ -147,7 +147,7 @@ fn a_sizing_names_the_need_that_sets_its_count() {
         typed("--hosts 4,256GiB,32 --vms 18,16GiB,2 --vms 1,128GiB,8 --platform hyper-v-2025");
     let text = ask("size --host 256GiB,32", &plan);
     assert_contains(&text, "4 3 Largest VM Safe");
-    assert_contains(&text, "is met with 3 hosts and a planned placement");
+    assert_contains(&text, "need only 3 hosts and a planned placement");
 }
 
 #[test]

@@ -46,7 +46,7 @@ fn vms_that_do_not_fit_are_a_result_with_a_purchase() {
     assert_eq!(output.status, 0, "{}", output.stderr);
     assert_has(
         &output.stdout,
-        &["A on its 3 hosts", "Not safe:", "64 GiB short", "Add 32 GiB", "buy 1 host", "Borrow"],
+        &["A on its 3 hosts", "Not safe:", "64 GiB short", "Add 64 GiB", "buy 1 host", "Borrow"],
     );
     let fragment = output.stdout.lines().find(|line| line.starts_with('#')).unwrap();
     assert_eq!(link::decode(fragment), document::decode(&std::fs::read_to_string(&path).unwrap()));
@@ -229,7 +229,7 @@ const MERGE: &str = "--cluster Old --onto New --require 1";
 fn only_disks_that_the_target_cannot_reach_need_space() {
     for (mounts, own_percent, status, phrase) in [
         // The free space stays, but is too small for another VM.
-        (ALL_OF_NEW, 0, 0, "537 GB is free"),
+        (ALL_OF_NEW, 0, 0, "537 GB free"),
         // 400 GiB must move, and 500 are free.
         (ALL_OF_NEW, 10, 0, "need no new space"),
         // 1,000 GiB must move.

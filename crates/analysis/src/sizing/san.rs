@@ -11,7 +11,7 @@ use headroom_model::settings::pool::EffectivePool;
 use headroom_model::units::{DiskSpace, Percent};
 
 use super::sources::stores_on_hosts;
-use super::storage::{in_whole_mib, space_with_more_vms};
+use super::storage::space_with_more_vms;
 
 /// The known size of the external storage of some clusters.
 #[derive(Debug, Clone, Copy)]
@@ -71,7 +71,7 @@ pub(super) fn enlarge(plan: &mut Plan, added: DiskSpace) {
 /// The space that is missing for the disks and for some more average VMs.
 pub(super) fn missing_space(plan: &Plan, more_vms: u32) -> DiskSpace {
     let measured = DiskBudget::new(plan).map(|budget| {
-        let new_disks = in_whole_mib(budget.per_vm()).times(more_vms.into());
+        let new_disks = budget.per_vm().times(more_vms.into());
         new_disks.plus(budget.shortfall().unwrap_or_default()).minus(budget.free())
     });
     let entered = needed_usable(plan, more_vms).zip(plan.storage.usable);

@@ -131,12 +131,7 @@ pub(super) fn space_with_more_vms(plan: &Plan, more_vms: u32) -> Option<DiskSpac
     let total = counted_space(plan, &plan.vms)?;
     let with_disks = plan.vms.iter().filter(|vm| vm.disk.or(vm.disk_used).is_some());
     let vms: u64 = with_disks.map(|vm| u64::from(vm.count)).sum();
-    Some(total.plus(in_whole_mib(total.mul_div(1, vms.max(1))).times(more_vms.into())))
-}
-
-/// The next size that a disk in a plan file can have.
-pub(super) fn in_whole_mib(space: DiskSpace) -> DiskSpace {
-    DiskSpace::from_bytes(space.bytes().div_ceil(1 << 20).saturating_mul(1 << 20))
+    Some(total.mul_div(vms + u64::from(more_vms), vms.max(1)))
 }
 
 /// Rounds up to whole gigabytes and three digits, so that the printed amount is enough.

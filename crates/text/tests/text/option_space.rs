@@ -147,7 +147,7 @@ fn a_san_that_growth_fills_is_the_reason_for_today_and_a_condition_of_each_optio
     let option = columns(&plans, Some((4, 768)), &request);
     assert_eq!(result(option.first().unwrap()), (SummaryStatus::Safe, Some(1)));
     let option = figures(&option);
-    assert!(option.reason.starts_with("If you add 5.26 TB"), "{}", option.reason);
+    assert!(option.reason.starts_with("If you add 5.25 TB"), "{}", option.reason);
     assert!(option.headroom_note.is_some_and(|note| note.contains("TB added")));
 }
 
@@ -159,7 +159,7 @@ fn an_entered_capacity_counts_like_a_measured_one() {
     assert!(figures(&columns(&plans, None, &Request::default())).reason.contains("2 TB too small"));
     let option = columns(&plans, Some((4, 768)), &Request::default());
     assert_eq!(result(option.first().unwrap()), (SummaryStatus::Safe, Some(1)));
-    assert!(figures(&option).reason.starts_with("If you add 2.26 TB"));
+    assert!(figures(&option).reason.starts_with("If you add 2.25 TB"));
 }
 
 #[test]

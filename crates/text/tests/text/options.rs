@@ -122,7 +122,9 @@ fn equal_hosts_give_equal_cells() {
         let model = model(256 * (1 + random.below(2)), 32);
         let (found, counted) = column(&plan, ColumnHosts::Counted(model), &request);
         assert_eq!(counted, typed(&plan, found.host_count(), model, &request), "seed {seed}");
-        assert!(counted.status.recovers(), "seed {seed}: {counted:?}");
+        // More hosts do not enlarge KubeVirt's control plane.
+        let lacks_votes = found.is_kubevirt() && counted.reason.contains("control-plane nodes");
+        assert!(counted.status.recovers() || lacks_votes, "seed {seed}: {counted:?}");
     }
     assert!(with_equal_terms >= if is_full() { 60 } else { 5 }, "{with_equal_terms}");
 }
@@ -187,7 +189,7 @@ fn hosts_for_several_clusters_keep_the_whole_workload_and_get_no_default_margin(
 fn a_default_margin_is_named_below_its_count_and_where_it_lowers_a_saved_headroom() {
     let (plans, mut request) = ([cluster(Proxmox, (4, 512), [150, 0])], Request::default());
     for (host, reason, limit) in [
-        (model(308, 64), "to keep memory at most 90% full", "memory target of 90%"),
+        (model(308, 64), "to keep memory at most 90% full", "target of 90%"),
         (model(1024, 20), "to stay within 4 vCPUs per core", "vCPU-to-core target of 4:1"),
     ] {
         request.hosts = vec![host];

@@ -85,7 +85,7 @@ fn needs_clause(needs: &Needs) -> String {
     }));
     let has_others = needs.other_steps
         || named.len() < needs.fixes.iter().filter(|fix| !fix.is_condition()).count();
-    let others = has_others.then(|| "the free fix that the cluster then gets".to_owned());
+    let others = has_others.then(|| "further changes that cost nothing".to_owned());
     let moves = needs.moves.then(|| "a planned placement".to_owned());
     let all = list(moves.into_iter().chain(named).chain(others), usize::MAX);
     if all.is_empty() { all } else { format!(", which needs {all}") }
