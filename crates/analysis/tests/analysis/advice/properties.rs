@@ -3,7 +3,6 @@
 use headroom::advice::growth::{grown, growth};
 use headroom::advice::{change, frontier, hosts_to_buy};
 use headroom::assess::Basis;
-use headroom::model::{HostGroup, HostState};
 use headroom::report::advice::{advice, topics};
 use headroom::units::Percent;
 use headroom::validate;
@@ -34,10 +33,9 @@ proptest! {
     #[test]
     fn every_valid_plan_gets_advice_on_every_topic(plan in extreme_plans()) {
         let answers = headroom::assess::assess(&plan, EFFORT).answers.unwrap();
-        let takes_vms = |host: &HostGroup| host.count > 0 && host.state == HostState::InService && !host.failover_only;
         for (topic, _) in topics(&plan) {
             let applies = match topic {
-                "balance" => answers.basis == Basis::Given && plan.hosts.iter().any(takes_vms),
+                "balance" => answers.basis == Basis::Given,
                 "start" => answers.basis != Basis::Planned,
                 _ => true,
             };
