@@ -119,11 +119,12 @@ fn a_purchase_includes_the_setting_that_it_needs_or_that_doubles_its_headroom() 
         [
             ("Add 64 GiB to each host and set the HA scheduler to static", "192 GiB", Some(1)),
             ("Buy 1 host of 256 GiB and set the HA scheduler to static", "1 host", Some(8)),
+            ("Add 128 GiB of memory to each host", "384 GiB", Some(0)),
         ]
     );
     assert_eq!(
         found.rows[0].drawback.as_deref(),
-        Some("Some VMs must stop while you upgrade the first host.")
+        Some("Each host then has 320 GiB. Some VMs must stop while you upgrade the first host.")
     );
 }
 
@@ -207,6 +208,22 @@ fn a_cluster_that_lacks_cpu_buys_its_usual_model() {
         analysis.overview().unwrap().smallest_purchase().unwrap().host_purchase(),
         Some(bought)
     );
+}
+
+#[test]
+fn a_host_for_the_vcpus_of_one_vm_names_the_count_that_needs_none() {
+    let mut plan = typed(PlatformId::Vsphere8, (2, 512), &[(20, 8), (1, 64)]);
+    plan.hosts.push(HostGroup::new("wide", Memory::from_gib(512), 48));
+    plan.vms[1].vcpus = 80;
+    let cause = "The purchase is needed because of the vCPUs of app. If you reduce them to 64, you need to buy nothing.";
+    assert_eq!(text(&plan).notes, [cause]);
+}
+
+#[test]
+fn vms_stop_until_the_upgraded_hosts_make_up_for_one() {
+    // Five hosts are 136 GiB short, and each gets 64 GiB.
+    let found = text(&typed(PlatformId::Proxmox, (5, 256), &[(144, 8)]));
+    assert!(found.rows[0].drawback.as_ref().unwrap().ends_with("the first 3 hosts."), "{found:?}");
 }
 
 #[test]

@@ -72,7 +72,7 @@ struct OntoPurchase {
     needs_settings: bool,
     /// Whether it is undecided if fewer hosts are enough.
     hosts_are_upper_bound: bool,
-    /// The least upgrade with the free changes that it needs, followed by larger upgrades that need fewer.
+    /// The smallest upgrade found with the free changes that it needs, followed by upgrades that leave more room or need fewer.
     upgrades: Vec<OntoUpgrade>,
     /// Any of `memory`, `cpu`, `no-spare`, `quorum`, `storage`, `rule`, `vm` and `fragmentation`.
     forced_by: Vec<&'static str>,

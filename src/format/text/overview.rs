@@ -67,7 +67,7 @@ pub(super) fn add(outline: &mut Outline, overview: Overview) {
     let footer = format!("{}{platform} See --details.", brief.assumptions.text());
     outline.paragraphs(0, [footer.trim_start()]);
     if !overview.choices().is_empty() {
-        outline.paragraphs(0, ["Add --advice for the steps of each fix."]);
+        outline.paragraphs(0, ["Add --advice for the steps of each fix, and for any other fixes."]);
     }
 }
 

@@ -20,8 +20,8 @@ pub struct Overview {
     pub failure: Shared<WorstFailure>,
     /// The next step without a reference to the advice.
     pub step_above_advice: Option<(String, String)>,
-    /// The most choices that the verdict is likely to offer, which a later request finds. Zero if it has none.
-    pub expected_choices: u8,
+    /// Whether the verdict offers choices, which a later request finds.
+    pub has_choices: bool,
     /// Whether the shown placement is the only condition.
     pub is_placed: bool,
     /// The status in a few words, with the count of failures.
@@ -70,11 +70,7 @@ impl Overview {
         let second_plan = SecondPlan::new(overview);
         Some(Overview {
             brief: brief.beside_choices(overview),
-            expected_choices: match overview.has_choices() {
-                false => 0,
-                true if second.is_none() && overview.memory().shortfall().is_some() => 2,
-                true => 3,
-            },
+            has_choices: overview.has_choices(),
             failure: Shared::new(WorstFailure::for_verdict(shown, None)),
             headroom_figure: headroom_figure(passing, second_plan.as_ref()),
             step_above_advice: brief::next_step(overview, None).filter(|_| !overview.has_choices()),

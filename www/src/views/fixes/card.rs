@@ -38,8 +38,7 @@ pub fn fixes(page: Page<'_>, answers: &ReportAnswers) -> Html {
     let stated =
         free_fix.and_then(|_| Some(answers.overview.as_ref()?.brief.fix.as_ref()?.title.clone()));
 
-    let has_choices =
-        answers.overview.as_ref().is_some_and(|overview| overview.expected_choices > 0);
+    let has_choices = answers.overview.as_ref().is_some_and(|overview| overview.has_choices);
     let is_answered = has_choices || answers.second_plan().is_some();
     html! {
         <FixCard {stated} {has_choices} {is_answered} plan={ShownPlan(plan.clone())} status={summary.status} {links} recovery={recovery_note(page)} dispatch={page.dispatch.clone()}>

@@ -14,13 +14,11 @@ use crate::state::{Action, ProposedChange};
 
 /// The box on the verdict. A report has the choices in its advice instead.
 pub fn choices(shown: Shown<'_>, overview: &Overview) -> Html {
-    let Some(page) = shown.page.filter(|_| overview.expected_choices > 0 && !shown.is_example())
-    else {
+    let Some(page) = shown.page.filter(|_| overview.has_choices && !shown.is_example()) else {
         return Html::default();
     };
-    let has_three = (overview.expected_choices > 2).then_some("has-three");
     html! {
-        <div class={classes!("choice-box", has_three)} role="group" aria-label="How to fix it" tabindex="0">
+        <div class="choice-box" role="group" aria-label="How to fix it" tabindex="0">
             if shown.age.is_none() {
                 <Choices plan={ShownPlan(page.model.assessed_plan().clone())} dispatch={page.dispatch.clone()} />
             } else {

@@ -42,7 +42,7 @@ pub fn next_step(shown: Shown<'_>, overview: &Overview) -> Html {
 pub fn button(page: Page<'_>, overview: &Overview, is_current: bool) -> Html {
     let fix = overview.second_plan.as_ref().and_then(|second| second.proposal.as_ref());
     let (label, onclick) = match fix {
-        _ if overview.expected_choices > 0 => return Html::default(),
+        _ if overview.has_choices => return Html::default(),
         Some(proposal) => {
             let change = ProposedChange {
                 before: page.model.assessed_plan().clone(),

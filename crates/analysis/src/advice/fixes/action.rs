@@ -46,6 +46,7 @@ pub struct Action {
     pub(super) parts: Vec<Part>,
     pub(super) grounds: Grounds,
     pub(super) is_upper_bound: bool,
+    pub(super) has_optional_setting: bool,
     /// The plan that a listed action starts from.
     pub(super) origin: Option<Arc<Plan>>,
     sacrifice: Option<Sacrifice>,
@@ -69,6 +70,7 @@ impl Action {
             beyond_target: None,
             grounds: Grounds::default(),
             is_upper_bound: false,
+            has_optional_setting: false,
             origin: None,
             sacrifice: None,
             headroom: OnceLock::new(),
@@ -134,6 +136,12 @@ impl Action {
         self.is_upper_bound
     }
 
+    /// Whether its last setting only raises the headroom of a purchase that passes without it.
+    #[doc(hidden)]
+    pub fn has_optional_setting(&self) -> bool {
+        self.has_optional_setting
+    }
+
     /// Whether the action takes effect only after the inventory is imported again.
     #[doc(hidden)]
     pub fn needs_import(&self) -> bool {
@@ -194,6 +202,7 @@ impl Action {
         Action {
             sacrifice: self.sacrifice.max(next.sacrifice),
             is_upper_bound: self.is_upper_bound,
+            has_optional_setting: self.has_optional_setting,
             headroom: next.headroom,
             ..Action::from_result(parts, next.plan, next.then)
         }

@@ -1,12 +1,16 @@
 //! Finds what forces a purchase. For a rule or a VM, it repeats the search without that.
 
+use std::cmp::Reverse;
+
 use headroom_assess::assess::checks::CheckState;
 use headroom_assess::assess::checks::cpu::{allowed_load, lacks_cores, load_and_capacity};
 use headroom_assess::assess::checks::words::vm_names;
+use headroom_model::base::sorting::sort_by_key;
 use headroom_model::edit::names::vm_labels;
 use headroom_model::model::{CheckKind, Plan};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
+use headroom_solver::cluster::VmIndex;
 use headroom_solver::packing::budget;
 use headroom_solver::validate;
 
@@ -54,10 +58,13 @@ pub(super) fn grounds(baseline: Baseline, action: &Action) -> Grounds {
         || answers.oversized_vm().is_some()
         || memory.is_some_and(is_far_above_sum);
     let vms = is_unexplained.then(|| without_vms(baseline)).flatten();
-    let confirmed = without_rules(baseline).into_iter().chain(vms).find_map(|(cause, relaxed)| {
-        let search = || smaller_purchase(&relaxed, memory, hosts, effort);
-        Some((cause, budget::separate(budget::limit(effort), search).0?))
-    });
+    let confirmed =
+        without_rules(baseline).into_iter().chain(with_fewer_vcpus(baseline)).chain(vms).find_map(
+            |(cause, relaxed)| {
+                let search = || smaller_purchase(&relaxed, memory, hosts, effort);
+                Some((cause, budget::separate(budget::limit(effort), search).0?))
+            },
+        );
     let (cause, remainder) = confirmed.unzip();
     causes.extend(cause);
     if causes.is_empty() && !passes(plan, answers) {
@@ -77,7 +84,27 @@ fn without_rules(baseline: Baseline) -> Option<(Cause, Plan)> {
     Some((Cause::Rules(rules), relaxed))
 }
 
-/// The same for the largest VMs.
+/// The VMs whose vCPUs no remaining host can run, and the plan in which they have fewer.
+fn with_fewer_vcpus(baseline: Baseline) -> Option<(Cause, Plan)> {
+    let cluster = &baseline.answers.cluster;
+    let units = cluster.failure_units.iter();
+    let most =
+        units.filter_map(|unit| unit.hosts.iter().map(|host| cluster.host(*host).most_vcpus).max());
+    let mut limits = Vec::from_iter(most);
+    sort_by_key(&mut limits, |limit| Reverse(*limit));
+    let (limit, mut relaxed) = (*limits.get(cluster.failures as usize)?, baseline.plan.clone());
+    let mut wide = Vec::new();
+    for (index, vm) in (0..).map(VmIndex).zip(&cluster.vms) {
+        if vm.restarts && baseline.plan.vms[vm.group].vcpus > limit {
+            relaxed.vms[vm.group].vcpus = limit;
+            wide.push(index);
+        }
+    }
+    wide.first()?;
+    Some((Cause::Vcpus(vm_names(cluster, &wide), limit), relaxed))
+}
+
+/// The largest VMs, and the plan without them.
 fn without_vms(baseline: Baseline) -> Option<(Cause, Plan)> {
     let (plan, cluster) = (baseline.plan, &baseline.answers.cluster);
     let (vms, labels) = (largest_vms(cluster)?, vm_labels(plan));

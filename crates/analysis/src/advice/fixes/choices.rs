@@ -38,6 +38,8 @@ pub(crate) struct Hardware {
     leads: bool,
     /// The upgrade to recommend.
     pub(crate) upgrade: Option<Action>,
+    /// A larger one, after which the hosts have a usual size.
+    usual_upgrade: Option<Action>,
     /// A smaller one that only just passes.
     smaller_upgrade: Option<Action>,
     plain_upgrade: OnceLock<Option<Action>>,
@@ -104,6 +106,9 @@ impl Hardware {
             trial.finished(action)
         });
         let (mut upgrade, smaller_upgrade) = (upgrades.next(), upgrades.next());
+        let usual_upgrade =
+            upgrade.as_ref().and_then(|advised| search(&start).usual_upgrade(advised));
+        let usual_upgrade = usual_upgrade.map(|action| trial.finished(action));
         let hosts_are_upper_bound = hosts.as_ref().is_some_and(|(_, hosts)| hosts.is_upper_bound);
         let mut hosts =
             hosts.map(|(start, NewHosts { action, .. })| (start, trial.finished(action)));
@@ -129,6 +134,7 @@ impl Hardware {
             is_cause,
             leads,
             upgrade,
+            usual_upgrade,
             smaller_upgrade,
             hosts,
             hosts_are_upper_bound,
@@ -148,6 +154,7 @@ impl Hardware {
     pub(crate) fn choices(&self, plan: &Plan, effort: Effort) -> Vec<&Action> {
         let baseline = Baseline::new(plan, &self.current.answers, effort);
         let mut purchases = self.purchases();
+        purchases.extend(&self.usual_upgrade);
         purchases.retain(|action| self.is_cause && action.is_fix_for(baseline));
         purchases
     }
@@ -165,7 +172,8 @@ impl Hardware {
             is_needed.then(|| budget::separate(budget::limit(effort), find).0)?
         };
         let is_new = |plain: &&Action| {
-            let mut known = self.upgrade.iter().chain(&self.smaller_upgrade);
+            let mut known =
+                self.upgrade.iter().chain(&self.usual_upgrade).chain(&self.smaller_upgrade);
             !known.any(|other| plain.resembles(other))
         };
         let plain = self.plain_upgrade.get_or_init(find_plain).iter().filter(is_new);

@@ -37,6 +37,8 @@ pub enum Cause {
     Rules(Vec<VmRule>),
     /// The largest VMs, as a phrase and with their number.
     Vms(String, usize),
+    /// The VMs, as a phrase, that have more vCPUs than the logical processors of the remaining hosts.
+    Vcpus(String, u32),
     /// The sum suffices, but the VMs do not divide among the hosts.
     Fragmentation,
 }
@@ -51,7 +53,7 @@ impl Cause {
             Cause::Quorum => "quorum",
             Cause::Storage => "storage",
             Cause::Rules(_) => "rule",
-            Cause::Vms(..) => "vm",
+            Cause::Vms(..) | Cause::Vcpus(..) => "vm",
             Cause::Fragmentation => "fragmentation",
         }
     }

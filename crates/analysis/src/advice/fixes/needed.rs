@@ -25,6 +25,7 @@ use super::tied_vms::{expects_restart, left_down};
 pub(crate) fn only_needed(baseline: Baseline, mut action: Action) -> Action {
     while let Some(mut shorter) = without_one(baseline, &action) {
         shorter.is_upper_bound = action.is_upper_bound;
+        shorter.has_optional_setting = action.has_optional_setting;
         action = shorter;
     }
     action

@@ -99,6 +99,20 @@ impl PurchaseSearch<'_> {
         self.separately(|| self.first_with_room(&candidates, Allowed::Placement))
     }
 
+    /// The same hosts as those of `advised`, brought to the next usual size.
+    pub(super) fn usual_upgrade(self, advised: &Action) -> Option<Action> {
+        let baseline = self.start.baseline(self.trial.baseline.effort);
+        let upgrade = advised.fixes.iter().find_map(|fix| Upgrade::from_fix(baseline, fix))?;
+        let (_, part) =
+            self.trial.unapplied.check(upgrade.to_usual_size(baseline)?.part(baseline))?;
+        let allowed =
+            if advised.needs_placement() { Allowed::Placement } else { Allowed::Settings };
+        let find = || {
+            Some(self.trial.with_gainful_setting(self.trial.passing(self.start, part, allowed)?))
+        };
+        self.separately(find).filter(|usual| usual.headroom() > advised.headroom())
+    }
+
     /// The smallest upgrade that needs no setting and no placement.
     pub(super) fn plain_upgrade(self) -> Option<Action> {
         let baseline = self.start.baseline(self.trial.baseline.effort);

@@ -100,7 +100,11 @@ impl Trial<'_> {
         let Some(headroom) = action.headroom() else { return action };
         let needed = if headroom == 0 { 1 } else { much_larger(headroom) };
         match more_vms::setting_for(action.baseline(self.baseline.effort), needed) {
-            Some(setting) => action.followed_by(setting),
+            Some(setting) => {
+                let mut extended = action.followed_by(setting);
+                extended.has_optional_setting = true;
+                extended
+            }
             None => action,
         }
     }

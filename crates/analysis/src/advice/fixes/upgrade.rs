@@ -65,6 +65,23 @@ impl Upgrade {
         Ok((plan, Part::from_fix(self.fix(baseline.answers), changes)))
     }
 
+    /// The upgrade of an action for the baseline.
+    pub(super) fn from_fix(baseline: Baseline, fix: &Fix) -> Option<Upgrade> {
+        let ((added, names), cluster) = (fix.added_memory()?, &baseline.answers.cluster);
+        let is_named =
+            |host: &HostIndex| names.is_none_or(|names| names.contains(&cluster.host_name(*host)));
+        Some(Upgrade { added, hosts: cluster.hosts_in_service().filter(is_named).collect() })
+    }
+
+    /// The next larger upgrade that brings its hosts to a usual size, unless this one does.
+    pub(super) fn to_usual_size(self, baseline: Baseline) -> Option<Upgrade> {
+        let (size, added) = (median_size(baseline, &self.hosts), self.added);
+        let mut upgrades = self.and_larger(baseline).into_iter();
+        upgrades
+            .find(|upgrade| is_usual_size(size.plus(upgrade.added)))
+            .filter(|usual| usual.added > added)
+    }
+
     /// This upgrade, followed by the larger amounts for its hosts.
     pub(super) fn and_larger(self, baseline: Baseline) -> Vec<Upgrade> {
         let larger = amounts(baseline, &self.hosts).into_iter().filter(|added| *added > self.added);
@@ -166,11 +183,21 @@ fn installed(baseline: Baseline, host: HostIndex) -> Memory {
     baseline.plan.hosts[baseline.answers.cluster.host(host).group].memory
 }
 
-/// The amounts that suit the median of these hosts.
-fn amounts(baseline: Baseline, hosts: &[HostIndex]) -> Vec<Memory> {
+fn median_size(baseline: Baseline, hosts: &[HostIndex]) -> Memory {
     let mut sizes = Vec::from_iter(hosts.iter().map(|host| installed(baseline, *host)));
     sort_by_key(&mut sizes, |size| *size);
-    let installed = sizes.get(sizes.len() / 2).copied().unwrap_or(Memory::ZERO);
+    sizes.get(sizes.len() / 2).copied().unwrap_or(Memory::ZERO)
+}
+
+/// Whether servers are commonly sold with this memory: a power of two in GiB, or one and a half times that.
+fn is_usual_size(memory: Memory) -> bool {
+    let mut sizes = (0..24).flat_map(|power| [2 << power, 3 << power]).map(Memory::from_gib);
+    sizes.any(|usual| is_same_size(usual, memory))
+}
+
+/// The amounts that suit the median of these hosts.
+fn amounts(baseline: Baseline, hosts: &[HostIndex]) -> Vec<Memory> {
+    let installed = median_size(baseline, hosts);
     // Platforms report a few percent less memory than is installed.
     let most = installed.kib().saturating_add(installed.kib() / 24);
     let mut amounts = AMOUNTS_GIB.map(Memory::from_gib).to_vec();

@@ -10,6 +10,7 @@ use headroom_model::model::CheckKind;
 use headroom_solver::cluster::HostIndex;
 
 use super::condition;
+use super::hosts::nominal;
 
 /// A host is nearly empty up to this percentage of its memory, and nearly full above the other.
 const NEARLY_EMPTY: i64 = 10;
@@ -19,14 +20,44 @@ const NEARLY_FULL: i64 = 90;
 const MAX_NAMES: usize = 3;
 
 /// A second drawback is named if the line then has at most this many characters.
-const MAX_LENGTH: usize = 100;
+const MAX_LENGTH: usize = 110;
 
 /// The readiness check that a cluster with an even number of votes has a witness.
 const TIE_CHECK: &str = "N3";
 
-/// The one or two worst drawbacks of an action that starts from `before`. `effect` is a side effect
-/// of its steps, which serves if it has no other.
+/// The one or two worst drawbacks of an action that starts from `before`, after the size of its
+/// upgraded hosts. `effect` is a side effect of its steps, which serves if it has no other.
 pub(super) fn line(action: &Action, before: &Answers, effect: Option<String>) -> Option<String> {
+    let sentences =
+        Vec::from_iter(new_size(action).into_iter().chain(worst(action, before).or(effect)));
+    (!sentences.is_empty()).then(|| sentences.join(" "))
+}
+
+/// The memory that upgraded hosts then have, if they are equal.
+fn new_size(action: &Action) -> Option<String> {
+    let (_, names) = action.fixes.iter().find_map(Fix::added_memory)?;
+    let cluster = &action.then.answers.cluster;
+    let is_upgraded =
+        |host: &HostIndex| names.is_none_or(|names| names.contains(&cluster.host_name(*host)));
+    let hosts = Vec::from_iter(cluster.hosts_in_service().filter(is_upgraded));
+    let mut sizes =
+        hosts.iter().map(|host| nominal(action.plan.hosts[cluster.host(*host).group].memory));
+    let size = sizes.next().filter(|size| sizes.all(|other| other == *size))?;
+    let labels = list(hosts.iter().map(|host| cluster.host_label(*host)), MAX_NAMES);
+    Some(match names {
+        None => format!("Each host then has {size}."),
+        Some([_]) => format!("{labels} then has {size}."),
+        Some(_) => format!("{labels} then have {size} each."),
+    })
+}
+
+fn worst(action: &Action, before: &Answers) -> Option<String> {
+    let copies = action.steps.iter().any(|step| matches!(step, Step::Protect(_)));
+    let license = if action.has_optional_setting() {
+        "DRS needs a license, but only adds room."
+    } else {
+        "DRS needs a license."
+    };
     let moved = action.steps.iter().find_map(|step| match step {
         Step::Move(moved) => Some(moved),
         _ => None,
@@ -35,14 +66,16 @@ pub(super) fn line(action: &Action, before: &Answers, effect: Option<String>) ->
     let drawbacks = [
         down.map(|down| format!("{}.", condition::staying_down(&down))),
         action.weakens_protection().then(|| "This gives up a copy of the data.".to_owned()),
+        (copies && !action.weakens_protection())
+            .then(|| "The new protection can need more disk space.".to_owned()),
         moved.and_then(|moved| uneven_load(action, moved)),
         placement(action, moved.map(|moved| &**moved)),
         upgrade(action, before),
         witness(action),
-        action.fixes.contains(&Fix::AutomateDrs).then(|| "DRS needs a license.".to_owned()),
+        action.fixes.contains(&Fix::AutomateDrs).then(|| license.to_owned()),
     ];
     let mut drawbacks = drawbacks.into_iter().flatten();
-    let Some(first) = drawbacks.next() else { return effect };
+    let first = drawbacks.next()?;
     let both = drawbacks.next().map(|second| format!("{first} {second}"));
     Some(both.filter(|both| both.chars().count() <= MAX_LENGTH).unwrap_or(first))
 }
@@ -99,22 +132,26 @@ fn placement(action: &Action, moved: Option<&PlacementChange>) -> Option<String>
 
 /// Says whether VMs must stop while a host is switched off for its new memory.
 fn upgrade(action: &Action, before: &Answers) -> Option<String> {
-    action.upgrade_size()?;
+    let (added, _) = action.fixes.iter().find_map(Fix::added_memory)?;
     let are_equal = before.cluster.hosts_in_service().count() > 1 && {
         let loads = Loads::without_failure(&before.cluster, &before.placement);
         let sizes = || before.cluster.hosts_in_service().map(|host| loads.usable_kib(host));
         sizes().min().map(|least| least + least / 20) >= sizes().max()
     };
     let fails_hosts = before.cluster.failure_units.iter().all(|unit| unit.hosts.len() == 1);
-    let is_short = MemorySum::after_failures(before, 1).shortfall().is_some();
-    let text = if are_equal && fails_hosts && is_short && !before.fits_only_by_consumed_memory() {
-        "Some VMs must stop while you upgrade the first host."
-    } else if before.tolerated() > Some(0) {
-        "Each host must be emptied in turn for the upgrade."
-    } else {
-        "VMs that fit nowhere else must stop while their host is upgraded."
-    };
-    Some(text.to_owned())
+    let shortfall = MemorySum::after_failures(before, 1).shortfall();
+    let shortfall =
+        shortfall.filter(|_| are_equal && fails_hosts && !before.fits_only_by_consumed_memory());
+    // VMs stop until the upgraded hosts make up for the one that is switched off.
+    let hosts = before.cluster.hosts_in_service().count() as u64;
+    Some(match shortfall.map(|missing| missing.kib().div_ceil(added.kib().max(1)).min(hosts)) {
+        Some(1) => "Some VMs must stop while you upgrade the first host.".to_owned(),
+        Some(first) => format!("Some VMs must stop while you upgrade the first {first} hosts."),
+        None if before.tolerated() > Some(0) => {
+            "The other hosts can run the VMs of the one that you upgrade.".to_owned()
+        }
+        None => "VMs that fit nowhere else must stop while their host is upgraded.".to_owned(),
+    })
 }
 
 /// Names the witness that a cluster needs with its new hosts.

@@ -145,6 +145,7 @@ pub(in crate::report) fn purchase_grounds(found: &Grounds, answers: &Answers) ->
         Some(Cause::Vms(names, _)) if answers.decisive_reserve().is_none() => {
             Some(format!("Check whether {names} can be smaller before you buy."))
         }
+        Some(Cause::Vcpus(..)) => None,
         Some(Cause::CpuAtAssumedClock) => Some("Enter the real clock before you buy.".to_owned()),
         cause => cause.and_then(|_| purchase_caution(answers)),
     };

@@ -13,20 +13,21 @@ const MAX_RULES: usize = 3;
 
 /// The sentences about the causes.
 pub(super) fn sentences(grounds: &Grounds) -> Vec<String> {
-    let subject = match grounds.causes.last() {
+    let without = match grounds.causes.last() {
         None => return Vec::new(),
-        Some(Cause::Vms(_, 1)) => "that VM",
-        Some(Cause::Vms(..)) => "those VMs",
-        Some(Cause::Rules(rules)) if rules.len() == 1 => "that rule",
-        Some(_) => "those rules",
+        Some(Cause::Vms(_, 1)) => "Without that VM",
+        Some(Cause::Vms(..)) => "Without those VMs",
+        Some(Cause::Vcpus(_, limit)) => &format!("If you reduce them to {limit}"),
+        Some(Cause::Rules(rules)) if rules.len() == 1 => "Without that rule",
+        Some(_) => "Without those rules",
     };
     let causes = list(grounds.causes.iter().map(phrase), usize::MAX);
     let remainder = grounds.remainder.as_ref().map(|remainder| match remainder {
-        Remainder::Nothing => "these hosts suffice".to_owned(),
+        Remainder::Nothing => "you need to buy nothing".to_owned(),
         Remainder::Memory(fix) => format!("it suffices to {}", fix_phrase(fix)),
         Remainder::Hosts(hosts) => format!("it suffices to buy {}", describe_purchase(hosts)),
     });
-    let remainder = remainder.map(|clause| format!("Without {subject}, {clause}."));
+    let remainder = remainder.map(|clause| format!("{without}, {clause}."));
     let minimum = grounds
         .is_rounded_up
         .then(|| "An upgrade is assumed to add at least an eighth of a host's memory.".to_owned());
@@ -46,6 +47,7 @@ fn phrase(cause: &Cause) -> String {
         Cause::Storage => "the storage on the hosts".to_owned(),
         Cause::Rules(rules) => list(rules.iter().map(rule), MAX_RULES),
         Cause::Vms(names, _) => format!("the size of {names}"),
-        Cause::Fragmentation => "how the free memory is divided among the hosts".to_owned(),
+        Cause::Vcpus(names, _) => format!("the vCPUs of {names}"),
+        Cause::Fragmentation => "VMs that fit on no single host after a failure".to_owned(),
     }
 }

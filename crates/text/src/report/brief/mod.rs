@@ -99,7 +99,7 @@ impl Brief {
         }
         (self.next_step, self.fix, self.comparison) = (None, None, None);
         (self.headroom, self.larger_headroom) = (None, None);
-        self.failures.take_if(|_| overview.failures().count().unwrap_or(0) == 0);
+        self.failures.take_if(|_| overview.target() == 1);
         if !overview.second_plan().is_some_and(|second| second.fix().moves_vms()) {
             self.placement.clear();
         }
