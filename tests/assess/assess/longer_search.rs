@@ -50,7 +50,7 @@ fn exports_and_fleet_row_match_the_verdict() {
     let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
     let headline = verdict(&answers, &answers.levels).headline;
     assert_eq!(answers.tolerated(), Some(1));
-    wording::check(&headline, &["even spread"]);
+    wording::check(&headline, &["spread evenly"]);
     let export = |kind| exported(&plan, kind, Effort::THOROUGH).unwrap().text;
     let report = export("report");
     assert!(report.contains(&headline), "{report}");
