@@ -29,6 +29,7 @@ fn the_overview_has_one_shortfall() {
         let cluster = format!("--hosts 3,256GiB,32 --vms {small_vms},8GiB,2 {vms}");
         let text = ask(&format!("assess {cluster} --platform proxmox"), "");
         assert_eq!(shortfalls(&text), [missing].into(), "{text}");
+        assert_eq!(text.contains("VMs may slow down or be killed"), small_vms == 30, "{text}");
         for platform in ["hyper-v", "vsphere", "kvm", "xcp-ng --tolerate 2"] {
             for other_host in ["", "--hosts 1,64GiB,32"] {
                 let text = ask(&format!("assess {cluster} {other_host} --platform {platform}"), "");

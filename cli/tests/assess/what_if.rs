@@ -25,7 +25,7 @@ fn each_change_has_an_answer_steps_and_a_status() {
     for (options, answer, steps, status, expected_text) in [
         ("--add-vms 3,12GiB,2", "yes", 0, "tight", "Tight"),
         ("--add-vms 4,12GiB,2", "no", 0, "not-safe", "No, not safely."),
-        ("--add-vms 1,40GiB,2", "yes-if", 2, "unconfirmed", "You must move"),
+        ("--add-vms 1,40GiB,2", "yes-if", 2, "unconfirmed", "You must also move"),
         ("--add-vms 9,12GiB,2", "no", 0, "not-safe", "8 GiB short"),
         ("--drain h4", "yes", 3, "not-safe", "the cluster cannot safely lose another host"),
         ("--drain h3 --drain h4", "no", 0, "not-safe", "16 GiB"),
@@ -296,9 +296,9 @@ fn a_measured_reserve_grows_with_added_memory() {
     let fixed = support::json(&run("export", &["plan", "-", "--fix", "1"], &plan));
     let [memory, reserve] =
         ["memoryMib", "reserveMib"].map(|key| fixed["hosts"][0][key].as_f64().unwrap());
-    assert_eq!(memory, 192.0 * 1024.0);
+    assert_eq!(memory, 256.0 * 1024.0);
     // The default rises from 8 GiB to 8 GiB and 15 MiB per GiB.
-    assert_eq!(reserve, 10_240.0 + 15.0 * 192.0);
+    assert_eq!(reserve, 10_240.0 + 15.0 * 256.0);
 }
 
 #[test]

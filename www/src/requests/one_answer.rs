@@ -90,11 +90,12 @@ impl Routes<'_> {
         }
         let larger = &if after.is_null() { now } else { after }["headroom"]["larger"]["vms"];
         assert_eq!(larger.is_null(), web.larger_headroom.is_none());
-        if let Some((figure, _)) =
-            web.larger_headroom.as_ref().and_then(|text| text.split_once(" fit if"))
-        {
-            assert!(figure.replace(',', "").starts_with(&larger.to_string()));
-            self.assert_printed(&format!("{figure} fit if"));
+        if let Some(text) = &web.larger_headroom {
+            let (_, counts) = text.split_once("you can add ").expect("a count");
+            let digits = |word: &str| word.replace([',', '.'], "") == larger.to_string();
+            assert!(counts.split(' ').any(digits), "{text}");
+            let (first, _) = counts.split_once(" VM").expect("a unit");
+            self.assert_printed(&format!("you can add {first} VM"));
         }
         let card = self.web.0.answers.as_ref().and_then(|answers| answers.downtime.as_ref());
         let card = card.expect("running VMs");

@@ -106,8 +106,12 @@ fn is_caused_by_tie(overview: Overview, check: &Check) -> bool {
     is_only_cause && (check.state == CheckState::Fail || second.condition().is_some_and(is_rule))
 }
 
-/// A line for each cause, apart from what the headline states.
-pub(super) fn concerns(overview: Overview, summary: &Summary) -> Vec<(Check, String)> {
+/// A line for each cause, apart from what the headline and any board show.
+pub(super) fn concerns(
+    overview: Overview,
+    summary: &Summary,
+    has_board: bool,
+) -> Vec<(Check, String)> {
     let soft_rule = summary
         .check(CheckKind::Rules)
         .filter(|_| summary.status.recovers() && overview.answers().breaks_soft_rule_now());
@@ -116,7 +120,9 @@ pub(super) fn concerns(overview: Overview, summary: &Summary) -> Vec<(Check, Str
     for check in summary.concerns().chain(soft_rule) {
         let text = match headlined {
             _ if is_caused_by_tie(overview, check) => continue,
-            Some(leading) if leading.finding == check.finding => evidence(overview, check),
+            Some(leading) if leading.finding == check.finding => {
+                evidence(overview, check, has_board)
+            }
             _ if follows_from_capacity(summary, check, overview.memory().shortfall().is_some()) => {
                 continue;
             }
@@ -131,8 +137,10 @@ pub(super) fn concerns(overview: Overview, summary: &Summary) -> Vec<(Check, Str
 }
 
 /// What the headline's check lacks, unless a fix or the memory line is the answer.
-fn evidence<'a>(overview: Overview, check: &'a Check) -> &'a str {
-    let is_in_sum = check.vm.is_some() && overview.memory().shortfall().is_some();
+fn evidence<'a>(overview: Overview, check: &'a Check, has_board: bool) -> &'a str {
+    // A headline with the total shortfall does not say that the VMs restart anyway.
+    let adds_effect = !has_board && check.effect == Some(RestartEffect::Overcommitted);
+    let is_in_sum = check.vm.is_some() && overview.memory().shortfall().is_some() && !adds_effect;
     let is_repaired = overview
         .free_steps()
         .is_some_and(|steps| steps.then.summary.state(check.kind).is_acceptable());

@@ -126,7 +126,7 @@ impl Brief {
         let is_count_implied = overview.target() == 1;
         Brief {
             headline: Headline::new(overview),
-            concerns: headline::concerns(overview, &summary),
+            concerns: headline::concerns(overview, &summary, advice == AdviceName::Section),
             next_step: next_step(overview, Some(advice)),
             fix: next_step::fix_text(overview),
             comparison: second.and_then(|second| comparison::table(overview, second)),
