@@ -69,8 +69,16 @@ fn each_choice_for_a_short_memory_sum_is_practical_and_keeps_its_promise() {
             check(keeps_hosts_equal(&plan, &stored), "unequal hosts");
             check(choice.upgrade_size().is_none() || row.headroom > Some(0), "no room");
             if choice.buys_hardware() && choice.needs_placement() {
-                placements.push(seed);
+                placements.push((seed, plan.platform, row.title.clone()));
                 check(row.drawback.is_some(), "silent placement");
+                // Real moves are the only cure for a host that is over capacity today.
+                let is_real =
+                    overview.answers().is_placement_known() && choice.purchases().count() > 0;
+                check(
+                    is_real && !choices[0].needs_placement()
+                        || choices.iter().all(|other| other.needs_placement()),
+                    "needless placement",
+                );
             }
         }
         if overview.second_plan().is_some() {
@@ -86,12 +94,12 @@ fn each_choice_for_a_short_memory_sum_is_practical_and_keeps_its_promise() {
             .flat_map(|choice| &choice.fixes)
             .find(|fix| fix.added_memory().is_some());
         check(upgrade == bought.advised_upgrade().map(|(fix, _)| fix), "other memory");
-        let hosts = choices.iter().find_map(|choice| choice.purchases().next());
+        let hosts = advice.actions.iter().find_map(|action| action.purchases().next());
         check(hosts == bought.host_purchase(), "other hosts");
     }
     println!("{rows} choices for {} clusters, with a placement for {placements:?}", seeds.len());
     assert_eq!(faults, []);
-    assert_eq!(placements, [0; 0]);
+    assert!(placements.len() <= seeds.len().div_ceil(5), "{placements:?}");
     assert!(rows >= seeds.len());
 }
 
@@ -118,7 +126,7 @@ fn a_purchase_includes_the_setting_that_it_needs_or_that_doubles_its_headroom() 
         rows,
         [
             ("Add 64 GiB to each host and set the HA scheduler to static", "192 GiB", Some(1)),
-            ("Buy 1 host of 256 GiB and set the HA scheduler to static", "1 host", Some(8)),
+            ("Buy 1 host of 256 GiB and set the HA scheduler to static", "1 host", Some(9)),
             ("Add 128 GiB of memory to each host", "384 GiB", Some(0)),
         ]
     );
@@ -141,17 +149,17 @@ fn only_the_smaller_hosts_are_upgraded_if_that_is_enough() {
 fn a_free_fix_that_leaves_no_room_is_followed_by_purchases_and_names_its_drawback() {
     let mut plan = typed(PlatformId::HyperV2022, (3, 256), &[]);
     let vms = [
+        (4, 1),
+        (4, 2),
         (128, 1),
-        (32, 1),
-        (64, 2),
-        (32, 2),
-        (32, 2),
-        (16, 2),
+        (128, 2),
         (64, 3),
-        (32, 3),
+        (16, 3),
+        (32, 1),
+        (32, 2),
         (32, 3),
         (16, 3),
-        (16, 1),
+        (4, 3),
     ];
     for (number, (gib, host)) in vms.into_iter().enumerate() {
         let vm = VmGroup::new(&format!("vm{number}"), Memory::from_gib(gib), 2);

@@ -1,4 +1,5 @@
-//! A recommended purchase is needed: with one host fewer, the cluster does not pass.
+//! A recommended purchase is needed: with one host fewer, the cluster does not pass, unless it is
+//! marked as an upper bound.
 
 use headroom::advice::change::with_hosts;
 use headroom::advice::fixes::{Action, Step};
@@ -70,25 +71,6 @@ fn with_one_fewer(action: &Action, before: &Plan) -> Plan {
     plan
 }
 
-fn only_buys(action: &Action) -> bool {
-    matches!(action.steps[..], [Step::Buy(_)]) && action.fixes.iter().all(|fix| fix.is_condition())
-}
-
-#[test]
-fn the_least_purchase_without_other_work_is_another_choice() {
-    let has_both = |seed| {
-        let plan = full_plan(seed);
-        let analysis = analyze(&plan);
-        let advice = analysis.fixes(&mut |_| {}).unwrap();
-        let buys = |action: &&std::rc::Rc<Action>| {
-            !action.is_optional(&advice.now) && action.plan.host_count() > plan.host_count()
-        };
-        matches!(Vec::from_iter(advice.actions.iter().filter(buys))[..], [least, plain]
-            if !only_buys(least) && only_buys(plain) && least.plan.host_count() < plain.plan.host_count())
-    };
-    assert!([592, 613].into_iter().any(has_both));
-}
-
 /// The plans with one host fewer than each recommended purchase, and the source of that purchase.
 fn smaller_purchases(overview: Overview) -> Vec<(&'static str, Plan)> {
     let (plan, analysis, mut plans) = (overview.plan(), overview.analysis(), Vec::new());
@@ -98,16 +80,10 @@ fn smaller_purchases(overview: Overview) -> Vec<(&'static str, Plan)> {
         plans.push(("given hosts", with_hosts(start, model, count - 1)));
     }
     let advice = analysis.fixes(&mut |_| {}).unwrap();
-    let needed = advice.actions.iter().filter(|action| !action.is_optional(&advice.now));
-    for action in needed.clone().filter(|_| overview.second_plan().is_none()) {
-        let smaller = plan.host_count() + 1..action.plan.host_count();
-        if only_buys(action)
-            && needed.clone().any(|other| smaller.contains(&other.plan.host_count()))
-        {
-            // This is the other choice, which is the least without moves or a setting.
-            let fewer = with_one_fewer(action, plan);
-            assert!(!analyze(&fewer).overview().unwrap().status().recovers());
-        } else if action.steps.iter().any(|step| matches!(step, Step::Buy(_))) {
+    // The advice may buy a host more, where that avoids a placement. The sizing then says so.
+    let is_decided = overview.smallest_purchase().is_some_and(|bought| !bought.is_upper_bound());
+    for action in advice.actions.iter().filter(|action| !action.is_optional(&advice.now)) {
+        if is_decided && action.steps.iter().any(|step| matches!(step, Step::Buy(_))) {
             plans.push(("advice", with_one_fewer(action, plan)));
         }
     }

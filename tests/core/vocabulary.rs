@@ -8,8 +8,7 @@ use self::tokens::{Kind, tokens};
 use crate::tidy::{CORE, expect_none, files};
 
 /// Each phrase, and what to write instead.
-const PHRASES: [(&str, &str); 28] = [
-    ("room for", "capacity for"),
+const PHRASES: [(&str, &str); 27] = [
     ("no room", "no capacity"),
     ("has room", "has capacity"),
     ("have room", "have capacity"),

@@ -131,7 +131,7 @@ fn the_assumed_ratio_does_not_choose_the_purchase() {
     let input = tables(&[(256, 16), (256, 14)], &vms);
     let text = ask("assess --advice --platform vsphere", &input);
     let position = |part| text.find(part).unwrap_or_else(|| panic!("{part}: {text}"));
-    assert!(position("Add 128 GiB") < position("Buy 1 host of 256 GiB and 14 cores"), "{text}");
+    assert!(position("1. Add 192 GiB") < position("Buy 1 host of 256 GiB"), "{text}");
     assert_contains(&text, "Measure the peak CPU load");
 }
 
@@ -197,14 +197,14 @@ fn a_resize_to_too_many_vcpus_gets_that_reason() {
 
 #[test]
 fn given_hosts_get_the_purchase_of_the_advice() {
-    // Without a large host, 60 GiB are missing, which another small one makes up.
+    // Another small host would do, but most hosts have 256 GiB.
     let vms = Vec::from_iter((0..88).map(|vm| (8, 1, 1 + vm % 3)));
     let input = tables(&[(256, 32), (256, 32), (256, 32), (128, 16)], &vms);
     let command = "size - --onto same --platform xcp-ng";
-    assert_contains(&ask("size --onto same --platform xcp-ng", &input), "buy 1 host of 128 GiB");
+    assert_contains(&ask("size --onto same --platform xcp-ng", &input), "buy 1 host of 256 GiB");
     let words = Vec::from_iter(command.split(' ').skip(1).chain(["--save", "-"]));
     let plan = run("size", &words, &input).stdout;
-    assert_contains(&ask("assess --advice", &plan), "Buy 1 host of 128 GiB");
+    assert_contains(&ask("assess --advice", &plan), "Buy 1 host of 256 GiB");
 }
 
 #[test]

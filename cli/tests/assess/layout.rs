@@ -48,7 +48,8 @@ fn the_overview_of_each_example_fits_one_screen() {
         let text = run_within_width(&["assess", &example], 0);
         assert!(text.lines().count() <= MAX_LINES, "{text}");
         assert!(
-            ["\nMemory ", "\nMigration ", "\nPlacement "].iter().all(|line| text.contains(line)),
+            ["\nMemory ", "\nMigration "].iter().all(|line| text.contains(line))
+                && (text.contains("\nPlacement ") || text.contains("\nNot safe: ")),
             "{text}"
         );
     }

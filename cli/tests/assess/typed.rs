@@ -62,8 +62,10 @@ fn invalid_options_are_refused_with_their_fix() {
 
 #[test]
 fn a_fix_without_current_hosts_has_one_placement_step() {
-    let options = "--hosts 3,256GiB,32 --vms 36,8GiB,2 --vms 3,64GiB,8 --platform proxmox-ve";
+    let options =
+        "--hosts 3,256GiB,32 --vms 36,8GiB,2 --vms 3,64GiB,8 --platform proxmox-ve --advice";
     let text = super::support::run_assess(&Vec::from_iter(options.split(' ')), "").stdout;
+    let text = text.split("\n  2. ").next().unwrap();
     let steps = text.lines().filter(|line| line.trim_start().starts_with("Step"));
     assert_eq!(steps.filter(|step| step.contains(": Move")).count(), 1, "{text}");
 }

@@ -342,5 +342,5 @@ fn a_purchase_names_the_assumption_that_enlarges_it() {
     assert!(advice(ceph).contains("instead of 20 GiB, so enter the drives"), "{}", advice(ceph));
     assert!(!advice(&format!("{ceph} --set storage.drivesPerHost=2")).contains("enter the drives"));
     let spread = advice("--hosts 3,192GiB,24 --vms 18,8GiB,2 --vms 1,144GiB,8");
-    assert!(spread.contains("only let the VMs stay evenly spread"), "{spread}");
+    assert!(spread.contains("Fix 1 needs no purchase"), "{spread}");
 }

@@ -19,12 +19,16 @@ fn overview_steps(analysis: &Analysis) -> u64 {
 
 /// The steps of the overview without its larger headroom, and those of that search.
 fn split_steps(analysis: &Analysis) -> (u64, u64) {
+    const MAX_STEPS_FOR_CHOICES: u64 = 11_500_000;
     let passing = || {
         let now = analysis.overview().unwrap();
         now.second_plan().map_or(now, |second| second.overview())
     };
     let headroom = steps(|| passing().headroom());
     let larger = steps(|| passing().larger_headroom());
+    // The choices follow the verdict, and have a limit of their own.
+    let choices = steps(|| analysis.overview().unwrap().choices());
+    assert!(choices <= MAX_STEPS_FOR_CHOICES, "{choices}");
     (headroom + overview_steps(analysis), larger)
 }
 

@@ -207,12 +207,7 @@ fn drs_is_a_free_fix_on_vsphere_only() {
 #[test]
 fn a_purchase_for_one_vm_names_it() {
     let text = overview(&simple_plan(&[128, 64, 64, 64], &[(90, 0), (4, 1), (4, 2)]));
-    assert!(
-        text.contains(
-            "No free fix was found. The total memory is enough, so a purchase would only serve v0."
-        ),
-        "{text}"
-    );
+    assert!(text.contains("The purchase is needed because of the size of v0."), "{text}");
 }
 
 #[test]

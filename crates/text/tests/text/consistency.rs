@@ -124,13 +124,17 @@ fn a_witness_saves_a_host() {
     plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
     plan.policy.witness = Some(Witness::None);
     let actions = sufficient_fixes(&plan, 2);
-    assert!(actions.contains(&vec!["witness".to_owned(), "1".to_owned()]), "{actions:?}");
+    assert!(actions.contains(&vec!["1".to_owned(), "witness".to_owned()]), "{actions:?}");
     // Racks of five and three hosts and a witness have nine votes. The fix is to move the witness
     // to a third location and add two hosts.
     let mut racks = sites(PlatformId::HyperV2022, &[5, 3]);
     racks.policy.witness = Some(Witness::Disk);
     let actions = sufficient_fixes(&racks, 1);
-    assert!(actions.contains(&vec!["place".to_owned(), "2".to_owned()]), "{actions:?}");
+    let has = |steps: &[String], step: &str| steps.iter().any(|other| other == step);
+    assert!(
+        actions.iter().any(|steps| steps.len() == 2 && has(steps, "place") && has(steps, "2")),
+        "{actions:?}"
+    );
 }
 
 /// Four hosts and a disk witness have five votes, so quorum tolerates two simultaneous failures.
@@ -154,7 +158,7 @@ fn combines_host_purchase_with_storage_fixes() {
         with_host_storage(sites(PlatformId::Vsphere8, &[3, 3]), StorageKind::VsanExpress);
     plan.vms = vec![VmGroup { count: 15, ..VmGroup::new("vm", Memory::from_gib(16), 1) }];
     let actions = sufficient_fixes(&plan, 1);
-    let expected = ["apart", "witness of data", "2"].map(str::to_owned).to_vec();
+    let expected = ["2", "apart", "witness of data"].map(str::to_owned).to_vec();
     assert!(actions.iter().any(|steps| steps.starts_with(&expected)), "{actions:?}");
     let results = answers(&plan);
     assert_contains_all(

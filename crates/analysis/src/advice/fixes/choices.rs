@@ -154,6 +154,16 @@ impl Hardware {
     pub(crate) fn choices(&self, plan: &Plan, effort: Effort) -> Vec<&Action> {
         let baseline = Baseline::new(plan, &self.current.answers, effort);
         let mut purchases = self.purchases();
+        // The next new VM would break a planned placement, so that is a last resort.
+        if purchases.iter().any(|action| !action.needs_placement()) {
+            let is_planned = |action: &Action| {
+                !self.current.answers.is_placement_known()
+                    || action.fixes.iter().any(|fix| matches!(fix, Fix::InstallPreferences(_)))
+            };
+            purchases.retain(|action| {
+                self.is_forced || !action.needs_placement() || !is_planned(action)
+            });
+        }
         purchases.extend(&self.usual_upgrade);
         purchases.retain(|action| self.is_cause && action.is_fix_for(baseline));
         purchases
@@ -194,12 +204,13 @@ impl Hardware {
 }
 
 /// Whether the hosts are the better purchase: the upgrade leaves a check open, lets the VMs of a rule
-/// stay down, or buys as much memory as the hosts have while it leaves the CPU in doubt.
+/// stay down, or buys as much memory as hosts that leave room, while it leaves the CPU in doubt.
 fn hosts_come_first(upgrade: Option<&Action>, hosts: Option<&Action>) -> bool {
     let Some((upgrade, hosts)) = upgrade.zip(hosts) else { return upgrade.is_none() };
     let sizes = hosts.purchases().map(|bought| bought.like.memory.times(bought.hosts()));
     let in_hosts = sizes.fold(Memory::ZERO, Memory::plus);
-    let is_large = upgrade.upgrade_size().is_some_and(|(total, _)| total >= in_hosts);
+    let is_large = upgrade.upgrade_size().is_some_and(|(total, _)| total >= in_hosts)
+        && hosts.headroom() > Some(0);
     let faults = |action: &Action| {
         (
             !action.then.summary.status.recovers(),

@@ -188,7 +188,9 @@ pub(crate) fn from_assessment(
     if let Some(hardware) = hardware {
         known.leading = hardware.choices(plan, effort);
         let mut others = hardware.other_upgrades(plan, effort);
-        others.extend(hardware.purchases().into_iter().filter(|_| known.leading.is_empty()));
+        let is_new =
+            |action: &&Action| !known.leading.iter().any(|other| std::ptr::eq(*other, *action));
+        others.extend(hardware.purchases().into_iter().filter(is_new));
         others.retain(|action| action.is_fix_for(baseline));
         if known.leading.is_empty() { &mut known.others } else { &mut known.leading }
             .extend(others);

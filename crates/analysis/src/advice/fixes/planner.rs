@@ -79,8 +79,9 @@ pub(super) fn actions(
     planner.candidates.leading = usize::from(known.second_plan.is_some()) + known.leading.len();
     let purchases = known.leading.into_iter().chain(known.others);
     for action in known.second_plan.into_iter().chain(purchases) {
-        planner.known_hosts =
-            planner.known_hosts.or(action.purchases().next().map(|_| action.purchase_size().1));
+        if planner.known_hosts.is_none() && action.purchases().next().is_some() {
+            planner.known_hosts = Some((action.purchase_size().1, returns_hosts(action)));
+        }
         planner.add_fix(planner.with_next_failure(action.clone()));
     }
     if let Some(action) = known.by_moves {
@@ -128,8 +129,8 @@ struct ActionPlanner<'a> {
     shared: &'a SharedSearches,
     effort: Effort,
     goal: Goal,
-    /// The number of hosts in the known purchase.
-    known_hosts: Option<u64>,
+    /// The number of hosts in the known purchase, and whether it returns others to service.
+    known_hosts: Option<(u64, bool)>,
     /// The unchanged plan, if the actions are listed.
     origin: Option<Arc<Plan>>,
     seeks_room: bool,
@@ -329,8 +330,8 @@ impl<'a> ActionPlanner<'a> {
             return action.buys_hardware();
         }
         let (hosts, is_mix) = (action.purchase_size().1, action.purchases().count() > 1);
-        self.known_hosts.is_some_and(|known| {
-            let is_other_design = is_mix || hosts < known;
+        self.known_hosts.is_some_and(|(known, returns)| {
+            let is_other_design = is_mix || hosts < known || returns && !returns_hosts(action);
             hosts > 0 && (!is_other_design || action.needs_placement() || is_short_of_cores(action))
         })
     }
@@ -580,6 +581,10 @@ fn needs_restart_fix(evaluation: &PlanEvaluation) -> bool {
     let is_unresolved = !evaluation.summary.state(CheckKind::Restart).is_acceptable()
         || evaluation.answers.spread_concern().is_some();
     is_unresolved && !fails_non_restart_check(evaluation)
+}
+
+fn returns_hosts(action: &Action) -> bool {
+    action.steps.iter().any(|step| matches!(step, Step::Return(_)))
 }
 
 fn tolerates_more(action: &Action) -> bool {

@@ -108,14 +108,14 @@ fn purchase_action_matches_purchase_advice() {
 /// If h0 fails, each of its 14 GiB VMs needs a 16 GiB host. One is bought. The other, h2, uses 4
 /// GiB, which fit on the large hosts.
 #[test]
-fn purchase_includes_required_moves() {
+fn hosts_are_of_the_most_common_model_and_need_no_moves() {
     let vms = [(14, 0), (14, 0), (14, 1), (14, 1), (2, 2), (2, 2)];
     let fixes = recommend(&simple_plan(&[32, 32, 16], &vms), 0);
     let action = &fixes.actions[1];
-    let [Step::Buy(bought), Step::Move(_)] = action.steps.as_slice() else {
+    let [Step::Buy(bought)] = action.steps.as_slice() else {
         panic!("{:?}", action.steps);
     };
-    assert_eq!(bought[0].like.memory, Memory::from_gib(16));
+    assert_eq!(bought[0].like.memory, Memory::from_gib(32));
     assert!(action.then.is_settled() && tolerated_after(action) == Some(1));
 }
 

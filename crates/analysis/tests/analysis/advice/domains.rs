@@ -164,9 +164,11 @@ fn next_actions_include_every_purchase_option() {
     let result = purchases(&plan, 1, Effort::THOROUGH).unwrap();
     let options = [&result.classes[0], result.in_new_places.as_ref().unwrap()];
     let next = recommend_actions(&plan, Effort::THOROUGH).unwrap();
-    assert_eq!(next.actions.len(), 3);
-    // More memory comes first.
-    for ((action, option), hosts) in next.actions[1..].iter().zip(options).zip([2, 1]) {
+    let buying =
+        Vec::from_iter(next.actions.iter().filter(|action| action.upgrade_size().is_none()));
+    // The verdict's choice keeps the racks equal.
+    assert_eq!((buying.len(), buying[0].plan.host_count()), (3, 6));
+    for ((action, option), hosts) in buying.into_iter().skip(1).zip(options).zip([2, 1]) {
         let [Step::Buy(bought)] = action.steps.as_slice() else {
             panic!("{:?}", action.steps);
         };

@@ -124,7 +124,7 @@ fn restart_fixes_are_listed_cheapest_first() {
         ([Fix::InstallPreferences(_)], []) => "preferences",
         ([], [Step::Move(_)]) => "moves",
         ([], [Step::Buy(_)]) => "hosts",
-        ([Fix::AddMemoryTo { .. }], []) => "memory",
+        ([Fix::AddMemory(_)], []) => "memory",
         _ => "other",
     });
     // The moves leave a host empty, which is the last of the free fixes.
@@ -183,7 +183,7 @@ fn a_placement_and_a_scheduler_mode_together_come_before_a_purchase() {
 }
 
 #[test]
-fn memory_is_not_added_to_a_host_that_needs_none() {
+fn memory_is_not_added_to_a_size_of_host_that_needs_none() {
     // Only the failure of the large host leaves too little: 128 GiB for 144 GiB.
     let plan = simple_plan(&[256, 64, 64], &[(8, 0); 18]);
     let next = recommend_actions(&plan, Effort::QUICK).unwrap();
@@ -191,6 +191,6 @@ fn memory_is_not_added_to_a_host_that_needs_none() {
     let upgrade =
         actions.find(|action| matches!(action.fixes[..], [Fix::AddMemoryTo { .. }])).unwrap();
     let sizes = Vec::from_iter(upgrade.plan.hosts.iter().map(|host| host.memory));
-    assert_eq!(sizes, [256, 80, 64].map(Memory::from_gib));
+    assert_eq!(sizes, [256, 80, 80].map(Memory::from_gib));
     assert!(upgrade.then.summary.status.recovers());
 }

@@ -183,8 +183,13 @@ fn cautions(overview: Overview, actions: &[&Action]) -> Vec<String> {
 }
 
 fn without_fix(overview: Overview) -> Vec<String> {
+    let advice = overview.analysis().fixes(&mut |_| {});
+    let limit = advice.and_then(|advice| advice.now.limits.first());
+    if let Some(limit) = limit.filter(|_| overview.answers().cluster.exceeded_limit().is_some()) {
+        return vec![limit.action.to_string()];
+    }
     let mut notes = vec![
-        "No change of settings, memory upgrade or number of the same hosts was found that is enough."
+        "No setting, memory upgrade or number of additional hosts was found to be enough."
             .to_owned(),
     ];
     notes.extend(

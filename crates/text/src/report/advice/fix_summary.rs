@@ -55,7 +55,7 @@ pub fn headroom_sentence(action: &Action) -> Option<String> {
         0 if is_by_host => {
             format!("Another VM of {size} then fits only on a host that you choose.")
         }
-        0 => format!("There is then no room for another VM of {size}."),
+        0 => format!("After that, no further VM of {size} fits."),
         _ => format!(
             "There is then room for {} of {size}.",
             counted(headroom.into(), "more VM", "more VMs")
