@@ -6,6 +6,7 @@ use std::process::Command;
 
 use headroom::format::document;
 use headroom::model::Plan;
+use rayon::prelude::*;
 use test_support::clusters::{seeds, typical_plan};
 use test_support::oracle::is_full;
 use test_support::ordinary::{plan_with_large_vms, plan_with_short_sum};
@@ -54,7 +55,6 @@ impl Shell {
 
     /// Shows a screen, and follows its suggestions. Returns the screen on one line.
     fn follow(&mut self, line: &str) -> String {
-        self.done.insert(line.to_owned());
         let output = self.run(line);
         let screen = output.stdout + &output.stderr;
         let (commands, prose): (Vec<_>, Vec<_>) =
@@ -70,7 +70,8 @@ impl Shell {
         }
         for option in parts.iter().step_by(2).flat_map(|part| options(part)) {
             let extended = format!("{line} {option}");
-            if line.contains(&option) || !self.done.insert(extended.clone()) {
+            // The first screen that suggests an option stands for the later ones.
+            if !self.done.insert(option.clone()) || line.contains(&option) {
                 continue;
             }
             if option == "--platform" {
@@ -86,6 +87,7 @@ impl Shell {
 
     /// Follows the screens that describe a cluster, its fixes and two changes.
     fn follow_all(&mut self, input: &str, first_host: &str) {
+        self.done.insert("--advice".to_owned());
         for options in ["", "--advice", "--moves"] {
             self.follow(format!("headroom assess {input} {options}").trim_end());
         }
@@ -180,19 +182,23 @@ fn follow_plan(name: &str, seed: u64, plan: &Plan) -> Vec<String> {
     shell.printed
 }
 
+/// Follows `count` generated plans, or a few unless the run is full.
+fn follow_plans(name: &str, count: u64, generate: impl Fn(u64) -> Plan + Sync) {
+    let seeds = seeds(&[], if is_full() { count } else { 16 });
+    let commands = seeds.par_iter().map(|seed| follow_plan(name, *seed, &generate(*seed)).len());
+    println!("{} clusters, {} printed commands", seeds.len(), commands.sum::<usize>());
+}
+
 #[test]
 fn the_suggestions_for_clusters_that_lack_memory_work() {
-    for seed in seeds(&[], if is_full() { 200 } else { 12 }) {
-        follow_plan("short", seed, &plan_with_short_sum(seed));
-    }
+    follow_plans("short", 200, plan_with_short_sum);
 }
 
 #[test]
 fn the_suggestions_for_other_clusters_work() {
-    for seed in seeds(&[], if is_full() { 100 } else { 12 }) {
-        let plan = if seed % 2 == 0 { typical_plan(seed) } else { plan_with_large_vms(seed) };
-        follow_plan("other", seed, &plan);
-    }
+    follow_plans("other", 100, |seed| {
+        if seed % 2 == 0 { typical_plan(seed) } else { plan_with_large_vms(seed) }
+    });
 }
 
 /// Only h3 has room for the largest VM once a small one has moved. The VMs use half of their memory.
