@@ -167,11 +167,12 @@ impl Subject {
         match self {
             Subject::Kind if meaning == Meaning::Vms => "Its rows describe VMs",
             Subject::Kind => "Its rows describe hosts",
-            Subject::Members => "Ignore it: each row is one VM",
-            Subject::Hosts => "Ignore it: these are ordinary hosts of the cluster",
-            Subject::Clusters => "Ignore it: the hosts form one cluster",
-            Subject::Rules | Subject::RuleTable => "Ignore it: it does not limit where VMs run",
-            Subject::LocalDisks => "Ignore it: every host can reach the VMs' disks",
+            Subject::Members => "Ignore the column: each row is one VM",
+            Subject::Hosts => "Ignore the column: these are ordinary hosts of the cluster",
+            Subject::Clusters => "Ignore the column: the hosts form one cluster",
+            Subject::Rules => "Ignore the column: it does not limit where VMs run",
+            Subject::RuleTable => "Ignore the table: it does not limit where VMs run",
+            Subject::LocalDisks => "Ignore the column: every host can reach the VMs' disks",
             Subject::Values => "Ignore the cells that are not recognized",
             _ => meaning.label(),
         }

@@ -79,7 +79,7 @@ fn no_verdict_message(model: &Model) -> (&'static str, &'static str) {
     {
         (
             "The plan has no hosts yet.",
-            "Enter your present hosts, or compare new ones under Sizing.",
+            "Enter your present hosts under Inventory, or compare new ones under Sizing.",
         )
     } else if plan.hosts.is_empty() && plan.vms.is_empty() {
         ("The plan is empty.", "Add hosts and VMs, or import an inventory.")

@@ -393,11 +393,6 @@ fn unrecognized_table_error(recognized: Recognized, table: &Table<'_>) -> Proble
     }
     let is_sideways = transposed::memory_row(&table.rows).is_some();
     if table.header.has_memory() || is_sideways {
-        let code = if recognized == Recognized::Ambiguous {
-            code::AMBIGUOUS_TABLE
-        } else {
-            code::UNKNOWN_KIND
-        };
         let cause = format!(
             "{}The header of the table “{}” does not show whether the rows are hosts or VMs.",
             table.message_prefix(),
@@ -415,7 +410,10 @@ fn unrecognized_table_error(recognized: Recognized, table: &Table<'_>) -> Proble
             ),
             _ => format!("Call the column of names “Host” or “VM”. {MIXED}"),
         };
-        return refusal(code, cause, &action);
+        return match recognized {
+            Recognized::Ambiguous => refusal(code::AMBIGUOUS_TABLE, cause, &action),
+            _ => refusal(code::UNKNOWN_KIND, cause, &action),
+        };
     }
     unknown_table_error(&table.source.location())
 }
