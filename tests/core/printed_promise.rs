@@ -80,16 +80,16 @@ fn real_cluster(plan: &Plan, words: &str, random: &mut Random) -> Plan {
     }
     let mut vms = renamed(plan, random);
     vms.sort_by_key(|vm| std::cmp::Reverse((vm.memory.assigned(), vm.vcpus)));
-    if words.contains("protected VMs of each size separately") {
+    if words.contains("the VMs that HA protects first") {
         vms.sort_by_key(|vm| std::cmp::Reverse((vm.memory.assigned(), vm.highly_available)));
     }
     let mut used = vec![0; hosts.len()];
     let mut order = Vec::from_iter(0..hosts.len());
     for vm in &mut vms {
-        if !words.contains("by host name") && !words.contains("by name") {
+        if !words.contains("by name") {
             shuffle(random, &mut order);
         }
-        if words.contains("to the largest host") {
+        if words.contains("picks the largest") {
             order.sort_by_key(|host| std::cmp::Reverse(hosts[*host].1));
         }
         // The other descriptions allow the same placements, which `printed_words_describe_the_spread` checks.

@@ -69,7 +69,7 @@ fn a_plan_from_all_changes_names_what_they_assume() {
                     CheckKind::Cpu => "enough CPU",
                     CheckKind::Inventory => "a complete inventory",
                     CheckKind::Rules => "no further placement rules",
-                    _ => "no obstacle",
+                    _ => "no problem",
                 };
                 assert!(line.contains(phrase) && !last_line(&plan).contains(phrase), "{line}");
                 named += 1;

@@ -208,9 +208,7 @@ fn the_memory_sum_names_what_it_counts() {
     let configured = screen(&plan(json!(16_384)));
     assert!(configured.contains("GiB of configured memory"), "{configured}");
     assert!(configured.contains("Counting only consumed memory"), "{configured}");
-    assert!(
-        consumed(plan(json!(16_384))).contains("configured memory for 1 VM without a measurement")
-    );
+    assert!(consumed(plan(json!(16_384))).contains("For 1 VM without a measurement"));
     let unmeasured = consumed(plan(Value::Null));
     assert!(
         unmeasured.contains("of configured memory")

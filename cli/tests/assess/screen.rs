@@ -19,7 +19,10 @@ fn ties_and_the_faster_link_are_details() {
         assert!(!brief.contains(phrase) && details.contains(phrase), "{phrase}: {brief}");
     }
     assert_eq!(brief.matches("evenly").count(), 1, "{brief}");
-    assert!(brief.contains("may give less") && brief.contains("Import it"), "{brief}");
+    assert!(
+        brief.contains("may be less safe") && brief.contains("Import your inventory"),
+        "{brief}"
+    );
 }
 
 #[test]
