@@ -76,8 +76,9 @@ test('no form loses an edit that arrives before the next render', async (t) => {
     }
   });
 
+  await page.getByRole('button', { name: 'Add a host size' }).click();
   for (const [view, texts] of [
-    ['overview', { 'host-size-1-count': '3', 'host-size-1-cores': '24', 'size-2-count': '5', 'size-3-count': '2' }],
+    ['overview', { 'host-size-1-count': '3', 'host-size-2-count': '2', 'size-2-count': '5', 'size-3-count': '2' }],
     ['plan', { 'host-0-hosts---cores': '40', 'host-1-hosts---cores': '56' }],
     ['add', { 'new-vms-0-0': 'web', 'new-vms-0-1': '12', 'growth-memory': '24 GiB', 'growth-vcpus': '6' }],
     ['migration', { 'estimate-memory': '48', 'estimate-in-use': '20', 'estimate-link': '40' }],

@@ -118,7 +118,7 @@ fn a_vm_that_needs_its_host_is_not_said_to_restart() {
                    --set vms[app3].hostBound=true --set vms[app6].hostBound=true";
     let overview = ask(&format!("assess {options}"), &input);
     assert!(!overview.contains("restarts every"), "{overview}");
-    assert_contains(&overview, "(70 GiB short)");
+    assert_contains(&overview, "That is 70 GiB short.");
     let text = ask(&format!("what-if {options} --fail h1"), &input);
     assert_contains(&text, "No remaining host can run app3.");
     assert_contains(&text, "70 GiB short");

@@ -37,7 +37,7 @@ fn the_options_their_plan_and_their_link_give_one_answer() {
 #[test]
 fn a_missing_platform_or_link_is_called_assumed() {
     let output = run_assess(&words(CLUSTER), "");
-    assert!(output.status == 0 && output.stderr.contains("is assumed"), "{output:?}");
+    assert!(output.status == 0 && output.stdout.contains("Assumes Hyper-V"), "{output:?}");
     assert!(output.stdout.contains("a 10 Gbit/s link"), "{output:?}");
 }
 
