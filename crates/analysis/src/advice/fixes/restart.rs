@@ -303,6 +303,20 @@ pub(super) fn raise_from_size(baseline: Baseline, size: i64) -> Result<Action, N
     Action::new(baseline, vec![Part::from_fix(Fix::RaisePriority(names), changes)])
 }
 
+/// The action that gives a high priority to the VMs of rules, which few hosts may take.
+pub(super) fn raise_restricted(baseline: Baseline) -> Result<Action, NoFix> {
+    let mut vms = default_priority_from_size(baseline, 0);
+    vms.retain(|vm| {
+        let group = &baseline.plan.vms[baseline.answers.cluster.vms[*vm].group];
+        group.anti_affinity.is_some() || !group.rules.is_empty()
+    });
+    vms.first()
+        .filter(|_| baseline.answers.simulator.gains_from_priorities())
+        .ok_or(NoFix::NotFound)?;
+    let (names, changes) = high_priority(baseline.plan, &vms);
+    Action::new(baseline, vec![Part::from_fix(Fix::RaisePriority(names), changes)])
+}
+
 /// The protected VMs with at least this much memory that have the default priority.
 fn default_priority_from_size(baseline: Baseline, size: i64) -> BTreeSet<VmIndex> {
     let vms = (0..).map(VmIndex).zip(&baseline.answers.cluster.vms);

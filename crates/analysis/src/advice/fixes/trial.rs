@@ -4,6 +4,8 @@
 //! CPU load and any entered ratio fit, and quorum and the copies of data survive. Nothing is bought
 //! for the default vCPU-to-core ratio, which is an assumption.
 
+use std::iter::once_with;
+
 use headroom_assess::assess::Answers;
 use headroom_assess::assess::checks::cpu::lacks_cores;
 use headroom_assess::assess::checks::{CheckState, SummaryStatus};
@@ -182,7 +184,10 @@ fn passing_setting(baseline: Baseline) -> Option<Action> {
         helps.then(|| restart::automate_drs(baseline).ok())?
     };
     let others = Method::SETTINGS.iter().map(|method| method.fix(baseline, None).ok());
-    let mut settings = others.chain(std::iter::once_with(automate_drs)).flatten();
+    let raise_restricted =
+        || restart::raise_restricted(baseline).ok().filter(|fix| fix.rejection(baseline).is_none());
+    let mut settings =
+        others.chain(once_with(raise_restricted)).chain(once_with(automate_drs)).flatten();
     // This strategy packs the VMs onto the fewest hosts, which nobody buys hardware for.
     let packs = Fix::SetScheduler(Scheduler::PacemakerMinimal);
     settings.find(|fix| !fix.fixes.contains(&packs) && passes(&fix.plan, &fix.then.answers))
