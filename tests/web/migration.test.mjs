@@ -33,13 +33,13 @@ test('the calculator leads with the effect, and takes the memory in use and the 
   const effect = page.locator('.migration-effect');
   await effect.getByText('Connections may drop').waitFor();
   await effect.getByText('This assumes that the VM uses 92% of its memory.').waitFor();
+  assert.match(await page.locator('.downtime-causes').innerText(), /shortens the copy, but hardly the pause.*500 ms.*Quick migration stops the VM first/s);
   for (const edit of [() => page.getByLabel('Memory in use').fill('20'), () => page.getByLabel('SMB Direct').check()]) {
     const before = await effect.textContent();
     await edit();
     await effect.filter({ hasNotText: before }).waitFor();
   }
   await effect.getByText('The VM uses 31% of its memory.').waitFor();
-  assert.match(await page.locator('.downtime-causes').innerText(), /shortens the copy, but hardly the pause.*500 ms.*Quick migration stops the VM first/s);
   assert.deepEqual(problems, []);
 });
 
