@@ -165,7 +165,8 @@ test('every option for a platform takes KubeVirt', () => {
   const plan = { format: 'headroom-plan', version: 1, platform: 'proxmox-ve', hosts: [], vms: [{ name: 'a', memoryMib: 8192, vcpus: 2 }] };
   const [result] = core.size(plan, { hosts: [{ memoryMib: 262144, cores: 32 }], platforms: ['openshift'] }).results;
   assert.deepEqual([result.platform, result.hosts], [{ key: 'kvm-pacemaker', name: 'KubeVirt', manager: 'kubevirt' }, 3]);
-  assert.match(core.platformDifferences('kvm-pacemaker', 'kubevirt').join(' '), /Overhead per VM: 260 MiB/);
+  assert.match(core.platformDifferences('kvm-pacemaker', 'kubevirt').join(' '), /Overhead per VM: 293 MiB/);
+  assert.equal(core.estimate({ memoryMib: 8192, platform: 'opennebula' }).manager, 'other');
 });
 
 test('a sizing counts the hosts for one plan or several, and its plan survives the target', () => {
