@@ -66,7 +66,7 @@ test('three clusters are sized together and reported in eight steps', async (t) 
     /Lab Safe/,
     /does not name the platform/,
     /What to buy The recommended fixes add .* North needs a purchase/,
-    /Option 2: 3 hosts for North, South and West/,
+    /Option 2: 6 hosts for North, South and West/,
     /Not safe: .* The VMs need .* GiB short/,
     /Advice Add 32 GiB of memory to each host Purchase .* After this change: Tight/,
     /Option 1 .* Option 2 Proxmox.* Hosts 6 × 128 GiB/,
@@ -136,7 +136,7 @@ test('an open cluster', async (t) => {
   await t.test('has its sizing in its own report', async () => {
     await page.locator('#sizing-cores-1').fill('48');
     await openView(page, 'short');
-    await partOf(page, 'Replacement options').getByText('4 × 256 GiB, 48 cores').waitFor();
+    await partOf(page, 'Replacement options').getByText('5 × 256 GiB, 48 cores').waitFor();
   });
 
   await t.test('is shared without the names of excluded VMs', async () => {
