@@ -51,7 +51,7 @@ test('the overview draws the predicted restarts of a scheduler that overcommits'
   const { page, problems } = await openPage(context, await servePage(t));
   const card = page.locator('#worst-failure');
   await page.locator('.verdict').getByText('If pve-01 fails, HA restarts db, but pve-02 is overcommitted by 8 GiB').waitFor();
-  await page.locator('.next-step-line').waitFor();
+  await page.locator('.next-step-line, .choices').waitFor();
   assert.equal(await page.locator('[data-check="restart"]').count(), 0, 'one cause has one line');
   await card.getByText('8 GiB over').waitFor();
   await card.getByRole('button', { name: 'Fail pve-02', pressed: false }).click();

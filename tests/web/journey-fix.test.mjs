@@ -7,6 +7,7 @@ import { plain } from './js-plans.mjs';
 
 const region = (page, name) => page.getByRole('region', { name, exact: true });
 const button = (page, name) => page.getByRole('button', { name, exact: true });
+const previewOfFirstChoice = (page) => page.locator('.choice-box').getByRole('button').first();
 const statusOf = (page, side) => region(page, side).locator('.pill').innerText();
 const stored = (page) => page.evaluate(() => storedPlan());
 const copied = (page) => page.evaluate(() => globalThis.copied);
@@ -52,7 +53,7 @@ test('an unsafe cluster is fixed, printed and shared in five steps', async (t) =
   await page.getByText('Buy 1 host of').first().waitFor({ state: 'attached' });
 
   const user = journey();
-  await user.click(button(page, 'Preview this fix'));
+  await user.click(previewOfFirstChoice(page));
   await user.click(page.getByRole('link', { name: 'Report', exact: true }));
   await region(page, 'After this change').locator('.pill').waitFor();
   await user.click(button(page, 'Print or save as PDF'));
@@ -65,13 +66,13 @@ test('an unsafe cluster is fixed, printed and shared in five steps', async (t) =
 
   const after = await statusOf(page, 'After this change');
   assert.match(after, /^(Safe|Tight)$/);
-  for (const part of [/Today Not safe/, new RegExp(`After this change ${after}`), /Add 384 GiB to each of 2 hosts Proposed, not done yet/, /for 2,431 GiB in total/, /Assumptions/]) {
+  for (const part of [/Today Not safe/, new RegExp(`After this change ${after}`), /Add 384 GiB to each of 3 hosts Proposed, not done yet/, /for 2,431 GiB in total/, /Assumptions/]) {
     assert.match(report, part);
   }
 
   const { hash } = new URL(await copied(page));
   const recipient = await openPage(await launchBrowser(t), served, { hash });
-  await recipient.page.getByRole('heading', { name: 'Add 384 GiB to each of 2 hosts' }).waitFor();
+  await recipient.page.getByRole('heading', { name: 'Add 384 GiB to each of 3 hosts' }).waitFor();
   assert.match(await verdictOf(recipient.page).innerText(), /^Not safe/);
   assert.deepEqual([await statusOf(recipient.page, 'Today'), await statusOf(recipient.page, 'After this change')], ['Not safe', after]);
   assert.match(await recipient.page.locator('body').innerText(), /payroll/);
@@ -88,7 +89,7 @@ test('an unsafe cluster is fixed, printed and shared in five steps', async (t) =
     clipboardData.setData('text/plain', text);
     document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
   }, served.url + hash);
-  await pasted.page.getByRole('heading', { name: 'Add 384 GiB to each of 2 hosts' }).waitFor();
+  await pasted.page.getByRole('heading', { name: 'Add 384 GiB to each of 3 hosts' }).waitFor();
   assert.deepEqual([await statusOf(pasted.page, 'Today'), await statusOf(pasted.page, 'After this change')], ['Not safe', after]);
 
   // The proposal of a refused link is not read for the plan that stays open.
@@ -122,7 +123,7 @@ test('a preview survives a reload, follows undo, and changes the plan only when 
 
   await page.waitForFunction(() => storedPlan());
   const today = await stored(page);
-  await button(page, 'Preview the fix').click();
+  await previewOfFirstChoice(page).click();
   await page.waitForFunction(() => Object.keys(localStorage).some((key) => key.includes('.proposal.')));
   await page.reload();
   await appStarted(page);

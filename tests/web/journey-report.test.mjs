@@ -68,7 +68,7 @@ test('three clusters are sized together and reported in eight steps', async (t) 
     /What to buy The recommended fixes add .* North needs a purchase/,
     /Option 2: 6 hosts for North, South and West/,
     /Not safe: .* The VMs need .* GiB short/,
-    /Advice Add 32 GiB of memory to each host Purchase .* After this change: Tight/,
+    /Advice Choose one of these fixes .* Add \d+ GiB of memory to each host .* Safe .* Buy 1 host .* Steps of the first fix/,
     /Option 1 .* Option 2 Proxmox.* Hosts 6 × 128 GiB/,
   ]) assert.match(text, part);
   assert.equal(text.split('storage performance are not sized').length, 2, 'an assumption appears once');

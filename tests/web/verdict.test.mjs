@@ -71,19 +71,20 @@ function clustersWithFixes() {
   return platforms.flatMap((platform) => kinds.map((plan, at) => ({ ...plan, version: 3, platform, name: `${platform}-${at}` })));
 }
 
-test('a verdict with a fix or a condition starts with its status, and has a median of at most 90 words beside its board', async (t) => {
+test('a verdict with a fix or a condition starts with its status, and has a median of at most 90 words beside its board and its choices', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   const [card, words] = [page.locator('.verdict-card:not(.pending, .stale)'), []];
   for (const plan of clustersWithFixes()) {
     await page.locator('.menu input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(plan)) });
     await page.locator('.top').getByText(plan.name, { exact: true }).first().waitFor();
-    await card.locator('.next-step-line').waitFor();
+    await card.locator('.next-step-line, .choices').waitFor();
     await settled(page);
     const text = await card.innerText();
     assert.match(text, /^(Not safe|Unconfirmed)/, plan.name);
-    assert.equal(await card.locator('button.primary').count(), 1, plan.name);
+    const choices = await card.locator('.choices').allInnerTexts();
+    assert.equal(await card.locator('button.primary').count() + choices.length, 1, plan.name);
     const count = (part) => part.match(/\S*[\p{L}\d]\S*/gu).length;
-    words.push(count(text) - count(await card.locator('.verdict-picture').innerText()));
+    words.push(count(text) - count([await card.locator('.verdict-picture').innerText(), ...choices].join(' ')));
   }
   words.sort((first, second) => first - second);
   t.diagnostic(`words: ${words}`);

@@ -212,7 +212,7 @@ test('everyday tasks', async (t) => {
     const fixes = page.locator('#fixes');
     await openAdvice(page);
     await fixes.getByText('Calculating more options…').waitFor();
-    assert.deepEqual(await fixes.locator('h3').allInnerTexts(), ['The free fix']);
+    assert.deepEqual(await fixes.locator('h3').allInnerTexts(), ['Move v1 from h1 to h2']);
     assert.ok(await button(fixes, 'Show commands').isEnabled());
     await page.evaluate(() => globalThis.releaseResults());
     await settled(page);
@@ -225,7 +225,7 @@ test('everyday tasks', async (t) => {
     const card = page.locator('.verdict-card');
     const sentences = (await card.innerText()).split(/(?<=\.)\s+|\n/).filter((text) => text.endsWith('.'));
     assert.deepEqual(sentences, [...new Set(sentences)]);
-    assert.match(await card.locator('.second-plan').innerText(), /Hosts that can fail\s+0\s+1/);
+    assert.equal(await card.locator('.choices tbody tr').count(), 3);
     await page.setViewportSize(PHONE);
     const [verdict, fixes] = [await page.locator('.check').boundingBox(), await page.locator('#fixes').boundingBox()];
     assert.equal(Math.round(fixes.y - verdict.y - verdict.height), 16);
