@@ -25,13 +25,10 @@ pub fn deciding_hosts(overview: Overview) -> Vec<HostIndex> {
         CheckKind::Inventory => return Vec::new(),
         CheckKind::Ha if failures.ha_blocker().is_some() => return Vec::new(),
         CheckKind::Cpu => return failures.worst(),
-        // The headline then names the hosts of the memory sum.
-        CheckKind::Capacity
-            if check.effect == Some(RestartEffect::Overcommitted)
-                && sum.shortfall().is_some()
-                && !sum.is_any() =>
-        {
-            Some(sum.failed())
+        CheckKind::Capacity if sum.shortfall().is_some() && is_about_total(check) => {
+            let is_as_good =
+                |hosts: &Vec<HostIndex>| sum.is_any() && hosts.len() == sum.failed().len();
+            reported_hosts(&failures, check).filter(is_as_good).or_else(|| Some(sum.failed()))
         }
         CheckKind::Capacity | CheckKind::Restart => reported_hosts(&failures, check),
         CheckKind::Quorum | CheckKind::Storage => stopping_hosts(&failures, check.kind),
@@ -41,6 +38,11 @@ pub fn deciding_hosts(overview: Overview) -> Vec<HostIndex> {
     let is_a_concern =
         |hosts: &Vec<HostIndex>| evaluate_failure(&failures, hosts).verdict != Verdict::Survives;
     reported.or_else(|| Some(failures.worst()).filter(is_a_concern)).unwrap_or_default()
+}
+
+/// Whether a capacity check that lacks memory in total leads with that, because it names no VM.
+fn is_about_total(check: &Check) -> bool {
+    check.effect == Some(RestartEffect::Overcommitted) || check.brief_detail().is_empty()
 }
 
 /// The failure that the capacity check or the restart check describes.

@@ -88,8 +88,11 @@ fn check(seed: u64) -> Vec<&'static str> {
         over.iter().any(|host| has("memory is") || has(&host_names(cluster, &[*host])));
 
     expect("passes", passes, units == now.target() && !is_short);
-    expect("host", has(" fails, "), names_hosts);
-    expect("N+2", !passes && has(" fail, "), names_hosts);
+    // With equal hosts, a headline about the total names none of them.
+    let is_any = has("the others are");
+    assert!(!is_any || units == now.target() && is_short, "total, {context}");
+    expect("host", has(" fails, ") && !is_any, names_hosts);
+    expect("N+2", !passes && has(" fail, ") && !is_any, names_hosts);
     expect("rack", has("If rack"), names_hosts);
     expect("down", has("cannot restart") || has(" down"), are_down);
     expect("start order", has(" order"), is_short);
