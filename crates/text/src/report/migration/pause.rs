@@ -13,7 +13,9 @@ use super::rounded::time;
 pub(super) fn live(plan: &Plan, times: &[(Duration, Duration)]) -> Option<String> {
     let ((fastest_total, fastest_pause), slower) = times.split_last()?;
     let is_steady = slower.iter().any(|(total, pause)| {
-        *total > fastest_total.mul_f64(1.5) && *pause < fastest_pause.mul_f64(1.5)
+        let total_gain = total.div_duration_f64(*fastest_total) - 1.0;
+        let pause_gain = pause.div_duration_f64(*fastest_pause) - 1.0;
+        total_gain > 0.1 && pause_gain < total_gain.min(1.0) / 2.0
     });
     let method = "The VM keeps running while its memory is copied, and is paused only";
     if !is_steady {
