@@ -75,7 +75,7 @@ test('three clusters are sized together and reported in eight steps', async (t) 
   assert.doesNotMatch(text, /Appendix|Calculating|Remove/);
 
   await button(page, 'Remove Option 1').click();
-  await page.getByText(/^Option 1: 3 hosts for North, South and West, merged \(Proxmox/).waitFor();
+  await page.getByText(/^Option 1: 6 hosts for North, South and West, merged \(Proxmox/).waitFor();
   await button(page, 'Edit the replacement options').click();
   await button(page, 'Select all').click();
   await button(page, 'Select none').click();

@@ -25,6 +25,7 @@ async function openSizing(t, content, viewport = { width: 1440, height: 900 }) {
   const { page, problems } = await openPage(await launchBrowser(t, { viewport }), await servePage(t), { hash: '' });
   const [name, text] = typeof content === 'string' ? ['hosts.csv', content] : ['plan.json', JSON.stringify(content)];
   await page.locator('input[type=file]').first().setInputFiles({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(text) });
+  if (typeof content === 'string') await page.getByRole('dialog').getByRole('button', { name: /^Import/ }).click();
   await page.waitForFunction(() => storedPlan()?.includes('esx'));
   await openView(page, 'size');
   return { page, problems };
