@@ -94,6 +94,7 @@ fn check(seed: u64) -> Vec<&'static str> {
     expect("host", has(" fails, ") && !is_any, names_hosts);
     expect("N+2", !passes && has(" fail, ") && !is_any, names_hosts);
     expect("rack", has("If rack"), names_hosts);
+    expect("rack", has("If a fault domain"), failed_clause(cluster, &failed).starts_with("rack"));
     expect("down", has("cannot restart") || has(" down"), are_down);
     expect("start order", has(" order"), is_short);
     expect("overcommitted", has("overcommit"), names_over);
