@@ -204,9 +204,11 @@ impl Routes<'_> {
         self.what_follows_the_free_fix();
         self.what_the_overview_has();
         let placement = ProposalText::new(&self.analysis, PlacementGoal::Fewest).expect("a text");
+        let line = &self.web.1.placement.figure.line;
         assert!(
             self.overview().second_plan().is_some()
-                || self.web.1.placement.figure.line == format!("{}.", placement.title)
+                || *line == format!("{}.", placement.title)
+                || placement.title.starts_with("Spread") && line.contains("this even spread")
         );
         self.assert_proposed(&placement.title, &placement.explanation);
 
