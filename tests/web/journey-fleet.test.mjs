@@ -44,7 +44,7 @@ test('an export shows the clusters at risk, each with a next step, within 2 step
 
   const row = (name) => page.locator('#clusters tbody tr').filter({ has: page.getByRole('button', { name, exact: true }) });
   const expected = [
-    ['Full', 'Not safe', '0', /^Add 96 GiB of memory to each host/],
+    ['Full', 'Not safe', '0', /^Add 256 GiB of memory to each host/],
     ['No HA', 'Not safe', '0 → 1', /^Enable HA/],
     ['Rules', 'Unconfirmed', '0 → 1', /^Import /],
     ['Good', 'Safe', '1', /^Nothing needs fixing/],
