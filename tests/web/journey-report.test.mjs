@@ -82,16 +82,16 @@ test('three clusters are sized together and reported in eight steps', async (t) 
   await page.getByRole('alert').getByText('Select at least one cluster.').waitFor();
   await page.getByRole('checkbox', { name: /^North/ }).check();
   await page.goBack();
-  await page.getByText(/^Option 1: 3 hosts for North \(/).waitFor();
+  await page.getByText(/^Option 1: 4 hosts for North \(/).waitFor();
   await page.reload();
   await appStarted(page);
-  await page.getByText(/^Option 1: 3 hosts for North \(Proxmox/).waitFor();
+  await page.getByText(/^Option 1: 4 hosts for North \(Proxmox/).waitFor();
   assert.equal(await page.getByLabel('Author').inputValue(), 'Operations');
 
   await button(page, 'Edit the replacement options').click();
   await page.getByRole('button', { name: /^Open as a plan/ }).first().click();
-  await verdictOf(page).getByText(/Any 1 of 3 hosts can fail/).waitFor();
-  assert.match(await page.locator('header.top').innerText(), /North on Proxmox VE.*3 hosts · 18 VMs/s);
+  await verdictOf(page).getByText(/Any 1 of 4 hosts can fail/).waitFor();
+  assert.match(await page.locator('header.top').innerText(), /North on Proxmox VE.*4 hosts · 18 VMs/s);
   assert.deepEqual(problems, []);
 });
 

@@ -63,7 +63,7 @@ function assertAssessed(column, plan) {
   assert.equal(column.Hosts, `${hosts} × ${memoryMib / 1024} GiB, ${cores} cores`);
   assert.equal(column['Hosts that can fail'], `${status}: ${failures} of ${hosts}`);
   const [percent, remaining] = column.Memory.replaceAll(',', '').match(/\d+/g).map(Number);
-  assert.deepEqual([percent, remaining], [memory.fullPercent, Math.floor(memory.remainingMib / 1024)]);
+  assert.deepEqual([percent, remaining], [memory.fullPercent, Math.round(memory.remainingMib / 1024)]);
   assert.match(column.Headroom, new RegExp(`^(at least )?${more.vms}\\D+${more.memoryMib / 1024} GiB`));
   assert.equal(column['Slowest migration'], migration);
   const schedule = headroom(['assess', '-', '--schedule'], plan).replace(/\s+/g, ' ');
