@@ -109,7 +109,7 @@ test('the summary says that vSphere restarts a VM that does not fit', async (t) 
   const plan = { ...plain([64, 64, 64], [[40, 0], [40, 1], [40, 2]]), platform: 'vsphere-8' };
   const { page, problems } = await openCluster(t, await servePage(t), plan);
   await openView(page, 'short');
-  assert.match(await onePage(page), /the others are \d+ GiB short of memory\..*Its only VM restarts\. Memory is overcommitted\./s);
+  assert.match(await onePage(page), /HA restarts v0, but memory is overcommitted by 16 GiB\./);
   assert.deepEqual(problems, []);
 });
 
