@@ -216,7 +216,7 @@ test('everyday tasks', async (t) => {
     assert.ok(await button(fixes, 'Show commands').isEnabled());
     await page.evaluate(() => globalThis.releaseResults());
     await settled(page);
-    await fixes.getByRole('heading', { name: 'Buy 1 host of 64 GiB' }).waitFor();
+    await fixes.getByRole('heading', { name: 'Buy 2 hosts of 64 GiB' }).waitFor();
   });
 
   await t.test('the verdict says each thing once, and on a phone the fix follows the answers', async () => {
