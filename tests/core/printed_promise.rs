@@ -171,7 +171,7 @@ fn printed_words_describe_the_spread() {
         if !summary.status.recovers() || summary.headline.contains("with the largest") {
             continue;
         }
-        // Without “starting with the largest”, only the smallest size may be uneven, and only by one VM.
+        // Without “with the largest VMs placed first”, only the smallest size may be uneven, and only by one VM.
         let mut counts = std::collections::BTreeMap::new();
         for vm in &answers.cluster.vms {
             let (row, host) = (&plan.vms[vm.group], answers.placement.host_of(vm.unit.unwrap()));

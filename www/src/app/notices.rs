@@ -157,7 +157,7 @@ fn earlier_version_banner(page: Page<'_>) -> Html {
         <section class="notice shared" aria-label="Earlier version">
             { Icon::Link.html() }
             <p class="notice-text">
-                { "This is an earlier version of your plan. Edits change only the link until you save a copy." }
+                { "This is an earlier version of your plan. Until you save a copy, your edits are kept only in this page's address." }
             </p>
             <button type="button" onclick={move |_| address::navigate(&newer)}>{ "Open the newer plan" }</button>
             <button type="button" onclick={sends(page.dispatch, Action::KeepCopy)}>{ "Save a copy" }</button>
@@ -182,7 +182,7 @@ fn shared_banner(page: Page<'_>) -> Html {
         <section class="notice shared" aria-label="Shared plan">
             { Icon::Link.html() }
             <p class="notice-text">
-                { format!("Shared plan. {text}. Edits change only the link until you save a copy.") }
+                { format!("Shared plan. {text}. Until you save a copy, your edits are kept only in this page's address.") }
             </p>
             <button type="button" onclick={sends(page.dispatch, Action::KeepCopy)}>
                 { "Save a copy" }

@@ -72,7 +72,7 @@ fn figure(overview: Overview, is_proposed: bool, per_host: Option<String>) -> Fi
     let line = match fix {
         Some(_) if is_proposed => "This is part of the fix.".to_owned(),
         _ if answers.basis == Basis::Planned && passes && !is_proposed => {
-            "The answers assume this even spread. Your real placement may be less safe.".to_owned()
+            "The answers assume that the hosts are about equally full. Your real placement may be less safe.".to_owned()
         }
         _ => format!("{}.", placement_title(overview)),
     };

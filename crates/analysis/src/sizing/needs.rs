@@ -188,7 +188,7 @@ fn needs_from_totals(plan: &Plan, cluster: &Cluster) -> Result<Vec<Need>, Proble
         ));
     }
     let reason = format!(
-        "The VMs need {}, and a host offers {} if it is {target} full.",
+        "The VMs need {}, and each host that has not failed holds {} at the limit of {target}.",
         memory_rounded_up(memory as i64),
         per_host.usable
     );

@@ -192,8 +192,8 @@ impl Inventory {
         for group in groups.values() {
             let Some(DoubtfulNote { place, .. }) = group.first() else { continue };
             let cause = format!(
-                "These hosts run no listed VM and have a note that the other hosts lack: {}. They \
-                 are counted as in service. {}",
+                "These hosts are counted as in service, but may not be, because they have an \
+                 unusual note and no VMs: {}. {}",
                 list_names(&Vec::from_iter(group.iter().map(|note| note.label.as_str()))),
                 place.see_column()
             );

@@ -70,7 +70,7 @@ pub(super) fn tolerance_condition(failure_model: FailureModel, failures: u32) ->
 /// does not pass.
 pub fn verified_headroom(verified: Option<&VerifiedHeadroom>) -> HeadroomText {
     let Some(verified) = verified else {
-        let sentence = "No VM can be added until every check passes.".to_owned();
+        let sentence = "Add no VMs until the cluster is Safe or Tight.".to_owned();
         return HeadroomText { number: "–".to_owned(), exact: false, sentence, limit: None };
     };
     let is_by_cpu = verified.limit.as_ref().is_some_and(|check| check.kind == CheckKind::Cpu);

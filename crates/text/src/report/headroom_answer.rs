@@ -63,7 +63,7 @@ pub fn ways_to_raise_headroom(analysis: &Analysis) -> Vec<Block> {
         let hosts =
             chosen.hosts().iter().map(|(host, vms)| (answers.cluster.host_label(*host), *vms));
         blocks.push(Block::Note(format!(
-            "If you choose the hosts, {} can be added{}.",
+            "If you choose the host of each new VM, you can add {}{}.",
             count(chosen.vms().into()),
             counts(hosts.collect())
         )));

@@ -87,7 +87,7 @@ fn fixes_report_the_resulting_status() {
         rows,
         [
             "No change | Not safe | The cluster can lose quorum if 1 host fails. | \
-             Quorum check; readiness check N3, “A cluster with an even number of votes has a witness”",
+             Quorum check; the recommendation “A cluster with an even number of votes has a witness” (N3)",
             "1. Add a disk witness. | Safe | Any 1 of 2 hosts can fail. \
              There is then room for 2 more VMs of 4 GiB. | none",
             "2. Buy 1 host of 16 GiB and 16 cores. | Safe | Any 1 of 3 hosts can fail. \

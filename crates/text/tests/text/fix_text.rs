@@ -164,6 +164,6 @@ fn the_setting_that_protects_new_vms_comes_before_them() {
 
     // Restart preferences need the VMs that they are for.
     let [before, after] = remedy(&[128; 3], &[(64, 0), (8, 1), (8, 1), (8, 2), (8, 2)], 16);
-    assert!(before.is_empty() && after[0].starts_with("Install restart preferences"));
+    assert!(before.is_empty() && after[0].starts_with("Set a preferred failover host"));
     assert!(!after[0].contains("headroom export"));
 }

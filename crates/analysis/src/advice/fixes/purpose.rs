@@ -401,7 +401,7 @@ impl Fix {
             }
             Fix::MeasureCpu => "Measure the peak CPU load, and enter it.".to_owned(),
             Fix::InstallPreferences(count) => {
-                format!("Install restart preferences for {}.", vms(*count as u64))
+                format!("Set a preferred failover host for {}.", vms(*count as u64))
             }
             Fix::RaisePriority(vms) => {
                 format!("Give {} a high restart priority.", all_names(vms))

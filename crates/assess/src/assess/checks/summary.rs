@@ -117,7 +117,7 @@ impl Success {
             Some(Spread::Even) => WITH_PROPOSED,
             Some(Spread::EachSize) => " if each size of VM is spread evenly",
             Some(Spread::LargestFirst) => {
-                " if the VMs are spread evenly, starting with the largest"
+                " if the VMs are spread evenly, with the largest VMs placed first"
             }
         })
     }

@@ -54,7 +54,7 @@ fn new_size(action: &Action) -> Option<String> {
 fn worst(action: &Action, before: &Answers) -> Option<String> {
     let copies = action.steps.iter().any(|step| matches!(step, Step::Protect(_)));
     let license = if action.has_optional_setting() {
-        "DRS needs a license, but only adds room."
+        "DRS is optional. It needs a license, and lets more VMs fit."
     } else {
         "DRS needs a license."
     };
@@ -121,7 +121,7 @@ fn placement(action: &Action, moved: Option<&PlacementChange>) -> Option<String>
     let has_preferences = action.fixes.iter().any(|fix| matches!(fix, Fix::InstallPreferences(_)));
     let text = match action.needs_placement() {
         _ if has_preferences => {
-            "The restart preferences must be renewed whenever a VM is added or moved."
+            "You must set the preferred hosts again whenever you add or move a VM."
         }
         _ if is_planned => "It works only while each VM stays on the host that was chosen for it.",
         true if action.buys_hardware() => "The hardware is not enough without the moves.",

@@ -202,7 +202,7 @@ fn notes(recommendations: &RecommendedActions) -> Vec<String> {
         .flat_map(|action| &action.steps)
         .any(|step| matches!(step, Step::Move(_)))
     {
-        notes.push("A load balancer may undo moves.".to_owned());
+        notes.push("Automatic load balancing may undo the moves.".to_owned());
     }
     if recommendations.actions.iter().all(|action| action.is_optional(current)) {
         let concerns = current.summary.concerns();
@@ -258,7 +258,7 @@ fn headline_without_fix(recommendations: &RecommendedActions) -> String {
         (None, _) if current.answers.cluster.vms.is_empty() => return parts.concat(),
         (None, SummaryStatus::NotApplicable) => return format!("{} {ADD_A_HOST}", parts.concat()),
         (None, _) if current.lacks.is_empty() => {}
-        (None, _) => parts.push(format!("Still open: {}.", open_issues(current))),
+        (None, _) => parts.push(format!("Not yet met: {}.", open_issues(current))),
     }
     parts.extend(current.lacks.iter().filter_map(|deficiency| match deficiency {
         Deficiency::Danger { remedy, .. } => Some((*remedy).to_owned()),
@@ -339,7 +339,7 @@ fn open_issues(evaluation: &PlanEvaluation) -> String {
         Deficiency::DiskSpace => Some("space for the disks of all VMs".to_owned()),
         Deficiency::Night => Some("too many hosts are patched simultaneously".to_owned()),
         Deficiency::Danger { code, title, .. } => {
-            Some(format!("readiness check {code}, “{title}”"))
+            Some(format!("the recommendation “{title}” ({code})"))
         }
     });
     let issues: Vec<String> = checks.chain(deficiencies).collect();

@@ -49,7 +49,7 @@ fn placement_instruction(relocation: &PlacementChange) -> String {
 
     match relocation.moves_from_even_spread() {
         Some(moves @ 1..) => format!(
-            "Move the VMs to the proposed placement, which is {} from an even spread.",
+            "Move the VMs to the proposed placement. If they are spread evenly now, that takes {}.",
             counted(moves, "move", "moves")
         ),
         _ => "Move the VMs to the proposed placement.".to_owned(),

@@ -57,7 +57,7 @@ pub(super) fn fix_phrase(fix: &Fix) -> String {
                 (_, name) => format!("set the HA scheduler to {name}"),
             };
         }
-        Fix::InstallPreferences(_) => "install restart preferences",
+        Fix::InstallPreferences(_) => "set preferred failover hosts",
         Fix::RestrictToDisks(_) => "keep VMs with their disks",
         Fix::RaisePriority(names) => {
             return format!("raise the restart priority of {}", vms(names.len() as u64));

@@ -74,7 +74,7 @@ pub(super) fn pod_limit(overview: Overview) -> Option<Item> {
     let plan = Some(overview.plan()).filter(|plan| plan.is_kubevirt())?;
     let phrase = match plan.policy.vms_per_host {
         Some(limit) if plan.extras().is_assumed(Assumable::VmsPerHost) => format!(
-            "up to {} other pods on a node (which leaves {} for VMs)",
+            "up to {} pods on each node that are not VMs (so its pod limit allows {} VMs)",
             ASSUMED_OTHER_PODS.value,
             count(limit.into())
         ),

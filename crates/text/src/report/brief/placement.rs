@@ -43,7 +43,7 @@ pub(super) fn sentence(overview: Overview, advice: AdviceName) -> String {
             // Without a second plan, the headline has the spread.
             let title = second.map(|_| match spread {
                 Spread::LargestFirst => {
-                    "Spread the VMs evenly, starting with the largest.".to_owned()
+                    "Spread the VMs evenly, and place the largest ones first.".to_owned()
                 }
                 _ => format!("{}.", placement_title(overview)),
             });
@@ -73,7 +73,7 @@ fn moves_of_fix(overview: Overview, advice: AdviceName) -> Vec<String> {
         }
         [] => format!("{}.", placement_title(overview)),
         moves if moves.len() <= MAX_MOVES_IN_FIX && is_known => {
-            "No other VM needs to move.".to_owned()
+            "Only the VMs in the fix need to move.".to_owned()
         }
         moves => match named_moves(moves) {
             Some(named) if moves.len() == 1 => format!("Move {named}."),

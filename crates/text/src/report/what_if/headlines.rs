@@ -519,8 +519,7 @@ fn required_work(result: &WhatIf) -> Option<String> {
 fn duration_sentence(result: &WhatIf) -> Option<String> {
     let steps = result.steps.as_ref()?;
     let mut time = format!("The steps take about {}", rounded_time(total_time(steps)?));
-    // A maintenance command runs its migrations at once by itself.
-    if !steps.is_by_platform && steps.concurrency > 1 && steps.moves.steps.len() > 1 {
+    if steps.concurrency > 1 && steps.moves.steps.len() > 1 {
         time += &format!(", with {} migrations per host at once", steps.concurrency);
     }
     Some(time + ".")

@@ -130,7 +130,7 @@ pub(super) fn margin(overview: Overview) -> Option<String> {
     let exceeded = exceeded_margins(overview.plan(), &overview.answers().cluster);
     let limits = list(exceeded.into_iter().map(phrase), usize::MAX);
     (!limits.is_empty())
-        .then(|| format!("After the failures, these hosts exceed {limits}. When Headroom counts new hosts, it stays within that margin."))
+        .then(|| format!("After the failures, these hosts exceed {limits}. A number of hosts that Headroom recommends would stay within that margin."))
 }
 
 /// The scheduler, the witness and the storage of a new installation.
@@ -139,7 +139,9 @@ pub(super) fn setup(fit: &Fit, overview: Overview) -> Option<String> {
     if fit.keeps_running() || plan.host_count() < 2 {
         return None;
     }
-    let scheduler = plan.policy.scheduler.map(|mode| mode.word().phrase.to_owned());
+    // A free fix may select another mode.
+    let fixed = overview.second_plan().map_or(plan, |second| second.overview().plan());
+    let scheduler = fixed.policy.scheduler.map(|mode| mode.word().phrase.to_owned());
     let kind = plan.storage_kind();
     let storage = match (plan.storage.protection.filter(|_| kind.is_on_hosts()), fit.disk_space()) {
         (Some(protection), _) => {
