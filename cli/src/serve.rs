@@ -16,7 +16,7 @@ use crate::terminal;
 pub const ABOUT: &str = if cfg!(feature = "page") {
     "Serve the web app on this machine"
 } else {
-    "Serve the web app (not included in this build; “cargo xtask cli” builds a CLI that has it)"
+    "Serve the web app (not included in this build)"
 };
 
 const AFTER_HELP: &str = "\

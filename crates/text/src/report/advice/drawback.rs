@@ -35,13 +35,14 @@ pub(super) fn line(action: &Action, before: &Answers, effect: Option<String>) ->
 
 /// The memory that upgraded hosts then have, if they are equal.
 fn new_size(action: &Action) -> Option<String> {
-    let (_, names) = action.fixes.iter().find_map(Fix::added_memory)?;
+    let (added, names) = action.fixes.iter().find_map(Fix::added_memory)?;
     let cluster = &action.then.answers.cluster;
     let is_upgraded =
         |host: &HostIndex| names.is_none_or(|names| names.contains(&cluster.host_name(*host)));
     let hosts = Vec::from_iter(cluster.hosts_in_service().filter(is_upgraded));
-    let mut sizes =
-        hosts.iter().map(|host| nominal(action.plan.hosts[cluster.host(*host).group].memory));
+    // A platform reports a little less than is installed, so the size before the upgrade is rounded.
+    let memory = |host: &HostIndex| action.plan.hosts[cluster.host(*host).group].memory;
+    let mut sizes = hosts.iter().map(|host| nominal(memory(host).minus(added)).plus(added));
     let size = sizes.next().filter(|size| sizes.all(|other| other == *size))?;
     let labels = list(hosts.iter().map(|host| cluster.host_label(*host)), MAX_NAMES);
     Some(match names {
