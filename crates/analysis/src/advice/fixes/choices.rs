@@ -38,8 +38,8 @@ pub(crate) struct Hardware {
     leads: bool,
     /// The upgrade to recommend.
     pub(crate) upgrade: Option<Action>,
-    /// A larger one, after which the hosts have a usual size.
-    usual_upgrade: Option<Action>,
+    /// The other of two upgrades: the smallest that leaves room for a VM, and the one to a usual size.
+    second_upgrade: Option<Action>,
     /// A smaller one that only just passes.
     smaller_upgrade: Option<Action>,
     plain_upgrade: OnceLock<Option<Action>>,
@@ -108,7 +108,14 @@ impl Hardware {
         let (mut upgrade, smaller_upgrade) = (upgrades.next(), upgrades.next());
         let usual_upgrade =
             upgrade.as_ref().and_then(|advised| search(&start).usual_upgrade(advised));
-        let usual_upgrade = usual_upgrade.map(|action| trial.finished(action));
+        let mut second_upgrade = usual_upgrade.map(|mut action| {
+            action.is_upper_bound = true;
+            trial.finished(action)
+        });
+        let pair = upgrade.as_ref().zip(second_upgrade.as_ref()).filter(|_| free_fix.is_none());
+        if pair.is_some_and(|(smallest, usual)| usual_size_comes_first(plan, smallest, usual)) {
+            std::mem::swap(&mut upgrade, &mut second_upgrade);
+        }
         let hosts_are_upper_bound = hosts.as_ref().is_some_and(|(_, hosts)| hosts.is_upper_bound);
         let mut hosts =
             hosts.map(|(start, NewHosts { action, .. })| (start, trial.finished(action)));
@@ -134,7 +141,7 @@ impl Hardware {
             is_cause,
             leads,
             upgrade,
-            usual_upgrade,
+            second_upgrade,
             smaller_upgrade,
             hosts,
             hosts_are_upper_bound,
@@ -164,7 +171,7 @@ impl Hardware {
                 self.is_forced || !action.needs_placement() || !is_planned(action)
             });
         }
-        purchases.extend(&self.usual_upgrade);
+        purchases.extend(&self.second_upgrade);
         purchases.retain(|action| self.is_cause && action.is_fix_for(baseline));
         purchases
     }
@@ -183,11 +190,17 @@ impl Hardware {
         };
         let is_new = |plain: &&Action| {
             let mut known =
-                self.upgrade.iter().chain(&self.usual_upgrade).chain(&self.smaller_upgrade);
+                self.upgrade.iter().chain(&self.second_upgrade).chain(&self.smaller_upgrade);
             !known.any(|other| plain.resembles(other))
         };
         let plain = self.plain_upgrade.get_or_init(find_plain).iter().filter(is_new);
         self.smaller_upgrade.iter().chain(plain).collect()
+    }
+
+    /// The smallest upgrade that leaves room for a VM, if a larger one is recommended.
+    pub(crate) fn passed_over_upgrade(&self) -> Option<&Action> {
+        let advised = self.upgrade.as_ref()?;
+        self.second_upgrade.as_ref().filter(|other| other.upgrade_size() < advised.upgrade_size())
     }
 
     /// Whether less memory might pass, with moves or on single hosts.
@@ -203,14 +216,27 @@ impl Hardware {
     }
 }
 
-/// Whether the hosts are the better purchase: the upgrade leaves a check open, lets the VMs of a rule
-/// stay down, or buys as much memory as hosts that leave room, while it leaves the CPU in doubt.
+/// Whether the upgrade to a usual size is the better one, because it adds at most a third more memory, or the
+/// smallest upgrade leaves room for under 2% more VMs.
+fn usual_size_comes_first(plan: &Plan, smallest: &Action, usual: &Action) -> bool {
+    let total = |action: &Action| action.upgrade_size().map_or(0, |(total, _)| total.kib());
+    let is_soon_full = smallest.headroom().is_some_and(|vms| u64::from(vms) * 50 < plan.vm_count());
+    total(usual) <= total(smallest) + total(smallest) / 3 || is_soon_full
+}
+
+/// Whether the hosts are the better purchase: the upgrade leaves a check open, or lets the VMs of a rule stay down. Or
+/// it buys as much memory as hosts that leave room, while it leaves the CPU in doubt. Or it buys more memory than
+/// they have, and leaves no more room.
 fn hosts_come_first(upgrade: Option<&Action>, hosts: Option<&Action>) -> bool {
     let Some((upgrade, hosts)) = upgrade.zip(hosts) else { return upgrade.is_none() };
     let sizes = hosts.purchases().map(|bought| bought.like.memory.times(bought.hosts()));
     let in_hosts = sizes.fold(Memory::ZERO, Memory::plus);
-    let is_large = upgrade.upgrade_size().is_some_and(|(total, _)| total >= in_hosts)
-        && hosts.headroom() > Some(0);
+    let total = upgrade.upgrade_size().map(|(total, _)| total);
+    let is_large = total >= Some(in_hosts) && hosts.headroom() > Some(0);
+    let gives_more = is_large
+        && total > Some(in_hosts)
+        && hosts.headroom() >= upgrade.headroom()
+        && !hosts.needs_placement();
     let faults = |action: &Action| {
         (
             !action.then.summary.status.recovers(),
@@ -218,7 +244,7 @@ fn hosts_come_first(upgrade: Option<&Action>, hosts: Option<&Action>) -> bool {
             is_large && action.fixes.contains(&Fix::MeasureCpu),
         )
     };
-    faults(hosts) < faults(upgrade)
+    faults(hosts) < faults(upgrade) || faults(hosts) == faults(upgrade) && gives_more
 }
 
 /// Whether more memory or cores can help after these repairs.

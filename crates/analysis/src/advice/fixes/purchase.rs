@@ -104,7 +104,7 @@ impl PurchaseSearch<'_> {
         let baseline = self.start.baseline(self.trial.baseline.effort);
         let upgrade = advised.fixes.iter().find_map(|fix| Upgrade::from_fix(baseline, fix))?;
         let (_, part) =
-            self.trial.unapplied.check(upgrade.to_usual_size(baseline)?.part(baseline))?;
+            self.trial.unapplied.check(upgrade.at_usual_size(baseline)?.part(baseline))?;
         let allowed =
             if advised.needs_placement() { Allowed::Placement } else { Allowed::Settings };
         let find = || {

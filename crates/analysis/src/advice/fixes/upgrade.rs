@@ -74,7 +74,7 @@ impl Upgrade {
     }
 
     /// The next larger upgrade that brings its hosts to a usual size, unless this one does.
-    pub(super) fn to_usual_size(self, baseline: Baseline) -> Option<Upgrade> {
+    pub(super) fn at_usual_size(self, baseline: Baseline) -> Option<Upgrade> {
         let (size, added) = (median_size(baseline, &self.hosts), self.added);
         let mut upgrades = self.and_larger(baseline).into_iter();
         upgrades

@@ -188,7 +188,8 @@ impl<'a> Overview<'a> {
     fn purchase_figures(self) -> Option<SmallestPurchase> {
         let (hardware, effort) = (self.analysis.hardware()?, self.analysis.effort);
         let (done, advised) = (self.steps_before_purchase(), hardware.upgrade.as_ref());
-        let mut upgrades = Vec::from_iter(advised);
+        let mut upgrades =
+            Vec::from_iter(advised.into_iter().chain(hardware.passed_over_upgrade()));
         upgrades.extend(hardware.other_upgrades(self.plan(), effort));
         sort_by_key(&mut upgrades, |action| action.upgrade_size());
         let figures = |action: &&Action| {

@@ -2,7 +2,6 @@
 
 use headroom_analysis::advice::fixes::{Action, Deficiency, Fix, PlacementChange, Step};
 use headroom_analysis::capacity::load::Loads;
-use headroom_analysis::capacity::memory_sum::MemorySum;
 use headroom_assess::assess::Answers;
 use headroom_assess::assess::checks::CheckState;
 use headroom_model::base::words::list;
@@ -132,27 +131,15 @@ fn placement(action: &Action, moved: Option<&PlacementChange>) -> Option<String>
 }
 
 /// Says whether VMs must stop while a host is switched off for its new memory.
+#[allow(clippy::disallowed_methods, reason = "it asks only whether the VMs fit without one host")]
 fn upgrade(action: &Action, before: &Answers) -> Option<String> {
-    let (added, _) = action.fixes.iter().find_map(Fix::added_memory)?;
-    let are_equal = before.cluster.hosts_in_service().count() > 1 && {
-        let loads = Loads::without_failure(&before.cluster, &before.placement);
-        let sizes = || before.cluster.hosts_in_service().map(|host| loads.usable_kib(host));
-        sizes().min().map(|least| least + least / 20) >= sizes().max()
+    action.fixes.iter().find_map(Fix::added_memory)?;
+    let text = if before.tolerated() > Some(0) {
+        "The other hosts can run the VMs of the one that you upgrade."
+    } else {
+        "VMs that fit nowhere else must stop while their host is upgraded."
     };
-    let fails_hosts = before.cluster.failure_units.iter().all(|unit| unit.hosts.len() == 1);
-    let shortfall = MemorySum::after_failures(before, 1).shortfall();
-    let shortfall =
-        shortfall.filter(|_| are_equal && fails_hosts && !before.fits_only_by_consumed_memory());
-    // VMs stop until the upgraded hosts make up for the one that is switched off.
-    let hosts = before.cluster.hosts_in_service().count() as u64;
-    Some(match shortfall.map(|missing| missing.kib().div_ceil(added.kib().max(1)).min(hosts)) {
-        Some(1) => "Some VMs must stop while you upgrade the first host.".to_owned(),
-        Some(first) => format!("Some VMs must stop while you upgrade the first {first} hosts."),
-        None if before.tolerated() > Some(0) => {
-            "The other hosts can run the VMs of the one that you upgrade.".to_owned()
-        }
-        None => "VMs that fit nowhere else must stop while their host is upgraded.".to_owned(),
-    })
+    Some(text.to_owned())
 }
 
 /// Names the witness that a cluster needs with its new hosts.
