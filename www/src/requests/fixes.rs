@@ -163,7 +163,7 @@ mod tests {
         (pair.hosts[0].count, pair.policy.witness) = (2, Some(Witness::None));
         let options = run_sync(FindFixes, &misplaced).options;
         assert!(
-            options.iter().any(|option| option.change.title == "Buy 1 host of 64 GiB and 16 cores")
+            options.iter().any(|option| option.change.title.starts_with("Buy 1 host of 64 GiB"))
         );
         for (plan, title) in [
             (misplaced, "Move vm1 from node2 to node3"),

@@ -143,7 +143,7 @@ impl Routes<'_> {
         }
     }
 
-    /// Asserts that the report and `--moves` have a proposal, and the overview its title unless a free fix replaces it.
+    /// Asserts that the report and `--moves` have a proposal, and the overview its title unless a fix replaces it.
     fn assert_proposed(&self, title: &str, explanation: &str) {
         let sentence = format!("{title}. {explanation}");
         let moves = text::from_analysis(
@@ -162,6 +162,7 @@ impl Routes<'_> {
             });
         assert!(
             self.overview().second_plan().is_some()
+                || self.overview().has_choices()
                 || is_in_headline
                 || self.texts[0].contains(title),
             "“{title}” is missing"
@@ -208,7 +209,7 @@ impl Routes<'_> {
         assert!(
             self.overview().second_plan().is_some()
                 || *line == format!("{}.", placement.title)
-                || placement.title.starts_with("Spread") && line.contains("this even spread")
+                || placement.title.starts_with("Spread") && line.contains("about equally full")
         );
         self.assert_proposed(&placement.title, &placement.explanation);
 

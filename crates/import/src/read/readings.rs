@@ -158,11 +158,10 @@ impl Inventory {
                 Some(Meaning::Vms) if is_only || has_host_table() => {
                     self.questions.settle(&name, Subject::Kind, Meaning::Vms);
                     let table = &mut tables[position];
-                    table.header = match are_hosts {
-                        true if table.header.find_phrase("name").is_none() => {
-                            table.header.with_row_kind(RowKind::Vms)
-                        }
-                        _ => table.header.with_chosen_kind(RowKind::Vms),
+                    table.header = if are_hosts && table.header.find_phrase("name").is_none() {
+                        table.header.with_row_kind(RowKind::Vms)
+                    } else {
+                        table.header.with_chosen_kind(RowKind::Vms)
                     };
                     (table.row_kind, table.is_kind_stated) = (Some(RowKind::Vms), true);
                 }

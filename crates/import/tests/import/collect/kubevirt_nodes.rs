@@ -274,7 +274,8 @@ fn the_pod_limit_less_the_other_pods_limits_the_vms() {
     let earlier = link(&earlier_script(), "110");
     let guessed = open(&earlier);
     assert_eq!(guessed.policy.vms_per_host, Some(60));
-    let is_named = |plan: &Plan| overview(plan, 1)["now"].to_string().contains("50 other pods");
+    let is_named =
+        |plan: &Plan| overview(plan, 1)["now"].to_string().contains("50 pods on each node");
     assert!(is_named(&document::decode(&document::encode(&guessed)).unwrap()));
     let counted = updated(&guessed, &link(&script, "110"));
     assert_eq!((counted.policy.vms_per_host, is_named(&counted)), (Some(108), false));
