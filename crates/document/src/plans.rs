@@ -11,6 +11,7 @@ use std::collections::BTreeSet;
 
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::sorting::inserted;
 use headroom_model::model::Plan;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
@@ -170,7 +171,7 @@ fn renumber_sizing(option: &mut String, new_position: &dyn Fn(usize) -> Option<u
         }
         let positions =
             list.split(',').filter_map(|number| number.parse::<usize>().ok()?.checked_sub(1));
-        let positions: BTreeSet<usize> = positions.filter_map(new_position).collect();
+        let positions: BTreeSet<usize> = inserted(positions.filter_map(new_position));
         if positions.is_empty() {
             return false;
         }

@@ -1,6 +1,7 @@
 //! The Import notes tab, which lists the findings that affect a check and the other import
 //! warnings.
 
+use headroom_model::base::sorting::inserted;
 use std::collections::BTreeSet;
 
 use headroom::base::Status;
@@ -80,7 +81,7 @@ pub fn notes(page: Page<'_>) -> Html {
 
 /// A sentence that lists the parts of the inventory that were imported completely.
 fn completeness_sentence(notes: &[ImportNote]) -> String {
-    let mut checks: BTreeSet<CheckKind> = notes.iter().map(|note| note.check).collect();
+    let mut checks: BTreeSet<CheckKind> = inserted(notes.iter().map(|note| note.check));
     // A finding that the user has resolved keeps its text.
     checks.retain(|check| !notes.iter().any(|note| note.check == *check && note.text.is_some()));
     if checks.is_empty() {

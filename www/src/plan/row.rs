@@ -4,6 +4,7 @@
 //! the plan changes other than by typing. A row renders again only if `GroupRowProps::eq` finds a
 //! difference, so extend that comparison when a row starts to show other data.
 
+use headroom_model::base::sorting::inserted;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -62,7 +63,7 @@ fn host_summary(plan: &Plan, index: usize, host: &HostGroup) -> [String; 3] {
 
 fn vm_summary(plan: &Plan, vm: &VmGroup) -> [String; 3] {
     let hosts = vm.current_hosts.iter().filter(|host| !host.is_empty());
-    let hosts: BTreeSet<&String> = hosts.collect();
+    let hosts: BTreeSet<&String> = inserted(hosts);
     let runs_on = match hosts.len() {
         0 | 1 => plan.short_host_name(&join_names(hosts.into_iter())).to_owned(),
         host_count => counted(host_count as u64, "host", "hosts"),

@@ -1,7 +1,7 @@
 //! The rows that the board draws: a placement, or the state after a failure or a set of moves.
 
+use headroom_model::base::sorting::set_of;
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
 
 use headroom::assess::checks::words::{memory_rounded_up, shortfall};
 use headroom::base::sorting::sort_by_key;
@@ -170,10 +170,9 @@ impl BoardView {
         let drawn = rows
             .iter()
             .flat_map(|row| if row.host.is_some() { &row.arrivals } else { &row.blocks });
-        let drawn = BTreeSet::from_iter(drawn.copied());
+        let drawn = set_of(drawn.copied());
         let lost = loads.failed().iter().flat_map(|host| &loads.hosts[*host].members[0]);
-        let mut left =
-            blocks(&Vec::from_iter(BTreeSet::from_iter(lost.copied().chain(unprotected))));
+        let mut left = blocks(&Vec::from_iter(set_of(lost.copied().chain(unprotected))));
         left.retain(|block| !drawn.contains(block));
         let (tied, others): (Vec<_>, Vec<_>) = left.into_iter().partition(|block| {
             let vm = &plan.vms[cluster.vms[VmIndex(*block as u32)].group];
@@ -225,8 +224,7 @@ impl BoardView {
 
     /// Keeps only the blocks of the rows, which get new positions.
     fn drop_hidden_blocks(&mut self) {
-        let shown =
-            BTreeSet::from_iter(self.rows.iter().flat_map(|row| row.blocks.iter().copied()));
+        let shown = set_of(self.rows.iter().flat_map(|row| row.blocks.iter().copied()));
         let shown = Vec::from_iter(shown);
         for block in
             self.rows.iter_mut().flat_map(|row| row.blocks.iter_mut().chain(&mut row.arrivals))

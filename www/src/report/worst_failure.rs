@@ -1,6 +1,6 @@
 //! View data for the board after one failure, by default the worst.
 
-use std::collections::BTreeSet;
+use headroom_model::base::sorting::set_of;
 
 use headroom::assess::checks::words::failed_clause;
 use headroom::assess::{FailureResult, Failures};
@@ -270,7 +270,7 @@ impl WorstFailure {
 /// How VMs reach their new hosts. Those of other hosts than the failed ones migrate.
 fn arrival(loads: &Loads) -> Arrival {
     let lost = loads.failed().iter().flat_map(|host| &loads.hosts[*host].members[0]);
-    let lost = BTreeSet::from_iter(lost.map(|vm| vm.position()));
+    let lost = set_of(lost.map(|vm| vm.position()));
     let mut arrivals = loads.hosts.iter().flat_map(|host| &host.members[1]);
     if arrivals.all(|vm| lost.contains(&vm.position())) {
         Arrival::Restarted

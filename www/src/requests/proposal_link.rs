@@ -12,6 +12,7 @@
 //! Browser storage has the whole fragment, with the plan that the change was made for. Plans that no
 //! link can contain are stored as two plan files, one on each line.
 
+use headroom_model::base::sorting::inserted;
 use std::collections::BTreeSet;
 
 use headroom::format::{document, link};
@@ -144,7 +145,7 @@ fn anonymized_like(plan: &Plan, other: &Plan) -> Plan {
     let missing = missing.map(|(name, group)| HostGroup { name, count: 1, ..group.clone() });
     combined.hosts.extend(missing);
     let extra_hosts = combined.hosts.len() - plan.hosts.len();
-    let names: BTreeSet<String> = plan.vms.iter().flat_map(VmGroup::member_names).collect();
+    let names: BTreeSet<String> = inserted(plan.vms.iter().flat_map(VmGroup::member_names));
     let other_names = other.vms.iter().flat_map(VmGroup::member_names);
     for name in other_names.filter(|name| !names.contains(name)) {
         combined.vms.push(VmGroup::new(&name, Memory::ZERO, 1));

@@ -1,5 +1,6 @@
 //! Bulk operations on the rows of the host and VM tables.
 
+use headroom_model::base::sorting::inserted;
 use std::collections::BTreeSet;
 
 use headroom::model::Plan;
@@ -92,7 +93,7 @@ fn insert_rows<T: Clone>(
     new_rows: &[T],
     name: impl Fn(&T) -> &str,
 ) {
-    let names: BTreeSet<&str> = new_rows.iter().map(&name).collect();
+    let names: BTreeSet<&str> = inserted(new_rows.iter().map(&name));
     let is_replaced = |row: &T| names.contains(name(row));
     let position =
         rows.iter().take(index.saturating_add(1)).filter(|row| !is_replaced(row)).count();

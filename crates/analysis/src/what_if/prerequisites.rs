@@ -10,6 +10,7 @@ use headroom_assess::migration::schedule::{ShutdownReason, stops_controller_firs
 use headroom_assess::migration::timeout;
 use headroom_migration::mobility::Preparation;
 use headroom_model::base::code;
+use headroom_model::base::sorting::inserted;
 use headroom_model::model::platform::MoveTool;
 use headroom_model::model::{CheckKind, Plan, PlatformId, Witness};
 use headroom_model::settings::storage_memory::is_controller;
@@ -166,7 +167,7 @@ impl WhatIf {
         let has_controller = stops_controller_first(&self.plan) && !self.request.emptied.is_empty();
         let mut all = Vec::new();
         let immovable: BTreeMap<&String, ShutdownReason> =
-            self.immovable.iter().map(|(vm, reason)| (vm, *reason)).collect();
+            inserted(self.immovable.iter().map(|(vm, reason)| (vm, *reason)));
         for reason in [ShutdownReason::Bound, ShutdownReason::Unlike, ShutdownReason::CannotMove] {
             let mut vms = self.shut_down.clone();
             vms.retain(|vm| *immovable.get(vm).unwrap_or(&ShutdownReason::Bound) == reason);
@@ -246,7 +247,7 @@ fn vm_names(cluster: &Cluster, vms: &[VmIndex]) -> Vec<String> {
 /// The distinct VMs of the selected steps.
 pub(super) fn moved_vms(steps: &Steps, is_selected: impl Fn(&Move) -> bool) -> Vec<String> {
     let selected = steps.moves.steps.iter().filter(|step| is_selected(step));
-    let units: BTreeSet<_> = selected.map(|step| step.unit).collect();
+    let units: BTreeSet<_> = inserted(selected.map(|step| step.unit));
     let cluster = &steps.answers.cluster;
     let vms = units.into_iter().flat_map(|unit| &cluster.unit(unit).vms);
     vms.map(|vm| cluster.vm_name(*vm)).collect()

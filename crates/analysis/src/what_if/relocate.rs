@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use headroom_assess::assess::{Answers, tested_placement};
+use headroom_model::base::sorting::inserted;
 use headroom_model::edit::move_to;
 use headroom_model::edit::names::{members, vm_labels};
 use headroom_model::model::Plan;
@@ -34,7 +35,7 @@ pub(super) fn without_provisional_hosts(original: &Plan, changed: &Plan, moved: 
     let unplaced = unplaced.filter(|((group, member), label)| {
         group.current_host(*member).is_none() && !moved.contains(label)
     });
-    let unplaced: BTreeSet<String> = unplaced.map(|(_, label)| label).collect();
+    let unplaced: BTreeSet<String> = inserted(unplaced.map(|(_, label)| label));
     let (mut plan, mut labels) = (changed.clone(), vm_labels(changed).into_iter());
     for group in &mut plan.vms {
         let labels = Vec::from_iter(labels.by_ref().take(group.count as usize));

@@ -14,6 +14,7 @@ use headroom_migration::stop_rules::{KUBEVIRT_TIMEOUT, NOVA_TIMEOUT};
 use headroom_migration::{Environment, VmInputs, VmTimes};
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::sorting::inserted;
 use headroom_model::base::words::list;
 use headroom_model::model::{ClusterManager, Plan, PlatformId, Power, VmGroup};
 use headroom_model::units::{duration, excerpt};
@@ -124,7 +125,7 @@ pub fn step_check<'a>(
     times: &[VmTimes],
 ) -> impl Fn(&Step) -> bool + use<'a> {
     let overrunning_groups: BTreeSet<usize> =
-        overruns(plan, times).iter().map(|overrun| overrun.group).collect();
+        inserted(overruns(plan, times).iter().map(|overrun| overrun.group));
     move |step| {
         let group = cluster.vms[step.vm].group;
         let timeout = plan.vms.get(group).and_then(|group| timeout(plan, group));

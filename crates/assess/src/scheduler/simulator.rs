@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use headroom_model::base::sorting::inserted;
 use headroom_model::model::DynamicMemoryCount;
 use headroom_model::model::extras::MEMORY_REQUEST;
 use headroom_model::model::platform::MoveTool;
@@ -139,7 +140,7 @@ impl Simulator {
         let is_pacemaker = plan.schedulers().contains(&Scheduler::PacemakerDefault);
         let names = cluster.host_indices();
         let names: BTreeMap<String, HostIndex> =
-            names.map(|host| (cluster.host_name(host), host)).collect();
+            inserted(names.map(|host| (cluster.host_name(host), host)));
         let node = |group: usize| {
             let host = &plan.hosts[group];
             let capacity = memory_breakdown(plan, &policy, host);

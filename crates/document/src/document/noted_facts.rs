@@ -6,9 +6,9 @@
 //! Invariant: a written file has such a fact either in its notes or in its fields, never in both.
 
 use std::borrow::Cow;
-use std::collections::BTreeSet;
 
 use headroom_model::base::code;
+use headroom_model::base::sorting::set_of;
 use headroom_model::model::{ImportNote, Plan, VmGroup, member_index};
 
 /// Enters the facts that the notes of a file contain.
@@ -45,7 +45,7 @@ pub(super) fn to_write(plan: &Plan) -> Cow<'_, Plan> {
 
 /// For each VM group, whether a note reports a snapshot of one of its members.
 fn noted_snapshots(plan: &Plan) -> Vec<bool> {
-    let names = BTreeSet::from_iter(notes(plan, code::LOCAL_SNAPSHOT).flat_map(|note| &note.vms));
+    let names = set_of(notes(plan, code::LOCAL_SNAPSHOT).flat_map(|note| &note.vms));
     let is_noted = |vm: &VmGroup| match vm.count {
         1 => names.contains(&vm.name),
         count => names.iter().any(|name| member_index(&vm.name, count, name).is_some()),

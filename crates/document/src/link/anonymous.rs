@@ -11,7 +11,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::sorting::{inserted, sort_by_key};
 use headroom_model::edit::references;
 use headroom_model::model::bounds::{MAX_HOSTS, MAX_VMS};
 use headroom_model::model::extras::READ_AS;
@@ -145,7 +145,7 @@ struct NameMap(BTreeMap<String, String>);
 impl NameMap {
     /// Numbers the distinct names in their alphabetical order.
     fn new<'a>(prefix: &str, names: impl Iterator<Item = &'a String>) -> NameMap {
-        let names: BTreeSet<&String> = names.collect();
+        let names: BTreeSet<&String> = inserted(names);
         let width = digit_count(names.len() as u64);
         let numbered = (1..).zip(names);
         let numbered = numbered

@@ -25,7 +25,7 @@ mod texts;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::sorting::{inserted, sort_by_key};
 use serde_json::{Map, Value};
 
 use decimal::{Decimal, MAX_DECIMALS, from_decimal, to_decimal};
@@ -459,7 +459,7 @@ fn parent_rows(lengths: &[u64]) -> Vec<usize> {
 
 /// The distinct field names of these objects, in the order of [`KEYS`], with unlisted names last.
 fn sorted_keys(objects: &[&Map<String, Value>]) -> Vec<String> {
-    let distinct: BTreeSet<&String> = objects.iter().flat_map(|object| object.keys()).collect();
+    let distinct: BTreeSet<&String> = inserted(objects.iter().flat_map(|object| object.keys()));
     let mut keys: Vec<String> = distinct.into_iter().cloned().collect();
     // The sort is stable, so unlisted names stay in alphabetical order.
     sort_by_key(&mut keys, |key| {

@@ -4,6 +4,7 @@
 //!
 //! Invariant: [`Pattern::render`] restores the original string exactly.
 
+use headroom_model::base::sorting::inserted;
 use std::collections::BTreeSet;
 
 /// Marks a number in a template. The next character is a digit that gives its minimum width.
@@ -34,7 +35,7 @@ pub struct Pattern {
 pub fn split_all(texts: &[String], is_known: impl Fn(&str) -> bool) -> Vec<Pattern> {
     let mut patterns: Vec<Pattern> = texts.iter().map(|text| split(text, false)).collect();
     let templates: BTreeSet<String> =
-        patterns.iter().map(|pattern| pattern.template.clone()).collect();
+        inserted(patterns.iter().map(|pattern| pattern.template.clone()));
     for (pattern, text) in patterns.iter_mut().zip(texts) {
         let padded = split(text, true);
         if templates.contains(&padded.template) || is_known(&padded.template) {

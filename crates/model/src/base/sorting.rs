@@ -9,6 +9,7 @@
 //! the web app's first download. Use these functions for infrequent sorts, and the standard library in hot loops.
 
 use std::cmp::Ordering;
+use std::collections::BTreeSet;
 
 /// Lists up to this length are sorted without an allocation.
 const MAX_INSERTION_SORT: usize = 8;
@@ -54,4 +55,10 @@ pub fn inserted<C: Default + Extend<T>, T>(items: impl IntoIterator<Item = T>) -
     let mut collection = C::default();
     collection.extend(items);
     collection
+}
+
+/// The same for a set whose type is not written out.
+#[doc(hidden)]
+pub fn set_of<T: Ord>(items: impl IntoIterator<Item = T>) -> BTreeSet<T> {
+    inserted(items)
 }

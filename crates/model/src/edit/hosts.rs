@@ -1,11 +1,11 @@
 //! Admits and resizes hosts, takes them out of service and removes them.
 
-use std::collections::BTreeSet;
 use std::ops::Range;
 
 use super::BuiltStorage;
 use super::references::remove_subject;
 use super::reserve::{derived_reserve, new_host_reserve};
+use crate::base::sorting::set_of;
 use crate::model::{Assumable, HostGroup, HostState, Plan, member_name};
 use crate::units::Memory;
 
@@ -20,7 +20,7 @@ pub fn admit_hosts(plan: &mut Plan, added: Range<usize>) {
         }
         let preferred = vm.preferred_owners.len();
         for owners in [&mut vm.possible_owners, &mut vm.preferred_owners] {
-            if !owners.is_empty() && BTreeSet::from_iter(&*owners) == BTreeSet::from_iter(&old) {
+            if !owners.is_empty() && set_of(&*owners) == set_of(&old) {
                 owners.extend_from_slice(&new);
             }
         }

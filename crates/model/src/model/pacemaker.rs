@@ -3,6 +3,7 @@
 //! They refine the plan and never override an edit: `docs/reference/model.md` states how the two combine. An entry that
 //! names no host, VM or resource is ignored.
 
+use crate::base::sorting::inserted;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
@@ -178,7 +179,7 @@ impl Configuration {
     /// Maps each numeric VM priority to a [`Priority`]. The highest of two or more values is high,
     /// the lowest of three or more is low, and all others are medium.
     pub fn priority_levels(&self) -> BTreeMap<i32, Priority> {
-        let priorities: BTreeSet<i32> = self.vms().map(|vm| vm.priority).collect();
+        let priorities: BTreeSet<i32> = inserted(self.vms().map(|vm| vm.priority));
         let level = |position: usize| match priorities.len() {
             count @ 2.. if position + 1 == count => Priority::High,
             3.. if position == 0 => Priority::Low,
@@ -208,7 +209,7 @@ impl Configuration {
             .resources
             .iter()
             .flat_map(|resource| [&resource.scores, &resource.promotion_scores]);
-        let nodes: BTreeSet<&String> = scores.flat_map(BTreeMap::keys).collect();
+        let nodes: BTreeSet<&String> = inserted(scores.flat_map(BTreeMap::keys));
         nodes.len().max(self.attributes().len()) <= MAX_NAMES
     }
 

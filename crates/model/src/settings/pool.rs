@@ -7,6 +7,7 @@ use super::fields::{Field, always, optional};
 use super::policy::specified;
 use super::value::Kind;
 use crate::base::code;
+use crate::base::sorting::inserted;
 use crate::model::platform::Fact;
 use crate::model::{FailureUnit, Plan, Pool, Protection, StorageKind};
 use crate::units::{DiskSpace, Percent};
@@ -112,7 +113,7 @@ fn min_replica_count(plan: &Plan) -> usize {
 fn copy_location_count(plan: &Plan, pool: &Pool) -> usize {
     let scope = pool.apart.unwrap_or(FailureUnit::Host);
     let hosts = plan.hosts.iter().filter(|group| group.count > 0);
-    let locations: BTreeSet<&String> = hosts.filter_map(|group| group.fails_with(scope)).collect();
+    let locations: BTreeSet<&String> = inserted(hosts.filter_map(|group| group.fails_with(scope)));
     locations.len()
 }
 

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::base::sorting::inserted;
 use crate::model::{HostGroup, HostState, Plan};
 
 /// Whether VMs can migrate live between all hosts.
@@ -23,7 +24,7 @@ pub fn processors(plan: &Plan) -> Vec<&str> {
     let hosts = plan.hosts.iter().filter(|host| is_in_service(host));
     let specified = hosts.filter_map(|host| host.processor.as_deref());
     let models: BTreeMap<String, &str> =
-        specified.map(|name| (normalize(name), name.trim())).collect();
+        inserted(specified.map(|name| (normalize(name), name.trim())));
     models.into_values().collect()
 }
 

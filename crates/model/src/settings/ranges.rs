@@ -256,7 +256,7 @@ impl Range {
         let draws = draws.map(|time| time.unwrap_or(Duration::MAX));
         let mut times: Vec<Duration> = draws.chain([likely]).collect();
         // This runs for every VM, so it uses the faster standard sort.
-        times.sort_unstable();
+        crate::base::sorting::sort_by(&mut times, Ord::cmp);
         let last = times.len() - 1;
         let finite_at =
             |index: usize| times.get(index).copied().filter(|time| *time < Duration::MAX);

@@ -8,7 +8,7 @@ use super::fields::{Fields, is_among};
 use super::matching::{Pairs, unpaired};
 use super::stated::Stated;
 use crate::base::Lookup;
-use crate::base::sorting::sort_by_key;
+use crate::base::sorting::{inserted, set_of, sort_by_key};
 use crate::base::words::{counted, list};
 use crate::model::{Extras, HostGroup, ImportNote, NoteResult, Plan, RuleKind, VmGroup};
 use crate::settings::HasSettings;
@@ -339,10 +339,10 @@ impl Changes<'_> {
     fn add_rules(&mut self, before: &Plan, after: &Plan, pairs: &Pairs) {
         let (old_rules, new_rules) = (rule_members(before), rule_members(after));
         let none = BTreeSet::new();
-        let remaining: BTreeSet<&usize> = pairs.vms.iter().flatten().collect();
+        let remaining: BTreeSet<&usize> = inserted(pairs.vms.iter().flatten());
         for name in old_rules.keys().chain(new_rules.keys()).collect::<BTreeSet<_>>() {
             let [old, new] = [&old_rules, &new_rules].map(|rules| rules.get(name).unwrap_or(&none));
-            let staying: BTreeSet<usize> = new.iter().filter_map(|vm| pairs.vms[*vm]).collect();
+            let staying: BTreeSet<usize> = inserted(new.iter().filter_map(|vm| pairs.vms[*vm]));
             let (dropped, removed): (Vec<&usize>, _) =
                 old.difference(&staying).partition(|vm| remaining.contains(vm));
             let gained =
@@ -525,7 +525,7 @@ pub(super) fn summary(changes: &[Change]) -> String {
             .iter()
             .filter(move |change| change.subject == subject && change.kind != ChangeKind::Measured)
     };
-    let names = |subject| BTreeSet::from_iter(of(subject).flat_map(|change| &change.names));
+    let names = |subject| set_of(of(subject).flat_map(|change| &change.names));
     let counts = [
         (names(Subject::Host).len(), "host", "hosts"),
         (names(Subject::Vm).len(), "VM", "VMs"),
@@ -596,7 +596,7 @@ fn cluster_sentences(changes: &[Change]) -> Vec<String> {
         };
         sentences.push(format!("{verb} {} ({}).", quoted_list(&change.names), change.detail));
     }
-    let others = BTreeSet::from_iter(changes.flat_map(|change| &change.names));
+    let others = set_of(changes.flat_map(|change| &change.names));
     if !others.is_empty() {
         sentences.push(format!("Also changed {}.", quoted_list(others)));
     }

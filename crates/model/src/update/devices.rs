@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 
 use super::stated::Stated;
 use crate::base::code;
+use crate::base::sorting::{inserted, set_of};
 use crate::model::{ImportNote, Plan, VmGroup};
 
 /// Removes the devices that the input states. A VM without any device can migrate live again.
@@ -47,9 +48,9 @@ pub(super) fn remove_outdated_finding(plan: &mut Plan, input: &Plan, stated: &St
     if users.is_empty() || may_remain {
         return;
     }
-    let names: BTreeSet<&String> = users.iter().map(|vm| &vm.name).collect();
+    let names: BTreeSet<&String> = inserted(users.iter().map(|vm| &vm.name));
     let is_about_users = |note: &ImportNote| {
-        note.code == Some(code::RULE_NOT_TAKEN.into()) && BTreeSet::from_iter(&note.vms) == names
+        note.code == Some(code::RULE_NOT_TAKEN.into()) && set_of(&note.vms) == names
     };
     // Unread rules have the same code, so two findings about these VMs cannot be told apart.
     if plan.import_notes.iter().filter(|note| is_about_users(note)).count() == 1 {

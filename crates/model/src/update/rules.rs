@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::matching::Pairs;
 use super::stated::Stated;
+use crate::base::sorting::inserted;
 use crate::model::{CheckKind, FailureUnit, PlacementRule, Plan, RuleKind};
 
 /// Takes the input's VMs out of the rules that it states, and frees the fields that it uses. Returns
@@ -39,7 +40,7 @@ pub(super) fn prepare(
     }
     // An incomplete input leaves the members that it does not list.
     let remaining: BTreeSet<&String> =
-        plan.vms.iter().filter(|_| stated.is_incomplete).flat_map(|vm| &vm.rules).collect();
+        inserted(plan.vms.iter().filter(|_| stated.is_incomplete).flat_map(|vm| &vm.rules));
     plan.rules.retain(|rule| {
         !replaced.contains(&rule.name)
             || remaining.contains(&rule.name) && input.rules.iter().all(|new| new.name != rule.name)

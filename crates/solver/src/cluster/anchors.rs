@@ -59,7 +59,9 @@ impl Builder<'_> {
                 let mut vms = group.vms.iter();
                 vms.all(|vm| self.has_owner_in(vm, group.scope, *location))
             };
-            locations.sort_by_key(|location| !may_run(location));
+            headroom_model::base::sorting::sort_by_key(&mut locations, |location| {
+                !may_run(location)
+            });
             let majority = group
                 .vms_per_location
                 .iter()

@@ -8,7 +8,7 @@
 
 use std::collections::BTreeSet;
 
-use headroom_model::base::sorting::sort_by;
+use headroom_model::base::sorting::{inserted, sort_by};
 
 use super::{Cluster, HostIndex, Kind, KindIndex, UnitIndex, find_or_push};
 
@@ -28,7 +28,7 @@ impl Cluster {
         let mut divided = None;
         for (group, units) in (0..).zip(members).filter(|(group, _)| !self.is_hard(*group)) {
             let locations = self.hosts_in_service().map(|host| self.group_location(group, host));
-            let locations: BTreeSet<HostIndex> = locations.collect();
+            let locations: BTreeSet<HostIndex> = inserted(locations);
             if units.len() > locations.len() && !locations.is_empty() {
                 let parts = units.len().div_ceil(locations.len());
                 divided.get_or_insert_with(|| self.clone()).split_group(group, &units, parts);

@@ -103,7 +103,9 @@ impl Portfolio {
     pub fn pack(&self, free: &FreeCapacity, batches: &[Batch]) -> Option<Packing> {
         let mut heuristics: Vec<Heuristic> = self.heuristic_order().collect();
         if comparisons(batches) > MAX_CHEAP_COMPARISONS {
-            heuristics.sort_by_key(|heuristic| matches!(heuristic, Heuristic::BinCentric(..)));
+            headroom_model::base::sorting::sort_by_key(&mut heuristics, |heuristic| {
+                matches!(heuristic, Heuristic::BinCentric(..))
+            });
         }
         heuristics.into_iter().find_map(|heuristic| {
             let packing = match heuristic {

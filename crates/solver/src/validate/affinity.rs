@@ -13,6 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::sorting::inserted;
 use headroom_model::base::words::list;
 use headroom_model::model::{FailureUnit, HostState, Plan, RuleKind, VmGroup};
 use headroom_model::settings::EffectivePolicy;
@@ -32,7 +33,7 @@ const MAX_RULES_PER_VM: usize = 100;
 const SCOPES: [FailureUnit; 3] = [FailureUnit::Host, FailureUnit::FaultDomain, FailureUnit::Site];
 
 pub(super) fn check_e1070_unknown_rule(plan: &Plan, problems: &mut Vec<Problem>) {
-    let rule_names: BTreeSet<&String> = plan.rules.iter().map(|rule| &rule.name).collect();
+    let rule_names: BTreeSet<&String> = inserted(plan.rules.iter().map(|rule| &rule.name));
     for (index, vm) in plan.vms.iter().enumerate() {
         if let Some(name) = vm.rules.iter().find(|name| !rule_names.contains(name)) {
             problems.push(Problem::error(

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::sorting::inserted;
 use headroom_model::base::words::counted;
 use headroom_model::model::Plan;
 use headroom_model::settings::EffectiveCosts;
@@ -14,7 +15,7 @@ pub(super) fn check_e1058_currencies(plan: &Plan, problems: &mut Vec<Problem>) {
         return;
     };
     let parts = entered.split(|letter: char| letter.is_whitespace() || ",;/+&|()".contains(letter));
-    let currencies: BTreeSet<&str> = parts.filter_map(currency).collect();
+    let currencies: BTreeSet<&str> = inserted(parts.filter_map(currency));
     if currencies.len() > 1 {
         problems.push(Problem::warning(
             code::MIXED_CURRENCIES,

@@ -12,6 +12,7 @@ use headroom_analysis::advice::moves::Advice;
 use headroom_analysis::advice::recommendation::Route;
 use headroom_analysis::advice::transition::plan_moves;
 use headroom_analysis::readiness::Level;
+use headroom_model::base::sorting::inserted;
 use headroom_model::base::words::{capitalized, counted, list, vms};
 use headroom_model::model::bounds::{MAX_HOSTS, MAX_VMS};
 use headroom_model::model::{HostGroup, HostState, Plan, VmGroup, member_name};
@@ -289,7 +290,7 @@ impl SummaryBuilder<'_> {
     fn describe_hosts(&mut self) {
         let [current, proposed] = self.plans;
         // Matched hosts are taken out, which leaves those that the proposal removes.
-        let mut unmatched: BTreeMap<String, &HostGroup> = hosts_of(current).collect();
+        let mut unmatched: BTreeMap<String, &HostGroup> = inserted(hosts_of(current));
         let mut added_by_size: BTreeMap<String, u64> = BTreeMap::new();
         let (mut names_by_detail, mut matched_hosts) = (BTreeMap::new(), Vec::new());
         for (name, host) in hosts_of(proposed) {

@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::Overview;
 use headroom_model::base::Status;
+use headroom_model::base::sorting::inserted;
 use headroom_model::model::{HostGroup, ImportNote, Plan, VmGroup};
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::fields::Field;
@@ -245,7 +246,7 @@ fn with_contacts(mut table: Table, plans: [&Plan; 2]) -> Table {
     let vms = plans.into_iter().flat_map(|plan| &plan.vms);
     // The key must equal the row label that `changed_groups` builds.
     let contacts = vms.filter_map(|vm| Some((format!("VM {}", vm.name), vm.contact.as_deref()?)));
-    let contacts: BTreeMap<String, &str> = contacts.collect();
+    let contacts: BTreeMap<String, &str> = inserted(contacts);
     let contact_of = |row: &Row| contacts.get(&row.cells.first()?.text).copied();
     if table.rows.iter().any(|row| contact_of(row).is_some()) {
         table.heads.push("Contact".to_owned());

@@ -17,6 +17,7 @@ use headroom_assess::assess::checks::{
 };
 use headroom_assess::scheduler::Evidence;
 use headroom_model::base::code;
+use headroom_model::base::sorting::inserted;
 use headroom_model::model::Scheduler;
 use headroom_model::model::{
     Assumable, CheckKind, FailureUnit, HostState, ImportNote, NoteResult, Plan, Power, Priority,
@@ -334,7 +335,7 @@ fn restore_hosts(plan: &mut Plan, cluster: &Cluster) -> Option<Fix> {
 fn await_rebuild(plan: &mut Plan, current: &PlanEvaluation) -> Option<Fix> {
     let cluster = &current.answers.cluster;
     let pools = current.answers.ground.data.as_ref()?.pools.iter();
-    let absent: BTreeSet<_> = pools.flat_map(|pool| pool.rebuilt_hosts()).collect();
+    let absent: BTreeSet<_> = inserted(pools.flat_map(|pool| pool.rebuilt_hosts()));
     for host in &absent {
         plan.hosts[cluster.host(*host).group].drives = Some(0);
     }

@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 
 use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::base::sorting::inserted;
 use headroom_model::model::{CheckKind, FailureUnit, HostGroup, HostState, Plan};
 use headroom_model::settings::{EffectivePolicy, Effort};
 use headroom_solver::validate::max_hosts;
@@ -71,12 +72,10 @@ pub(super) fn purchases_of(
         .hosts
         .iter()
         .filter(|host| host.state == HostState::InService && unit != FailureUnit::Host);
-    let domains: BTreeSet<String> = in_service
-        .filter_map(|host| match unit {
-            FailureUnit::Site => host.site.clone(),
-            _ => host.fault_domain.clone(),
-        })
-        .collect();
+    let domains: BTreeSet<String> = inserted(in_service.filter_map(|host| match unit {
+        FailureUnit::Site => host.site.clone(),
+        _ => host.fault_domain.clone(),
+    }));
     (1..=limit).map_while(move |per_domain| {
         let bought = HostPurchase {
             like: class.clone(),

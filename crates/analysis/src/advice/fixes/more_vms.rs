@@ -8,6 +8,7 @@
 use std::collections::BTreeSet;
 
 use headroom_assess::assess::addition::{HeadroomLimit, with_probes};
+use headroom_model::base::sorting::inserted;
 use headroom_model::model::{CheckKind, Priority, Scheduler};
 use headroom_model::settings::Effort;
 use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement};
@@ -202,7 +203,7 @@ fn largest_sizes(baseline: Baseline) -> Vec<i64> {
     }
     let probe = cluster.kind(cluster.probe).restart.demand[Dimension::Memory];
     let protected = cluster.vms.iter().filter(|vm| vm.restarts && vm.unit.is_some());
-    let sizes: BTreeSet<i64> = protected.map(|vm| vm.to_restart[Dimension::Memory]).collect();
+    let sizes: BTreeSet<i64> = inserted(protected.map(|vm| vm.to_restart[Dimension::Memory]));
     sizes.into_iter().rev().take_while(|size| *size > probe).take(MAX_RAISED_SIZES).collect()
 }
 

@@ -5,11 +5,10 @@
 //! or another part does not stay in effect.
 
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
 
 use headroom_assess::assess::checks::{CheckState, Summary};
 use headroom_assess::assess::failure_count::FailureCount;
-use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::sorting::{set_of, sort_by_key};
 use headroom_model::edit::names::{members, vm_labels};
 use headroom_model::model::Plan;
 
@@ -105,8 +104,8 @@ fn is_kept(plan: &Plan, action: &Action, part: &Part) -> bool {
 /// Whether one of these VMs moves, or could not restart. An inventory can have hundreds of such
 /// steps, so the evident cases take no assessment.
 fn needs_access(plan: &Plan, action: &Action, names: &[String]) -> bool {
-    let (left_down, names_set) = (left_down(&action.fixes), BTreeSet::from_iter(names));
-    let moved = BTreeSet::from_iter(action.changes.iter().filter_map(|change| match change {
+    let (left_down, names_set) = (left_down(&action.fixes), set_of(names));
+    let moved = set_of(action.changes.iter().filter_map(|change| match change {
         Change::MoveVm { vm, .. } => Some(vm),
         _ => None,
     }));

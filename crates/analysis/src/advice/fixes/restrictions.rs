@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use headroom_model::base::access_gap::AccessGap;
+use headroom_model::base::sorting::inserted;
 use headroom_model::model::{CheckKind, ImportNote, Plan, Power, VmGroup};
 
 use super::super::recommendation::Baseline;
@@ -38,19 +39,17 @@ pub(super) fn release_bound_vms(plan: &mut Plan, goal: Goal) -> Vec<Fix> {
     if groups.is_empty() {
         return Vec::new();
     }
-    let lacks_network: BTreeSet<String> = groups
-        .iter()
-        .map(|group| &plan.vms[*group])
-        .filter(|vm| !vm.limited_by.networks.is_empty())
-        .map(|vm| vm.name.clone())
-        .collect();
+    let lacks_network: BTreeSet<String> = inserted(
+        groups
+            .iter()
+            .map(|group| &plan.vms[*group])
+            .filter(|vm| !vm.limited_by.networks.is_empty())
+            .map(|vm| vm.name.clone()),
+    );
     // A finding about other VMs, such as those on an inaccessible datastore, outlasts the fix.
-    let unbound: BTreeSet<String> = plan
-        .vms
-        .iter()
-        .filter(|vm| vm.restarts() && !needs_its_host(vm))
-        .map(|vm| vm.name.clone())
-        .collect();
+    let unbound: BTreeSet<String> = inserted(
+        plan.vms.iter().filter(|vm| vm.restarts() && !needs_its_host(vm)).map(|vm| vm.name.clone()),
+    );
     for note in plan.findings_mut() {
         let is_about_disks =
             note.is_about_local_storage() && !note.vms.iter().any(|vm| unbound.contains(vm));

@@ -1,9 +1,10 @@
 //! The steps that an action can contain, and their relative cost.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use headroom_assess::assess::blocking_rules::VmRule;
 use headroom_assess::scheduler::even_spread;
+use headroom_model::base::sorting::set_of;
 use headroom_model::edit::move_to;
 use headroom_model::model::{
     FailureUnit, HostGroup, HostState, Plan, Protection, Witness, WitnessPlace,
@@ -110,8 +111,7 @@ impl PlacementChange {
     /// The number of VMs that move. `None` if their current hosts are unknown.
     pub(super) fn moved_vms(&self) -> Option<usize> {
         let moves = self.moves.as_ref()?;
-        let units =
-            BTreeSet::from_iter(moves.steps.iter().chain(&moves.stuck).map(|step| step.unit));
+        let units = set_of(moves.steps.iter().chain(&moves.stuck).map(|step| step.unit));
         Some(units.into_iter().map(|unit| self.cluster.unit(unit).vms.len()).sum())
     }
 

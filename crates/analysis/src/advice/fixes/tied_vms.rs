@@ -8,6 +8,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use headroom_assess::assess::exhausted_rules::{exhausted_rules, remaining_places};
+use headroom_model::base::sorting::inserted;
 use headroom_model::model::{CheckKind, FailureUnit, ImportNote, Plan, Power, Priority, VmGroup};
 use headroom_model::units::Memory;
 use headroom_solver::cluster::Cluster;
@@ -91,7 +92,7 @@ pub(super) fn settle_findings(plan: &mut Plan, fixes: &[Fix]) {
     let left_down = left_down(fixes);
     let has_bound_vm = fixes.iter().any(|fix| matches!(fix, Fix::LeaveBoundDown { .. }));
     let limited = plan.vms.iter().filter(|vm| !vm.limited_by.networks.is_empty());
-    let limited: BTreeSet<String> = limited.map(|vm| vm.name.clone()).collect();
+    let limited: BTreeSet<String> = inserted(limited.map(|vm| vm.name.clone()));
     let lacks_network = |name: &String| limited.contains(name);
     for note in plan.findings_mut() {
         let is_settled = match note.vms.as_slice() {

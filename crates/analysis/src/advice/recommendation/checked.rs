@@ -7,6 +7,7 @@ use headroom_assess::assess::Answers;
 use headroom_assess::assess::checks::Summary;
 use headroom_assess::scheduler::even_spread;
 use headroom_model::base::problem::Problem;
+use headroom_model::base::sorting::inserted;
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
 use headroom_solver::cluster::{Cluster, Placement, VmIndex};
@@ -99,7 +100,7 @@ impl Route {
         }
         let cluster = &self.answers.cluster;
         let moves = self.moves.steps.iter().chain(&self.moves.stuck);
-        let last_targets: BTreeMap<_, _> = moves.map(|step| (step.unit, step.to)).collect();
+        let last_targets: BTreeMap<_, _> = inserted(moves.map(|step| (step.unit, step.to)));
         for (unit, host) in last_targets {
             for vm in &cluster.units[unit].vms {
                 let name = cluster.vm_name(*vm);

@@ -63,7 +63,7 @@ impl Cib<'_> {
         }
         let mut priorities: Vec<i64> =
             self.profiles.iter().map(|profile| profile.priority.into()).collect();
-        priorities.sort_unstable();
+        headroom_model::base::sorting::sort_by(&mut priorities, Ord::cmp);
         priorities.dedup();
         priorities.reverse();
         priorities

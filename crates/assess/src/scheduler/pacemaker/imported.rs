@@ -9,6 +9,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::sorting::inserted;
 use headroom_model::model::pacemaker as stored;
 use headroom_model::model::pacemaker::{
     CPU_ATTRIBUTE, Configuration, INFINITY, MEMORY_ATTRIBUTES, ResourceKind,
@@ -322,7 +323,7 @@ impl ImportedConfig {
     ) {
         let find = |name: &String| positions.get(name.as_str()).copied();
         let vm_group_by_entry: BTreeMap<usize, usize> =
-            self.vms.iter().map(|(vm, entry)| (*entry, vm.0)).collect();
+            inserted(self.vms.iter().map(|(vm, entry)| (*entry, vm.0)));
         let vm_groups_in = |entry: usize| {
             let entries = self.entries[entry].members.iter().copied().chain([entry]);
             entries.filter_map(|entry| vm_group_by_entry.get(&entry).copied())
@@ -330,7 +331,7 @@ impl ImportedConfig {
         // The pairs of a VM group and one of its rules that an imported group or constraint
         // represents.
         let mut covered: BTreeSet<(usize, &String)> = BTreeSet::new();
-        let rules: BTreeMap<_, _> = plan.rules.iter().map(|rule| (&rule.name, rule)).collect();
+        let rules: BTreeMap<_, _> = inserted(plan.rules.iter().map(|rule| (&rule.name, rule)));
         for colocation in &configuration.colocations {
             let Some((dependent, primary)) =
                 find(&colocation.dependent).zip(find(&colocation.primary))
@@ -371,11 +372,12 @@ impl ImportedConfig {
             let rules = vm.rules.iter().chain(&vm.affinity).chain(&vm.anti_affinity);
             rules.map(move |rule| (group, rule))
         });
-        let new_rules: BTreeSet<&String> = memberships
-            .clone()
-            .filter(|membership| !covered.contains(membership))
-            .map(|(_, rule)| rule)
-            .collect();
+        let new_rules: BTreeSet<&String> = inserted(
+            memberships
+                .clone()
+                .filter(|membership| !covered.contains(membership))
+                .map(|(_, rule)| rule),
+        );
         self.groups_with_new_rules = memberships
             .filter(|(_, rule)| new_rules.contains(rule))
             .map(|(group, _)| group)

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use headroom_model::base::Interner;
+use headroom_model::base::sorting::inserted;
 use headroom_solver::cluster::{HostIndex, Placement};
 
 use super::faults::{Faults, Passing, Score, Tester};
@@ -199,11 +200,9 @@ impl Run<'_> {
         fullest.reverse();
         let neighborhood = Neighborhood::new(self.space, placement, &fullest);
         let changes = [neighborhood.moves(), neighborhood.swaps()].concat();
-        let ranks: BTreeSet<(Rank, usize)> = changes
-            .iter()
-            .map(|moves| self.space.rank(&after(placement, moves)))
-            .zip(0..)
-            .collect();
+        let ranks: BTreeSet<(Rank, usize)> = inserted(
+            changes.iter().map(|moves| self.space.rank(&after(placement, moves))).zip(0..),
+        );
         self.tester.steps += (changes.len() * placement.0.len()) as u64;
         for (_, position) in ranks.range(..(self.space.rank(placement), 0)) {
             if !self.has_steps() {

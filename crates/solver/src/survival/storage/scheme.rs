@@ -10,6 +10,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::sorting::inserted;
 use headroom_model::model::{Protection, StorageKind};
 use headroom_model::units::DiskSpace;
 
@@ -88,7 +89,7 @@ fn vsan_four_copies(storage: &Storage) -> Option<Scheme> {
 ///
 /// Sources: Microsoft, rack-aware clusters of Azure Local; campus clusters of Windows Server 2025.
 pub fn is_two_rack_s2d(storage: &Storage) -> bool {
-    let domains: BTreeSet<u32> = storage.holders.iter().map(|holder| holder.domain).collect();
+    let domains: BTreeSet<u32> = inserted(storage.holders.iter().map(|holder| holder.domain));
     storage.kind == StorageKind::StorageSpacesDirect
         && storage.is_apart_by_domain
         && domains.len() == 2

@@ -1,10 +1,9 @@
 //! The free fix, the condition, or what else to do.
 
-use std::collections::BTreeSet;
-
 use headroom_analysis::advice::fixes::{Action, Fix};
 use headroom_analysis::analysis::overview::{Overview, SecondPlan};
 use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::base::sorting::set_of;
 use headroom_model::model::{ImportNote, Plan, Witness};
 use headroom_model::settings::choices::Choice;
 
@@ -51,7 +50,7 @@ fn inspection_step(fix: &Action, advice: Option<AdviceName>) -> String {
         _ => None,
     });
     let how = if advice == Some(AdviceName::Option) {
-        format!("add {}", Vec::from_iter(BTreeSet::from_iter(options)).join(" "))
+        format!("add {}", Vec::from_iter(set_of(options)).join(" "))
     } else {
         "select “Mark as resolved” under Inventory → Import notes in the web app".to_owned()
     };

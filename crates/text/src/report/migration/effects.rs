@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use headroom_analysis::analysis::Analysis;
 use headroom_assess::migration::timeout;
 use headroom_migration::VmTimes;
+use headroom_model::base::sorting::inserted;
 use headroom_model::base::words::list;
 use headroom_model::model::Plan;
 
@@ -23,7 +24,7 @@ pub fn update_warning(analysis: &Analysis) -> Option<String> {
     let (plan, answers) = (analysis.plan(), analysis.overview()?.answers());
     let may_time_out = timeout::step_check(plan, &answers.cluster, &answers.migration);
     let steps = analysis.rolling_update()?.schedule.steps.iter();
-    let vms: BTreeSet<_> = steps.filter(|step| may_time_out(step)).map(|step| step.vm).collect();
+    let vms: BTreeSet<_> = inserted(steps.filter(|step| may_time_out(step)).map(|step| step.vm));
     (!vms.is_empty()).then(|| {
         format!(
             "Live migration may time out for {}. {} Before you drain a host, raise the timeout, \

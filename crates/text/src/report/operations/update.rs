@@ -18,6 +18,7 @@ use headroom_assess::migration::schedule::{
     explain,
 };
 use headroom_assess::migration::schedule::{MoveKind, QuickReason};
+use headroom_model::base::sorting::{inserted, set_of};
 use headroom_model::base::words::{are, counted, list, vms};
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
@@ -209,7 +210,7 @@ fn assumptions(update: &RollingUpdate, uncertainty: Option<UncertainInput>) -> S
 /// States how many VMs are shut down while their host is patched. `None` if there are none.
 pub(in crate::report) fn shutdown_sentence(schedule: &Schedule) -> Option<String> {
     let steps = schedule.steps.iter().filter(|step| is_shutdown(step));
-    let down: BTreeSet<VmIndex> = steps.map(|step| step.vm).collect();
+    let down: BTreeSet<VmIndex> = inserted(steps.map(|step| step.vm));
     match down.len() as u64 {
         0 => None,
         vm_count => Some(format!("{} {} shut down.", vms(vm_count), are(vm_count))),
@@ -541,7 +542,7 @@ fn deferred_return_warning(cluster: &Cluster, stuck: &StuckDrain) -> String {
 /// Counts the VMs that leave a host without a shutdown.
 fn moved_vm_count(schedule: &Schedule) -> u64 {
     let outbound = schedule.steps.iter().filter(|step| !step.back && !is_shutdown(step));
-    BTreeSet::from_iter(outbound.map(|step| step.vm)).len() as u64
+    set_of(outbound.map(|step| step.vm)).len() as u64
 }
 
 fn move_blocks(cluster: &Cluster, schedule: &Schedule) -> Vec<Block> {
