@@ -247,9 +247,10 @@ fn a_host_for_the_vcpus_of_one_vm_names_the_count_that_needs_none() {
 }
 
 #[test]
-fn vms_stop_until_the_upgraded_hosts_make_up_for_one() {
-    // Five hosts are 136 GiB short, and each gets 64 GiB.
+fn an_upgrade_says_that_vms_must_stop_while_memory_is_short() {
     let found = text(&typed(PlatformId::Proxmox, (5, 256), &[(144, 8)]));
+    let drawback = found.rows[0].drawback.as_ref().unwrap();
+    assert!(drawback.ends_with("must stop while their host is upgraded."), "{found:?}");
 }
 
 #[test]

@@ -76,11 +76,14 @@ test('the example reacts, links to its own views, and is saved only by an edit',
   assert.deepEqual(problems, []);
 });
 
-test('the board starts with the headline, fits a screen with the figures, and has every host', async (t) => {
+test('the board starts with the headline, fits a screen with the figures or the fixes, and has every host', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t, DESKTOP), await servePage(t));
+  // A cluster that fails has its fixes on the screen in place of the three cards.
   const assertInView = async (name) => {
-    const { y, height } = await page.getByRole('region', { name: 'Placement' }).boundingBox();
-    assert.ok(y + height <= 900, `${name} ends at ${y + height}`);
+    const passes = /^(Safe|Tight)/.test(await page.locator('.verdict .word').first().textContent());
+    const cards = await page.getByRole('region', { name: 'Placement' }).boundingBox();
+    const end = passes ? cards.y + cards.height : (await page.getByText('Reasons and calculation').first().boundingBox()).y;
+    assert.ok(end <= 900, `${name} ends at ${end}`);
   };
   const misplaced = plain(Array(6).fill(64), [[48, 0], ...[1, 2, 3, 4, 5].map((at) => [24, at])]);
   await open(page, 'Misplaced', misplaced);

@@ -39,7 +39,7 @@ async function readOverview(page) {
   return {
     status: await text(page, '.verdict .word'),
     failures: table.length > 0 ? table.slice(0, 2) : single(/Any (\d+) of/.exec(headline)?.[1]),
-    vms: table.length > 0 ? table.slice(2) : single(/^\d+/.exec(headroom)?.[0]),
+    vms: table.length > 0 ? table.slice(2) : single(/can add (\d+)/.exec(headroom)?.[1]),
     memory: (await page.locator('.failure-loads svg').first().getAttribute('aria-label')).replace(' full', ''),
     fix: /^Condition:? Accept that (.+?) stays down/.exec(step)?.[1] ?? /^(?:Free fix|Condition):? (?!Run the VMs as)([^.]+)/.exec(step)?.[1] ?? advice[0] ?? 'Nothing needs fixing',
     advice,

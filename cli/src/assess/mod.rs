@@ -359,7 +359,7 @@ impl AssessedPlan {
         let mut outline =
             text::outline(&self.analysis, &self.options, platforms, arguments.details);
         if let Some(overview) = self.analysis.overview() {
-            let sections = Options { failures: None, ..self.options.clone() };
+            let sections = Options { failures: None, ..self.options };
             let is_overview =
                 !arguments.details && platforms.is_none() && sections == Options::default();
             exports::suggest(&mut outline, overview, (&self.options, is_overview), input);

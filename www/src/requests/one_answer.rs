@@ -92,7 +92,7 @@ impl Routes<'_> {
         assert_eq!(larger.is_null(), web.larger_headroom.is_none());
         if let Some(text) = &web.larger_headroom {
             let (_, counts) = text.split_once("you can add ").expect("a count");
-            let digits = |word: &str| word.replace([',', '.'], "") == larger.to_string();
+            let digits = |word: &str| word.replace([',', '.'], "").parse().ok() == larger.as_u64();
             assert!(counts.split(' ').any(digits), "{text}");
             let (first, _) = counts.split_once(" VM").expect("a unit");
             self.assert_printed(&format!("you can add {first} VM"));
