@@ -69,7 +69,8 @@ const VIEWS = {
     if (overview.vms.length > 1) assertIncludes(await text(page, '.plan-choice'), overview.fix);
     await forEachPlan(page, overview, async (plan) => {
       await page.locator('#headroom .hero').getByText(new RegExp(`^${overview.vms[plan]} more`)).waitFor();
-      assertIncludes(await text(page, '#headroom'), `${overview.vms.at(-1)} more`);
+      const last = overview.vms.at(-1);
+      assert.match(await text(page, '#headroom'), new RegExp(`${last} more|You can add ${last} VM`));
       await settled(page);
       const answer = await text(page, '#answer h2');
       assert.equal(/^Yes(?!.*\b(if|but|after)\b)/.test(answer), overview.vms[plan] !== '0', answer);
