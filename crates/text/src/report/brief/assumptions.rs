@@ -247,7 +247,8 @@ impl Assumptions {
         if answers.simulator.start_order_assumption().is_some() {
             // The worst order is a precaution, which only the details mention.
             let is_worst = answers.simulator.takes_worst_order();
-            let phrase = if is_worst { "" } else { "that VMs restart in one of the simulated orders" };
+            let phrase =
+                if is_worst { "" } else { "that VMs restart in one of the simulated orders" };
             self.add("vms[].ids", AssumedValue::Blank, phrase);
         }
         self.add_reserves(plan);

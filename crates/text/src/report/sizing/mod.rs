@@ -76,8 +76,16 @@ pub fn headline(sizing: &Sizing) -> String {
 
 /// A row for each platform and host model.
 pub fn table(sizing: &Sizing) -> Table {
-    let headers =
-        ["Platform", "Host", "Hosts", "Bare minimum", "Limited by", "Status", "Licensed cores", "Cost"];
+    let headers = [
+        "Platform",
+        "Host",
+        "Hosts",
+        "Bare minimum",
+        "Limited by",
+        "Status",
+        "Licensed cores",
+        "Cost",
+    ];
     let optional = |number: Option<u64>| number.map_or(NONE.to_owned(), count);
     let row = |option: &SizingOption| {
         let mut cells = vec![option.platform_facts().name.to_owned(), host_description(option)];
