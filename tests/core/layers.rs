@@ -14,7 +14,17 @@ use crate::tidy::{CORE, PROGRAMS, expect_none, files};
 const LAYERS: [(&str, &[&str]); 8] = [
     (
         "crates/model/src",
-        &["units", "model", "base", "settings", "edit", "update", "presentation", "compat"],
+        &[
+            "sorting",
+            "units",
+            "model",
+            "base",
+            "settings",
+            "edit",
+            "update",
+            "presentation",
+            "compat",
+        ],
     ),
     (
         "crates/solver/src",

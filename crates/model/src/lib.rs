@@ -11,5 +11,6 @@ pub mod edit;
 pub mod model;
 pub mod presentation;
 pub mod settings;
+pub mod sorting;
 pub mod units;
 pub mod update;

@@ -9,7 +9,6 @@ pub mod name_count;
 pub mod problem;
 pub mod random;
 pub mod size_table;
-pub mod sorting;
 mod status;
 pub mod words;
 
@@ -17,3 +16,5 @@ pub use catalog::code;
 #[doc(hidden)]
 pub use interner::{Interner, Lookup};
 pub use status::Status;
+
+pub use crate::sorting;

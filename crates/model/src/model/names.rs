@@ -121,7 +121,7 @@ pub fn fresh_name<'a>(
 /// Returns the lowest number, at least `min_number`, that starts `count` consecutive numbers
 /// outside all the inclusive `ranges`.
 fn first_free_number(mut ranges: Vec<(u64, u64)>, min_number: u64, count: u32) -> u64 {
-    crate::base::sorting::sort_by_key(&mut ranges, |(first, _)| *first);
+    crate::sorting::sort_by_key(&mut ranges, |(first, _)| *first);
     let last_offset = u64::from(count.max(1)) - 1;
     let mut number = min_number;
     for (first, last) in ranges {

@@ -3,7 +3,7 @@
 //! They refine the plan and never override an edit: `docs/reference/model.md` states how the two combine. An entry that
 //! names no host, VM or resource is ignored.
 
-use crate::base::sorting::inserted;
+use crate::sorting::inserted;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
