@@ -139,13 +139,14 @@ fn a_purchase_includes_the_setting_that_it_needs_or_that_doubles_its_headroom() 
 
 #[test]
 fn the_usual_size_comes_first_if_it_costs_little_more_and_json_keeps_the_smallest() {
-    // 96 GiB for each host would pass, and 128 GiB bring it to 512.
+    // 96 GiB for each host would leave room, and 128 GiB bring it to 512.
     let plan = typed(PlatformId::HyperV2022, (8, 384), &[(175, 16)]);
     let purchases = Vec::from_iter(text(&plan).rows.into_iter().map(|row| row.purchase));
     assert_eq!(purchases, ["1,024 GiB", "1 host", "768 GiB"]);
     let analysis = analyze(&plan);
     let bought = analysis.overview().unwrap().smallest_purchase().unwrap();
-    assert_eq!(bought.memory_per_host(), Some(Memory::from_gib(96)));
+    // With 64 GiB, the cluster only just passes.
+    assert_eq!(bought.memory_per_host(), Some(Memory::from_gib(64)));
 }
 
 #[test]
@@ -153,6 +154,19 @@ fn a_host_comes_first_if_it_leaves_as_much_room_with_less_memory() {
     let rows = text(&typed(PlatformId::Vsphere8, (6, 512), &[(85, 32)])).rows;
     assert_eq!([&rows[0].purchase, &rows[1].purchase], ["1 host", "576 GiB"]);
     assert!(rows[0].headroom >= rows[1].headroom);
+}
+
+#[test]
+fn a_vm_that_fits_on_one_host_gets_one_more_such_host_also_in_a_full_cluster() {
+    let mut plan = typed(PlatformId::HyperV2022, (5, 256), &[(46, 16), (1, 384)]);
+    plan.hosts.push(HostGroup::new("big1", Memory::from_gib(1024), 64));
+    let analysis = analyze(&plan);
+    let overview = analysis.overview().unwrap();
+    assert!(overview.memory().shortfall().is_none() && overview.memory().percent() > Some(90));
+    let choices = overview.choices();
+    let upgrade = choices.iter().find(|choice| choice.upgrade_size().is_some()).unwrap();
+    let upgraded = sizes(&upgrade.stored_plan(&plan).unwrap());
+    assert_eq!(upgraded.iter().filter(|size| **size == Memory::from_gib(256)).count(), 4);
 }
 
 #[test]

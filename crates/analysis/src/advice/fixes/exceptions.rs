@@ -20,8 +20,17 @@ pub(super) fn force_purchase(baseline: Baseline) -> bool {
     let is_roomy = sum.percent().is_some_and(|percent| percent <= MAX_PERCENT);
     sum.shortfall().is_none()
         && (answers.oversized_vm().is_some()
-            || is_roomy && largest_vms(&answers.cluster).is_some()
+            || largest_vms(&answers.cluster)
+                .is_some_and(|vms| is_roomy || fits_on_too_few_hosts(&answers.cluster, vms[0]))
             || !blocking_rules(baseline).is_empty())
+}
+
+/// Whether the tolerated failures can take away every host that is large enough for this VM.
+fn fits_on_too_few_hosts(cluster: &Cluster, vm: VmIndex) -> bool {
+    let needed = cluster.vms[vm.position()].claim.demand[Dimension::Memory];
+    let hosts = cluster.hosts_in_service();
+    let large = hosts.filter(|host| cluster.host(*host).capacity[Dimension::Memory] >= needed);
+    large.count() <= cluster.failures as usize
 }
 
 /// The rules that no placement can meet after the failures.
