@@ -173,7 +173,7 @@ pub static ROUTES: &[Route] = {
         Route::new("migration", Migration, "Downtime")
             .heading(
                 "How long is a VM down when it moves?",
-                "Starts from the slowest VM and the link of this cluster.",
+                "The fields start with this cluster's link, and the VM that takes longest to migrate.",
             )
             .letter('m')
             .appendix("Migration times"),

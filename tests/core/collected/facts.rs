@@ -192,7 +192,10 @@ fn an_earlier_collectors_output_names_what_it_lacks() {
     for collector in [HyperV, PowerCli, Govc, Proxmox, Xapi] {
         let current = Site::new(3, 3).inventory(collector);
         let warns = |text: &str| {
-            open(text).problems.iter().any(|problem| problem.cause.contains("The current one adds"))
+            open(text)
+                .problems
+                .iter()
+                .any(|problem| problem.cause.contains("The current one also records"))
         };
         assert!(!warns(&current) && warns(&current.replace("#section revision\n2\n", "")));
     }

@@ -10,7 +10,7 @@ const STATUSES: [(SummaryStatus, &str, &str); 4] = [
     (
         SummaryStatus::Safe,
         "Safe",
-        "Every VM that HA protects restarts, whichever hosts fail, up to your target.",
+        "If no more hosts fail than you planned for, every VM that HA protects restarts and fits.",
     ),
     (
         SummaryStatus::Tight,

@@ -555,7 +555,7 @@ fn report(
                 counted(skipped.len() as u64, "row of totals is", "rows of totals are"),
                 summarize(skipped)
             ),
-            "If a row is a host or a VM, rename it.",
+            "If such a row is really a host or a VM, give it a name that does not mean “total”.",
         );
     }
     if let Some((line, _)) = ambiguous.first() {

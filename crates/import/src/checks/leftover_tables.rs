@@ -337,8 +337,9 @@ fn sheet_phrase(source: &Source) -> String {
 
 fn table_inquiry(name: String, subject: &str, rows: usize, example: Option<Row<'_>>) -> Inquiry {
     let rows = counted(rows as u64, "row", "rows");
-    let mut cause =
-        format!("{subject} may list more VMs or hosts, but is left out ({rows} with sizes).");
+    let mut cause = format!(
+        "{subject} may list more VMs or hosts, but is left out ({rows} with memory or CPU values)."
+    );
     cause.extend(example.map(|row| format!(" {}", see_row(&row))));
     Inquiry { name, subject: Subject::Table, code: code::INCOMPLETE, cause, correction: "" }
 }

@@ -203,7 +203,7 @@ impl Inventory {
             self.problems.warn_input(
                 code::IGNORED_COLUMNS,
                 format!("These columns are ignored: {}.", list_names(&ignored)),
-                "If a column contains data that the plan needs, rename it.",
+                "If such a column is needed, give it a standard header such as “VM”, “Host” or “vCPUs”.",
             );
             self.problems.move_before(last, mark);
         }

@@ -85,7 +85,7 @@ fn open_buttons(column: &Column, dispatch: &Callback<Action>) -> Option<(String,
         }
     });
     Some((
-        "All answers".to_owned(),
+        "Full results".to_owned(),
         html! { <div class="inline sizing-open">{ for buttons }</div> },
     ))
 }

@@ -80,8 +80,9 @@ impl<'a> Envelope<'a> {
             "xapi" => "disk space, and the names of storage repositories",
             _ => return None,
         };
-        let cause =
-            format!("An earlier collector wrote this inventory. The current one adds {facts}.");
+        let cause = format!(
+            "An older version of the script wrote this inventory. The current one also records {facts}."
+        );
         Some(Problem::warning(
             code::OLD_COLLECTOR,
             Place::Text,
