@@ -131,7 +131,7 @@ fn the_assumed_ratio_does_not_choose_the_purchase() {
     let input = tables(&[(256, 16), (256, 14)], &vms);
     let text = ask("assess --advice --platform vsphere", &input);
     let position = |part| text.find(part).unwrap_or_else(|| panic!("{part}: {text}"));
-    assert!(position("1. Add 192 GiB") < position("Buy 1 host of 256 GiB"), "{text}");
+    assert!(position("1. Add 256 GiB") < position("Buy 1 host of 256 GiB"), "{text}");
     assert_contains(&text, "Measure the peak CPU load");
 }
 

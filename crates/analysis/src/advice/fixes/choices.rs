@@ -109,7 +109,7 @@ impl Hardware {
         let usual_upgrade =
             upgrade.as_ref().and_then(|advised| search(&start).usual_upgrade(advised));
         let mut second_upgrade = usual_upgrade.map(|mut action| {
-            action.is_upper_bound = true;
+            action.is_upper_bound = is_cut_short;
             trial.finished(action)
         });
         let pair = upgrade.as_ref().zip(second_upgrade.as_ref()).filter(|_| free_fix.is_none());
@@ -211,7 +211,10 @@ impl Hardware {
             upgrade::least(self.start.baseline(effort), true, &mut fits)
         };
         let total = action.upgrade_size().map(|(total, _)| total);
-        let is_searched = self.is_forced && !action.is_upper_bound();
+        let has_smaller = self
+            .passed_over_upgrade()
+            .is_some_and(|smaller| smaller.upgrade_size() < action.upgrade_size());
+        let is_searched = self.is_forced && !action.is_upper_bound() && !has_smaller;
         !is_searched && by_sum().is_some_and(|least| Some(least.total()) < total)
     }
 }
