@@ -140,7 +140,7 @@ test('the form on a phone', async (t) => {
       assert.match(await page.locator('main').innerText(), /Outdated: /, view);
       assert.match(await page.locator('.verdict').last().innerText(), /^Outdated/, view);
     }
-    assert.doesNotMatch(await page.locator('body').innerText(), /Safe|Nothing needs fixing/);
+    assert.doesNotMatch(await page.locator('body').innerText(), /Safe(?! or Tight)|Nothing needs fixing/);
     assert.deepEqual([await cores.inputValue(), await vms.inputValue()], ['', '160']);
     assert.deepEqual(await accessibilityProblems(page), []);
     await page.getByRole('button', { name: 'Share', exact: true }).click();

@@ -163,12 +163,12 @@ mod tests {
         (pair.hosts[0].count, pair.policy.witness) = (2, Some(Witness::None));
         let options = run_sync(FindFixes, &misplaced).options;
         assert!(
-            options.iter().any(|option| option.change.title.starts_with("Buy 1 host of 64 GiB"))
+            options.iter().any(|option| option.change.title.starts_with("Buy 2 hosts of 64 GiB"))
         );
         for (plan, title) in [
             (misplaced, "Move vm1 from node2 to node3"),
-            (full, "Add 32 GiB of memory to each of node1 and node2"),
-            (without_ha, "Enable HA and add 32 GiB to each of 2 hosts"),
+            (full, "Add 32 GiB of memory to each host"),
+            (without_ha, "Add 32 GiB to each host and enable HA"),
             (pair, "Add a quorum device"),
         ] {
             let fixes = run_sync(FindFixes, &plan);

@@ -171,6 +171,16 @@ impl Routes<'_> {
 
     fn what_follows_the_free_fix(&self) {
         let (json, brief) = (&self.summary["afterFix"], &self.web.1.brief);
+        // The choices replace the comparison, and start with the free fix.
+        if self.overview().has_choices() {
+            assert!(brief.comparison.is_none());
+            assert_eq!(json.is_null(), self.fleet.after_fix.is_none());
+            if let Some(row) = &self.fleet.after_fix {
+                assert!(json["failuresTolerated"] == row.survives && json["vms"] == row.more_vms);
+                assert_eq!(self.overview().choices()[0].headroom(), Some(row.more_vms));
+            }
+            return;
+        }
         let (Some(row), Some(table)) = (&self.fleet.after_fix, &brief.comparison) else {
             let gives_up = self.overview().second_plan().is_some_and(|second| second.gives_up());
             return assert!(
