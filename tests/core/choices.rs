@@ -252,12 +252,19 @@ fn a_cluster_that_lacks_cpu_buys_its_usual_model() {
 }
 
 #[test]
-fn a_host_for_the_vcpus_of_one_vm_names_the_count_that_needs_none() {
+fn fewer_vcpus_come_before_a_host_that_only_one_vm_needs() {
     let mut plan = typed(PlatformId::Vsphere8, (2, 512), &[(20, 8), (1, 64)]);
     plan.hosts.push(HostGroup::new("wide", Memory::from_gib(512), 48));
     plan.vms[1].vcpus = 80;
-    let cause = "The purchase is needed because of the vCPUs of app. If you reduce them to 64, you need to buy nothing.";
-    assert_eq!(text(&plan).notes, [cause]);
+    let rows = text(&plan).rows;
+    assert_eq!((&*rows[0].title, &*rows[0].purchase), ("Reduce app to 64 vCPUs", "Nothing"));
+    assert!(rows[0].drawback.as_ref().unwrap().contains("must be shut down"));
+    assert_eq!(rows[1].purchase, "1 host");
+
+    let analysis = analyze(&plan);
+    let reduced = analysis.overview().unwrap().choices()[0].stored_plan(&plan).unwrap();
+    assert_eq!(Vec::from_iter(reduced.vms.iter().map(|vm| vm.vcpus)), [plan.vms[0].vcpus, 64]);
+    assert_eq!(analyze(&reduced).overview().unwrap().status(), rows[0].status);
 }
 
 #[test]

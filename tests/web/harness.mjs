@@ -231,7 +231,14 @@ export function watchForProblems(context, page, origin) {
 export async function accessibilityProblems(page) {
   const { default: axe } = await import('axe-core');
   await page.evaluate(`${axe.source}; undefined`);
-  const { violations } = await page.evaluate(() => globalThis.axe.run(document, { resultTypes: ['violations'] }));
+  const check = async () => (await page.evaluate(() => globalThis.axe.run(document, { resultTypes: ['violations'] }))).violations;
+  let violations = await check();
+  // An earlier result is dimmed while the new one is calculated, so contrast counts only once the page is at rest.
+  if (violations.some(({ id }) => id === 'color-contrast')) {
+    await settled(page);
+    await page.waitForFunction(() => !document.querySelector('.pending, .is-stale') && !document.getAnimations().some((animation) => animation instanceof CSSTransition));
+    violations = await check();
+  }
   return violations.flatMap(({ id, impact, help, nodes }) =>
     nodes.map((node) => `${id} (${impact}): ${help}: ${node.target.join(' ')}`),
   );

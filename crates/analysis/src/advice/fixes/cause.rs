@@ -1,16 +1,12 @@
 //! Finds what forces a purchase. For a rule or a VM, it repeats the search without that.
 
-use std::cmp::Reverse;
-
 use headroom_assess::assess::checks::CheckState;
 use headroom_assess::assess::checks::cpu::{allowed_load, lacks_cores, load_and_capacity};
 use headroom_assess::assess::checks::words::vm_names;
-use headroom_model::base::sorting::sort_by_key;
 use headroom_model::edit::names::vm_labels;
 use headroom_model::model::{CheckKind, Plan};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
-use headroom_solver::cluster::VmIndex;
 use headroom_solver::packing::budget;
 use headroom_solver::validate;
 
@@ -24,6 +20,7 @@ use super::no_fix::UnappliedFixes;
 use super::purchase::PurchaseSearch;
 use super::trial::{Trial, fits_by_sum, passes, with_free_fix};
 use super::upgrade;
+use super::wide_vms::WideVms;
 use crate::capacity::memory_sum::MemorySum;
 
 /// Why the baseline needs the memory or the hosts of an action.
@@ -86,22 +83,8 @@ fn without_rules(baseline: Baseline) -> Option<(Cause, Plan)> {
 
 /// The VMs whose vCPUs no remaining host can run, and the plan in which they have fewer.
 fn with_fewer_vcpus(baseline: Baseline) -> Option<(Cause, Plan)> {
-    let cluster = &baseline.answers.cluster;
-    let units = cluster.failure_units.iter();
-    let most =
-        units.filter_map(|unit| unit.hosts.iter().map(|host| cluster.host(*host).most_vcpus).max());
-    let mut limits = Vec::from_iter(most);
-    sort_by_key(&mut limits, |limit| Reverse(*limit));
-    let (limit, mut relaxed) = (*limits.get(cluster.failures as usize)?, baseline.plan.clone());
-    let mut wide = Vec::new();
-    for (index, vm) in (0..).map(VmIndex).zip(&cluster.vms) {
-        if vm.restarts && baseline.plan.vms[vm.group].vcpus > limit {
-            relaxed.vms[vm.group].vcpus = limit;
-            wide.push(index);
-        }
-    }
-    wide.first()?;
-    Some((Cause::Vcpus(vm_names(cluster, &wide), limit), relaxed))
+    let wide = WideVms::find(baseline)?;
+    Some((Cause::Vcpus(vm_names(&baseline.answers.cluster, &wide.vms), wide.limit), wide.reduced))
 }
 
 /// The largest VMs, and the plan without them.

@@ -10,7 +10,6 @@ use headroom_assess::assess::checks::cpu::lacks_cores;
 use headroom_model::base::problem::Problem;
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
-use headroom_model::units::Memory;
 use headroom_solver::packing::budget;
 use headroom_solver::validate;
 
@@ -20,10 +19,11 @@ use super::evaluation::PlanEvaluation;
 use super::fix::may_lack_inventory;
 use super::no_fix::UnappliedFixes;
 use super::purchase::{NewHosts, PurchaseSearch, Upgrades};
+use super::purchase_order::{hosts_come_first, usual_size_comes_first};
 use super::purpose::Fix;
 use super::recovery::Recovery;
 use super::trial::{Trial, fits_by_sum, passes, restarts_all};
-use super::{cause, exceptions, upgrade};
+use super::{cause, exceptions, upgrade, wide_vms};
 
 /// More memory and more hosts, as complete actions. Disk space may still be missing after them.
 pub(crate) struct Hardware {
@@ -36,6 +36,8 @@ pub(crate) struct Hardware {
     is_cause: bool,
     /// Whether the purchases are among the choices, and not only alternatives to a free fix.
     leads: bool,
+    /// Fewer vCPUs for some VMs, if that avoids the purchase.
+    fewer_vcpus: Option<Action>,
     /// The upgrade to recommend.
     pub(crate) upgrade: Option<Action>,
     /// The other of two upgrades: the smallest that leaves room for a VM, and the one to a usual size.
@@ -131,7 +133,11 @@ impl Hardware {
             }
         }
         let (hosts, is_forced) = (hosts.map(|(_, action)| action), search(&start).is_forced);
+        let reduce = || wide_vms::reduction(trial, &start);
+        let fewer_vcpus =
+            leads.then(|| budget::separate(budget::limit(effort), reduce).0).flatten();
         Hardware {
+            fewer_vcpus,
             problems: unapplied.into_warnings(),
             plain_upgrade: OnceLock::new(),
             current,
@@ -157,7 +163,7 @@ impl Hardware {
         purchases
     }
 
-    /// The purchases that follow the free fix on the verdict. Empty if something else is the cure.
+    /// What follows the free fix on the verdict: fewer vCPUs, and the purchases. Empty if something else is the cure.
     pub(crate) fn choices(&self, plan: &Plan, effort: Effort) -> Vec<&Action> {
         let baseline = Baseline::new(plan, &self.current.answers, effort);
         let mut purchases = self.purchases();
@@ -172,6 +178,7 @@ impl Hardware {
             });
         }
         purchases.extend(&self.second_upgrade);
+        purchases.splice(..0, &self.fewer_vcpus);
         purchases.retain(|action| self.is_cause && action.is_fix_for(baseline));
         purchases
     }
@@ -217,37 +224,6 @@ impl Hardware {
         let is_searched = self.is_forced && !action.is_upper_bound() && !has_smaller;
         !is_searched && by_sum().is_some_and(|least| Some(least.total()) < total)
     }
-}
-
-/// Whether the upgrade to a usual size is the better one, because it adds at most a third more memory, or the
-/// smallest upgrade leaves room for under 2% more VMs.
-fn usual_size_comes_first(plan: &Plan, smallest: &Action, usual: &Action) -> bool {
-    let total = |action: &Action| action.upgrade_size().map_or(0, |(total, _)| total.kib());
-    let is_soon_full = smallest.headroom().is_some_and(|vms| u64::from(vms) * 50 < plan.vm_count());
-    total(usual) <= total(smallest) + total(smallest) / 3 || is_soon_full
-}
-
-/// Whether the hosts are the better purchase: the upgrade leaves a check open, or lets the VMs of a rule stay down. Or
-/// it buys as much memory as hosts that leave room, while it leaves the CPU in doubt. Or it buys more memory than
-/// they have, and leaves no more room.
-fn hosts_come_first(upgrade: Option<&Action>, hosts: Option<&Action>) -> bool {
-    let Some((upgrade, hosts)) = upgrade.zip(hosts) else { return upgrade.is_none() };
-    let sizes = hosts.purchases().map(|bought| bought.like.memory.times(bought.hosts()));
-    let in_hosts = sizes.fold(Memory::ZERO, Memory::plus);
-    let total = upgrade.upgrade_size().map(|(total, _)| total);
-    let is_large = total >= Some(in_hosts) && hosts.headroom() > Some(0);
-    let gives_more = is_large
-        && total > Some(in_hosts)
-        && hosts.headroom() >= upgrade.headroom()
-        && !hosts.needs_placement();
-    let faults = |action: &Action| {
-        (
-            !action.then.summary.status.recovers(),
-            action.fixes.iter().any(|fix| matches!(fix, Fix::LeaveDown { .. })),
-            is_large && action.fixes.contains(&Fix::MeasureCpu),
-        )
-    };
-    faults(hosts) < faults(upgrade) || faults(hosts) == faults(upgrade) && gives_more
 }
 
 /// Whether more memory or cores can help after these repairs.

@@ -23,9 +23,10 @@
 //! | `restart` | The search for fixes of the restart check |
 //! | `restrictions` | Missing networks, datastores and devices, and rules with one VM per host |
 //! | `hardware` | More hosts, with no other change |
-//! | `choices` | The purchases that the verdict offers |
+//! | `choices`, `purchase_order` | The purchases that the verdict offers, and their order |
 //! | `purchase`, `upgrade`, `trial` | Their searches, the upgrades to try, and the test of each |
 //! | `cause`, `exceptions`, [`grounds`] | What forces a purchase |
+//! | `wide_vms` | Fewer vCPUs instead of a purchase |
 //! | `effect` | The cluster manager's immediate reaction, which must not interrupt a VM |
 //! | `part`, `draft` | A step or fix with its changes, and the recording of those |
 //! | `action`, `planner` | The combination of all these into actions |
@@ -55,6 +56,7 @@ pub(crate) mod no_fix;
 mod part;
 mod planner;
 mod purchase;
+mod purchase_order;
 mod purpose;
 mod recovery;
 pub(crate) mod restart;
@@ -67,6 +69,7 @@ pub mod step;
 mod tied_vms;
 pub(crate) mod trial;
 mod upgrade;
+mod wide_vms;
 mod witness;
 
 use std::cmp::Reverse;

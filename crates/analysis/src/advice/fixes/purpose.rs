@@ -3,7 +3,7 @@
 //! Every match lists all kinds, so a new one does not compile until it is described.
 
 use headroom_model::base::access_gap::AccessGap;
-use headroom_model::base::words::{alternatives, list, vms};
+use headroom_model::base::words::{alternatives, counted, list, vms};
 use headroom_model::model::{CheckKind, Protection, Scheduler};
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::{CpuRatio, DiskSpace, Memory, excerpt, significant};
@@ -117,6 +117,14 @@ pub enum Fix {
     EnlargeControlPlane(u32),
     /// Add a node that runs only etcd beside the two hosts of a KubeVirt cluster.
     AddWitnessNode,
+    /// Give VMs only as many vCPUs as the hosts that remain after a failure can run.
+    #[non_exhaustive]
+    ReduceVcpus {
+        /// The names of the VMs.
+        vms: Vec<String>,
+        /// The new number of vCPUs of each.
+        vcpus: u32,
+    },
 }
 
 /// What binds a VM to its hosts.
@@ -220,7 +228,9 @@ impl Fix {
             | Fix::RaisePriority(_)
             | Fix::HardenRules(_) => Traits { comes_last: true, ..setting },
             // `Wish` is the cost of giving up a rule or target.
-            Fix::AcceptCpuRatio(_) => Traits { cost: Cost::Wish, ..setting },
+            Fix::AcceptCpuRatio(_) | Fix::ReduceVcpus { .. } => {
+                Traits { cost: Cost::Wish, ..setting }
+            }
             Fix::AddMemory(_) | Fix::AddMemoryTo { .. } => {
                 Traits { cost: Cost::Purchase, ..setting }
             }
@@ -413,6 +423,13 @@ impl Fix {
             }
             Fix::ShareDisks(vms) => {
                 format!("Give {} shared storage and no host devices.", all_names(vms))
+            }
+            Fix::ReduceVcpus { vms, vcpus } => {
+                format!(
+                    "Reduce {} to {}.",
+                    all_names(vms),
+                    counted((*vcpus).into(), "vCPU", "vCPUs")
+                )
             }
             Fix::RemoveOvercommit => "Remove the memory overcommit from the plan.".to_owned(),
             Fix::HardenRules(rules) => format!(

@@ -10,6 +10,7 @@ use headroom_solver::cluster::HostIndex;
 
 use super::condition;
 use super::hosts::nominal;
+use super::side_effects::for_fix;
 
 /// A host is nearly empty up to this percentage of its memory, and nearly full above the other.
 const NEARLY_EMPTY: i64 = 10;
@@ -54,7 +55,7 @@ fn new_size(action: &Action) -> Option<String> {
 fn worst(action: &Action, before: &Answers) -> Option<String> {
     let copies = action.steps.iter().any(|step| matches!(step, Step::Protect(_)));
     let license = if action.has_optional_setting() {
-        "DRS is optional. It needs a license, and lets more VMs fit."
+        "DRS needs a license. Without DRS, this also passes, but fewer VMs fit."
     } else {
         "DRS needs a license."
     };
@@ -65,6 +66,9 @@ fn worst(action: &Action, before: &Answers) -> Option<String> {
     let down = action.condition().filter(|condition| condition.gives_up());
     let drawbacks = [
         down.map(|down| format!("{}.", condition::staying_down(&down))),
+        action.fixes.iter().find_map(|fix| {
+            matches!(fix, Fix::ReduceVcpus { .. }).then(|| for_fix(&action.plan, fix))?
+        }),
         action.weakens_protection().then(|| "This gives up a copy of the data.".to_owned()),
         (copies && !action.weakens_protection())
             .then(|| "The new protection can need more disk space.".to_owned()),
@@ -135,7 +139,7 @@ fn placement(action: &Action, moved: Option<&PlacementChange>) -> Option<String>
 fn upgrade(action: &Action, before: &Answers) -> Option<String> {
     action.fixes.iter().find_map(Fix::added_memory)?;
     let text = if before.tolerated() > Some(0) {
-        "The other hosts can run the VMs of the one that you upgrade."
+        "If you drain one host at a time for the upgrade, no VM must stop."
     } else {
         "VMs that fit nowhere else must stop while their host is upgraded."
     };

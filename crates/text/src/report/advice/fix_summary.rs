@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use headroom_analysis::advice::RecommendedActions;
 use headroom_analysis::advice::fixes::grounds::{Cause, Grounds};
-use headroom_analysis::advice::fixes::{Action, Deficiency, Step};
+use headroom_analysis::advice::fixes::{Action, Deficiency, Fix, Step};
 use headroom_analysis::advice::transition::AddedHardware;
 use headroom_analysis::capacity::memory_sum::MemorySum;
 use headroom_assess::assess::Answers;
@@ -56,6 +56,10 @@ pub fn headroom_sentence(action: &Action) -> Option<String> {
             format!("Another VM of {size} then fits only on a host that you choose.")
         }
         0 => format!("After that, no further VM of {size} fits."),
+        _ if action.fixes.contains(&Fix::MeasureCpu) => format!(
+            "There is then memory for {} of {size}, but the CPU may allow fewer.",
+            counted(headroom.into(), "more VM", "more VMs")
+        ),
         _ => format!(
             "There is then room for {} of {size}.",
             counted(headroom.into(), "more VM", "more VMs")

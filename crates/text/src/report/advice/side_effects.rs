@@ -76,8 +76,8 @@ fn dry_run_instructions(action: &Action) -> String {
     });
     match strategy {
         Some(strategy) => format!(
-            "First run “cibadmin --query >copy.xml && CIB_file=copy.xml crm_attribute --name placement-strategy --update {strategy} && {SIMULATE}”. {CONDITION} \
-             Each VM needs its memory as a utilization attribute, and each node needs every attribute that a VM has."
+            "First make sure that each VM has its memory as a utilization attribute, and that each node has every attribute that a VM has. \
+             Then run “cibadmin --query >copy.xml && CIB_file=copy.xml crm_attribute --name placement-strategy --update {strategy} && {SIMULATE}”. {CONDITION}"
         ),
         None => format!(
             "First run “cibadmin --query >copy.xml”, make this change with “pcs -f copy.xml”, and run “{SIMULATE}”. {CONDITION}"
@@ -90,10 +90,13 @@ pub(super) fn for_fix(plan: &Plan, fix: &Fix) -> Option<String> {
     let text = match (fix, plan.platform) {
         (Fix::RestoreHosts { .. }, _) => return failback_warning(plan),
         (Fix::AddMemoryTo { hosts, .. }, _) if hosts.len() == 1 => {
-            "VMs that fit on no other host must stop during the upgrade."
+            "If a VM fits on no other host, it must stop during the upgrade."
         }
         (Fix::AddMemory(_) | Fix::AddMemoryTo { .. }, _) => {
-            "Upgrade the hosts one at a time. VMs that fit nowhere else must stop meanwhile."
+            "Upgrade the hosts one at a time. If a VM fits on no other host, it must stop meanwhile."
+        }
+        (Fix::ReduceVcpus { .. }, _) => {
+            "A VM must be shut down for this. Check first that it does not need those vCPUs."
         }
         (Fix::LeaveDown { .. } | Fix::LeaveBoundDown { .. }, _) => "Leave HA on.",
         (Fix::AutomateDrs, _) => {

@@ -66,8 +66,14 @@ pub(super) fn fix_phrase(fix: &Fix) -> String {
         Fix::AddMemoryTo { hosts, memory, .. } => {
             return match &hosts[..] {
                 [host] => format!("add {memory} to {}", excerpt(host)),
+                [first, second] => {
+                    format!("add {memory} each to {} and {}", excerpt(first), excerpt(second))
+                }
                 _ => format!("add {memory} to each of {} hosts", hosts.len()),
             };
+        }
+        Fix::ReduceVcpus { vms: names, .. } => {
+            return format!("reduce the vCPUs of {}", vms(names.len() as u64));
         }
         Fix::ProvideAccess(gap) => match gap.kind() {
             Some(AccessKind::Network) => "add missing networks",

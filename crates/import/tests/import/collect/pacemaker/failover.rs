@@ -181,7 +181,9 @@ fn a_strategy_is_recommended_only_if_it_stops_no_vm() {
         None
     );
     plan.pacemaker = None;
-    assert!(advice(&plan).unwrap().starts_with("First run “cibadmin --query"));
+    let steps = advice(&plan).unwrap();
+    let order = ["utilization attribute", "Then run “cibadmin --query", "Set Pacemaker's"];
+    assert!(order.map(|part| steps.find(part).unwrap()).is_sorted(), "{steps}");
 }
 
 #[test]
