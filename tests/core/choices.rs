@@ -124,17 +124,42 @@ fn a_purchase_includes_the_setting_that_it_needs_or_that_doubles_its_headroom() 
     assert_eq!(
         rows,
         [
-            ("Add 64 GiB to each host and set the HA scheduler to static", "192 GiB", Some(1)),
-            ("Buy 1 host of 256 GiB and set the HA scheduler to static", "1 host", Some(9)),
             ("Add 128 GiB of memory to each host", "384 GiB", Some(10)),
+            ("Buy 1 host of 256 GiB and set the HA scheduler to static", "1 host", Some(9)),
+            ("Add 64 GiB to each host and set the HA scheduler to static", "192 GiB", Some(1)),
         ]
     );
     assert_eq!(
-        found.rows[0].drawback.as_deref(),
+        found.rows[2].drawback.as_deref(),
         Some(
             "Each host then has 320 GiB. VMs that fit nowhere else must stop while their host is upgraded."
         )
     );
+}
+
+fn first_purchase(platform: PlatformId, hosts: (u32, u64), vms: &[(u32, u64)]) -> String {
+    text(&typed(platform, hosts, vms)).rows.remove(0).purchase
+}
+
+#[test]
+fn the_smallest_upgrade_comes_first_only_if_it_leaves_enough_room() {
+    // With 64 GiB more, two hosts have about 610 GiB for VMs.
+    assert_eq!(first_purchase(PlatformId::Vsphere8, (3, 256), &[(66, 8)]), "192 GiB");
+    assert_eq!(first_purchase(PlatformId::Vsphere8, (3, 256), &[(72, 8)]), "384 GiB");
+}
+
+#[test]
+fn nutanix_nodes_get_a_usual_size_first() {
+    let rows = text(&typed(PlatformId::NutanixAhv, (4, 512), &[(180, 8)])).rows;
+    assert_eq!([&rows[0].purchase, &rows[2].purchase], ["1,024 GiB", "256 GiB"]);
+    assert!(rows[2].headroom >= Some(12), "{rows:?}");
+}
+
+#[test]
+fn a_host_comes_before_an_upgrade_of_many_hosts_but_not_of_a_few() {
+    assert_eq!(first_purchase(PlatformId::Vsphere8, (12, 512), &[(342, 16)]), "1 host");
+    // One host of 384 GiB would leave as much room as these 512 GiB.
+    assert_eq!(first_purchase(PlatformId::Vsphere8, (4, 384), &[(80, 16)]), "512 GiB");
 }
 
 #[test]
@@ -152,8 +177,8 @@ fn the_usual_size_comes_first_if_it_costs_little_more_and_json_keeps_the_smalles
 #[test]
 fn a_host_comes_first_if_it_leaves_as_much_room_with_less_memory() {
     let rows = text(&typed(PlatformId::Vsphere8, (6, 512), &[(85, 32)])).rows;
-    assert_eq!([&rows[0].purchase, &rows[1].purchase], ["1 host", "576 GiB"]);
-    assert!(rows[0].headroom >= rows[1].headroom);
+    assert_eq!([&rows[0].purchase, &rows[2].purchase], ["1 host", "576 GiB"]);
+    assert!(rows[0].headroom >= rows[2].headroom);
 }
 
 #[test]

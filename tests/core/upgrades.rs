@@ -149,7 +149,7 @@ fn the_advice_also_lists_the_upgrade_that_needs_no_setting() {
     let add = |gib| Fix::AddMemory(Memory::from_gib(gib));
     assert_eq!(
         Vec::from_iter(upgrades.map(|action| action.fixes.clone())),
-        [vec![add(64), Fix::SetScheduler(Scheduler::ProxmoxStatic)], vec![add(128)], vec![add(96)]]
+        [vec![add(128)], vec![add(64), Fix::SetScheduler(Scheduler::ProxmoxStatic)], vec![add(96)]]
     );
 }
 

@@ -191,6 +191,6 @@ fn memory_is_not_added_to_a_size_of_host_that_needs_none() {
     let upgrade =
         actions.find(|action| matches!(action.fixes[..], [Fix::AddMemoryTo { .. }])).unwrap();
     let sizes = Vec::from_iter(upgrade.plan.hosts.iter().map(|host| host.memory));
-    assert_eq!(sizes, [256, 80, 80].map(Memory::from_gib));
+    assert_eq!(sizes, [256, 96, 96].map(Memory::from_gib));
     assert!(upgrade.then.summary.status.recovers());
 }

@@ -10,7 +10,6 @@ use headroom_solver::cluster::HostIndex;
 
 use super::condition;
 use super::hosts::nominal;
-use super::side_effects::for_fix;
 
 /// A host is nearly empty up to this percentage of its memory, and nearly full above the other.
 const NEARLY_EMPTY: i64 = 10;
@@ -24,6 +23,9 @@ const MAX_LENGTH: usize = 110;
 
 /// The readiness check that a cluster with an even number of votes has a witness.
 const TIE_CHECK: &str = "N3";
+
+pub(super) const FEWER_VCPUS: &str =
+    "A VM must be shut down for this. Check first that it does not need those vCPUs.";
 
 /// The one or two worst drawbacks of an action that starts from `before`, after the size of its
 /// upgraded hosts. `effect` is a side effect of its steps, which serves if it has no other.
@@ -63,12 +65,11 @@ fn worst(action: &Action, before: &Answers) -> Option<String> {
         Step::Move(moved) => Some(moved),
         _ => None,
     });
+    let reduces_vcpus = action.fixes.iter().any(|fix| matches!(fix, Fix::ReduceVcpus { .. }));
     let down = action.condition().filter(|condition| condition.gives_up());
     let drawbacks = [
         down.map(|down| format!("{}.", condition::staying_down(&down))),
-        action.fixes.iter().find_map(|fix| {
-            matches!(fix, Fix::ReduceVcpus { .. }).then(|| for_fix(&action.plan, fix))?
-        }),
+        reduces_vcpus.then(|| FEWER_VCPUS.to_owned()),
         action.weakens_protection().then(|| "This gives up a copy of the data.".to_owned()),
         (copies && !action.weakens_protection())
             .then(|| "The new protection can need more disk space.".to_owned()),

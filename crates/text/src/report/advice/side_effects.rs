@@ -15,7 +15,7 @@ use headroom_model::model::{CheckKind, HostGroup, Plan, PlatformId, Scheduler};
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::storage_memory::assumed_for_ceph;
 
-use super::drawback::uneven_load;
+use super::drawback::{FEWER_VCPUS, uneven_load};
 use crate::report::moves::failback_note;
 use crate::report::quorum::{PURCHASE_NEEDS_WITNESS, REMOVE_QUORUM_DEVICE, after_device_removal};
 use crate::report::words::{unit_name, vm_name};
@@ -95,9 +95,7 @@ pub(super) fn for_fix(plan: &Plan, fix: &Fix) -> Option<String> {
         (Fix::AddMemory(_) | Fix::AddMemoryTo { .. }, _) => {
             "Upgrade the hosts one at a time. If a VM fits on no other host, it must stop meanwhile."
         }
-        (Fix::ReduceVcpus { .. }, _) => {
-            "A VM must be shut down for this. Check first that it does not need those vCPUs."
-        }
+        (Fix::ReduceVcpus { .. }, _) => FEWER_VCPUS,
         (Fix::LeaveDown { .. } | Fix::LeaveBoundDown { .. }, _) => "Leave HA on.",
         (Fix::AutomateDrs, _) => {
             "DRS then migrates running VMs by itself, and frees capacity after a failover. Your vSphere license must include it."
