@@ -15,6 +15,7 @@ use headroom_analysis::advice::fixes::grounds::Cause;
 use headroom_model::edit::names::single_hosts;
 use headroom_solver::packing::budget;
 use headroom_text::report::advice::ChoicesText;
+use headroom_text::report::brief::{AdviceName, Brief};
 use test_support::clusters::seeds;
 use test_support::oracle::is_full;
 use test_support::ordinary::plan_with_short_sum;
@@ -143,9 +144,9 @@ fn first_purchase(platform: PlatformId, hosts: (u32, u64), vms: &[(u32, u64)]) -
 
 #[test]
 fn the_smallest_upgrade_comes_first_only_if_it_leaves_enough_room() {
-    // With 64 GiB more, two hosts have about 610 GiB for VMs.
-    assert_eq!(first_purchase(PlatformId::Vsphere8, (3, 256), &[(66, 8)]), "192 GiB");
-    assert_eq!(first_purchase(PlatformId::Vsphere8, (3, 256), &[(72, 8)]), "384 GiB");
+    // With 32 GiB more on each host, there is room for 6 and for 3 more VMs.
+    assert_eq!(first_purchase(PlatformId::Vsphere8, (3, 256), &[(62, 8)]), "96 GiB");
+    assert_eq!(first_purchase(PlatformId::Vsphere8, (3, 256), &[(65, 8)]), "384 GiB");
 }
 
 #[test]
@@ -232,6 +233,28 @@ fn a_free_fix_that_leaves_no_room_is_followed_by_purchases_and_names_its_drawbac
     assert!(free.drawback.as_ref().unwrap().contains("% full"), "{free:?}");
     assert!(upgrade.title.contains("each host") && upgrade.headroom > Some(0), "{upgrade:?}");
     assert!(host.purchase == "1 host" && host.headroom > Some(0), "{host:?}");
+}
+
+#[test]
+fn a_safe_fix_never_says_that_no_vm_fits() {
+    let plan = typed(PlatformId::HyperV2022, (4, 256), &[(40, 8), (1, 192)]);
+    let free = text(&plan).rows.remove(0);
+    assert_eq!((free.status, free.headroom), (SummaryStatus::Safe, Some(0)));
+    assert_eq!(free.headroom_cell(), "Only if placed by hand");
+
+    let brief = Brief::new(analyze(&plan).overview().unwrap(), AdviceName::Option);
+    assert!(brief.concerns[0].1.starts_with("Without the proposed placement: If"), "{brief:?}");
+}
+
+#[test]
+fn more_hosts_than_the_memory_sum_needs_are_explained() {
+    let names_fewer_hosts = |vms: &[(u32, u64)]| {
+        let found = text(&typed(PlatformId::HyperV2022, (2, 256), vms));
+        let hosts = found.rows.iter().find(|row| row.title.starts_with("Buy")).unwrap();
+        (hosts.purchase.clone(), found.notes.iter().any(|note| note.starts_with("Fewer new hosts")))
+    };
+    assert_eq!(names_fewer_hosts(&[(20, 4), (16, 16), (2, 64)]), ("2 hosts".to_owned(), true));
+    assert_eq!(names_fewer_hosts(&[(40, 8)]), ("1 host".to_owned(), false));
 }
 
 #[test]

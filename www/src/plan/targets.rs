@@ -30,7 +30,11 @@ pub fn resolution_link(plan: &Plan, check: &Check) -> Option<Link> {
         return Some(("Review the import notes", NOTES));
     }
     Some(match check.kind {
-        CheckKind::Capacity => setting_link("Search longer", "policy.searchBudget"),
+        CheckKind::Capacity if check.blocks_requirement => {
+            setting_link("Search longer", "policy.searchBudget")
+        }
+        // An even spread fails, and the real placement is unknown.
+        CheckKind::Capacity => ("Enter where the VMs run", Target::View("placement")),
         CheckKind::Restart => restart_link(plan),
         CheckKind::Quorum if is_assumed => setting_link("Set the witness", "policy.witness"),
         CheckKind::Quorum if check.blocks_requirement => witness_location_link(),

@@ -4,6 +4,7 @@
 
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::headers::columns::Column;
+use crate::headers::extra_columns::ROLE_KEYS;
 use crate::layout::host_columns::ListedHosts;
 use crate::values::states::{SpecialState, parse_power};
 
@@ -13,7 +14,13 @@ pub(crate) fn has_power_state(entry: &Entry<'_>) -> bool {
     state.is_some_and(|(_, special)| special != Some(SpecialState::Unrecognized))
 }
 
-/// Whether the rows name listed hosts, or most of their power states are known.
+/// Whether the rows are named by their role. A role can be “Active” and still have several VMs.
+fn names_roles(mapped: &MappedTable<'_>) -> bool {
+    let header = mapped.index_of(Column::Name).and_then(|index| mapped.header.columns().nth(index));
+    header.is_some_and(|header| header.is_one_of(ROLE_KEYS))
+}
+
+/// Whether the rows name listed hosts, or are no roles and mostly have known power states.
 pub(crate) fn shows_single_vms(mapped: &MappedTable<'_>, hosts: &ListedHosts) -> bool {
     let cells = |column| mapped.entries().filter_map(move |entry| entry.text(column));
     // Under “Running”, numbers above 1 are no states.
@@ -21,5 +28,6 @@ pub(crate) fn shows_single_vms(mapped: &MappedTable<'_>, hosts: &ListedHosts) ->
         && cells(Column::Power).any(|cell| cell.parse::<u32>().is_ok_and(|number| number > 1));
     hosts.are_named_in(&cells(Column::CurrentHost).collect())
         || !are_counts
+            && !names_roles(mapped)
             && 2 * mapped.entries().filter(has_power_state).count() > cells(Column::Power).count()
 }

@@ -126,14 +126,15 @@ const STATE_COLUMNS: ColumnPatterns = &[
          active schedulable usable memberofcluster",
     ),
     (Column::Live, "online responding reachable up connected alive pingable powered poweredon"),
-    (
-        Column::Note,
-        "role roles rolle hostrole noderole environment umgebung purpose zweck function funktion usage \
-         verwendung ping heartbeat corosync",
-    ),
+    (Column::Note, ROLE_KEYS),
+    (Column::Note, "ping heartbeat corosync"),
     (Column::Condition, "monitoring agent"),
     (Column::HaState, HA_KEYS),
 ];
+
+/// Header keys for what a machine is used for.
+pub(crate) const ROLE_KEYS: &str = "\
+    role roles rolle hostrole noderole environment umgebung purpose zweck function funktion usage verwendung";
 
 /// Header keys for whether HA is enabled on a host, or for the host's state according to HA.
 pub(crate) const HA_KEYS: &str = "\

@@ -21,6 +21,7 @@ use crate::headers::column_header::{ColumnHeader, compact};
 use crate::headers::columns::Column;
 use crate::headers::extra_columns::HA_KEYS;
 use crate::headers::header_row::RowKind;
+use crate::headers::meaning::Meaning;
 use crate::headers::vocabulary::MAINTENANCE;
 use crate::inventory::{AmbiguousColumn, short_name};
 use crate::layout::captions::parse_cluster_name;
@@ -375,6 +376,13 @@ pub(crate) fn map_columns(table: &Table<'_>, kind: Option<RowKind>) -> Vec<(Colu
     let (mut mapping, _) = table.header.map_by_words(kind.unwrap_or(RowKind::Vms));
     remap_pinned_hosts(table, &mut mapping);
     remap_french_count(table, &mut mapping);
+    // The user's choice also holds if the header would count the other kind of machine, as “Nodes” does.
+    for (index, header) in table.header.columns().enumerate() {
+        if header.chosen == Some(Meaning::Count) && !mapping.contains(&(Column::Count, index)) {
+            mapping.retain(|(_, mapped)| *mapped != index);
+            mapping.push((Column::Count, index));
+        }
+    }
     if kind == Some(RowKind::Vms) {
         prefer_unique_names(table, &mut mapping);
         mapping.extend(find_id_column(table).map(|index| (Column::VmId, index)));

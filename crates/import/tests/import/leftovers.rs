@@ -52,6 +52,9 @@ fn no_typed_list_is_silently_misread() {
 fn a_reading_uses_or_ignores_a_possible_count() {
     for (table, name) in [
         ("Role,Amount,RAM (GB),vCPU\nweb,10,16,2\ndb,1,64,8", "Amount"),
+        ("Role,Prod,RAM (GB),vCPU,Status\nweb,10,16,2,Active\ndb,1,64,8,Active", "Prod"),
+        ("Name,Nodes,RAM (GB),vCPU\nweb,10,16,2\ndb,1,64,8", "Nodes"),
+        ("Name,RAM (GB),vCPU,Hosts\nweb,16,2,10\ndb,64,8,1", "Hosts"),
         ("Määrä,Role,RAM (GB),vCPU\n10,web,16,2\n1,db,64,8", "Määrä"),
         ("Adet,RAM (GB),vCPU\n10,16,2\n1,64,8", "Adet"),
         ("#,VM,RAM (GB),vCPU\n10x,web,16,2\n,db,64,8", "%23"),

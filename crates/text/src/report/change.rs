@@ -381,6 +381,10 @@ impl SummaryBuilder<'_> {
             }
             let value = |plan| field.phrase(field.effective(plan, plan).value);
             let [before, after] = self.plans.map(value).map(|value| capitalized(&value));
+            // A default that becomes an entered value changes nothing on the cluster.
+            if before == after && !self.actions.is_empty() {
+                continue;
+            }
             self.add_action(CHANGE_SETTINGS.to_owned());
             self.add_line(field.label, format!("{before} → {after}"));
         }

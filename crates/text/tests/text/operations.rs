@@ -172,7 +172,8 @@ fn yearly_downtime_lists_guest_patching_separately() {
         &text.headline,
         &[
             "With live migration, host patches and failures take a VM down for",
-            "about 99.99% availability",
+            // 66 minutes are more than the 53 that 99.99% allows.
+            "about 99.987% availability",
         ],
     );
     assert_contains_all(

@@ -3,7 +3,7 @@
 use headroom::model::PlatformId::{self, *};
 use headroom::model::{HostGroup, Plan, Protection, StorageKind, VmGroup};
 use headroom::sizing::{HostDetails, HostModel, Request, Target};
-use headroom::units::{DiskSpace, Memory, Percent};
+use headroom::units::{DiskSpace, Megahertz, Memory, Percent};
 use headroom::{SummaryStatus, analyze};
 use headroom_analysis::advice::fixes::{Action, Fix};
 use headroom_analysis::sizing::{ColumnHosts, Columns, Fit, SpacePurchase, typed_hosts};
@@ -143,12 +143,36 @@ fn a_san_that_growth_fills_is_the_reason_for_today_and_a_condition_of_each_optio
         today_heading(fit, analyze(fit.plan()).overview().unwrap()),
         "In 1 year, today's cluster lacks 5 TB of disk space"
     );
-    assert!(figures(&today).reason.contains("5 TB too small"));
+    let reason = figures(&today).reason;
+    assert!(reason.contains("5 TB too small") && reason.contains("hosts themselves"), "{reason}");
     let option = columns(&plans, Some((4, 768)), &request);
     assert_eq!(result(option.first().unwrap()), (SummaryStatus::Safe, Some(1)));
     let option = figures(&option);
     assert!(option.reason.starts_with("If you add 5.25 TB"), "{}", option.reason);
     assert!(option.headroom_note.is_some_and(|note| note.contains("TB added")));
+}
+
+#[test]
+fn missing_disk_space_does_not_hide_a_cpu_overload() {
+    let mut plan = cluster(80, 250, StorageKind::External, 18_000);
+    // After a failure, 144 cores have 360 GHz.
+    plan.set_cpu_load(Megahertz::new(500_000), false);
+    let today = columns(&[plan], None, &Request::default());
+    let fit = today.first().unwrap();
+    assert_eq!(
+        today_heading(fit, analyze(fit.plan()).overview().unwrap()),
+        "Today's cluster lacks CPU capacity and 2 TB of disk space"
+    );
+    let reason = figures(&today).reason;
+    assert!(reason.contains("too little CPU") && !reason.contains("hosts themselves"), "{reason}");
+}
+
+#[test]
+fn an_option_that_the_failures_leave_without_hosts_says_so() {
+    let mut plan = cluster(10, 250, StorageKind::External, 18_000);
+    plan.policy.tolerate = Some(2);
+    let option = columns(&[plan], Some((2, 768)), &Request::default());
+    assert_eq!(figures(&option).reason, "If 2 hosts fail, no host remains.");
 }
 
 #[test]

@@ -140,8 +140,16 @@ fn rules_services_and_import_notes_link_to_their_tabs() {
 }
 
 #[test]
+fn a_failing_even_spread_links_to_the_placement() {
+    let mut plan = cluster(PlatformId::HyperV2022, 4);
+    plan.vms[0].count = 40;
+    plan.vms.push(VmGroup::new("db", Memory::from_gib(192), 16));
+    assert_eq!(link_target(&plan, CheckKind::Capacity), Target::View("placement"));
+}
+
+#[test]
 fn undecided_search_links_to_the_search_budget() {
-    let check = Check::new(CheckKind::Capacity, CheckState::Unconfirmed, "");
+    let check = Check::new(CheckKind::Capacity, CheckState::Unconfirmed, "").blocking();
     let link = resolution_link(&cluster(PlatformId::Proxmox, 3), &check);
     let budget = Target::Field(Field::Setting("policy.searchBudget"));
     assert_eq!(link.map(|(_, target)| target), Some(budget));

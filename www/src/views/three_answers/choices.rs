@@ -2,6 +2,7 @@
 //!
 //! Invariant: their box has its height before they are found, so that nothing moves when they arrive.
 
+use headroom::SummaryStatus;
 use headroom_text::report::advice::{ChoiceText, ChoicesText};
 use yew::prelude::*;
 
@@ -63,6 +64,7 @@ pub fn choice_table(text: &ChoicesText, control: &dyn Fn(usize, &ChoiceText) -> 
     let row = |(position, row): (usize, &ChoiceText)| {
         let headroom = match row.headroom {
             None => row.headroom_cell(),
+            Some(0) if row.status == SummaryStatus::Safe => row.headroom_cell(),
             Some(0) => "No more fit".to_owned(),
             Some(1) => "1 more fits".to_owned(),
             Some(_) => format!("{} more fit", row.headroom_cell()),

@@ -73,7 +73,12 @@ impl ChoiceText {
 
     /// The headroom as a table cell.
     pub fn headroom_cell(&self) -> String {
-        self.headroom.map_or_else(|| "Not known".to_owned(), |vms| count(vms.into()))
+        match self.headroom {
+            None => "Not known".to_owned(),
+            // A cluster is Safe only if another VM fits somewhere.
+            Some(0) if self.status == SummaryStatus::Safe => "Only if placed by hand".to_owned(),
+            Some(vms) => count(vms.into()),
+        }
     }
 }
 
@@ -88,6 +93,7 @@ impl ChoicesText {
             if actions.is_empty() { without_fix(overview) } else { conditions(&actions) };
         notes.extend(overview.fix_problems().iter().map(ToString::to_string));
         notes.extend(cautions(overview, &actions));
+        notes.extend(fewer_hosts(overview, &actions));
         Some(ChoicesText {
             vm_size: probe_vm(plan, &EffectivePolicy::from_plan(plan)).memory.to_string(),
             rows: actions
@@ -180,6 +186,19 @@ fn cautions(overview: Overview, actions: &[&Action]) -> Vec<String> {
         _ => purchase_grounds(first.grounds(), repaired),
     };
     Vec::from_iter(Some(sentences.join(" ")).filter(|text| !text.is_empty()))
+}
+
+/// Explains a number of hosts that is higher than the memory sum suggests.
+fn fewer_hosts(overview: Overview, actions: &[&Action]) -> Option<String> {
+    const TEXT: &str = "Fewer new hosts would have enough memory in total. They may be enough if you plan where each VM runs.";
+    let avoids_placement =
+        |action: &&Action| action.purchases().next().is_some() && !action.needs_placement();
+    let is_memory =
+        |cause: &Cause| matches!(cause, Cause::Memory(_) | Cause::Vms(..) | Cause::Fragmentation);
+    let applies = actions.iter().any(avoids_placement)
+        && actions.iter().flat_map(|action| &action.grounds().causes).all(is_memory)
+        && overview.may_need_fewer_hosts();
+    applies.then(|| TEXT.to_owned())
 }
 
 fn without_fix(overview: Overview) -> Vec<String> {

@@ -80,6 +80,15 @@ fn leading_condition(second: SecondPlan) -> String {
     format!(" if {}", list(clauses, usize::MAX))
 }
 
+/// Introduces a finding that the condition of the headline removes.
+fn without_condition(second: SecondPlan) -> &'static str {
+    match (second.fix().moves_vms(), second.fix().fixes.is_empty()) {
+        (true, true) => "Without the proposed placement",
+        (true, false) => "Without that setting and placement",
+        (false, _) => "Without that setting",
+    }
+}
+
 /// The sentence on the VMs that the second plan leaves down.
 fn tie(overview: Overview) -> Option<String> {
     condition::cause(overview.second_plan()?.condition()?)
@@ -128,7 +137,10 @@ pub(super) fn concerns(
             }
             _ => &check.finding,
         };
-        let text = with_shortage(overview, check, text);
+        let mut text = with_shortage(overview, check, text);
+        if let Some(second) = leading_plan(overview).filter(|_| !text.is_empty()) {
+            text = format!("{}: {text}", without_condition(second));
+        }
         if !text.is_empty() && lines.iter().all(|(_, other)| *other != text) {
             lines.push((check.clone(), text));
         }

@@ -135,8 +135,8 @@ fn headline(year: &Year) -> String {
     })
 }
 
-/// Formats the availability, down to the first digit that varies across its range. Adds decimals,
-/// up to six, to avoid rounding to 100%.
+/// Formats the availability, down to the first digit that varies across its range. It is rounded down, and has a
+/// digit after its nines, because a reader compares it with a level such as 99.99%.
 pub(super) fn availability_percent(downtime: &Range) -> String {
     const MAX_DECIMALS: usize = 6;
     let percent = |time| 100.0 * availability(time);
@@ -147,10 +147,11 @@ pub(super) fn availability_percent(downtime: &Range) -> String {
     let mut decimals = 0;
     // The value of the last digit shown, in percentage points like `width`.
     let mut step = 1.0;
-    while decimals < MAX_DECIMALS && (step > width || fixed(likely, decimals) == "100") {
+    while decimals < MAX_DECIMALS && (step > width || step * 2.0 > 100.0 - likely) {
         (decimals, step) = (decimals + 1, step / 10.0);
     }
-    format!("{}%", fixed(likely, decimals))
+    // The tolerance keeps an exact level from losing its last digit to floating-point error.
+    format!("{}%", fixed((likely / step + 1e-6).floor() * step, decimals))
 }
 
 /// The range of the availability in nines, such as `range 3.2–4.1`. Empty if a bound is missing or

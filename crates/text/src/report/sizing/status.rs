@@ -2,6 +2,7 @@
 
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::sizing::Fit;
+use headroom_assess::assess::checks::cpu::lacks_cores;
 use headroom_assess::assess::checks::words::{failures_clause, memory_rounded_up};
 use headroom_assess::assess::checks::{CheckState, SummaryStatus};
 use headroom_model::base::words::{counted, list};
@@ -41,9 +42,13 @@ fn recovery(overview: Overview) -> String {
     result.to_owned() + &Headline::new(overview).ending
 }
 
-/// The missing memory or else the headline, and the missing disk space.
+/// The missing memory or else the headline, the missing cores, and the missing disk space.
 fn causes(overview: Overview) -> Vec<Option<String>> {
     let (cluster, summary) = (&overview.answers().cluster, overview.answers().uncounted_summary());
+    if loses_all_hosts(overview) {
+        let failure = failures_clause(cluster, overview.target());
+        return vec![Some(format!("If {failure}, no host remains."))];
+    }
     let missing = space::shortfall(overview)
         .filter(|_| summary.state(CheckKind::Storage) == CheckState::Fail);
     let disks =
@@ -61,7 +66,27 @@ fn causes(overview: Overview) -> Vec<Option<String>> {
             None => Headline::new(overview).text(),
         }),
     };
-    vec![first, disks]
+    let is_cpu_named = missing_memory(overview).is_none()
+        && summary.leading_concern().is_some_and(|check| check.kind == CheckKind::Cpu);
+    let cpu = (lacks_cpu(overview) && !is_cpu_named)
+        .then(|| "The hosts have too little CPU capacity.".to_owned());
+    // Beside options that pass with more space, this could otherwise look like a reason for new hosts.
+    let lacks_only_space = disks.is_some()
+        && !overview.plan().storage_kind().is_on_hosts()
+        && summary.concerns().all(|check| check.kind == CheckKind::Storage);
+    let hosts = lacks_only_space.then(|| "The hosts themselves are large enough.".to_owned());
+    vec![first, cpu, disks, hosts]
+}
+
+fn loses_all_hosts(overview: Overview) -> bool {
+    (1..=overview.target() as usize).contains(&overview.answers().cluster.failure_units.len())
+}
+
+/// A measured overload counts too, although it leaves the CPU check unconfirmed.
+fn lacks_cpu(overview: Overview) -> bool {
+    let answers = overview.answers();
+    lacks_cores(overview.plan(), &answers.cluster)
+        || answers.uncounted_summary().state(CheckKind::Cpu) == CheckState::Fail
 }
 
 fn missing_memory(overview: Overview) -> Option<String> {
@@ -101,20 +126,23 @@ fn sufficiency(overview: Overview) -> String {
 /// What a cluster lacks, or else what would happen to it.
 fn deficiency(overview: Overview) -> String {
     let (cluster, summary) = (&overview.answers().cluster, overview.answers().uncounted_summary());
+    let failure = failures_clause(cluster, overview.target());
+    if loses_all_hosts(overview) {
+        return format!("has no host left if {failure}");
+    }
     let disks = match space::shortfall(overview) {
         Some(space) => Some(format!("{space} of disk space")),
         None => overview.lacks_disk_space().then(|| "disk space".to_owned()),
     };
     let lacking = [
         missing_memory(overview).map(|memory| format!("{memory} of memory")),
-        (summary.state(CheckKind::Cpu) == CheckState::Fail).then(|| "CPU capacity".to_owned()),
+        lacks_cpu(overview).then(|| "CPU capacity".to_owned()),
         disks,
     ];
     let lacking = list(lacking.into_iter().flatten(), usize::MAX);
     if !lacking.is_empty() {
         return format!("lacks {lacking}");
     }
-    let failure = failures_clause(cluster, overview.target());
     match summary.leading_concern().map(|check| check.kind) {
         Some(CheckKind::Quorum) => format!("loses quorum if {failure}"),
         Some(CheckKind::Storage) => format!("can lose access to its disks if {failure}"),
