@@ -157,7 +157,7 @@ pub static ROUTES: &[Route] = {
             .heading("What if a host fails or is drained?", "Nothing here changes your inventory.")
             .letter('x'),
         Route::new("add", Failover, "Add VMs")
-            .heading("Can I add these VMs?", "Nothing changes until you add them to the inventory.")
+            .heading("Can I add these VMs?", "They are saved only when you add them to the inventory.")
             .letter('i')
             .appendix("Headroom and growth"),
         Route::new("size", Section::Sizing, "Size new hosts")

@@ -245,3 +245,9 @@ fn the_memory_in_use_is_assumed_until_it_is_entered() {
     assert!(assumed(&entered).get(PATH).is_none());
     assert!(screen(&entered).contains("uses 6% of its memory"), "{}", screen(&entered));
 }
+
+#[test]
+fn storage_on_the_hosts_names_its_unchecked_space() {
+    let screen = screen(&saved(&[&TYPED[..], &["--platform", "nutanix"]].concat(), ""));
+    assert!(screen.contains("the default data protection, enough disk space"), "{screen}");
+}

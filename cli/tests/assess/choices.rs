@@ -51,3 +51,12 @@ fn the_markdown_report_has_the_choices() {
     );
     assert!(!report.contains("Next step"), "{report}");
 }
+
+#[test]
+fn the_verdict_and_the_advice_both_say_that_fewer_hosts_may_be_enough() {
+    let options = "--platform proxmox --hosts 3,128GiB,16 --vms 30,8GiB,2 --vms 1,64GiB,8";
+    for options in [options, &format!("{options} --advice")] {
+        let screen = run_assess(&Vec::from_iter(options.split(' ')), "").stdout;
+        assert!(screen.contains("Buy 2 hosts") && screen.contains("Fewer new hosts"), "{screen}");
+    }
+}

@@ -344,3 +344,11 @@ fn a_purchase_names_the_assumption_that_enlarges_it() {
     let spread = advice("--hosts 3,192GiB,24 --vms 18,8GiB,2 --vms 1,144GiB,8");
     assert!(spread.contains("Fix 1 needs no purchase"), "{spread}");
 }
+
+#[test]
+fn new_vms_on_chosen_hosts_are_not_called_evenly_spread() {
+    let options = "--hosts 4,512GiB,32 --vms 40,16GiB,4 --vms 1,256GiB,16 --add-vms 5,16GiB,4";
+    let screen = run("what-if", &Vec::from_iter(options.split(' ')), "").stdout;
+    assert!(screen.starts_with("Yes, if you put the new VMs on certain hosts"), "{screen}");
+    assert!(screen.contains("This assumes that the present VMs are spread evenly."), "{screen}");
+}

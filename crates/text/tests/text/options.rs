@@ -186,6 +186,16 @@ fn hosts_for_several_clusters_keep_the_whole_workload_and_get_no_default_margin(
 }
 
 #[test]
+fn a_count_for_the_cpu_names_the_cores_that_it_leaves_out() {
+    let (plans, mut request) = ([cluster(Proxmox, (4, 512), [150, 0])], Request::default());
+    (request.hosts, request.reserved_cores) = (vec![model(1024, 20)], Some(6));
+    let design =
+        size(&plans, &request, Effort::THOROUGH).unwrap().options.remove(0).design.unwrap();
+    let text = both_counts(&design).unwrap();
+    assert!(text.contains("per core, without the 6 cores that each host keeps"), "{text}");
+}
+
+#[test]
 fn a_default_margin_is_named_below_its_count_and_where_it_lowers_a_saved_headroom() {
     let (plans, mut request) = ([cluster(Proxmox, (4, 512), [150, 0])], Request::default());
     for (host, reason, limit) in [

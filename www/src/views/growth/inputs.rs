@@ -245,7 +245,7 @@ fn slider(values: GrowthValues, dispatch: &Callback<Action>) -> Html {
     });
     html! {
         <input class="no-print" type="range" min="0" max={MAX_SLIDER_PERCENT.to_string()} step="0.5"
-            value={value.to_string()} aria-label="What-if growth rate" {oninput} onchange={sends(dispatch, Action::EndTyping)} />
+            value={value.to_string()} aria-label="Growth rate" {oninput} onchange={sends(dispatch, Action::EndTyping)} />
     }
 }
 

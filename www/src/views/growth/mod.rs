@@ -26,8 +26,8 @@ pub fn forecast(page: Page<'_>, answers: &ReportAnswers) -> Html {
     let has_rate = plan.growth_per_month.is_some();
     let fields = |group| fields(group, plan, answers.probe_vm, page.dispatch);
     let subtitle = match answers.second_plan() {
-        Some(_) => "A forecast from your growth rate, for the cluster as it is now.",
-        None => "A forecast from your growth rate.",
+        Some(_) => "A forecast for the cluster as it is now. The growth rate is saved in the plan.",
+        None => "A forecast from your growth rate, which is saved in the plan.",
     };
     let advice = html! {
         <CollapsibleCard id="forecast" title="When will it be full?" {subtitle} open={has_rate}>

@@ -47,6 +47,7 @@ pub struct Action {
     pub(super) grounds: Grounds,
     pub(super) is_upper_bound: bool,
     pub(super) has_optional_setting: bool,
+    pub(super) may_need_fewer_hosts: bool,
     /// The plan that a listed action starts from.
     pub(super) origin: Option<Arc<Plan>>,
     sacrifice: Option<Sacrifice>,
@@ -71,6 +72,7 @@ impl Action {
             grounds: Grounds::default(),
             is_upper_bound: false,
             has_optional_setting: false,
+            may_need_fewer_hosts: false,
             origin: None,
             sacrifice: None,
             headroom: OnceLock::new(),
@@ -140,6 +142,12 @@ impl Action {
     #[doc(hidden)]
     pub fn has_optional_setting(&self) -> bool {
         self.has_optional_setting
+    }
+
+    /// Whether fewer hosts than it buys fit by the memory sum, and were not tried with a placement.
+    #[doc(hidden)]
+    pub fn may_need_fewer_hosts(&self) -> bool {
+        self.may_need_fewer_hosts
     }
 
     /// Whether the action takes effect only after the inventory is imported again.

@@ -22,7 +22,7 @@ use super::purchase::{NewHosts, PurchaseSearch, Upgrades};
 use super::purchase_order::{hosts_come_first, usual_size_comes_first};
 use super::purpose::Fix;
 use super::recovery::Recovery;
-use super::trial::{Trial, fits_by_sum, passes, restarts_all};
+use super::trial::{Trial, fits_by_sum, passes, passes_totals, restarts_all};
 use super::{cause, exceptions, upgrade, wide_vms};
 
 /// More memory and more hosts, as complete actions. Disk space may still be missing after them.
@@ -122,6 +122,11 @@ impl Hardware {
         let mut hosts =
             hosts.map(|(start, NewHosts { action, .. })| (start, trial.finished(action)));
         if free_fix.is_none() {
+            if let Some((start, action)) = &mut hosts {
+                action.may_need_fewer_hosts = hosts_are_upper_bound
+                    && !action.needs_placement()
+                    && passes_totals(&start.plan, &start.then.answers);
+            }
             let hosts_lead =
                 hosts_come_first(upgrade.as_ref(), hosts.as_ref().map(|(_, hosts)| hosts));
             let first = match hosts.as_mut().filter(|_| hosts_lead) {

@@ -241,7 +241,7 @@ pub(super) fn restarts_all(answers: &Answers) -> bool {
 }
 
 /// The checks that do not depend on the placement.
-fn passes_totals(plan: &Plan, answers: &Answers) -> bool {
+pub(super) fn passes_totals(plan: &Plan, answers: &Answers) -> bool {
     let summary = answers.summary();
     let fails = |check| summary.state(check) == CheckState::Fail;
     let lacks_copies = plan.storage_kind().is_on_hosts()

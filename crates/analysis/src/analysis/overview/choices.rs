@@ -31,13 +31,6 @@ impl<'a> Overview<'a> {
             && second.overview().headroom().is_some_and(|headroom| headroom.vms == 0)
     }
 
-    /// Whether fewer hosts than those of the choices fit by the memory sum, and were not tried with a placement.
-    #[doc(hidden)]
-    pub fn may_need_fewer_hosts(self) -> bool {
-        self.second_plan().is_none()
-            && self.analysis.hardware().is_some_and(|found| found.hosts_are_upper_bound)
-    }
-
     /// The free fix, a memory upgrade and more hosts, or else whatever cures the cluster. Their search
     /// can take longer than all other answers.
     #[doc(hidden)]

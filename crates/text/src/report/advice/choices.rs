@@ -12,7 +12,7 @@ use headroom_solver::cluster::probe_vm;
 use serde::{Deserialize, Serialize};
 
 use super::super::blocks::{Block, Cell, Row, Table};
-use super::fix_summary::{purchase_caution, purchase_grounds};
+use super::fix_summary::{fewer_hosts_note, purchase_caution, purchase_grounds};
 use super::fix_text::{FixText, ordered_steps};
 use super::steps::Source;
 use super::{condition, drawback};
@@ -93,7 +93,7 @@ impl ChoicesText {
             if actions.is_empty() { without_fix(overview) } else { conditions(&actions) };
         notes.extend(overview.fix_problems().iter().map(ToString::to_string));
         notes.extend(cautions(overview, &actions));
-        notes.extend(fewer_hosts(overview, &actions));
+        notes.extend(fewer_hosts_note(actions.iter().copied()));
         Some(ChoicesText {
             vm_size: probe_vm(plan, &EffectivePolicy::from_plan(plan)).memory.to_string(),
             rows: actions
@@ -186,19 +186,6 @@ fn cautions(overview: Overview, actions: &[&Action]) -> Vec<String> {
         _ => purchase_grounds(first.grounds(), repaired),
     };
     Vec::from_iter(Some(sentences.join(" ")).filter(|text| !text.is_empty()))
-}
-
-/// Explains a number of hosts that is higher than the memory sum suggests.
-fn fewer_hosts(overview: Overview, actions: &[&Action]) -> Option<String> {
-    const TEXT: &str = "Fewer new hosts would have enough memory in total. They may be enough if you plan where each VM runs.";
-    let avoids_placement =
-        |action: &&Action| action.purchases().next().is_some() && !action.needs_placement();
-    let is_memory =
-        |cause: &Cause| matches!(cause, Cause::Memory(_) | Cause::Vms(..) | Cause::Fragmentation);
-    let applies = actions.iter().any(avoids_placement)
-        && actions.iter().flat_map(|action| &action.grounds().causes).all(is_memory)
-        && overview.may_need_fewer_hosts();
-    applies.then(|| TEXT.to_owned())
 }
 
 fn without_fix(overview: Overview) -> Vec<String> {

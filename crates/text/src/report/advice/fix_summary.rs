@@ -177,6 +177,15 @@ pub fn purchase_caution(answers: &Answers) -> Option<String> {
     ))
 }
 
+/// Explains a number of new hosts that is higher than the memory sum suggests.
+pub(super) fn fewer_hosts_note<'a>(
+    mut actions: impl Iterator<Item = &'a Action>,
+) -> Option<String> {
+    const NOTE: &str = "Fewer new hosts would have enough memory in total, and may be enough if you plan where each VM \
+                        runs. To check, assess the cluster with those hosts.";
+    actions.any(Action::may_need_fewer_hosts).then(|| NOTE.to_owned())
+}
+
 /// Names the platform's own setting that keeps capacity free, if the fixes rely on where it is free.
 pub(super) fn reservation_note(advice: &RecommendedActions) -> Option<String> {
     let current = &advice.now;

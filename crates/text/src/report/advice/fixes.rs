@@ -12,7 +12,9 @@ use headroom_model::base::words::counted;
 
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::super::verdict;
-use super::fix_summary::{headroom_sentence, purchase_note, reservation_note, result_label};
+use super::fix_summary::{
+    fewer_hosts_note, headroom_sentence, purchase_note, reservation_note, result_label,
+};
 use super::fix_text::FixText;
 use super::move_steps::action_move_details;
 use super::outcome::{status_cell, verdict_line};
@@ -212,6 +214,7 @@ fn notes(recommendations: &RecommendedActions) -> Vec<String> {
         }
     }
     notes.extend(purchase_note(recommendations));
+    notes.extend(fewer_hosts_note(recommendations.actions.iter().map(|action| &**action)));
     notes.extend(reservation_note(recommendations));
     if current.answers.fits_only_by_consumed_memory() {
         notes.push(

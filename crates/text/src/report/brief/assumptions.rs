@@ -203,7 +203,9 @@ impl Assumptions {
             _ => {}
         }
         if !has_space {
-            self.add(SPACE, AssumedValue::Blank, if is_assumed { "" } else { "enough disk space" });
+            // “Enough shared storage” includes the space.
+            let is_named = is_assumed && answers.ground.data.is_none();
+            self.add(SPACE, AssumedValue::Blank, if is_named { "" } else { "enough disk space" });
         }
     }
 

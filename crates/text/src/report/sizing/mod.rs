@@ -310,12 +310,21 @@ pub fn both_counts(design: &Design) -> Option<String> {
 fn purpose(design: &Design) -> Option<String> {
     let policy = &design.clusters.first()?.policy;
     let most = design.needs.iter().map(|need| need.hosts).max()?;
+    // The CPU figures of a comparison count all cores.
+    let reserve = policy.reserved_cores.filter(|cores| *cores > 0).map_or(String::new(), |cores| {
+        format!(
+            ", without the {} that each host keeps for itself",
+            counted(cores.into(), "core", "cores")
+        )
+    });
     Some(match design.needs.iter().find(|need| need.hosts == most)?.constraint {
         Constraint::Memory => format!("to keep memory at most {} full", policy.target?),
         Constraint::CpuRatio => {
-            format!("to stay within {}", terms::vcpus_per_core(policy.vcpu_target?))
+            format!("to stay within {}{reserve}", terms::vcpus_per_core(policy.vcpu_target?))
         }
-        Constraint::CpuLoad => format!("to keep the CPU load within {}", policy.cpu_target?),
+        Constraint::CpuLoad => {
+            format!("to keep the CPU load within {}{reserve}", policy.cpu_target?)
+        }
         Constraint::LargestVm => "to restart the largest VM wherever the others run".to_owned(),
         Constraint::DiskSpace => "to rebuild the data of a failed host".to_owned(),
         Constraint::MinHosts => "to reach the minimum cluster size".to_owned(),

@@ -119,6 +119,7 @@ fn sufficiency(overview: Overview) -> String {
             format!("{ENOUGH} {}", Vec::from_iter(clauses).join(", ")).trim_end().to_owned()
         }
         (SummaryStatus::NotSafe, None) => deficiency(overview),
+        _ if lacks_cpu(overview) => "probably lacks CPU capacity".to_owned(),
         _ => "could not be confirmed as large enough".to_owned(),
     }
 }

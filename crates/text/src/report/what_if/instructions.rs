@@ -6,7 +6,7 @@ use headroom_analysis::advice::fixes::Fix;
 use headroom_analysis::advice::moves::{Move, MoveMethod};
 use headroom_analysis::what_if::prerequisites::Prerequisite;
 use headroom_analysis::what_if::step_times::timed_moves;
-use headroom_analysis::what_if::{Steps, WhatIf};
+use headroom_analysis::what_if::{NewVmHosts, Steps, WhatIf};
 use headroom_assess::assess::{Answers, Basis};
 use headroom_assess::migration::schedule::ShutdownReason;
 use headroom_model::base::words::{capitalized, list, vms};
@@ -243,6 +243,8 @@ pub fn assumed_placement_note(result: &WhatIf) -> Option<String> {
         "This assumes a host for each VM that has none."
     } else if result.added.is_empty() {
         "This assumes that VMs are spread evenly."
+    } else if result.new_vm_hosts() != NewVmHosts::EvenSpread {
+        "This assumes that the present VMs are spread evenly."
     } else {
         "This assumes that the present and the new VMs are spread evenly, so some may have to move."
     };
