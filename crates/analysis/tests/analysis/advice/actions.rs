@@ -345,8 +345,10 @@ fn check_actions(plan: &Plan) -> Result<(), TestCaseError> {
         let reassessed = assess(&action.plan, EFFORT.to_decide(&action.plan));
         prop_assert_eq!(reassessed.answers.as_ref(), Some(&action.then.answers));
     }
+    // A cluster without running VMs meets any target if it survives the failure of all its hosts.
+    let reachable = fixes.now.answers.target();
     let sort_keys = fixes.actions.iter().map(|action| {
-        let tolerated = tolerated_after(action).map(|tolerated| tolerated.min(target));
+        let tolerated = tolerated_after(action).map(|tolerated| tolerated.min(reachable));
         std::cmp::Reverse(tolerated)
     });
     prop_assert!(sort_keys.is_sorted());
