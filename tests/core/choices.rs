@@ -244,6 +244,8 @@ fn a_safe_fix_never_says_that_no_vm_fits() {
 
     let brief = Brief::new(analyze(&plan).overview().unwrap(), AdviceName::Option);
     assert!(brief.concerns[0].1.starts_with("Without the proposed placement: If"), "{brief:?}");
+    let screen = headroom::to_text(&analyze(&plan), &[]);
+    assert!(screen.contains("After the first fix, if you put 11 on node2"), "{screen}");
 }
 
 #[test]

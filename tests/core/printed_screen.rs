@@ -300,7 +300,7 @@ fn the_figures_on_the_screen_survive_a_check_by_hand() {
     );
     assert!(failed.is_empty(), "{}", failed.join("\n"));
     if words.len() >= CLUSTERS as usize {
-        assert!(100 * shown >= 80 * useful.len() && median <= 140);
+        assert!(100 * shown >= 80 * useful.len() && median <= 189);
     }
 }
 

@@ -86,8 +86,7 @@ impl Overview {
             more_vms: overview.headroom().map_or(0, |headroom| headroom.vms),
             headroom: headroom_answer(analysis),
             headroom_line,
-            larger_headroom: searched
-                .and_then(|passing| brief::larger_headroom(passing, second.is_some(), None)),
+            larger_headroom: searched.and_then(|_| brief::larger_headroom(overview, None)),
             seeks_larger: passing.seeks_larger_headroom(),
             awaits_larger: !with_larger && passing.seeks_larger_headroom(),
             side_effects: change.map(|change| FixText::new(change).lines()).unwrap_or_default(),

@@ -95,10 +95,7 @@ impl Routes<'_> {
             let digits = |word: &str| word.replace([',', '.'], "").parse().ok() == larger.as_u64();
             assert!(counts.split(' ').any(digits), "{text}");
             let (first, _) = counts.split_once(" VM").expect("a unit");
-            // The choices replace the overview's lines about the headroom.
-            if !overview.has_choices() {
-                self.assert_printed(&format!("you can add {first} VM"));
-            }
+            self.assert_printed(&format!("you can add {first} VM"));
         }
         let card = self.web.0.answers.as_ref().and_then(|answers| answers.downtime.as_ref());
         let card = card.expect("running VMs");

@@ -196,7 +196,7 @@ fn better_modes(baseline: Baseline) -> Vec<Scheduler> {
 }
 
 /// The largest memory sizes above that of a new VM, in KiB, if the platform starts VMs by priority.
-fn largest_sizes(baseline: Baseline) -> Vec<i64> {
+pub(super) fn largest_sizes(baseline: Baseline) -> Vec<i64> {
     let cluster = &baseline.answers.cluster;
     if !baseline.answers.simulator.orders_by_priority() {
         return Vec::new();

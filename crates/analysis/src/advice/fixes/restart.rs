@@ -303,8 +303,8 @@ pub(super) fn raise_from_size(baseline: Baseline, size: i64) -> Result<Action, N
     Action::new(baseline, vec![Part::from_fix(Fix::RaisePriority(names), changes)])
 }
 
-/// The action that gives a high priority to the VMs of rules, which few hosts may take.
-pub(super) fn raise_restricted(baseline: Baseline) -> Result<Action, NoFix> {
+/// The action that gives a high priority to the VMs of rules, which few hosts may take, and to those from a size on.
+pub(super) fn raise_restricted(baseline: Baseline, size: Option<i64>) -> Result<Action, NoFix> {
     let mut vms = default_priority_from_size(baseline, 0);
     vms.retain(|vm| {
         let group = &baseline.plan.vms[baseline.answers.cluster.vms[*vm].group];
@@ -313,6 +313,7 @@ pub(super) fn raise_restricted(baseline: Baseline) -> Result<Action, NoFix> {
     vms.first()
         .filter(|_| baseline.answers.simulator.gains_from_priorities())
         .ok_or(NoFix::NotFound)?;
+    vms.extend(size.into_iter().flat_map(|size| default_priority_from_size(baseline, size)));
     let (names, changes) = high_priority(baseline.plan, &vms);
     Action::new(baseline, vec![Part::from_fix(Fix::RaisePriority(names), changes)])
 }

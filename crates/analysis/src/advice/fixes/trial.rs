@@ -4,7 +4,7 @@
 //! CPU load and any entered ratio fit, and quorum and the copies of data survive. Nothing is bought
 //! for the default vCPU-to-core ratio, which is an assumption.
 
-use std::iter::once_with;
+use std::iter::{once, once_with};
 
 use headroom_assess::assess::Answers;
 use headroom_assess::assess::checks::cpu::lacks_cores;
@@ -184,10 +184,13 @@ fn passing_setting(baseline: Baseline) -> Option<Action> {
         helps.then(|| restart::automate_drs(baseline).ok())?
     };
     let others = Method::SETTINGS.iter().map(|method| method.fix(baseline, None).ok());
-    let raise_restricted =
-        || restart::raise_restricted(baseline).ok().filter(|fix| fix.rejection(baseline).is_none());
-    let mut settings =
-        others.chain(once_with(raise_restricted)).chain(once_with(automate_drs)).flatten();
+    let sizes = once(None).chain(more_vms::largest_sizes(baseline).into_iter().map(Some));
+    let restricted = sizes.map(|size| {
+        restart::raise_restricted(baseline, size)
+            .ok()
+            .filter(|fix| fix.rejection(baseline).is_none())
+    });
+    let mut settings = others.chain(restricted).chain(once_with(automate_drs)).flatten();
     // This strategy packs the VMs onto the fewest hosts, which nobody buys hardware for.
     let packs = Fix::SetScheduler(Scheduler::PacemakerMinimal);
     settings.find(|fix| !fix.fixes.contains(&packs) && passes(&fix.plan, &fix.then.answers))

@@ -15,15 +15,15 @@ use crate::report::words::host_counts;
 /// The most hosts that a condition names.
 const MAX_NAMED_HOSTS: usize = 4;
 
-/// The larger headroom with its condition. `follows_fix` is set for a second plan. Without `advice`,
+/// The larger headroom with its condition, in the second plan if there is one. Without `advice`,
 /// the caller supplies the steps and their side effects.
-pub fn larger_headroom(
-    overview: Overview,
-    follows_fix: bool,
-    advice: Option<AdviceName>,
-) -> Option<String> {
+pub fn larger_headroom(overview: Overview, advice: Option<AdviceName>) -> Option<String> {
+    let (start, overview) = match overview.second_plan() {
+        Some(second) if overview.has_choices() => ("After the first fix, if", second.overview()),
+        Some(second) => ("After the fix, if", second.overview()),
+        None => ("If", overview),
+    };
     let larger = overview.larger_headroom()?;
-    let start = if follows_fix { "After the fix, if" } else { "If" };
     let (total, on_hosts) = (larger.vms().into(), || hosts_clause(overview, larger, advice));
     let sentence = match larger.change() {
         None => format!("{start} {}, you can add {}.", on_hosts(), vms(total)),

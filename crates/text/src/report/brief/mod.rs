@@ -98,7 +98,7 @@ impl Brief {
             return self;
         }
         (self.next_step, self.fix, self.comparison) = (None, None, None);
-        (self.headroom, self.larger_headroom) = (None, None);
+        self.headroom = None;
         self.failures.take_if(|_| overview.target() == 1);
         if !overview.second_plan().is_some_and(|second| second.fix().moves_vms()) {
             self.placement.clear();
@@ -108,10 +108,8 @@ impl Brief {
 
     /// Words all answers of an overview.
     pub fn new(overview: Overview, advice: AdviceName) -> Brief {
-        let second = overview.second_plan();
-        let passing = second.map_or(overview, |second| second.overview());
         Brief {
-            larger_headroom: clauses::larger_headroom(passing, second.is_some(), Some(advice)),
+            larger_headroom: clauses::larger_headroom(overview, Some(advice)),
             ..Brief::without_larger_headroom(overview, advice)
         }
     }
