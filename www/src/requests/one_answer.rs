@@ -31,7 +31,7 @@ use super::topics::Topic;
 use super::what_if::{AddVms, NewVms, RemoveHosts};
 use crate::report::what_if::departure::DepartureKind;
 
-const FAILED_SEEDS: [u64; 4] = [80, 130, 322, 427];
+const FAILED_SEEDS: [u64; 5] = [80, 83, 130, 322, 427];
 
 /// The outputs for one plan.
 struct Routes<'a> {
@@ -300,8 +300,10 @@ impl Routes<'_> {
                 count <= vms,
                 "{count} of {vms}: {sentence}"
             );
+            // A Yes that names a fix promises the status after that fix.
+            let promised = result.remedy().map_or(status, |fix| fix.then.summary.status);
             assert!(
-                !sentence.starts_with("Yes") || status > SummaryStatus::Unconfirmed,
+                !sentence.starts_with("Yes") || promised > SummaryStatus::Unconfirmed,
                 "{sentence}"
             );
             if count >= vms {
