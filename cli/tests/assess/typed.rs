@@ -69,3 +69,14 @@ fn a_fix_without_current_hosts_has_one_placement_step() {
     let steps = text.lines().filter(|line| line.trim_start().starts_with("Step"));
     assert_eq!(steps.filter(|step| step.contains(": Move")).count(), 1, "{text}");
 }
+
+#[test]
+fn a_list_of_roles_beside_typed_hosts_keeps_the_counts_of_its_nodes() {
+    for list in [
+        "Role,Nodes,RAM (GB),vCPU\nweb,10,16,2\ndb,2,64,8\n",
+        "Status,vCPU,RAM (GB),Nodes,Role\nActive,2,16,10,web\nActive,8,64,2,db\n",
+    ] {
+        let screen = run_assess(&["-", "--hosts", "3,256GiB,32"], list).stdout;
+        assert!(screen.contains("3 hosts, 12 VMs") && screen.contains("Safe: "), "{screen}");
+    }
+}

@@ -20,6 +20,9 @@ const MAX_ROWS: usize = 1_000;
 /// The header of the names that are generated.
 pub(crate) const GENERATED_NAME: &str = "Group";
 
+/// The header of the counts in a rewritten table of hosts.
+const HOST_COUNT: &str = "Hosts";
+
 /// The header of rows that have only a caption above them.
 const DEFAULT_HEADER: [&str; 3] = ["Count", "Memory", "CPUs"];
 
@@ -30,6 +33,11 @@ pub(crate) fn is_header(header: &HeaderRow) -> bool {
         && has(Role::Memory)
         && header.recognize() == Recognized::No
         && formats::matching_formats(header).is_empty()
+}
+
+/// The column with the counts, if this is the header of a rewritten table of hosts.
+pub(crate) fn host_count_column(header: &HeaderRow) -> Option<usize> {
+    (header.raw().nth(1) == Some(HOST_COUNT) && !header.names_machines(0)).then_some(1)
 }
 
 /// Whether a row has only a count, memory and CPUs.
@@ -149,7 +157,7 @@ impl SizeTable {
             _ => memory.to_owned(),
         };
         let (count, cpus) = match self.kind {
-            RowKind::Hosts => ("Hosts", cpus),
+            RowKind::Hosts => (HOST_COUNT, cpus),
             _ => ("VMs", if keeps_cpus { cpus } else { "vCPUs" }),
         };
         let mark = ColumnHeader::new(own_count).chosen;

@@ -26,6 +26,7 @@ use crate::headers::vocabulary::MAINTENANCE;
 use crate::inventory::{AmbiguousColumn, short_name};
 use crate::layout::captions::parse_cluster_name;
 use crate::layout::platform;
+use crate::layout::size_tables::host_count_column;
 use crate::layout::split::Table;
 use crate::problems::Problems;
 use crate::readings::{ColumnPlace, Inquiry, Subject};
@@ -376,9 +377,11 @@ pub(crate) fn map_columns(table: &Table<'_>, kind: Option<RowKind>) -> Vec<(Colu
     let (mut mapping, _) = table.header.map_by_words(kind.unwrap_or(RowKind::Vms));
     remap_pinned_hosts(table, &mut mapping);
     remap_french_count(table, &mut mapping);
-    // The user's choice also holds if the header would count the other kind of machine, as “Nodes” does.
+    // “Nodes” suggests hosts. It still has the counts if the user says so, or that the table lists VMs.
+    let of_hosts = host_count_column(&table.header).filter(|_| kind == Some(RowKind::Vms));
     for (index, header) in table.header.columns().enumerate() {
-        if header.chosen == Some(Meaning::Count) && !mapping.contains(&(Column::Count, index)) {
+        let is_count = header.chosen == Some(Meaning::Count) || of_hosts == Some(index);
+        if is_count && !mapping.contains(&(Column::Count, index)) {
             mapping.retain(|(_, mapped)| *mapped != index);
             mapping.push((Column::Count, index));
         }
