@@ -140,7 +140,7 @@ fn placement(action: &Action, moved: Option<&PlacementChange>) -> Option<String>
 fn upgrade(action: &Action, before: &Answers) -> Option<String> {
     action.fixes.iter().find_map(Fix::added_memory)?;
     let text = if before.tolerated() > Some(0) {
-        "If you drain one host at a time for the upgrade, no VM must stop."
+        "Drain one host at a time. Only VMs that cannot move elsewhere must stop."
     } else {
         "VMs that fit nowhere else must stop while their host is upgraded."
     };
