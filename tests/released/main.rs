@@ -19,3 +19,4 @@ mod v0_4_0;
 mod v0_5_0;
 mod v0_6_0;
 mod v0_7_0;
+mod v0_8_0;

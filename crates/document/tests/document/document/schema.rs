@@ -23,7 +23,7 @@ const SCHEMAS: [&str; 9] = [
 ];
 
 /// The fields and constraints of the versions up to this one never change.
-const LAST_FROZEN_VERSION: u32 = 8;
+const LAST_FROZEN_VERSION: u32 = 9;
 
 fn schema(version: u32) -> Value {
     serde_json::from_str(SCHEMAS[version as usize - 1]).unwrap()
