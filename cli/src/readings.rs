@@ -61,6 +61,11 @@ impl Readings {
         }
     }
 
+    /// The warnings for an input that is only a plan, which has no columns or tables.
+    pub fn warnings_for_plan(&self) -> impl Iterator<Item = Problem> {
+        self.read_as.iter().map(unused_warning)
+    }
+
     /// Leaves one warning about each value that neither of two inputs has used.
     pub fn merge_warnings(&self, first: &mut [&mut Vec<Problem>], second: &mut Vec<Problem>) {
         for warning in self.read_as.iter().map(unused_warning) {
@@ -82,7 +87,7 @@ fn unused_warning(reading: &Reading) -> Problem {
         code::IGNORED_COLUMNS,
         Place::Text,
         cause,
-        "Check the name, or leave the option out.",
+        "Check the name, and that the list itself is an input. Or leave the option out.",
     )
 }
 

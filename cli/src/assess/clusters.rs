@@ -217,7 +217,8 @@ impl Query<'_> {
                     format!("The file is a plan, which has only one cluster. Remove {option}.");
                 return Err(Message::error(text).into());
             }
-            DecodedInput::Plan(opened) => {
+            DecodedInput::Plan(mut opened) => {
+                opened.problems.extend(overrides.readings.warnings_for_plan());
                 history.stored.clusters.push(StoredCluster::new(Ok(opened.plan.clone())));
                 history.origins.push(ClusterOrigin { stored: Some(0), ..ClusterOrigin::default() });
                 return Ok(Input { selection: Selection::One(opened), history });

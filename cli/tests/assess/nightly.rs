@@ -153,6 +153,23 @@ fn an_update_remembers_how_a_column_is_read() {
 }
 
 #[test]
+fn a_question_about_counts_can_be_answered_after_saving() {
+    let hosts = without(HOSTS, &["Beta"]);
+    let table =
+        format!("{hosts}\nRole,Amount,Memory (GiB),vCPUs\nweb,5,4,1\napp,3,4,1\ndb,2,8,2\n");
+    let answer = ["--read-as", "Amount=count"];
+    let job = Job::new("late-answer", &table, &[]);
+    let output = run_assess(&[&job.0, answer[0], answer[1], "--require", "1"], "");
+    assert!(output.status == 1 && output.stderr.contains("no effect on “Amount”"), "{output:?}");
+    assert!(job.assert_passes(&table, &answer).stdout.contains("10 VMs"));
+
+    let job = Job::new("repeated-import", &table, &[]);
+    let options = ["-", "--platform", "hyper-v-2025", "--save", &job.0];
+    let output = run_assess(&[&options[..], &answer].concat(), &table);
+    assert!(output.status == 0 && output.stdout.contains("10 VMs"), "{output:?}");
+}
+
+#[test]
 fn an_update_of_only_vms_is_strict_enough_if_they_run_on_all_hosts() {
     let full = without(&export(SMALL, ""), &["Beta"]);
     let (job, vms) = (Job::new("only-vms", &full, &[]), without(&full, &["Cores", ",100,"]));

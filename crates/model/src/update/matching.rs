@@ -246,6 +246,15 @@ impl<'a> Identity<'a> {
         let vms = input.vms.iter().filter(|(name, id)| {
             self.vms.contains_key(*name) || id.is_some_and(|id| self.ids.contains(id))
         });
+        // A row with one VM has no number in its name. That VM is still there if the row grows.
+        let grown_rows = input.plan.vms.iter().filter(|row| {
+            let is_known = |name: &str| self.vms.contains_key(&name.to_lowercase());
+            row.count > 1
+                && is_known(&row.name)
+                && !input.vms.contains_key(&row.name.to_lowercase())
+                && !is_known(&member_name(&row.name, row.count, 0))
+        });
+        let common_vms = (vms.count() + grown_rows.count()).min(self.vms.len());
         let has_names = stated.has_name && self.plan.has_own_name() && input.plan.has_own_name();
         let is_guess = self.plan.import_notes.iter().any(|note| note.is_platform_guess());
         let common_hosts = input.hosts.intersection(&self.hosts).count();
@@ -260,7 +269,7 @@ impl<'a> Identity<'a> {
             },
             vms: Overlap {
                 removes_others: stated.has_vms && !stated.is_incomplete && !stated.is_whole_plan,
-                ..overlap(vms.count(), self.vms.len(), input.vms.len())
+                ..overlap(common_vms, self.vms.len(), input.vms.len())
             },
             has_same_name: has_names
                 .then(|| self.plan.name.eq_ignore_ascii_case(&input.plan.name))
