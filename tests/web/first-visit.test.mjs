@@ -86,3 +86,14 @@ test('Help opens without a connection, and fits on two screens', async (t) => {
   await chooseFromMenu(page, 'Help');
   assert.ok(await help.evaluate((dialog) => dialog.scrollWidth <= dialog.clientWidth));
 });
+
+test('the Back button closes a dialog together with its view', async (t) => {
+  const { page } = await openPage(await launchBrowser(t, DESKTOP), await servePage(t), { hash: '' });
+  await page.getByRole('navigation', { name: 'Sections' }).getByRole('link', { name: /^Migration/ }).click();
+  await page.getByRole('heading', { level: 1, name: 'How long is a VM down when it moves?' }).waitFor();
+  await page.getByRole('button', { name: /^Help Version \d/ }).click();
+  const help = page.getByRole('dialog', { name: 'Help' });
+  await help.waitFor();
+  await page.goBack();
+  await help.waitFor({ state: 'detached' });
+});

@@ -113,7 +113,10 @@ pub fn App(props: &AppProps) -> Html {
             }
             let listeners = listen::window_events(move |event| match event {
                 WindowEvent::VisibilityChanged => autosaver.save_before_leaving(model.clone()),
-                WindowEvent::HashChanged => opening::follow_address(&autosaver.model(), &dispatch),
+                WindowEvent::HashChanged => {
+                    open_dialog.set(None);
+                    opening::follow_address(&autosaver.model(), &dispatch);
+                }
                 WindowEvent::StorageChanged(id, change) => {
                     autosaver.apply_storage_change(id, change)
                 }

@@ -32,6 +32,9 @@ pub struct HostBoardProps {
     /// Receives the 1-based number of the host that the user fails or restores.
     #[prop_or_default]
     pub on_fail: Option<Callback<u32>>,
+    /// The sentence that says what selecting a host does.
+    #[prop_or("Select a host to fail it.")]
+    pub hint: &'static str,
     #[prop_or_default]
     pub on_edit: Option<Callback<BoardEdit>>,
     /// The names of the hosts that do not exist yet.
@@ -125,7 +128,7 @@ fn note(props: &HostBoardProps, omitted: usize) -> Html {
         <small class="board-note">
             if arrivals > 0 { <span><i>{ "+" }</i>{ format!("{subject} {}.", view.arrival.phrase()) }</span> }
             if omitted > 0 { <span>{ counted(omitted as u64, "more host is", "more hosts are") }{ " not shown." }</span> }
-            if props.on_fail.is_some() { <span class="no-print">{ "Select a host to fail it." }</span> }
+            if props.on_fail.is_some() { <span class="no-print">{ props.hint }</span> }
             { props.children.clone() }
         </small>
     }

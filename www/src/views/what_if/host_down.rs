@@ -26,6 +26,9 @@ use crate::shared::{Shared, ShownPlan};
 use crate::state::Action;
 use crate::views::fixes::{ScriptButton, ScriptSource, copy_or_save, lines};
 
+/// The hint below the board, where a selected host either fails or is drained.
+const BOARD_HINT: &str = "Select a host to see the cluster without it.";
+
 /// Renders the host selector, and the steps for the selected hosts.
 pub fn view(page: Page<'_>) -> Html {
     let Some(answers) = page.model.answers() else {
@@ -69,7 +72,7 @@ fn CurrentBoard(props: &CurrentBoardProps) -> Html {
     let reply = use_reply(Some(DrawPlacement), plan, None);
     html! {
         <Card title="VMs on each host">
-            if let Some(view) = reply.value.clone() { <HostBoard {view} is_compact=true on_fail={&props.on_fail} /> }
+            if let Some(view) = reply.value.clone() { <HostBoard {view} is_compact=true on_fail={&props.on_fail} hint={BOARD_HINT} /> }
             { reply.status_line() }
         </Card>
     }
@@ -167,7 +170,7 @@ fn prediction_card(
     let subtitle = format!("{basis} {}", result.order_note.as_deref().unwrap_or_default());
     html! {
         <Card title="Where are the VMs now?" {subtitle}>
-            <HostBoard view={board.clone()} {on_edit} on_fail={&props.on_fail} />
+            <HostBoard view={board.clone()} {on_edit} on_fail={&props.on_fail} hint={BOARD_HINT} />
         </Card>
     }
 }
