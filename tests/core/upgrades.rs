@@ -7,6 +7,7 @@ use headroom::model::{AfterFailure, CheckKind, Priority, Scheduler, StorageKind}
 use headroom::what_if::Change;
 use headroom::{HostGroup, Memory, Plan, PlatformId, VmGroup, analyze};
 use headroom_analysis::advice::fixes::grounds::{Cause, Remainder};
+use headroom_assess::assess::checks::SummaryStatus;
 use headroom_text::report::advice::FixText;
 use test_support::clusters::{doubtful_plan, reassess, seeds};
 use test_support::oracle::is_full;
@@ -180,6 +181,31 @@ fn drives_come_before_a_host_for_storage_that_is_too_full() {
     let actions = advice(&plan);
     assert!(matches!(actions[0].steps[..], [Step::AddDrives { .. }]), "{:?}", actions[0].steps);
     assert!(actions[1..].iter().any(|action| action.plan.host_count() > 4));
+}
+
+#[test]
+fn storage_with_only_a_raw_capacity_gets_the_space_of_equal_drives() {
+    let first_fix = |kind: &str, space: &[(&str, &str)]| {
+        let settings = [&[("storage.kind", kind), ("vms[].diskMib", "300GiB")], space].concat();
+        let set = |(key, value): &(&str, &str)| Change::Set {
+            key: (*key).into(),
+            value: (*value).into(),
+        };
+        let platform = if kind == "ceph" { PlatformId::Proxmox } else { PlatformId::Vsphere8 };
+        let plan = typed(platform, (4, 512), &[(60, 16)]);
+        let changes = Vec::from_iter(settings.iter().map(set));
+        advice(&analyze(&plan).what_if(&changes, &[]).unwrap().plan).remove(0)
+    };
+    for kind in ["ceph", "vsan"] {
+        let raw = first_fix(kind, &[("storage.rawGigabytes", "10000")]);
+        let drives =
+            first_fix(kind, &[("storage.drivesPerHost", "4"), ("storage.driveGigabytes", "2500")]);
+        assert!(matches!(raw.steps[..], [Step::AddDrives { .. }]), "{:?}", raw.steps);
+        assert_eq!(raw.then.summary.status, SummaryStatus::Safe);
+        let bytes = u64::from(drives.plan.storage.drives.unwrap()) * 2_500_000_000_000;
+        assert_eq!(raw.plan.storage.raw.unwrap().bytes(), bytes);
+        assert_eq!(raw.plan.storage.drives, None);
+    }
 }
 
 #[test]

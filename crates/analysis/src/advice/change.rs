@@ -14,8 +14,9 @@ use headroom_model::model::{
     RuleKind, VmGroup,
 };
 use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::DiskSpace;
 use headroom_solver::cluster::HostIndex;
-use headroom_solver::cluster::{Cluster, Placement};
+use headroom_solver::cluster::{Cluster, MIN_DRIVES, Placement};
 
 /// The plan with `count` more hosts like `template`. They are added to the owners of a VM only if
 /// its rule merely avoids other hosts.
@@ -305,6 +306,23 @@ fn fresh_host_name(plan: &Plan, name: &str) -> String {
     name
 }
 
+/// The number of drives per host that is assumed if a plan has only their total space.
+pub(super) fn assumed_drives(plan: &Plan) -> Option<u32> {
+    let storage = &plan.storage;
+    let has_no_drives = storage.drives.is_none()
+        && storage.drive_size.is_none()
+        && plan.hosts.iter().all(|host| host.drives.unwrap_or(0) == 0 && host.drive_size.is_none());
+    (storage.raw.is_some() && has_no_drives).then_some(MIN_DRIVES)
+}
+
+/// The raw space that `added` assumed drives have given each host of `enlarged`. `None` if the
+/// plan has a number of drives.
+#[doc(hidden)]
+pub fn added_raw_space(enlarged: &Plan, added: u32) -> Option<DiskSpace> {
+    let (total, drives) = enlarged.storage.raw.zip(assumed_drives(enlarged))?;
+    Some(total.mul_div(added.into(), drives.saturating_add(added).into()))
+}
+
 /// Adds drives of the existing size to each host that has drives for this pool. Pool 0 is
 /// `plan.storage`, and the entries of `plan.pools` follow.
 pub(super) fn add_drives(plan: &mut Plan, pool: usize, added: u32) {
@@ -319,9 +337,10 @@ pub(super) fn add_drives(plan: &mut Plan, pool: usize, added: u32) {
         }
         return;
     }
+    let drives = plan.storage.drives.filter(|drives| *drives > 0).or(assumed_drives(plan));
     let storage = &mut plan.storage;
     // A specified raw capacity grows in proportion to the number of drives.
-    if let (Some(raw), Some(drives)) = (storage.raw, storage.drives.filter(|drives| *drives > 0)) {
+    if let (Some(raw), Some(drives)) = (storage.raw, drives) {
         storage.raw = Some(raw.mul_div((drives.saturating_add(added)).into(), drives.into()));
     }
     add(&mut storage.drives);

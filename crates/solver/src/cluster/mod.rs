@@ -62,6 +62,8 @@ pub use probe::{probe_vm, second_probe_vm};
 pub use rules::{PlanRules, Rule};
 pub use size::{Dimension, Size};
 pub use soft_affinity::SoftAffinity;
+#[doc(hidden)]
+pub use storage::MIN_DRIVES;
 pub use storage::{Holder, Storage};
 pub(crate) use voters::uses_votequorum;
 pub use voters::{Ballot, Location, Voters, VotingUnit};

@@ -258,7 +258,7 @@ fn pool_usages(plan: &Plan, policy: &EffectivePolicy) -> (Vec<PoolUsage>, u64) {
 ///
 /// Source: Microsoft's hardware requirements for Storage Spaces Direct (at least four capacity
 /// drives per server).
-const MIN_DRIVES: u32 = 4;
+pub const MIN_DRIVES: u32 = 4;
 
 /// Whether a host in this state serves its data.
 ///

@@ -14,7 +14,7 @@ use headroom_solver::survival::Health;
 use headroom_solver::survival::storage::{Pool, StorageModel};
 use headroom_solver::validate;
 
-use super::super::change::add_drives;
+use super::super::change::{add_drives, assumed_drives};
 use super::Step;
 use super::purpose::Fix;
 
@@ -110,7 +110,8 @@ fn full_host_pools(plan: &Plan) -> Option<BTreeMap<usize, u32>> {
             if pool.storage.shares_drives { 0 } else { plan.pool_index(&pool.storage.name)? };
         let holders = pool.storage.holders.iter();
         let drives = holders.map(|holder| holder.drives).max()?;
-        (drives > 0).then_some((pool_index, drives))
+        let assumed = assumed_drives(plan).filter(|_| pool_index == 0);
+        Some((pool_index, assumed.or((drives > 0).then_some(drives))?))
     });
     Some(full.collect())
 }

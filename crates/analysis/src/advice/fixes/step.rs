@@ -73,7 +73,8 @@ pub enum Step {
     AddDrives {
         /// The month in which the disks stop fitting, or `None` if they already do not fit.
         month: Option<u32>,
-        /// The index of each pool, and the drives to add per host. Pool 0 is `plan.storage`.
+        /// The index of each pool, and the drives to add per host. Pool 0 is `plan.storage`. If it has
+        /// only a raw capacity, a drive is a quarter of that.
         pools: Vec<(usize, u32)>,
     },
     /// Drop a placement rule.

@@ -4,7 +4,7 @@
 //! enabling HA). Its `plan` already contains all of them, and `then` is that plan's evaluation. The
 //! number passed to `list` limits how many items are named.
 
-use headroom_analysis::advice::change::sites_of_last;
+use headroom_analysis::advice::change::{added_raw_space, sites_of_last};
 use headroom_analysis::advice::fixes::{Action, Fix, HostPurchase, SettingChange, Step};
 use headroom_assess::assess::checks::words::generated_size;
 use headroom_model::base::words::{counted, list, vms};
@@ -149,7 +149,10 @@ pub(super) fn step(action: &Action, step: &Step) -> String {
         }
         Step::AddDrives { month, pools } => {
             let describe_pool = |(index, count): &(usize, u32)| {
-                let drives = counted((*count).into(), "drive", "drives");
+                let drives = match added_raw_space(plan, *count).filter(|_| *index == 0) {
+                    Some(added) => format!("{added} of raw space"),
+                    None => counted((*count).into(), "drive", "drives"),
+                };
                 if plan.pools.is_empty() {
                     format!("{drives} to each storage host")
                 } else {
