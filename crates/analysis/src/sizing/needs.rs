@@ -187,10 +187,13 @@ fn needs_from_totals(plan: &Plan, cluster: &Cluster) -> Result<Vec<Need>, Proble
             "Raise the memory target, or choose a host with more memory.",
         ));
     }
+    let limit = (target < Percent::HUNDRED)
+        .then(|| format!(" if it uses at most {target} of its {}, reserve included", host.memory));
     let reason = format!(
-        "The VMs need {}, and each host that has not failed holds {} at the limit of {target}.",
+        "The VMs need {}, and each host that has not failed holds {}{}.",
         memory_rounded_up(memory as i64),
-        per_host.usable
+        per_host.usable,
+        limit.unwrap_or_default()
     );
     add(Constraint::Memory, memory, per_host.usable.kib(), reason);
 

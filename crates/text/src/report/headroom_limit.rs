@@ -57,7 +57,9 @@ fn sentence(verified: &VerifiedHeadroom, start: &str) -> Option<String> {
                 ));
             }
             HeadroomLimit::MemoryTarget(target) => {
-                format!("memory use would exceed the plan's target of {target}{after}")
+                format!(
+                    "memory use would exceed the plan's target of {target} of the installed memory{after}"
+                )
             }
             HeadroomLimit::DiskSpace => {
                 return Some(format!("{start}, disk space would run out.{}", free_space(verified)));

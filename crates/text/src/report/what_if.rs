@@ -88,7 +88,7 @@ fn clause(result: &WhatIf, prerequisite: &Prerequisite) -> String {
         Prerequisite::RelocateTemplates(_) => "relocate the templates".to_owned(),
         Prerequisite::PlaceNewVms => new_vms_clause(result),
         Prerequisite::AcceptMemoryUse(target) => {
-            format!("accept memory use above the plan's target of {target}")
+            format!("accept memory use above the plan's target of {target} of the installed memory")
         }
         Prerequisite::KeepRunning => "keep the drained hosts running".to_owned(),
     }

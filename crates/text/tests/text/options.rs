@@ -199,7 +199,7 @@ fn a_count_for_the_cpu_names_the_cores_that_it_leaves_out() {
 fn a_default_margin_is_named_below_its_count_and_where_it_lowers_a_saved_headroom() {
     let (plans, mut request) = ([cluster(Proxmox, (4, 512), [150, 0])], Request::default());
     for (host, reason, limit) in [
-        (model(308, 64), "to keep memory at most 90% full", "target of 90%"),
+        (model(308, 64), "to keep 30.8 GiB (10%) of each host's memory free", "target of 90%"),
         (model(1024, 20), "to stay within 4 vCPUs per core", "vCPU-to-core target of 4:1"),
     ] {
         request.hosts = vec![host];

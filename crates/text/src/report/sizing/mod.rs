@@ -20,6 +20,7 @@ use headroom_analysis::sizing::{Constraint, Design, Item, Sizing, SizingOption};
 use headroom_assess::assess::checks::Summary;
 use headroom_assess::assess::checks::words::memory_rounded_up;
 use headroom_model::base::words::{counted, list, vms};
+use headroom_model::model::Plan;
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::{DiskSpace, Memory, Percent, count};
 
@@ -306,7 +307,7 @@ pub fn both_counts(design: &Design) -> Option<String> {
     ))
 }
 
-/// The margin that needs the most hosts, as in `to keep memory at most 90% full`.
+/// The margin that needs the most hosts, as in `to stay within 4 vCPUs per core`.
 fn purpose(design: &Design) -> Option<String> {
     let policy = &design.clusters.first()?.policy;
     let most = design.needs.iter().map(|need| need.hosts).max()?;
@@ -318,7 +319,7 @@ fn purpose(design: &Design) -> Option<String> {
         )
     });
     Some(match design.needs.iter().find(|need| need.hosts == most)?.constraint {
-        Constraint::Memory => format!("to keep memory at most {} full", policy.target?),
+        Constraint::Memory => format!("to keep {} free", memory_margin(design.clusters.first()?)?),
         Constraint::CpuRatio => {
             format!("to stay within {}{reserve}", terms::vcpus_per_core(policy.vcpu_target?))
         }
@@ -329,6 +330,19 @@ fn purpose(design: &Design) -> Option<String> {
         Constraint::DiskSpace => "to rebuild the data of a failed host".to_owned(),
         Constraint::MinHosts => "to reach the minimum cluster size".to_owned(),
         _ => return None,
+    })
+}
+
+/// The memory that the target keeps free. It is an amount, because the target is a share of the
+/// installed memory, whereas "% full" is a share of the memory for VMs.
+fn memory_margin(plan: &Plan) -> Option<String> {
+    let target = plan.policy.target.filter(|target| *target < Percent::HUNDRED)?;
+    let margin = Percent::from_hundredths(Percent::HUNDRED.hundredths() - target.hundredths());
+    let memory = plan.hosts.first()?.memory;
+    Some(if plan.hosts.iter().all(|host| host.memory == memory) {
+        format!("{} ({margin}) of each host's memory", memory.share_up(margin))
+    } else {
+        format!("{margin} of the installed memory")
     })
 }
 
