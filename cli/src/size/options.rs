@@ -118,6 +118,11 @@ impl Options {
         self.host.len().max(1) * self.platform.len().max(1)
     }
 
+    /// Whether `--clock` is given once, and not for each option.
+    pub fn has_one_clock(&self) -> bool {
+        self.clock.len() == 1
+    }
+
     /// The first option that does not apply to given hosts. Prices do if `shows_costs`.
     pub fn only_for_new_hosts(&self, shows_costs: bool) -> Option<&'static str> {
         let options = [

@@ -94,6 +94,21 @@ fn typed_hosts_are_compared_side_by_side() {
 }
 
 #[test]
+fn the_clock_of_a_quote_does_not_speed_up_the_present_hosts() {
+    let files = inventory("clock");
+    let loaded = "--cluster A --set policy.cpuLoadMhz=90000 --onto same";
+    let quote = size(&files, &format!("{loaded} --onto 3,512GiB,16 --clock 4GHz"), &[]);
+    assert_has(&quote.stdout, &["113% of 80", "71% of 128"]);
+    let reports = |more: &str| json(&size(&files, &format!("{loaded} --json{more}"), &[]));
+    assert_eq!(reports(" --onto 3,512GiB,16 --clock 4GHz")[0], reports(""));
+    assert_ne!(reports(" --clock 4GHz"), reports(""));
+    assert_eq!(
+        reports(" --onto 3,512GiB,16 --clock 4GHz --clock 3GHz")[0],
+        reports(" --clock 4GHz")
+    );
+}
+
+#[test]
 fn merged_clusters_get_a_column_for_each_platform() {
     let options = "--onto same --platform proxmox-ve --platform hyper-v-2025 --require 1 --strict";
     let output = size(&inventory("merged"), options, &[]);

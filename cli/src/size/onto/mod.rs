@@ -5,8 +5,8 @@ mod screen;
 
 use headroom::base::code;
 use headroom::format::sizing::onto::{analyses, from_analyses};
-use headroom::sizing::{Fit, OntoOption, Target};
-use headroom::{Analysis, Problem};
+use headroom::sizing::{self, Fit, OntoOption, Target};
+use headroom::{Analysis, Opened, Problem};
 use headroom_analysis::sizing::{ColumnHosts, Columns};
 
 use super::Arguments;
@@ -18,12 +18,30 @@ use crate::terminal::progress;
 use crate::{save, wildcards};
 use inputs::Inputs;
 
+/// Removes the clock speed for the hosts that run VMs today, if it can be meant for other hosts.
+fn keep_present_clocks(requests: &mut [sizing::Request], inputs: &Inputs) {
+    let is_present =
+        |target: &Option<Opened>| target.as_ref().is_none_or(|target| target.plan.vm_count() > 0);
+    if inputs.targets.iter().all(is_present) {
+        return;
+    }
+    for (request, _) in
+        requests.iter_mut().zip(&inputs.targets).filter(|(_, target)| is_present(target))
+    {
+        request.host_details.iter_mut().for_each(|details| details.clock = None);
+    }
+}
+
 /// Builds and assesses a plan for each value of `--onto` and each platform.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     check_options(arguments)?;
     let count = arguments.onto.len();
     let requests = (0..count).map(|index| arguments.options.onto_request(index, count));
-    let (requests, inputs) = (requests.collect::<Result<Vec<_>, _>>()?, Inputs::open(arguments)?);
+    let mut requests = requests.collect::<Result<Vec<_>, _>>()?;
+    let inputs = Inputs::open(arguments)?;
+    if arguments.options.has_one_clock() {
+        keep_present_clocks(&mut requests, &inputs);
+    }
     let plans = Vec::from_iter(inputs.sources.iter().map(|source| source.plan.clone()));
     progress::stage("Assessing the hosts");
     let mut results = Vec::new();

@@ -295,8 +295,8 @@ impl<'a> SizingForm<'a> {
             Part {
                 title: "Margins",
                 hint: "Headroom uses its default margins only to calculate a number of hosts. A value \
-                       that you enter applies to every column. Targets are averages over the hosts \
-                       that remain after the failures.",
+                       that you enter applies to every column, but the clock speed only to new hosts. \
+                       Targets are averages over the hosts that remain after the failures.",
                 inputs: self.numbers(&margins),
             },
             Part {

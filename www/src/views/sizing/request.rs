@@ -442,7 +442,9 @@ impl SizingInputs {
             }
             NumericInput::TotalDisk | NumericInput::TotalLoad => !self.source.is_inventory(),
             NumericInput::MinHosts => self.is_sized(),
-            NumericInput::HostPrice => matches!(self.hosts, HostSource::New | HostSource::File),
+            NumericInput::HostPrice | NumericInput::Clock => {
+                matches!(self.hosts, HostSource::New | HostSource::File)
+            }
             _ => true,
         }
     }
@@ -782,6 +784,16 @@ mod tests {
             ["clusters=1;onto=3", "clusters=1;onto=2", "clusters=3;onto=same"].map(option).to_vec();
         headroom_document::plans::remove_from_report(&mut report, 1);
         assert_eq!(report, ["clusters=1;onto=2", "clusters=2;onto=same"].map(option));
+    }
+
+    #[test]
+    fn present_hosts_keep_their_clock() {
+        let inventory =
+            Inventory { cluster: Some(Shared::new(example::plan())), ..Inventory::default() };
+        for (query, has_clock) in [("clock=3.2", true), ("clock=3.2&onto=same", false)] {
+            let numbers = parse_query(query, &inventory).request(&inventory, 0).0.unwrap().numbers;
+            assert_eq!(numbers.contains(&(super::NumericInput::Clock, 3200)), has_clock, "{query}");
+        }
     }
 
     #[test]
