@@ -153,7 +153,10 @@ fn calculation(shown: Shown<'_>, overview: &Overview, findings: Html) -> Html {
                 <li>{ &overview.placement.method }</li>
                 if let Some(downtime) = &shown.answers.downtime {
                     <li class="migration-line">
-                        <b>{ "Migration. " }</b>{ for downtime.limit.iter() }
+                        <b>{ "Migration. " }</b>
+                        if let Some(limit) = &downtime.limit {
+                            { format!("It takes {} {}. {limit}", downtime.figure.value, downtime.figure.unit) }
+                        }
                         { for downtime.figures.iter().map(|[label, value]| format!(" {label}: {value}.")) }
                     </li>
                 }
