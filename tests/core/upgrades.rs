@@ -209,6 +209,33 @@ fn storage_with_only_a_raw_capacity_gets_the_space_of_equal_drives() {
 }
 
 #[test]
+fn drives_come_before_hosts_for_a_third_copy() {
+    let storages = [
+        (PlatformId::NutanixAhv, "nutanix"),
+        (PlatformId::Vsphere8, "vsan"),
+        (PlatformId::Proxmox, "ceph"),
+    ];
+    // The third copy fits without space for a rebuild, or not at all.
+    for ((platform, kind), disk) in storages.into_iter().flat_map(|case| [(case, 300), (case, 450)])
+    {
+        let mut plan = typed(platform, (6, 512), &[(70, 16)]);
+        plan.policy.tolerate = Some(2);
+        let settings = [
+            ("storage.kind", kind),
+            ("storage.protection", "two-copies"),
+            ("storage.drivesPerHost", "4"),
+            ("storage.driveGigabytes", "3840"),
+            ("vms[].diskMib", &format!("{disk}GiB")),
+        ];
+        let changes =
+            settings.map(|(key, value)| Change::Set { key: key.into(), value: value.into() });
+        let first = advice(&analyze(&plan).what_if(&changes, &[]).unwrap().plan).remove(0);
+        assert_eq!(first.plan.host_count(), 6, "{kind} {disk}: {:?}", first.steps);
+        assert_eq!(first.then.summary.status, SummaryStatus::Safe, "{kind} {disk}");
+    }
+}
+
+#[test]
 fn an_upgrade_far_above_the_shortfall_names_the_smallest_amount() {
     for (vms, is_rounded_up) in [(45, true), (52, false)] {
         let best = &advice(&typed(PlatformId::HyperV2022, (2, 768), &[(vms, 16)]))[0];

@@ -8,6 +8,7 @@
 use std::collections::BTreeMap;
 
 use headroom_assess::assess::Answers;
+use headroom_assess::assess::addition::with_probes;
 use headroom_model::model::{DiskBudget, FailureUnit, Plan};
 use headroom_model::units::{DiskSpace, Percent};
 use headroom_solver::survival::Health;
@@ -50,6 +51,21 @@ pub(super) fn storage_survival_steps(plan: &Plan, answers: &Answers, failures: u
     separate_copies.into_iter().chain(move_witness).chain(stronger).collect()
 }
 
+/// A protection that survives these failures but does not fit today, and the drives that it needs.
+pub(super) fn protection_with_drives(plan: &Plan, answers: &Answers, failures: u32) -> Vec<Step> {
+    let is_lost = answers.ground.after(failures).data == Health::Lost;
+    let pool = answers.ground.data.as_ref().and_then(|storage| storage.weakest(failures));
+    let pool = pool.filter(|pool| is_lost && !pool.is_external());
+    let protection = pool.filter(|pool| pool.protection_for(failures).is_none()).and_then(|pool| {
+        pool.protection_on_more_hosts(failures).filter(|new| *new != pool.storage.protection)
+    });
+    let Some(protect) = protection.map(Step::Protect) else { return Vec::new() };
+    let mut protected = plan.clone();
+    protect.apply(&mut protected);
+    let drives = disk_space_steps(&protected, None);
+    if drives.is_empty() { drives } else { [vec![protect], drives].concat() }
+}
+
 /// Steps that enlarge external storage or add host drives until the disks fit. `month` is when
 /// growth makes that necessary, or `None` for now.
 pub(super) fn disk_space_steps(plan: &Plan, month: Option<u32>) -> Vec<Step> {
@@ -84,16 +100,18 @@ fn larger_storage(plan: &Plan) -> Option<Vec<(usize, DiskSpace)>> {
 }
 
 /// The index of each host-based pool that is too small, with the number of drives to add per host.
+/// They leave room for one more typical VM, if the bays allow that.
 fn more_drives(plan: &Plan) -> Option<Vec<(usize, u32)>> {
     let full = full_host_pools(plan)?.into_iter();
     let pools = full.filter_map(|(pool_index, drives)| {
-        let mut extra_counts = 1..=MAX_DRIVES.saturating_sub(drives);
-        let enough = extra_counts.find(|extra| {
-            let mut larger = plan.clone();
-            add_drives(&mut larger, pool_index, *extra);
-            full_host_pools(&larger).is_some_and(|full| !full.contains_key(&pool_index))
-        });
-        Some((pool_index, enough?))
+        let enough_for = |plan: &Plan| {
+            (1..=MAX_DRIVES.saturating_sub(drives)).find(|extra| {
+                let mut larger = plan.clone();
+                add_drives(&mut larger, pool_index, *extra);
+                full_host_pools(&larger).is_some_and(|full| !full.contains_key(&pool_index))
+            })
+        };
+        Some((pool_index, enough_for(&with_probes(plan, 1)).or_else(|| enough_for(plan))?))
     });
     Some(pools.collect())
 }

@@ -28,7 +28,9 @@ use super::super::recommendation::{Assessed, Change};
 use super::super::relocation::{LARGE_CLUSTER_UNITS, Relocation, relocate};
 use super::super::shared::SharedSearches;
 use super::action::Action;
-use super::disks::{add_disk_space, disk_space_steps, storage_survival_steps};
+use super::disks::{
+    add_disk_space, disk_space_steps, protection_with_drives, storage_survival_steps,
+};
 use super::draft::Draft;
 use super::hardware;
 use super::no_fix::UnappliedFixes;
@@ -168,12 +170,20 @@ impl StepSearch<'_> {
     /// Adds the disk space that a stronger data protection needs.
     fn with_disk_space(&self, action: Action) -> Action {
         let protects = action.steps.iter().any(|step| matches!(step, Step::Protect(_)));
-        if !protects || action.then.answers.cluster.disk_shortfall().is_none() {
+        if !protects {
             return action;
         }
-        let mut draft = Draft::new(&action.plan);
-        draft.edit(add_disk_space);
-        match self.unapplied.check(Action::new(action.baseline(self.effort), draft.parts)) {
+        let baseline = action.baseline(self.effort);
+        let next = if action.then.answers.cluster.disk_shortfall().is_some() {
+            let mut draft = Draft::new(&action.plan);
+            draft.edit(add_disk_space);
+            Action::new(baseline, draft.parts)
+        } else if action.then.lacks.contains(&Deficiency::DiskSpace) {
+            Action::from_steps(baseline, disk_space_steps(&action.plan, None))
+        } else {
+            return action;
+        };
+        match self.unapplied.check(next) {
             Some(next) => action.followed_by(next),
             None => action,
         }
@@ -198,6 +208,7 @@ impl StepSearch<'_> {
         for step in quorum_steps.into_iter().flatten().chain(host_step).chain(storage_steps) {
             self.offer(vec![step]);
         }
+        self.offer(protection_with_drives(self.plan, answers, answers.target()));
         if self.current.lacks.contains(&Deficiency::DiskSpace) {
             self.offer(disk_space_steps(self.plan, None));
         }

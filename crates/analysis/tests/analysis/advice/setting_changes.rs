@@ -271,13 +271,14 @@ fn adds_drives_when_hyperconverged_storage_is_full() {
     let full = next_actions(&plan);
     assert_eq!(full.now.lacks, [Deficiency::DiskSpace]);
     let first = &full.actions[0];
-    assert!(first.then.is_settled() && first.plan.storage.drives == Some(6));
+    // Each host stores the three disks and one more, which is 6 TB and 75% of eight drives.
+    assert!(first.then.is_settled() && first.plan.storage.drives == Some(8));
     let text = report::advice::recommendations(&full).headline;
-    wording::check_line(&text, &["2"]);
+    wording::check_line(&text, &["4"]);
     let mut plan = first.plan.clone();
     plan.growth_per_month = Some(Percent::new(10));
     let text = report::advice::recommendations(&next_actions(&plan)).headline;
-    wording::check_line(&text, &["2"]);
+    wording::check_line(&text, &["4"]);
 }
 
 /// Hyper-V 2008 R2 allows at most four vCPUs per VM, regardless of failures.

@@ -71,7 +71,7 @@ fn worst(action: &Action, before: &Answers) -> Option<String> {
         down.map(|down| format!("{}.", condition::staying_down(&down))),
         reduces_vcpus.then(|| FEWER_VCPUS.to_owned()),
         action.weakens_protection().then(|| "This gives up a copy of the data.".to_owned()),
-        (copies && !action.weakens_protection())
+        (copies && !action.weakens_protection() && !action.adds_disk_space())
             .then(|| "The new protection can need more disk space.".to_owned()),
         moved.and_then(|moved| uneven_load(action, moved)),
         placement(action, moved.map(|moved| &**moved)),
