@@ -100,7 +100,7 @@ fn smaller_purchases(overview: Overview) -> Vec<(&'static str, Plan)> {
 #[test]
 fn one_host_fewer_does_not_pass() {
     let (mut purchases, mut needless) = (0, Vec::new());
-    let seeds = seeds(&[592, 613], if is_full() { 200 } else { 24 });
+    let seeds = seeds(&[592, 613, 767, 793], if is_full() { 200 } else { 24 });
     for &seed in &seeds {
         let plan = full_plan(seed);
         for (source, smaller) in smaller_purchases(analyze(&plan).overview().unwrap()) {
@@ -113,6 +113,15 @@ fn one_host_fewer_does_not_pass() {
     eprintln!("{purchases} purchases for {} clusters", seeds.len());
     assert_eq!(needless, []);
     assert!(purchases >= seeds.len() / 2, "only {purchases} purchases");
+}
+
+#[test]
+fn no_host_is_bought_where_moves_pass_with_the_balanced_strategy() {
+    // With two more hosts, this cluster is 85% full, but no moves pass with Pacemaker's default strategy.
+    let plan = full_plan(793);
+    let analysis = analyze(&plan);
+    let bought = analysis.overview().unwrap().smallest_purchase().unwrap();
+    assert_eq!(bought.hosts().unwrap().0, 2);
 }
 
 /// Four hosts of 512 GiB and 16 cores, with 100 VMs of 16 GiB and 8 vCPUs at this total CPU load.

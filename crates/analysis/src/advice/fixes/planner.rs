@@ -208,15 +208,18 @@ impl<'a> ActionPlanner<'a> {
     }
 
     /// Starts again with a scheduler that weighs memory, if no fix recovers with the default one of
-    /// Proxmox VE. It passes with many more placements.
+    /// Proxmox VE or Pacemaker. It passes with many more placements.
     fn switch_mode_first(&mut self, start: &Action) {
+        let mode = match start.then.answers.simulator.effective.scheduler {
+            Scheduler::ProxmoxBasic => Scheduler::ProxmoxStatic,
+            Scheduler::PacemakerDefault => Scheduler::PacemakerBalanced,
+            _ => return,
+        };
         let fixes = &self.candidates.fixes;
-        if start.then.answers.simulator.effective.scheduler == Scheduler::ProxmoxBasic
-            && fixes.iter().any(|fix| needs_restart_fix(&fix.then))
+        if fixes.iter().any(|fix| needs_restart_fix(&fix.then))
             && !fixes.iter().any(|fix| fix.then.summary.status.recovers())
-            && let Some(next) = self
-                .unapplied
-                .check(restart::set_mode(start.baseline(self.effort), Scheduler::ProxmoxStatic))
+            && let Some(next) =
+                self.unapplied.check(restart::set_mode(start.baseline(self.effort), mode))
         {
             self.continue_from(&start.followed_by(next));
         }
@@ -344,9 +347,10 @@ impl<'a> ActionPlanner<'a> {
         action
     }
 
-    /// Adds the Ceph monitors for which only the bought hosts make room.
+    /// Adds the Ceph monitors that the storage still needs after a purchase of hosts or drives.
     fn with_monitors(&self, action: Action) -> Action {
-        let is_open = action.steps.iter().any(|step| matches!(step, Step::Buy(_)))
+        let buys = |step: &Step| matches!(step, Step::Buy(_) | Step::AddDrives { month: None, .. });
+        let is_open = action.steps.iter().any(buys)
             && action.then.summary.state(CheckKind::Storage) == CheckState::Unconfirmed;
         let answers = &action.then.answers;
         match is_open.then(|| add_monitors(&action.plan, answers, answers.target())).flatten() {

@@ -11,16 +11,19 @@ use headroom_assess::assess::checks::cpu::lacks_cores;
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::model::{HostGroup, HostState, Plan};
 use headroom_solver::packing::budget;
+use headroom_solver::placement::{self, Answer};
 use headroom_solver::validate;
 
 use super::super::bisect::first_passing;
 use super::super::host_classes::host_classes;
+use super::super::recommendation::Assessed;
 use super::action::Action;
 use super::hardware::purchases_of;
 use super::part::Part;
 use super::step::Step;
 use super::trial::{
-    Allowed, Trial, fits_by_sum, has_spare_memory, leaves_room, passes_as_it_is, with_free_fix,
+    Allowed, Trial, fits_by_sum, has_spare_memory, leaves_room, passes_as_it_is, passes_totals,
+    with_free_fix,
 };
 use super::upgrade::{self, Upgrade, is_same_size};
 
@@ -241,8 +244,25 @@ impl PurchaseSearch<'_> {
             let action = action.filter(|action| !self.needs_room || leaves_room(action));
             action.map(|action| found = Some(action)).is_some()
         });
-        *is_upper_bound |= unsearched.contains(&position.unwrap_or(last + 1));
+        let is_open = |position: u32| {
+            position > first && self.has_capacity_with(&steps[position as usize - 1])
+        };
+        // The search for a free fix is greedy, so it rules out no count that has the capacity.
+        *is_upper_bound |= unsearched.contains(&position.unwrap_or(last + 1))
+            || allowed == Allowed::Placement && position.is_some_and(is_open);
         found
+    }
+
+    /// Whether some placement passes every check but the restart check after this purchase.
+    fn has_capacity_with(self, bought: &Step) -> bool {
+        let mut plan = self.start.plan.clone();
+        bought.apply(&mut plan);
+        let effort = self.trial.baseline.effort.to_decide(&plan);
+        Assessed::quick(&plan, Vec::new(), effort).is_ok_and(|result| {
+            let cluster = &result.answers().cluster;
+            let search = || placement::plan(cluster, cluster.failures, self.trial.baseline.effort);
+            passes_totals(&plan, result.answers()) && matches!(search(), Answer::Placed(_))
+        })
     }
 }
 
