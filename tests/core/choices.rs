@@ -42,7 +42,7 @@ fn saved(analysis: &Analysis, fix: &Action) -> Plan {
 #[test]
 fn each_choice_for_a_short_memory_sum_is_practical_and_keeps_its_promise() {
     let (mut faults, mut rows, mut placements) = (Vec::new(), 0, Vec::new());
-    let seeds = seeds(&[129], if is_full() { 200 } else { 48 });
+    let seeds = seeds(&[129, 303], if is_full() { 200 } else { 48 });
     for &seed in &seeds {
         let mut check = |holds: bool, fault| faults.extend((!holds).then_some((seed, fault)));
         let plan = plan_with_short_sum(seed);
@@ -77,7 +77,9 @@ fn each_choice_for_a_short_memory_sum_is_practical_and_keeps_its_promise() {
                     overview.answers().is_placement_known() && choice.purchases().count() > 0;
                 check(
                     is_real && !choices[0].needs_placement()
-                        || choices.iter().all(|other| other.needs_placement()),
+                        || choices
+                            .iter()
+                            .all(|other| other.needs_placement() || is_real && other.gives_up()),
                     "needless placement",
                 );
             }

@@ -16,7 +16,7 @@ use test_support::ordinary::{plan_lacking_memory, plan_with_large_vms};
 const AMOUNTS_GIB: [u64; 9] = [16, 32, 64, 96, 128, 192, 256, 384, 512];
 
 fn sample() -> Vec<u64> {
-    seeds(&[171, 195], if is_full() { 200 } else { 24 })
+    seeds(&[171, 195, 331, 417], if is_full() { 200 } else { 24 })
 }
 
 /// The advice for a plan, whose titles must differ.

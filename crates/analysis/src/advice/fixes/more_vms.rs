@@ -197,10 +197,13 @@ fn better_modes(baseline: Baseline) -> Vec<Scheduler> {
 
 /// The largest memory sizes above that of a new VM, in KiB, if the platform starts VMs by priority.
 pub(super) fn largest_sizes(baseline: Baseline) -> Vec<i64> {
+    let is_ordered = baseline.answers.simulator.orders_by_priority();
+    if is_ordered { sizes_above_typical(baseline) } else { Vec::new() }
+}
+
+/// The same sizes, whatever the scheduler does with priorities.
+pub(super) fn sizes_above_typical(baseline: Baseline) -> Vec<i64> {
     let cluster = &baseline.answers.cluster;
-    if !baseline.answers.simulator.orders_by_priority() {
-        return Vec::new();
-    }
     let probe = cluster.kind(cluster.probe).restart.demand[Dimension::Memory];
     let protected = cluster.vms.iter().filter(|vm| vm.restarts && vm.unit.is_some());
     let sizes: BTreeSet<i64> = inserted(protected.map(|vm| vm.to_restart[Dimension::Memory]));

@@ -184,16 +184,39 @@ fn passing_setting(baseline: Baseline) -> Option<Action> {
         helps.then(|| restart::automate_drs(baseline).ok())?
     };
     let others = Method::SETTINGS.iter().map(|method| method.fix(baseline, None).ok());
-    let sizes = once(None).chain(more_vms::largest_sizes(baseline).into_iter().map(Some));
-    let restricted = sizes.map(|size| {
-        restart::raise_restricted(baseline, size)
+    // Pacemaker's default strategy gains nothing from priorities.
+    let is_default = baseline.answers.simulator.effective.scheduler == Scheduler::PacemakerDefault;
+    let with_mode = once_with(|| {
+        let has_rules =
+            baseline.plan.vms.iter().any(|vm| vm.anti_affinity.is_some() || !vm.rules.is_empty());
+        let mode = (is_default && has_rules)
+            .then(|| restart::set_mode(baseline, Scheduler::PacemakerBalanced))?
+            .ok()?;
+        let mut raised = for_rules(mode.baseline(baseline.effort));
+        let found = raised.find(|fix| passes(&fix.plan, &fix.then.answers))?;
+        Some(mode.followed_by(found)).filter(|fix| fix.rejection(baseline).is_none())
+    });
+    let restricted = for_rules(baseline).map(Some).chain(with_mode);
+    // A check that ran out of steps names no VM to raise.
+    let is_undecided = baseline.answers.restart.finding.is_none();
+    let sizes = more_vms::largest_sizes(baseline).into_iter().filter(|_| is_undecided);
+    let by_size = sizes.map(|size| {
+        restart::raise_from_size(baseline, size)
             .ok()
             .filter(|fix| fix.rejection(baseline).is_none())
     });
-    let mut settings = others.chain(restricted).chain(once_with(automate_drs)).flatten();
+    let mut settings =
+        others.chain(restricted).chain(by_size).chain(once_with(automate_drs)).flatten();
     // This strategy packs the VMs onto the fewest hosts, which nobody buys hardware for.
     let packs = Fix::SetScheduler(Scheduler::PacemakerMinimal);
     settings.find(|fix| !fix.fixes.contains(&packs) && passes(&fix.plan, &fix.then.answers))
+}
+
+/// The actions that raise the priority of the VMs of rules, alone and with the largest VMs.
+fn for_rules(baseline: Baseline) -> impl Iterator<Item = Action> {
+    let sizes = once(None).chain(more_vms::sizes_above_typical(baseline).into_iter().map(Some));
+    let raised = sizes.filter_map(move |size| restart::raise_restricted(baseline, size).ok());
+    raised.filter(move |fix| fix.rejection(baseline).is_none())
 }
 
 /// Whether a plan [`passes`] with no change.
