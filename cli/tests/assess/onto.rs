@@ -109,6 +109,19 @@ fn the_clock_of_a_quote_does_not_speed_up_the_present_hosts() {
 }
 
 #[test]
+fn a_quote_that_passes_names_the_margins_that_it_exceeds() {
+    let files = inventory("margins");
+    // Three hosts have 120 GHz, or 75 GHz without six cores of each.
+    let options = "--cluster A --set policy.cpuLoadMhz=70000 --platform proxmox --onto 4,512GiB,16";
+    assert!(!size(&files, options, &[]).stdout.contains("exceed"));
+    let with_ceph = size(&files, options, &["--storage", "ceph"]);
+    assert_has(&with_ceph.stdout, &["exceed 80% CPU load, if each host keeps 6 cores"]);
+    let compared = size(&files, "--cluster A --onto 3,190GiB,16 --onto 3,512GiB,16", &[]).stdout;
+    let table = compared.split("Option 1:").next().unwrap();
+    assert_eq!(table.matches("90%").count(), 1, "{compared}");
+}
+
+#[test]
 fn merged_clusters_get_a_column_for_each_platform() {
     let options = "--onto same --platform proxmox-ve --platform hyper-v-2025 --require 1 --strict";
     let output = size(&inventory("merged"), options, &[]);

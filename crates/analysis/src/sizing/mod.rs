@@ -41,8 +41,8 @@ pub use design::{Design, Minimum, StorageDesign};
 pub use limit::{Limit, Resource};
 pub use needs::{Constraint, Need};
 pub use onto::{
-    Conversion, Fit, Margin, Onto, OntoOption, SpacePurchase, Target, exceeded_margins, size_onto,
-    storage_name, typed_hosts,
+    Conversion, Fit, Margin, Onto, OntoOption, SpacePurchase, Target, assumed_reserved_cores,
+    exceeded_margins, size_onto, storage_name, typed_hosts,
 };
 pub use prices::Price;
 pub use request::{HYPERCONVERGED, HostDetails, HostModel, Request, STORAGE_KINDS};

@@ -6,7 +6,7 @@ use headroom_model::model::Plan;
 use headroom_model::units::{CpuRatio, Percent};
 use headroom_solver::cluster::Cluster;
 
-use crate::sizing::defaults::{CPU_TARGET, MEMORY_TARGET, VCPUS_PER_CORE};
+use crate::sizing::defaults::{CPU_TARGET, MEMORY_TARGET, VCPUS_PER_CORE, reserved_cores};
 
 /// A limit on the average use after the failures.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -19,9 +19,17 @@ pub enum Margin {
     CpuLoad(Percent),
 }
 
+/// The cores of each host that the margins leave to storage services, unless the plan has its own number.
+pub fn assumed_reserved_cores(plan: &Plan) -> Option<u32> {
+    let cores = plan.hosts.iter().map(|host| host.cores).min()?;
+    Some(reserved_cores(plan, cores).0)
+        .filter(|cores| *cores > 0 && plan.policy.reserved_cores.is_none())
+}
+
 /// The margins that a plan's cluster exceeds. The plan's own targets replace the defaults.
 pub fn exceeded_margins(plan: &Plan, cluster: &Cluster) -> Vec<Margin> {
     let mut plan = plan.clone();
+    plan.policy.reserved_cores = plan.policy.reserved_cores.or(assumed_reserved_cores(&plan));
     let policy = &mut plan.policy;
     policy.target.get_or_insert(MEMORY_TARGET.0);
     let load_target = *policy.cpu_target.get_or_insert(CPU_TARGET.0);

@@ -16,7 +16,7 @@ mod space;
 
 pub use conversion::Conversion;
 pub use installation::storage_name;
-pub use margins::{Margin, exceeded_margins};
+pub use margins::{Margin, assumed_reserved_cores, exceeded_margins};
 pub use space::SpacePurchase;
 
 use headroom_model::base::problem::{Problem, Severity};

@@ -4,6 +4,7 @@
 //! error if there are none. The *bare minimum* is the host count without any margin. A design's
 //! `limit` is the result with one host fewer, and its `needs` are the host counts by constraint.
 
+mod margins;
 pub mod onto;
 pub mod options;
 mod space;
@@ -321,7 +322,7 @@ fn purpose(design: &Design) -> Option<String> {
     Some(match design.needs.iter().find(|need| need.hosts == most)?.constraint {
         Constraint::Memory => format!("to keep {} free", memory_margin(design.clusters.first()?)?),
         Constraint::CpuRatio => {
-            format!("to stay within {}{reserve}", terms::vcpus_per_core(policy.vcpu_target?))
+            format!("to stay within {}{reserve}", margins::vcpus_per_core(policy.vcpu_target?))
         }
         Constraint::CpuLoad => {
             format!("to keep the CPU load within {}{reserve}", policy.cpu_target?)

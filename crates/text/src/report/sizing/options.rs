@@ -233,6 +233,7 @@ fn cost_note(plan: &Plan, price: Price) -> String {
     ];
     let omitted = omitted.into_iter().filter_map(|(applies, text)| applies.then_some(text));
     let years = price.license_years.map(|years| counted(years.into(), "year", "years"));
-    let term = years.map_or(String::new(), |years| format!(", with {years} of licenses"));
-    String::from_iter(omitted) + &term
+    let omitted = String::from_iter(omitted);
+    let comma = if omitted.is_empty() { "" } else { "," };
+    omitted + &years.map_or(String::new(), |years| format!("{comma} with {years} of licenses"))
 }

@@ -8,6 +8,7 @@ use headroom_assess::assess::checks::{CheckState, SummaryStatus};
 use headroom_model::base::words::{counted, list};
 use headroom_model::model::CheckKind;
 
+use super::margins::exceeded_limits;
 use super::space;
 use crate::report::advice::{condition, free_steps_title};
 use crate::report::brief::{Headline, leading_plan};
@@ -18,9 +19,11 @@ pub(super) fn reason(fit: &Fit, overview: Overview) -> String {
     let sentences = if overview.status().recovers() {
         let condition = purchase.map(|purchase| space::condition(purchase, fit.plan()));
         let caveats = overview.summary().success().map(|success| success.caveats());
+        let margin = exceeded_limits(overview)
+            .map(|limits| format!("After the failures, the hosts exceed {limits}."));
         match condition {
-            Some(condition) => vec![Some(condition), caveats],
-            None => vec![Some(recovery(overview))],
+            Some(condition) => vec![Some(condition), caveats, margin],
+            None => vec![Some(recovery(overview)), margin],
         }
     } else {
         let free_fix = overview.second_plan().filter(|_| leading_plan(overview).is_none());

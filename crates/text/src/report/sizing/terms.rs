@@ -7,9 +7,10 @@ use headroom_model::base::words::{capitalized, counted};
 use headroom_model::model::{MemoryBasis, Plan};
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::host::host_reserve;
-use headroom_model::units::{CpuRatio, Memory, Percent, significant};
+use headroom_model::units::{Memory, Percent, significant};
 
 use super::demand_phrase;
+use super::margins::vcpus_per_core;
 use super::onto::witness;
 use crate::report::FailureModel;
 
@@ -56,12 +57,6 @@ fn workload(demand: Demand) -> String {
         format!(", after {} of {rate} growth", counted(years.into(), "year", "years"))
     });
     demand_phrase(demand.vms, demand.memory, demand.vcpus, demand.storage) + &growth
-}
-
-/// For example, `4 vCPUs per core`.
-pub(super) fn vcpus_per_core(ratio: CpuRatio) -> String {
-    let noun = if ratio == CpuRatio::new(1) { "vCPU" } else { "vCPUs" };
-    format!("{} {noun} per core", significant(ratio.thousandths() as f64 / 1000.0))
 }
 
 /// The margins that were entered, and the settings that count less than the configured memory.

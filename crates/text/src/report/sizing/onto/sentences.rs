@@ -2,7 +2,7 @@
 
 use headroom_analysis::advice::fixes::Fix;
 use headroom_analysis::analysis::overview::{Needs, Overview, SmallestPurchase};
-use headroom_analysis::sizing::{Conversion, Fit, Margin, exceeded_margins, storage_name};
+use headroom_analysis::sizing::{Conversion, Fit, storage_name};
 use headroom_assess::assess::checks::CheckState;
 use headroom_assess::assess::checks::cpu::MAX_VCPUS_PER_CORE;
 use headroom_assess::assess::checks::words::memory_rounded_up;
@@ -10,12 +10,13 @@ use headroom_model::base::words::{capitalized, list, vms};
 use headroom_model::model::{CheckKind, Plan, Witness};
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::processors::first_vendor_mismatch;
-use headroom_model::units::{Memory, significant};
+use headroom_model::units::Memory;
 
 use crate::report::advice::fix_summary::purchase_grounds;
 use crate::report::advice::{FixText, describe_purchase};
 use crate::report::brief::{Brief, hosts_by_size};
 use crate::report::quorum::PURCHASE_NEEDS_WITNESS;
+use crate::report::sizing::margins::exceeded_limits;
 use crate::report::sizing::space;
 
 /// The free steps, and the smallest purchase after them.
@@ -120,17 +121,10 @@ pub(super) fn placement(fit: &Fit, overview: Overview, brief: &Brief) -> Option<
 
 /// The margins for new hosts that these hosts exceed.
 pub(super) fn margin(overview: Overview) -> Option<String> {
-    let phrase = |margin| match margin {
-        Margin::Memory(share) => format!("{share} memory use"),
-        Margin::CpuRatio(ratio) => {
-            format!("{} vCPUs per core", significant(ratio.thousandths() as f64 / 1000.0))
-        }
-        Margin::CpuLoad(share) => format!("{share} CPU load"),
-    };
-    let exceeded = exceeded_margins(overview.plan(), &overview.answers().cluster);
-    let limits = list(exceeded.into_iter().map(phrase), usize::MAX);
-    (!limits.is_empty())
-        .then(|| format!("After the failures, these hosts exceed {limits}. A number of hosts that Headroom recommends would stay within that margin."))
+    let limits = exceeded_limits(overview)?;
+    Some(format!(
+        "After the failures, these hosts exceed {limits}. A number of hosts that Headroom recommends would stay within that margin."
+    ))
 }
 
 /// The scheduler, the witness and the storage of a new installation.
