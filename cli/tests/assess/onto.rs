@@ -116,6 +116,13 @@ fn a_quote_that_passes_names_the_margins_that_it_exceeds() {
     assert!(!size(&files, options, &[]).stdout.contains("exceed"));
     let with_ceph = size(&files, options, &["--storage", "ceph"]);
     assert_has(&with_ceph.stdout, &["exceed 80% CPU load, if each host keeps 6 cores"]);
+    let overloaded = options.replace("70000", "90000") + " --storage ceph";
+    let output = size(&files, &overloaded, &[]);
+    assert_has(
+        &output.stdout,
+        &["Unconfirmed: The measured CPU load is 120%", "keep 6 cores for Ceph"],
+    );
+    assert_has(&size(&files, &overloaded, &["--reserved-cores", "2"]).stdout, &["Safe: Any 1"]);
     let compared = size(&files, "--cluster A --onto 3,190GiB,16 --onto 3,512GiB,16", &[]).stdout;
     let table = compared.split("Option 1:").next().unwrap();
     assert_eq!(table.matches("90%").count(), 1, "{compared}");

@@ -7,8 +7,10 @@
 
 use std::collections::BTreeSet;
 
+use headroom_assess::assess::checks::cpu::load_and_capacity;
 use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
+use headroom_model::base::words::counted;
 use headroom_model::edit::names::single_hosts;
 use headroom_model::model::{
     CheckKind, FailureUnit, HostGroup, ImportNote, NoteResult, Plan, Scheduler, StorageKind,
@@ -22,6 +24,7 @@ use headroom_solver::survival::quorum::Quorum;
 
 use super::conversion::Conversion;
 use super::inputs::Inputs;
+use super::margins::assumed_reserved_cores;
 use super::space::{self, SpacePurchase};
 use super::{Fit, options, validated};
 use crate::advice::change::is_in_service;
@@ -61,7 +64,16 @@ pub(super) fn build(
     if inputs.occupied_owners() == 0 {
         changes.extend(follow_present_hosts(&mut plan, workload));
     }
-    let cluster = validated(&plan)?;
+    let mut cluster = validated(&plan)?;
+    if let Some(cores) = decisive_reserved_cores(&plan, &cluster, workload) {
+        plan.policy.reserved_cores = Some(cores);
+        changes.push(format!(
+            "Each host is assumed to keep {} for {}, because no reserved cores were entered.",
+            counted(cores.into(), "core", "cores"),
+            storage_name(plan.storage_kind())
+        ));
+        cluster = validated(&plan)?;
+    }
     let raw_per_host = complete_storage(&mut plan, &cluster);
     let is_on_hosts = plan.storage_kind().is_on_hosts();
     let lacks_storage = if is_on_hosts {
@@ -167,6 +179,16 @@ fn follow_present_hosts(plan: &mut Plan, workload: &Workload) -> Vec<String> {
         ));
     }
     sentences
+}
+
+/// The cores that new storage on the hosts needs, if the measured load does not fit beside them.
+/// A load that was measured with such storage already includes its work.
+fn decisive_reserved_cores(plan: &Plan, cluster: &Cluster, workload: &Workload) -> Option<u32> {
+    let is_new = plan.storage_kind().is_on_hosts() && !workload.sources().any(stores_on_hosts);
+    let mut reserved = plan.clone();
+    reserved.policy.reserved_cores = Some(assumed_reserved_cores(plan).filter(|_| is_new)?);
+    let (load, capacity) = load_and_capacity(&reserved, cluster)?;
+    reserved.policy.reserved_cores.filter(|_| load > capacity)
 }
 
 fn owner_has_drives(owner: &Plan) -> bool {
