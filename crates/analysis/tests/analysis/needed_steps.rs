@@ -3,7 +3,7 @@
 use headroom::advice::fixes::{Action, Fix, Step};
 use headroom::format::document;
 use headroom::model::{AccessKind, AfterFailure, Priority};
-use headroom::{HostGroup, Memory, Overview, Plan, SummaryStatus, VmGroup, analyze};
+use headroom::{HostGroup, Memory, Overview, Plan, PlatformId, SummaryStatus, VmGroup, analyze};
 use headroom_text::report::advice::FixText;
 use test_support::clusters::seeds;
 use test_support::oracle::{Random, sample};
@@ -204,18 +204,25 @@ fn is_answered(plan: &Plan) -> bool {
 #[test]
 fn removing_a_vm_never_takes_away_the_count_or_the_headroom() {
     let (mut removals, mut lost) = (0, Vec::new());
-    for seed in cluster_seeds() {
+    for seed in [308, 446, 745].into_iter().chain(cluster_seeds()) {
         let (mut plan, mut random) = (cluster(seed), Random::new(seed + 1));
         let mut was_answered = is_answered(&plan);
         // A small cluster shrinks until HA has no VM that could run on another host.
         for _ in 0..if seed % 2 == 0 { plan.vms.len() } else { 4 } {
             let removed = plan.vms.remove(random.below(plan.vms.len() as u64) as usize);
-            if !plan.vms.iter().any(|vm| vm.restarts() && !vm.is_bound()) {
+            let fills_hosts = |vm: &VmGroup| {
+                let rule = plan.vms.iter().filter(|other| other.anti_affinity == vm.anti_affinity);
+                vm.anti_affinity.is_some() && rule.count() >= plan.hosts.len()
+            };
+            if !plan.vms.iter().any(|vm| vm.restarts() && !vm.is_bound() && !fills_hosts(vm)) {
                 break;
             }
             let has_answers = is_answered(&plan);
             removals += u32::from(was_answered);
-            if was_answered && !has_answers {
+            // Pacemaker may stop a bound VM for another one of its rule, so that stays Unconfirmed.
+            let is_unpredictable = plan.platform == PlatformId::KvmPacemaker
+                && plan.vms.iter().any(|vm| vm.is_bound() && vm.anti_affinity.is_some());
+            if was_answered && !has_answers && !is_unpredictable {
                 lost.push(format!("seed {seed}: {} leaves {} VMs", removed.name, plan.vms.len()));
             }
             was_answered = has_answers;

@@ -216,7 +216,7 @@ impl<'a> ActionPlanner<'a> {
             _ => return,
         };
         let fixes = &self.candidates.fixes;
-        if fixes.iter().any(|fix| needs_restart_fix(&fix.then))
+        if (needs_restart_fix(&start.then) || fixes.iter().any(|fix| needs_restart_fix(&fix.then)))
             && !fixes.iter().any(|fix| fix.then.summary.status.recovers())
             && let Some(next) =
                 self.unapplied.check(restart::set_mode(start.baseline(self.effort), mode))
