@@ -1,7 +1,7 @@
 //! Paths that earlier releases exported and that have since moved or been replaced.
 //!
 //! Each file is named after the old module. Where that module still exists, the file re-exports it
-//! and adds the old items, and the crate root exports the result. `tests/released` imports every path.
+//! and adds the old items, and the crate root exports the result.
 //!
 //! `#[deprecated]` has no effect on `pub use`, so old names are type aliases and forwarding functions
 //! where possible. Two kinds of item are plain re-exports:

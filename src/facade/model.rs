@@ -3,12 +3,13 @@
 pub use headroom_model::model::{
     AccessKind, AccessLimits, AfterFailure, CheckKind, ClusterManager, Costs, Disk,
     DynamicMemoryCount, FailoverPolicy, FailureOrder, FailureUnit, HostGroup, HostLabels,
-    HostState, ImportNote, MemoryBasis, MigrationMethod, MigrationNetwork, NoteResult, Numbering,
-    Operations, PlacementRule, Plan, Platform, PlatformId, PlatformVersion, Pool, PortRole, Ports,
-    Power, Priority, ProbeVm, Protection, QuorumRule, Readiness, Resiliency, RuleKind, Scheduler,
-    SearchBudget, Service, SharedDisk, SharedStorage, Shed, StorageKind, Takeover, Team, Transport,
-    VmGroup, VmMemory, VmOverhead, Witness, WitnessPlace, Workload, WorkloadProfile, WritePattern,
-    fresh_name, member_index, member_name, parse_accepted_risk, schedulers_of,
+    HostState, ImportNote, InventoryDate, MemoryBasis, MigrationMethod, MigrationNetwork,
+    NoteResult, Numbering, Operations, PlacementRule, Plan, Platform, PlatformId, PlatformVersion,
+    Pool, PortRole, Ports, Power, Priority, ProbeVm, Protection, QuorumRule, Readiness, Resiliency,
+    RuleKind, Scheduler, SearchBudget, Service, SharedDisk, SharedStorage, Shed, StorageKind,
+    Takeover, Team, Transport, VmGroup, VmMemory, VmOverhead, Witness, WitnessPlace, Workload,
+    WorkloadProfile, WritePattern, fresh_name, member_index, member_name, parse_accepted_risk,
+    schedulers_of,
 };
 
 #[doc(hidden)]

@@ -2,5 +2,3 @@
 
 mod example;
 mod output;
-mod paths;
-mod program;

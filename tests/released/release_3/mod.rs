@@ -1,6 +1,3 @@
 //! Release 3.
 
-mod functions;
-mod paths;
 mod program;
-mod types;

@@ -105,6 +105,7 @@ fn plans_without_extras() -> impl Strategy<Value = Plan> {
                 import_notes,
                 pacemaker: None,
                 platform_version: None,
+                inventory_date: None,
                 host_labels: Default::default(),
             },
         )

@@ -132,6 +132,7 @@ impl Generator {
                 .collect(),
             pacemaker: None,
             platform_version: None,
+            inventory_date: None,
             host_labels: Default::default(),
             import_notes: (0..self.pick(&[0, 0, 0, 0, 1, 2])).map(|_| self.note()).collect(),
         };

@@ -66,6 +66,10 @@ pub struct Document {
     /// Key of a version of that platform. Default: not known.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = constraints::platform_versions(), "since4" = true)))]
     pub platform_version: Option<String>,
+    /// When the hosts and VMs were exported or collected, as `2026-12-03`, `2026-12-03T14:05:00` or, in UTC,
+    /// `2026-12-03T14:05:00Z`. Default: not known.
+    #[cfg_attr(feature = "schema", schemars(extend("since10" = true)))]
+    pub inventory_date: Option<String>,
     /// Host groups.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub hosts: Vec<Host>,

@@ -64,6 +64,7 @@ impl Serialize for Document<'_> {
         let released_notes = plan.extras().released_notes();
         let is_released = released_notes.is_some();
         let notes = released_notes.unwrap_or_else(|| plan.findings().cloned().collect());
+        let date = plan.inventory_date.map(|date| date.to_string()).unwrap_or_default();
         let mut entries = vec![
             ("format", Entry::Text(FORMAT)),
             ("version", Entry::Value(Kind::Whole, Value::Number(version.into()))),
@@ -73,6 +74,7 @@ impl Serialize for Document<'_> {
                 "platformVersion",
                 Entry::Text(plan.effective_version().map_or("", |version| version.key())),
             ),
+            ("inventoryDate", Entry::Text(&date)),
             ("hosts", Entry::Hosts(plan)),
             ("vms", Entry::Vms(&plan.vms)),
             ("pools", Entry::Pools(&plan.pools)),
@@ -180,6 +182,7 @@ pub(super) fn newest_field(plan: &Plan) -> Option<(&'static str, u32)> {
         .chain(field_versions(&notes))
         .chain(plan.extras().software_ages().map(|_| ("softwareAges", 8)))
         .chain(plan.extras().is_assumed(Assumable::VmsPerHost).then_some(("assumed.vmsPerHost", 9)))
+        .chain(plan.inventory_date.map(|_| ("inventoryDate", 10)))
         .chain(plan.effective_version().map(|_| ("platformVersion", 4)))
         .chain(plan.pacemaker.iter().map(|_| ("pacemaker", 4)));
     // Of equal versions, keep the first field. `max_by_key` would return the last.

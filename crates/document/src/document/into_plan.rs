@@ -7,8 +7,8 @@ use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::model::extras::{AUTO_BALANCE, INSECURE_MIGRATION, READ_AS};
 use headroom_model::model::{
-    Assumable, Disk, HostGroup, ImportNote, PlacementRule, Plan, PlatformId, PlatformVersion, Pool,
-    Ports, Service, VmGroup, VmOverhead,
+    Assumable, Disk, HostGroup, ImportNote, InventoryDate, PlacementRule, Plan, PlatformId,
+    PlatformVersion, Pool, Ports, Service, VmGroup, VmOverhead,
 };
 use headroom_model::settings::HasSettings;
 use headroom_model::settings::choices::Choice;
@@ -27,6 +27,7 @@ pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem
     if let Some(key) = &document.platform_version {
         plan.platform_version = Some(platform_version(plan.platform, key)?);
     }
+    plan.inventory_date = document.inventory_date.as_deref().map(inventory_date).transpose()?;
     let has_clocks = document.hosts.iter().all(|host| !host.clock_mhz.is_omitted);
     let hosts = std::mem::take(&mut document.hosts).into_iter();
     plan.hosts = hosts.map(|host| apply_settings(host, HostGroup::plain())).collect();
@@ -71,6 +72,17 @@ pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem
         mark_assumed(&mut plan, &assumed);
     }
     Ok(plan)
+}
+
+fn inventory_date(text: &str) -> Result<InventoryDate, Problem> {
+    InventoryDate::parse(text).ok_or_else(|| {
+        Problem::error(
+            code::UNREADABLE_DOCUMENT,
+            Place::Text,
+            format!("The plan file's “inventoryDate” is “{}”, which is not a date.", excerpt(text)),
+            "Write it as 2026-12-03 or 2026-12-03T14:05:00Z.",
+        )
+    })
 }
 
 /// Adds the import notes. A setting that one of them holds applies unless the file has its field.

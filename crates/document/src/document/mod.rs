@@ -49,7 +49,7 @@ use serde_path_to_error::{Path, Segment};
 use super::limits;
 
 /// The newest version. [`encode`] writes the oldest one that has all fields of a plan.
-pub const VERSION: u32 = 9;
+pub const VERSION: u32 = 10;
 
 /// Writes a plan file, indented and with the fields in a fixed order.
 pub fn encode(plan: &Plan) -> String {

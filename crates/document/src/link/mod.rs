@@ -7,12 +7,7 @@
 //! |---|---|
 //! | `1` | `v1`: base64url of a header and the deflated plan document; only read |
 //! | `2` | `v2`: base64url of a header and a plan document of version 1, packed field by field |
-//! | `3` | likewise, with a plan document of version 2 |
-//! | `4` | likewise, with a plan document of version 3 |
-//! | `5` | likewise, with a plan document of version 4 |
-//! | `6` | likewise, with a plan document of version 5 |
-//! | `7` | likewise, with a plan document of version 6 |
-//! | `8` | likewise, with a plan document of version 7 |
+//! | `3` to `9`, `A`, `B` | likewise, with a plan document of version 2 to 10 |
 //!
 //! A payload that starts with `i1` is an [`inventory`] from a cluster's console.
 //!

@@ -290,4 +290,5 @@ pub const KEYS: &[&str] = &[
     "controlPlaneNodesElsewhere",
     "memoryRequestPercent",
     "bindMount",
+    "inventoryDate",
 ];

@@ -13,6 +13,7 @@ pub mod extras;
 mod host;
 mod host_labels;
 mod import_note;
+mod inventory_date;
 mod label_style;
 mod manager;
 mod names;
@@ -39,6 +40,7 @@ pub(crate) use extras::INSECURE_STREAM;
 pub use extras::{Assumable, Extras, ExtrasEditor};
 pub use host::{HostGroup, HostState};
 pub use import_note::{CheckKind, ImportNote, NoteResult, PlanPart};
+pub use inventory_date::InventoryDate;
 pub use label_style::HostLabels;
 pub use manager::ASSUMED_OTHER_PODS;
 pub use names::{

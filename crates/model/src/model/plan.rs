@@ -6,9 +6,9 @@ use serde::{Deserialize, Serialize};
 
 use super::platform::Fact;
 use super::{
-    ClusterManager, Costs, FailoverPolicy, HostGroup, ImportNote, MigrationNetwork, Operations,
-    PlacementRule, Platform, PlatformId, PlatformVersion, Pool, QuorumRule, Readiness, Service,
-    SharedStorage, StorageKind, VmGroup, member_name,
+    ClusterManager, Costs, FailoverPolicy, HostGroup, ImportNote, InventoryDate, MigrationNetwork,
+    Operations, PlacementRule, Platform, PlatformId, PlatformVersion, Pool, QuorumRule, Readiness,
+    Service, SharedStorage, StorageKind, VmGroup, member_name,
 };
 use crate::units::{Memory, Percent};
 
@@ -55,6 +55,8 @@ pub struct Plan {
     pub pacemaker: Option<Box<super::pacemaker::Configuration>>,
     /// The version of the platform; `None`: not known, or implied by `platform`.
     pub platform_version: Option<PlatformVersion>,
+    /// When the hosts and VMs were exported or collected, if the inventory has a date.
+    pub inventory_date: Option<InventoryDate>,
     /// How results name hosts in their text. It is never stored.
     pub host_labels: super::HostLabels,
 }
@@ -82,10 +84,12 @@ impl PartialEq for Plan {
             import_notes,
             pacemaker,
             platform_version,
+            inventory_date,
             host_labels,
         } = self;
         (name, platform, platform_version, host_labels)
             == (&other.name, &other.platform, &other.platform_version, &other.host_labels)
+            && *inventory_date == other.inventory_date
             && (policy, network, storage, operations)
                 == (&other.policy, &other.network, &other.storage, &other.operations)
             && (probe, second_probe, growth_per_month, readiness, costs)
@@ -148,6 +152,7 @@ impl Plan {
             import_notes: Vec::new(),
             pacemaker: None,
             platform_version: None,
+            inventory_date: None,
             host_labels: super::HostLabels::Full,
         }
     }

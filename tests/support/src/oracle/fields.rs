@@ -76,6 +76,7 @@ pub const IRRELEVANT: &[&str] = &[
     "assumed.",
     "readAs",
     "sizingOptions",
+    "inventoryDate",
     "policy.autoBalance",
     "storage.spaceByDatastore",
     // VM metadata, and inputs of the migration and boot time estimates.

@@ -23,7 +23,7 @@ use super::{Field, IS_DYNAMIC, SETTINGS, input_paths, rule_inputs};
 use crate::state::Edit;
 use crate::views::readiness::set_answer;
 
-const SCHEMA: &str = include_str!("../../../../docs/schema/plan-v9.schema.json");
+const SCHEMA: &str = include_str!("../../../../docs/schema/plan-v10.schema.json");
 
 /// The fields that identify the file format and its version, which are not editable.
 const FORMAT_FIELDS: [&str; 3] = ["$schema", "format", "version"];
@@ -222,6 +222,8 @@ fn every_field_of_a_document_can_be_edited() {
     schema_paths.retain(|field| !field.starts_with("pacemaker."));
     // Only a collector knows the software versions.
     schema_paths.retain(|field| !field.starts_with("softwareAges[]."));
+    // Only an import knows its date.
+    schema_paths.remove("inventoryDate");
     // An assumption ends with an edit of its field.
     schema_paths.retain(|field| !field.starts_with("assumed."));
     // The import dialog sets the readings, and the sizing its options.

@@ -10,7 +10,7 @@ use test_support::arbitrary;
 use test_support::json_schema::schema_violations;
 use test_support::wording;
 
-const SCHEMAS: [&str; 9] = [
+const SCHEMAS: [&str; 10] = [
     include_str!("../../../../../docs/schema/plan-v1.schema.json"),
     include_str!("../../../../../docs/schema/plan-v2.schema.json"),
     include_str!("../../../../../docs/schema/plan-v3.schema.json"),
@@ -20,6 +20,7 @@ const SCHEMAS: [&str; 9] = [
     include_str!("../../../../../docs/schema/plan-v7.schema.json"),
     include_str!("../../../../../docs/schema/plan-v8.schema.json"),
     include_str!("../../../../../docs/schema/plan-v9.schema.json"),
+    include_str!("../../../../../docs/schema/plan-v10.schema.json"),
 ];
 
 /// The fields and constraints of the versions up to this one never change.
@@ -396,7 +397,7 @@ fn assert_rejected(change: impl Fn(&mut Value)) {
 fn schema_and_decoder_both_reject_invalid_documents() {
     assert_rejected(|document| document["format"] = "other".into());
     // Version 10 does not exist, and `witnessPlace` needs version 2.
-    assert_rejected(|document| document["version"] = 10.into());
+    assert_rejected(|document| document["version"] = 11.into());
     assert_rejected(|document| document["network"] = json!({"insecure": true}));
     assert_rejected(|document| document["assumed"] = json!({"platform": "proxmox-ve"}));
     assert_rejected(|document| document["policy"] = json!({"witnessPlace": "elsewhere"}));
@@ -515,6 +516,21 @@ fn the_fields_for_node_roles_and_mounts_need_version_9() {
         let written = document::to_value(&document::from_value(document).unwrap());
         assert_eq!(schema_errors(&written), Vec::<String>::new(), "{field}");
         assert_eq!(written.pointer(pointer).unwrap()[field], value);
+    }
+}
+
+#[test]
+fn the_date_of_the_inventory_needs_version_10() {
+    let dated = |version: u32, date: &str| json!({"format": "headroom-plan", "version": version, "platform": "proxmox-ve", "inventoryDate": date});
+    for date in ["2024-02-29", "2026-12-03T14:05:00", "2026-12-03T14:05:00Z"] {
+        assert!(document::from_value(dated(9, date)).is_err(), "{date}");
+        let written = document::to_value(&document::from_value(dated(10, date)).unwrap());
+        assert_eq!(schema_errors(&written), Vec::<String>::new(), "{date}");
+        assert_eq!(written, dated(10, date));
+    }
+    for date in ["", "2026-02-29", "2026-13-01", "03.12.2026", "2026-12-03T24:00:00", "2026-12-0ä"]
+    {
+        assert!(document::from_value(dated(10, date)).is_err(), "{date}");
     }
 }
 

@@ -35,6 +35,7 @@ pub(super) fn convert(plan: &mut Plan, is_imported: bool) {
         second_probe: _,
         growth_per_month: _,
         readiness: _,
+        inventory_date: _,
         host_labels: _,
     } = plan;
     hosts.iter_mut().for_each(convert_host);

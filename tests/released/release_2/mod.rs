@@ -1,4 +1,0 @@
-//! Release 2.
-
-mod paths;
-mod program;
