@@ -8,7 +8,7 @@ use headroom::model::{MemoryBasis, NoteResult};
 use headroom::units::Megahertz;
 pub use headroom::what_if::Assignment;
 use headroom::{Memory, Opened, Plan, Problem};
-use headroom_model::edit::conversion::{self, STORAGE_PATHS};
+use headroom_model::edit::conversion::{self, RESETTING_PATHS, STORAGE_PATHS};
 use headroom_text::report::cpu_snapshot::peak_too_low;
 
 use crate::answer::Message;
@@ -119,7 +119,7 @@ impl Overrides {
     /// The values of `--set`. Those that reset other fields come first, so that the order is irrelevant.
     fn assignments(&self) -> Vec<&Assignment> {
         let mut assignments = Vec::from_iter(&self.set);
-        assignments.sort_by_key(|assignment| STORAGE_PATHS.map(|path| path != assignment.path));
+        assignments.sort_by_key(|assignment| RESETTING_PATHS.map(|path| path != assignment.path));
         assignments
     }
 

@@ -123,7 +123,7 @@ pub fn serializable(sizing: &sizing::Sizing) -> Sizing<impl Serialize> {
             needs_witness: design.is_some_and(|design| design.needs_witness),
             platform_version: option
                 .version
-                .filter(|version| version.manager().is_none())
+                .filter(|version| version.manager().is_none() || version.is_distribution())
                 .map(|version| version.key()),
             host_clock_mhz: option.details.clock.map(|clock| Number::count(clock.mhz())),
             host_drives: option.details.drives,

@@ -423,7 +423,7 @@ fn portable_storage(storage: &SharedStorage) -> SharedStorage {
 fn on_platform(source: &Plan, key: &str) -> Plan {
     let mut plan = source.clone();
     move_to_platform(&mut plan, key);
-    if plan.platform == source.platform {
+    if plan.platform == source.platform && !plan.is_kubevirt() {
         plan.platform_version = plan.platform_version.or(source.platform_version);
     }
     // New hosts need no replacement for the storage on the old ones.

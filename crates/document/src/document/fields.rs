@@ -64,7 +64,7 @@ pub struct Document {
     #[cfg_attr(feature = "schema", schemars(extend("enum" = constraints::platforms(), "since2" = constraints::newer_platforms())))]
     pub platform: String,
     /// Key of a version of that platform. Default: not known.
-    #[cfg_attr(feature = "schema", schemars(extend("enum" = constraints::platform_versions(), "since4" = true)))]
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = constraints::platform_versions(), "since4" = true, "since10" = constraints::distributions())))]
     pub platform_version: Option<String>,
     /// When the hosts and VMs were exported or collected, as `2026-12-03`, `2026-12-03T14:05:00` or, in UTC,
     /// `2026-12-03T14:05:00Z`. Default: not known.

@@ -183,7 +183,10 @@ pub(super) fn newest_field(plan: &Plan) -> Option<(&'static str, u32)> {
         .chain(plan.extras().software_ages().map(|_| ("softwareAges", 8)))
         .chain(plan.extras().is_assumed(Assumable::VmsPerHost).then_some(("assumed.vmsPerHost", 9)))
         .chain(plan.inventory_date.map(|_| ("inventoryDate", 10)))
-        .chain(plan.effective_version().map(|_| ("platformVersion", 4)))
+        .chain(
+            plan.effective_version()
+                .map(|version| ("platformVersion", if version.is_distribution() { 10 } else { 4 })),
+        )
         .chain(plan.pacemaker.iter().map(|_| ("pacemaker", 4)));
     // Of equal versions, keep the first field. `max_by_key` would return the last.
     versions

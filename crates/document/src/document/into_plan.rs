@@ -60,6 +60,9 @@ pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem
     let options = std::mem::take(&mut document.sizing_options);
     let ages = std::mem::take(&mut document.software_ages);
     let mut plan = apply_settings(document, plan);
+    // A distribution implies its cluster manager.
+    let manager = plan.platform_version.and_then(PlatformVersion::manager);
+    plan.policy.manager = plan.policy.manager.or(manager);
     add_notes(&mut plan, notes);
     plan.edit_extras().set_values(READ_AS, &readings);
     plan.set_sizing_options(&options);
@@ -147,8 +150,9 @@ pub fn platform(key: &str) -> Result<PlatformId, Problem> {
 }
 
 fn platform_version(platform: PlatformId, key: &str) -> Result<PlatformVersion, Problem> {
-    platform.versions().find(|version| version.key() == key).ok_or_else(|| {
-        let valid_keys: Vec<&str> = platform.versions().map(PlatformVersion::key).collect();
+    let versions = || PlatformVersion::stored().filter(|version| version.base() == platform);
+    versions().find(|version| version.key() == key).ok_or_else(|| {
+        let valid_keys: Vec<&str> = versions().map(PlatformVersion::key).collect();
         let action = match valid_keys.as_slice() {
             [] => "Remove “platformVersion”.".to_owned(),
             _ => format!("Remove it, or use one of: {}.", valid_keys.join(", ")),

@@ -157,10 +157,12 @@ impl Plan {
         }
     }
 
-    /// The platform's version. It is ignored if a program has since changed `platform` alone.
+    /// The platform's version or distribution. It is ignored after a change of the platform or its manager.
     pub fn effective_version(&self) -> Option<PlatformVersion> {
-        let version = self.platform_version.filter(|version| version.manager().is_none());
-        version.filter(|version| version.base() == self.platform)
+        self.platform_version.filter(|version| match version.manager() {
+            None => version.base() == self.platform,
+            manager => version.is_distribution() && manager == self.foreign_manager(),
+        })
     }
 
     /// The version that selects the plan's platform in a form or a request.

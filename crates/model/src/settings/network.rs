@@ -21,7 +21,8 @@ const LINK_SPEED: Fact<BitRate> =
     Fact::unverified(BitRate::from_gigabits(10), "assumption: one 10 GbE link");
 const FROM_PORTS: &str = "the plan's network ports";
 const LINKS: Fact<u32> = Fact::unverified(1, "assumption: one 10 GbE link");
-const GUESSED_LINK: &str = "assumption: derived from the hosts' adapters in the inventory";
+const GUESSED_LINK: &str =
+    "assumption: derived from the hosts' adapters in the inventory, or from a logged migration";
 const AZURE_SMB_EXAMPLE: &str = "assumption: two 25 GbE adapters, the smallest SMB example in Microsoft's host network requirements for Azure Local";
 const MTU: Fact<u32> = Fact::unverified(1500, "Ethernet without jumbo frames");
 const VM_PORTS: Fact<Option<u32>> = Fact::unverified(None, "not specified, so not checked");

@@ -125,12 +125,13 @@ impl TransportOption {
         self == Rdma && smb::has_rdma(plan) != Some(true)
     }
 
-    /// Selects this option in a plan.
+    /// Selects this option in a plan. A throughput of another option does not carry over.
     #[doc(hidden)]
     pub fn apply_to(self, plan: &mut Plan) {
+        let previous = TransportOption::from_plan(plan);
         if self == Parallel {
             plan.network.streams = Some(PARALLEL_STREAMS);
-        } else if TransportOption::from_plan(plan) == Parallel {
+        } else if previous == Parallel {
             plan.network.streams = Some(1);
         }
         plan.network.transport = Some(match self {
@@ -143,5 +144,18 @@ impl TransportOption {
             plan.network.compression_ratio = (self == Tcp).then_some(Percent::HUNDRED);
         }
         plan.set_insecure_migration(self == Insecure);
+        previous.forget_throughput(plan);
+    }
+
+    /// Removes the speeds that were measured or entered for this option, if the plan now has another.
+    pub(crate) fn forget_throughput(self, plan: &mut Plan) {
+        let current = TransportOption::from_plan(plan);
+        if current == self {
+            return;
+        }
+        (plan.network.stream_limit, plan.network.compression_speed) = (None, None);
+        if plan.platform.is_windows() && matches!(current, Smb | Rdma) {
+            plan.network.compression_ratio = None;
+        }
     }
 }

@@ -798,7 +798,10 @@ mod tests {
 
     #[test]
     fn another_name_of_a_platform_selects_it() {
-        assert_eq!(super::read_platforms("openshift,harvester,xcp-ng"), ["kubevirt", "xcp-ng"]);
+        assert_eq!(
+            super::read_platforms("openshift,openshift-virtualization,xcp-ng"),
+            ["openshift", "xcp-ng"]
+        );
     }
 
     #[test]

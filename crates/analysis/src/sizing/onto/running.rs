@@ -31,7 +31,7 @@ pub(super) fn on_platform(inputs: &Inputs, request: &Request, key: &str) -> Opti
     let mut plan = owner.clone();
     if options::names_platform(request) {
         move_to_platform(&mut plan, key);
-        if plan.platform == owner.platform {
+        if plan.platform == owner.platform && !plan.is_kubevirt() {
             plan.platform_version = plan.platform_version.or(owner.platform_version);
         }
     }

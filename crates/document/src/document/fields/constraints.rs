@@ -33,7 +33,13 @@ pub(super) fn platforms() -> Vec<&'static str> {
 
 /// The keys of all platform versions, and `null`.
 pub(super) fn platform_versions() -> Vec<Option<&'static str>> {
-    PlatformVersion::all().map(|version| Some(version.key())).chain([None]).collect()
+    PlatformVersion::stored().map(|version| Some(version.key())).chain([None]).collect()
+}
+
+/// The keys of the distributions of KubeVirt.
+pub(super) fn distributions() -> Vec<&'static str> {
+    let distributions = PlatformVersion::stored().filter(|version| version.is_distribution());
+    distributions.map(PlatformVersion::key).collect()
 }
 
 /// The keys of the platforms that were added after version 1.

@@ -16,6 +16,7 @@ pub use warnings::warnings;
 
 use crate::model::{Assumable, ImportNote, Plan, PlatformId};
 use crate::settings::host::host_reserve;
+use crate::settings::transport::TransportOption;
 
 /// Drops or converts whatever no longer applies to `plan`, which is `before` with another platform,
 /// storage type or data protection. [`warnings()`] describes the result.
@@ -65,7 +66,11 @@ pub fn move_to_platform(plan: &mut Plan, key: &str) -> bool {
 /// changes its storage.
 pub fn edit_field<T>(plan: &mut Plan, path: &str, edit: impl FnOnce(&mut Plan) -> T) -> T {
     let before = STORAGE_PATHS.contains(&path).then(|| plan.clone());
+    let transport = (path == TRANSPORT_PATH).then(|| TransportOption::from_plan(plan));
     let result = edit(plan);
+    if let Some(transport) = transport {
+        transport.forget_throughput(plan);
+    }
     // `confirm_host_field` ends the assumptions about single hosts.
     if let Some(field) = Assumable::from_path(path).filter(|field| *field != Assumable::HostReserve)
     {
@@ -79,8 +84,13 @@ pub fn edit_field<T>(plan: &mut Plan, path: &str, edit: impl FnOnce(&mut Plan) -
     result
 }
 
-/// The fields whose edits can reset others, in the order in which to set them.
+/// The fields whose edits convert the storage.
 pub const STORAGE_PATHS: [&str; 2] = ["storage.kind", "storage.protection"];
+
+const TRANSPORT_PATH: &str = "network.transport";
+
+/// The fields whose edits can reset others, in the order in which to set them.
+pub const RESETTING_PATHS: [&str; 3] = [STORAGE_PATHS[0], STORAGE_PATHS[1], TRANSPORT_PATH];
 
 /// Whether two platforms have different settings. An inventory cannot tell XenServer from XCP-ng.
 pub fn is_other_product(old: PlatformId, new: PlatformId) -> bool {

@@ -55,6 +55,18 @@ impl PlatformVersion {
         self.managed().map(|managed| managed.manager)
     }
 
+    /// Whether it is one product with a cluster manager, as Harvester is with KubeVirt.
+    #[doc(hidden)]
+    pub fn is_distribution(self) -> bool {
+        self.managed().is_some_and(|managed| managed.is_distribution)
+    }
+
+    /// The versions and distributions, which a plan stores as `platformVersion`.
+    #[doc(hidden)]
+    pub fn stored() -> impl Iterator<Item = PlatformVersion> {
+        Self::all().chain(Self::managers().filter(|manager| manager.is_distribution()))
+    }
+
     /// Its key, and the other keys that select it.
     #[doc(hidden)]
     pub fn keys(self) -> impl Iterator<Item = &'static str> {
@@ -122,10 +134,11 @@ impl PlatformId {
         std::iter::once((self.facts().key, self.facts())).chain(managers)
     }
 
-    /// The same for a comparison. It omits the managers that size hosts and VMs as KVM does.
+    /// The same for a comparison. It omits distributions, and the managers that size hosts and VMs as KVM does.
     #[doc(hidden)]
     pub fn products(self) -> impl Iterator<Item = (&'static str, &'static Platform)> {
-        self.with_managers().filter(|(key, facts)| *key == facts.key || facts.is_kubevirt())
+        let kubevirt = PlatformVersion::KUBEVIRT.key();
+        self.with_managers().filter(move |(key, facts)| *key == facts.key || *key == kubevirt)
     }
 }
 
@@ -133,13 +146,17 @@ impl Platform {
     /// Whether these are the facts of KubeVirt, which has the `id` and the `key` of KVM with Pacemaker.
     #[doc(hidden)]
     pub fn is_kubevirt(&self) -> bool {
-        self.name == PlatformVersion::KUBEVIRT.facts().name
+        self.id == PlatformId::KvmPacemaker
+            && self.managed().is_some_and(|managed| managed.manager == ClusterManager::KubeVirt)
     }
 
     /// The name in a selection list.
     #[doc(hidden)]
     pub fn choice_label(&self) -> &'static str {
-        let managed = MANAGERS.iter().find(|managed| managed.row.facts.name == self.name);
-        managed.map_or(self.name, |managed| managed.label)
+        self.managed().map_or(self.name, |managed| managed.label)
+    }
+
+    fn managed(&self) -> Option<&'static Managed> {
+        MANAGERS.iter().find(|managed| managed.row.facts.name == self.name)
     }
 }

@@ -66,7 +66,9 @@ pub fn platforms(analysis: &Analysis, has_details: bool) -> Option<TextSection> 
     let others = PlatformId::all().flat_map(PlatformId::products);
     let others = others.filter(|(_, facts)| {
         facts.id != plan.platform
-            || facts.id == PlatformId::KvmPacemaker && facts.name != plan.platform_facts().name
+            || facts.id == PlatformId::KvmPacemaker
+                && facts.name != plan.platform_facts().name
+                && !(facts.is_kubevirt() && plan.is_kubevirt())
     });
     let others: Vec<PlatformResult> = others
         .filter_map(|(key, _)| PlatformResult::new(&analysis.moved_to(key), has_details))

@@ -236,7 +236,7 @@ impl Assumptions {
         if is_assumed(CheckKind::Ha) {
             self.add("policy.haEnabled", AssumedValue::Flag(true), manager::restart_phrase(plan));
         }
-        if let Some((path, phrase)) = manager::pod_limit(overview) {
+        if let Some((path, phrase)) = manager::pod_limit(plan) {
             self.add_setting(plan, path, &phrase);
         }
         if is_assumed(CheckKind::Rules) {

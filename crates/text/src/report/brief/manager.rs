@@ -1,15 +1,10 @@
 //! The assumptions about a KVM cluster that KubeVirt or a management server runs.
 
-use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::Answers;
 use headroom_model::base::words::{counted, list};
 use headroom_model::model::extras::{CONTROL_PLANE_NODES, CONTROL_PLANE_NODES_ELSEWHERE};
 use headroom_model::model::{ASSUMED_OTHER_PODS, Assumable, Plan};
 use headroom_model::units::count;
-use headroom_solver::cluster::Dimension;
-
-/// Kubernetes runs 110 pods on a node by default, and some of them are not VMs.
-const MAX_VMS_WITHIN_ANY_POD_LIMIT: u64 = 100;
 
 /// The path of a setting, and the words for what is assumed about it.
 type Item = (&'static str, String);
@@ -70,33 +65,22 @@ pub(super) fn restart_phrase(plan: &Plan) -> &'static str {
 }
 
 /// What is assumed about the pods that a node of KubeVirt may run.
-pub(super) fn pod_limit(overview: Overview) -> Option<Item> {
-    let plan = Some(overview.plan()).filter(|plan| plan.is_kubevirt())?;
+pub(super) fn pod_limit(plan: &Plan) -> Option<Item> {
+    let others = ASSUMED_OTHER_PODS.value;
     let phrase = match plan.policy.vms_per_host {
+        _ if !plan.is_kubevirt() => return None,
         Some(limit) if plan.extras().is_assumed(Assumable::VmsPerHost) => format!(
-            "up to {} pods on each node that are not VMs (so its pod limit allows {} VMs)",
-            ASSUMED_OTHER_PODS.value,
+            "up to {others} pods on each node that are not VMs (so its pod limit allows {} VMs)",
             count(limit.into())
         ),
         Some(_) => return None,
         None => {
-            let shown = overview.second_plan().map_or(overview, |second| second.overview());
-            let vms =
-                most_vms_on_a_host(shown).filter(|vms| *vms > MAX_VMS_WITHIN_ANY_POD_LIMIT)?;
-            format!("a pod limit that allows {} VMs on a node", count(vms))
+            let vms = plan.platform_facts().vms_per_host.value?;
+            format!(
+                "at most {vms} VMs on a node (the default limit of {} pods, less {others} other pods)",
+                vms + others
+            )
         }
     };
     Some((Assumable::VmsPerHost.path(), phrase))
-}
-
-/// The VMs on the largest host after the target failures, with the headroom, if each host gets its
-/// share by memory.
-fn most_vms_on_a_host(overview: Overview) -> Option<u64> {
-    let (cluster, failed) = (&overview.answers().cluster, overview.memory().failed());
-    let remaining = cluster.hosts_in_service().filter(|host| !failed.contains(host));
-    let sizes = remaining.map(|host| cluster.host(host).capacity[Dimension::Memory].max(0) as u128);
-    let sizes = Vec::from_iter(sizes);
-    let running = cluster.vms.iter().filter(|vm| vm.unit.is_some()).count() as u128;
-    let vms = running + overview.headroom().map_or(0, |headroom| u128::from(headroom.vms));
-    u64::try_from((vms * sizes.iter().max()?).div_ceil(sizes.iter().sum::<u128>().max(1))).ok()
 }

@@ -9,7 +9,7 @@ use super::super::{
     failover, sizes,
 };
 use super::common::{QUICK_MIGRATION_OVERHEAD, UNKNOWN, limit, per_core_licensing, up_to_link};
-use crate::model::{QuorumRule, StorageKind, Witness};
+use crate::model::{ASSUMED_OTHER_PODS, QuorumRule, StorageKind, Witness};
 use crate::units::{BitRate, ByteRate, Memory};
 
 const COROSYNC: Fact<QuorumRule> = Fact::verified(
@@ -177,6 +177,16 @@ pub(super) const MANAGED: Platform = Platform {
 /// OpenShift reserves 1 GiB for the first 8 GiB, and 6% of the rest up to 128 GiB.
 pub(super) const SMALL_KUBEVIRT_HOSTS: Curve = &[(0, 1_024), (128, 8_704)];
 
+/// The VMs that fit on a node whose kubelet allows this many pods.
+const fn pod_limit(pods: u32, source: &'static str) -> Fact<Option<u32>> {
+    Fact::unverified(Some(pods - ASSUMED_OTHER_PODS.value), source)
+}
+
+pub(super) const OPENSHIFT_VMS_PER_HOST: Fact<Option<u32>> =
+    pod_limit(250, "OpenShift's default of 250 pods, less 50 assumed other pods");
+pub(super) const HARVESTER_VMS_PER_HOST: Fact<Option<u32>> =
+    pod_limit(200, "the 200 pods of Harvester's installer, less 50 assumed other pods");
+
 pub(super) const KUBEVIRT: Platform = Platform {
     host_reserve: Fact::unverified(
         HostReserve::BasePlusEachGib { base: Memory::from_gib(6), each_gib: Memory::from_mib(20) },
@@ -187,9 +197,9 @@ pub(super) const KUBEVIRT: Platform = Platform {
         OverheadFormula::None,
         "KubeVirt's GetMemoryOverhead, and 35 MB for the console log (serialconsolelog.go)",
     ),
-    vms_per_host: Fact::unverified(
-        None,
-        "the pod limit depends on the distribution: 110 by default in Kubernetes, 200 on Harvester and 250 on OpenShift",
+    vms_per_host: pod_limit(
+        110,
+        "110 pods in Kubernetes, 200 on Harvester and 250 on OpenShift, each less 50 assumed other pods",
     ),
     live_fixed: Fact::unverified(
         LiveOverhead { setup: Duration::from_secs(9), ..QEMU_LIVE_OVERHEAD.value },

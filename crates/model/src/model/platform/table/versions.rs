@@ -68,6 +68,8 @@ pub(in crate::model::platform) struct Managed {
     pub aliases: &'static [&'static str],
     /// Its name in a selection list.
     pub label: &'static str,
+    /// Whether it is one product with this manager. A plan also stores it as `platformVersion`.
+    pub is_distribution: bool,
     pub row: Version,
 }
 
@@ -80,17 +82,30 @@ impl Managed {
     ) -> Managed {
         let facts = named_row(PlatformId::KvmPacemaker, name, facts);
         let row = Version { key, first_release: &[], facts, counts_unmanaged_guests: None };
-        Managed { manager, aliases: &[], label: name, row }
+        Managed { manager, aliases: &[], label: name, is_distribution: false, row }
+    }
+
+    const fn kubevirt(
+        key: &'static str,
+        name: &'static str,
+        pod_limit: Fact<Option<u32>>,
+    ) -> Managed {
+        let facts = Platform { vms_per_host: pod_limit, ..kvm::KUBEVIRT };
+        Managed {
+            is_distribution: true,
+            ..Managed::new(ClusterManager::KubeVirt, key, name, facts)
+        }
     }
 }
 
-/// The managers other than Pacemaker. KubeVirt is the first.
-pub(in crate::model::platform) static MANAGERS: [Managed; 5] = [
+/// The managers other than Pacemaker. KubeVirt is the first, and precedes its distributions.
+pub(in crate::model::platform) static MANAGERS: [Managed; 7] = [
+    Managed::new(ClusterManager::KubeVirt, "kubevirt", "KubeVirt", kvm::KUBEVIRT),
     Managed {
-        aliases: &["openshift", "openshift-virtualization", "harvester"],
-        label: "KubeVirt (OpenShift Virtualization, Harvester)",
-        ..Managed::new(ClusterManager::KubeVirt, "kubevirt", "KubeVirt", kvm::KUBEVIRT)
+        aliases: &["openshift-virtualization"],
+        ..Managed::kubevirt("openshift", "OpenShift Virtualization", kvm::OPENSHIFT_VMS_PER_HOST)
     },
+    Managed::kubevirt("harvester", "Harvester", kvm::HARVESTER_VMS_PER_HOST),
     Managed::new(ClusterManager::CloudStack, "cloudstack", "KVM with CloudStack", kvm::MANAGED),
     Managed::new(ClusterManager::OpenStack, "openstack", "KVM with OpenStack", kvm::MANAGED),
     Managed::new(ClusterManager::Ovirt, "ovirt", "KVM with oVirt", kvm::MANAGED),
