@@ -716,6 +716,9 @@ problems! {
         CONTROL_PLANE_NODE_DOWN = 3496, [Warning],
             "A control-plane node without VMs is not ready, so its vote is not counted.",
             "Repair the node, then collect the cluster again.";
+        NO_FENCING = 3497, [Warning],
+            "A KubeVirt cluster shows no automatic fencing, without which the VMs of a failed node stay down.",
+            "Set up node remediation and collect the cluster again. With other fencing, mark the import note as resolved.";
     }
 
     "Form input" {
