@@ -12,7 +12,7 @@ use std::process::ExitCode;
 
 use headroom::format::report::{self, Options};
 use headroom::format::{limits, text};
-use headroom::{Analysis, Plan, Verdict};
+use headroom::{Analysis, Plan};
 
 const HELP: &str = "\
 Usage: cargo run --release --example assess -- [OPTIONS] FILE
@@ -22,7 +22,7 @@ FILE is a plan file, a link, Ganeti text or CSV. \"-\" reads standard input.
 Options:
   --json          Print the JSON report
   --failures K    Check only the failure of any K hosts
-  --require K     Exit with status 1 unless any K hosts are proved able to fail
+  --require K     Exit with status 1 unless the cluster is Safe or Tight for K failures
   --advice        Add purchase and growth advice
   --rules         Compare each vendor's admission rule with the proved result
   --restarts      List where VMs restart after each host failure
@@ -114,14 +114,11 @@ fn execute(
     Ok((output, status))
 }
 
-/// Whether capacity, quorum and storage are proved to survive any `failures` host failures.
+/// Whether the cluster is Safe or Tight with `failures` as its target.
 fn survives(plan: &Plan, failures: u32) -> bool {
-    let options = Options { failures: Some(failures), ..Options::default() };
-    let answers = report::assessment(plan, &options).1.answers;
-    answers.is_some_and(|answers| {
-        let level = answers.levels.first();
-        level.is_some_and(|level| answers.verdict(level) == Verdict::Survives)
-    })
+    let mut plan = plan.clone();
+    plan.policy.tolerate = Some(failures);
+    headroom::analyze(&plan).overview().is_some_and(|overview| overview.status().recovers())
 }
 
 fn parse<'a>(arguments: &[&'a str]) -> Result<Request<'a>, String> {

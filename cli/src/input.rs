@@ -8,6 +8,7 @@ use headroom::format::import::{Content, File, Progress};
 use headroom::format::{code, limits};
 
 use crate::answer::{Refusal, refusal};
+use crate::save::versions;
 use crate::terminal::progress;
 use crate::wildcards;
 
@@ -18,8 +19,11 @@ pub fn read(files: &[PathBuf]) -> Result<Vec<File>, Refusal> {
         [_] => vec![String::new()],
         _ => names(files),
     };
-    let read =
-        |(name, file): (String, &PathBuf)| Ok(File { name, content: unpack(read_bytes(file)?)? });
+    let read = |(name, file): (String, &PathBuf)| {
+        let bytes = read_bytes(file)?;
+        versions::remember(file, Some(&bytes));
+        Ok(File { name, content: unpack(bytes)? })
+    };
     names.into_iter().zip(files).map(read).collect()
 }
 

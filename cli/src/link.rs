@@ -7,7 +7,8 @@ use headroom::format::link;
 use headroom::units::count;
 use headroom::{Plan, Summary};
 use headroom_document::limits::MESSAGE_LINK_CHARACTERS;
-use headroom_document::link::encode_checked;
+use headroom_document::link::{encode_checked, without_contacts};
+use headroom_model::edit::private;
 
 use crate::answer::{Answer, Message, Output, Refusal, messages};
 use crate::assess::clusters::Query;
@@ -15,6 +16,8 @@ use crate::assess::typed::TypedOptions;
 use crate::overrides::Overrides;
 
 const AFTER_HELP: &str = "\
+Anyone who has a link can read the plan, with the names of its hosts and VMs.
+
 Examples:
   headroom link --page http://127.0.0.1:8080/ plan.json
   headroom link --hosts 4,256GiB,32 --vms 20,8GiB,2 --platform proxmox
@@ -30,11 +33,10 @@ pub struct Arguments {
     /// The cluster to use, if the inventory has several
     #[arg(long, value_name = "NAME")]
     cluster: Option<String>,
-    /// Replace all names with numbers; the verdict stays the same
-    #[arg(long, conflicts_with = "short")]
-    hide_names: bool,
+    #[command(flatten)]
+    sharing: Sharing,
     /// Leave out names and the current placement; this can change the verdict
-    #[arg(long)]
+    #[arg(long, conflicts_with_all = ["hide_names", "with_contacts"])]
     short: bool,
     /// The address of the web app that opens the link
     #[arg(long, value_name = "ADDRESS", default_value = "")]
@@ -43,6 +45,70 @@ pub struct Arguments {
     typed: TypedOptions,
     #[command(flatten)]
     overrides: Overrides,
+}
+
+/// What a printed link contains.
+#[derive(clap::Args)]
+pub struct Sharing {
+    /// Replace all names in the link with numbers; the verdict stays the same
+    #[arg(long)]
+    hide_names: bool,
+    /// Include the VMs' contacts and your reasons for accepted risks in the link
+    #[arg(long, conflicts_with = "hide_names")]
+    with_contacts: bool,
+}
+
+impl Sharing {
+    /// The plan as its link has it.
+    fn apply(&self, plan: &Plan) -> Plan {
+        if self.hide_names {
+            link::anonymized(plan)
+        } else if self.with_contacts {
+            plan.clone()
+        } else {
+            without_contacts(plan)
+        }
+    }
+
+    /// The link to a plan, or the reason why it cannot have one.
+    pub fn fragment_or_reason(&self, plan: &Plan) -> String {
+        match encode_checked(&self.apply(plan)) {
+            Ok(payload) => format!("#{payload}"),
+            Err(problem) => format!("{} Use --save instead.", problem.cause),
+        }
+    }
+
+    /// States what the links to these plans reveal, and what they leave out.
+    pub fn note<'a>(&self, plans: impl IntoIterator<Item = &'a Plan>) -> Option<Message> {
+        let text = match plans.into_iter().map(private::is_present).max()? {
+            _ if self.hide_names => return None,
+            true if self.with_contacts => "The link contains all names, contacts and notes.",
+            true => {
+                "The link contains the names of hosts and VMs, which --hide-names replaces. It leaves \
+                 out contacts and your notes, which --with-contacts includes."
+            }
+            false => "The link contains the names of hosts and VMs, which --hide-names replaces.",
+        };
+        Some(Message::result("note:", text.to_owned()))
+    }
+}
+
+/// The option `--link` of other subcommands.
+#[derive(clap::Args)]
+#[command(group(clap::ArgGroup::new("link_content").args(["hide_names", "with_contacts"]).requires("link")))]
+pub struct LinkOption {
+    /// Print each resulting plan as a link
+    #[arg(long)]
+    link: bool,
+    #[command(flatten)]
+    sharing: Sharing,
+}
+
+impl LinkOption {
+    /// What the links contain, if they are requested.
+    pub fn requested(&self) -> Option<&Sharing> {
+        self.link.then_some(&self.sharing)
+    }
 }
 
 /// Prints the link.
@@ -55,10 +121,9 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         let short = link::without_names(&opened.plan);
         messages.extend(changed_verdict(&opened.plan, &short));
         short
-    } else if arguments.hide_names {
-        link::anonymized(&opened.plan)
     } else {
-        opened.plan
+        messages.extend(arguments.sharing.note([&opened.plan]));
+        arguments.sharing.apply(&opened.plan)
     };
     let payload = encode_checked(&plan).map_err(refusal)?;
     if payload.len() > MESSAGE_LINK_CHARACTERS {
@@ -90,12 +155,4 @@ fn changed_verdict(plan: &Plan, short: &Plan) -> Option<Message> {
 
 fn summary(plan: &Plan) -> Option<Summary> {
     Some(headroom::analyze(plan).overview()?.answers().uncounted_summary())
-}
-
-/// The link to a plan, or the reason why it cannot have one.
-pub fn fragment_or_reason(plan: &Plan) -> String {
-    match encode_checked(plan) {
-        Ok(payload) => format!("#{payload}"),
-        Err(problem) => format!("{} Use --save instead.", problem.cause),
-    }
 }

@@ -2,19 +2,22 @@
 
 use std::path::PathBuf;
 
+use clap::builder::Resettable;
 use headroom::format;
 use headroom::format::export::what_if_script_file;
 use headroom::format::text::Outline;
 use headroom::report;
 use headroom::what_if::{Change, WhatIf};
+use headroom_model::edit::record_entries;
 use headroom_text::report::what_if::{migration_limit, overload};
 
 use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
 use crate::assess::clusters;
 use crate::assess::history::{History, without_doubt};
-use crate::assess::requirement::Requirement;
+use crate::assess::requirement::{Requirement, RequirementOptions};
 use crate::assess::typed::TypedOptions;
 use crate::format::TextOrJson;
+use crate::link::LinkOption;
 use crate::memory::MemoryOption;
 use crate::output_files::{Content, Request};
 use crate::overrides::Overrides;
@@ -36,6 +39,8 @@ The earlier spelling --json still works.";
 /// The arguments of `what-if`.
 #[derive(clap::Args)]
 #[command(after_help = AFTER_HELP)]
+// Alone, `--strict` requires the plan's own target.
+#[command(mut_arg("strict", |strict| strict.requires(Resettable::Reset)))]
 pub struct Arguments {
     /// Plan files, links or inventories; “-” reads standard input
     #[arg(required_unless_present_any = ["hosts", "vms"], value_name = "FILE")]
@@ -83,15 +88,13 @@ pub struct Arguments {
     /// Also show what limits the slowest migration
     #[arg(long)]
     details: bool,
-    /// Print the changed plan as a link
-    #[arg(long)]
-    link: bool,
-    /// Exit with status 1 unless the changes are possible and K failures are then tolerated
+    #[command(flatten)]
+    link: LinkOption,
+    /// Exit with status 1 unless the changes are possible and the cluster is then Safe or Tight for K failures
     #[arg(long, value_name = "K")]
     require: Option<u32>,
-    /// Also exit with status 1 if a check is then unconfirmed
-    #[arg(long)]
-    strict: bool,
+    #[command(flatten)]
+    requirement: RequirementOptions,
     #[command(flatten)]
     memory: MemoryOption,
     #[command(flatten)]
@@ -160,7 +163,7 @@ impl Arguments {
 
 /// Checks the changes.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
-    arguments.format.check_link(arguments.link)?;
+    arguments.format.check_link(arguments.link.requested().is_some())?;
     let changes = arguments.all_changes()?;
     if let (Some(plan), Some(script)) = (&arguments.save, &arguments.script)
         && save::is_same_file(plan, script)
@@ -171,28 +174,34 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let overrides =
         &Overrides { memory_basis: arguments.memory.basis(), ..arguments.overrides.clone() };
     let query = clusters::Query {
-        is_strict: arguments.strict,
+        accepted: &arguments.requirement.accept,
+        is_strict: arguments.requirement.strict,
         names: arguments.cluster.as_slice(),
         required: arguments.require,
         ..Default::default()
     };
     let input = arguments.typed.input(&query, &arguments.files, overrides)?;
-    let input = input.with_strictness(arguments.strict);
+    let input = input.with_strictness(arguments.requirement.strict);
     let opened = input.selection.into_one()?;
     let mut messages = messages(&opened.problems);
     progress::stage("Checking the changes");
     let result = headroom::analyze(&opened.plan).what_if(&changes, &[]);
     let result = result.map_err(|problem| [messages.clone(), refusal(problem)].concat())?;
     messages.extend(crate::answer::messages(&result.warnings()));
+    messages.extend(arguments.link.requested().and_then(|sharing| sharing.note([&result.plan])));
     let mut unmet = None;
     if let Some(failures) =
-        arguments.require.or(arguments.strict.then_some(result.after.cluster.failures))
+        arguments.require.or(arguments.requirement.strict.then_some(result.after.cluster.failures))
     {
         if let Some(overload) = overload(&result) {
             unmet = Some(Message::requirement(false, format!("not met. {overload}")));
         } else if result.is_possible() {
-            let requirement =
-                Requirement::new(&result.plan, &result.after, failures, arguments.strict);
+            let requirement = Requirement::new(
+                &result.plan,
+                &result.after,
+                failures,
+                &arguments.requirement.accept,
+            );
             messages.extend(requirement.caveat());
             unmet = requirement.unmet();
         } else {
@@ -210,7 +219,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let mut answer = Answer { messages, status, ..Answer::new(output) };
     match files_to_save(&result, &input.history, arguments) {
         Ok(request) => {
-            let is_stored = arguments.save.is_some() || arguments.link;
+            let is_stored = arguments.save.is_some() || arguments.link.requested().is_some();
             if is_stored && result.plan_without_assumed_hosts().is_none() {
                 answer.messages.push(Message::warning(
                     "The changed plan has the assumed host of each VM. Import or enter the real ones.",
@@ -244,7 +253,8 @@ fn files_to_save(
             ));
         }
         let plan = result.plan_without_assumed_hosts();
-        let plan = without_doubt(plan.as_ref().unwrap_or(&result.plan));
+        let mut plan = without_doubt(plan.as_ref().unwrap_or(&result.plan));
+        record_entries(result.original(), &mut plan);
         let plans = save::plans::changed(&plan, history, path)?;
         request.add(path, Content::Plans(plans));
     }
@@ -273,10 +283,10 @@ fn build_outline(result: &WhatIf, arguments: &Arguments) -> Outline {
         outline.blank();
         outline.paragraphs(0, ["Add --script FILE to save the steps as a script."]);
     }
-    if arguments.link {
+    if let Some(sharing) = arguments.link.requested() {
         outline.blank();
         let plan = result.plan_without_assumed_hosts();
-        outline.verbatim(&crate::link::fragment_or_reason(plan.as_ref().unwrap_or(&result.plan)));
+        outline.verbatim(&sharing.fragment_or_reason(plan.as_ref().unwrap_or(&result.plan)));
     }
     outline
 }

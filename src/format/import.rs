@@ -46,7 +46,7 @@ use headroom_analysis::analysis::Analysis;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_import::UpdateReview;
 use headroom_model::base::problem::Problem;
-use headroom_model::model::Plan;
+use headroom_model::model::{CheckKind, Plan};
 use headroom_model::update::Requirement;
 use headroom_text::report::blocks::{Block, Table, TextSection};
 use headroom_text::report::rules::calculation_tables;
@@ -56,15 +56,19 @@ pub(crate) struct OwnTarget;
 
 impl UpdateReview for OwnTarget {
     fn passes(&self, plan: &Plan) -> Vec<Requirement> {
-        requirements(plan, None, false)
+        requirements(plan, None, None)
     }
 }
 
-/// Lists whether a plan avoids Not safe, meets a requirement, and meets a strict one. The results for
-/// its own target precede those for `required` failures. The list is empty for an invalid plan.
-/// The strict ones are demanded only with `is_strict`.
+/// Lists whether a plan avoids Not safe, has no serious concern, and meets a job's requirement. The
+/// results for its own target precede those for `required` failures. The list is empty for an invalid
+/// plan. `accepted` has the checks whose doubts the job accepts, and is `None` without a job.
 #[doc(hidden)]
-pub fn requirements(plan: &Plan, required: Option<u32>, is_strict: bool) -> Vec<Requirement> {
+pub fn requirements(
+    plan: &Plan,
+    required: Option<u32>,
+    accepted: Option<&[CheckKind]>,
+) -> Vec<Requirement> {
     let analysis = Analysis::for_plan(plan);
     let Some(answers) = analysis.overview().map(|overview| overview.answers()) else {
         return Vec::new();
@@ -72,11 +76,11 @@ pub fn requirements(plan: &Plan, required: Option<u32>, is_strict: bool) -> Vec<
     let required = required.map(|failures| answers.summary_with_target(plan, failures));
     let mut results = Vec::new();
     for summary in [answers.uncounted_summary()].into_iter().chain(required) {
-        let meets = |is_strict| summary.unmet(is_strict).next().is_none();
+        let meets_job = summary.unmet(accepted.unwrap_or_default()).next().is_none();
         results.extend([
             Requirement { is_met: summary.status != SummaryStatus::NotSafe, is_demanded: true },
-            Requirement { is_met: meets(false), is_demanded: true },
-            Requirement { is_met: meets(true), is_demanded: is_strict },
+            Requirement { is_met: summary.serious_concerns().next().is_none(), is_demanded: true },
+            Requirement { is_met: meets_job, is_demanded: accepted.is_some() },
         ]);
     }
     results

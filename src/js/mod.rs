@@ -217,7 +217,8 @@ pub fn open_clusters(
     values::object(&report::opened_clusters(&imported.map_err(values::error)?))
 }
 
-/// A plan as the fragment of a link, what follows the `#`.
+/// A plan as the fragment of a link, what follows the `#`. It has no contacts and no reasons for accepted
+/// risks, unless `withContacts` is `true`. `hideNames` also replaces all names with numbers.
 ///
 /// # Errors
 ///
@@ -225,8 +226,18 @@ pub fn open_clusters(
 #[wasm_bindgen(js_name = encodeLink)]
 pub fn encode_link(
     #[wasm_bindgen(unchecked_param_type = "PlanDocument")] plan: &JsValue,
+    #[wasm_bindgen(
+        unchecked_optional_param_type = "{ withContacts?: boolean, hideNames?: boolean } | number"
+    )]
+    options: &JsValue,
 ) -> Result<String, JsValue> {
-    headroom_document::link::encode_checked(&values::plan(plan)?).map_err(values::error)
+    let mut plan = values::plan(plan)?;
+    if values::is_set(options, "hideNames") {
+        plan = link::anonymized(&plan);
+    } else if !values::is_set(options, "withContacts") {
+        plan = headroom_document::link::without_contacts(&plan);
+    }
+    headroom_document::link::encode_checked(&plan).map_err(values::error)
 }
 
 /// The plan in a link, whole or only its fragment.

@@ -32,14 +32,21 @@ pub fn options(value: &JsValue) -> Result<Options, JsValue> {
     Options::from_json(&json).map_err(error)
 }
 
-/// The options of an import. Any other value selects the defaults, so that `array.map(openText)` works.
+/// A field of an options object. Any other value has no fields, so that `array.map(openText)` works.
+fn option(options: &JsValue, name: &str) -> Option<JsValue> {
+    options.is_object().then(|| Reflect::get(options, &name.into()).ok()).flatten()
+}
+
+/// Whether a field of an options object is `true`.
+pub fn is_set(options: &JsValue, name: &str) -> bool {
+    option(options, name).and_then(|field| field.as_bool()) == Some(true)
+}
+
+/// The options of an import.
 pub fn import_options(value: &JsValue) -> Result<crate::format::import::Options, JsValue> {
-    let field =
-        |name: &str| value.is_object().then(|| Reflect::get(value, &name.into()).ok()).flatten();
     let mut options = crate::format::import::Options::default();
-    options.confirms_update =
-        field("confirmUpdate").and_then(|field| field.as_bool()) == Some(true);
-    let given = field("readAs").filter(|given| !given.is_undefined() && !given.is_null());
+    options.confirms_update = is_set(value, "confirmUpdate");
+    let given = option(value, "readAs").filter(|given| !given.is_undefined() && !given.is_null());
     let readings = given.as_ref().map(readings).transpose()?.unwrap_or_default();
     Ok(options.with_review(crate::format::import::OwnTarget).with_readings(readings))
 }

@@ -310,7 +310,7 @@ fn false_promises(plan: &Plan) -> Vec<String> {
         "the fleet row has a different number of failures",
     );
     check(
-        !(stops_at_target && has_capacity) || row.headroom == "–",
+        !(stops_at_target && has_capacity) || row.verified_headroom.is_none(),
         "the fleet row reports headroom",
     );
     // The restart table.

@@ -123,6 +123,6 @@ fn a_target_for_racks_is_not_met_without_racks() {
     for (unit, unmet) in [("host", 0), ("fault-domain", 1)] {
         let plan = plan("proxmox-ve", json!({ "vms": vms, "policy": { "failureUnit": unit } }));
         let summary = Analysis::new(&plan, Effort::THOROUGH).answers().unwrap().summary();
-        assert_eq!(summary.unmet(false).count(), unmet, "{unit}");
+        assert_eq!(summary.serious_concerns().count(), unmet, "{unit}");
     }
 }

@@ -190,8 +190,9 @@ fn a_plan_without_a_placement_recovers_exactly_if_an_even_spread_does() {
             unplaced.headline,
             even.headline
         );
-        placement_dependent +=
-            u32::from(even.unmet(false).count() > 0 && unplaced.unmet(false).count() == 0);
+        placement_dependent += u32::from(
+            even.serious_concerns().count() > 0 && unplaced.serious_concerns().count() == 0,
+        );
     }
     assert!(placement_dependent > 0);
 }

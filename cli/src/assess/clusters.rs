@@ -9,10 +9,11 @@ use headroom::format::import::{
     Cluster, ClusterOpened, Content, DecodedInput, File, ImportedClusters, Opened, Options,
     decode_files, requirements,
 };
-use headroom::model::{HostState, ImportNote};
+use headroom::model::{CheckKind, HostState, ImportNote};
 use headroom::{Plan, Problem};
 use headroom_document::plans::{FleetFile, StoredCluster, remove_from_report};
 use headroom_import::{ClusterOrigin, Doubt, UpdateReview, join};
+use headroom_model::edit::record_entries;
 use headroom_model::update::Requirement;
 
 use super::history::{History, mark_doubt, mark_unrefreshed};
@@ -33,7 +34,13 @@ pub struct Input {
 impl Input {
     /// Makes the plans that every command sees. No override can remove the mark of a doubt.
     pub(super) fn finish(mut self, overrides: &Overrides) -> Result<Input, Refusal> {
-        overrides.apply(self.selection.entries_mut().into_iter().flatten().collect())?;
+        let mut plans = Vec::from_iter(self.selection.entries_mut().into_iter().flatten());
+        let edited = plans.iter().filter(|_| !overrides.set.is_empty());
+        let originals = Vec::from_iter(edited.map(|opened| opened.plan.clone()));
+        overrides.apply(plans.iter_mut().map(|opened| &mut **opened).collect())?;
+        for (opened, original) in plans.into_iter().zip(&originals) {
+            record_entries(original, &mut opened.plan);
+        }
         self.mark_each(mark_doubt);
         Ok(self)
     }
@@ -154,7 +161,9 @@ pub struct Query<'a> {
     pub removed: &'a [String],
     /// The value of `--require`, which an update must not meet by leaving out VMs.
     pub required: Option<u32>,
-    /// Whether that requirement is strict.
+    /// The values of `--accept`.
+    pub accepted: &'a [CheckKind],
+    /// Whether `what-if --strict` requires the plan's own target.
     pub is_strict: bool,
     /// Whether a single table of no known format lists VMs.
     pub expects_vms: bool,
@@ -178,12 +187,13 @@ pub enum Typed {
 struct Review {
     overrides: Overrides,
     required: Option<u32>,
-    is_strict: bool,
+    /// The values of `--accept`, if the command has a requirement.
+    accepted: Option<Vec<CheckKind>>,
 }
 
 impl UpdateReview for Review {
     fn passes(&self, plan: &Plan) -> Vec<Requirement> {
-        requirements(&self.overrides.applied_to(plan), self.required, self.is_strict)
+        requirements(&self.overrides.applied_to(plan), self.required, self.accepted.as_deref())
     }
 
     fn confirms(&self, cluster: &Cluster) -> bool {
@@ -227,7 +237,7 @@ impl Query<'_> {
         let review = Review {
             overrides: overrides.clone(),
             required: self.required,
-            is_strict: self.is_strict,
+            accepted: (self.required.is_some() || self.is_strict).then(|| self.accepted.to_vec()),
         };
         let mut options = Options::default()
             .with_review(review)

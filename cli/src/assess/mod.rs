@@ -33,7 +33,7 @@ use crate::terminal::{self, progress, screen};
 use crate::{quantity, save};
 use clusters::{Query, Selection};
 use formats::ClusterResult;
-use requirement::Requirement;
+use requirement::{Requirement, RequirementOptions};
 use typed::TypedOptions;
 use update_report::UpdateReport;
 
@@ -59,9 +59,8 @@ Examples:
 
 Exit status:
   0  The cluster was assessed, and meets --require if that is given.
-  1  --require is not met. A check fails, a search is undecided, the result depends on the
-     witness location, input was skipped, or an update is in doubt. With --strict, any
-     unconfirmed check counts.
+  1  --require is not met, because the cluster is not Safe or Tight. --accept can pass an
+     unconfirmed check, but no measured overload and no incomplete inventory.
   2  The arguments or the input are invalid, or the output cannot be written. No file changes.
 
 Each cluster of an inventory is assessed separately, and the highest status applies.
@@ -104,12 +103,11 @@ pub struct Arguments {
     /// The released form of `--tolerate`. It lists no other level, and `--save` ignores it.
     #[arg(long, hide = true, value_name = "K", value_parser = quantity::hosts, conflicts_with = "tolerate")]
     failures: Option<u32>,
-    /// Exit with status 1 unless any K hosts can fail
+    /// Exit with status 1 unless the cluster is Safe or Tight for K failures
     #[arg(long, value_name = "K", value_parser = quantity::hosts)]
     require: Option<u32>,
-    /// With --require, also exit with status 1 if any check is unconfirmed
-    #[arg(long, requires = "require")]
-    strict: bool,
+    #[command(flatten)]
+    requirement: RequirementOptions,
     #[command(flatten)]
     memory: MemoryOption,
     /// Show fixes, headroom and growth; with --details, all further advice
@@ -212,11 +210,11 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         names: &arguments.cluster,
         removed: &arguments.remove_cluster,
         required: arguments.require,
-        is_strict: arguments.strict,
+        accepted: &arguments.requirement.accept,
         ..Query::default()
     };
     let input = arguments.typed.input(&query, &arguments.files, overrides)?;
-    let input = input.with_strictness(arguments.strict);
+    let input = input.with_strictness(arguments.requirement.strict);
     let update_report = UpdateReport::new(&input, overrides);
     let (mut request, mut refusal) = (Request::new(&arguments.files, arguments.force), None);
     if let Some(path) = &arguments.save {
@@ -299,8 +297,9 @@ impl AssessedPlan {
         }
         let (plan, overview) = (analysis.plan(), analysis.overview());
         let required = arguments.require.zip(overview.map(headroom::Overview::answers));
-        let requirement = required
-            .map(|(failures, answers)| Requirement::new(plan, answers, failures, arguments.strict));
+        let requirement = required.map(|(failures, answers)| {
+            Requirement::new(plan, answers, failures, &arguments.requirement.accept)
+        });
         let unmet = requirement.as_ref().and_then(Requirement::unmet);
         let caveat = requirement.as_ref().and_then(Requirement::caveat);
         let mut assessed = AssessedPlan {

@@ -1,10 +1,30 @@
-//! Evaluates `--require` and `--strict`.
+//! Evaluates `--require` and `--accept`.
 
+use clap::builder::{PossibleValuesParser, TypedValueParser};
 use headroom::assess::Answers;
-use headroom::model::Plan;
-use headroom::{Check, Summary};
+use headroom::model::{CheckKind, Plan};
+use headroom::settings::choices::Choice;
+use headroom::{Check, CheckState, Summary, SummaryStatus};
 
 use crate::answer::Message;
+
+/// The options that relax or tighten `--require`.
+#[derive(clap::Args, Default)]
+pub struct RequirementOptions {
+    /// With --require, pass although this check is unconfirmed; repeat it for several
+    #[arg(long, value_name = "CHECK", requires = "require", value_parser = check_parser())]
+    pub accept: Vec<CheckKind>,
+    /// With --require, also fail if an update refreshed only the hosts or only the VMs
+    #[arg(long, requires = "require")]
+    pub strict: bool,
+}
+
+fn check_parser() -> impl TypedValueParser<Value = CheckKind> {
+    let keys = PossibleValuesParser::new(CheckKind::ALL.iter().map(|kind| kind.word().key));
+    keys.try_map(|key| {
+        CheckKind::ALL.iter().copied().find(|kind| kind.word().key == key).ok_or("unknown check")
+    })
+}
 
 /// The checks of a cluster for the number of failures that `--require` names.
 #[derive(Clone)]
@@ -12,37 +32,73 @@ pub struct Requirement {
     failures: u32,
     /// The number of failures that the status is for.
     target: u32,
-    is_strict: bool,
+    accepted: Vec<CheckKind>,
+    /// Whether it is a single host with VMs, whose checks do not apply.
+    is_standalone: bool,
     /// The checks for that number, which may differ from the plan's own target.
     pub summary: Summary,
 }
 
 impl Requirement {
     /// Evaluates the checks for `failures`. A plan without a current placement gets one for that target.
-    pub fn new(plan: &Plan, answers: &Answers, failures: u32, is_strict: bool) -> Requirement {
+    pub fn new(
+        plan: &Plan,
+        answers: &Answers,
+        failures: u32,
+        accepted: &[CheckKind],
+    ) -> Requirement {
         let summary = answers.summary_with_target(plan, failures);
-        Requirement { failures, target: answers.cluster.failures, is_strict, summary }
+        Requirement {
+            failures,
+            target: answers.cluster.failures,
+            accepted: accepted.to_vec(),
+            is_standalone: summary.status == SummaryStatus::NotApplicable
+                && !answers.cluster.vms.is_empty(),
+            summary,
+        }
     }
 
     /// Whether this check makes the requirement fail.
     pub fn is_failed_by(&self, check: &Check) -> bool {
-        self.summary.unmet(self.is_strict).any(|unmet| unmet == check)
+        self.summary.unmet(&self.accepted).any(|unmet| unmet == check)
     }
 
     /// Explains why the requirement is not met, or returns `None` if it is met.
     pub fn unmet(&self) -> Option<Message> {
-        let reasons = reasons(self.summary.unmet(self.is_strict))?;
-        let text = format!("not met for k = {}. {reasons}", self.failures);
-        Some(Message::requirement(false, text))
+        let unmet = Vec::from_iter(self.summary.unmet(&self.accepted));
+        let reasons = match reasons(unmet.iter().copied()) {
+            _ if self.is_standalone && self.failures > 0 && unmet.is_empty() => {
+                self.summary.headline.clone()
+            }
+            reasons => reasons? + &self.hint(&unmet),
+        };
+        Some(Message::requirement(false, format!("not met for k = {}. {reasons}", self.failures)))
     }
 
-    /// The message for a requirement that is met, although `--strict` would fail or the status is for
-    /// more failures.
+    /// The options that would meet the requirement, or why a given one does not.
+    fn hint(&self, unmet: &[&Check]) -> String {
+        if unmet.iter().all(|check| check.can_be_accepted()) && !self.is_standalone {
+            let options =
+                String::from_iter(unmet.iter().map(|check| format!(" --accept {}", check.key())));
+            return format!(" To pass anyway, add{options}.");
+        }
+        let Some(refused) = unmet.iter().find(|check| self.accepted.contains(&check.kind)) else {
+            return String::new();
+        };
+        let cause = match (refused.state, refused.kind) {
+            (CheckState::Fail, _) => "a failed check",
+            (_, CheckKind::Inventory) => "an incomplete inventory",
+            _ => "a measured overload",
+        };
+        format!(" --accept {} does not cover {cause}.", refused.key())
+    }
+
+    /// The message for a requirement that is met only with `--accept`, or while the status is for more failures.
     pub fn caveat(&self) -> Option<Message> {
         let Requirement { failures, target, .. } = self;
         let text = match reasons(self.summary.concerns()) {
             _ if self.unmet().is_some() => return None,
-            Some(reasons) => format!("met for k = {failures}, but not with --strict. {reasons}"),
+            Some(reasons) => format!("met for k = {failures}, but only with --accept. {reasons}"),
             None if failures < target => {
                 format!("met for k = {failures}. The status is for the target, k = {target}.")
             }

@@ -1,17 +1,23 @@
 //! Saves the files that a command has made.
 //!
-//! Invariant: a command that ends with the error status has changed no file.
+//! Invariants:
+//! - A command that ends with the error status has changed no file.
+//! - A save never overwrites a change that the command has not read.
 
+mod lock;
 pub mod plans;
 mod protect;
+pub mod versions;
 mod write;
 
 pub use write::is_same_file;
 
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+
 use crate::answer::{Answer, ERROR_STATUS, Message, Output};
 use crate::output_files::{Content, Request};
 use crate::terminal::{self, progress};
-use write::Staged;
 
 /// The help text of `--force`.
 pub const FORCE_HELP: &str =
@@ -41,30 +47,30 @@ pub fn print_and_save(mut answer: Answer) -> u8 {
             }
         };
     }
-    let staged = match stage(&request) {
-        Ok(staged) => staged,
+    let files = match prepare(&request) {
+        Ok(files) => files,
         Err(error) => {
             return terminal::print(Answer::refused([answer.messages, vec![error]].concat()));
         }
     };
     let status = terminal::print(answer);
-    if status == ERROR_STATUS {
+    if status == ERROR_STATUS || files.is_empty() {
         return status;
     }
-    for (file, confirmation) in staged {
-        if let Err(error) = file.commit() {
-            return terminal::print(Answer::refused(vec![error]));
-        }
-        terminal::print_message(confirmation);
+    if let Err(error) = lock::uninterrupted(|| replace(&files)) {
+        return terminal::print(Answer::refused(vec![error]));
+    }
+    for (path, content) in files {
+        let text = format!("Wrote {} to “{}”.", content.description(), path.display());
+        terminal::print_message(Message::result("saved:", text));
     }
     status
 }
 
-/// Checks every file, and writes it beside its target. Streams are written at once.
-fn stage(request: &Request) -> Result<Vec<(Staged, Message)>, Message> {
+/// Checks that every file may be saved, and returns those files. Streams are written at once.
+fn prepare(request: &Request) -> Result<Vec<&(PathBuf, Content)>, Message> {
     let (streams, files): (Vec<_>, Vec<_>) =
         request.files.iter().partition(|(path, _)| write::is_stream(path));
-    let mut staged = Vec::new();
     for (position, (path, content)) in files.iter().enumerate() {
         if files[..position].iter().any(|(other, _)| is_same_file(other, path)) {
             return Err(Message::error(format!(
@@ -72,16 +78,33 @@ fn stage(request: &Request) -> Result<Vec<(Staged, Message)>, Message> {
                 path.display()
             )));
         }
-        let file = write::stage(path, content.text())?;
+        write::check_writable(path)?;
+        versions::check_unchanged(path)?;
         if !request.is_forced {
+            if matches!(content, Content::Plans(_)) {
+                versions::remember(path, std::fs::read(path).ok().as_deref());
+            }
             protect::check(path, content, &request.inputs)?;
         }
-        let text = format!("Wrote {} to “{}”.", content.description(), path.display());
-        staged.push((file, Message::result("saved:", text)));
     }
     for (path, content) in streams {
         progress::finish();
         write::write_stream(path, content.text())?;
     }
-    Ok(staged)
+    Ok(files)
+}
+
+/// Replaces the files, unless one has changed since it was read or checked.
+fn replace(files: &[&(PathBuf, Content)]) -> Result<(), Message> {
+    let staged = files.iter().map(|(path, content)| write::stage(path, content.text()));
+    let staged = staged.collect::<Result<Vec<_>, _>>()?;
+    // All commands lock in the same order, so that none waits for another forever.
+    let directories = BTreeSet::from_iter(staged.iter().map(write::Staged::directory));
+    let locks = directories.into_iter().map(|directory| {
+        lock::DirectoryLock::acquire(directory)
+            .map_err(|error| write::write_error(directory, &error))
+    });
+    let _locks = locks.collect::<Result<Vec<_>, _>>()?;
+    files.iter().try_for_each(|(path, _)| versions::check_unchanged(path))?;
+    staged.into_iter().try_for_each(write::Staged::commit)
 }

@@ -15,9 +15,15 @@ const MAX_LINKS: usize = 40;
 pub struct Staged {
     temporary: NamedTempFile,
     target: PathBuf,
+    directory: PathBuf,
 }
 
 impl Staged {
+    /// The canonical path of the directory that contains the file.
+    pub fn directory(&self) -> &Path {
+        &self.directory
+    }
+
     /// Replaces the old content.
     pub fn commit(self) -> Result<(), Message> {
         let result = self.temporary.persist(&self.target);
@@ -60,13 +66,24 @@ pub fn stage(path: &Path, text: &str) -> Result<Staged, Message> {
     try_stage(path, text.as_bytes()).map_err(|error| write_error(path, &error))
 }
 
+/// Fails if the file or its directory cannot be written. It leaves nothing on disk.
+pub fn check_writable(path: &Path) -> Result<(), Message> {
+    let probe = || tempfile::tempfile_in(directory(&follow_links(path)));
+    let result = writable_metadata(path).and_then(|_| probe());
+    result.map(drop).map_err(|error| write_error(path, &error))
+}
+
+/// The metadata of a file, if it exists. Fails for a read-only file, which a rename would silently replace.
+fn writable_metadata(path: &Path) -> io::Result<Option<Metadata>> {
+    match File::options().append(true).open(path) {
+        Ok(file) => file.metadata().map(Some),
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+        Err(error) => Err(error),
+    }
+}
+
 fn try_stage(path: &Path, bytes: &[u8]) -> io::Result<Staged> {
-    // Opening fails for a read-only file, which a rename would silently replace.
-    let old = match File::options().append(true).open(path) {
-        Ok(file) => Some(file.metadata()?),
-        Err(error) if error.kind() == ErrorKind::NotFound => None,
-        Err(error) => return Err(error),
-    };
+    let old = writable_metadata(path)?;
     let target = follow_links(path);
     let mut temporary = tempfile::Builder::new()
         .prefix(".headroom-")
@@ -74,10 +91,11 @@ fn try_stage(path: &Path, bytes: &[u8]) -> io::Result<Staged> {
     let file = temporary.as_file_mut();
     file.write_all(bytes)?;
     file.sync_all()?;
-    Ok(Staged { temporary, target })
+    Ok(Staged { temporary, directory: directory(&target).canonicalize()?, target })
 }
 
-fn write_error(path: &Path, error: &io::Error) -> Message {
+/// The error for a path that cannot be written.
+pub fn write_error(path: &Path, error: &io::Error) -> Message {
     let action = match error.kind() {
         ErrorKind::StorageFull | ErrorKind::QuotaExceeded | ErrorKind::FileTooLarge => {
             "Free some space, or choose another location."

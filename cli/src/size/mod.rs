@@ -17,8 +17,10 @@ use headroom_text::report::sizing::{
 
 use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
 use crate::assess::clusters::{self, Selection};
+use crate::assess::requirement::RequirementOptions;
 use crate::confirmation::Confirmation;
 use crate::format::TextOrJson;
+use crate::link::{LinkOption, Sharing};
 use crate::memory::MemoryOption;
 use crate::output_files::{Content, Request, SavedPlans};
 use crate::overrides::{Assignment, Overrides};
@@ -52,12 +54,11 @@ pub struct Arguments {
     /// Check given hosts instead of counting new ones: “same”, a cluster of the input, a file, or a size such as 4,768GiB,48; repeat it to compare several
     #[arg(long, value_name = "same|CLUSTER|FILE|COUNT,MEMORY,CORES")]
     onto: Vec<PathBuf>,
-    /// With --onto, exit with status 1 unless any K hosts can fail in every option
+    /// With --onto, exit with status 1 unless every option is Safe or Tight for K failures
     #[arg(long, value_name = "K", requires = "onto", value_parser = crate::quantity::hosts)]
     require: Option<u32>,
-    /// With --require, also exit with status 1 if any check is unconfirmed
-    #[arg(long, requires = "require")]
-    strict: bool,
+    #[command(flatten)]
+    requirement: RequirementOptions,
     #[command(flatten)]
     format: TextOrJson,
     /// Save the result as a plan file; needs a single platform and host model
@@ -65,9 +66,8 @@ pub struct Arguments {
     save: Option<PathBuf>,
     #[arg(long, help = save::FORCE_HELP)]
     force: bool,
-    /// Print a link for each cluster
-    #[arg(long)]
-    link: bool,
+    #[command(flatten)]
+    link: LinkOption,
     /// Set a field of the input plans, such as policy.vmOverheadMib=512MiB; repeat it for several
     #[arg(long, value_name = "KEY=VALUE", value_parser = crate::overrides::assignment)]
     set: Vec<Assignment>,
@@ -83,7 +83,7 @@ pub struct Arguments {
 
 /// Sizes the cluster.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
-    arguments.format.check_link(arguments.link)?;
+    arguments.format.check_link(arguments.link.requested().is_some())?;
     if !arguments.onto.is_empty() {
         return onto::run(arguments);
     }
@@ -117,9 +117,12 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let output = if arguments.format.is_json() {
         Output::Json(headroom::format::sizing::to_json(&sizing))
     } else {
-        Output::Text(build_outline(&sizing, arguments.link))
+        Output::Text(build_outline(&sizing, arguments.link.requested()))
     };
     let mut answer = Answer { messages: warnings, ..Answer::new(output) };
+    let designs = sizing.options.iter().flat_map(|option| &option.design);
+    let plans = designs.flat_map(|design| &design.clusters);
+    answer.messages.extend(arguments.link.requested().and_then(|sharing| sharing.note(plans)));
     if let Some(path) = &arguments.save {
         answer.save = Request::new(&arguments.files, arguments.force);
         match designed_plans(&sizing) {
@@ -208,7 +211,7 @@ fn designed_plans(sizing: &Sizing) -> Result<SavedPlans, Message> {
 }
 
 /// Builds the text output. Parameters that all designs share are listed once, under "Assumptions".
-fn build_outline(sizing: &Sizing, with_links: bool) -> Outline {
+fn build_outline(sizing: &Sizing, links: Option<&Sharing>) -> Outline {
     let mut outline = Outline::new(true);
     for warning in &sizing.warnings {
         outline.labeled("Warning:".to_owned().into(), warning);
@@ -229,8 +232,10 @@ fn build_outline(sizing: &Sizing, with_links: bool) -> Outline {
             1,
             &parameters_table(design.parameters.iter().filter(|parameter| !is_common(parameter))),
         );
-        for plan in design.clusters.iter().filter(|_| with_links) {
-            outline.verbatim(&format!("  {}", crate::link::fragment_or_reason(plan)));
+        if let Some(sharing) = links {
+            for plan in &design.clusters {
+                outline.verbatim(&format!("  {}", sharing.fragment_or_reason(plan)));
+            }
         }
     }
     outline.heading("Assumptions");

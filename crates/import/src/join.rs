@@ -168,6 +168,9 @@ fn reason_to_doubt(
     if review.is_some_and(|review| review.confirms(&stored.cluster)) {
         return None;
     }
+    if let Some(age) = update.result.doubtful_age() {
+        return Some(age.to_owned());
+    }
     if let Some(evidence) = update.evidence.filter(|evidence| evidence.is_doubtful()) {
         return Some(evidence.sentence());
     }
@@ -316,7 +319,7 @@ fn updated_warning(update: &ClusterUpdate) -> Problem {
 
 fn doubtful_warning(plan: &Plan, reason: &str) -> Problem {
     let cause = format!(
-        "The update of {} was not applied, because the input may be incomplete or describe another cluster. {reason}",
+        "The update of {} was not applied, because the input may be outdated, incomplete or of another cluster. {reason}",
         display_name(plan)
     );
     let action = "Check the input. If it is right, confirm the update.";

@@ -66,12 +66,14 @@ pub fn fleet_csv(fleet: &Fleet, before: Option<&Fleet>) -> String {
 
 /// The cells of a cluster's row. `changed` is `None` if the file has no "Changed" column.
 ///
-/// For compatibility with released CSV files, two cells differ from the displayed table. "Verdict"
-/// is always Safe, Tight, Not safe or Undecided, and "More VMs" is the best-case headroom.
+/// Two cells differ from the displayed table. "Verdict" is always Safe, Tight, Not safe or Undecided, and
+/// "More VMs" is a number.
 fn cells(cluster: &FleetCluster, changed: Option<String>) -> impl Iterator<Item = String> {
     let mut texts = cluster.texts();
     cluster.status.word().clone_into(&mut texts[VERDICT_COLUMN]);
-    texts[HEADROOM_COLUMN].clone_from(&cluster.headroom);
+    let more_vms = cluster.verified_headroom.map_or(0, |(vms, _)| vms);
+    texts[HEADROOM_COLUMN] =
+        if cluster.is_answered() { more_vms.to_string() } else { String::new() };
     let summary = cluster.summary.iter().flat_map(|summary| {
         let states = summary.checks.iter().map(|check| check.state.key());
         std::iter::once(summary.status.key()).chain(states)

@@ -1,5 +1,6 @@
 //! The JSON form of the failover capacity: the failures that the tested placement survives.
 
+use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::variants::MemoryAccounting;
 use headroom_assess::assess::{Answers, Basis};
 use headroom_assess::scheduler::{Prediction, PredictionKind};
@@ -32,9 +33,11 @@ pub struct FailoverCapacity {
     pub placement: Vec<Home>,
     /// The proof that the VMs without a host do not fit.
     pub homeless_reason: Option<Reason>,
-    /// The most failures that capacity, quorum and storage all survive. `None`: not even 0.
+    /// The most failures among `levels` with which every check passes. It never exceeds
+    /// `summary.failuresTolerated`. `None`: the VMs do not all run even now.
     pub tolerated: Option<u32>,
-    /// What the placement survives, for each number of failures.
+    /// What the placement survives, for each number of failures, by capacity, quorum and storage alone. A
+    /// level can survive although the cluster is not safe, for example because HA is off.
     pub levels: Vec<Level>,
     /// The results with other ways to count demand.
     pub counted_otherwise: Vec<CountedOtherwise>,
@@ -205,6 +208,23 @@ pub struct AfterFailure {
 
 impl FailoverCapacity {
     /// Builds the failover capacity section of the report.
+    pub(super) fn new(
+        answers: &Answers,
+        overview: Overview,
+        options: &Options,
+        effort: Effort,
+    ) -> FailoverCapacity {
+        let mut section = FailoverCapacity::from_answers(answers, options, effort);
+        let mut failures = overview.failures();
+        if failures.is_lower_bound() && failures.count() < section.tolerated {
+            failures = overview.with_exact_count().failures();
+        }
+        // A plan without VMs has no count.
+        section.tolerated = section.tolerated.min(failures.count().or(section.tolerated));
+        section
+    }
+
+    /// The same section, but `tolerated` counts only capacity, quorum and storage.
     #[allow(clippy::disallowed_methods, reason = "released fields count capacity alone")]
     pub fn from_answers(answers: &Answers, options: &Options, effort: Effort) -> FailoverCapacity {
         let cluster = &answers.cluster;

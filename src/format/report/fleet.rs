@@ -77,8 +77,7 @@ pub fn needs_longer_search(answers: &Answers) -> bool {
     let restart = answers.uncounted_summary().check(CheckKind::Restart).cloned();
     answers.is_provisional()
         || answers.capacity_in(&answers.levels).0 == Verdict::Undecided
-        || restart
-            .is_some_and(|check| check.state == CheckState::Unconfirmed && check.blocks_requirement)
+        || restart.is_some_and(|check| check.state == CheckState::Unconfirmed && check.is_serious)
         || (answers.headroom.at_least == 0 && answers.headroom.at_most > 0)
 }
 

@@ -213,7 +213,7 @@ fn sections(analysis: &Analysis, options: &Options) -> Option<Sections> {
             after_fix: summary::AfterFix::new(overview),
             ..Summary::with_tolerance(plan, answers, overview.tolerance())
         },
-        failover_capacity: FailoverCapacity::from_answers(answers, options, effort),
+        failover_capacity: FailoverCapacity::new(answers, overview, options, effort),
         migration: Migration::from_answers(plan, answers),
         placement: placement_section(analysis)?,
         checked_moves: options.moves.then(|| CheckedMoves::new(overview)),

@@ -49,7 +49,7 @@ impl CheckedFailoverCapacity {
     }
 }
 
-/// The failover capacity by capacity, quorum and storage alone.
+/// The failover capacity.
 pub fn failover_capacity(plan: &Plan, options: &Options) -> Part<FailoverCapacity> {
     capacity_part(&super::analysis(plan, options), options)
 }
@@ -58,9 +58,11 @@ pub fn failover_capacity(plan: &Plan, options: &Options) -> Part<FailoverCapacit
 fn capacity_part(analysis: &Analysis, options: &Options) -> Part<FailoverCapacity> {
     Part {
         problems: problems(analysis.problems(), Some(analysis.plan())),
-        answer: analysis
-            .answers_with_levels()
-            .map(|answers| FailoverCapacity::from_answers(answers, options, analysis.effort())),
+        answer: analysis.answers_with_levels().zip(analysis.overview()).map(
+            |(answers, overview)| {
+                FailoverCapacity::new(answers, overview, options, analysis.effort())
+            },
+        ),
     }
 }
 

@@ -12,6 +12,7 @@ use headroom_model::settings::choices::Choice;
 use headroom_model::settings::ranges::{Range, UncertainInput};
 use headroom_solver::cluster::{Cluster, VmIndex};
 use headroom_solver::survival::Cause;
+use headroom_text::report::operations::cpu_overload;
 use serde::Serialize;
 
 use super::amount::host_names;
@@ -75,10 +76,14 @@ pub struct PatchNight {
 pub struct PatchWindow {
     /// The length of the window.
     pub seconds: Number,
-    /// Whether the likely time fits.
+    /// Whether the hosts can be patched in the likely time. False if a drain would overload the CPUs.
     pub fits: bool,
-    /// Whether the upper end of the range fits.
+    /// The same for the upper end of the range.
     pub fits_range: bool,
+    /// Whether the likely time fits, whatever the CPU load.
+    pub time_fits: bool,
+    /// The same for the upper end of the range.
+    pub time_fits_range: bool,
     /// `None` if one wave is too long.
     pub windows_needed: Option<u32>,
 }
@@ -259,6 +264,7 @@ impl PatchNight {
             Some((unit, survives)) => (Some(unit.word().key), survives.as_slice()),
             None => (None, &[][..]),
         };
+        let has_cpu = cpu_overload(plan, cluster, update).is_none();
         Some(PatchNight {
             total_seconds: Number::seconds(schedule.total),
             total_band: Band::from_range(ranges.total),
@@ -282,8 +288,10 @@ impl PatchNight {
             other_unit,
             window: window.map(|window| PatchWindow {
                 seconds: Number::seconds(window.length),
-                fits: window.fits,
-                fits_range: window.fits_range,
+                fits: window.fits && has_cpu,
+                fits_range: window.fits_range && has_cpu,
+                time_fits: window.fits,
+                time_fits_range: window.fits_range,
                 windows_needed: window.windows,
             }),
             parallel: parallel.as_ref().map(|update| ParallelWaves {

@@ -36,8 +36,8 @@ pub struct Summary {
     /// The most failures with which every check passes. The fleet table and Prometheus show it. `None` without VMs,
     /// or if `failoverCapacity.tolerated` is `None`.
     pub failures_tolerated: Option<u32>,
-    /// The highest number for which `--require` is met without `--strict`. Most unconfirmed checks do not
-    /// reduce it. Absent if there is no such number, and outside a full report.
+    /// The highest number for which `--require` is met without `--accept`. It equals `failuresTolerated`,
+    /// but is absent if a check does not pass even without a failure, and outside a full report.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub highest_requirement_met: Option<u32>,
     /// The verdict for each number of failures, up to the first that is not safe.

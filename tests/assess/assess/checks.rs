@@ -30,7 +30,7 @@ fn summary_after(change: impl FnOnce(&mut Plan)) -> Summary {
 fn sole_concern(summary: &Summary) -> (CheckKind, CheckState, bool) {
     let concerns: Vec<_> = summary.concerns().collect();
     assert_eq!(concerns.len(), 1, "{summary:#?}");
-    (concerns[0].kind, concerns[0].state, concerns[0].blocks_requirement)
+    (concerns[0].kind, concerns[0].state, concerns[0].is_serious)
 }
 
 #[test]
@@ -183,13 +183,13 @@ fn a_standalone_host_and_an_empty_cluster_get_no_status() {
     let standalone = answers(&simple_plan(&[64], &[(8, 0)])).summary();
     let empty = summary_after(|plan| plan.vms.clear());
     assert_eq!([standalone.status, empty.status], [SummaryStatus::NotApplicable; 2]);
-    assert_eq!((standalone.unmet(false).count(), empty.unmet(true).count()), (1, 0));
+    assert_eq!((standalone.serious_concerns().count(), empty.concerns().count()), (1, 0));
 }
 
 #[test]
 fn saving_sharing_and_reopening_a_plan_keeps_its_summary() {
     let results = |summary: &Summary| {
-        let checks = summary.checks.iter().map(|check| (check.state, check.blocks_requirement));
+        let checks = summary.checks.iter().map(|check| (check.state, check.is_serious));
         (summary.status, checks.collect::<Vec<_>>())
     };
     let mut statuses = std::collections::BTreeSet::new();

@@ -30,7 +30,7 @@ fn a_stated_scheduler_fails_and_an_assumed_one_is_unconfirmed() {
     assert_eq!(Case::new(&plan).restarts(0), "vm1:h3 vm2:h2");
     let assumed = restart_check(&plan);
     assert_eq!(assumed.state, CheckState::Unconfirmed);
-    assert!(!assumed.blocks_requirement);
+    assert!(!assumed.is_serious);
     assert_mentions(&assumed, &["h1", "h2", "vm2", "8 GiB"]);
     plan.policy.scheduler = Some(Scheduler::ProxmoxBasic);
     assert_eq!(restart_check(&plan).state, CheckState::Fail);

@@ -78,7 +78,7 @@ fn a_new_host_has_no_rack_but_gets_the_common_reserve() {
     let later = updated(&plan, &format!("{HOSTS}yew,64,16\n\n{VMS}")).plan;
     assert_eq!(later.hosts[4].reserve, Some(Memory::from_gib(7)));
     assert!(summary(&later).status <= SummaryStatus::Unconfirmed);
-    assert!(summary(&later).unmet(false).any(|check| check.key() == "inventory"));
+    assert!(summary(&later).serious_concerns().any(|check| check.key() == "inventory"));
 }
 
 #[test]

@@ -106,6 +106,8 @@ fn plans_without_extras() -> impl Strategy<Value = Plan> {
                 pacemaker: None,
                 platform_version: None,
                 inventory_date: None,
+                edited_hosts: Vec::new(),
+                edited_vms: Vec::new(),
                 host_labels: Default::default(),
             },
         )

@@ -133,6 +133,8 @@ impl Generator {
             pacemaker: None,
             platform_version: None,
             inventory_date: None,
+            edited_hosts: Vec::new(),
+            edited_vms: Vec::new(),
             host_labels: Default::default(),
             import_notes: (0..self.pick(&[0, 0, 0, 0, 1, 2])).map(|_| self.note()).collect(),
         };

@@ -5,6 +5,7 @@ use crate::state::ViewState;
 use headroom::model::Plan;
 use headroom::units::count;
 use headroom_document::limits::{MESSAGE_LINK_CHARACTERS, NEW_LINK_CHARACTERS};
+use headroom_model::edit::private;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -14,7 +15,7 @@ use super::hosted_address::HostedAddress;
 use crate::browser::{address, clipboard, files, worker};
 use crate::kit::{Dialog, Icon, note};
 use crate::requests::fleet_file::ToFleetFile;
-use crate::requests::share::WriteLink;
+use crate::requests::share::{Disclosure, WriteLink};
 use crate::shared::Shared;
 use crate::state::{Action, FleetState, Notice};
 
@@ -41,10 +42,22 @@ pub enum Content {
 }
 
 impl Content {
+    /// Whether it has contacts or notes of the user.
+    fn has_contacts(&self) -> bool {
+        match self {
+            Content::Plan(plan, _) => private::is_present(plan),
+            Content::Fleet(fleet) => fleet
+                .entries
+                .iter()
+                .flat_map(|entry| &entry.plan)
+                .any(|plan| private::is_present(plan)),
+        }
+    }
+
     /// Encodes the link in a worker. `on_done` receives the URL, or the reason why there is none.
     fn write_link(
         &self,
-        with_names: bool,
+        disclosure: Disclosure,
         view_state: ViewState,
         on_done: impl FnOnce(Result<String, &'static str>) + 'static,
     ) {
@@ -54,7 +67,7 @@ impl Content {
             }
             Content::Fleet(fleet) => (None, None, Some(fleet.export()), MAX_FLEET_LINK),
         };
-        let request = WriteLink { fleet, proposed, with_names, params: view_state.params.clone() };
+        let request = WriteLink { fleet, proposed, disclosure, params: view_state.params.clone() };
         worker::send(request, plan, move |response| {
             let Some(written) = response else {
                 return on_done(Err(
@@ -105,8 +118,13 @@ pub struct ShareProps {
 /// The dialog for sharing.
 #[component]
 pub fn Share(props: &ShareProps) -> Html {
-    // The links with and without names, once a worker has written them.
-    let links = [use_state(|| Ok(String::new())), use_state(|| Ok(String::new()))];
+    // The link for each disclosure, once a worker has written it.
+    let links = [
+        use_state(|| Ok(String::new())),
+        use_state(|| Ok(String::new())),
+        use_state(|| Ok(String::new())),
+    ];
+    let (has_contacts, with_contacts) = (props.content.has_contacts(), use_state(|| false));
     let hides_names = use_state(|| false);
     let copy_status = use_state(|| CopyStatus::Idle);
     let base = use_state_eq(String::new);
@@ -119,12 +137,21 @@ pub fn Share(props: &ShareProps) -> Html {
         use_effect_with(String::clone(&base), move |_| {
             is_local_file.set(address::is_local_file());
             hides_names.set(storage::hides_names());
-            for (with_names, link) in [true, false].into_iter().zip(links) {
-                content.write_link(with_names, view_state.clone(), move |result| link.set(result));
+            let [numbers, names, contacts] = links;
+            let links = [(Disclosure::Names, names), (Disclosure::Numbers, numbers)].into_iter();
+            for (disclosure, link) in
+                links.chain(has_contacts.then_some((Disclosure::Contacts, contacts)))
+            {
+                content.write_link(disclosure, view_state.clone(), move |result| link.set(result));
             }
         });
     }
-    let result = &*links[usize::from(*hides_names)];
+    let disclosure = match (*hides_names, *with_contacts) {
+        (true, _) => Disclosure::Numbers,
+        (false, false) => Disclosure::Names,
+        (false, true) => Disclosure::Contacts,
+    };
+    let result = &*links[disclosure as usize];
     let link = result.as_deref().unwrap_or_default();
     let copy = {
         let (copy_status, link) = (copy_status.setter(), link.to_owned());
@@ -144,6 +171,13 @@ pub fn Share(props: &ShareProps) -> Html {
             copy_status.set(CopyStatus::Idle);
         }
     };
+    let toggle_contacts = {
+        let copy_status = copy_status.setter();
+        move |_: Event| {
+            with_contacts.set(!*with_contacts);
+            copy_status.set(CopyStatus::Idle);
+        }
+    };
     let (title, subject, save_file) = match &props.content {
         Content::Plan(plan, _) => {
             ("Share this plan", "the plan", save(&plan.0, "plan", &props.dispatch))
@@ -152,10 +186,13 @@ pub fn Share(props: &ShareProps) -> Html {
             ("Share all clusters", "every cluster", save_fleet(fleet, &props.dispatch))
         }
     };
-    let names = if *hides_names {
-        "Hosts and VMs are numbered in the link. A file keeps all names."
-    } else {
-        "The link includes all names, contacts and notes."
+    let names = match disclosure {
+        Disclosure::Numbers => "Hosts and VMs are numbered in the link. A file keeps all names.",
+        Disclosure::Names if has_contacts => {
+            "The link includes all names, but no contacts or notes. A file keeps everything."
+        }
+        Disclosure::Names => "The link includes all names.",
+        Disclosure::Contacts => "The link includes all names, contacts and notes.",
     };
     let prefers_file = result.is_err() || link.len() > MESSAGE_LINK_CHARACTERS;
     html! {
@@ -172,6 +209,12 @@ pub fn Share(props: &ShareProps) -> Html {
                     <small>{ format!("{} characters", count(link.len() as u64)) }</small>
                 }
             </label>
+            if has_contacts {
+                <label class="share-option">
+                    <input type="checkbox" checked={disclosure == Disclosure::Contacts} disabled={*hides_names} onchange={toggle_contacts} />
+                    <span><b>{ "Include contacts and notes" }</b><small>{ "The VMs' contacts, and your reasons for accepted risks." }</small></span>
+                </label>
+            }
             if *is_local_file {
                 <HostedAddress onchange={Callback::from(move |address| base.set(address))} />
             }

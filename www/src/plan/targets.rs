@@ -30,17 +30,17 @@ pub fn resolution_link(plan: &Plan, check: &Check) -> Option<Link> {
         return Some(("Review the import notes", NOTES));
     }
     Some(match check.kind {
-        CheckKind::Capacity if check.blocks_requirement => {
+        CheckKind::Capacity if check.is_serious => {
             setting_link("Search longer", "policy.searchBudget")
         }
         // An even spread fails, and the real placement is unknown.
         CheckKind::Capacity => ("Enter where the VMs run", Target::View("placement")),
         CheckKind::Restart => restart_link(plan),
         CheckKind::Quorum if is_assumed => setting_link("Set the witness", "policy.witness"),
-        CheckKind::Quorum if check.blocks_requirement => witness_location_link(),
+        CheckKind::Quorum if check.is_serious => witness_location_link(),
         CheckKind::Quorum => setting_link("Review two_node", "policy.twoNode"),
         CheckKind::Storage if is_assumed => assumed_storage_link(plan),
-        CheckKind::Storage if check.blocks_requirement => unconfirmed_storage_link(plan),
+        CheckKind::Storage if check.is_serious => unconfirmed_storage_link(plan),
         CheckKind::Storage => disk_usage_link(plan),
         CheckKind::Rules => ("Add rules", Target::View("affinity")),
         CheckKind::Ha if is_assumed => setting_link("Confirm HA", "policy.haEnabled"),

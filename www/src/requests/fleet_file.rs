@@ -104,6 +104,7 @@ mod tests {
 
     use super::*;
     use crate::requests::fleet::Member;
+    use crate::requests::share::Disclosure;
 
     fn run<Q: WorkerRequest>(request: Q) -> Q::Response {
         request.handle(&mut WorkerCache::default(), &mut |_| {})
@@ -132,7 +133,7 @@ mod tests {
         run(crate::requests::share::WriteLink {
             fleet: Some(export),
             proposed: None,
-            with_names,
+            disclosure: if with_names { Disclosure::Names } else { Disclosure::Numbers },
             params: Vec::new(),
         })
         .unwrap()

@@ -73,7 +73,13 @@ impl WorkerRequest for ToSharedLink {
     type Response = String;
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(String)) -> String {
-        let current = cache.plan();
+        self.encode(&cache.plan())
+    }
+}
+
+impl ToSharedLink {
+    /// The fragment for this current plan.
+    pub(super) fn encode(&self, current: &Plan) -> String {
         let prepare = |plan: &Plan, other: &Plan| {
             if self.with_names {
                 return plan.clone();
@@ -81,10 +87,9 @@ impl WorkerRequest for ToSharedLink {
             with_hidden_options(plan, anonymized_like(plan, other))
         };
         let Some(proposed) = &self.proposed else {
-            return link::encode(&prepare(&current, &current));
+            return link::encode(&prepare(current, current));
         };
-        let (current, proposed) = (prepare(&current, proposed), prepare(proposed, &current));
-        to_fragment(&current, &proposed)
+        to_fragment(&prepare(current, proposed), &prepare(proposed, current))
     }
 }
 

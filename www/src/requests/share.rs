@@ -1,7 +1,7 @@
 //! Writes a link that shows its recipient the same figures, with or without names.
 
 use headroom::model::Plan;
-use headroom_document::link::{self, anonymized_with_prefix};
+use headroom_document::link::{self, anonymized_with_prefix, without_contacts};
 use headroom_document::plans::read_link;
 use serde::{Deserialize, Serialize};
 
@@ -12,12 +12,23 @@ use super::proposal_link::ToSharedLink;
 use super::{WorkerCache, WorkerRequest};
 use crate::shared::Shared;
 
+/// What a link reveals.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Disclosure {
+    /// Numbers in place of all names.
+    Numbers,
+    /// Names, but no contacts or notes.
+    Names,
+    /// The whole plan.
+    Contacts,
+}
+
 /// Encodes the request's plan, or a fleet.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct WriteLink {
     pub fleet: Option<Export>,
     pub proposed: Option<Shared<Plan>>,
-    pub with_names: bool,
+    pub disclosure: Disclosure,
     /// The inputs of the open view.
     pub params: Params,
 }
@@ -31,8 +42,16 @@ impl WorkerRequest for WriteLink {
         cache: &mut WorkerCache,
         _: &mut dyn FnMut(Self::Response),
     ) -> Self::Response {
+        let (with_names, with_contacts) =
+            (self.disclosure != Disclosure::Numbers, self.disclosure == Disclosure::Contacts);
+        let shared = |plan: Shared<Plan>| {
+            if with_contacts { plan } else { Shared::new(without_contacts(&plan)) }
+        };
         if let Some(mut fleet) = self.fleet {
-            if !self.with_names {
+            for plan in fleet.members.iter_mut().flat_map(|member| &mut member.plan) {
+                *plan = shared(plan.clone());
+            }
+            if !with_names {
                 let clusters = hide_fleet_names(&mut fleet);
                 hide_names(&mut fleet.report, &clusters);
                 hide_names(&mut self.params, &clusters);
@@ -40,10 +59,10 @@ impl WorkerRequest for WriteLink {
             let payload = to_link(fleet);
             return read_link(&payload).is_ok().then_some((payload, self.params));
         }
-        let payload = ToSharedLink { with_names: self.with_names, proposed: self.proposed }
-            .handle(cache, &mut |_| {});
+        let payload = ToSharedLink { with_names, proposed: self.proposed.map(shared) }
+            .encode(&shared(Shared::new(cache.plan())));
         let received = link::decode(payload.split('&').next()?).ok()?;
-        if !self.with_names {
+        if !with_names {
             hide_names(&mut self.params, &[(1, [cache.plan(), received].map(Shared::new))]);
         }
         Some((payload, self.params))

@@ -55,16 +55,18 @@ pub struct ClusterUpdate {
     pub before: Shared<Plan>,
     pub result: Shared<Update>,
     pub evidence: Option<Match>,
-    /// Explains that the result improves only because VMs are missing.
+    /// Explains that the input may be incomplete.
     pub omission: Option<String>,
     /// The warnings of the import, or `None` if the earlier ones stay.
     pub warnings: Option<Vec<String>>,
 }
 
 impl ClusterUpdate {
-    /// Whether the input may be incomplete or describe another cluster.
+    /// Whether the input may be outdated or incomplete, or describe another cluster.
     pub fn is_doubtful(&self) -> bool {
-        self.may_be_other_cluster() || self.omission.is_some()
+        self.may_be_other_cluster()
+            || self.omission.is_some()
+            || self.result.doubtful_age().is_some()
     }
 
     /// Whether the input has too little in common with the plan.
@@ -190,8 +192,7 @@ impl FindUpdates {
                 member: update.input,
                 merged_into: update.merged_into,
                 evidence: update.evidence,
-                omission: result
-                    .doubtful_omission(&before, &|plan| requirements(plan, None, false)),
+                omission: result.doubtful_omission(&before, &|plan| requirements(plan, None, None)),
                 warnings: member.map(|member| self.warnings(member, &result)),
                 id,
                 before,

@@ -90,6 +90,12 @@ impl History {
         self.typed_field == Some(field)
     }
 
+    /// The plan before the step that an edit of this field starts or extends.
+    pub fn before_step(&self, typed_field: Option<Field>) -> &Plan {
+        let extends = typed_field.is_some_and(|field| self.is_typing(field));
+        self.past.last().filter(|_| extends).unwrap_or(&self.present)
+    }
+
     /// The import warnings of the present plan.
     pub fn import_warnings(&self) -> Option<&ImportWarnings> {
         let mut changes = self.import_warnings.iter().rev();

@@ -22,6 +22,7 @@ use super::fleet::FixSearch;
 use super::update::PendingUpdate;
 use headroom::base::sorting::sort_by;
 use headroom::model::Plan;
+use headroom_model::edit::record_entries;
 use js_sys::Array;
 
 use super::form_draft::FormDraft;
@@ -357,6 +358,12 @@ impl Model {
             }
             Ok(()) => {
                 drop_copied_targets(self.plan(), &mut plan);
+                if !matches!(edit, Edit::Replace(_)) {
+                    record_entries(
+                        self.document.history.before_step(edit.typed_field()),
+                        &mut plan,
+                    );
+                }
                 self.update_input_state(edit, &plan);
                 if plan != **self.plan() {
                     let before = self.plan().clone();

@@ -50,6 +50,22 @@ impl PendingUpdate {
         self.updates.clusters.iter().any(|cluster| cluster.merged_into.is_some())
     }
 
+    /// The names of the fleet's clusters that an inventory of other ones of them does not describe.
+    pub fn missing_clusters<'a>(&self, fleet: Option<&'a FleetState>) -> Vec<&'a str> {
+        let (Some(fleet), clusters) = (fleet, &self.updates.clusters) else { return Vec::new() };
+        let described =
+            clusters.iter().filter(|cluster| cluster.member.or(cluster.merged_into).is_some());
+        let described = Vec::from_iter(described.filter_map(|cluster| fleet.index_of(&cluster.id)));
+        if described.is_empty()
+            || self.request.input.stated.iter().all(|stated| stated.is_whole_plan)
+        {
+            return Vec::new();
+        }
+        let missing =
+            fleet.entries.iter().enumerate().filter(|(index, _)| !described.contains(index));
+        missing.map(|(_, entry)| entry.name.as_str()).collect()
+    }
+
     /// The clusters of the input that the open fleet lacks, if there are any. One that updates a
     /// single plan joins the fleet with that plan's settings.
     pub fn new_clusters(&self) -> Option<FleetState> {

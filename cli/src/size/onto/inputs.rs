@@ -40,9 +40,11 @@ impl Inputs {
         if !arguments.files.is_empty() {
             let expects_vms = !arguments.options.has_totals()
                 && arguments.onto.iter().any(|onto| onto != Path::new(SAME));
-            let (required, is_strict) = (arguments.require, arguments.strict);
-            let query = Query { expects_vms, required, is_strict, ..Query::default() };
-            let input = query.find(&arguments.files, &overrides)?.with_strictness(arguments.strict);
+            let (required, accepted) = (arguments.require, &arguments.requirement.accept);
+            let query = Query { expects_vms, required, accepted, ..Query::default() };
+            let input = query
+                .find(&arguments.files, &overrides)?
+                .with_strictness(arguments.requirement.strict);
             let doubt = input.history.unconfirmed_update();
             if let Some(error) = doubt.filter(|_| arguments.save.is_some()) {
                 return Err(error.into());

@@ -57,19 +57,21 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         let has_today = count > 1 && matches!(&plans[..], [plan] if plan.host_count() > 0);
         let today = has_today.then(|| Columns::new(&plans, ColumnHosts::Today, &requests[0]));
         let today = today.and_then(Result::ok);
-        Output::Text(screen::outline(today.as_ref(), &options, arguments.link))
+        Output::Text(screen::outline(today.as_ref(), &options, arguments.link.requested()))
     });
     let fits = Vec::from_iter(options.iter().flat_map(|choice| &choice.option.fit));
     let mut warnings = import_warnings(&inputs, &fits);
     warnings.extend(options.iter().flat_map(|choice| choice.analysis).flat_map(plan_warnings));
     warnings.extend(dropped_assignments(arguments, &fits));
+    let results = fits.iter().map(|fit| fit.plan());
+    warnings.extend(arguments.link.requested().and_then(|sharing| sharing.note(results)));
     for warning in warnings {
         if !answer.messages.contains(&warning) {
             answer.messages.push(warning);
         }
     }
     for choice in &options {
-        if let Some(message) = requirement(arguments, choice.analysis) {
+        if let Some(message) = requirement(arguments, choice) {
             answer.status = answer.status.max(message.is_error.into());
             let clusters = (options.len() > 1).then(|| choice.name.clone());
             answer.messages.push(Message { clusters, ..message });
@@ -194,15 +196,24 @@ fn dropped_assignments(arguments: &Arguments, fits: &[&Fit]) -> Vec<Message> {
 }
 
 /// The message of `--require` for one platform. It is an error if the requirement is not met.
-fn requirement(arguments: &Arguments, analysis: Option<&Analysis>) -> Option<Message> {
+fn requirement(arguments: &Arguments, choice: &Choice) -> Option<Message> {
     let failures = arguments.require?;
-    let Some(overview) = analysis.and_then(Analysis::overview) else {
+    let Some(overview) = choice.analysis.and_then(Analysis::overview) else {
         return Some(Message::requirement(false, "not met. This platform has no result."));
     };
     if overview.answers().cluster.units.is_empty() {
         return Some(no_vms());
     }
-    let required =
-        Requirement::new(overview.plan(), overview.answers(), failures, arguments.strict);
-    required.unmet().or_else(|| required.caveat())
+    let required = Requirement::new(
+        overview.plan(),
+        overview.answers(),
+        failures,
+        &arguments.requirement.accept,
+    );
+    let unchecked = choice.option.unchecked.join(" ");
+    let unchecked = (!unchecked.is_empty()).then(|| {
+        let fix = "Enter the hosts in a copy of the plan, and run “headroom assess”.";
+        Message::requirement(false, format!("not met. {unchecked} {fix}"))
+    });
+    required.unmet().or(unchecked).or_else(|| required.caveat())
 }

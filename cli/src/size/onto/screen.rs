@@ -15,6 +15,7 @@ use headroom_text::report::sizing::options::{
 use headroom_text::report::sizing::today_heading;
 
 use super::Choice;
+use crate::link::Sharing;
 
 /// The most options that fit side by side in a terminal.
 const MAX_COLUMNS: usize = 3;
@@ -26,7 +27,7 @@ const FOOTER: &str =
     "For --details or --advice, save a result with --save and run “headroom assess”.";
 
 /// Builds the text output. `today` is the cluster with which the options are compared.
-pub fn outline(today: Option<&Columns>, choices: &[Choice], with_links: bool) -> Outline {
+pub fn outline(today: Option<&Columns>, choices: &[Choice], links: Option<&Sharing>) -> Outline {
     let mut outline = Outline::new(true);
     let mut warnings = Vec::new();
     for warning in choices.iter().flat_map(|choice| &choice.columns.onto.warnings) {
@@ -62,8 +63,11 @@ pub fn outline(today: Option<&Columns>, choices: &[Choice], with_links: bool) ->
             outline.paragraphs(0, brief.assumptions.iter().filter(|text| !is_common(text)));
         }
         match &option.fit {
-            Ok(fit) if with_links => outline.verbatim(&crate::link::fragment_or_reason(fit.plan())),
-            Ok(_) => {}
+            Ok(fit) => {
+                if let Some(sharing) = links {
+                    outline.verbatim(&sharing.fragment_or_reason(fit.plan()));
+                }
+            }
             Err(problem) => {
                 outline.paragraphs(0, [format!("{} {}", problem.cause, problem.action)])
             }

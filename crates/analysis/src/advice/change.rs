@@ -11,7 +11,7 @@ use headroom_model::edit::BuiltStorage;
 use headroom_model::edit::{admit_hosts, mean_disks, move_to};
 use headroom_model::model::{
     Disk, FailureUnit, HostGroup, HostState, NEW_HOST_PREFIX, PlacementRule, Plan, ProbeVm,
-    RuleKind, VmGroup,
+    RuleKind, VmGroup, member_name,
 };
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::units::DiskSpace;
@@ -297,13 +297,19 @@ fn count_by_site<'a>(
     sites
 }
 
-/// Extends `name` until it is not a prefix of any existing host name.
+/// `name` if no host starts with it, and otherwise `name` with a number above those in use.
 fn fresh_host_name(plan: &Plan, name: &str) -> String {
-    let mut name = name.to_owned();
-    while plan.hosts.iter().any(|group| group.name.starts_with(&name)) {
-        name.push('-');
+    if !plan.hosts.iter().any(|group| group.name.starts_with(name)) {
+        return name.to_owned();
     }
-    name
+    let separator = if name.ends_with(|last: char| last.is_ascii_digit()) { "-" } else { "" };
+    let stem = format!("{name}{separator}");
+    let last_number = |group: &HostGroup| {
+        let last = member_name(&group.name, group.count, group.count.saturating_sub(1));
+        last.strip_prefix(&stem)?.parse::<u64>().ok()
+    };
+    let highest = plan.hosts.iter().filter_map(last_number).max().unwrap_or(1);
+    format!("{stem}{}", highest.saturating_add(1))
 }
 
 /// The number of drives per host that is assumed if a plan has only their total space.

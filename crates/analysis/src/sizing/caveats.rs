@@ -94,6 +94,28 @@ pub(super) fn warnings(sources: &[Plan], gaps: &[ImportNote], kept_unit: Failure
     }
 }
 
+/// What the sources require, but the assessment of `result` does not check.
+pub(super) fn unchecked<'a>(sources: impl Iterator<Item = &'a Plan>, result: &Plan) -> Vec<String> {
+    let unit = |plan: &Plan| plan.policy.failure_unit.unwrap_or(FailureUnit::Host);
+    let gpu_vms = |plan: &Plan| -> u64 {
+        let vms = plan.vms.iter().filter(|vm| vm.power == Power::Running && vm.gpu_parts > 0);
+        vms.map(|vm| u64::from(vm.count)).sum()
+    };
+    let (mut target, mut with_gpu) = (FailureUnit::Host, 0);
+    for source in sources {
+        (target, with_gpu) = (target.max(unit(source)), with_gpu + gpu_vms(source));
+    }
+    let noun = if target == FailureUnit::Site { "site" } else { "fault domain" };
+    let sentences = [
+        (target > unit(result)).then(|| {
+            format!("The plan must survive a {noun} failure, but only host failures were checked.")
+        }),
+        (with_gpu > gpu_vms(result))
+            .then(|| "Some VMs need GPUs, which were not checked.".to_owned()),
+    ];
+    sentences.into_iter().flatten().collect()
+}
+
 /// The note that each row of a list is assumed to be one VM. It stays with those VMs.
 pub(super) fn assumed_counts(sources: &[Plan]) -> Option<&ImportNote> {
     sources.iter().flat_map(Plan::findings).find(|note| note.assumes_single_vms())

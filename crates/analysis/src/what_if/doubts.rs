@@ -65,12 +65,12 @@ impl WhatIf {
             CheckKind::Cpu => return None,
             // The steps start the VMs that were left out because their host is down.
             CheckKind::Inventory => (!note.is_about_vcpus(), request.left_out.is_empty()),
-            CheckKind::Capacity => (is_open, check.blocks_requirement),
+            CheckKind::Capacity => (is_open, check.is_serious),
             CheckKind::Quorum | CheckKind::Storage
                 if note.vms.is_empty() && !note.is_about_local_storage() =>
             {
                 let applies = !request.leaving.is_empty() && self.reboot_obstacle.is_none();
-                (applies, check.blocks_requirement)
+                (applies, check.is_serious)
             }
             CheckKind::Ha | CheckKind::Restart => {
                 let has_host = note.hosts.is_empty() || note.hosts.iter().any(is_involved);

@@ -13,6 +13,7 @@ use headroom_solver::placement::{self, Answer};
 use headroom_solver::survival::{self, Level, PlacementState, Verdict};
 use headroom_solver::validate;
 
+use super::checks::Check;
 use super::proposal::prefer_passing;
 use super::{
     Answers, Assessment, Basis, blocking_rules, questioned_hosts, restarts, soft_affinity,
@@ -42,10 +43,15 @@ pub fn decide_target(
 }
 
 impl Answers {
-    /// Lets the hosts that may not belong to the cluster pass a requirement that is met without them.
+    /// Lets a job accept the hosts that may not belong to the cluster, if no check depends on them.
     pub(super) fn test_without_questioned_hosts(&mut self, plan: &Plan, effort: Effort) {
         let without = questioned_hosts::remove(plan).and_then(|plan| decide(&plan, effort).answers);
-        if without.is_some_and(|answers| answers.summary().unmet(false).next().is_none()) {
+        let is_known = |check: &Check| {
+            !check.is_serious
+                && check.can_be_accepted()
+                && !self.summary().state(check.kind).is_acceptable()
+        };
+        if without.is_some_and(|answers| answers.summary().concerns().all(is_known)) {
             self.findings.excuse_questioned_hosts();
         }
     }

@@ -131,20 +131,6 @@ impl<'a> Ascent<'a> {
         })
     }
 
-    /// Whether a short search shows that the placement meets a requirement that is not strict.
-    pub(super) fn meets_requirement(&mut self, failures: u32) -> bool {
-        let Some(tested) = &mut self.tested else { return false };
-        tested.retarget(self.answers, failures);
-        let restart = tested.restarts.up_to(failures);
-        let effort = Effort { samples: false, ..tested.effort.to_decide(&tested.plan) };
-        let (is_met, _) = budget::separate(budget::verdict_limit(tested.effort), || {
-            let level = survival::level_until_failure(&tested.state, failures, effort);
-            level.verdict == Verdict::Survives
-                && tested.summary(&level, restart).unmet(false).next().is_none()
-        });
-        is_met
-    }
-
     /// Counts the failures. `steps` limits those beyond the target plus one.
     pub(super) fn count(&mut self, mut steps: Option<u64>) -> FailureCount {
         let (answers, summary) = (self.answers, self.answers.summary());

@@ -1,7 +1,7 @@
 //! Tests a cluster without the hosts that may not belong to it, such as one with an unusual note.
 //!
-//! Invariant: those hosts stop failing a requirement only if the cluster meets it without all of
-//! them together. The inventory stays unconfirmed either way.
+//! Invariant: a job can accept those hosts only if the cluster passes without all of them
+//! together. The inventory stays unconfirmed either way.
 
 use headroom_model::edit::remove_host;
 use headroom_model::model::{HostGroup, Plan, Power};

@@ -87,40 +87,11 @@ impl Tolerance {
         self.rows.iter().find(|row| !row.summary.status.recovers())
     }
 
-    /// The most failures for which a requirement is met, unless it is strict. Unlike in
-    /// [`Tolerance::count`], most unconfirmed checks are accepted. `None` if there are no VMs, or if
-    /// it is not met even without a failure.
+    /// The most failures for which a requirement is met. It differs from [`Tolerance::count`] only in
+    /// being `None` if a check does not pass even without a failure.
     pub fn highest_requirement_met(&self, plan: &Plan, answers: &Answers) -> Option<u32> {
-        let placement = counted_placement(answers);
-        let mut counter = Counter::new(plan, answers, placement.as_ref());
-        let mut is_met = |failures: u32| {
-            let known = self.rows.iter().find(|row| (row.from..=row.to).contains(&failures));
-            // The search for another placement cannot fail a requirement that the even spread meets.
-            let searches = known.is_none() && answers.basis == Basis::Planned && failures > 0;
-            searches && counter.ascent.meets_requirement(failures)
-                || known
-                    .unwrap_or_else(|| counter.row(failures))
-                    .summary
-                    .unmet(false)
-                    .next()
-                    .is_none()
-        };
-        let mut met = self.count.unwrap_or(0);
-        if answers.cluster.vms.is_empty() || met == 0 && !is_met(0) {
-            return None;
-        }
-        // Each further failure costs more to check, so the steps start small.
-        let (mut unmet, mut step) = (answers.cluster.failure_units.len() as u32 + 1, 1);
-        while met + 1 < unmet {
-            let failures = (met + step).min(met.midpoint(unmet));
-            if is_met(failures) {
-                let is_listed = self.rows.iter().any(|row| row.to > failures);
-                (met, step) = (failures, if is_listed { 1 } else { 2 * step });
-            } else {
-                unmet = failures;
-            }
-        }
-        Some(met)
+        let passes_now = || answers.summary_with_target(plan, 0).concerns().next().is_none();
+        self.count.filter(|count| *count > 0 || passes_now())
     }
 }
 

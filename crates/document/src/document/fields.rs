@@ -76,6 +76,14 @@ pub struct Document {
     /// VM groups.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub vms: Vec<Vm>,
+    /// The hosts that were added or resized since the last import. An update warns before it replaces them.
+    #[cfg_attr(feature = "schema", schemars(extend("since10" = true)))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub edited_hosts: Vec<String>,
+    /// The VMs that were added or resized since the last import. An update warns before it replaces them.
+    #[cfg_attr(feature = "schema", schemars(extend("since10" = true)))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub edited_vms: Vec<String>,
     /// Additional storage pools. `storage` describes the first pool.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

@@ -84,6 +84,10 @@ impl Serialize for Document<'_> {
             ("softwareAges", Entry::SoftwareAges(plan.extras())),
         ];
         entries.retain(|(_, entry)| !entry.is_empty());
+        entries.extend(
+            edited(plan)
+                .map(|(path, names)| (path, Entry::Value(Kind::Names, Value::Names(names)))),
+        );
         for path in TEXT_LISTS {
             let texts = plan.extras().values(path).map(Value::Names);
             entries.extend(texts.map(|texts| (path, Entry::Value(Kind::Names, texts))));
@@ -106,6 +110,12 @@ impl Serialize for Document<'_> {
         }
         Object(&entries, 0).serialize(serializer)
     }
+}
+
+/// The lists of edited hosts and VMs that are not empty.
+fn edited(plan: &Plan) -> impl Iterator<Item = (&'static str, &[String])> {
+    let lists = [("editedHosts", &plan.edited_hosts[..]), ("editedVms", &plan.edited_vms)];
+    lists.into_iter().filter(|(_, names)| !names.is_empty())
 }
 
 /// The members of `assumed`. Each has the name of its field, without the section.
@@ -182,6 +192,7 @@ pub(super) fn newest_field(plan: &Plan) -> Option<(&'static str, u32)> {
         .chain(field_versions(&notes))
         .chain(plan.extras().software_ages().map(|_| ("softwareAges", 8)))
         .chain(plan.extras().is_assumed(Assumable::VmsPerHost).then_some(("assumed.vmsPerHost", 9)))
+        .chain(edited(plan).map(|(path, _)| (path, 10)))
         .chain(plan.inventory_date.map(|_| ("inventoryDate", 10)))
         .chain(
             plan.effective_version()

@@ -28,6 +28,8 @@ pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem
         plan.platform_version = Some(platform_version(plan.platform, key)?);
     }
     plan.inventory_date = document.inventory_date.as_deref().map(inventory_date).transpose()?;
+    plan.edited_hosts = std::mem::take(&mut document.edited_hosts);
+    plan.edited_vms = std::mem::take(&mut document.edited_vms);
     let has_clocks = document.hosts.iter().all(|host| !host.clock_mhz.is_omitted);
     let hosts = std::mem::take(&mut document.hosts).into_iter();
     plan.hosts = hosts.map(|host| apply_settings(host, HostGroup::plain())).collect();

@@ -12,13 +12,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use headroom_model::base::sorting::{inserted, sort_by_key};
-use headroom_model::edit::references;
+use headroom_model::edit::{private, references};
 use headroom_model::model::bounds::{MAX_HOSTS, MAX_VMS};
 use headroom_model::model::extras::READ_AS;
 use headroom_model::model::pacemaker::{CPU_ATTRIBUTE, Configuration, MEMORY_ATTRIBUTES};
-use headroom_model::model::{
-    HostGroup, NameKey, Plan, PlatformId, host_key, member_name, parse_accepted_risk,
-};
+use headroom_model::model::{HostGroup, NameKey, Plan, PlatformId, host_key, member_name};
 use headroom_model::settings::host::hosts_for_renaming;
 use headroom_model::update::groups;
 
@@ -28,6 +26,14 @@ pub(super) const VM_PREFIX: &str = "vm";
 /// Its status and the states of its checks are those of the original.
 pub fn anonymized(plan: &Plan) -> Plan {
     anonymized_with_prefix(plan, VM_PREFIX)
+}
+
+/// Returns the plan without contacts and the user's own notes, as a link for sharing has it. Every
+/// answer is that of the original.
+pub fn without_contacts(plan: &Plan) -> Plan {
+    let mut result = plan.clone();
+    private::remove(&mut result);
+    result
 }
 
 /// Whether a saved sizing option excludes VMs by name, or has the hosts of a file.
@@ -58,7 +64,6 @@ pub fn anonymized_with_prefix(plan: &Plan, vm_prefix: &str) -> Plan {
         domains.rename(host.fault_domain.iter_mut().chain(&mut host.site));
     }
     for vm in &mut result.vms {
-        vm.contact = None;
         hosts.rename(references::hosts(vm));
         rules.rename(references::rules(vm));
         pools.rename(vm.disks.iter_mut().map(|disk| &mut disk.pool));
@@ -117,14 +122,14 @@ fn rename_attributes(configuration: &mut Configuration) {
     }
 }
 
-/// Removes the texts of import notes and the reasons of accepted risks, which may contain names.
+/// Removes the texts of import notes, the contacts, and all else that may contain names.
 pub(super) fn remove_free_text(plan: &mut Plan) {
     references::number_objects(plan);
     for note in &mut plan.import_notes {
         note.text = None;
     }
-    let risks = plan.readiness.accepted.iter().filter_map(|risk| parse_accepted_risk(risk));
-    plan.readiness.accepted = risks.map(|(code, _)| format!("{code}: reason not shared")).collect();
+    private::remove(plan);
+    (plan.edited_hosts, plan.edited_vms) = Default::default();
 }
 
 /// Clears the ids, which may contain names, unless they are numeric Proxmox VE ids such as

@@ -24,7 +24,7 @@ mod short;
 mod v1;
 mod v2;
 
-pub use anonymous::{anonymized, anonymized_with_prefix};
+pub use anonymous::{anonymized, anonymized_with_prefix, without_contacts};
 pub use message::{FLEET_PREFIX, fragment, split};
 pub use named::restore_names;
 pub use short::without_names;

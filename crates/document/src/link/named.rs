@@ -43,6 +43,7 @@ pub fn restore_names(returned: &Plan, original: &Plan) -> Option<Plan> {
     rename(plan.vms.iter_mut().map(|vm| &mut vm.name), &vms);
     references::follow_vm_names(&mut plan, &vms);
     plan.pacemaker = own.pacemaker;
+    (plan.edited_hosts, plan.edited_vms) = (own.edited_hosts, own.edited_vms);
     groups::rejoin(&mut plan, original, original);
     Some(plan)
 }

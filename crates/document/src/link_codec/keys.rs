@@ -291,4 +291,6 @@ pub const KEYS: &[&str] = &[
     "memoryRequestPercent",
     "bindMount",
     "inventoryDate",
+    "editedHosts",
+    "editedVms",
 ];

@@ -275,7 +275,9 @@ fn hosts_with_their_memory_in_use_get_one_sum() {
     let plan = open(hosts).plan;
     for plan in [&plan, &open(&format!("{hosts}VM,RAM (GB),vCPU\nweb,8,2")).plan] {
         let summary = summary(plan);
-        assert!(summary.status == SummaryStatus::Unconfirmed && summary.unmet(false).count() > 0);
+        assert!(
+            summary.status == SummaryStatus::Unconfirmed && summary.serious_concerns().count() > 0
+        );
         assert!(summary.headline.contains(SUM), "{}", summary.headline);
     }
     let vms = "VM,RAM (GB),vCPU\nw,100,2\nx,100,2\ny,100,2\nz,100,2";

@@ -99,8 +99,7 @@ pub enum NoteResult {
     Read,
     /// This kind of export cannot contain what the check needs. The check is unconfirmed.
     NotExported,
-    /// The input contains something relevant that could not be used. The check is unconfirmed, and a
-    /// requirement is not met.
+    /// The input contains something relevant that could not be used. The check is unconfirmed.
     #[default]
     Unread,
     /// The input shows that the check fails.

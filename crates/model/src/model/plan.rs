@@ -57,6 +57,10 @@ pub struct Plan {
     pub platform_version: Option<PlatformVersion>,
     /// When the hosts and VMs were exported or collected, if the inventory has a date.
     pub inventory_date: Option<InventoryDate>,
+    /// The hosts that the user has added or resized since the last import.
+    pub edited_hosts: Vec<String>,
+    /// The same for VMs.
+    pub edited_vms: Vec<String>,
     /// How results name hosts in their text. It is never stored.
     pub host_labels: super::HostLabels,
 }
@@ -85,11 +89,14 @@ impl PartialEq for Plan {
             pacemaker,
             platform_version,
             inventory_date,
+            edited_hosts,
+            edited_vms,
             host_labels,
         } = self;
         (name, platform, platform_version, host_labels)
             == (&other.name, &other.platform, &other.platform_version, &other.host_labels)
-            && *inventory_date == other.inventory_date
+            && (inventory_date, edited_hosts, edited_vms)
+                == (&other.inventory_date, &other.edited_hosts, &other.edited_vms)
             && (policy, network, storage, operations)
                 == (&other.policy, &other.network, &other.storage, &other.operations)
             && (probe, second_probe, growth_per_month, readiness, costs)
@@ -153,6 +160,8 @@ impl Plan {
             pacemaker: None,
             platform_version: None,
             inventory_date: None,
+            edited_hosts: Vec::new(),
+            edited_vms: Vec::new(),
             host_labels: super::HostLabels::Full,
         }
     }

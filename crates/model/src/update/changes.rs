@@ -7,9 +7,9 @@ use serde::{Deserialize, Serialize};
 use super::fields::{Fields, is_among};
 use super::matching::{Pairs, unpaired};
 use super::stated::Stated;
-use crate::base::Lookup;
 use crate::base::sorting::{inserted, set_of, sort_by_key};
 use crate::base::words::{counted, list};
+use crate::base::{Interner, Lookup};
 use crate::model::{Extras, HostGroup, ImportNote, NoteResult, Plan, RuleKind, VmGroup};
 use crate::settings::HasSettings;
 use crate::settings::choices::Choice;
@@ -61,7 +61,7 @@ impl Subject {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum ChangeKind {
-    /// A setting of the plan has another value, or a rule has lost a VM that still exists.
+    /// A setting or an entered size has another value, or a rule has lost a VM that still exists.
     Overwritten,
     /// A VM runs on another host.
     Moved,
@@ -168,12 +168,19 @@ struct Changes<'a> {
     stated: &'a Stated,
     /// The assumptions of the earlier plan.
     assumed: Option<Extras<'a>>,
+    /// The hosts and VMs whose size the user has entered.
+    edited: Interner<(Subject, &'a str)>,
     names: Lookup<(ChangeKind, Subject, String), Vec<String>>,
 }
 
 /// The differences between two plans of single hosts and VMs.
 pub(super) fn between(before: &Plan, after: &Plan, stated: &Stated) -> Vec<Change> {
-    let mut changes = Changes { stated, assumed: Some(before.extras()), names: Lookup::default() };
+    let mut changes = Changes {
+        stated,
+        assumed: Some(before.extras()),
+        edited: edited(before),
+        names: Lookup::default(),
+    };
     let pairs = Pairs::new(before, after);
     changes.add_cluster(before, after);
     changes.add_rows(
@@ -201,17 +208,37 @@ pub(super) fn between(before: &Plan, after: &Plan, stated: &Stated) -> Vec<Chang
     changes.into_list()
 }
 
+fn edited(plan: &Plan) -> Interner<(Subject, &str)> {
+    let hosts = plan.edited_hosts.iter().map(|name| (Subject::Host, name.as_str()));
+    hosts.chain(plan.edited_vms.iter().map(|name| (Subject::Vm, name.as_str()))).collect()
+}
+
+/// The hosts and VMs that the user has added to `before` or resized, and that have a change of this kind.
+pub(super) fn entries_with(kind: ChangeKind, changes: &[Change], before: &Plan) -> Vec<String> {
+    let (edited, mut names) = (edited(before), Interner::default());
+    for change in changes.iter().filter(|change| change.kind == kind) {
+        let is_edited = |name: &&String| edited.contains(&(change.subject, name.as_str()));
+        names.extend(change.names.iter().filter(is_edited).cloned());
+    }
+    names.into_iter().collect()
+}
+
 /// The differences between two states of one VM.
 pub(super) fn of_vm(old: &VmGroup, new: &VmGroup, stated: &Stated) -> Vec<Change> {
-    let mut changes = Changes { stated, assumed: None, names: Lookup::default() };
+    let mut changes =
+        Changes { stated, assumed: None, edited: Interner::default(), names: Lookup::default() };
     changes.add_fields(Subject::Vm, Some(&new.name), [old, new], &Fields::new(stated, &[]));
     changes.into_list()
 }
 
 /// Joins the names of equal changes, and sorts the changes by kind.
 pub(super) fn merge(changes: impl IntoIterator<Item = Change>) -> Vec<Change> {
-    let mut merged =
-        Changes { stated: &Stated::default(), assumed: None, names: Lookup::default() };
+    let mut merged = Changes {
+        stated: &Stated::default(),
+        assumed: None,
+        edited: Interner::default(),
+        names: Lookup::default(),
+    };
     for Change { kind, subject, names, detail } in changes {
         merged.names.entry((kind, subject, detail)).or_default().extend(names);
     }
@@ -312,6 +339,8 @@ impl Changes<'_> {
         [old, new]: [&T; 2],
         fields: &Fields<T>,
     ) {
+        let is_entered = !self.stated.is_whole_plan
+            && owner.is_some_and(|owner| self.edited.contains(&(subject, owner)));
         for field in fields.differing(old, new).filter(|field| !MEMBERSHIPS.contains(&field.path)) {
             let kind = match field {
                 _ if is_among(field, &MEASUREMENTS) && !self.stated.is_whole_plan => {
@@ -319,6 +348,7 @@ impl Changes<'_> {
                 }
                 _ if is_among(field, &["currentHosts"]) => ChangeKind::Moved,
                 _ if is_among(field, &["name"]) => ChangeKind::Renamed,
+                _ if is_among(field, &SIZES) && is_entered => ChangeKind::Overwritten,
                 _ if is_among(field, &SIZES) => ChangeKind::Resized,
                 _ if is_among(field, &STATES) || fields.is_blank(field, old) => ChangeKind::Changed,
                 _ if self.was_assumed(field, old) => ChangeKind::Changed,

@@ -13,6 +13,7 @@ use super::matching::Match;
 use super::stated::Stated;
 use super::transfers::{self, Destination, Source, Transfers};
 use super::{Update, changes, groups, update_singles};
+use crate::edit::private;
 use crate::model::Plan;
 
 /// The plan that a cluster of the input belongs to, by its position.
@@ -111,12 +112,18 @@ pub fn update_fleet(
 /// Updates one plan. Some findings appear only in the result, so an update that leaves the inventory
 /// unconfirmed is repeated without its removals.
 fn update_paired(before: &Plan, current: &Plan, input: &Plan, stated: Stated) -> Update {
+    if stated.is_whole_plan && !private::is_present(input) {
+        let mut returned = input.clone();
+        private::restore(&mut returned, current);
+        return update_singles(before, current, &returned, &stated);
+    }
     let result = update_singles(before, current, input, &stated);
     if !result.is_unconfirmed || !result.has_removals() {
         return result;
     }
     let incomplete = Stated { is_incomplete: true, ..stated };
-    Update { host_doubt: result.host_doubt, ..update_singles(before, current, input, &incomplete) }
+    let repeated = update_singles(before, current, input, &incomplete);
+    Update { missing_doubt: result.missing_doubt, ..repeated }
 }
 
 impl ClusterUpdate {

@@ -9,6 +9,7 @@
 //!
 //! Groups are split into single hosts and VMs for the update, and formed again afterward.
 
+mod age;
 mod changes;
 mod cluster;
 mod devices;
@@ -73,8 +74,12 @@ pub struct Update {
     down: Option<Box<Omission>>,
     /// Whether the hosts of the input's VMs are those that the plan has in service.
     shows_hosts: bool,
-    /// Why the removal of hosts needs confirmation.
-    host_doubt: Option<String>,
+    /// Why the input may be incomplete, whatever the result.
+    missing_doubt: Option<String>,
+    /// Explains that the input is older than the plan's inventory.
+    age_doubt: Option<String>,
+    /// The removed hosts and VMs that the user has added or resized.
+    removed_entries: Vec<String>,
 }
 
 /// The result of a plan for one requirement.
@@ -82,7 +87,7 @@ pub struct Update {
 pub struct Requirement {
     /// Whether the plan meets it.
     pub is_met: bool,
-    /// Whether a cluster fails without it. A strict requirement counts only on request.
+    /// Whether a cluster fails without it. One that only a job asks for counts only for that job.
     pub is_demanded: bool,
 }
 
@@ -95,7 +100,8 @@ pub fn update(current: &Plan, input: &Plan, stated: &Stated) -> Update {
 fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) -> Update {
     let mut singles = groups::split(input);
     if stated.is_whole_plan {
-        return Update::new(input.clone(), changes::between(before, &singles, stated));
+        let result = Update::new(input.clone(), changes::between(before, &singles, stated));
+        return Update { age_doubt: age::doubt(before, input), ..result };
     }
     for guess in &stated.guesses {
         guess.withdraw(&mut singles);
@@ -128,12 +134,17 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
     }
     plan.edit_extras().drop_ended();
     adapt_imported_space(before, &singles, &mut plan);
+    plan.inventory_date = age::updated_date(before, input, stated);
+    plan.edited_hosts.retain(|_| !stated.has_hosts || stated.is_incomplete);
+    plan.edited_vms.retain(|_| !stated.has_vms || stated.is_incomplete);
 
     let changes = changes::between(before, &plan, stated);
     let is_unconfirmed = notes::has_open_finding(before, &singles);
     let host_doubt = missing_hosts::doubt([before, &plan], &singles, stated, is_unconfirmed);
     let kept = changes::kept(&plan, &singles, stated);
     let (removed, versions) = (omission::removed_vms(before, &plan), [before, &plan]);
+    let missing_doubt = host_doubt.or_else(|| omission::many_missing(&removed, before));
+    let removed_entries = changes::entries_with(ChangeKind::Removed, &changes, before);
     let omission = Omission::suspects(&removed, current, versions, &singles, stated).map(Box::new);
     let removal = Omission::running(&removed, versions).map(Box::new);
     let restored = removal.as_ref().map_or(&plan, |removal| &removal.restored);
@@ -154,14 +165,25 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
         cut_size,
         down,
         shows_hosts,
-        host_doubt,
+        missing_doubt,
+        age_doubt: age::doubt(before, input),
+        removed_entries,
     }
 }
 
 /// The settings of `old` that are lost if `new` replaces it. `stated` describes the inventory that
 /// `new` came from, whose values are no loss.
 pub fn lost_settings(old: &Plan, new: &Plan, stated: &Stated) -> Vec<KeptSettings> {
-    let Update { plan, mut kept, resolved, .. } = update(old, new, stated);
+    let Update { plan, mut kept, resolved, changes, removed_entries: mut entries, .. } =
+        update(old, new, stated);
+    // A plan with edits of its own is another variant, and replaces those of the earlier one.
+    if new.edited_hosts.is_empty() && new.edited_vms.is_empty() {
+        entries.extend(changes::entries_with(ChangeKind::Overwritten, &changes, old));
+        let settings = vec!["Entered size".to_owned()];
+        kept.extend(
+            entries.first().map(|_| KeptSettings { names: changes::name_list(&entries), settings }),
+        );
+    }
     let mut settings = Vec::new();
     if plan.has_own_name() && plan.name != new.name {
         settings.push(format!("Name: {}", plan.name));
@@ -191,11 +213,18 @@ impl Update {
             cut_size: None,
             down: None,
             shows_hosts: false,
-            host_doubt: None,
+            missing_doubt: None,
+            age_doubt: None,
+            removed_entries: Vec::new(),
         }
     }
 
-    /// Explains that hosts with running VMs or entered settings are missing, that running VMs with
+    /// Explains that the input is older than the plan's inventory.
+    pub fn doubtful_age(&self) -> Option<&str> {
+        self.age_doubt.as_deref()
+    }
+
+    /// Explains that many VMs, or hosts with running VMs or entered settings, are missing, that running VMs with
     /// entered rules are, or that the cluster starts to pass only because VMs are missing that may still exist,
     /// or have stopped with their host.
     /// `passes` lists the results of a plan for each requirement, and nothing for an invalid plan.
@@ -205,7 +234,8 @@ impl Update {
         passes: &dyn Fn(&Plan) -> Vec<Requirement>,
     ) -> Option<String> {
         const OPENING: &str = "The result would improve only because the input lacks";
-        if self.host_doubt.is_some() || self.omission.as_ref().is_some_and(|vms| vms.loses_rule) {
+        if self.missing_doubt.is_some() || self.omission.as_ref().is_some_and(|vms| vms.loses_rule)
+        {
             return self.suspect_removal();
         }
         [&self.omission, &self.removal, &self.cut_size, &self.down].into_iter().flatten().next()?;
@@ -247,7 +277,7 @@ impl Update {
     /// Describes the removed hosts or VMs that may still exist, whatever their effect.
     pub fn suspect_removal(&self) -> Option<String> {
         let vms = self.omission.as_ref().map(|omission| omission.sentences("The input lacks"));
-        self.host_doubt.clone().or(vms)
+        self.missing_doubt.clone().or(vms)
     }
 
     /// Describes all removed VMs that need capacity, whatever their effect.
@@ -289,15 +319,33 @@ impl Update {
             let action = "Update again from an export that lists the VMs.";
             problems.push(Problem::warning(code::INCOMPLETE, Place::Text, cause, action));
         }
+        problems.extend(self.replaced_entries());
+        problems
+    }
+
+    /// The warnings about the user's own entries that the update removes or overwrites.
+    pub fn replaced_entries(&self) -> Vec<Problem> {
+        let mut problems = Vec::new();
         if let Some(omission) = self.omission.as_ref().filter(|found| !found.settings.is_empty()) {
             problems.push(Problem::warning(
                 code::OVERWRITTEN,
                 Place::Text,
                 format!(
-                    "These settings were removed with their VMs: {}.",
+                    "The update removes these settings with their VMs: {}.",
                     KeptSettings::list(&omission.settings)
                 ),
                 "If the VMs return, enter their settings again.",
+            ));
+        }
+        if !self.removed_entries.is_empty() {
+            problems.push(Problem::warning(
+                code::OVERWRITTEN,
+                Place::Text,
+                format!(
+                    "The update removes {}, which you added or edited in the plan.",
+                    changes::name_list(&self.removed_entries)
+                ),
+                "Add what is still planned again.",
             ));
         }
         let overwritten: Vec<String> = self

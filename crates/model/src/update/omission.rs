@@ -19,7 +19,7 @@ use crate::edit::names::members;
 use crate::model::bounds::MAX_VMS;
 use crate::model::{HostState, Plan, Power, VmGroup, short_name};
 use crate::settings::HasSettings;
-use crate::units::excerpt;
+use crate::units::{count, excerpt};
 
 /// Removed VMs that may still exist.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -144,6 +144,19 @@ impl Omission {
 pub(super) fn removed_vms<'a>(before: &'a Plan, after: &Plan) -> Vec<&'a VmGroup> {
     let removed = unpaired(&Pairs::new(before, after).vms, before.vms.len());
     removed.into_iter().map(|vm| &before.vms[vm]).collect()
+}
+
+/// Explains that more than a fifth of the VMs, and at least five, were removed.
+pub(super) fn many_missing(removed: &[&VmGroup], before: &Plan) -> Option<String> {
+    let missing: u64 = removed.iter().map(|vm| u64::from(vm.count)).sum();
+    (missing >= 5 && 5 * missing > before.vm_count()).then(|| {
+        format!(
+            "The input lacks {} of the plan's {} VMs ({}).",
+            count(missing),
+            count(before.vm_count()),
+            name_list(removed.iter().map(|vm| &vm.name))
+        )
+    })
 }
 
 /// The hosts whose VMs were all removed.

@@ -29,7 +29,6 @@ use super::advice::action_title;
 use super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::brief::at_least;
 use super::verdict::concerns;
-use super::{headroom, probe};
 
 /// Several clusters, highest risk first.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
@@ -54,9 +53,6 @@ pub struct FleetCluster {
     pub survives: Option<u32>,
     /// The most failures for which `--require` is met. `None` if there is no such number.
     pub highest_requirement_met: Option<u32>,
-    /// The best-case headroom at the target, such as `41` or `438–440`. Empty if the cluster could
-    /// not be assessed.
-    pub headroom: String,
     /// The number and size of the VMs that can be added with no other change. `None`: not every check passes.
     pub verified_headroom: Option<(u32, ProbeVm)>,
     /// The share of memory in use after the target failures, if a host remains.
@@ -118,22 +114,18 @@ impl FleetCluster {
 
     /// The row of an analysis.
     #[doc(hidden)]
-    #[allow(clippy::disallowed_methods, reason = "a released field has the best case")]
     pub fn new(name: &str, analysis: &Analysis) -> FleetCluster {
         let (plan, overview) =
             (analysis.plan(), analysis.overview().map(Overview::with_exact_count));
         let mut row = FleetCluster::from_overview(name, analysis, overview);
         if let Some(overview) = overview {
-            let (answers, size) = (overview.answers(), probe(plan, analysis.policy()));
             row.highest_requirement_met =
-                overview.tolerance().highest_requirement_met(plan, answers);
-            row.headroom =
-                headroom(analysis.answers_with_best_case().unwrap_or(answers), size).number;
+                overview.tolerance().highest_requirement_met(plan, overview.answers());
         }
         row
     }
 
-    /// The row without the two fields that the overview lacks: the best case and the highest requirement.
+    /// The row without the highest requirement, which the overview lacks.
     pub(super) fn from_overview(
         name: &str,
         analysis: &Analysis,
@@ -191,7 +183,6 @@ impl FleetCluster {
             verdict: reason,
             survives: None,
             highest_requirement_met: None,
-            headroom: String::new(),
             verified_headroom: None,
             memory_percent: None,
             after_fix: None,

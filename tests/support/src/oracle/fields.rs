@@ -77,6 +77,8 @@ pub const IRRELEVANT: &[&str] = &[
     "readAs",
     "sizingOptions",
     "inventoryDate",
+    "editedHosts",
+    "editedVms",
     "policy.autoBalance",
     "storage.spaceByDatastore",
     // VM metadata, and inputs of the migration and boot time estimates.

@@ -149,7 +149,7 @@ fn a_failing_even_spread_links_to_the_placement() {
 
 #[test]
 fn undecided_search_links_to_the_search_budget() {
-    let check = Check::new(CheckKind::Capacity, CheckState::Unconfirmed, "").blocking();
+    let check = Check::new(CheckKind::Capacity, CheckState::Unconfirmed, "").serious();
     let link = resolution_link(&cluster(PlatformId::Proxmox, 3), &check);
     let budget = Target::Field(Field::Setting("policy.searchBudget"));
     assert_eq!(link.map(|(_, target)| target), Some(budget));

@@ -224,6 +224,8 @@ fn every_field_of_a_document_can_be_edited() {
     schema_paths.retain(|field| !field.starts_with("softwareAges[]."));
     // Only an import knows its date.
     schema_paths.remove("inventoryDate");
+    // Edits record these themselves.
+    schema_paths.retain(|field| !field.starts_with("edited"));
     // An assumption ends with an edit of its field.
     schema_paths.retain(|field| !field.starts_with("assumed."));
     // The import dialog sets the readings, and the sizing its options.

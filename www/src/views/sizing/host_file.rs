@@ -12,7 +12,7 @@ use crate::browser::worker::{Worker, WorkerResponse, send_detached};
 use crate::kit::FileButton;
 use crate::requests::inventory::ReadHosts;
 use crate::requests::open::OpenResult;
-use crate::requests::share::WriteLink;
+use crate::requests::share::{Disclosure, WriteLink};
 
 /// The payload and the import's warnings, or an error message.
 type Outcome = Result<(String, Vec<String>), String>;
@@ -67,7 +67,12 @@ fn encode(result: OpenResult, on_done: Callback<Outcome>) {
         }
         Err(error) => return on_done.emit(Err(format!("{} {}", error.cause, error.action))),
     };
-    let request = WriteLink { fleet: None, proposed: None, with_names: true, params: Vec::new() };
+    let request = WriteLink {
+        fleet: None,
+        proposed: None,
+        disclosure: Disclosure::Names,
+        params: Vec::new(),
+    };
     send_detached(request, Some(&plan), move |response| {
         on_done.emit(match response.flatten() {
             Some((payload, _)) => Ok((payload, result.warnings)),

@@ -12,6 +12,8 @@ use crate::shared::Shared;
 
 /// The rows that a list shows at first. Each click shows ten times as many.
 const INITIAL_ROWS: usize = 12;
+/// The warnings above the buttons. The list of changes has all overwritten values.
+const MAX_WARNINGS: usize = 3;
 
 /// Two versions of a plan.
 #[derive(Properties, PartialEq)]
@@ -33,11 +35,14 @@ pub fn UpdateCards(props: &UpdateCardsProps) -> Html {
     let effect = request.value.as_deref().filter(|_| !request.is_stale);
     let update = props.update.as_ref().or(effect.map(|effect| &effect.differences));
     let kept = update.map_or(&[][..], |update| &update.kept);
+    let replaced =
+        props.update.as_ref().map(|update| update.replaced_entries()).unwrap_or_default();
     let kept_count = kept.iter().map(|kept| kept.settings.len() as u64).sum();
     html! {
         <>
             <section class="card update-status">
                 <div aria-live="polite">{ effect.map_or_else(|| request.status_line(), status) }</div>
+                { for replaced.iter().take(MAX_WARNINGS).map(|warning| html! { <p class="tight">{ &warning.cause }</p> }) }
                 { props.buttons.clone() }
             </section>
             <div class={classes!((kept_count > 0).then_some("split"))}>

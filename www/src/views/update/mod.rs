@@ -128,15 +128,28 @@ pub fn pending(page: Page<'_>) -> Html {
             list(fleet.entries.iter().map(|entry| &entry.name), 6)
         )
     });
+    let missing = pending.missing_clusters(page.model.clusters.as_ref());
     html! {
         <>
             <div class="view-heading">
                 <h1>{ format!("Update {subject} from {}?", pending.source_name) }</h1>
                 <p class="soft">{ evidence }{ for added }</p>
+                if !missing.is_empty() {
+                    <p class="tight">{ missing_sentence(missing) }</p>
+                }
             </div>
             <PendingClusters pending={Shared(pending.clone())} dispatch={page.dispatch} buttons={buttons(page, pending, &subject)} />
         </>
     }
+}
+
+fn missing_sentence(names: Vec<&str>) -> String {
+    let (subject, verb) = if names.len() == 1 {
+        ("That cluster", "keeps its")
+    } else {
+        ("Those clusters", "keep their")
+    };
+    format!("The export lacks {}. {subject} {verb} earlier data.", list(names, usize::MAX))
 }
 
 fn name(cluster: &ClusterUpdate) -> String {
@@ -147,6 +160,9 @@ fn name(cluster: &ClusterUpdate) -> String {
 }
 
 fn evidence(cluster: &ClusterUpdate) -> String {
+    if let Some(age) = cluster.result.doubtful_age().filter(|_| !cluster.may_be_other_cluster()) {
+        return format!("Is this the latest export? {age}");
+    }
     if let Some(omission) = cluster.omission.as_ref().filter(|_| !cluster.may_be_other_cluster()) {
         return format!("Is the export complete? {omission}");
     }

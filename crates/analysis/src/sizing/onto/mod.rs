@@ -28,6 +28,7 @@ use headroom_solver::cluster::Cluster;
 use headroom_solver::packing::budget;
 use headroom_solver::validate;
 
+use super::caveats::unchecked;
 use super::errors::no_vms;
 use super::request::{HostModel, Request};
 use super::san::{needed_usable, set_usable, whole_gigabytes};
@@ -69,6 +70,8 @@ pub struct OntoOption {
     pub key: &'static str,
     /// The plan, or why there is none. VMs that do not fit are no error.
     pub fit: Result<Fit, Problem>,
+    /// The requirements of the inputs that the status of that plan does not cover, such as GPUs.
+    pub unchecked: Vec<String>,
 }
 
 /// A plan with the VMs on the given hosts. Its overview shows whether they fit.
@@ -211,7 +214,9 @@ pub fn size_onto(plans: &[Plan], target: Target, request: &Request) -> Result<On
         let limit = budget::limit(Effort::thorough(&workload.plan));
         let (fit, _) = budget::separate(limit, || fit(&inputs, &workload, request, key));
         let platform = version.map_or(platform.facts(), PlatformVersion::facts);
-        options.push(OntoOption { platform, key, fit });
+        let unchecked =
+            fit.iter().flat_map(|fit| unchecked(workload.sources(), &fit.plan)).collect();
+        options.push(OntoOption { platform, key, fit, unchecked });
     }
     if let Some(Err(problem)) = options.first().map(|option| &option.fit)
         && options.iter().all(|option| option.fit.is_err())

@@ -107,7 +107,7 @@ fn the_saved_plan_keeps_every_input_and_is_safe() {
             for plan in [saved, unplaced] {
                 let summary = headroom::analyze(&plan).answers().unwrap().summary();
                 assert_eq!(
-                    (summary.status, summary.unmet(true).count()),
+                    (summary.status, summary.concerns().count()),
                     (SummaryStatus::Safe, 0),
                     "seed {seed}: {}",
                     document::encode(&plan)

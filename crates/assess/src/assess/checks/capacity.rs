@@ -425,5 +425,5 @@ fn undecided(answers: &Answers) -> Check {
         format!("The search ended before it could decide whether all VMs fit if {clause}.");
     Check::new(CheckKind::Capacity, CheckState::Unconfirmed, finding)
         .and("A longer search budget may decide it.")
-        .blocking()
+        .serious()
 }

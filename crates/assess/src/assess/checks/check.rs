@@ -73,8 +73,11 @@ pub struct Check {
     pub finding: String,
     /// The evidence and the action, in further sentences. It may be empty.
     pub detail: String,
-    /// Whether `--require` fails because of this check, even without `--strict`.
-    pub blocks_requirement: bool,
+    /// Whether the check fails, or is unconfirmed because an input was unusable, a needed fact is
+    /// missing or a search is undecided.
+    pub is_serious: bool,
+    /// Whether a measured load exceeds the capacity.
+    pub(super) is_overload: bool,
     /// The effect on the VMs, if the finding is about their restart.
     pub effect: Option<RestartEffect>,
     /// The VM that finds no host, if the finding is about one.
@@ -148,8 +151,7 @@ pub enum RestartEffect {
 }
 
 impl Check {
-    /// Creates a result. By default, only a failed check blocks a requirement; see
-    /// [`Check::blocking`].
+    /// Creates a result. By default, only a failed check is serious; see [`Check::serious`].
     #[doc(hidden)]
     pub fn new(kind: CheckKind, state: CheckState, finding: impl Into<String>) -> Check {
         Check {
@@ -157,7 +159,8 @@ impl Check {
             state,
             finding: finding.into(),
             detail: String::new(),
-            blocks_requirement: state == CheckState::Fail,
+            is_serious: state == CheckState::Fail,
+            is_overload: false,
             effect: None,
             vm: None,
             parts: Box::default(),
@@ -204,11 +207,19 @@ impl Check {
         self.parts.shortage.as_ref().unwrap_or(&self.detail)
     }
 
-    /// Makes an unconfirmed check block a requirement, as an undecided search does.
+    /// Marks an unconfirmed check as serious.
     #[doc(hidden)]
-    pub fn blocking(mut self) -> Check {
-        self.blocks_requirement = true;
+    pub fn serious(mut self) -> Check {
+        self.is_serious = true;
         self
+    }
+
+    /// Whether a job may accept this result. It cannot accept a failed check, a measured overload or an
+    /// incomplete inventory.
+    pub fn can_be_accepted(&self) -> bool {
+        self.state == CheckState::Unconfirmed
+            && !self.is_overload
+            && !(self.kind == CheckKind::Inventory && self.is_serious)
     }
 
     /// The finding, followed by the detail.
@@ -233,7 +244,7 @@ impl Check {
     fn severity(&self) -> u8 {
         match self.state {
             CheckState::Fail => 3,
-            CheckState::Unconfirmed => 1 + u8::from(self.blocks_requirement),
+            CheckState::Unconfirmed => 1 + u8::from(self.is_serious),
             _ => 0,
         }
     }
@@ -243,6 +254,7 @@ impl Check {
     pub fn worst_of(self, other: Check) -> Check {
         let (mut worse, better) =
             if other.severity() > self.severity() { (other, self) } else { (self, other) };
+        worse.is_overload |= better.is_overload;
         let reason = better.reason();
         if better.severity() == 0
             || reason == worse.finding
@@ -289,7 +301,7 @@ pub(super) fn from_note(note: &ImportNote) -> Option<Check> {
     let text = text.filter(|text| !text.is_empty()).unwrap_or(&fallback_text);
     let check = Check::new(note.check, state, text);
     Some(match note.result {
-        NoteResult::Unread => check.blocking(),
+        NoteResult::Unread => check.serious(),
         _ => check,
     })
 }

@@ -170,8 +170,8 @@ fn check_load(plan: &Plan, cluster: &Cluster) -> Option<Check> {
         "The measured CPU load is {percent}% of capacity if {clause} ({used} of {available} GHz)."
     );
     let check = if load > capacity {
-        Check::new(CheckKind::Cpu, CheckState::Unconfirmed, finding)
-            .and("The VMs would run slowly.")
+        let check = Check::new(CheckKind::Cpu, CheckState::Unconfirmed, finding);
+        Check { is_overload: true, ..check.and("The VMs would run slowly.") }
     } else if let Some(target) = plan.policy.cpu_target.filter(|_| !is_within_target) {
         Check::new(CheckKind::Cpu, CheckState::Unconfirmed, finding)
             .and(format!("That is above the target of {target}."))

@@ -21,7 +21,7 @@ pub(super) fn check(answers: &Answers) -> Check {
         let finding = format!("The target counts fault domains or sites, but {hosts}.");
         return Check::new(CheckKind::Inventory, CheckState::Unconfirmed, finding)
             .and("Enter the location of each host, or count host failures.")
-            .blocking();
+            .serious();
     }
 
     let hosts = counted(answers.cluster.hosts.len() as u64, "host", "hosts");

@@ -140,7 +140,7 @@ impl Findings {
         Findings::new(plan, &validate::check(plan).problems)
     }
 
-    /// Keeps the notes about hosts that may not belong to the cluster from failing a requirement.
+    /// Makes the notes about hosts that may not belong to the cluster acceptable to a job.
     pub(super) fn excuse_questioned_hosts(&mut self) {
         for note in self.notes.iter_mut().filter(|note| note.questions_hosts()) {
             note.result = NoteResult::NotExported;
@@ -399,7 +399,7 @@ impl Answers {
             _ => {
                 let precomputed = self.findings.precomputed.iter().find(|check| check.kind == kind);
                 precomputed.cloned().unwrap_or_else(|| {
-                    Check::new(kind, CheckState::Unconfirmed, "This was not evaluated.").blocking()
+                    Check::new(kind, CheckState::Unconfirmed, "This was not evaluated.").serious()
                 })
             }
         }

@@ -30,7 +30,7 @@ pub(super) fn check(answers: &Answers, target: u32) -> Check {
             format!("Three control-plane nodes are assumed, which can lose quorum if {clause}."),
         )
         .and("Enter their number (policy.controlPlaneNodes), or 0 if they are other machines.")
-        .blocking(),
+        .serious(),
         Health::Lost => {
             let check =
                 result(CheckState::Fail, format!("The cluster can lose quorum if {clause}."))
@@ -49,7 +49,7 @@ pub(super) fn check(answers: &Answers, target: u32) -> Check {
             ),
         )
         .and("Enter the location of the witness.")
-        .blocking(),
+        .serious(),
         Health::Kept if answers.findings.has_warning(code::TWO_NODE_WITHOUT_FENCING) => result(
             CheckState::Unconfirmed,
             "With two_node, both hosts keep quorum if the network splits, so a VM can start twice."
@@ -64,7 +64,7 @@ pub(super) fn check(answers: &Answers, target: u32) -> Check {
             let finding = format!(
                 "Quorum depends on a witness that this platform does not support ({witness})."
             );
-            result(CheckState::Unconfirmed, finding).and("Enter a supported witness.").blocking()
+            result(CheckState::Unconfirmed, finding).and("Enter a supported witness.").serious()
         }
         Health::Kept if target > 0 && quorum.is_two_node() && answers.findings.assumes_two_node => {
             result(

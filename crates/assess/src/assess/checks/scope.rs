@@ -84,7 +84,7 @@ impl Answers {
         }
         let is_site = self.cluster.failure_unit == FailureUnit::Site;
         checks.retain(|check| {
-            check.state == CheckState::Unconfirmed && (check.blocks_requirement || is_site)
+            check.state == CheckState::Unconfirmed && (check.is_serious || is_site)
         });
         checks
     }

@@ -68,7 +68,7 @@ pub(super) fn measured_state(plan: &Plan, answers: &Answers) -> impl Iterator<It
         let names = list(degraded.iter().map(|name| excerpt(name)), 5);
         let finding =
             format!("These volumes are not healthy, and may not survive a host failure: {names}.");
-        findings.push(new_check(CheckState::Unconfirmed, finding).blocking());
+        findings.push(new_check(CheckState::Unconfirmed, finding).serious());
     }
     findings.into_iter()
 }
@@ -181,7 +181,7 @@ fn location_unknown(answers: &Answers, model: &StorageModel, target: u32) -> Che
     };
     let noun = failure_noun(&answers.cluster, 1);
     let finding = format!("Disks stay available only if {subject} is outside every {noun}.");
-    new_check(CheckState::Unconfirmed, finding).and("Enter its location.").blocking()
+    new_check(CheckState::Unconfirmed, finding).and("Enter its location.").serious()
 }
 
 /// The result for disks that stay available. It describes the least tolerant pool on the hosts, and
@@ -290,7 +290,7 @@ fn guessed_protection(plan: &Plan, answers: &Answers, pool: &Pool) -> Option<Che
             "Disks stay available only with {}, which the inventory does not show.",
             pool.storage.protection.word().phrase
         );
-        new_check(CheckState::Unconfirmed, finding).and("Enter the data protection.").blocking()
+        new_check(CheckState::Unconfirmed, finding).and("Enter the data protection.").serious()
     })
 }
 
@@ -308,7 +308,7 @@ fn guessed_monitors(plan: &Plan, answers: &Answers, pool: &Pool) -> Option<Check
         );
         new_check(CheckState::Unconfirmed, finding)
             .and("Mark the hosts that run a monitor.")
-            .blocking()
+            .serious()
     })
 }
 
@@ -325,7 +325,7 @@ fn rebuild_unconfirmed(answers: &Answers, pool: &Pool) -> Option<Check> {
         let finding = format!("Disks stay available only if the copies on {names} are rebuilt.");
         new_check(CheckState::Unconfirmed, finding)
             .and("When the rebuild has finished, set the drives of each absent host to 0.")
-            .blocking()
+            .serious()
     })
 }
 

@@ -228,9 +228,14 @@ impl Summary {
         limiting_concern(&self.checks)
     }
 
-    /// The checks that make a requirement fail. With `strict`, every unconfirmed check does.
-    pub fn unmet(&self, strict: bool) -> impl Iterator<Item = &Check> {
-        self.concerns().filter(move |check| strict || check.blocks_requirement)
+    /// The concerns that are [serious](Check::is_serious).
+    pub fn serious_concerns(&self) -> impl Iterator<Item = &Check> {
+        self.concerns().filter(|check| check.is_serious)
+    }
+
+    /// The checks that make a requirement fail, for a job that accepts doubts of these kinds.
+    pub fn unmet(&self, accepted: &[CheckKind]) -> impl Iterator<Item = &Check> {
+        self.concerns().filter(|check| !(check.can_be_accepted() && accepted.contains(&check.kind)))
     }
 }
 

@@ -36,6 +36,8 @@ pub(super) fn convert(plan: &mut Plan, is_imported: bool) {
         growth_per_month: _,
         readiness: _,
         inventory_date: _,
+        edited_hosts: _,
+        edited_vms: _,
         host_labels: _,
     } = plan;
     hosts.iter_mut().for_each(convert_host);

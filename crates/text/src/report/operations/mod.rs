@@ -28,6 +28,7 @@ pub use update::{
     COLUMNS, RollingUpdateText, cluster_stop_rows, describe_maintenance_window, maintenance_window,
     rolling_update, rows,
 };
+pub use window::cpu_overload;
 pub use year::{describe_year, year};
 
 /// The key and the title of each topic.

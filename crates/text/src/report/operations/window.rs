@@ -30,11 +30,7 @@ pub(super) fn fit_sentence(window: WindowFit, overloads_cpu: bool) -> String {
 }
 
 /// Describes the first wave that leaves too little CPU, for which a what-if advises against the drain.
-pub(super) fn cpu_overload(
-    plan: &Plan,
-    cluster: &Cluster,
-    update: &RollingUpdate,
-) -> Option<String> {
+pub fn cpu_overload(plan: &Plan, cluster: &Cluster, update: &RollingUpdate) -> Option<String> {
     update.waves.iter().find_map(|wave| {
         let shortage = CpuShortage::without(plan, cluster, &wave.hosts)?;
         Some(format!(
