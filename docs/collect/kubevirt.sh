@@ -1,6 +1,6 @@
 #!/bin/sh
 # Prints the inventory of a KubeVirt cluster as a link that Headroom opens.
-# It changes nothing and sends nothing. The link contains host and VM names, the roles of nodes, and the labels that VMs select.
+# It changes nothing and sends nothing. The link contains host and VM names, the roles and taints of nodes, and the labels that VMs select.
 # HEADROOM_PAGE is the address of the web app.
 set -eu
 
@@ -12,12 +12,16 @@ command -v jq >/dev/null || {
 kinds=vm,vmi,node,virtualmachineinstancetypes,virtualmachineclusterinstancetypes,pod
 objects=$(kubectl get "$kinds" --all-namespaces --output json)
 
+# These settings can turn fencing off. The first exists only with the operator for node health checks, and the second only on Harvester.
+health_checks=$(kubectl get nodehealthchecks.remediation.medik8s.io --output 'jsonpath={.items[*].status.phase}' 2>/dev/null) || health_checks=unknown
+reset_policy=$(kubectl get settings.harvesterhci.io vm-force-reset-policy --output 'jsonpath={.value}' 2>/dev/null) || reset_policy=''
+
 # Only the fields that are named here leave this script.
-inventory=$(printf '%s' "$objects" | jq --compact-output '
+inventory=$(printf '%s' "$objects" | jq --compact-output --arg checks "$(printf '%.999s' "$health_checks")" --arg policy "$(printf '%.999s' "$reset_policy")" '
     def quantity:
-        (. // 0) | tostring | capture("^(?<number>[0-9.]+([eE][-+]?[0-9]+)?)(?<unit>.*)$")
-        | (.number | tonumber) * {"": 1, n: 1e-9, u: 1e-6, m: 1e-3, k: 1e3, M: 1e6, G: 1e9, T: 1e12, P: 1e15,
-            Ki: 1024, Mi: 1048576, Gi: 1073741824, Ti: 1099511627776, Pi: 1125899906842624}[.unit];
+        (. // 0) | tostring | capture("^[+]?(?<number>[0-9.]+([eE][-+]?[0-9]+)?)(?<unit>.*)$")
+        | (.number | tonumber) * {"": 1, n: 1e-9, u: 1e-6, m: 1e-3, k: 1e3, M: 1e6, G: 1e9, T: 1e12, P: 1e15, E: 1e18,
+            Ki: 1024, Mi: 1048576, Gi: 1073741824, Ti: 1099511627776, Pi: 1125899906842624, Ei: 1152921504606846976}[.unit];
 
     # What the scheduler counts for a pod. Init containers run one at a time, and sidecars keep running.
     def request($name):
@@ -33,12 +37,21 @@ inventory=$(printf '%s' "$objects" | jq --compact-output '
 
     def labels($keys): (. // {}) | with_entries(select($keys[.key]));
     def conditions: [.[]? | {type, status}];
-    def guest: {
-        nodeSelector, affinity,
+    # The target pod of a migration avoids its source by a label that is unique to the VM.
+    def constraints: {
+        nodeSelector, tolerations, schedulerName,
+        affinity: (.affinity | del(.podAntiAffinity[]?[] | select(.labelSelector.matchLabels["kubevirt.io/created-by"]))),
+        topologySpreadConstraints: [.topologySpreadConstraints[]? | {whenUnsatisfiable}],
+        resourceClaims: [.resourceClaims[]? | {name}]
+    };
+    def devices: [.spec.containers[]?.resources.requests // {} | with_entries(select(.key | contains("/")) | .value |= tostring)
+        | select(. != {}) | {resources: {requests: .}}];
+    def guest: constraints + {
+        architecture,
         volumes: [.volumes[]? | select(.hostDisk) | {name, hostDisk: {shared: (.hostDisk.shared == true)}}],
         domain: (.domain | {
             memory, resources,
-            cpu: (.cpu | {sockets, cores, threads, dedicatedCpuPlacement, isolateEmulatorThread}),
+            cpu: (.cpu | {sockets, cores, threads, model, features, dedicatedCpuPlacement, isolateEmulatorThread}),
             devices: (.devices | {gpus: [.gpus[]? | {name, deviceName}], hostDevices: [.hostDevices[]? | {name, deviceName}]})
         })
     };
@@ -48,20 +61,31 @@ inventory=$(printf '%s' "$objects" | jq --compact-output '
 
     [.items[] | select(.kind != "Pod")] as $items
     | [.items[] | select(.kind == "Pod" and .spec.nodeName and .status.phase != "Succeeded" and .status.phase != "Failed")]
+    | (map(select(.status.phase != "Pending") | .metadata) as $running
+        | any($running[]; .namespace == "harvester-system") and ($policy | test("\"enable\"\\s*:\\s*false") | not)
+            or any($running[]; .name // "" | startswith("node-healthcheck-"))
+                and ($checks | test("^(\\s|Disabled|Paused|RemediationTemplateNotFound)*$") | not)) as $fencing
+    | map(if instance then {
+        kind,
+        metadata: ((.metadata | {namespace, labels}) + {ownerReferences: [{kind: "VirtualMachineInstance", name: instance}]}),
+        spec: ((.spec | constraints) + {containers: devices})
+    } else {kind, spec: {containers: devices}} | select(.spec.containers != []) end) as $pods
     | (map(select(instance)) | grouped("\(.metadata.namespace)/\(instance)/\(.spec.nodeName)")) as $launchers
     | (map(select(instance | not)) | grouped(.spec.nodeName)) as $others
     | ([
-        "kubernetes.io/hostname", "kubevirt.io/schedulable", "cpumanager", "kubevirt.io/cpumanager",
+        "kubernetes.io/hostname", "kubernetes.io/arch", "kubevirt.io/schedulable", "cpumanager", "kubevirt.io/cpumanager",
         "node-role.kubernetes.io/" + ("etcd", "control-plane", "controlplane", "master", "arbiter"),
-        ($items[].spec | (.template.spec // .)
-            | (.nodeSelector // {} | keys[]), (.affinity | .. | objects | (.matchLabels // {} | keys[]), (.key | strings)))
+        (($items + $pods)[].spec | (.template.spec // .)
+            | "cpu-model.node.kubevirt.io/" + (.domain.cpu.model | strings), "cpu-feature.node.kubevirt.io/" + .domain.cpu.features[]?.name,
+                (.nodeSelector // {} | keys[]), (constraints.affinity | .. | objects | (.matchLabels // {} | keys[]), (.key | strings)))
     ] | grouped(.)) as $selected
-    | {kind: "List", items: [$items[] | {
+    | {kind: "List", items: ([$items[] | {
         kind,
         metadata: (.metadata | {name, namespace, labels: (.labels | labels($selected))})
     } * if .kind == "Node" then {
-        spec: (.spec | {unschedulable, taints: [.taints[]? | {key, effect}]}),
+        spec: (.spec | {unschedulable, taints: [.taints[]? | {key, value, effect}]}),
         status: (.status | {capacity, allocatable, conditions: (.conditions | conditions)}),
+        $fencing,
         otherPods: ($others[.metadata.name] // [] | length),
         otherPodRequests: ($others[.metadata.name] // [] | requests)
     } elif .kind == "VirtualMachine" then {
@@ -77,7 +101,8 @@ inventory=$(printf '%s' "$objects" | jq --compact-output '
         podRequests: ($launchers["\(.metadata.namespace)/\(.metadata.name)/\(.status.nodeName)"] | if . then requests else . end)
     } else {
         spec: {cpu: {guest: .spec.cpu.guest}, memory: {guest: .spec.memory.guest}}
-    } end | pruned]}')
+    } end | pruned] + [$pods[] | .metadata.labels |= (labels($selected)
+        + (if .["kubevirt.io/migrationJobUID"] then {"kubevirt.io/migrationJobUID": "yes"} else {} end)) | pruned])}')
 link=$(printf '%s' "$inventory" | gzip -9 | base64 | tr -d '\n=' | tr '+/' '-_')
 if [ -n "$link" ] && [ ${#link} -le 1000000 ]; then
     printf '%s#i1%s\n' "${HEADROOM_PAGE:-}" "$link"

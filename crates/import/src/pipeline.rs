@@ -91,7 +91,7 @@ const TRANSFORMS: &[Transform] = &[
     |inventory, input| inventory.apply_host_notes(input.options),
     // No record from a table is added or removed by the next five steps.
     |inventory, input| rules::apply_tables(inventory, input.of_kind(RowKind::Rules).collect()),
-    |inventory, input| kubernetes::apply_selectors(inventory, input.tables),
+    |inventory, input| kubernetes::apply_constraints(inventory, input.tables),
     |inventory, input| {
         unread_columns::flag(inventory, input.tables, input.mapped_tables, input.options)
     },

@@ -134,6 +134,12 @@ pub(super) fn describe(
         fields.push("hosts[].votes policy.controlPlaneNodesElsewhere");
     }
     fields.extend((plan.is_kubevirt() && stated.has_vms).then_some("policy.memoryRequestPercent"));
+    let lists_kubevirt_vms = plan.is_kubevirt() && stated.has_vms;
+    // The user may have entered possible owners for a constraint that was not imported.
+    let mut open_notes = plan.findings().filter(|note| note.result != NoteResult::Read);
+    if lists_kubevirt_vms && open_notes.all(|note| note.check != CheckKind::Rules) {
+        fields.push("vms[].possibleOwners");
+    }
     if stated.is_collected {
         fields.push(COLLECTED);
         fields.extend(collected_fields(plan.platform));
@@ -149,7 +155,7 @@ pub(super) fn describe(
         (CheckKind::Capacity, shows_tiering),
         (CheckKind::Rules, stated.has_vms && has_rules),
         (CheckKind::Storage, fields.contains(&"vms[].limitedBy.datastores")),
-        (CheckKind::Ha, has_ha_states || plan.policy.ha_enabled.is_some()),
+        (CheckKind::Ha, has_ha_states || lists_kubevirt_vms || plan.policy.ha_enabled.is_some()),
         (CheckKind::Quorum, plan.policy.witness.is_some()),
         (CheckKind::Cpu, plan.policy.cpu_load.is_some()),
     ];

@@ -591,43 +591,8 @@ fn state_from_name(name: &str) -> Option<HostState> {
     }
 }
 
-/// Derives a Kubernetes node's state from its conditions or taints. An unreachable node is offline,
-/// and one that requires a toleration is in maintenance.
+/// A Kubernetes node is offline unless it is ready.
 fn node_conditions(cell: &str) -> Result<HostState, String> {
-    let any_condition = |predicate: fn(&str, &str) -> bool| {
-        let mut parts = cell.split(", ").filter_map(|part| part.rsplit_once(':'));
-        parts.any(|(key, value)| predicate(key, value))
-    };
-    let is_unreachable = |key: &str, value: &str| match key {
-        "Ready" => value != "True",
-        _ => key == "node.kubernetes.io/unreachable" || key == "node.kubernetes.io/not-ready",
-    };
-    let is_unschedulable = |_: &str, value: &str| matches!(value, "NoSchedule" | "NoExecute");
-    if any_condition(is_unreachable) {
-        Ok(HostState::Offline)
-    } else if any_condition(is_unschedulable) {
-        Ok(HostState::Maintenance)
-    } else {
-        Ok(HostState::InService)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use headroom_model::model::HostState;
-
-    use super::node_conditions;
-
-    #[test]
-    fn derives_host_state_from_kubernetes_conditions_and_taints() {
-        for (cell, expected) in [
-            ("MemoryPressure:False, Ready:True", HostState::InService),
-            ("MemoryPressure:Unknown, Ready:Unknown", HostState::Offline),
-            ("node-role.kubernetes.io/control-plane:NoSchedule", HostState::Maintenance),
-            ("dedicated:PreferNoSchedule", HostState::InService),
-            ("node.kubernetes.io/unreachable:NoExecute", HostState::Offline),
-        ] {
-            assert_eq!(node_conditions(cell), Ok(expected), "{cell}");
-        }
-    }
+    let is_down = cell.split(", ").any(|part| part.starts_with("Ready:") && part != "Ready:True");
+    Ok(if is_down { HostState::Offline } else { HostState::InService })
 }

@@ -121,10 +121,11 @@ pub(crate) const FORMATS: &[Format] = &[
             (Memory, "statuscapacitymemory"),
             (Threads, "statuscapacitycpu"),
             (Maintenance, "specunschedulable"),
-            (NodeConditions, "statusconditions, spectaints"),
+            (NodeConditions, "statusconditions"),
             (
                 Detail,
-                "statusallocatablememory, statusallocatablepods, metadatalabelskubevirtio/schedulable",
+                "statusallocatablememory, statusallocatablepods, spectaints, \
+                 metadatalabelskubevirtio/schedulable",
             ),
         ],
         memory_unit: "b",

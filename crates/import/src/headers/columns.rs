@@ -55,7 +55,7 @@ pub(crate) enum Column {
     OutOfServiceSince,
     /// An additional state column, which may mark a host as out of service.
     OtherState,
-    /// The conditions or taints of a Kubernetes node.
+    /// The conditions of a Kubernetes node.
     NodeConditions,
     /// Whether a host is in no cluster, regardless of its parent folder.
     StandAlone,

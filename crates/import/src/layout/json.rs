@@ -20,7 +20,7 @@ use serde::de::{DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, Seq
 use crate::decode::csv;
 use crate::decode::record_table::{ExceededLimit, RecordTable};
 use crate::decode::sheet::Sheet;
-use crate::layout::{captions, json_cells, nested};
+use crate::layout::{captions, json_cells, kubernetes_cells, nested};
 use crate::report::{refusal, too_large_error};
 
 /// Objects nested deeper than this are skipped. Kubernetes objects need six levels.
@@ -196,7 +196,11 @@ impl Object {
             ("", name) => name.to_owned(),
             (path, name) => format!("{path}.{name}"),
         };
-        cells.extend(self.cells.into_iter().map(|(name, text)| (join_path(&name), text)));
+        for (name, text) in self.cells {
+            let path = join_path(&name);
+            let text = kubernetes_cells::scalar(&path, &text).into_owned();
+            cells.push((path, text));
+        }
         for object in self.objects {
             let path = join_path(&object.name);
             object.flatten(&path, cells);
@@ -407,9 +411,8 @@ impl<'de> ValueSink<'de> for RowSink<'_> {
     }
 
     fn text<E: Error>(self, text: &str) -> Result<(), E> {
-        let text =
-            if text.is_empty() && json_cells::is_node_role(&self.path) { "true" } else { text };
-        self.cells.push((self.path, text.to_owned()));
+        let text = kubernetes_cells::scalar(&self.path, text).into_owned();
+        self.cells.push((self.path, text));
         Ok(())
     }
 
@@ -442,7 +445,12 @@ fn flatten<'de, A: MapAccess<'de>>(
             "" => name,
             path => format!("{path}.{name}"),
         };
-        fields.next_value_seed(Seed(RowSink { path, depth: depth + 1, cells, abort }))?;
+        if kubernetes_cells::is_json(&path) {
+            let cell = kubernetes_cells::json(&path, fields.next_value()?);
+            cells.extend(cell.map(|cell| (path, cell)));
+        } else {
+            fields.next_value_seed(Seed(RowSink { path, depth: depth + 1, cells, abort }))?;
+        }
     }
     Ok(())
 }

@@ -4,6 +4,7 @@ pub(crate) mod captions;
 pub(crate) mod host_columns;
 pub(crate) mod json;
 pub(crate) mod json_cells;
+pub(crate) mod kubernetes_cells;
 pub(crate) mod labeled;
 pub(crate) mod labels;
 pub(crate) mod mixed;

@@ -6,6 +6,7 @@
 
 pub(crate) mod amounts;
 pub(crate) mod ha;
+pub(crate) mod kubernetes;
 pub(crate) mod names;
 pub(crate) mod platforms;
 pub(crate) mod state_words;

@@ -32,8 +32,7 @@ use crate::formats::kubevirt::{FORMATS, INSTANCES, INSTANCES_OF_VMS, NODES, VMS}
 use crate::headers::columns::Column::*;
 use crate::inventory::{HostRecord, Inventory, VmRecord};
 use crate::problems::PlanPart;
-use crate::values::amounts::read_memory;
-use crate::values::{self, states};
+use crate::values::{kubernetes, states};
 
 const SCHEDULABLE: &str = "metadatalabelskubevirtio/schedulable";
 const OWNERS: &str = "metadataownerreferences";
@@ -48,6 +47,16 @@ const UNREADABLE_AMOUNT: Issue = Issue {
         "nodes have amounts of allocatable memory that cannot be read",
     ),
     action: "Enter the host reserve.",
+};
+
+const INVALID_QUANTITY: Issue = Issue {
+    code: code::UNREADABLE_CELL,
+    note: None,
+    text: (
+        "VM has an amount of memory that is no Kubernetes quantity",
+        "VMs have amounts of memory that are no Kubernetes quantities",
+    ),
+    action: "Write it as in 8Gi. Suffixes are case-sensitive.",
 };
 
 const HOST_DISK: Issue = Issue {
@@ -72,8 +81,7 @@ const MIXED_PAGES: Issue = Issue {
 
 /// A Kubernetes quantity of memory. Without a suffix it is in bytes.
 fn parse_quantity(cell: &str) -> Option<units::Memory> {
-    let unit = if values::has_unit(cell) { "" } else { "b" };
-    read_memory(&format!("{cell}{unit}")).ok()
+    kubernetes::whole(cell).map(units::Memory::from_bytes_up)
 }
 
 /// Reads whether KubeVirt starts VMs on a node, and how much memory the scheduler withholds.
@@ -128,7 +136,7 @@ pub(crate) fn add_bare_instances(inventory: &mut Inventory, tables: &[MappedTabl
     }
 }
 
-/// Applies the settings that depend on several tables, and warns that fencing is assumed.
+/// Applies the settings that depend on several tables.
 fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     super::set_manager(inventory, tables, FORMATS, ClusterManager::KubeVirt);
     let vm_ids: BTreeSet<String> = super::rows(tables, VMS).map(|entry| vm_id(&entry)).collect();
@@ -149,16 +157,29 @@ fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     }
     for table in tables.iter().filter(|table| [VMS, INSTANCES].contains(&table.format)) {
         inventory.add_note_for_table(table, &ImportNote::read(CheckKind::Rules));
-        let problem = Problem::warning(
-            code::ASSUMED_HA,
-            Place::Text,
-            "KubeVirt restarts the VMs of a failed node only after the node is fenced or deleted. \
-             Automatic fencing is assumed."
-                .to_owned(),
-            "Check that the cluster has node remediation.",
-        );
-        inventory.problems.push_for(table.origin(), problem, None);
+        check_fencing(inventory, tables, table);
     }
+}
+
+/// Leaves HA unconfirmed unless `kubevirt.sh` has found something that fences a failed node.
+fn check_fencing(inventory: &mut Inventory, tables: &[MappedTable<'_>], vms: &MappedTable<'_>) {
+    let mut nodes = super::rows(tables, NODES).filter(|node| node.table().cluster == vms.cluster);
+    let (finding, action) = match nodes.find_map(|node| node.field("fencing")) {
+        Some("true") => return inventory.add_note_for_table(vms, &ImportNote::read(CheckKind::Ha)),
+        Some(_) => (
+            "No automatic fencing was found",
+            "Set up a node health check with remediation. If the cluster has other fencing, mark the import note as resolved.",
+        ),
+        None => (
+            "The input does not show automatic fencing",
+            "Collect the cluster with the current kubevirt.sh, or mark the import note as resolved.",
+        ),
+    };
+    let cause = format!(
+        "{finding}. Without it, the VMs of a failed node stay down until you delete the node."
+    );
+    let problem = Problem::warning(code::NO_FENCING, Place::Text, cause, action);
+    inventory.problems.push_for(vms.origin(), problem, Some((CheckKind::Ha, NoteResult::Unread)));
 }
 
 /// Reads the settings that prevent a VM or an instance from restarting or migrating.

@@ -14,6 +14,7 @@ use crate::cells::mapped_table::Entry;
 use crate::facts::Origin;
 use crate::headers::columns::Column;
 use crate::inventory::Inventory;
+use crate::values::kubernetes;
 
 /// Applies the pod limits of one cluster's nodes.
 pub(super) fn apply(inventory: &mut Inventory, origin: &Origin, rows: &[Entry<'_>]) {
@@ -27,7 +28,7 @@ pub(super) fn apply(inventory: &mut Inventory, origin: &Origin, rows: &[Entry<'_
             *vms += 1;
         }
     }
-    let number = |row: &Entry<'_>, key| row.field(key).and_then(|cell| cell.parse::<u32>().ok());
+    let number = |row: &Entry<'_>, key| u32::try_from(kubernetes::whole(row.field(key)?)?).ok();
     let hosts =
         rows.iter().filter(|row| vms_by_host.contains_key(&*row.text_or_empty(Column::Name)));
     let limits = hosts

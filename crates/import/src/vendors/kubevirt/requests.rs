@@ -13,13 +13,14 @@ use headroom_model::model::{CheckKind, HostGroup, ImportNote, NoteResult, VmMemo
 use headroom_model::settings::extra;
 use headroom_model::units::{Megahertz, Memory, Percent};
 
-use super::{instances, parse_quantity};
+use super::{INVALID_QUANTITY, instances, parse_quantity};
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::facts::Origin;
 use crate::formats::kubevirt::{NODES, VMS};
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, VmRecord};
 use crate::transforms::rules::{RuleEffect, apply_to_vm};
+use crate::values::kubernetes;
 use crate::vendors::rows;
 
 /// The assumed clock speed of one CPU, because nodes do not report theirs.
@@ -102,7 +103,7 @@ fn record_request_share(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
 
 /// The memory that the pods other than VMs request on a node.
 pub(super) fn other_pods_memory(node: &Entry<'_>) -> Option<Memory> {
-    node.field("otherpodrequestsmemory")?.parse().ok().map(Memory::from_bytes_up)
+    parse_quantity(node.field("otherpodrequestsmemory")?)
 }
 
 /// Adds other pods to the host's reserve, and lowers its clock to the share of its CPUs that VMs can request.
@@ -131,8 +132,7 @@ fn domain_field<'a>(entry: &Entry<'a>, key: &str) -> Option<&'a str> {
 
 /// Reads a CPU quantity such as `1.5` or `1500m`.
 fn millicores(cell: &str) -> Option<u64> {
-    let (number, scale) = cell.strip_suffix('m').map_or((cell, 1000.0), |number| (number, 1.0));
-    Some(libm::round(number.parse::<f64>().ok()? * scale) as u64)
+    kubernetes::thousandths(cell)?.try_into().ok()
 }
 
 fn read_cpu(entry: &Entry<'_>, record: &mut VmRecord, is_dedicated: bool) {
@@ -158,13 +158,13 @@ fn read_cpu(entry: &Entry<'_>, record: &mut VmRecord, is_dedicated: bool) {
 
 /// Raises the VM's memory to its request. A smaller request overcommits the node, so the guest's size stays.
 fn read_memory(entry: &Entry<'_>, record: &mut VmRecord) {
-    let vm = &mut record.vm;
     let request = domain_field(entry, "resourcesrequestsmemory")
         .or_else(|| domain_field(entry, "resourceslimitsmemory"));
-    let sizes = [request, domain_field(entry, "memoryguest")]
-        .into_iter()
-        .flatten()
-        .filter_map(parse_quantity);
+    let cells = [request, domain_field(entry, "memoryguest")].into_iter().flatten();
+    for cell in cells.clone().filter(|cell| parse_quantity(cell).is_none()) {
+        record.flag(&INVALID_QUANTITY, cell);
+    }
+    let (vm, sizes) = (&mut record.vm, cells.filter_map(parse_quantity));
     let size = sizes.fold(vm.memory.assigned(), Memory::max);
     // The real pod also has sidecars and the overhead of devices.
     let pod = entry.field("podrequestsmemory").and_then(parse_quantity).unwrap_or_default();

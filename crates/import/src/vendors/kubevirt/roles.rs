@@ -19,6 +19,7 @@ use crate::facts::Origin;
 use crate::headers::columns::Column;
 use crate::inventory::{HostRecord, Inventory, short_name};
 use crate::report::list_names;
+use crate::vendors::kubernetes::taints::Taint;
 
 const ROLE: &str = "node-role.kubernetes.io/";
 const ETCD: &str = "etcd";
@@ -42,15 +43,12 @@ impl<'a> Node<'a> {
     fn new(entry: &Entry<'a>) -> Node<'a> {
         let labels = entry.fields_with_prefix("metadata.labels.");
         let labels = labels.filter(|(_, value)| *value != "false").map(|(key, _)| key);
-        let taints = entry.field("spectaints").unwrap_or_default().split(", ");
-        let taints = taints.filter_map(|taint| {
-            taint.strip_suffix(":NoSchedule").or(taint.strip_suffix(":NoExecute"))
-        });
-        let role = |key: &'a str| {
+        let taints = Taint::read_all(entry.field("spectaints").unwrap_or_default());
+        let role = |key: &str| {
             let role = key.strip_prefix(ROLE)?;
-            (API_ROLES.contains(&role) || [ETCD, ARBITER].contains(&role)).then_some(role)
+            API_ROLES.into_iter().chain([ETCD, ARBITER]).find(|known| *known == role)
         };
-        let role_taints = Vec::from_iter(taints.clone().filter_map(role));
+        let role_taints = Vec::from_iter(taints.iter().map(Taint::key).filter_map(role));
         // KubeVirt labels every node on which it runs.
         let lacks_kubevirt =
             entry.table().header.has_key(SCHEDULABLE) && entry.field(SCHEDULABLE).is_none();
@@ -59,7 +57,7 @@ impl<'a> Node<'a> {
             labels: labels.filter_map(role).collect(),
             refuses_vms: !role_taints.is_empty()
                 || lacks_kubevirt
-                || taints.into_iter().any(|key| key == SERVER_TAINT),
+                || taints.iter().any(|taint| taint.key() == SERVER_TAINT),
             taints: role_taints,
         }
     }
@@ -82,7 +80,11 @@ pub(super) fn apply(inventory: &mut Inventory, origin: &Origin, rows: &[Entry<'_
         has_etcd_labels || nodes.iter().flat_map(Node::roles).any(|role| API_ROLES.contains(role));
     let is_in_cluster = |name: &str| origin.file.is_empty() || name == origin.file;
     let vms = inventory.vms.iter().filter(|record| is_in_cluster(&record.cluster.name));
-    let busy = inventory.current_hosts_of(vms);
+    let mut busy = inventory.current_hosts_of(vms);
+    // A tainted node is in service only if a VM tolerates its taints.
+    let hosts = inventory.hosts.iter().filter(|record| is_in_cluster(&record.cluster.name));
+    let in_service = hosts.filter(|record| record.host.state == HostState::InService);
+    busy.extend(in_service.map(|record| short_name(&record.host.name)));
     let dedicated = names(&|node| {
         node.roles().next().is_some() && node.refuses_vms && !busy.contains(&short_name(&node.name))
     });
