@@ -14,9 +14,11 @@
 //! value that cannot be written stays staged, so that it can still be opened, downloaded and saved
 //! later.
 
+mod backup;
 mod listing;
 mod migration;
 
+use headroom::format::document::encode_compact;
 use headroom::model::Plan;
 use headroom_document::plans::FleetFile;
 
@@ -26,7 +28,8 @@ use crate::tabs::{self, MergeResult, MergeState, RemoteWrite};
 use crate::versions::{
     self, KeyValueStore, PLAN_PREFIX, SaveError, VersionedPlanStore, WRITER_PREFIX, key,
 };
-pub use listing::{LibraryEntry, SavedItem};
+pub use backup::Restored;
+pub use listing::{LibraryEntry, SavedItem, contents, display_name};
 
 /// The storage key of a fleet is this prefix and its ID.
 pub const FLEET_PREFIX: &str = "headroom.fleet.v2.";
@@ -63,6 +66,8 @@ struct StagedWrite {
     prefix: &'static str,
     id: Id,
     text: String,
+    /// The time of the save, if the value is from a backup.
+    time: Option<u64>,
 }
 
 impl<S: KeyValueStore + Clone> Library<S> {
@@ -190,7 +195,7 @@ impl<S: KeyValueStore + Clone> Library<S> {
     fn stage(&mut self, prefix: &'static str, id: &Id, text: String) {
         self.unstage(prefix, id);
         let id = id.clone();
-        self.unsaved.push(StagedWrite { prefix, id, text });
+        self.unsaved.push(StagedWrite { prefix, id, text, time: None });
     }
 
     /// Stages a plan, which was `base` when it was opened, for [`Library::flush`].
@@ -243,7 +248,8 @@ impl<S: KeyValueStore + Clone> Library<S> {
                 is_written.then_some(()).ok_or(SaveError::WriteFailed)
             };
             if written.is_ok() {
-                self.set_saved_at(&self.fleet_of(&staged.id).unwrap_or(staged.id), now);
+                let id = self.fleet_of(&staged.id).unwrap_or(staged.id);
+                self.set_saved_at(&id, staged.time.unwrap_or(now));
             } else {
                 result = written;
                 self.unsaved.push(staged);
@@ -272,6 +278,14 @@ impl<S: KeyValueStore + Clone> Library<S> {
     pub fn save_replaced(&self, id: &str, document: &str, now: u64) {
         let store = VersionedPlanStore::new(self.storage.clone(), self.tab_id.clone(), id);
         let _ = store.save_version(document, versions::VersionReason::Changed, now);
+    }
+
+    /// Stages a plan under another name. `plan` is its present state.
+    pub fn rename(&mut self, id: &Id, plan: &Plan, renamed: &Plan, now: u64) {
+        if self.sessions.iter().all(|session| session.id != *id) {
+            self.open_plan(id);
+        }
+        self.stage_plan(id, Some(plan), renamed, encode_compact(renamed), now);
     }
 
     /// The ID and the document of every plan that is in no fleet.

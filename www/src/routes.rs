@@ -236,6 +236,10 @@ pub static ROUTES: &[Route] = {
             )
             .letter('c'),
         Route::new("update", Update, "Update").standalone(),
+        Route::new("version", Update, "Version").heading(
+            "Restore this version?",
+            "These are the changes from your plan to its earlier version.",
+        ),
         Route::new("preview", Section::Preview, "Preview").heading(
             "What would this change do?",
             "Your inventory stays as it is until you mark a previewed change as done.",

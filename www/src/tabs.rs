@@ -1,7 +1,7 @@
 //! Merges edits from several browser tabs, with a last-writer-wins register for each field.
 //!
-//! Each tab stores a timestamp per field with its plan. Hosts and VMs are matched by name. *Local*
-//! refers to this tab, and *remote* to another one.
+//! Each tab stores a timestamp per field with its plan. The ID of a host or VM is its first name, and
+//! the timestamp of a rename records the new one. *Local* refers to this tab, and *remote* to another.
 //!
 //! Invariant: all tabs converge on the same plan, in any order of delivery.
 
@@ -15,7 +15,7 @@ use headroom::model::Plan;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::state::json_merge::{NamedChildren, decode_merged};
+use crate::state::json_merge::{NamedChildren, Renames, decode_merged, identify_rows};
 use crate::versions::{self, KeyValueStore, SaveError, VersionReason, VersionedPlanStore};
 
 /// Identifies a write to one field. Timestamps are ordered by time and then by tab, and the greater
@@ -27,11 +27,14 @@ struct Timestamp {
     tab: String,
     /// The `time` of the write that this one overwrote, used to detect concurrent edits.
     over: u64,
+    /// The name that this write gave a host or VM.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    name: Option<String>,
 }
 
 /// The timestamp of the latest write to each path.
 ///
-/// A path is a sequence of field and row names, each preceded by a line feed, such as
+/// A path is a sequence of field names and row IDs, each preceded by a line feed, such as
 /// `"\nvms\nweb\nvcpus"`. The empty path is the whole plan, and a trailing line feed denotes the
 /// row order of a list. A path inherits the timestamps of its ancestors.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -54,17 +57,55 @@ impl Timestamps {
         newest.cloned().unwrap_or_default()
     }
 
+    /// Returns a function that gives the ID of the row with a name in a list.
+    fn row_ids(&self) -> impl Fn(&str, &str) -> String {
+        let renamed =
+            Vec::from_iter(self.0.iter().filter(|(_, timestamp)| timestamp.name.is_some()));
+        move |list, name| {
+            let prefix = format!("\n{list}\n");
+            let with_name =
+                renamed.iter().filter(|(_, timestamp)| timestamp.name.as_deref() == Some(name));
+            let ids = with_name.filter_map(|(path, timestamp)| {
+                Some((timestamp, path.strip_prefix(&prefix)?.strip_suffix("\nname")?))
+            });
+            if let Some((_, id)) = ids.max() {
+                return id.to_owned();
+            }
+            // A new row may take the first name of a renamed one.
+            let mut id = name.to_owned();
+            while self
+                .0
+                .get(&name_path(list, &id))
+                .is_some_and(|timestamp| timestamp.name.is_some())
+            {
+                id.push('\'');
+            }
+            id
+        }
+    }
+
     /// Stamps every path that differs between `before` and `after`. Timestamps increase even if the
     /// clock does not.
-    fn record_edits(&mut self, before: &Value, after: &Value, tab: &str, now: u64) {
+    fn record_edits(&mut self, mut before: Value, mut after: Value, tab: &str, now: u64) {
+        let (renames, mut new_names) = (Renames::between(&before, &after), BTreeMap::new());
+        {
+            let id_of = self.row_ids();
+            identify_rows(&mut before, &id_of);
+            identify_rows(&mut after, &|list, name| id_of(list, renames.old_name(list, name)));
+            for (row, old) in &renames.0 {
+                let (list, new) = row.split_once('\n').unwrap_or_default();
+                new_names.insert(name_path(list, &id_of(list, old)), new.to_owned());
+            }
+        }
         let mut changed = Vec::new();
-        collect_changed_paths("", before, after, &mut changed);
+        collect_changed_paths("", &before, &after, &mut changed);
         for path in changed {
             let overwritten_time = self.newest(&path).time;
             let timestamp = Timestamp {
                 time: now.max(overwritten_time + 1),
                 tab: tab.to_owned(),
                 over: overwritten_time,
+                name: new_names.remove(&path),
             };
             self.0.insert(path, timestamp);
         }
@@ -81,7 +122,7 @@ impl Timestamps {
         sort_by(&mut timestamps, Ord::cmp);
         let cutoff = timestamps[surplus].clone();
         self.0.retain(|_, timestamp| *timestamp > cutoff);
-        self.add(String::new(), cutoff);
+        self.add(String::new(), Timestamp { name: None, ..cutoff });
     }
 
     fn merge(&mut self, remote: Timestamps) {
@@ -98,6 +139,11 @@ impl Timestamps {
             *newest = timestamp;
         }
     }
+}
+
+/// The path of the name of a row.
+fn name_path(list: &str, id: &str) -> String {
+    format!("\n{list}\n{id}\nname")
 }
 
 /// Appends the deepest paths at which `before` and `after` differ to `changed`.
@@ -288,7 +334,7 @@ impl MergeState {
         let Baseline { snapshot, timestamps } = &mut self.baseline;
         let previous = std::mem::replace(snapshot, Snapshot::Stored(Box::new(plan.clone())));
         let [before, after] = previous.diff_inputs(plan.clone());
-        timestamps.record_edits(&before, &after, &self.tab, now);
+        timestamps.record_edits(before, after, &self.tab, now);
         serde_json::to_string(timestamps).unwrap_or_default()
     }
 
@@ -303,14 +349,17 @@ impl MergeState {
         now: u64,
     ) -> Option<MergedPlan> {
         let remote_timestamps = parse_timestamps(Some(timestamps));
-        let remote: Value = serde_json::from_str(remote).ok()?;
+        let mut remote: Value = serde_json::from_str(remote).ok()?;
         if remote_timestamps.0.is_empty() {
             return None;
         }
         self.record_edits(plan, now);
+        let mut local = document::to_value(plan);
+        identify_rows(&mut local, &self.baseline.timestamps.row_ids());
+        identify_rows(&mut remote, &remote_timestamps.row_ids());
         let mut merger =
             Merger { local: &self.baseline.timestamps, remote: &remote_timestamps, conflict: None };
-        let document = merger.merge("", &document::to_value(plan), &remote);
+        let document = merger.merge("", &local, &remote);
         let merged = MergedPlan {
             equals_remote: document == remote,
             conflict: merger.conflict,

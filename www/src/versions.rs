@@ -7,7 +7,7 @@
 //! Versions stay until the user deletes them, with two exceptions:
 //!
 //! 1. Of the versions made before an edit, the newest [`MAX_CHANGED`] are kept. So is the newest
-//!    for each plan name, so that renaming a plan leaves a version with the old name.
+//!    for each name of each plan, so that renaming a plan leaves a version with the old name.
 //! 2. Of the documents that another tab wrote for a plan, only the newest is kept.
 //!
 //! Once a plan has [`MAX_PROTECTED`] versions from other tabs, saving it stops until the user
@@ -85,6 +85,11 @@ impl VersionReason {
         }
     }
 
+    /// The reason with this name in a storage key.
+    pub fn from_key(name: &str) -> Option<VersionReason> {
+        VersionReason::ALL.iter().find(|(_, key)| *key == name).map(|(reason, _)| *reason)
+    }
+
     /// The reason's name in a storage key.
     pub fn key(self) -> &'static str {
         let entry = VersionReason::ALL.iter().find(|(reason, _)| *reason == self);
@@ -108,6 +113,12 @@ pub struct Version {
 }
 
 impl Version {
+    /// Identifies the version among those of its plan.
+    pub fn id(&self) -> &str {
+        let rest = self.key.strip_prefix(VERSION_PREFIX).and_then(|rest| rest.split_once('.'));
+        rest.map_or(&self.key, |(_, id)| id)
+    }
+
     fn from_key(key: String) -> Option<Version> {
         if key == LEGACY_VERSION_KEY {
             return Some(Version {
@@ -124,8 +135,7 @@ impl Version {
         };
         let (plan_id, mut parts) = (plan_id.to_owned(), rest.splitn(3, '.'));
         let time = parts.next()?.parse().ok()?;
-        let reason = parts.next()?;
-        let reason = VersionReason::ALL.iter().find(|(_, key)| *key == reason)?.0;
+        let reason = VersionReason::from_key(parts.next()?)?;
         let writer = parts.next()?.to_owned();
         Some(Version { key, reason, time, plan_id, writer })
     }
@@ -267,6 +277,12 @@ impl<S: KeyValueStore> VersionedPlanStore<S> {
         let versions = self.versions();
         let is_same = |version: &&Version| self.text(&version.key).as_deref() == Some(text);
         let mut superseded: Vec<&Version> = versions.iter().filter(is_same).collect();
+        // A version that the user has saved keeps its date.
+        if reason < VersionReason::UserSaved
+            && superseded.iter().any(|version| version.reason == VersionReason::UserSaved)
+        {
+            return Ok(());
+        }
         let already_saved = !superseded.is_empty();
         let reasons = superseded.iter().map(|version| version.reason);
         let reason = reasons.fold(reason, VersionReason::max);
@@ -294,9 +310,17 @@ impl<S: KeyValueStore> VersionedPlanStore<S> {
         Ok(())
     }
 
+    /// Adds a version from a backup, and returns whether it was written. It supersedes no other.
+    pub fn add_version(&self, text: &str, reason: VersionReason, time: u64) -> bool {
+        self.storage.write(&self.unused_key(time, reason, ""), Some(text))
+    }
+
     fn unused_key(&self, now: u64, reason: VersionReason, writer: &str) -> String {
-        let key =
-            |time: u64| format!("{VERSION_PREFIX}{}.{time:013}.{}.{writer}", self.id, reason.key());
+        let prefix = match self.id.as_str() {
+            "" => VERSION_PREFIX_V1.to_owned(),
+            id => format!("{VERSION_PREFIX}{id}."),
+        };
+        let key = |time: u64| format!("{prefix}{time:013}.{}.{writer}", reason.key());
         let mut time = now;
         while self.text(&key(time)).is_some() {
             time += 1;
@@ -313,8 +337,8 @@ impl<S: KeyValueStore> VersionedPlanStore<S> {
         let mut names = BTreeSet::new();
         for (index, version) in changed.enumerate() {
             let text = self.text(&version.key).unwrap_or_default();
-            let is_newest_with_name =
-                extract_plan_name(&text).is_some_and(|name| names.insert(name));
+            let is_newest_with_name = extract_plan_name(&text)
+                .is_some_and(|name| names.insert(key(&version.plan_id, &name)));
             if index >= MAX_CHANGED && !(is_newest_with_name && index < MAX_NAMED) {
                 self.discard(&version.key);
             }

@@ -104,11 +104,14 @@ pub fn open_each_decoded(
 }
 
 /// If `files` is a single file with a collection of plans, returns the kind of collection and the
-/// text of each plan.
-pub fn plans_in(files: &[File]) -> Option<(plans::Kind, Vec<String>)> {
+/// text of the file.
+pub fn plans_in(files: &[File]) -> Option<(plans::Kind, String)> {
     match files {
         [file] => match &file.content {
-            Content::Bytes(bytes) => plans::decode(&decode_text(bytes).ok()?.text),
+            Content::Bytes(bytes) => {
+                let text = decode_text(bytes).ok()?.text;
+                Some((plans::decode(&text)?.0, text))
+            }
             _ => None,
         },
         _ => None,

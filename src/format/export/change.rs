@@ -78,14 +78,7 @@ pub fn for_fix(plan: &Plan, fix: &Action, kind: &str, effort: Effort) -> Option<
             move_script(plan, &change, steps::for_advice(&change, purpose))
         }
         "restart-preferences" => preferences_between(plan, &fix.stored_plan(plan)?, effort),
-        "placement" => {
-            let change = check_fix(plan, fix, effort)?;
-            Some(Exported {
-                name: file_name(&plan.name, "-placement.csv"),
-                media_type: "text/csv;charset=utf-8",
-                text: placement::for_advice(plan, &change),
-            })
-        }
+        "placement" => Some(placement_file(plan, &*check_fix(plan, fix, effort)?)),
         _ => from_analysis(&Analysis::new(&fix.stored_plan(plan)?, effort), kind),
     }
 }
@@ -115,6 +108,19 @@ pub fn for_fix(plan: &Plan, fix: &Action, kind: &str, effort: Effort) -> Option<
 pub fn moves_between(current: &Plan, proposed: &Plan) -> Option<Exported> {
     let change = check_proposal(current, proposed)?;
     move_script(current, &change, steps::for_request(&change))
+}
+
+/// The CSV file with the host of each VM in `current` and in `proposed`. `None` if a plan has errors.
+pub fn placement_between(current: &Plan, proposed: &Plan) -> Option<Exported> {
+    Some(placement_file(current, &check_proposal(current, proposed)?))
+}
+
+fn placement_file(plan: &Plan, change: &Checked) -> Exported {
+    Exported {
+        name: file_name(&plan.name, "-placement.csv"),
+        media_type: "text/csv;charset=utf-8",
+        text: placement::for_change(plan, change),
+    }
 }
 
 /// The file for a script, or `None` if no VM moves.

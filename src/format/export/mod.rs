@@ -17,7 +17,8 @@ mod vm_id;
 pub(crate) mod writer;
 
 pub use change::{
-    for_fix, moves_between, preferences_between, what_if_script, what_if_script_file,
+    for_fix, moves_between, placement_between, preferences_between, what_if_script,
+    what_if_script_file,
 };
 use csv::schedule_csv;
 pub use csv::{csv, csv_row, placement_csv, restarts_csv};

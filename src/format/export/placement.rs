@@ -1,6 +1,6 @@
 //! The placement CSV, which has the status before and after in each row.
 
-use headroom_analysis::advice::recommendation::Advised;
+use headroom_analysis::advice::recommendation::Checked;
 use headroom_analysis::analysis::chosen_failure::TABLE_EFFORT;
 use headroom_analysis::analysis::{Analysis, PlacementGoal};
 use headroom_assess::assess::checks::Summary;
@@ -33,7 +33,7 @@ pub(super) fn proposed(analysis: &Analysis) -> Option<String> {
 }
 
 /// The placement after a change of `plan`.
-pub(super) fn for_advice(plan: &Plan, change: &Advised) -> String {
+pub(super) fn for_change(plan: &Plan, change: &Checked) -> String {
     write(plan, change.before(), change.answers(), "required")
 }
 

@@ -7,9 +7,10 @@ use headroom_analysis::analysis::{Analysis, PlacementGoal};
 use headroom_assess::migration::timeout;
 use headroom_migration::Environment;
 use headroom_model::base::words::list;
-use headroom_model::model::Plan;
+use headroom_model::model::{Plan, VmGroup};
 use headroom_model::units::duration;
-use headroom_solver::cluster::Cluster;
+use headroom_solver::audit::{self, Violation};
+use headroom_solver::cluster::{Cluster, Placement};
 use headroom_text::report;
 use headroom_text::report::passages::{manual_restart, preparation_steps};
 use headroom_text::report::proposal::{ProposalText, UNKNOWN_HOSTS, rejection, status_lines};
@@ -112,12 +113,45 @@ fn pacemaker_prerequisite(change: &Checked, cluster: &Cluster, moves: &[Move]) -
     (!vms.is_empty()).then(|| Task::Manual(format!("Pacemaker would move {names} again. Remove the location constraints that prefer another node, or raise resource-stickiness above their scores.")))
 }
 
+/// What is wrong with the placement after all moves, if some of them have no order.
+fn final_violations(Route { answers, moves, .. }: &Route) -> Vec<Violation> {
+    if moves.stuck.is_empty() {
+        return Vec::new();
+    }
+    let mut placement = Placement::given(&answers.cluster);
+    for step in moves.steps.iter().chain(&moves.stuck) {
+        placement.0[step.unit] = Some(step.to);
+    }
+    audit::placement(&answers.cluster, &placement)
+}
+
+/// Whether a rule keeps a VM from its target, so that free capacity would not help.
+fn breaks_rule(route: &Route, violations: &[Violation], step: &Move) -> bool {
+    let cluster = &route.answers.cluster;
+    let vms = cluster.unit(step.unit).vms.iter().map(|vm| &route.plan.vms[cluster.vms[*vm].group]);
+    violations.iter().any(|violation| match violation {
+        Violation::Forbidden(unit, _) | Violation::Apart(unit) => *unit == step.unit,
+        Violation::Together(_, rule) => {
+            vms.clone().flat_map(VmGroup::rule_names).any(|name| name == rule)
+        }
+        _ => false,
+    })
+}
+
+/// The name that a VM probably has in the cluster, if an import has numbered it as a duplicate.
+fn numbered_name<'a>(plan: &Plan, vm: &'a str) -> Option<&'a str> {
+    let (name, number) = vm.strip_suffix(')')?.rsplit_once(" (")?;
+    let has_original = plan.vms.iter().any(|other| other.name.eq_ignore_ascii_case(name));
+    (number.parse::<u32>().is_ok() && has_original).then_some(name)
+}
+
 /// Converts ordered moves to tasks. Those after the first `single_count` are left to the platform.
 /// Moves without a feasible order become manual steps at the end.
 fn ordered_tasks(route: &Route, single_count: usize) -> Vec<Task> {
     let Route { plan, answers, moves, passages, .. } = route;
     let cluster = &answers.cluster;
     let (mut tasks, mut builder) = (Vec::new(), MoveBuilder::new(plan, answers));
+    let violations = final_violations(route);
     for (position, step) in moves.steps.iter().chain(&moves.stuck).enumerate() {
         for (vm, passage) in passages.vms(step) {
             if is_start(step.time) {
@@ -128,12 +162,19 @@ fn ordered_tasks(route: &Route, single_count: usize) -> Vec<Task> {
                 continue;
             }
             let vm_move = builder.build(*vm, passage.kind, step);
-            tasks.push(if position >= moves.steps.len() {
+            let is_stuck = position >= moves.steps.len();
+            tasks.push(if is_stuck && breaks_rule(route, &violations, step) {
+                Task::forbidden(&vm_move.step)
+            } else if is_stuck {
                 Task::stuck(&vm_move.step)
             } else if passage.needs_manual_shutdown {
                 Task::Manual(manual_restart(&vm_move.step.vm, &vm_move.step.to))
             } else if position >= single_count {
                 Task::Move(ScriptedMove { is_automatic: true, option: None, ..vm_move })
+            } else if vm_move.id.is_none()
+                && let Some(name) = numbered_name(plan, &vm_move.step.vm)
+            {
+                Task::with_shared_name(&vm_move.step, name)
             } else if plan.platform.is_windows()
                 && !plan.vms[cluster.vms[*vm].group].highly_available
             {

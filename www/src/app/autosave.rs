@@ -80,15 +80,19 @@ impl Autosaver {
     ///
     /// The handle has the edits that are not rendered yet.
     pub fn save_before_leaving(self: &Rc<Self>, handle: UseReducerHandle<Model>) {
-        let model = Model::clone(&handle);
-        self.model.replace(model.clone());
-        for document in model.documents() {
+        self.model.replace(Model::clone(&handle));
+        self.save_own_plans();
+        self.save_now();
+    }
+
+    /// Saves the user's own plans on this thread.
+    pub fn save_own_plans(&self) {
+        for document in self.model().documents() {
             if document.origin == Origin::Own && self.is_changed(document) {
                 self.generation.set(self.generation.get() + 1);
                 self.store_plan(document, encode_compact(document.plan()));
             }
         }
-        self.save_now();
     }
 
     /// Whether closing the tab would lose something.

@@ -105,7 +105,7 @@ pub fn App(props: &AppProps) -> Html {
     let open_dialog = use_state(|| None::<Opened>);
     {
         let (dispatch, open_dialog) = (dispatch.clone(), open_dialog.setter());
-        let model = model.clone();
+        let (model, autosaver) = (model.clone(), autosaver.clone());
         use_effect_with((), move |()| {
             // The user may have changed the URL while the app was loading.
             if address::has_changed() {
@@ -126,6 +126,12 @@ pub fn App(props: &AppProps) -> Html {
                         event.prevent_default();
                     }
                 }
+                WindowEvent::Crashed(event) => {
+                    autosaver.save_own_plans();
+                    if !autosaver.has_unsaved() {
+                        event.prevent_default();
+                    }
+                }
                 WindowEvent::Help => open_dialog.set(Some(Opened::Help)),
                 WindowEvent::ViewShortcut(letter) => {
                     if let Some(key) = shortcut(letter) {
@@ -139,8 +145,14 @@ pub fn App(props: &AppProps) -> Html {
         });
     }
     let open = {
-        let open_dialog = open_dialog.setter();
-        use_callback((), move |dialog: Opened, ()| open_dialog.set(Some(dialog)))
+        let (open_dialog, model) = (open_dialog.setter(), model.clone());
+        use_callback((), move |dialog: Opened, ()| {
+            // The list and its backup must have the latest edits.
+            if dialog == Opened::Versions {
+                autosaver.save_before_leaving(model.clone());
+            }
+            open_dialog.set(Some(dialog));
+        })
     };
     let on_close = {
         let open_dialog = open_dialog.setter();
@@ -203,6 +215,7 @@ fn handle_event(event: WindowEvent, dispatch: &Callback<Action>) {
         | WindowEvent::StorageChanged(..)
         | WindowEvent::VisibilityChanged
         | WindowEvent::Closing(_)
+        | WindowEvent::Crashed(_)
         | WindowEvent::ViewShortcut(_)
         | WindowEvent::Help => {}
     }

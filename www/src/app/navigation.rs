@@ -13,8 +13,8 @@ use crate::page::{Opened, Page};
 use crate::routes::{self, CALCULATOR, Route, Section};
 use crate::shared::Shared;
 use crate::state::sizing::is_only_sizing;
-use crate::state::{Action, Model, STARTER_LINK};
-use crate::views::{overview, problems, proposal_banner, verdict};
+use crate::state::{Action, Model, Origin, STARTER_LINK};
+use crate::views::{are_whole_plan, overview, problems, proposal_banner, verdict};
 
 /// The name, the subtitle and the icon of a link in the sidebar.
 type SidebarEntry = (&'static str, &'static str, Icon);
@@ -22,8 +22,8 @@ type SidebarEntry = (&'static str, &'static str, Icon);
 /// The sidebar. It has the same sections whether or not a cluster is open.
 pub fn sidebar(page: Page<'_>) -> Html {
     let model = page.model;
-    let cluster = match first_of_fleet(model) {
-        _ if model.has_cluster() => super::top_bar::cluster_name(model),
+    let cluster = match other_cluster(model) {
+        _ if shows_open_plan(model) => super::top_bar::cluster_name(model),
         Some((_, plan)) => plan.name.clone(),
         None => "Example".to_owned(),
     };
@@ -50,9 +50,26 @@ pub fn sidebar(page: Page<'_>) -> Html {
     }
 }
 
-/// The ID and the plan of the first cluster in the open fleet.
-fn first_of_fleet(model: &Model) -> Option<(String, Shared<Plan>)> {
-    model.clusters.as_ref()?.plans_by_id().next()
+/// Whether a plan holds nothing but the options of a sizing, and the VMs that were typed there.
+fn is_bare_sizing(plan: &Plan) -> bool {
+    is_only_sizing(plan) && are_whole_plan(plan)
+}
+
+/// Whether the sections lead to the open plan. A sizing that was started without a cluster does not
+/// take the place of the one that they showed before.
+fn shows_open_plan(model: &Model) -> bool {
+    let is_beside =
+        matches!(model.route().section, Section::Sizing | Section::Report | Section::Start);
+    model.has_cluster() && !(is_beside && !model.is_shared() && is_bare_sizing(model.plan()))
+}
+
+/// The ID and the plan of the cluster that the sections show instead of the open plan, unless that
+/// is the example.
+fn other_cluster(model: &Model) -> Option<(String, Shared<Plan>)> {
+    if !model.has_cluster() {
+        return model.clusters.as_ref()?.plans_by_id().next();
+    }
+    model.own_clusters().into_iter().find(|(_, plan)| !is_bare_sizing(plan))
 }
 
 /// The URL fragment that opens a view on another plan than the open one, if it needs that.
@@ -60,12 +77,17 @@ fn first_of_fleet(model: &Model) -> Option<(String, Shared<Plan>)> {
 /// Without an open cluster, views show the first one of the fleet, or else the example of the
 /// first screen. That screen is the example's overview.
 fn fragment_with_cluster(model: &Model, key: &str) -> Option<String> {
-    let is_overview = key == "overview";
-    if model.has_cluster() {
-        return (is_overview && model.document().is_starter()).then(|| "/new".to_owned());
+    let (is_overview, is_starter) = (key == "overview", model.document().is_starter());
+    if key == "size" && (is_starter || !model.has_cluster() && model.clusters.is_none()) {
+        let mut own = model.documents().filter(|document| document.origin == Origin::Own);
+        let sizing = own.find(|document| is_bare_sizing(document.plan()))?;
+        return Some(format!("id={}&/size", sizing.id));
+    }
+    if shows_open_plan(model) {
+        return (is_overview && is_starter).then(|| "/new".to_owned());
     }
     routes::find(key).filter(|route| route.needs_cluster)?;
-    Some(match first_of_fleet(model) {
+    Some(match other_cluster(model) {
         Some((id, _)) => format!("id={id}&/{key}"),
         None if is_overview => "/new".to_owned(),
         None => format!("{STARTER_LINK}&/{key}"),
@@ -103,7 +125,7 @@ fn link(page: Page<'_>, section: Section) -> Html {
     let is_current = match model.route().section {
         _ if model.is_unknown_address() => false,
         Section::Start => {
-            section == Section::Overview && !model.has_cluster() && model.clusters.is_none()
+            section == Section::Overview && !shows_open_plan(model) && model.clusters.is_none()
         }
         current => current == section,
     };

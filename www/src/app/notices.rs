@@ -1,13 +1,12 @@
 //! Notifications, and the banners about the origin of the open plan.
 
-use std::rc::Rc;
-
 use gloo_timers::callback::Timeout;
 use headroom::base::Status;
 use yew::prelude::*;
 
 use crate::browser::address::{self, Address};
 use crate::browser::dom::activate_new_version;
+use crate::browser::storage::keep_copy;
 use crate::dialogs::unsaved::download_unsaved;
 use crate::example;
 use crate::kit::{Icon, icon, sends};
@@ -17,7 +16,7 @@ use crate::state::{Action, AddressWarning, Notice, NoticeButton, Origin, Tone};
 /// How long a confirmation stays, in milliseconds. One with a button to act on stays longer.
 fn duration_ms(notice: &Notice) -> u32 {
     match notice.button {
-        None | Some(NoticeButton::OpenExample) => 5_000,
+        None | Some(NoticeButton::StartOver) => 5_000,
         Some(_) => 12_000,
     }
 }
@@ -79,7 +78,7 @@ fn toast(page: Page<'_>, index: usize, notice: &Notice) -> Html {
 
 fn offer_label(offer: NoticeButton) -> &'static str {
     match offer {
-        NoticeButton::OpenExample => "Start over",
+        NoticeButton::StartOver => "Start over",
         NoticeButton::Undo => "Undo",
         NoticeButton::Versions => "Saved plans",
         NoticeButton::Download => "Download",
@@ -97,11 +96,9 @@ fn on_offer(page: Page<'_>, offer: NoticeButton, index: usize) -> Callback<Mouse
             dispatch.emit(Action::DismissNotice(index));
             dispatch.emit(Action::Undo);
         }),
-        NoticeButton::OpenExample => Callback::from(move |_| {
+        NoticeButton::StartOver => Callback::from(move |_| {
             dispatch.emit(Action::DismissNotice(index));
-            let notice = Notice::note("Opened the example. Undo restores your plan.");
-            let plan = Rc::new(example::plan());
-            dispatch.emit(Action::Open(plan, notice.with_button(NoticeButton::Undo)));
+            dispatch.emit(Action::StartOver);
         }),
     }
 }
@@ -160,7 +157,7 @@ fn earlier_version_banner(page: Page<'_>) -> Html {
                 { "This is an earlier version of your plan. Until you save a copy, your edits are kept only in this page's address." }
             </p>
             <button type="button" onclick={move |_| address::navigate(&newer)}>{ "Open the newer plan" }</button>
-            <button type="button" onclick={sends(page.dispatch, Action::KeepCopy)}>{ "Save a copy" }</button>
+            <button type="button" onclick={sends(page.dispatch, keep_copy())}>{ "Save a copy" }</button>
         </section>
     }
 }
@@ -184,7 +181,7 @@ fn shared_banner(page: Page<'_>) -> Html {
             <p class="notice-text">
                 { format!("Shared plan. {text}. Until you save a copy, your edits are kept only in this page's address.") }
             </p>
-            <button type="button" onclick={sends(page.dispatch, Action::KeepCopy)}>
+            <button type="button" onclick={sends(page.dispatch, keep_copy())}>
                 { "Save a copy" }
             </button>
             if has_own_plan {

@@ -164,7 +164,7 @@ fn load_address(model: Option<&Model>, on_done: Box<dyn FnOnce(Vec<Action>)>) {
                 }
                 None => "Restored your plan from this browser.",
             });
-            actions_before.push(Action::Notify(notice.with_button(NoticeButton::OpenExample)));
+            actions_before.push(Action::Notify(notice.with_button(NoticeButton::StartOver)));
         }
     }
     let open_fleet = model.and_then(|model| Some(&model.clusters.as_ref()?.id));

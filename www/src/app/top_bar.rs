@@ -36,6 +36,10 @@ pub fn bar(page: Page<'_>) -> Html {
     } else {
         "Menu".to_owned()
     };
+    let redo = html! {
+        <button type="button" class="quiet desktop-only" onclick={sends(dispatch, Action::Redo)} disabled={!model.can_redo()}
+            title="Redo (Ctrl+Shift+Z)" aria-label="Redo">{ Icon::Redo.html() }</button>
+    };
     html! {
         <header class="top">
             <button type="button" class="skip" onclick={|_| { dom::focus("answers"); }}>{ "Skip to the content" }</button>
@@ -52,8 +56,7 @@ pub fn bar(page: Page<'_>) -> Html {
                 <div class="actions" role="group" aria-label="Actions">
                     <button type="button" class="quiet desktop-only" onclick={sends(dispatch, Action::Undo)} disabled={!model.can_undo()}
                         title="Undo (Ctrl+Z)" aria-label="Undo">{ Icon::Undo.html() }</button>
-                    <button type="button" class="quiet desktop-only" onclick={sends(dispatch, Action::Redo)} disabled={!model.can_redo()}
-                        title="Redo (Ctrl+Shift+Z)" aria-label="Redo">{ Icon::Redo.html() }</button>
+                    { redo }
                     <a class="button" href={page.href("short")} onclick={page.on_link("short")}>{ Icon::Report.html() }<span>{ "Report" }</span></a>
                     <button type="button" onclick={sends(page.open, Opened::Share)}>{ Icon::Share.html() }<span>{ "Share" }</span></button>
                 </div>
@@ -64,6 +67,7 @@ pub fn bar(page: Page<'_>) -> Html {
                     <span class="desktop-only">{ ", how long migrations take, and where VMs should run" }</span>{ "." }
                 </p>
                 <div class="actions desktop-only">
+                    if model.can_redo() && !model.has_cluster() { { redo } }
                     <button type="button" id="share-example" disabled={!model.view_state.params.is_empty()} onclick={share_example(page)}>
                         { Icon::Share.html() }<span>{ "Share" }</span>
                     </button>

@@ -1,7 +1,7 @@
 //! DOM helpers for startup, the title, focus and printing.
 
 use wasm_bindgen::JsCast;
-use web_sys::{Document, Element, HtmlElement, HtmlInputElement, KeyboardEvent};
+use web_sys::{Document, Element, Event, HtmlElement, HtmlInputElement, KeyboardEvent};
 
 /// The document.
 pub fn document() -> Option<Document> {
@@ -220,4 +220,10 @@ impl Caret {
 pub fn value_of(selector: &str) -> Option<String> {
     let element = document()?.query_selector(selector).ok()??;
     js_sys::Reflect::get(&element, &"value".into()).ok()?.as_string()
+}
+
+/// The number in an attribute of the event's target or of its closest ancestor that has it.
+pub fn number_at(event: &Event, attribute: &str) -> Option<usize> {
+    let target: Element = event.target()?.dyn_into().ok()?;
+    target.closest(&format!("[{attribute}]")).ok()??.get_attribute(attribute)?.parse().ok()
 }

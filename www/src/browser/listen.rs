@@ -40,6 +40,8 @@ pub enum WindowEvent {
     VisibilityChanged,
     /// The tab is about to close. Preventing the default makes the browser ask for confirmation.
     Closing(Event),
+    /// The app has panicked. Preventing the default tells the user that everything is saved.
+    Crashed(Event),
 }
 
 /// A change that another tab has made to a saved plan or fleet.
@@ -77,6 +79,7 @@ pub fn window_events(callback: impl Fn(WindowEvent) + Clone + 'static) -> Vec<Ev
         // This fires on the document and bubbles to the window.
         on("visibilitychange", |_| Some(WindowEvent::VisibilityChanged)),
         on("beforeunload", |event| Some(WindowEvent::Closing(event.clone()))),
+        on("crash", |event| Some(WindowEvent::Crashed(event.clone()))),
         on("new-version", |_| Some(WindowEvent::NewVersion)),
         on("storage", storage_event),
         on("keydown", undo_shortcut),
@@ -231,7 +234,7 @@ fn is_dialog_open() -> bool {
 /// Whether the event's target is an input that edits the plan.
 fn targets_plan_field(event: &Event) -> bool {
     let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    let field = element.and_then(|element| element.closest(".field").ok());
+    let field = element.and_then(|element| element.closest(".field, [data-edits-plan]").ok());
     field.flatten().is_some()
 }
 

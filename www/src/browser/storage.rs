@@ -10,8 +10,8 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Storage;
 
 use crate::library::Library;
-use crate::state::place;
-use crate::versions::{KeyValueStore, SaveError};
+use crate::state::{Action, place};
+use crate::versions::{KeyValueStore, SaveError, extract_plan_name};
 
 /// The key of the column mappings that the user chose in earlier imports.
 const COLUMNS_KEY: &str = "headroom.columns.v1";
@@ -146,8 +146,16 @@ pub fn flush() -> Result<(), SaveError> {
 
 /// `name`, with a number appended if a saved plan has that name.
 pub fn unused_name(name: &str) -> String {
-    let saved = with_library(|library| library.list()).into_iter();
-    place::unused_name(name, &Vec::from_iter(saved.map(|entry| entry.name)))
+    let saved = with_library(|library| library.single_plans());
+    place::unused_name(
+        name,
+        &Vec::from_iter(saved.iter().filter_map(|(_, text)| extract_plan_name(text))),
+    )
+}
+
+/// The action that makes a shared plan one of the user's own, under a name that no other has.
+pub fn keep_copy() -> Action {
+    Action::derive(|model| vec![Action::KeepCopy(unused_name(&model.plan().name))])
 }
 
 /// Requests persistent storage, which browsers do not evict when the disk is full.
@@ -181,7 +189,7 @@ pub fn discard_all() -> bool {
         }
     }
     LIBRARY.set(open_library());
-    with_library(|library| library.list().is_empty())
+    with_library(|library| library.list().is_empty() && library.list_versions().is_empty())
 }
 
 /// A time in the user's locale. It is empty for 0, which means unknown.

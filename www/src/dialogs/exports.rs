@@ -5,13 +5,15 @@ use std::rc::Rc;
 
 use headroom::format::export::{kinds, plan_file, unsupported};
 use headroom::model::Plan;
+use headroom_model::edit::names::members;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::PlanDialogProps;
 use crate::browser::{clipboard, files, worker};
 use crate::kit::Dialog;
+use crate::requests::fixes::{ScriptKind, ToScript};
 use crate::requests::plan_io::{Exported, ToExport};
+use crate::shared::Shared;
 use crate::state::{Action, Notice};
 
 /// The message for an export that has no content.
@@ -65,10 +67,36 @@ fn commands(kind: &str) -> &'static [Command] {
     if CHARTS.contains(&kind) { CHART_COMMANDS } else { TEXT_COMMANDS }
 }
 
+/// What an export kind is for a proposal. The other kinds always describe today's plan.
+fn script_kind(kind: &str) -> Option<ScriptKind> {
+    match kind {
+        "placement" => Some(ScriptKind::Placement),
+        "moves" => Some(ScriptKind::Moves),
+        "restart-preferences" => Some(ScriptKind::Preferences),
+        _ => None,
+    }
+}
+
+fn moves_vms(plan: &Plan, proposed: &Plan) -> bool {
+    let mut pairs = members(plan).zip(members(proposed));
+    pairs.any(|((vm, member), (moved, index))| vm.current_host(member) != moved.current_host(index))
+}
+
+/// Properties of [`Exports`].
+#[derive(Properties, PartialEq)]
+pub struct ExportsProps {
+    pub plan: Shared<Plan>,
+    /// The plan with the proposed change, if there is one.
+    pub proposed: Option<Shared<Plan>>,
+    pub on_close: Callback<()>,
+}
+
 /// The dialog with every export.
 #[component]
-pub fn Exports(props: &PlanDialogProps) -> Html {
+pub fn Exports(props: &ExportsProps) -> Html {
     let message = use_state(String::new);
+    let proposed =
+        props.proposed.clone().map(|plan| plan.0).filter(|plan| moves_vms(&props.plan, plan));
     let button = |kind: &'static str, title: &str, command: Command| {
         let label = match command {
             Command::Copy => "Copy",
@@ -76,11 +104,11 @@ pub fn Exports(props: &PlanDialogProps) -> Html {
             Command::Save => "Save",
             Command::Png => "PNG",
         };
-        let (plan, message) = (props.plan.clone(), message.setter());
+        let (plan, proposed, message) = (props.plan.0.clone(), proposed.clone(), message.setter());
         let onclick = Callback::from(move |_: MouseEvent| {
             message.set("Working…".to_owned());
             let message = message.clone();
-            request_export(kind, &plan, move |file| match file {
+            request_export(kind, &plan, proposed.as_ref(), move |file| match file {
                 Some(Some(file)) => {
                     spawn_local(async move { message.set(run_command(command, file).await) })
                 }
@@ -100,7 +128,9 @@ pub fn Exports(props: &PlanDialogProps) -> Html {
         html! { <li><span>{ *title }</span>{ cells }</li> }
     };
     let group = |(index, name): (usize, &'static str)| {
-        let kinds = kinds().iter().filter(|(kind, _)| group_of(kind) == index);
+        // Headroom's own moves would contradict those of the proposal.
+        let is_offered = |kind: &str| kind != "fewest-moves" || proposed.is_none();
+        let kinds = kinds().iter().filter(|(kind, _)| group_of(kind) == index && is_offered(kind));
         html! {
             <section>
                 <h3>{ name }</h3>
@@ -113,7 +143,14 @@ pub fn Exports(props: &PlanDialogProps) -> Html {
     };
     html! {
         <Dialog title="Export" class="exports" on_close={props.on_close.clone()}>
-            <p class="soft">{ "Every export describes today's plan. For a PDF, print a report." }</p>
+            <p class="soft">
+                if proposed.is_some() {
+                    { "The scripts and the proposed placement have the moves of your proposed change. The other exports describe today's plan." }
+                } else {
+                    { "Every export describes today's plan." }
+                }
+                { " For a PDF, print a report." }
+            </p>
             { for GROUPS.into_iter().enumerate().map(group) }
             <form method="dialog" class="dialog-buttons"><output>{ &*message }</output><button class="end">{ "Close" }</button></form>
         </Dialog>
@@ -127,10 +164,17 @@ pub fn Exports(props: &PlanDialogProps) -> Html {
 fn request_export(
     kind: &str,
     plan: &Rc<Plan>,
+    proposed: Option<&Rc<Plan>>,
     on_done: impl FnOnce(Option<Option<Exported>>) + 'static,
 ) {
     if kind == "plan" {
         on_done(Some(Some(plan_file(plan).into())));
+    } else if let Some((kind, proposed)) = script_kind(kind).zip(proposed) {
+        worker::send_detached(
+            ToScript { kind, proposed: Shared(proposed.clone()) },
+            Some(plan),
+            on_done,
+        );
     } else {
         worker::send_detached(ToExport(kind.to_owned()), Some(plan), on_done);
     }
@@ -159,10 +203,20 @@ pub fn save(
     kind: &'static str,
     dispatch: &Callback<Action>,
 ) -> Callback<MouseEvent> {
-    let (plan, dispatch) = (plan.clone(), dispatch.clone());
+    save_proposed(plan, None, kind, dispatch)
+}
+
+/// The same as [`save`], with the moves to a proposed plan.
+pub fn save_proposed(
+    plan: &Rc<Plan>,
+    proposed: Option<&Rc<Plan>>,
+    kind: &'static str,
+    dispatch: &Callback<Action>,
+) -> Callback<MouseEvent> {
+    let (plan, proposed, dispatch) = (plan.clone(), proposed.cloned(), dispatch.clone());
     Callback::from(move |_| {
         let dispatch = dispatch.clone();
-        request_export(kind, &plan, move |file| {
+        request_export(kind, &plan, proposed.as_ref(), move |file| {
             let failure = match file {
                 Some(Some(file)) if files::save(&file.name, &file.media_type, &file.text) => return,
                 Some(Some(_)) => "The browser could not save the file.",

@@ -31,10 +31,19 @@ pub fn dialog(opened: Opened, page: Page<'_>, on_close: Callback<()>) -> Html {
             };
             html! { <share::Share view_state={page.model.view_state.clone()}  content={share::Content::Fleet(Box::new(fleet))} {dispatch} {on_close} /> }
         }
-        Opened::Exports => html! { <exports::Exports {plan} {dispatch} {on_close} /> },
+        Opened::Exports => {
+            let proposed =
+                page.model.proposal().map(|proposal| crate::shared::Shared(proposal.plan.clone()));
+            html! { <exports::Exports plan={crate::shared::Shared(plan)} {proposed} {on_close} /> }
+        }
         Opened::Versions => {
-            let id = page.model.document().id.clone();
-            let open = page.model.has_cluster().then(|| (id, plan.into()));
+            let document = page.model.document();
+            let (id, origin) = (document.id.clone(), document.origin);
+            let open = page.model.has_cluster().then(|| versions::OpenPlan {
+                id,
+                origin,
+                plan: plan.into(),
+            });
             html! { <versions::Versions {open} {dispatch} {on_close} /> }
         }
         Opened::Settings => html! { <settings::Settings {plan} {dispatch} {on_close} /> },

@@ -1,6 +1,5 @@
 //! Reports failed writes to browser storage, and offers the unsaved work as a download.
 
-use headroom::format::plans;
 use yew::Callback;
 
 use crate::browser::storage::{self, with_library};
@@ -13,7 +12,7 @@ use crate::versions::{MAX_PROTECTED, SaveError};
 pub fn save_failure_notice(cause: SaveError) -> Notice {
     let mut notice = download_notice(cause);
     if with_library(|library| library.has_unsaved_proposal()) {
-        let advice = "The download omits your proposed change. Use Share to keep it in a link.";
+        let advice = "The download may omit your proposed change. Use Share to keep it in a link.";
         notice.details.push(advice.to_owned());
     }
     notice
@@ -43,19 +42,17 @@ fn download_notice(cause: SaveError) -> Notice {
     }
 }
 
-/// Saves several plans and fleets as one file, and returns whether that worked.
+/// Saves plans and fleets as one file, and returns whether that worked.
 pub fn save_backup(name: &str, entries: Vec<LibraryEntry>) -> bool {
-    let texts = entries.into_iter().map(|entry| entry.text).collect();
-    files::save(name, "application/json", &plans::encode(plans::Kind::Stored, texts))
+    let backup = with_library(|library| library.backup(entries));
+    files::save(name, "application/json", &backup.to_json())
 }
 
-/// Downloads the unsaved plans and fleets, or everything in the library if nothing is unsaved.
+/// Downloads the only unsaved plan or fleet, or else everything in the library.
 pub fn download_unsaved(dispatch: &Callback<Action>) {
-    let mut entries = with_library(|library| library.list());
-    if entries.iter().any(|entry| entry.is_unsaved) {
-        entries.retain(|entry| entry.is_unsaved);
-    }
-    let is_saved = match entries.as_slice() {
+    let entries = with_library(|library| library.list());
+    let unsaved = Vec::from_iter(entries.iter().filter(|entry| entry.is_unsaved));
+    let is_saved = match unsaved.as_slice() {
         [only] => files::save(&files::file_name(&only.name), "application/json", &only.text),
         _ => save_backup("plans.headroom.json", entries),
     };

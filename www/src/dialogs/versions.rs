@@ -1,272 +1,187 @@
 //! The dialog that lists the plans, fleets and versions saved in this browser.
 //!
-//! A *version* is a snapshot of a plan, has that plan's ID, and opens as a copy. A *fleet* is a set
-//! of imported clusters. All three kinds are a `LibraryEntry`, and `VersionRow` renders any of
-//! them. Deleting takes two clicks, of which the first only changes the button.
+//! A *version* is a snapshot of a plan, and has that plan's ID. A *fleet* is a set of imported
+//! clusters. All three kinds are a `LibraryEntry`.
 
-use headroom::base::words::{capitalized, counted};
+mod backup;
+mod confirmation;
+mod row;
+
+use headroom::base::words::counted;
+use headroom::format::document::encode_compact;
 use headroom::model::Plan;
 use yew::prelude::*;
 
-use super::unsaved::save_backup;
-use crate::browser::storage::{self, format_time, now, with_library};
-use crate::browser::{address, files, worker};
-use crate::kit::Dialog;
+use crate::browser::storage::{self, with_library};
 use crate::kit::dialog::close;
-use crate::library::{LibraryEntry, SavedItem};
-use crate::requests::plan_io::ToDocument;
+use crate::kit::{Dialog, sends};
+use crate::library::{LibraryEntry, SavedItem, contents, display_name};
 use crate::shared::Shared;
-use crate::state::Action;
-use crate::state::place::Id;
+use crate::state::place::{Id, is_part_of, split_cluster_id};
+use crate::state::{Action, Origin};
 use crate::versions::MAX_CHANGED;
+pub use backup::restore_backup;
+use confirmation::Confirmation;
+use row::{Role, Row};
 
-fn saved_entries() -> Vec<LibraryEntry> {
-    with_library(|library| library.list())
+/// The plan that is open behind the dialog.
+#[derive(Clone, PartialEq)]
+pub struct OpenPlan {
+    pub id: Id,
+    pub origin: Origin,
+    pub plan: Shared<Plan>,
 }
 
-/// The saved items that pass a filter. They are read after the first render.
-#[hook]
-pub fn use_saved_entries<F>(filter: F) -> UseStateHandle<Vec<LibraryEntry>>
-where
-    F: Fn(&LibraryEntry) -> bool + 'static,
-{
-    let versions = use_state(Vec::new);
-    {
-        let versions = versions.setter();
-        use_effect_with((), move |()| {
-            versions.set(saved_entries().into_iter().filter(filter).collect())
-        });
+impl OpenPlan {
+    /// Its entry, for when the library does not list it by itself.
+    fn entry(&self) -> LibraryEntry {
+        LibraryEntry {
+            item: SavedItem::Plan(self.id.clone()),
+            id: self.id.clone(),
+            name: display_name(&self.plan).to_owned(),
+            contents: Some(contents(&self.plan)),
+            time: 0,
+            is_unsaved: self.origin != Origin::Own,
+            text: encode_compact(&self.plan),
+        }
     }
-    versions
 }
 
 /// Properties of [`Versions`].
 #[derive(Properties, PartialEq)]
 pub struct VersionsProps {
-    /// The open plan with its ID.
-    pub open: Option<(Id, Shared<Plan>)>,
+    pub open: Option<OpenPlan>,
     pub dispatch: Callback<Action>,
     pub on_close: Callback<()>,
+}
+
+/// The content of the library.
+#[derive(Default)]
+struct Saved {
+    /// The plans and fleets, starting with the open plan.
+    plans: Vec<LibraryEntry>,
+    versions: Vec<LibraryEntry>,
+}
+
+impl Saved {
+    fn read(open: Option<&OpenPlan>) -> Saved {
+        let (mut plans, versions) =
+            with_library(|library| (library.list(), library.list_versions()));
+        if let Some(open) = open {
+            let listed = plans.iter().position(|entry| entry.id == open.id);
+            let entry = listed.map_or_else(|| open.entry(), |index| plans.remove(index));
+            plans.insert(0, entry);
+        }
+        Saved { plans, versions }
+    }
+
+    /// The row under which a version is listed. `None` if its plan is gone.
+    fn owner(&self, version: &LibraryEntry) -> Option<&LibraryEntry> {
+        self.plans.iter().find(|plan| is_part_of(&version.id, &plan.id))
+    }
 }
 
 /// The list of plans.
 #[component]
 pub fn Versions(props: &VersionsProps) -> Html {
-    let versions = use_saved_entries(|_| true);
-    let status = use_state(|| "");
+    let saved = use_state(Saved::default);
+    // The result of the last command, and the number of commands.
+    let status = use_state(|| ("", 0));
     let is_confirming_all = use_state(|| false);
-    let save_version = |(id, plan): (Id, Shared<Plan>)| {
-        let (versions, status) = (versions.setter(), status.setter());
-        Callback::from(move |_: MouseEvent| {
-            let (id, versions, status) = (id.clone(), versions.clone(), status.clone());
-            worker::send(ToDocument, Some(&plan.0), move |document| {
-                let is_saved = document.is_some_and(|text| {
-                    with_library(|library| library.save_version(&id, &text, now())).is_ok()
-                });
-                status.set(if is_saved {
-                    "Version saved."
-                } else {
-                    "The browser could not save the version."
-                });
-                versions.set(saved_entries());
-            });
-        })
+    {
+        // The prerendered page has no access to browser storage.
+        let saved = saved.setter();
+        use_effect_with((props.open.clone(), status.1), move |(open, _)| {
+            saved.set(Saved::read(open.as_ref()));
+        });
+    }
+    let on_done = {
+        let status = status.clone();
+        Callback::from(move |text| status.set((text, status.1 + 1)))
     };
     let save_all = {
-        let status = status.setter();
-        Callback::from(move |_: MouseEvent| {
-            let is_saved = save_backup("all-plans.headroom.json", saved_entries());
-            status.set(if is_saved {
-                "Saved. Open the file in any browser to restore the plans."
-            } else {
-                "The browser could not save the file."
-            });
-        })
+        let open = props.open.clone();
+        on_done.reform(move |_: MouseEvent| backup::save_all(open.as_ref()))
+    };
+    let set_confirming_all = {
+        let is_confirming = is_confirming_all.setter();
+        Callback::from(move |value| is_confirming.set(value))
     };
     let delete_all = {
-        let (is_confirming, dispatch, status) =
-            (is_confirming_all.clone(), props.dispatch.clone(), status.setter());
-        Callback::from(move |_: MouseEvent| {
-            if !*is_confirming {
-                return is_confirming.set(true);
-            }
+        let (dispatch, on_done) = (props.dispatch.clone(), on_done.clone());
+        Callback::from(move |()| {
             if storage::discard_all() {
                 close();
                 dispatch.emit(Action::Reset);
             } else {
-                status.set("Some plans could not be deleted.");
+                on_done.emit("Some plans could not be deleted.");
             }
         })
     };
-    let on_deleted = {
-        let (versions, status) = (versions.setter(), status.setter());
-        Callback::from(move |is_deleted| {
-            status.set(if is_deleted { "Deleted." } else { "It could not be deleted." });
-            versions.set(saved_entries());
-        })
-    };
-    let row = |version: &&LibraryEntry| {
-        let key = match &version.item {
+    let row = |entry: &LibraryEntry, role: Role| {
+        let key = match &entry.item {
             SavedItem::Plan(id) | SavedItem::Fleet(id) => id.to_string(),
-            SavedItem::Version(key) => key.clone(),
+            SavedItem::Version(version) => version.key.clone(),
         };
+        html! { <Row {key} entry={entry.clone()} {role} dispatch={&props.dispatch} on_done={&on_done} /> }
+    };
+    let group = |plan: &LibraryEntry| {
+        let role = match props.open.as_ref().filter(|open| open.id == plan.id) {
+            Some(open) if open.origin != Origin::Own => Role::Unsaved(open.origin),
+            Some(open) => {
+                let in_fleet = |(fleet, _)| saved.plans.iter().any(|entry| &*entry.id == fleet);
+                Role::Open {
+                    plan: open.plan.clone(),
+                    is_cluster: split_cluster_id(&open.id).is_some_and(in_fleet),
+                }
+            }
+            None => Role::Saved,
+        };
+        // A version cannot be compared with a damaged plan.
+        let version_role = if plan.contents.is_some() { Role::Saved } else { Role::Copy };
+        let is_own =
+            |version: &&LibraryEntry| saved.owner(version).is_some_and(|owner| owner.id == plan.id);
+        let versions = saved.versions.iter().filter(is_own);
         html! {
-            <VersionRow {key} version={(*version).clone()} dispatch={props.dispatch.clone()} on_deleted={on_deleted.clone()} />
+            <li key={&*plan.id}>
+                { row(plan, role) }
+                { earlier_versions(versions.map(|version| row(version, version_role.clone())).collect()) }
+            </li>
         }
     };
-    let is_open =
-        |entry: &&LibraryEntry| props.open.as_ref().is_some_and(|(id, _)| *id == entry.id);
-    let (mut open_versions, others): (Vec<&LibraryEntry>, Vec<&LibraryEntry>) =
-        versions.iter().partition(is_open);
-    // The open plan itself has the "Open now" row.
-    open_versions.retain(|entry| matches!(entry.item, SavedItem::Version(_)));
+    let orphans = saved.versions.iter().filter(|version| saved.owner(version).is_none());
     html! {
         <Dialog title="Plans in this browser" class="versions" on_close={props.on_close.clone()}>
             <p class="soft">
                 { format!("Plans, fleets and the versions that you save stay here until you delete \
                         them. The latest {MAX_CHANGED} automatic versions are also kept.") }
             </p>
-            <table>
-                if let Some((id, plan)) = &props.open {
-                    <tbody>
-                        <tr>
-                            <th scope="row">{ if plan.name.trim().is_empty() { "Untitled plan" } else { &plan.name } }</th>
-                            <td><span class="pill info">{ "Open now" }</span></td>
-                            <td><button type="button" onclick={save_version((id.clone(), plan.clone()))}>{ "Save this version" }</button></td>
-                        </tr>
-                    </tbody>
-                }
-                { earlier_versions(&open_versions, row) }
-                { for group_by_plan(&others).iter().map(|plan| html! {
-                    <>
-                        <tbody>{ for plan.first().map(row) }</tbody>
-                        { earlier_versions(&plan[1..], row) }
-                    </>
-                }) }
-            </table>
+            <ul class="saved-list">
+                <>{ for saved.plans.iter().map(group) }</>
+                <>{ for orphans.map(|version| html! { <li>{ row(version, Role::Copy) }</li> }) }</>
+            </ul>
             <form method="dialog" class="dialog-buttons">
                 <button type="button" onclick={save_all}>{ "Save all plans as one file" }</button>
-                <button type="button" class={is_confirming_all.then_some("error")} onclick={delete_all}>
-                    { if *is_confirming_all { "Delete all permanently, including the open plan" } else { "Delete all plans…" } }
-                </button>
-                <button class="end">{ "Close" }</button><output>{ *status }</output>
+                <button type="button" aria-expanded={is_confirming_all.to_string()} onclick={sends(&set_confirming_all, true)}>{ "Delete all plans…" }</button>
+                <button class="end">{ "Close" }</button>
+                if *is_confirming_all {
+                    <Confirmation question="Delete all plans, fleets and versions, including the open plan?" label="Delete all permanently"
+                        on_confirm={delete_all} on_cancel={sends(&set_confirming_all, false)} />
+                }
+                <output>{ status.0 }</output>
             </form>
         </Dialog>
     }
 }
 
-/// Groups each plan with its versions. Versions without an ID are grouped by name.
-/// No group is empty, and the entries keep their order.
-fn group_by_plan<'a>(versions: &[&'a LibraryEntry]) -> Vec<Vec<&'a LibraryEntry>> {
-    let mut plans: Vec<Vec<&LibraryEntry>> = Vec::new();
-    for version in versions {
-        match plans.iter_mut().find(|plan| {
-            plan[0].id == version.id && (!version.id.is_empty() || plan[0].name == version.name)
-        }) {
-            Some(plan) => plan.push(version),
-            None => plans.push(vec![version]),
+/// Renders the rows of a plan's versions in a fold.
+fn earlier_versions(rows: Vec<Html>) -> Html {
+    html! {
+        if !rows.is_empty() {
+            <details class="earlier">
+                <summary>{ counted(rows.len() as u64, "earlier version", "earlier versions") }</summary>
+                <div>{ for rows }</div>
+            </details>
         }
-    }
-    plans
-}
-
-/// Renders the earlier versions of a plan in a collapsed row.
-fn earlier_versions(versions: &[&LibraryEntry], row: impl Fn(&&LibraryEntry) -> Html) -> Html {
-    if versions.is_empty() {
-        return Html::default();
-    }
-    let summary = counted(versions.len() as u64, "earlier version", "earlier versions");
-    html! {
-        <tbody class="earlier">
-            <tr>
-                <td colspan="3">
-                    <details>
-                        <summary>{ summary }</summary>
-                        <table><tbody>{ for versions.iter().map(row) }</tbody></table>
-                    </details>
-                </td>
-            </tr>
-        </tbody>
-    }
-}
-
-/// Deletes an item, then retries failed saves in the freed space. Returns whether the item was
-/// deleted.
-fn delete(item: &SavedItem, dispatch: &Callback<Action>) -> bool {
-    let is_deleted = with_library(|library| library.delete(item));
-    if let (SavedItem::Plan(id) | SavedItem::Fleet(id), true) = (item, is_deleted) {
-        dispatch.emit(Action::Deleted(id.clone()));
-    }
-    if storage::flush().is_ok() {
-        dispatch.emit(Action::Saved);
-    }
-    is_deleted
-}
-
-/// A stored plan, fleet or version.
-#[derive(Properties, PartialEq)]
-struct VersionRowProps {
-    version: LibraryEntry,
-    dispatch: Callback<Action>,
-    /// Called after a deletion, with whether it succeeded.
-    on_deleted: Callback<bool>,
-}
-
-/// A table row for a stored item, with Open, Save and Delete buttons.
-#[component]
-fn VersionRow(props: &VersionRowProps) -> Html {
-    let LibraryEntry { item, description: reason, name, text, .. } = &props.version;
-    let time = if props.version.is_unsaved {
-        "Not saved".to_owned()
-    } else {
-        format_time(props.version.time)
-    };
-    let is_confirming = use_state(|| false);
-    let summary = match time.as_str() {
-        "" => (*reason).to_owned(),
-        time => format!("{time}: {reason}"),
-    };
-    let label = |verb: &str| format!("{verb}: {name}, {summary}");
-    let open = {
-        let dispatch = props.dispatch.clone();
-        let (item, text, source_name) = (item.clone(), text.clone(), format!("a copy of “{name}”"));
-        Callback::from(move |_: MouseEvent| {
-            close();
-            match item.fragment() {
-                Some(fragment) => address::navigate(&fragment),
-                None => dispatch.emit(Action::open_text(&text, &source_name)),
-            }
-        })
-    };
-    let save = {
-        let (text, file) = (text.clone(), files::file_name(name));
-        Callback::from(move |_: MouseEvent| {
-            files::save(&file, "application/json", &text);
-        })
-    };
-    let delete_button = {
-        let (item, dispatch) = (item.clone(), props.dispatch.clone());
-        let button_text = if *is_confirming { "Delete permanently" } else { "Delete" };
-        let class = is_confirming.then_some("error");
-        let (is_confirming, on_deleted) = (is_confirming.clone(), props.on_deleted.clone());
-        let onclick = Callback::from(move |_: MouseEvent| {
-            if *is_confirming {
-                on_deleted.emit(delete(&item, &dispatch));
-            } else {
-                is_confirming.set(true);
-            }
-        });
-        html! { <button type="button" {class} {onclick} aria-label={label(button_text)}>{ button_text }</button> }
-    };
-    html! {
-        <tr>
-            <th scope="row">{ name }</th>
-            <td>{ capitalized(reason) }<small>{ time }</small></td>
-            <td>
-                <button type="button" onclick={open} aria-label={label("Open")}>{ "Open" }</button>{ " " }
-                <button type="button" onclick={save} aria-label={label("Save")}>{ "Save" }</button>{ " " }
-                { delete_button }
-            </td>
-        </tr>
     }
 }

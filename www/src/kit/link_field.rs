@@ -44,7 +44,12 @@ pub fn apply(plan: &mut Plan, typed: &str) -> Result<(), String> {
 /// The number and the speed of the links, or `None` for an empty text.
 fn parse(typed: &str) -> Result<Option<(Option<u32>, BitRate)>, String> {
     let typed = Some(typed.trim()).filter(|typed| !typed.is_empty());
-    typed.map(parse_links).transpose().map_err(|error| error.to_string())
+    match typed.map(parse_links).transpose().map_err(|error| error.to_string())? {
+        Some((_, speed)) if speed == BitRate::from_gigabits(0) => {
+            Err("Enter a speed above zero.".to_owned())
+        }
+        links => Ok(links),
+    }
 }
 
 /// The input with its hint. An empty one shows the value that `plan` assumes.
@@ -99,7 +104,7 @@ pub fn LinkField(props: &LinkFieldProps) -> Html {
     };
     let end_typing = props.dispatch.reform(|_| Action::EndTyping);
     html! {
-        <div onfocusin={end_typing.clone()} onfocusout={end_typing}>
+        <div data-edits-plan="" onfocusin={end_typing.clone()} onfocusout={end_typing}>
             { input(value, Some(&props.plan), &errors, oninput) }
             if errors.first_id().is_some() {
                 <small><b>{ "Outdated: " }</b>{ format!("The times are for {} Gbit/s.", effective_text(&props.plan)) }</small>

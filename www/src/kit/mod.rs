@@ -85,6 +85,14 @@ pub fn patches<T: 'static, V: Clone + 'static>(
     callback(target, Rc::new(change))
 }
 
+/// What a component renders if it has nothing to show.
+///
+/// Yew 0.23 panics if a component without a node stands between a node that appears and one that
+/// disappears (<https://github.com/yewstack/yew/issues/4092>), so this is an empty text node.
+pub fn placeholder() -> Html {
+    Html::from("")
+}
+
 /// The message in a dialog whose worker has failed.
 pub const WORKER_FAILED: &str = "The calculation failed. Close this dialog and try again.";
 

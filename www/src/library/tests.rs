@@ -8,6 +8,7 @@ use headroom::format::{document, plans};
 use headroom::model::PlatformId;
 
 use super::*;
+use crate::requests::backup_file::Backup;
 
 /// In-memory storage whose writes fail once `writes_left` reaches zero.
 #[derive(Clone, Default)]
@@ -79,15 +80,20 @@ fn load([local, session]: &[FakeStorage; 2], writes: usize) -> Library<FakeStora
     library
 }
 
+/// The plans and fleets, followed by the versions.
+fn entries(library: &Library<FakeStorage>) -> Vec<LibraryEntry> {
+    [library.list(), library.list_versions()].concat()
+}
+
 fn contents(library: &Library<FakeStorage>) -> BTreeSet<String> {
-    library.list().into_iter().map(|entry| entry.text).collect()
+    entries(library).into_iter().map(|entry| entry.text).collect()
 }
 
 #[test]
 fn migration_keeps_every_plan_and_the_fleet_metadata() {
     let storage = v1_storage(true, false);
     let mut library = load(&storage, usize::MAX);
-    let list = library.list();
+    let list = entries(&library);
     let fleet = FleetFile::parse(&list[0].text).unwrap();
     assert_eq!(fleet.plans, [plan_json("North"), edited_south()]);
     assert_eq!(fleet.remarks, ["Skipped."]);
@@ -121,7 +127,7 @@ fn interrupted_migration_loses_nothing_and_resumes() {
                     "{writes} {allowed}"
                 );
             }
-            assert_eq!(load(&storage, 0).list().len(), uninterrupted.list().len());
+            assert_eq!(entries(&load(&storage, 0)).len(), entries(&uninterrupted).len());
         }
     }
 }
@@ -151,7 +157,8 @@ fn keeps_many_plans_with_duplicate_or_empty_names() {
         let name = ["My cluster", ""][number % 2];
         assert_eq!(save(&mut library, &number.to_string(), name), Ok(()));
     }
-    assert_eq!(library.list().len(), 180);
+    let names = BTreeSet::from_iter(library.list().into_iter().map(|entry| entry.name));
+    assert_eq!(names.len(), 180);
 }
 
 #[test]
@@ -166,17 +173,106 @@ fn plan_stays_available_after_a_failed_write_and_is_saved_later() {
     assert_eq!(contents(&load(&storage, 0)), [plan_json("Lab")].into());
 }
 
-#[test]
-fn a_backup_restores_plans_and_fleets_once() {
+/// Storage of version 1 with a fleet, and two plans of one name. Each kind has a version.
+fn used_library() -> Library<FakeStorage> {
     let mut library = load(&v1_storage(true, false), usize::MAX);
-    let before = contents(&library);
-    for entry in library.list() {
+    let cluster = library.last_opened().plan.unwrap();
+    for (time, id) in (100..).zip(["a1", "b2", &cluster]) {
+        assert_eq!(library.save_version(id, &plan_json(&format!("Earlier {id}")), time), Ok(()));
+    }
+    library.stage_proposal(&"a1".into(), "moves".to_owned());
+    for id in ["a1", "b2"] {
+        assert_eq!(save(&mut library, id, "Lab"), Ok(()));
+    }
+    library
+}
+
+fn backup_of(library: &Library<FakeStorage>) -> Backup {
+    Backup::parse(&library.backup(library.list()).to_json()).unwrap()
+}
+
+/// What the list shows of each entry, with its ID and its text.
+fn shown(library: &Library<FakeStorage>) -> Vec<String> {
+    let describe = |entry: LibraryEntry| {
+        let reason =
+            if let SavedItem::Version(version) = &entry.item { version.reason.key() } else { "" };
+        format!("{} {} {} {reason} {}", entry.id, entry.name, entry.time, entry.text)
+    };
+    entries(library).into_iter().map(describe).collect()
+}
+
+#[test]
+fn a_backup_restores_the_same_list_once() {
+    let (original, mut fresh) = (used_library(), load(&Default::default(), usize::MAX));
+    let backup = backup_of(&original);
+    assert_eq!(
+        fresh.restore(&backup, 500, 900),
+        Restored { plans: 4, fleets: 1, versions: 5, failures: 0 }
+    );
+    assert_eq!(fresh.restore(&backup, 600, 950), Restored::default());
+    assert_eq!(shown(&fresh), shown(&original));
+    assert_eq!(fresh.proposal("a1").as_deref(), Some("moves"));
+    // The CLI reads each plan and each cluster once.
+    assert_eq!(plans::read(&backup.to_json()).unwrap().unwrap().clusters.len(), 6);
+}
+
+#[test]
+fn a_backup_never_overwrites_a_plan_that_has_changed_since() {
+    let mut library = used_library();
+    let backup = backup_of(&library);
+    assert!(library.delete(&SavedItem::Plan("b2".into())));
+    assert_eq!(save(&mut library, "a1", "Later"), Ok(()));
+    let restored = library.restore(&backup, 0xc00, 900);
+    assert_eq!(restored, Restored { plans: 2, versions: 2, ..Restored::default() });
+    assert_eq!(library.open_plan(&"a1".into()), Some(plan_json("Later")));
+    for copy in library.list().iter().filter(|entry| entry.text == plan_json("Lab")) {
+        assert_eq!(library.versions_of(&copy.id).len(), 1, "{}", copy.id);
+    }
+    assert_eq!(library.restore(&backup, 0xd00, 950), Restored::default());
+}
+
+#[test]
+fn a_backup_of_an_earlier_release_restores_every_text_in_its_order() {
+    let texts = Vec::from_iter(entries(&used_library()).into_iter().map(|entry| entry.text));
+    let backup = Backup::parse(&plans::encode(plans::Kind::Stored, texts.clone())).unwrap();
+    let mut library = load(&Default::default(), usize::MAX);
+    library.restore(&backup, 100, 900);
+    assert_eq!(library.restore(&backup, 200, 950), Restored::default());
+    assert_eq!(Vec::from_iter(library.list().into_iter().map(|entry| entry.text)), texts);
+}
+
+#[test]
+fn an_id_in_a_backup_cannot_reach_another_key() {
+    let mut backup = backup_of(&used_library());
+    backup.saved.iter_mut().for_each(|record| record.id.push_str(".x&y"));
+    backup.versions.iter_mut().for_each(|version| version.plan.push_str(".x&y"));
+    let mut library = load(&Default::default(), usize::MAX);
+    library.restore(&backup, 100, 900);
+    assert_eq!(contents(&library), contents(&used_library()));
+    assert!(library.storage.keys().iter().all(|key| !key.contains('&')));
+}
+
+#[test]
+fn deleting_a_plan_or_a_fleet_deletes_its_versions_and_no_others() {
+    let mut library = used_library();
+    for entry in library.list().iter().filter(|entry| &*entry.id != "b2") {
         assert!(library.delete(&entry.item));
     }
-    assert_eq!(library.storage.keys(), [LAST_OPENED_KEY]);
-    let backup = Vec::from_iter(before.clone());
-    assert_eq!([100, 200].map(|seed| library.restore(&backup, seed)), [5, 0]);
-    assert_eq!((library.flush(30), contents(&library)), (Ok(()), before));
+    let owners =
+        Vec::from_iter(library.list_versions().into_iter().map(|entry| entry.id.to_string()));
+    assert_eq!(owners, ["b2", "", ""]);
+}
+
+#[test]
+fn a_saved_version_keeps_its_date_through_the_next_edit() {
+    let mut library = used_library();
+    let text = library.open_plan(&"a1".into()).unwrap();
+    assert_eq!(library.save_version("a1", &text, 7), Ok(()));
+    assert_eq!(save(&mut library, "a1", "Later"), Ok(()));
+    assert_eq!(
+        Vec::from_iter(library.versions_of("a1").iter().map(|version| version.time)),
+        [100, 7]
+    );
 }
 
 #[test]

@@ -14,7 +14,7 @@ use yew::prelude::*;
 use super::inputs::FormInputs;
 use super::settings::{add_button, check_result};
 use crate::browser::dom::focus_soon;
-use crate::kit::{Card, Icon, empty_state, sends};
+use crate::kit::{Card, Icon, empty_state, placeholder, sends};
 use crate::page::{Page, focus_field};
 use crate::state::rules::{self, Rule, RuleId};
 use crate::state::{Action, Edit, Field, Path, rule_inputs};
@@ -312,7 +312,7 @@ fn HostRules(props: &RulesProps) -> Html {
     let limit = use_state(|| PAGE_SIZE);
     let rules = host_rules(plan);
     if rules.is_empty() {
-        return Html::default();
+        return placeholder();
     }
     let row = |((path, hosts), vms): (&(Path, &[String]), &Vec<usize>)| {
         let hosts = list(hosts.iter().map(|name| plan.short_host_name(name)), 6);

@@ -12,12 +12,13 @@ use yew::prelude::*;
 
 use super::inputs::FormInputs;
 use super::layout::detail_sections;
+use super::pasting::on_paste;
 use super::printed_rows::PrintedRows;
 use super::row::{BriefRow, GroupRow, summary_headers};
 use crate::browser::dom::{focus_soon, on_arrow_key};
 use crate::browser::grid;
 use crate::kit::virtual_list::use_virtual_list;
-use crate::kit::{Card, Icon, roving_tabindex, sends};
+use crate::kit::{Card, Icon, placeholder, roving_tabindex, sends};
 use crate::state::{Action, Edit, Field, Path, TableKind};
 
 /// Tables with more rows have a search.
@@ -37,8 +38,11 @@ pub struct GroupTableProps {
 pub fn GroupTable(props: &GroupTableProps) -> Html {
     let (groups, inputs) = (props.groups, &props.inputs);
     let query = use_state(String::new);
-    let matches = matching_rows(&inputs.plan, groups, &query);
     let row_count = groups.len(&inputs.plan);
+    // Typing leaves the epoch unchanged, so a row stays even if its new name no longer matches.
+    let matches = use_memo(((*query).clone(), inputs.epoch, groups, row_count), |(query, ..)| {
+        matching_rows(&inputs.plan, groups, query)
+    });
     let virtual_list = use_virtual_list(matches.len());
     let rows_ref = use_node_ref();
     {
@@ -121,9 +125,10 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
                 { header_row(groups, virtual_list.is_scrollable(), &inputs.dispatch) }
             }
             if virtual_list.is_scrollable() {
-                <PrintedRows table={groups} rows={matches.clone()} inputs={inputs.clone()} />
+                <PrintedRows table={groups} rows={matches.to_vec()} inputs={inputs.clone()} />
             }
             <div ref={rows_ref} class={classes!("rows", virtual_list.is_scrollable().then_some("is-long"), virtual_list.is_fast_scrolling().then_some("flies"))} onscroll={virtual_list.onscroll()}
+                onpaste={on_paste(groups, matches.clone(), inputs)}
                 onkeydown={|event: KeyboardEvent| grid::on_key(&event)}
                 onfocusin={|event: FocusEvent| grid::on_focus(&event)}>
                 { virtual_list.render(row) }
@@ -131,7 +136,7 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
             <div class="table-foot no-print">
                 <button type="button" onclick={add}>{ Icon::Add.html() }{ add_label }</button>
                 if matches.len() > 1 {
-                    <BulkEdit {groups} rows={matches} dispatch={inputs.dispatch.clone()} />
+                    <BulkEdit {groups} rows={matches.to_vec()} dispatch={inputs.dispatch.clone()} />
                 }
                 <small class="end desktop-only">{ "Paste rows from a spreadsheet into any cell." }</small>
             </div>
@@ -225,7 +230,7 @@ fn BulkEdit(props: &BulkEditProps) -> Html {
     let field_index = use_state(|| 0_usize);
     let text = use_state(String::new);
     let Some(path) = paths.get(*field_index).copied() else {
-        return Html::default();
+        return placeholder();
     };
     let on_field_change = {
         let (field_index, text) = (field_index.setter(), text.setter());

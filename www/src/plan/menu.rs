@@ -11,10 +11,11 @@ use web_sys::{FileList, HtmlDetailsElement, HtmlElement, HtmlInputElement, Node}
 use yew::prelude::*;
 
 use crate::browser::dom::{self, pick_files};
-use crate::browser::storage::unused_name;
+use crate::browser::storage::{keep_copy, unused_name};
 use crate::browser::theme::Theme;
 use crate::dialogs::exports::save;
 use crate::kit::{Icon, sends};
+use crate::library::LibraryEntry;
 use crate::page::Opened;
 use crate::state::{Action, ViewState};
 
@@ -47,14 +48,15 @@ impl PartialEq for PlanMenuProps {
 pub fn PlanMenu(props: &PlanMenuProps) -> Html {
     let menu = use_node_ref();
     let dispatch = &props.dispatch;
-    let item = |text: &str, on_select: Callback<MouseEvent>| {
+    let button = |content: Html, on_select: Callback<MouseEvent>| {
         let menu = menu.clone();
         let onclick = Callback::from(move |event| {
             close(&menu);
             on_select.emit(event);
         });
-        html! { <li><button type="button" {onclick}>{ text.to_owned() }</button></li> }
+        html! { <li><button type="button" {onclick}>{ content }</button></li> }
     };
+    let item = |text: &'static str, on_select| button(text.into(), on_select);
     let navigate_to =
         |view: &str| sends(dispatch, Action::Navigate(props.view_state.with_view(view)));
     let open_plan = |make_plan: Rc<dyn Fn() -> Plan>, description: &'static str| {
@@ -62,7 +64,7 @@ pub fn PlanMenu(props: &PlanMenuProps) -> Html {
     };
     let plan_items = |plan: &Rc<Plan>| {
         // Only a saved plan can be updated, so one from a link is saved first.
-        let (keep_copy, open_view) = (sends(dispatch, Action::KeepCopy), navigate_to("compare"));
+        let (keep_copy, open_view) = (sends(dispatch, keep_copy()), navigate_to("compare"));
         let update = Callback::from(move |event: MouseEvent| {
             keep_copy.emit(event.clone());
             open_view.emit(event);
@@ -78,6 +80,7 @@ pub fn PlanMenu(props: &PlanMenuProps) -> Html {
                 { item("Export…", sends(&props.open, Opened::Exports)) }
                 { item("Update from a file…", update) }
                 { item("Copy to a new plan", open_plan(Rc::new(copy), "a copy (the original stays in this browser)")) }
+                { item("Rename or delete…", sends(&props.open, Opened::Versions)) }
             </ul>
         }
     };
@@ -92,9 +95,10 @@ pub fn PlanMenu(props: &PlanMenuProps) -> Html {
             }
         })
     };
-    let saved_item = |(name, fragment): &(String, String)| {
-        let fragment = fragment.clone();
-        item(name, Callback::from(move |_| address::navigate(&fragment)))
+    let saved_item = |entry: &LibraryEntry| {
+        let fragment = entry.fragment();
+        let content = html! { <><span>{ &entry.name }</span>{ " " }<small>{ entry.description() }</small></> };
+        button(content, Callback::from(move |_| address::navigate(&fragment)))
     };
     let (can_undo, can_redo) = props.can_undo_redo;
     html! {
@@ -208,12 +212,10 @@ fn on_escape(menu: &NodeRef) -> Callback<KeyboardEvent> {
     })
 }
 
-/// The name and the URL fragment of the most recently saved plans and fleets.
-fn saved_clusters() -> Vec<(String, String)> {
+/// The most recently saved plans and fleets.
+fn saved_clusters() -> Vec<LibraryEntry> {
     const MAX_LISTED: usize = 6;
-    let entries = with_library(|library| library.list()).into_iter();
+    let mut entries = with_library(|library| library.list());
+    entries.truncate(MAX_LISTED);
     entries
-        .filter_map(|entry| Some((entry.name, entry.item.fragment()?)))
-        .take(MAX_LISTED)
-        .collect()
 }

@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `layout` | The sections of a host or VM, and which fields apply to a plan |
 //! | `field`, `field_list` | One input, and a list of inputs with the rare ones folded |
-//! | `groups`, `row`, `printed_rows` | The host and VM tables |
+//! | `groups`, `row`, `pasting`, `printed_rows` | The host and VM tables |
 //! | `settings`, `notes`, `affinity` | The other tabs |
 //! | `search`, `targets` | Navigation to a field from a search, a problem or a check |
 
@@ -16,6 +16,7 @@ pub mod inputs;
 mod layout;
 pub mod menu;
 mod notes;
+mod pasting;
 pub mod platform;
 mod printed_rows;
 mod row;

@@ -6,7 +6,6 @@
 
 use headroom_model::base::sorting::inserted;
 use std::collections::BTreeSet;
-use std::rc::Rc;
 
 use headroom::base::problem::Severity;
 use headroom::base::words::counted;
@@ -18,12 +17,9 @@ use super::field_list::FieldList;
 use super::inputs::FormInputs;
 use super::layout::{Sections, detail_sections};
 use crate::browser::dom::focus_soon;
-use crate::browser::worker::send_detached;
 use crate::kit::Icon;
 use crate::kit::form::severity_class;
-use crate::requests::inventory::ReadRows;
-use crate::requests::open::OpenResult;
-use crate::state::{Action, Edit, Field, Notice, Path, TableKind, has_header_row, parse_cells};
+use crate::state::{Action, Edit, Field, Path, TableKind};
 
 /// The headers of the read-only columns that summarize a row's details.
 pub fn summary_headers(table: TableKind) -> [&'static str; 3] {
@@ -152,7 +148,7 @@ pub fn GroupRow(props: &GroupRowProps) -> Html {
     };
     let column = |(column_index, path): (usize, Path)| {
         html! {
-            <div class="cell" onpaste={on_paste(props, column_index)}>{ inputs.input(table.field(index, path), true) }</div>
+            <div class="cell" data-row={index.to_string()} data-column={column_index.to_string()}>{ inputs.input(table.field(index, path), true) }</div>
         }
     };
     html! {
@@ -245,45 +241,4 @@ fn buttons(props: &GroupRowProps, name: &str) -> Html {
             </button>
         </span>
     }
-}
-
-/// Pastes spreadsheet cells from this row on. A range with headers is imported, and inserted below.
-fn on_paste(props: &GroupRowProps, column: usize) -> Callback<Event> {
-    let (table, index, dispatch) = (props.table, props.index, props.inputs.dispatch.clone());
-    let plan = props.inputs.plan.clone();
-    Callback::from(move |event: Event| {
-        let Some(text) = crate::browser::clipboard::pasted_text(&event) else {
-            return;
-        };
-        // Leave text that is not a cell range to the browser's own paste.
-        let Some(cells) = parse_cells(&text) else {
-            return;
-        };
-        event.prevent_default();
-        if !has_header_row(&cells) {
-            return dispatch.emit(Action::Edit(Edit::Paste(table, (index, column), cells)));
-        }
-        let dispatch = dispatch.clone();
-        send_detached(ReadRows { text }, Some(&plan), move |result| {
-            let result = result.unwrap_or_else(OpenResult::worker_failed);
-            match result.outcome {
-                Ok(imported) => {
-                    // Append the rows to the other table if hosts were pasted among the VMs, or
-                    // vice versa.
-                    let (target_table, index) = match table.len(&imported) {
-                        0 => (table.other(), usize::MAX),
-                        _ => (table, index),
-                    };
-                    dispatch.emit(Action::Edit(Edit::Insert(
-                        target_table,
-                        index,
-                        Rc::new(imported),
-                    )));
-                    dispatch
-                        .emit(Action::Notify(Notice::opened("the pasted text", result.warnings)));
-                }
-                Err(error) => dispatch.emit(Action::Notify(Notice::open_failed(&error))),
-            }
-        });
-    })
 }

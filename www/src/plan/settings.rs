@@ -9,7 +9,7 @@ use super::inputs::FormInputs;
 use super::layout::{Visibility, visibility};
 use super::search;
 use super::targets::{NOTES, resolution_link};
-use crate::kit::{Card, Icon, check_state, sends};
+use crate::kit::{Card, Icon, check_state, placeholder, sends};
 use crate::page::{Opened, Page, focus_field};
 use crate::routes;
 use crate::state::panels::{PANELS, Panel};
@@ -119,7 +119,7 @@ fn PanelCard(props: &PanelCardProps) -> Html {
     };
     *has_appeared.borrow_mut() |= props.fields.iter().any(is_relevant);
     if !*has_appeared.borrow() {
-        return Html::default();
+        return placeholder();
     }
     html! {
         <Card title={props.title} subtitle={props.subtitle} class="settings-card">

@@ -1,7 +1,7 @@
 //! Worker requests for fixes, the preview of a proposed plan, and its scripts.
 
 use headroom::Analysis;
-use headroom::format::export::{moves_between, preferences_between};
+use headroom::format::export::{moves_between, placement_between, preferences_between};
 use headroom::model::Plan;
 use headroom::report::blocks::Table;
 use headroom_text::report::change::{ChangeSummary, changed_vms_table, hosts_of};
@@ -102,6 +102,8 @@ pub enum ScriptKind {
     Moves,
     /// Installs restart preferences.
     Preferences,
+    /// Lists the present and the proposed host of each VM, as CSV.
+    Placement,
 }
 
 /// Requests the script that turns the current plan into a proposed one. The response is `None` if
@@ -121,6 +123,7 @@ impl WorkerRequest for ToScript {
         let (current, proposed) = (cache.plan(), &*self.proposed);
         let script = match self.kind {
             ScriptKind::Moves => moves_between(&current, proposed),
+            ScriptKind::Placement => placement_between(&current, proposed),
             ScriptKind::Preferences => {
                 preferences_between(&current, proposed, cache.analysis().effort())
             }

@@ -27,6 +27,7 @@ use serde::{Deserialize, Serialize};
 
 use self::preview::preview;
 pub use self::preview::{ImportPreview, InputGroup};
+use super::backup_file::Backup;
 use super::fleet::Export;
 use super::open::{OpenError, OpenResult};
 use super::tables::ImportCache;
@@ -41,7 +42,7 @@ pub enum ImportProgress {
     /// A plan, a link, or an error.
     Opened(Box<OpenResult>),
     /// A backup of a browser's plans.
-    Backup(Vec<String>),
+    Backup(Result<Backup, OpenError>),
     /// A fleet file.
     Fleet(Export),
     /// Tables with several clusters that need no input from the user.
@@ -77,8 +78,8 @@ impl WorkerRequest for ReadFiles {
         // Scale the remaining progress to the range that unpacking has left.
         let mut emit = |fraction| emit(done + (1.0 - done) * fraction);
         let mut progress = Progress::new(&mut emit);
-        if let Some((plans::Kind::Stored, texts)) = plans_in(&files) {
-            return ImportProgress::Backup(texts);
+        if let Some((plans::Kind::Stored, text)) = plans_in(&files) {
+            return ImportProgress::Backup(Backup::parse(&text));
         }
         let is_link = files.iter().filter_map(text_of).any(link::looks_like_link);
         // Parsing a text takes about as long as reading its rows.

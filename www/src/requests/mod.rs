@@ -21,6 +21,7 @@
 //! | [`calibrate`] | Calibration from migration logs |
 //! | [`fleet`] | The status of each cluster in an inventory |
 //! | [`fleet_file`] | A fleet as a file and as a link |
+//! | [`backup_file`] | The saved plans of a browser as a file |
 //! | [`share`] | A link with the inputs of its view |
 //! | [`update`] | The plans that an input updates, and the effect |
 //!
@@ -32,6 +33,7 @@
 //! from one build and no message is stored.
 
 pub mod assess;
+pub mod backup_file;
 pub mod cache;
 pub mod calibrate;
 pub mod checks;

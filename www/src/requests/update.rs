@@ -8,6 +8,7 @@ use headroom::model::Plan;
 use headroom::units::{Memory, count};
 use headroom::{Analysis, Summary};
 use headroom_document::link::restore_names;
+use headroom_model::edit::typed::is_typed;
 use headroom_model::update::{Match, Pairing, Stated, Update, find_matches, update, update_fleet};
 use serde::{Deserialize, Serialize};
 
@@ -125,7 +126,9 @@ impl FindUpdates {
             matched.push(found.and_then(|(position, evidence)| {
                 let own = &self.open[position].1;
                 let is_offered = if stated.is_whole_plan {
-                    evidence.is_certain() && input.name == own.name
+                    // Unrelated typed clusters have the same generated names.
+                    let is_named = has_chosen_name(own) || !is_typed(own);
+                    evidence.is_certain() && input.name == own.name && is_named
                 } else {
                     stated.extends_plan || !evidence.is_other_cluster()
                 };
@@ -221,6 +224,12 @@ impl FindUpdates {
         warnings.extend(result.warnings().iter().map(Warning::encode));
         warnings
     }
+}
+
+/// Whether the plan has another name than the default, which may end in a number.
+fn has_chosen_name(plan: &Plan) -> bool {
+    let name = plan.name.trim_end_matches(|last: char| last.is_ascii_digit());
+    Plan::empty(name, plan.platform).has_own_name()
 }
 
 /// Describes each update in one line, with any change of its status.

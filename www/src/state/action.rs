@@ -74,10 +74,12 @@ pub enum Action {
     Saved,
     /// The user has deleted the plan or the fleet with this ID.
     Deleted(Id),
-    /// The shared plan becomes the user's own.
-    KeepCopy,
+    /// The shared plan becomes the user's own, under this name.
+    KeepCopy(String),
     /// Leaves the shared plan and returns to the user's own.
     CloseShared,
+    /// Closes the open plan, which stays saved, and shows the first screen.
+    StartOver,
     /// Returns to the state of a first visit, after all stored data was deleted.
     Reset,
     /// Shows a notice.

@@ -11,7 +11,7 @@ use headroom_model::edit::resolve_note;
 
 use super::rows::RowShift;
 use super::rules::RuleId;
-use super::{Field, Patch, Path, TableKind};
+use super::{Field, Paste, Patch, Path, TableKind};
 
 /// One change of a plan.
 #[derive(Debug, Clone, PartialEq)]
@@ -58,8 +58,8 @@ pub enum Edit {
     Sort(TableKind, Path),
     /// Writes this text into one field of these rows.
     SetInRows(TableKind, Vec<usize>, Path, String),
-    /// Pastes spreadsheet cells, starting at `(row, column)`.
-    Paste(TableKind, (usize, usize), Vec<Vec<String>>),
+    /// Pastes spreadsheet cells.
+    Paste(Paste),
     /// Inserts the hosts or VMs of an imported plan below this row.
     Insert(TableKind, usize, Rc<Plan>),
     /// Replaces the whole plan, for example with the result of a dialog.
@@ -137,7 +137,7 @@ impl Edit {
                     table.field(*row, path).write(plan, text)?;
                 }
             }
-            Edit::Paste(table, start_cell, cells) => paste(plan, *table, *start_cell, cells)?,
+            Edit::Paste(paste) => paste.apply(plan)?,
             Edit::Insert(table, index, other) => table.insert(plan, *index, other),
 
             Edit::Replace(changed) | Edit::Describe(changed) => plan.clone_from(changed),
@@ -145,34 +145,6 @@ impl Edit {
         }
         Ok(())
     }
-}
-
-/// Writes `cells` into the table from `first_row` and `first_column` on, adding rows as needed.
-fn paste(
-    plan: &mut Plan,
-    table: TableKind,
-    (first_row, first_column): (usize, usize),
-    cells: &[Vec<String>],
-) -> Result<(), String> {
-    for (offset, line) in cells.iter().enumerate() {
-        let mut surplus = line.iter().skip(table.columns().len() - first_column);
-        if let Some(text) = surplus.find(|text| !text.is_empty()) {
-            return Err(format!(
-                "The table has no column for “{text}” in line {}. Copy the rows with their \
-                 headers.",
-                offset + 1
-            ));
-        }
-        let row = first_row + offset;
-        if row >= table.len(plan) {
-            Edit::add(table).apply(plan)?;
-        }
-        for (text, path) in line.iter().zip(table.columns().iter().skip(first_column)) {
-            let result = table.field(row, path).write(plan, text);
-            result.map_err(|cause| format!("Line {}: {cause}", offset + 1))?;
-        }
-    }
-    Ok(())
 }
 
 fn remove<T>(rows: &mut Vec<T>, index: usize) {

@@ -18,6 +18,8 @@ pub struct FormDraft {
     pub base: Option<Shared<Plan>>,
     /// `None` until the form of a new cluster is valid.
     pub plan: Option<Shared<Plan>>,
+    /// The example that was edited into a new cluster. Undo returns to it.
+    pub example: Option<Shared<Plan>>,
 }
 
 impl FormDraft {

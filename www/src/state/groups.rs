@@ -146,14 +146,15 @@ pub fn parse_cells(text: &str) -> Option<Vec<Vec<String>>> {
 #[cfg(test)]
 mod tests {
     use super::{TableKind, has_header_row, parse_cells};
-    use crate::state::Edit;
+    use crate::state::Paste;
     use headroom::model::{Plan, PlatformId};
 
     fn paste_vms(text: &str) -> Result<Plan, String> {
         let mut plan = Plan::empty("", PlatformId::Proxmox);
         let cells = parse_cells(text).expect("a range");
-        let edit = Edit::Paste(TableKind::Vms, (0, 0), cells);
-        edit.apply(&mut plan).map(|()| plan)
+        let paste =
+            Paste { table: TableKind::Vms, rows: Vec::new(), is_filtered: false, column: 0, cells };
+        paste.apply(&mut plan).map(|()| plan)
     }
 
     fn displayed_rows(plan: &Plan) -> Vec<[String; 4]> {

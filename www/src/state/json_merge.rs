@@ -1,5 +1,5 @@
 //! Recursive three-way merge of plans as JSON. Object fields are matched by key, and array rows by
-//! their `name` field.
+//! their `name` field. Hosts and VMs get an ID for the merge, so that a renamed row stays one row.
 //!
 //! Invariant: a value in the target is replaced only if the diff changes it and the target has not
 //! set it to something else.
@@ -9,7 +9,61 @@ use std::collections::{BTreeMap, BTreeSet};
 use headroom::format::document;
 use headroom::model::Plan;
 use headroom_model::base::sorting::inserted;
-use serde_json::Value;
+use serde_json::{Map, Value};
+
+/// The field with the ID of a row. It is not part of a document.
+const ROW_ID: &str = "$id";
+/// The lists whose rows get IDs.
+const ROW_LISTS: [&str; 2] = ["hosts", "vms"];
+
+/// Calls `visit` with the name of the list for each host and VM row.
+fn visit_rows(document: &mut Value, visit: &dyn Fn(&str, &mut Map<String, Value>)) {
+    for list in ROW_LISTS {
+        let rows = document.get_mut(list).and_then(Value::as_array_mut).into_iter().flatten();
+        rows.filter_map(Value::as_object_mut).for_each(|row| visit(list, row));
+    }
+}
+
+/// Gives each host and VM row the ID that `id_of` returns for its list and its name.
+pub fn identify_rows(document: &mut Value, id_of: &dyn Fn(&str, &str) -> String) {
+    visit_rows(document, &|list, row| {
+        let id = id_of(list, row.get("name").and_then(Value::as_str).unwrap_or_default());
+        row.insert(ROW_ID.to_owned(), id.into());
+    });
+}
+
+/// The rows that have another name after an edit: the old name, by the list and the new name.
+#[derive(Default)]
+pub struct Renames(pub BTreeMap<String, String>);
+
+impl Renames {
+    /// Finds the rows whose old name is gone, and that have a new one in the same place.
+    pub fn between(before: &Value, after: &Value) -> Renames {
+        let mut renames = Renames::default();
+        for list in ROW_LISTS {
+            let [Some(before), Some(after)] =
+                [before, after].map(|plan| NamedChildren::from_value(plan.get(list)?))
+            else {
+                continue;
+            };
+            let [old_names, new_names] =
+                [&before, &after].map(|rows| rows.order.as_deref().unwrap_or_default());
+            for (old, new) in
+                old_names.iter().zip(new_names).filter(|_| old_names.len() == new_names.len())
+            {
+                if after.get(old).is_null() && before.get(new).is_null() {
+                    renames.0.insert(format!("{list}\n{new}"), (*old).to_owned());
+                }
+            }
+        }
+        renames
+    }
+
+    /// The name that a row had before the edit.
+    pub fn old_name<'a>(&'a self, list: &str, name: &'a str) -> &'a str {
+        self.0.get(&format!("{list}\n{name}")).map_or(name, String::as_str)
+    }
+}
 
 /// The fields of a JSON object or the rows of a JSON array, indexed by name.
 pub struct NamedChildren<'a> {
@@ -27,7 +81,7 @@ impl<'a> NamedChildren<'a> {
                 order: None,
             }),
             Value::Array(rows) => {
-                let name = |row: &'a Value| row.get("name")?.as_str();
+                let name = |row: &'a Value| row.get(ROW_ID).or(row.get("name"))?.as_str();
                 let order = rows.iter().map(name).collect::<Option<Vec<_>>>()?;
                 let by_name: BTreeMap<_, _> = inserted(order.iter().copied().zip(rows));
                 let order = Some(order);
@@ -66,13 +120,19 @@ impl<'a> NamedChildren<'a> {
 /// Applies the changes from `before` to `after` to `target`. Where `target` has a conflicting
 /// value, that value is kept. Returns `None` if the result cannot be decoded.
 pub fn apply_diff([before, after]: [&Plan; 2], target: &Plan) -> Option<Plan> {
-    let [before, after, target] = [before, after, target].map(document::to_value);
+    let [mut before, mut after, mut target] = [before, after, target].map(document::to_value);
+    for other in [&mut after, &mut target] {
+        let renames = Renames::between(&before, other);
+        identify_rows(other, &|list, name| renames.old_name(list, name).to_owned());
+    }
+    identify_rows(&mut before, &|_, name| name.to_owned());
     decode_merged(apply_json_diff(&before, &after, &target))
 }
 
 /// Decodes a merged document as the latest format version, because its fields may be newer than its
 /// merged `version` field.
 pub fn decode_merged(mut merged: Value) -> Option<Plan> {
+    visit_rows(&mut merged, &|_, row| drop(row.remove(ROW_ID)));
     *merged.get_mut("version")? = document::VERSION.into();
     document::from_value(merged).ok()
 }
@@ -120,6 +180,18 @@ mod tests {
         after.import_notes.push(ImportNote::default());
         let expected = Plan { services: Vec::new(), ..after.clone() };
         assert_eq!(apply_diff([&before, &after], &target), Some(expected));
+    }
+
+    #[test]
+    fn a_renamed_row_stays_one_row() {
+        let before = crate::example::plan();
+        let (mut renamed, mut counted) = (before.clone(), before.clone());
+        renamed.vms[1].name = "portal01".to_owned();
+        counted.vms[1].count += 3;
+        let mut expected = renamed.clone();
+        expected.vms[1].count += 3;
+        assert_eq!(apply_diff([&before, &renamed], &counted).as_ref(), Some(&expected));
+        assert_eq!(apply_diff([&before, &counted], &renamed).as_ref(), Some(&expected));
     }
 
     #[test]

@@ -498,6 +498,10 @@ impl Model {
     /// Undoes the most recent action. Invalid text counts as one action. With no edits left,
     /// returns to the previous plan.
     fn undo(&mut self) {
+        // A confirmation would describe the step that is undone.
+        let confirms =
+            |notice: &Notice| notice.is_transient() || notice.button == Some(NoticeButton::Undo);
+        Rc::make_mut(&mut self.notices).retain(|notice| !confirms(notice));
         if self.form_draft.take_if(|draft| draft.has_errors()).is_some() {
             return;
         }
@@ -550,14 +554,19 @@ impl Model {
         self.invalid_inputs.retain_mut(remap);
     }
 
-    /// Removes stale errors and Undo buttons from the notices. After another change, such a button
-    /// would undo the wrong step.
-    fn expire_notices(&mut self) {
+    /// Removes the errors of earlier attempts.
+    fn expire_failures(&mut self) {
         let is_stale_failure =
             |notice: &Notice| notice.tone == Tone::Failure && notice.button.is_none();
         if self.notices.iter().any(is_stale_failure) {
             Rc::make_mut(&mut self.notices).retain(|notice| !is_stale_failure(notice));
         }
+    }
+
+    /// Removes stale errors and Undo buttons from the notices. After another change, such a button
+    /// would undo the wrong step.
+    fn expire_notices(&mut self) {
+        self.expire_failures();
         let offers_undo = |notice: &Notice| notice.button == Some(NoticeButton::Undo);
         if self.notices.iter().any(offers_undo) {
             let notices = Rc::make_mut(&mut self.notices).iter_mut();

@@ -32,8 +32,8 @@ pub enum Tone {
 /// A button in a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum NoticeButton {
-    /// Open the example.
-    OpenExample,
+    /// Open the first screen.
+    StartOver,
     /// Undo the confirmed action.
     Undo,
     /// Open the saved versions.

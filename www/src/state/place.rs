@@ -22,6 +22,17 @@ pub fn split_cluster_id(id: &str) -> Option<(&str, usize)> {
     Some((fleet, index.parse().ok()?))
 }
 
+/// Whether a text from a file has the form of an ID, so that it can be part of a key and a URL.
+pub fn is_id(text: &str) -> bool {
+    let owner = split_cluster_id(text).map_or(text, |(fleet, _)| fleet);
+    (1..=16).contains(&owner.len()) && owner.bytes().all(|byte| byte.is_ascii_hexdigit())
+}
+
+/// Whether `id` is `owner`, or a cluster of that fleet.
+pub fn is_part_of(id: &str, owner: &str) -> bool {
+    id == owner || split_cluster_id(id).is_some_and(|(fleet, _)| fleet == owner)
+}
+
 /// `name`, with a number appended if it is already in use.
 pub fn unused_name(name: &str, used: &[String]) -> String {
     let (mut candidate, mut number) = (name.to_owned(), 1);

@@ -51,6 +51,8 @@ pub enum ProposalAction {
     Propose(ProposedChange),
     /// The same as a step that can be undone, such as the move of a VM on the board.
     Edit(ProposedChange),
+    /// Like [`ProposalAction::Edit`], for a change that does not start from the proposal.
+    Replace(ProposedChange),
     /// The URL contains this encoded proposal.
     FromUrl(String),
     /// A worker has decoded the URL's proposal against this base plan.

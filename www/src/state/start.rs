@@ -107,7 +107,7 @@ mod tests {
         let returned = apply_actions(model.clone(), [Action::CloseShared]);
         assert_eq!(**returned.plan(), *user_plan());
         assert!(!returned.document().history.can_undo());
-        let undone = apply_actions(model, [Action::KeepCopy, Action::Undo]);
+        let undone = apply_actions(model, [Action::KeepCopy("Copy".to_owned()), Action::Undo]);
         assert_eq!(**undone.plan(), *user_plan());
     }
 

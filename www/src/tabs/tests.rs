@@ -316,3 +316,26 @@ fn detects_changed_rows_between_unchanged_rows() {
     check(&["a", "b"], &["a", "a2", "b"], &["\nvms\na2", "\nvms\n"]);
     check(&["a", "b", "c"], &["b", "a", "c"], &["\nvms\n"]);
 }
+
+#[test]
+fn a_row_that_one_tab_renames_takes_the_other_tabs_edit() {
+    let start = crate::example::plan();
+    let text = document::encode_compact(&start);
+    let [mut first, mut second] = ["a", "b"].map(|tab| MergeState::new(tab, &text, None));
+    let (mut renamed, mut counted) = (start.clone(), start.clone());
+    // Another row takes the old name afterward.
+    renamed.vms[0].name = "portal01".to_owned();
+    first.record_edits(&renamed, 10);
+    renamed.vms.push(start.vms[0].clone());
+    counted.vms[0].count += 15;
+    let times = [first.record_edits(&renamed, 20), second.record_edits(&counted, 20)];
+
+    let mut expected = renamed.clone();
+    expected.vms[0].count += 15;
+    for (state, own, other, times) in
+        [(&mut first, &renamed, &counted, &times[1]), (&mut second, &counted, &renamed, &times[0])]
+    {
+        let merged = state.merge(own, &document::encode_compact(other), times, 30).unwrap();
+        assert_eq!((&*merged.plan, merged.conflict), (&expected, None));
+    }
+}

@@ -27,6 +27,7 @@ mod tolerance;
 mod topic;
 mod update;
 pub mod verdict;
+pub mod version;
 mod what_if;
 
 use yew::Html;
@@ -38,6 +39,7 @@ pub use fixes::{fixes, proposal_banner};
 pub use overview::overview;
 pub use print_header::print_header;
 pub use problems::problems;
+pub use start::vm_rows::are_whole_plan;
 pub use start::{starter_plan, starter_visit, typed_before_start};
 
 type Renderer = fn(Page<'_>) -> Html;
@@ -63,6 +65,7 @@ fn renderer(key: &str) -> Option<Renderer> {
         "clusters" => clusters::clusters,
         "compare" => update::changes,
         "update" => update::pending,
+        "version" => version::version,
         "short" => cluster_report::report,
         "preview" => fixes::preview,
         _ => return None,

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::kit::{Segment, segmented};
+use crate::kit::{Segment, placeholder, segmented};
 use crate::report::second_plan::SecondPlan;
 use crate::shared::{Shared, ShownPlan};
 use crate::state::Model;
@@ -81,8 +81,10 @@ pub fn PlanChoice(props: &PlanChoiceProps) -> Html {
             }
             if let Some(context) = plan {
                 <ContextProvider<ShownPlan> {context}>
-                    <ContextProvider<ChosenPlan> context={ChosenPlan(second)}>{ props.children.clone() }</ContextProvider<ChosenPlan>>
+                    <ContextProvider<ChosenPlan> context={ChosenPlan(second)}>{ props.children.clone() }{ placeholder() }</ContextProvider<ChosenPlan>>
                 </ContextProvider<ShownPlan>>
+            } else {
+                { placeholder() }
             }
         </>
     }

@@ -5,6 +5,7 @@ use qrcodegen::{QrCode, QrCodeEcc};
 use yew::prelude::*;
 
 use crate::browser::{address, worker};
+use crate::kit::placeholder;
 use crate::requests::proposal_link::ToSharedLink;
 use crate::shared::{Shared, ShownPlan};
 
@@ -40,7 +41,7 @@ pub fn LinkQrCode(props: &LinkQrCodeProps) -> Html {
         .then(|| QrCode::encode_text(&link, QrCodeEcc::Low).ok())
         .flatten();
     let Some(code) = code else {
-        return Html::default();
+        return placeholder();
     };
     let size = code.size();
     let dots = (0..size).flat_map(|y| (0..size).map(move |x| (x, y)));

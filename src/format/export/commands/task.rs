@@ -98,6 +98,24 @@ impl Task {
         self
     }
 
+    /// The manual step for a VM that is listed with a number, because another one has its `name`.
+    pub(in crate::format::export) fn with_shared_name(step: &VmMove, name: &str) -> Task {
+        let VmMove { vm, from, to, .. } = step;
+        Task::Manual(format!(
+            "Move the VM {name} that runs on {from} to {to}. Several VMs have this name, so the script \
+             cannot select it. Headroom lists it as {vm}."
+        ))
+    }
+
+    /// The manual step for a move that a placement rule does not permit.
+    pub(in crate::format::export) fn forbidden(step: &VmMove) -> Task {
+        let VmMove { vm, from, to, .. } = step;
+        Task::Manual(format!(
+            "A placement rule keeps {vm} from running on {to}. Choose another host, or change the rule \
+             and then move it there from {from}."
+        ))
+    }
+
     /// The manual step for a move for which no feasible order was found.
     pub(in crate::format::export) fn stuck(step: &VmMove) -> Task {
         Task::Manual(format!(

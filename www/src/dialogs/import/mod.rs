@@ -17,7 +17,6 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use crate::state::update::UpdateInput;
-use headroom::base::words::counted;
 use headroom::model::Plan;
 use headroom::report::blocks::TextSection;
 use headroom_import::Reading;
@@ -26,7 +25,7 @@ use js_sys::Array;
 use matching::{UpdateSearch, single_cluster};
 use yew::prelude::*;
 
-use super::unsaved::save_failure_notice;
+use super::versions::restore_backup;
 use crate::browser::files::encode_fields;
 use crate::browser::storage;
 use crate::browser::worker::{Worker, WorkerResponse, prestart_pool, send_pooled};
@@ -43,7 +42,7 @@ use crate::requests::inventory::{
 use crate::requests::open::{OpenError, OpenResult};
 use crate::shared::Shared;
 use crate::state::place::Id;
-use crate::state::{self, Action, FleetAction, FleetState, Model, Notice, NoticeButton};
+use crate::state::{self, Action, FleetAction, FleetState, Model, Notice};
 pub use form::finding;
 use progress::ProgressBar;
 
@@ -91,7 +90,7 @@ pub struct Revision {
     form: Rc<str>,
     /// The fleet that the import created.
     fleet: Id,
-    /// Whether that fleet has edited clusters or report settings.
+    /// Whether that fleet has edited clusters, versions or report settings.
     has_edits: bool,
 }
 
@@ -103,7 +102,8 @@ pub fn revision(model: &Model, sources: &Array) -> Option<Revision> {
         form: form.clone(),
         fleet: clusters.id.clone(),
         has_edits: !clusters.report_settings.is_empty()
-            || clusters.entries.iter().any(|entry| entry.is_edited()),
+            || clusters.entries.iter().any(|entry| entry.is_edited())
+            || !storage::with_library(|library| library.versions_of(&clusters.id)).is_empty(),
     })
 }
 
@@ -328,7 +328,7 @@ impl ImportState {
             Some(ImportProgress::Update(import)) => {
                 open_plan(props.clone(), import.result, Some(import.stated))
             }
-            Some(ImportProgress::Backup(texts)) => finish(props, [restore_backup(&texts)]),
+            Some(ImportProgress::Backup(backup)) => finish(props, [restore_backup(backup)]),
             Some(ImportProgress::Opened(result)) => open(*result),
             None => open(OpenResult::worker_failed()),
         }
@@ -449,17 +449,4 @@ fn finish(props: &ImportProps, actions: impl IntoIterator<Item = Action>) {
     for action in actions {
         props.dispatch.emit(action);
     }
-}
-
-/// Adds a backup's plans and fleets to those in this browser.
-fn restore_backup(texts: &[String]) -> Action {
-    let count = storage::with_library(|library| library.restore(texts, storage::random()));
-    let text = match count as u64 {
-        0 => "This browser already has every plan in the file.".to_owned(),
-        count => format!("Added {} to this browser.", counted(count, "plan", "plans")),
-    };
-    Action::Notify(match storage::flush() {
-        Ok(()) => Notice::note(text).with_button(NoticeButton::Versions),
-        Err(cause) => save_failure_notice(cause),
-    })
 }

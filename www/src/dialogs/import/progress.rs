@@ -3,6 +3,8 @@
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
+use crate::kit::placeholder;
+
 /// The milliseconds after which the bar appears.
 const SHOW_DELAY_MS: u32 = 500;
 
@@ -47,7 +49,7 @@ pub fn ProgressBar(props: &ProgressBarProps) -> Html {
         });
     }
     let Some(fraction) = props.fraction.filter(|_| *is_visible) else {
-        return Html::default();
+        return placeholder();
     };
     // Without a value, the bar is indeterminate.
     let value = (fraction > 0.0).then(|| fraction.to_string());

@@ -7,8 +7,8 @@ use headroom_model::edit::typed;
 
 use super::Model;
 use crate::routes::Section;
-use crate::state::place::{Id, id_from, split_cluster_id};
-use crate::state::{Document, Notice, Origin, ViewState};
+use crate::state::place::{Id, id_from, is_part_of};
+use crate::state::{Document, Notice, NoticeButton, Origin, ViewState};
 
 impl Model {
     /// The open plan with its identity.
@@ -125,8 +125,13 @@ impl Model {
     }
 
     /// Makes the shared plan one of the user's own.
-    pub(super) fn keep_copy(&mut self) {
+    pub(super) fn keep_copy(&mut self, name: String) {
         if self.is_shared() {
+            if name != self.plan().name {
+                // The name is no edit, so Undo keeps it.
+                let renamed = Plan { name, ..Plan::clone(self.plan()) };
+                self.document.history.apply_remote_edit(Rc::new(renamed));
+            }
             self.document.previous = self.own_document().map(|document| document.id.clone());
             self.document.origin = Origin::Own;
             (self.document.loaded, self.document.link, self.document.newer) = (None, None, None);
@@ -143,10 +148,11 @@ impl Model {
     /// Undoes the opening of a plan. The plan stays saved.
     pub(super) fn return_to_previous(&mut self) {
         let (current_id, previous) = (self.document.id.clone(), self.document.previous.clone());
+        let was_blank = !self.has_cluster();
         if previous.is_some_and(|id| self.switch_to(&id)) {
             self.document.next = Some(current_id);
             // Without a cluster, this view would show an example that the user has never opened.
-            if !self.has_cluster() && self.route().needs_cluster {
+            if was_blank || !self.has_cluster() && self.route().needs_cluster {
                 self.view_state = ViewState::default();
             }
         }
@@ -168,17 +174,28 @@ impl Model {
 
     /// Drops a deleted plan, or a deleted fleet with its clusters.
     pub(super) fn remove(&mut self, id: &str) {
-        let is_deleted = |document: &Document| {
-            &*document.id == id
-                || split_cluster_id(&document.id).is_some_and(|(fleet, _)| fleet == id)
-        };
+        let is_deleted = |document: &Document| is_part_of(&document.id, id);
         if is_deleted(&self.document) {
             self.close();
             self.view_state = ViewState::default();
         }
         self.other_documents.retain(|document| !is_deleted(document));
-        self.document.newer.take_if(|newer| &**newer == id);
+        let others = self.other_documents.iter_mut().map(Rc::make_mut);
+        for document in others.chain([&mut self.document]) {
+            for other in [&mut document.newer, &mut document.previous, &mut document.next] {
+                other.take_if(|other| is_part_of(other, id));
+            }
+        }
         self.clusters.take_if(|fleet| &*fleet.id == id);
+    }
+
+    pub(super) fn start_over(&mut self) {
+        let id = self.document.id.clone();
+        self.close();
+        self.document.previous = Some(id);
+        self.navigate(ViewState::new_cluster(Vec::new()));
+        let notice = Notice::note("Your plan stays saved in this browser.");
+        self.notify(notice.with_button(NoticeButton::Undo));
     }
 
     /// Returns to the state of a first visit.

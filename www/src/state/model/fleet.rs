@@ -180,7 +180,7 @@ mod tests {
         open(&mut model, 1);
         model.apply(Action::OpenLink(Ok(Rc::new(example::plan()))));
         rename(&mut model, "Shared");
-        model.apply(Action::KeepCopy);
+        model.apply(Action::KeepCopy("Shared".to_owned()));
         model.apply(Action::open(example::plan(), "the example"));
         rename(&mut model, "Other");
         assert_eq!(rows(&model), [("A", false), ("B", false)]);

@@ -31,10 +31,12 @@ impl Model {
         if self.route().section != Section::Start {
             return vec![Action::Edit(Edit::Describe(plan))];
         }
+        let first = draft.example.clone().map_or_else(|| plan.clone(), |example| example.0);
         vec![
             // The next new cluster starts from the example again.
             Action::Navigate(ViewState::new_cluster(Vec::new())),
-            Action::Open(plan, Notice::note("Your cluster is saved in this browser.")),
+            Action::Open(first, Notice::note("Your cluster is saved in this browser.")),
+            Action::Edit(Edit::Describe(plan)),
         ]
     }
 
@@ -47,10 +49,9 @@ impl Model {
         }
     }
 
-    /// Drops a draft of another plan. Only one with errors outlasts its view.
+    /// Drops a draft of another plan. It outlasts its view, because it has the rows without a count.
     pub(super) fn expire_form_draft(&mut self) {
         let plan = Some(Shared(self.plan().clone()));
-        let is_needed = self.has_form_errors() || self.route().section == Section::Overview;
-        self.form_draft.take_if(|draft| !is_needed || draft.plan != plan);
+        self.form_draft.take_if(|draft| draft.plan != plan);
     }
 }

@@ -27,16 +27,12 @@ impl Model {
     pub(super) fn reduce_proposal(&mut self, action: ProposalAction) {
         match action {
             ProposalAction::Propose(change) => drop(self.propose(change)),
-            ProposalAction::Edit(change) if change.before == *self.plan() => {
-                let hid_saved = self.document.proposal.hides_saved();
-                self.document.history.end_typing();
-                self.document.proposal.edit(proposal_state(change));
-                self.mark_edited();
-                if hid_saved {
-                    self.report_replaced_proposal();
-                }
+            ProposalAction::Edit(change) => {
+                self.edit_proposal(change, self.document.proposal.hides_saved())
             }
-            ProposalAction::Edit(_) => {}
+            ProposalAction::Replace(change) => {
+                self.edit_proposal(change, self.document.proposal.applied().is_some())
+            }
             ProposalAction::FromUrl(_) if self.is_unknown_address() => {}
             ProposalAction::FromUrl(text) => self.encoded_proposal = Some(text),
             ProposalAction::Decoded(before, result) => self.open_linked_proposal(before, result),
@@ -75,6 +71,18 @@ impl Model {
                     document.proposal.unread_count += 1;
                 }
             }
+        }
+    }
+
+    fn edit_proposal(&mut self, change: ProposedChange, replaces_another: bool) {
+        if change.before != *self.plan() {
+            return;
+        }
+        self.document.history.end_typing();
+        self.document.proposal.edit(proposal_state(change));
+        self.mark_edited();
+        if replaces_another {
+            self.report_replaced_proposal();
         }
     }
 

@@ -81,7 +81,10 @@ impl Reducible for Model {
                 model.open(plan);
                 model.notify(notice);
             }
-            Action::Import(texts, source_name) => model.importing = Some((texts, source_name)),
+            Action::Import(texts, source_name) => {
+                model.expire_failures();
+                model.importing = Some((texts, source_name));
+            }
             Action::ExtendImport(text) => {
                 if let Some((sources, _)) = &mut model.importing {
                     *sources = sources.concat(&js_sys::Array::of1(&text.into()));
@@ -107,8 +110,9 @@ impl Reducible for Model {
                 .retain(|notice| notice.button != Some(NoticeButton::Download)),
             Action::Deleted(id) => model.remove(&id),
             Action::OpenLink(Err(error)) => model.notify(Notice::open_failed(&error)),
-            Action::KeepCopy => model.keep_copy(),
+            Action::KeepCopy(name) => model.keep_copy(name),
             Action::CloseShared => model.close_shared(),
+            Action::StartOver => model.start_over(),
             Action::Reset => model.reset(),
             Action::Notify(notice) => model.notify(notice),
             Action::RestoreImportWarnings(warnings) => {

@@ -1,11 +1,10 @@
 //! The board's editing. A VM moves by a count, by dragging, by the arrow keys or from a menu.
 
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlInputElement};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::host_row::bar_id;
-use crate::browser::dom;
+use crate::browser::dom::{self, number_at};
 use crate::kit::form::Dropdown;
 use crate::kit::inputs::{FormErrors, TextInput};
 use crate::report::board_view::{Arrival, BoardRow, BoardView, RowState};
@@ -28,12 +27,6 @@ pub struct Editor {
     pub selection: UseStateHandle<Option<usize>>,
     pub is_dragging: UseStateHandle<bool>,
     pub query: UseStateHandle<String>,
-}
-
-/// The number in an attribute of the event's target or of its closest ancestor that has it.
-pub fn number_at(event: &Event, attribute: &str) -> Option<usize> {
-    let target: Element = event.target()?.dyn_into().ok()?;
-    target.closest(&format!("[{attribute}]")).ok()??.get_attribute(attribute)?.parse().ok()
 }
 
 impl Editor {
@@ -149,10 +142,17 @@ impl Editor {
         let options = rows.iter().enumerate().map(|(position, row)| {
             html! { <option value={position.to_string()} disabled={!self.accepts_vms(row)}>{ &row.label }</option> }
         });
+        let hint = |mouse: &'static str, touch: &'static str| {
+            html! { <><span class="for-mouse">{ mouse }</span><span class="for-touch">{ touch }</span></> }
+        };
         let status = match selected.map(|(block, _)| &self.view.board.blocks[block]) {
-            Some(block) => format!("{}. Drag it, or press ↑ or ↓.", block.label()),
-            None if !self.query.trim().is_empty() => "No VM is selected.".to_owned(),
-            None => "Drag a VM, or select one with ← and →. The status follows.".to_owned(),
+            Some(block) => {
+                html! { <>{ block.label() }{ ". " }{ hint("Drag it, or press ↑ or ↓.", "Choose its host.") }</> }
+            }
+            None if !self.query.trim().is_empty() => html! { "No VM is selected." },
+            None => {
+                html! { <>{ hint("Drag a VM, or select one with ← and →.", "Tap a VM, then choose its host.") }{ " The status follows." }</> }
+            }
         };
         let position =
             selected.and_then(|(_, own)| rows.iter().position(|row| std::ptr::eq(row, own)));

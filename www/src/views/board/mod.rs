@@ -6,12 +6,12 @@ mod host_row;
 use headroom::base::words::{counted, vms};
 use yew::prelude::*;
 
-use crate::browser::dom;
+use crate::browser::dom::{self, number_at};
 use crate::report::board_view::{BoardRow, BoardView, RowState};
 use crate::shared::Shared;
 use crate::state::Action;
 pub use editor::BoardEdit;
-use editor::{Editor, number_at};
+use editor::Editor;
 use host_row::HostRow;
 
 /// The number of hosts that are drawn before the user requests all.

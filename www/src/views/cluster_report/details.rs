@@ -4,7 +4,7 @@
 use yew::prelude::*;
 
 use crate::kit::table::{DataTable, PrintMode};
-use crate::kit::{Card, use_request};
+use crate::kit::{Card, placeholder, use_request};
 use crate::page::Page;
 use crate::report::ReportAnswers;
 use crate::requests::migration::PatchWindow;
@@ -43,7 +43,7 @@ pub fn details(page: Page<'_>, answers: &ReportAnswers) -> Html {
 #[component]
 fn WorstFailure() -> Html {
     let plan = use_context::<ShownPlan>();
-    html! { if let Some(ShownPlan(plan)) = plan { <div class="card"><FailureBoard {plan} /></div> } }
+    html! { if let Some(ShownPlan(plan)) = plan { <div class="card"><FailureBoard {plan} /></div> } else { { placeholder() } } }
 }
 
 #[component]

@@ -82,7 +82,11 @@ pub fn next_step(entry: &ClusterEntry) -> Option<String> {
 pub fn overview_table(clusters: &FleetState) -> Table {
     let cells_of = |entry: &ClusterEntry| {
         let (rating, row) = (entry.rating.as_ref()?, entry.row()?);
-        let memory = rating.utilization.map_or("–".to_owned(), |percent| format!("{percent}%"));
+        let memory = match (rating.utilization, rating.target) {
+            (None, _) => "–".to_owned(),
+            (Some(percent), 1) => format!("{percent}%"),
+            (Some(percent), target) => format!("{percent}% of N+{target} memory"),
+        };
         let [failures, more_vms] = rating.figures.clone();
         let remark = match &rating.recovery {
             Some(recovery) => recovery.condition_sentence(),

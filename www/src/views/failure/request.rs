@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use crate::kit::Retry;
+use crate::kit::{Retry, placeholder};
 use headroom::Summary;
 use headroom::report::blocks::Table;
 use yew::prelude::*;
@@ -39,7 +39,7 @@ impl<T> Reply<T> {
     /// Renders the progress or the error. It is visible only while there is no value.
     pub fn status_line(&self) -> Html {
         if !self.is_wanted {
-            return Html::default();
+            return placeholder();
         }
         let text = match (&self.value, self.is_working) {
             (_, true) => html! { "Calculating…" },

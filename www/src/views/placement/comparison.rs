@@ -52,7 +52,7 @@ pub fn PlacementComparison(props: &PlacementComparisonProps) -> Html {
         // The layout may be newer than the board.
         layout.0.0.len() == report.board.blocks.len()
             && layout.0.0.iter().flatten().all(|host| *host < report.board.hosts.len())
-            && (*chosen_tab == Tab::Today || Some(*layout) != recommended)
+            && Some(*layout) != recommended
     });
     let mut tabs = Vec::from_iter(own_layout.map(|_| (Tab::Own, "Yours")));
     tabs.extend(report.proposal.is_some().then_some((Tab::Proposed, "Proposed")));
@@ -75,23 +75,27 @@ pub fn PlacementComparison(props: &PlacementComparisonProps) -> Html {
         is_selected: option == tab,
         onclick: select.reform(move |_| option),
     };
-    let onchange = {
-        let (select, onchange) = (select.clone(), own.onchange.clone());
-        let current = report.is_known.then(|| report.current.clone());
-        Callback::from(move |layout: Layout| {
-            // Today's placement is no proposal.
-            select.emit(if current.as_deref() == Some(&layout) { Tab::Today } else { Tab::Own });
-            onchange.emit(layout);
-        })
-    };
 
     let draft = own_layout.filter(|_| tab == Tab::Own);
     let layout = draft.or(recommended.filter(|_| tab != Tab::Today)).unwrap_or(&report.current);
+    let onchange = {
+        let (select, onchange) = (select.clone(), own.onchange.clone());
+        let current = report.is_known.then(|| report.current.clone());
+        let continues = own.layout.as_ref() == Some(layout);
+        // The user's placement appears as the recommended one if they are equal.
+        let recommendation = if tab == Tab::Today { Tab::Proposed } else { *chosen_tab };
+        Callback::from(move |layout: Layout| {
+            select.emit(recommendation);
+            // Today's placement is no proposal.
+            select.emit(if current.as_deref() == Some(&layout) { Tab::Today } else { Tab::Own });
+            onchange.emit((layout, continues));
+        })
+    };
     let context = ResultContext {
         plan: plan.clone(),
         summary: report.summary.clone(),
         is_known: report.is_known,
-        is_today: tab == Tab::Today || tab == Tab::Own && *chosen_tab == Tab::Today,
+        is_today: tab == Tab::Today,
         dispatch: props.dispatch.clone(),
     };
     html! {

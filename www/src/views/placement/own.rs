@@ -28,7 +28,8 @@ pub struct OwnPlacement {
     pub layout: Option<Shared<Layout>>,
     /// Whether the proposal has this layout already.
     pub is_proposed: bool,
-    pub onchange: Callback<Layout>,
+    /// Takes the new layout, and whether it continues this one.
+    pub onchange: Callback<(Layout, bool)>,
 }
 
 /// The last edit, which is drawn before a worker has made a plan of it.
@@ -59,7 +60,7 @@ pub fn use_own_placement(
     };
 
     let (set_last_edit, dispatch) = (last_edit.setter(), dispatch.clone());
-    let onchange = Callback::from(move |layout: Layout| {
+    let onchange = Callback::from(move |(layout, continues): (Layout, bool)| {
         let Some(base) = base.clone() else {
             return;
         };
@@ -72,7 +73,8 @@ pub fn use_own_placement(
             let plan = response.flatten().map(|plan| plan.0);
             if let Some(after) = plan.clone() {
                 let change = ProposedChange { before: edit.base.0.clone(), after };
-                dispatch.emit(Action::Proposal(ProposalAction::Edit(change)));
+                let action = if continues { ProposalAction::Edit } else { ProposalAction::Replace };
+                dispatch.emit(Action::Proposal(action(change)));
             }
             if *edit_count.borrow() == number {
                 set_last_edit.set(plan.map(|plan| LastEdit { plan: Some(plan), ..edit }));

@@ -6,13 +6,14 @@ use headroom_analysis::analysis::PlacementGoal;
 use yew::prelude::*;
 
 use super::own::OpenProposal;
-use crate::dialogs::exports::save;
+use crate::dialogs::exports::{save, save_proposed};
 use crate::kit::{sends, status_pill};
 use crate::report::board::Layout;
 use crate::report::placement::PlacementReport;
+use crate::requests::fixes::ScriptKind;
 use crate::shared::{Shared, ShownPlan};
-use crate::state::{Action, ProposalAction, ProposedChange};
-use crate::views::fixes::script_buttons;
+use crate::state::{Action, Notice, NoticeButton, ProposalAction, ProposedChange};
+use crate::views::fixes::{ScriptButton, ScriptSource, script_buttons};
 
 /// The unchanged plan, with which a placement is compared.
 #[derive(Clone, PartialEq)]
@@ -21,7 +22,7 @@ pub struct ResultContext {
     pub summary: Summary,
     /// Whether the plan specifies the host of every VM.
     pub is_known: bool,
-    /// Whether the user describes where the VMs run now.
+    /// Whether the shown placement is today's.
     pub is_today: bool,
     pub dispatch: Callback<Action>,
 }
@@ -91,7 +92,7 @@ impl ResultContext {
         let discard = sends(&self.dispatch, Action::Proposal(ProposalAction::Discard));
         let actions = html! {
             <>
-                { for checked.map(|(proposal, _)| self.accept_button(&proposal.plan)) }
+                { for checked.map(|(proposal, _)| self.own_buttons(&proposal.plan)) }
                 <button type="button" onclick={discard}>{ "Discard my changes" }</button>
             </>
         };
@@ -99,15 +100,49 @@ impl ResultContext {
         self.render("Your placement", explanation, status, actions)
     }
 
-    /// Real moves are previewed. A description of the cluster goes into the plan.
+    /// The commands for the user's placement. They are the same wherever it was started.
+    fn own_buttons(&self, changed: &Shared<Plan>) -> Html {
+        let change = self.change_to(changed);
+        let notice = Notice::note(
+            "Saved as today's placement. Headroom now assumes that the VMs run there.",
+        );
+        let record = Action::derive(move |model| {
+            let is_current = change.before == *model.plan();
+            let confirmation = Action::Notify(notice.clone().with_button(NoticeButton::Undo));
+            [Action::Record(change.clone())]
+                .into_iter()
+                .chain(is_current.then_some(confirmation))
+                .collect()
+        });
+        let plans = [self.plan.0.clone(), changed.0.clone()];
+        let source = ScriptSource::Change(ScriptKind::Moves, plans.clone().map(Shared));
+        html! {
+            <>
+                if self.is_known {
+                    { self.accept_button(changed) }
+                    <ScriptButton label="Show commands" {source} />
+                }
+                <button type="button" onclick={save_proposed(&plans[0], Some(&plans[1]), "placement", &self.dispatch)}>{ "Download as CSV" }</button>
+                <button type="button" class={classes!((!self.is_known).then_some("primary"))} onclick={sends(&self.dispatch, record)}>
+                    { "Save as today's placement" }
+                </button>
+            </>
+        }
+    }
+
+    /// Real moves are previewed. Without today's placement, there is nothing to compare them with.
     fn accept_button(&self, changed: &Shared<Plan>) -> Html {
-        let change = ProposedChange { before: self.plan.0.clone(), after: changed.0.clone() };
-        let (label, action) = match (self.is_today, self.is_known) {
-            (true, _) => ("Save as today's placement", Action::Record(change)),
-            (false, false) => ("Use this placement", Action::Record(change)),
-            (false, true) => ("Preview this change", Action::Preview(change)),
+        let change = self.change_to(changed);
+        let (label, action) = if self.is_known {
+            ("Preview this change", Action::Preview(change))
+        } else {
+            ("Use this placement", Action::Record(change))
         };
         html! { <button type="button" class="primary" onclick={sends(&self.dispatch, action)}>{ label }</button> }
+    }
+
+    fn change_to(&self, changed: &Shared<Plan>) -> ProposedChange {
+        ProposedChange { before: self.plan.0.clone(), after: changed.0.clone() }
     }
 
     fn render(

@@ -118,7 +118,7 @@ pub fn today_inputs(options: &[SizingInputs], inventory: &Inventory) -> Option<S
     let [plan] = <[_; 1]>::try_from(plans(options.first()?)).ok()?;
     let is_shared = options.iter().all(|other| plans(other) == [plan.clone()]);
     let mut inputs = options[0].for_today(&plan);
-    // Where the sizing edits the plan's target, any other target belongs to its option.
+    // Today has the status of the overview, so a target that is tried applies only to the options.
     if inventory.owner.is_some() && host_target(&plan).is_some()
         || options.iter().any(|other| other.failures != inputs.failures)
     {

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use crate::kit::{Retry, WorkerError};
+use crate::kit::{Retry, WorkerError, placeholder};
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -56,5 +56,5 @@ pub fn Job(props: &JobProps) -> Html {
         });
         move || drop((timer, job))
     });
-    html! { if *has_failed { <p class="card job-error"><WorkerError /></p> } }
+    html! { if *has_failed { <p class="card job-error"><WorkerError /></p> } else { { placeholder() } } }
 }

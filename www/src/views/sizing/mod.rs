@@ -1,5 +1,5 @@
 //! The sizing, which compares options side by side. An option has hosts and a platform, and the
-//! options share their VMs, growth and margins. The target is the plan's own.
+//! options share their VMs, growth, margins and target. Nothing here changes the cluster itself.
 
 mod columns;
 mod comparison;

@@ -9,7 +9,7 @@ use super::figures::{self, Frame, Rows, answers};
 use super::inventory::Inventory;
 use super::request::SizingInputs;
 use super::store::{OPTION_KEY, options_in};
-use crate::kit::{Card, sends};
+use crate::kit::{Card, placeholder, sends};
 use crate::page::Page;
 use crate::state::{Action, Edit, Patch};
 use crate::views::report_layout::{bullets, report_section};
@@ -49,6 +49,8 @@ fn Replacement(props: &ReplacementProps) -> Html {
     html! {
         if !columns.is_empty() {
             { report_section("Replacement options", html! { <>{ option_table(&columns, &remove) }{ option_assumptions(&columns) }{ jobs }</> }) }
+        } else {
+            { placeholder() }
         }
     }
 }

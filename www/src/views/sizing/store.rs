@@ -14,7 +14,6 @@ use super::inventory::Inventory;
 use super::request::{SizingInputs, VmSource};
 use crate::browser::storage;
 use crate::percent::format_option;
-use crate::state::sizing::host_target;
 use crate::state::{Action, Edit, FleetAction, Model, Notice, Patch, ViewState, ViewSubject};
 use crate::views::start::vm_rows;
 
@@ -92,7 +91,10 @@ pub fn edit(change: impl Fn(&mut Vec<SizingInputs>, &Inventory) + 'static) -> Ac
 
 /// Like [`edit`], but an undo step of its own.
 pub fn step(change: impl Fn(&mut Vec<SizingInputs>, &Inventory) + 'static) -> Action {
-    let action = edit(change);
+    as_step(edit(change))
+}
+
+fn as_step(action: Action) -> Action {
     Action::derive(move |_| vec![Action::EndTyping, action.clone(), Action::EndTyping])
 }
 
@@ -108,28 +110,14 @@ pub fn edit_shared(
     })
 }
 
-/// Sets the plan's target, which those options then follow. In a fleet, or beside a target that
-/// counts racks or sites, they keep it as their own.
+/// Sets the target of the option at this position, and of those that share its inputs. The cluster
+/// keeps its own.
 pub fn set_target(position: usize, failures: u32) -> Action {
-    Action::derive(move |model| {
-        let target = Inventory::new(model).owner.and_then(|plan| host_target(&plan));
-        let mut actions = vec![Action::EndTyping];
-        if target.is_some_and(|target| target != failures) {
-            let patch = Patch::new(move |plan: &mut Plan| plan.policy.tolerate = Some(failures));
-            actions.push(Action::Edit(Edit::Keystroke(patch)));
-            if model.plan().host_count() > 0 {
-                let text =
-                    format!("Today's cluster now has the target N+{failures} too, in every view.");
-                actions.push(Action::Notify(Notice::note(text)));
-            }
-        }
-        actions.push(edit_shared(position, move |option, inventory| {
-            let is_own = failures != option.plan_target(inventory);
-            option.failures = if is_own { failures.to_string() } else { String::new() };
-        }));
-        actions.push(Action::EndTyping);
-        actions
-    })
+    let edit = edit_shared(position, move |option, inventory| {
+        let is_own = failures != option.plan_target(inventory);
+        option.failures = if is_own { failures.to_string() } else { String::new() };
+    });
+    as_step(edit)
 }
 
 fn save(model: &Model, inventory: &Inventory, mut options: Vec<SizingInputs>) -> Vec<Action> {

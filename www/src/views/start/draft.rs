@@ -1,5 +1,7 @@
 //! Applies the edits of the cluster form to its draft.
 
+use headroom::model::Plan;
+
 use super::description::ClusterDescription;
 use super::params;
 use crate::shared::Shared;
@@ -23,8 +25,10 @@ fn apply(draft: &mut FormDraft, patch: &Patch<ClusterDescription>, new_name: fn(
         draft.valid_texts = params::write(&typed);
         draft.settled_texts.clone_from(&draft.valid_texts);
     }
+    let untouched = typed.clone();
     patch.apply(&mut typed);
     draft.texts = params::write(&typed);
+    let edits_example = draft.plan.is_none() && typed != untouched;
 
     let mut candidates = vec![typed];
     if draft.plan.is_some() {
@@ -45,6 +49,8 @@ fn apply(draft: &mut FormDraft, patch: &Patch<ClusterDescription>, new_name: fn(
     let name = draft.plan.as_ref().map_or_else(new_name, |plan| plan.name.clone());
     for form in candidates {
         if let Ok(mut plan) = form.plan(draft.base.as_deref()) {
+            let example = || Shared::new(Plan { name: name.clone(), ..super::starter_plan() });
+            draft.example = edits_example.then(example);
             plan.name = name;
             draft.plan = Some(Shared::new(plan));
             draft.valid_texts = params::write(&form);
@@ -81,6 +87,22 @@ mod tests {
         ]);
         assert_eq!((model.plan().host_count(), model.plan().vm_count()), (12, 28));
         assert_eq!(model.documents().filter(|document| document.is_typed()).count(), 1);
+    }
+
+    #[test]
+    fn undo_returns_a_new_cluster_to_the_example_and_keeps_its_identity() {
+        let edited = after([typing(|form| form.hosts[0][0] = "7".into())]);
+        let undone = edited.clone().reduce(Action::Undo);
+        assert_eq!((&undone.document().id, undone.plan().host_count()), (&edited.document().id, 4));
+        assert!(undone.can_redo() && undone.notices.is_empty());
+    }
+
+    #[test]
+    fn a_row_without_a_count_outlasts_the_view() {
+        let views = ["placement", "overview"]
+            .map(|view| Action::Navigate(ViewState::default().with_view(view)));
+        let model = after([typing(|form| form.vms[1][0] = "0".into())].into_iter().chain(views));
+        assert_eq!(content(&model.form_draft()).vms[1], ["0", "16", "4"]);
     }
 
     fn host_memory(text: &str) -> impl Iterator<Item = Action> {

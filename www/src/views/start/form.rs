@@ -50,7 +50,7 @@ pub fn ClusterForm(props: &ClusterFormProps) -> Html {
     };
     html! {
         <section class={classes!("card", "quick-form", "no-print", draft.base.is_none().then_some("is-new"))} aria-label="Cluster"
-            onfocusout={sends(&props.dispatch, Action::EndTyping)}>
+            data-edits-plan={(!is_new).then_some("")} onfocusout={sends(&props.dispatch, Action::EndTyping)}>
             <p class="soft form-lead">
                 if is_starter {
                     <b>{ "This is an example. " }</b>{ "Change any value, or " }

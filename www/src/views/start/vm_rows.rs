@@ -142,8 +142,9 @@ impl SizeTable {
             match pasted {
                 Pasted::Sizes(sizes) => {
                     let has_labels = sizes.has_labels;
+                    // A paste is an undo step of its own.
+                    dispatch.emit(Action::EndTyping);
                     onchange.emit(Patch::new(move |rows| sizes.fill(rows, self.new_row)));
-                    // Invalid text that is typed next must not revert the paste.
                     dispatch.emit(Action::EndTyping);
                     if has_labels {
                         dispatch.emit(Action::Notify(Notice::note(format!(
@@ -196,14 +197,16 @@ impl SizeTable {
                 .copied()
                 .filter(|other| *other != row)
                 .min_by_key(|other| other.abs_diff(row));
-            let remove = onchange.reform(move |_: MouseEvent| {
+            let (onchange, dispatch) = (onchange.clone(), dispatch.clone());
+            let remove = move |_: MouseEvent| {
                 focus_soon(self.id(neighbor.unwrap_or(row), 0));
-                Patch::new(move |rows: &mut Vec<Row>| {
+                onchange.emit(Patch::new(move |rows: &mut Vec<Row>| {
                     if let Some(row) = rows.get_mut(row) {
                         *row = REMOVED.map(str::to_owned);
                     }
-                })
-            });
+                }));
+                dispatch.emit(Action::EndTyping);
+            };
             html! {
                 <div key={row} class="vm-sizes-row">
                     { cell(row, 0) }<span class="soft" aria-hidden="true">{ "×" }</span>{ cell(row, 1) }{ cell(row, 2) }

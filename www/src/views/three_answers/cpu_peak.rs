@@ -7,6 +7,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::kit::inputs::{FormErrors, TextInput};
+use crate::kit::placeholder;
 use crate::shared::Shared;
 use crate::state::{Action, Edit, Patch};
 
@@ -33,7 +34,7 @@ struct Draft {
 pub fn CpuPeakField(props: &CpuPeakProps) -> Html {
     let state = use_state(|| None::<Draft>);
     let Some(load) = props.plan.running_cpu_load() else {
-        return Html::default();
+        return placeholder();
     };
     let epoch = props.epoch;
     let draft = state.as_ref().filter(|draft| draft.epoch == epoch);

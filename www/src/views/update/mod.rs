@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use super::Page;
 use crate::browser::dom::pick_files;
-use crate::browser::storage::{now, with_library};
+use crate::browser::storage::{keep_copy, now, with_library};
 use crate::browser::worker;
 use crate::dialogs::import::matching::{UpdateSearch, separate_cluster, single_cluster};
 use crate::kit::{Icon, empty_state, sends, use_request};
@@ -22,7 +22,7 @@ use crate::shared::Shared;
 use crate::state::place::split_cluster_id;
 use crate::state::update::{PendingUpdate, UpdateInput};
 use crate::state::{Action, FleetAction, Model, ViewState};
-use cards::UpdateCards;
+pub use cards::UpdateCards;
 
 /// An earlier version of a fleet's cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -101,7 +101,7 @@ fn ReturnedPlan(props: &ReturnedPlanProps) -> Html {
     if !*is_unrelated {
         return html! { <p class="state soft" role="status">{ "Calculating…" }</p> };
     }
-    let button = html! { <button type="button" onclick={open_separately(Action::KeepCopy, &props.dispatch)}>{ "Save a copy" }</button> };
+    let button = html! { <button type="button" onclick={open_separately(keep_copy(), &props.dispatch)}>{ "Save a copy" }</button> };
     empty_state(
         Icon::Copy,
         "This is another cluster",
@@ -181,7 +181,7 @@ fn buttons(page: Page<'_>, pending: &Rc<PendingUpdate>, subject: &str) -> Html {
         UpdateInput::Fleet(fleet) => {
             ("Open as separate clusters", Action::Fleet(FleetAction::Import(*fleet)))
         }
-        UpdateInput::SharedPlan => ("Save as a separate cluster", Action::KeepCopy),
+        UpdateInput::SharedPlan => ("Save as a separate cluster", keep_copy()),
     };
     let is_certain = !pending.updates.clusters.iter().any(ClusterUpdate::is_doubtful);
     html! {
@@ -299,7 +299,7 @@ fn add_separately(props: &PendingClustersProps, member: usize) -> Callback<Mouse
         let open = match pending.input.clone() {
             UpdateInput::Fleet(fleet) => Action::Fleet(FleetAction::Add(*fleet)),
             UpdateInput::Plan(result) => result.into_action(&pending.source_name),
-            UpdateInput::SharedPlan => Action::KeepCopy,
+            UpdateInput::SharedPlan => keep_copy(),
         };
         separate_cluster(&pending, member, move |offer| {
             if offer.is_none() {

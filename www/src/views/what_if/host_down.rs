@@ -163,7 +163,7 @@ fn prediction_card(
         })
     });
     let basis = if result.is_placement_known {
-        "This is a prediction. Drag a VM to correct it before you follow any step."
+        "This is a prediction. Move a VM to correct it before you follow any step."
     } else {
         "This is a prediction for an even spread of the VMs."
     };

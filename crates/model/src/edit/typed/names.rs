@@ -30,14 +30,13 @@ pub fn is_typed(plan: &Plan) -> bool {
 /// Whether the hosts were typed as counts and sizes, so that the user never named them.
 pub fn has_unnamed_hosts(plan: &Plan) -> bool {
     // An inventory lists each host, and may use such names too.
-    plan.hosts
-        .iter()
-        .all(|host| is_generated_host_name(&host.name) || host.name.starts_with(NEW_HOST_PREFIX))
+    plan.hosts.iter().all(|host| is_generated_host_name(&host.name))
         && (!plan.is_imported() || plan.hosts.iter().any(|host| host.count > 1))
 }
 
+/// Whether a host has its name from a row of sizes, or from a fix that buys it.
 fn is_generated_host_name(name: &str) -> bool {
-    name.strip_prefix("host").is_some_and(is_number)
+    name.strip_prefix("host").is_some_and(is_number) || name.starts_with(NEW_HOST_PREFIX)
 }
 
 fn is_number(text: &str) -> bool {

@@ -1,0 +1,162 @@
+//! Writes spreadsheet cells into the rows that the host or VM table shows.
+
+use headroom::base::words::counted;
+use headroom::model::Plan;
+use headroom_model::base::size_table::{Role, memory_unit, starts_with_digit};
+use headroom_model::edit::references::follow_renames;
+
+use super::{Edit, TableKind};
+
+/// The role of each of [`TableKind::columns`]. The first has the names.
+const ROLES: [Option<Role>; 4] = [None, Some(Role::Count), Some(Role::Memory), Some(Role::Cpus)];
+/// The headers of a column of names.
+const NAME_HEADERS: [&str; 5] = ["name", "vm", "vm name", "host", "host name"];
+
+/// Pasted cells, and where they go.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Paste {
+    /// The table with the cursor.
+    pub table: TableKind,
+    /// The indices of the rows that are shown, from the cursor on.
+    pub rows: Vec<usize>,
+    /// Whether a search hides rows. Further lines are then refused, and otherwise become new rows.
+    pub is_filtered: bool,
+    /// The column of the cursor.
+    pub column: usize,
+    /// The cells of each line.
+    pub cells: Vec<Vec<String>>,
+}
+
+impl Paste {
+    /// Applies the cells to `plan`. The error explains which of them is invalid.
+    pub fn apply(&self, plan: &mut Plan) -> Result<(), String> {
+        let (table, columns) = (self.table, self.table.columns());
+        let (lines, first_line) = self.lines()?;
+        for (number, line) in (first_line..).zip(&lines) {
+            if let Some(text) =
+                line.iter().skip(columns.len() - self.column).find(|text| !text.is_empty())
+            {
+                return Err(format!(
+                    "The table has no column for “{text}” in line {number}. Copy the rows with their headers."
+                ));
+            }
+        }
+        if self.is_filtered && lines.len() > self.rows.len() {
+            return Err(format!(
+                "You pasted {}, but the search shows {} from this cell on. Clear the search to add rows.",
+                counted(lines.len() as u64, "line", "lines"),
+                counted(self.rows.len() as u64, "row", "rows"),
+            ));
+        }
+        let mut rows = self.rows.clone();
+        while rows.len() < lines.len() {
+            rows.push(table.len(plan));
+            Edit::add(table).apply(plan)?;
+        }
+        // A column is written at once, so that the references follow even if two rows swap names.
+        for (offset, path) in columns.into_iter().skip(self.column).enumerate() {
+            follow_renames(plan, path, |plan| {
+                for ((number, line), row) in (first_line..).zip(&lines).zip(&rows) {
+                    let Some(text) = line.get(offset) else { continue };
+                    let result = table.field(*row, path).write(plan, text);
+                    result.map_err(|cause| format!("Line {number}: {cause}"))?;
+                }
+                Ok(())
+            })?;
+        }
+        Ok(())
+    }
+
+    /// The lines without the header of a single column, and the number of the first.
+    fn lines(&self) -> Result<(Vec<Vec<String>>, usize), String> {
+        let Some(([header], values)) =
+            self.cells.split_first().map(|(first, rest)| (&first[..], rest))
+        else {
+            return Ok((self.cells.clone(), 1));
+        };
+        let is_header = match self.column {
+            0 if NAME_HEADERS.contains(&&*header.to_lowercase()) => true,
+            // A host may be named “node”, but not above a number.
+            0 if !values.iter().flatten().all(|text| starts_with_digit(text)) => false,
+            _ => match Role::from_header(header).filter(|_| !starts_with_digit(header)) {
+                Some(role) if Some(role) != ROLES[self.column] => {
+                    return Err(format!("The header “{header}” belongs to another column."));
+                }
+                role => role.is_some(),
+            },
+        };
+        if !is_header {
+            return Ok((self.cells.clone(), 1));
+        }
+        let with_unit = |text: &String| match memory_unit(header) {
+            Some(unit) if text.ends_with(|last: char| last.is_ascii_digit()) => {
+                format!("{text} {unit}")
+            }
+            _ => text.clone(),
+        };
+        Ok((values.iter().map(|line| line.iter().map(with_unit).collect()).collect(), 2))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use headroom::model::{HostGroup, PlatformId, VmGroup};
+    use headroom::units::Memory;
+
+    use super::*;
+    use crate::state::parse_cells;
+
+    /// Hosts `a` and `b`, and four VMs of 8 GiB that alternate between them.
+    fn cluster() -> Plan {
+        let mut plan = Plan::empty("", PlatformId::Proxmox);
+        plan.hosts = ["a", "b"].map(|name| HostGroup::new(name, Memory::from_gib(64), 8)).into();
+        for (name, host) in [("w", "a"), ("x", "b"), ("y", "a"), ("z", "b")] {
+            let vm = VmGroup::new(name, Memory::from_gib(8), 2);
+            plan.vms.push(VmGroup { current_hosts: vec![host.to_owned()], ..vm });
+        }
+        plan
+    }
+
+    fn paste(table: TableKind, rows: &[usize], column: usize, text: &str) -> Result<Plan, String> {
+        let (mut plan, cells) = (cluster(), parse_cells(text).expect("a range"));
+        let is_filtered = rows.len() < table.len(&plan);
+        Paste { table, rows: rows.to_vec(), is_filtered, column, cells }
+            .apply(&mut plan)
+            .map(|()| plan)
+    }
+
+    fn sizes(plan: Result<Plan, String>) -> Vec<f64> {
+        plan.expect("a plan").vms.iter().map(|vm| vm.memory.assigned().gib()).collect()
+    }
+
+    #[test]
+    fn only_the_shown_rows_change() {
+        assert_eq!(sizes(paste(TableKind::Vms, &[1, 3], 2, "16\n32")), [8.0, 16.0, 8.0, 32.0]);
+        let surplus = paste(TableKind::Vms, &[1, 3], 2, "16\n32\n64");
+        assert!(surplus.is_err_and(|cause| test_support::wording::mentions(&cause, &["3", "2"])));
+    }
+
+    #[test]
+    fn vms_follow_pasted_host_names() {
+        for (text, [first, second]) in
+            [("p\nq", ["p", "q"]), ("b\na", ["b", "a"]), ("Host\nb\nc\nd", ["b", "c"])]
+        {
+            let plan = paste(TableKind::Hosts, &[0, 1], 0, text).expect("a plan");
+            let hosts = Vec::from_iter(plan.vms.iter().map(|vm| vm.current_hosts[0].as_str()));
+            assert_eq!(hosts, [first, second, first, second], "{text}");
+        }
+        assert!(paste(TableKind::Hosts, &[0, 1], 0, "p\np").is_err());
+    }
+
+    #[test]
+    fn the_header_of_one_column_gives_its_unit_and_must_match() {
+        let all = [0, 1, 2, 3];
+        assert_eq!(
+            sizes(paste(TableKind::Vms, &all, 2, "RAM (MiB)\n2048\n1 GiB")),
+            [2.0, 1.0, 8.0, 8.0]
+        );
+        for (column, text) in [(2, "vCPUs\n4\n8"), (0, "Memory\n4\n8"), (2, "Disk (GB)\n40\n80")] {
+            assert!(paste(TableKind::Vms, &all, column, text).is_err(), "{text}");
+        }
+    }
+}
