@@ -3,7 +3,6 @@
 use std::path::Path;
 
 use clap::ArgMatches;
-use headroom::base::form_text::{MemoryOwner, ambiguous_memory_warning};
 use headroom::units::BitRate;
 
 use crate::answer::{Message, Output};
@@ -18,18 +17,10 @@ pub fn all(matches: &ArgMatches, output: &Output) -> Vec<Message> {
         notes.extend(values.filter_map(|value| value.to_str()).filter_map(|value| match id {
             "link" | "link_speed" => swapped_links(value),
             "output" => other_file_type(Path::new(value), output),
-            "cpu_peak" | "cpu_load" | "clock" => grouped_frequency(id, value),
             _ => None,
         }));
     }
     notes
-}
-
-/// Warns about a period that may separate thousands. A clock such as 2.600GHz has decimals.
-fn grouped_frequency(id: &str, value: &str) -> Option<Message> {
-    let is_clock = id == "clock" && value.to_lowercase().contains('g');
-    let warning = ambiguous_memory_warning(value, MemoryOwner::Host).filter(|_| !is_clock);
-    warning.map(Message::warning)
 }
 
 /// Warns about links such as `10x2`, whose number looks like a speed.

@@ -80,7 +80,7 @@ fn as_link(file: &Path) -> Option<&str> {
     file.to_str().filter(is_link)
 }
 
-/// Unpacks a workbook or an archive of tables into sheets, and leaves other content unchanged.
+/// Unpacks a workbook into its sheets and an archive into its files, and leaves other content unchanged.
 pub fn unpack(bytes: Vec<u8>) -> Result<Content, Refusal> {
     match headroom_workbook::content(bytes, &mut Progress::new(&mut |_| {})) {
         Content::Refused(problem) => Err(refusal(problem)),

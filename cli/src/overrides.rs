@@ -31,7 +31,7 @@ pub struct Overrides {
     #[arg(long, value_name = "K", value_parser = quantity::hosts)]
     pub tolerate: Option<u32>,
     /// The highest CPU load of all hosts of one cluster together, such as 281GHz; it replaces a snapshot
-    #[arg(long, value_name = "LOAD", value_parser = quantity::frequency)]
+    #[arg(long, value_name = "LOAD", value_parser = quantity::cpu_load)]
     pub cpu_peak: Option<Megahertz>,
     #[arg(long, value_name = "KEY=VALUE", value_parser = assignment, help = SET_HELP)]
     pub set: Vec<Assignment>,

@@ -4,15 +4,25 @@ use std::time::Duration;
 
 use headroom::units::{
     BitRate, ByteRate, DiskSpace, Megahertz, Memory, parse_byte_rate, parse_disk_space,
-    parse_links, parse_megahertz, parse_memory, seconds,
+    parse_links, parse_megahertz, seconds,
 };
+use headroom_model::units::{Mark, Plausible, parse_cpu_load, parse_memory_within, read_decimal};
 
-/// Parses memory such as `64G`, `64 GB` or `64GiB`, which all mean 64 GiB.
+/// Parses the memory of a VM, such as `64G`, `64 GB` or `64GiB`, which all mean 64 GiB.
 pub fn memory(text: &str) -> Result<Memory, String> {
+    memory_within(text, Plausible::VM_MEMORY)
+}
+
+/// Like [`memory`], for a host or a total.
+pub fn memory_within(text: &str, plausible: Plausible) -> Result<Memory, String> {
+    check_memory_unit(text)?;
+    positive(parse_memory_within(text, Memory::ZERO, plausible).map_err(|error| error.to_string())?)
+}
+
+/// Rejects an amount of memory without a unit.
+pub fn check_memory_unit(text: &str) -> Result<(), String> {
     check_not_bytes(text)?;
-    check_sign_and_unit(text, ["GiB", "MiB"])?;
-    let memory = parse_memory(text, Memory::ZERO).map_err(|error| error.to_string())?;
-    positive(memory)
+    check_sign_and_unit(text, ["GiB", "MiB"])
 }
 
 /// Parses disk space such as `500GB` (10^9 bytes each) or `2 TiB`.
@@ -23,7 +33,13 @@ pub fn disk_space(text: &str) -> Result<DiskSpace, String> {
     positive(space)
 }
 
-/// Parses a clock speed or a CPU load, such as `2.8GHz`.
+/// Parses the CPU load of a cluster, such as `280GHz`.
+pub fn cpu_load(text: &str) -> Result<Megahertz, String> {
+    check_sign_and_unit(text, ["GHz", "MHz"])?;
+    positive(parse_cpu_load(text).map_err(|error| error.to_string())?)
+}
+
+/// Parses a clock speed, such as `2.8GHz`.
 pub fn frequency(text: &str) -> Result<Megahertz, String> {
     check_sign_and_unit(text, ["GHz", "MHz"])?;
     positive(parse_megahertz(text).map_err(|error| error.to_string())?)
@@ -60,8 +76,10 @@ pub fn duration(text: &str) -> Result<Duration, String> {
             "h" | "hr" | "hour" | "hours" => 3600.0,
             _ => return Err(invalid()),
         };
-        let number = number.trim().parse::<f64>().ok();
-        total += unit_seconds * number.filter(|number| *number >= 0.0).ok_or_else(invalid)?;
+        // Nobody gives a time in thousandths of a millisecond, or in thousands of a larger unit.
+        let mark = if unit_seconds < 1.0 { Mark::Thousands } else { Mark::Decimal };
+        total +=
+            unit_seconds * read_decimal(&mark.apply(number.trim())).ok_or_else(invalid)?.to_f64();
         rest = tail;
     }
     positive(seconds(total))

@@ -10,7 +10,7 @@ use headroom_model::base::words::alternatives;
 /// The answers to an import's questions about columns and tables.
 #[derive(clap::Args, Clone, Default)]
 pub struct Readings {
-    /// Read a column as count, memory, total or each, or a sheet as vms or hosts, or ignore either; a saved plan remembers it
+    /// Answer a question about a column or a sheet, such as Amount=count or site=rule; a saved plan remembers it
     #[arg(long, value_name = "NAME=MEANING", value_parser = Reading::parse)]
     read_as: Vec<Reading>,
 }
@@ -61,9 +61,14 @@ impl Readings {
         }
     }
 
-    /// The warnings for an input that is only a plan, which has no columns or tables.
-    pub fn warnings_for_plan(&self) -> impl Iterator<Item = Problem> {
-        self.read_as.iter().map(unused_warning)
+    /// Answers for the labels of an input that is only a plan. Returns a warning about each other value, because a
+    /// plan has no columns or tables.
+    pub fn apply_to_plan(&self, plan: &mut Plan) -> Vec<Problem> {
+        self.read_as
+            .iter()
+            .filter(|reading| !reading.answer_label(plan))
+            .map(unused_warning)
+            .collect()
     }
 
     /// Leaves one warning about each value that neither of two inputs has used.

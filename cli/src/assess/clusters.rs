@@ -228,8 +228,8 @@ impl Query<'_> {
                 return Err(Message::error(text).into());
             }
             DecodedInput::Plan(mut opened) => {
-                opened.problems.extend(overrides.readings.warnings_for_plan());
                 history.stored.clusters.push(StoredCluster::new(Ok(opened.plan.clone())));
+                opened.problems.extend(overrides.readings.apply_to_plan(&mut opened.plan));
                 history.origins.push(ClusterOrigin { stored: Some(0), ..ClusterOrigin::default() });
                 return Ok(Input { selection: Selection::One(opened), history });
             }

@@ -135,7 +135,7 @@ fn parse_size(
     let count = parse::integer(count, 1..=parse::max_count(owner))
         .map_err(|fix| format!("The count is invalid. {fix}"))?;
     // Unlike a field of the form, an argument shows no default unit.
-    quantity::memory(memory)?;
+    quantity::check_memory_unit(memory)?;
     let memory = parse::row_memory(memory, owner)?;
     let cpus =
         parse::cpu_count(cpus).map_err(|fix| format!("The {cpu_noun} are invalid. {fix}"))?;

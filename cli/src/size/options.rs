@@ -10,6 +10,7 @@ use headroom::units::{
     CpuRatio, DiskSpace, Megahertz, Percent, parse_count, parse_cpu_ratio, parse_percent,
 };
 use headroom::{Memory, PlatformId};
+use headroom_model::units::Plausible;
 
 use crate::answer::Message;
 use crate::{platform, quantity};
@@ -40,10 +41,10 @@ pub struct Options {
     #[arg(long, help_heading = VMS, value_name = "VMS,MEMORY,VCPUS[,DISK]", value_parser = parse_totals)]
     totals: Option<Totals>,
     /// The measured CPU load of the VMs in --totals, such as 216GHz
-    #[arg(long, help_heading = VMS, value_name = "LOAD", requires = "totals", value_parser = quantity::frequency)]
+    #[arg(long, help_heading = VMS, value_name = "LOAD", requires = "totals", value_parser = quantity::cpu_load)]
     cpu_load: Option<Megahertz>,
     /// The highest CPU load of all these VMs together, such as 281GHz; it replaces a snapshot
-    #[arg(long, help_heading = VMS, value_name = "LOAD", value_parser = quantity::frequency)]
+    #[arg(long, help_heading = VMS, value_name = "LOAD", value_parser = quantity::cpu_load)]
     cpu_peak: Option<Megahertz>,
     /// Omit the VMs whose names match, such as 'test-*'; repeat it for several patterns
     #[arg(long, help_heading = VMS, value_name = "PATTERN")]
@@ -224,7 +225,10 @@ fn parse_host(text: &str) -> Result<HostModel, String> {
     let parts = text.rsplit_once(',');
     let (memory, cores) = parts.ok_or("Enter the memory and the cores, such as 512GiB,32.")?;
     let cores = cores.trim().trim_end_matches("cores").trim_end_matches('c');
-    Ok(HostModel { memory: quantity::memory(memory)?, cores: quantity::count(cores)? })
+    Ok(HostModel {
+        memory: quantity::memory_within(memory, Plausible::HOST_MEMORY)?,
+        cores: quantity::count(cores)?,
+    })
 }
 
 /// Parses `VMS,MEMORY,VCPUS[,DISK]`.
@@ -235,7 +239,11 @@ fn parse_totals(text: &str) -> Result<Totals, String> {
         return Err(USAGE.to_owned());
     };
     let count = |text| quantity::count(text).map_err(|_| USAGE);
-    let mut totals = Totals::new(count(vms)?, count(vcpus)?, quantity::memory(memory)?);
+    let mut totals = Totals::new(
+        count(vms)?,
+        count(vcpus)?,
+        quantity::memory_within(memory, Plausible::TOTAL_MEMORY)?,
+    );
     totals.storage = parts.get(3).map(|disk| quantity::disk_space(disk)).transpose()?;
     Ok(totals)
 }

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use headroom_document::limits;
 use headroom_model::base::words::{counted, vms};
 use headroom_model::model::Plan;
-use headroom_model::units::excerpt;
 use serde::Serialize;
 
 use crate::fingerprint::fingerprint;
@@ -134,9 +134,9 @@ impl Cluster {
             || file_names.contains(&self.source) && self.label == self.qualified_name(2)
     }
 
-    /// The label, formatted for use in a message.
+    /// The label, up to the longest name that a plan can have.
     pub fn display_label(&self) -> String {
-        excerpt(&self.label)
+        self.label.trim().chars().take(limits::NAME_CHARACTERS).collect()
     }
 
     /// The label with the host and VM counts.

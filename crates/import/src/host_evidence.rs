@@ -10,6 +10,7 @@ pub(crate) struct HostTotals {
     /// Whether `vms` is known to exclude stopped VMs.
     pub(crate) running_only: bool,
     pub(crate) vm_memory: Memory,
+    pub(crate) allocated_memory: Memory,
     pub(crate) used_memory: Memory,
     /// The usage under any header. It may include a cache such as ZFS's, so it proves no missing VMs.
     pub(crate) usage: Memory,
@@ -21,6 +22,7 @@ impl HostTotals {
         (self.running_only, self.vms) =
             (self.running_only, self.vms).max((other.running_only, other.vms));
         self.vm_memory = self.vm_memory.max(other.vm_memory);
+        self.allocated_memory = self.allocated_memory.max(other.allocated_memory);
         self.used_memory = self.used_memory.max(other.used_memory);
         self.usage = self.usage.max(other.usage);
     }

@@ -31,9 +31,11 @@ use crate::layout::paging::Page;
 use crate::layout::source::{Layout, Source};
 use crate::layout::{captions, json, labeled, nested, samples, size_tables, transposed};
 use crate::progress::Progress;
-use crate::report::{Kind, Opened, into_warning, refusal, too_large_error, unknown_format_error};
+use crate::report::{
+    Kind, Opened, into_warning, refusal, too_large_error, unknown_format_error, with_encoding,
+};
+use crate::values::has_no_amount;
 use crate::values::names::UniqueNames;
-use crate::values::{DecimalSeparator, has_no_amount};
 use crate::vendors::collected::{self, CollectedCluster};
 use crate::vendors::{ganeti, proxmox_config};
 
@@ -49,10 +51,12 @@ pub struct File {
 /// The content of an input file.
 #[derive(Debug, Clone)]
 pub enum Content {
-    /// The raw bytes of any file other than a workbook.
+    /// The raw bytes of any file other than a workbook or an archive.
     Bytes(Vec<u8>),
     /// The sheets of a workbook.
     Sheets(Vec<Sheet>),
+    /// The files of an archive.
+    Archive(Vec<File>),
     /// The error that prevented the file from being read.
     Refused(Problem),
 }
@@ -62,9 +66,26 @@ impl Content {
     fn size(&self) -> u64 {
         match self {
             Content::Bytes(bytes) => bytes.len() as u64,
-            Content::Sheets(_) | Content::Refused(_) => 0,
+            Content::Sheets(_) | Content::Archive(_) | Content::Refused(_) => 0,
         }
     }
+}
+
+/// Replaces each archive with its files, which are marked. Names only tell several files apart, so the only file
+/// of an archive without a name has none either.
+fn without_archives(files: Vec<File>) -> Vec<(File, bool)> {
+    let has_names = files.iter().any(|file| !file.name.is_empty());
+    let mut plain = Vec::new();
+    for file in files {
+        match file.content {
+            Content::Archive(members) => plain.extend(members.into_iter().map(|file| (file, true))),
+            _ => plain.push((file, false)),
+        }
+    }
+    if let ([(only, _)], false) = (&mut plain[..], has_names) {
+        only.name.clear();
+    }
+    plain
 }
 
 /// The result of decoding the input files.
@@ -90,6 +111,8 @@ pub struct Sources {
     pub(crate) pages: Vec<Page>,
     /// The errors of the files that were skipped.
     pub(crate) unread_files: Vec<Problem>,
+    /// The files of archives that could list hosts or VMs and were not read, each with the reason.
+    pub(crate) skipped_files: Vec<(String, Problem)>,
     /// The plans from plan files, fleets, backups and links.
     pub(crate) stored: Collection,
 }
@@ -104,9 +127,10 @@ pub fn decode_files_with_progress(
     files: Vec<File>,
     progress: &mut Progress<'_>,
 ) -> Result<DecodedInput, Problem> {
-    let total_bytes: u64 = files.iter().map(|file| file.content.size()).sum();
+    let files = without_archives(files);
+    let total_bytes: u64 = files.iter().map(|(file, _)| file.content.size()).sum();
     // The errors of a single file need no file name.
-    if let [file] = files.as_slice()
+    if let [(file, _)] = files.as_slice()
         && let Content::Bytes(bytes) = &file.content
     {
         return decode_file(&file.name, bytes, &mut |done| progress.report(done, total_bytes));
@@ -114,43 +138,55 @@ pub fn decode_files_with_progress(
     let mut sources = Sources::default();
     let mut bytes_done = 0;
     let mut names = UniqueNames::default();
-    for mut file in files {
+    for (File { name, content }, is_archived) in files {
         // Files from different folders may share a name. Make it unique, because clusters are named
         // after their files.
-        if !file.name.is_empty() {
-            file.name = names.register(file.name);
-        }
-        let size = file.content.size();
+        let name = if name.is_empty() { name } else { names.register(name) };
+        let size = content.size();
         let mut on_progress = |done| progress.report(bytes_done + done, total_bytes);
-        let input = match file.content {
-            Content::Sheets(sheets) => from_workbook(&file.name, sheets),
-            Content::Bytes(bytes) => {
-                let input = decode_file(&file.name, &bytes, &mut on_progress);
-                match input.map_err(|problem| with_file_name(&file.name, problem)) {
-                    Ok(input) => input,
-                    // Tools may write other JSON files along with their tables.
-                    Err(problem) if is_unrecognized_json(&bytes, &problem) => {
-                        if has_values(&bytes) {
-                            sources.unread_files.push(problem);
-                        } else {
-                            sources.problems.push(into_warning(problem));
-                        }
-                        continue;
-                    }
-                    Err(problem) => return Err(problem),
-                }
+        let (input, bytes) = match content {
+            Content::Sheets(sheets) => {
+                (Ok(from_sheets(&name, sheets, ',', Layout::Workbook)), Vec::new())
             }
-            Content::Refused(problem) => return Err(problem),
+            Content::Bytes(bytes) => (decode_file(&name, &bytes, &mut on_progress), bytes),
+            Content::Archive(_) => {
+                (Err(unknown_format_error("an archive within an archive")), Vec::new())
+            }
+            Content::Refused(problem) => (Err(problem), Vec::new()),
         };
         bytes_done += size;
-        sources.add(input)?;
+        match input {
+            Ok(input) => sources.add(input)?,
+            // Tools may write other JSON files along with their tables.
+            Err(problem) if is_unrecognized_json(&bytes, &problem) => {
+                let problem = with_file_name(&name, problem);
+                if has_values(&bytes) {
+                    sources.unread_files.push(problem);
+                } else {
+                    sources.problems.push(into_warning(problem));
+                }
+            }
+            Err(problem) if is_archived && problem.code.0 == code::EMPTY => {}
+            Err(problem) if is_archived && OTHER_FILE_CODES.contains(&problem.code.0) => {
+                sources.skipped_files.push((name, problem));
+            }
+            Err(problem) => return Err(with_file_name(&name, problem)),
+        }
+        sources.check_size()?;
     }
-    if let Some(problem) = sources.unread_files.first().filter(|_| !sources.has_inventory()) {
-        return Err(problem.clone());
+    if !sources.has_inventory() {
+        let skipped = sources.skipped_files.iter();
+        let mut skipped = skipped.map(|(name, problem)| with_file_name(name, problem.clone()));
+        if let Some(problem) = sources.unread_files.first().cloned().or_else(|| skipped.next()) {
+            return Err(problem);
+        }
     }
-    sources.check_size()?;
     Ok(DecodedInput::Sources(sources))
 }
+
+/// The errors of a file that is of no known kind. Any other error is about a file that Headroom should read.
+const OTHER_FILE_CODES: [u16; 4] =
+    [code::UNKNOWN_KIND, code::FOREIGN_JSON, code::CHARACTER_ENCODING, code::UNREADABLE_WORKBOOK];
 
 /// Prefixes a problem with the name of its file.
 fn with_file_name(name: &str, problem: Problem) -> Problem {
@@ -262,17 +298,6 @@ fn is_export(sheet: &Sheet) -> bool {
         && !rows.skip_while(|row| !row.is_blank()).any(|row| is_filled(&row))
 }
 
-fn from_workbook(file: &str, sheets: Vec<Sheet>) -> DecodedInput {
-    let sources = sheets.into_iter().map(|sheet| Source {
-        file: file.to_owned(),
-        decimal: DecimalSeparator::detect_in_workbook(&sheet),
-        sheet: normalize_layout(sheet, Layout::Workbook),
-        separator: ',',
-        layout: Layout::Workbook,
-    });
-    DecodedInput::Sources(Sources { sheets: sources.collect(), ..Sources::default() })
-}
-
 fn decode_file(
     name: &str,
     bytes: &[u8],
@@ -293,11 +318,17 @@ fn decode_file(
         return Err(unknown_format_error(description));
     }
     let decoded = text::decode_text(bytes)?;
-    let mut input = decode_str(name, &decoded.text, on_progress)?;
-    if let Some(problem) = decoded.problem {
-        match &mut input {
-            DecodedInput::Plan(opened) => opened.problems.insert(0, problem),
-            DecodedInput::Sources(sources) => sources.problems.insert(0, problem),
+    let input = decode_str(name, &decoded.text, on_progress);
+    let Some(guess) = decoded.problem else { return input };
+    let mut input = input.map_err(|error| with_encoding(error, &guess))?;
+    match &mut input {
+        DecodedInput::Plan(opened) => opened.problems.insert(0, guess),
+        DecodedInput::Sources(sources) => {
+            sources
+                .sheets
+                .iter_mut()
+                .for_each(|source| source.guessed_encoding = Some(guess.clone()));
+            sources.problems.insert(0, guess);
         }
     }
     Ok(input)
@@ -568,9 +599,8 @@ fn decode_delimited(
         return Err(unknown_format());
     }
     let separator = csv::detect_separator(header.unwrap_or(first_line));
-    let mut quote_warning = None;
-    match csv::read_with_warning(text, separator, on_progress, &mut quote_warning) {
-        Ok(mut sheet) => {
+    match csv::read_with(text, separator, on_progress) {
+        Ok((mut sheet, quote_warning)) => {
             if header.is_none() {
                 add_generic_headers(&mut sheet);
             }
@@ -641,10 +671,7 @@ fn may_be_inventory(header: &HeaderRow) -> bool {
 fn from_sheets(name: &str, sheets: Vec<Sheet>, separator: char, layout: Layout) -> DecodedInput {
     let sources = sheets.into_iter().map(|sheet| Source {
         file: name.to_owned(),
-        decimal: match layout {
-            Layout::Text | Layout::Page => DecimalSeparator::detect(separator, &sheet),
-            _ => DecimalSeparator::Point,
-        },
+        guessed_encoding: None,
         sheet: match layout {
             Layout::Records => sheet,
             _ => normalize_layout(sheet, layout),

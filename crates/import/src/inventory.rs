@@ -86,6 +86,17 @@ pub(crate) struct AmbiguousColumn {
     pub(crate) hosts: [Vec<String>; 2],
 }
 
+/// A column that hosts and VMs share, and that may limit where VMs run.
+#[derive(Debug)]
+pub(crate) struct LabelColumn {
+    /// The name of its label.
+    pub(crate) name: String,
+    /// Its headers in the tables of VMs and of hosts.
+    pub(crate) headers: Vec<String>,
+    /// Whether it limits where VMs run, if the user has answered.
+    pub(crate) is_required: Option<bool>,
+}
+
 /// A VM as read from one row.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct VmRecord {
@@ -226,6 +237,10 @@ pub(crate) struct Inventory {
     pub(crate) mappings: Vec<TableColumns>,
     /// The names of the passthrough devices for which a table of VMs has a column.
     pub(crate) device_columns: Vec<&'static str>,
+    /// Whether the tables give the number of GPUs of hosts and VMs.
+    pub(crate) counts_gpus: bool,
+    /// The columns that have become labels.
+    pub(crate) labels: Vec<LabelColumn>,
     /// The platform that the export formats imply.
     pub(crate) platform: Option<PlatformId>,
     /// The platform that a column or caption names exactly.
@@ -304,6 +319,16 @@ impl Inventory {
         if let Some(warning) = self.open_question(inquiry, options) {
             self.problems.push(warning);
         }
+    }
+
+    /// The answer to a question that is applied where it is asked. Without one, it warns like [`Self::ask`].
+    pub(crate) fn answer(&mut self, inquiry: &Inquiry, options: &Options) -> Option<Meaning> {
+        let answer = options.answer(&inquiry.name, inquiry.subject);
+        match answer {
+            Some(answer) => self.questions.settle(&inquiry.name, inquiry.subject, answer),
+            None => self.ask(inquiry, options),
+        }
+        answer
     }
 
     /// Records a question. Returns its warning, unless the user ignores the column or the table.

@@ -19,7 +19,7 @@ use crate::input::Sources;
 use crate::inventory::Inventory;
 use crate::options::{ClusterSelection, Options};
 use crate::progress::Progress;
-use crate::readings::Question;
+use crate::readings::{Question, Questions, Subject};
 use crate::report::{Kind, Opened};
 use crate::values::names::UniqueNames;
 
@@ -83,12 +83,18 @@ pub fn join(sources: &Sources, options: &Options) -> Result<Joined, Problem> {
         if sources.problems.iter().any(|problem| NO_DATA_CODES.contains(&problem.code.0)) {
             origins.iter_mut().for_each(|origin| origin.doubt = Some(Doubt::NotDescribed));
         }
+        let mut questions = Questions::default();
+        for opened in stored.clusters.iter_mut().flat_map(|entry| &mut entry.opened) {
+            for name in options.answer_labels(&mut opened.plan) {
+                questions.offer(name, Subject::Label);
+            }
+        }
         return Ok(Joined {
             imported: stored,
             origins,
             merged: Vec::new(),
             report,
-            questions: Vec::new(),
+            questions: questions.0,
         });
     }
     let plans = stored.clusters.iter().flat_map(|entry| &entry.opened).map(|opened| &opened.plan);

@@ -46,7 +46,10 @@ pub fn open_decoded(
     current: Option<&Plan>,
 ) -> Result<Opened, Problem> {
     match decoded {
-        DecodedInput::Plan(opened) => Ok(*opened),
+        DecodedInput::Plan(mut opened) => {
+            options.answer_labels(&mut opened.plan);
+            Ok(*opened)
+        }
         DecodedInput::Sources(sources) => open(&sources, options, current),
     }
 }
@@ -112,6 +115,7 @@ pub fn plans_in(files: &[File]) -> Option<(plans::Kind, String)> {
                 let text = decode_text(bytes).ok()?.text;
                 Some((plans::decode(&text)?.0, text))
             }
+            Content::Archive(members) => plans_in(members),
             _ => None,
         },
         _ => None,

@@ -188,15 +188,23 @@ impl Options {
         self.readings.iter().find(|reading| reading.concerns(name)).map(|reading| reading.meaning)
     }
 
-    /// Whether the answer to a question about this column or table is to ignore it.
+    /// The answer to a question about the column or the table with this name.
+    pub(crate) fn answer(&self, name: &str, subject: Subject) -> Option<Meaning> {
+        self.readings
+            .iter()
+            .find(|reading| reading.answers(name, subject))
+            .map(|reading| reading.meaning)
+    }
+
+    /// Whether that answer is to ignore it.
     pub(crate) fn ignores(&self, name: &str, subject: Subject) -> bool {
-        let key = subject.key(name);
-        let mut readings = self.readings.iter();
-        let answer = readings.find(|reading| {
-            reading.concerns(&key)
-                || !reading.is_exact && reading.meaning == Meaning::Ignore && reading.concerns(name)
-        });
-        answer.is_some_and(|reading| reading.meaning == Meaning::Ignore)
+        self.answer(name, subject) == Some(Meaning::Ignore)
+    }
+
+    /// Applies the readings that are about labels of a stored plan. Returns their names.
+    pub(crate) fn answer_labels(&self, plan: &mut Plan) -> Vec<&str> {
+        let readings = self.readings.iter().rev().filter(|reading| reading.answer_label(plan));
+        readings.map(|reading| reading.name.as_str()).collect()
     }
 
     /// Chooses the platform with this key, without its version. An unknown key chooses none.

@@ -10,7 +10,7 @@ use std::cell::RefCell;
 use headroom_model::model::{CheckKind, NoteResult};
 
 use crate::cells::mapped_table::MappedTable;
-use crate::checks::{unread_columns, zones};
+use crate::checks::unread_columns;
 use crate::facts::Origin;
 use crate::headers::header_row::RowKind;
 use crate::input::Sources;
@@ -89,12 +89,14 @@ const TRANSFORMS: &[Transform] = &[
     },
     |inventory, input| inventory.flag_nonmembers(input.of_kind(RowKind::HostFacts)),
     |inventory, input| inventory.apply_host_notes(input.options),
-    // No record from a table is added or removed by the next five steps.
+    // No record from a table is added or removed by the next seven steps.
     |inventory, input| rules::apply_tables(inventory, input.of_kind(RowKind::Rules).collect()),
     |inventory, input| kubernetes::apply_constraints(inventory, input.tables),
     |inventory, input| {
         unread_columns::flag(inventory, input.tables, input.mapped_tables, input.options)
     },
+    |inventory, input| inventory.read_gpus(input.mapped_tables, input.options),
+    |inventory, input| inventory.add_labels(input.mapped_tables, input.options),
     |inventory, _| nutanix::record_controllers(inventory),
     |inventory, input| vendors::finish(inventory, input.mapped_tables),
     |inventory, input| inventory.read_empty_ha_states(input.of_kind(RowKind::Vms)),
@@ -117,7 +119,7 @@ const QUESTIONS: &[Search] = &[
     |inventory, input| inventory.unread_rule_tables(input.tables, input.sources),
     |inventory, input| inventory.placement_notes(input.tables),
     |inventory, input| inventory.local_disks(input.tables),
-    |_, input| zones::zones(input.tables),
+    |_, input| input.sources.skipped_file_inquiries(),
 ];
 
 type Check = fn(&Inventory, &PipelineInput<'_, '_>, &mut Problems);

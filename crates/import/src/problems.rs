@@ -59,7 +59,7 @@ pub(crate) struct ReportedProblem {
     /// The note that the plan gets for it.
     pub(crate) note: Option<(CheckKind, NoteResult)>,
     pub(crate) part: Option<PlanPart>,
-    /// The members of that part without which the problem ends.
+    /// The members of that part without which the problem ends, or the columns that it calls ignored.
     pub(crate) names: Vec<String>,
     /// The host or VM of its row; empty if it is not about one row.
     subject: String,
@@ -84,6 +84,7 @@ pub(crate) fn unconfirmed_check(code: u16) -> Option<CheckKind> {
         code::LOCAL_STORAGE => Some(CheckKind::Storage),
         code::RULE_NOT_TAKEN => Some(CheckKind::Rules),
         code::UNREADABLE_CELL
+        | code::AMBIGUOUS_NUMBER
         | code::EMPTY_CELL
         | code::ASSUMED_VCPUS
         | code::DOUBTFUL_HOST
@@ -132,6 +133,28 @@ impl Problems {
             let cause = format!("{count} {predicate}: {}.", list_names(names));
             self.warn_input(code, cause, action);
         }
+    }
+
+    /// Warns that the columns with these headers are ignored.
+    pub(crate) fn warn_about_ignored(&mut self, headers: Vec<String>) {
+        let position = self.entries.len();
+        self.push(ignored_warning(&headers));
+        if let Some(entry) = self.entries.get_mut(position) {
+            entry.names = headers;
+        }
+    }
+
+    /// Removes a column from those warnings, because the plan keeps it after all.
+    pub(crate) fn withdraw_ignored(&mut self, header: &str) {
+        self.entries.retain_mut(|entry| {
+            let is_listed = entry.problem.code.0 == code::IGNORED_COLUMNS
+                && entry.names.iter().any(|name| name == header);
+            if is_listed {
+                entry.names.retain(|name| name != header);
+                entry.problem = ignored_warning(&entry.names);
+            }
+            !(is_listed && entry.names.is_empty())
+        });
     }
 
     /// Adds a problem that concerns every cluster, with the default note for its code.
@@ -351,6 +374,18 @@ impl Problems {
         }
         shown
     }
+}
+
+fn ignored_warning(headers: &[String]) -> Problem {
+    Problem::warning(
+        code::IGNORED_COLUMNS,
+        Place::Text,
+        format!(
+            "These columns are ignored: {}.",
+            list_names(&Vec::from_iter(headers.iter().map(String::as_str)))
+        ),
+        "If such a column is needed, give it a standard header such as “VM”, “Host” or “vCPUs”.",
+    )
 }
 
 impl ReportedProblem {

@@ -6,6 +6,7 @@
 //! Invariant: a remembered answer settles only the question that it was given for. One column can
 //! raise several, so the later kinds of questions are stored with a topic, as in “Notes (hosts)”.
 
+use headroom_model::base::form_text::{is_special_in_option, reading_option};
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::words::alternatives;
 use headroom_model::model::Plan;
@@ -49,7 +50,31 @@ impl Reading {
     /// The readings that a plan remembers.
     pub fn of_plan(plan: &Plan) -> impl Iterator<Item = Reading> {
         let texts = plan.extras().values(READ_AS).unwrap_or_default();
-        texts.iter().filter_map(|text| Reading::parse_exact(text))
+        let labels = [
+            (&plan.policy.required_labels, Meaning::Rule),
+            (&plan.policy.ignored_labels, Meaning::Ignore),
+        ];
+        let labels = labels.into_iter().flat_map(|(names, meaning)| {
+            names.iter().map(move |name| Reading {
+                name: Subject::Label.key(name),
+                meaning,
+                is_exact: true,
+            })
+        });
+        texts.iter().filter_map(|text| Reading::parse_exact(text)).chain(labels)
+    }
+
+    /// Answers whether a label of a plan limits where VMs run, if this reading is about one. Returns whether it is.
+    pub fn answer_label(&self, plan: &mut Plan) -> bool {
+        let is_about = |name: &&str| self.answers(name, Subject::Label);
+        let name = plan.label_names().into_iter().find(is_about).map(str::to_owned);
+        name.inspect(|name| plan.answer_label(name, self.meaning == Meaning::Rule)).is_some()
+    }
+
+    /// Whether it answers a question about the column or the table with this name.
+    pub(crate) fn answers(&self, name: &str, subject: Subject) -> bool {
+        self.concerns(&subject.key(name))
+            || !self.is_exact && subject.meanings().contains(&self.meaning) && self.concerns(name)
     }
 
     /// Parses the answer to one question.
@@ -73,24 +98,17 @@ impl Reading {
         let mut others = letters(name).enumerate();
         let is_same = |own| {
             let other = others.next();
-            other.is_some_and(|(at, other)| own == other || own == '?' && is_special(at, other))
+            other.is_some_and(|(at, other)| {
+                own == other || own == '?' && is_special_in_option(at, other)
+            })
         };
         letters(&self.name).all(is_same) && others.next().is_none()
     }
 }
 
-/// Whether a shell or the argument parser would interpret this character within double quotes.
-fn is_special(position: usize, character: char) -> bool {
-    "\"“”„$`\\!%".contains(character) || character.is_control() || (position, character) == (0, '-')
-}
-
-/// The CLI's option for a reading, as any shell accepts it.
+/// The CLI's option for a reading.
 pub(crate) fn option(name: &str, meaning: Meaning) -> String {
-    let words = Vec::from_iter(name.split_whitespace()).join(" ");
-    let replace = |(at, character)| if is_special(at, character) { '?' } else { character };
-    let name = String::from_iter(words.chars().enumerate().map(replace));
-    let quote = if name.chars().all(|sign| sign.is_ascii_alphanumeric()) { "" } else { "\"" };
-    format!("--read-as {quote}{name}={}{quote}", meaning.key())
+    reading_option(name, meaning.key())
 }
 
 /// What an import asks about.
@@ -124,6 +142,24 @@ pub(crate) enum Subject {
     LocalDisks,
     /// An optional column whose cells do not fit its header.
     Values,
+    /// A column that is as exact as the one that is read, and has other values.
+    Rival,
+    /// A column that may have a part of a host's memory.
+    Reserve,
+    /// A column whose cores may be those of one CPU or of the host.
+    Cores,
+    /// A column whose numbers have two readings.
+    Numbers,
+    /// A column that hosts and VMs share. The plan keeps it as a label, and remembers the answer itself.
+    Label,
+    /// A column with GPUs that may not be counted like those of the hosts.
+    Gpus,
+    /// A column that may change the result, but that no setting can hold.
+    Unusable,
+    /// A row that may be a total.
+    Host,
+    /// A file of an archive that is not read.
+    File,
 }
 
 impl Subject {
@@ -136,6 +172,12 @@ impl Subject {
             Subject::Rules | Subject::RuleTable => "rules",
             Subject::LocalDisks => "disks",
             Subject::Values => "values",
+            Subject::Numbers => "numbers",
+            Subject::Label => "label",
+            Subject::Gpus => "GPUs",
+            Subject::Unusable => "unused",
+            Subject::Host => "row",
+            Subject::File => "file",
             _ => return name.to_owned(),
         };
         format!("{name} ({topic})")
@@ -146,6 +188,8 @@ impl Subject {
         let noun = match self {
             Subject::Table | Subject::Kind | Subject::RuleTable => "table",
             Subject::Rows => "rows in",
+            Subject::Host => "row",
+            Subject::File => "file",
             _ => "column",
         };
         format!("the {noun} “{}”", excerpt(name))
@@ -158,6 +202,13 @@ impl Subject {
             Subject::Total => &[Meaning::Total, Meaning::Each],
             Subject::Table => &[Meaning::Vms, Meaning::Hosts, Meaning::Ignore],
             Subject::Kind => &[Meaning::Vms, Meaning::Hosts],
+            Subject::Rival => &[Meaning::Use, Meaning::Ignore],
+            Subject::Reserve => &[Meaning::Reserve, Meaning::Usable, Meaning::Ignore],
+            Subject::Cores => &[Meaning::PerHost, Meaning::PerSocket],
+            Subject::Numbers => &[Meaning::Thousands, Meaning::Decimals],
+            Subject::Label => &[Meaning::Rule, Meaning::Ignore],
+            Subject::Gpus => &[Meaning::Gpus, Meaning::Ignore],
+            Subject::Host => &[Meaning::Hosts],
             _ => &[Meaning::Ignore],
         }
     }
@@ -170,7 +221,12 @@ impl Subject {
             Subject::Members => "Ignore the column: each row is one VM",
             Subject::Hosts => "Ignore the column: these are ordinary hosts of the cluster",
             Subject::Clusters => "Ignore the column: the hosts form one cluster",
-            Subject::Rules => "Ignore the column: it does not limit where VMs run",
+            Subject::Host => "It is a host",
+            Subject::File => "Ignore the file: it lists no hosts or VMs",
+            Subject::Label | Subject::Gpus if meaning != Meaning::Ignore => meaning.label(),
+            Subject::Rules | Subject::Label | Subject::Gpus => {
+                "Ignore the column: it does not limit where VMs run"
+            }
             Subject::RuleTable => "Ignore the table: it does not limit where VMs run",
             Subject::LocalDisks => "Ignore the column: every host can reach the VMs' disks",
             Subject::Values => "Ignore the cells that are not recognized",
@@ -199,6 +255,14 @@ impl Inquiry {
             Subject::Memory => format!("read {it} as the memory, or ignore it"),
             Subject::Total => format!("read {it} as a total, or as the size of each machine"),
             Subject::Table => format!("read {it} as VMs or hosts, or ignore it"),
+            Subject::Rival => format!("use {it}, or ignore it"),
+            Subject::Reserve => {
+                format!("read {it} as a reserve or as the usable memory, or ignore it")
+            }
+            Subject::Cores => format!("read the cores in {it} per host or per socket"),
+            Subject::Numbers => format!("read {it} with thousands or with decimals"),
+            Subject::Gpus => format!("count {it} like the GPUs of the hosts, or ignore it"),
+            Subject::Host => format!("confirm that {it} is a host"),
             _ => format!("ignore {it}"),
         };
         Problem::warning(
@@ -387,7 +451,15 @@ impl Questions {
     pub(crate) fn store(&self, plan: &mut Plan) {
         let text =
             |question: &Question| Some(format!("{}={}", question.key, question.answer?.key()));
-        plan.edit_extras().set_values(READ_AS, &Vec::from_iter(self.0.iter().filter_map(text)));
+        plan.edit_extras().set_values(
+            READ_AS,
+            &Vec::from_iter(
+                self.0
+                    .iter()
+                    .filter(|question| question.subject != Subject::Label)
+                    .filter_map(text),
+            ),
+        );
     }
 }
 

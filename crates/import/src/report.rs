@@ -61,6 +61,16 @@ pub(crate) fn into_warning(problem: Problem) -> Problem {
     Problem { severity: Severity::Warning, ..problem }
 }
 
+/// Adds to an error that the encoding was guessed, which may be its cause.
+pub(crate) fn with_encoding(error: Problem, guess: &Problem) -> Problem {
+    let cause = format!("{} {}", error.cause, guess.cause);
+    Problem {
+        cause,
+        action: format!("{} If that does not help, save the file as UTF-8.", error.action),
+        ..error
+    }
+}
+
 /// The maximum number of names in one message.
 const MAX_SHOWN: usize = 5;
 

@@ -30,7 +30,7 @@ use zip::ZipArchive;
 const MAX_TOKEN_BYTES: u64 = 1 << 20;
 
 /// Maximum number of archive entries.
-const MAX_PARTS: usize = 10_000;
+pub(crate) const MAX_PARTS: usize = 10_000;
 
 /// The size of the smallest shared string, `<si><t/></si>`.
 const MIN_SHARED_STRING_BYTES: u64 = 13;
@@ -47,27 +47,34 @@ pub(crate) struct UnpackedSizes {
 }
 
 /// Returns the uncompressed sizes, or rejects a workbook that would use too much memory.
-pub(crate) fn measure(bytes: &[u8], progress: &mut Progress<'_>) -> Result<UnpackedSizes, Problem> {
+/// It subtracts them from `remaining_bytes`.
+pub(crate) fn measure(
+    bytes: &[u8],
+    remaining_bytes: &mut u64,
+    progress: &mut Progress<'_>,
+) -> Result<UnpackedSizes, Problem> {
     let mut sizes = UnpackedSizes::default();
     let (reader, position) = TrackingReader::new(bytes);
     let mut archive = ZipArchive::new(reader).map_err(|_| unreadable())?;
     if archive.len() > MAX_PARTS {
         return Err(oversized("it has too many parts"));
     }
-    let mut remaining_bytes = limits::WORKBOOK_BYTES;
     for index in 0..archive.len() {
         let part = archive.by_index(index).map_err(|_| unreadable())?;
         let name = part.name().map_err(|_| unreadable())?.to_ascii_lowercase();
         if !(name.ends_with(".xml") || name.ends_with(".rels")) {
-            let max_bytes = remaining_bytes.min(limits::SHARED_TEXT_BYTES);
-            remaining_bytes -= measure_other_part(part, max_bytes)?;
+            let max_bytes = (*remaining_bytes).min(limits::SHARED_TEXT_BYTES);
+            *remaining_bytes -= measure_other_part(part, max_bytes)?;
             continue;
         }
-        let is_sheet = name.contains("worksheets/");
-        let max_bytes =
-            if is_sheet { remaining_bytes } else { remaining_bytes.min(limits::SHARED_TEXT_BYTES) };
+        let is_sheet = name.contains("worksheets/") || name == "content.xml";
+        let max_bytes = if is_sheet {
+            *remaining_bytes
+        } else {
+            (*remaining_bytes).min(limits::SHARED_TEXT_BYTES)
+        };
         let length = measure_part(part, max_bytes, || position.report(progress))?;
-        remaining_bytes -= length;
+        *remaining_bytes -= length;
         if is_sheet {
             sizes.sheets += length;
         } else {
@@ -183,7 +190,7 @@ pub(crate) fn unreadable() -> Problem {
     Problem::error(
         code::UNREADABLE_WORKBOOK,
         Place::Text,
-        "The workbook cannot be read. It is damaged, password-protected or not an Excel file."
+        "The workbook cannot be read. It is damaged, password-protected or neither .xlsx nor .ods."
             .to_owned(),
         "Open it in a spreadsheet application, and save it as .xlsx or CSV.",
     )

@@ -210,11 +210,11 @@ prop_compose! {
         state in select(vec![HostState::InService, HostState::Maintenance, HostState::Offline]),
         (drives, price) in (option::of(any::<u32>()), option::of(any::<u32>())),
         drive_size in option::of(disk_space()),
-        (gpu_parts, processor, votes, ceph_monitor, failover_only) in
-            (optional_u32(), option::of(names()), optional_u32(), any::<Option<bool>>(), any::<bool>()),
+        (gpu_parts, processor, votes, ceph_monitor, failover_only, labels) in
+            (optional_u32(), option::of(names()), optional_u32(), any::<Option<bool>>(), any::<bool>(), labels()),
     ) -> HostGroup {
         HostGroup { name, count, memory, cores, threads, clock, reserve, fault_domain, site, state,
-            drives, drive_size, price, gpu_parts, processor, votes, ceph_monitor, failover_only }
+            drives, drive_size, price, gpu_parts, processor, votes, ceph_monitor, failover_only, labels }
     }
 }
 
@@ -275,7 +275,7 @@ prop_compose! {
         current_hosts in vec(names(), 0..3),
         (possible_owners, storage_hosts, limited_by, owner_priorities, failback) in
             (vec(names(), 0..3), vec(names(), 0..2), access_limits(), vec("[0-9]", 0..3), any::<Option<bool>>()),
-        preferred_owners in vec(names(), 0..3),
+        (preferred_owners, labels) in (vec(names(), 0..3), labels()),
         (anti_affinity, anti_affinity_by) in (option::of(names()), failure_units()),
         (affinity, affinity_by) in (option::of(names()), failure_units()),
         (workload, gpu_parts, contact) in (workloads(), any::<u32>(), option::of(names())),
@@ -290,7 +290,7 @@ prop_compose! {
             preferred_owners, anti_affinity, anti_affinity_by, affinity, affinity_by, host_bound, restarts_to_move,
             migration_timeout_seconds, storage_hosts, cpu_load, limited_by, owner_priorities, failback,
             workload, disk, disk_used, disks, copies_on, gpu_parts, contact, rules, ids,
-            local_disks, disk_write_rate,
+            local_disks, disk_write_rate, labels,
         }
     }
 }
@@ -311,7 +311,8 @@ prop_compose! {
             Just(VmOverhead::Formula),
             memories().prop_map(VmOverhead::Fixed),
         ]),
-        count_stopped in option::of(any::<bool>()),
+        (count_stopped, required_labels, ignored_labels) in
+            (option::of(any::<bool>()), vec("site|net|fpga", 0..2), vec("site|net|fpga", 0..2)),
         anti_affinity_is_hard in option::of(any::<bool>()),
         (vms_per_host, reserved_cores, cpu_target, cpu_load_vm_sum) in
             (option::of(any::<u32>()), optional_u32(), option::of(percents()), option::of(megahertz())),
@@ -333,7 +334,7 @@ prop_compose! {
             after_failure, failure_unit, shed, search_budget, quorum, witness,
             witness_place, target, processor_compatibility, ha_enabled, scheduler, memory_basis, two_node,
             manager, cpu_load, cpu_load_vcpus, cpu_load_is_peak, cpu_load_vm_sum, cpu_target, reserved_cores,
-            vcpu_target,
+            vcpu_target, required_labels, ignored_labels,
         }
     }
 }
@@ -380,6 +381,10 @@ fn witnesses() -> impl Strategy<Value = Witness> {
 
 fn witness_places() -> impl Strategy<Value = WitnessPlace> {
     prop_oneof![Just(WitnessPlace::Elsewhere), names().prop_map(WitnessPlace::FaultDomain),]
+}
+
+fn labels() -> impl Strategy<Value = Vec<String>> {
+    vec("net=[ab]|fpga:[0-2]", 0..2)
 }
 
 fn optional_u32() -> impl Strategy<Value = Option<u32>> {

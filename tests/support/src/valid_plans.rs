@@ -183,6 +183,7 @@ impl Generator {
             votes: self.maybe(3, &[1, 2]),
             ceph_monitor: None,
             failover_only: false,
+            labels: Vec::new(),
         }
     }
 
@@ -231,6 +232,7 @@ impl Generator {
             storage_hosts: Vec::new(),
             limited_by: Default::default(),
             owner_priorities: Vec::new(),
+            labels: Vec::new(),
             failback: None,
             cpu_load: None,
             workload: Workload {
@@ -336,6 +338,8 @@ impl Generator {
             cpu_load_vm_sum: None,
             cpu_target: None,
             reserved_cores: None,
+            required_labels: Vec::new(),
+            ignored_labels: Vec::new(),
             vcpu_target: None,
             two_node: self.maybe(8, &[true, false]),
         }

@@ -38,7 +38,7 @@ impl ImportCache {
         }
         let size = |file: &File| match &file.content {
             Content::Bytes(bytes) => bytes.len() as f64,
-            Content::Sheets(_) | Content::Refused(_) => 0.0,
+            _ => 0.0,
         };
         let is_packed =
             |file: &File| matches!(&file.content, Content::Bytes(bytes) if is_zip(bytes));

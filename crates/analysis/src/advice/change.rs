@@ -16,12 +16,15 @@ use headroom_model::model::{
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::units::DiskSpace;
 use headroom_solver::cluster::HostIndex;
+
+use super::site_needs::SiteNeeds;
 use headroom_solver::cluster::{Cluster, MIN_DRIVES, Placement};
 
 /// The plan with `count` more hosts like `template`. They are added to the owners of a VM only if
 /// its rule merely avoids other hosts.
 ///
-/// If hosts fail independently, each new host joins the location with the least memory. It gets a
+/// If hosts fail independently, each new host joins the location with the least memory, in the site
+/// that lacks the most if VMs stay in theirs. It gets a
 /// fault domain of its own if an anti-affinity rule separates VMs by fault domain. If fault domains
 /// or sites fail, each new host forms its own. Use [`with_hosts_in`] to add hosts to existing ones.
 pub fn with_hosts(plan: &Plan, template: &HostGroup, count: u32) -> Plan {
@@ -30,8 +33,14 @@ pub fn with_hosts(plan: &Plan, template: &HostGroup, count: u32) -> Plan {
     if locations.is_empty() {
         locations.push(HostLocation::default());
     }
+    let needs = SiteNeeds::new(plan);
     for _ in 0..count {
-        if let Some(smallest) = locations.iter_mut().min_by_key(|location| location.memory) {
+        let added =
+            Vec::from_iter(locations.iter().map(|location| (&location.site, location.added)));
+        let site = needs.shortest(&added, template.memory);
+        let candidates =
+            locations.iter_mut().filter(|location| site.is_none() || location.site == site);
+        if let Some(smallest) = candidates.min_by_key(|location| location.memory) {
             // Count at least 1 KiB, so that hosts without memory still break ties between locations.
             smallest.memory = smallest.memory.saturating_add(template.memory.kib().max(1));
             smallest.added += 1;
@@ -98,6 +107,7 @@ pub fn without_hosts(plan: &Plan) -> Plan {
             storage_hosts: Vec::new(),
             limited_by: Default::default(),
             owner_priorities: Vec::new(),
+            labels: Vec::new(),
             local_disks: vm.has_only_local_disks(),
             disks,
             host_bound: vm.is_bound(),

@@ -54,6 +54,7 @@ pub(crate) mod relocation;
 #[doc(hidden)]
 pub mod reversal;
 pub mod shared;
+mod site_needs;
 pub mod smallest;
 pub mod spare_value;
 pub mod start;

@@ -231,6 +231,10 @@ pub struct Host {
     #[cfg_attr(feature = "schema", schemars(extend("since5" = true)))]
     #[serde(default, skip_serializing_if = "is_default")]
     pub failover_only: bool,
+    /// What each host offers to VMs, as `NAME=TEXT` or `NAME:AMOUNT`. Its site is the label `site`.
+    #[cfg_attr(feature = "schema", schemars(extend("since10" = true)))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub labels: Vec<String>,
 }
 
 /// The clock of a host.
@@ -295,6 +299,11 @@ pub struct Vm {
     #[cfg_attr(feature = "schema", schemars(extend("since5" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub owner_priorities: Vec<String>,
+    /// What each VM may need from its host, as `NAME=TEXT` or `NAME:AMOUNT`. A name that the policy neither requires
+    /// nor ignores leaves the rules unconfirmed, if it would change the result.
+    #[cfg_attr(feature = "schema", schemars(extend("since10" = true)))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub labels: Vec<String>,
     /// Whether the cluster manager moves it back to its preferred owners. Default: not known.
     #[cfg_attr(feature = "schema", schemars(extend("since5" = true)))]
     pub failback: Option<bool>,
@@ -517,6 +526,15 @@ pub struct Policy {
     /// The cores of each host that are not available to VMs. Default: 0.
     #[cfg_attr(feature = "schema", schemars(extend("since4" = true)))]
     pub reserved_cores: Option<Whole>,
+    /// The names of the labels that limit where VMs run. With `site`, a VM without that label stays in the site of
+    /// its current host.
+    #[cfg_attr(feature = "schema", schemars(extend("since10" = true)))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub required_labels: Vec<String>,
+    /// The names of the labels that limit nothing.
+    #[cfg_attr(feature = "schema", schemars(extend("since10" = true)))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub ignored_labels: Vec<String>,
     /// The most vCPUs per core of the whole cluster after the failures. It limits no single host. Above it, the CPU
     /// check is unconfirmed. It replaces the default of 8.
     #[cfg_attr(feature = "schema", schemars(extend("since4" = true)))]

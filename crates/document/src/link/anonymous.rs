@@ -11,6 +11,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use headroom_model::base::Interner;
 use headroom_model::base::sorting::{inserted, sort_by_key};
 use headroom_model::edit::{private, references};
 use headroom_model::model::bounds::{MAX_HOSTS, MAX_VMS};
@@ -63,6 +64,9 @@ pub fn anonymized_with_prefix(plan: &Plan, vm_prefix: &str) -> Plan {
     for host in &mut result.hosts {
         domains.rename(host.fault_domain.iter_mut().chain(&mut host.site));
     }
+    let mut labels = Interner::default();
+    let number_label = |text: &str| format!("label{}", labels.insert_full(text.to_owned()).0 + 1);
+    result.rename_labels(number_label, |site| domains.get(site));
     for vm in &mut result.vms {
         hosts.rename(references::hosts(vm));
         rules.rename(references::rules(vm));

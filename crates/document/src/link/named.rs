@@ -107,9 +107,11 @@ fn other_names(plan: &mut Plan) -> Vec<&mut String> {
     let about_rules = plan.import_notes.iter_mut().filter(|note| note.check == CheckKind::Rules);
     names.extend(about_rules.flat_map(|note| &mut note.rules));
     for host in &mut plan.hosts {
-        names.extend(host.fault_domain.iter_mut().chain(&mut host.site));
+        names.extend(host.fault_domain.iter_mut().chain(&mut host.site).chain(&mut host.labels));
     }
+    names.extend(plan.policy.required_labels.iter_mut().chain(&mut plan.policy.ignored_labels));
     for vm in &mut plan.vms {
+        names.extend(&mut vm.labels);
         names.extend(vm.anti_affinity.iter_mut().chain(&mut vm.affinity).chain(&mut vm.rules));
         names.extend(
             vm.limited_by.names_mut().chain(vm.disks.iter_mut().map(|disk| &mut disk.pool)),

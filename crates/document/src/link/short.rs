@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use std::fmt::Debug;
 
 use headroom_model::edit::references;
+use headroom_model::model::labels::SITE;
 use headroom_model::model::{
     CheckKind, HostGroup, ImportNote, NoteResult, Plan, VmGroup, member_name,
 };
@@ -33,6 +34,14 @@ pub fn without_names(plan: &Plan) -> Plan {
     let mut groups = Groups::default();
     for vm in &plan.vms {
         let mut vm = vm.clone();
+        // The link has no placement, from which the site would follow.
+        if plan.keeps_in_current_site(&vm) {
+            let is_current = |host: &&HostGroup| {
+                vm.current_host(0).is_some_and(|name| host.member(name).is_some())
+            };
+            let site = plan.hosts.iter().find(is_current).and_then(|host| host.site.as_ref());
+            vm.labels.extend(site.map(|site| format!("{SITE}={site}")));
+        }
         vm.name.clear();
         vm.current_hosts.clear();
         vm.contact = None;
@@ -71,6 +80,11 @@ pub fn without_names(plan: &Plan) -> Plan {
     };
     reduced.edit_extras().set_values(headroom_model::model::extras::READ_AS, &[]);
     reduced.set_sizing_options(&[]);
+    let mut labels = NameGenerator::new("label");
+    reduced.rename_labels(
+        |text| labels.rename(text.to_owned()),
+        |site| domains.rename(site.to_owned()),
+    );
     for name in references::locations(&mut reduced) {
         let is_domain = plan.hosts.iter().any(|group| group.is_in(name));
         let host = new_names.get(name).filter(|_| !is_domain).cloned();

@@ -293,4 +293,7 @@ pub const KEYS: &[&str] = &[
     "inventoryDate",
     "editedHosts",
     "editedVms",
+    "labels",
+    "requiredLabels",
+    "ignoredLabels",
 ];

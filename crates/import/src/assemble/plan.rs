@@ -30,7 +30,9 @@ use crate::assemble::grouping::{anonymize, group_identical};
 use crate::assemble::host_names::HostNames;
 use crate::assemble::platform::{PlatformEvidence, move_to_chosen};
 use crate::assemble::selection::Selection;
-use crate::assemble::{agents, cpu_load, effective, host_sizes, notes, processors, rules, stated};
+use crate::assemble::{
+    agents, cpu_load, effective, host_sizes, labels, notes, processors, rules, stated,
+};
 use crate::checks::row_states;
 use crate::facts::{Effect, Origin};
 use crate::inventory::{Inventory, RestartSetting, VmRecord, VmRole, short_name};
@@ -98,6 +100,7 @@ pub(crate) fn assemble(
     resolve_host_names(&mut plan, &host_names, &selection, inventory, &mut problems);
     cpu_load::apply(&mut plan, &selection, &mut problems);
     apply_facts_and_rules(&mut plan, inventory, &selection);
+    labels::settle(&mut plan, inventory, &mut problems);
     report_ha(&plan, inventory, &selection, &mut problems);
     let reserves = effective::measured_reserves(&plan, inventory, &selection, &mut problems);
     let mut stated = stated::describe(inventory, &selection, options, &plan);

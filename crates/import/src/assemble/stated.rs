@@ -33,7 +33,8 @@ const VM_COLUMNS: [(&str, &[Column]); 13] = [
     ("vms[].dynamicMemory.maximumMib", &[Column::Dynamic]),
 ];
 
-const HOST_COLUMNS: [(&str, &[Column]); 2] = [
+const HOST_COLUMNS: [(&str, &[Column]); 3] = [
+    ("hosts[].votes", &[Column::Votes]),
     ("hosts[].clockMhz", &[Column::Clock, Column::TotalClock]),
     (
         "hosts[].state",
@@ -126,6 +127,8 @@ pub(super) fn describe(
     }
     // New free space replaces the list of shared datastores, also with an empty one.
     fields.extend(plan.storage.space.map(|_| "storage.spaceByDatastore"));
+    fields.extend(inventory.counts_gpus.then_some("hosts[].gpuParts vms[].gpuParts"));
+    fields.extend((!plan.label_names().is_empty()).then_some("hosts[].labels vms[].labels"));
     fields.extend((!options.name.is_empty()).then_some("name"));
     if inventory.is_ganeti() {
         fields.extend([COLLECTED, "vms[].possibleOwners vms[].copiesOn vms[].localDisks vms[].hostBound vms[].antiAffinity"]);

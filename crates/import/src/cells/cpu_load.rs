@@ -1,7 +1,7 @@
 //! Reads the measured CPU load of hosts and VMs.
 
 use headroom_model::model::{HostGroup, Power, VmGroup};
-use headroom_model::units::{Megahertz, Memory};
+use headroom_model::units::{Mark, Megahertz, Memory};
 
 use crate::cells::mapped_table::Entry;
 use crate::headers::column_header::ColumnHeader;
@@ -21,7 +21,8 @@ impl CpuLoad {
     /// Reads a column that [`is_load_column`] accepts. Returns `None` for a number without a unit.
     pub(crate) fn read(entry: &Entry<'_>, index: usize, host: &HostGroup) -> Option<CpuLoad> {
         let (header, cell) = (entry.table().header.columns().nth(index)?, entry.cell(index));
-        let number = entry.parse_decimal(cell.trim_end_matches(['%', ' ']))?;
+        let reading = if header.unit == "mhz" { Mark::Thousands } else { Mark::Decimal };
+        let number = entry.parse_decimal_as(cell.trim_end_matches(['%', ' ']), reading)?;
         let capacity = host.clock.times(host.cores.into()).mhz() as f64;
         let share = match header.unit.as_str() {
             "mhz" => number / capacity,

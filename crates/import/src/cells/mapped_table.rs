@@ -10,25 +10,28 @@
 //! - `optional`, `optional_amount` and `disk` warn and treat the cell as empty.
 //! - `machine_count` refuses the whole table.
 
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 
 use headroom_model::base::code;
-use headroom_model::base::problem::{Place, Problem};
-use headroom_model::units::{self, DiskSpace, Megahertz, Memory, excerpt};
+use headroom_model::base::problem::Problem;
+use headroom_model::units::{self, DiskSpace, Mark, Megahertz, Memory, TwoReadings, excerpt};
 
 use crate::decode::sheet::Row;
 use crate::facts::Origin;
 use crate::headers::column_header::ColumnHeader;
 use crate::headers::columns::{Column, split_commas};
 use crate::headers::header_row::{HeaderRow, RowKind};
+use crate::headers::meaning::Meaning;
 use crate::inventory::TableColumns;
 use crate::layout::size_tables::GENERATED_NAME;
 use crate::layout::source::Layout;
 use crate::layout::split::TableBody;
 use crate::problems::{Problems, RowProblem};
 use crate::values::amounts::{self, is_clock, is_unit, read_megahertz, read_memory};
-use crate::values::{self, DecimalSeparator, states};
+use crate::values::cores::OpenCores;
+use crate::values::marks::{self, ColumnNumbers, Separators, SizeParser};
+use crate::values::{self, states};
 
 const FIX_CELL: &str = "Fix the cell and import again.";
 const FILL_CELL: &str = "Fill in the cell and import again.";
@@ -49,9 +52,12 @@ pub(crate) struct MappedTable<'a> {
     rows: Vec<Row<'a>>,
     /// The index of a separate column that contains the unit of each row's amounts.
     unit_column: Option<usize>,
-    decimal: DecimalSeparator,
-    /// The delimiter between cells, which helps to interpret the separators within a number.
-    separator: char,
+    /// The decimal separator that the table's sizes show.
+    decimal: Option<char>,
+    /// The columns whose numbers nothing settles, each with its index.
+    open_numbers: Vec<(usize, ColumnNumbers<'a>)>,
+    /// The names in the cluster column that do not mean yes, no or none.
+    cluster_names: OnceCell<Vec<String>>,
     pub(crate) layout: Layout,
     /// Whether its usage columns have fractions, as a spreadsheet stores percentages.
     has_fractions: bool,
@@ -67,6 +73,10 @@ struct MappedColumn {
     index: usize,
     /// Appended to cells without a unit of their own.
     unit: String,
+    /// Parses a cell, if the column has memory or disk space.
+    parse_size: SizeParser,
+    /// The decimal separator, for the numbers with two plausible readings.
+    decimal: Option<char>,
     /// Whether the column has only check marks and empty cells. An empty cell then means no.
     is_checkbox: bool,
     /// Whether one of its cells has been read.
@@ -87,7 +97,7 @@ impl<'a> MappedTable<'a> {
         body: TableBody<'a>,
         problems: &mut Problems,
     ) -> MappedTable<'a> {
-        let TableBody { sheet, rows, separator, decimal, layout } = body;
+        let TableBody { sheet, rows, layout } = body;
         let mut table = MappedTable {
             kind,
             // Assigned when the table is added to the inventory.
@@ -98,9 +108,10 @@ impl<'a> MappedTable<'a> {
             cluster: String::new(),
             columns: Vec::new(),
             unit_column: None,
-            decimal,
+            decimal: None,
+            open_numbers: Vec::new(),
+            cluster_names: OnceCell::new(),
             rows,
-            separator,
             layout,
             has_fractions: false,
             lenient_columns: Vec::new(),
@@ -125,11 +136,13 @@ impl<'a> MappedTable<'a> {
                 column,
                 index,
                 unit,
+                parse_size: table.size_parser(column, index),
+                decimal: None,
                 is_checkbox: table.is_checkbox(column, index),
                 is_used: Cell::new(false),
             });
         }
-        table.warn_about_ambiguous_numbers(problems);
+        table.settle_numbers();
         if kind != RowKind::Vms {
             table.detect_fractions(problems);
         }
@@ -208,14 +221,27 @@ impl<'a> MappedTable<'a> {
         self.columns.iter().find(|mapped| mapped.column == column).map(|mapped| mapped.index)
     }
 
+    /// The indexes of all columns with this meaning, in order of preference.
+    pub(crate) fn indexes_of(&self, column: Column) -> impl Iterator<Item = usize> {
+        self.columns.iter().filter(move |mapped| mapped.column == column).map(|mapped| mapped.index)
+    }
+
     /// The meanings of the column with this index.
     pub(crate) fn meanings(&self, index: usize) -> impl Iterator<Item = Column> {
         self.columns.iter().filter(move |mapped| mapped.index == index).map(|mapped| mapped.column)
     }
 
     /// Whether the user has given this column its meaning.
-    fn is_chosen(&self, index: usize) -> bool {
+    pub(crate) fn is_chosen(&self, index: usize) -> bool {
         self.header.columns().nth(index).is_some_and(|header| header.chosen.is_some())
+    }
+
+    /// Whether such cores count as those of the whole host. Until the user has answered, that is the cautious reading.
+    pub(crate) fn has_cores_per_host(&self, column: Column, open: &OpenCores) -> bool {
+        let header = self.index_of(column).and_then(|index| self.header.columns().nth(index));
+        header
+            .and_then(|header| header.chosen)
+            .map_or(!open.is_bracketed, |chosen| chosen == Meaning::PerHost)
     }
 
     /// Whether the user has chosen a count column. All count columns then add up.
@@ -268,6 +294,11 @@ impl<'a> MappedTable<'a> {
         const MAX_DISKS: u32 = 16;
         let is_disk_count =
             |cell: &str| values::parse_count_cell(cell).is_ok_and(|number| number <= MAX_DISKS);
+        /// The most threads that a core has, which is on IBM's POWER.
+        const MAX_THREADS: u32 = 8;
+        let is_ratio = |cell: &str| {
+            cell.parse().is_ok_and(|threads: u32| threads <= MAX_THREADS) || is_empty(cell)
+        };
         let cells = self.rows.iter().map(|row| row.cell(index).trim());
         let mut cells = cells.filter(|cell| !cell.is_empty()).peekable();
         let is_cpus = matches!(column, Column::Cores | Column::Cpus | Column::Threads);
@@ -283,13 +314,19 @@ impl<'a> MappedTable<'a> {
             // “Unit” may be a business unit or a position in a rack.
             Column::Unit => !cells.clone().all(is_unit),
             // A “Cores/Threads” column with values such as 16/32 is not a ratio.
-            Column::ThreadsPerCore => cells.clone().any(|cell| cell.contains('/')),
+            Column::ThreadsPerCore => !cells.clone().all(is_ratio),
+            // “Threads per core” has the same words as “Cores/Threads”.
+            Column::Cores if self.header.indexes_matching("core per thread").contains(&index) => {
+                cells.clone().all(is_ratio)
+            }
             _ if column.is_disk() => {
                 self.header.unit(index).is_empty() && cells.clone().all(is_disk_count)
             }
             _ => false,
         };
-        let is_percentage = column.is_numeric() && cells.clone().all(|cell| cell.ends_with('%'));
+        let is_percentage = column.is_numeric()
+            && column != Column::Reserve
+            && cells.clone().all(|cell| cell.ends_with('%'));
         if has_other_meaning || is_percentage {
             None
         } else if is_cpus && cells.clone().all(is_clock) {
@@ -324,8 +361,13 @@ impl<'a> MappedTable<'a> {
         let is_fixed = self.header.has_key("summaryconfigmemorysize")
             && column == Column::Memory
             && !header_unit.is_empty();
-        if column.is_memory() && !uses_unit_column && !is_fixed {
-            let without_unit = self.amounts_without_unit(index, self.header.unit(index));
+        let is_share = self.header.raw().nth(index).is_some_and(|header| header.contains('%'));
+        if column.is_memory() && !uses_unit_column && !is_fixed && !is_share {
+            let without_unit = self.amounts_without_unit(
+                column,
+                index,
+                if header_unit.is_empty() { default_unit } else { header_unit },
+            );
             amounts::infer_unit(
                 column,
                 header_unit,
@@ -381,15 +423,35 @@ format!("The column “{}” is ignored, so each row is one machine.", excerpt(h
     }
 
     /// The positive values of the cells that have no unit of their own.
-    fn amounts_without_unit(&self, index: usize, unit: &str) -> Vec<f64> {
-        let cells = self.rows.iter().map(|row| row.cell(index));
-        cells
-            .filter(|cell| !values::has_unit(cell))
-            .map(|cell| values::normalize_number(cell, unit, self.decimal, self.separator).text)
-            .filter_map(|number| units::read_decimal(&number))
-            .map(units::Decimal::to_f64)
+    fn amounts_without_unit(&self, column: Column, index: usize, unit: &str) -> Vec<f64> {
+        let cells = || {
+            self.rows
+                .iter()
+                .map(|row| row.cell(index).trim())
+                .filter(|cell| !values::has_unit(cell))
+        };
+        let parse = (!unit.is_empty()).then(|| self.size_parser(column, index));
+        let numbers = ColumnNumbers::new(
+            cells().map(|cell| (cell, "")),
+            unit,
+            parse,
+            self.has_typed_numbers(),
+        );
+        let decimal = numbers.likely_decimal();
+        cells()
+            .filter_map(|cell| read_number(cell, decimal, Mark::Decimal))
             .filter(|&number| number > 0.0)
             .collect()
+    }
+
+    fn size_parser(&self, column: Column, index: usize) -> SizeParser {
+        let is_total = self.header.columns().nth(index).is_some_and(|header| header.is_total);
+        let are_hosts = matches!(self.kind, RowKind::Hosts | RowKind::HostFacts);
+        amounts::size_parser(column, are_hosts, is_total && !are_hosts)
+    }
+
+    fn has_typed_numbers(&self) -> bool {
+        matches!(self.layout, Layout::Workbook | Layout::Records)
     }
 
     /// Whether a yes/no column has both check marks and empty cells, and nothing else.
@@ -401,32 +463,73 @@ format!("The column “{}” is ignored, so each row is one machine.", excerpt(h
             && cells().all(|cell| cell.is_empty() || states::is_check_mark(cell))
     }
 
-    /// Warns about the first number, such as `1,024`, whose separator could mark decimals or
-    /// thousands.
-    fn warn_about_ambiguous_numbers(&self, problems: &mut Problems) {
-        let numeric = self.columns.iter().filter(|mapped| mapped.column.is_quantity());
-        let numeric: Vec<(usize, &str)> =
-            numeric.map(|mapped| (mapped.index, mapped.unit.as_str())).collect();
-        for row in &self.rows {
-            for &(index, unit) in &numeric {
-                let cell = row.cell(index);
-                let number = values::normalize_number(cell, unit, self.decimal, self.separator);
-                if number.is_ambiguous {
-                    problems.warn(
-                        code::AMBIGUOUS_NUMBER,
-                        Place::Row(row.line()),
-                        format!(
-                            "“{}” is ambiguous and was read as {}.",
-                            excerpt(cell),
-                            number.text
-                        ),
-                        "Write numbers without thousands separators.",
-                    );
-                    return;
-                }
+    /// Finds the decimal separator of each column with sizes.
+    fn settle_numbers(&mut self) {
+        let numbers = |mapped: &MappedColumn| {
+            let rows = self
+                .rows
+                .iter()
+                .filter(|_| mapped.column.is_memory() || mapped.column == Column::DirtyRate);
+            let row_unit =
+                |row: &Row<'a>| self.unit_column.map_or("", |index| row.cell(index).trim());
+            let cells = rows.map(|row| (row.cell(mapped.index).trim(), row_unit(row)));
+            let parse = mapped.column.is_memory().then_some(mapped.parse_size);
+            ColumnNumbers::new(cells, &mapped.unit, parse, self.has_typed_numbers())
+        };
+        let columns = Vec::from_iter(self.columns.iter().map(numbers));
+        let shown =
+            columns.iter().map(|column| column.shown).fold(Separators::default(), Separators::and);
+        self.decimal = shown.only();
+        for (mapped, numbers) in self.columns.iter_mut().zip(columns) {
+            mapped.decimal = numbers.decimal(shown);
+            if mapped.decimal.is_none() && numbers.open.is_some() {
+                self.open_numbers.push((mapped.index, numbers));
             }
         }
     }
+
+    /// The columns whose numbers have two readings, each with its index and an example.
+    pub(crate) fn open_numbers(&self) -> Vec<(usize, &'a str)> {
+        self.open_numbers
+            .iter()
+            .filter_map(|(index, numbers)| Some((*index, numbers.open?.0)))
+            .collect()
+    }
+
+    /// Gives the open numbers of a column a reading.
+    pub(crate) fn read_numbers_as(&mut self, index: usize, reading: Mark) {
+        let numbers = self.open_numbers.iter().find(|(open, _)| *open == index);
+        for mapped in self.columns.iter_mut().filter(|mapped| mapped.index == index) {
+            mapped.decimal = numbers.and_then(|(_, numbers)| numbers.decimal_for(reading));
+        }
+    }
+
+    /// Whether a word for “none” in the cluster column is a code like the other names there, as `NO` is beside `SE`.
+    pub(crate) fn is_cluster_code(&self, cell: &str) -> bool {
+        let is_code =
+            |cell: &str| cell.len() == 2 && cell.bytes().all(|byte| byte.is_ascii_alphabetic());
+        let names = || {
+            let cells = self
+                .index_of(Column::Cluster)
+                .into_iter()
+                .flat_map(|index| self.rows.iter().map(move |row| row.cell(index).trim()));
+            let mut names = BTreeSet::from_iter(cells);
+            names.retain(|name| !states::means_none(name) && states::parse_bool(name).is_err());
+            names.into_iter().map(str::to_owned).collect()
+        };
+        let is_capital = cell.bytes().all(|byte| byte.is_ascii_uppercase());
+        is_code(cell)
+            && self.cluster_names.get_or_init(names).iter().any(|name| is_capital || is_code(name))
+    }
+}
+
+/// The number in a cell without a unit. If it has two readings, `decimal` decides, or else `fallback`.
+fn read_number(cell: &str, decimal: Option<char>, fallback: Mark) -> Option<f64> {
+    let text = values::normalize_number(cell);
+    let reading = TwoReadings::of(&text)
+        .zip(decimal)
+        .map(|(number, decimal)| marks::reading(number, decimal));
+    units::read_decimal(&reading.unwrap_or(fallback).apply(&text)).map(units::Decimal::to_f64)
 }
 
 /// One row of a [`MappedTable`], whose cells are accessed by column meaning.
@@ -456,7 +559,7 @@ impl<'a> Entry<'a> {
 
     /// The first non-empty cell with this meaning.
     pub(crate) fn text(&self, column: Column) -> Option<&'a str> {
-        self.cells(column).next().map(|(cell, _)| cell)
+        self.texts(column).next()
     }
 
     pub(crate) fn table(&self) -> &'a MappedTable<'a> {
@@ -497,7 +600,7 @@ impl<'a> Entry<'a> {
 
     /// All non-empty cells with this meaning.
     pub(crate) fn texts(&self, column: Column) -> impl Iterator<Item = &'a str> {
-        self.cells(column).map(|(cell, _)| cell)
+        self.columns(column).map(|(cell, ..)| cell)
     }
 
     /// Like [`Self::text`], but returns an owned string, which is empty if there is no such cell.
@@ -608,7 +711,20 @@ impl<'a> Entry<'a> {
 
     /// An amount of memory.
     pub(crate) fn memory(&self, column: Column) -> Result<Option<Memory>, RowProblem> {
-        self.amount(column, read_memory)
+        self.amount(column, self.size_parser(column))
+    }
+
+    /// Like [`Self::optional`], for an amount of memory.
+    pub(crate) fn optional_memory(
+        &self,
+        column: Column,
+        problems: &mut Problems,
+    ) -> Option<Memory> {
+        self.optional_amount(column, self.size_parser(column), problems)
+    }
+
+    fn size_parser(&self, column: Column) -> SizeParser {
+        self.columns(column).next().map_or(read_memory, |(_, _, mapped)| mapped.parse_size)
     }
 
     /// An amount of memory above zero.
@@ -620,14 +736,13 @@ impl<'a> Entry<'a> {
     /// A disk size above zero. An invalid cell only causes a warning, because it affects just the
     /// storage check.
     pub(crate) fn disk(&self, column: Column, problems: &mut Problems) -> Option<DiskSpace> {
-        let (cell, unit) = self.cells(column).next()?;
+        let (cell, unit, mapped) = self.columns(column).next()?;
         // Nutanix Prism writes the used and the total space as “120 GiB / 300 GiB”.
         let part = match column {
             Column::DiskUsed => cell.split(" / ").next(),
             _ => cell.rsplit(" / ").next(),
         };
-        let space = self
-            .parse_amount(part.unwrap_or_default(), unit, read_memory)
+        let space = parse_amount(part.unwrap_or_default(), unit, mapped.decimal, mapped.parse_size)
             .map(Some)
             .unwrap_or_else(|cause| {
                 let finding = format!("{cause} The disk size is unknown.");
@@ -659,8 +774,8 @@ impl<'a> Entry<'a> {
         column: Column,
         parse: fn(&str) -> Result<T, String>,
     ) -> Result<Option<T>, String> {
-        let cell = self.cells(column).next();
-        cell.map(|(cell, unit)| self.parse_amount(cell, unit, parse)).transpose()
+        let cell = self.columns(column).next();
+        cell.map(|(cell, unit, mapped)| parse_amount(cell, unit, mapped.decimal, parse)).transpose()
     }
 
     /// Parses an amount, using the column's `unit` if the cell has none.
@@ -670,13 +785,18 @@ impl<'a> Entry<'a> {
         unit: &str,
         parse: fn(&str) -> Result<T, String>,
     ) -> Result<T, String> {
-        let cell: &str = &values::normalize_amount(cell);
-        let (decimal, separator) = (self.table.decimal, self.table.separator);
-        let mut text = values::normalize_number(cell, unit, decimal, separator).text;
-        if !values::has_unit(cell) {
-            text += unit;
-        }
-        parse(&text)
+        parse_amount(cell, unit, self.table.decimal, parse)
+    }
+
+    /// The size in the column with this index, which need not be mapped. A bare number then has the unit of its
+    /// header, or else that of the memory.
+    pub(crate) fn size_at(&self, index: usize) -> Option<Memory> {
+        let columns = || self.table.columns.iter();
+        let own = columns().find(|mapped| mapped.index == index);
+        let like = own.or_else(|| columns().find(|mapped| mapped.column == Column::Memory))?;
+        let header_unit = self.table.header.unit(index);
+        let unit = if own.is_some() || header_unit.is_empty() { &like.unit } else { header_unit };
+        parse_amount(self.cell(index), unit, like.decimal, read_memory).ok()
     }
 
     /// The number in a cell, whatever its unit.
@@ -693,10 +813,14 @@ impl<'a> Entry<'a> {
         })
     }
 
-    /// The number in a text, with the table's decimal separator.
+    /// The number in a text, with the table's decimal separator. If that is unknown, it is a point.
     pub(crate) fn parse_decimal(&self, cell: &str) -> Option<f64> {
-        let number = values::normalize_number(cell, "", self.table.decimal, self.table.separator);
-        units::read_decimal(&number.text).map(units::Decimal::to_f64)
+        read_number(cell, self.table.decimal.or(Some('.')), Mark::Decimal)
+    }
+
+    /// The number in a text, for a unit in which a mark before three digits can only mean one thing.
+    pub(crate) fn parse_decimal_as(&self, cell: &str, reading: Mark) -> Option<f64> {
+        read_number(cell, None, reading)
     }
 
     /// Whether any cell at these column indexes is non-empty.
@@ -721,8 +845,11 @@ impl<'a> Entry<'a> {
         self.problem(code::EMPTY_CELL, finding, FILL_CELL)
     }
 
-    /// The non-empty cells with this meaning, as (text, default unit).
-    fn cells(&self, column: Column) -> impl Iterator<Item = (&'a str, &'a str)> {
+    /// The non-empty cells with this meaning, each with its default unit and its column.
+    fn columns(
+        &self,
+        column: Column,
+    ) -> impl Iterator<Item = (&'a str, &'a str, &'a MappedColumn)> {
         let (table, row) = (self.table, self.row);
         let columns = table.columns.iter().filter(move |mapped| mapped.column == column);
         let row_unit = table.unit_column.map_or("", |index| row.cell(index).trim());
@@ -734,9 +861,29 @@ impl<'a> Entry<'a> {
             };
             mapped.is_used.set(true);
             let uses_unit_column = mapped.unit.is_empty() && column.is_memory();
-            Some((cell, if uses_unit_column { row_unit } else { mapped.unit.as_str() }))
+            Some((cell, if uses_unit_column { row_unit } else { mapped.unit.as_str() }, mapped))
         })
     }
+}
+
+/// Parses an amount, with `unit` if the cell has none. A number with two plausible readings follows `decimal`.
+/// Without that, it has decimals until the user has answered.
+fn parse_amount<T>(
+    cell: &str,
+    unit: &str,
+    decimal: Option<char>,
+    parse: fn(&str) -> Result<T, String>,
+) -> Result<T, String> {
+    let cell: &str = &values::normalize_amount(cell);
+    let mut text = values::normalize_number(cell);
+    if !values::has_unit(cell) {
+        text += unit;
+    }
+    parse(&text).or_else(|error| {
+        let number = TwoReadings::of(&text).ok_or_else(|| error.clone())?;
+        let reading = decimal.map_or(Mark::Decimal, |decimal| marks::reading(number, decimal));
+        parse(&reading.apply(&text)).map_err(|_| error)
+    })
 }
 
 fn is_empty(cell: &str) -> bool {
@@ -752,6 +899,10 @@ impl MappedTable<'_> {
                 self.columns.iter().filter(|mapped| mapped.index == index).peekable();
             let is_unused = meanings.peek().is_some()
                 && meanings.all(|mapped| !mapped.is_used.get() && mapped.column != Column::Unit);
+            // These are read by their index.
+            let is_unused = is_unused
+                && !self.is_chosen(index)
+                && self.meanings(index).all(|column| column != Column::Gpus);
             if is_unused && self.rows.iter().any(|row| !is_empty(row.cell(index).trim())) {
                 headers.push(header);
             }

@@ -2,6 +2,7 @@
 
 pub(crate) mod cpu_load;
 pub(crate) mod group_totals;
+pub(crate) mod host_memory;
 pub(crate) mod host_notes;
 pub(crate) mod mapped_table;
 pub(crate) mod processors;

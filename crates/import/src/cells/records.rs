@@ -9,7 +9,7 @@ use headroom_model::units::{self, Megahertz, Memory};
 
 use crate::cells::mapped_table::Entry;
 use crate::cells::vm_names::vm_id;
-use crate::cells::{host_notes, processors, state_codes, witness};
+use crate::cells::{host_memory, host_notes, processors, state_codes, witness};
 use crate::cluster::ClusterName;
 use crate::facts::Origin;
 use crate::headers::column_header::{compact, folded};
@@ -22,7 +22,7 @@ use crate::problems::{Problems, RowProblem};
 use crate::values::amounts::{read_megahertz, read_memory};
 use crate::values::names::is_agent_name;
 use crate::values::states::{self, SpecialState};
-use crate::values::{self, ha};
+use crate::values::{self, amounts, cores, ha};
 
 /// Parses a host row. An error means that the row must be skipped.
 pub(crate) fn parse_host(
@@ -72,7 +72,10 @@ pub(crate) fn parse_host(
     host.count = entry.machine_count(problems);
     host.threads = threads;
     host.clock = read_clock(entry, cores, problems).unwrap_or(host.clock);
-    host.reserve = entry.optional_amount(Column::Reserve, read_memory, problems);
+    host.reserve = host_memory::read_reserve(entry, memory, problems);
+    host.votes = entry
+        .optional(Column::Votes, values::parse_count_cell, problems)
+        .filter(|votes| *votes != 1);
     host.fault_domain = entry.text(Column::FaultDomain).and_then(|cell| fault_domain(cell).name);
     host.site = entry.text(Column::Site).map(str::to_owned);
     if !entry.has_column(Column::FaultDomain) {
@@ -107,7 +110,7 @@ pub(crate) fn cluster_name(entry: &Entry<'_>) -> ClusterName {
     let is_standalone = entry.text(Column::StandAlone).map(states::parse_bool) == Some(Ok(true));
     let parent = entry.text(Column::Parent).filter(|name| *name != FOLDER && !is_standalone);
     let name = entry.text(Column::Cluster).or(parent);
-    let name = name.filter(|name| !states::means_none(name));
+    let name = name.filter(|name| !states::means_none(name) || entry.table().is_cluster_code(name));
     ClusterName {
         name: name.unwrap_or_default().to_owned(),
         datacenter: entry.text_or_empty(Column::Datacenter),
@@ -171,7 +174,10 @@ pub(crate) fn host_state(entry: &Entry<'_>, problems: &mut Problems) -> Option<H
 /// The number of cores. In order of precedence, it is the cores column, sockets × cores per socket,
 /// the CPUs column, or threads ÷ threads per core.
 fn read_cores(entry: &Entry<'_>, threads: Option<u32>) -> Result<Option<u32>, RowProblem> {
-    let read = |column| entry.read(column, values::parse_count_cell);
+    let read = |column| match entry.text(column).and_then(cores::open_cores) {
+        Some(open) if entry.table().has_cores_per_host(column, &open) => Ok(Some(open.cores)),
+        _ => entry.read(column, values::parse_count_cell),
+    };
     if let Some(cores) = read(Column::Cores)? {
         return Ok(Some(cores));
     }
@@ -199,7 +205,7 @@ fn threads_from_cores(entry: &Entry<'_>, cores: u32) -> Result<Option<u32>, RowP
 fn read_clock(entry: &Entry<'_>, cores: u32, problems: &mut Problems) -> Option<Megahertz> {
     /// No core is faster, so a larger value is a total.
     const MAX_CORE_MHZ: u64 = 10_000;
-    let mut read = |column| entry.optional_amount(column, read_megahertz, problems);
+    let mut read = |column| entry.optional_amount(column, amounts::read_clock, problems);
     let (per_core, total) = match read(Column::Clock) {
         Some(clock) if clock.mhz() > MAX_CORE_MHZ => (None, Some(clock)),
         clock => (clock, read(Column::TotalClock)),
@@ -311,7 +317,7 @@ fn set_optional_fields(vm: &mut VmGroup, entry: &Entry<'_>, problems: &mut Probl
     vm.anti_affinity = anti_affinity(entry);
     vm.affinity = entry.text(Column::Affinity).map(str::to_owned);
     vm.contact = entry.text(Column::Contact).map(str::to_owned);
-    let mut memory = |column| entry.optional_amount(column, read_memory, problems);
+    let mut memory = |column| entry.optional_memory(column, problems);
     vm.memory_in_use = memory(Column::MemoryInUse).filter(|&amount| amount > Memory::ZERO);
     vm.memory_reservation = memory(Column::MemoryReservation).unwrap_or_default();
     let mut disk =

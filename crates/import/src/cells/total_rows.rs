@@ -34,6 +34,7 @@ use crate::layout::labels::{Statistic, SummaryLabel, UNNAMED, is_group, parse_la
 use crate::layout::source::Layout;
 use crate::problems::Problems;
 use crate::report::first_few;
+use crate::values::names::name_stem;
 use crate::values::without_pieces;
 
 /// A longer table is an export.
@@ -63,28 +64,30 @@ struct LabeledRows<'a> {
 /// Finds the total rows, and warns about them and about ambiguous rows. Maps the line number of
 /// each total to the name of the cluster that it heads, or to an empty string. A total may include
 /// `earlier_memory`, that of the VMs in earlier tables.
+///
+/// Also returns the name of a last host that may be a total, with the finding.
 pub(crate) fn find_total_rows(
     table: &MappedTable<'_>,
     kind: RowKind,
     earlier_memory: Memory,
     problems: &mut Problems,
-) -> BTreeMap<usize, String> {
+) -> (BTreeMap<usize, String>, Option<(String, String)>) {
     let mut totals = BTreeMap::new();
     if !matches!(kind, RowKind::Hosts | RowKind::Vms) {
-        return totals;
+        return (totals, None);
     }
     let mut rows = LabeledRows::new(table, kind);
     if !table.format.is_empty() && (table.layout == Layout::Records || !rows.may_have_added_rows())
     {
-        return totals;
+        return (totals, None);
     }
     let group_headings = match kind {
         RowKind::Hosts => rows.mark_group_headings(),
         _ => BTreeSet::new(),
     };
-    let last_row_warning = match kind {
-        RowKind::Hosts => rows.check_last_row(table),
-        _ => rows.check_last_vm(table),
+    let (last_host, last_vm_warning) = match kind {
+        RowKind::Hosts => (rows.check_last_row(table), None),
+        _ => (None, rows.check_last_vm(table)),
     };
     let (mut skipped, mut ambiguous) = (Vec::new(), Vec::new());
     let mut is_below_total = false;
@@ -134,13 +137,12 @@ pub(crate) fn find_total_rows(
         skipped.push(describe_row());
     }
     // Rows that are left out need no further warning.
-    if let Some(warning) = last_row_warning
-        .filter(|warning| !matches!(warning.place, Place::Row(line) if totals.contains_key(&line)))
-    {
+    let is_last_kept = rows.entries.last().is_some_and(|last| !totals.contains_key(&last.line()));
+    if let Some(warning) = last_vm_warning.filter(|_| is_last_kept) {
         problems.push(warning);
     }
     report(table, kind, &skipped, &ambiguous, problems);
-    totals
+    (totals, last_host.filter(|_| is_last_kept))
 }
 
 impl<'a> LabeledRows<'a> {
@@ -354,9 +356,9 @@ impl<'a> LabeledRows<'a> {
     /// Checks whether the last host row is a total, regardless of its name.
     ///
     /// It is labeled as a total if it has no identity and its memory and cores are exactly the sums
-    /// of at least three rows, which is implausible for a real host. Weaker evidence returns a
-    /// warning.
-    fn check_last_row(&mut self, table: &MappedTable<'_>) -> Option<Problem> {
+    /// of at least three rows, which is implausible for a real host. Weaker evidence returns its
+    /// name and a finding. A row whose name continues the series of the others is a host.
+    fn check_last_row(&mut self, table: &MappedTable<'_>) -> Option<(String, String)> {
         let entry = self.entries.last()?;
         let (candidate, rows_above) = self.values.split_last()?;
         let is_sum = |value_of: fn(&RowValues) -> Option<f64>| {
@@ -373,8 +375,12 @@ impl<'a> LabeledRows<'a> {
         let has_explicit_total =
             is_nameless || self.labels.iter().flatten().any(|label| label.is_unambiguous);
         let is_total = is_sum(|row| row.memory) && is_sum(|row| row.cpus);
-        let is_remainder = !is_total && self.is_capacity_after_failure(name);
-        if has_explicit_total || rows_above.len() < 2 || !(is_total || is_remainder) {
+        let is_remainder = !is_total && self.is_capacity_after_failure();
+        if has_explicit_total
+            || self.continues_series(name)
+            || rows_above.len() < 2
+            || !(is_total || is_remainder)
+        {
             return None;
         }
         if is_total && rows_above.len() > 2 && self.has_identity.last() == Some(&false) {
@@ -383,18 +389,28 @@ impl<'a> LabeledRows<'a> {
             return None;
         }
         let summed_rows = if is_total { "all rows" } else { "all rows but one" };
-        Some(Problem::warning(
-            code::DOUBTFUL_HOST,
-            Place::Row(entry.line()),
-            format!(
-                "{}Row {} ({}) may be a total, because its memory and cores equal the sum of \
-                 {summed_rows} above it. It is counted as a host.",
-                table.message_prefix(),
-                entry.line(),
-                excerpt(name)
-            ),
-            "Remove the row if it is a total.",
-        ))
+        let cause = format!(
+            "{}Row {} ({}) may be a total, because its memory and cores equal the sum of \
+             {summed_rows} above it. It is counted as a host.",
+            table.message_prefix(),
+            entry.line(),
+            excerpt(name)
+        );
+        Some((name.to_owned(), cause))
+    }
+
+    /// Whether the name of the last row differs from an earlier one only in its digits or its last letter, as
+    /// `pve3` does from `pve2`, and `node-c` from `node-b`.
+    fn continues_series(&self, name: &str) -> bool {
+        let stem = |name: &str| {
+            let stem = name_stem(name);
+            let numbered =
+                stem.rsplit_once(['-', '_', ' ']).filter(|(_, last)| last.chars().count() == 1);
+            numbered.map_or(stem.as_str(), |(start, _)| start).to_owned()
+        };
+        let mut names =
+            self.entries.iter().rev().skip(1).filter_map(|entry| entry.text(Column::Name));
+        names.any(|other| stem(other) == stem(name))
     }
 
     /// Checks whether the last row of a VM list is a total under an unknown word.
@@ -431,20 +447,13 @@ impl<'a> LabeledRows<'a> {
         Some(Problem::warning(code::DOUBTFUL_TOTAL, place, cause, action))
     }
 
-    /// Whether the last row equals the capacity of at least three hosts above it after one fails,
-    /// and does not follow their naming scheme. An example is “Left” with 512 GiB, below “h1” to “h3”
-    /// with 256 GiB each.
-    fn is_capacity_after_failure(&self, name: &str) -> bool {
+    /// Whether the last row equals the capacity of at least three hosts above it after one fails.
+    /// An example is “Left” with 512 GiB, below “h1” to “h3” with 256 GiB each.
+    fn is_capacity_after_failure(&self) -> bool {
         const MIN_HOSTS: usize = 3;
-        let stem = |name: &str| {
-            let letters = name.chars().filter(|c| !c.is_ascii_digit());
-            letters.collect::<String>().to_lowercase()
-        };
         let Some((candidate, rows_above)) = self.values.split_last() else {
             return false;
         };
-        let host_names = self.entries.iter().take(rows_above.len());
-        let mut host_names = host_names.filter_map(|entry| entry.text(Column::Name));
         let sum = |value_of: fn(&RowValues) -> Option<f64>| {
             rows_above.iter().filter_map(value_of).sum::<f64>()
         };
@@ -455,7 +464,6 @@ impl<'a> LabeledRows<'a> {
             )
         };
         rows_above.len() >= MIN_HOSTS
-            && !host_names.any(|host_name| stem(host_name) == stem(name))
             && rows_above.iter().any(|failed| {
                 is_remainder(|row| row.memory, failed) && is_remainder(|row| row.cpus, failed)
             })

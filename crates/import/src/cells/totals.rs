@@ -3,6 +3,7 @@
 use headroom_model::units::Memory;
 
 use crate::cells::mapped_table::{Entry, MappedTable};
+use crate::formats::{cloudstack, opennebula, openstack};
 use crate::headers::column_header::ColumnHeader;
 use crate::headers::columns::Column;
 use crate::headers::header_row::HeaderRow;
@@ -11,22 +12,38 @@ use crate::values;
 use crate::values::amounts::read_memory;
 
 /// Header keys for the number of VMs on a host.
-const VM_COUNTS: &str = "vms vmcount numvms numberofvms anzahlvms vmsonhost nbvms guestvmcount";
+const VM_COUNTS: &str = "vms vmcount numvms numberofvms anzahlvms vmsonhost nbvms guestvmcount runningvms \
+    vmsrunning hostsharerunningvms summaryactive";
 /// RVTools counts all VMs here, and then only the running ones in `# VMs`.
 const ALL_VMS: &str = "vmstotal";
 /// RVTools' sum of the running VMs' memory, in MiB.
 const VM_MEMORY: &str = "vram";
 
+/// The formats whose hosts report the memory that they have given out, with its header keys and its unit.
+const ALLOCATED: [(&str, &str, &str); 3] = [
+    (openstack::HOSTS, "memorymbused", "mib"),
+    (cloudstack::HOSTS, "memoryallocated", "b"),
+    (opennebula::HOSTS, "hostsharememusage", "kib"),
+];
+
 /// Whether a column of a host table has one of the totals.
 pub(crate) fn is_total_column(header: &ColumnHeader) -> bool {
     [VM_COUNTS, ALL_VMS, VM_MEMORY].iter().any(|keys| header.is_one_of(keys))
         || is_memory_usage(header)
+        || is_allocated(header)
+}
+
+fn is_allocated(header: &ColumnHeader) -> bool {
+    ALLOCATED.iter().any(|(_, keys, _)| header.has_key(keys))
 }
 
 /// Whether a total is read in every format, whatever its cells contain.
 pub(crate) fn is_always_read(header: &ColumnHeader) -> bool {
     let has_unit = header.raw.contains('%') || !header.unit.is_empty();
-    header.is_one_of(VM_COUNTS) || header.is_one_of(ALL_VMS) || is_memory_usage(header) && has_unit
+    header.is_one_of(VM_COUNTS)
+        || header.is_one_of(ALL_VMS)
+        || is_allocated(header)
+        || is_memory_usage(header) && has_unit
 }
 
 fn is_memory_usage(header: &ColumnHeader) -> bool {
@@ -77,7 +94,12 @@ impl<'a> TotalColumns<'a> {
             used_memory(entry, index, header, installed)
                 .or_else(|| in_unit_of_memory(entry, index, installed))
         });
+        let allocated = ALLOCATED.iter().filter(|(format, ..)| *format == entry.table().format);
+        let mut allocated = allocated.filter_map(|(_, keys, unit)| {
+            entry.parse_amount(entry.field(keys)?, unit, read_memory).ok()
+        });
         HostTotals {
+            allocated_memory: allocated.next().unwrap_or_default(),
             usage: usage.filter(|usage| *usage <= installed).or(used).unwrap_or_default(),
             vms: number(self.vms.or(self.all_vms)),
             running_only: self.vms.is_some() && self.all_vms.is_some(),
@@ -100,12 +122,10 @@ fn used_memory(
         let full = entry.table().full_usage();
         (percent <= full)
             .then(|| Memory::from_kib((installed.kib() as f64 * percent / full) as u64))
-    } else if values::has_unit(&cell) {
-        read_memory(&cell).ok()
-    } else if header.unit.is_empty() {
-        None
+    } else if values::has_unit(&cell) || !header.unit.is_empty() {
+        entry.parse_amount(entry.cell(index), &header.unit, read_memory).ok()
     } else {
-        read_memory(&format!("{cell} {}", header.unit)).ok()
+        None
     }
 }
 

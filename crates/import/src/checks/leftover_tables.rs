@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 use headroom_model::base::code;
 use headroom_model::base::words::counted;
 use headroom_model::model::Power;
-use headroom_model::units::{Memory, excerpt, read_decimal};
+use headroom_model::units::{Mark, Memory, TwoReadings, excerpt, read_decimal};
 
 use super::free_text::free_text_lines;
 use crate::cells::mapped_table::MappedTable;
@@ -28,6 +28,7 @@ use crate::layout::transposed;
 use crate::options::Options;
 use crate::problems::Problems;
 use crate::readings::{Inquiry, Subject, see_row};
+use crate::values::marks::round_reading;
 use crate::values::{self, is_amount};
 
 /// The name for the reading of the lines outside the tables.
@@ -113,7 +114,7 @@ impl Inventory {
     /// The row with the memory, if the table may have a machine in each column.
     fn sideways_machines<'a>(&self, table: &Table<'a>) -> Option<Row<'a>> {
         let row = transposed::memory_row(&table.rows)?;
-        let sizes = (0..row.cells().count()).map(|index| number(table, &row, index));
+        let sizes = (0..row.cells().count()).map(|index| number(&row, index));
         let sizes = Vec::from_iter(sizes.filter(|size| *size > 0.0));
         let is_summary = self.sums().iter().any(|sums| {
             let mut candidates = sizes.iter().copied().chain([sizes.iter().sum()]);
@@ -243,10 +244,12 @@ fn is_close(sum: f64, expected: f64) -> bool {
 }
 
 /// The number in a cell without its unit, or 0.
-fn number(table: &Table<'_>, row: &Row<'_>, index: usize) -> f64 {
-    let cell = row.cell(index).trim().trim_end_matches(|c: char| !c.is_ascii_digit());
-    let text = values::normalize_number(cell, "", table.source.decimal, table.source.separator);
-    read_decimal(&text.text).map_or(0.0, |number| number.to_f64())
+fn number(row: &Row<'_>, index: usize) -> f64 {
+    let text = values::normalize_number(
+        row.cell(index).trim().trim_end_matches(|c: char| !c.is_ascii_digit()),
+    );
+    let reading = TwoReadings::of(&text).and_then(round_reading).unwrap_or(Mark::Decimal);
+    read_decimal(&reading.apply(&text)).map_or(0.0, |number| number.to_f64())
 }
 
 /// The sums over some machines.
@@ -274,7 +277,7 @@ impl Sums {
     /// are its columns with memory or vCPUs.
     fn match_table(&self, table: &Table<'_>, sizes: &[usize]) -> bool {
         let (rows, header) = (data_rows(table), &table.header);
-        let number = |row: &Row<'_>, index: usize| number(table, row, index);
+        let number = |row: &Row<'_>, index: usize| number(row, index);
         let count = header.find_phrase("count, vm count, host count");
         let sum = |index: usize| rows.iter().map(|row| number(row, index)).sum::<f64>();
         // A size is either that of each machine, or the total of its row.

@@ -9,4 +9,3 @@ pub(crate) mod totals;
 pub(crate) mod unread_columns;
 pub(crate) mod unread_rules;
 pub(crate) mod unread_sheets;
-pub(crate) mod zones;

@@ -113,6 +113,7 @@ impl ClusterMembers<'_> {
             is_running_only: self.hosts.iter().all(|row| row.totals.running_only),
             hidden_agents: self.max_hidden_agents(),
             vm_memory: sum(|row| row.totals.vm_memory),
+            allocated_memory: sum(|row| row.totals.allocated_memory),
             used_memory: if may_be_witness {
                 Memory::ZERO
             } else {

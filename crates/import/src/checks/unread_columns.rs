@@ -22,6 +22,7 @@ use crate::formats;
 use crate::headers::column_header::{ColumnHeader, compact};
 use crate::headers::columns::Column;
 use crate::headers::header_row::{Recognized, RowKind};
+use crate::headers::hints::GPU;
 use crate::headers::vocabulary::is_one_of;
 use crate::inventory::{Inventory, VmLookup};
 use crate::layout::platform::is_vsphere;
@@ -266,9 +267,11 @@ pub(crate) fn flag(
     {
         let is_drs = warning.keys == DRS_RULES;
         let has_rule_names = is_drs && table.header.has_key("clusterrulenames");
-        let indexes = table.unread_columns(|header| {
-            if has_rule_names { header.key == "clusterrulenames" } else { warning.matches(header) }
-        });
+        let indexes = match warning.keys {
+            DEVICES => device_columns(table),
+            _ if has_rule_names => table.unread_columns(|header| header.key == "clusterrulenames"),
+            _ => table.unread_columns(|header| warning.matches(header)),
+        };
         let is_rule = warning.issue.code == code::RULE_NOT_TAKEN;
         // Without rule names, DRS cells cannot be compared with a rule table. If there is such a
         // table, it is assumed to describe them.
@@ -438,9 +441,17 @@ fn passthrough_lines(
     if warning.keys != DEVICES {
         return lines;
     }
-    let usb = table.unread_columns(|header| header.is_one_of(USB_DEVICES));
+    let usb =
+        table.unread_columns(|header| header.is_one_of(USB_DEVICES) || header.has_part("dongle"));
     let gpus = table.unread_columns(|header| header.key.contains("gpu"));
-    for index in table.unread_columns(|header| prevents_live_migration(table, header, platform)) {
+    let prevents_moves = |index: &usize| {
+        table
+            .header
+            .columns()
+            .nth(*index)
+            .is_some_and(|header| prevents_live_migration(table, header, platform))
+    };
+    for index in device_columns(table).into_iter().filter(prevents_moves) {
         let rows = table.rows.iter().filter(|row| (warning.applies)(row.cell(index).trim()));
         let device = match (usb.contains(&index), gpus.contains(&index)) {
             _ if table.header.find_key("attachedpcis") == Some(index) => XAPI_PCI,
@@ -465,8 +476,20 @@ fn prevents_live_migration(
         // RVTools has this column for drives too, but only USB devices have a family.
         table.header.has_key("family")
     } else {
-        header.is_one_of(DEVICES)
+        true
     }
+}
+
+/// The columns with devices. A generic table may name them in any way, and its GPUs are read elsewhere.
+fn device_columns(table: &Table<'_>) -> Vec<usize> {
+    let is_generic = table.choice.kind.is_some();
+    table.unread_columns(|header| {
+        if is_generic {
+            (header.is_one_of(DEVICES) || header.names_device()) && !GPU.is_in(&header.raw)
+        } else {
+            header.is_one_of(DEVICES)
+        }
+    })
 }
 
 fn add_device(

@@ -19,6 +19,7 @@ use crate::inventory::{Inventory, TableRecord};
 use crate::layout::skipped_ha_state::note_skipped_ha_state;
 use crate::layout::source::Source;
 use crate::problems::Problems;
+use crate::readings::{Inquiry, Subject};
 use crate::report::list_names;
 
 /// Headers of RVTools sheets about components such as disks, adapters, switches and licenses. Their
@@ -192,5 +193,23 @@ impl Inventory {
                 );
             }
         }
+    }
+}
+
+impl Sources {
+    /// Asks about each file of an archive that was not read.
+    pub(crate) fn skipped_file_inquiries(&self) -> Vec<Inquiry> {
+        let inquiry = |(name, reason): &(String, Problem)| Inquiry {
+            name: name.clone(),
+            subject: Subject::File,
+            code: code::INCOMPLETE,
+            cause: format!(
+                "The file “{}” in the archive was not read. {}",
+                headroom_model::units::excerpt(name),
+                reason.cause
+            ),
+            correction: "If it lists hosts or VMs, save it as CSV or .xlsx.",
+        };
+        self.skipped_files.iter().map(inquiry).collect()
     }
 }

@@ -1,8 +1,9 @@
-//! Parses delimited text into rows of cells, following RFC 4180.
+//! Chooses the separator of delimited text, and reads it into a sheet with `csv_core`.
 //!
-//! The separator is a comma, semicolon, tab or `|`, whichever is most frequent in the first line. A
-//! quoted cell may contain separators, line ends, and `""` for a quote.
+//! That parser accepts any text. It skips blank lines, which end a table here, and it reads an unclosed quote to the
+//! end of the file, which would lose rows. Both show in the text that each field was read from.
 
+use csv_core::{ReadFieldResult, ReaderBuilder};
 use headroom_document::limits;
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
@@ -12,48 +13,81 @@ use crate::report::refusal;
 
 /// Parses delimited text. Returns its rows, including blank ones, and the detected separator.
 pub fn read(text: &str) -> Result<(Sheet, char), Problem> {
-    read_with_progress(text, detect_separator(text), &mut |_| {})
+    let separator = detect_separator(text);
+    read_with(text, separator, &mut |_| {}).map(|(sheet, _)| (sheet, separator))
 }
 
-/// Parses a text with a known separator. After each row, `on_progress` receives the number of bytes
-/// read.
-pub(crate) fn read_with_progress(
+/// Parses a text with a known separator. Also returns a warning if text follows the closing quote of a cell.
+/// After each row, `on_progress` receives the number of bytes read.
+pub(crate) fn read_with(
     text: &str,
     separator: char,
     on_progress: &mut dyn FnMut(u64),
-) -> Result<(Sheet, char), Problem> {
-    read_with_warning(text, separator, on_progress, &mut None).map(|sheet| (sheet, separator))
-}
-
-/// Like [`read_with_progress`], but sets `warning` if text follows the closing quote of a cell.
-pub(crate) fn read_with_warning(
-    text: &str,
-    separator: char,
-    on_progress: &mut dyn FnMut(u64),
-    warning: &mut Option<Problem>,
-) -> Result<Sheet, Problem> {
-    let text = text.trim_start_matches('\u{feff}');
-    let mut reader = CsvReader::new(separator);
-    let mut characters = text.char_indices().peekable();
-    let mut rows = 0;
-    while let Some((offset, character)) = characters.next() {
-        let next = characters.peek().map(|&(_, next)| next);
-        if reader.consume(character, next) {
-            characters.next();
+) -> Result<(Sheet, Option<Problem>), Problem> {
+    let mut reader = ReaderBuilder::new().delimiter(separator as u8).build();
+    let (mut sheet, mut warning) = (Sheet::default(), None);
+    let mut buffer = vec![0; text.len() + 1];
+    let (mut rest, mut line, mut row_line) = (text, 1, 1);
+    while !rest.is_empty() || sheet.cells_in_row() > 0 {
+        let is_blank = sheet.cells_in_row() == 0 && rest.starts_with(['\r', '\n']);
+        let (result, read, written) = if is_blank {
+            (ReadFieldResult::Field { record_end: true }, 1, 0)
+        } else {
+            reader.read_field(rest.as_bytes(), &mut buffer)
+        };
+        let (source, after) = rest.split_at_checked(read).unwrap_or((rest, ""));
+        let cell = str::from_utf8(&buffer[..written]).unwrap_or_default();
+        if source.starts_with('"') {
+            let is_terminated = matches!(result, ReadFieldResult::Field { .. });
+            let source = &source[..source.len() - usize::from(is_terminated)];
+            warning = warning.or(check_quotes(source, cell, line)?);
+            line += cell.matches('\n').count();
         }
-        if reader.sheet.row_count() > rows {
-            rows = reader.sheet.row_count();
-            on_progress(offset as u64);
+        sheet.push(cell);
+        rest = after;
+        if result == (ReadFieldResult::Field { record_end: false }) {
+            if sheet.cells_in_row() >= limits::COLUMNS {
+                return Err(too_many_columns());
+            }
+            continue;
         }
-        if rows > limits::ROWS {
+        sheet.end_row(row_line);
+        if sheet.row_count() > limits::ROWS {
             return Err(too_many_rows());
         }
-        if reader.sheet.cells_in_row() >= limits::COLUMNS {
-            return Err(too_many_columns());
-        }
+        rest = rest.strip_prefix('\n').filter(|_| source.ends_with('\r')).unwrap_or(rest);
+        (line, row_line) = (line + 1, line + 1);
+        on_progress((text.len() - rest.len()) as u64);
     }
-    *warning = reader.warning();
-    reader.finish()
+    Ok((sheet, warning))
+}
+
+/// Compares a quoted cell with its `source`. Text after the closing quote is a warning. In a cell of several lines
+/// it is an error, because that quote then probably opens a later cell.
+fn check_quotes(source: &str, cell: &str, line: usize) -> Result<Option<Problem>, Problem> {
+    let inner = &source[1..];
+    let is_plain = inner.strip_suffix('"') == Some(cell) && !cell.contains('"');
+    if is_plain {
+        return Ok(None);
+    }
+    match inner.replace("\"\"", "").split_once('"') {
+        Some((_, after)) if after.trim().is_empty() => Ok(None),
+        Some((quoted, _)) if !quoted.contains('\n') => Ok(Some(Problem::warning(
+            code::OPEN_QUOTE,
+            Place::Row(line),
+            format!(
+                "On line {line}, text follows the closing quote of a cell and was appended to that \
+                 cell."
+            ),
+            "Double each quote inside a quoted cell, as in \"19\"\" rack\".",
+        ))),
+        _ => Err(Problem::error(
+            code::OPEN_QUOTE,
+            Place::Row(line),
+            format!("A quoted cell on line {line} has no closing quote."),
+            "Add the closing quote, or remove the opening one.",
+        )),
+    }
 }
 
 /// Splits a text into lines, ignoring line breaks inside quoted cells.
@@ -99,130 +133,6 @@ pub(crate) fn detect_separator(text: &str) -> char {
         .iter()
         .find(|&&(_, count)| Some(count) == max_count && count > 0)
         .map_or(',', |&(separator, _)| separator)
-}
-
-/// A state machine that parses one character at a time.
-struct CsvReader {
-    separator: char,
-    sheet: Sheet,
-    /// The line of the opening quote while inside a quoted cell, otherwise `None`.
-    open_quote_line: Option<usize>,
-    /// Whether the current cell's closing quote has been read.
-    was_quoted: bool,
-    /// The line of the most recent opening quote.
-    last_quote_line: usize,
-    /// The first line on which text followed a closing quote.
-    trailing_text_line: Option<usize>,
-    /// The starting line of the first multi-line cell with text after its closing quote. Its real
-    /// closing quote is probably missing.
-    runaway_quote_line: Option<usize>,
-    line: usize,
-    row_start_line: usize,
-}
-
-impl CsvReader {
-    fn new(separator: char) -> CsvReader {
-        CsvReader {
-            separator,
-            sheet: Sheet::default(),
-            open_quote_line: None,
-            was_quoted: false,
-            last_quote_line: 1,
-            trailing_text_line: None,
-            runaway_quote_line: None,
-            line: 1,
-            row_start_line: 1,
-        }
-    }
-
-    /// Consumes `character`. Returns whether `next` was consumed too.
-    fn consume(&mut self, character: char, next: Option<char>) -> bool {
-        if self.open_quote_line.is_some() {
-            return self.consume_quoted(character, next);
-        }
-        match character {
-            '"' if self.sheet.cell_is_empty() && !self.was_quoted => {
-                self.open_quote_line = Some(self.line);
-                self.last_quote_line = self.line;
-            }
-            '\r' | '\n' => {
-                self.end_row();
-                return character == '\r' && next == Some('\n');
-            }
-            character if character == self.separator => self.end_cell(),
-            character => {
-                self.check_text_after_quote(character);
-                self.sheet.push_character(character);
-            }
-        }
-        false
-    }
-
-    /// Like `consume`, inside a quoted cell.
-    fn consume_quoted(&mut self, character: char, next: Option<char>) -> bool {
-        let is_escaped_quote = character == '"' && next == Some('"');
-        if character == '"' && !is_escaped_quote {
-            self.open_quote_line = None;
-            self.was_quoted = true;
-            return false;
-        }
-        self.line += usize::from(character == '\n');
-        self.sheet.push_character(character);
-        is_escaped_quote
-    }
-
-    /// Records text after a closing quote, which means that an unescaped or missing quote ended the
-    /// cell too early or too late.
-    fn check_text_after_quote(&mut self, character: char) {
-        if !self.was_quoted || character.is_whitespace() {
-            return;
-        }
-        if self.last_quote_line < self.line {
-            self.runaway_quote_line.get_or_insert(self.last_quote_line)
-        } else {
-            self.trailing_text_line.get_or_insert(self.line)
-        };
-    }
-
-    fn warning(&self) -> Option<Problem> {
-        let line = self.trailing_text_line?;
-        Some(Problem::warning(
-            code::OPEN_QUOTE,
-            Place::Row(line),
-            format!(
-                "On line {line}, text follows the closing quote of a cell and was appended to that \
-             cell."
-            ),
-            "Double each quote inside a quoted cell, as in \"19\"\" rack\".",
-        ))
-    }
-
-    fn end_cell(&mut self) {
-        self.sheet.push("");
-        self.was_quoted = false;
-    }
-
-    fn end_row(&mut self) {
-        self.end_cell();
-        self.sheet.end_row(self.row_start_line);
-        self.line += 1;
-        self.row_start_line = self.line;
-    }
-
-    fn finish(mut self) -> Result<Sheet, Problem> {
-        if let Some(line) = self.open_quote_line.or(self.runaway_quote_line) {
-            return Err(Problem::error(
-                code::OPEN_QUOTE,
-                Place::Row(line),
-                format!("A quoted cell on line {line} has no closing quote."),
-                "Add the closing quote, or remove the opening one.",
-            ));
-        }
-        if !self.sheet.cell_is_empty() || self.sheet.cells_in_row() > 0 || self.was_quoted {
-            self.end_row();
-        }
-        Ok(self.sheet)
-    }
 }
 
 pub(crate) fn too_many_columns() -> Problem {

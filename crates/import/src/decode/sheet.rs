@@ -5,6 +5,7 @@
 
 use std::ops::Range;
 
+use headroom_model::model::normalized;
 use serde::{Deserialize, Serialize};
 
 /// A grid of text cells.
@@ -45,20 +46,10 @@ impl Sheet {
         Sheet { name: name.to_owned(), ..Sheet::default() }
     }
 
-    /// Adds a cell to the current row.
+    /// Adds a cell to the current row. Texts that look the same become equal.
     pub fn push(&mut self, cell: &str) {
-        self.text.push_str(cell);
+        self.text.push_str(&normalized(cell));
         self.ends.push(self.text.len() as u32);
-    }
-
-    /// Appends a character to the current cell, which the next `push` completes.
-    pub(crate) fn push_character(&mut self, character: char) {
-        self.text.push(character);
-    }
-
-    /// Whether the current cell has no characters yet.
-    pub(crate) fn cell_is_empty(&self) -> bool {
-        self.ends.last().copied().unwrap_or(0) as usize == self.text.len()
     }
 
     /// The number of completed cells in the current row.

@@ -1,8 +1,7 @@
-//! Detects the character encoding of a file and decodes it.
-//!
-//! UTF-8 and UTF-16 are recognized by their byte order marks or zero bytes. Anything else is read, with
-//! a warning, as Windows-1252, which Excel uses for CSV in Western Europe.
+//! Decodes the bytes of a text file, and removes a wrapping that is not part of its content.
 
+use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
+use encoding_rs::{Encoding, UTF_8};
 use headroom_document::limits;
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
@@ -19,71 +18,36 @@ pub struct DecodedText {
     pub problem: Option<Problem>,
 }
 
-/// Decodes the bytes of a text file. Fails for binary data.
+/// Decodes UTF-8, UTF-16 with a byte order mark, or the most likely code page. Fails for binary data.
 pub fn decode_text(bytes: &[u8]) -> Result<DecodedText, Problem> {
     if bytes.len() > limits::IMPORT_BYTES {
         return Err(too_large_error(limits::IMPORT_BYTES));
     }
-    match bytes {
-        [0xef, 0xbb, 0xbf, rest @ ..] => utf8_or_windows(rest),
-        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
-        // Without a byte order mark, an ASCII first character shows the order: “H” is `48 00` or `00 48`.
-        [first, 0, ..] if *first != 0 => utf16(bytes, u16::from_le_bytes),
-        [0, second, ..] if *second != 0 => utf16(bytes, u16::from_be_bytes),
-        _ => utf8_or_windows(bytes),
+    let is_unicode = Encoding::for_bom(bytes).is_some() || str::from_utf8(bytes).is_ok();
+    let (text, encoding, is_damaged) =
+        if is_unicode { UTF_8 } else { code_page(bytes) }.decode(bytes);
+    if is_damaged || text.contains('\0') {
+        return Err(refusal(
+            code::CHARACTER_ENCODING,
+            "The file is not text, or its character encoding is unknown or damaged.".to_owned(),
+            "Save the table as CSV (UTF-8) in your spreadsheet program, then import that file.",
+        ));
     }
-}
-
-fn utf8_or_windows(bytes: &[u8]) -> Result<DecodedText, Problem> {
-    if bytes.contains(&0) {
-        return Err(not_text_error());
-    }
-    if let Ok(text) = std::str::from_utf8(bytes) {
-        return Ok(DecodedText { text: text.to_owned(), problem: None });
-    }
-    Ok(DecodedText {
-        text: bytes.iter().map(|&byte| windows_1252(byte)).collect(),
-        problem: Some(Problem::warning(
+    let problem = (!is_unicode).then(|| {
+        Problem::warning(
             code::CHARACTER_ENCODING,
             Place::Text,
-            "The file is not UTF-8 and was read as Windows-1252 (Western Europe).".to_owned(),
-            "Check names with accents. If they are wrong, save the file as UTF-8.",
-        )),
-    })
+            format!("The file is not UTF-8 and was read as {}.", encoding.name()),
+            "Check the names that are not plain English. If they are wrong, save the file as UTF-8.",
+        )
+    });
+    Ok(DecodedText { text: text.into_owned(), problem })
 }
 
-fn utf16(bytes: &[u8], to_code_unit: fn([u8; 2]) -> u16) -> Result<DecodedText, Problem> {
-    let (pairs, rest) = bytes.as_chunks::<2>();
-    let units = pairs.iter().map(|&pair| to_code_unit(pair));
-    let text: Result<String, _> = char::decode_utf16(units).collect();
-    match text {
-        Ok(text) if rest.is_empty() && !text.contains('\0') => {
-            Ok(DecodedText { text, problem: None })
-        }
-        _ => Err(not_text_error()),
-    }
-}
-
-fn not_text_error() -> Problem {
-    refusal(
-        code::CHARACTER_ENCODING,
-        "The file is not text.".to_owned(),
-        "Save the table as CSV (UTF-8) in your spreadsheet program, then import that file.",
-    )
-}
-
-/// The characters of 0x80 to 0x9f; elsewhere Windows-1252 is Latin-1.
-const WINDOWS_1252: [char; 32] = [
-    '€', '\u{81}', '‚', 'ƒ', '„', '…', '†', '‡', 'ˆ', '‰', 'Š', '‹', 'Œ', '\u{8d}', 'Ž', '\u{8f}',
-    '\u{90}', '‘', '’', '“', '”', '•', '–', '—', '˜', '™', 'š', '›', 'œ', '\u{9d}', 'ž', 'Ÿ',
-];
-
-fn windows_1252(byte: u8) -> char {
-    match byte {
-        0x80..=0x9f => WINDOWS_1252[usize::from(byte - 0x80)],
-        _ => char::from(byte),
-    }
+fn code_page(bytes: &[u8]) -> &'static Encoding {
+    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+    detector.feed(bytes, true);
+    detector.guess(None, Utf8Detection::Deny)
 }
 
 /// Whether a text begins with a line such as `[hypervisors]`.

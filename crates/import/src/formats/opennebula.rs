@@ -10,9 +10,11 @@ use crate::headers::header_row::RowKind;
 
 const KVM: Format = Format::for_platform(PlatformId::KvmPacemaker);
 
+pub(crate) const HOSTS: &str = "hosts of OpenNebula";
+
 pub(crate) const FORMATS: &[Format] = &[
     Format {
-        name: "hosts of OpenNebula",
+        name: HOSTS,
         rows: RowKind::Hosts,
         required: "name; hostsharetotalmem, hostsharemaxmem; hostsharetotalcpu, hostsharemaxcpu",
         reads: &[

@@ -64,14 +64,31 @@ impl ColumnHeader {
             Meaning::Count if self.words.contains(&"count") => {}
             Meaning::Count => (self.words, self.is_total) = (vec!["count"], false),
             Meaning::Memory => self.words = vec!["memory"],
+            Meaning::Reserve => self.words = vec!["reserved"],
+            Meaning::Usable => self.words.clear(),
+            Meaning::Use | Meaning::PerHost | Meaning::PerSocket => {}
             _ => self.is_total = meaning == Meaning::Total,
         }
         ColumnHeader { raw: raw.trim().to_owned(), chosen: Some(meaning), ..self }
     }
 
-    /// Orders the columns for one size. The user's choice comes first, and a total last.
+    /// Orders the columns for one size by how exact their headers are. The user's choice comes first, and a total
+    /// follows the size of one machine.
     pub(crate) fn precedence(&self) -> u8 {
-        if self.chosen == Some(Meaning::Memory) { 0 } else { 1 + u8::from(self.is_total) }
+        match self.chosen {
+            Some(Meaning::Memory | Meaning::Use) => 0,
+            _ => 1 + u8::from(self.is_total) + 2 * u8::from(self.may_be_video_memory()),
+        }
+    }
+
+    /// Whether the header is “VRAM”, which beside other memory is that of a GPU, or the sum of a host's VMs.
+    pub(crate) fn may_be_video_memory(&self) -> bool {
+        self.has_part("vram")
+    }
+
+    /// Whether two headers are equally exact names for one thing.
+    pub(crate) fn is_as_exact_as(&self, other: &ColumnHeader) -> bool {
+        self.words == other.words && self.precedence() == other.precedence()
     }
 
     fn unmarked(raw: &str) -> ColumnHeader {

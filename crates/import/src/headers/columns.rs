@@ -30,6 +30,16 @@ pub(crate) enum Column {
     SeenProcessor,
     Clock,
     Reserve,
+    /// The memory that a host offers to VMs, beside its installed memory.
+    UsableMemory,
+    /// A host's quorum votes.
+    Votes,
+    /// The most VMs on a host.
+    MaxVms,
+    /// The cores that a host keeps for itself.
+    ReservedCores,
+    /// The GPUs of a host or a VM, as a number or a model.
+    Gpus,
     /// Whether a host's memory includes a tier that is slower than DRAM.
     MemoryTiering,
     FaultDomain,
@@ -192,6 +202,7 @@ impl Column {
             || matches!(
                 self,
                 Column::Reserve
+                    | Column::UsableMemory
                     | Column::MemoryInUse
                     | Column::MemoryReservation
                     | Column::Minimum
@@ -233,6 +244,10 @@ impl Column {
                     | Column::CoresPerSocket
                     | Column::ThreadsPerCore
                     | Column::TotalClock
+                    | Column::Votes
+                    | Column::MaxVms
+                    | Column::ReservedCores
+                    | Column::Gpus
             )
     }
 }
@@ -270,6 +285,9 @@ pub(crate) const HOST_COLUMNS: ColumnPatterns = &[
     (ThreadsPerCore, "thread per core"),
     (Clock, "clock, cpu clock, clock core"),
     (Reserve, "reserved, host reserved, memory reserved, host memory reserved, host overhead"),
+    (ReservedCores, "core reserved, core host reserved, cpu core reserved"),
+    (MaxVms, "maximum vm count, maximum vm, maximum vm count host per"),
+    (Votes, "vote"),
     (Site, "site"),
     (FaultDomain, "faultdomain, faultdomain name, rack, site, chassis, zone"),
     (ReportedState, "connection state, host state, state, power state"),
@@ -297,7 +315,7 @@ pub(crate) const VM_COLUMNS: ColumnPatterns = &[
     (Startup, "startup memory"),
     (Minimum, "minimum memory"),
     (Maximum, "maximum memory"),
-    (MemoryInUse, "memory used, memory used vm"),
+    (MemoryInUse, "memory used, memory used vm, host memory used"),
     (Disk, "configured disk, disk, disk vm, assigned disk, maximum disk"),
     (DiskUsed, "disk used, disk used vm"),
     (
@@ -308,6 +326,7 @@ pub(crate) const VM_COLUMNS: ColumnPatterns = &[
     ),
     (Sockets, "socket"),
     (CoresPerSocket, "core per socket, core per cpu, core per vcpu"),
+    (ThreadsPerCore, "thread per core"),
     (
         CurrentHost,
         "current host, on, host on, current host name, host name on, host, host name, server \

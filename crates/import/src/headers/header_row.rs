@@ -81,10 +81,12 @@ impl HeaderRow {
             let guest_os_headers = headers.filter(|header| header.key == "guestname");
             guest_os_headers.for_each(ColumnHeader::clear_meaning);
         }
-        // The state of the guest tools is not the VM's power state.
+        // The state of the guest tools is not the VM's power state. vSphere's “Guest memory usage” is the active
+        // memory, which is only what the guest has touched recently.
         let headers = row.headers.iter_mut();
-        let guest_tools_headers =
-            headers.filter(|header| header.is_one_of("gueststate gueststatus"));
+        let guest_tools_headers = headers.filter(|header| {
+            header.is_one_of("gueststate gueststatus guestmemoryusage guestmemusage")
+        });
         guest_tools_headers.for_each(ColumnHeader::clear_meaning);
         // Each pass sees the words that the earlier ones assigned. Nested fields come first, so
         // that they count as evidence. `resolve_hostname` may supply the VM name that
@@ -512,6 +514,11 @@ impl HeaderRow {
         {
             let id_mappings = mapping.iter_mut().filter(|(_, index)| id_columns.contains(index));
             id_mappings.for_each(|(column, _)| *column = free_qualifier);
+        }
+        // Beside the size of the host, “Host memory usage” is not that of the VM.
+        if !are_hosts && self.has("host memory") {
+            let of_hosts = self.indexes_matching("host memory used");
+            mapping.retain(|(_, index)| !of_hosts.contains(index));
         }
         // The maximum memory is not used as a VM's size if its startup memory is known.
         if mapping.iter().any(|(column, _)| *column == Column::Startup) {

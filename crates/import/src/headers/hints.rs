@@ -1,7 +1,7 @@
 //! Judges headers that have no meaning in the vocabulary, by single words in them.
 //!
-//! These hints never map a column. They only decide whether leaving it unread needs a confirmation,
-//! so a word that is missing here causes a needless question, and never a wrong result.
+//! Most hints decide whether leaving a column unread needs a confirmation, so that a word that is missing causes
+//! a needless question, and no wrong result. Only the words for devices must be present to have an effect.
 
 use crate::headers::column_header::{ColumnHeader, folded, is_unit};
 use crate::headers::header_row::HeaderRow;
@@ -57,6 +57,19 @@ const OTHER_MEMORY: Topic = Topic {
             swap balloon limit share reserv overhead %",
 };
 
+/// Graphics cards and other accelerators.
+pub(crate) const GPU: Topic =
+    Topic { words: "", stems: "gpu grafikkart graphics graphique accelerator" };
+
+/// Other devices of a host that a VM can use. “PCI” alone is also a standard for payment data.
+const DEVICE: Topic = Topic {
+    words: "dda fpga fpgas pcie",
+    stems: "passthrough pass-through durchgereich hostpci pcidev pcicard dongle sriov sr-iov usbdev",
+};
+
+/// Operating systems, which hosts and VMs can share by chance.
+pub(crate) const SYSTEM: Topic = Topic { words: "os version", stems: "operating betriebssystem" };
+
 /// Equipment that runs no VMs.
 pub(crate) const EQUIPMENT: Topic = Topic {
     words: "nas san ups pc",
@@ -96,6 +109,11 @@ impl ColumnHeader {
         // An ordinary word may end in the letters of a unit.
         let has_unit = !self.unit.is_empty() && !self.raw.chars().skip(1).all(char::is_lowercase);
         !has_unit && !self.raw.contains('%') && (!is_other || self.suggests_count())
+    }
+
+    /// Whether the header names a device other than a GPU.
+    pub(crate) fn names_device(&self) -> bool {
+        DEVICE.is_in(&self.raw) || self.has_part(DEVICE.stems)
     }
 
     /// Whether the header is usual above row numbers.

@@ -21,10 +21,28 @@ pub enum Meaning {
     Hosts,
     /// The column or the table is not needed.
     Ignore,
+    /// The column is used, and not another one for the same value.
+    Use,
+    /// The column has memory that a host keeps for itself. Several such columns add up.
+    Reserve,
+    /// The column has the memory that a host offers to VMs.
+    Usable,
+    /// The cores are those of the whole host.
+    PerHost,
+    /// The cores are those of one CPU.
+    PerSocket,
+    /// A number such as `1.024` has a thousands separator.
+    Thousands,
+    /// It has a decimal separator.
+    Decimals,
+    /// A VM runs only on a host that has what it needs under the same label.
+    Rule,
+    /// The GPUs of hosts and VMs are counted in the same unit.
+    Gpus,
 }
 
 /// Each meaning with its key and its label.
-const NAMES: [(Meaning, &str, &str); 7] = [
+const NAMES: [(Meaning, &str, &str); 16] = [
     (Meaning::Count, "count", "Count the machines with it"),
     (Meaning::Memory, "memory", "Use it as the memory"),
     (Meaning::Total, "total", "Divide it evenly"),
@@ -32,11 +50,20 @@ const NAMES: [(Meaning, &str, &str); 7] = [
     (Meaning::Vms, "vms", "Read it as VMs"),
     (Meaning::Hosts, "hosts", "Read it as hosts"),
     (Meaning::Ignore, "ignore", "Ignore it"),
+    (Meaning::Use, "use", "Use this column"),
+    (Meaning::Reserve, "reserve", "The hosts keep this memory for themselves"),
+    (Meaning::Usable, "usable", "It is the memory for VMs"),
+    (Meaning::PerHost, "per-host", "The cores are those of the whole host"),
+    (Meaning::PerSocket, "per-socket", "The cores are those of each CPU"),
+    (Meaning::Thousands, "thousands", "The separator marks thousands"),
+    (Meaning::Decimals, "decimals", "The separator marks decimals"),
+    (Meaning::Rule, "rule", "It limits where VMs run"),
+    (Meaning::Gpus, "gpus", "Count these as the GPUs in the table of hosts"),
 ];
 
 impl Meaning {
     /// The keys of all meanings.
-    pub fn keys() -> [&'static str; 7] {
+    pub fn keys() -> [&'static str; 16] {
         NAMES.map(|(_, key, _)| key)
     }
 
@@ -57,7 +84,8 @@ impl Meaning {
 
     /// Whether it is stated by a mark in a header.
     pub(crate) fn is_mark(self) -> bool {
-        matches!(self, Meaning::Count | Meaning::Memory | Meaning::Total | Meaning::Each)
+        use Meaning::*;
+        matches!(self, Count | Memory | Total | Each | Use | Reserve | Usable | PerHost | PerSocket)
     }
 
     /// A header with the mark for this meaning.

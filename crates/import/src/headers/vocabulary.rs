@@ -92,7 +92,7 @@ pub(crate) const WORDS: &str = "
         number numberof noof num quantity quantite qty nr anzahl nombrede cantidad aantal antal numero nde nº nºde
         nb nbde nbre nbrede nrof quantidade quantita liczba ilosc количество число 数量 数
         qte stuckzahl qtd qtde pocet колво 台数;
-    used: used usage inuse enuso inuso emuso consumed demand active belegt belegter verwendet
+    used: used usage inuse enuso inuso emuso consumed demand belegt belegter verwendet
         verwendeter genutzt genutzter utilise utilisee usada usado utilizada utilizzata gebruikt
         uzywana используемая используется 已用 使用中;
     configured: configured defined provisioned konfiguriert konfigurierter bereitgestellt configuree
@@ -103,6 +103,7 @@ pub(crate) const WORDS: &str = "
     reserved: reserved reservation reserve reserviert reservierter reservierung reservee
         reservada riservata;
     overhead: overhead;
+    vote: vote votes quorumvote quorumvotes stimme stimmen voix votos voti;
     startup: startup start demarrage audemarrage;
     minimum: minimum min minimaler;
     maximum: maximum max maximaler;
@@ -164,7 +165,7 @@ pub(crate) const WORDS: &str = "
     template: template vorlage plantilla sjabloon szablon шаблон 模板 srmplaceholder;
     dirty: dirtyrate;
     protection: dasprotection vspherehaprotection vspherehaschutz protectionvsphereha proteccionvsphereha;
-    copy: ftrole faulttolerance faulttolerancerole;
+    copy: ft ftenabled ftrole faulttolerance faulttolerancerole;
     live: live alive online;
     metrics: metrics;
     contact: contact owner vmowner appowner applicationowner businessowner serviceowner systemowner technicalowner

@@ -15,6 +15,7 @@ use std::cell::Cell;
 use headroom_document::limits;
 use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
+use headroom_model::units::Mark;
 use serde::de::{DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, SeqAccess, Visitor};
 
 use crate::decode::csv;
@@ -39,7 +40,6 @@ pub(crate) struct JsonTables {
 ///
 /// If rows contain arrays of hosts or VMs, these are hoisted out and the text is parsed again.
 pub(crate) fn extract_tables(text: &str) -> Result<JsonTables, Problem> {
-    let text = text.trim_start_matches('\u{feff}');
     let tables = read(text)?;
     let mut headers = tables.arrays.iter().filter_map(|sheet| sheet.rows().next());
     let are_nested =
@@ -260,7 +260,7 @@ impl<'de, T: ValueSink<'de>> Visitor<'de> for Seed<T> {
     }
 
     fn visit_f64<E: Error>(self, value: f64) -> Result<(), E> {
-        self.0.text(&value.to_string())
+        self.0.text(&Mark::Decimal.apply(&value.to_string()))
     }
 
     /// Skips a JSON `null`, except in fields where it explicitly means “none”.

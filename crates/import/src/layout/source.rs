@@ -1,9 +1,10 @@
 //! A decoded sheet with its file name and formatting.
 
+use headroom_model::base::problem::Problem;
 use headroom_model::units::excerpt;
 
 use crate::decode::sheet::Sheet;
-use crate::values::DecimalSeparator;
+use crate::report::with_encoding;
 
 /// A sheet with its file name and formatting.
 #[derive(Debug, Clone)]
@@ -12,8 +13,8 @@ pub(crate) struct Source {
     pub(crate) sheet: Sheet,
     /// The cell separator.
     pub(crate) separator: char,
-    /// The decimal separator.
-    pub(crate) decimal: DecimalSeparator,
+    /// The warning that the file is not Unicode, so that its text may be garbled.
+    pub(crate) guessed_encoding: Option<Problem>,
     pub(crate) layout: Layout,
 }
 
@@ -44,6 +45,11 @@ impl Source {
             ("", sheet) => excerpt(sheet),
             (file, sheet) => format!("{}, {}", excerpt(file), excerpt(sheet)),
         }
+    }
+
+    /// Adds to an error that the encoding was guessed, if it was.
+    pub(crate) fn explain(&self, error: Problem) -> Problem {
+        self.guessed_encoding.iter().fold(error, with_encoding)
     }
 
     /// The number of columns below a header row. A workbook omits the empty headers at its end.

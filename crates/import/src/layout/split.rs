@@ -28,7 +28,7 @@ use crate::layout::orphan_rows::{OrphanRow, warn_about_orphan_rows};
 use crate::layout::source::{Layout, Source};
 use crate::layout::{captions, side_by_side, size_tables};
 use crate::problems::Problems;
-use crate::values::{DecimalSeparator, has_no_amount, is_amount};
+use crate::values::{has_no_amount, is_amount};
 
 /// A header and the rows below it. During splitting, a caption or note is also a `Table`, with its
 /// text as the header.
@@ -480,13 +480,7 @@ impl<'a> Table<'a> {
     }
 
     pub(crate) fn body(&self, rows: Vec<Row<'a>>) -> TableBody<'a> {
-        TableBody {
-            sheet: &self.source.sheet.name,
-            rows,
-            separator: self.source.separator,
-            decimal: self.source.decimal,
-            layout: self.source.layout,
-        }
+        TableBody { sheet: &self.source.sheet.name, rows, layout: self.source.layout }
     }
 
     /// The indices of the columns that match `matches_header` and are not imported.
@@ -577,7 +571,7 @@ fn refuse_other_separator(source: &Source, notes: &[Table<'_>], problems: &mut P
 
 /// Whether `separator` splits two lines into a header and a row with numbers.
 fn is_table_with_separator(separator: char, headers: &str, cells: &str) -> bool {
-    let parse = |text: &str| csv::read_with_progress(text, separator, &mut |_| {}).ok();
+    let parse = |text: &str| csv::read_with(text, separator, &mut |_| {}).ok();
     let (Some((headers, _)), Some((cells, _))) = (parse(headers), parse(cells)) else {
         return false;
     };
@@ -596,11 +590,9 @@ pub(crate) fn rows_for_format<'a>(table: &Table<'a>, format: &Format) -> Vec<Row
     rows.filter(|row| split_commas(kinds).any(|kind| kind == row.cell(index).trim())).collect()
 }
 
-/// The data rows of a table, with its cell and decimal separators.
+/// The data rows of a table.
 pub(crate) struct TableBody<'a> {
     pub(crate) sheet: &'a str,
     pub(crate) rows: Vec<Row<'a>>,
-    pub(crate) separator: char,
-    pub(crate) decimal: DecimalSeparator,
     pub(crate) layout: Layout,
 }

@@ -26,7 +26,7 @@ use crate::preview::slots::{self, ReportedSlots};
 use crate::problems::is_informational;
 use crate::progress::Progress;
 use crate::read::choices::{DETECTED, column_key, kind_key};
-use crate::readings::Question;
+use crate::readings::{Question, Subject};
 use crate::report::Opened;
 
 /// The result that an import would have, and the form that adjusts it.
@@ -99,7 +99,8 @@ pub(crate) fn preview_inventory(
 ) -> Draft {
     let opened = assemble_into(inventory, options, current);
     let plan = opened.as_ref().ok().map(|opened| &opened.plan);
-    let mut controls = form_controls(inventory, options, current);
+    let mut controls =
+        form_controls(inventory, options, current, &plan.map_or_else(Vec::new, Plan::label_names));
     controls.push(Controls::expanded("Plan", target_inputs(options, plan)));
     let note = match &opened {
         Ok(opened) => {
@@ -112,17 +113,23 @@ pub(crate) fn preview_inventory(
     Draft { preview, note, slots }
 }
 
-/// Builds the form, omitting inputs that would have no effect.
+/// Builds the form, omitting inputs that would have no effect. `labels` are those that the plan has kept.
 fn form_controls(
     inventory: &Inventory,
     options: &Options,
     current: Option<&Plan>,
+    labels: &[&str],
 ) -> Vec<Controls> {
     let mut groups = Vec::new();
     if inventory.clusters.has_multiple() {
         groups.push(Controls::expanded("Cluster", cluster_inputs(inventory, &options.cluster)));
     }
-    groups.extend(inventory.questions.0.iter().take(MAX_QUESTIONS).map(question_controls));
+    let is_shown = |question: &&Question| {
+        question.subject != Subject::Label || labels.contains(&question.name())
+    };
+    groups.extend(
+        inventory.questions.0.iter().filter(is_shown).take(MAX_QUESTIONS).map(question_controls),
+    );
     groups.push(Controls::expanded("Import options", option_inputs(inventory, options)));
     groups.push(Controls::expanded("Hosts", host_inputs(inventory, options, current)));
     let tables = inventory.tables.iter();
@@ -144,7 +151,8 @@ fn question_controls(question: &Question) -> Controls {
     Controls {
         legend: capitalized(&question.subject.phrase(&question.name)),
         inputs: question.meanings().iter().map(radio_button).collect(),
-        closed: question.answer.is_some(),
+        // Only the verdict shows whether a label matters.
+        closed: question.answer.is_some() || question.subject == Subject::Label,
     }
 }
 

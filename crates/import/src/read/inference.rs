@@ -13,6 +13,7 @@ use std::collections::BTreeSet;
 
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::sorting::sort_by_key;
 use headroom_model::model::HostState;
 use headroom_model::units::excerpt;
 
@@ -21,6 +22,7 @@ use crate::headers::column_header::{ColumnHeader, compact};
 use crate::headers::columns::Column;
 use crate::headers::extra_columns::HA_KEYS;
 use crate::headers::header_row::RowKind;
+use crate::headers::hints::{GPU, PRICE};
 use crate::headers::meaning::Meaning;
 use crate::headers::vocabulary::MAINTENANCE;
 use crate::inventory::{AmbiguousColumn, short_name};
@@ -44,10 +46,29 @@ pub(crate) fn map_extra_host_columns(
     map_out_of_service_notes(table, mapping);
     mapping.extend(find_cluster_column(table, mapping).map(|index| (Column::Cluster, index)));
     mapping.extend(table.header.note_columns());
+    remap_usable_memory(table, mapping);
     mapping.extend(find_reserve_column(table, mapping).map(|index| (Column::Reserve, index)));
     mapping
         .extract_if(.., |(column, index)| is_state(*column) && !contains_state(table, *index))
         .collect()
+}
+
+/// Maps the memory that a host offers to VMs, if another column has its installed memory. “Available” alone may
+/// be the memory that is free now.
+fn remap_usable_memory(table: &Table<'_>, mapping: &mut Vec<(Column, usize)>) {
+    let usable = table.header.indexes_where(|header| {
+        let is_memory = header.has_part("ram mem speicher")
+            || header.key.ends_with("vms") && !header.unit.is_empty();
+        header.chosen == Some(Meaning::Usable)
+            || header.chosen.is_none()
+                && is_memory
+                && header.has_part("usable nutzbar utilisable allocatable forvms furvms")
+                && !header.has_part("disk storage space used reserv")
+    });
+    if mapping.iter().any(|(column, index)| *column == Column::Memory && !usable.contains(index)) {
+        mapping.retain(|(_, index)| !usable.contains(index));
+        mapping.extend(usable.into_iter().map(|index| (Column::UsableMemory, index)));
+    }
 }
 
 /// Finds the rejected yes/no columns whose values are exactly two unrecognized words.
@@ -207,7 +228,9 @@ fn find_reserve_column(table: &Table<'_>, mapping: &[(Column, usize)]) -> Option
         system dom0 parentpartition";
     // These rule out headers such as “System disk”, and “Search”, which contains “arc”.
     const EXCLUDED: &str = "disk cpu core port ip search";
-    if mapping.iter().any(|(column, _)| *column == Column::Reserve) {
+    let is_chosen =
+        |index| table.header.columns().nth(index).is_some_and(|header| header.chosen.is_some());
+    if mapping.iter().any(|(column, index)| *column == Column::Reserve && !is_chosen(*index)) {
         return None;
     }
     let is_read = |index: &usize| mapping.iter().any(|(_, mapped)| mapped == index);
@@ -297,11 +320,15 @@ pub(crate) fn prefer_single_sizes(
 ) {
     let (headers, all) = (Vec::from_iter(table.header.columns()), mapping.clone());
     let has = |wanted| all.iter().any(|(column, _)| *column == wanted);
+    let precedence = |index: usize| headers.get(index).map(|header| header.precedence());
     // In the row of a single host, “Total memory” is the installed memory.
     if kind != RowKind::Vms && !has(Column::Count) {
+        let is_video =
+            |index: usize| headers.get(index).is_some_and(|header| header.may_be_video_memory());
+        sort_by_key(mapping, |(_, index)| (precedence(*index) != Some(0), is_video(*index)));
         return;
     }
-    let precedence = |index: usize| headers.get(index).map(|header| header.precedence());
+    sort_by_key(mapping, |(_, index)| precedence(*index) != Some(0));
     let has_sockets = has(Column::CoresPerSocket) && (has(Column::Sockets) || has(Column::Cpus));
     mapping.retain(|&(column, index)| {
         let is_total = headers.get(index).is_some_and(|header| header.is_total);
@@ -386,6 +413,11 @@ pub(crate) fn map_columns(table: &Table<'_>, kind: Option<RowKind>) -> Vec<(Colu
             mapping.push((Column::Count, index));
         }
     }
+    let is_gpu = |header: &ColumnHeader| {
+        GPU.is_in(&header.raw) && !header.raw.contains(['%', '.']) && !PRICE.is_in(&header.raw)
+    };
+    mapping
+        .extend(table.header.indexes_where(is_gpu).into_iter().map(|index| (Column::Gpus, index)));
     if kind == Some(RowKind::Vms) {
         prefer_unique_names(table, &mut mapping);
         mapping.extend(find_id_column(table).map(|index| (Column::VmId, index)));

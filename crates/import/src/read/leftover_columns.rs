@@ -20,6 +20,7 @@ use crate::inventory::Inventory;
 use crate::layout::split::Table;
 use crate::options::Options;
 use crate::problems::Problems;
+use crate::read::unclear_columns;
 use crate::readings::{ColumnPlace, Inquiry, Subject, column_name};
 use crate::report::list_names;
 use crate::values::{self, states};
@@ -65,6 +66,10 @@ impl Inventory {
                 let cause =
                     format!("may have the memory of the {noun}s, but another column is read");
                 (Subject::Memory, cause, rows.cells(index).next())
+            } else if let Some((subject, cause, cell)) =
+                unclear_columns::find(table, mapped, &rows.entries, index)
+            {
+                (subject, cause, Some(cell))
             } else if let Some(cell) = may_have_counts.then(|| rows.stated_count(index)).flatten() {
                 let cause = format!(
                     "may have the number of VMs, as in “{}”, but that row is read as one VM",
@@ -171,7 +176,7 @@ impl Inventory {
     }
 }
 
-fn inquiry(
+pub(super) fn inquiry(
     table: &Table<'_>,
     name: String,
     subject: Subject,
@@ -187,6 +192,7 @@ fn inquiry(
             "If the row stands for several VMs, enter their number in a column named Count."
         }
         Subject::Total => "If they differ, list each size in its own row.",
+        Subject::Unusable => "If it matters, correct the table or enter its effect in the plan.",
         _ => "",
     };
     Inquiry { name: place.name, subject, code: code::LEFTOVER_COLUMN, cause, correction }
@@ -317,6 +323,12 @@ impl ReadRows<'_> {
         };
         if self.mapped.meanings(index).count() > 0 {
             return false;
+        }
+        // A GPU has less memory than its VM.
+        if is_vms && header.may_be_video_memory() && header.matches("memory") && !header.is_total {
+            let is_larger =
+                |used| self.entries.iter().any(|entry| entry.size_at(index) > entry.size_at(used));
+            return used.is_some_and(|used| !is_chosen(used) && is_larger(used));
         }
         if header.is_total && header.matches("memory") {
             return used.is_some_and(|used| !is_chosen(used) && !self.is_product(index, used));

@@ -6,3 +6,4 @@ mod leftover_columns;
 pub(crate) mod readings;
 pub(crate) mod rows;
 pub(crate) mod tables;
+mod unclear_columns;

@@ -57,6 +57,9 @@ impl Inventory {
                 let subject = match meaning {
                     Meaning::Count => Subject::Count,
                     Meaning::Memory => Subject::Memory,
+                    Meaning::Use => Subject::Rival,
+                    Meaning::Reserve | Meaning::Usable => Subject::Reserve,
+                    Meaning::PerHost | Meaning::PerSocket => Subject::Cores,
                     _ => Subject::Total,
                 };
                 self.questions.settle(&name, subject, meaning);

@@ -16,8 +16,10 @@ use crate::headers::header_row::RowKind;
 use crate::host_evidence::{CpuLoad, HostPlatform};
 use crate::inventory::{HostRecord, Inventory, VmRecord};
 use crate::layout::platform;
+use crate::options::Options;
 use crate::problems::{PlanPart, Problems, RowProblem};
 use crate::progress::RowProgress;
+use crate::readings::{Inquiry, Subject};
 use crate::report::{into_warning, refusal};
 use crate::transforms::{named_hosts, rules};
 use crate::values::{states, vm_ids};
@@ -102,6 +104,7 @@ impl Inventory {
         &mut self,
         mapped: &MappedTable<'_>,
         format: Option<&Format>,
+        options: &Options,
         steps: &mut RowProgress<'_, '_>,
     ) {
         let kind = mapped.kind;
@@ -110,7 +113,15 @@ impl Inventory {
         report_first_disk_only(mapped, &mut self.problems);
         let sizes = self.vms.iter().map(|row| row.vm.memory.assigned().times(row.vm.count.into()));
         let earlier = sizes.reduce(|sum, size| sum.plus(size)).unwrap_or_default();
-        let summary_rows = total_rows::find_total_rows(mapped, kind, earlier, &mut self.problems);
+        let (summary_rows, possible_total) =
+            total_rows::find_total_rows(mapped, kind, earlier, &mut self.problems);
+        if let Some((name, cause)) = possible_total {
+            let (subject, correction) = (Subject::Host, "Remove the row if it is a total.");
+            self.answer(
+                &Inquiry { name, subject, code: code::DOUBTFUL_HOST, cause, correction },
+                options,
+            );
+        }
         let mut first_error: Option<Problem> = None;
         // A caption such as “Cluster North” precedes its hosts.
         let mut cluster = String::new();

@@ -28,7 +28,7 @@ use crate::inventory::{GenericMapping, Inventory, TableRecord};
 use crate::layout::host_columns::ListedHosts;
 use crate::layout::paging::has_entries;
 use crate::layout::skipped_ha_state::note_skipped_ha_state;
-use crate::layout::source::Layout;
+use crate::layout::source::{Layout, Source};
 use crate::layout::split::{Table, rows_for_format};
 use crate::layout::{platform, transposed};
 use crate::options::Options;
@@ -36,7 +36,7 @@ use crate::problems::PlanPart;
 use crate::progress::RowProgress;
 use crate::read::{choices, inference};
 use crate::readings::{self, Subject};
-use crate::report::{into_warning, list_names, refusal, unknown_table_error};
+use crate::report::{into_warning, refusal, unknown_table_error};
 
 impl Inventory {
     /// Reads every table. Returns the mapped tables, for the transforms that join them.
@@ -130,8 +130,9 @@ impl Inventory {
                 &mut self.problems,
             );
             mapped.number = self.tables.len();
+            self.ask_about_numbers(table, &mut mapped, options);
             let first_host = self.hosts.len();
-            self.read_rows(&mapped, Some(format), steps);
+            self.read_rows(&mapped, Some(format), options, steps);
             mapped_tables.push(mapped);
             let hosts = self.hosts.iter_mut().skip(first_host);
             hosts.for_each(|host| host.is_from_tool = true);
@@ -180,15 +181,17 @@ impl Inventory {
         let mut mapped =
             MappedTable::new(&table.header, kind, "", mapping, "", body, &mut self.problems);
         mapped.number = self.tables.len();
+        self.ask_about_numbers(table, &mut mapped, options);
         let is_lenient = |at: &usize| options.ignores(&table.place(*at).name, Subject::Values);
         let columns = (0..table.header.raw().count()).filter(|_| options.has_readings());
         mapped.lenient_columns = columns.filter(is_lenient).collect();
         let (first, position) = ((self.hosts.len(), self.vms.len()), mapped_tables.len());
-        self.read_generic_rows(mapped, mapped_tables, steps);
+        self.read_generic_rows((source, mapped), mapped_tables, options, steps);
         if let Some(mapped) = mapped_tables.get(position) {
             self.ask_about_values(table, mapped, mark, options);
             let rows_mark = self.problems.mark();
             self.divide_totals(table, mapped, first, options);
+            self.read_host_limits(table, mapped, first.0, options);
             let are_single = row_evidence::shows_single_vms(mapped, &self.listed_hosts);
             if !are_single && mapped.entries().all(|entry| entry.text(Column::Count).is_none()) {
                 self.tables_without_counts.insert(mapped.number);
@@ -200,11 +203,7 @@ impl Inventory {
         }
         if !ignored.is_empty() {
             let last = self.problems.mark();
-            self.problems.warn_input(
-                code::IGNORED_COLUMNS,
-                format!("These columns are ignored: {}.", list_names(&ignored)),
-                "If such a column is needed, give it a standard header such as “VM”, “Host” or “vCPUs”.",
-            );
+            self.problems.warn_about_ignored(ignored.into_iter().map(str::to_owned).collect());
             self.problems.move_before(last, mark);
         }
     }
@@ -274,14 +273,18 @@ impl Inventory {
             table.skipped_warning()
         };
         note_skipped_ha_state(&table.header, &table.source.location(), &mut self.problems);
-        self.reject_table(unrecognized_table_error(recognized, table), warning);
+        self.reject_table(
+            table.source.explain(unrecognized_table_error(recognized, table)),
+            warning,
+        );
     }
 
     /// Reads the rows of a generic table, if it has the required columns.
     fn read_generic_rows<'a>(
         &mut self,
-        mut mapped: MappedTable<'a>,
+        (source, mut mapped): (&Source, MappedTable<'a>),
         mapped_tables: &mut Vec<MappedTable<'a>>,
+        options: &Options,
         steps: &mut RowProgress<'_, '_>,
     ) {
         let kind = mapped.kind;
@@ -295,8 +298,9 @@ impl Inventory {
             Some(problem) if problem.severity == Severity::Error => {
                 // Tables of disks or snapshots also name VMs, so this is an error only if no other
                 // table has VMs.
-                self.no_vms_error.get_or_insert_with(|| problem.clone());
-                self.reject_table(problem.clone(), into_warning(problem));
+                let error = source.explain(problem.clone());
+                self.no_vms_error.get_or_insert_with(|| error.clone());
+                self.reject_table(error, into_warning(problem));
                 if kind == RowKind::Vms {
                     let names = mapped.entries().filter_map(|entry| entry.text(Column::Name));
                     self.vms_without_memory.extend(names.map(str::to_owned));
@@ -315,7 +319,7 @@ impl Inventory {
         }
         let (first_host, first_vm) = (self.hosts.len(), self.vms.len());
         let (has_count, leads_with_host) = (mapped.has(Column::Count), mapped.leads_with_host());
-        self.read_rows(&mapped, None, steps);
+        self.read_rows(&mapped, None, options, steps);
         mapped_tables.push(mapped);
         let vms = self.vms.iter_mut().skip(first_vm);
         // With a Count column, a repeated row is a duplicate, as in a tool's export.

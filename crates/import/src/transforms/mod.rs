@@ -2,10 +2,12 @@
 
 pub(crate) mod disk_rows;
 pub(crate) mod duplicates;
+pub(crate) mod gpus;
 pub(crate) mod joins;
 pub(crate) mod named_hosts;
 pub(crate) mod physical;
 pub(crate) mod ranges;
 pub(crate) mod rules;
+pub(crate) mod shared_columns;
 mod unlisted_vms;
 mod vm_tables;

@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use headroom_model::base::code;
 use headroom_model::base::words::counted;
 use headroom_model::model::{HostGroup, Numbering, Plan, VmGroup};
-use headroom_model::units::{Memory, excerpt};
+use headroom_model::units::{Mark, Memory, TwoReadings, excerpt};
 use headroom_model::update::Guess;
 
 use crate::decode::sheet::Row;
@@ -27,6 +27,7 @@ use crate::problems::Problems;
 use crate::readings::Subject;
 use crate::report::list_names;
 use crate::values::amounts;
+use crate::values::marks::round_reading;
 
 /// The ratio of a VM's size to its server's peak usage.
 const SIZING_FACTOR: f64 = 1.25;
@@ -390,5 +391,8 @@ fn parse_amount(header: &HeaderRow, row: &Row<'_>, index: usize) -> Option<Memor
     let has_unit = cell.ends_with(char::is_alphabetic);
     let text = if has_unit { cell.to_owned() } else { format!("{cell} {unit}") };
     let is_amount = has_unit || !unit.is_empty();
-    is_amount.then(|| amounts::read_memory(&text).ok())?
+    let reading = TwoReadings::of(&text).and_then(round_reading).unwrap_or(Mark::Decimal);
+    is_amount.then(|| {
+        amounts::read_memory(&text).or_else(|_| amounts::read_memory(&reading.apply(&text))).ok()
+    })?
 }

@@ -5,10 +5,11 @@
 use headroom_model::base::code;
 use headroom_model::base::sorting::sort_by;
 use headroom_model::base::words::counted;
-use headroom_model::units::{self, Megahertz, Memory};
+use headroom_model::units::{self, Megahertz, Memory, Plausible};
 
 use crate::headers::columns::Column;
 use crate::problems::Problems;
+use crate::values::marks::SizeParser;
 
 /// The smallest plausible memory of a VM.
 const MIN_VM_MIB: f64 = 128.0;
@@ -179,6 +180,30 @@ pub(crate) fn is_unit(cell: &str) -> bool {
 /// Whether a cell is a frequency, such as `67.2 GHz` but not `32 CPUs @ 2294MHz`.
 pub(crate) fn is_clock(cell: &str) -> bool {
     cell.to_lowercase().ends_with("hz") && !cell.contains('@')
+}
+
+/// The parser for the sizes in a column.
+pub(crate) fn size_parser(column: Column, are_hosts: bool, is_total: bool) -> SizeParser {
+    fn read(text: &str, plausible: Plausible) -> Result<Memory, String> {
+        units::parse_memory_within(text, Memory::from_gib(1), plausible)
+            .map_err(|error| error.to_string())
+    }
+    match column {
+        _ if is_total || column.is_disk() => |text| read(text, Plausible::TOTAL_MEMORY),
+        Column::Memory | Column::UsableMemory if are_hosts => {
+            |text| read(text, Plausible::HOST_MEMORY)
+        }
+        _ => read_memory,
+    }
+}
+
+/// Parses the clock of a host's core, or of all its cores. A number that is too small for MHz is in GHz.
+pub(crate) fn read_clock(text: &str) -> Result<Megahertz, String> {
+    const MIN_MHZ: u64 = 500;
+    match read_megahertz(text)? {
+        clock if clock.mhz() >= MIN_MHZ => Ok(clock),
+        _ => read_megahertz(&format!("{}GHz", text.trim_end_matches(char::is_alphabetic))),
+    }
 }
 
 /// Parses a memory size. The default unit is GiB.

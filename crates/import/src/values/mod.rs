@@ -5,8 +5,10 @@
 //! also removes punctuation and spaces.
 
 pub(crate) mod amounts;
+pub(crate) mod cores;
 pub(crate) mod ha;
 pub(crate) mod kubernetes;
+pub(crate) mod marks;
 pub(crate) mod names;
 pub(crate) mod platforms;
 pub(crate) mod state_words;
@@ -16,144 +18,25 @@ pub(crate) mod vm_ids;
 use std::borrow::Cow;
 
 use headroom_model::model::Priority;
-use headroom_model::units::{excerpt, parse_count};
+use headroom_model::units::{Mark, excerpt, parse_count};
 
-use crate::decode::sheet::{Row, Sheet};
+use crate::decode::sheet::Row;
 use crate::headers::column_header::{compact, folded};
 use crate::headers::vocabulary::is_one_of;
+use crate::values::cores::{TIMES_SIGNS, cores_in_description};
 
-/// The decimal separator of a table's numbers.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum DecimalSeparator {
-    /// `1,5` has a fraction, and `1.024` a thousands separator.
-    Comma,
-    /// `1.5` has a fraction, and `1,024` a thousands separator.
-    Point,
-}
-
-impl DecimalSeparator {
-    /// Detects the decimal separator from the cell `separator` and the numbers in the sheet.
-    ///
-    /// Semicolons imply decimal commas. Otherwise some number must have a decimal comma and, unless
-    /// the cells are separated by tabs, none may have a decimal point.
-    pub(crate) fn detect(separator: char, sheet: &Sheet) -> DecimalSeparator {
-        let any_cell =
-            |predicate: fn(&str) -> bool| sheet.rows().any(|row| row.cells().any(predicate));
-        match separator {
-            ';' => DecimalSeparator::Comma,
-            '\t' if any_cell(has_decimal_comma) => DecimalSeparator::Comma,
-            ',' | '|' if any_cell(has_decimal_comma) && !any_cell(has_decimal_point) => {
-                DecimalSeparator::Comma
-            }
-            _ => DecimalSeparator::Point,
-        }
-    }
-
-    /// The decimal separator of a workbook's text cells. Its numeric cells always have a point, but
-    /// never three decimals, so they are read correctly with either.
-    pub(crate) fn detect_in_workbook(sheet: &Sheet) -> DecimalSeparator {
-        let mut cells = sheet.rows().flat_map(|row| row.cells());
-        if cells.any(|cell| is_amount(cell) && has_decimal_comma(cell)) {
-            DecimalSeparator::Comma
-        } else {
-            DecimalSeparator::Point
-        }
-    }
-}
-
-/// Whether a cell is a number with one comma that cannot separate thousands.
-fn has_decimal_comma(cell: &str) -> bool {
-    has_decimal_mark(cell, ',')
-}
-
-/// Whether a cell is a number with one point that cannot separate thousands.
-fn has_decimal_point(cell: &str) -> bool {
-    has_decimal_mark(cell, '.')
-}
-
-fn has_decimal_mark(cell: &str, mark: char) -> bool {
-    let cell = cell.trim();
-    match cell.split_once(mark) {
-        Some((integer, rest)) => {
-            let digits = rest.chars().take_while(char::is_ascii_digit).count();
-            let is_number = !integer.is_empty() && integer.chars().all(|c| c.is_ascii_digit());
-            // Exactly three digits may be a group of thousands, as in `1,024`.
-            is_number && digits > 0 && digits != 3 && !rest.contains(mark)
-        }
-        None => false,
-    }
-}
-
-/// A number with a decimal point and without a thousands separator, followed by its unit, if any.
-pub(crate) struct NormalizedNumber {
-    pub(crate) text: String,
-    /// Whether the only mark could separate decimals or thousands, as in `1,024`.
-    pub(crate) is_ambiguous: bool,
-}
-
-/// Normalizes the number in a cell. `unit` is the unit of its column, and `separator` is the cell
-/// separator.
-///
-/// A small unit takes precedence over `decimal`, so `4.096 MB` is always 4096 MB. A thousands comma
-/// is ambiguous between tabs, because pasted cells have tabs in every locale.
-pub(crate) fn normalize_number(
-    cell: &str,
-    unit: &str,
-    decimal: DecimalSeparator,
-    separator: char,
-) -> NormalizedNumber {
-    let unambiguous = |text| NormalizedNumber { text, is_ambiguous: false };
+/// Writes the number in a cell with ASCII characters, and without an exponent.
+pub(crate) fn normalize_number(cell: &str) -> String {
     if is_digits(cell) {
-        return unambiguous(cell.to_owned());
+        return cell.to_owned();
     }
     let cell = to_ascii_forms(cell.trim());
-    let cell = cell.as_str();
-    if let Some(number) = expand_exponent(cell) {
-        return unambiguous(number);
-    }
-    let end =
-        cell.find(|c: char| !(c.is_ascii_digit() || matches!(c, '.' | ','))).unwrap_or(cell.len());
-    let (number, rest) = cell.split_at(end);
-    let mut marks = number.chars().filter(|c| matches!(c, '.' | ','));
-    let (Some(mark), None) = (marks.next(), marks.next()) else {
-        // Only a single mark needs interpretation.
-        return unambiguous(cell.to_owned());
-    };
-    let (integer, after_mark) = number.split_once(mark).unwrap_or_default();
-    let without_mark = || format!("{integer}{after_mark}{rest}");
-    // Sizes are not given in thousandths of a megabyte, so the mark separates thousands.
-    if integer.len() <= 3
-        && after_mark.len() == 3
-        && is_small_unit(if rest.trim().is_empty() { unit } else { rest })
-    {
-        let is_unambiguous = decimal == DecimalSeparator::Point && mark == ',' && separator != '\t';
-        return NormalizedNumber { text: without_mark(), is_ambiguous: !is_unambiguous };
-    }
-    let may_be_thousands = after_mark.len() == 3 && !integer.starts_with('0');
-    match (decimal, mark) {
-        (DecimalSeparator::Comma, ',') => NormalizedNumber {
-            text: format!("{integer}.{after_mark}{rest}"),
-            is_ambiguous: may_be_thousands,
-        },
-        (DecimalSeparator::Comma, '.') if may_be_thousands => {
-            NormalizedNumber { text: without_mark(), is_ambiguous: true }
-        }
-        (DecimalSeparator::Point, ',') if may_be_thousands => {
-            NormalizedNumber { text: without_mark(), is_ambiguous: separator == '\t' }
-        }
-        _ => unambiguous(cell.to_owned()),
-    }
+    expand_exponent(&cell).unwrap_or(cell)
 }
 
 /// Whether a cell has only digits. This is the fast path for nearly all amounts that tools write.
-fn is_digits(cell: &str) -> bool {
+pub(crate) fn is_digits(cell: &str) -> bool {
     cell.bytes().all(|byte| byte.is_ascii_digit())
-}
-
-/// Whether an amount is in megabytes or less.
-fn is_small_unit(unit: &str) -> bool {
-    const UNITS: &str = "b bytes kb kib ko k mb mib mo m кб мб байт mhz";
-    is_one_of(&unit.trim().to_lowercase(), UNITS)
 }
 
 /// Expands scientific notation, or returns `None` for any other text.
@@ -176,7 +59,7 @@ fn expand_exponent(cell: &str) -> Option<String> {
     }
     let value: f64 = cell.replace(',', ".").parse().ok()?;
     const MAX_VALUE: f64 = 1e18;
-    (value < MAX_VALUE).then(|| value.to_string())
+    (value < MAX_VALUE).then(|| Mark::Decimal.apply(&value.to_string()).into_owned())
 }
 
 /// Whether a cell ends with a unit of its own.
@@ -214,83 +97,6 @@ fn to_ascii_forms(cell: &str) -> String {
         character => character,
     };
     cell.chars().map(to_ascii).collect()
-}
-
-/// The core count in a description such as `4 vCPU(s)`, `2 x 16`, `32 CPUs @ 2294MHz` or `2x Intel
-/// Xeon Gold 6226R 16C/32T`. Returns `None` for a bare number or a text without a count.
-fn cores_in_description(cell: &str) -> Option<u32> {
-    const CORE_WORDS: &str = "core kern coeur nucle rdzen ядер ядр 核";
-    const CPU_WORDS: &str = "cpu vcpu thread socket processor prozessor proc";
-    let text = folded(cell).replace("dual xeon", "2 x xeon");
-    let text = text.split('@').next().unwrap_or_default();
-    let has_prefix =
-        |word: &str, prefixes: &str| prefixes.split(' ').any(|prefix| word.starts_with(prefix));
-    let numbers = numbers_with_words(text)?;
-    // “32 (64)” means 32 cores and 64 threads.
-    if let [(cores, ""), (_threads, "")] = numbers[..]
-        && text.ends_with(')')
-    {
-        return Some(cores);
-    }
-    // “16C” or “16 cores”, anywhere in the text.
-    let labeled_cores = numbers
-        .iter()
-        .find(|(_, word)| *word == "c" || has_prefix(word, CORE_WORDS))
-        .map(|&(cores, _)| cores);
-    if !starts_with_digit(text) {
-        return labeled_cores;
-    }
-    let &(first_number, first_word) = numbers.first()?;
-    if starts_with_socket_count(text) {
-        let cores_per_socket = labeled_cores.or_else(|| {
-            // “2 x 16”, but not “2 x Xeon 6248”.
-            let after_times = text.split(TIMES_SIGNS).nth(1)?;
-            let &(second_number, _) = numbers.get(1)?;
-            starts_with_digit(after_times).then_some(second_number)
-        })?;
-        return Some(first_number.saturating_mul(cores_per_socket));
-    }
-    // “4 vCPUs” counts only if no number is labeled as cores.
-    labeled_cores.or(has_prefix(first_word, CPU_WORDS).then_some(first_number))
-}
-
-const TIMES_SIGNS: [char; 3] = ['x', '×', '*'];
-
-fn starts_with_digit(text: &str) -> bool {
-    text.trim_start().starts_with(|c: char| c.is_ascii_digit())
-}
-
-/// Whether the leading number is a multiplier, as in “2 x …” or “2 sockets x …”, but not “2 xeon”.
-fn starts_with_socket_count(text: &str) -> bool {
-    let starts_with_times = |text: &str| text.starts_with(TIMES_SIGNS) && !text.starts_with("xe");
-    let after_number = text.trim_start_matches(|c: char| c.is_ascii_digit() || c == ' ');
-    let after_word = after_number.trim_start_matches(char::is_alphabetic).trim_start();
-    starts_with_times(after_number) || starts_with_times(after_word)
-}
-
-/// Each number in a text with the word after it, so that “2x16 cores” gives (2, “x”) and (16, “cores”).
-///
-/// Skips digits in a name (“e5”) or after a decimal point. Returns `None` if a number is too large.
-fn numbers_with_words(text: &str) -> Option<Vec<(u32, &str)>> {
-    let mut numbers: Vec<(u32, &str)> = Vec::new();
-    let mut previous = ' ';
-    let mut rest = text;
-    while let Some(character) = rest.chars().next() {
-        let is_digit = |c: char| c.is_ascii_digit();
-        // A number may follow “x”, as in “2x16”, but no other letter.
-        if !is_digit(character) || previous.is_alphanumeric() && previous != 'x' || previous == '.'
-        {
-            (previous, rest) = (character, &rest[character.len_utf8()..]);
-            continue;
-        }
-        let after_number = rest.trim_start_matches(is_digit);
-        let number = rest[..rest.len() - after_number.len()].parse().ok()?;
-        let word = after_number.trim_start_matches([' ', '-']);
-        let end = word.find(|c: char| !c.is_alphabetic() && !matches!(c, '×' | '*'));
-        numbers.push((number, &word[..end.unwrap_or(word.len())]));
-        (previous, rest) = ('0', after_number);
-    }
-    Some(numbers)
 }
 
 /// Whether a cell looks like a CPU model without a core count.

@@ -447,7 +447,7 @@ problems! {
             "Use one of the supported inputs.",
             see "import.md#supported-inputs";
         CHARACTER_ENCODING = 3202, [Error, Warning],
-            "The file is not text (error), or it is not UTF-8 and was read as Windows-1252 (warning).",
+            "The file is not text (error), or it is not Unicode and its code page was guessed (warning).",
             "Save the file as UTF-8.";
         TOO_MANY_ROWS = 3203, [Error],
             "The inventory has too many rows, columns, tables or nodes.",
@@ -464,7 +464,7 @@ problems! {
             "The import found more problems than it lists.",
             "Fix the listed problems, and import again.";
         UNREADABLE_WORKBOOK = 3501, [Error],
-            "The workbook is damaged, password-protected or invalid.",
+            "The workbook or archive is damaged, password-protected or invalid.",
             "Save it again as .xlsx without a password, or as CSV.";
         OVERSIZED_WORKBOOK = 3502, [Error],
             "The workbook unpacks to more than the size limit, or to more than its declared size.",
@@ -541,8 +541,8 @@ problems! {
             "A memory column has no unit, so one is assumed.",
             "Add the unit to the column header.";
         AMBIGUOUS_NUMBER = 3408, [Warning],
-            "A number such as 1.024 could have a decimal or a thousands separator.",
-            "Write numbers without thousands separators.";
+            "A number such as 1.024 could have a decimal or a thousands separator, and the table does not show which.",
+            "Write numbers without thousands separators, or choose in the import preview or with --read-as.";
         LEFT_OUT_ROWS = 3409, [Warning],
             "Rows are skipped. They are duplicates, templates, placeholders, secondary copies, totals or notes, or \
              match no row of the VM table.",
@@ -702,7 +702,7 @@ problems! {
             "The changes of a fix have assumed that a finding is harmless. Only an import note records this.",
             "Import the cluster again, or apply only the fix's changesToStore.";
         LEFTOVER_COLUMN = 3480, [Warning],
-            "A column that may contain counts or sizes is not read, or a total does not divide evenly.",
+            "A column that may change the result is not read or has two meanings, or a total does not divide evenly.",
             "Choose its meaning in the import preview or with --read-as.";
         HOST_USAGE = 3481, [Warning],
             "The hosts report their memory in use, but VMs are missing. Only an import note records this.",

@@ -1,7 +1,9 @@
-//! Parses form input for name lists and disks, and warns about ambiguous memory amounts.
+//! The texts that users type: lists of names, disks, amounts of memory and the option for a reading.
 
 use crate::model::Disk;
-use crate::units::{DiskSpace, Memory, bare_memory, excerpt, parse_disk_space};
+use crate::units::{
+    DiskSpace, Memory, Plausible, bare_memory, excerpt, parse_disk_space, parse_memory_within,
+};
 
 /// The owner of a memory amount, which determines the plausible range.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -12,38 +14,32 @@ pub enum MemoryOwner {
     Vm,
 }
 
+impl MemoryOwner {
+    /// Parses an amount of this owner. A bare number has `unit`. The error is a message for the user.
+    pub fn parse(self, text: &str, unit: Memory) -> Result<Memory, String> {
+        let plausible = match self {
+            MemoryOwner::Host => Plausible::HOST_MEMORY,
+            MemoryOwner::Vm => Plausible::VM_MEMORY,
+        };
+        parse_memory_within(text, unit, plausible).map_err(|error| error.to_string())
+    }
+}
+
 /// The amounts at or above which a number without a unit was probably meant as MiB rather than GiB.
 const MIB_THRESHOLDS: [(MemoryOwner, Memory); 2] =
     [(MemoryOwner::Host, Memory::from_gib(16 << 10)), (MemoryOwner::Vm, Memory::from_gib(1 << 10))];
 
-/// A warning about ambiguous input in a memory field where a bare number means GiB.
+/// A warning about a bare number that is read as GiB, but was probably meant as MiB.
 pub fn ambiguous_memory_warning(text: &str, owner: MemoryOwner) -> Option<String> {
     let text = text.trim();
     let entered = excerpt(text);
     let threshold = MIB_THRESHOLDS.iter().find(|(candidate, _)| *candidate == owner)?.1;
     let parse_bare = |unit| bare_memory(text, unit);
-    let as_gib = parse_bare(Memory::from_gib(1)).filter(|as_gib| *as_gib >= threshold);
-    if let (Some(as_gib), Some(as_mib)) = (as_gib, parse_bare(Memory::from_mib(1))) {
-        return Some(format!(
-            "“{entered}” is read as {as_gib}. If you mean {as_mib}, enter {entered} MiB. Otherwise, enter {entered} GiB."
-        ));
-    }
-    // In many locales, a period before three digits separates thousands.
-    let (integer, rest) = text.split_once('.')?;
-    let fraction = rest.trim_end_matches(|c: char| !c.is_ascii_digit());
-    let is_digits = |digits: &str| digits.bytes().all(|byte| byte.is_ascii_digit());
-    let is_grouped =
-        (1..=3).contains(&integer.len()) && !integer.starts_with('0') && fraction.len() == 3;
-    (is_grouped && is_digits(integer) && is_digits(fraction)).then(|| {
-        let unit = match rest[fraction.len()..].trim() {
-            "" => "GiB",
-            unit => unit,
-        };
-        format!(
-            "The period in “{entered}” is read as a decimal point. If it separates thousands, \
-             enter {integer}{fraction} {unit}."
-        )
-    })
+    let as_gib = parse_bare(Memory::from_gib(1)).filter(|as_gib| *as_gib >= threshold)?;
+    let as_mib = parse_bare(Memory::from_mib(1))?;
+    Some(format!(
+        "“{entered}” is read as {as_gib}. If you mean {as_mib}, enter {entered} MiB. Otherwise, enter {entered} GiB."
+    ))
 }
 
 /// Parses names separated by commas, semicolons or line breaks, and skips empty ones.
@@ -85,4 +81,19 @@ pub fn disks(text: &str) -> Result<Vec<Disk>, String> {
     };
     let disks = text.split([';', '\n']).filter(|disk| !disk.trim().is_empty());
     disks.map(disk).collect()
+}
+
+/// Whether a shell or the argument parser would interpret this character within double quotes.
+pub fn is_special_in_option(position: usize, character: char) -> bool {
+    "\"“”„$`\\!%".contains(character) || character.is_control() || (position, character) == (0, '-')
+}
+
+/// The CLI's option that gives a meaning to a column, a table or a label, as any shell accepts it.
+pub fn reading_option(name: &str, meaning: &str) -> String {
+    let words = Vec::from_iter(name.split_whitespace()).join(" ");
+    let replace =
+        |(at, character)| if is_special_in_option(at, character) { '?' } else { character };
+    let name = String::from_iter(words.chars().enumerate().map(replace));
+    let quote = if name.chars().all(|sign| sign.is_ascii_alphanumeric()) { "" } else { "\"" };
+    format!("--read-as {quote}{name}={meaning}{quote}")
 }

@@ -44,6 +44,8 @@ pub struct HostGroup {
     pub ceph_monitor: Option<bool>,
     /// Whether the hosts are dedicated failover hosts, which take VMs only when HA restarts them.
     pub failover_only: bool,
+    /// What each host offers to VMs, as [labels](super::labels).
+    pub labels: Vec<String>,
 }
 
 /// Whether VMs may run on a host now.
@@ -85,6 +87,7 @@ impl HostGroup {
             votes: None,
             ceph_monitor: None,
             failover_only: false,
+            labels: Vec::new(),
         }
     }
 

@@ -15,6 +15,7 @@ mod host_labels;
 mod import_note;
 mod inventory_date;
 mod label_style;
+pub mod labels;
 mod manager;
 mod names;
 mod network;
@@ -45,7 +46,7 @@ pub use label_style::HostLabels;
 pub use manager::ASSUMED_OTHER_PODS;
 pub use names::{
     NEW_HOST_PREFIX, NameKey, Numbering, fresh_name, host_key, member_index, member_name,
-    short_name,
+    normalized, short_name,
 };
 pub use network::{MigrationMethod, MigrationNetwork, PortRole, Ports, Team, Transport};
 pub use operations::{Operations, Resiliency};

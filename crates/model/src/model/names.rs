@@ -1,4 +1,8 @@
-//! Names for the members of a group, and the search for an unused name.
+//! Names for the members of a group, the comparison of names, and the search for an unused name.
+
+use std::borrow::Cow;
+
+use unicode_normalization::UnicodeNormalization;
 
 /// The name of member `index` (from 0) of a group of `count` named `name`.
 ///
@@ -25,6 +29,19 @@ pub fn member_index(group: &str, count: u32, name: &str) -> Option<u32> {
     is_member.then_some(index as u32)
 }
 
+/// The one spelling of all texts that look the same. It has composed accents (NFC) and plain spaces, and no
+/// invisible characters.
+pub fn normalized(text: &str) -> Cow<'_, str> {
+    if text.is_ascii() {
+        return text.into();
+    }
+    // The soft hyphen, the zero-width space, the direction marks, the word joiner and the byte order mark.
+    const INVISIBLE: [char; 6] =
+        ['\u{ad}', '\u{200b}', '\u{200e}', '\u{200f}', '\u{2060}', '\u{feff}'];
+    let visible = text.chars().filter(|c| !INVISIBLE.contains(c));
+    visible.map(|c| if c.is_whitespace() && !c.is_ascii() { ' ' } else { c }).nfc().collect()
+}
+
 /// A host's name as tools shorten it: without its domain, in lower case.
 pub fn short_name(name: &str) -> String {
     let is_address = name.chars().all(|c| c.is_ascii_digit() || c == '.');
@@ -32,7 +49,7 @@ pub fn short_name(name: &str) -> String {
         Some((short, _)) if !is_address => short,
         _ => name,
     };
-    short.trim().to_lowercase()
+    normalized(short).trim().to_lowercase()
 }
 
 /// The start of the name of every added host.

@@ -72,6 +72,10 @@ pub struct FailoverPolicy {
     /// The maximum average vCPUs per core of the cluster after the failures. Unlike
     /// `vcpus_per_core`, it does not limit individual hosts.
     pub vcpu_target: Option<CpuRatio>,
+    /// The names of the [labels](super::labels) that limit where VMs run.
+    pub required_labels: Vec<String>,
+    /// The names of those that do not.
+    pub ignored_labels: Vec<String>,
 }
 
 /// The software that places, moves and restarts the VMs of a KVM cluster.

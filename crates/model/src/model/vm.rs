@@ -90,6 +90,8 @@ pub struct VmGroup {
     pub owner_priorities: Vec<String>,
     /// Whether the cluster manager moves the VM back to its preferred owners; `None`: not known.
     pub failback: Option<bool>,
+    /// What each VM may need from its host, as [labels](super::labels).
+    pub labels: Vec<String>,
 }
 
 /// Assigned memory of a VM.
@@ -233,6 +235,7 @@ impl VmGroup {
             limited_by: AccessLimits::default(),
             owner_priorities: Vec::new(),
             failback: None,
+            labels: Vec::new(),
         }
     }
 

@@ -60,6 +60,10 @@ pub static HOST: &[Field<HostGroup>] = &[
              assumed.",
         )
         .since(5),
+    always!(HostGroup, labels: "hosts[].labels", "Labels")
+        .placeholder("none")
+        .help("What the host offers to VMs, such as Network=dmz or FPGAs:2.")
+        .since(10),
     always!(HostGroup, failover_only: "hosts[].failoverOnly", "Dedicated failover host")
         .help("It takes VMs only when HA restarts them.")
         .since(5),

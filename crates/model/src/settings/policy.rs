@@ -2,7 +2,7 @@
 
 use super::Setting;
 use super::extra::{self, extra};
-use super::fields::{Field, optional, setting, unlisted};
+use super::fields::{Field, always, optional, setting, unlisted};
 use super::value::{AsValue, Kind, Value};
 use crate::base::code;
 use crate::model::extras::{
@@ -270,6 +270,16 @@ pub static POLICY: &[Field<Plan>] = &[
         .placeholder("none")
         .help("Cores for the hypervisor and storage services. They are not available to VMs.")
         .since(4),
+    always!(Plan, policy.required_labels: "policy.requiredLabels", "Labels that limit VMs")
+        .placeholder("none")
+        .help(
+            "A VM runs only on hosts with the same label. Enter site to keep each VM in its site.",
+        )
+        .since(10),
+    always!(Plan, policy.ignored_labels: "policy.ignoredLabels", "Ignored labels")
+        .placeholder("none")
+        .help("Labels of hosts and VMs that do not limit where a VM runs.")
+        .since(10),
     optional!(Plan, policy.vcpu_target: "policy.vcpusPerCoreTarget", "Target vCPUs per core")
         .placeholder("none")
         .help(

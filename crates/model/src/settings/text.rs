@@ -6,7 +6,7 @@ use super::fields::Field;
 use super::ports;
 use super::value::{Kind, Value};
 use crate::base::form_text::{ambiguous_memory_warning, disk_text, disks, names, positional_names};
-use crate::units::{Memory, count, duration};
+use crate::units::{Megahertz, Memory, count, duration, parse_cpu_load};
 
 impl<Owner> Field<Owner> {
     /// Formats a value as form input. An option is represented by its key.
@@ -85,13 +85,25 @@ impl<Owner> Field<Owner> {
                 self.enter(owner, entered) || self.enter(owner, Some(Value::Text(text)))
             }
             _ if text.is_empty() => self.enter(owner, None),
-            kind => self.enter(owner, Some(Value::Number(kind.parse(text, self.default_unit())?))),
+            _ => self.enter(owner, Some(Value::Number(self.parse(text)?))),
         };
         if is_accepted {
             Ok(())
         } else {
             // The field is required, and the parser's error describes the expected input.
-            self.kind.parse(text, self.default_unit()).map(drop)
+            self.parse(text).map(drop)
+        }
+    }
+
+    /// Parses an amount, or the key of an option.
+    fn parse(&self, text: &str) -> Result<u64, String> {
+        match self.kind {
+            Kind::Memory => self.holder.parse(text, self.default_unit()).map(Memory::kib),
+            // The policy has the sums of the whole cluster.
+            Kind::Clock if self.path.starts_with("policy.") => {
+                parse_cpu_load(text).map(Megahertz::mhz).map_err(|error| error.to_string())
+            }
+            kind => kind.parse(text, self.default_unit()),
         }
     }
 

@@ -95,6 +95,10 @@ pub static VM: &[Field<VmGroup>] = &[
         .placeholder("every host"),
     always!(VmGroup, preferred_owners: "vms[].preferredOwners", "Preferred owners")
         .placeholder("none"),
+    always!(VmGroup, labels: "vms[].labels", "Labels")
+        .placeholder("none")
+        .help("What the VM may need from its host, such as site=Main, Network=dmz or FPGAs:1.")
+        .since(10),
     always!(VmGroup, owner_priorities: "vms[].ownerPriorities", "Node priorities")
         .placeholder("unknown")
         .help("One number for each preferred owner, such as 2, 1, 1. The highest is tried first.")

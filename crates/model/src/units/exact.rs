@@ -2,19 +2,22 @@
 //!
 //! Forms and tables show these texts; sentences use `Display`, which rounds.
 
-use super::{BitRate, ByteRate, CpuRatio, DiskSpace, Megahertz, Memory, Percent};
+use super::{
+    BitRate, ByteRate, CpuRatio, DiskSpace, Mark, Megahertz, Memory, Percent, TwoReadings,
+};
 
 impl Memory {
     /// Formats the amount so that [`super::parse_memory`] restores it: `512 GiB`, `1.5 GiB`, `100
     /// MiB`.
     ///
     /// An amount that is not a round number of GiB was entered in MiB or as a decimal. It gets the
-    /// shortest text that parses to the same KiB, so `1.024 GiB` appears as it was entered.
+    /// shortest text that parses to the same KiB, so `1.1 GiB` appears as it was entered.
     pub fn exact(self) -> String {
         const MIB: u64 = 1 << 10;
         const GIB: u64 = 1 << 20;
         let allows_gib = self.0 == 0 || self.0 >= GIB / 2;
-        if let Some(text) = exact_decimal(self.0, GIB, 3).filter(|_| allows_gib) {
+        let is_clear = |text: &String| allows_gib && TwoReadings::of(text).is_none();
+        if let Some(text) = exact_decimal(self.0, GIB, 3).filter(is_clear) {
             return text + " GiB";
         }
         let mut shortest = (self.0.to_string(), "KiB");
@@ -23,7 +26,7 @@ impl Memory {
             (round_trip_decimal(self.0, GIB).filter(|_| allows_gib), "GiB"),
             (exact_decimal(self.0, MIB, 3), "MiB"),
         ] {
-            if let Some(text) = text.filter(|text| text.len() <= shortest.0.len()) {
+            if let Some(text) = text.map(decimals).filter(|text| text.len() <= shortest.0.len()) {
                 shortest = (text, unit);
             }
         }
@@ -44,7 +47,7 @@ impl DiskSpace {
         ];
         let reaches_unit = |(unit, _): &&(u64, &str)| self.0 >= *unit || self.0 == 0;
         let texts = UNITS.iter().filter(reaches_unit).filter_map(|(unit, name)| {
-            let number = exact_decimal(self.0, *unit, 3)?;
+            let number = decimals(exact_decimal(self.0, *unit, 3)?);
             Some(format!("{number} {name}"))
         });
         let shortest = texts.min_by_key(String::len);
@@ -55,7 +58,7 @@ impl DiskSpace {
 impl Megahertz {
     /// Formats the frequency so that [`super::parse_megahertz`] restores it: `2.6 GHz`, `800 MHz`.
     pub fn exact(self) -> String {
-        match exact_decimal(self.0, 1000, 3) {
+        match exact_decimal(self.0, 1000, 3).filter(|text| TwoReadings::of(text).is_none()) {
             Some(text) if self.0 >= 1000 => text + " GHz",
             _ => format!("{} MHz", self.0),
         }
@@ -69,14 +72,14 @@ impl BitRate {
             bits if bits >= 1_000_000_000 => (1_000_000_000, "Gbit/s"),
             _ => (1_000_000, "Mbit/s"),
         };
-        format!("{} {name}", exact_decimal(self.0, unit, 9).unwrap_or_default())
+        format!("{} {name}", decimals(exact_decimal(self.0, unit, 9).unwrap_or_default()))
     }
 }
 
 impl ByteRate {
     /// Formats the rate so that [`super::parse_byte_rate`] restores it: `400 MB/s`.
     pub fn exact(self) -> String {
-        format!("{} MB/s", exact_decimal(self.0, 1_000_000, 6).unwrap_or_default())
+        format!("{} MB/s", decimals(exact_decimal(self.0, 1_000_000, 6).unwrap_or_default()))
     }
 }
 
@@ -92,6 +95,11 @@ impl CpuRatio {
     pub fn exact(self) -> String {
         format!("{}:1", exact_decimal(self.0, 1000, 3).unwrap_or_default())
     }
+}
+
+/// Keeps three decimals from being read as thousands.
+fn decimals(number: String) -> String {
+    Mark::Decimal.apply(&number).into_owned()
 }
 
 /// Formats `amount / unit` by long division. Returns `None` if it needs more than `digits`

@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 mod disk;
 mod display;
 mod exact;
+mod mark;
 pub mod number;
 mod parse;
 mod rate;
@@ -21,13 +22,15 @@ pub use disk::DiskSpace;
 pub use display::{count, duration, exact_memory, significant};
 #[doc(hidden)]
 pub use display::{exact_gib, excerpt, fixed, whole_gib, whole_hours};
+pub use mark::{Mark, Plausible, TwoReadings};
 #[doc(hidden)]
 pub use number::{Decimal, read_decimal};
 #[doc(hidden)]
 pub use parse::parse_links;
 pub use parse::{
-    QuantityError, bare_memory, parse_bit_rate, parse_byte_rate, parse_count, parse_cpu_ratio,
-    parse_disk_space, parse_megahertz, parse_memory, parse_percent,
+    QuantityError, bare_memory, parse_bit_rate, parse_byte_rate, parse_count, parse_cpu_load,
+    parse_cpu_ratio, parse_disk_space, parse_megahertz, parse_memory, parse_memory_within,
+    parse_percent,
 };
 
 /// An amount of memory, in whole KiB.

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use super::mark::{Mark, Plausible, TwoReadings};
 use super::number::{Decimal, LeadingNumber, is_grouped, parse_leading_number};
 use super::rate::{RateUnit, parse_rate_unit, suggested_units};
 use super::{BitRate, ByteRate, CpuRatio, DiskSpace, Megahertz, Memory, Percent, excerpt};
@@ -22,7 +23,8 @@ impl std::error::Error for QuantityError {}
 
 /// Reads memory: `512`, `512G`, `1.5 TiB`, `1,5 GB`, `4096 MiB`. A bare number has `unit`.
 ///
-/// `GB` is read as GiB, because memory modules come in powers of two regardless of their label.
+/// `GB` is read as GiB, because memory modules come in powers of two regardless of their label. A number such
+/// as `1.024` is rejected if a VM could have the size of either reading.
 ///
 /// ```
 /// use headroom::units::{Memory, parse_memory};
@@ -32,8 +34,17 @@ impl std::error::Error for QuantityError {}
 /// assert_eq!(parse_memory("64", gib), Ok(Memory::from_gib(64)));
 /// ```
 pub fn parse_memory(text: &str, unit: Memory) -> Result<Memory, QuantityError> {
+    parse_memory_within(text, unit, Plausible::VM_MEMORY)
+}
+
+/// Like [`parse_memory`], for a host or a total.
+pub fn parse_memory_within(
+    text: &str,
+    unit: Memory,
+    plausible: Plausible,
+) -> Result<Memory, QuantityError> {
     let (number, suffix) = split_number(text, "an amount of memory such as 512 GiB")?;
-    // Kubernetes writes `Gi`, French and Russian consoles `ViewShortcut` and `ГБ`.
+    // Kubernetes writes `Gi`, French and Russian consoles `Go` and `ГБ`.
     let (kib, divisor) =
         match suffix.to_lowercase().as_str() {
             "" => (unit.kib(), 1),
@@ -49,7 +60,7 @@ pub fn parse_memory(text: &str, unit: Memory) -> Result<Memory, QuantityError> {
             "p" | "pb" | "pib" => (1 << 40, 1),
             _ => return Err(unknown_unit(text, "MiB, GiB or TiB")),
         };
-    to_base_units(number, kib, divisor, text).map(Memory)
+    to_base_units(number, kib, divisor, plausible, text).map(Memory)
 }
 
 /// Reads disk space: `3.84 TB` (10^12 bytes), `200 GiB` (2^30 bytes). A bare number has `unit`.
@@ -68,27 +79,39 @@ pub fn parse_disk_space(text: &str, unit: DiskSpace) -> Result<DiskSpace, Quanti
         "pib" => 1 << 50,
         _ => return Err(unknown_unit(text, "GB, GiB, TB or TiB")),
     };
-    to_base_units(number, bytes, 1, text).map(DiskSpace)
+    to_base_units(number, bytes, 1, Plausible::DISK_SPACE, text).map(DiskSpace)
 }
 
 /// Parses a number without a unit as a multiple of `unit`. Returns `None` for any other text.
 pub fn bare_memory(text: &str, unit: Memory) -> Option<Memory> {
     match parse_leading_number(text) {
-        LeadingNumber::Number(number, "") => number.times(unit.kib(), 1).map(Memory),
+        LeadingNumber::Number(_, "") => parse_memory(text, unit).ok(),
         _ => None,
     }
 }
 
-/// Reads a clock frequency or CPU amount: `2600`, `2.6 GHz`. A bare number is MHz.
+/// Reads the clock of a core or the CPU of one VM: `2600`, `2.6 GHz`. A bare number is MHz, or GHz below 10.
 pub fn parse_megahertz(text: &str) -> Result<Megahertz, QuantityError> {
+    parse_frequency(text, Plausible::CLOCK)
+}
+
+/// Like [`parse_megahertz`], for the CPU load of a cluster.
+pub fn parse_cpu_load(text: &str) -> Result<Megahertz, QuantityError> {
+    parse_frequency(text, Plausible::CPU_LOAD)
+}
+
+fn parse_frequency(text: &str, plausible: Plausible) -> Result<Megahertz, QuantityError> {
+    const MIN_BARE_MHZ: f64 = 10.0;
     let (number, suffix) = split_number(text, "a frequency such as 2.6 GHz")?;
     let (factor, divisor) = match suffix.to_ascii_lowercase().as_str() {
+        // `2.600` is the same as GHz with decimals and as MHz with thousands.
+        "" if number.to_f64() < MIN_BARE_MHZ && TwoReadings::of(text).is_none() => (1000, 1),
         "" | "mhz" | "m" => (1, 1),
         "ghz" | "g" => (1000, 1),
         "hz" => (1, 1_000_000),
         _ => return Err(unknown_unit(text, "MHz or GHz")),
     };
-    to_base_units(number, factor, divisor, text).map(Megahertz)
+    to_base_units(number, factor, divisor, plausible, text).map(Megahertz)
 }
 
 /// Reads a network speed: `10`, `25 Gbit/s`, `1000 Mb/s`, `10GbE`. A bare number is Gbit/s.
@@ -103,7 +126,7 @@ pub fn parse_bit_rate(text: &str) -> Result<BitRate, QuantityError> {
         RateUnit::Amount(_) | RateUnit::Ambiguous => return Err(ambiguous_rate_unit(text, &unit)),
         RateUnit::Unknown => return Err(unknown_unit(text, "Mbit/s or Gbit/s")),
     };
-    to_base_units(number, bits, 1, text).map(BitRate)
+    to_base_units(number, bits, 1, Plausible::LINK_SPEED, text).map(BitRate)
 }
 
 /// Reads the links of a host: `2.5`, `25G` or `2x25G`. Returns their number, if it is given, and the
@@ -144,14 +167,14 @@ pub fn parse_byte_rate(text: &str) -> Result<ByteRate, QuantityError> {
         }
         RateUnit::Unknown => return Err(unknown_unit(text, "MB/s or GB/s")),
     };
-    to_base_units(number, bytes, divisor, text).map(ByteRate)
+    to_base_units(number, bytes, divisor, Plausible::THROUGHPUT, text).map(ByteRate)
 }
 
 /// Reads a share: `25`, `25 %`, `2,5%`.
 pub fn parse_percent(text: &str) -> Result<Percent, QuantityError> {
     let (number, suffix) = split_number(text, "a percentage such as 25%")?;
     match suffix.as_str() {
-        "" | "%" => to_base_units(number, 100, 1, text).map(Percent),
+        "" | "%" => to_base_units(number, 100, 1, Plausible::FRACTION, text).map(Percent),
         _ => Err(unknown_unit(text, "%")),
     }
 }
@@ -160,15 +183,17 @@ pub fn parse_percent(text: &str) -> Result<Percent, QuantityError> {
 pub fn parse_cpu_ratio(text: &str) -> Result<CpuRatio, QuantityError> {
     let (number, suffix) = split_number(text, "vCPUs for each core, such as 4:1")?;
     match suffix.as_str() {
-        "" | ":1" => to_base_units(number, 1000, 1, text).map(CpuRatio),
+        "" | ":1" => to_base_units(number, 1000, 1, Plausible::FRACTION, text).map(CpuRatio),
         _ => Err(unknown_unit(text, "a ratio to 1")),
     }
 }
 
-/// Reads a whole number, with or without separated thousands: `8000`, `8,000`, `8 000`.
+/// Reads a whole number, with or without separated thousands: `8000`, `8,000`, `8 000`, `1.200`.
 pub fn parse_count(text: &str) -> Result<u64, QuantityError> {
+    // `4.000` is a whole number in both readings.
+    let may_be_decimal = TwoReadings::of(text).is_some() && text.trim().ends_with(".000");
     let digits = match text.trim() {
-        grouped if is_grouped(grouped) && !grouped.contains('.') => {
+        grouped if is_grouped(grouped) && !may_be_decimal => {
             grouped.chars().filter(char::is_ascii_digit).collect()
         }
         ungrouped => ungrouped.to_owned(),
@@ -196,17 +221,40 @@ fn split_number(text: &str, expected_input: &str) -> Result<(Decimal, String), Q
     })
 }
 
-/// Computes `number × unit / divisor`, rounded to an integer. `text` is quoted in the overflow
-/// error.
+/// Computes `number × unit / divisor`, rounded to an integer. If the number in `text` has two readings, it
+/// takes the plausible one.
 fn to_base_units(
     number: Decimal,
     unit: u64,
     divisor: u64,
+    plausible: Plausible,
     text: &str,
 ) -> Result<u64, QuantityError> {
-    number.times(unit, divisor).ok_or_else(|| QuantityError {
+    let amount = if TwoReadings::of(text).is_some() {
+        let read = |mark: Mark| match parse_leading_number(&mark.apply(text)) {
+            LeadingNumber::Number(number, _) => number.times(unit, divisor),
+            _ => None,
+        };
+        let mark = plausible.choose(read(Mark::Decimal), read(Mark::Thousands));
+        read(mark.ok_or_else(|| two_readings_error(text))?)
+    } else {
+        number.times(unit, divisor)
+    };
+    amount.ok_or_else(|| QuantityError {
         message: format!("“{}” is too large: check the unit.", excerpt(text)),
     })
+}
+
+fn two_readings_error(text: &str) -> QuantityError {
+    let text = excerpt(text);
+    let mark = if text.contains(',') { "comma" } else { "period" };
+    QuantityError {
+        message: format!(
+            "The {mark} in “{text}” could separate thousands or decimals. Enter {} or {}.",
+            Mark::Thousands.apply(&text),
+            Mark::Decimal.apply(&text)
+        ),
+    }
 }
 
 fn unknown_unit(text: &str, units: &str) -> QuantityError {

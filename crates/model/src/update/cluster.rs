@@ -25,6 +25,12 @@ pub(super) fn update(plan: &mut Plan, input: &Plan, stated: &Stated) {
     }
     update_pools(plan, input, stated);
     update_readings(plan, input);
+    excluded.extend(["policy.requiredLabels", "policy.ignoredLabels"]);
+    for (names, is_required) in
+        [(&input.policy.required_labels, true), (&input.policy.ignored_labels, false)]
+    {
+        names.iter().for_each(|name| plan.answer_label(name, is_required));
+    }
     if stated.is_collected {
         plan.edit_extras().set_software_ages(input.extras().software_ages());
     }

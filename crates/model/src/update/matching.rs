@@ -10,7 +10,7 @@ use crate::base::words::counted;
 use crate::base::{Interner, Lookup};
 use crate::edit::names::members;
 use crate::model::bounds::{MAX_HOSTS, MAX_VMS};
-use crate::model::{Plan, VmGroup, member_name, short_name};
+use crate::model::{Plan, VmGroup, member_name, normalized, short_name};
 
 /// Shorter IDs, such as `vm:101`, recur in unrelated clusters.
 pub(super) const MIN_UNIQUE_ID_LENGTH: usize = 32;
@@ -24,7 +24,8 @@ pub(super) struct Pairs {
 type Key<T> = fn(&T) -> Option<Cow<'_, str>>;
 
 impl Pairs {
-    /// Matches by ID, then by name, and then by name without regard to case and to a host's domain.
+    /// Matches by ID, then by name, and then by name without regard to case, to the encoding of accents and
+    /// spaces, and to a host's domain.
     pub(super) fn new(earlier: &Plan, later: &Plan) -> Pairs {
         let mut hosts = vec![None; later.hosts.len()];
         pair(&mut hosts, &earlier.hosts, &later.hosts, |host| Some(Cow::from(&host.name)));
@@ -36,7 +37,9 @@ impl Pairs {
             pair.take_if(|position| has_reused_id(&earlier.vms[*position], vm));
         }
         pair(&mut vms, &earlier.vms, &later.vms, |vm| Some(Cow::from(&vm.name)));
-        pair(&mut vms, &earlier.vms, &later.vms, |vm| Some(vm.name.to_lowercase().into()));
+        pair(&mut vms, &earlier.vms, &later.vms, |vm| {
+            Some(normalized(&vm.name).to_lowercase().into())
+        });
         Pairs { hosts, vms }
     }
 }

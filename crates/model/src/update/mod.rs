@@ -114,6 +114,7 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
     vms::update(&mut plan, &singles, &pairs, stated);
     let unlisted_hosts = hosts::update(&mut plan, &singles, &pairs, stated);
     cluster::remove_outdated_pools(&mut plan, &singles, stated);
+    plan.remove_unlikely_labels();
     cluster::keep_peak(&mut plan, before, &singles);
     let shortfall = notes::shortfall(before, stated);
     let gaps = notes::outdated_parts(before, stated, &unlisted_hosts, shortfall.as_deref());

@@ -20,6 +20,8 @@ pub struct VmTotals {
     pub hidden_agents: u64,
     /// The memory of the VMs.
     pub vm_memory: Memory,
+    /// The memory that the hosts have given out. It includes their reserves or their system VMs.
+    pub allocated_memory: Memory,
     /// The memory that is in use on the hosts.
     pub used_memory: Memory,
     /// The memory that is installed in the hosts.
@@ -67,6 +69,10 @@ impl VmTotals {
         let host_overhead = Memory::from_kib(self.host_memory.kib() / 4);
         let reported = if self.vm_memory > sum.plus(allowance) {
             format!("{} of VM memory", self.vm_memory)
+        } else if self.allocated_memory
+            > sum.plus(allowance).plus(Memory::from_kib(host_overhead.kib() / 2))
+        {
+            format!("{} of allocated memory", self.allocated_memory)
         } else if self.used_memory > sum.times(2).plus(host_overhead) {
             format!("{} of memory in use", self.used_memory)
         } else {

@@ -6,7 +6,7 @@ use super::matching::{Pairs, unpaired};
 use super::stated::Stated;
 use crate::base::{Interner, Lookup};
 use crate::edit::{move_to, references};
-use crate::model::{AccessKind, Plan, VmGroup, VmMemory};
+use crate::model::{AccessKind, Plan, VmGroup, VmMemory, normalized};
 use crate::units::DiskSpace;
 
 /// The fields that depend on others, and so have their own code below.
@@ -38,8 +38,13 @@ pub(super) fn update(plan: &mut Plan, input: &Plan, pairs: &Pairs, stated: &Stat
         match position.map(|position| &mut plan.vms[position]) {
             None => plan.vms.push(vm.clone()),
             Some(old) if old == vm => {}
-            // Pacemaker's configuration refers to the VM by the name of its resource.
-            Some(old) if plan.pacemaker.is_some() && !stated.is_collected => {
+            // Pacemaker's configuration refers to the VM by the name of its resource, and scripts need
+            // the platform's own spelling of accents and spaces.
+            Some(old)
+                if !stated.is_collected
+                    && (plan.pacemaker.is_some()
+                        || old.name != vm.name && normalized(&old.name) == vm.name) =>
+            {
                 let name = old.name.clone();
                 update_vm(old, vm, &fields, stated);
                 old.name = name;

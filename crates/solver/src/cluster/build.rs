@@ -277,11 +277,12 @@ impl Builder<'_> {
         let mut split_indices: Vec<Option<usize>> = vec![None; affinity_groups.rules.len()];
         for (group, vm) in self.plan.vms.iter().enumerate() {
             let is_counted_vm = is_counted(self.policy, vm);
-            // The members share this kind, unless they are bound to their hosts or have replicas.
+            // The members share this kind, unless they are bound to their hosts or sites, or have replicas.
             // Their allowed hosts then depend on where each one runs.
             let base_kind = self.kind_of(vm, Some(group));
             let base_index = (is_counted_vm && !vm.host_bound).then(|| self.kind_index(&base_kind));
-            let is_unrestricted = !vm.host_bound && vm.copies_on.is_empty();
+            let is_unrestricted =
+                !vm.host_bound && vm.copies_on.is_empty() && !self.plan.keeps_in_current_site(vm);
             let to_restart = restart_demand(self.plan, self.policy, vm);
             for member in 0..vm.count {
                 let current_host = self.current_host(vm, member);

@@ -39,19 +39,28 @@ impl Builder<'_> {
         }
     }
 
-    /// Restricts `kind` to the VM's current host if it is host-bound, or to the hosts with its
-    /// disks if they are replicated.
+    /// Restricts `kind` to the VM's current host if it is host-bound, to the hosts with its
+    /// disks if they are replicated, and to its current site if it stays there.
     pub(super) fn restrict_to_hosts(
         &mut self,
         kind: &Kind,
         vm: &VmGroup,
         current_host: Option<HostIndex>,
     ) -> Kind {
-        match current_host {
-            Some(host) if vm.host_bound => self.pin_to_host(kind, host),
-            _ if !vm.copies_on.is_empty() => self.restrict_to_replicas(kind, vm, current_host),
+        let mut kind = match current_host {
+            Some(host) if vm.host_bound => return self.pin_to_host(kind, host),
+            _ if !vm.copies_on.is_empty() => {
+                let copies = vm.copies_on.iter().filter_map(|name| self.host_index(name));
+                self.restrict_to(kind, copies.chain(current_host).collect())
+            }
             _ => kind.clone(),
+        };
+        if let Some(current) = current_host.filter(|_| self.plan.keeps_in_current_site(vm)) {
+            let site = |host: HostIndex| &self.plan.hosts[self.cluster.host(host).group].site;
+            let hosts = self.cluster.host_indices().filter(|host| site(*host) == site(current));
+            kind = self.restrict_to(&kind, hosts.collect());
         }
+        kind
     }
 
     /// The kind of a VM that cannot leave its host.
@@ -66,23 +75,15 @@ impl Builder<'_> {
         kind
     }
 
-    /// The kind of a VM that can run only on its current host or on a host with a replica of its
-    /// disks.
-    fn restrict_to_replicas(
-        &mut self,
-        kind: &Kind,
-        vm: &VmGroup,
-        current_host: Option<HostIndex>,
-    ) -> Kind {
-        let copies = vm.copies_on.iter().filter_map(|name| self.host_index(name));
-        let hosts: Vec<HostIndex> = copies.chain(current_host).collect();
+    /// The kind of a VM that can run only on these hosts.
+    fn restrict_to(&mut self, kind: &Kind, hosts: Vec<HostIndex>) -> Kind {
         let set = Some(self.intern(HostSet::from_hosts(self.cluster.hosts.len(), hosts)));
-        let replica_constraint = Claim { allowed: set, ..Claim::default() };
+        let constraint = Claim { allowed: set, ..Claim::default() };
         let mut restrict = |claim: &Claim| {
             if *claim == Claim::default() {
                 claim.clone()
             } else {
-                self.merge_claims(claim, &replica_constraint)
+                self.merge_claims(claim, &constraint)
             }
         };
         Kind {
@@ -106,8 +107,8 @@ impl Builder<'_> {
         groups
     }
 
-    /// Interns the hosts that a VM may use, given its possible owners, its vCPU count and its fault
-    /// domain or site affinity. Returns `None` if none of these restricts it.
+    /// Interns the hosts that a VM may use, given its possible owners, its labels, its vCPU count and its
+    /// fault domain or site affinity. Returns `None` if none of these restricts it.
     fn allowed_set(&mut self, vm: &VmGroup, location_rule: Option<usize>) -> Option<usize> {
         let (host_count, owners) = (self.cluster.hosts.len(), vm.usable_hosts());
         let locations = location_rule.and_then(|rule| {
@@ -115,7 +116,8 @@ impl Builder<'_> {
             Some((self.rules.all[rule].by, locations.clone()))
         });
         let starts_everywhere = vm.vcpus <= self.max_vcpus_everywhere;
-        if owners.is_empty() && locations.is_none() && starts_everywhere {
+        let labels = Vec::from_iter(self.plan.needed_labels(vm));
+        if owners.is_empty() && locations.is_none() && starts_everywhere && labels.is_empty() {
             return None;
         }
         let mut hosts: Vec<HostIndex> = if owners.is_empty() {
@@ -124,7 +126,11 @@ impl Builder<'_> {
             let owners = owners.iter().filter_map(|name| self.host_index(name));
             owners.collect()
         };
-        hosts.retain(|host| vm.vcpus <= self.cluster.host(*host).most_vcpus);
+        hosts.retain(|host| {
+            let host = self.cluster.host(*host);
+            let group = &self.plan.hosts[host.group];
+            vm.vcpus <= host.most_vcpus && labels.iter().all(|label| group.offers(*label))
+        });
         let Some((scope, locations)) = locations else {
             return Some(self.intern(HostSet::from_hosts(host_count, hosts)));
         };

@@ -129,6 +129,11 @@ pub const IRRELEVANT: &[&str] = &[
     // Readiness answers and costs that the administrator enters.
     "readiness.",
     "costs.",
+    // `tests/assess/assess/labels.rs` compares these with the possible owners that they stand for.
+    "hosts.labels",
+    "vms.labels",
+    "policy.requiredLabels",
+    "policy.ignoredLabels",
     // Inputs of the other checks of the verdict.
     "policy.haEnabled",
     "policy.scheduler",

@@ -3,6 +3,9 @@
 use headroom::model::bounds::MAX_VMS;
 use headroom::settings::value::Kind;
 use headroom::units::{Memory, count};
+use headroom_model::units::{
+    Megahertz, Plausible, TwoReadings, parse_cpu_load, parse_memory_within,
+};
 
 use crate::requests::size::NumericInput;
 
@@ -87,8 +90,19 @@ impl NumberSpec {
         let parse_amount = |text: &str| {
             let has_unit = text.contains(|letter: char| letter.is_alphabetic() || letter == '%');
             let unit = if has_unit { "" } else { self.unit() };
-            self.kind.parse(&format!("{text}{unit}"), Memory::from_gib(1))
+            let (text, gib) = (format!("{text}{unit}"), Memory::from_gib(1));
+            let total = match self.number {
+                NumericInput::TotalMemory => {
+                    parse_memory_within(&text, gib, Plausible::TOTAL_MEMORY).map(Memory::kib)
+                }
+                NumericInput::TotalLoad => parse_cpu_load(&text).map(Megahertz::mhz),
+                _ => return self.kind.parse(&text, gib),
+            };
+            total.map_err(|error| error.to_string())
         };
+        if TwoReadings::of(text).is_some() {
+            parse_amount(text)?;
+        }
         let ([min, max], unit_size) = (self.range, parse_amount("1")? as f64);
         let value = parse_amount(text)
             .ok()

@@ -117,6 +117,14 @@ pub(super) fn for_unconfirmed<'a>(
             note.limits_to_dram().then_some(Fix::ConfirmActiveMemory)
         });
     }
+    if !answers.deciding_labels().is_empty() {
+        draft.edit(|plan| {
+            // Another label could decide once the first is ignored.
+            let names = Vec::from_iter(plan.open_labels().into_iter().map(str::to_owned));
+            plan.policy.ignored_labels.extend(names);
+            Some(Fix::ConfirmLabels(answers.deciding_labels().to_vec()))
+        });
+    }
     resolve_notes(&mut draft, &inspection);
     resolve_notes(&mut draft, &|note| {
         (is_unread(note) && !note.limits_to_dram()).then(|| Fix::SupplyInput(subject(note)))

@@ -103,6 +103,8 @@ pub enum Fix {
     EnableHostMonitoring,
     /// Verify that the active memory fits in the DRAM of hosts with memory tiering.
     ConfirmActiveMemory,
+    /// Specify whether these labels limit where VMs run. The resulting status assumes that they do not.
+    ConfirmLabels(Vec<String>),
     /// Add memory to some hosts. The others need none.
     #[non_exhaustive]
     AddMemoryTo {
@@ -218,6 +220,7 @@ impl Fix {
             Fix::CorrectFinding(_)
             | Fix::SupplyInput(_)
             | Fix::ConfirmActiveMemory
+            | Fix::ConfirmLabels(_)
             | Fix::MeasureCpu
             | Fix::ConfirmDiskSpace
             | Fix::ConfirmDatastores
@@ -286,7 +289,9 @@ impl Fix {
     /// The good case that the result assumes, if the fix only supplies information.
     pub(super) fn assumption(&self) -> Option<Assumption> {
         match self {
-            Fix::SupplyInput(CheckKind::Rules) => Some(Assumption::NoFurtherRules),
+            Fix::SupplyInput(CheckKind::Rules) | Fix::ConfirmLabels(_) => {
+                Some(Assumption::NoFurtherRules)
+            }
             Fix::SupplyInput(CheckKind::Cpu) | Fix::MeasureCpu => Some(Assumption::EnoughCpu),
             Fix::SupplyInput(_) | Fix::Inspect { .. } => Some(Assumption::NoOtherObstacle),
             Fix::ConfirmProtection(protection) => Some(Assumption::Protection(*protection)),
@@ -365,6 +370,10 @@ impl Fix {
             Fix::ConfirmProtection(protection) => format!(
                 "Check that all data is stored with {}, and enter that as the data protection.",
                 protection.word().phrase
+            ),
+            Fix::ConfirmLabels(names) => format!(
+                "Specify whether {} limits where VMs run.",
+                list(names.iter().map(|name| format!("“{}”", excerpt(name))), 3)
             ),
             Fix::ConfirmDatastores => {
                 "Check that every host mounts the datastores of the arriving VMs.".to_owned()

@@ -9,6 +9,7 @@ mod check;
 pub mod cpu;
 mod ha;
 mod inventory;
+mod labels;
 mod memory_basis;
 mod quorum;
 mod reserve;
@@ -97,6 +98,10 @@ pub struct Findings {
     exceeds_target: bool,
     /// The result for VMs that fit only with memory tiering.
     tiering: Option<Check>,
+    /// The labels with which the cluster would not pass.
+    labels: labels::LabelResult,
+    /// The sentence about the labels that limit where VMs run.
+    required_labels: Option<String>,
     /// The result for a VM that is larger than every host.
     oversized: Option<Check>,
     /// The missing objects with which the worst failure would be survived.
@@ -116,6 +121,7 @@ impl Findings {
             notes: inventory::effective_notes(plan),
             guessed_platform: inventory::guessed_platform(plan),
             may_enforce_affinity: rules::may_enforce_affinity(plan),
+            required_labels: labels::requirement(plan),
             limits: limits.cloned().collect(),
             assumes_two_node: plan.assumes_two_node(),
             counts_configured_memory: plan.platform.overcommits_memory()
@@ -189,7 +195,10 @@ impl Answers {
                 exempt_check(self, *kind, exemption)
             }
             _ => self
-                .with_spread(access::apply(self, levels, self.check(*kind, levels)))
+                .with_spread(labels::explain(
+                    self,
+                    access::apply(self, levels, self.check(*kind, levels)),
+                ))
                 .with_notes(&self.findings.notes),
         };
         let mut checks: Vec<Check> = CheckKind::ALL.iter().map(check).collect();
@@ -306,6 +315,7 @@ impl Answers {
             (self.basis == Basis::Planned).then(|| Spread::new(&self.cluster));
         self.findings.exceeds_target = exceeded_target(plan, &self.cluster).is_some();
         self.findings.tiering = tiering::check(plan, &self.cluster);
+        self.findings.labels = labels::check(plan, self, effort);
         self.findings.oversized = capacity::oversized_vm(plan, &self.cluster);
         self.findings.assumed_reserve = None;
         self.findings.soft_affinity = rules::affinity_broken_by_failure(plan, self, effort);

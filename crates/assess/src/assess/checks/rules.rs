@@ -15,6 +15,16 @@ use crate::assess::blocking_rules::{BlockingRules, VmRule};
 use crate::assess::{Answers, Basis, soft_affinity};
 
 pub(super) fn check(answers: &Answers, levels: &[Level]) -> Check {
+    answers
+        .findings
+        .labels
+        .check
+        .iter()
+        .cloned()
+        .fold(check_rules(answers, levels), Check::worst_of)
+}
+
+fn check_rules(answers: &Answers, levels: &[Level]) -> Check {
     let cluster = &answers.cluster;
     let result = |state, finding: &str| Check::new(CheckKind::Rules, state, finding);
     if answers.basis != Basis::Planned && cluster.breaks_rules() {

@@ -79,6 +79,7 @@ fn convert_host(host: &mut HostGroup) {
         gpu_parts: _,
         processor: _,
         ceph_monitor: _,
+        labels: _,
     } = host;
     (*votes, *failover_only) = (None, false);
 }
@@ -145,6 +146,7 @@ fn convert_vm(vm: &mut VmGroup) {
         rules: _,
         storage_hosts: _,
         cpu_load: _,
+        labels: _,
     } = vm;
     ids.clear();
     owner_priorities.clear();
@@ -186,6 +188,8 @@ fn convert_policy(policy: &mut FailoverPolicy, facts: &Platform, is_imported: bo
         cpu_load_vm_sum: _,
         cpu_target: _,
         vcpu_target: _,
+        required_labels: _,
+        ignored_labels: _,
     } = policy;
     (*after_failure, *scheduler) = (None, None);
     manager.take_if(|manager| {

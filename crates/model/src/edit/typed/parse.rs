@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use crate::base::form_text::{MemoryOwner, ambiguous_memory_warning};
 use crate::model::bounds::{MAX_CPUS, MAX_HOST_MEMORY, MAX_HOSTS, MAX_VM_MEMORY, MAX_VMS};
-use crate::units::{Memory, count, parse_count, parse_memory};
+use crate::units::{Memory, count, parse_count};
 
 /// Parses a whole number within a range.
 pub fn integer(text: &str, range: RangeInclusive<u32>) -> Result<u32, String> {
@@ -24,10 +24,14 @@ pub fn cpu_count(text: &str) -> Result<u32, String> {
 
 /// Parses an amount of memory from 1 MiB to `max`. A number without a unit is in GiB.
 pub fn memory(text: &str, max: Memory) -> Result<Memory, String> {
+    owned_memory(text, MemoryOwner::Vm, max)
+}
+
+fn owned_memory(text: &str, owner: MemoryOwner, max: Memory) -> Result<Memory, String> {
     if text.trim().is_empty() {
         return Err("Enter the memory in GiB.".to_owned());
     }
-    let memory = parse_memory(text, Memory::from_gib(1)).map_err(|error| error.to_string())?;
+    let memory = owner.parse(text, Memory::from_gib(1))?;
     if memory < Memory::from_mib(1) {
         Err("Enter at least 1 MiB of memory.".to_owned())
     } else if memory > max {
@@ -41,7 +45,7 @@ pub fn memory(text: &str, max: Memory) -> Result<Memory, String> {
 pub fn row_memory(text: &str, owner: MemoryOwner) -> Result<Memory, String> {
     match (owner, ambiguous_memory_warning(text, owner)) {
         (MemoryOwner::Host, Some(warning)) => Err(warning),
-        (MemoryOwner::Host, None) => memory(text, MAX_HOST_MEMORY),
+        (MemoryOwner::Host, None) => owned_memory(text, owner, MAX_HOST_MEMORY),
         // A VM that is larger than any host is reported by the result.
         (MemoryOwner::Vm, _) => memory(text, MAX_VM_MEMORY),
     }

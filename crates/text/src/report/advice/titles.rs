@@ -95,6 +95,7 @@ pub(super) fn fix_phrase(fix: &Fix) -> String {
         Fix::MeasureCpu | Fix::LimitCpu(_) | Fix::LimitCpuByLoad(_) | Fix::AcceptCpuRatio(_) => {
             "check the CPU load"
         }
+        Fix::ConfirmLabels(_) => "specify where VMs may run",
         Fix::ConfirmActiveMemory => "check the active memory",
         Fix::ConfirmSiteStorage | Fix::ConfirmDiskSpace | Fix::ConfirmProtection(_) => {
             "confirm the storage"

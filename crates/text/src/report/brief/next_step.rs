@@ -3,6 +3,7 @@
 use headroom_analysis::advice::fixes::{Action, Fix};
 use headroom_analysis::analysis::overview::{Overview, SecondPlan};
 use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::base::form_text::reading_option;
 use headroom_model::base::sorting::set_of;
 use headroom_model::model::{ImportNote, Plan, Witness};
 use headroom_model::settings::choices::Choice;
@@ -38,11 +39,16 @@ pub(super) fn fix_text(overview: Overview) -> Option<FixText> {
 fn is_inspection(fix: &Action) -> bool {
     fix.steps.is_empty()
         && !fix.fixes.is_empty()
-        && fix.fixes.iter().all(|fix| matches!(fix, Fix::Inspect { .. }))
+        && fix.fixes.iter().all(|fix| matches!(fix, Fix::Inspect { .. } | Fix::ConfirmLabels(_)))
 }
 
 /// Asks to verify the findings, and tells how to record the result.
 fn inspection_step(fix: &Action, advice: Option<AdviceName>) -> String {
+    if let Some(Fix::ConfirmLabels(names)) =
+        fix.fixes.iter().find(|fix| matches!(fix, Fix::ConfirmLabels(_)))
+    {
+        return label_step(names, advice);
+    }
     let options = fix.fixes.iter().filter_map(|fix| match fix {
         Fix::Inspect { check, .. } => {
             Some(format!("--set \"importNotes[{}].result=read\"", check.word().key))
@@ -55,6 +61,16 @@ fn inspection_step(fix: &Action, advice: Option<AdviceName>) -> String {
         "select “Mark as resolved” under Inventory → Import notes in the web app".to_owned()
     };
     format!("Check this on the cluster. If it blocks no restart, {how}.")
+}
+
+/// Tells how to answer whether some labels limit where VMs run.
+fn label_step(names: &[String], advice: Option<AdviceName>) -> String {
+    if advice != Some(AdviceName::Option) {
+        return "Answer this under Inventory → Import notes in the web app.".to_owned();
+    }
+    let options =
+        |meaning| Vec::from_iter(names.iter().map(|name| reading_option(name, meaning))).join(" ");
+    format!("If it is a limit, add {}. Otherwise, add {}.", options("rule"), options("ignore"))
 }
 
 /// Whether it only lets some VMs stay down.
