@@ -8,6 +8,7 @@ Each log is the unedited output of `virsh domjobinfo --completed` on the source 
 Needs root, and Debian's qemu-system-x86, libvirt-daemon, libvirt-clients, iproute2 and nasm:
 
     benches/logged_migrations.py 100 250 > tests/migration/logged.json
+    benches/logged_migrations.py --drain 250 > tests/migration/logged_drain.json
 """
 
 import argparse
@@ -136,7 +137,7 @@ def start_hosts() -> None:
         virsh(host, "domcapabilities", "--virttype", "qemu")
 
 
-def start_guest(name: str, guest: Guest, pages_per_tick: int) -> None:
+def start_guest(name: str, guest: Guest, pages_per_tick: int, devices: str = "") -> None:
     """Starts a guest on the source, and waits until it has filled its memory."""
     image, serial, domain = (LAB / f"{name}.{suffix}" for suffix in ["img", "serial", "xml"])
     prelude = LAB / "prelude.asm"
@@ -152,7 +153,7 @@ def start_guest(name: str, guest: Guest, pages_per_tick: int) -> None:
           <devices>
             <disk type='file'><source file='{image}'/><target dev='vda'/><readonly/></disk>
             <serial type='file'><source path='{serial}'/></serial>
-            <controller type='usb' model='none'/><memballoon model='none'/>
+            <controller type='usb' model='none'/><memballoon model='none'/>{devices}
           </devices>
         </domain>""")
     virsh("source", "define", str(domain))
@@ -192,12 +193,58 @@ def measure(name: str, guest: Guest, link_mbit: int) -> dict[str, object]:
     }
 
 
-def record(links: list[int]) -> dict[str, object]:
-    """Migrates every guest over every link, one at a time."""
+def start_migration(name: str, *options: str) -> subprocess.Popen[bytes]:
+    """Starts a live migration, without waiting for it."""
+    target = [uri_of("target"), f"tcp://{ADDRESSES['target']}"]
+    command = ["virsh", "--connect", uri_of("source"), "migrate", "--live", *options, name, *target]
+    return subprocess.Popen(command, stdout=sys.stderr)
+
+
+def measure_drain(link_mbit: int) -> list[dict[str, object]]:
+    """Migrates one guest alone, three together, one with its disk, and one that is aborted."""
+    records: list[dict[str, object]] = []
+    for case, count in [("alone", 1), ("drain", 3), ("storage", 1), ("aborted", 1)]:
+        names = [f"{case}-{link_mbit}-{number}" for number in range(count)]
+        for number, name in enumerate(names):
+            start_guest(name, Guest(256, 160 + 32 * number), 0, create_disk() if case == "storage" else "")
+        options = disk_options(names[0]) if case == "storage" else []
+        processes = [start_migration(name, *options) for name in names]
+        if case == "aborted":
+            time.sleep(3)
+            virsh("source", "domjobabort", names[0])
+        for process in processes:
+            if (process.wait(TIMEOUT_SECONDS) != 0) != (case == "aborted"):
+                raise SystemExit(f"The case {case} ended unexpectedly.")
+        for name in names:
+            log = virsh("source", "domjobinfo", name, "--completed", "--anystats")
+            records.append({"name": name, "case": case, "link_mbit_per_s": link_mbit, "log": log})
+            virsh("source" if case == "aborted" else "target", "destroy", name)
+    return records
+
+
+def create_disk() -> str:
+    """Creates a full disk and the file for its copy, and returns its XML."""
+    (LAB / "disk.source").write_bytes(os.urandom(256 * 2**20))
+    (LAB / "disk.target").write_bytes(bytes(256 * 2**20))
+    return f"<disk type='file'><source file='{LAB}/disk.source'/><target dev='vdb'/></disk>"
+
+
+def disk_options(name: str) -> list[str]:
+    """The options that copy that disk during a migration."""
+    domain = LAB / "target.xml"
+    domain.write_text(virsh("source", "dumpxml", "--migratable", name).replace("disk.source", "disk.target"))
+    return ["--copy-storage-all", "--migrate-disks", "vdb", "--xml", str(domain)]
+
+
+def record(links: list[int], is_drain: bool) -> dict[str, object]:
+    """Migrates every guest over every link, one at a time, or else records the cases of a drain."""
     start_hosts()
     migrations = []
     for link in links:
         run(*f"tc -n source qdisc replace dev eth0 root tbf rate {link}mbit burst 128k latency 20ms".split())
+        if is_drain:
+            migrations.extend(measure_drain(link))
+            continue
         for number, guest in enumerate(GUESTS, start=1):
             migrations.append(measure(f"vm-{link}-{number:02}", guest, link))
             print(json.dumps(migrations[-1]), file=sys.stderr)
@@ -212,6 +259,7 @@ def main() -> None:
     """Restarts the script in new namespaces, and records there."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("links", metavar="MBIT_PER_S", type=int, nargs="+")
+    parser.add_argument("--drain", action="store_true", help="record overlapping, storage and aborted migrations")
     parser.add_argument("--inside", action="store_true", help=argparse.SUPPRESS)
     arguments = parser.parse_args()
     if not (arguments.inside and os.getppid() == 1):
@@ -221,7 +269,7 @@ def main() -> None:
         init = ["bash", "-c", '"$@"; exit', "init"]
         os.environ["LC_ALL"] = "C"
         os.execvp("unshare", [*unshare, *init, sys.executable, __file__, "--inside", *sys.argv[1:]])
-    print(json.dumps(record(arguments.links), indent=2))
+    print(json.dumps(record(arguments.links, arguments.drain), indent=2))
 
 
 if __name__ == "__main__":

@@ -2,21 +2,23 @@
 
 use std::path::{Path, PathBuf};
 
+use headroom::Memory;
 use headroom::format::import::{self, decode_text};
 use headroom::format::text::Outline;
 use headroom::format::{code, logs};
-use headroom_text::report::migration::learned::{learned, mismatch_warning};
+use headroom_text::report::migration::learned::learned;
 
 use crate::answer::{Answer, Message, Output, Refusal, refusal};
 use crate::assess::clusters::{self, Selection};
 use crate::output_files::{Content, Request};
 use crate::overrides::Overrides;
-use crate::{input, save, wildcards};
+use crate::{input, quantity, save, wildcards};
 
 const AFTER_HELP: &str = "\
 Examples:
   headroom learn plan.json migration.log
   headroom learn plan.json migration.log --save plan.json
+  headroom learn plan.json events.csv --vm-memory SQL01=64GiB
 
 The earlier spelling --write still works.";
 
@@ -30,6 +32,9 @@ pub struct Arguments {
     /// events or tasks, ESXi's hostd.log, or nova-compute
     #[arg(required = true)]
     logs: Vec<PathBuf>,
+    /// The memory of a logged VM that the plan lacks, as in SQL01=64GiB. Can be repeated
+    #[arg(long, value_name = "NAME=SIZE", value_parser = vm_memory)]
+    vm_memory: Vec<(String, Memory)>,
     /// Save the calibrated plan; “-” prints it
     #[arg(long, value_name = "FILE")]
     save: Option<PathBuf>,
@@ -63,18 +68,30 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         }
     }
     // The logs are read as one text, because one may contain the VM names for another.
-    let logged = logs::migrations(&texts.join("\n"));
-    let (text, calibrated) = learned(&opened.plan, &logged);
-    let Some(calibrated) = calibrated else {
-        return Err(Message::error(text.headline).into());
+    let mut log = logs::read(&texts.join("\n"));
+    for (vm, memory) in &arguments.vm_memory {
+        if !log.set_memory(vm, *memory) {
+            let text = format!(
+                "--vm-memory names “{vm}”, but the logs have no completed migration of that VM."
+            );
+            return Err(Message::error(text).into());
+        }
+    }
+    let mut learned = learned(&opened.plan, &log);
+    if let Some(vm) = learned.unsized_vms.first() {
+        learned.text.headline +=
+            &format!(" Add --vm-memory for each VM, as in --vm-memory \"{vm}=64GiB\".");
+    }
+    let Some(calibrated) = learned.plan else {
+        return Err(Message::error(learned.text.headline).into());
     };
     let mut outline = Outline::new(arguments.details);
-    outline.text(0, &text);
+    outline.text(0, &learned.text);
     outline.mention_details();
     let mut answer = Answer::new(Output::Text(outline));
     let printed = arguments.write.then_some(Path::new(save::STANDARD_OUTPUT));
     if let Some(path) = arguments.save.as_deref().or(printed) {
-        answer.messages.extend(mismatch_warning(&calibrated, &logged).map(Message::warning));
+        answer.messages.extend(learned.mismatch.map(Message::warning));
         let inputs = [std::slice::from_ref(&arguments.plan), &arguments.logs].concat();
         answer.save = Request::new(&inputs, arguments.force);
         answer
@@ -82,6 +99,11 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
             .add(path, Content::Plans(save::plans::changed(&calibrated, &source.history, path)?));
     }
     Ok(answer)
+}
+
+fn vm_memory(text: &str) -> Result<(String, Memory), String> {
+    let (vm, size) = text.rsplit_once('=').ok_or("Use NAME=SIZE, as in SQL01=64GiB.")?;
+    Ok((vm.to_owned(), quantity::memory(size)?))
 }
 
 /// Decodes a log. Windows PowerShell writes UTF-16, and other logs may contain any bytes.

@@ -75,7 +75,7 @@ pub mod convergence {
 /// Calibrates the migration model from logs of past migrations.
 pub mod calibration {
     pub use headroom_migration::calibration::{
-        Calibration, LoggedMigration, find_vm_group, learn, total, with_vm_names,
+        Calibration, LoggedMigration, MigrationLog, find_vm_group, learn, total, with_vm_names,
     };
 
     #[doc(hidden)]

@@ -111,7 +111,7 @@ pub mod migration {
     /// Compares values learned from migration logs with the previous values, in a table and a
     /// chart.
     pub mod learned {
-        pub use headroom_text::report::migration::learned::learned;
+        pub use headroom_text::report::migration::learned::{Learned, learned};
     }
 
     /// The table of migration times and downtimes for each VM group, slowest first.

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use headroom::format::logs::migrations;
+use headroom::format::logs::read;
 use headroom::migration::calibration::{LoggedMigration, learn};
 use headroom::migration::precopy::outcome;
 use headroom::migration::{Environment, VmInputs};
@@ -32,7 +32,7 @@ fn runs(megabits: u64) -> Vec<Run> {
             vm.workload.dirty_rate =
                 Some(ByteRate::from_bytes_per_second(number("requested_write_bytes_per_s")));
         }
-        Run { vm, logged: migrations(row["log"].as_str().unwrap()).remove(0) }
+        Run { vm, logged: read(row["log"].as_str().unwrap()).migrations.remove(0) }
     };
     rows.filter(|row| row["link_mbit_per_s"] == megabits).map(run).collect()
 }
@@ -83,6 +83,25 @@ fn learning_lowers_the_error_on_unseen_migrations() {
             assert!(after < before);
         }
     }
+}
+
+#[test]
+fn a_real_drain_a_disk_copy_and_an_abort_do_not_lower_the_rate() {
+    let data: Value = serde_json::from_str(include_str!("../migration/logged_drain.json")).unwrap();
+    let log = |cases: &[&str]| {
+        let rows = data["migrations"].as_array().unwrap().iter();
+        let rows = rows.filter(|row| cases.contains(&row["case"].as_str().unwrap()));
+        read(&String::from_iter(rows.map(|row| row["log"].as_str().unwrap())))
+    };
+    let mut plan = Plan::empty("Lab", PlatformId::KvmPacemaker);
+    let all = log(&["drain", "storage", "aborted", "alone"]);
+    assert_eq!((all.migrations.len(), all.with_storage), (4, 1));
+    // 250 Mbit/s carry about 29 MB/s.
+    let rate = learn(&plan, &all.migrations).rate.unwrap().megabytes();
+    assert!((26.0..32.0).contains(&rate), "{rate}");
+    // The drain alone fills the entered link, so the plan keeps its rate.
+    plan.network.link_speed = Some(BitRate::from_megabits(250));
+    assert_eq!(learn(&plan, &log(&["drain"]).migrations).rate, None);
 }
 
 /// A plan with assumed network settings, and logs of durations at one rate that it does not know.

@@ -56,7 +56,7 @@ test('four Proxmox hosts with Ceph and three VM sizes get their verdict in seven
 
 test('a cluster manager stays selected after a reload, and KVM with Pacemaker replaces it', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
-  await field(page, 'Platform').selectOption({ label: 'KubeVirt (OpenShift Virtualization, Harvester)' });
+  await field(page, 'Platform').selectOption({ label: 'KubeVirt' });
   await page.waitForFunction(() => globalThis.storedPlan()?.includes('"manager":"kubevirt"'));
   await page.reload();
   await page.getByText(/3 control-plane nodes \(/).first().waitFor();

@@ -22,13 +22,17 @@ fn typed(hosts: u32, options: &str) -> String {
 #[test]
 fn every_name_selects_the_manager() {
     let released = typed(4, "--platform kvm --set policy.manager=kubevirt");
-    for name in ["kubevirt", "Harvester", "openshift", "OpenShift-Virtualization", "openshift-4.18"]
-    {
-        assert_eq!(typed(4, &format!("--platform {name}")), released, "{name}");
+    assert_eq!(typed(4, "--platform kubevirt"), released);
+    for (name, version) in [
+        ("Harvester", "harvester"),
+        ("OpenShift-Virtualization", "openshift"),
+        ("openshift-4.18", "openshift"),
+    ] {
+        let plan: Value = serde_json::from_str(&typed(4, &format!("--platform {name}"))).unwrap();
+        assert_eq!([&plan["platformVersion"], &plan["policy"]["manager"]], [version, "kubevirt"]);
         let estimate = result(&format!("estimate --memory 8GiB --json --platform {name}"), "");
         assert_eq!([&estimate["platform"], &estimate["manager"]], ["kvm-pacemaker", "kubevirt"]);
     }
-    let expected = json!({"key": "kvm-pacemaker", "name": "KubeVirt", "manager": "kubevirt"});
     let (vsphere, pacemaker) = (typed(4, "--platform vmware"), typed(4, "--platform kvm"));
     let list = "Host,Memory (GiB),Cores\na,64,8\nb,64,8\nc,64,8\n\nVM,Memory (GiB),vCPUs\nx,4,2\n";
     for (input, option) in [
@@ -38,6 +42,8 @@ fn every_name_selects_the_manager() {
         (&pacemaker, "--platform harvester"),
         (list, "--platform harvester"),
     ] {
+        let name = if option.ends_with("harvester") { "Harvester" } else { "KubeVirt" };
+        let expected = json!({"key": "kvm-pacemaker", "name": name, "manager": "kubevirt"});
         assert_eq!(result(&format!("assess - --json {option}"), input)["platform"], expected);
         for hosts in ["--host 256GiB,32", "--onto 3,256GiB,32", "--onto same"] {
             let sized = &result(&format!("size - --json {hosts} {option}"), input)["results"][0];
@@ -131,16 +137,34 @@ fn two_hosts_are_offered_a_witness_node_before_a_host() {
 }
 
 #[test]
-fn a_dense_cluster_names_the_pod_limit_that_it_needs() {
-    let assumed = |hosts: &str, options: &str| {
-        let line = format!(
-            "assess --hosts {hosts} --vms 60,4GiB,2 --platform kubevirt --format overview {options}"
+fn a_cluster_has_the_pod_limit_of_the_named_product() {
+    for (product, limit) in [("kubevirt", 60), ("harvester", 150), ("openshift", 200)] {
+        let plan = |vms: u32| {
+            cli(
+                &format!(
+                    "assess --hosts 3,2TiB,128 --vms {vms},2GiB,1 --platform {product} --save -"
+                ),
+                "",
+            )
+            .stdout
+        };
+        let now = |plan: &str, options: &str| {
+            result(&format!("assess - --format overview {options}"), plan)["now"].clone()
+        };
+        let (fitting, dense) = (now(&plan(2 * limit - 7), ""), plan(2 * limit + 1));
+        assert_eq!(
+            [&fitting["status"], &fitting["headroom"]["vms"]],
+            [&json!("safe"), &json!(7)],
+            "{product}"
         );
-        result(&line, "")["now"]["assumedValues"].to_string().contains("policy.vmsPerHost")
-    };
-    assert!(assumed("3,1024GiB,64", ""));
-    assert!(!assumed("3,1024GiB,64", "--set policy.vmsPerHost=200"));
-    assert!(!assumed("3,256GiB,64", ""));
+        assert!(fitting["assumedValues"].to_string().contains(&format!("{} pods", limit + 50)));
+        assert_eq!(now(&dense, "")["status"], "not-safe", "{product}");
+        assert_eq!(now(&dense, "--set policy.vmsPerHost=400")["status"], "safe", "{product}");
+    }
+    // 410 VMs need 7, 3 and 3 hosts, and one more may fail.
+    let line = "size --totals 410,820GiB,410 --host 2TiB,128 --json --platform kubevirt --platform harvester --platform openshift";
+    let sized = result(line, "");
+    assert_eq!([0, 1, 2].map(|index| &sized["results"][index]["hosts"]), [8, 4, 4]);
 }
 
 #[test]

@@ -8,22 +8,31 @@
 //!
 //! Some platforms log only durations. A line is then fitted to duration over VM size: its slope is
 //! the time per byte, and its intercept is the setup time. The Theil-Sen estimator is used because
-//! it tolerates outliers. The fit assumes a share of memory in use, which is part of the result
-//! because the rate is valid only with it. With VMs of one size, the plan's setup time is kept.
+//! it tolerates outliers. The fit uses the plan's memory in use, which stays an assumption
+//! if it is one. With VMs of one size, the plan's setup time is kept.
+//!
+//! `screening` first removes the entries that show no memory copy of this plan, and `sharing` treats
+//! the migrations that overlapped.
 //!
 //! Invariant: a rate or time that the logs do not determine stays `None`.
 
+mod drains;
 mod limits;
 #[doc(hidden)]
 pub mod replay;
+#[doc(hidden)]
+pub mod screening;
+mod sharing;
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use headroom_model::base::sorting::sort_by;
 use headroom_model::model::{Plan, VmGroup, member_name};
 use headroom_model::settings::EffectiveNetwork;
-use headroom_model::units::{ByteRate, Memory, seconds};
+use headroom_model::settings::transport::TransportOption;
+use headroom_model::units::{ByteRate, Memory, Percent, seconds};
 
 use crate::{VmInputs, goodput};
 
@@ -46,8 +55,33 @@ const MIN_COPY_TIMES: [Duration; 2] = [Duration::from_secs(5), Duration::from_se
 /// The slowest published scan for zero pages, in bytes per second (github.com/david78k/migration).
 const SLOW_SCAN_RATE: f64 = 2e9;
 
+/// Up to this sharing, a migration counts as alone. Tasks that follow each other overlap slightly.
+const MAX_SHARING_ALONE: Percent = Percent::new(110);
+
 /// The minimum number of pauses that give a range.
 const MIN_DOWNTIMES: usize = 3;
+
+/// The migrations in some logs.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct MigrationLog {
+    /// The completed live migrations.
+    pub migrations: Vec<LoggedMigration>,
+    /// How many others failed, were canceled or had not ended.
+    pub incomplete: usize,
+    /// How many others moved storage or a stopped VM.
+    pub with_storage: usize,
+}
+
+impl MigrationLog {
+    /// Gives the VM of this name its memory, unless the log has that. Returns whether the name occurs.
+    pub fn set_memory(&mut self, vm: &str, memory: Memory) -> bool {
+        let (vm, mut occurs) = (vm.to_lowercase(), false);
+        for entry in self.migrations.iter_mut().filter(|entry| entry.vm.to_lowercase() == vm) {
+            (entry.memory, occurs) = (entry.memory.or(Some(memory)), true);
+        }
+        occurs
+    }
+}
 
 /// A migration from a platform's log, with the values that the log contains.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -66,6 +100,13 @@ pub struct LoggedMigration {
     pub downtime: Option<Duration>,
     /// The setup time before the first byte was sent.
     pub setup: Option<Duration>,
+    /// The mean number of migrations on its link, including itself. It is 100% if it ran alone, and
+    /// `None` if the log has no times of day.
+    pub sharing: Option<Percent>,
+    /// The transport, if the log shows it.
+    pub transport: Option<TransportOption>,
+    /// Whether the platform logs a move of disks in the same way.
+    pub may_include_disks: bool,
 }
 
 /// The calibrated values. A value is `None` if the logs do not determine it.
@@ -81,6 +122,8 @@ pub struct Calibration {
     pub in_use: Vec<(String, Memory)>,
     /// The shortest, median and longest pause.
     pub pauses: Option<[Duration; 3]>,
+    /// The logged transport, if the plan assumes another.
+    pub transport: Option<TransportOption>,
 }
 
 impl LoggedMigration {
@@ -90,6 +133,11 @@ impl LoggedMigration {
         let rate = sent.bytes() / time.as_secs_f64();
         let is_significant = sent >= MIN_SENT && !time.is_zero();
         is_significant.then(|| ByteRate::from_bytes_per_second(rate as u64))
+    }
+
+    /// Whether other migrations took a notable part of its link.
+    pub fn is_shared(&self) -> bool {
+        self.sharing > Some(MAX_SHARING_ALONE)
     }
 
     /// Whether the network limited the copy, and the log can resolve its duration.
@@ -117,42 +165,42 @@ impl LoggedMigration {
 
 /// Calibrates from logged migrations. The plan supplies VM sizes that the logs lack.
 pub fn learn(plan: &Plan, logged: &[LoggedMigration]) -> Calibration {
-    replay::check(plan, &with_vm_names(plan, logged)).accepted
+    replay::check(plan, &screening::screen(plan, logged)).accepted
 }
 
-/// The values that the logs suggest, before the replay.
+/// The values that the logs suggest, before the replay. The rate comes only from migrations that ran alone.
 fn candidates(plan: &Plan, logged: &[LoggedMigration]) -> Calibration {
-    let mut measured = calibrate_from_measurements(logged);
+    let alone = Vec::from_iter(logged.iter().filter(|entry| !entry.is_shared()).cloned());
+    let (measured, speed) = (calibrate_from_measurements(logged), find_speed(plan, &alone));
+    Calibration { rate: speed.rate, setup: speed.setup.or(measured.setup), ..measured }
+}
+
+/// The rate of some migrations, and the setup time if it comes from the same line.
+fn find_speed(plan: &Plan, logged: &[LoggedMigration]) -> Calibration {
     if let Some(lower_bound) = lower_median(logged.iter().filter_map(LoggedMigration::rate)) {
         let assumed = goodput::alone(&EffectiveNetwork::from_plan(plan));
-        measured.rate = measured.rate.or((lower_bound > assumed).then_some(lower_bound));
-        return measured;
+        let clear = logged.iter().filter(|entry| entry.shows_rate());
+        let rate =
+            lower_median(clear.filter_map(LoggedMigration::rate)).or_else(|| common_rate(logged));
+        let rate = rate.or((lower_bound > assumed).then_some(lower_bound));
+        return Calibration { rate, ..Calibration::default() };
     }
     // No entry yields a rate, so fit a line to the total times.
-    let sizes = memory_in_use_by_name(plan);
-    let sized_entries =
-        logged.iter().filter_map(|entry| Some((entry, find_size(&sizes, &entry.vm)?)));
-    let sized_entries: Vec<(&LoggedMigration, Memory)> = sized_entries.take(MAX_POINTS).collect();
-    let points = sized_entries.iter().filter_map(|(entry, size)| {
-        let total = entry.total?.as_secs_f64();
-        Some((size.bytes(), total))
+    let timed = logged.iter().filter_map(|entry| Some((entry, entry.total?)));
+    let points = timed.filter_map(|(entry, total)| {
+        Some((memory_to_send(plan, entry)?.bytes(), total.as_secs_f64()))
     });
-    let points: Vec<(f64, f64)> = points.collect();
-    let Some(line) = fit_theil_sen(&points).or_else(|| fit_without_setup(plan, &points)) else {
-        return measured;
-    };
-    let assumed_sizes = sized_entries.iter().map(|(entry, size)| (entry.vm.clone(), *size));
-    let mut fitted = Calibration {
-        in_use: if measured.in_use.is_empty() {
-            latest_by_name(assumed_sizes.collect())
-        } else {
-            measured.in_use
-        },
-        pauses: measured.pauses,
-        ..line
-    };
-    fitted.rate = replay::refined_rate(plan, logged, &fitted);
-    fitted
+    let points = Vec::from_iter(points);
+    let line =
+        fit_theil_sen(&points).or_else(|| fit_without_setup(plan, &points)).unwrap_or_default();
+    Calibration { rate: replay::refined_rate(plan, logged, &line), ..line }
+}
+
+/// The memory in use of a logged VM, as the plan specifies or assumes it.
+fn memory_to_send(plan: &Plan, entry: &LoggedMigration) -> Option<Memory> {
+    // The duration of a VM with local disks includes their copy.
+    let vm = replay::replayed_vm(plan, entry).filter(|vm| !vm.local_disks)?;
+    Some(VmInputs::from_group(&vm, plan.platform).in_use)
 }
 
 /// The median rate of `(bytes, seconds)` points after the plan's setup time. `None` if that time is
@@ -184,8 +232,8 @@ fn common_rate(logged: &[LoggedMigration]) -> Option<ByteRate> {
         .then_some(median)
 }
 
-/// Replaces each logged id with the name that the VM has in the plan. An entry without either gets a
-/// name if exactly one VM has the logged memory size.
+/// Gives each entry the name that its VM has in the plan, by its id or its name in any case. An entry
+/// without either gets a name if exactly one VM has the logged memory size.
 pub fn with_vm_names(plan: &Plan, logged: &[LoggedMigration]) -> Vec<LoggedMigration> {
     let unique_name = |memory: Memory| {
         let has_matching_size = |group: &&VmGroup| {
@@ -196,30 +244,33 @@ pub fn with_vm_names(plan: &Plan, logged: &[LoggedMigration]) -> Vec<LoggedMigra
         let candidate = groups.next().filter(|group| group.count == 1)?;
         groups.next().is_none().then(|| candidate.name.clone())
     };
+    // `None`: several VMs have this name or id.
+    let mut names: BTreeMap<String, Option<String>> = BTreeMap::new();
+    let mut add = |key: &str, name: &String| {
+        let known = names.entry(key.to_lowercase()).or_insert_with(|| Some(name.clone()));
+        known.take_if(|known| known != name);
+    };
+    for group in &plan.vms {
+        for (member, name) in member_names(group).enumerate() {
+            add(&name, &name);
+            // Proxmox VE logs `vm:101` as `101`.
+            if let Some(id) = group.ids.get(member) {
+                add(id.strip_prefix("vm:").unwrap_or(id), &name);
+            }
+        }
+    }
     let entries = logged.iter().map(|entry| {
-        let inferred_name = if entry.vm.is_empty() {
+        let name = if entry.vm.is_empty() {
             entry.memory.and_then(unique_name)
         } else {
-            name_for_id(plan, &entry.vm)
+            names.get(&entry.vm.to_lowercase()).cloned().flatten()
         };
-        LoggedMigration { vm: inferred_name.unwrap_or_else(|| entry.vm.clone()), ..entry.clone() }
+        LoggedMigration { vm: name.unwrap_or_else(|| entry.vm.clone()), ..entry.clone() }
     });
     entries.collect()
 }
 
-/// The name of the VM with this id. Proxmox VE logs `vm:101` as `101`.
-fn name_for_id(plan: &Plan, logged: &str) -> Option<String> {
-    if find_vm_group(plan, logged).is_some() {
-        return None;
-    }
-    let is_logged = |id: &String| id.strip_prefix("vm:").unwrap_or(id).eq_ignore_ascii_case(logged);
-    plan.vms.iter().find_map(|group| {
-        let member = group.ids.iter().position(is_logged)?;
-        Some(member_name(&group.name, group.count, member as u32))
-    })
-}
-
-/// Calibrates from the amounts and times that the logs contain directly, without fitting a line.
+/// The setup time, the pauses and the memory in use that the logs contain directly.
 fn calibrate_from_measurements(logged: &[LoggedMigration]) -> Calibration {
     // Dirty pages are sent again, so the amount sent is limited to the size of the VM.
     let named_entries =
@@ -227,14 +278,10 @@ fn calibrate_from_measurements(logged: &[LoggedMigration]) -> Calibration {
     let in_use =
         named_entries.filter_map(|entry| Some((entry.vm.clone(), entry.sent?.min(entry.memory?))));
     Calibration {
-        rate: lower_median(
-            logged.iter().filter(|entry| entry.shows_rate()).filter_map(LoggedMigration::rate),
-        )
-        .or_else(|| common_rate(logged)),
         setup: median_time(logged.iter().filter_map(LoggedMigration::setup)),
-        resume: None,
         pauses: pause_range(logged.iter().filter_map(|entry| entry.downtime).collect()),
         in_use: latest_by_name(in_use.collect()),
+        ..Calibration::default()
     }
 }
 
@@ -253,18 +300,6 @@ fn pause_range(mut pauses: Vec<Duration>) -> Option<[Duration; 3]> {
     let (count, outliers) = (pauses.len(), pauses.len() / 20);
     (count >= MIN_DOWNTIMES)
         .then(|| [outliers, count / 2, count - 1 - outliers].map(|position| pauses[position]))
-}
-
-/// The memory in use of each VM of the plan, sorted by name.
-fn memory_in_use_by_name(plan: &Plan) -> Vec<(String, Memory)> {
-    let mut sizes: Vec<(String, Memory)> = Vec::new();
-    // The duration of a VM with local disks includes their copy.
-    for group in plan.vms.iter().filter(|group| !group.local_disks) {
-        let in_use = VmInputs::from_group(group, plan.platform).in_use;
-        sizes.extend(member_names(group).map(|name| (name, in_use)));
-    }
-    sort_by(&mut sizes, |a, b| a.0.cmp(&b.0));
-    sizes
 }
 
 /// Fits a line to `(bytes, seconds)` points, using the median slope of all pairs and the median
@@ -313,6 +348,9 @@ impl Calibration {
     /// name.
     pub fn apply_to(&self, plan: &Plan) -> (Plan, usize) {
         let mut plan = plan.clone();
+        if let Some(transport) = self.transport {
+            transport.apply_to(&mut plan);
+        }
         if let Some(rate) = self.rate {
             limits::adopt_rate(&mut plan, rate);
         }
@@ -329,8 +367,10 @@ impl Calibration {
         }
         let mut matched_groups = 0;
         for group in &mut plan.vms {
-            let in_use = member_names(group).filter_map(|name| find_size(&self.in_use, &name));
-            if let Some(in_use) = lower_median(in_use) {
+            // The value of a group is that of all its VMs, so each needs a measurement.
+            let sizes = member_names(group).map(|name| find_size(&self.in_use, &name));
+            let sizes: Option<Vec<Memory>> = sizes.collect();
+            if let Some(in_use) = sizes.and_then(|sizes| lower_median(sizes.into_iter())) {
                 group.memory_in_use = Some(in_use.min(group.memory.assigned()));
                 matched_groups += 1;
             }
@@ -362,7 +402,7 @@ fn member_names(group: &VmGroup) -> impl Iterator<Item = String> {
 
 /// The maximum number of members of a group that are looked up by name.
 const MAX_MEMBERS: u32 = 10_000;
-/// The maximum number of migrations in a line fit, whose cost is quadratic.
+/// The maximum number of migrations to learn from. The cost of a line fit is quadratic.
 const MAX_POINTS: usize = 500;
 
 /// The total time of a logged migration, if the log determines it.

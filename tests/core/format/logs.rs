@@ -1,17 +1,15 @@
 //! Tests the parsing of live migration logs, and the calibration of migration estimates from them.
 //!
-//! `migrations` parses a log, and `learn` derives a calibration from the result. `learned` returns
-//! a description (`.0`) and the calibrated plan (`.1`), which is `None` if nothing could be
-//! learned. A `_wording` guard compares the text that its test records with a snapshot.
+//! A `_wording` guard compares the text that its test records with a snapshot.
 
 use std::time::Duration;
 
-use headroom::format::logs::migrations;
+use headroom::format::logs::read;
 use headroom::migration::band::RangeSampler;
-use headroom::migration::calibration::{Calibration, LoggedMigration, learn};
+use headroom::migration::calibration::{Calibration, LoggedMigration, MigrationLog, learn};
 use headroom::model::{Plan, PlatformId, VmGroup};
-use headroom::report::migration::learned::learned;
-use headroom::units::{BitRate, ByteRate, Memory, parse_memory};
+use headroom::report::blocks::TextSection;
+use headroom::units::{BitRate, ByteRate, Memory};
 use proptest::prelude::*;
 use test_support::wording;
 
@@ -61,6 +59,17 @@ const VCENTER_TASKS: &str = "\
 Task Name,Target,Status,Queued For,Start Time,Completion Time
 Relocate virtual machine,app01,Completed,3 ms,\"03/02/2026, 11:59:50 PM\",\"03/03/2026, 12:00:20 AM\"
 Power On virtual machine,app01,Completed,3 ms,\"03/02/2026, 10:00:00 PM\",\"03/02/2026, 10:00:02 PM\"";
+
+fn migrations(text: &str) -> Vec<LoggedMigration> {
+    read(text).migrations
+}
+
+/// The description, and the calibrated plan unless nothing could be learned.
+fn learned(plan: &Plan, logged: &[LoggedMigration]) -> (TextSection, Option<Plan>) {
+    let log = MigrationLog { migrations: logged.to_vec(), ..MigrationLog::default() };
+    let learned = headroom::report::migration::learned::learned(plan, &log);
+    (learned.text, learned.plan)
+}
 
 /// Parses a log that must contain exactly one migration.
 fn parse_single(text: &str) -> LoggedMigration {
@@ -164,7 +173,11 @@ fn migrations_that_did_not_complete_are_ignored() {
     ];
     for log in incomplete {
         assert_eq!(migrations(&log), [], "{log}");
-        assert_eq!(parse_single(&format!("{log}\n{PROXMOX}\n{log}")), parse_single(PROXMOX));
+        let earlier = log.replace("2026", "2025");
+        assert_eq!(
+            parse_single(&format!("{earlier}\n{PROXMOX}\n{earlier}")),
+            parse_single(PROXMOX)
+        );
     }
 }
 
@@ -223,7 +236,7 @@ fn uses_final_transfer_total_of_proxmox_task() {
     );
     let task = parse_single(&newer);
     assert_eq!(task.memory, Some(Memory::from_gib(8)));
-    assert_eq!(task.sent, parse_memory("4.9 GiB", Memory::ZERO).ok());
+    assert_eq!(task.sent.map(|sent| sent.kib() / 1024), Some(5017));
     assert_eq!(task.copying, Some(Duration::from_secs(11)));
 }
 
@@ -289,12 +302,10 @@ fn parses_vcenter_migration_durations() {
         let parsed = migrations(text).into_iter();
         parsed.map(|migration| (migration.vm, migration.total.unwrap().as_secs())).collect()
     };
-    let expected = [("db01".to_owned(), 60), ("web01".to_owned(), 15)];
+    let expected = [("web01".to_owned(), 15), ("db01".to_owned(), 60)];
     assert_eq!(durations(VCENTER), expected);
     let reversed: Vec<&str> = VCENTER.lines().rev().collect();
-    let mut reversed = durations(&reversed.join("\n"));
-    reversed.reverse();
-    assert_eq!(reversed, expected);
+    assert_eq!(durations(&reversed.join("\n")), expected);
     assert_eq!(durations(VCENTER_TASKS), [("app01".to_owned(), 30)]);
 }
 
@@ -329,11 +340,11 @@ fn fits_rate_and_setup_time_to_vms_of_different_sizes() {
     wording::record(&text.headline);
     assert_eq!(calibrated, None);
     assert!(learned(&plan, &logged).0.blocks.len() == 2);
-    // The fit depends on the assumed memory in use, so that is also stored in the plan.
+    // Durations do not measure the memory in use, so it stays assumed.
     let mut without_usage = plan.clone();
     without_usage.vms.iter_mut().for_each(|vm| vm.memory_in_use = None);
     let calibrated = learned(&without_usage, &logged).1.unwrap();
-    assert!(calibrated.vms.iter().all(|vm| vm.memory_in_use.is_some()));
+    assert!(calibrated.vms.iter().all(|vm| vm.memory_in_use.is_none()));
 }
 
 /// The rate is the median of all migrations. A VM's memory in use comes from its last migration.
@@ -394,8 +405,6 @@ fn a_disk_copy_is_not_setup_time() {
             .replace("00:00:19", "00:10:19");
         assert_eq!(parse_single(&log), parse_single(PROXMOX));
     }
-    let job = parse_single(&format!("{LIBVIRT}\nFile processed: 20.000 GiB"));
-    assert_eq!((job.setup(), job.rate()), (None, None));
 }
 
 #[test]

@@ -3,6 +3,7 @@
 
 mod docs;
 mod export;
+mod log_cases;
 mod logs;
 mod module;
 mod report;

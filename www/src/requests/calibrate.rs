@@ -1,22 +1,28 @@
 //! The worker request that calibrates migration settings from logs.
 
 use headroom::format::logs;
-use headroom::model::Plan;
-use headroom::report::blocks::TextSection;
-use headroom::report::migration::learned::learned;
+use headroom::units::Memory;
+use headroom_text::report::migration::learned::{Learned, learned};
 use serde::{Deserialize, Serialize};
 
 use super::{WorkerCache, WorkerRequest};
 
-/// Extracts measurements from a migration log. The response has their summary and the calibrated
-/// plan, which is `None` if the log contains no measurements.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Calibrate(pub String);
+/// Learns from a migration log.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Calibrate {
+    pub log: String,
+    /// The memory of logged VMs that the plan lacks.
+    pub sizes: Vec<(String, Memory)>,
+}
 
 impl WorkerRequest for Calibrate {
-    type Response = (TextSection, Option<Plan>);
+    type Response = Learned;
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
-        learned(&cache.plan(), &logs::migrations(&self.0))
+        let mut log = logs::read(&self.log);
+        for (vm, memory) in &self.sizes {
+            log.set_memory(vm, *memory);
+        }
+        learned(&cache.plan(), &log)
     }
 }

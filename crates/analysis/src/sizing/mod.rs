@@ -53,7 +53,7 @@ pub use workload::Demand;
 use headroom_model::base::problem::Problem;
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::model::platform::Platform;
-use headroom_model::model::{Plan, PlatformId, PlatformVersion};
+use headroom_model::model::{ASSUMED_OTHER_PODS, Plan, PlatformId, PlatformVersion};
 use headroom_model::settings::{EffectivePolicy, Effort};
 use headroom_model::units::{DiskSpace, Memory};
 use headroom_solver::packing::budget;
@@ -176,6 +176,15 @@ pub fn size_with_progress(
         option.design.as_ref().ok().and_then(|design| design.cost).unwrap_or(u64::MAX)
     });
     let prices = price_assumption(request);
+    let has_kubevirt = options
+        .iter()
+        .any(|option| option.version.is_some_and(|version| version.facts().is_kubevirt()));
+    let pods = (has_kubevirt && workload.plan.policy.vms_per_host.is_none()).then(|| {
+        format!(
+            "A node has its product's default limit of pods, of which {} are not VMs. For another limit, set policy.vmsPerHost.",
+            ASSUMED_OTHER_PODS.value
+        )
+    });
     Ok(Sizing {
         vms,
         memory,
@@ -185,7 +194,7 @@ pub fn size_with_progress(
         storage,
         warnings: workload.warnings.texts(),
         report_warnings: workload.warnings.without_notes(),
-        assumptions: workload.assumptions.into_iter().chain(prices).collect(),
+        assumptions: workload.assumptions.into_iter().chain(pods).chain(prices).collect(),
     })
 }
 

@@ -6,6 +6,7 @@
 mod devices;
 mod govc;
 mod kubevirt;
+mod kubevirt_constraints;
 mod kubevirt_nodes;
 mod labs;
 mod pacemaker;

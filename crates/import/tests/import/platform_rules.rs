@@ -19,7 +19,7 @@ fn anti_affinity_groups(opened: &Opened) -> Vec<Option<&str>> {
 
 fn node(name: &str, zone: &str) -> String {
     format!(
-        r#"{{"kind":"Node","metadata":{{"name":"{name}","labels":{{"kubernetes.io/hostname":"{name}","zone":"{zone}"}}}},"status":{{"capacity":{{"cpu":"16","memory":"64Gi"}}}}}}"#
+        r#"{{"kind":"Node","fencing":true,"metadata":{{"name":"{name}","labels":{{"kubernetes.io/hostname":"{name}","zone":"{zone}"}}}},"status":{{"capacity":{{"cpu":"16","memory":"64Gi"}}}}}}"#
     )
 }
 
@@ -47,7 +47,7 @@ fn required_affinity(kind: &str, term: &str) -> String {
 #[test]
 fn node_selectors_become_possible_owners() {
     let terms = r#"{"nodeSelectorTerms":[{"matchExpressions":[{"key":"kubernetes.io/hostname","operator":"In","values":["k1","k3"]}]}]}"#;
-    let unsupported_terms = r#"{"nodeSelectorTerms":[{"matchExpressions":[{"key":"zone","operator":"NotIn","values":["b"]}]}]}"#;
+    let impossible_terms = r#"{"nodeSelectorTerms":[{"matchExpressions":[{"key":"zone","operator":"NotIn","values":["a","b"]}]}]}"#;
     let machines = [
         virtual_machine("a", "x", r#","nodeSelector":{"kubernetes.io/hostname":"k1"}"#),
         virtual_machine("b", "x", r#","nodeSelector":{"zone":"a"}"#),
@@ -61,7 +61,7 @@ fn node_selectors_become_possible_owners() {
     assert!(is_incomplete(&import_kubevirt(&[virtual_machine(
         "a",
         "x",
-        &required_affinity("nodeAffinity", unsupported_terms)
+        &required_affinity("nodeAffinity", impossible_terms)
     )])));
 }
 

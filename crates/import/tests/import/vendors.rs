@@ -41,8 +41,10 @@ fn line_endings_and_a_byte_order_mark_change_nothing() {
 
 #[test]
 fn detects_cluster_manager() {
-    let collected = KUBEVIRT
-        .replace(r#""kind":"Node""#, r#""kind":"Node","otherPodRequests":{"memory":0,"cpu":0}"#);
+    let collected = KUBEVIRT.replace(
+        r#""kind":"Node""#,
+        r#""kind":"Node","fencing":true,"otherPodRequests":{"memory":0,"cpu":0}"#,
+    );
     for (files, manager) in [
         (&[&*collected][..], ClusterManager::KubeVirt),
         (&OVIRT, ClusterManager::Ovirt),

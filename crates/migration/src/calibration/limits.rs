@@ -53,11 +53,9 @@ fn raise_assumed_limits(plan: &mut Plan, rate: ByteRate) {
     if before.is_link_assumed() {
         for speed in STANDARD_SPEEDS.into_iter().chain([200, 400]).map(BitRate::from_gigabits) {
             if speed > before.link_speed.value && is_short(plan) {
-                let was_guessed = plan.has_guessed_link();
+                // The log shows only that the link is at least this fast.
                 plan.network.link_speed = Some(speed);
-                if was_guessed {
-                    plan.edit_extras().assume(Assumable::LinkSpeed);
-                }
+                plan.edit_extras().assume(Assumable::LinkSpeed);
             }
         }
     }

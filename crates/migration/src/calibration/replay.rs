@@ -7,14 +7,15 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use headroom_model::model::{Plan, VmGroup, WorkloadProfile};
-use headroom_model::units::ByteRate;
+use headroom_model::units::{ByteRate, Percent};
 
+use super::screening::Screened;
 use super::{
-    Calibration, LoggedMigration, MAX_POINTS, candidates, find_size, find_vm_group, lower_median,
+    Calibration, LoggedMigration, candidates, find_size, find_vm_group, lower_median, sharing,
     total,
 };
 use crate::precopy::{Times, outcome};
-use crate::{Environment, VmInputs};
+use crate::{Environment, VmInputs, goodput};
 
 /// A value is rejected if it adds more than this to the error, which is about 2%.
 const TOLERANCE: f64 = 0.02;
@@ -33,16 +34,21 @@ pub struct CheckedCalibration {
     pub accepted: Calibration,
     /// Those with which the plan would fit the logs worse.
     pub rejected: Calibration,
+    /// The range of the rate, if only overlapping migrations show it.
+    pub rate_range: Option<[ByteRate; 2]>,
 }
 
 /// Learns from the logs, and tests each value against the plan's own.
-pub fn check(plan: &Plan, logged: &[LoggedMigration]) -> CheckedCalibration {
+pub fn check(plan: &Plan, screened: &Screened) -> CheckedCalibration {
+    let (logged, transport) = (&screened.usable[..], screened.transport);
+    let plan = &Calibration { transport, ..Calibration::default() }.apply_to(plan).0;
     let (mut accepted, mut rejected) = (candidates(plan, logged), Calibration::default());
-    let replayed: Vec<_> = logged
-        .iter()
-        .take(MAX_POINTS)
-        .filter_map(|entry| Some((entry, replayed_vm(plan, entry)?)))
-        .collect();
+    let rate_range = accepted.rate.is_none().then(|| sharing::rate_range(plan, logged)).flatten();
+    accepted.rate = accepted.rate.or_else(|| {
+        sharing::corrected_rate(plan, logged, rate_range?, percent_of_logs(plan, logged))
+    });
+    let replayed: Vec<_> =
+        logged.iter().filter_map(|entry| Some((entry, replayed_vm(plan, entry)?))).collect();
     let error = |calibration: &Calibration| {
         let environment = Environment::from_plan(&calibration.apply_to(plan).0);
         replayed.iter().map(|(entry, vm)| total_error(&environment, entry, vm)).sum::<f64>()
@@ -59,7 +65,7 @@ pub fn check(plan: &Plan, logged: &[LoggedMigration]) -> CheckedCalibration {
         }
     }
     reject_memory(plan, logged, &mut accepted, &mut rejected);
-    CheckedCalibration { accepted, rejected }
+    CheckedCalibration { accepted: Calibration { transport, ..accepted }, rejected, rate_range }
 }
 
 /// The rate with which the model best reproduces logged durations. A fit of durations alone counts
@@ -73,13 +79,7 @@ pub(super) fn refined_rate(
     const MAX_EXCESS_PERCENT: u64 = 10;
     let percent_of_logs = |rate: u64| {
         let rate = Some(ByteRate::from_bytes_per_second(rate));
-        let learned = Calibration { rate, ..fitted.clone() }.apply_to(plan).0;
-        let environment = Environment::from_plan(&learned);
-        lower_median(logged.iter().take(MAX_POINTS).filter_map(|entry| {
-            let (vm, logged) = (find_vm_group(&learned, &entry.vm)?, total(entry)?);
-            let time = predict(&environment, entry, vm).map_or(Duration::MAX, |times| times.total);
-            Some((100.0 * time.div_duration_f64(logged)) as u64)
-        }))
+        percent_of_logs(&Calibration { rate, ..fitted.clone() }.apply_to(plan).0, logged)
     };
     let mut low = fitted.rate?.bytes_per_second();
     let mut high = low.saturating_mul(4);
@@ -97,6 +97,16 @@ pub(super) fn refined_rate(
     Some(ByteRate::from_bytes_per_second(high))
 }
 
+/// The median of the predicted times, in percent of the logged ones.
+fn percent_of_logs(plan: &Plan, logged: &[LoggedMigration]) -> Option<u64> {
+    let environment = Environment::from_plan(plan);
+    lower_median(logged.iter().filter_map(|entry| {
+        let (vm, logged) = (replayed_vm(plan, entry)?, total(entry)?);
+        let time = predict(&environment, entry, &vm).map_or(Duration::MAX, |times| times.total);
+        Some((100.0 * time.div_duration_f64(logged)) as u64)
+    }))
+}
+
 /// A VM whose migration a plan does not reproduce.
 #[non_exhaustive]
 pub struct Mismatch {
@@ -112,7 +122,7 @@ pub struct Mismatch {
 pub fn worst_mismatch(plan: &Plan, logged: &[LoggedMigration]) -> Option<Mismatch> {
     let environment = Environment::from_plan(plan);
     let mut by_vm: BTreeMap<&str, Vec<_>> = BTreeMap::new();
-    for entry in logged.iter().take(MAX_POINTS) {
+    for entry in logged {
         if let Some((time, vm)) = total(entry).zip(planned_vm(plan, entry)) {
             let predicted = predict(&environment, entry, &vm).map(|times| times.total);
             by_vm.entry(&entry.vm).or_default().push((time, predicted));
@@ -171,14 +181,21 @@ pub fn replayed_vm(plan: &Plan, entry: &LoggedMigration) -> Option<VmGroup> {
     Some(vm)
 }
 
-/// The predicted times, for the same phases that the entry covers.
+/// The predicted times, for the same phases that the entry covers, and with its share of the link.
 pub fn predict(environment: &Environment, entry: &LoggedMigration, vm: &VmGroup) -> Option<Times> {
     let mut environment = *environment;
     if entry.total.or(entry.setup).is_none() && entry.copying.is_some() {
         environment.network.setup.value = Duration::ZERO;
     }
     environment.is_replicated &= entry.sent.is_none();
-    outcome(&environment.live(&VmInputs::from_group(vm, environment.platform.id))?).times()
+    let mut migration = environment.live(&VmInputs::from_group(vm, environment.platform.id))?;
+    if let Some(sharing) = entry.sharing.filter(|_| entry.is_shared()).map(Percent::factor) {
+        let together = goodput::together(&environment.network, sharing.ceil() as u64);
+        let share =
+            ByteRate::from_bytes_per_second((together.bytes_per_second() as f64 / sharing) as u64);
+        migration = migration.with_goodput(share.min(goodput::alone(&environment.network)));
+    }
+    outcome(&migration).times()
 }
 
 fn total_error(environment: &Environment, entry: &LoggedMigration, vm: &VmGroup) -> f64 {

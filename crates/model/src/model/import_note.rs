@@ -19,6 +19,7 @@ const ASSUMED_HARMLESS: u32 = 3479;
 const HOST_USAGE: u32 = 3481;
 const ASSUMED_COUNTS: u32 = 3485;
 const REMOVABLE_DEVICE: u32 = 3495;
+const NO_FENCING: u32 = 3497;
 
 /// A check of the verdict.
 #[derive(
@@ -179,7 +180,7 @@ impl ImportNote {
     /// Whether importing the same cluster again would give the same note.
     #[doc(hidden)]
     pub fn needs_inspection(&self) -> bool {
-        self.code == Some(NEEDS_INSPECTION) || self.is_about_removable_device()
+        matches!(self.code, Some(NEEDS_INSPECTION | NO_FENCING)) || self.is_about_removable_device()
     }
 
     /// Whether the note reports ports, TPM certificates or bind mounts, which a step before a move

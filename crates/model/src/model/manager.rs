@@ -3,14 +3,9 @@
 use std::time::Duration;
 
 use super::pacemaker::Configuration;
+pub use super::platform::ASSUMED_OTHER_PODS;
 use super::platform::{Fact, Failover, Heartbeats, OTHER_MANAGER};
 use super::{ClusterManager, Plan, PlatformId};
-
-/// The pods other than VMs on a node of KubeVirt, if an inventory has not counted them.
-pub const ASSUMED_OTHER_PODS: Fact<u32> = Fact::unverified(
-    50,
-    "assumption: Harvester's manual shows 36 and 70 pods on two management nodes",
-);
 
 impl Plan {
     /// The manager of a KVM cluster that does not use Pacemaker.

@@ -17,7 +17,7 @@ pub use details::Details;
 pub(super) use failover::OTHER_MANAGER;
 pub use failover::{Failover, Heartbeats, Isolation};
 #[doc(hidden)]
-pub use overhead::kubevirt as kubevirt_overhead;
+pub use overhead::{ASSUMED_OTHER_PODS, kubevirt as kubevirt_overhead};
 pub use sizes::{RunningVcpus, Sizes};
 pub use table::PlatformId;
 pub use transfer::TransferCommand;

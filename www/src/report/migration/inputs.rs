@@ -99,7 +99,7 @@ pub(super) struct ParsedInputs {
 pub struct NetworkTrial {
     speed: Option<BitRate>,
     links: Option<u32>,
-    transport: Option<TransportOption>,
+    pub transport: Option<TransportOption>,
 }
 
 impl NetworkTrial {

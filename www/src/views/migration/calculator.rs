@@ -50,10 +50,15 @@ fn apply_button(plan: &Plan, texts: &InputTexts, dispatch: &Callback<Action>) ->
         let note = |link| html! { <p class="caption">{ format!("This assumes {link}.") }</p> };
         return assumed_link(plan).map(note).unwrap_or_default();
     };
+    // A speed that was measured or entered belongs to the cluster's own transport.
+    let drops_speed = trial.transport.is_some() && plan.network.stream_limit.is_some();
     let edit = Edit::Patch(Patch::new(move |plan| trial.apply_to(plan)));
     html! {
         <div class="migration-trial no-print">
             <p class="caption" role="status">{ "This is a trial. The cluster keeps its own link and transport." }</p>
+            if drops_speed {
+                <p class="caption">{ "The measured throughput covers only that transport, so this one has its default speed. Using it for the cluster discards the measurement." }</p>
+            }
             <button type="button" onclick={sends(dispatch, Action::Edit(edit))}>{ "Use for the cluster" }</button>
         </div>
     }
@@ -91,7 +96,7 @@ impl CalculatorProps {
                 if let Some((input, text)) = edit.clone() {
                     texts = texts.with(input, text);
                 }
-                if cluster_params.is_some() {
+                if cluster_params.is_some() && view.view != "calibrate" {
                     *view = view.with_view("migration");
                 }
                 view.params = texts.params();

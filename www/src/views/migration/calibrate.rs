@@ -1,11 +1,14 @@
 //! Calibrates migration settings from pasted logs, and compares the measured and assumed values.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
+use headroom::base::words::list;
 use headroom::model::platform::MoveTool;
 use headroom::report::migration::measure;
 use headroom::settings::priors::UncertainInput;
-use web_sys::HtmlTextAreaElement;
+use headroom::units::{Memory, excerpt, parse_memory};
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::{Page, results};
@@ -54,14 +57,29 @@ fn supported_logs_card(tool: MoveTool, onclick: Callback<MouseEvent>) -> Html {
     }
 }
 
+/// The form asks for the sizes of at most this many VMs at a time.
+const MAX_SIZE_FIELDS: usize = 8;
+
+thread_local! {
+    /// The pasted log, which outlasts a visit to another view.
+    static PASTED: RefCell<AttrValue> = RefCell::default();
+}
+
 #[derive(Clone, PartialEq)]
 enum CalibrationStep {
-    Empty,
-    /// The user has submitted this log text.
-    Submitted(Rc<str>),
-    /// The measured values were applied, producing this plan. The confirmation stays until the plan
-    /// is edited or the change is undone.
-    Applied(ShownPlan),
+    /// The inputs have changed since they were last read.
+    Editing,
+    Submitted(Rc<Calibrate>),
+    /// The values with these names were applied, producing this plan. The confirmation stays until
+    /// the plan is edited or the change is undone.
+    Applied(ShownPlan, String),
+}
+
+/// The name of each VM whose size was asked for, and the text of its input.
+type Sizes = Vec<(String, String)>;
+
+fn parse_size(text: &str) -> Option<Memory> {
+    parse_memory(text, Memory::from_gib(1)).ok().filter(|memory| *memory > Memory::ZERO)
 }
 
 #[derive(Properties, PartialEq)]
@@ -74,59 +92,117 @@ struct CalibrationProps {
 #[component]
 fn Calibration(props: &CalibrationProps) -> Html {
     let shown_plan = use_context::<ShownPlan>();
-    let textarea = use_node_ref();
-    let step = use_state(|| CalibrationStep::Empty);
-    let log = match &*step {
-        CalibrationStep::Submitted(log) => Some(log.to_string()),
-        CalibrationStep::Empty | CalibrationStep::Applied(_) => None,
+    let log = use_state(|| PASTED.with_borrow(AttrValue::clone));
+    let sizes = use_state(Sizes::new);
+    let step = use_state(|| CalibrationStep::Editing);
+    let request = match &*step {
+        CalibrationStep::Submitted(request) => Some(Calibrate::clone(request)),
+        CalibrationStep::Editing | CalibrationStep::Applied(..) => None,
     };
-    let is_submitted = log.is_some();
-    // The log is read again after an edit, so that applying it never reverts the edit.
-    let response = use_request(Calibrate(log.unwrap_or_default()));
-    let calibration = response.value.as_deref().filter(|_| is_submitted && !response.is_loading);
-    let submit = {
-        let (textarea, step) = (textarea.clone(), step.setter());
-        Callback::from(move |_: MouseEvent| {
-            let text = textarea.cast::<HtmlTextAreaElement>().map(|textarea| textarea.value());
-            step.set(CalibrationStep::Submitted(text.unwrap_or_default().into()));
+    let is_submitted = request.is_some();
+    // The log is read again after an edit of the plan, so that applying it never reverts the edit.
+    let response = use_request(request.unwrap_or_default());
+    let learned = response.value.as_deref().filter(|_| is_submitted && !response.is_loading);
+    let oninput = {
+        let (log, sizes, step) = (log.setter(), sizes.setter(), step.setter());
+        Callback::from(move |event: InputEvent| {
+            let text =
+                AttrValue::from(event.target_unchecked_into::<HtmlTextAreaElement>().value());
+            PASTED.set(text.clone());
+            log.set(text);
+            sizes.set(Sizes::new());
+            step.set(CalibrationStep::Editing);
         })
     };
-    let error = calibration.filter(|(_, plan)| plan.is_none()).map(|(text, _)| &text.headline);
-    let result = calibration.and_then(|(text, plan)| {
-        let change = ProposedChange { before: response.plan.clone()?.0, after: Rc::new(plan.clone()?) };
+    let submit = {
+        let (log, sizes, step) = (log.clone(), sizes.clone(), step.setter());
+        Callback::from(move |_: MouseEvent| {
+            let sizes = sizes.iter().filter_map(|(vm, text)| Some((vm.clone(), parse_size(text)?)));
+            let request = Calibrate { log: log.to_string(), sizes: sizes.collect() };
+            step.set(CalibrationStep::Submitted(Rc::new(request)));
+        })
+    };
+    let mut asked = Sizes::clone(&sizes);
+    for vm in learned.iter().flat_map(|learned| &learned.unsized_vms).take(MAX_SIZE_FIELDS) {
+        if asked.iter().all(|(known, _)| known != vm) {
+            asked.push((vm.clone(), String::new()));
+        }
+    }
+    let on_sizes = {
+        let (sizes, step) = (sizes.setter(), step.setter());
+        Callback::from(move |edited| {
+            sizes.set(edited);
+            step.set(CalibrationStep::Editing);
+        })
+    };
+    let error =
+        learned.filter(|learned| learned.plan.is_none()).map(|learned| &learned.text.headline);
+    let can_apply = learned.is_some_and(|learned| !learned.values.is_empty());
+    let result = learned.and_then(|learned| {
+        let change = ProposedChange { before: response.plan.clone()?.0, after: Rc::new(learned.plan.clone()?) };
         let (dispatch, step) = (props.dispatch.clone(), step.setter());
+        let values = list(learned.values.iter().cloned(), learned.values.len());
         let onclick = Callback::from(move |_: MouseEvent| {
             dispatch.emit(Action::Record(change.clone()));
-            step.set(CalibrationStep::Applied(ShownPlan(change.after.clone())));
+            step.set(CalibrationStep::Applied(ShownPlan(change.after.clone()), values.clone()));
         });
-        let actions = html! { <button type="button" class="primary" {onclick}>{ "Apply these values" }</button> };
+        let actions = html! {
+            if can_apply { <button type="button" class="primary" {onclick}>{ "Apply these values" }</button> }
+        };
         Some(html! {
-            <Card title="Measured values" class="calibrate-result" subtitle={text.headline.clone()} {actions}>{ blocks(&text.blocks) }</Card>
+            <Card title="What the log shows" class="calibrate-result" subtitle={learned.text.headline.clone()} {actions}>{ blocks(&learned.text.blocks) }</Card>
         })
     });
-    let is_applied = matches!((&*step, &shown_plan), (CalibrationStep::Applied(applied), Some(shown_plan)) if applied.0 == shown_plan.0);
+    let applied = match (&*step, &shown_plan) {
+        (CalibrationStep::Applied(plan, values), Some(shown)) if plan.0 == shown.0 => Some(values),
+        _ => None,
+    };
     html! {
         <div class="stack">
             <section class="card empty-state calibrate-log">
                 <span class="emblem">{ Icon::Gauge.html() }</span>
                 <h2><label for="migration-log">{ "Paste a migration log" }</label></h2>
-                <p>{ "Headroom learns the transfer rate, the setup time and each VM's memory in use. The text stays in this browser." }</p>
-                <textarea id="migration-log" ref={textarea} rows="6" spellcheck="false" aria-invalid={error.map(|_| "true")}
-                    aria-describedby={error.map(|_| "migration-log-message")} />
+                <p>{ "Headroom learns the transfer rate, the setup time, the pause and each VM's memory in use, as far as the log shows them. The text stays in this browser." }</p>
+                <textarea id="migration-log" rows="6" spellcheck="false" value={(*log).clone()} {oninput}
+                    aria-invalid={error.filter(|_| asked.is_empty()).map(|_| "true")} aria-describedby={error.map(|_| "migration-log-message")} />
                 if let Some(error) = error {
                     <div class="migration-error" id="migration-log-message" role="alert">{ error }</div>
                 }
-                <button type="button" class={result.is_none().then_some("primary")} onclick={submit}>{ "Read the log" }</button>
+                { size_fields(&asked, &on_sizes) }
+                <button type="button" class={(!can_apply).then_some("primary")} onclick={submit}>{ "Read the log" }</button>
                 if is_submitted {
                     { results::progress(&response) }
                 }
             </section>
             <div aria-live="polite">
                 { for result }
-                if is_applied {
-                    { note(html! { "The cluster now uses the measured values." }, props.results.clone()) }
+                if let Some(values) = applied {
+                    { note(html! { format!("The cluster now uses the {values} from the log.") }, props.results.clone()) }
                 }
             </div>
         </div>
+    }
+}
+
+/// An input for the memory of each logged VM that the plan lacks.
+fn size_fields(sizes: &Sizes, on_change: &Callback<Sizes>) -> Html {
+    let field = |(position, (vm, text)): (usize, &(String, String))| {
+        let (id, sizes) = (format!("logged-vm-{position}"), sizes.clone());
+        let oninput = on_change.reform(move |event: InputEvent| {
+            let mut sizes = sizes.clone();
+            sizes[position].1 = event.target_unchecked_into::<HtmlInputElement>().value();
+            sizes
+        });
+        let is_invalid = !text.trim().is_empty() && parse_size(text).is_none();
+        html! {
+            <div class="entry">
+                <label class="label" for={id.clone()}>{ format!("Memory of {} in GiB", excerpt(vm)) }</label>
+                <input type="text" inputmode="decimal" {id} value={text.clone()} {oninput} aria-invalid={is_invalid.then_some("true")} />
+                if is_invalid { <div class="migration-error" role="alert">{ "Enter a size, such as 64." }</div> }
+            </div>
+        }
+    };
+    html! {
+        <div class="calibrate-sizes" hidden={sizes.is_empty()}>{ for sizes.iter().enumerate().map(field) }</div>
     }
 }

@@ -25,6 +25,7 @@ const FIXTURE: &str = r#"
 {"kind":"VirtualMachineInstance","metadata":{"name":"db","namespace":"prod"},
  "spec":{"volumes":[{"name":"root","dataVolume":{"name":"db"}}],"domain":{"cpu":{"cores":2},"memory":{"guest":"8Gi"}}},
  "status":{"nodeName":"k1","phase":"Running","conditions":[{"type":"LiveMigratable","status":"True"}]}},
+{"kind":"Pod","metadata":{"name":"node-healthcheck-controller-manager-5d"},"spec":{"nodeName":"k1"}},
 {"kind":"Pod","metadata":{"name":"cache"},"spec":{"nodeName":"k2","containers":[{"resources":{"requests":{"cpu":"100m","memory":"500Mi"}}}]}},
 {"kind":"Pod","metadata":{"name":"queue"},"spec":{"nodeName":"k3","containers":[{"resources":{"requests":{"cpu":"100m","memory":"500Mi"}}}]}},
 {"kind":"VirtualMachineClusterInstancetype","metadata":{"name":"u1.small"},"spec":{"cpu":{"guest":1},"memory":{"guest":"2Gi"}}}]}"#;
@@ -65,6 +66,7 @@ fn unsafe_clusters_are_never_safe() {
                 r#""annotations":{"last-applied":"S3CRET"},"labels":{"token":"S3CRET"},"#,
             ),
             (r#""resources""#, r#""env":[{"name":"KEY","value":"S3CRET"}],"#),
+            (r#""name":"cache""#, r#""annotations":{"note":"S3CRET"},"#),
             (r#""type":"Live"#, r#""message":"S3CRET","#),
             (r#""cpu":{"cores""#, r#""firmware":{"kernelBoot":{"kernelArgs":"S3CRET"}},"#),
         ],
@@ -120,6 +122,7 @@ fn objects(plan: &Plan) -> Value {
                 "status": {"nodeName": host, "phase": "Running"}}));
         }
     }
+    items.push(json!({"kind": "Pod", "metadata": {"namespace": "harvester-system"}, "spec": {"nodeName": plan.host_name(0)}}));
     json!({"kind": "List", "items": items})
 }
 

@@ -82,7 +82,7 @@ fn objects(layout: &[Role]) -> String {
                 .push(json!({"kind": "VirtualMachineInstance", "metadata": metadata, "spec": spec,
                 "status": {"nodeName": host, "phase": "Running"}}));
         }
-        let pod = json!({"kind": "Pod", "metadata": {"name": "agent"}, "spec": {"nodeName": host}});
+        let pod = json!({"kind": "Pod", "metadata": {"name": "agent", "namespace": "harvester-system"}, "spec": {"nodeName": host}});
         items.extend([pod.clone(), pod]);
     }
     json!({"kind": "List", "items": items}).to_string()

@@ -6,7 +6,9 @@ use std::process::Command;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use headroom::assess::checks::CheckState;
-use headroom::model::{CheckKind, HostGroup, Plan, PlatformId, Protection, StorageKind, VmGroup};
+use headroom::model::{
+    CheckKind, HostGroup, HostState, Plan, PlatformId, Protection, StorageKind, VmGroup,
+};
 use headroom::units::Memory;
 use serde_json::{Value, json};
 use test_support::{ROOT, require_tool};
@@ -214,5 +216,91 @@ fn kube_scheduler_places_the_pods_exactly_when_the_capacity_check_passes() {
         let parts: Vec<&str> = line.split(' ').collect();
         let expected = pass_if(parts[1].parse().unwrap());
         assert_eq!(summary(&open(parts[2])).state(CheckKind::Capacity), expected, "{line}");
+    }
+}
+
+/// The labels, taints and devices of a node, and the constraints of a pod that tries to restart there.
+fn constraints() -> Vec<[Value; 2]> {
+    let taint =
+        json!({"spec": {"taints": [{"key": "team", "value": "web", "effect": "NoSchedule"}]}});
+    let tolerations = [
+        json!({"key": "team", "value": "web"}),
+        json!({"key": "team", "value": "db"}),
+        json!({"key": "team", "operator": "Exists"}),
+        json!({"key": "team", "operator": "Exists", "effect": "NoExecute"}),
+        json!({"operator": "Exists", "effect": "NoSchedule"}),
+    ];
+    let expressions = [
+        json!({"key": "age", "operator": "In", "values": ["3", "7"]}),
+        json!({"key": "age", "operator": "NotIn", "values": ["7"]}),
+        json!({"key": "size", "operator": "NotIn", "values": ["7"]}),
+        json!({"key": "blank", "operator": "Exists"}),
+        json!({"key": "blank", "operator": "DoesNotExist"}),
+        json!({"key": "age", "operator": "Gt", "values": ["7"]}),
+        json!({"key": "age", "operator": "Lt", "values": ["10"]}),
+    ];
+    let affinities = expressions.map(|expression| {
+        let terms = json!({"nodeSelectorTerms": [{"matchExpressions": [expression]}]});
+        json!({"affinity": {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": terms}}})
+    });
+    let selectors =
+        [json!({"blank": ""}), json!({"absent": ""})].map(|labels| json!({"nodeSelector": labels}));
+    let devices = ["2", "3"].map(|amount| {
+        let resources = json!({"example.com/vf": amount});
+        json!({"containers": [{"name": "main", "image": "none", "resources": {"requests": resources, "limits": resources}}]})
+    });
+    let tolerating =
+        tolerations.map(|toleration| [taint.clone(), json!({"tolerations": [toleration]})]);
+    let others =
+        affinities.into_iter().chain(selectors).chain(devices).map(|spec| [json!({}), spec]);
+    tolerating.into_iter().chain(others).collect()
+}
+
+#[test]
+fn kube_scheduler_accepts_a_node_exactly_when_the_vm_may_restart_there() {
+    if !can_run("kube-scheduler") {
+        return;
+    }
+    let mut files = Vec::new();
+    for (number, [extra, spec]) in constraints().into_iter().enumerate() {
+        let [home, other] = ["home", "other"].map(|name| format!("{name}{number}"));
+        let mut target = node(&other, [1 << 19, 63_000], 110);
+        target["spec"] = extra["spec"].clone();
+        (target["metadata"]["labels"]["age"], target["metadata"]["labels"]["blank"]) =
+            (json!("7"), json!(""));
+        target["status"]["allocatable"]["example.com/vf"] = json!("2");
+        let mut source = node(&home, [1 << 19, 63_000], 110);
+        // The failed node gets no pods.
+        source["spec"] =
+            json!({"unschedulable": true, "taints": [{"key": "failed", "effect": "NoExecute"}]});
+        let [mut launcher, mut restarted] =
+            [pod("vm", &home, [900, 100]), pod("again", "", [900, 100])];
+        for (key, value) in spec.as_object().unwrap() {
+            (launcher["spec"][key], restarted["spec"][key]) = (value.clone(), value.clone());
+        }
+        launcher["metadata"]["ownerReferences"] = json!([{"apiVersion": "kubevirt.io/v1", "kind": "VirtualMachineInstance", "name": "vm", "uid": "vm"}]);
+        restarted["metadata"]["labels"] = json!({"restarted": "yes"});
+        let instance = json!({"apiVersion": "kubevirt.io/v1", "kind": "VirtualMachineInstance", "metadata": {"name": "vm"},
+            "spec": {"domain": {"memory": {"guest": "512Mi"}}}, "status": {"phase": "Running", "nodeName": home}});
+        for (stage, items) in
+            [("before", vec![source, target, instance, launcher]), ("after", vec![restarted])]
+        {
+            let list = json!({"apiVersion": "v1", "kind": "List", "items": items});
+            files.push((format!("{number}.{stage}"), list.to_string()));
+        }
+    }
+    let output = run("kube", &files, &[format!("{ROOT}/docs/collect/kubevirt.sh")]);
+    assert_eq!((output.lines().count(), output.matches(" true ").count()), (16, 9));
+    for line in output.lines() {
+        let parts: Vec<&str> = line.split(' ').collect();
+        let (plan, other) = (open(parts[2]), format!("other{}", parts[0]));
+        let owners = &plan.vms[0].possible_owners;
+        let may_restart =
+            plan.hosts.iter().any(|host| host.name == other && host.state == HostState::InService)
+                && (owners.is_empty() || owners.contains(&other))
+                && !plan.findings().any(|note| {
+                    note.text.as_ref().is_some_and(|text| text.contains("no node meets"))
+                });
+        assert_eq!(may_restart.to_string(), parts[1], "{line}");
     }
 }

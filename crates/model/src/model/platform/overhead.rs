@@ -1,5 +1,6 @@
 //! Per-VM memory overhead, from the vendors' tables and formulas.
 
+use super::Fact;
 use crate::units::Memory;
 
 /// The overhead table of vSphere 6.5. Each row has a VM's memory in MiB, and its overhead in
@@ -50,6 +51,12 @@ pub(super) fn xapi_hvm(memory: Memory, vcpus: u32) -> Memory {
     let shadow = pages_to_mib((256 * vcpus).saturating_add(mib.saturating_mul(2))).max(1);
     Memory::from_mib(2 + shadow + pages_to_mib(38 * vcpus))
 }
+
+/// The pods other than VMs on a node of KubeVirt, if an inventory has not counted them.
+pub const ASSUMED_OTHER_PODS: Fact<u32> = Fact::unverified(
+    50,
+    "assumption: Harvester's manual shows 36 and 70 pods on two management nodes",
+);
 
 /// The memory that KubeVirt's `GetMemoryOverhead` adds to the pod of a default x86 VM: 220 MiB for
 /// processes, 32 MiB for video, 8 MiB for the I/O thread and for each vCPU, and the page tables.

@@ -1,12 +1,16 @@
 //! Compares values learned from migration logs with the previous values, and with the logs themselves.
 
-use headroom_migration::calibration::replay::{self, CheckedCalibration};
-use headroom_migration::calibration::{Calibration, LoggedMigration, total, with_vm_names};
+mod notes;
+
+use headroom_migration::calibration::screening::screen;
+use headroom_migration::calibration::{Calibration, LoggedMigration, MigrationLog, replay, total};
 use headroom_migration::{Environment, goodput};
-use headroom_model::base::words::{counted, list};
+use headroom_model::base::words::counted;
 use headroom_model::model::Plan;
 use headroom_model::settings::priors::UncertainInput;
-use headroom_model::units::{count, duration, excerpt};
+use headroom_model::settings::transport::TransportOption;
+use headroom_model::units::{duration, excerpt};
+use serde::{Deserialize, Serialize};
 
 use crate::report::blocks::{Block, Table, TextSection};
 use crate::report::migration::{measure, rounded_time};
@@ -17,48 +21,71 @@ const MAX_ROWS: usize = 100;
 const NO_LOG: &str = "No completed live migration was found in this text. Use a Proxmox VE task log, \
                       the output of “virsh domjobinfo VM --completed”, Hyper-V events, vCenter events \
                       or tasks, ESXi's hostd.log, or the nova-compute log.";
-const ONLY_TIMES: &str = "These logs contain durations or downtimes, but not the amount of data transferred. Provide the \
- duration for a large VM of this plan.";
+const TOO_SHORT: &str =
+    "These migrations are too short to show the transfer rate. Add the log of a large VM.";
 
-/// Describes the values learned from the logs, and returns the plan with them applied. The plan is
-/// `None` if nothing could be learned.
-pub fn learned(plan: &Plan, logged: &[LoggedMigration]) -> (TextSection, Option<Plan>) {
-    let named = with_vm_names(plan, logged);
-    let logged = named.as_slice();
-    let checked = replay::check(plan, logged);
-    let learned = &checked.accepted;
-    let has_bytes_sent = logged.iter().any(|entry| entry.sent.is_some());
-    if learned.is_empty() && checked.rejected.is_empty() && !has_bytes_sent {
-        let sentence = match logged {
-            [] => NO_LOG,
-            _ => ONLY_TIMES,
-        };
-        let tool = plan.platform_facts().move_tool;
-        let command = measure::command(tool, UncertainInput::Orchestration);
-        let command =
-            command.map(|command| format!("Collect logs on this platform with: {command}"));
-        return (TextSection::new(sentence.to_owned(), command), None);
-    }
-    let (updated_plan, matched_vms) = learned.apply_to(plan);
-    let values = (!learned.is_empty())
-        .then(|| comparison_table([plan, &updated_plan], learned, (matched_vms, has_bytes_sent)));
-    let blocks = values
-        .into_iter()
-        .chain([replay_table([plan, &updated_plan], logged)])
-        .map(Block::Table)
-        .collect();
-    let migrations = counted(logged.len() as u64, "migration", "migrations");
-    let mut sentences = vec![format!("Found {migrations} in the logs.")];
-    sentences.extend(mismatch_warning(&updated_plan, logged));
-    sentences.extend(omissions(&checked, logged));
-    let text = TextSection { headline: sentences.join(" "), blocks };
-    (text, Some(updated_plan))
+/// What some logs show about a plan.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Learned {
+    /// The findings, the learned values and the replay.
+    pub text: TextSection,
+    /// The plan with the learned values. `None` if the logs can be compared with no plan.
+    pub plan: Option<Plan>,
+    /// The names of the values that were learned, such as “setup time”.
+    pub values: Vec<String>,
+    /// The logged VMs whose memory is in neither the plan nor the logs.
+    pub unsized_vms: Vec<String>,
+    /// A warning if the times of the learned plan are far from the logs.
+    pub mismatch: Option<String>,
 }
 
-/// Warns if a plan's times are far from the logs.
-#[doc(hidden)]
-pub fn mismatch_warning(plan: &Plan, logged: &[LoggedMigration]) -> Option<String> {
-    let mismatch = replay::worst_mismatch(plan, &with_vm_names(plan, logged))?;
+/// Learns from the logs, and describes the result.
+pub fn learned(plan: &Plan, log: &MigrationLog) -> Learned {
+    let screened = screen(plan, &log.migrations);
+    let (logged, checked) = (&screened.usable[..], replay::check(plan, &screened));
+    let (updated_plan, matched_vms) = checked.accepted.apply_to(plan);
+    let rows = comparison_rows([plan, &updated_plan], &checked.accepted, logged, matched_vms);
+    let unsized_vms = notes::unsized_vms(&screened);
+    let has_result = !rows.is_empty()
+        || !checked.rejected.is_empty()
+        || checked.rate_range.is_some()
+        || logged.iter().any(|entry| entry.sent.is_some());
+    let mismatch = has_result.then(|| mismatch_warning(&updated_plan, logged)).flatten();
+    let mut sentences = vec![match log.migrations.len() {
+        0 => NO_LOG.to_owned(),
+        found => format!("Found {} in the logs.", counted(found as u64, "migration", "migrations")),
+    }];
+    sentences.extend(notes::left_out(plan, log, &screened));
+    sentences.extend(notes::unknown_vms(&screened, &unsized_vms));
+    let values = rows.iter().map(|row| row[0].to_lowercase()).collect();
+    let mut blocks = Vec::new();
+    if has_result {
+        sentences.extend(notes::overlaps(&checked, logged));
+        sentences.extend(mismatch.clone());
+        sentences.extend(notes::omissions(&checked, logged));
+        let table =
+            Table::new("Values learned from the logs", ["Value", "Learned", "Previous"], rows);
+        blocks.extend((!table.rows.is_empty()).then_some(Block::Table(table)));
+        blocks.push(Block::Table(replay_table([plan, &updated_plan], logged)));
+    } else if unsized_vms.is_empty() && !logged.is_empty() {
+        sentences.push(TOO_SHORT.to_owned());
+    }
+    let text = if has_result {
+        TextSection { headline: sentences.join(" "), blocks }
+    } else {
+        let command =
+            measure::command(plan.platform_facts().move_tool, UncertainInput::Orchestration);
+        TextSection::new(
+            sentences.join(" "),
+            command.map(|command| format!("Collect logs on this platform with: {command}")),
+        )
+    };
+    Learned { text, plan: has_result.then_some(updated_plan), values, unsized_vms, mismatch }
+}
+
+fn mismatch_warning(plan: &Plan, logged: &[LoggedMigration]) -> Option<String> {
+    let mismatch = replay::worst_mismatch(plan, logged)?;
     let vm = if mismatch.vm.is_empty() { "a VM".to_owned() } else { excerpt(&mismatch.vm) };
     let predicted = mismatch.predicted.map_or("no end".to_owned(), rounded_time);
     Some(format!(
@@ -68,58 +95,72 @@ pub fn mismatch_warning(plan: &Plan, logged: &[LoggedMigration]) -> Option<Strin
     ))
 }
 
-/// Tabulates learned and previous values. `matched_vms` counts the logged VMs that are in the plan,
-/// and `has_bytes_sent` is whether the logs include the amount transferred.
-fn comparison_table(
+/// Each learned value with its name and the previous value. `matched_vms` counts the VM groups whose
+/// memory in use was learned.
+fn comparison_rows(
     [plan, updated_plan]: [&Plan; 2],
     learned: &Calibration,
-    (matched_vms, has_bytes_sent): (usize, bool),
-) -> Table {
+    logged: &[LoggedMigration],
+    matched_vms: usize,
+) -> Vec<Vec<String>> {
     let network = Environment::from_plan(plan).network;
+    let transport = |plan: &Plan| TransportOption::from_plan(plan).label_on(plan.platform);
     let mut rows = Vec::new();
-    if let Some(rate) = learned.rate {
-        rows.push(vec![
-            "Transfer rate per migration".to_owned(),
-            rate.to_string(),
-            goodput::alone(&network).to_string(),
-        ]);
+    let mut add = |name: &str, new: String, old: String| rows.push(vec![name.to_owned(), new, old]);
+    if learned.transport.is_some() {
+        add(
+            "Transport",
+            transport(updated_plan).to_owned(),
+            format!("{} assumed", transport(plan)),
+        );
     }
-    let speed = Environment::from_plan(updated_plan).network.link_speed.value;
-    if speed != network.link_speed.value {
-        rows.push(vec![
-            "Link speed".to_owned(),
-            format!("{speed}, which that rate needs"),
-            format!("{} assumed", network.link_speed.value),
-        ]);
+    if let Some(rate) = learned.rate {
+        let mut text = rate.to_string();
+        if !TransportOption::offered_by(plan.platform_facts()).is_empty() {
+            text += &format!(", only for {}", transport(updated_plan));
+        }
+        let is_assumed =
+            |entry| replay::replayed_vm(plan, entry).is_some_and(|vm| vm.memory_in_use.is_none());
+        if logged.iter().all(|entry| entry.sent.is_none()) && logged.iter().any(is_assumed) {
+            text += ", with the assumed memory in use";
+        }
+        add("Transfer rate", text, goodput::alone(&network).to_string());
+    }
+    let (old, new) =
+        (network.link_speed.value, Environment::from_plan(updated_plan).network.link_speed.value);
+    if new != old {
+        add(
+            "Link speed",
+            format!("{new} assumed, which that rate needs"),
+            format!("{old} assumed"),
+        );
     }
     if let Some(setup) = learned.setup {
-        rows.push(vec!["Setup time".to_owned(), duration(setup), duration(network.setup.value)]);
+        add("Setup time", duration(setup), duration(network.setup.value));
     }
     if let Some(pauses) = learned.pauses {
         let describe = |pauses: [_; 3]| {
             let [shortest, typical, longest] = pauses.map(duration);
             format!("{typical} (range {shortest}–{longest})")
         };
-        rows.push(vec![
-            "Pause".to_owned(),
+        add(
+            "Pause",
             describe(pauses),
             network.logged_pauses.map_or("calculated".to_owned(), describe),
-        ]);
+        );
     }
-    if !learned.in_use.is_empty() {
-        rows.push(vec![
-            "Memory in use".to_owned(),
-            format!(
-                "{} for {} ({} in this plan)",
-                if has_bytes_sent { "measured" } else { "as assumed" },
-                counted(learned.in_use.len() as u64, "VM", "VMs"),
-                count(matched_vms as u64)
-            ),
-            "a share of assigned memory".to_owned(),
-        ]);
+    if matched_vms > 0 {
+        let changed = plan.vms.iter().zip(&updated_plan.vms);
+        let changed = changed.filter(|(old, new)| old.memory_in_use != new.memory_in_use);
+        let was_assumed = changed.into_iter().any(|(old, _)| old.memory_in_use.is_none());
+        let previous = if was_assumed { "a share of assigned memory" } else { "as in the plan" };
+        add(
+            "Memory in use",
+            format!("measured for {}", counted(matched_vms as u64, "VM", "VMs")),
+            previous.to_owned(),
+        );
     }
-    let headers = ["Value", "Learned", "Previous"];
-    Table::new("Values learned from the logs", headers, rows)
+    rows
 }
 
 /// The logged times of each migration, and the predictions before and after learning.
@@ -139,6 +180,9 @@ fn replay_table(plans: [&Plan; 2], logged: &[LoggedMigration]) -> Table {
         ];
         let mut row =
             vec![if entry.vm.is_empty() { format!("Entry {number}") } else { excerpt(&entry.vm) }];
+        if let Some(sharing) = entry.sharing.filter(|_| entry.is_shared()) {
+            row[0] += &format!(" ({:.1} at a time)", sharing.factor()).replace(".0", "");
+        }
         row.extend(times.map(|time| time.map_or("–".to_owned(), rounded_time)));
         row
     });
@@ -147,33 +191,4 @@ fn replay_table(plans: [&Plan; 2], logged: &[LoggedMigration]) -> Table {
         ["VM", "Logged time", "Predicted", "Before learning", "Logged pause", "Predicted pause"],
         rows,
     )
-}
-
-/// Explains each value that the logs contain, but that is not applied.
-fn omissions(checked: &CheckedCalibration, logged: &[LoggedMigration]) -> Vec<String> {
-    let CheckedCalibration { accepted, rejected, .. } = checked;
-    let mut values = Vec::from_iter(rejected.rate.map(|rate| format!("a rate of {rate}")));
-    values.extend(rejected.setup.map(|setup| format!("a setup time of {}", duration(setup))));
-    values.extend(
-        rejected.in_use.iter().map(|(vm, memory)| format!("{memory} in use for {}", excerpt(vm))),
-    );
-    let mut sentences = Vec::new();
-    if !values.is_empty() {
-        sentences.push(format!(
-            "The replay rejects {}, because the plan's values fit better.",
-            list(values, 4)
-        ));
-    }
-    if let Some(rate) = logged
-        .iter()
-        .filter_map(LoggedMigration::rate)
-        .max()
-        .filter(|_| accepted.rate.or(rejected.rate).is_none())
-    {
-        sentences.push(format!("The copies show only that the rate is at least {rate}. Add the log of a large VM that uses most of its memory."));
-    }
-    if accepted.pauses.is_none() && logged.iter().any(|entry| entry.downtime.is_some()) {
-        sentences.push("The range of the pause needs at least three migrations.".to_owned());
-    }
-    sentences
 }

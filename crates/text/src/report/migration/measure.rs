@@ -4,7 +4,7 @@ use headroom_model::model::platform::MoveTool;
 use headroom_model::settings::priors::UncertainInput;
 
 const HYPER_V_EVENTS: &str = "Get-WinEvent Microsoft-Windows-Hyper-V-VMMS-Admin | \
-                              Where-Object Message -Match 'live migration of virtual machine' | \
+                              Where-Object Message -Match 'migration' | \
                               Select-Object TimeCreated, Message | ConvertTo-Csv";
 const HYPER_V_PASSES: &str = "Get-Counter '\\Hyper-V VM Live Migration(*)\\Transfer Pass: Dirty Page Count' \
                               -Continuous, while a VM moves";

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use super::super::ASSUMED_OTHER_PODS;
 use super::super::curve::Curve;
 use super::super::{
     Fact, HostReserve, LimitSteps, LiveOverhead, MigrationLoop, MoveTool, OverheadFormula,
@@ -9,7 +10,7 @@ use super::super::{
     failover, sizes,
 };
 use super::common::{QUICK_MIGRATION_OVERHEAD, UNKNOWN, limit, per_core_licensing, up_to_link};
-use crate::model::{ASSUMED_OTHER_PODS, QuorumRule, StorageKind, Witness};
+use crate::model::{QuorumRule, StorageKind, Witness};
 use crate::units::{BitRate, ByteRate, Memory};
 
 const COROSYNC: Fact<QuorumRule> = Fact::verified(
