@@ -86,6 +86,7 @@ inventory=$(printf '%s' "$objects" | jq --compact-output --arg checks "$(printf 
         spec: (.spec | {unschedulable, taints: [.taints[]? | {key, value, effect}]}),
         status: (.status | {capacity, allocatable, conditions: (.conditions | conditions)}),
         $fencing,
+        collectedAt: (now | todate),
         otherPods: ($others[.metadata.name] // [] | length),
         otherPodRequests: ($others[.metadata.name] // [] | requests)
     } elif .kind == "VirtualMachine" then {

@@ -95,6 +95,7 @@ qdevice() {
 }
 
 corosync=${HEADROOM_COROSYNC_CONF:-/etc/corosync/corosync.conf}
+section date date -u +%Y-%m-%dT%H:%M:%SZ
 section cib cib
 section devices devices
 section corosync quorum "$corosync"

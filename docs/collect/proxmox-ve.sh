@@ -181,6 +181,7 @@ pci_mappings() {
 
 pve=${HEADROOM_PVE_DIR:-/etc/pve}
 section revision echo 2
+section date date -u +%Y-%m-%dT%H:%M:%SZ
 section resources api /cluster/resources \
     id type vmid name node status hastate template cpu maxcpu mem maxmem disk maxdisk storage shared plugintype content
 section ha-resources api /cluster/ha/resources sid state group failback

@@ -55,6 +55,11 @@ vmotion() {
         config.network.vswitch config.network.proxySwitch || true
 }
 
+# Before version 7.0 Update 3, vCenter lacks this property, and hosts have no memory tiering.
+tiering() {
+    collect h hardware.memoryTieringType || true
+}
+
 # The JSON does not tell affinity from anti-affinity, so this prints each rule's name and type.
 rule_types() {
     clusters=$(govc find -i / -type c) || return
@@ -97,6 +102,7 @@ passthrough() {
 # These variables would limit the inventory to a part of the vCenter.
 unset GOVC_HOST GOVC_VM GOVC_CLUSTER GOVC_DATACENTER
 section revision echo 2
+section date date -u +%Y-%m-%dT%H:%M:%SZ
 section networks networks
 section folders collect f name parent
 section datacenters collect d name parent
@@ -109,6 +115,7 @@ section vms collect m name datastore network summary.config.memorySizeMB summary
     summary.config.vmPathName summary.quickStats.hostMemoryUsage runtime.host runtime.powerState runtime.dasVmProtection
 section datastores collect s name summary.freeSpace summary.type host
 section vmotion vmotion
+section tiering tiering
 section rule-types rule_types
 section passthrough passthrough
 

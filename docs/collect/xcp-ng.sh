@@ -46,6 +46,7 @@ shared_networks() {
 }
 
 section revision echo 2
+section date date -u +%Y-%m-%dT%H:%M:%SZ
 section pool xe pool-list params=uuid,name-label,ha-enabled,ha-overcommitted
 section hosts xe host-list \
     params=uuid,name-label,enabled,host-metrics-live,memory-total,memory-overhead,cpu_info,software-version

@@ -18,6 +18,7 @@ use headroom_model::units::{DiskSpace, Memory};
 use headroom_model::update::Guess;
 
 use crate::cluster::ClusterName;
+use crate::headers::column_header::compact;
 
 /// The values that identify a row's cluster. The default matches every cluster.
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -79,6 +80,39 @@ pub(crate) const LOCAL_DISKS: Issue = Issue {
     ),
     action: "Move the disks to shared storage. If they are replicated, enter the replica hosts of each VM, and clear any limit to its own host.",
 };
+
+const CHECK_ACTIVE_MEMORY: &str =
+    "If the active memory fits in DRAM after a failure, mark the import note as resolved.";
+
+const NVME_TIER: Issue = Issue {
+    code: code::MEMORY_TIERING,
+    note: Some((CheckKind::Capacity, NoteResult::NotExported)),
+    text: (
+        "host uses memory tiering, and half of its memory is assumed to be DRAM",
+        "hosts use memory tiering, and half of their memory is assumed to be DRAM",
+    ),
+    action: CHECK_ACTIVE_MEMORY,
+};
+
+/// With persistent memory, no default ratio gives the size of the DRAM.
+const HARDWARE_TIER: Issue = Issue {
+    code: code::NEEDS_INSPECTION,
+    note: Some((CheckKind::Capacity, NoteResult::NotExported)),
+    text: (
+        "host uses hardware memory tiering, and the export does not show its DRAM",
+        "hosts use hardware memory tiering, and the export does not show their DRAM",
+    ),
+    action: CHECK_ACTIVE_MEMORY,
+};
+
+/// The issue of a host with this `HostMemoryTieringType` of the vSphere API.
+pub(crate) fn memory_tiering(kind: &str) -> Option<&'static Issue> {
+    match compact(kind).as_str() {
+        "" | "notiering" | "none" | "disabled" => None,
+        "hardwaretiering" => Some(&HARDWARE_TIER),
+        _ => Some(&NVME_TIER),
+    }
+}
 
 /// The finding for vSphere HA without host monitoring.
 pub(crate) const HOST_MONITORING_OFF: &str =

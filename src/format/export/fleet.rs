@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use headroom_text::report::blocks::Block;
 use headroom_text::report::fleet::{CSV_HEADERS, Fleet, FleetCluster};
+use headroom_text::report::inventory_sentence;
 use headroom_text::report::summary::Section;
 
 use super::{csv, markdown};
@@ -29,9 +30,8 @@ const SUMMARY_HEADERS: [&str; 14] = [
 
 const COLUMNS: usize = CSV_HEADERS.len() + SUMMARY_HEADERS.len();
 
-// The positions of "Cluster", "Verdict" and "More VMs" in `CSV_HEADERS`.
+// The positions of "Cluster" and "More VMs" in `CSV_HEADERS`.
 const NAME_COLUMN: usize = 0;
-const VERDICT_COLUMN: usize = 1;
 const HEADROOM_COLUMN: usize = 3;
 /// The position of the optional "Changed" column, which [`COLUMNS`] does not count.
 const CHANGED_COLUMN: usize = CSV_HEADERS.len();
@@ -66,11 +66,9 @@ pub fn fleet_csv(fleet: &Fleet, before: Option<&Fleet>) -> String {
 
 /// The cells of a cluster's row. `changed` is `None` if the file has no "Changed" column.
 ///
-/// Two cells differ from the displayed table. "Verdict" is always Safe, Tight, Not safe or Undecided, and
-/// "More VMs" is a number.
+/// "More VMs" is a number, without the size that the displayed table adds.
 fn cells(cluster: &FleetCluster, changed: Option<String>) -> impl Iterator<Item = String> {
     let mut texts = cluster.texts();
-    cluster.status.word().clone_into(&mut texts[VERDICT_COLUMN]);
     let more_vms = cluster.verified_headroom.map_or(0, |(vms, _)| vms);
     texts[HEADROOM_COLUMN] =
         if cluster.is_answered() { more_vms.to_string() } else { String::new() };
@@ -97,7 +95,8 @@ fn padded_row<const N: usize, T: Default>(mut cells: impl Iterator<Item = T>) ->
 /// Renders the clusters and their changes as Markdown, for a ticket.
 pub fn fleet_markdown(fleet: &Fleet, changes: &[String]) -> String {
     let text = fleet.text();
-    let notes = [text.headline].into_iter().chain(changes.iter().cloned());
+    let date = inventory_sentence(fleet.clusters.iter().map(|cluster| cluster.inventory_date));
+    let notes = [text.headline].into_iter().chain(date).chain(changes.iter().cloned());
     let section =
         Section { title: "Clusters", blocks: notes.map(Block::Note).chain(text.blocks).collect() };
     markdown("clusters", &[section])

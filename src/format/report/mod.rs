@@ -53,6 +53,7 @@ mod summary;
 
 use headroom_analysis::analysis::Analysis;
 use headroom_assess::assess::Assessment;
+use headroom_assess::assess::checks::SummaryStatus;
 use headroom_assess::scheduler::RestartState;
 use headroom_model::model::Plan;
 use serde::Serialize;
@@ -103,6 +104,9 @@ pub struct Report {
     pub version: u32,
     /// The plan's name.
     pub name: String,
+    /// When the inventory was taken, as in the plan file. Absent if that is not known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub inventory_date: Option<String>,
     pub platform: Platform,
     pub policy: Policy,
     pub network: Network,
@@ -186,6 +190,7 @@ pub fn from_analysis(analysis: &Analysis, options: &Options) -> Report {
         format: FORMAT,
         version: VERSION,
         name: plan.name.clone(),
+        inventory_date: plan.inventory_date.map(|date| date.to_string()),
         platform: Platform::from_plan(plan),
         policy: Policy::new(plan, plan),
         network: Network::new(plan, plan),
@@ -242,7 +247,9 @@ fn placement_section(analysis: &Analysis) -> Option<Placement> {
         &answers.planned,
         &answers.headroom,
     );
-    if answers.restart.state == RestartState::Pass {
+    if answers.restart.state == RestartState::Pass
+        && analysis.overview()?.status() != SummaryStatus::NotSafe
+    {
         placement.headroom.with_restart_check = analysis
             .overview()?
             .headroom()

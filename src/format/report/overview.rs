@@ -32,6 +32,9 @@ pub struct OverviewReport {
     version: u32,
     /// The name of the cluster.
     name: String,
+    /// When the inventory was taken, as in the plan file. Absent if that is not known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    inventory_date: Option<String>,
     /// The errors, followed by the warnings.
     problems: Vec<Problem>,
     /// The cluster as it is. `None` if there is an error or no host is in service.
@@ -68,6 +71,7 @@ impl OverviewReport {
             format: FORMAT,
             version: VERSION,
             name: name.to_owned(),
+            inventory_date: analysis.plan().inventory_date.map(|date| date.to_string()),
             problems: problems(&found, Some(analysis.plan())),
             now: overview.map(OverviewAnswers::new),
             placement: overview.map(OverviewPlacement::new),
@@ -82,6 +86,7 @@ impl OverviewReport {
             format: FORMAT,
             version: VERSION,
             name: name.to_owned(),
+            inventory_date: None,
             problems: problems(std::slice::from_ref(problem), None),
             now: None,
             placement: None,

@@ -45,7 +45,7 @@ pub struct Placement {
 pub struct Headroom {
     /// The size.
     pub vm: VmSize,
-    /// How many certainly fit.
+    /// How many certainly fit by capacity alone, if any VM may move. Plan with `summary.headroom`, which passes all checks.
     pub at_least: u32,
     /// More than this certainly do not fit.
     pub at_most: u32,
@@ -56,7 +56,7 @@ pub struct Headroom {
     /// The platform limit that one more than `atMost` would exceed, if that ends the count.
     pub platform_limit: Option<PlatformLimit>,
     /// How many fit with the restart check and the CPU check still passing, and no VM moved.
-    /// `null`: the restart check does not pass without them.
+    /// `null`: the restart check does not pass without them, or the cluster is not safe.
     pub with_restart_check: Option<u32>,
 }
 

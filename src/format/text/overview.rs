@@ -23,7 +23,10 @@ pub(super) fn heading(plan: &Plan, is_overview: bool) -> String {
     } else {
         report::title(plan)
     };
-    format!("{title}, {hosts}, {}", vms(plan.vm_count()))
+    // The overview has the date among its assumptions.
+    let date = plan.inventory_date.filter(|_| !is_overview);
+    let date = date.map(|date| format!(", inventory of {}", date.day())).unwrap_or_default();
+    format!("{title}, {hosts}, {}{date}", vms(plan.vm_count()))
 }
 
 /// Adds the status and the headline.

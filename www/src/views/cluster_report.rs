@@ -5,6 +5,8 @@ mod details;
 use super::cluster_page::{advice_card, cluster_page};
 use super::three_answers::Progress;
 use super::topic::Topic;
+use std::iter::once;
+
 use headroom::base::words::counted;
 use yew::prelude::*;
 
@@ -12,7 +14,10 @@ use super::checks::storage_results;
 use super::fixes::{comparison, next_step};
 use super::qr_code::LinkQrCode;
 use super::readiness::readiness;
-use super::report_layout::{PrintButton, Printable, include_checkbox, letterhead, report_section};
+use super::report_layout::{
+    PrintButton, Printable, age_warning, include_checkbox, inventory_suffix, letterhead,
+    report_section,
+};
 use super::verdict::{age_class, summary_pill};
 use super::{Page, sizing};
 use crate::kit::sends;
@@ -50,7 +55,11 @@ pub fn report(page: Page<'_>) -> Html {
     };
     let (plan, view_state) = (page.model.assessed_plan(), &page.model.view_state);
     let name = Some(plan.name.trim()).filter(|name| !name.is_empty());
-    let subtitle = format!("Failover capacity report · {}", plan.platform_facts().name);
+    let subtitle = format!(
+        "Failover capacity report · {}{}",
+        plan.platform_facts().name,
+        inventory_suffix(once(&**plan))
+    );
     let appendices = appendices(page);
     let selected =
         appendices.iter().filter(|appendix| view_state.params.contains(&appendix.param()));
@@ -62,6 +71,7 @@ pub fn report(page: Page<'_>) -> Html {
             }
             <article class="card one-pager">
                 <div class="answer-title">{ letterhead(name.unwrap_or("Unnamed cluster"), &subtitle) }{ summary_pill(page.model, answers) }</div>
+                { age_warning(once(&**plan)) }
                 if answers.overview.is_some() {
                     { cluster_page(plan, answers, age_class(page.model), advice(page, answers)) }
                     <section><h2>{ "Assumptions" }</h2>{ assumptions(page, answers) }</section>

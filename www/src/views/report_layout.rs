@@ -1,9 +1,15 @@
 //! The parts that all reports share: the print button, the letterhead and the expansion of tables.
 
+use headroom::model::Plan;
+use headroom_text::report::inventory_dates;
 use yew::prelude::*;
 
 use crate::browser::{dom, listen};
 use crate::kit::printing::{PrintMode, start_printing};
+
+/// An inventory that is older gets a warning. The limit is an assumption.
+const MAX_DAYS: f64 = 90.0;
+const MILLISECONDS_PER_DAY: f64 = 86_400_000.0;
 
 /// The state of the print button.
 #[derive(Properties, PartialEq)]
@@ -55,6 +61,26 @@ pub fn Printable(props: &PrintableProps) -> Html {
 /// The title of a report above a line that ends with the date.
 pub fn letterhead(title: &str, subtitle: &str) -> Html {
     html! { <header class="letterhead"><h2>{ title.to_owned() }</h2><p class="soft">{ subtitle.to_owned() }{ " · " }<Date /></p></header> }
+}
+
+/// The words that follow the source of these plans, such as ", inventory of 2026-12-03". They may be empty.
+pub fn inventory_suffix<'a>(plans: impl Iterator<Item = &'a Plan>) -> String {
+    let dates = inventory_dates(plans.map(|plan| plan.inventory_date));
+    dates.map(|dates| format!(", inventory of {dates}")).unwrap_or_default()
+}
+
+/// A warning if the inventory of one of these plans is old.
+pub fn age_warning<'a>(plans: impl Iterator<Item = &'a Plan>) -> Html {
+    // Only a browser has a clock.
+    let dates =
+        plans.filter_map(|plan| plan.inventory_date).filter(|_| cfg!(target_arch = "wasm32"));
+    let ages = dates.map(|date| js_sys::Date::now() - js_sys::Date::parse(&date.to_string()));
+    let days = ages.fold(0.0, f64::max) / MILLISECONDS_PER_DAY;
+    html! {
+        if days > MAX_DAYS {
+            <p class="tight">{ format!("The inventory is {} days old, so hosts and VMs may have changed since.", days as u32) }</p>
+        }
+    }
 }
 
 /// The current date, which is empty during prerendering. It is refreshed before printing.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 
 use headroom_model::base::Interner;
-use headroom_model::model::{AccessKind, ImportNote, NoteResult, Plan};
+use headroom_model::model::{AccessKind, ImportNote, InventoryDate, NoteResult, Plan};
 use headroom_model::update::Guess;
 
 use crate::cells::mapped_table::MappedTable;
@@ -129,6 +129,14 @@ impl Inventory {
         for origin in self.origins_of(table) {
             self.note(origin, note.clone());
         }
+    }
+
+    /// Records when the inventory was taken. If sources disagree, the oldest date counts.
+    pub(crate) fn set_date(&mut self, origin: Origin, date: InventoryDate) {
+        self.add_fact(origin, move |plan| {
+            plan.inventory_date =
+                plan.inventory_date.filter(|other| other.is_before(date)).or(Some(date));
+        });
     }
 
     /// Records whether HA is enabled. If sources disagree, it is disabled.

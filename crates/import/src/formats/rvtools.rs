@@ -22,6 +22,7 @@ pub(crate) const VM_PERFORMANCE: &str = "Live Optics VM Performance";
 pub(crate) const VCPUS: &str = "RVTools vCPU";
 pub(crate) const KERNEL_PORTS: &str = "RVTools vSC_VMK";
 pub(crate) const DISTRIBUTED_PORTS: &str = "RVTools dvPort";
+pub(crate) const METADATA: &str = "RVTools vMetaData";
 pub(crate) const NICS: &str = "RVTools vNIC";
 
 /// The column that identifies the vCenter server, with its possible headers.
@@ -286,6 +287,13 @@ pub(crate) const FORMATS: &[Format] = &[
         ..VSPHERE
     },
     Format {
+        name: METADATA,
+        rows: RowKind::Devices,
+        required: "xlsxcreationdatetime",
+        reads: &[(Detail, "xlsxcreationdatetime"), (Source, "server")],
+        ..Format::ANY
+    },
+    Format {
         name: "Live Optics ESX Hosts",
         rows: RowKind::Hosts,
         required: "hostname; cpucores; memory; guestvmcount",
@@ -328,7 +336,7 @@ pub(crate) const FORMATS: &[Format] = &[
         reads: &[
             (Name, "vmname"),
             (Memory, "provisionedmemory"),
-            (MemoryInUse, "consumedmemory, usedmemoryactive"),
+            (MemoryInUse, "consumedmemory"),
             (Vcpus, "virtualcpu"),
             (Disk, "virtualdisksize, guestvmdiskcapacity"),
             (DiskUsed, "virtualdiskused, guestvmdiskused"),

@@ -18,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::model::{
-    CheckKind, ClusterManager, HostState, ImportNote, NoteResult, VmOverhead,
+    CheckKind, ClusterManager, HostState, ImportNote, InventoryDate, NoteResult, VmOverhead,
 };
 use headroom_model::units;
 
@@ -152,6 +152,12 @@ fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     requests::apply(inventory, tables);
     for (cluster, nodes) in nodes_by_cluster(tables) {
         let origin = Origin { file: cluster.to_owned(), ..Origin::default() };
+        // The collector writes its date into each node.
+        if let Some(date) =
+            nodes.iter().find_map(|node| InventoryDate::parse(node.field("collectedat")?))
+        {
+            inventory.set_date(origin.clone(), date);
+        }
         roles::apply(inventory, &origin, &nodes);
         pods::apply(inventory, &origin, &nodes);
     }

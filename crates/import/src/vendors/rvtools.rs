@@ -2,6 +2,7 @@
 
 mod access;
 mod datastores;
+mod date;
 mod hosts;
 mod network;
 mod rules;
@@ -40,6 +41,7 @@ fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
             inventory.add_note_for_table(table, &ImportNote::read(CheckKind::Rules));
         }
     }
+    date::apply(inventory, tables);
     read_host_peaks(inventory, tables);
     read_vm_loads(inventory, tables);
     rules::rebuild(inventory, tables);

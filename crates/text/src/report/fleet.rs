@@ -15,8 +15,8 @@ use headroom_model::base::Status;
 use headroom_model::base::problem::Severity;
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::base::words::{counted, list};
-use headroom_model::model::Plan;
 use headroom_model::model::ProbeVm;
+use headroom_model::model::{InventoryDate, Plan};
 use headroom_model::settings::Effort;
 use headroom_model::settings::processors::is_in_service;
 use headroom_model::units::{Memory, count};
@@ -65,6 +65,8 @@ pub struct FleetCluster {
     pub votes: Option<u32>,
     /// The failures that storage tolerates. `None`: the plan specifies no storage type.
     pub data: Option<u32>,
+    /// When its inventory was taken.
+    pub inventory_date: Option<InventoryDate>,
     /// The number of hosts.
     pub host_count: u64,
     /// The number of VMs.
@@ -149,6 +151,7 @@ impl FleetCluster {
                 .iter()
                 .filter_map(|vm| Some((vm.name.clone(), vm.contact.clone()?)))
                 .collect(),
+            inventory_date: plan.inventory_date,
             host_count: plan.host_count(),
             vm_count: plan.vm_count(),
             ..FleetCluster::unanswered(name, unassessed_reason(analysis))
@@ -189,6 +192,7 @@ impl FleetCluster {
             reason: String::new(),
             votes: None,
             data: None,
+            inventory_date: None,
             host_count: 0,
             vm_count: 0,
             hosts: BTreeMap::new(),

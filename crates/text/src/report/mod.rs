@@ -84,6 +84,7 @@ pub use points::{MAX_PROOF_ROWS, PointTable, point_table, refutation_proof, rest
 pub use reason::{reason, refutation};
 pub use verdict::{VerdictText, WITH_PLANNED, checks_table, describe_variant, verdict};
 
+use headroom_model::model::InventoryDate;
 use headroom_model::model::Plan;
 
 /// The title of a plan: its name and its platform.
@@ -93,6 +94,18 @@ pub fn title(plan: &Plan) -> String {
         "" => platform,
         name => format!("{name}, {platform}"),
     }
+}
+
+/// The day of some inventories, or the range of their days. `None` if none has a date.
+pub fn inventory_dates(dates: impl Iterator<Item = Option<InventoryDate>>) -> Option<String> {
+    let days = Vec::from_iter(dates.flatten().map(|date| date.day().to_string()));
+    let (first, last) = (days.iter().min()?, days.iter().max()?);
+    Some(if first == last { first.clone() } else { format!("{first} to {last}") })
+}
+
+/// The sentence with the [`inventory_dates`].
+pub fn inventory_sentence(dates: impl Iterator<Item = Option<InventoryDate>>) -> Option<String> {
+    inventory_dates(dates).map(|dates| format!("The inventory is from {dates}."))
 }
 
 /// The [`title`] without the name of the plan.

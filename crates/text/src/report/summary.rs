@@ -90,6 +90,7 @@ fn verdict_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
     let overview = analysis.overview().map(Overview::with_exact_count);
     let summary = overview.map_or_else(|| text.summary.clone(), Overview::summary);
     let mut blocks = notes([format!("{}: {}", summary.label, summary.headline)]);
+    blocks.extend(notes(super::inventory_sentence([analysis.plan().inventory_date].into_iter())));
     if let Some(overview) = overview.filter(|_| !answers.cluster.vms.is_empty()) {
         let brief = Brief::new(overview, AdviceName::Section).beside_choices(overview);
         blocks.extend(ChoicesText::new(overview).iter().flat_map(ChoicesText::blocks));

@@ -3,6 +3,7 @@
 use headroom::format::export::markdown;
 use headroom::report::blocks::Block;
 use headroom::report::summary::Section;
+use headroom_text::report::inventory_sentence;
 
 use super::findings;
 use crate::state::FleetState;
@@ -14,7 +15,8 @@ pub fn render(clusters: &FleetState) -> Option<String> {
     let table = fleet.text();
     let before = clusters.baseline.as_ref().and_then(|baseline| baseline.fleet());
     let changes = before.into_iter().flat_map(|before| fleet.changes(before));
-    let summary = [table.headline].into_iter().chain(changes).map(Block::Note);
+    let date = inventory_sentence(fleet.clusters.iter().map(|cluster| cluster.inventory_date));
+    let summary = [table.headline].into_iter().chain(date).chain(changes).map(Block::Note);
     let steps = findings::purchases(clusters)
         .into_iter()
         .map(Block::Note)

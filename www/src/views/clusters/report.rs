@@ -15,7 +15,8 @@ use crate::state::{Action, FleetAction, FleetState, ViewState};
 use crate::views::cluster_page::{advice_card, cluster_page};
 use crate::views::fixes::{BestFix, best_fix};
 use crate::views::report_layout::{
-    PrintButton, bullets, include_checkbox, letterhead, report_section,
+    PrintButton, age_warning, bullets, include_checkbox, inventory_suffix, letterhead,
+    report_section,
 };
 use crate::views::sizing::{self, Column, Inventory, option_assumptions, option_table};
 
@@ -135,13 +136,15 @@ fn document(props: &ReportProps, options: &[Column]) -> Html {
         "" => "Prepared with Headroom".to_owned(),
         author => format!("Prepared by {author}"),
     };
+    let plans = || clusters.entries.iter().filter_map(|entry| entry.plan.as_deref());
     let remove = props.edit_settings(sizing::remove_option);
     let pages: Html = findings::by_risk(clusters).into_iter().filter_map(cluster_card).collect();
     let assumptions = html! { <><div class="card">{ bullets(findings::assumptions(clusters)) }</div>{ option_assumptions(options) }</> };
     html! {
         <article class="whole-report client-report">
             <div class="card stack">
-                { letterhead(title.unwrap_or(DEFAULT_TITLE), &format!("{byline} from {}", clusters.source_name)) }
+                { letterhead(title.unwrap_or(DEFAULT_TITLE), &format!("{byline} from {}{}", clusters.source_name, inventory_suffix(plans()))) }
+                { age_warning(plans()) }
                 <div><h2>{ summary::title(clusters) }</h2><p>{ summary::reasons(clusters) }</p></div>
                 <DataTable table={Shared::new(findings::overview_table(clusters))} />
                 <p class="caption">{ findings::LEGEND }</p>

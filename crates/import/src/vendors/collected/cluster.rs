@@ -124,6 +124,8 @@ pub(crate) struct CollectedCluster {
     vm_indices: BTreeMap<String, usize>,
     rule_names: BTreeSet<String>,
     findings: BTreeMap<Finding, Vec<String>>,
+    /// The names of the hosts with each issue.
+    host_issues: BTreeMap<&'static Issue, Vec<String>>,
     /// The protected VMs with each issue of a device.
     device_users: BTreeMap<&'static Issue, BTreeSet<usize>>,
     /// Protected VMs whose disks or devices are on one host.
@@ -151,6 +153,7 @@ impl CollectedCluster {
             vm_indices: BTreeMap::new(),
             rule_names: BTreeSet::new(),
             findings: BTreeMap::new(),
+            host_issues: BTreeMap::new(),
             device_users: BTreeMap::new(),
             single_host_vms: BTreeSet::new(),
             limited_access_vms: BTreeSet::new(),
@@ -401,6 +404,16 @@ impl CollectedCluster {
             }
             self.plan.import_notes.push(note);
         }
+        for (issue, names) in std::mem::take(&mut self.host_issues) {
+            let cause = counted(names.len() as u64, issue.text.0, issue.text.1);
+            let listed = list_names(&Vec::from_iter(names.iter().map(String::as_str)));
+            let (check, result) = issue.note.unwrap_or((CheckKind::Capacity, NoteResult::Unread));
+            let mut note =
+                ImportNote::new(check, result, format!("{cause}: {listed}. {}", issue.action));
+            note.code = Some(issue.code.into());
+            PlanPart::Hosts.set_subjects(&mut note, names);
+            self.plan.import_notes.push(note);
+        }
         for (issue, users) in std::mem::take(&mut self.device_users) {
             let names = Vec::from_iter(users.iter().map(|index| &*self.plan.vms[*index].name));
             let cause = counted(names.len() as u64, issue.text.0, issue.text.1);
@@ -421,6 +434,11 @@ impl CollectedCluster {
     pub(super) fn single_host_names(&self) -> Vec<String> {
         let vms = self.single_host_vms.iter().filter_map(|index| self.plan.vms.get(*index));
         vms.map(|vm| vm.name.clone()).collect()
+    }
+
+    /// Records an issue of a host, which becomes a note with the issue's code.
+    pub(super) fn flag_host(&mut self, issue: &'static Issue, name: &str) {
+        self.host_issues.entry(issue).or_default().push(name.to_owned());
     }
 
     /// Applies a row of the table of devices.

@@ -70,10 +70,17 @@ pub(super) fn inventory(envelope: &Envelope<'_>) -> Result<Value, Problem> {
         Vec::from_iter(envelope.optional_records("vmotion")?.into_iter().map(flatten_update));
     let vmotion: BTreeMap<&str, &Value> =
         vmotion.iter().map(|host| (host.text("id"), host)).collect();
+    let tiering =
+        Vec::from_iter(envelope.optional_records("tiering")?.into_iter().map(flatten_update));
+    let tiering: BTreeMap<&str, &str> = tiering
+        .iter()
+        .map(|host| (host.text("id"), host.text("hardware.memoryTieringType")))
+        .collect();
     let hosts: Vec<Value> = objects("hosts")?
         .iter()
         .map(|record| {
             let mut host = convert_host(record, &datacenter_of(record), &networks);
+            host["tiering"] = json!(tiering.get(record.text("id")));
             if let Some(config) = vmotion.get(record.text("id")) {
                 let adapters = vmotion_adapters(config);
                 host["vmotionAdapters"] = json!(adapters.len());

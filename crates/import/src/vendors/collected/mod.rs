@@ -24,6 +24,7 @@ mod vsphere;
 mod xapi;
 
 use headroom_model::base::problem::Problem;
+use headroom_model::model::InventoryDate;
 use headroom_model::units::excerpt;
 
 use crate::report::refusal;
@@ -41,10 +42,11 @@ pub(crate) fn detect(text: &str) -> bool {
 /// Reads the clusters of a text that [`detect`] accepts.
 pub(crate) fn read(text: &str) -> Result<Vec<CollectedCluster>, Problem> {
     let text = text.replace("\r\n", "\n").replace('\r', "\n");
-    let mut outdated = None;
+    let (mut outdated, mut date) = (None, None);
     let mut clusters = if envelope::detect(&text) {
         let envelope = Envelope::parse(&text)?;
         outdated = envelope.outdated_warning();
+        date = envelope.optional("date").and_then(|text| InventoryDate::parse(text.trim()));
         match envelope.kind {
             "proxmox-ve" => vec![proxmox::read(&envelope)?],
             "xapi" => vec![xapi::read(&envelope)?],
@@ -63,6 +65,7 @@ pub(crate) fn read(text: &str) -> Result<Vec<CollectedCluster>, Problem> {
     }
     for cluster in &mut clusters {
         cluster.warnings.extend(outdated.clone());
+        cluster.plan.inventory_date = date;
         cluster.finish();
     }
     Ok(clusters)

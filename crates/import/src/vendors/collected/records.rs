@@ -89,6 +89,9 @@ impl Inventory {
             if let Some(is_enabled) = cluster.plan.policy.ha_enabled {
                 self.set_ha(origin.clone(), is_enabled);
             }
+            if let Some(date) = cluster.plan.inventory_date {
+                self.set_date(origin.clone(), date);
+            }
             let settings = Plan { hosts: Vec::new(), vms: Vec::new(), ..cluster.plan.clone() };
             let has_own_platform =
                 options.platform.is_none() && self.platform != Some(settings.platform);

@@ -27,8 +27,8 @@ use super::migration_links;
 use super::networks::Networks;
 use crate::devices::Device;
 use crate::facts::{
-    HOST_MONITORING_OFF, after_failure_by_drs, measured_reserve, remove_vsan_copies,
-    withheld_per_host,
+    HOST_MONITORING_OFF, after_failure_by_drs, measured_reserve, memory_tiering,
+    remove_vsan_copies, withheld_per_host,
 };
 use crate::values;
 use crate::values::names::is_agent_name;
@@ -120,6 +120,9 @@ fn read_cluster(
         if is_ha_enabled && host.state == HostState::InService && !has_agent {
             const NO_AGENT: &str = "The HA agent is not ready on these hosts: {}.";
             cluster.flag(Finding::blocking(CheckKind::Ha, NO_AGENT).about_hosts(), &host.name);
+        }
+        if let Some(issue) = memory_tiering(record.text("tiering")) {
+            cluster.flag_host(issue, &host.name);
         }
         cluster.add_host(record.text("id"), host)?;
         networks.add_host(&cluster, record.text("id"), record);

@@ -180,6 +180,21 @@ fn unsafe_clusters_are_never_safe() {
 }
 
 #[test]
+fn vms_that_fit_only_with_memory_tiering_are_unconfirmed() {
+    let vcenter = MockTool::new("govc-tiering", "govc", GOVC, &fixture());
+    let collect = |kind: &str, vm_mib: &str| {
+        let property = format!(
+            ",{{\"name\":\"hardware.memoryTieringType\",\"val\":\"{kind}\"}}\n,{{\"name\":\"summary.hardware\""
+        );
+        let edits = [(r#",{"name":"summary.hardware""#, &*property), (":8192", vm_mib)];
+        vcenter.collect_plan(&script("vsphere-govc.sh"), &edits)
+    };
+    assert_safe(&collect("noTiering", ":15360"));
+    assert_safe(&collect("softwareTiering", ":4096"));
+    assert_unconfirmed(&collect("softwareTiering", ":15360"), &[Capacity]);
+}
+
+#[test]
 fn only_fully_automated_drs_rearranges_after_a_failure() {
     let vcenter = MockTool::new("govc-drs", "govc", GOVC, &fixture());
     for (level, expected) in

@@ -27,6 +27,7 @@ function Get-VMHost {
             CpuUsageMhz = $(if ($case -eq 'busy') { 25000 } else { 900 })
             CpuTotalMhz = 32000; MemoryTotalGB = 64; Parent = @{ Name = $names[[math]::Floor(($number - 1) / 2)] }
             ExtensionData = @{ Config = $(if ($case -eq 'links') { $vmotionConfig })
+                Hardware = @{ MemoryTieringType = $(if ($case -eq 'tiering') { 'hardwareTiering' } else { 'noTiering' }) }
                 Network = @([pscustomobject]@{ Value = $(if ($case -eq 'network') { "edge-$number" } else { 'edge-1' }) }) }
             ConnectionState = $(if ($case -eq 'maintenance' -and $number -eq 2) { 'Maintenance' } else { 'Connected' }) }
     }

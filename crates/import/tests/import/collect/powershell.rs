@@ -147,6 +147,7 @@ fn unsafe_vsphere_clusters_are_never_safe() {
         ("must-not", Capacity, Fail),
         ("local-disk", Storage, Fail),
         ("device", Storage, Fail),
+        ("tiering", Capacity, Unconfirmed),
         ("busy", Cpu, Unconfirmed),
         ("network", Rules, Fail),
     ];

@@ -88,6 +88,10 @@ impl Assumptions {
         if let Some(sentence) = cpu_snapshot::sentence(plan, &answers.cluster, summary.status) {
             line.add_sentence("policy.cpuLoadIsPeak", AssumedValue::Flag(false), sentence);
         }
+        if let Some(date) = plan.inventory_date {
+            line.start_sentence();
+            line.pieces.push((format!("The inventory is from {}.", date.day()), None));
+        }
         line
     }
 

@@ -13,7 +13,9 @@ pub(super) fn distinct(files: &[(String, CollectedCluster)]) -> Vec<MergedCluste
     let mut clusters: Vec<MergedCluster> = Vec::new();
     for (file, cluster) in files {
         let mut candidate = MergedCluster::new(file, cluster);
-        if let Some(existing) = clusters.iter_mut().find(|existing| existing.cluster == *cluster) {
+        if let Some(existing) =
+            clusters.iter_mut().find(|existing| is_copy(&existing.cluster, cluster))
+        {
             let cause = format!(
                 "The cluster in {} repeats {} and counts once.",
                 candidate.source(),
@@ -35,6 +37,15 @@ pub(super) fn distinct(files: &[(String, CollectedCluster)]) -> Vec<MergedCluste
         clusters.push(candidate);
     }
     clusters
+}
+
+/// Whether two snapshots differ at most in their dates.
+fn is_copy(left: &CollectedCluster, right: &CollectedCluster) -> bool {
+    is_same_cluster(left, right) && {
+        let mut redated = right.clone();
+        redated.plan.inventory_date = left.plan.inventory_date;
+        *left == redated
+    }
 }
 
 pub(super) fn is_same_cluster(left: &CollectedCluster, right: &CollectedCluster) -> bool {
