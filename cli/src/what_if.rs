@@ -90,7 +90,7 @@ pub struct Arguments {
     details: bool,
     #[command(flatten)]
     link: LinkOption,
-    /// Exit with status 1 unless the changes are possible and the cluster is then Safe or Tight for K failures
+    /// Exit with status 1 unless the changes are possible and the cluster is then Safe or Tight for K failures, also while drained hosts reboot
     #[arg(long, value_name = "K")]
     require: Option<u32>,
     #[command(flatten)]
@@ -196,14 +196,16 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         if let Some(overload) = overload(&result) {
             unmet = Some(Message::requirement(false, format!("not met. {overload}")));
         } else if result.is_possible() {
-            let requirement = Requirement::new(
-                &result.plan,
-                &result.after,
-                failures,
-                &arguments.requirement.accept,
-            );
-            messages.extend(requirement.caveat());
-            unmet = requirement.unmet();
+            let accepted = &arguments.requirement.accept;
+            let after = Requirement::new(&result.plan, &result.after, failures, accepted);
+            let reboot = result.rebooting().map(|(plan, answers)| {
+                Requirement::new(plan, answers, failures, accepted).during_reboot()
+            });
+            let states = [Some(after), reboot];
+            unmet = states.iter().flatten().find_map(Requirement::unmet);
+            if unmet.is_none() {
+                messages.extend(states.iter().flatten().find_map(Requirement::caveat));
+            }
         } else {
             unmet =
                 Some(Message::requirement(false, "not met. No way to make the changes was found."));

@@ -35,6 +35,8 @@ pub struct Requirement {
     accepted: Vec<CheckKind>,
     /// Whether it is a single host with VMs, whose checks do not apply.
     is_standalone: bool,
+    /// The words that say when the checks apply, with a leading space. They may be empty.
+    period: &'static str,
     /// The checks for that number, which may differ from the plan's own target.
     pub summary: Summary,
 }
@@ -54,8 +56,14 @@ impl Requirement {
             accepted: accepted.to_vec(),
             is_standalone: summary.status == SummaryStatus::NotApplicable
                 && !answers.cluster.vms.is_empty(),
+            period: "",
             summary,
         }
+    }
+
+    /// Marks the requirement as one for the time in which drained hosts are off.
+    pub fn during_reboot(self) -> Requirement {
+        Requirement { period: " while a drained host reboots", ..self }
     }
 
     /// Whether this check makes the requirement fail.
@@ -72,7 +80,8 @@ impl Requirement {
             }
             reasons => reasons? + &self.hint(&unmet),
         };
-        Some(Message::requirement(false, format!("not met for k = {}. {reasons}", self.failures)))
+        let Requirement { failures, period, .. } = self;
+        Some(Message::requirement(false, format!("not met for k = {failures}{period}. {reasons}")))
     }
 
     /// The options that would meet the requirement, or why a given one does not.
@@ -95,10 +104,12 @@ impl Requirement {
 
     /// The message for a requirement that is met only with `--accept`, or while the status is for more failures.
     pub fn caveat(&self) -> Option<Message> {
-        let Requirement { failures, target, .. } = self;
+        let Requirement { failures, target, period, .. } = self;
         let text = match reasons(self.summary.concerns()) {
             _ if self.unmet().is_some() => return None,
-            Some(reasons) => format!("met for k = {failures}, but only with --accept. {reasons}"),
+            Some(reasons) => {
+                format!("met for k = {failures}{period}, but only with --accept. {reasons}")
+            }
             None if failures < target => {
                 format!("met for k = {failures}. The status is for the target, k = {target}.")
             }

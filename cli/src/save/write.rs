@@ -89,6 +89,10 @@ fn try_stage(path: &Path, bytes: &[u8]) -> io::Result<Staged> {
         .prefix(".headroom-")
         .make_in(directory(&target), |path| create(path, old.as_ref()))?;
     let file = temporary.as_file_mut();
+    #[cfg(target_os = "linux")]
+    if old.is_some() {
+        copy_acl(&target, file)?;
+    }
     file.write_all(bytes)?;
     file.sync_all()?;
     Ok(Staged { temporary, directory: directory(&target).canonicalize()?, target })
@@ -145,6 +149,29 @@ fn create(path: &Path, old: Option<&Metadata>) -> io::Result<File> {
     let _ = fchown(&file, Some(old.uid()), None);
     let _ = file.set_permissions(old.permissions());
     Ok(file)
+}
+
+/// Gives a new file the access control list of the old one, in place of its directory's default.
+/// Without it, the mode would grant the list's mask to the whole group.
+#[cfg(target_os = "linux")]
+fn copy_acl(old: &Path, new: &File) -> io::Result<()> {
+    use rustix::fs::{XattrFlags, fremovexattr, fsetxattr, getxattr};
+    use rustix::io::Errno;
+
+    const NAME: &str = "system.posix_acl_access";
+    /// The limit of an extended attribute on Linux.
+    const MAX_BYTES: usize = 65_536;
+
+    let mut acl = vec![0; MAX_BYTES];
+    let result = match getxattr(old, NAME, &mut acl[..]) {
+        Ok(length) => fsetxattr(new, NAME, &acl[..length], XattrFlags::empty()),
+        Err(Errno::NODATA) => fremovexattr(new, NAME),
+        Err(error) => Err(error),
+    };
+    match result {
+        Err(Errno::NODATA | Errno::NOTSUP) => Ok(()),
+        result => Ok(result?),
+    }
 }
 
 /// Creates a file, which inherits the permissions of its directory.

@@ -1,6 +1,7 @@
 //! Tests of the CLI as a process. This file covers the options of `assess`.
 #![allow(clippy::unwrap_used)] // In tests an `unwrap` is an assertion.
 
+mod acceptance;
 mod agreement;
 mod answers;
 mod arguments;
@@ -18,9 +19,12 @@ mod fleet_sequences;
 mod inventories;
 mod kubevirt;
 mod layout;
+mod machine_output;
 mod nightly;
 mod one_figure;
 mod onto;
+mod outdated_updates;
+mod overlapping_saves;
 mod overrides;
 mod platform_behavior;
 mod protected_files;
@@ -31,6 +35,7 @@ mod requirement;
 #[cfg(unix)]
 mod save;
 mod screen;
+mod sharing;
 mod size;
 mod streams;
 mod subcommands;

@@ -67,3 +67,36 @@ fn streams_are_written_in_place() {
     assert_eq!(read(&directory, "redirected"), format!("{plan}{report}"));
     assert_eq!(read(&directory, "old.json"), format!("old{plan}"));
 }
+
+#[cfg(target_os = "linux")]
+#[test]
+fn a_replaced_file_keeps_its_access_control_list() {
+    use rustix::fs::{XattrFlags, getxattr, setxattr};
+
+    const NAME: &str = "system.posix_acl_access";
+    // The owner and the user 4242 may read and write, and the group may not. Each entry has a tag,
+    // permissions and an id, as in `linux/posix_acl_xattr.h`.
+    let entries =
+        [(1, 6, u32::MAX), (2, 6, 4242), (4, 0, u32::MAX), (16, 6, u32::MAX), (32, 0, u32::MAX)];
+    let words =
+        entries.into_iter().flat_map(|(tag, permissions, id)| [tag | permissions << 16, id]);
+    let acl = Vec::from_iter([2].into_iter().chain(words).flat_map(u32::to_le_bytes));
+
+    let directory = TempDir::new().unwrap();
+    let [listed, plain] = ["listed.json", "plain.json"].map(|name| directory.path().join(name));
+    for path in [&listed, &plain] {
+        fs::write(path, "old").unwrap();
+    }
+    if setxattr(&listed, NAME, &acl, XattrFlags::empty()) == Err(rustix::io::Errno::NOTSUP) {
+        eprintln!("skipped: the file system has no access control lists");
+        return;
+    }
+    setxattr(directory.path(), "system.posix_acl_default", &acl, XattrFlags::empty()).unwrap();
+    for (path, expected) in [(&listed, Some(&acl[..])), (&plain, None)] {
+        let (_, output) = shell(&format!("save '{}'", path.display()));
+        assert!(output.status.success(), "{output:?}");
+        let mut found = [0; 256];
+        let length = getxattr(path, NAME, &mut found[..]).ok();
+        assert_eq!(length.map(|length| &found[..length]), expected);
+    }
+}

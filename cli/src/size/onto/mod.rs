@@ -215,5 +215,5 @@ fn requirement(arguments: &Arguments, choice: &Choice) -> Option<Message> {
         let fix = "Enter the hosts in a copy of the plan, and run “headroom assess”.";
         Message::requirement(false, format!("not met. {unchecked} {fix}"))
     });
-    required.unmet().or(unchecked).or_else(|| required.caveat())
+    unchecked.or_else(|| required.unmet()).or_else(|| required.caveat())
 }

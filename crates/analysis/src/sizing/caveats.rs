@@ -94,8 +94,11 @@ pub(super) fn warnings(sources: &[Plan], gaps: &[ImportNote], kept_unit: Failure
     }
 }
 
-/// What the sources require, but the assessment of `result` does not check.
-pub(super) fn unchecked<'a>(sources: impl Iterator<Item = &'a Plan>, result: &Plan) -> Vec<String> {
+/// The notes about what the sources require, but `result` lacks. They leave its status unconfirmed.
+pub(super) fn unchecked<'a>(
+    sources: impl Iterator<Item = &'a Plan>,
+    result: &Plan,
+) -> Vec<ImportNote> {
     let unit = |plan: &Plan| plan.policy.failure_unit.unwrap_or(FailureUnit::Host);
     let gpu_vms = |plan: &Plan| -> u64 {
         let vms = plan.vms.iter().filter(|vm| vm.power == Power::Running && vm.gpu_parts > 0);
@@ -106,14 +109,19 @@ pub(super) fn unchecked<'a>(sources: impl Iterator<Item = &'a Plan>, result: &Pl
         (target, with_gpu) = (target.max(unit(source)), with_gpu + gpu_vms(source));
     }
     let noun = if target == FailureUnit::Site { "site" } else { "fault domain" };
-    let sentences = [
+    let notes = [
         (target > unit(result)).then(|| {
-            format!("The plan must survive a {noun} failure, but only host failures were checked.")
+            let text = format!(
+                "The plan must survive a {noun} failure, but only host failures were checked."
+            );
+            ImportNote::new(CheckKind::Capacity, NoteResult::Unread, text)
         }),
-        (with_gpu > gpu_vms(result))
-            .then(|| "Some VMs need GPUs, which were not checked.".to_owned()),
+        (with_gpu > gpu_vms(result)).then(|| {
+            let text = "Some VMs need GPUs, which were not checked.";
+            ImportNote::new(CheckKind::Rules, NoteResult::Unread, text)
+        }),
     ];
-    sentences.into_iter().flatten().collect()
+    notes.into_iter().flatten().collect()
 }
 
 /// The note that each row of a list is assumed to be one VM. It stays with those VMs.

@@ -103,7 +103,10 @@ impl Workload {
 pub(super) fn extract(plans: &[Plan], request: &Request) -> Result<Workload, Problem> {
     let mut sources = Vec::from_iter(plans.iter().map(without_host_findings));
     detach(&mut sources);
-    extract_onto(&sources, request, &[])
+    let mut workload = extract_onto(&sources, request, &[])?;
+    let unchecked = caveats::unchecked(workload.sources(), &workload.plan);
+    workload.gaps.extend(unchecked);
+    Ok(workload)
 }
 
 /// Like [`extract`]. With given `hosts`, every stopped VM stays, and so do rules for their racks and sites.

@@ -89,6 +89,7 @@ pub struct WhatIf {
     pub steps: Option<Steps>,
     checked: Checked,
     original: Plan,
+    rebooting: Option<Box<(Plan, Answers)>>,
     rebooted: Vec<VmIndex>,
     down: Vec<String>,
     /// Those of `shut_down` that another host may run, with the reason why they cannot migrate.
@@ -348,7 +349,13 @@ impl WhatIf {
             .find(|check| matches!(check.kind, CheckKind::Quorum | CheckKind::Storage))
             .or_else(|| self.storage_lost_without(drained));
         self.during_reboot = Some(answers.counted_summary(&rebooting));
+        self.rebooting = Some(Box::new((rebooting, answers)));
         Ok(())
+    }
+
+    /// The changed plan while the drained hosts reboot, and its assessment. `None` without a drain.
+    pub fn rebooting(&self) -> Option<(&Plan, &Answers)> {
+        self.rebooting.as_deref().map(|(plan, answers)| (plan, answers))
     }
 
     /// The storage check, if it fails while several hosts are off together. No rebuild fits in between.
@@ -391,6 +398,7 @@ impl WhatIf {
             plan: plan.clone(),
             after: checked.answers().clone(),
             during_reboot: None,
+            rebooting: None,
             reboot_obstacle: None,
             restarted: Vec::new(),
             added: Vec::new(),

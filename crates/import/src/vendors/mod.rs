@@ -112,6 +112,22 @@ fn note_no_rules(inventory: &mut Inventory, tables: &[MappedTable<'_>], formats:
     }
 }
 
+/// Adds a note to the clusters of some formats, whose manager restarts VMs only with this add-on.
+fn note_optional_ha(
+    inventory: &mut Inventory,
+    tables: &[MappedTable<'_>],
+    formats: &[Format],
+    add_on: &str,
+) {
+    let text = format!(
+        "The VMs of a failed host restart only with {add_on}, which the export does not show."
+    );
+    let note = ImportNote::new(CheckKind::Ha, NoteResult::NotExported, text);
+    for table in tables.iter().filter(|table| has_format(table, formats)) {
+        inventory.add_note_for_table(table, &note);
+    }
+}
+
 /// Records which management server restarts and moves the VMs of some formats. Except on
 /// KubeVirt, its hosts need no quorum.
 fn set_manager(

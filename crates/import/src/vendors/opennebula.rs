@@ -1,4 +1,4 @@
-//! Sets the cluster manager for OpenNebula, and notes that its exports lack placement rules.
+//! Sets the cluster manager for OpenNebula, and notes that its exports lack placement rules and HA.
 
 use headroom_model::model::ClusterManager;
 
@@ -9,6 +9,7 @@ pub(super) const VENDOR: Vendor = Vendor {
     finish: |inventory, tables| {
         super::set_manager(inventory, tables, FORMATS, ClusterManager::Other);
         super::note_no_rules(inventory, tables, FORMATS);
+        super::note_optional_ha(inventory, tables, FORMATS, "a hook for host errors");
     },
     ..Vendor::new(FORMATS)
 };

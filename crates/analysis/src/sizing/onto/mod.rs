@@ -70,7 +70,7 @@ pub struct OntoOption {
     pub key: &'static str,
     /// The plan, or why there is none. VMs that do not fit are no error.
     pub fit: Result<Fit, Problem>,
-    /// The requirements of the inputs that the status of that plan does not cover, such as GPUs.
+    /// The requirements of the inputs that were not checked, such as GPUs. The plan has a note for each.
     pub unchecked: Vec<String>,
 }
 
@@ -212,10 +212,13 @@ pub fn size_onto(plans: &[Plan], target: Target, request: &Request) -> Result<On
     for (platform, version) in platforms(&inputs, request)? {
         let key = version.map_or(platform.facts().key, PlatformVersion::key);
         let limit = budget::limit(Effort::thorough(&workload.plan));
-        let (fit, _) = budget::separate(limit, || fit(&inputs, &workload, request, key));
+        let (mut fit, _) = budget::separate(limit, || fit(&inputs, &workload, request, key));
         let platform = version.map_or(platform.facts(), PlatformVersion::facts);
-        let unchecked =
-            fit.iter().flat_map(|fit| unchecked(workload.sources(), &fit.plan)).collect();
+        let notes = fit.as_ref().map_or(Vec::new(), |fit| unchecked(workload.sources(), &fit.plan));
+        let unchecked = notes.iter().filter_map(|note| note.text.clone()).collect();
+        if let Ok(fit) = &mut fit {
+            fit.plan.edit_findings(|findings| findings.extend(notes));
+        }
         options.push(OntoOption { platform, key, fit, unchecked });
     }
     if let Some(Err(problem)) = options.first().map(|option| &option.fit)
