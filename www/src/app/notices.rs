@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::browser::address::{self, Address};
 use crate::browser::dom::activate_new_version;
 use crate::browser::storage::keep_copy;
-use crate::dialogs::unsaved::download_unsaved;
+use crate::dialogs::unsaved::{allow_storage, download_unsaved};
 use crate::example;
 use crate::kit::{Icon, icon, sends};
 use crate::page::{Opened, Page};
@@ -82,6 +82,7 @@ fn offer_label(offer: NoticeButton) -> &'static str {
         NoticeButton::Undo => "Undo",
         NoticeButton::Versions => "Saved plans",
         NoticeButton::Download => "Download",
+        NoticeButton::AllowStorage => "Save in this browser",
         NoticeButton::NewVersion => "Reload",
     }
 }
@@ -91,6 +92,10 @@ fn on_offer(page: Page<'_>, offer: NoticeButton, index: usize) -> Callback<Mouse
     match offer {
         NoticeButton::Versions => sends(page.open, Opened::Versions),
         NoticeButton::Download => Callback::from(move |_| download_unsaved(&dispatch)),
+        NoticeButton::AllowStorage => {
+            let place = page.model.place();
+            Callback::from(move |_| allow_storage(&place, &dispatch))
+        }
         NoticeButton::NewVersion => Callback::from(|_| activate_new_version()),
         NoticeButton::Undo => Callback::from(move |_| {
             dispatch.emit(Action::DismissNotice(index));

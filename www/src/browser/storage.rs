@@ -9,6 +9,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Storage;
 
+use super::address::is_local_file;
 use crate::library::Library;
 use crate::state::{Action, place};
 use crate::versions::{KeyValueStore, SaveError, extract_plan_name};
@@ -20,11 +21,19 @@ const WARNINGS_KEY: &str = "headroom.import-remarks.v1";
 /// The key that is set once persistent storage has been requested.
 const PERSIST_REQUESTED_KEY: &str = "headroom.asked-to-persist.v1";
 
+/// The key of the chosen color theme.
+pub const THEME_KEY: &str = "headroom.theme";
+
 /// The key that is set while the user hides names in links.
 const HIDE_NAMES_KEY: &str = "headroom.hide-names.v3";
 
 /// The key of the address of a hosted copy, for links from the single file.
 const HOSTED_ADDRESS_KEY: &str = "headroom.hosted-address.v3";
+
+/// The key that is set once the user lets the single file save plans.
+const ALLOWED_KEY: &str = "headroom.local-file-may-save.v5";
+/// The keys whose values reveal nothing about a cluster.
+const PUBLIC_KEYS: [&str; 4] = [ALLOWED_KEY, PERSIST_REQUESTED_KEY, HIDE_NAMES_KEY, THEME_KEY];
 
 /// One of the browser's two stores.
 #[derive(Clone, Copy)]
@@ -51,7 +60,9 @@ impl KeyValueStore for StorageArea {
     }
 
     fn write(&self, key: &str, text: Option<&str>) -> bool {
+        let is_private = matches!(self, StorageArea::Local) && !PUBLIC_KEYS.contains(&key);
         self.storage().is_some_and(|storage| match text {
+            Some(_) if is_private && needs_permission() => false,
             Some(text) => storage.set_item(key, text).is_ok(),
             None => storage.remove_item(key).is_ok(),
         })
@@ -182,7 +193,7 @@ pub fn discard_all() -> bool {
     for area in [StorageArea::Local, StorageArea::Session] {
         for key in area.keys() {
             if key.starts_with("headroom.")
-                && ![PERSIST_REQUESTED_KEY, "headroom.theme"].contains(&key.as_str())
+                && ![PERSIST_REQUESTED_KEY, THEME_KEY].contains(&key.as_str())
             {
                 area.write(&key, None);
             }
@@ -249,4 +260,18 @@ pub fn set_hosted_address(address: &str) {
 /// Whether the browser gives this page any storage.
 pub fn is_available() -> bool {
     StorageArea::Local.storage().is_some()
+}
+
+/// Whether the app runs from disk, where other local pages may share its storage, and must ask
+/// before it saves. It does not ask if an earlier release has saved there.
+pub fn needs_permission() -> bool {
+    let has_saved = |key: &String| {
+        key == ALLOWED_KEY || key.starts_with("headroom.") && !PUBLIC_KEYS.contains(&key.as_str())
+    };
+    is_local_file() && !StorageArea::Local.keys().iter().any(has_saved)
+}
+
+/// Records that the user lets the single file save plans.
+pub fn grant_permission() {
+    write(ALLOWED_KEY, Some("yes"));
 }

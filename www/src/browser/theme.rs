@@ -2,8 +2,6 @@
 
 use super::{dom, storage};
 
-const KEY: &str = "headroom.theme";
-
 /// The color theme of the UI.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Theme {
@@ -18,7 +16,7 @@ pub enum Theme {
 impl Theme {
     /// Reads the theme from browser storage.
     pub fn load() -> Theme {
-        match storage::read(KEY).as_deref() {
+        match storage::read(storage::THEME_KEY).as_deref() {
             Some("light") => Theme::Light,
             Some("dark") => Theme::Dark,
             _ => Theme::Auto,
@@ -50,7 +48,7 @@ impl Theme {
             Theme::Light => Some("light"),
             Theme::Dark => Some("dark"),
         };
-        storage::write(KEY, value);
+        storage::write(storage::THEME_KEY, value);
         let root = dom::document().and_then(|document| document.document_element());
         if let Some(root) = root {
             let _ = match value {

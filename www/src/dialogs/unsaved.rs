@@ -5,17 +5,43 @@ use yew::Callback;
 use crate::browser::storage::{self, with_library};
 use crate::browser::{address, files};
 use crate::library::LibraryEntry;
+use crate::state::place::Place;
 use crate::state::{Action, Notice, NoticeButton};
 use crate::versions::{MAX_PROTECTED, SaveError};
 
 /// The message for a failed save.
 pub fn save_failure_notice(cause: SaveError) -> Notice {
+    if storage::is_available() && storage::needs_permission() {
+        return permission_notice();
+    }
     let mut notice = download_notice(cause);
     if with_library(|library| library.has_unsaved_proposal()) {
         let advice = "The download may omit your proposed change. Use Share to keep it in a link.";
         notice.details.push(advice.to_owned());
     }
     notice
+}
+
+fn permission_notice() -> Notice {
+    Notice {
+        details: vec![
+            "Other pages that you open from disk may be able to read what this browser saves. To \
+             keep a confidential plan, select “Save as a file” in the cluster menu."
+                .to_owned(),
+        ],
+        button: Some(NoticeButton::AllowStorage),
+        ..Notice::failure("Your work is not saved yet.")
+    }
+}
+
+/// Lets the single file save in this browser, and saves what is waiting.
+pub fn allow_storage(place: &Place, dispatch: &Callback<Action>) {
+    storage::grant_permission();
+    dispatch.emit(Action::Saved);
+    match storage::flush() {
+        Ok(()) => _ = with_library(|library| library.set_last_opened(place)),
+        Err(cause) => dispatch.emit(Action::Notify(download_notice(cause))),
+    }
 }
 
 fn download_notice(cause: SaveError) -> Notice {

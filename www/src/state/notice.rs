@@ -40,6 +40,8 @@ pub enum NoticeButton {
     Versions,
     /// Download the data that could not be saved to browser storage.
     Download,
+    /// Let the single file save plans in this browser.
+    AllowStorage,
     /// Reload into the new version of the app.
     NewVersion,
 }

@@ -106,8 +106,9 @@ impl Reducible for Model {
                 model.has_unreadable = true;
                 model.notify(Notice::unreadable(&error));
             }
-            Action::Saved => Rc::make_mut(&mut model.notices)
-                .retain(|notice| notice.button != Some(NoticeButton::Download)),
+            Action::Saved => Rc::make_mut(&mut model.notices).retain(|notice| {
+                !matches!(notice.button, Some(NoticeButton::Download | NoticeButton::AllowStorage))
+            }),
             Action::Deleted(id) => model.remove(&id),
             Action::OpenLink(Err(error)) => model.notify(Notice::open_failed(&error)),
             Action::KeepCopy(name) => model.keep_copy(name),
