@@ -184,7 +184,7 @@ pub fn open_text(
     )]
     text: &JsValue,
     #[wasm_bindgen(
-        unchecked_optional_param_type = "{ confirmUpdate?: boolean, readAs?: Record<string, 'count' | 'memory' | 'total' | 'each' | 'vms' | 'hosts' | 'ignore'> } | number"
+        unchecked_optional_param_type = "{ confirmUpdate?: boolean, readAs?: Record<string, 'count' | 'memory' | 'total' | 'each' | 'vms' | 'hosts' | 'ignore' | 'use' | 'reserve' | 'usable' | 'per-host' | 'per-socket' | 'thousands' | 'decimals' | 'rule' | 'gpus'> } | number"
     )]
     options: &JsValue,
 ) -> Result<JsValue, JsValue> {
@@ -207,7 +207,7 @@ pub fn open_clusters(
     )]
     text: &JsValue,
     #[wasm_bindgen(
-        unchecked_optional_param_type = "{ confirmUpdate?: boolean, readAs?: Record<string, 'count' | 'memory' | 'total' | 'each' | 'vms' | 'hosts' | 'ignore'> } | number"
+        unchecked_optional_param_type = "{ confirmUpdate?: boolean, readAs?: Record<string, 'count' | 'memory' | 'total' | 'each' | 'vms' | 'hosts' | 'ignore' | 'use' | 'reserve' | 'usable' | 'per-host' | 'per-socket' | 'thousands' | 'decimals' | 'rule' | 'gpus'> } | number"
     )]
     options: &JsValue,
 ) -> Result<JsValue, JsValue> {

@@ -90,7 +90,7 @@ fn without_archives(files: Vec<File>) -> Vec<(File, bool)> {
 
 /// The result of decoding the input files.
 #[derive(Debug)]
-#[allow(clippy::large_enum_variant, reason = "the variants are released, so none can be boxed")]
+#[allow(clippy::large_enum_variant, reason = "an import has only one such value")]
 pub enum DecodedInput {
     /// A plan document or a link.
     Plan(Box<Opened>),

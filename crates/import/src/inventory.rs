@@ -265,6 +265,8 @@ pub(crate) struct Inventory {
     /// Ignored columns that may show which hosts are in service. The first of each list decides
     /// whether any is asked about.
     pub(crate) ambiguous_columns: Vec<Vec<AmbiguousColumn>>,
+    /// The questions about hosts that may be totals, which are dropped if they run VMs.
+    pub(crate) possible_totals: Vec<Inquiry>,
     /// The columns and tables that need a reading, or have one.
     pub(crate) questions: Questions,
     /// The error to return if no hosts and no VMs are found.

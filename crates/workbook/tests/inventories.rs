@@ -2,6 +2,8 @@
 
 #![allow(clippy::unwrap_used)] // A test may fail loudly.
 
+mod containers;
+mod forms;
 mod support;
 
 use headroom::format::import::{

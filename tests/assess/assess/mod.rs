@@ -5,6 +5,7 @@ mod blocking_rules;
 mod by_site;
 mod checks;
 mod cpu_load;
+mod labels;
 mod longer_search;
 pub(crate) mod oracle;
 mod oracle_fields;

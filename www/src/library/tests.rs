@@ -213,7 +213,10 @@ fn a_backup_restores_the_same_list_once() {
     assert_eq!(shown(&fresh), shown(&original));
     assert_eq!(fresh.proposal("a1").as_deref(), Some("moves"));
     // The CLI reads each plan and each cluster once.
-    assert_eq!(plans::read(&backup.to_json()).unwrap().unwrap().clusters.len(), 6);
+    assert_eq!(
+        headroom_document::plans::read(&backup.to_json()).unwrap().unwrap().clusters.len(),
+        6
+    );
 }
 
 #[test]

@@ -91,6 +91,7 @@ fn vm_detail_sections() -> Sections<Path> {
         "vms[].ownerPriorities",
         "vms[].failback",
         "vms[].avoidedHosts",
+        "vms[].labels",
         "vms[].hostBound",
         "vms[].processorCompatibility",
         "vms[].antiAffinity",

@@ -5,7 +5,7 @@
 //! | `layout` | The sections of a host or VM, and which fields apply to a plan |
 //! | `field`, `field_list` | One input, and a list of inputs with the rare ones folded |
 //! | `groups`, `row`, `pasting`, `printed_rows` | The host and VM tables |
-//! | `settings`, `notes`, `affinity` | The other tabs |
+//! | `settings`, `notes`, `label_questions`, `affinity` | The other tabs |
 //! | `search`, `targets` | Navigation to a field from a search, a problem or a check |
 
 mod affinity;
@@ -13,6 +13,7 @@ pub mod field;
 mod field_list;
 mod groups;
 pub mod inputs;
+mod label_questions;
 mod layout;
 pub mod menu;
 mod notes;

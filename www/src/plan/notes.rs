@@ -12,7 +12,7 @@ use headroom::model::{CheckKind, ImportNote, NoteResult};
 use headroom::settings::choices::Choice;
 use yew::prelude::*;
 
-use super::search;
+use super::{label_questions, search};
 use crate::browser::dom::pick_files;
 use crate::kit::{Card, Icon, empty_state, icon, sends};
 use crate::page::{Page, Target};
@@ -39,6 +39,7 @@ pub fn notes(page: Page<'_>) -> Html {
         warnings.iter().filter(|warning| !duplicates_note(warning) && !is_about_ha(warning));
     let other_warnings: Vec<&Warning> = other_warnings.collect();
     let finding_count = open_notes.len() as u64 + u64::from(is_ha_off);
+    let questions_card = label_questions::card(page);
     let findings_card = if finding_count > 0 {
         let title = format!(
             "{} {} the status",
@@ -53,6 +54,8 @@ pub fn notes(page: Page<'_>) -> Html {
                 </ul>
             </Card>
         }
+    } else if questions_card.is_some() {
+        Html::default()
     } else if !is_imported {
         let import_button = html! {
             <button type="button" class="primary" onclick={|_| pick_files()}>{ Icon::Upload.html() }{ "Choose files…" }</button>
@@ -69,6 +72,7 @@ pub fn notes(page: Page<'_>) -> Html {
         <>
             { search(page) }
             { findings_card }
+            { for questions_card }
             if !other_warnings.is_empty() {
                 <Card title="Other notes from the import"
                     subtitle="Assumptions and warnings at the time of the import. They are stored in this browser only.">

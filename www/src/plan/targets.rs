@@ -42,6 +42,9 @@ pub fn resolution_link(plan: &Plan, check: &Check) -> Option<Link> {
         CheckKind::Storage if is_assumed => assumed_storage_link(plan),
         CheckKind::Storage if check.is_serious => unconfirmed_storage_link(plan),
         CheckKind::Storage => disk_usage_link(plan),
+        CheckKind::Rules if !is_assumed && !plan.open_labels().is_empty() => {
+            ("Review the possible limits", NOTES)
+        }
         CheckKind::Rules => ("Add rules", Target::View("affinity")),
         CheckKind::Ha if is_assumed => setting_link("Confirm HA", "policy.haEnabled"),
         CheckKind::Ha => ("Add a service", Target::View(routes::POLICY)),

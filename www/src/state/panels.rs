@@ -89,7 +89,13 @@ pub static PANELS: [Panel; 10] = [
             "policy.manager",
             "policy.scheduler",
         ],
-        on_demand: &["policy.failureOrder", "policy.afterFailure", "policy.shed"],
+        on_demand: &[
+            "policy.failureOrder",
+            "policy.afterFailure",
+            "policy.shed",
+            "policy.requiredLabels",
+            "policy.ignoredLabels",
+        ],
         fallback_prefix: Some("policy."),
     },
     Panel {

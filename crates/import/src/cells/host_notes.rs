@@ -111,6 +111,11 @@ impl Inventory {
                 }
             }
         }
+        for inquiry in std::mem::take(&mut self.possible_totals) {
+            if !runs_vms(&inquiry.name) {
+                self.answer(&inquiry, options);
+            }
+        }
         for host in &mut self.hosts {
             let note_applies = host.notes.is_explicit || !runs_vms(&host.host.name);
             if note_applies && let Some(state) = host.notes.state {

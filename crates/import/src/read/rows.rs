@@ -16,7 +16,6 @@ use crate::headers::header_row::RowKind;
 use crate::host_evidence::{CpuLoad, HostPlatform};
 use crate::inventory::{HostRecord, Inventory, VmRecord};
 use crate::layout::platform;
-use crate::options::Options;
 use crate::problems::{PlanPart, Problems, RowProblem};
 use crate::progress::RowProgress;
 use crate::readings::{Inquiry, Subject};
@@ -104,7 +103,6 @@ impl Inventory {
         &mut self,
         mapped: &MappedTable<'_>,
         format: Option<&Format>,
-        options: &Options,
         steps: &mut RowProgress<'_, '_>,
     ) {
         let kind = mapped.kind;
@@ -116,11 +114,13 @@ impl Inventory {
         let (summary_rows, possible_total) =
             total_rows::find_total_rows(mapped, kind, earlier, &mut self.problems);
         if let Some((name, cause)) = possible_total {
-            let (subject, correction) = (Subject::Host, "Remove the row if it is a total.");
-            self.answer(
-                &Inquiry { name, subject, code: code::DOUBTFUL_HOST, cause, correction },
-                options,
-            );
+            self.possible_totals.push(Inquiry {
+                name,
+                subject: Subject::Host,
+                code: code::DOUBTFUL_HOST,
+                cause,
+                correction: "Remove the row if it is a total.",
+            });
         }
         let mut first_error: Option<Problem> = None;
         // A caption such as “Cluster North” precedes its hosts.

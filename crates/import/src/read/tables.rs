@@ -132,7 +132,7 @@ impl Inventory {
             mapped.number = self.tables.len();
             self.ask_about_numbers(table, &mut mapped, options);
             let first_host = self.hosts.len();
-            self.read_rows(&mapped, Some(format), options, steps);
+            self.read_rows(&mapped, Some(format), steps);
             mapped_tables.push(mapped);
             let hosts = self.hosts.iter_mut().skip(first_host);
             hosts.for_each(|host| host.is_from_tool = true);
@@ -186,7 +186,7 @@ impl Inventory {
         let columns = (0..table.header.raw().count()).filter(|_| options.has_readings());
         mapped.lenient_columns = columns.filter(is_lenient).collect();
         let (first, position) = ((self.hosts.len(), self.vms.len()), mapped_tables.len());
-        self.read_generic_rows((source, mapped), mapped_tables, options, steps);
+        self.read_generic_rows((source, mapped), mapped_tables, steps);
         if let Some(mapped) = mapped_tables.get(position) {
             self.ask_about_values(table, mapped, mark, options);
             let rows_mark = self.problems.mark();
@@ -284,7 +284,6 @@ impl Inventory {
         &mut self,
         (source, mut mapped): (&Source, MappedTable<'a>),
         mapped_tables: &mut Vec<MappedTable<'a>>,
-        options: &Options,
         steps: &mut RowProgress<'_, '_>,
     ) {
         let kind = mapped.kind;
@@ -319,7 +318,7 @@ impl Inventory {
         }
         let (first_host, first_vm) = (self.hosts.len(), self.vms.len());
         let (has_count, leads_with_host) = (mapped.has(Column::Count), mapped.leads_with_host());
-        self.read_rows(&mapped, None, options, steps);
+        self.read_rows(&mapped, None, steps);
         mapped_tables.push(mapped);
         let vms = self.vms.iter_mut().skip(first_vm);
         // With a Count column, a repeated row is a duplicate, as in a tool's export.

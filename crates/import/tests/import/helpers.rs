@@ -3,7 +3,10 @@
 use headroom::format::import::{
     ImportedClusters, Opened, Options, detect_and_open_text, leaves_rows_out, open_each,
 };
-use test_support::inventories::{plan_lines, sources};
+use headroom::model::{CheckKind, Plan};
+use headroom::{CheckState, SummaryStatus};
+use test_support::inventories::{open_with_form, plan_lines, sources};
+use test_support::simple::answers;
 use test_support::wording;
 
 #[track_caller]
@@ -32,11 +35,28 @@ pub(crate) fn assert_problem(opened: &Opened, code: u16, values: &[&str]) {
 
 #[track_caller]
 pub(crate) fn assert_no_problem(opened: &Opened, code: u16) {
-    let is_reported = opened.problems.iter().any(|problem| problem.code.0 == code);
-    assert!(!is_reported, "{:#?}", opened.problems);
+    assert!(!has_problem(opened, code), "{:#?}", opened.problems);
 }
 
 /// Whether the import reports missing data, so that a verdict would cover only part of the cluster.
 pub(crate) fn is_incomplete(opened: &Opened) -> bool {
     opened.problems.iter().any(leaves_rows_out)
+}
+
+/// Imports a text with the answer to one question.
+pub(crate) fn open_reading(text: &str, name: &str, meaning: &str) -> Opened {
+    let reading = headroom_import::Reading::parse(&format!("{name}={meaning}")).unwrap();
+    open_with_form(&[("", text)], &reading.form_field())
+}
+
+pub(crate) fn has_problem(opened: &Opened, code: u16) -> bool {
+    opened.problems.iter().any(|problem| problem.code.0 == code)
+}
+
+pub(crate) fn status(plan: &Plan) -> SummaryStatus {
+    answers(plan).summary().status
+}
+
+pub(crate) fn is_unconfirmed(plan: &Plan, check: CheckKind) -> bool {
+    answers(plan).summary().state(check) == CheckState::Unconfirmed
 }

@@ -5,13 +5,9 @@ use headroom::format::import::{Opened, detect_and_open_text};
 use headroom::model::ImportNote;
 use test_support::inventories::open_with_form;
 
-use crate::helpers::{is_incomplete, open};
+use crate::helpers::{has_problem, is_incomplete, open};
 
 const HOSTS: &str = "Host,RAM (GB),Cores\nkvm1,256,32\nkvm2,256,32\n\n";
-
-fn has(opened: &Opened, code: u16) -> bool {
-    opened.problems.iter().any(|problem| problem.code.0 == code)
-}
 
 #[test]
 fn a_remark_on_an_odd_host_is_a_doubt_under_any_header() {
@@ -31,7 +27,7 @@ fn a_remark_on_an_odd_host_is_a_doubt_under_any_header() {
             let text = format!(
                 "Host,RAM (GB),Cores,{header}\n{rows}\n\nVM,RAM (GB),vCPU,Host\na,8,2,{host}"
             );
-            assert_eq!(has(&open(&text), code::DOUBTFUL_HOST), is_doubt, "{text}");
+            assert_eq!(has_problem(&open(&text), code::DOUBTFUL_HOST), is_doubt, "{text}");
         }
     }
 }
@@ -52,7 +48,7 @@ fn several_names_in_another_column_are_a_doubt() {
         let [a, b] = cells;
         let text =
             format!("{HOSTS}Role,{header},vCPU,RAM (GB)\nMail,\"{a}\",2,8\nDesktop,\"{b}\",2,8");
-        assert_eq!(has(&open(&text), code::SEVERAL_IN_NAME), is_asked, "{text}");
+        assert_eq!(has_problem(&open(&text), code::SEVERAL_IN_NAME), is_asked, "{text}");
         assert_eq!(open_with_form(&[("", &text)], "ranges=on").plan.vm_count(), 2, "{text}");
     }
 }
@@ -69,7 +65,7 @@ fn only_known_states_and_listed_hosts_show_single_vms() {
         let vms = format!("VM,Wanted,vCPU,RAM (GB),{header}\nweb,9,2,8,{a}\ndb,2,4,16,{b}\n\n");
         for text in [format!("{HOSTS}{vms}"), format!("{vms}{HOSTS}"), vms] {
             let opened = open(&text);
-            assert_eq!(has(&opened, code::LEFTOVER_COLUMN), !are_single, "{text}");
+            assert_eq!(has_problem(&opened, code::LEFTOVER_COLUMN), !are_single, "{text}");
             assert_eq!(
                 opened.plan.findings().any(ImportNote::assumes_single_vms),
                 !are_single,
@@ -98,7 +94,7 @@ fn a_guests_own_hostname_is_no_host() {
         let opened =
             open(&format!("{HOSTS}Role,Hostname,vCPU,RAM (GB)\nMail,{a},2,8\nShop,{b},2,8"));
         assert_eq!(
-            (opened.plan.vm_count(), has(&opened, code::UNLISTED_HOST)),
+            (opened.plan.vm_count(), has_problem(&opened, code::UNLISTED_HOST)),
             (2, is_doubt),
             "{cells:?}"
         );

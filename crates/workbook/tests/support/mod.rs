@@ -5,10 +5,12 @@
 
 use std::io::{Cursor, Write};
 
+use headroom::base::problem::Problem;
 use headroom::format::import::{
     Content, DecodedInput, File, Opened, Options, Sheet, decode_files, open,
 };
-use headroom_workbook::read;
+use headroom_import::{Progress, open_decoded};
+use headroom_workbook::{content, read};
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
@@ -138,4 +140,41 @@ pub fn import_workbook(bytes: &[u8]) -> Opened {
 /// Each row of a sheet, with its cells joined by `|`.
 pub fn row_texts(sheet: &Sheet) -> Vec<String> {
     sheet.rows().map(|row| row.cells().collect::<Vec<_>>().join("|")).collect()
+}
+
+/// An OpenDocument workbook with these `<table:table>` elements.
+pub fn open_document(tables: &str) -> Vec<u8> {
+    zip_parts(&open_document_parts(&format!(
+        "<office:document-content><office:body><office:spreadsheet>{tables}</office:spreadsheet>\
+         </office:body></office:document-content>"
+    )))
+}
+
+pub fn open_document_parts(content: &str) -> [Part; 3] {
+    [
+        part("mimetype", "application/vnd.oasis.opendocument.spreadsheet"),
+        part("META-INF/manifest.xml", "<manifest:manifest/>"),
+        part("content.xml", content),
+    ]
+}
+
+/// A `<table:table>` element with these rows.
+pub fn open_table(name: &str, rows: &str) -> String {
+    format!("<table:table table:name=\"{name}\">{rows}</table:table>")
+}
+
+/// A cell of an OpenDocument workbook that has text.
+pub fn open_cell(attributes: &str, text: &str) -> String {
+    format!(
+        "<table:table-cell office:value-type=\"string\" {attributes}><text:p>{text}</text:p></table:table-cell>"
+    )
+}
+
+/// Imports files of any format, as the CLI does.
+pub fn import_files(files: &[Part], form: &str) -> Result<Opened, Problem> {
+    let files = files.iter().map(|(name, bytes)| File {
+        name: name.clone(),
+        content: content(bytes.clone(), &mut Progress::new(&mut |_| {})),
+    });
+    open_decoded(decode_files(files.collect())?, &Options::from_form(form), None)
 }

@@ -1,7 +1,7 @@
 //! The input that replaces a CPU snapshot with the real peak.
 
 use headroom::model::Plan;
-use headroom::units::{Megahertz, parse_megahertz};
+use headroom_model::units::{Megahertz, TwoReadings, parse_cpu_load};
 use headroom_text::report::cpu_snapshot::peak_too_low;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -87,7 +87,10 @@ fn apply(plan: &mut Plan, text: &str) -> Result<(), String> {
         );
     }
     let unit = if text.ends_with(char::is_alphabetic) { "" } else { " GHz" };
-    let peak = parse_megahertz(&format!("{text}{unit}")).ok().filter(|peak| peak.mhz() > 0);
+    let peak = match parse_cpu_load(&format!("{text}{unit}")) {
+        Err(error) if TwoReadings::of(text).is_some() => return Err(error.to_string()),
+        peak => peak.ok().filter(|peak| peak.mhz() > 0),
+    };
     let peak = peak.ok_or("Enter the highest load of all hosts together, such as 281 GHz.")?;
     plan.set_cpu_peak(peak).map_err(|snapshot| peak_too_low(peak, snapshot))
 }
