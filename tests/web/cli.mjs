@@ -13,8 +13,8 @@ export function buildCli() {
   execFileSync('cargo', ['build', '--quiet', '--workspace', '--bin', 'headroom', '--example', 'inventory-samples'], captured);
 }
 
-/** What the CLI prints for these arguments and this input. */
-export const headroom = (args, input) => execFileSync(join(built, 'headroom'), args, { ...captured, input, stdio: 'pipe' });
+/** What the CLI prints for these arguments and this input. `HEADROOM` selects another build. */
+export const headroom = (args, input) => execFileSync(process.env.HEADROOM ?? join(built, 'headroom'), args, { ...captured, input, stdio: 'pipe' });
 
 /** The importers' samples. `sets` has the files that are imported together. */
 export const inventorySamples = () => JSON.parse(execFileSync(join(built, 'examples/inventory-samples'), captured));

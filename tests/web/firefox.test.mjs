@@ -1,15 +1,8 @@
 // Does the page do in Firefox what is done differently there: workers, files, links, and no connection?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import puppeteer from 'puppeteer-core';
-import { firefoxProgram, OPTIMIZED_ONLY, servePage } from './harness.mjs';
-
-/** Starts Firefox with a fresh profile; it ends with the test `t`. */
-async function launch(t) {
-  const browser = await puppeteer.launch({ browser: 'firefox', executablePath: firefoxProgram(), headless: true });
-  t.after(() => browser.close());
-  return browser;
-}
+import { OPTIMIZED_ONLY, servePage } from './harness.mjs';
+import { launch } from './puppeteer.mjs';
 
 /** Waits until this holds on the page. Puppeteer's own way needs `eval`, which the page forbids. */
 async function until(page, holds, ...values) {
@@ -22,14 +15,12 @@ async function until(page, holds, ...values) {
 
 const started = (page) => until(page, () => document.documentElement.dataset.started !== undefined);
 
-/** Opens the page and waits until the app lives. `problems` collects what must not happen. */
+/** Opens the page and waits until the app lives. */
 async function open(browser, address) {
   const page = await browser.newPage();
-  const problems = [];
-  page.on('pageerror', (problem) => problems.push(problem.message));
   await page.goto(address);
   await started(page);
-  return { page, problems };
+  return { page };
 }
 
 const says = (page, selector, text) =>
@@ -48,8 +39,8 @@ const press = (page, within, words) =>
 
 test('in Firefox a list is imported by a worker, and a link opens what it holds', async (t) => {
   const served = await servePage(t);
-  const browser = await launch(t);
-  const { page, problems } = await open(browser, served.url);
+  const browser = await launch(t, 'Firefox');
+  const { page } = await open(browser, served.url);
   await page.evaluate(() => {
     const files = new DataTransfer();
     files.items.add(new File(['Host,Memory (GB),Cores\nn1,64,16\nn2,64,16\n'], 'hosts.csv'));
@@ -72,12 +63,11 @@ test('in Firefox a list is imported by a worker, and a link opens what it holds'
   const other = await open(browser, link);
   await says(other.page, '.verdict', 'Any 1 of 2 hosts can fail');
   await says(other.page, '.notices', 'Shared plan.');
-  assert.deepEqual([...problems, ...other.problems], []);
 });
 
 test('in Firefox the page computes if no worker can be loaded', async (t) => {
   const served = await servePage(t);
-  const browser = await launch(t);
+  const browser = await launch(t, 'Firefox', { expectedError: /^Loading Worker from .* was blocked/ });
   served.refused = /^worker-/;
   const alone = await open(browser, `${served.url}#/overview`);
   await says(alone.page, '.verdict', 'Any 1 of 12 hosts can fail');
@@ -86,7 +76,7 @@ test('in Firefox the page computes if no worker can be loaded', async (t) => {
 
 test('in Firefox the app opens offline after the first visit', OPTIMIZED_ONLY, async (t) => {
   const served = await servePage(t);
-  const browser = await launch(t);
+  const browser = await launch(t, 'Firefox');
   const { page } = await open(browser, `${served.url}#/overview`);
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => true));
   await page.reload();

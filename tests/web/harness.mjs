@@ -98,10 +98,22 @@ export function firefoxProgram() {
 }
 
 /**
+ * Returns a function that fails the running test with a page's error, whatever that test is waiting for.
+ * Node.js attributes an unhandled rejection to the test that has made the promise.
+ */
+export function failOnPageError() {
+  let fail;
+  void new Promise((_, reject) => { fail = reject; });
+  return (cause) => fail(new Error(`The page has an error: ${cause?.message}`, { cause }));
+}
+
+/**
  * Starts a browser with a fresh profile and returns its context (`newPage()`, `pages()`, `route()`, …).
  * It ends with the test `t`. `options` are Playwright's: `colorScheme`, `viewport`, `permissions`, …
+ * An uncaught error in any page fails the test, unless `expectsErrors` is set.
  */
-export async function launchBrowser(t, options = {}) {
+export async function launchBrowser(t, { expectsErrors = false, ...options } = {}) {
+  const fail = failOnPageError();
   const profile = await mkdtemp(join(tmpdir(), 'headroom-browser-'));
   const context = await chromium.launchPersistentContext(profile, {
     executablePath: chromiumProgram(),
@@ -127,6 +139,7 @@ export async function launchBrowser(t, options = {}) {
     await context.close();
     await rm(profile, { recursive: true, force: true, maxRetries: 5, retryDelay: 200 });
   });
+  if (!expectsErrors) context.on('weberror', (problem) => fail(problem.error()));
   await context.addInitScript(defineStoredPlan);
   await context.addInitScript(trackYields);
   waitAfterInputs(Object.getPrototypeOf(context.pages()[0].locator('html')));

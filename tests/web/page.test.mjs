@@ -60,9 +60,10 @@ test('a plan is kept in this browser and resumed', async (t) => {
   assert.equal(await name(page).inputValue(), 'Dublin');
   assert.match(await page.title(), /Dublin/);
   await page.getByRole('button', { name: 'Start over' }).click();
-  assert.match(await name(page).inputValue(), /Example/);
+  await page.getByText('This is an example.').waitFor();
+  await page.locator('#view.is-new').waitFor();
   await page.getByRole('button', { name: 'Undo' }).first().click();
-  assert.equal(await name(page).inputValue(), 'Dublin');
+  await page.locator('.menu > summary').getByText('Dublin').waitFor();
 });
 
 test('while a saved plan is read, neither the example nor an empty form is shown', async (t) => {

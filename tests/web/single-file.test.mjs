@@ -6,16 +6,11 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import puppeteer from 'puppeteer-core';
 import { extractText } from 'unpdf';
-import { appStarted, chromiumProgram, dist, firefoxProgram, launchBrowser, openPage, OPTIMIZED_ONLY, servePage } from './harness.mjs';
+import { appStarted, dist, launchBrowser, openPage, OPTIMIZED_ONLY, servePage } from './harness.mjs';
+import { BROWSERS, launch } from './puppeteer.mjs';
 import { hasWebKit, launchWebKit } from './webkit.mjs';
 import { rvtools } from './workbook.mjs';
-
-const BROWSERS = {
-  Chromium: () => ({ executablePath: chromiumProgram(), args: ['--no-sandbox', '--disable-gpu'] }),
-  Firefox: () => ({ browser: 'firefox', executablePath: firefoxProgram() }),
-};
 
 /** Copies the file alone into a new folder, and returns its address. */
 async function copyToDisk(t) {
@@ -72,6 +67,12 @@ async function useApp(page, address) {
   await read(page, '.verdict', /of 4 hosts/);
   await type(page, '#host-size-1-count', '6');
   const typed = await read(page, '.three-answers', /of 6 hosts/);
+  if (address.startsWith('file:')) {
+    // Other local pages may share the storage, so it stays empty until the user agrees.
+    await read(page, '.notices', /Your work is not saved yet/);
+    assert.deepEqual(await page.evaluate(() => Object.keys(localStorage)), []);
+    await press(page, '.notices button', 'Save in this browser');
+  }
   await press(page, '.top button', 'Share');
   await read(page, 'dialog', /\d+ characters/);
   const link = await copyLink(page);
@@ -115,16 +116,14 @@ async function useApp(page, address) {
   return { shown: { typed, imported, csv }, link };
 }
 
-for (const [name, options] of Object.entries(BROWSERS)) {
+for (const name of BROWSERS) {
   test(`in ${name}, the file gives the answers of the hosted site, and makes no request`, OPTIMIZED_ONLY, async (t) => {
-    const browser = await puppeteer.launch({ ...options(), headless: true, defaultViewport: { width: 1440, height: 900 } });
-    t.after(() => browser.close());
+    const browser = await launch(t, name);
     const [served, address] = [await servePage(t), await copyToDisk(t)];
     const hosted = await useApp(await browser.newPage(), served.url);
 
     const [page, problems] = [await browser.newPage(), []];
     page.on('request', (request) => /^(blob|data):/.test(request.url()) || request.url().startsWith(address) || problems.push(request.url()));
-    page.on('pageerror', (error) => problems.push(error.message));
     page.on('console', (message) => message.type() === 'error' && problems.push(message.text()));
     const local = await useApp(page, address);
     assert.deepEqual(local.shown, hosted.shown);

@@ -383,7 +383,7 @@ test('saved work', async (t) => {
       await reset();
       const other = await open();
       await upload(other, 'plans.headroom.json', backup);
-      await other.getByText('Added 2 plans to this browser.').waitFor();
+      await other.getByText('Added 1 plan and 1 fleet to this browser.').waitFor();
       await openSaved(other, 'Clusters from “North.csv”');
       await lists(other, ['North', 'South']);
     });

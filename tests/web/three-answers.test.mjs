@@ -2,14 +2,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
-import puppeteer from 'puppeteer-core';
-import { chooseFromMenu, chromiumProgram, firefoxProgram, launchBrowser, openPage, openView, servePage, settled, verdictOf } from './harness.mjs';
+import { chooseFromMenu, launchBrowser, openPage, openView, servePage, settled, verdictOf } from './harness.mjs';
 import { plain } from './js-plans.mjs';
-
-const BROWSERS = {
-  Chromium: () => ({ executablePath: chromiumProgram(), args: ['--no-sandbox', '--disable-gpu'] }),
-  Firefox: () => ({ browser: 'firefox', executablePath: firefoxProgram() }),
-};
+import { BROWSERS, launch } from './puppeteer.mjs';
 
 const FIELDS = {
   'host-size-1-count': '2',
@@ -34,10 +29,8 @@ async function read(page, selector, pattern) {
   return text;
 }
 
-async function openFreshProfile(t, options, url) {
-  const browser = await puppeteer.launch({ ...options, headless: true, defaultViewport: { width: 1440, height: 900 } });
-  t.after(() => browser.close());
-  const page = await browser.newPage();
+async function openFreshProfile(t, name, url) {
+  const page = await (await launch(t, name)).newPage();
   await page.goto(url);
   await read(page, '[data-started] h1', /Check my cluster/);
   return page;
@@ -55,10 +48,10 @@ async function readAnswers(page) {
   return read(page, '.three-answers', /^(?!.*Calculating)./s);
 }
 
-for (const [name, options] of Object.entries(BROWSERS)) {
+for (const name of BROWSERS) {
   test(`in ${name}, a typed cluster gets all three answers in one view, and so does its link`, async (t) => {
     const served = await servePage(t);
-    const page = await openFreshProfile(t, options(), served.url);
+    const page = await openFreshProfile(t, name, served.url);
     await page.select('#quick-platform', 'hyper-v-2025');
     await page.click('#host-size-add');
     await read(page, '.vm-sizes:has(#host-size-2-count:focus)', /Count/);
@@ -79,10 +72,10 @@ for (const [name, options] of Object.entries(BROWSERS)) {
     });
     await page.click('dialog button.primary');
     await read(page, 'dialog', /Copied/);
-    const shared = await openFreshProfile(t, options(), await page.evaluate(() => globalThis.copied));
+    const shared = await openFreshProfile(t, name, await page.evaluate(() => globalThis.copied));
     assert.equal(await readAnswers(shared), answers);
     if (name !== 'Chromium') return;
-    assert.equal(await readAnswers(await openFreshProfile(t, options(), page.url())), answers, 'the address opens it too');
+    assert.equal(await readAnswers(await openFreshProfile(t, name, page.url())), answers, 'the address opens it too');
   });
 }
 

@@ -135,7 +135,7 @@ test('a text that could not be read is told of beside a link, saved as a file, a
   await page.waitForFunction(() => storedPlan()?.includes('Theirs'));
   await page.locator('.notices').getByRole('button', { name: 'Saved plans' }).click();
   const dialog = page.getByRole('dialog', { name: 'Plans in this browser' });
-  const row = dialog.getByRole('row', { name: /Damaged plan.*could not be read/i });
+  const row = dialog.getByRole('listitem').filter({ hasText: /Damaged plan.*could not be read/i });
   await row.waitFor();
   assert.deepEqual(await accessibilityProblems(page), []);
   const [download] = await Promise.all([
@@ -144,7 +144,7 @@ test('a text that could not be read is told of beside a link, saved as a file, a
   ]);
   assert.equal(await readFile(await download.path(), 'utf8'), text);
   await row.getByRole('button', { name: /^Delete:/ }).click();
-  await row.getByRole('button', { name: /^Delete permanently:/ }).click();
+  await row.getByRole('button', { name: 'Delete permanently' }).click();
   await dialog.getByText('Deleted.').waitFor();
   assert.equal(await row.count(), 0);
   assert.ok(!(await texts(page)).some(([, kept]) => kept === text));
@@ -217,7 +217,7 @@ test('every plan has its place by its name, with what it was earlier', async (t)
   await called('Dublin');
   await menu('Plans in this browser…');
   const dialog = page.getByRole('dialog', { name: 'Plans in this browser' });
-  assert.match(await dialog.getByRole('row').first().innerText(), /Dublin\s+Open now/);
+  assert.match(await dialog.getByRole('listitem').first().innerText(), /Dublin\s+Open now/);
   assert.deepEqual(await accessibilityProblems(page), []);
   await dialog.getByRole('button', { name: /^Open: Berlin, / }).click();
   await page.waitForFunction(() => document.title === 'Berlin – Headroom');
@@ -360,7 +360,7 @@ test('all plans are saved as one file, deleted after a question, and opened agai
   const file = await download.path();
   await dialog.getByRole('button', { name: 'Delete all plans…' }).click();
   assert.match(await stored(page), /First of all/, 'a question comes first');
-  await dialog.getByRole('button', { name: 'Delete all permanently, including the open plan' }).click();
+  await dialog.getByRole('group', { name: 'including the open plan' }).getByRole('button', { name: 'Delete all permanently' }).click();
   await page.getByText('Deleted all plans from this browser.').waitFor();
   assert.equal(await stored(page), null);
   await page.locator('#view.is-new').waitFor();

@@ -11,6 +11,12 @@ import { installed } from './harness.mjs';
 /** Whether Debian's `webkit2gtk-driver` and `xvfb` are installed. */
 export const hasWebKit = ['WebKitWebDriver', 'xvfb-run'].every((name) => installed([name]));
 
+// WebDriver reports no errors of a page, so the next script after one throws it.
+const WATCH_ERRORS = `for (const type of ['error', 'unhandledrejection']) {
+  addEventListener(type, (event) => { document.documentElement.dataset.error = event.message ?? event.reason; });
+}`;
+const THROW_ERROR = 'if (document.documentElement.dataset.error) throw new Error(document.documentElement.dataset.error);';
+
 async function freePort() {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -46,8 +52,11 @@ export async function launchWebKit(t) {
   };
   const keystroke = (value) => ['keyDown', 'keyUp'].map((type) => ({ type, value }));
   return {
-    goto: (url) => command('url', { url }),
-    evaluate: (script, ...args) => command('execute/sync', { script: `return (${script})(...arguments);`, args }),
+    goto: async (url) => {
+      await command('url', { url });
+      await command('execute/sync', { script: WATCH_ERRORS, args: [] });
+    },
+    evaluate: (script, ...args) => command('execute/sync', { script: `${THROW_ERROR} return (${script})(...arguments);`, args }),
     keyboard: { type: (text) => command('actions', { actions: [{ type: 'key', id: 'keyboard', actions: [...text].flatMap(keystroke) }] }) },
     chooseFile,
   };

@@ -68,7 +68,7 @@ fn import(page: Page<'_>) -> Html {
     let model = page.model;
     html! {
         if let Some((texts, source_name)) = &model.importing {
-            <Import key={texts.length()} own_clusters={model.own_clusters()} is_update_requested={model.route().section == Section::Update}
+            <Import key={model.import_count} own_clusters={model.own_clusters()} is_update_requested={model.route().section == Section::Update}
                 sources={texts.clone()} source_name={source_name.clone()} plan={model.plan().clone()}
                 revision={revision(model, texts)} open_fleet_name={model.clusters.as_ref().map(|fleet| fleet.source_name.clone())}
                 dispatch={page.dispatch.clone()} />

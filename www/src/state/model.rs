@@ -82,6 +82,8 @@ pub struct Model {
     pub focus_target: Option<(Field, u32)>,
     /// The files or texts being imported, and the name of their source for messages.
     pub importing: Option<(Array, String)>,
+    /// Counts the changes of those sources. Each one starts the reading again.
+    pub import_count: u32,
     /// The update that waits for the user's decision.
     pub update: Option<Rc<PendingUpdate>>,
     /// The open fleet, from the last export with multiple clusters.
@@ -149,6 +151,7 @@ impl Model {
             view_state: ViewState::default(),
             focus_target: None,
             importing: None,
+            import_count: 0,
             update: None,
             clusters: None,
             encoded_proposal: None,

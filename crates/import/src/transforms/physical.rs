@@ -172,6 +172,7 @@ impl Inventory {
     ) {
         self.problems.withdraw(&[code::DOUBTFUL_HOST, code::IGNORED_COLUMNS]);
         self.questions.withdraw(Subject::Hosts);
+        self.possible_totals.clear();
         let is_sized = |host: &HostGroup| host.memory > Memory::ZERO && host.cores > 0;
         let sized = self.hosts.iter().filter(|server| is_sized(&server.host));
         let sized: BTreeSet<String> = sized.map(|server| short_name(&server.host.name)).collect();

@@ -143,3 +143,33 @@ fn vms_that_move_together_each_keep_their_own_method() {
     assert!(text.contains("move 'live' '' 'a'"), "{text}");
     assert!(text.contains("move 'refused' '' 'b'"), "{text}");
 }
+
+/// The script that moves the third VM from h1 to h2, where the fourth runs and memory is ample.
+fn script_after(change: impl Fn(&mut Plan)) -> String {
+    let mut current = three_hosts("Lab", Proxmox, "h2");
+    change(&mut current);
+    let mut proposed = current.clone();
+    proposed.vms[2].current_hosts = vec!["h2".to_owned()];
+    moves_between(&current, &proposed).unwrap().text
+}
+
+#[test]
+fn a_move_that_breaks_a_rule_blames_the_rule_and_not_the_capacity() {
+    let text = script_after(|plan| {
+        for vm in &mut plan.vms[2..4] {
+            vm.anti_affinity = Some("pair".to_owned());
+        }
+    });
+    assert!(text.contains("A placement rule keeps c from running on h2"), "{text}");
+    assert!(!text.contains("Free capacity"), "{text}");
+}
+
+#[test]
+fn a_script_never_looks_up_a_name_that_an_import_has_numbered() {
+    let named = |name: &str| script_after(|plan| plan.vms[2].name = name.to_owned());
+    let text = named("e (2)");
+    assert!(text.contains("Move the VM e that runs on h1 to h2"), "{text}");
+    assert!(!text.contains("'' 'e (2)'"), "{text}");
+    // No VM is called “room”, so this is a name of its own.
+    assert!(named("room (2)").contains("'' 'room (2)'"));
+}

@@ -84,10 +84,12 @@ impl Reducible for Model {
             Action::Import(texts, source_name) => {
                 model.expire_failures();
                 model.importing = Some((texts, source_name));
+                model.import_count += 1;
             }
             Action::ExtendImport(text) => {
                 if let Some((sources, _)) = &mut model.importing {
                     *sources = sources.concat(&js_sys::Array::of1(&text.into()));
+                    model.import_count += 1;
                 }
             }
             Action::OfferUpdate(update) => model.offer_update(update),

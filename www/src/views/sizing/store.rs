@@ -151,13 +151,11 @@ fn save(model: &Model, inventory: &Inventory, mut options: Vec<SizingInputs>) ->
         let mut plan = Plan::clone(model.plan());
         if store == Store::NewPlan {
             // The plan opens with the options as they were, so that the edit can be undone.
-            let mut before = shown_options(model, inventory);
+            let before = shown_options(model, inventory);
             plan = empty_plan(&before[0].platform);
-            take_target(&mut plan, &mut before);
             write(&mut plan, Vec::new(), &before);
             let notice = Notice::note("Your sizing is saved in this browser.");
             actions.push(Action::Open(Rc::new(plan.clone()), notice));
-            take_target(&mut plan, &mut options);
         }
         params.extend(write(&mut plan, kept, &options).into_iter().map(as_param));
         params.extend((!params.is_empty()).then(|| ("vms".to_owned(), "cluster".to_owned())));
@@ -170,16 +168,6 @@ fn save(model: &Model, inventory: &Inventory, mut options: Vec<SizingInputs>) ->
 fn empty_plan(platform: &str) -> Plan {
     let platform = PlatformId::from_key(platform).unwrap_or(PlatformId::HyperV2025);
     Plan::empty(&storage::unused_name("My sizing"), platform)
-}
-
-/// Moves a target that all options share into their new plan.
-fn take_target(plan: &mut Plan, options: &mut [SizingInputs]) {
-    let is_shared = options.windows(2).all(|pair| pair[0].failures == pair[1].failures);
-    plan.policy.tolerate =
-        options.first().filter(|_| is_shared).and_then(|first| first.failures.parse().ok());
-    if plan.policy.tolerate.is_some() {
-        options.iter_mut().for_each(|option| option.failures.clear());
-    }
 }
 
 /// Puts the options into a plan, and their rows too if it has nothing else. Returns those with which

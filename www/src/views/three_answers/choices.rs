@@ -56,7 +56,7 @@ fn Choices(props: &ChoicesProps) -> Html {
         let onclick = sends(&props.dispatch, Action::Preview(change));
         html! { <button type="button" class="no-print" aria-label={format!("Preview: {}", row.title)} {onclick}>{ "Preview" }</button> }
     };
-    html! { <div key="found" class="is-found">{ for found.text.iter().map(|text| choice_table(text, &preview)) }</div> }
+    html! { <div key="found">{ for found.text.iter().map(|text| choice_table(text, &preview)) }</div> }
 }
 
 /// The choices and their notes. `control` ends each row.
