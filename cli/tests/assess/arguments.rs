@@ -183,7 +183,7 @@ fn only_details_warn_of_templates() {
 fn an_ambiguous_argument_gets_a_warning() {
     let report = crate::support::write_file("ambiguous-report.pdf", "");
     for (option, value, warning) in [
-        ("--cpu-peak", "150.000MHz", Some("enter 150000 MHz")),
+        ("--cpu-peak", "150.000MHz", None),
         ("--cpu-peak", "150.5GHz", None),
         ("--link-speed", "10x2", Some("enter 2x10")),
         ("--link-speed", "4x1", None),

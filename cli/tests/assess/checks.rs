@@ -34,21 +34,24 @@ fn exit_codes_follow_the_states_of_the_checks() {
     busy.vms[0].count = 12;
     (busy.vms[0].vcpus, busy.vms[0].memory) =
         (30, headroom::model::VmMemory::Static(Memory::from_gib(1)));
-    // Each case has a plan, its status, and the exit codes without and with `--strict`.
+    // Each case has a plan, its status, a check, and the exit code if that check is accepted.
     let cases = [
-        (healthy_plan(), "safe", [0, 0]),
-        (ha_off, "not-safe", [1, 1]),
-        (busy, "unconfirmed", [0, 1]),
-        (plan_with_note(CheckKind::Rules, NoteResult::NotExported), "unconfirmed", [0, 1]),
-        (plan_with_note(CheckKind::Inventory, NoteResult::Unread), "unconfirmed", [1, 1]),
-        (plan_with_note(CheckKind::Storage, NoteResult::Failed), "not-safe", [1, 1]),
+        (healthy_plan(), "safe", "rules", 0),
+        (ha_off, "not-safe", "ha", 1),
+        (busy, "unconfirmed", "cpu", 0),
+        (plan_with_note(CheckKind::Rules, NoteResult::NotExported), "unconfirmed", "rules", 0),
+        (plan_with_note(CheckKind::Rules, NoteResult::NotExported), "unconfirmed", "cpu", 1),
+        (plan_with_note(CheckKind::Inventory, NoteResult::Unread), "unconfirmed", "inventory", 1),
+        (plan_with_note(CheckKind::Storage, NoteResult::Failed), "not-safe", "storage", 1),
     ];
-    for (plan, status, [lenient_code, strict_code]) in cases {
+    for (plan, status, check, accepted_code) in cases {
         let output = assess(&plan, &["--json", "--require", "1"]);
         assert_eq!(json(&output)["answers"]["summary"]["status"], status);
-        assert_eq!(output.status, lenient_code, "{}", output.stderr);
+        assert_eq!(output.status, i32::from(status != "safe"), "{}", output.stderr);
         assert_eq!(output.stderr.contains("required: "), status != "safe");
-        assert_eq!(assess(&plan, &["--require", "1", "--strict"]).status, strict_code);
+        assert_eq!(assess(&plan, &["--require", "1", "--strict"]).status, output.status);
+        let accepting = assess(&plan, &["--require", "1", "--accept", check]);
+        assert_eq!(accepting.status, accepted_code, "{}", accepting.stderr);
         assert_eq!(assess(&plan, &[]).status, 0);
     }
     // `--strict` without `--require` is a usage error, which has exit code 2.
@@ -63,8 +66,8 @@ fn a_junit_case_fails_if_its_check_fails_the_requirement() {
         let name = format!("name=\"{check}\"");
         xml.lines().find(|line| line.contains(&name)).unwrap().to_owned()
     };
-    assert!(junit_case(&["--require", "1"], "rules").contains("<skipped"));
-    assert!(junit_case(&["--require", "1", "--strict"], "rules").contains("<failure"));
+    assert!(junit_case(&["--require", "1", "--accept", "rules"], "rules").contains("<skipped"));
+    assert!(junit_case(&["--require", "1"], "rules").contains("<failure"));
     assert!(junit_case(&["--require", "1"], "capacity").contains("<system-out>pass"));
     assert!(junit_case(&["--require", "3"], "capacity").contains("<failure"));
 }

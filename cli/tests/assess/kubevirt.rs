@@ -157,7 +157,7 @@ fn a_cluster_has_the_pod_limit_of_the_named_product() {
             [&json!("safe"), &json!(7)],
             "{product}"
         );
-        assert!(fitting["assumedValues"].to_string().contains(&format!("{} pods", limit + 50)));
+        assert!(fitting["assumptions"].to_string().contains(&format!("{} pods", limit + 50)));
         assert_eq!(now(&dense, "")["status"], "not-safe", "{product}");
         assert_eq!(now(&dense, "--set policy.vmsPerHost=400")["status"], "safe", "{product}");
     }

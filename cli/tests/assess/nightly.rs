@@ -282,6 +282,12 @@ const GET_VM: &str = "Name,ComputerName,State,ProcessorCount,MemoryStartup\n\
                       web,n1,Running,2,4294967296\ndb,n2,Running,2,4294967296\n\
                       dns,n3,Running,2,4294967296\nlog,n3,Running,2,4294967296\n\n";
 
+/// The options of a job with this further table. It accepts what the cmdlets do not show.
+fn beside(table: &str) -> Vec<&str> {
+    let checks = ["quorum", "storage", "rules", "inventory"];
+    checks.into_iter().flat_map(|check| ["--accept", check]).chain([table]).collect()
+}
+
 /// The output of `Get-ClusterGroup`, with this state for the group of `log`.
 fn cluster_groups(state: &str) -> String {
     format!(
@@ -299,16 +305,16 @@ fn a_running_vm_that_only_another_table_shows_fails_the_requirement() {
         "Name,ResourceType,OwnerGroup,State\nVirtual Machine log,Virtual Machine,log,Online\n";
     for table in [cluster_groups("Online"), cluster_groups("0"), resources.to_owned()] {
         let (job, table) = (Job::new("groups", &full, &[]), write_file("job-groups.csv", &table));
-        let alone = run_assess(&["-", &table, "--require", "1"], &cut);
-        for output in [alone, job.update(&cut, &[&table])] {
+        let alone = run_assess(&[&["-", "--require", "1"], &*beside(&table)].concat(), &cut);
+        for output in [alone, job.update(&cut, &beside(&table))] {
             assert!(output.status == 1 && output.stderr.contains("VM table: log."), "{output:?}");
         }
         assert!(job.text().contains("\"log\""));
-        job.assert_passes(&full, &[&table]);
+        job.assert_passes(&full, &beside(&table));
     }
     for state in ["Offline", "Failed", "1"] {
         let table = write_file("job-groups.csv", &cluster_groups(state));
-        Job::new("groups", &full, &[]).assert_passes(&cut, &[&table]);
+        Job::new("groups", &full, &[]).assert_passes(&cut, &beside(&table));
     }
 }
 
@@ -316,11 +322,11 @@ fn a_running_vm_that_only_another_table_shows_fails_the_requirement() {
 fn without_a_vm_table_the_running_groups_are_compared_with_the_plan() {
     let full = format!("{GET_VM_HOST}{GET_VM}");
     let groups = write_file("job-only-groups.csv", &cluster_groups("Online"));
-    Job::new("only-groups", &full, &[]).assert_passes(GET_VM_HOST, &[&groups]);
+    Job::new("only-groups", &full, &[]).assert_passes(GET_VM_HOST, &beside(&groups));
     let job = Job::new("only-groups", &without(&full, &["log"]), &[]);
-    let output = job.update(GET_VM_HOST, &[&groups]);
+    let output = job.update(GET_VM_HOST, &beside(&groups));
     assert!(output.status == 1 && output.stderr.contains("does not have: log."), "{output:?}");
-    job.assert_passes(&full, &[&groups]);
+    job.assert_passes(&full, &beside(&groups));
 }
 
 #[test]
@@ -416,7 +422,7 @@ fn entered_settings_are_named_when_their_vm_is_missing() {
     );
     job.assert_doubts(&without(&full, &["db,"]), &[], "db (Possible owners: a3)");
     let output = job.assert_passes(&without(&full, &["db,", "crm,"]), &["--confirm-update=Alpha"]);
-    assert!(output.stderr.contains("removed with their VMs: crm ("), "{output:?}");
+    assert!(output.stderr.contains("settings with their VMs: crm ("), "{output:?}");
     assert!(job.assert_passes(&full, &[]).stdout.contains("Added crm."));
 }
 

@@ -55,15 +55,6 @@ fn cases() -> Vec<(String, &'static str, &'static str)> {
             "VMware ESXi 8.0",
         ),
         (hosts("Software|Proxmox|Debian|Debian"), "Software", "Debian"),
-        (
-            format!(
-                "{}\n{}",
-                with(HOSTS, "Segment|LAN|LAN|DMZ"),
-                with(PLACED, "Segment|LAN|LAN|DMZ")
-            ),
-            "Segment",
-            "LAN",
-        ),
         (more("Application,RAM (GB),vCPU\nerp,64,8\n"), "Application", "erp, 64, 8"),
         (more("Spec,erp,crm\nvCPU,8,4\nRAM,64 GB,32 GB\n"), "Spec", "RAM, 64 GB, 32 GB"),
         (more("Order,Size\nerp,8 vCPU / 64 GB\n"), "Order", "8 vCPU / 64 GB"),
@@ -141,6 +132,20 @@ fn each_printed_option_settles_its_question_as_the_preview_does() {
 }
 
 #[test]
+fn the_printed_options_settle_a_shared_column() {
+    let column = "Segment|LAN|LAN|DMZ";
+    let text = format!("{}\n{}", with(HOSTS, column), with(PLACED, column));
+    let asked = run_assess(&["-", "--require", "1"], &text);
+    assert!(asked.status == 1 && !asked.stderr.contains("E3404"), "{asked:?}");
+    for (reading, status) in [("Segment=rule", "Not safe:"), ("Segment=ignore", "Safe:")] {
+        assert!(asked.stdout.contains(&format!("--read-as {reading}")), "{asked:?}");
+        let plan = stored(&saved_plan(&["--read-as", reading], &text));
+        let path = write_file("questions-shared.json", &plan);
+        assert!(run_assess(&[&path, "-"], &text).stdout.contains(status), "{reading}");
+    }
+}
+
+#[test]
 fn descriptive_columns_raise_no_question() {
     for name in ["VM", "Name", "Server", "Hostname"] {
         for column in [
@@ -164,15 +169,18 @@ fn an_application_beside_a_server_and_its_host_is_only_a_description() {
 }
 
 #[test]
-fn hosts_with_a_note_fail_a_requirement_only_if_the_cluster_needs_them() {
+fn hosts_with_a_note_can_be_accepted_only_if_the_cluster_does_not_need_them() {
     let status = |hosts: &str, gib: u32, options: &[&str]| {
         let text = format!("{hosts}\nVM,Count,vCPU,RAM (GB)\napp,12,2,{gib}\n");
         let output = run_assess(&[&["-", "--require"], options].concat(), &text);
         assert!(output.stdout.contains("Unconfirmed: These hosts"), "{output:?}");
         output.status
     };
+    assert_eq!(status(UPGRADED, 8, &["1"]), 1);
+    let status = |hosts: &str, gib: u32, options: &[&str]| {
+        status(hosts, gib, &[options, &["--accept", "inventory"]].concat())
+    };
     assert_eq!(status(UPGRADED, 8, &["1"]), 0);
-    assert_eq!(status(UPGRADED, 8, &["1", "--strict"]), 1);
     assert_eq!(status(UPGRADED, 24, &["1"]), 1);
     // Either of these hosts could go, but not both.
     let two = format!("{UPGRADED}hv4,32,256,newer CPU\n");
@@ -288,10 +296,12 @@ fn a_format_without_host_states_gets_a_conditional_answer() {
                n1,mail,Running,8,64,False\nn2,sql,Running,8,96,False\n";
     let text = format!("{nodes}\n{vms}");
     let output = run_assess(&["-", "--require", "1"], &text);
-    assert!(output.status == 0 && output.stdout.contains("Unconfirmed"), "{output:?}");
+    assert!(output.status == 1 && output.stdout.contains("Unconfirmed"), "{output:?}");
     let overview = crate::support::json(&run_assess(&["-", "--format", "overview"], &text));
     assert_eq!(overview["secondPlan"]["answers"]["status"], "safe", "{overview}");
-    assert_eq!(run_assess(&["-", "--require", "1", "--strict"], &text).status, 1);
+    let printed = output.stderr.split("To pass anyway, add ").nth(1).unwrap().trim_end();
+    let options = format!("- --require 1 {}", printed.trim_end_matches('.'));
+    assert_eq!(run_assess(&Vec::from_iter(options.split_whitespace()), &text).status, 0);
 }
 
 #[test]

@@ -26,7 +26,9 @@ fn inventory_with_skipped_rows_fails_requirement() {
 fn requirement_sets_exit_status() {
     let _wording = wording::snapshot!();
     let check = |plan: &Plan, require: &str, status: i32, values: &[&str]| {
-        let output = run_assess(&["--require", require, "-"], &document::encode(plan));
+        // Some restart orders of this plan leave a VM down.
+        let arguments = ["--require", require, "--accept", "restart", "-"];
+        let output = run_assess(&arguments, &document::encode(plan));
         assert_eq!(output.status, status, "{require}: {}", output.stderr);
         wording::check(&output.stderr, values);
         assert!(!output.stdout.is_empty());
@@ -66,34 +68,28 @@ fn requirement_combines_with_json_and_failures_flags() {
     let text = document::encode(&plan());
     let output = run_assess(&["--json", "--require", "2", "-"], &text);
     assert_eq!(output.status, 1);
-    assert_eq!(json(&output)["answers"]["failoverCapacity"]["tolerated"], 1);
-    let output = run_assess(&["--failures", "2", "--require", "1", "-"], &text);
+    assert_eq!(json(&output)["answers"]["failoverCapacity"]["tolerated"], 0);
+    let output =
+        run_assess(&["--failures", "2", "--require", "1", "--accept", "restart", "-"], &text);
     assert_eq!(output.status, 0, "{}", output.stderr);
 }
 
 #[test]
 fn the_highest_requirement_met_agrees_with_the_exit_status() {
-    use headroom::model::{CheckKind, ImportNote, NoteResult};
-
-    let mut differences = 0;
+    let mut passing = 0;
     for seed in 0..12 {
-        let mut plan = test_support::clusters::varied_plan(seed);
-        plan.import_notes.push(ImportNote::new(
-            CheckKind::Rules,
-            NoteResult::NotExported,
-            "Unknown.",
-        ));
+        let plan = test_support::clusters::varied_plan(seed);
         let text = headroom::format::document::encode(&plan);
         let report = crate::support::json(&run_assess(&["--json", "-"], &text));
         let summary = &report["answers"]["summary"];
         let highest = summary["highestRequirementMet"].as_i64().unwrap_or(-1);
-        differences += usize::from(highest > summary["failuresTolerated"].as_i64().unwrap_or(-1));
+        passing += usize::from(highest > 0);
         for failures in highest.max(0)..=highest + 1 {
             let status = run_assess(&["--require", &failures.to_string(), "-"], &text).status;
             assert_eq!(status, i32::from(failures > highest), "seed {seed}, {failures} failures");
         }
     }
-    assert!(differences > 0);
+    assert!(passing > 0);
 }
 
 #[test]

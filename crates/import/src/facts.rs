@@ -18,7 +18,6 @@ use headroom_model::units::{DiskSpace, Memory};
 use headroom_model::update::Guess;
 
 use crate::cluster::ClusterName;
-use crate::headers::column_header::compact;
 
 /// The values that identify a row's cluster. The default matches every cluster.
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -107,7 +106,7 @@ const HARDWARE_TIER: Issue = Issue {
 
 /// The issue of a host with this `HostMemoryTieringType` of the vSphere API.
 pub(crate) fn memory_tiering(kind: &str) -> Option<&'static Issue> {
-    match compact(kind).as_str() {
+    match kind.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "").as_str() {
         "" | "notiering" | "none" | "disabled" => None,
         "hardwaretiering" => Some(&HARDWARE_TIER),
         _ => Some(&NVME_TIER),

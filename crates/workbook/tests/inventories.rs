@@ -173,5 +173,5 @@ fn a_decimal_comma_applies_to_text_cells_but_not_to_numbers() {
     let opened = import_workbook(&workbook(&[("VMs", rows)]));
     let sizes = Vec::from_iter(opened.plan.vms.iter().map(|vm| vm.memory.assigned().gib()));
     assert_eq!(sizes, [16.5, 1200.0, 1.125]);
-    assert!(opened.problems.iter().any(|problem| problem.code.0 == 3408));
+    assert!(opened.problems.iter().all(|problem| problem.code.0 != 3408));
 }

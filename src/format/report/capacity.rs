@@ -220,7 +220,7 @@ impl FailoverCapacity {
             failures = overview.with_exact_count().failures();
         }
         // A plan without VMs has no count.
-        section.tolerated = section.tolerated.min(failures.count().or(section.tolerated));
+        section.tolerated = section.tolerated.min(failures.count().or(Some(0)));
         section
     }
 

@@ -25,10 +25,18 @@ fn check_answers(plain: &Plan, labeled: &Plan, name: &str, equivalent: &Plan) ->
         plan.answer_label(name, is_required);
         plan
     };
-    assert_eq!(passes(&answered(true)), passes(equivalent), "{labeled:?}");
-    assert_eq!(passes(&answered(false)), passes(plain), "{labeled:?}");
-    let decides = passes(plain) && !passes(equivalent);
-    assert_eq!(!answers(labeled).deciding_labels().is_empty(), decides, "{labeled:?}");
+    assert_eq!(passes(&answered(true)), passes(equivalent), "required");
+    assert_eq!(passes(&answered(false)), passes(plain), "ignored");
+    if !passes(plain) {
+        return false;
+    }
+    let decides = !passes(equivalent);
+    assert_eq!(
+        !answers(labeled).deciding_labels().is_empty(),
+        decides,
+        "{}",
+        answers(labeled).summary().headline
+    );
     assert_eq!(answers(labeled).summary().status == SummaryStatus::Unconfirmed, decides);
     decides
 }

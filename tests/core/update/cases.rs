@@ -79,7 +79,10 @@ fn a_removed_or_renamed_vm_overwrites_no_setting() {
     plan.services.push(Service { name: "Post".into(), vms, ..Service::default() });
     for input in [DEPOT.replace("dns-b,4,2,h2\n", ""), DEPOT.replace("dns-b", "dns-c")] {
         let text = warnings(&plan, &input);
-        assert!(text.contains("removed with their VMs") && !text.contains("overwrites"), "{text}");
+        assert!(
+            text.contains("these settings with their VMs") && !text.contains("overwrites"),
+            "{text}"
+        );
     }
 }
 

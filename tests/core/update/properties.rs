@@ -47,6 +47,8 @@ fn with_plain_rows(mut plan: Plan) -> Plan {
         vm.memory = headroom::model::VmMemory::Static(Memory::from_gib(8));
     }
     plan.import_notes = vec![ImportNote::read(CheckKind::Inventory)];
+    // An import leaves no other labels.
+    plan.remove_unlikely_labels();
     plan
 }
 

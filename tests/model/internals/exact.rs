@@ -18,7 +18,7 @@ fn memory_round_trips() {
     check_memory((1 << 20) + 1, "1048577 KiB");
     check_memory(384 << 10, "384 MiB");
     check_memory(1 << 30, "1024 GiB");
-    check_memory(1_073_742, "1.024 GiB");
+    check_memory(1_073_742, "1.0240 GiB");
     check_memory(102_707, "100.3 MiB");
     check_memory(1_074_266, "1.0245 GiB");
     check_memory(1_000, "1000 KiB");

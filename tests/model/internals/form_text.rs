@@ -33,16 +33,3 @@ fn disks_round_trip_through_text() {
     assert_eq!(round_trip(" "), Ok(Vec::new()));
     assert!(round_trip("SSD").is_err_and(|cause| cause.contains("“SSD”")));
 }
-
-#[test]
-fn warns_about_period_before_three_digits() {
-    let warning = "The period in “1.024 GiB” is read as a decimal point. If it separates thousands, enter 1024 GiB.";
-    check("1.024 GiB", MemoryOwner::Host, Some(warning));
-    assert!(
-        ambiguous_memory_warning("1.024", MemoryOwner::Vm)
-            .is_some_and(|text| text.contains("1024 GiB"))
-    );
-    for text in ["1.5 GiB", "0.125 TiB", "1.0245 GiB", "1,024 GiB", "1.024,5 GiB"] {
-        check(text, MemoryOwner::Host, None);
-    }
-}

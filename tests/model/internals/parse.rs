@@ -56,11 +56,15 @@ fn throughput_distinguishes_bytes_from_bits() {
 #[test]
 fn memory_accepts_one_number_with_optional_unit() {
     let gib = Memory::from_gib(1);
-    for text in ["1024", "1,024", "1 024 GiB", "1'024 gb", "1 TiB", "1024G", "1048576 MiB"] {
+    for text in ["1024", "1 024 GiB", "1'024 gb", "1 TiB", "1024G", "1048576 MiB"] {
         assert_eq!(parse_memory(text, gib), Ok(Memory::from_gib(1024)), "{text}");
     }
     let rounded = Memory::from_kib(1_073_742);
-    assert_eq!(parse_memory("1.024 GiB", gib), Ok(rounded));
+    assert_eq!(parse_memory("1.0240 GiB", gib), Ok(rounded));
+    assert_eq!(parse_memory("16.384 MB", gib), Ok(Memory::from_gib(16)));
+    for text in ["1.024 GiB", "1,024", "512.000 MB"] {
+        assert_rejected(parse_memory(text, gib), "thousands or decimals");
+    }
     for text in ["1024 1024", "8 16 GiB", "1 24"] {
         assert_rejected(parse_memory(text, gib), "more than one number");
     }

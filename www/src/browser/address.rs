@@ -14,7 +14,7 @@ use std::cell::RefCell;
 use js_sys::{Array, Reflect};
 use wasm_bindgen::prelude::*;
 
-use super::storage::{self, SessionItem};
+use super::storage::{self, SessionItem, is_local_file};
 use crate::state::ViewState;
 use crate::state::place::{Id, Place};
 use headroom_document::link::{FLEET_PREFIX, fragment};
@@ -158,11 +158,6 @@ fn base_url() -> String {
     let href = web_sys::window().and_then(|window| window.location().href().ok());
     let href = href.unwrap_or_default();
     href.split('#').next().unwrap_or_default().to_owned()
-}
-
-/// Whether the app was opened from disk.
-pub fn is_local_file() -> bool {
-    base_url().starts_with("file:")
 }
 
 /// The start of a link for others, which is never a local path. From disk, it is the address of the

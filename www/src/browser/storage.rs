@@ -9,7 +9,6 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Storage;
 
-use super::address::is_local_file;
 use crate::library::Library;
 use crate::state::{Action, place};
 use crate::versions::{KeyValueStore, SaveError, extract_plan_name};
@@ -274,4 +273,10 @@ pub fn needs_permission() -> bool {
 /// Records that the user lets the single file save plans.
 pub fn grant_permission() {
     write(ALLOWED_KEY, Some("yes"));
+}
+
+/// Whether the app was opened from disk.
+pub fn is_local_file() -> bool {
+    let protocol = web_sys::window().and_then(|window| window.location().protocol().ok());
+    protocol.is_some_and(|protocol| protocol == "file:")
 }

@@ -135,7 +135,7 @@ pub fn Share(props: &ShareProps) -> Html {
         let (links, hides_names) =
             (links.each_ref().map(UseStateHandle::setter), hides_names.setter());
         use_effect_with(String::clone(&base), move |_| {
-            is_local_file.set(address::is_local_file());
+            is_local_file.set(storage::is_local_file());
             hides_names.set(storage::hides_names());
             let [numbers, names, contacts] = links;
             let links = [(Disclosure::Names, names), (Disclosure::Numbers, numbers)].into_iter();

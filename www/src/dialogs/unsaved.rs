@@ -2,8 +2,8 @@
 
 use yew::Callback;
 
+use crate::browser::files;
 use crate::browser::storage::{self, with_library};
-use crate::browser::{address, files};
 use crate::library::LibraryEntry;
 use crate::state::place::Place;
 use crate::state::{Action, Notice, NoticeButton};
@@ -45,7 +45,7 @@ pub fn allow_storage(place: &Place, dispatch: &Callback<Action>) {
 }
 
 fn download_notice(cause: SaveError) -> Notice {
-    if address::is_local_file() && !storage::is_available() {
+    if storage::is_local_file() && !storage::is_available() {
         return Notice {
             details: vec!["Download your plan before you close this tab.".to_owned()],
             button: Some(NoticeButton::Download),

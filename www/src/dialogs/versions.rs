@@ -5,6 +5,7 @@
 
 mod backup;
 mod confirmation;
+pub mod copy;
 mod row;
 
 use headroom::base::words::counted;

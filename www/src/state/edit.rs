@@ -137,7 +137,10 @@ impl Edit {
                     table.field(*row, path).write(plan, text)?;
                 }
             }
-            Edit::Paste(paste) => paste.apply(plan)?,
+            Edit::Paste(paste) => match paste.table {
+                TableKind::Hosts => paste.apply(plan, add_host)?,
+                TableKind::Vms => paste.apply(plan, add_vm)?,
+            },
             Edit::Insert(table, index, other) => table.insert(plan, *index, other),
 
             Edit::Replace(changed) | Edit::Describe(changed) => plan.clone_from(changed),

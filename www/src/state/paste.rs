@@ -5,7 +5,7 @@ use headroom::model::Plan;
 use headroom_model::base::size_table::{Role, memory_unit, starts_with_digit};
 use headroom_model::edit::references::follow_renames;
 
-use super::{Edit, TableKind};
+use super::TableKind;
 
 /// The role of each of [`TableKind::columns`]. The first has the names.
 const ROLES: [Option<Role>; 4] = [None, Some(Role::Count), Some(Role::Memory), Some(Role::Cpus)];
@@ -28,8 +28,8 @@ pub struct Paste {
 }
 
 impl Paste {
-    /// Applies the cells to `plan`. The error explains which of them is invalid.
-    pub fn apply(&self, plan: &mut Plan) -> Result<(), String> {
+    /// Applies the cells to `plan`. The error explains which of them is invalid. `add_row` appends a row to the table.
+    pub fn apply(&self, plan: &mut Plan, add_row: fn(&mut Plan)) -> Result<(), String> {
         let (table, columns) = (self.table, self.table.columns());
         let (lines, first_line) = self.lines()?;
         for (number, line) in (first_line..).zip(&lines) {
@@ -51,7 +51,7 @@ impl Paste {
         let mut rows = self.rows.clone();
         while rows.len() < lines.len() {
             rows.push(table.len(plan));
-            Edit::add(table).apply(plan)?;
+            add_row(plan);
         }
         // A column is written at once, so that the references follow even if two rows swap names.
         for (offset, path) in columns.into_iter().skip(self.column).enumerate() {
@@ -104,7 +104,7 @@ mod tests {
     use headroom::units::Memory;
 
     use super::*;
-    use crate::state::parse_cells;
+    use crate::state::{Edit, parse_cells};
 
     /// Hosts `a` and `b`, and four VMs of 8 GiB that alternate between them.
     fn cluster() -> Plan {
@@ -120,7 +120,7 @@ mod tests {
     fn paste(table: TableKind, rows: &[usize], column: usize, text: &str) -> Result<Plan, String> {
         let (mut plan, cells) = (cluster(), parse_cells(text).expect("a range"));
         let is_filtered = rows.len() < table.len(&plan);
-        Paste { table, rows: rows.to_vec(), is_filtered, column, cells }
+        Edit::Paste(Paste { table, rows: rows.to_vec(), is_filtered, column, cells }.into())
             .apply(&mut plan)
             .map(|()| plan)
     }

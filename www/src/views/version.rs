@@ -8,13 +8,13 @@ use yew::prelude::*;
 
 use super::Page;
 use super::update::UpdateCards;
-use crate::browser::storage::{format_time, now, unused_name, with_library};
+use crate::browser::storage::{format_time, now, with_library};
+use crate::dialogs::versions::copy::{open_copy, to_overview};
 use crate::kit::{Icon, empty_state, sends};
 use crate::page::Opened;
-use crate::requests::open::OpenError;
 use crate::shared::Shared;
 use crate::state::place::Id;
-use crate::state::{Action, Edit, Notice, NoticeButton, ViewState};
+use crate::state::{Action, Edit, Notice, NoticeButton};
 
 /// Renders the version that the address names. Only those of the open plan are looked at.
 pub fn version(page: Page<'_>) -> Html {
@@ -74,10 +74,6 @@ fn Comparison(props: &ComparisonProps) -> Html {
     html! { <UpdateCards before={props.plan.clone()} after={version.clone()} {buttons} /> }
 }
 
-fn to_overview() -> Action {
-    Action::Navigate(ViewState::default().with_view("overview"))
-}
-
 /// Keeps the open plan as a version, and replaces it.
 fn restore(version: Rc<Plan>) -> Action {
     Action::derive(move |model| {
@@ -86,18 +82,4 @@ fn restore(version: Rc<Plan>) -> Action {
         let notice = Notice::note("Restored the version.").with_button(NoticeButton::Undo);
         vec![Action::Edit(Edit::Replace(version.clone())), to_overview(), Action::Notify(notice)]
     })
-}
-
-/// The action that opens the document of a version as a new plan.
-pub fn open_copy(text: &str) -> Action {
-    match document::decode(text) {
-        Ok(plan) => {
-            let open = Action::open(
-                Plan { name: unused_name(&plan.name), ..plan },
-                "a copy of the version",
-            );
-            Action::derive(move |_| vec![open.clone(), to_overview()])
-        }
-        Err(problem) => Action::Notify(Notice::open_failed(&OpenError::from_problem(problem))),
-    }
 }

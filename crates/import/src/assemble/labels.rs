@@ -15,6 +15,11 @@ pub(super) fn settle(plan: &mut Plan, inventory: &Inventory, problems: &mut Prob
         }
     }
     plan.remove_unlikely_labels();
+    withdraw_ignored(plan, inventory, problems);
+}
+
+/// Removes the columns that the plan keeps as labels from the warning about ignored columns.
+pub(super) fn withdraw_ignored(plan: &Plan, inventory: &Inventory, problems: &mut Problems) {
     let names = plan.label_names();
     for column in inventory.labels.iter().filter(|column| names.contains(&column.name.as_str())) {
         column.headers.iter().for_each(|header| problems.withdraw_ignored(header));

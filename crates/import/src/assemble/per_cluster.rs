@@ -39,12 +39,6 @@ pub(crate) fn assemble_each(
         return Err(refusal.clone());
     }
     check_count(inventory.clusters.all.len())?;
-    let mut problems = if inventory.clusters.all.is_empty() {
-        // No cluster was found, so report the error of a plain import.
-        assemble(&inventory, options, true, &[])?.0.problems
-    } else {
-        inventory.problems.for_clusters(&[]).into_list()
-    };
     let (mut clusters, mut extents) = (Vec::new(), Vec::new());
     for cluster in inventory.clusters.all.iter().cloned() {
         let (opened, stated) =
@@ -56,6 +50,16 @@ pub(crate) fn assemble_each(
         extents.push(stated);
     }
     let plans = clusters.iter().flat_map(|entry| &entry.opened);
+    let mut problems = if clusters.is_empty() {
+        // No cluster was found, so report the error of a plain import.
+        assemble(&inventory, options, true, &[])?.0.problems
+    } else {
+        let mut common = inventory.problems.for_clusters(&[]);
+        for opened in plans.clone() {
+            super::labels::withdraw_ignored(&opened.plan, &inventory, &mut common);
+        }
+        common.into_list()
+    };
     if plans.flat_map(|opened| &opened.problems).any(|problem| problem.code.0 == code::CONVERTED) {
         problems.retain(|problem| !is_about_platform(problem));
     }

@@ -4,6 +4,7 @@ pub(crate) mod free_text;
 pub(crate) mod leftover_tables;
 pub(crate) mod missing;
 pub(crate) mod row_states;
+mod shared_columns;
 pub(crate) mod storage_reach;
 pub(crate) mod totals;
 pub(crate) mod unread_columns;

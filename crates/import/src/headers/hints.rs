@@ -67,8 +67,9 @@ const DEVICE: Topic = Topic {
     stems: "passthrough pass-through durchgereich hostpci pcidev pcicard dongle sriov sr-iov usbdev",
 };
 
-/// Operating systems, which hosts and VMs can share by chance.
-pub(crate) const SYSTEM: Topic = Topic { words: "os version", stems: "operating betriebssystem" };
+/// Operating systems and their updates, which hosts and VMs can share by chance.
+pub(crate) const SYSTEM: Topic =
+    Topic { words: "os version", stems: "operating betriebssystem patch" };
 
 /// Equipment that runs no VMs.
 pub(crate) const EQUIPMENT: Topic = Topic {

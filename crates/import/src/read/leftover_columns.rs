@@ -20,8 +20,9 @@ use crate::inventory::Inventory;
 use crate::layout::split::Table;
 use crate::options::Options;
 use crate::problems::Problems;
+use crate::read::column_inquiry::inquiry;
 use crate::read::unclear_columns;
-use crate::readings::{ColumnPlace, Inquiry, Subject, column_name};
+use crate::readings::{Inquiry, Subject, column_name};
 use crate::report::list_names;
 use crate::values::{self, states};
 
@@ -174,28 +175,6 @@ impl Inventory {
             self.problems.warn_input(code::LOST_MEANING, cause, action);
         }
     }
-}
-
-pub(super) fn inquiry(
-    table: &Table<'_>,
-    name: String,
-    subject: Subject,
-    predicate: &str,
-    example: Option<&str>,
-) -> Inquiry {
-    let mut cause =
-        format!("{}The column “{}” {predicate}.", table.message_prefix(), excerpt(&name));
-    let place = ColumnPlace { name, location: String::new() };
-    cause.extend(example.map(|cell| format!(" {}", place.see_cell(cell))));
-    let correction = match subject {
-        Subject::Remark => {
-            "If the row stands for several VMs, enter their number in a column named Count."
-        }
-        Subject::Total => "If they differ, list each size in its own row.",
-        Subject::Unusable => "If it matters, correct the table or enter its effect in the plan.",
-        _ => "",
-    };
-    Inquiry { name: place.name, subject, code: code::LEFTOVER_COLUMN, cause, correction }
 }
 
 impl ReadRows<'_> {

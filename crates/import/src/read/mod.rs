@@ -1,6 +1,7 @@
 //! Reads each table into the inventory, by its export format or its column headers.
 
 pub(crate) mod choices;
+mod column_inquiry;
 pub(crate) mod inference;
 mod leftover_columns;
 pub(crate) mod readings;

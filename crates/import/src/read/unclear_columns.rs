@@ -13,7 +13,7 @@ use crate::headers::meaning::Meaning;
 use crate::inventory::Inventory;
 use crate::layout::split::Table;
 use crate::options::Options;
-use crate::read::leftover_columns::inquiry;
+use crate::read::column_inquiry::inquiry;
 use crate::readings::{Inquiry, Subject};
 use crate::values::cores::open_cores;
 use crate::values::{self, states};

@@ -8,6 +8,5 @@ pub(crate) mod named_hosts;
 pub(crate) mod physical;
 pub(crate) mod ranges;
 pub(crate) mod rules;
-pub(crate) mod shared_columns;
 mod unlisted_vms;
 mod vm_tables;

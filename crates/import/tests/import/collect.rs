@@ -112,7 +112,7 @@ impl MockTool {
             .fold(self.fixture.clone(), |fixture, (from, to)| replace_text(&fixture, from, to));
         let (is_success, link) = self.run(commands, &fixture, "");
         assert!(is_success, "{edits:?}");
-        open(&link)
+        open_undated(&link)
     }
 
     /// Checks that the fixture is safe and no case is, and returns the fixture's plan.
@@ -140,7 +140,7 @@ impl MockTool {
         let (is_success, link) = self.run(commands, &fixture, "");
         assert!(is_success && fixture.contains(SECRET));
         assert_no_secret(&link);
-        assert_eq!(open(&link), self.collect_plan(commands, &[]));
+        assert_eq!(open_undated(&link), self.collect_plan(commands, &[]));
     }
 
     /// Checks that the commands print no link if one of these calls fails.
@@ -166,6 +166,12 @@ fn assert_no_secret(link: &str) {
         .unwrap();
     let text = String::from_utf8_lossy(&output.stdout);
     assert!(output.status.success() && !text.contains(SECRET), "{text}");
+}
+
+/// The plan without its date, which differs between two runs.
+#[track_caller]
+fn open_undated(text: &str) -> Plan {
+    Plan { inventory_date: None, ..open(text) }
 }
 
 #[track_caller]

@@ -5,7 +5,7 @@ use headroom::format::import::{
 };
 use headroom::model::{CheckKind, Plan};
 use headroom::{CheckState, SummaryStatus};
-use test_support::inventories::{open_with_form, plan_lines, sources};
+use test_support::inventories::{plan_lines, sources};
 use test_support::simple::answers;
 use test_support::wording;
 
@@ -46,7 +46,9 @@ pub(crate) fn is_incomplete(opened: &Opened) -> bool {
 /// Imports a text with the answer to one question.
 pub(crate) fn open_reading(text: &str, name: &str, meaning: &str) -> Opened {
     let reading = headroom_import::Reading::parse(&format!("{name}={meaning}")).unwrap();
-    open_with_form(&[("", text)], &reading.form_field())
+    let (sources, options) = (sources(&[("", text)]), headroom_import::Options::default());
+    headroom::format::import::open(&sources.unwrap(), &options.with_readings([reading]), None)
+        .unwrap()
 }
 
 pub(crate) fn has_problem(opened: &Opened, code: u16) -> bool {

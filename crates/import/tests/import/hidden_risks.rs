@@ -111,7 +111,7 @@ fn flags_input_that_may_overstate_host_capacity() {
     }
     let zones = "Host;Zone;RAM (GB);Cores\na;LAN;128;32\nb;DMZ;128;32\n\n\
                  VM;Zone;vCPU;RAM (GB);Host\nv1;LAN;2;16;a\nv2;DMZ;2;16;b\n";
-    assert!(is_flagged(zones));
+    assert_eq!(open_with_form(&[("list.csv", zones)], "").plan.open_labels(), ["Zone"]);
     let high_usage = "Host;RAM (GB);RAM in use (GB);Cores\na;128;110;32\nb;128;110;32\n";
     assert!(is_flagged(&format!("{high_usage}{VMS}")));
     let low_usage = "Host;RAM (GB);Memory usage %;Cores\na;128;20;32\nb;128;20;32\n";

@@ -40,6 +40,12 @@ fn the_separator_between_cells_does_not_decide_a_number() {
 }
 
 #[test]
+fn a_small_vm_with_padded_decimals_stays_small() {
+    let opened = open("VM\tRAM (MB)\tvCPU\ndns\t512.000\t1\nweb\t8192.000\t2\n");
+    assert_eq!(first_vm_mib(&opened), 512);
+}
+
+#[test]
 fn a_host_takes_its_only_plausible_reading() {
     for (cell, mib) in [("1.536", 1536 * 1024), ("1,536", 1536 * 1024), ("383,875", 393_088)] {
         let opened = open(&format!("Host\tRAM (GB)\tCores\nn1\t{cell}\t32\nn2\t{cell}\t32\n"));

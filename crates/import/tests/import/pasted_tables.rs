@@ -204,10 +204,10 @@ fn unit_comes_from_cell_or_header_or_is_assumed_with_warning() {
 fn decimal_commas_are_read_where_the_separator_allows_them() {
     let mib = Memory::from_mib;
     assert_memory("VM;vCPU;Memory (GB)\nv;1;1,5", mib(1536), &[]);
-    assert_memory("VM;vCPU;Memory (MB)\nv;1;1.024", mib(1024), &["E3408"]);
+    assert_memory("VM;vCPU;Memory (MB)\nv;1;1.024", mib(1024), &[]);
     assert_memory("VM;vCPU;Memory (MB)\nv;1;1.024,5", Memory::from_kib(1024 * 1024 + 512), &[]);
     assert_memory("VM\tvCPU\tMemory (GB)\nv\t1\t1,5", mib(1536), &[]);
-    assert_memory("VM\tvCPU\tMemory (MB)\nv\t1\t1,024", mib(1024), &["E3408"]);
+    assert_memory("VM\tvCPU\tMemory (MB)\nv\t1\t1,024", mib(1024), &[]);
     assert_memory("VM,vCPU,Memory (MB)\nv,1,\"1,024\"", mib(1024), &[]);
     assert_memory("VM,vCPU,Memory (GB)\nv,1,\"1,5\"", mib(1536), &[]);
     assert_memory("VM,vCPU,Memory (GB)\nv,1,1.5", mib(1536), &[]);
@@ -219,9 +219,9 @@ fn decimal_commas_are_read_where_the_separator_allows_them() {
         "VM,vCPU,Memory (MB)\nv,1,16.384",
         "VM;vCPU;Memory\nv;1;16,384 MB",
     ] {
-        assert_memory(table, mib(16384), &["E3408"]);
+        assert_memory(table, mib(16384), &[]);
     }
-    assert_memory("VM,vCPU,Memory\nv,1,1.125 GB", mib(1152), &[]);
+    assert_memory("VM,vCPU,Memory\nv,1,1.125 GB", mib(1152), &["E3408"]);
 }
 
 #[test]
@@ -366,13 +366,13 @@ fn files_in_other_encodings_open() {
         (with_bom(b"\xef\xbb\xbf", text.as_bytes().to_vec()), false),
         (with_bom(b"\xff\xfe", utf16(u16::to_le_bytes)), false),
         (with_bom(b"\xfe\xff", utf16(u16::to_be_bytes)), false),
-        (utf16(u16::to_le_bytes), false),
         (latin, true),
     ] {
         let opened = detect_and_open(&bytes, None).unwrap();
         assert_eq!(opened.plan.vms[0].name, "müll");
         assert_eq!(codes(&opened).contains(&"E3202".to_owned()), is_encoding_assumed);
     }
+    assert!(detect_and_open(&utf16(u16::to_le_bytes), None).is_err(), "it has no byte order mark");
     assert_eq!(decode_text(b"\x80").unwrap().text, "€");
     assert!(decode_text(b"\x01\x02\0\0").is_err());
 }

@@ -1,7 +1,7 @@
 //! A column that is not understood removes no doubt. The inputs are model-written.
 
 use headroom::base::code;
-use headroom::format::import::{Opened, detect_and_open_text};
+use headroom::format::import::detect_and_open_text;
 use headroom::model::ImportNote;
 use test_support::inventories::open_with_form;
 

@@ -22,6 +22,12 @@ fn import(files: &[&str], edits: &[(&str, &str)]) -> Opened {
     open_with_form(&with_file_names(&apply_edits(files, edits)), "")
 }
 
+/// The plan after its findings about HA are resolved.
+fn with_ha(mut plan: headroom::model::Plan) -> headroom::model::Plan {
+    plan.import_notes.retain(|note| note.check != CheckKind::Ha);
+    plan
+}
+
 fn reserves(imported: &Opened) -> Vec<Option<Memory>> {
     imported.plan.hosts.iter().map(|host| host.reserve).collect()
 }
@@ -55,7 +61,10 @@ fn detects_cluster_manager() {
         assert_eq!(plan.policy.manager, Some(manager));
         assert_eq!(note_results(&plan, CheckKind::Rules), [NoteResult::Read]);
         assert!(plan.vms.iter().all(|vm| vm.id(0).is_some()));
-        assert_eq!(summary(&plan).status, SummaryStatus::Safe, "{:#?}", summary(&plan));
+        // OpenStack restarts VMs only with a service that its export does not show.
+        let is_open = manager == ClusterManager::OpenStack;
+        assert_eq!(summary(&plan).status == SummaryStatus::Unconfirmed, is_open);
+        assert_eq!(summary(&with_ha(plan)).status, SummaryStatus::Safe);
     }
     let without_groups = import(&OVIRT[..2], &[]).plan;
     assert_eq!(note_results(&without_groups, CheckKind::Rules), [NoteResult::NotExported]);
@@ -163,7 +172,7 @@ fn openstack_groups_may_be_soft_or_allow_several_per_host() {
     let strict = import(&OPENSTACK, &[(limit, "")]).plan;
     assert_eq!(summary(&strict).status, SummaryStatus::NotSafe);
     let soft = import(&OPENSTACK, &[(limit, ""), ("anti-affinity", "soft-anti-affinity")]).plan;
-    assert_eq!(summary(&soft).status, SummaryStatus::Tight);
+    assert_eq!(summary(&with_ha(soft)).status, SummaryStatus::Tight);
 }
 
 #[test]

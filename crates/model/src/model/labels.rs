@@ -6,6 +6,8 @@
 //!
 //! Invariant: a name that no host has limits nothing, so VMs can move to other hardware with their labels.
 
+use std::collections::BTreeMap;
+
 use super::{HostGroup, Plan, VmGroup};
 
 /// The name of the label that each host has for its site. A VM without it belongs to the site of its current host.
@@ -155,7 +157,7 @@ impl Plan {
             (0..host.count)
                 .map(move |index| (super::member_name(&host.name, host.count, index), host))
         });
-        let mut hosts: crate::base::Lookup<String, (&HostGroup, u64)> =
+        let mut hosts: BTreeMap<String, (&HostGroup, u64)> =
             members.map(|(name, host)| (name, (host, 0))).collect();
         let (mut excludes_host, mut total) = (false, 0);
         for vm in &self.vms {

@@ -70,7 +70,7 @@ const GIB: u64 = 1 << 20;
 const TIB: u64 = 1 << 30;
 
 impl Plausible {
-    /// The memory of a VM. Nobody gives a smaller one in thousandths of a MiB, and 24 TiB is vSphere's limit.
+    /// The memory of a VM. A smaller one has whole MiB, as in `512.000`, and 24 TiB is vSphere's limit.
     pub const VM_MEMORY: Plausible = Plausible { min: 1000 * MIB, max: 24 * TIB };
     /// The memory of a host.
     pub const HOST_MEMORY: Plausible = Plausible { min: 4 * GIB, ..Plausible::VM_MEMORY };
@@ -92,7 +92,11 @@ impl Plausible {
         if thousands.is_none_or(|amount| amount > self.max) {
             Some(Mark::Decimal)
         } else {
-            decimal.is_some_and(|amount| amount < self.min).then_some(Mark::Thousands)
+            let is_small_vm = |amount: u64| {
+                self == Plausible::VM_MEMORY && amount >= 128 * MIB && amount.is_multiple_of(MIB)
+            };
+            let is_too_small = |amount: u64| amount < self.min && !is_small_vm(amount);
+            decimal.is_some_and(is_too_small).then_some(Mark::Thousands)
         }
     }
 }

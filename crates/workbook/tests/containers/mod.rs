@@ -56,7 +56,7 @@ fn a_skipped_file_is_named_unless_it_cannot_list_machines() {
             .iter()
             .any(|problem| leaves_rows_out(problem) && problem.cause.contains("more.xls"))
     );
-    assert!(!with("more.xls", "read-as-more.xls=ignore").iter().any(leaves_rows_out));
+    assert!(!with("more.xls", "read-as-more.xls+(file)=ignore").iter().any(leaves_rows_out));
     for name in ["rack.JPG", "offer.pdf", "__MACOSX/._vms.csv", "Thumbs.db", "~$vms.xlsx"] {
         assert!(!with(name, "").iter().any(leaves_rows_out), "{name}");
     }

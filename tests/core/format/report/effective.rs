@@ -74,7 +74,7 @@ fn the_summary_and_the_fleet_tolerate_the_same_failures() {
         let mut plan = plan(&policy);
         plan.vms.truncate(vms);
         let answers = &full_report(&plan)["answers"];
-        assert_eq!(answers["failoverCapacity"]["tolerated"], 1);
+        assert_eq!(answers["failoverCapacity"]["tolerated"], expected);
         assert_eq!(answers["summary"]["failuresTolerated"], expected);
         assert_eq!(report::fleet::row("", &plan).survives, Some(expected));
     }

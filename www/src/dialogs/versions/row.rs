@@ -9,6 +9,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::confirmation::Confirmation;
+use super::copy::open_copy;
 use crate::browser::dom::focus_soon;
 use crate::browser::storage::{self, format_time, keep_copy, now, with_library};
 use crate::browser::{address, files};
@@ -17,7 +18,6 @@ use crate::kit::sends;
 use crate::library::{LibraryEntry, SavedItem};
 use crate::shared::Shared;
 use crate::state::{Action, Edit, Field, Origin};
-use crate::views::version::open_copy;
 
 /// What an entry is to the open plan, which decides its commands.
 #[derive(Clone, PartialEq)]

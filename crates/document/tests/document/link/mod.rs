@@ -410,6 +410,9 @@ proptest! {
         prop_assert_eq!(short.vm_count(), plan.vm_count());
         let mut policy = plan.policy.clone();
         policy.witness_place.clone_from(&short.policy.witness_place);
+        policy.required_labels.clone_from(&short.policy.required_labels);
+        policy.ignored_labels.clone_from(&short.policy.ignored_labels);
+        prop_assert_eq!(short.required_labels().count(), plan.required_labels().count());
         if plan.vms.iter().any(|vm| vm.cpu_load.is_some()) {
             // The loads of single VMs become one total.
             prop_assert_eq!(short.policy.cpu_load, plan.running_cpu_load().or(policy.cpu_load));

@@ -9,21 +9,22 @@ use crate::headers::columns::Column::{Detail, Source};
 use crate::inventory::Inventory;
 use crate::vendors::{has_format, rows};
 
-/// Gives each cluster the date of its server. If the rows name none of those servers, all dates apply.
+/// Gives each cluster the date of its server. If its rows name none of those servers, the earliest date applies.
 pub(super) fn apply(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     let dates = Vec::from_iter(
         rows(tables, METADATA)
-            .filter_map(|entry| Some((entry.text_or_empty(Source), parse(entry.text(Detail)?)?))),
+            .map(|entry| (entry.text_or_empty(Source), entry.text(Detail).and_then(parse))),
     );
     if dates.is_empty() {
         return;
     }
     let exported = tables.iter().filter(|table| has_format(table, FORMATS));
     let origins = Vec::from_iter(exported.flat_map(|table| inventory.origins_of(table)));
-    for (server, date) in dates {
-        let is_own = |origin: &&Origin| origin.cluster.source.eq_ignore_ascii_case(&server);
-        let has_own = origins.iter().any(|origin| is_own(&origin));
-        for origin in origins.iter().filter(|origin| !has_own || is_own(origin)) {
+    let is_of = |origin: &Origin, server: &str| origin.cluster.source.eq_ignore_ascii_case(server);
+    for origin in origins {
+        let has_own = dates.iter().any(|(server, _)| is_of(&origin, server));
+        let applying = dates.iter().filter(|(server, _)| !has_own || is_of(&origin, server));
+        for date in applying.filter_map(|(_, date)| *date) {
             inventory.set_date(origin.clone(), date);
         }
     }
