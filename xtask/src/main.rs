@@ -23,6 +23,7 @@ mod package;
 mod process;
 mod release;
 mod serve;
+mod shrink;
 mod single_file;
 mod site;
 mod split;

@@ -11,6 +11,7 @@ use crate::failure::{Failure, TaskResult};
 use crate::inline;
 use crate::minify;
 use crate::process;
+use crate::shrink::shrink;
 use crate::single_file;
 use crate::site::{self, Files};
 
@@ -37,7 +38,8 @@ pub fn build() -> TaskResult<Files> {
         *document = with_first_view(document)?.into_bytes();
     }
     for module in MODULES {
-        let (name, bindings) = (module.name, module.build()?);
+        let (name, mut bindings) = (module.name, module.build()?);
+        shrink(&mut bindings)?;
         sources.insert(format!("{name}.js"), bindings.javascript);
         sources.insert(format!("{name}_bg.wasm"), bindings.wasm);
         sources.extend(bindings.lazy_parts);
@@ -55,12 +57,14 @@ pub fn build() -> TaskResult<Files> {
     Ok(site)
 }
 
-/// The static files of `www/`, with the files of `www/styles/` appended to `styles.css`, and those
-/// of `www/before/` to `before.js`.
+/// The static files of `www/`, with the files of `www/styles/` appended to `styles.css`, those
+/// of `www/before/` to `before.js`, and those of `www/main/` to `main.js`.
 pub fn sources() -> TaskResult<Files> {
     let folder = crate::root().join("www");
     let mut files = static_files(&folder)?;
-    for (subfolder, name) in [("styles", "styles.css"), ("before", "before.js")] {
+    for (subfolder, name) in
+        [("styles", "styles.css"), ("before", "before.js"), ("main", "main.js")]
+    {
         let parts = static_files(&folder.join(subfolder))?;
         files.entry(name.to_owned()).or_default().extend(parts.into_values().flatten());
     }
