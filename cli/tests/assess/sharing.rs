@@ -15,7 +15,7 @@ fn linked(command: &str) -> (String, String) {
     let words = Vec::from_iter(command.split_whitespace().chain(["-"]));
     let output = run(words[0], &words[1..], PLAN);
     let line = output.stdout.lines().find(|line| line.trim().starts_with('#'));
-    (document::encode(&link::decode(line.expect(command)).unwrap()), output.stderr)
+    (document::encode(&link::decode(line.unwrap()).unwrap()), output.stderr)
 }
 
 #[test]
