@@ -24,7 +24,7 @@ function clusterAtRisk(platform) {
 
 test('the overview draws the worst failure to scale', async (t) => {
   const context = await launchBrowser(t);
-  await context.addInitScript((plan) => localStorage.setItem('headroom.plan.v1', plan), JSON.stringify(clusterAtRisk('hyper-v-2022')));
+  await context.addInitScript((plan) => location.host && localStorage.setItem('headroom.plan.v1', plan), JSON.stringify(clusterAtRisk('hyper-v-2022')));
   const { page, problems } = await openPage(context, await servePage(t));
   const card = page.locator('#worst-failure');
   await card.getByRole('button', { name: 'Fail pve-01', pressed: true }).waitFor();
@@ -47,7 +47,7 @@ test('the overview draws the worst failure to scale', async (t) => {
 
 test('the overview draws the predicted restarts of a scheduler that overcommits', async (t) => {
   const context = await launchBrowser(t);
-  await context.addInitScript((plan) => localStorage.setItem('headroom.plan.v1', plan), JSON.stringify(clusterAtRisk('proxmox-ve')));
+  await context.addInitScript((plan) => location.host && localStorage.setItem('headroom.plan.v1', plan), JSON.stringify(clusterAtRisk('proxmox-ve')));
   const { page, problems } = await openPage(context, await servePage(t));
   const card = page.locator('#worst-failure');
   await page.locator('.verdict').getByText('If pve-01 fails, HA restarts db, but pve-02 is overcommitted by 8 GiB').waitFor();

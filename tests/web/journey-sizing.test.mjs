@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { buildCli, headroom } from './cli.mjs';
-import { accessibilityProblems, hideNames, isFull, journey, launchBrowser, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
+import { accessibilityProblems, chooseFromMenu, hideNames, isFull, journey, launchBrowser, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
 import { inOneLine, pdfPages } from './paper.mjs';
 import { calculated, choose, columns, toggleDetails, toggleSettings } from './sizing.mjs';
 import { rvtools } from './workbook.mjs';
@@ -460,7 +460,7 @@ test("VM sizes and totals start from the cluster's VMs, and only an entry is sav
   assert.deepEqual(problems, []);
 });
 
-test('the first edit without a cluster makes a plan, which is undone, kept, shared and given hosts', async (t) => {
+test('the first edit without a cluster makes a plan, which is undone, kept and shared, and stays beside a typed cluster', async (t) => {
   const [served, context] = [await servePage(t), await launchBrowser(t)];
   const { page, problems } = await openPage(context, served, { hash: '#/size' });
   await choose(page, 'source', 'totals');
@@ -492,8 +492,10 @@ test('the first edit without a cluster makes a plan, which is undone, kept, shar
   await returned.locator('#host-size-1-count').fill('9');
   await returned.locator('#size-1-count').fill('25');
   await follow(returned, 'Sizing');
-  assert.deepEqual((await columns(returned)).map(({ name }) => name), ['Today', 'Option 1', 'Option 2', 'Option 3']);
-  assert.match((await terms(returned))[0], /^For 65 VMs/);
+  assert.deepEqual((await columns(returned)).map(({ name }) => name), ['Today', 'Option 1']);
+  await chooseFromMenu(returned, /^My sizing/);
+  await returned.getByText(/^For 165 VMs/).waitFor();
+  assert.deepEqual(await columns(returned), shown);
   assert.deepEqual(problems, []);
 });
 
@@ -513,19 +515,13 @@ test('each column keeps its own license price, and its cost names the years', as
   assert.deepEqual(problems, []);
 });
 
-test('the example VMs stay out of a saved sizing, whose options follow the VMs that are entered later', async (t) => {
+test('the example VMs stay out of a saved sizing', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '#/size' });
   await choose(page, 'failures', '2');
   await page.waitForFunction(() => storedPlan());
   await page.reload();
   await page.getByText(/^For 100 VMs/).waitFor();
   assert.deepEqual(JSON.parse(await stored(page)).vms ?? [], []);
-  await follow(page, 'Overview');
-  await field(page, 'Host size 1: Count').fill('5');
-  await field(page, 'VM size 1: Count').fill('7');
-  await page.locator('.top').getByText('5 hosts · 7 VMs').waitFor();
-  await follow(page, 'Sizing');
-  await page.getByText(/^For 7 VMs/).waitFor();
   assert.deepEqual(problems, []);
 });
 

@@ -49,8 +49,8 @@ test('three hosts of 9 GiB survive the loss of the first only by the exact arran
   assert.deepEqual([second.verdict, second.restarts], ['survives', [{ vm: 'v3', host: 'h2' }]]);
   // h2 carries 5 GiB; h1 has 5 GiB free.
   assert.deepEqual([third.verdict, third.restarts], ['survives', [{ vm: 'v4', host: 'h1' }]]);
-  assert.equal(failoverCapacity.tolerated, 1);
-  assert.equal(failoverCapacity.levels[2].verdict, 'fails');
+  assert.equal(failoverCapacity.tolerated, 0, 'some restart orders leave v0 down');
+  assert.deepEqual(failoverCapacity.levels.slice(1, 3).map((level) => level.verdict), ['survives', 'fails']);
 });
 
 test('the loss of the first of two hosts leaves a VM over, with the missing amount', () => {
@@ -164,7 +164,7 @@ test('every option for a platform takes KubeVirt', () => {
   assert.deepEqual([estimate.platform, estimate.manager], ['kvm-pacemaker', 'kubevirt']);
   const plan = { format: 'headroom-plan', version: 1, platform: 'proxmox-ve', hosts: [], vms: [{ name: 'a', memoryMib: 8192, vcpus: 2 }] };
   const [result] = core.size(plan, { hosts: [{ memoryMib: 262144, cores: 32 }], platforms: ['openshift'] }).results;
-  assert.deepEqual([result.platform, result.hosts], [{ key: 'kvm-pacemaker', name: 'KubeVirt', manager: 'kubevirt' }, 3]);
+  assert.deepEqual([result.platform, result.hosts], [{ key: 'kvm-pacemaker', name: 'OpenShift Virtualization', manager: 'kubevirt' }, 3]);
   assert.match(core.platformDifferences('kvm-pacemaker', 'kubevirt').join(' '), /Overhead per VM: 293 MiB/);
   assert.equal(core.estimate({ memoryMib: 8192, platform: 'opennebula' }).manager, 'other');
 });

@@ -62,8 +62,9 @@ test('an older or much shorter export is questioned, with the settings that it w
 test('an update names a typed size before it replaces it', async (t) => {
   const { page } = await start(t);
   await page.getByText('The inventory is from 2024-12-03.').waitFor();
-  await page.evaluate(() => { location.hash = `${location.hash.replace(/&?\/.*/, '')}&/plan/vms`; });
-  await page.getByLabel(/Memory.*app1\b|app1\b.*Memory/i).first().fill('20');
+  await page.locator('.side nav').getByRole('link', { name: /^Inventory/ }).click();
+  await page.locator('.tabs').getByRole('link', { name: 'VMs', exact: true }).click();
+  await page.getByRole('group', { name: 'VM app1', exact: true }).getByLabel('Memory', { exact: true }).fill('20');
   await page.waitForFunction(() => globalThis.storedPlan()?.includes('"editedVms":["app1"]'));
   await page.getByRole('link', { name: 'Overview' }).first().click();
   await offer(page, exported(20, '2024/12/03 09:30:00'));

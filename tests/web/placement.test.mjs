@@ -168,7 +168,7 @@ test('dragged VMs survive edits, another view, a new visit and a link, and undo 
   await verdictOf(page).waitFor();
   await openView(page, 'placement');
   await has(page, 5);
-  await button(page, 'Use this placement').click();
+  await button(page, "Save as today's placement").click();
   await openView(page, 'overview');
   await page.getByText('Your VMs keep their hosts').waitFor();
   await page.getByRole('img', { name: /^host02: (failed with )?5 VMs/ }).waitFor();

@@ -46,7 +46,7 @@ test('nothing is written inline but the first script and the style, and nothing 
 
 test('a browser that cannot start the app says so', async (t) => {
   const served = await servePage(t);
-  const context = await launchBrowser(t);
+  const context = await launchBrowser(t, { expectsErrors: true });
   await context.route('**/*.wasm', (route) => route.abort());
   const page = await context.newPage();
   await page.goto(served.url);

@@ -103,7 +103,7 @@ test('a phone shows the answers of a saved cluster first, and Migration starts f
   await chooseFromMenu(page, 'Check another cluster…');
   await page.getByRole('button', { name: 'start an empty plan' }).click();
   await verdictOf(page).getByText('The plan is empty.').waitFor();
-  await chooseFromMenu(page, 'My cluster');
+  await chooseFromMenu(page, /^My cluster \d+ hosts/);
   await verdictOf(page).getByText('of 4 hosts').waitFor();
   assert.deepEqual(problems, []);
 });

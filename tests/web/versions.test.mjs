@@ -135,7 +135,7 @@ test('a text that could not be read is told of beside a link, saved as a file, a
   await page.waitForFunction(() => storedPlan()?.includes('Theirs'));
   await page.locator('.notices').getByRole('button', { name: 'Saved plans' }).click();
   const dialog = page.getByRole('dialog', { name: 'Plans in this browser' });
-  const row = dialog.getByRole('listitem').filter({ hasText: /Damaged plan.*could not be read/i });
+  const row = dialog.getByRole('listitem').filter({ hasText: /Stored.*Could not be read/ });
   await row.waitFor();
   assert.deepEqual(await accessibilityProblems(page), []);
   const [download] = await Promise.all([
@@ -321,7 +321,7 @@ test('quantities say what they were read as, and are questioned where they may b
   assert.match(await told(memory), /more than one number/);
   await memory.fill('1.024 GiB');
   await memory.blur();
-  assert.equal(await memory.inputValue(), '1.024 GiB');
+  assert.equal(await memory.inputValue(), '1024 GiB', 'no host has 1 GiB');
   await memory.fill('1 024 GiB');
   await memory.blur();
   assert.equal(await memory.inputValue(), '1024 GiB');
