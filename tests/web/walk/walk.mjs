@@ -125,7 +125,10 @@ function checkVerdict({ id, link, plans, view, status, headline, hasInvalidInput
   const expected = cliVerdict(input);
   const key = { 'No verdict': undefined, Standalone: 'not-applicable', 'No VMs': 'not-applicable' };
   assert.equal(status in key ? key[status] : status.toLowerCase().replace(' ', '-'), expected?.status, `The CLI gives another status for ${input}`);
-  if (headline && expected) assert.equal(headline, expected.headline, `The CLI gives another headline for ${input}`);
+  if (!headline || !expected || headline === expected.headline) return;
+  // For a cluster that needs a placement, the text leads with that condition, unlike the JSON.
+  const text = cliOutput(['assess'], input).replace(/\s+/g, ' ');
+  assert.ok(text.includes(` ${status}: ${headline}`), `The CLI does not say “${headline}” for ${input}`);
 }
 
 /**
