@@ -75,6 +75,13 @@ async function openTable(app) {
   return [await app.look(), table];
 }
 
+/** The names of the hosts in a row. Those of a group count up from the number that ends its name. */
+function members({ name, count = 1 }) {
+  const [, stem, digits] = /^(.*?)(\d*)$/.exec(name);
+  const member = (_, index) => stem + String(Number(digits || 1) + index).padStart(digits.length, '0');
+  return count === 1 ? [name] : Array.from({ length: count }, member);
+}
+
 /** Asserts that exactly these rows have new values, and that each VM is still on its host. */
 function checkCells(before, after, table, field, rows, values) {
   const [old, plan] = [before, after].map(parsed);
@@ -83,7 +90,7 @@ function checkCells(before, after, table, field, rows, values) {
   const expected = (row, index) => (rows.includes(index) ? values[rows.indexOf(index)] : read(row));
   assert.deepEqual(plan[table].slice(0, old[table].length).map(read), old[table].map(expected), 'Other rows have changed than those shown.');
   const hosts = ({ vms = [], hosts = [] }) => vms.slice(0, old.vms?.length ?? 0)
-    .map((vm) => (vm.currentHosts ?? []).map((name) => hosts.slice(0, old.hosts?.length).findIndex((host) => host.name === name)));
+    .map((vm) => (vm.currentHosts ?? []).map((name) => hosts.slice(0, old.hosts?.length).flatMap(members).indexOf(name)));
   assert.deepEqual(hosts(plan), hosts(old), 'A VM has lost its host.');
 }
 
