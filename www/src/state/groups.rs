@@ -154,7 +154,7 @@ mod tests {
         let cells = parse_cells(text).expect("a range");
         let paste =
             Paste { table: TableKind::Vms, rows: Vec::new(), is_filtered: false, column: 0, cells };
-        crate::state::Edit::Paste(paste.into()).apply(&mut plan).map(|()| plan)
+        crate::state::Edit::Paste(paste).apply(&mut plan).map(|()| plan)
     }
 
     fn displayed_rows(plan: &Plan) -> Vec<[String; 4]> {

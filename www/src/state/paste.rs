@@ -120,7 +120,7 @@ mod tests {
     fn paste(table: TableKind, rows: &[usize], column: usize, text: &str) -> Result<Plan, String> {
         let (mut plan, cells) = (cluster(), parse_cells(text).expect("a range"));
         let is_filtered = rows.len() < table.len(&plan);
-        Edit::Paste(Paste { table, rows: rows.to_vec(), is_filtered, column, cells }.into())
+        Edit::Paste(Paste { table, rows: rows.to_vec(), is_filtered, column, cells })
             .apply(&mut plan)
             .map(|()| plan)
     }

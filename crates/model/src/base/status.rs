@@ -19,18 +19,10 @@ impl Status {
     /// The label shown next to the icon.
     pub fn label(self) -> &'static str {
         match self {
-            Status::Unknown => "Unconfirmed",
-            status => status.word(),
-        }
-    }
-
-    /// The value in CSV files.
-    pub fn word(self) -> &'static str {
-        match self {
             Status::Ok => "Safe",
             Status::Tight => "Tight",
             Status::Broken => "Not safe",
-            Status::Unknown => "Undecided",
+            Status::Unknown => "Unconfirmed",
         }
     }
 
