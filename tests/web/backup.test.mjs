@@ -42,17 +42,20 @@ async function start(t, name, userDataDir, address) {
     // The open plan comes first.
     return rows.sort();
   };
+  /** The single file asks before it saves anything. */
+  const allowSaving = () => address.startsWith('file:') && click('button', '^Save in this browser');
   await call('idle');
-  return { page, call, click, menu, type, list, exit: browser.close };
+  return { page, call, click, menu, type, list, allowSaving, exit: browser.close };
 }
 
 /** Makes two typed plans and a fleet. One plan and one cluster have a version. */
-async function work({ call, click, menu, type }) {
+async function work({ call, click, menu, type, allowSaving }) {
   const saveVersion = async () => {
     await menu('Plans in this browser');
     await click('dialog button', '^Save this version');
   };
   await type('#host-size-1-count', '5');
+  await allowSaving();
   await saveVersion();
   await call('closeDialogs');
   await type('#size-1-count', '31');
@@ -97,7 +100,13 @@ for (const name of BROWSERS) {
       await again.exit();
 
       const fresh = await start(t, name, other, address);
-      await fresh.call('openFiles', [['all-plans.headroom.json', backup]]);
+      const restore = () => fresh.call('openFiles', [['all-plans.headroom.json', backup]]);
+      await restore();
+      if (address.startsWith('file:')) {
+        assert.deepEqual((await fresh.call('state')).plans, {});
+        await fresh.allowSaving();
+        await restore();
+      }
       assert.match(await fresh.page.$eval('.toasts', (toasts) => toasts.textContent), /Added 2 plans, 1 fleet and 2 earlier versions/);
       assert.deepEqual(await fresh.list(), list);
       const restored = await fresh.call('state');

@@ -267,7 +267,7 @@ pub fn needs_permission() -> bool {
     let has_saved = |key: &String| {
         key == ALLOWED_KEY || key.starts_with("headroom.") && !PUBLIC_KEYS.contains(&key.as_str())
     };
-    is_local_file() && !StorageArea::Local.keys().iter().any(has_saved)
+    is_local_file() && is_available() && !StorageArea::Local.keys().iter().any(has_saved)
 }
 
 /// Records that the user lets the single file save plans.

@@ -11,8 +11,9 @@ use crate::versions::{MAX_PROTECTED, SaveError};
 
 /// The message for a failed save.
 pub fn save_failure_notice(cause: SaveError) -> Notice {
-    if storage::is_available() && storage::needs_permission() {
-        return permission_notice();
+    if storage::needs_permission() {
+        let advice = "To keep a confidential plan, select “Save as a file” in the cluster menu.";
+        return permission_notice("Your work is not saved yet.", advice);
     }
     let mut notice = download_notice(cause);
     if with_library(|library| library.has_unsaved_proposal()) {
@@ -22,15 +23,14 @@ pub fn save_failure_notice(cause: SaveError) -> Notice {
     notice
 }
 
-fn permission_notice() -> Notice {
+/// Asks whether the single file may save in this browser.
+pub fn permission_notice(title: &str, advice: &str) -> Notice {
+    const RISK: &str =
+        "Other pages that you open from disk may be able to read what this browser saves.";
     Notice {
-        details: vec![
-            "Other pages that you open from disk may be able to read what this browser saves. To \
-             keep a confidential plan, select “Save as a file” in the cluster menu."
-                .to_owned(),
-        ],
+        details: vec![format!("{RISK} {advice}")],
         button: Some(NoticeButton::AllowStorage),
-        ..Notice::failure("Your work is not saved yet.")
+        ..Notice::failure(title)
     }
 }
 

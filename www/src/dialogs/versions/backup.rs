@@ -4,7 +4,7 @@ use headroom::base::words::{counted, list};
 
 use super::OpenPlan;
 use crate::browser::storage::{self, now, with_library};
-use crate::dialogs::unsaved::{save_backup, save_failure_notice};
+use crate::dialogs::unsaved::{permission_notice, save_backup, save_failure_notice};
 use crate::library::{LibraryEntry, Restored};
 use crate::requests::backup_file::Backup;
 use crate::requests::open::OpenError;
@@ -36,6 +36,10 @@ pub fn restore_backup(backup: Result<Backup, OpenError>) -> Action {
 fn restore(backup: &Backup) -> Notice {
     if backup.plans.is_empty() && backup.versions.is_empty() {
         return Notice::failure("The file contains no plans.");
+    }
+    if storage::needs_permission() {
+        let advice = "If you accept that, select “Save in this browser”, and open the file again.";
+        return permission_notice("The backup is not restored yet.", advice);
     }
     let Restored { plans, fleets, versions, failures } =
         with_library(|library| library.restore(backup, storage::random(), now()));

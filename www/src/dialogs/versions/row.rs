@@ -179,6 +179,7 @@ fn save_version(props: &RowProps) {
     let LibraryEntry { id, text, .. } = &props.entry;
     props.on_done.emit(match with_library(|library| library.save_version(id, text, now())) {
         Ok(()) => "Version saved.",
+        Err(_) if storage::needs_permission() => "First select “Save in this browser”.",
         Err(_) => "The browser could not save the version.",
     });
 }
