@@ -369,7 +369,9 @@ test('after seeded edits, the table equals that of its link, the printed report 
       left.delete(edit);
       await edit();
       const shown = [await columns(page), await terms(page)];
-      assert.match(shown[1].join(' '), /^For \d+ VMs .* Target: \d host failures?\./);
+      assert.match(shown[1][0], /^For \d+ VMs /);
+      // Columns with different targets have a row for them.
+      assert.match(shown[0][1].Target ?? shown[1].join(' '), /(^|Target: )\d host failure/);
       const { page: recipient } = await openPage(clean, served, { hash: await copyLink(page) });
       assert.deepEqual([await columns(recipient), await terms(recipient)], shown, String(edit));
       await recipient.evaluate(() => localStorage.clear());
@@ -378,6 +380,8 @@ test('after seeded edits, the table equals that of its link, the printed report 
     }
   }
 
+  // The CLI has one target for all columns.
+  await choose(page, 'failures', (await columns(page))[0].Target?.[0] ?? (await page.locator('#sizing-failures').inputValue()));
   const [[today, ...shown], [workload]] = [await columns(page), await terms(page)];
   const labels = ['Hosts that can fail', 'Memory', 'CPU', 'Headroom', 'Slowest migration', 'Licensed cores'];
   const growth = await field(page, 'Yearly growth').inputValue();
@@ -494,6 +498,8 @@ test('the first edit without a cluster makes a plan, which is undone, kept and s
   await follow(returned, 'Sizing');
   assert.deepEqual((await columns(returned)).map(({ name }) => name), ['Today', 'Option 1']);
   await chooseFromMenu(returned, /^My sizing/);
+  await returned.getByText('Example VMs remain.').waitFor();
+  await follow(returned, 'Sizing');
   await returned.getByText(/^For 165 VMs/).waitFor();
   assert.deepEqual(await columns(returned), shown);
   assert.deepEqual(problems, []);
