@@ -86,10 +86,11 @@ test('while a saved plan is read, neither the example nor an empty form is shown
 test('closing the tab saves a change that is still waiting', async (t) => {
   const served = await servePage(t);
   const context = await launchBrowser(t);
+  // A clock that is installed later cannot cancel the timers that the app has already started.
+  await context.clock.install({ time: 0 });
   const { page } = await openPage(context, served, HOSTS);
   await name(page).click();
   // On a slow machine, the change would be saved before the page closes.
-  await page.clock.install({ time: 0 });
   await page.clock.pauseAt(Date.now());
   await page.keyboard.type('Dublin ');
   const closed = page.waitForEvent('close');
