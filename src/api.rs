@@ -1,17 +1,16 @@
 //! The entry points of the library: read a plan, analyze it, and render the result.
 
 use headroom_analysis::analysis::Analysis;
+use headroom_import::{ImportedClusters, Opened};
 use headroom_model::base::problem::Problem;
 use headroom_model::model::Plan;
-
-use crate::format::import::{self, ImportedClusters, Opened};
-use crate::format::{report, text};
+use headroom_output::{report, text};
 
 /// Reads a plan file, a share link, or an inventory of one cluster.
 ///
 /// The format is detected from the content. [`Opened::problems`] lists what an import assumed or
 /// left out; show these to the user, because they can change the verdict. For Excel workbooks, use
-/// the `headroom-workbook` crate with [`import::open_each_in_files`].
+/// the `headroom-workbook` crate with [`open_each_in_files`](crate::format::import::open_each_in_files).
 ///
 /// ```
 /// let inventory = "\
@@ -34,7 +33,7 @@ use crate::format::{report, text};
 ///
 /// Fails if the content cannot be read, or if it has several clusters. [`read_clusters`] reads those.
 pub fn read_plan(content: impl AsRef<[u8]>) -> Result<Opened, Problem> {
-    import::detect_and_open(content.as_ref(), None)
+    headroom_import::detect_and_open(content.as_ref(), None)
 }
 
 /// Reads each cluster of an inventory as its own plan. A plan file or a link is one cluster.
@@ -58,7 +57,7 @@ pub fn read_plan(content: impl AsRef<[u8]>) -> Result<Opened, Problem> {
 ///
 /// Fails if the content cannot be read. A single cluster that cannot be read has its own error.
 pub fn read_clusters(content: impl AsRef<[u8]>) -> Result<ImportedClusters, Problem> {
-    import::detect_and_open_each(content.as_ref())
+    headroom_import::detect_and_open_each(content.as_ref())
 }
 
 /// Prepares the analysis of a plan, with the search budget that the CLI uses.

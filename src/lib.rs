@@ -55,25 +55,17 @@
 #![cfg_attr(not(test), deny(clippy::disallowed_methods))]
 
 mod api;
-mod compat;
-mod facade;
 pub mod format;
 #[cfg(feature = "js")]
 pub mod js;
-
-pub use facade::{
-    advice, assess, base, chart, cluster, migration, model, outage, overview, placement, proof,
-    readiness, report, rules, scheduler, settings, sizing, survival, units, validate, what_if,
-};
-#[doc(hidden)]
-pub use facade::{analysis, packing};
+mod modules;
 
 pub use api::{Section, analyze, read_clusters, read_plan, to_json, to_text};
+pub use modules::{model, overview, problem, settings, sizing, units, what_if};
 #[doc(inline)]
 pub use {
     headroom_analysis::analysis::{Analysis, overview::Overview},
     headroom_assess::assess::checks::{Check, CheckState, Summary, SummaryStatus},
-    headroom_assess::assess::{Answers, Assessment},
     headroom_import::Opened,
     headroom_migration::estimate::{Estimate, EstimateRequest, estimate},
     headroom_model::base::{Status, problem::Problem},
@@ -82,8 +74,3 @@ pub use {
     headroom_model::units::Memory,
     headroom_solver::survival::Verdict,
 };
-
-// Internals and modules of earlier releases.
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use compat::{audit, blame, capacity, demand, entry, explain, problem, quorum, ranges};

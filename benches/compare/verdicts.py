@@ -2,7 +2,7 @@
 """Does a placement exist that survives every k failures? Asks CP-SAT and Headroom, and says how long both take.
 
     pip install ortools
-    cargo build --profile native --package headroom-bench
+    cargo build --release --package headroom-bench
     python3 benches/compare/verdicts.py [--seconds 60] [--threads 2] placement/*.json
 
 A case: `hosts` [{mem, cpu}], `vms` [{mem, cpu, anti_affinity_group?, allowed_hosts?}], `failures`, and `mode`
@@ -132,7 +132,7 @@ def planned(case, program):
 
 def main():
     arguments = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    arguments.add_argument("--bench", default="target/native/headroom-bench", help="the program")
+    arguments.add_argument("--bench", default="target/release/headroom-bench", help="the program")
     arguments.add_argument("--seconds", type=float, default=60.0, help="most for CP-SAT and a case")
     arguments.add_argument("--threads", type=int, default=2)
     arguments.add_argument("files", nargs="+", type=Path)

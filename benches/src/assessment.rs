@@ -1,8 +1,8 @@
 //! Times complete assessments of heterogeneous plans.
 
-use headroom::assess::assess;
-use headroom::settings::Effort;
+use headroom_assess::assess::assess;
 use headroom_bench::clusters::Demanding;
+use headroom_model::settings::Effort;
 
 use crate::measure::{milliseconds, timed};
 use crate::table::Table;

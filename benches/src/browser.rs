@@ -1,9 +1,9 @@
 //! Exposes each benchmark operation to JavaScript, where `tests/web/bench.mjs` times it.
 
-use headroom::assess::assess;
-use headroom::format::{document, link};
-use headroom::model::PlatformId;
-use headroom::settings::Effort;
+use headroom_assess::assess::assess;
+use headroom_document::{document, link};
+use headroom_model::model::PlatformId;
+use headroom_model::settings::Effort;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 use crate::clusters::plan_by_name;

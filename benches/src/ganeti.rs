@@ -11,15 +11,15 @@ mod tools;
 
 use std::time::Duration;
 
-use headroom::cluster::Placement;
-use headroom::format::import::ganeti;
-use headroom::model::ProbeVm;
-use headroom::settings::Effort;
-use headroom::survival::{self, Level, PlacementState};
-use headroom::units::Memory;
-use headroom::{placement, validate};
 use headroom_bench::clusters::{Hardware, cluster};
 use headroom_bench::operations::AssessedPlan;
+use headroom_import::ganeti;
+use headroom_model::model::ProbeVm;
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_solver::cluster::Placement;
+use headroom_solver::survival::{self, Level, PlacementState};
+use headroom_solver::{placement, validate};
 
 use crate::measure::{milliseconds, timed};
 use crate::table::Table;
@@ -108,7 +108,8 @@ fn headroom_bounds(text: &str, gib: u64) -> Option<(u32, u32)> {
     plan.probe = Some(ProbeVm { memory: Memory::from_gib(gib), vcpus: tools::VCPUS });
     let cluster = validate::check(&plan).cluster?;
     let planned = placement::plan(&cluster, 1, Effort::INTERACTIVE);
-    let headroom = placement::headroom(&cluster, 1, &planned, Effort::INTERACTIVE);
+    let headroom =
+        headroom_solver::placement::headroom::headroom(&cluster, 1, &planned, Effort::INTERACTIVE);
     Some((headroom.at_least, headroom.at_most))
 }
 

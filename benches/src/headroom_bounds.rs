@@ -1,8 +1,8 @@
 //! Measures the gap between the bounds on headroom, and the time to calculate them.
 
-use headroom::settings::Effort;
 use headroom_bench::clusters::{Published, plan_by_name};
 use headroom_bench::operations::AssessedPlan;
+use headroom_model::settings::Effort;
 
 use crate::measure::{milliseconds, timed};
 use crate::table::Table;

@@ -18,8 +18,8 @@ mod verdict;
 use std::process::ExitCode;
 
 use clap::{Parser, ValueEnum};
-use headroom::format::document;
 use headroom_bench::clusters::plan_by_name;
+use headroom_document::document;
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -1,7 +1,7 @@
 //! Times 10,000 live migration predictions with each of the two models.
 
-use headroom::model::PlatformId;
 use headroom_bench::operations::{sweep_migration_ranges, sweep_migrations};
+use headroom_model::model::PlatformId;
 
 use crate::measure::{milliseconds, timed};
 use crate::table::Table;

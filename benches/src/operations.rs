@@ -1,19 +1,19 @@
 //! The operations to benchmark, separated so that each can be timed.
 
-use headroom::advice::fixes::{RecommendedActions, recommend_actions};
-use headroom::assess::{Answers, assess};
-use headroom::cluster::Placement;
-use headroom::migration::band::LiveSampler;
-use headroom::migration::precopy::outcome;
-use headroom::migration::{Environment, VmInputs};
-use headroom::model::{Plan, PlatformId, VmGroup, VmMemory};
-use headroom::placement::{self, Answer, Headroom};
-use headroom::readiness::readiness;
-use headroom::rules::{RuleComparison, compare};
-use headroom::settings::Effort;
-use headroom::survival::{self, Level, PlacementState, Verdict};
-use headroom::units::{BitRate, ByteRate, Memory};
-use headroom::validate;
+use headroom_analysis::advice::fixes::{RecommendedActions, recommend_actions};
+use headroom_analysis::readiness::readiness;
+use headroom_analysis::rules::{RuleComparison, compare};
+use headroom_assess::assess::{Answers, assess};
+use headroom_migration::precopy::outcome;
+use headroom_migration::ranges::LiveSampler;
+use headroom_migration::{Environment, VmInputs};
+use headroom_model::model::{Plan, PlatformId, VmGroup, VmMemory};
+use headroom_model::settings::Effort;
+use headroom_model::units::{BitRate, ByteRate, Memory};
+use headroom_solver::cluster::Placement;
+use headroom_solver::placement::{Answer, Headroom};
+use headroom_solver::survival::{self, Level, PlacementState, Verdict};
+use headroom_solver::{placement, validate};
 
 /// A plan with its initial assessment, so that later steps can be timed in isolation.
 pub struct AssessedPlan {
@@ -56,7 +56,12 @@ impl AssessedPlan {
 
     /// Calculates how many more probe VMs fit.
     pub fn headroom(&self, effort: Effort) -> Headroom {
-        placement::headroom(&self.answers.cluster, 1, &self.answers.planned, effort)
+        headroom_solver::placement::headroom::headroom(
+            &self.answers.cluster,
+            1,
+            &self.answers.planned,
+            effort,
+        )
     }
 
     /// Compares each vendor rule with the proved result.
@@ -145,7 +150,7 @@ pub fn verdict_label(verdict: Verdict) -> &'static str {
 
 #[cfg(test)]
 mod tests {
-    use headroom::settings::Effort;
+    use headroom_model::settings::Effort;
 
     use super::AssessedPlan;
     use crate::clusters::plan_by_name;

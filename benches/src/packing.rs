@@ -11,8 +11,8 @@ mod vpsolver;
 
 use std::time::{Duration, Instant};
 
-use headroom::settings::Effort;
 use headroom_bench::random::Random;
+use headroom_model::settings::Effort;
 
 use crate::measure::milliseconds;
 use crate::table::Table;

@@ -6,12 +6,13 @@ pub use cold::assess_once;
 
 use std::time::Duration;
 
-use headroom::migration::band::RangeSampler;
-use headroom::outage::service::services;
-use headroom::settings::Effort;
-use headroom::{assess, migration, validate};
+use headroom_analysis::outage::service::services;
+use headroom_assess::assess;
 use headroom_bench::clusters::{Hardware, cluster, in_two_sites};
 use headroom_bench::operations::{AssessedPlan, answer_label, verdict_label};
+use headroom_migration::ranges::RangeSampler;
+use headroom_model::settings::Effort;
+use headroom_solver::validate;
 
 use crate::measure::{milliseconds, timed};
 use crate::table::Table;
@@ -146,7 +147,7 @@ fn print_breakdown() {
         cluster.compare_rules();
     });
     time_step("migration times", &|cluster| {
-        migration::migration_times(&cluster.plan);
+        headroom_migration::migration_times(&cluster.plan);
     });
     time_step("migration time ranges", &|cluster| {
         let mut sampler = RangeSampler::from_plan(&cluster.plan);

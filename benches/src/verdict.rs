@@ -1,9 +1,9 @@
 //! Times a verdict for `benches/compare/verdicts.py`, which compares it with CP-SAT.
 
-use headroom::format::document;
-use headroom::settings::Effort;
-use headroom::{placement, validate};
 use headroom_bench::operations::answer_label;
+use headroom_document::document;
+use headroom_model::settings::Effort;
+use headroom_solver::{placement, validate};
 
 use crate::measure::timed;
 

@@ -2,11 +2,11 @@
 
 use std::fmt;
 
-use headroom::base::code;
-use headroom::base::problem::{Place, Problem, Severity};
-use headroom::format::import::is_informational;
-use headroom::format::text::Outline;
-use headroom::model::Plan;
+use headroom_import::is_informational;
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem, Severity};
+use headroom_model::model::Plan;
+use headroom_output::text::Outline;
 
 use crate::output_files::Request;
 

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use clap::ArgMatches;
-use headroom::units::BitRate;
+use headroom_model::units::BitRate;
 
 use crate::answer::{Message, Output};
 use crate::quantity;

@@ -2,8 +2,9 @@
 
 use std::path::PathBuf;
 
-use headroom::format::text::Outline;
-use headroom::validate::check;
+use headroom_analysis::analysis::Analysis;
+use headroom_output::text::Outline;
+use headroom_solver::validate::check;
 use headroom_text::report::compare::compare_analyses;
 
 use crate::answer::{Answer, ERROR_STATUS, Output, Refusal};
@@ -52,7 +53,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
             let plans = [(titles[0].as_str(), &before.plan), (titles[1].as_str(), &after.plan)];
             outline.text(
                 0,
-                &compare_analyses(plans.map(|(title, plan)| (title, headroom::analyze(plan)))),
+                &compare_analyses(plans.map(|(title, plan)| (title, Analysis::for_plan(plan)))),
             );
             outline.mention_details();
             let has_errors = plans.iter().any(|(_, plan)| check(plan).cluster.is_none());

@@ -1,7 +1,7 @@
 //! The option `--confirm-update`.
 
 use clap::builder::NonEmptyStringValueParser;
-use headroom::format::import::Cluster;
+use headroom_import::Cluster;
 
 /// The clusters whose doubtful updates the user accepts.
 #[derive(clap::Args, Clone, Default)]

@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use headroom::format::estimate as format;
-use headroom::migration::estimate::TransportOption;
-use headroom::model::WorkloadProfile;
-use headroom::settings::choices::Choice;
-use headroom::units::{BitRate, ByteRate, DiskSpace};
-use headroom::{EstimateRequest, Memory, estimate};
+use headroom_migration::estimate::{EstimateRequest, estimate};
+use headroom_model::model::WorkloadProfile;
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::transport::TransportOption;
+use headroom_model::units::{BitRate, ByteRate, DiskSpace, Memory};
+use headroom_output::estimate as format;
 
 use crate::answer::{Answer, Message, Output, Refusal, refusal};
 use crate::format::TextOrJson;

@@ -1,7 +1,7 @@
 //! The `explain` subcommand, which prints an entry of the problem catalog.
 
-use headroom::base::catalog;
-use headroom::format::text::Outline;
+use headroom_model::base::catalog;
+use headroom_output::text::Outline;
 
 use crate::answer::{Answer, Message, Output, Refusal};
 

@@ -2,10 +2,10 @@
 
 use std::path::PathBuf;
 
-use headroom::Analysis;
-use headroom::advice::fixes::Action;
-use headroom::format::document;
-use headroom::format::export::{Exported, explain_missing, for_fix, from_analysis, kinds};
+use headroom_analysis::advice::fixes::Action;
+use headroom_analysis::analysis::Analysis;
+use headroom_document::document;
+use headroom_output::export::{Exported, explain_missing, for_fix, from_analysis, kinds};
 use headroom_text::report::advice::FixText;
 
 use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
@@ -96,7 +96,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let opened = input.selection.into_one()?;
     let (plan, kind) = (&opened.plan, arguments.kind.as_str());
     progress::stage("Preparing the export");
-    let analysis = headroom::analyze(plan);
+    let analysis = Analysis::for_plan(plan);
     let fix =
         arguments.fix.map(|number| Ok((number, find_fix(&analysis, number, &arguments.input)?)));
     let fix = fix.transpose().map_err(|text: String| Message::error(text))?;

@@ -2,11 +2,12 @@
 
 use std::path::PathBuf;
 
-use headroom::Plan;
-use headroom::base::code;
-use headroom::format::export::{fleet_csv, fleet_markdown};
-use headroom::format::report::fleet::row;
-use headroom::report::fleet::{Fleet, FleetCluster};
+use headroom_analysis::analysis::Analysis;
+use headroom_model::base::code;
+use headroom_model::model::Plan;
+use headroom_output::export::{fleet_csv, fleet_markdown};
+use headroom_output::report::fleet::row;
+use headroom_text::report::fleet::{Fleet, FleetCluster};
 use headroom_text::report::fleet_line::{FleetLine, rank};
 
 use crate::answer::{Answer, ERROR_STATUS, Message, Output, Refusal, messages};
@@ -110,7 +111,7 @@ fn output(selection: Selection, before: Option<&Fleet>, format: Format) -> (Flee
     }
     // Only a comparison needs the exact count of failures.
     let line =
-        |name: &str, plan: &Plan| FleetLine::new(name, &headroom::analyze(plan), before.is_some());
+        |name: &str, plan: &Plan| FleetLine::new(name, &Analysis::for_plan(plan), before.is_some());
     let mut lines = each_cluster(selection, line, FleetLine::unanswered);
     let (fleet, mut outline) = (rank(&mut lines), fleet_table(&mut lines));
     let changes = changes(&fleet);

@@ -3,9 +3,10 @@
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-use headroom::base::problem::{Place, Problem};
-use headroom::format::import::{Content, File, Progress};
-use headroom::format::{code, limits};
+use headroom_document::limits;
+use headroom_import::{Content, File, Progress};
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
 
 use crate::answer::{Refusal, refusal};
 use crate::save::versions;

@@ -2,10 +2,11 @@
 
 use std::path::{Path, PathBuf};
 
-use headroom::Memory;
-use headroom::format::import::{self, decode_text};
-use headroom::format::text::Outline;
-use headroom::format::{code, logs};
+use headroom_import::decode_text;
+use headroom_model::base::code;
+use headroom_model::units::Memory;
+use headroom_output::logs;
+use headroom_output::text::Outline;
 use headroom_text::report::migration::learned::learned;
 
 use crate::answer::{Answer, Message, Output, Refusal, refusal};
@@ -63,7 +64,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let files = input::read(&wildcards::expand(&arguments.logs))?;
     let mut texts = Vec::new();
     for file in &files {
-        if let import::Content::Bytes(bytes) = &file.content {
+        if let headroom_import::Content::Bytes(bytes) = &file.content {
             texts.push(decode_log(bytes)?);
         }
     }

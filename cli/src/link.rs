@@ -3,12 +3,13 @@
 use std::path::PathBuf;
 
 use crate::answer::refusal;
-use headroom::format::link;
-use headroom::units::count;
-use headroom::{Plan, Summary};
+use headroom_analysis::analysis::Analysis;
+use headroom_assess::assess::checks::Summary;
 use headroom_document::limits::MESSAGE_LINK_CHARACTERS;
-use headroom_document::link::{encode_checked, without_contacts};
+use headroom_document::link::{self, encode_checked, without_contacts};
 use headroom_model::edit::private;
+use headroom_model::model::Plan;
+use headroom_model::units::count;
 
 use crate::answer::{Answer, Message, Output, Refusal, messages};
 use crate::assess::clusters::Query;
@@ -154,5 +155,5 @@ fn changed_verdict(plan: &Plan, short: &Plan) -> Option<Message> {
 }
 
 fn summary(plan: &Plan) -> Option<Summary> {
-    Some(headroom::analyze(plan).overview()?.answers().uncounted_summary())
+    Some(Analysis::for_plan(plan).overview()?.answers().uncounted_summary())
 }

@@ -1,6 +1,6 @@
 //! The option `--memory`.
 
-use headroom::model::MemoryBasis;
+use headroom_model::model::MemoryBasis;
 
 /// The memory by which VMs count.
 #[derive(clap::Args, Clone, Copy, Default)]

@@ -3,8 +3,8 @@
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use console::{measure_text_width, truncate_str};
-use headroom::format::text::{Outline, printable};
-use headroom::report::blocks::Cell;
+use headroom_output::text::{Outline, printable};
+use headroom_text::report::blocks::Cell;
 use headroom_text::report::fleet::BRIEF_HEADERS;
 use headroom_text::report::fleet_line::{FleetLine, cpu_snapshot_note, rank};
 use rayon::prelude::*;

@@ -2,8 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
-use headroom::Plan;
-use headroom::base::words::counted;
+use headroom_model::base::words::counted;
+use headroom_model::model::Plan;
 use headroom_model::update::Stated;
 
 /// The files that a command asks to save.

@@ -2,13 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use headroom::base::code;
-use headroom::base::problem::Place;
-use headroom::model::{MemoryBasis, NoteResult};
-use headroom::units::Megahertz;
-pub use headroom::what_if::Assignment;
-use headroom::{Memory, Opened, Plan, Problem};
-use headroom_model::edit::conversion::{self, RESETTING_PATHS, STORAGE_PATHS};
+use headroom_import::Opened;
+use headroom_model::base::code;
+use headroom_model::base::problem::Place;
+use headroom_model::base::problem::Problem;
+pub use headroom_model::edit::Assignment;
+use headroom_model::edit::conversion;
+use headroom_model::edit::conversion::{RESETTING_PATHS, STORAGE_PATHS};
+use headroom_model::model::Plan;
+use headroom_model::model::{MemoryBasis, NoteResult};
+use headroom_model::units::Megahertz;
+use headroom_model::units::Memory;
 use headroom_text::report::cpu_snapshot::peak_too_low;
 
 use crate::answer::Message;

@@ -1,8 +1,7 @@
 //! Reads the value of `--platform`, which is a key or an everyday name.
 
 use clap::builder::TypedValueParser;
-use headroom::PlatformId;
-use headroom::model::{Platform, PlatformVersion};
+use headroom_model::model::{Platform, PlatformId, PlatformVersion};
 
 use crate::suggesting::suggesting;
 

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use headroom::units::{
-    BitRate, ByteRate, DiskSpace, Megahertz, Memory, parse_byte_rate, parse_disk_space,
-    parse_links, parse_megahertz, seconds,
+use headroom_model::units::{
+    BitRate, ByteRate, DiskSpace, Mark, Megahertz, Memory, Plausible, parse_byte_rate,
+    parse_cpu_load, parse_disk_space, parse_links, parse_megahertz, parse_memory_within,
+    read_decimal, seconds,
 };
-use headroom_model::units::{Mark, Plausible, parse_cpu_load, parse_memory_within, read_decimal};
 
 /// Parses the memory of a VM, such as `64G`, `64 GB` or `64GiB`, which all mean 64 GiB.
 pub fn memory(text: &str) -> Result<Memory, String> {

@@ -1,11 +1,11 @@
 //! The option `--read-as`.
 
-use headroom::base::code;
-use headroom::base::problem::Place;
-use headroom::units::{Memory, excerpt};
-use headroom::{Plan, Problem};
 use headroom_import::{Joined, Meaning, Question, Reading};
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::words::alternatives;
+use headroom_model::model::Plan;
+use headroom_model::units::{Memory, excerpt};
 
 /// The answers to an import's questions about columns and tables.
 #[derive(clap::Args, Clone, Default)]

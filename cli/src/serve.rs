@@ -5,7 +5,7 @@
 use std::net::{Ipv4Addr, TcpListener};
 use std::path::PathBuf;
 
-use headroom::format::link;
+use headroom_document::link;
 
 use crate::answer::{Answer, Message, Output, Refusal};
 use crate::assess::clusters;

@@ -3,12 +3,12 @@
 use std::path::PathBuf;
 
 use clap::builder::Resettable;
-use headroom::format;
-use headroom::format::export::what_if_script_file;
-use headroom::format::text::Outline;
-use headroom::report;
-use headroom::what_if::{Change, WhatIf};
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::what_if::{Change, WhatIf};
 use headroom_model::edit::record_entries;
+use headroom_output::export::what_if_script_file;
+use headroom_output::text::Outline;
+use headroom_text::report;
 use headroom_text::report::what_if::{migration_limit, overload};
 
 use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
@@ -138,8 +138,8 @@ impl Arguments {
         let mut changes = Vec::new();
         for file in &wildcards::expand(&self.changes) {
             let text =
-                format::import::decode_text(&input::read_bytes(file)?).map_err(refusal)?.text;
-            changes.extend(format::what_if::changes(&text).map_err(refusal)?);
+                headroom_import::decode_text(&input::read_bytes(file)?).map_err(refusal)?.text;
+            changes.extend(headroom_output::what_if::changes(&text).map_err(refusal)?);
         }
         changes.extend(
             [&self.add_hosts, &self.resize_host, &self.resize_vm, &self.add_vms]
@@ -185,7 +185,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let opened = input.selection.into_one()?;
     let mut messages = messages(&opened.problems);
     progress::stage("Checking the changes");
-    let result = headroom::analyze(&opened.plan).what_if(&changes, &[]);
+    let result = Analysis::for_plan(&opened.plan).what_if(&changes, &[]);
     let result = result.map_err(|problem| [messages.clone(), refusal(problem)].concat())?;
     messages.extend(crate::answer::messages(&result.warnings()));
     messages.extend(arguments.link.requested().and_then(|sharing| sharing.note([&result.plan])));
@@ -214,7 +214,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let status = u8::from(unmet.is_some());
     messages.extend(unmet);
     let output = if arguments.format.is_json() {
-        Output::Json(format::what_if::to_json(&result))
+        Output::Json(headroom_output::what_if::to_json(&result))
     } else {
         Output::Text(build_outline(&result, arguments))
     };

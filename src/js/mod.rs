@@ -29,8 +29,8 @@ use headroom_document::{document, link};
 use headroom_text::report::platform::product_differences;
 use wasm_bindgen::prelude::*;
 
-use crate::format::estimate::EstimateReport;
-use crate::format::{export, import, report};
+use headroom_output::estimate::EstimateReport;
+use headroom_output::{export, import, report};
 
 /// Returns the answers that the CLI and the web app show, now and after a free fix.
 ///
@@ -128,7 +128,7 @@ pub fn what_if(
 ) -> Result<JsValue, JsValue> {
     let (plan, changes) = (values::plan(plan)?, values::changes(changes)?);
     let result = crate::analyze(&plan).what_if(&changes, &[]);
-    values::object(&crate::format::what_if::serializable(&result.map_err(values::error)?))
+    values::object(&headroom_output::what_if::serializable(&result.map_err(values::error)?))
 }
 
 /// Counts the hosts that a new cluster needs for the VMs of one or more plans.
@@ -145,7 +145,7 @@ pub fn size(
     let effort = headroom_analysis::sizing::default_effort(&plans);
     let sizing =
         headroom_analysis::sizing::size(&plans, &request, effort).map_err(values::error)?;
-    values::object(&crate::format::sizing::serializable(&sizing))
+    values::object(&headroom_output::sizing::serializable(&sizing))
 }
 
 /// Checks whether the VMs of one or more plans fit on their own hosts, or on those of another plan.
@@ -166,7 +166,7 @@ pub fn size_onto(
     let target = hosts.as_ref().map_or(Target::Same, Target::Cluster);
     let onto =
         headroom_analysis::sizing::size_onto(&plans, target, &values::onto_request(options)?);
-    values::object(&crate::format::sizing::onto::report(&onto.map_err(values::error)?))
+    values::object(&headroom_output::sizing::onto::report(&onto.map_err(values::error)?))
 }
 
 /// Opens a plan file, a link or an inventory (`docs/reference/import.md`). In an array, an inventory updates the

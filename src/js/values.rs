@@ -14,11 +14,11 @@ use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 
-use crate::format::code;
-use crate::format::estimate::request_from_json;
-use crate::format::export::kinds;
-use crate::format::import::{Content, File};
-use crate::format::report::Options;
+use headroom_import::{Content, File};
+use headroom_model::base::code;
+use headroom_output::estimate::request_from_json;
+use headroom_output::export::kinds;
+use headroom_output::report::Options;
 
 /// Decodes a plan from an object.
 pub fn plan(value: &JsValue) -> Result<Plan, JsValue> {
@@ -43,12 +43,12 @@ pub fn is_set(options: &JsValue, name: &str) -> bool {
 }
 
 /// The options of an import.
-pub fn import_options(value: &JsValue) -> Result<crate::format::import::Options, JsValue> {
-    let mut options = crate::format::import::Options::default();
+pub fn import_options(value: &JsValue) -> Result<headroom_import::Options, JsValue> {
+    let mut options = headroom_import::Options::default();
     options.confirms_update = is_set(value, "confirmUpdate");
     let given = option(value, "readAs").filter(|given| !given.is_undefined() && !given.is_null());
     let readings = given.as_ref().map(readings).transpose()?.unwrap_or_default();
-    Ok(options.with_review(crate::format::import::OwnTarget).with_readings(readings))
+    Ok(options.with_review(headroom_output::import::OwnTarget).with_readings(readings))
 }
 
 /// The value of `readAs`, an object with the meaning of each name.
@@ -91,13 +91,13 @@ pub fn plans(value: &JsValue) -> Result<Vec<Plan>, JsValue> {
 /// The options of a sizing, given as an object.
 pub fn sizing_request(value: &JsValue) -> Result<headroom_analysis::sizing::Request, JsValue> {
     let json = stringify(value, "Pass a plain object of the type SizingOptions.")?;
-    crate::format::sizing::request(&json).map_err(error)
+    headroom_output::sizing::request(&json).map_err(error)
 }
 
 /// The options of a sizing for given hosts. `undefined` and `null` select the defaults.
 pub fn onto_request(value: &JsValue) -> Result<headroom_analysis::sizing::Request, JsValue> {
     let json = stringify(value, "Pass a plain object with the sizing options.")?;
-    crate::format::sizing::onto_request(&json).map_err(error)
+    headroom_output::sizing::onto_request(&json).map_err(error)
 }
 
 /// The plan with the given hosts, or `None` for the string `same`.
@@ -112,7 +112,7 @@ pub fn target(value: &JsValue) -> Result<Option<Plan>, JsValue> {
 /// The changes of a what-if, given as an array.
 pub fn changes(value: &JsValue) -> Result<Vec<headroom_analysis::what_if::Change>, JsValue> {
     let json = stringify(value, "Pass an array of the type ClusterChange[].")?;
-    crate::format::what_if::changes(&json).map_err(error)
+    headroom_output::what_if::changes(&json).map_err(error)
 }
 
 /// Extracts a string argument.

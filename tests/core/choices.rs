@@ -2,20 +2,25 @@
 
 use std::collections::BTreeSet;
 
-use headroom::advice::fixes::{Action, Fix};
-use headroom::format::export::for_fix;
-use headroom::format::report::overview::OverviewReport;
-use headroom::format::{document, report};
-use headroom::model::{CheckKind, ImportNote, NoteResult};
-use headroom::report::fleet::FleetCluster;
-use headroom::sizing::{Request, Target, size_onto};
-use headroom::units::Megahertz;
-use headroom::{Analysis, HostGroup, Memory, Plan, PlatformId, SummaryStatus, VmGroup, analyze};
+use headroom::analyze;
 use headroom_analysis::advice::fixes::grounds::Cause;
+use headroom_analysis::advice::fixes::{Action, Fix};
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::sizing::{Request, Target, size_onto};
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_document::document;
 use headroom_model::edit::names::single_hosts;
+use headroom_model::model::{
+    CheckKind, HostGroup, ImportNote, NoteResult, Plan, PlatformId, VmGroup,
+};
+use headroom_model::units::{Megahertz, Memory};
+use headroom_output::export::for_fix;
+use headroom_output::report;
+use headroom_output::report::overview::OverviewReport;
 use headroom_solver::packing::budget;
 use headroom_text::report::advice::ChoicesText;
 use headroom_text::report::brief::{AdviceName, Brief};
+use headroom_text::report::fleet::FleetCluster;
 use test_support::clusters::seeds;
 use test_support::oracle::is_full;
 use test_support::ordinary::plan_with_short_sum;
@@ -280,7 +285,7 @@ fn nothing_is_bought_while_the_inventory_may_be_incomplete() {
     let advice = analysis.fixes(&mut |_| {}).unwrap();
     assert!(!analysis.overview().unwrap().has_choices());
     assert!(!advice.actions.iter().chain(&advice.partial).any(|action| action.buys_hardware()));
-    let headline = headroom::report::advice::recommendations(advice).headline;
+    let headline = headroom_text::report::advice::recommendations(advice).headline;
     assert!(headline.contains("Complete or correct the inventory"), "{headline}");
 }
 

@@ -14,30 +14,30 @@ mod each_check;
 use std::fs;
 use std::path::Path;
 
-use headroom::Analysis;
-use headroom::advice::recommend_actions;
-use headroom::assess::{Answers, assess};
-use headroom::cluster::HostIndex;
-use headroom::format::document;
-use headroom::format::export::{exported, kinds};
-use headroom::format::report::{FailoverCapacity, Options};
-use headroom::format::text;
-use headroom::migration::schedule::plan_rolling_update;
-use headroom::model::{
+use headroom_analysis::advice::recommend_actions;
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::outage::availability::{Method, year};
+use headroom_analysis::outage::service::services;
+use headroom_analysis::outage::timelines;
+use headroom_analysis::rules;
+use headroom_assess::assess::{Answers, assess};
+use headroom_assess::migration::schedule::plan_rolling_update;
+use headroom_document::document;
+use headroom_model::model::{
     FailureUnit, HostState, Plan, PlatformId, Protection, Service, StorageKind, Takeover, Witness,
     WitnessPlace,
 };
-use headroom::outage::availability::{Method, year};
-use headroom::outage::service::services;
-use headroom::outage::timelines;
-use headroom::placement::Answer;
-use headroom::report::advice::advice;
-use headroom::report::compare::compare;
-use headroom::report::fleet::FleetCluster;
-use headroom::report::restarts;
-use headroom::rules;
-use headroom::settings::Effort;
-use headroom::survival::Health;
+use headroom_model::settings::Effort;
+use headroom_output::export::{exported, kinds};
+use headroom_output::report::{FailoverCapacity, Options};
+use headroom_output::text;
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::Health;
+use headroom_text::report::advice::advice;
+use headroom_text::report::compare::compare;
+use headroom_text::report::fleet::FleetCluster;
+use headroom_text::report::restarts;
 use serde_json::Value;
 
 use test_support::sentences::edge_case_plan;
@@ -82,7 +82,7 @@ fn extracts_tolerances_from_current_wording() {
     let mut plan = test_support::simple::simple_plan(&[16; 3], &[(6, 0), (6, 1), (6, 2)]);
     plan.policy.tolerate = Some(0);
     let answers = assess(&plan, EFFORT).answers.unwrap();
-    let takeaway = headroom::report::levels::takeaway(&answers, &answers.levels);
+    let takeaway = headroom_text::report::levels::takeaway(&answers, &answers.levels);
     assert_eq!(stated_tolerances(&takeaway), [(1, false)]);
 }
 
@@ -241,7 +241,7 @@ fn false_promises(plan: &Plan) -> Vec<String> {
     let outages = timelines(plan, answers, EFFORT);
     let restarts_vms = |host: &HostIndex| {
         let is_for_host = |outage: &&_| -> bool {
-            let outage: &headroom::outage::Timeline = outage;
+            let outage: &headroom_analysis::outage::Timeline = outage;
             outage.is_host_failure() && outage.failed.hosts == [*host]
         };
         outages.iter().find(is_for_host).unwrap().restarts.is_ok()
@@ -314,7 +314,7 @@ fn false_promises(plan: &Plan) -> Vec<String> {
         "the fleet row reports headroom",
     );
     // The restart table.
-    let is_fatal = |unit: &&headroom::cluster::FailureUnit| {
+    let is_fatal = |unit: &&headroom_solver::cluster::FailureUnit| {
         answers.fail_unit_in(&answers.placement, unit, EFFORT).stops()
     };
     let fatal_units = cluster.failure_units.iter().filter(is_fatal).count();

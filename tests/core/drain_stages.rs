@@ -1,12 +1,13 @@
 //! A drain keeps as many VMs running as it can, with or without other changes.
 
-use headroom::advice::moves::MoveMethod;
-use headroom::analysis::Analysis;
-use headroom::format::export::what_if_script;
-use headroom::migration::schedule::{MoveKind, QuickReason, ShutdownReason};
-use headroom::model::Priority;
-use headroom::what_if::{Change, WhatIf, what_if};
-use headroom::{Effort, HostGroup, Memory, Plan, PlatformId, VmGroup};
+use headroom_analysis::advice::moves::MoveMethod;
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::what_if::{Change, WhatIf, what_if};
+use headroom_assess::migration::schedule::{MoveKind, QuickReason, ShutdownReason};
+use headroom_model::model::{HostGroup, Plan, PlatformId, Priority, VmGroup};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_output::export::what_if_script;
 use headroom_text::report::what_if::headline;
 
 /// Each host has one VM of the group `dc1`, and one of `app1`.

@@ -1,11 +1,14 @@
 //! The what-if and the maintenance window describe the same drain.
 
-use headroom::advice::moves::MoveMethod;
-use headroom::analysis::Analysis;
-use headroom::migration::schedule::{MoveKind, QuickReason};
-use headroom::model::{AccessKind, FailureUnit, Priority, Witness};
-use headroom::what_if::{Change, what_if};
-use headroom::{Effort, HostGroup, Memory, Plan, PlatformId, VmGroup};
+use headroom_analysis::advice::moves::MoveMethod;
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::what_if::{Change, what_if};
+use headroom_assess::migration::schedule::{MoveKind, QuickReason};
+use headroom_model::model::{
+    AccessKind, FailureUnit, HostGroup, Plan, PlatformId, Priority, VmGroup, Witness,
+};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
 use test_support::clusters::{seeds, varied_plan};
 use test_support::oracle::Random;
 
@@ -35,7 +38,7 @@ fn a_drain_has_the_moves_and_the_time_of_its_wave() {
             Effort::THOROUGH,
         )
         .unwrap();
-        let is_legal = answers.verdict_on(0) == headroom::survival::Verdict::Survives;
+        let is_legal = answers.verdict_on(0) == headroom_solver::survival::Verdict::Survives;
         let Some(steps) = result.steps.filter(|_| answers.is_placement_known() && is_legal) else {
             continue;
         };
@@ -55,7 +58,7 @@ fn draining_several_hosts_equals_their_wave() {
         plan.operations.hosts_at_once = Some(2);
         let analysis = Analysis::new(&plan, Effort::THOROUGH);
         let (answers, update) = (analysis.answers().unwrap(), analysis.rolling_update().unwrap());
-        let is_legal = answers.verdict_on(0) == headroom::survival::Verdict::Survives;
+        let is_legal = answers.verdict_on(0) == headroom_solver::survival::Verdict::Survives;
         let wave = &update.waves[0];
         if wave.hosts.len() < 2 || !answers.is_placement_known() || !is_legal {
             continue;
@@ -115,7 +118,7 @@ fn every_output_gives_a_vm_the_same_way_to_move() {
         let (answers, update) = (analysis.answers().unwrap(), analysis.rolling_update().unwrap());
         let drain =
             what_if(&plan, &[Change::Drain { host: "h1".into() }], Effort::THOROUGH).unwrap();
-        let script = headroom::format::export::what_if_script(&drain).unwrap();
+        let script = headroom_output::export::what_if_script(&drain).unwrap();
         let moves = drain.steps.iter().flat_map(|steps| {
             steps.moves.steps.iter().map(|step| {
                 (steps.answers.cluster.vm_name(steps.answers.cluster.unit(step.unit).vms[0]), step)
@@ -209,7 +212,7 @@ fn both_shut_down_a_vm_that_no_other_cpu_type_can_take() {
     let result = what_if(&plan, &[Change::Drain { host: "h1".into() }], Effort::THOROUGH).unwrap();
     assert!(result.is_possible() && result.steps.is_none());
     assert_eq!(result.shut_down, ["vm2"]);
-    assert!(headroom::format::export::what_if_script(&result).unwrap().contains("Shut down vm2"));
+    assert!(headroom_output::export::what_if_script(&result).unwrap().contains("Shut down vm2"));
 }
 
 /// Proxmox VE would drain the large VM of `h1` to a host that is too small for it.
@@ -238,7 +241,7 @@ fn the_headline_names_the_moves_that_precede_the_maintenance_command() {
 fn the_script_of_a_retirement_asks_to_remove_the_host() {
     let retire = [Change::Retire { host: "h2".into() }];
     let result = what_if(&uneven_proxmox_plan(), &retire, Effort::THOROUGH).unwrap();
-    let script = headroom::format::export::what_if_script(&result).unwrap();
+    let script = headroom_output::export::what_if_script(&result).unwrap();
     assert!(script.contains("remove h2 from the cluster"), "{script}");
     assert!(!script.contains("After the maintenance"), "{script}");
 }

@@ -1,8 +1,11 @@
 //! Unusual plans that must still get a fix, a sensible size or a consistent report.
 
-use headroom::format::report::{self, Options};
-use headroom::format::{document, export};
-use headroom::{Analysis, Effort, Plan};
+use headroom_analysis::analysis::Analysis;
+use headroom_document::document;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_output::export;
+use headroom_output::report::{self, Options};
 use serde_json::{Value, json};
 
 /// Three hosts of 96 GiB, with these further fields.
@@ -33,7 +36,7 @@ fn vms_move_before_their_rule_becomes_mandatory() {
     let plan = plan("kvm-pacemaker", json!({ "vms": vms, "rules": rules }));
     let analysis = Analysis::new(&plan, Effort::THOROUGH);
     let fix = &analysis.next_actions(&mut |_| {}).unwrap().actions[0];
-    let steps = headroom::report::advice::action_sentences(fix).join(" ");
+    let steps = headroom_text::report::advice::action_sentences(fix).join(" ");
     assert!(steps.find("Move app").unwrap() < steps.find("mandatory").unwrap(), "{steps}");
 }
 

@@ -1,6 +1,8 @@
 //! Limits the steps of a row in the table of clusters.
 
-use headroom::{HostGroup, Memory, Plan, PlatformId, VmGroup, analyze};
+use headroom::analyze;
+use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup};
+use headroom_model::units::Memory;
 use headroom_solver::packing::budget;
 use headroom_text::report::fleet_line::FleetLine;
 

@@ -2,9 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use headroom::format::export::{for_fix, from_analysis, what_if_script};
-use headroom::what_if::{Change, what_if};
-use headroom::{Analysis, CheckState, Effort, Plan, Summary, VmGroup};
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::what_if::{Change, what_if};
+use headroom_assess::assess::checks::{CheckState, Summary};
+use headroom_model::model::{Plan, VmGroup};
+use headroom_model::settings::Effort;
+use headroom_output::export::{for_fix, from_analysis, what_if_script};
 use test_support::clusters::{reassess, seeds, varied_plan};
 
 const FAILED_SEEDS: [u64; 2] = [220, 243];

@@ -14,22 +14,9 @@ use crate::tidy::{CORE, PROGRAMS, expect_none, files};
 const LAYERS: [(&str, &[&str]); 8] = [
     (
         "crates/model/src",
-        &[
-            "sorting",
-            "units",
-            "model",
-            "base",
-            "settings",
-            "edit",
-            "update",
-            "presentation",
-            "compat",
-        ],
+        &["sorting", "units", "model", "base", "settings", "edit", "update", "presentation"],
     ),
-    (
-        "crates/solver/src",
-        &["cluster", "audit", "packing", "survival", "placement", "validate", "compat"],
-    ),
+    ("crates/solver/src", &["cluster", "audit", "packing", "survival", "placement", "validate"]),
     (
         "crates/migration/src",
         &[
@@ -57,10 +44,9 @@ const LAYERS: [(&str, &[&str]); 8] = [
             "explain",
             "calibration",
             "estimate",
-            "compat",
         ],
     ),
-    ("crates/assess/src", &["migration", "scheduler", "assess", "compat"]),
+    ("crates/assess/src", &["migration", "scheduler", "assess"]),
     (
         "crates/analysis/src",
         &[
@@ -73,10 +59,9 @@ const LAYERS: [(&str, &[&str]); 8] = [
             "sizing",
             "what_if",
             "analysis",
-            "compat",
         ],
     ),
-    ("crates/text/src", &["chart", "report", "compat"]),
+    ("crates/text/src", &["chart", "report"]),
     (
         "crates/import/src",
         &[
@@ -110,7 +95,6 @@ const LAYERS: [(&str, &[&str]); 8] = [
             "open",
             "preview",
             "column_filter",
-            "compat",
         ],
     ),
     (
@@ -123,7 +107,7 @@ const LAYERS: [(&str, &[&str]); 8] = [
 ];
 
 /// The internal crates, each with those that it may depend on.
-const CRATES: [(&str, &[&str]); 9] = [
+const CRATES: [(&str, &[&str]); 10] = [
     ("model", &[]),
     ("solver", &["model"]),
     ("migration", &["model"]),
@@ -133,6 +117,10 @@ const CRATES: [(&str, &[&str]); 9] = [
     ("document", &["model"]),
     ("import", &["model", "document"]),
     ("workbook", &["model", "document", "import"]),
+    (
+        "output",
+        &["model", "solver", "migration", "assess", "analysis", "text", "document", "import"],
+    ),
 ];
 
 /// The path of a module below the crate: `["format", "link"]`.
@@ -402,7 +390,7 @@ fn only_the_lower_crates_see_the_reserved_notes() {
 #[test]
 fn no_front_end_reads_the_trial_plan_of_a_fix() {
     const READS: [&str; 3] = ["action.plan", "fix.plan", "fix().plan"];
-    let mut sources = files(&["src", "cli/src", "www/src"], &[".rs"]);
+    let mut sources = files(&["src", "crates/output/src", "cli/src", "www/src"], &[".rs"]);
     sources.retain(|(path, text)| {
         let is_test = path.contains("tests") || path.ends_with("one_answer.rs");
         !is_test && READS.iter().any(|read| production_code(text).contains(read))

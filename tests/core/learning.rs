@@ -2,13 +2,12 @@
 
 use std::time::Duration;
 
-use headroom::format::logs::read;
-use headroom::migration::calibration::{LoggedMigration, learn};
-use headroom::migration::precopy::outcome;
-use headroom::migration::{Environment, VmInputs};
-use headroom::model::{Transport, WorkloadProfile};
-use headroom::units::{BitRate, ByteRate};
-use headroom::{Memory, Plan, PlatformId, VmGroup};
+use headroom_migration::calibration::{LoggedMigration, learn};
+use headroom_migration::precopy::outcome;
+use headroom_migration::{Environment, VmInputs};
+use headroom_model::model::{Plan, PlatformId, Transport, VmGroup, WorkloadProfile};
+use headroom_model::units::{BitRate, ByteRate, Memory};
+use headroom_output::logs::read;
 use serde_json::Value;
 use test_support::clusters::seeds;
 use test_support::oracle::Random;

@@ -20,6 +20,7 @@ mod placement_search;
 mod printed_promise;
 mod printed_screen;
 mod problems;
+mod public_api;
 mod purchases;
 mod recommendations;
 mod row_order;

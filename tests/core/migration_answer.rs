@@ -2,16 +2,16 @@
 
 use std::time::Duration;
 
-use headroom::format::estimate::to_text;
-use headroom::migration::estimate::TransportOption;
-use headroom::migration::{goodput, migration_times};
-use headroom::model::Transport;
-use headroom::report::migration::rounded_time;
-use headroom::settings::EffectiveNetwork;
-use headroom::units::BitRate;
-use headroom::{EstimateRequest, Memory, Plan, PlatformId, VmGroup, estimate};
 use headroom_analysis::analysis::migration_answer::{MigrationAnswer, MigrationLimit};
+use headroom_migration::estimate::{EstimateRequest, estimate};
+use headroom_migration::{goodput, migration_times};
+use headroom_model::model::{Plan, PlatformId, Transport, VmGroup};
+use headroom_model::settings::EffectiveNetwork;
+use headroom_model::settings::transport::TransportOption;
+use headroom_model::units::{BitRate, Memory};
+use headroom_output::estimate::to_text;
 use headroom_text::report::migration::answer::{assumed_link, lines};
+use headroom_text::report::migration::rounded_time;
 
 fn request(platform: PlatformId, transport: Option<TransportOption>) -> EstimateRequest {
     let mut request = EstimateRequest::new(Memory::from_gib(64));

@@ -2,10 +2,12 @@
 //!
 //! `HEADROOM_ORACLE_FIRST` sets the first seed, and `HEADROOM_ORACLE_CASES` the number of clusters.
 
-use headroom::advice::change::placed;
-use headroom::{Analysis, Effort, Memory, Plan, VmGroup};
-use headroom_analysis::analysis::PlacementGoal;
+use headroom_analysis::advice::change::placed;
+use headroom_analysis::analysis::{Analysis, PlacementGoal};
 use headroom_assess::assess::assess_checks;
+use headroom_model::model::{Plan, VmGroup};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
 use test_support::clusters::typical_plan;
 use test_support::oracle::{Random, cases};
 

@@ -1,9 +1,11 @@
 //! Builds real clusters that fit the printed words of a plan without hosts for its VMs, and checks
 //! that its answers hold for them. The placement uses no code of the solver. The clusters are model-written.
 
-use headroom::model::{Scheduler, member_name};
-use headroom::{HostGroup, Memory, Plan, SummaryStatus, VmGroup, analyze};
+use headroom::analyze;
+use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::edit::typed::{Size, TypedCluster};
+use headroom_model::model::{HostGroup, Plan, Scheduler, VmGroup, member_name};
+use headroom_model::units::Memory;
 use headroom_text::report::brief::{AdviceName, Brief, spread_method};
 use test_support::oracle::{Random, sample};
 
@@ -165,7 +167,8 @@ fn printed_words_describe_the_spread() {
     let mut exact = 0;
     for seed in 0..CLUSTERS {
         let plan = cluster(seed);
-        let assessment = headroom_assess::assess::assess_checks(&plan, headroom::Effort::QUICK);
+        let assessment =
+            headroom_assess::assess::assess_checks(&plan, headroom_model::settings::Effort::QUICK);
         let answers = assessment.answers.unwrap();
         let summary = answers.summary();
         if !summary.status.recovers() || summary.headline.contains("with the largest") {

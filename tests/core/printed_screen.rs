@@ -1,9 +1,12 @@
 //! Reads the screen of `assess`, and checks it with sums over the plan's rows, as an administrator
 //! would. The sums use no code of the solver. The clusters are model-written.
 
-use headroom::format::report::overview::OverviewReport;
-use headroom::model::{AfterFailure, HostState, Priority, Scheduler, VmOverhead, member_name};
-use headroom::{HostGroup, Memory, Plan, VmGroup, analyze, to_text};
+use headroom::{analyze, to_text};
+use headroom_model::model::{
+    AfterFailure, HostGroup, HostState, Plan, Priority, Scheduler, VmGroup, VmOverhead, member_name,
+};
+use headroom_model::units::Memory;
+use headroom_output::report::overview::OverviewReport;
 use headroom_solver::packing::budget::count_steps;
 use test_support::clusters::{reassess, seeds};
 use test_support::oracle::Random;
@@ -16,7 +19,7 @@ const OVERHEAD_GIB: f64 = 0.125;
 
 fn cluster(seed: u64) -> Plan {
     let random = &mut Random::new(seed + 1).fork();
-    let platform = headroom::format::document::platform(PLATFORMS[seed as usize % 6]).unwrap();
+    let platform = headroom_document::document::platform(PLATFORMS[seed as usize % 6]).unwrap();
     let mut plan = Plan::empty("", platform);
     plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::from_kib(128 << 10)));
     let (hosts, gib) = (3 + random.below(7), [384, 512, 768][random.below(3) as usize]);
@@ -184,7 +187,7 @@ fn follow(mut plan: Plan, condition: &str, count: u32, gib: u64) -> Plan {
     if let Some((setting, _)) = condition.split_once("you put") {
         let setting = setting.strip_suffix(" and ");
         let advice = headroom_text::report::headroom_advice(&analyze(&plan));
-        let advice = headroom::format::text::section_lines(advice).join("\n");
+        let advice = headroom_output::text::section_lines(advice).join("\n");
         let hosts = if condition.contains("--advice") {
             line(&advice, if setting.is_some() { "and chosen hosts" } else { "If you choose" })
                 .unwrap()
@@ -306,7 +309,7 @@ fn the_figures_on_the_screen_survive_a_check_by_hand() {
 
 #[test]
 fn the_loss_of_a_rack_has_a_line_and_changes_no_status() {
-    let mut plan = Plan::empty("", headroom::PlatformId::Vsphere8);
+    let mut plan = Plan::empty("", headroom_model::model::PlatformId::Vsphere8);
     plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
     for rack in ["east", "west"] {
         plan.hosts.push(HostGroup {

@@ -8,9 +8,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use headroom::base::catalog::{CATALOG, find};
-use headroom::base::problem::{Code, Problem, Severity};
-use headroom::format::import::{Content, DecodedInput, File, Options, decode_files, open};
+use headroom_import::{Content, DecodedInput, File, Options, decode_files};
+use headroom_model::base::catalog::{CATALOG, find};
+use headroom_model::base::problem::{Code, Problem, Severity};
+use headroom_output::import::open;
 
 use crate::tidy::{expect_none, files};
 

@@ -1,11 +1,13 @@
 //! A recommended purchase is needed: with one host fewer, the cluster does not pass, unless it is
 //! marked as an upper bound.
 
-use headroom::advice::change::with_hosts;
-use headroom::advice::fixes::{Action, Step};
-use headroom::format::document;
-use headroom::units::Megahertz;
-use headroom::{HostGroup, Memory, Overview, Plan, VmGroup, analyze};
+use headroom::analyze;
+use headroom_analysis::advice::change::with_hosts;
+use headroom_analysis::advice::fixes::{Action, Step};
+use headroom_analysis::analysis::overview::Overview;
+use headroom_document::document;
+use headroom_model::model::{HostGroup, Plan, VmGroup};
+use headroom_model::units::{Megahertz, Memory};
 use test_support::clusters::{seeds, without_placement};
 use test_support::oracle::{Random, is_full};
 
@@ -126,7 +128,7 @@ fn no_host_is_bought_where_moves_pass_with_the_balanced_strategy() {
 
 /// Four hosts of 512 GiB and 16 cores, with 100 VMs of 16 GiB and 8 vCPUs at this total CPU load.
 fn dense_plan(load_ghz: u64) -> Plan {
-    let mut plan = Plan::empty("", headroom::PlatformId::Vsphere8);
+    let mut plan = Plan::empty("", headroom_model::model::PlatformId::Vsphere8);
     plan.hosts.push(HostGroup { count: 4, ..HostGroup::new("esx", Memory::from_gib(512), 16) });
     plan.vms.push(VmGroup { count: 100, ..VmGroup::new("vm", Memory::from_gib(16), 8) });
     plan.set_cpu_load(Megahertz::new(load_ghz * 1_000), false);
@@ -145,7 +147,7 @@ fn cores_are_bought_for_a_measured_load_or_an_entered_ratio_only() {
     assert_eq!(purchase(&dense_plan(190)), (None, 2, true));
     // At 8:1, 800 vCPUs need seven hosts after the failure.
     let mut limited = dense_plan(20);
-    limited.policy.vcpu_target = Some(headroom::units::CpuRatio::new(8));
+    limited.policy.vcpu_target = Some(headroom_model::units::CpuRatio::new(8));
     assert_eq!(purchase(&limited), (None, 4, false));
 }
 
@@ -173,14 +175,14 @@ fn the_advice_buys_for_a_measured_overload_although_the_default_ratio_stays_exce
 #[test]
 fn the_hosts_to_buy_start_with_a_witness_that_is_enough() {
     let two_hosts = |vms| {
-        let mut plan = Plan::empty("", headroom::PlatformId::Proxmox);
+        let mut plan = Plan::empty("", headroom_model::model::PlatformId::Proxmox);
         plan.hosts.push(HostGroup { count: 2, ..HostGroup::new("pve", Memory::from_gib(128), 16) });
         plan.vms.push(VmGroup { count: vms, ..VmGroup::new("vm", Memory::from_gib(16), 2) });
         plan
     };
     let headline = |plan: &Plan| {
-        let model = headroom::report::FailureModel::from_plan(plan);
-        headroom::report::advice::hosts(model, analyze(plan).hosts_to_buy()).headline
+        let model = headroom_text::report::FailureModel::from_plan(plan);
+        headroom_text::report::advice::hosts(model, analyze(plan).hosts_to_buy()).headline
     };
     // One host holds seven VMs.
     let (fitting, too_full) = (two_hosts(7), two_hosts(8));

@@ -2,12 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use headroom::assess::assess;
-use headroom::format::report::{self, Options};
-use headroom::format::{document, what_if::changes};
-use headroom::model::{HostState, member_name};
-use headroom::what_if::what_if;
-use headroom::{Effort, HostGroup, Plan, Summary};
+use headroom_analysis::what_if::what_if;
+use headroom_assess::assess::assess;
+use headroom_assess::assess::checks::Summary;
+use headroom_document::document;
+use headroom_model::model::{HostGroup, HostState, Plan, member_name};
+use headroom_model::settings::Effort;
+use headroom_output::report::{self, Options};
+use headroom_output::what_if::changes;
 use serde_json::{Value, json};
 use test_support::clusters::{reassess, seeds, typical_plan, without_placement};
 use test_support::valid_plans::valid_plan;
@@ -154,8 +156,11 @@ fn every_recommendation_gives_the_promised_status() {
             assert_eq!(updates[1]["proved"], true, "seed {seed}");
         }
         let assessed = assess(&plan, Effort::thorough(&plan)).answers.unwrap();
-        let placed_plan =
-            headroom::advice::change::placed(&plan, &assessed.cluster, &assessed.placement);
+        let placed_plan = headroom_analysis::advice::change::placed(
+            &plan,
+            &assessed.cluster,
+            &assessed.placement,
+        );
         for update in updates.iter().filter(|_| summary["status"] != "not-applicable") {
             for (index, wave) in items(&update["waves"]).iter().enumerate() {
                 if wave["toleratedMeanwhile"].as_u64() > Some(0) {

@@ -7,9 +7,9 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use headroom::assess::assess;
-use headroom::format::document;
-use headroom::settings::Effort;
+use headroom_assess::assess::assess;
+use headroom_document::document;
+use headroom_model::settings::Effort;
 
 use test_support::scenarios::{line_diff, report};
 

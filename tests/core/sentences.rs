@@ -4,20 +4,20 @@
 //! test reads the CLI's text, the Markdown report and the text for single failures. `HEADROOM_SENTENCES` sets the
 //! number of plans.
 
-use headroom::Analysis;
-use headroom::assess::{Answers, assess};
-use headroom::base::Status;
-use headroom::chart::levels::Survived;
-use headroom::cluster::HostIndex;
-use headroom::format::export::exported;
-use headroom::format::report::{FailoverCapacity, Options};
-use headroom::format::text;
-use headroom::model::{Plan, QuorumRule};
-use headroom::packing::bounds::{Reason, Shortage};
-use headroom::placement::Answer;
-use headroom::report::{failure, levels, reason, verdict};
-use headroom::settings::Effort;
-use headroom::survival::{FailingSet, Verdict};
+use headroom_analysis::analysis::Analysis;
+use headroom_assess::assess::{Answers, assess};
+use headroom_model::base::Status;
+use headroom_model::model::{Plan, QuorumRule};
+use headroom_model::settings::Effort;
+use headroom_output::export::exported;
+use headroom_output::report::{FailoverCapacity, Options};
+use headroom_output::text;
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::packing::bounds::{Reason, Shortage};
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::{FailingSet, Verdict};
+use headroom_text::chart::levels::Survived;
+use headroom_text::report::{failure, levels, reason, verdict};
 
 use test_support::oracle::sample;
 use test_support::sentences::{edge_case_plan, find_defect};

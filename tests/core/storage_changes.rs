@@ -1,10 +1,18 @@
 //! Adding or retiring hosts keeps the storage as it was built.
 
-use headroom::model::Protection::{DualParity, FourCopies, SingleParity, ThreeCopies, TwoCopies};
-use headroom::model::StorageKind::{Ceph, Nutanix, StorageSpacesDirect, VsanExpress, VsanOriginal};
-use headroom::model::{CheckKind, ImportNote, Protection, StorageKind, Witness};
-use headroom::what_if::{Change, WhatIf, what_if};
-use headroom::{CheckState, Effort, HostGroup, Memory, Plan, PlatformId, VmGroup};
+use headroom_analysis::what_if::{Change, WhatIf, what_if};
+use headroom_assess::assess::checks::CheckState;
+use headroom_model::model::Protection::{
+    DualParity, FourCopies, SingleParity, ThreeCopies, TwoCopies,
+};
+use headroom_model::model::StorageKind::{
+    Ceph, Nutanix, StorageSpacesDirect, VsanExpress, VsanOriginal,
+};
+use headroom_model::model::{
+    CheckKind, HostGroup, ImportNote, Plan, PlatformId, Protection, StorageKind, VmGroup, Witness,
+};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
 use headroom_text::report::what_if::headline;
 use test_support::clusters::reassess;
 
@@ -30,7 +38,8 @@ fn retire(plan: &Plan, host: &str) -> WhatIf {
 }
 
 fn storage_state(plan: &Plan, failures: u32) -> CheckState {
-    reassess(&headroom::advice::change::tolerating(plan, failures)).state(CheckKind::Storage)
+    reassess(&headroom_analysis::advice::change::tolerating(plan, failures))
+        .state(CheckKind::Storage)
 }
 
 #[test]

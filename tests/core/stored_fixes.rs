@@ -1,14 +1,14 @@
 //! The plan that is stored after a fix has its work and its acceptances, and leaves each unknown open.
 
-use headroom::advice::fixes::{Action, Fix};
-use headroom::assess::checks::CheckState;
-use headroom::format::document;
-use headroom::format::export::for_fix;
-use headroom::model::{
-    CheckKind, FailureUnit, HostGroup, ImportNote, PlatformId, StorageKind, VmGroup,
+use headroom::analyze;
+use headroom_analysis::advice::fixes::{Action, Fix};
+use headroom_assess::assess::checks::CheckState;
+use headroom_document::document;
+use headroom_model::model::{
+    CheckKind, FailureUnit, HostGroup, ImportNote, Plan, PlatformId, StorageKind, VmGroup,
 };
-use headroom::units::Memory;
-use headroom::{Plan, analyze};
+use headroom_model::units::Memory;
+use headroom_output::export::for_fix;
 use headroom_text::report::brief::{AdviceName, Brief};
 use test_support::clusters::{doubtful_plan, reassess, seeds};
 

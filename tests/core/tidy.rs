@@ -10,7 +10,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The sources of the library: the facade and the crates behind it.
-pub const CORE: [&str; 9] = [
+pub const CORE: [&str; 10] = [
     "src",
     "crates/model/src",
     "crates/document/src",
@@ -20,6 +20,7 @@ pub const CORE: [&str; 9] = [
     "crates/assess/src",
     "crates/analysis/src",
     "crates/text/src",
+    "crates/output/src",
 ];
 /// The sources of the programs, and of the workbook reader, which only they use.
 pub const PROGRAMS: [&str; 5] =
@@ -149,16 +150,13 @@ fn core_is_deterministic_and_does_no_io() {
 #[test]
 fn only_format_modules_define_persistent_formats() {
     let mut core = files(&CORE, &[".rs"]);
-    let formats = ["src/format", "src/compat/format", "crates/document/", "crates/import/"];
+    let formats = ["crates/output/", "crates/document/", "crates/import/"];
     core.retain(|(path, _)| !formats.iter().any(|folder| path.starts_with(folder)));
     let violations = lines_where(&core, |line| {
         (line.contains("serde_json") || line.contains("#[serde("))
             && !line.trim_start().starts_with("//")
     });
-    expect_none(
-        "Only the format modules and the document and import crates shape documents",
-        &violations,
-    );
+    expect_none("Only the output, document and import crates shape documents", &violations);
 }
 
 #[test]
@@ -166,7 +164,7 @@ fn the_facade_names_each_item_that_it_exports() {
     let violations = lines_where(&files(&["src"], &[".rs"]), |line| {
         line.contains("pub use headroom_") && line.contains('*')
     });
-    expect_none("List the items in src/facade", &violations);
+    expect_none("List the items that `headroom` exports", &violations);
 }
 
 #[test]

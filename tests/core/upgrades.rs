@@ -2,12 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use headroom::advice::fixes::{Action, Fix, Step};
-use headroom::model::{AfterFailure, CheckKind, Priority, Scheduler, StorageKind};
-use headroom::what_if::Change;
-use headroom::{HostGroup, Memory, Plan, PlatformId, VmGroup, analyze};
+use headroom::analyze;
 use headroom_analysis::advice::fixes::grounds::{Cause, Remainder};
+use headroom_analysis::advice::fixes::{Action, Fix, Step};
+use headroom_analysis::what_if::Change;
 use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::model::{
+    AfterFailure, CheckKind, HostGroup, Plan, PlatformId, Priority, Scheduler, StorageKind, VmGroup,
+};
+use headroom_model::units::Memory;
 use headroom_text::report::advice::FixText;
 use test_support::clusters::{doubtful_plan, reassess, seeds};
 use test_support::oracle::is_full;

@@ -3,12 +3,14 @@
 
 use std::collections::BTreeMap;
 
-use headroom::assess::{Answers, assess};
-use headroom::format::{document, what_if::serializable};
-use headroom::model::member_name;
-use headroom::what_if::{Change, Obstacle, what_if};
-use headroom::{Effort, Plan, Verdict};
+use headroom_analysis::what_if::{Change, Obstacle, what_if};
+use headroom_assess::assess::{Answers, assess};
+use headroom_document::document;
+use headroom_model::model::{Plan, member_name};
+use headroom_model::settings::Effort;
+use headroom_output::what_if::serializable;
 use headroom_solver::cluster::Dimension;
+use headroom_solver::survival::Verdict;
 use test_support::oracle::Random;
 use test_support::valid_plans::valid_plan;
 
@@ -101,7 +103,7 @@ fn the_steps_lead_to_a_plan_with_the_promised_status() {
             hosts.extend(step.vms.into_iter().map(|vm| (vm, step.to.clone())));
         }
         // A plan without a placement is saved without one, and its new VMs are where the assessment assumes them.
-        let assumed = host_by_vm(&headroom::advice::change::placed(
+        let assumed = host_by_vm(&headroom_analysis::advice::change::placed(
             &saved,
             &reassessed.cluster,
             reassessed.assumed_placement(),

@@ -11,11 +11,12 @@ mod driver;
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use headroom::format::import::{
+use headroom_document::{document, link};
+use headroom_import::{
     ClusterOpened, Content, DecodedInput, File, ImportedClusters, Options, decode_files,
-    detect_and_open, detect_and_open_each, open_each_in_files, preview,
+    detect_and_open, detect_and_open_each,
 };
-use headroom::format::{document, link};
+use headroom_output::import::{open_each_in_files, preview};
 
 use test_support::samples::{collected, inventories, platforms};
 

@@ -6,12 +6,12 @@
 
 use std::time::Duration;
 
-use headroom::migration::dirtying::Pattern;
-use headroom::migration::disks::DiskCopy;
-use headroom::migration::precopy::outcome;
-use headroom::migration::{StaysDown, migration_times};
-use headroom::model::{Plan, PlatformId, StorageKind, VmGroup};
-use headroom::units::{BitRate, ByteRate, DiskSpace, Memory};
+use headroom_migration::dirtying::Pattern;
+use headroom_migration::disks::DiskCopy;
+use headroom_migration::precopy::outcome;
+use headroom_migration::{StaysDown, migration_times};
+use headroom_model::model::{Plan, PlatformId, StorageKind, VmGroup};
+use headroom_model::units::{BitRate, ByteRate, DiskSpace, Memory};
 use test_support::simple::{answers, simple_plan};
 
 use super::{QEMU, assert_near, migration, plan};

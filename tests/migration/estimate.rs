@@ -3,13 +3,14 @@
 
 use std::time::Duration;
 
-use headroom::format::estimate::{request_from_json, to_json};
-use headroom::migration::help::Change;
-use headroom::model::WorkloadProfile::{self, Cache, DatabaseWrite, General, Idle};
-use headroom::settings::choices::Choice;
-use headroom::units::{BitRate, ByteRate, DiskSpace};
-use headroom::{EstimateRequest, Memory, PlatformId, estimate};
+use headroom_migration::convergence::Change;
+use headroom_migration::estimate::{EstimateRequest, estimate};
 use headroom_model::base::code::{INVALID_ESTIMATE_REQUEST, UNKNOWN_PLATFORM, UNREADABLE_OPTIONS};
+use headroom_model::model::WorkloadProfile::{Cache, DatabaseWrite, General, Idle};
+use headroom_model::model::{PlatformId, WorkloadProfile};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{BitRate, ByteRate, DiskSpace, Memory};
+use headroom_output::estimate::{request_from_json, to_json};
 use serde_json::{Value, json};
 
 fn request(gib: u64, gigabits: u64, workload: WorkloadProfile) -> EstimateRequest {

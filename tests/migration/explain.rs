@@ -1,9 +1,9 @@
 //! Explanations of migration times, and the sweep over memory sizes and link speeds for the chart.
 
-use headroom::migration::{self, explain};
-use headroom::model::{PlatformId, VmGroup, WorkloadProfile};
-use headroom::outage;
-use headroom::units::{BitRate, ByteRate, Memory};
+use headroom_analysis::outage;
+use headroom_migration::explain;
+use headroom_model::model::{PlatformId, VmGroup, WorkloadProfile};
+use headroom_model::units::{BitRate, ByteRate, Memory};
 
 use super::plan;
 use test_support::wording;
@@ -27,7 +27,7 @@ fn every_time_of_a_vm_has_an_explanation() {
     let live = explain::live(&plan, 0);
     let pinned =
         live.iter().flat_map(|live| &live.inputs).find(|input| input.value == "5 MB/s").unwrap();
-    assert_eq!(pinned.origin, headroom::settings::Origin::Pinned.to_string());
+    assert_eq!(pinned.origin, headroom_model::settings::Origin::Pinned.to_string());
     wording::record(&format!("{}: {}", pinned.name, pinned.origin));
     assert_eq!(explain::live(&plan, 1), None);
 }
@@ -50,7 +50,7 @@ fn the_sweep_has_a_point_for_every_pair() {
     let plan = plan(PlatformId::Vsphere8, &[]);
     let memories = [4, 16, 64].map(Memory::from_gib);
     let speeds = [1, 10, 25, 100].map(BitRate::from_gigabits);
-    let points = migration::sweep(&plan, Default::default(), &memories, &speeds);
+    let points = headroom_migration::sweep(&plan, Default::default(), &memories, &speeds);
     assert_eq!(points.len(), 12);
     assert_eq!(points[5].memory, memories[1]);
     assert_eq!(points[5].link_speed, speeds[1]);

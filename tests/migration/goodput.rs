@@ -5,15 +5,15 @@
 //! of a single migration, `shared` that of each of several, and `together` their sum. The last
 //! argument of `assert_near` is a relative tolerance.
 
-use headroom::migration::{Environment, goodput};
-use headroom::model::{Plan, PlatformId, Transport};
-use headroom::settings::EffectiveNetwork;
-use headroom::units::{BitRate, ByteRate, Percent};
+use headroom_migration::{Environment, goodput};
+use headroom_model::model::{Plan, PlatformId, Transport};
+use headroom_model::settings::EffectiveNetwork;
+use headroom_model::units::{BitRate, ByteRate, Percent};
 
 use super::assert_near;
 
 /// A plan without compression. Except on vSphere, a single stream can saturate a link.
-fn plan(platform: PlatformId, vms: &[headroom::model::VmGroup]) -> Plan {
+fn plan(platform: PlatformId, vms: &[headroom_model::model::VmGroup]) -> Plan {
     let mut plan = super::plan(platform, vms);
     if platform != PlatformId::Vsphere8 {
         plan.network.stream_limit = Some(BitRate::from_gigabits(400));

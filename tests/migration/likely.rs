@@ -1,9 +1,9 @@
 //! The likely time of a VM is the same with and without its range.
 
-use headroom::migration::band::RangeSampler;
-use headroom::migration::migration_times;
-use headroom::model::{PlatformId, VmGroup};
-use headroom::units::Memory;
+use headroom_migration::migration_times;
+use headroom_migration::ranges::RangeSampler;
+use headroom_model::model::{PlatformId, VmGroup};
+use headroom_model::units::Memory;
 
 use super::plan;
 use super::ranges::half_used_vm;

@@ -20,11 +20,11 @@ mod unplanned;
 
 use std::time::Duration;
 
-use headroom::migration::dirtying::{Pattern, Writer};
-use headroom::migration::precopy::Migration;
-use headroom::model::platform::{LiveOverhead, MigrationLoop, StopRule};
-use headroom::model::{MigrationMethod, Plan, PlatformId, VmGroup};
-use headroom::units::{ByteRate, Memory, Percent};
+use headroom_migration::dirtying::{Pattern, Writer};
+use headroom_migration::precopy::Migration;
+use headroom_model::model::platform::{LiveOverhead, MigrationLoop, StopRule};
+use headroom_model::model::{MigrationMethod, Plan, PlatformId, VmGroup};
+use headroom_model::units::{ByteRate, Memory, Percent};
 
 /// QEMU's default rule, which pauses the VM once the remaining memory can be sent in 300 ms.
 const QEMU: StopRule = StopRule {

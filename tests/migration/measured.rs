@@ -10,12 +10,12 @@ use std::time::Duration;
 
 use self::Mode::{Bandwidth, Link, LinkAutoConverge, LinkDelta, LinkPostCopy, LinkStreams};
 use Pattern::{Random, Sequential};
-use headroom::migration::dirtying::{Pattern, Writer};
-use headroom::migration::precopy::{self, Migration, Outcome, Times};
-use headroom::migration::{Environment, VmInputs};
-use headroom::model::platform::StopRule;
-use headroom::model::{MigrationMethod, PlatformId, VmGroup, WritePattern};
-use headroom::units::{BitRate, ByteRate, Memory, Percent};
+use headroom_migration::dirtying::{Pattern, Writer};
+use headroom_migration::precopy::{self, Migration, Outcome, Times};
+use headroom_migration::{Environment, VmInputs};
+use headroom_model::model::platform::StopRule;
+use headroom_model::model::{MigrationMethod, PlatformId, VmGroup, WritePattern};
+use headroom_model::units::{BitRate, ByteRate, Memory, Percent};
 
 #[derive(Debug, Clone, Copy, PartialEq)]
 enum Mode {

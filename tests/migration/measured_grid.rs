@@ -6,10 +6,10 @@
 
 use std::time::Duration;
 
-use headroom::migration::dirtying::Pattern;
-use headroom::migration::precopy::{Outcome, outcome};
-use headroom::model::PlatformId;
-use headroom::units::{ByteRate, Memory};
+use headroom_migration::dirtying::Pattern;
+use headroom_migration::precopy::{Outcome, outcome};
+use headroom_model::model::PlatformId;
+use headroom_model::units::{ByteRate, Memory};
 
 use super::{QEMU, migration};
 

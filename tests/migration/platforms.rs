@@ -2,17 +2,16 @@
 
 use std::time::Duration;
 
-use headroom::migration::VmInputs;
-use headroom::migration::band::{MigrationRanges, Range, UncertainInput};
-use headroom::migration::help::Change;
-use headroom::model::PlatformId::{
-    self, HyperV2022, KvmPacemaker, NutanixAhv, Proxmox, Vsphere6, Vsphere7, Vsphere8, Vsphere9,
-    XcpNg,
+use headroom_migration::VmInputs;
+use headroom_migration::convergence::Change;
+use headroom_migration::estimate::{EstimateRequest, estimate};
+use headroom_migration::ranges::{MigrationRanges, Range, UncertainInput};
+use headroom_model::model::PlatformId::{
+    HyperV2022, KvmPacemaker, NutanixAhv, Proxmox, Vsphere6, Vsphere7, Vsphere8, Vsphere9, XcpNg,
 };
-use headroom::model::{VmGroup, WorkloadProfile};
-use headroom::settings::EffectiveNetwork;
-use headroom::units::{BitRate, ByteRate};
-use headroom::{EstimateRequest, Memory, estimate};
+use headroom_model::model::{PlatformId, VmGroup, WorkloadProfile};
+use headroom_model::settings::EffectiveNetwork;
+use headroom_model::units::{BitRate, ByteRate, Memory};
 
 fn request(platform: PlatformId, gib: u64, gigabits: u64) -> EstimateRequest {
     let mut request = EstimateRequest::new(Memory::from_gib(gib));
@@ -104,7 +103,7 @@ fn a_measured_throughput_caps_faster_links_unless_it_saturated_its_link() {
 
 #[test]
 fn a_gpu_partition_migrates_with_compression_whichever_transport_is_selected() {
-    use headroom::model::{HostGroup, Plan, Transport};
+    use headroom_model::model::{HostGroup, Plan, Transport};
 
     let mut plan = Plan::empty("", PlatformId::HyperV2025);
     plan.hosts.push(HostGroup {
@@ -116,7 +115,7 @@ fn a_gpu_partition_migrates_with_compression_whichever_transport_is_selected() {
     plan.vms.push(VmGroup::new("sql", Memory::from_gib(64), 4));
     plan.network.link_speed = Some(BitRate::from_gigabits(100));
     let totals = |plan: &Plan| {
-        let times = headroom::migration::migration_times(plan);
+        let times = headroom_migration::migration_times(plan);
         Vec::from_iter(times.iter().map(|times| times.live.unwrap().times().unwrap().total))
     };
     let compressed = totals(&plan);

@@ -5,12 +5,11 @@
 
 use std::time::Duration;
 
-use headroom::migration;
-use headroom::migration::dirtying::{Pattern, Writer};
-use headroom::migration::precopy::{self, Limit, Outcome, StallReason};
-use headroom::model::platform::StopRule;
-use headroom::model::{PlatformId, VmGroup, WorkloadProfile};
-use headroom::units::{BitRate, ByteRate, Memory, Percent};
+use headroom_migration::dirtying::{Pattern, Writer};
+use headroom_migration::precopy::{self, Limit, Outcome, StallReason};
+use headroom_model::model::platform::StopRule;
+use headroom_model::model::{PlatformId, VmGroup, WorkloadProfile};
+use headroom_model::units::{BitRate, ByteRate, Memory, Percent};
 
 use super::{QEMU, assert_near, migration, plan};
 
@@ -79,7 +78,7 @@ fn hyper_v_adds_its_fixed_overhead() {
     plan.network.link_speed = Some(BitRate::from_gigabits(1));
     plan.vms[0].workload.profile = WorkloadProfile::Idle;
     plan.vms[0].memory_in_use = Some(Memory::from_mib(512));
-    let live = migration::migration_times(&plan)[0].live;
+    let live = headroom_migration::migration_times(&plan)[0].live;
     let times = live.and_then(|live| live.times());
     let total = times.map_or(0.0, |times| times.total.as_secs_f64());
     assert_near(total, 7.0, 0.02);

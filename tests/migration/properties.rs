@@ -2,17 +2,17 @@
 
 use std::time::Duration;
 
-use headroom::migration::dirtying::{Pattern, Writer};
-use headroom::migration::precopy::{self, Migration, Outcome};
-use headroom::migration::{self, explain};
-use headroom::model::platform::{LiveOverhead, MigrationLoop, StopRule};
-use headroom::model::{
+use headroom_analysis::outage;
+use headroom_migration::dirtying::{Pattern, Writer};
+use headroom_migration::explain;
+use headroom_migration::precopy::{self, Migration, Outcome};
+use headroom_model::model::platform::{LiveOverhead, MigrationLoop, StopRule};
+use headroom_model::model::{
     MigrationMethod, MigrationNetwork, Plan, PlatformId, SharedStorage, Transport, VmGroup,
     Workload, WorkloadProfile,
 };
-use headroom::outage;
-use headroom::settings::choices::Choice;
-use headroom::units::{BitRate, ByteRate, Memory, Percent};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{BitRate, ByteRate, Memory, Percent};
 use proptest::option;
 use proptest::prelude::*;
 
@@ -231,9 +231,9 @@ proptest! {
 
     #[test]
     fn every_plan_has_finite_deterministic_times(plan in any_plan()) {
-        let times = migration::migration_times(&plan);
+        let times = headroom_migration::migration_times(&plan);
         prop_assert_eq!(times.len(), 1);
-        prop_assert_eq!(&times, &migration::migration_times(&plan));
+        prop_assert_eq!(&times, &headroom_migration::migration_times(&plan));
         let live = explain::live(&plan, 0);
         prop_assert_eq!(live.is_some(), times[0].live.is_some());
         let quick = explain::quick(&plan, 0);
@@ -241,7 +241,7 @@ proptest! {
         for text in [live, quick, unplanned].into_iter().flatten() {
             prop_assert!(!text.result.contains("NaN") && !text.result.contains("inf"), "{}", text.result);
         }
-        let grid = migration::sweep(
+        let grid = headroom_migration::sweep(
             &plan,
             plan.vms[0].workload,
             &[Memory::ZERO, Memory::from_gib(16)],

@@ -10,13 +10,13 @@
 
 use std::time::Duration;
 
-use headroom::migration::band::{MigrationRanges, Range, RangeSampler};
-use headroom::migration::precopy::outcome;
-use headroom::migration::{Detection, Environment, START_UP, VmInputs, boot, range};
-use headroom::model::{Plan, PlatformId, Transport, VmGroup, WorkloadProfile};
-use headroom::settings::choices::Choice;
-use headroom::settings::ranges::{Case, UncertainInput};
-use headroom::units::{BitRate, ByteRate, Memory, Percent};
+use headroom_migration::precopy::outcome;
+use headroom_migration::ranges::{MigrationRanges, Range, RangeSampler};
+use headroom_migration::{Detection, Environment, START_UP, VmInputs, boot, range};
+use headroom_model::model::{Plan, PlatformId, Transport, VmGroup, WorkloadProfile};
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::ranges::{Case, UncertainInput};
+use headroom_model::units::{BitRate, ByteRate, Memory, Percent};
 
 use super::plan;
 use super::published_data::{

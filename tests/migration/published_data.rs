@@ -4,8 +4,9 @@
 //! only a CPU or network benchmark are `Idle`. OLTP and PostgreSQL are `DatabaseRead`. Memcached
 //! and random writers of several hundred MB/s are `Cache`. All others are `General`.
 
-use headroom::model::PlatformId::{self, HyperV2012, HyperV2016, KvmPacemaker, Proxmox};
-use headroom::model::WorkloadProfile::{self, Cache, DatabaseRead, General, Idle};
+use headroom_model::model::PlatformId::{HyperV2012, HyperV2016, KvmPacemaker, Proxmox};
+use headroom_model::model::WorkloadProfile::{Cache, DatabaseRead, General, Idle};
+use headroom_model::model::{PlatformId, WorkloadProfile};
 
 /// One published migration, with its inputs and measured times.
 pub struct Measurement {

@@ -1,8 +1,8 @@
 //! Quick migration: save, move, restore.
 
-use headroom::migration::{self, Obstacle};
-use headroom::model::{PlatformId, VmGroup, VmMemory};
-use headroom::units::{ByteRate, Memory};
+use headroom_migration::Obstacle;
+use headroom_model::model::{PlatformId, VmGroup, VmMemory};
+use headroom_model::units::{ByteRate, Memory};
 
 use super::{assert_near, plan};
 
@@ -11,7 +11,7 @@ fn downtime(platform: PlatformId, vm: &VmGroup, megabytes: u64) -> f64 {
     let mut plan = plan(platform, std::slice::from_ref(vm));
     plan.storage.write = Some(ByteRate::from_megabytes(megabytes));
     plan.storage.read = Some(ByteRate::from_megabytes(megabytes));
-    let quick = migration::migration_times(&plan)[0].quick;
+    let quick = headroom_migration::migration_times(&plan)[0].quick;
     quick.map_or(f64::NAN, |quick| quick.downtime().as_secs_f64())
 }
 
@@ -74,7 +74,7 @@ fn agrees_with_measured_saved_states() {
         let mut plan = plan(PlatformId::KvmPacemaker, &[vm]);
         plan.storage.write = Some(ByteRate::from_megabytes(write));
         plan.storage.read = Some(ByteRate::from_megabytes(read));
-        let quick = migration::migration_times(&plan)[0].quick;
+        let quick = headroom_migration::migration_times(&plan)[0].quick;
         let actual = quick.map_or(f64::NAN, |quick| quick.downtime().as_secs_f64());
         mean_error += (actual / measured - 1.0).abs() / 3.0;
     }
@@ -88,7 +88,7 @@ fn concurrent_saves_share_the_storage() {
     let mut plan = plan(PlatformId::HyperV2022, &[VmGroup::new("vm", Memory::from_gib(1), 1)]);
     plan.storage.write = Some(ByteRate::from_megabytes(500));
     plan.storage.read = Some(ByteRate::from_megabytes(500));
-    let alone = migration::migration_times(&plan)[0].quick;
+    let alone = headroom_migration::migration_times(&plan)[0].quick;
     let actual = alone.map_or(f64::NAN, |quick| quick.with_concurrency(4).downtime().as_secs_f64());
     assert_near(actual, 4.0 * 2.0 * 1073.741824 / 500.0 + 0.06, 1e-6);
 }
@@ -97,7 +97,7 @@ fn concurrent_saves_share_the_storage() {
 fn reports_storage_without_throughput() {
     let mut plan = plan(PlatformId::HyperV2008, &[VmGroup::new("vm", Memory::from_gib(1), 1)]);
     plan.storage.read = Some(ByteRate::default());
-    let times = migration::migration_times(&plan);
+    let times = headroom_migration::migration_times(&plan);
     assert_eq!(times[0].quick, Err(Obstacle::Read));
     assert_eq!(times[0].live, None, "Windows Server 2008 has quick migration only");
 }

@@ -1,24 +1,19 @@
 //! Time ranges, sensitivity, remedies, and the stop rules of other platforms.
-//!
-//! The API has some released names: `band` is the module for ranges, a `Change` is a remedy for a
-//! stalled migration, and `rounds` are pre-copy passes. `RangeSampler::downtime` returns the total
-//! time as well. `MigrationLoop::Windows` is QEMU's loop of time windows, not the operating system.
-//!
-//! `migration(memory, dirty rate in MB/s, rule)` sends at 100 MB/s. With a dirty rate of 10,000,
-//! the whole working set is dirty again after each pass. Tolerances of `assert_near` are relative.
 
 use std::time::Duration;
 
-use headroom::migration::band::{self, RangeSampler, UncertainInput};
-use headroom::migration::dirtying::Pattern;
-use headroom::migration::help::{Change, changes};
-use headroom::migration::precopy::{Limit, Migration, Outcome, outcome, rounds};
-use headroom::migration::stop_rules::{KNOWN_RULES, KnownRule, RuleOutcome};
-use headroom::migration::{Environment, VmInputs};
-use headroom::model::platform::{LimitSteps, MigrationLoop, RaiseCondition, RisingLimit, StopRule};
-use headroom::model::{MigrationMethod, Plan, PlatformId, VmGroup, WorkloadProfile};
-use headroom::report::migration::likely;
-use headroom::units::{BitRate, ByteRate, Memory, Percent};
+use headroom_migration::convergence::{Change, changes};
+use headroom_migration::dirtying::Pattern;
+use headroom_migration::precopy::{Limit, Migration, Outcome, outcome, rounds};
+use headroom_migration::ranges::{RangeSampler, UncertainInput};
+use headroom_migration::stop_rules::{KNOWN_RULES, KnownRule, RuleOutcome};
+use headroom_migration::{Environment, VmInputs, ranges};
+use headroom_model::model::platform::{
+    LimitSteps, MigrationLoop, RaiseCondition, RisingLimit, StopRule,
+};
+use headroom_model::model::{MigrationMethod, Plan, PlatformId, VmGroup, WorkloadProfile};
+use headroom_model::units::{BitRate, ByteRate, Memory, Percent};
+use headroom_text::report::migration::with_range;
 
 use super::{QEMU, assert_near, migration, plan};
 use test_support::oracle::Random;
@@ -62,7 +57,7 @@ fn memory_in_use_covers_a_specified_working_set() {
     vm.workload.working_set = Some(Memory::from_gib(8));
     let likely = VmInputs::from_group(&vm, PlatformId::KvmPacemaker);
     assert_eq!(likely.in_use, Memory::from_gib(8));
-    for case in band::Case::draws() {
+    for case in ranges::Case::draws() {
         let sampled = likely.in_case(&vm, case);
         assert!(sampled.in_use >= sampled.writer.working_set, "{sampled:?}");
     }
@@ -76,7 +71,7 @@ fn assert_dominant_input(change: impl Fn(&mut VmGroup, &mut Plan), expected: Unc
     let mut vm = plan.vms.remove(0);
     change(&mut vm, &mut plan);
     let environment = Environment::from_plan(&plan);
-    assert_eq!(band::most_influential_input(&environment, &vm), Some(expected));
+    assert_eq!(ranges::most_influential_input(&environment, &vm), Some(expected));
 }
 
 #[test]
@@ -109,10 +104,10 @@ fn a_specified_zero_page_time_narrows_the_range() {
     plan.network.link_speed = Some(BitRate::from_gigabits(25));
     plan.network.stream_limit = Some(BitRate::from_gigabits(25));
     let dominant_input =
-        |plan: &Plan| band::most_influential_input(&Environment::from_plan(plan), &plan.vms[0]);
+        |plan: &Plan| ranges::most_influential_input(&Environment::from_plan(plan), &plan.vms[0]);
     let total =
         |plan: &Plan| RangeSampler::from_plan(plan).downtime(&plan.vms[0]).live.unwrap().total;
-    let width = |range: band::Range| range.high.unwrap().as_secs_f64() / range.low.as_secs_f64();
+    let width = |range: ranges::Range| range.high.unwrap().as_secs_f64() / range.low.as_secs_f64();
     assert_eq!(dominant_input(&plan), Some(UncertainInput::ZeroPages));
     assert!(width(total(&plan)) > 3.0);
     // At 1,000 ns per page, the scan covers 1,024 - 102 = 922 GiB of 262,144 pages each.
@@ -124,12 +119,12 @@ fn a_specified_zero_page_time_narrows_the_range() {
 #[test]
 fn formats_a_range_without_repeating_its_unit() {
     let _wording = wording::snapshot!();
-    let seconds = |low, likely, high: Option<f64>| band::Range {
+    let seconds = |low, likely, high: Option<f64>| ranges::Range {
         low: Duration::from_secs_f64(low),
         likely: Duration::from_secs_f64(likely),
         high: high.map(Duration::from_secs_f64),
     };
-    let text = |range| likely(&range);
+    let text = |range| with_range(&range);
     assert_eq!(text(seconds(9.0, 14.0, Some(25.0))), "14 s (range 9–25 s)");
     assert_eq!(text(seconds(0.5, 14.0, Some(25.0))), "14 s (range 500 ms–25 s)");
     wording::check(&text(seconds(9.0, 14.0, None)), &["14", "9"]);
@@ -377,7 +372,7 @@ fn handles_extreme_inputs() {
 
 /// The plan's problem codes in the range for migration settings, E1030 to E1039.
 fn migration_problem_codes(plan: &Plan) -> Vec<u16> {
-    let problems = headroom::validate::check(plan).problems;
+    let problems = headroom_solver::validate::check(plan).problems;
     let codes = problems.iter().map(|problem| problem.code.0);
     codes.filter(|code| (1030..1040).contains(code)).collect()
 }

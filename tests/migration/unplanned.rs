@@ -1,12 +1,12 @@
 //! Outage when a host fails.
 
-use headroom::migration::range;
+use headroom_migration::range;
 use std::time::Duration;
 
-use headroom::migration::{self, StaysDown};
-use headroom::model::{Plan, PlatformId, Priority, Resiliency, VmGroup};
-use headroom::outage;
-use headroom::units::Memory;
+use headroom_analysis::outage;
+use headroom_migration::StaysDown;
+use headroom_model::model::{Plan, PlatformId, Priority, Resiliency, VmGroup};
+use headroom_model::units::Memory;
 
 use super::plan;
 
@@ -17,7 +17,7 @@ fn detection_start_up_and_boot_add_up() {
     let mut vm = VmGroup::new("vm", Memory::from_gib(8), 2);
     vm.workload.boot_seconds = Some(40);
     let plan = plan(PlatformId::Vsphere8, &[vm]);
-    let outage = migration::migration_times(&plan)[0].unplanned;
+    let outage = headroom_migration::migration_times(&plan)[0].unplanned;
     assert_eq!(outage.map(|outage| outage.total()), Ok(Duration::from_secs(18 + 5 + 40)));
 }
 
@@ -28,7 +28,7 @@ fn a_vm_that_is_not_restarted_stays_down() {
     let mut manual = VmGroup::new("vm", Memory::from_gib(8), 2);
     manual.priority = Priority::NoAutoStart;
     let plan = plan(PlatformId::Vsphere8, &[unprotected, manual]);
-    for times in migration::migration_times(&plan) {
+    for times in headroom_migration::migration_times(&plan) {
         assert_eq!(times.unplanned, Err(StaysDown::NotRestarted));
     }
     assert_eq!(outage::explain::unplanned(&plan, 0), None);
@@ -45,7 +45,7 @@ fn an_outage_lies_between_good_and_bad_values() {
         let high = range.high.unwrap();
         [range.low, range.likely, high].map(|time| time.as_secs_f64())
     };
-    let estimate = migration::migration_times(&plan)[0].unplanned.unwrap();
+    let estimate = headroom_migration::migration_times(&plan)[0].unplanned.unwrap();
     let [low, likely, high] = seconds(&plan);
     assert_eq!((likely, likely), (estimate.total().as_secs_f64(), 315.0));
     assert!(low < 10.0 + 10.0 + 120.0 && high > 250.0 + 5.0 + 60.0);
@@ -61,7 +61,7 @@ fn an_outage_lies_between_good_and_bad_values() {
 fn failure_detection_takes_longer_across_subnets() {
     let mut plan = plan(PlatformId::HyperV2022, &[VmGroup::new("vm", Memory::from_gib(4), 1)]);
     let outage = |plan: &Plan| {
-        let likely = migration::migration_times(plan)[0].unplanned.unwrap();
+        let likely = headroom_migration::migration_times(plan)[0].unplanned.unwrap();
         assert_eq!(range(plan, &plan.vms[0]).likely, likely.total());
         likely.detection
     };

@@ -1,6 +1,7 @@
 //! Updates that lack a host, from an input that guesses the reserves.
 
-use headroom::{HostGroup, Memory, Plan, PlatformId};
+use headroom_model::model::{HostGroup, Plan, PlatformId};
+use headroom_model::units::Memory;
 use headroom_model::update::{Guess, Stated, update};
 
 fn export(hosts: &[&str]) -> (Plan, Stated) {

@@ -1,9 +1,9 @@
 //! Effective settings that depend on other settings.
 
-use headroom::model::{HostGroup, Plan, PlatformId, StorageKind};
-use headroom::settings::EffectiveNetwork;
-use headroom::settings::host::host_reserve;
-use headroom::units::{DiskSpace, Memory};
+use headroom_model::model::{HostGroup, Plan, PlatformId, StorageKind};
+use headroom_model::settings::EffectiveNetwork;
+use headroom_model::settings::host::host_reserve;
+use headroom_model::units::{DiskSpace, Memory};
 
 /// Two cache drives of 1.6 TB total 3.2 TB, which adds 12.8 GiB to the host reserve.
 #[test]

@@ -1,8 +1,8 @@
 //! Every printed quantity parses back to the same value, and no text is ambiguous.
 
-use headroom::base::form_text::{MemoryOwner, ambiguous_memory_warning};
-use headroom::model::{fresh_name, member_name};
-use headroom::units::{
+use headroom_model::base::form_text::{MemoryOwner, ambiguous_memory_warning};
+use headroom_model::model::{fresh_name, member_name};
+use headroom_model::units::{
     BitRate, ByteRate, CpuRatio, Megahertz, Memory, Percent, parse_bit_rate, parse_byte_rate,
     parse_count, parse_cpu_ratio, parse_links, parse_megahertz, parse_memory, parse_percent,
 };

@@ -2,11 +2,11 @@
 //!
 //! Its sizes give an instructive result: it survives any one host failure, and all but a few pairs.
 
-use headroom::format::document;
-use headroom::format::import::without_example_data;
-use headroom::model::{Plan, PlatformId};
-use headroom::units::Memory;
+use headroom_document::document;
+use headroom_import::without_example_data;
 use headroom_model::edit::typed::{Size, host_groups, vm_groups};
+use headroom_model::model::{Plan, PlatformId};
+use headroom_model::units::Memory;
 
 const MAIN: &str = include_str!("../../examples/plans/120-servers-on-12-hosts.json");
 
@@ -124,15 +124,15 @@ pub fn own_part(plan: &Plan) -> Option<Plan> {
 
 #[cfg(test)]
 mod tests {
-    use headroom::assess::assess;
-    use headroom::settings::Effort;
-    use headroom::survival::Verdict;
+    use headroom_assess::assess::assess;
+    use headroom_model::settings::Effort;
+    use headroom_solver::survival::Verdict;
 
     #[test]
     fn every_example_opens_without_errors() {
         for example in &super::EXAMPLES {
             let plan = super::by_name(example.name).expect(example.name);
-            assert!(headroom::validate::check(&plan).cluster.is_some(), "{}", example.name);
+            assert!(headroom_solver::validate::check(&plan).cluster.is_some(), "{}", example.name);
         }
         assert!(super::EXAMPLES.iter().all(|example| super::by_name(example.name).is_some()));
     }

@@ -18,9 +18,9 @@ mod backup;
 mod listing;
 mod migration;
 
-use headroom::format::document::encode_compact;
-use headroom::model::Plan;
+use headroom_document::document::encode_compact;
 use headroom_document::plans::FleetFile;
+use headroom_model::model::Plan;
 
 use crate::requests::fleet_file::ResumeFleet;
 use crate::state::place::{Id, Place, cluster_id, split_cluster_id};

@@ -3,7 +3,7 @@
 use std::ops::Deref;
 use std::rc::Rc;
 
-use headroom::model::Plan;
+use headroom_model::model::Plan;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// A serializable `Rc` whose equality check compares the pointers before the values.

@@ -9,9 +9,9 @@ use std::collections::BTreeMap;
 use std::ops::Bound;
 use std::rc::Rc;
 
-use headroom::base::sorting::sort_by;
-use headroom::format::document;
-use headroom::model::Plan;
+use headroom_document::document;
+use headroom_model::base::sorting::sort_by;
+use headroom_model::model::Plan;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 

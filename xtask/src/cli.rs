@@ -6,13 +6,10 @@ use crate::dist;
 use crate::failure::TaskResult;
 use crate::process;
 
-/// The profile in `Cargo.toml`, and the folder of its output.
-pub const PROFILE: &str = "native";
-
 /// The command that builds the CLI with the site in `dist/`.
 pub fn build_command() -> Command {
     let mut build = process::cargo();
-    build.args(["build", "--profile", PROFILE, "--package", "headroom-cli", "--features", "page"]);
+    build.args(["build", "--release", "--package", "headroom-cli", "--features", "page"]);
     build
 }
 
@@ -20,6 +17,6 @@ pub fn build_command() -> Command {
 pub fn run() -> TaskResult {
     dist::run()?;
     process::run(&mut build_command())?;
-    println!("\nBuilt target/native/headroom. Run “headroom serve” to open the web app.");
+    println!("\nBuilt target/release/headroom. Run “headroom serve” to open the web app.");
     Ok(())
 }

@@ -50,7 +50,7 @@ enum Command {
     Site,
     /// Write the static site to dist/, precompressed, and print its size
     Dist,
-    /// Write the `headroom` CLI with the embedded web app to target/native/
+    /// Write the `headroom` CLI with the embedded web app to target/release/
     Cli,
     /// Write the JavaScript module of the core to target/js/
     Js,

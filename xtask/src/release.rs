@@ -72,7 +72,7 @@ impl Target {
     fn write_archive(&self) -> TaskResult {
         let is_windows = self.triple.contains("-windows-");
         let program = if is_windows { "headroom.exe" } else { "headroom" };
-        let built = bindings::target_folder().join(&self.triple).join(cli::PROFILE).join(program);
+        let built = bindings::target_folder().join(&self.triple).join("release").join(program);
         let mut files = licenses()?;
         files.insert(program.to_owned(), read(&built)?);
         let stem = format!("headroom-{TAG}-{}", self.name);

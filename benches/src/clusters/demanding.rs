@@ -1,7 +1,7 @@
 //! Heterogeneous plans, in which the result of one failure helps little with the next.
 
-use headroom::model::{AfterFailure, Plan, PlatformId, VmMemory, VmOverhead};
-use headroom::units::Memory;
+use headroom_model::model::{AfterFailure, Plan, PlatformId, VmMemory, VmOverhead};
+use headroom_model::units::Memory;
 
 use super::generated::{Hardware, unplaced_cluster};
 use super::place_vms;
@@ -117,8 +117,8 @@ fn largest() -> Plan {
 mod tests {
     use std::collections::BTreeSet;
 
-    use headroom::assess::assess;
-    use headroom::settings::Effort;
+    use headroom_assess::assess::assess;
+    use headroom_model::settings::Effort;
 
     use super::Demanding;
 

@@ -1,7 +1,7 @@
 //! Generates clusters with any number of hosts and VMs, for scaling benchmarks.
 
-use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
-use headroom::units::{CpuRatio, Memory};
+use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup};
+use headroom_model::units::{CpuRatio, Memory};
 
 use super::{STANDARD, place_vms};
 use crate::random::Random;

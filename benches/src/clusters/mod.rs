@@ -8,10 +8,11 @@ pub use demanding::Demanding;
 pub use generated::{Hardware, cluster};
 pub use published::Published;
 
-use headroom::assess::assess;
-use headroom::model::{Plan, Service, Takeover};
-use headroom::placement::{self, Answer};
-use headroom::settings::Effort;
+use headroom_assess::assess::assess;
+use headroom_model::model::{Plan, Service, Takeover};
+use headroom_model::settings::Effort;
+use headroom_solver::placement;
+use headroom_solver::placement::Answer;
 
 /// A VM size and its relative frequency.
 #[derive(Debug, Clone, Copy)]
@@ -121,8 +122,8 @@ pub fn in_two_sites(mut plan: Plan) -> Plan {
 mod tests {
     use super::{Hardware, plan_by_name};
     use crate::operations::AssessedPlan;
-    use headroom::placement::Answer;
-    use headroom::survival::Verdict;
+    use headroom_solver::placement::Answer;
+    use headroom_solver::survival::Verdict;
 
     /// A cluster without failover capacity would make the benchmarks trivial.
     #[test]

@@ -3,8 +3,8 @@
 //! Each is hard for greedy heuristics: few VMs fit on a host, hosts differ in size, or hosts are
 //! short of different resources.
 
-use headroom::model::{HostGroup, Plan, PlatformId, ProbeVm, VmGroup, VmOverhead};
-use headroom::units::{CpuRatio, Memory};
+use headroom_model::model::{HostGroup, Plan, PlatformId, ProbeVm, VmGroup, VmOverhead};
+use headroom_model::units::{CpuRatio, Memory};
 
 use super::{Flavor, LARGE, STANDARD, place_vms};
 use crate::random::Random;

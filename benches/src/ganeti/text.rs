@@ -3,8 +3,8 @@
 //! The format has five sections, separated by empty lines: groups, nodes, instances, cluster tags
 //! and policies. See the text backend in Ganeti's `man/htools.rst`.
 
-use headroom::assess::Answers;
-use headroom::cluster::{Dimension, HostIndex};
+use headroom_assess::assess::Answers;
+use headroom_solver::cluster::{Dimension, HostIndex};
 
 /// Disk space (in MiB), cores and spindles are set so high that they never limit a placement.
 const PLENTY_OF_DISK: u64 = 1 << 28;
@@ -79,11 +79,11 @@ fn write(nodes: &[Node], instances: &[String]) -> String {
 
 #[cfg(test)]
 mod tests {
-    use headroom::format::import::ganeti;
-    use headroom::settings::Effort;
-    use headroom::survival::{self, Verdict};
     use headroom_bench::clusters::plan_by_name;
     use headroom_bench::operations::AssessedPlan;
+    use headroom_import::ganeti;
+    use headroom_model::settings::Effort;
+    use headroom_solver::survival::{self, Verdict};
 
     #[test]
     fn cluster_round_trips_through_the_importer() {

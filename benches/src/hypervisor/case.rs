@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use headroom::migration::dirtying::{Pattern, Writer};
-use headroom::migration::precopy::{Migration, Outcome, outcome};
-use headroom::model::platform::StopRule;
-use headroom::model::{MigrationMethod, PlatformId};
-use headroom::units::{ByteRate, Memory, Percent};
+use headroom_migration::dirtying::{Pattern, Writer};
+use headroom_migration::precopy::{Migration, Outcome, outcome};
+use headroom_model::model::platform::StopRule;
+use headroom_model::model::{MigrationMethod, PlatformId};
+use headroom_model::units::{ByteRate, Memory, Percent};
 
 /// The throughput of the loopback interface without a rate limit.
 const LOOPBACK: ByteRate = ByteRate::from_megabytes(2200);

@@ -9,10 +9,10 @@ use std::path::Path;
 use std::thread::sleep;
 use std::time::{Duration, Instant, SystemTime};
 
-use headroom::migration::dirtying::Pattern;
-use headroom::migration::disks::DiskCopy;
-use headroom::migration::precopy::outcome;
-use headroom::units::{ByteRate, DiskSpace};
+use headroom_migration::dirtying::Pattern;
+use headroom_migration::disks::DiskCopy;
+use headroom_migration::precopy::outcome;
+use headroom_model::units::{ByteRate, DiskSpace};
 use serde_json::json;
 
 use super::case::{Bottleneck, Case, TICKS_PER_SECOND};

@@ -14,8 +14,8 @@ use std::fs;
 use std::path::Path;
 
 use case::{Bottleneck, Case, GRID, Measurement};
-use headroom::migration::Outcome;
-use headroom::migration::dirtying::Pattern;
+use headroom_migration::Outcome;
+use headroom_migration::dirtying::Pattern;
 
 use crate::table::Table;
 

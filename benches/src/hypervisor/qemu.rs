@@ -6,7 +6,7 @@ use std::process::{Child, Command, Stdio};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use headroom::migration::dirtying::Pattern;
+use headroom_migration::dirtying::Pattern;
 use serde_json::{Value, json};
 
 use super::case::{Bottleneck, Case, Measurement};

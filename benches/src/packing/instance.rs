@@ -3,10 +3,10 @@
 //! The first dimension becomes memory, the second vCPUs, the third guaranteed MHz. Nothing is reserved and nothing
 //! is added, so that capacities and demands are those of the instance.
 
-use headroom::cluster::{Cluster, Dimension};
-use headroom::model::{HostGroup, Plan, PlatformId, VmGroup, VmOverhead};
-use headroom::units::{CpuRatio, Megahertz, Memory};
-use headroom::validate;
+use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup, VmOverhead};
+use headroom_model::units::{CpuRatio, Megahertz, Memory};
+use headroom_solver::cluster::{Cluster, Dimension};
+use headroom_solver::validate;
 
 /// The number of cluster dimensions that an instance can use.
 pub const MAX_DIMENSIONS: usize = 3;

@@ -3,8 +3,9 @@
 //! Invariant: the upper bound has a packing, and every count below the lower bound is proved
 //! infeasible.
 
-use headroom::placement::{self, Answer};
-use headroom::settings::Effort;
+use headroom_model::settings::Effort;
+use headroom_solver::placement;
+use headroom_solver::placement::Answer;
 
 use super::instance::Instance;
 
@@ -45,7 +46,7 @@ fn try_pack(instance: &Instance, bins: usize, effort: Effort) -> Option<Answer> 
 #[cfg(test)]
 mod tests {
     use super::{Instance, pack};
-    use headroom::settings::Effort;
+    use headroom_model::settings::Effort;
 
     fn check(sizes: &[[i64; 3]], expected: usize) {
         let instance = Instance { capacity: 100, sizes: sizes.to_vec() };

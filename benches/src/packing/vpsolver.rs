@@ -3,9 +3,9 @@
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-use headroom::model::{Plan, PlatformId, SearchBudget};
-use headroom::settings::Effort;
 use headroom_bench::random::Random;
+use headroom_model::model::{Plan, PlatformId, SearchBudget};
+use headroom_model::settings::Effort;
 
 use super::classes::Class;
 use super::instance::Instance;

@@ -4,10 +4,10 @@ use std::io::{Read, Write};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-use headroom::assess::assess;
-use headroom::format::document;
-use headroom::model::Plan;
-use headroom::settings::Effort;
+use headroom_assess::assess::assess;
+use headroom_document::document;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
 
 use crate::measure::median;
 

@@ -3,18 +3,17 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use headroom::base::code;
-use headroom::base::problem::Place;
-use headroom::format::import::{
-    Cluster, ClusterOpened, Content, DecodedInput, File, ImportedClusters, Opened, Options,
-    decode_files, requirements,
-};
-use headroom::model::{CheckKind, HostState, ImportNote};
-use headroom::{Plan, Problem};
 use headroom_document::plans::{FleetFile, StoredCluster, remove_from_report};
-use headroom_import::{ClusterOrigin, Doubt, UpdateReview, join};
+use headroom_import::{
+    Cluster, ClusterOpened, ClusterOrigin, Content, DecodedInput, Doubt, File, ImportedClusters,
+    Opened, Options, UpdateReview, decode_files, join,
+};
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
 use headroom_model::edit::record_entries;
+use headroom_model::model::{CheckKind, HostState, ImportNote, Plan};
 use headroom_model::update::Requirement;
+use headroom_output::import::requirements;
 
 use super::history::{History, mark_doubt, mark_unrefreshed};
 use crate::answer::{Message, Refusal, messages, refusal};

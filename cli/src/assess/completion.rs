@@ -1,13 +1,13 @@
 //! Gives a file without hosts those of `--hosts`, and a file without VMs those of `--vms`.
 
-use headroom::base::code;
-use headroom::base::problem::{Place, Problem};
-use headroom::base::words::counted;
-use headroom::format::import::Kind;
-use headroom::model::{CheckKind, HostGroup, ImportNote, NoteResult};
-use headroom::{Opened, Plan};
+use headroom_import::{Kind, Opened};
+use headroom_model::base::code;
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::base::words::counted;
 use headroom_model::edit::typed::{Size, host_groups, vm_groups};
-use headroom_model::model::{PlanPart, fresh_name};
+use headroom_model::model::{
+    CheckKind, HostGroup, ImportNote, NoteResult, Plan, PlanPart, fresh_name,
+};
 use headroom_model::update::{Stated, VmSource};
 
 use super::clusters::{Input, Selection};

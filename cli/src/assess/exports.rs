@@ -1,11 +1,11 @@
 //! Suggests the exports that carry out the fixes and moves on the screen.
 
-use headroom::Overview;
-use headroom::advice::fixes::{Action, Fix};
-use headroom::format::export::unsupported;
-use headroom::format::report::Options;
-use headroom::format::text::Outline;
+use headroom_analysis::advice::fixes::{Action, Fix};
+use headroom_analysis::analysis::overview::Overview;
 use headroom_model::edit::typed::is_generated_vm_name;
+use headroom_output::export::unsupported;
+use headroom_output::report::Options;
+use headroom_output::text::Outline;
 
 use crate::input_arguments::InputArguments;
 

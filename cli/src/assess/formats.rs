@@ -1,11 +1,11 @@
 //! Writes assessments as JUnit XML and as Prometheus metrics.
 
-use headroom::base::Status;
-use headroom::format::text::printable;
-use headroom::model::CheckKind;
-use headroom::report::fleet::FleetCluster;
+use headroom_model::base::Status;
+use headroom_model::model::CheckKind;
+use headroom_output::text::printable;
+use headroom_text::report::fleet::FleetCluster;
 
-use headroom::{Check, CheckState, Summary, SummaryStatus};
+use headroom_assess::assess::checks::{Check, CheckState, Summary, SummaryStatus};
 
 use super::Format;
 use super::requirement::Requirement;

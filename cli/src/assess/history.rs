@@ -2,12 +2,10 @@
 
 use std::path::PathBuf;
 
-use headroom::Plan;
-use headroom::base::code;
-use headroom::model::{ImportNote, NoteResult};
 use headroom_document::plans::Collection;
 use headroom_import::{ClusterOrigin, Doubt, MergedCluster};
-use headroom_model::model::PlanPart;
+use headroom_model::base::code;
+use headroom_model::model::{ImportNote, NoteResult, Plan, PlanPart};
 use headroom_model::update::Update;
 
 use crate::answer::Message;

@@ -12,17 +12,18 @@ pub mod update_report;
 
 use std::path::PathBuf;
 
-use headroom::Analysis;
-use headroom::base::code;
-use headroom::base::problem::Severity;
-use headroom::format::export::markdown;
-use headroom::format::import::Opened;
-use headroom::format::report::overview::OverviewReport;
-use headroom::format::report::{self, Options, Report};
-use headroom::format::text::{self, Outline};
-use headroom::report::fleet::FleetCluster;
-use headroom::report::{summary, title};
+use headroom_analysis::analysis::Analysis;
+use headroom_import::Opened;
+use headroom_model::base::code;
+use headroom_model::base::problem::Severity;
+use headroom_output::export::markdown;
+use headroom_output::report::overview::OverviewReport;
+use headroom_output::report::{self, Options, Report};
+use headroom_output::text;
+use headroom_output::text::Outline;
 use headroom_text::report::brief::is_platform_assumed;
+use headroom_text::report::fleet::FleetCluster;
+use headroom_text::report::{summary, title};
 
 use crate::answer::{Answer, ERROR_STATUS, Message, Output, Refusal, assessment_messages};
 use crate::input_arguments::InputArguments;
@@ -296,7 +297,9 @@ impl AssessedPlan {
             analysis = analysis.with_brief_extras();
         }
         let (plan, overview) = (analysis.plan(), analysis.overview());
-        let required = arguments.require.zip(overview.map(headroom::Overview::answers));
+        let required = arguments
+            .require
+            .zip(overview.map(headroom_analysis::analysis::overview::Overview::answers));
         let requirement = required.map(|(failures, answers)| {
             Requirement::new(plan, answers, failures, &arguments.requirement.accept)
         });

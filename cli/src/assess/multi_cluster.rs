@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use headroom::base::problem::Problem;
-use headroom::base::words::list;
-use headroom::format::export::fleet_markdown;
-use headroom::format::import::{Cluster, ClusterKind, ClusterOpened, ImportedClusters, Opened};
-use headroom::format::report::overview::{OverviewReport, OverviewReports};
-use headroom::format::report::{ClusterReport, Clusters};
-use headroom::format::text::Outline;
-use headroom::report::fleet::{Fleet, FleetCluster};
+use headroom_import::{Cluster, ClusterKind, ClusterOpened, ImportedClusters, Opened};
+use headroom_model::base::problem::Problem;
+use headroom_model::base::words::list;
+use headroom_output::export::fleet_markdown;
+use headroom_output::report::overview::{OverviewReport, OverviewReports};
+use headroom_output::report::{ClusterReport, Clusters};
+use headroom_output::text::Outline;
+use headroom_text::report::fleet::{Fleet, FleetCluster};
 use headroom_text::report::fleet_line::FleetLine;
 
 use super::clusters::skip_idle;

@@ -1,10 +1,10 @@
 //! Evaluates `--require` and `--accept`.
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use headroom::assess::Answers;
-use headroom::model::{CheckKind, Plan};
-use headroom::settings::choices::Choice;
-use headroom::{Check, CheckState, Summary, SummaryStatus};
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::{Check, CheckState, Summary, SummaryStatus};
+use headroom_model::model::{CheckKind, Plan};
+use headroom_model::settings::choices::Choice;
 
 use crate::answer::Message;
 

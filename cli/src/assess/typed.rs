@@ -2,14 +2,13 @@
 
 use std::path::PathBuf;
 
-use headroom::base::code;
-use headroom::base::form_text::MemoryOwner;
-use headroom::base::problem::{Place, Problem};
-use headroom::format::import::Kind;
-use headroom::units::BitRate;
-use headroom::{Opened, Plan};
-use headroom_import::ClusterOrigin;
+use headroom_import::{ClusterOrigin, Kind, Opened};
+use headroom_model::base::code;
+use headroom_model::base::form_text::MemoryOwner;
+use headroom_model::base::problem::{Place, Problem};
 use headroom_model::edit::typed::{Size, TypedCluster, parse};
+use headroom_model::model::Plan;
+use headroom_model::units::BitRate;
 
 use super::clusters::{Input, Query, Selection, Typed};
 use super::completion::{ask_for_hosts, complete};

@@ -1,12 +1,11 @@
 //! Describes what an update has done to each cluster.
 
-use headroom::Plan;
-use headroom::base::code;
-use headroom::format::report::fleet::UpdateLine;
-use headroom::format::text::Outline;
+use headroom_model::base::code;
 use headroom_model::base::words::list;
-use headroom_model::model::PlanPart;
+use headroom_model::model::{Plan, PlanPart};
 use headroom_model::update::Update;
+use headroom_output::report::fleet::UpdateLine;
+use headroom_output::text::Outline;
 
 use super::clusters::Input;
 use super::history::unrefreshed_part;

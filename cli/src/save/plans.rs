@@ -2,10 +2,11 @@
 
 use std::path::Path;
 
-use headroom::format::document;
-use headroom::{Plan, Problem};
+use headroom_document::document;
 use headroom_document::plans::{ClusterRecord, FleetFile};
 use headroom_import::ClusterOrigin;
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
 use headroom_model::update::{ChangeKind, Stated};
 
 use super::write::is_same_file;

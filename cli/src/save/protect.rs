@@ -2,11 +2,12 @@
 
 use std::path::{Path, PathBuf};
 
-use headroom::Plan;
-use headroom::base::problem::Problem;
-use headroom::format::import::{self, DecodedInput, Options, decode_files, decode_text};
-use headroom::format::{code, document};
+use headroom_document::document;
 use headroom_document::plans::{self, FleetFile, Kind};
+use headroom_import::{DecodedInput, Options, decode_files, decode_text};
+use headroom_model::base::code;
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
 use headroom_model::update::{KeptSettings, find_matches, lost_settings};
 
 use super::write::is_same_file;
@@ -137,8 +138,8 @@ fn classify(bytes: Vec<u8>) -> Existing {
     let Ok(content) = input::unpack(bytes) else {
         return Existing::Data("a workbook or an archive");
     };
-    match decode_files(vec![import::File { name: String::new(), content }]) {
-        Ok(DecodedInput::Plan(opened)) if opened.kind != import::Kind::Ganeti => {
+    match decode_files(vec![headroom_import::File { name: String::new(), content }]) {
+        Ok(DecodedInput::Plan(opened)) if opened.kind != headroom_import::Kind::Ganeti => {
             Existing::Plans(vec![opened.plan], Vec::new())
         }
         Ok(DecodedInput::Sources(sources)) if !sources.stored().clusters.is_empty() => {

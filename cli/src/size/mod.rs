@@ -6,11 +6,11 @@ mod warnings;
 
 use std::path::PathBuf;
 
-use headroom::format::code;
-use headroom::format::import::Kind;
-use headroom::format::text::Outline;
-use headroom::sizing::{Parameter, Sizing, size_with_progress};
-use headroom::{Opened, Plan};
+use headroom_analysis::sizing::{Parameter, Sizing, size_with_progress};
+use headroom_import::{Kind, Opened};
+use headroom_model::base::code;
+use headroom_model::model::Plan;
+use headroom_output::text::Outline;
 use headroom_text::report::sizing::{
     breakdown_table, explanation, headline, needs_table, parameters_table, table, title,
 };
@@ -115,7 +115,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         sizing.warnings.push(format!("--set {path} describes the present hosts. The new ones have options of their own, such as --host-reserve."));
     }
     let output = if arguments.format.is_json() {
-        Output::Json(headroom::format::sizing::to_json(&sizing))
+        Output::Json(headroom_output::sizing::to_json(&sizing))
     } else {
         Output::Text(build_outline(&sizing, arguments.link.requested()))
     };
@@ -175,7 +175,7 @@ fn open_inputs(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
     {
         let mut empty =
             Opened { plan: Plan::empty("", platform), problems: Vec::new(), kind: Kind::Document };
-        if headroom::model::PlatformVersion::managers().any(|manager| manager.key() == key) {
+        if headroom_model::model::PlatformVersion::managers().any(|manager| manager.key() == key) {
             empty.plan.set_platform_key(key);
         }
         overrides.apply(vec![&mut empty])?;

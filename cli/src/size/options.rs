@@ -3,14 +3,13 @@
 use std::ops::Range;
 
 use clap::builder::PossibleValuesParser;
-use headroom::model::Protection;
-use headroom::settings::choices::Choice;
-use headroom::sizing::{HostDetails, HostModel, Request, Totals};
-use headroom::units::{
-    CpuRatio, DiskSpace, Megahertz, Percent, parse_count, parse_cpu_ratio, parse_percent,
+use headroom_analysis::sizing::{HostDetails, HostModel, Request, Totals};
+use headroom_model::model::{PlatformId, Protection};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{
+    CpuRatio, DiskSpace, Megahertz, Memory, Percent, Plausible, parse_count, parse_cpu_ratio,
+    parse_percent,
 };
-use headroom::{Memory, PlatformId};
-use headroom_model::units::Plausible;
 
 use crate::answer::Message;
 use crate::{platform, quantity};

@@ -1,8 +1,8 @@
 //! Selects the warnings of an import that also apply to the result of `size`.
 
-use headroom::base::code;
-use headroom::model::ImportNote;
-use headroom::{Plan, PlatformId, Problem};
+use headroom_model::base::code;
+use headroom_model::base::problem::Problem;
+use headroom_model::model::{ImportNote, Plan, PlatformId};
 
 /// The warnings about how a cluster is set up today.
 const SETUP_CODES: [u16; 9] = [

@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use headroom::format::text::is_unprintable;
+use headroom_output::text::is_unprintable;
 
 /// Escapes the unprintable characters that JSON allows in strings. The values do not change.
 pub fn json(json: String) -> String {

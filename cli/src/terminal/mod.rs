@@ -9,7 +9,7 @@ pub mod usage;
 
 use std::io::{self, ErrorKind, Write};
 
-use headroom::format::text::Outline;
+use headroom_output::text::Outline;
 
 pub use screen::MAX_WIDTH;
 

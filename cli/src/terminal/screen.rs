@@ -4,7 +4,7 @@ use std::env;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use console::{Style, Term};
-use headroom::base::Status;
+use headroom_model::base::Status;
 use textwrap::{Options, WordSplitter};
 
 /// The width of piped output, and the maximum width on a terminal.

@@ -1,8 +1,8 @@
 //! Fits a table to a screen by narrowing its widest columns, or else lists its rows as records.
 
 use comfy_table::{Attribute, Color, ColumnConstraint, Table, Width, presets};
-use headroom::base::Status;
-use headroom::report::blocks::Cell;
+use headroom_model::base::Status;
+use headroom_text::report::blocks::Cell;
 use textwrap::core::display_width;
 
 use super::screen::{Screen, bind_units, release_units};

@@ -1,7 +1,7 @@
 //! Lays out an outline, or messages, for a screen.
 
-use headroom::base::Status;
-use headroom::format::text::{Item, Outline, printable};
+use headroom_model::base::Status;
+use headroom_output::text::{Item, Outline, printable};
 
 use super::screen::Screen;
 use super::table;

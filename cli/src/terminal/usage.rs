@@ -3,7 +3,7 @@
 use std::env;
 use std::process::ExitCode;
 
-use headroom::format::text::{is_unprintable, printable};
+use headroom_output::text::{is_unprintable, printable};
 
 use super::screen::Screen;
 use super::write_streams;

@@ -157,8 +157,12 @@ fn the_title_of_a_long_fix_names_its_purchase() {
                    --set vms[app3].localDisks=true --save -";
     let words = Vec::from_iter(options.split(' ').chain(["-"]));
     let saved = run("assess", &words, &tables(&[(100, 16); 2], &vms)).stdout;
-    let plan = headroom::format::document::decode(&saved).unwrap();
-    let advice = headroom::advice::recommend_actions(&plan, headroom::Effort::THOROUGH).unwrap();
+    let plan = headroom_document::document::decode(&saved).unwrap();
+    let advice = headroom_analysis::advice::recommend_actions(
+        &plan,
+        headroom_model::settings::Effort::THOROUGH,
+    )
+    .unwrap();
     let mut long = advice.actions.iter().filter(|fix| fix.steps.len() + fix.fixes.len() > 3);
     let title = headroom_text::report::advice::action_title(long.next().unwrap());
     assert!(title.contains("GiB") && !title.contains("more changes"), "{title}");

@@ -47,7 +47,7 @@ fn completions_include_subcommands_and_options() {
 
 #[test]
 fn a_problem_code_is_explained() {
-    let entry = headroom::base::catalog::find("E1001").unwrap();
+    let entry = headroom_model::base::catalog::find("E1001").unwrap();
     let output = run("explain", &["e1001"], "");
     let text = output.stdout.replace("\n  ", " ");
     assert!(
@@ -87,7 +87,7 @@ fn the_tables_in_the_help_can_be_assessed() {
 #[test]
 fn the_help_explains_every_export() {
     let help = run("export", &["--help"], "").stdout;
-    for (kind, _) in headroom::format::export::kinds() {
+    for (kind, _) in headroom_output::export::kinds() {
         assert!(help.contains(&format!("\n  {kind}  ")), "{kind}");
     }
 }
@@ -174,7 +174,7 @@ fn only_details_warn_of_templates() {
     let hosts = write_file("off-hosts.csv", "Host,Memory (GiB),Cores\nh1,64,16\nh2,64,16\n");
     let vms = "VM,Memory (GiB),vCPUs,Host,Template\na,8,2,h1,False\nb,8,2,h2,True\n";
     let arguments = [&hosts, "-", "--platform", "vsphere-8"];
-    let code = headroom::base::code::LEFT_OUT_ROWS.to_string();
+    let code = headroom_model::base::code::LEFT_OUT_ROWS.to_string();
     assert!(!run_assess(&arguments, vms).stderr.contains(&code));
     assert!(run_assess(&[&arguments[..], &["--details"]].concat(), vms).stderr.contains(&code));
 }

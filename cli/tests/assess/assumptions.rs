@@ -1,6 +1,6 @@
 //! An assumed value stays assumed until it is entered, by every route. The inputs are model-written.
 
-use headroom::PlatformId;
+use headroom_model::model::PlatformId;
 use serde_json::{Value, json};
 
 use crate::support::{self, run, run_assess, write_file};
@@ -130,14 +130,15 @@ fn editing_the_file_equals_set_for_every_assumed_field() {
 fn links_keep_the_assumptions() {
     let plan = imported(&export("linked", 20_480, 25_000), None);
     assert_eq!(plan["assumed"], json!({"reserveMib": [20_480], "linkGigabitsPerSecond": 25}));
-    let decoded = headroom::format::document::from_value(plan.clone()).unwrap();
-    use headroom::format::{document::to_value, link};
+    let decoded = headroom_document::document::from_value(plan.clone()).unwrap();
+    use headroom_document::document::to_value;
+    use headroom_document::link;
     for shared in [decoded.clone(), link::anonymized(&decoded), link::without_names(&decoded)] {
         let opened = link::decode(&link::encode(&shared)).unwrap();
         assert_eq!(to_value(&opened)["assumed"], plan["assumed"]);
     }
     let mut edited = decoded;
-    edited.network.link_speed = Some(headroom::units::BitRate::from_gigabits(40));
+    edited.network.link_speed = Some(headroom_model::units::BitRate::from_gigabits(40));
     assert_eq!(to_value(&edited)["assumed"], json!({"reserveMib": [20_480]}));
 }
 

@@ -1,8 +1,9 @@
 //! Exit codes and outputs that follow from the checks of the verdict.
 
-use headroom::format::{document, link, report};
-use headroom::model::{CheckKind, ImportNote, NoteResult, Plan};
-use headroom::units::Memory;
+use headroom_document::{document, link};
+use headroom_model::model::{CheckKind, ImportNote, NoteResult, Plan};
+use headroom_model::units::Memory;
+use headroom_output::report;
 use test_support::json_schema::schema_violations;
 use test_support::simple::simple_plan;
 use test_support::valid_plans::valid_plan;
@@ -33,7 +34,7 @@ fn exit_codes_follow_the_states_of_the_checks() {
     // check is unconfirmed.
     busy.vms[0].count = 12;
     (busy.vms[0].vcpus, busy.vms[0].memory) =
-        (30, headroom::model::VmMemory::Static(Memory::from_gib(1)));
+        (30, headroom_model::model::VmMemory::Static(Memory::from_gib(1)));
     // Each case has a plan, its status, a check, and the exit code if that check is accepted.
     let cases = [
         (healthy_plan(), "safe", "rules", 0),
@@ -114,7 +115,7 @@ fn all_outputs_state_the_same_status() {
 fn one_option_switches_to_consumed_memory() {
     // One 64 GiB host survives. The 120 GiB configured do not fit on it, but the 30 GiB in use do.
     let mut plan = simple_plan(&[64, 64], &[(40, 0), (40, 0), (40, 1)]);
-    plan.platform = headroom::PlatformId::Vsphere8;
+    plan.platform = headroom_model::model::PlatformId::Vsphere8;
     for vm in &mut plan.vms {
         vm.memory_in_use = Some(Memory::from_gib(10));
     }
@@ -129,7 +130,7 @@ fn one_option_switches_to_consumed_memory() {
     }
     assert!(assess(&plan, &[]).stdout.contains("--memory consumed"));
     // Hyper-V allocates all configured memory. Warning E2015 reports that the option is ignored.
-    plan.platform = headroom::PlatformId::HyperV2022;
+    plan.platform = headroom_model::model::PlatformId::HyperV2022;
     let output = assess(&plan, &["--memory", "consumed", "--require", "1"]);
     assert!(output.status == 1 && output.stderr.contains("E2015"), "{}", output.stderr);
 }

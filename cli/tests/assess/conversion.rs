@@ -1,9 +1,10 @@
 //! A plan keeps no fact of its former platform or storage, and an update keeps an entered CPU peak.
 
-use headroom::format::document;
-use headroom::model::{AccessKind, CheckKind, ImportNote, NoteResult, StorageKind};
-use headroom::{Plan, PlatformId};
+use headroom_document::document;
 use headroom_model::edit::conversion::{move_to_platform, warnings};
+use headroom_model::model::{
+    AccessKind, CheckKind, ImportNote, NoteResult, Plan, PlatformId, StorageKind,
+};
 
 use crate::support::{run, run_assess, write_file};
 

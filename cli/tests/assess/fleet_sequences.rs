@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use headroom::Plan;
-use headroom::format::{document, plans};
+use headroom_document::{document, plans};
+use headroom_model::model::Plan;
 use test_support::fleet_steps::{Step, edit, entered_values, steps, updated};
 use test_support::oracle::{self, Random};
 

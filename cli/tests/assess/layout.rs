@@ -4,7 +4,7 @@
 
 use std::{env, fs};
 
-use headroom::format::document;
+use headroom_document::document;
 use test_support::simple::simple_plan;
 
 use crate::support::{cli_command, plan, run_assess, run_command, write_file};
@@ -102,7 +102,7 @@ fn every_subcommand_fits_the_width() {
     run_within_width(&["export", "unknown", &small], 2);
     run_within_width(&["estimate", "--memory", "8GiB", "--platform", "unknown"], 2);
     run_within_width(&["explain", "E3412"], 0);
-    for (index, platform) in headroom::PlatformId::all().enumerate() {
+    for (index, platform) in headroom_model::model::PlatformId::all().enumerate() {
         let (key, memory) = (platform.facts().key, 1 << (index % 15));
         let link = ["100Mbit/s", "1G", "25G"][index % 3];
         let extra_flags =

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use headroom::format::document;
-use headroom::model::{CheckKind, ImportNote, NoteResult, Plan};
-use headroom::units::Megahertz;
+use headroom_document::document;
+use headroom_model::model::{CheckKind, ImportNote, NoteResult, Plan};
+use headroom_model::units::Megahertz;
 use test_support::clusters::varied_plan;
 
 use crate::support::{json, run, run_assess};
@@ -21,7 +21,7 @@ fn plan(seed: u64) -> Plan {
             let note = ImportNote::new(CheckKind::Rules, NoteResult::NotExported, "Unknown.");
             plan.import_notes.push(note);
         }
-        3 => plan.policy.target = Some(headroom::units::Percent::from_hundredths(100)),
+        3 => plan.policy.target = Some(headroom_model::units::Percent::from_hundredths(100)),
         4 if seed % 24 == 4 => plan.vms.clear(),
         _ => {}
     }

@@ -49,7 +49,7 @@ mod what_if;
 test_support::skip_without_unix!(save);
 test_support::skip_without_unix!(suggestions);
 
-use headroom::format::{document, link};
+use headroom_document::{document, link};
 use support::{json, plan, run_assess};
 use test_support::wording;
 

@@ -2,8 +2,9 @@
 
 use std::fs::read_to_string;
 
-use headroom::base::code;
-use headroom::format::import::{Content, File, open_each_in_files};
+use headroom_import::{Content, File};
+use headroom_model::base::code;
+use headroom_output::import::open_each_in_files;
 use test_support::oracle::{self, Random};
 
 use crate::support::{CliOutput, run, run_assess, write_file};

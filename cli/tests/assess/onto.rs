@@ -1,6 +1,6 @@
 //! `size --onto`.
 
-use headroom::format::{document, link};
+use headroom_document::{document, link};
 
 use crate::conversion::export;
 use crate::support::{CliOutput, json, run, run_assess, write_file};

@@ -5,7 +5,7 @@ use std::io::{Read, Write};
 use std::path::Path;
 use std::process::{Child, Output};
 
-use headroom::format::{document, plans};
+use headroom_document::{document, plans};
 use tempfile::TempDir;
 
 use crate::support::cli_command;

@@ -163,7 +163,7 @@ fn a_change_without_steps_gets_a_script() {
 
 #[test]
 fn an_oversized_log_is_refused() {
-    let log = write_file("oversized.log", &" ".repeat(headroom::format::limits::IMPORT_BYTES + 1));
+    let log = write_file("oversized.log", &" ".repeat(headroom_document::limits::IMPORT_BYTES + 1));
     let output = run("learn", &["-", &log], PLAN);
     assert!(output.status == 2 && output.stderr.contains("E3006"), "{output:?}");
 }

@@ -1,9 +1,10 @@
 //! Each question about a column or a table names its place, and its printed option settles it. The
 //! preview gives the same plan. The inputs are model-written.
 
-use headroom::format::document;
-use headroom::format::import::{Choice, Options, preview};
-use headroom::model::{HostState, Plan};
+use headroom_document::document;
+use headroom_import::{Choice, Options};
+use headroom_model::model::{HostState, Plan};
+use headroom_output::import::preview;
 use test_support::inventories::{open_with_form, sources};
 
 use crate::support::{CliOutput, run, run_assess, write_file};

@@ -1,7 +1,7 @@
 //! The exit status of `--require`.
 
-use headroom::format::document;
-use headroom::model::{Plan, QuorumRule, Witness};
+use headroom_document::document;
+use headroom_model::model::{Plan, QuorumRule, Witness};
 
 use crate::support::{json, plan, run_assess};
 use test_support::wording;
@@ -79,7 +79,7 @@ fn the_highest_requirement_met_agrees_with_the_exit_status() {
     let mut passing = 0;
     for seed in 0..12 {
         let plan = test_support::clusters::varied_plan(seed);
-        let text = headroom::format::document::encode(&plan);
+        let text = headroom_document::document::encode(&plan);
         let report = crate::support::json(&run_assess(&["--json", "-"], &text));
         let summary = &report["answers"]["summary"];
         let highest = summary["highestRequirementMet"].as_i64().unwrap_or(-1);

@@ -4,7 +4,7 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::process::{Command, Output};
 
-use headroom::format::document;
+use headroom_document::document;
 use tempfile::TempDir;
 
 /// Runs a shell script in a new directory that contains `old.json`. `save PATH` saves a plan.

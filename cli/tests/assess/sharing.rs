@@ -1,6 +1,6 @@
 //! A link has contacts and notes only on request, and every command can hide its names.
 
-use headroom::format::{document, link};
+use headroom_document::{document, link};
 
 use crate::support::{json, run, run_assess};
 

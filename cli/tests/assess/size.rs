@@ -1,6 +1,6 @@
 //! The `size` subcommand.
 
-use headroom::format::link;
+use headroom_document::link;
 
 use crate::support::{json, run, run_assess};
 
@@ -38,7 +38,7 @@ fn the_result_opens_as_a_link_or_a_file_and_passes_every_check() {
     let output = size(&format!("--host|512GiB,32|--platform|proxmox-ve|--link|--save|{path}"));
     let share_link = output.stdout.lines().find(|line| line.trim().starts_with('#')).unwrap();
     let saved = std::fs::read_to_string(&path).unwrap();
-    assert_eq!(link::decode(share_link), headroom::format::document::decode(&saved));
+    assert_eq!(link::decode(share_link), headroom_document::document::decode(&saved));
     let assessment = run_assess(&["--require", "1", "--strict", &path], "");
     assert_eq!(assessment.status, 0, "{}", assessment.stderr);
 }
@@ -73,10 +73,12 @@ fn the_javascript_options_mean_the_same_as_the_flags() {
         "storageTargetPercent": 63, "hostReserveMib": 65536, "vcpusPerCore": 2.5, "reservedCores": 3, "minHosts": 6,
         "corePrices": [{"platform": "proxmox-ve", "price": 7}], "licenseYears": 2, "cpuPeakMhz": 140000
     }"#;
-    let request = headroom::format::sizing::request(options).unwrap();
-    let sizing = headroom::sizing::size(&[], &request, headroom::Effort::THOROUGH).unwrap();
+    let request = headroom_output::sizing::request(options).unwrap();
+    let sizing =
+        headroom_analysis::sizing::size(&[], &request, headroom_model::settings::Effort::THOROUGH)
+            .unwrap();
     let expected: serde_json::Value =
-        serde_json::from_str(&headroom::format::sizing::to_json(&sizing)).unwrap();
+        serde_json::from_str(&headroom_output::sizing::to_json(&sizing)).unwrap();
     assert_eq!(json(&run("size", &flags.split(' ').collect::<Vec<_>>(), "")), expected);
 }
 

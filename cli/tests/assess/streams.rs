@@ -1,7 +1,7 @@
 //! Failed writes, colors and control characters on standard output and standard error.
 
-use headroom::format::document;
-use headroom::format::text::is_unprintable;
+use headroom_document::document;
+use headroom_output::text::is_unprintable;
 
 use crate::support::{cli_command, json, plan, run, run_command, write_file};
 

@@ -1,6 +1,6 @@
 //! The `fleet`, `compare`, `link` and `export` subcommands, and the machine-readable formats.
 
-use headroom::format::{document, link};
+use headroom_document::{document, link};
 
 use crate::support::{plan, run, run_assess, write_file};
 use test_support::wording;
@@ -88,7 +88,7 @@ fn links_are_labeled_by_position() {
     let fleet = run("fleet", &[&inventory_link("a"), &inventory_link("b")], "").stdout;
     assert!(fleet.contains("\nlink 1 ") && fleet.contains("\nlink 2 "), "{fleet}");
     let mut larger = plan();
-    larger.hosts[0].memory = headroom::units::Memory::from_gib(64);
+    larger.hosts[0].memory = headroom_model::units::Memory::from_gib(64);
     let links = [plan(), larger].map(|plan| format!("#{}", link::encode(&plan)));
     let stdout = run("compare", &[&links[0], &links[1]], "").stdout;
     assert!(has_columns(&stdout, "link 1", "link 2"), "{stdout}");
@@ -97,7 +97,7 @@ fn links_are_labeled_by_position() {
 #[test]
 fn two_plans_are_compared() {
     let mut larger = plan();
-    larger.hosts[0].memory = headroom::units::Memory::from_gib(64);
+    larger.hosts[0].memory = headroom_model::units::Memory::from_gib(64);
     let (original, resized) = (
         write_file("one.json", &document::encode(&plan())),
         write_file("other.json", &document::encode(&larger)),

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use headroom::format::document;
-use headroom::model::Plan;
+use headroom_document::document;
+use headroom_model::model::Plan;
 use rayon::prelude::*;
 use test_support::clusters::{seeds, typical_plan};
 use test_support::oracle::is_full;
@@ -141,7 +141,7 @@ fn tables(plan: &Plan, cluster: &str) -> [String; 2] {
     let (mut hosts, mut vms) = (String::new(), String::new());
     for host in &plan.hosts {
         for member in 0..host.count {
-            let name = headroom::model::member_name(&host.name, host.count, member);
+            let name = headroom_model::model::member_name(&host.name, host.count, member);
             hosts += &format!("{name},{},{},{cluster}\n", host.memory.gib(), host.cores);
         }
     }

@@ -3,8 +3,8 @@
 use std::io::Write;
 use std::process::{Command, Stdio};
 
-use headroom::format::document;
-use headroom::model::Plan;
+use headroom_document::document;
+use headroom_model::model::Plan;
 use serde_json::Value;
 
 /// The captured output and exit status of the CLI.

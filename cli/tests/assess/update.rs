@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 use std::fs::read_to_string;
 
-use headroom::format::document;
-use headroom::format::import::{Content, File, open_each_in_files};
-use headroom::model::{NoteResult, Plan};
+use headroom_document::document;
+use headroom_import::{Content, File};
+use headroom_model::model::{NoteResult, Plan};
+use headroom_output::import::open_each_in_files;
 
 use crate::support::{json, run, run_assess, write_file};
 

@@ -1,6 +1,6 @@
 //! Checks that the plan fields that the manual names exist in the newest plan schema.
 
-use headroom::format::document::VERSION;
+use headroom_document::document::VERSION;
 use serde_json::Value;
 
 use crate::markdown::{self, LineKind};

@@ -4,7 +4,7 @@
 
 use std::{env, fs};
 
-use headroom::format::document::VERSION;
+use headroom_document::document::VERSION;
 use serde_json::{Value, json};
 
 use crate::{read, repository};

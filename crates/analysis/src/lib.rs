@@ -10,7 +10,6 @@
 pub mod advice;
 pub mod analysis;
 pub mod capacity;
-mod compat;
 pub mod outage;
 pub mod proof;
 pub mod readiness;

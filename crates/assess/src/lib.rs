@@ -8,6 +8,5 @@
 #![cfg_attr(not(test), deny(clippy::disallowed_methods))]
 
 pub mod assess;
-mod compat;
 pub mod migration;
 pub mod scheduler;

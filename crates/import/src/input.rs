@@ -220,7 +220,6 @@ fn has_values(json: &[u8]) -> bool {
 
 impl Sources {
     /// The plans of the input, before any inventory has updated them.
-    #[doc(hidden)]
     pub fn stored(&self) -> &Collection {
         &self.stored
     }
@@ -230,7 +229,6 @@ impl Sources {
     }
 
     /// Whether the input has more than plans.
-    #[doc(hidden)]
     pub fn has_inventory(&self) -> bool {
         !self.sheets.is_empty() || !self.collected.is_empty() || self.ganeti.is_some()
     }

@@ -43,7 +43,6 @@ mod checks;
 mod cluster;
 mod clusters;
 mod column_filter;
-mod compat;
 mod decode;
 mod devices;
 mod facts;
@@ -80,7 +79,6 @@ pub use formats::markdown::formats_markdown as formats_described;
 pub use headers::meaning::Meaning;
 pub use input::{Content, DecodedInput, File, Sources, decode_files, decode_files_with_progress};
 pub use join::{ClusterOrigin, Doubt, Joined, MergedCluster, join};
-#[doc(hidden)]
 pub use open::open_with_progress;
 pub use open::{
     detect_and_open, detect_and_open_each, detect_and_open_text, open, open_decoded, open_each,
@@ -88,7 +86,6 @@ pub use open::{
 };
 pub use options::{ClusterSelection, HostsFrom, Options};
 pub use preview::cache::InventoryCache;
-#[doc(hidden)]
 pub use preview::draft::preview_with_progress;
 pub use preview::draft::{Draft, Preview, preview};
 pub use preview::form::{Choice, Controls, Input};

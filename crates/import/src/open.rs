@@ -28,7 +28,7 @@ pub fn detect_and_open(bytes: &[u8], current: Option<&Plan>) -> Result<Opened, P
 /// Opens a text, such as a pasted one.
 ///
 /// ```
-/// use headroom::format::import::detect_and_open_text;
+/// use headroom_import::detect_and_open_text;
 ///
 /// let hosts = "Host,Memory (GiB),Cores\nnode1,128,32\nnode2,128,32\n";
 /// let opened = detect_and_open_text(hosts, None).map_err(|problem| problem.cause)?;
@@ -64,7 +64,6 @@ pub fn open(
 }
 
 /// Like [`open`], but reports progress.
-#[doc(hidden)]
 pub fn open_with_progress(
     sources: &Sources,
     options: &Options,

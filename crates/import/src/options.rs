@@ -142,13 +142,11 @@ const MAX_SAVED_BYTES: usize = 20_000;
 
 impl Options {
     /// These options with a review of updates. Without one, every removal of running VMs is doubtful.
-    #[doc(hidden)]
     pub fn with_review(&self, review: impl UpdateReview + 'static) -> Options {
         Options { review: Some(SharedReview(Arc::new(review))), ..self.clone() }
     }
 
     /// These options with more readings. They yield to those that the options already have.
-    #[doc(hidden)]
     pub fn with_readings(&self, readings: impl IntoIterator<Item = Reading>) -> Options {
         let mut options = self.clone();
         readings.into_iter().for_each(|reading| options.add_reading(reading));
@@ -157,13 +155,11 @@ impl Options {
 
     /// These options for an input that will get other hosts. Its only table then lists VMs, unless
     /// it clearly lists hosts.
-    #[doc(hidden)]
     pub fn with_other_hosts(self, has_other_hosts: bool) -> Options {
         Options { has_other_hosts, ..self }
     }
 
     /// The number of hosts for an inventory that names none, as the user typed it.
-    #[doc(hidden)]
     pub fn host_count(&self) -> &str {
         &self.host_count
     }
@@ -208,7 +204,6 @@ impl Options {
     }
 
     /// Chooses the platform with this key, without its version. An unknown key chooses none.
-    #[doc(hidden)]
     pub fn set_platform_key(&mut self, key: &str) {
         let version = PlatformVersion::from_key(key);
         self.platform = version.map(PlatformVersion::base).or(PlatformId::from_key(key));

@@ -18,9 +18,7 @@
 
 mod drains;
 mod limits;
-#[doc(hidden)]
 pub mod replay;
-#[doc(hidden)]
 pub mod screening;
 mod sharing;
 

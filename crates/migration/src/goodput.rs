@@ -55,7 +55,6 @@ pub fn uncapped(network: &EffectiveNetwork) -> ByteRate {
 }
 
 /// What limits the goodput of migrations.
-#[doc(hidden)]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Bottleneck {
     /// The links, or the share of them that migrations may use.
@@ -69,7 +68,6 @@ pub enum Bottleneck {
 }
 
 /// The term that limits the goodput of one migration.
-#[doc(hidden)]
 pub fn bottleneck(network: &EffectiveNetwork) -> Bottleneck {
     let streams = network.streams.value;
     let (path, goodput) = (path_rate(network, streams), uncapped(network));

@@ -23,7 +23,6 @@
 
 pub mod basis;
 pub mod calibration;
-mod compat;
 pub mod convergence;
 mod detection;
 pub mod dirtying;
@@ -31,9 +30,7 @@ pub mod disks;
 pub mod estimate;
 pub mod explain;
 pub mod goodput;
-#[doc(hidden)]
 pub mod impact;
-#[doc(hidden)]
 pub mod mobility;
 pub mod narrowing;
 pub mod precopy;

@@ -28,7 +28,6 @@ pub enum MoveKind {
 
 impl MoveKind {
     /// The total time and the downtime of such a migration on its own. `None` if it is no migration.
-    #[doc(hidden)]
     pub fn total_and_downtime(self, times: &VmTimes) -> Option<(Duration, Duration)> {
         match self {
             MoveKind::Live => times.live?.times().map(|live| (live.total, live.downtime)),

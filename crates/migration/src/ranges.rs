@@ -61,7 +61,6 @@ impl LiveSampler {
     }
 
     /// Like [`LiveSampler::ranges`], but only of the samples that finish, so that each range has an upper end.
-    #[doc(hidden)]
     pub fn finishing_ranges(&self, group: &VmGroup) -> Option<MigrationRanges> {
         self.sample(group, true)
     }
@@ -224,7 +223,6 @@ impl<'a> RangeSampler<'a> {
     }
 
     /// The result of [`drained`] for a VM of this group of the plan.
-    #[doc(hidden)]
     pub fn drained(&mut self, group: &VmGroup) -> Option<Range> {
         let downtime = self.downtime(group);
         drain_downtime(&self.environment.for_vm(self.plan, group), group, downtime.live, || {

@@ -59,7 +59,8 @@ impl StaysDown {
 /// distinct inputs.
 ///
 /// ```
-/// use headroom::migration::{migration_times, precopy::Outcome};
+/// use headroom_migration::migration_times;
+/// use headroom_migration::precopy::Outcome;
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;
 /// // Three hosts of 64 GiB, twelve VMs of 8 GiB.

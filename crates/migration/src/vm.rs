@@ -122,7 +122,6 @@ impl VmInputs {
     }
 
     /// Whether the VM can migrate live on this platform.
-    #[doc(hidden)]
     pub fn can_move_live(&self, platform: &Platform) -> bool {
         // These platforms move local disks only while the VM is stopped.
         let needs_shared_disks =

@@ -6,7 +6,6 @@
 //! This crate is internal to Headroom. Programs should depend on `headroom`, which re-exports it.
 
 pub mod base;
-mod compat;
 pub mod edit;
 pub mod model;
 pub mod presentation;

@@ -50,7 +50,6 @@ fn sort_positions(order: &mut [usize], compare: &dyn Fn(usize, usize) -> Orderin
 }
 
 /// Fills a B-tree one item at a time, because `collect` would compile another sort for it.
-#[doc(hidden)]
 pub fn inserted<C: Default + Extend<T>, T>(items: impl IntoIterator<Item = T>) -> C {
     let mut collection = C::default();
     collection.extend(items);
@@ -58,7 +57,6 @@ pub fn inserted<C: Default + Extend<T>, T>(items: impl IntoIterator<Item = T>) -
 }
 
 /// The same for a set whose type is not written out.
-#[doc(hidden)]
 pub fn set_of<T: Ord>(items: impl IntoIterator<Item = T>) -> BTreeSet<T> {
     inserted(items)
 }

@@ -12,7 +12,6 @@
 
 pub mod audit;
 pub mod cluster;
-mod compat;
 pub mod packing;
 pub mod placement;
 pub mod survival;

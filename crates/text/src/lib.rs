@@ -8,5 +8,4 @@
 #![cfg_attr(not(test), deny(clippy::disallowed_methods))]
 
 pub mod chart;
-mod compat;
 pub mod report;

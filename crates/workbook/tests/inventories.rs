@@ -6,9 +6,8 @@ mod containers;
 mod forms;
 mod support;
 
-use headroom::format::import::{
-    Content, DecodedInput, File, Opened, Options, decode_files, open, open_each,
-};
+use headroom_import::{Content, DecodedInput, File, Opened, Options, decode_files};
+use headroom_output::import::{open, open_each};
 use headroom_workbook::read;
 use support::{V_DISK, V_HOST, V_INFO, import_workbook, row_texts, workbook};
 use test_support::wording;

@@ -10,9 +10,8 @@
 mod leftovers;
 mod support;
 
-use headroom::format::import::{
-    Content, DecodedInput, File, Options, Progress, decode_files, open_each,
-};
+use headroom_import::{Content, DecodedInput, File, Options, Progress, decode_files};
+use headroom_output::import::open_each;
 use headroom_workbook::{read, read_with_progress};
 use support::{
     V_DISK, V_HOST, V_INFO, import_workbook, part, row_texts, shared_strings, workbook,

@@ -1,12 +1,12 @@
 //! Assessments of small clusters whose results can be calculated by hand.
 
-use headroom::assess::{Basis, assess};
-use headroom::audit;
-use headroom::format::document;
-use headroom::model::{HostState, Plan};
-use headroom::placement::Answer;
-use headroom::settings::Effort;
-use headroom::survival::Verdict;
+use headroom_assess::assess::{Basis, assess};
+use headroom_document::document;
+use headroom_model::model::{HostState, Plan};
+use headroom_model::settings::Effort;
+use headroom_solver::audit;
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::Verdict;
 use test_support::replay::{self, Check};
 
 use test_support::simple::simple_plan;
@@ -18,7 +18,7 @@ fn finds_restart_plan_that_greedy_packing_misses() {
     let plan = simple_plan(&[9, 9, 9], &[(4, 0), (3, 0), (2, 0), (4, 1), (5, 2)]);
     let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
     assert_eq!(answers.basis, Basis::Given);
-    let outcome = answers.fail(&[headroom::cluster::HostIndex(0)], Effort::THOROUGH);
+    let outcome = answers.fail(&[headroom_solver::cluster::HostIndex(0)], Effort::THOROUGH);
     assert_eq!(outcome.verdict, Verdict::Survives);
     let violations = audit::outcome(&answers.cluster, &answers.placement, outcome.claimed());
     assert_eq!(violations, []);

@@ -1,7 +1,7 @@
 //! Identification of the rules that make a plan unsafe.
 
-use headroom::assess::blocking_rules::{BlockingRules, VmRule};
-use headroom::model::HostState;
+use headroom_assess::assess::blocking_rules::{BlockingRules, VmRule};
+use headroom_model::model::HostState;
 
 use test_support::simple::{answers, simple_plan};
 

@@ -1,9 +1,9 @@
 //! The site analysis agrees with a plan whose failure unit is the site.
 
-use headroom::assess::{Answers, Basis, assess};
-use headroom::model::{FailureUnit, Plan};
-use headroom::settings::Effort;
-use headroom::survival::Verdict;
+use headroom_assess::assess::{Answers, Basis, assess};
+use headroom_model::model::{FailureUnit, Plan};
+use headroom_model::settings::Effort;
+use headroom_solver::survival::Verdict;
 
 use test_support::simple::{answers, simple_plan};
 

@@ -1,14 +1,14 @@
 //! The checks of the verdict, and the status that follows from them.
 
-use headroom::format::{document, link};
-use headroom::model::{
+use headroom_assess::assess::checks::{CheckState, Summary, SummaryStatus};
+use headroom_document::{document, link};
+use headroom_model::model::{
     CheckKind, FailureUnit, HostState, ImportNote, NoteResult, Plan, PlatformId, PlatformVersion,
     StorageKind, Witness,
 };
-use headroom::settings::choices::Choice;
-use headroom::settings::host::host_reserve;
-use headroom::units::{CpuRatio, DiskSpace};
-use headroom::{CheckState, Summary, SummaryStatus};
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::host::host_reserve;
+use headroom_model::units::{CpuRatio, DiskSpace};
 use test_support::simple::{answers, simple_plan};
 use test_support::valid_plans::valid_plan;
 
@@ -88,7 +88,7 @@ fn a_cluster_in_which_no_vm_can_restart_is_not_safe() {
 #[test]
 fn static_memory_cannot_be_overcommitted_on_hyper_v() {
     let summary = summary_after(|plan| {
-        plan.policy.memory_overcommit = Some(headroom::units::Percent::new(150))
+        plan.policy.memory_overcommit = Some(headroom_model::units::Percent::new(150))
     });
     assert_eq!(sole_concern(&summary), (CheckKind::Restart, CheckState::Unconfirmed, false));
 }
@@ -129,7 +129,7 @@ fn an_unknown_witness_location_blocks_a_requirement() {
         plan.policy.failure_unit = Some(FailureUnit::Site);
         plan.policy.witness = Some(Witness::FileShare);
         plan.storage.kind = Some(StorageKind::External);
-        plan.storage.place = Some(headroom::model::WitnessPlace::Elsewhere);
+        plan.storage.place = Some(headroom_model::model::WitnessPlace::Elsewhere);
     });
     assert_eq!(sole_concern(&summary), (CheckKind::Quorum, CheckState::Unconfirmed, true));
 }

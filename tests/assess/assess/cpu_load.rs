@@ -1,9 +1,10 @@
 //! The measured CPU load in the CPU check, the headroom, the advice and the sizing.
 
-use headroom::model::CheckKind;
-use headroom::sizing::{HostModel, Request, size};
-use headroom::units::Megahertz;
-use headroom::{CheckState, Effort, HostGroup, Memory, Plan, PlatformId, VmGroup};
+use headroom_analysis::sizing::{HostModel, Request, size};
+use headroom_assess::assess::checks::CheckState;
+use headroom_model::model::{CheckKind, HostGroup, Plan, PlatformId, VmGroup};
+use headroom_model::settings::Effort;
+use headroom_model::units::{Megahertz, Memory};
 use test_support::simple::answers;
 
 /// Three hosts of 60 GHz with 30 VMs of `vcpus` each, and a total measured load of `gigahertz`.
@@ -31,7 +32,7 @@ fn the_load_must_fit_after_the_failure() {
 #[test]
 fn the_target_and_reserved_cores_lower_the_capacity() {
     let mut plan = plan_with_load(96, 4, false);
-    plan.policy.cpu_target = Some(headroom::units::Percent::new(80));
+    plan.policy.cpu_target = Some(headroom_model::units::Percent::new(80));
     assert_eq!(cpu_check_state(&plan), CheckState::Pass);
     plan.policy.reserved_cores = Some(1);
     assert_eq!(cpu_check_state(&plan), CheckState::Unconfirmed);
@@ -56,7 +57,7 @@ fn removing_a_vm_subtracts_its_share_of_the_load() {
 #[test]
 fn a_ratio_target_replaces_the_default_and_limits_no_host() {
     let mut plan = plan_with_load(20, 16, false);
-    plan.policy.vcpu_target = Some(headroom::units::CpuRatio::new(10));
+    plan.policy.vcpu_target = Some(headroom_model::units::CpuRatio::new(10));
     assert_eq!(cpu_check_state(&plan), CheckState::Pass);
     plan.vms[0].count += 1;
     let summary = answers(&plan).summary();
@@ -81,7 +82,7 @@ fn new_vms_add_the_average_load() {
 #[test]
 fn advice_and_sizing_provide_for_the_load() {
     let plan = plan_with_load(144, 4, false);
-    let fixes = headroom::advice::recommend_actions(&plan, Effort::QUICK).unwrap();
+    let fixes = headroom_analysis::advice::recommend_actions(&plan, Effort::QUICK).unwrap();
     assert_eq!(fixes.actions[0].plan.host_count(), 4);
     assert_eq!(cpu_check_state(&fixes.actions[0].plan), CheckState::Pass);
     let mut request = Request::default();

@@ -1,7 +1,7 @@
 //! Labels give the answers of the possible owners and the GPU partitions that they stand for.
 
-use headroom::SummaryStatus;
-use headroom::model::Plan;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::model::Plan;
 use test_support::oracle::{Random, rotating};
 use test_support::simple::{answers, simple_plan};
 

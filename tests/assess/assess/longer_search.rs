@@ -1,13 +1,13 @@
 //! All results refer to the new placement when a longer search finds one.
 
-use headroom::assess::assess;
-use headroom::base::Status;
-use headroom::format::export::exported;
-use headroom::format::report::fleet::row;
-use headroom::model::Plan;
-use headroom::placement::Answer;
-use headroom::report::verdict;
-use headroom::settings::Effort;
+use headroom_assess::assess::assess;
+use headroom_model::base::Status;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_output::export::exported;
+use headroom_output::report::fleet::row;
+use headroom_solver::placement::Answer;
+use headroom_text::report::verdict;
 
 use test_support::simple::simple_plan;
 use test_support::wording;

@@ -8,14 +8,14 @@
 //! `standing` describe quorum (`votes`) and storage (`data`). An undecided verdict is never wrong,
 //! so the tests limit its share to 1% of levels and 10% of planned placements.
 
-use headroom::assess::{Answers, Assessment, Basis, assess};
-use headroom::audit;
-use headroom::base::problem::Code;
-use headroom::model::{AfterFailure, FailureOrder, Plan};
-use headroom::packing::bounds::Reason;
-use headroom::placement::Answer;
-use headroom::settings::Effort;
-use headroom::survival::{Health, Level, Verdict};
+use headroom_assess::assess::{Answers, Assessment, Basis, assess};
+use headroom_model::base::problem::Code;
+use headroom_model::model::{AfterFailure, FailureOrder, Plan};
+use headroom_model::settings::Effort;
+use headroom_solver::audit;
+use headroom_solver::packing::bounds::Reason;
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::{Health, Level, Verdict};
 use test_support::replay;
 
 use test_support::oracle::{Case, Oracle, Random, failure_combinations, sample};
@@ -249,8 +249,8 @@ fn is_cheap_to_enumerate(case: &Case, failures: u32) -> bool {
 /// Whether the restart plan introduced a violation. The user's own placement may already have some.
 fn caused_by_restart(
     violation: &audit::Violation,
-    outcome: &headroom::survival::FailureOutcome,
-    answers: &headroom::assess::Answers,
+    outcome: &headroom_solver::survival::FailureOutcome,
+    answers: &headroom_assess::assess::Answers,
 ) -> bool {
     let initial_violations = audit::placement(&answers.cluster, &answers.placement);
     !initial_violations.contains(violation)

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use headroom::format::document;
+use headroom_document::document;
 use serde_json::Value;
 
 use test_support::oracle::fields::{COVERED, IRRELEVANT};

@@ -3,15 +3,15 @@
 //! The clusters are small or medium, often tight, and have rules. Properties that compare two plans
 //! use decided results only.
 
-use headroom::assess::{Answers, Basis, assess};
-use headroom::audit::{self, Violation};
-use headroom::cluster::HostIndex;
-use headroom::model::{HostGroup, Plan, VmGroup};
-use headroom::placement::Answer;
-use headroom::settings::Effort;
-use headroom::survival::{Level, Verdict};
-use headroom::units::Memory;
+use headroom_assess::assess::{Answers, Basis, assess};
+use headroom_model::model::{HostGroup, Plan, VmGroup};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_solver::audit::{self, Violation};
+use headroom_solver::cluster::HostIndex;
 use headroom_solver::packing::budget;
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::{Level, Verdict};
 use proptest::prelude::*;
 
 use test_support::arbitrary;
@@ -204,7 +204,7 @@ proptest! {
         let mut fuller = plan.clone();
         // Pin the probe VM, so that headroom is counted in the same size.
         let probe = before.cluster.kind(before.cluster.probe).running.demand.0;
-        fuller.probe = Some(headroom::model::ProbeVm {
+        fuller.probe = Some(headroom_model::model::ProbeVm {
             memory: Memory::from_kib(probe[0] as u64),
             vcpus: (probe[1] / 1000) as u32,
         });
@@ -303,8 +303,8 @@ fn check_consistent(first: &Answers, second: &Answers) -> Result<(), TestCaseErr
 /// without a panic. Returns whether it gets results.
 fn check_assessed_or_rejected(plan: &Plan) -> Result<bool, TestCaseError> {
     let (assessment, mut steps) = budget::count_steps(|| assess(plan, EFFORT));
-    let is_error = |problem: &headroom::base::problem::Problem| {
-        problem.severity == headroom::base::problem::Severity::Error
+    let is_error = |problem: &headroom_model::base::problem::Problem| {
+        problem.severity == headroom_model::base::problem::Severity::Error
     };
     let is_rejected = assessment.problems.iter().any(is_error);
     prop_assert_eq!(assessment.answers.is_none(), is_rejected);

@@ -1,14 +1,14 @@
 //! Tests that advice is sufficient when the plan is assessed again, and related edge cases of rules
 //! and storage.
 
-use headroom::advice::moves::{Advice, fewest_moves};
-use headroom::assess::{Answers, assess};
-use headroom::migration::{Obstacle, migration_times};
-use headroom::model::{Plan, Protection, StorageKind};
-use headroom::report;
-use headroom::settings::Effort;
-use headroom::survival::Verdict;
-use headroom::survival::storage::StorageModel;
+use headroom_analysis::advice::moves::{Advice, fewest_moves};
+use headroom_assess::assess::{Answers, assess};
+use headroom_migration::{Obstacle, migration_times};
+use headroom_model::model::{Plan, Protection, StorageKind};
+use headroom_model::settings::Effort;
+use headroom_solver::survival::Verdict;
+use headroom_solver::survival::storage::StorageModel;
+use headroom_text::report;
 
 use test_support::oracle::Random;
 use test_support::simple::simple_plan;
@@ -68,7 +68,7 @@ fn current_placement_can_survive_when_no_compliant_placement_does() {
     assert_eq!(result.levels[1].verdict, Verdict::Survives);
     let basis = report::placement::basis(&result.cluster, result.basis);
     wording::record(&basis);
-    let headroom::placement::Answer::Impossible(refutation) = &result.planned else {
+    let headroom_solver::placement::Answer::Impossible(refutation) = &result.planned else {
         panic!("{:?}", result.planned);
     };
     let explanation = report::refutation(&result.cluster, refutation, 1);

@@ -1,7 +1,7 @@
 //! VMs that cannot restart get no restart time.
 
-use headroom::migration::StaysDown;
-use headroom::model::{AfterFailure, HostState, Plan};
+use headroom_migration::StaysDown;
+use headroom_model::model::{AfterFailure, HostState, Plan};
 
 use test_support::simple::{answers, simple_plan};
 

@@ -1,15 +1,15 @@
 //! Placements stay valid with soft rules, current violations, unavailable hosts and startup memory.
 
-use headroom::advice::moves::{Advice, Proof, fewest_moves};
-use headroom::assess::{Answers, Basis, assess};
-use headroom::base::problem::Code;
-use headroom::cluster::{HostIndex, UnitIndex, VmIndex};
-use headroom::model::{DynamicMemoryCount, HostState, Plan, PlatformId, VmMemory};
-use headroom::placement::Answer;
-use headroom::report;
-use headroom::settings::Effort;
-use headroom::survival::Verdict;
-use headroom::units::{CpuRatio, Memory};
+use headroom_analysis::advice::moves::{Advice, Proof, fewest_moves};
+use headroom_assess::assess::{Answers, Basis, assess};
+use headroom_model::base::problem::Code;
+use headroom_model::model::{DynamicMemoryCount, HostState, Plan, PlatformId, VmMemory};
+use headroom_model::settings::Effort;
+use headroom_model::units::{CpuRatio, Memory};
+use headroom_solver::cluster::{HostIndex, UnitIndex, VmIndex};
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::Verdict;
+use headroom_text::report;
 
 use test_support::simple::{answers, simple_plan};
 use test_support::wording;

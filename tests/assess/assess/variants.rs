@@ -1,9 +1,9 @@
 //! Failure analysis with a utilization target, and with dynamic memory released after startup.
 
-use headroom::assess::variants::MemoryAccounting;
-use headroom::model::{Plan, Power, QuorumRule, VmMemory, Witness};
-use headroom::report;
-use headroom::units::Memory;
+use headroom_assess::assess::variants::MemoryAccounting;
+use headroom_model::model::{Plan, Power, QuorumRule, VmMemory, Witness};
+use headroom_model::units::Memory;
+use headroom_text::report;
 
 use test_support::simple::{answers, simple_plan};
 use test_support::wording;

@@ -1,8 +1,8 @@
 //! VMs that fit on no other host during a drain.
 
-use headroom::cluster::VmIndex;
-use headroom::migration::schedule::{MoveKind, ShutdownReason, vms_without_destination};
-use headroom::model::Plan;
+use headroom_assess::migration::schedule::{MoveKind, ShutdownReason, vms_without_destination};
+use headroom_model::model::Plan;
+use headroom_solver::cluster::VmIndex;
 
 use super::drain;
 use test_support::simple::{answers, simple_plan};
@@ -59,7 +59,7 @@ fn running_vms_do_not_move_between_cpu_vendors() {
     let shutdowns = update.waves.iter().flat_map(|wave| &wave.down);
     let shutdowns: Vec<_> = shutdowns.map(|(unit, reason)| (unit.0, *reason)).collect();
     assert_eq!(shutdowns, [(0, ShutdownReason::Unlike)]);
-    plan.platform = headroom::model::PlatformId::HyperV2008;
+    plan.platform = headroom_model::model::PlatformId::HyperV2008;
     assert_stuck(&plan, &[0]);
 }
 

@@ -1,6 +1,6 @@
 //! Deliberately false claims about a schedule, which the checker must reject.
 
-use headroom::model::{Plan, PlatformId, QuorumRule, Witness};
+use headroom_model::model::{Plan, PlatformId, QuorumRule, Witness};
 use test_support::replay::rolling_update::{FalseClaim, false_claims};
 
 use crate::schedule::quorum::wave_claims;

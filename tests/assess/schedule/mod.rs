@@ -13,14 +13,14 @@ mod services;
 mod time_ranges;
 mod worked_examples;
 
-use headroom::assess::Answers;
-use headroom::cluster::HostIndex;
-use headroom::migration::{Environment, goodput};
-use headroom::model::{Plan, PlatformId};
-use headroom::settings::Effort;
+use headroom_assess::assess::Answers;
 use headroom_assess::migration::schedule::{
     HostSchedule, RollingUpdate, Schedule, drain_host, explain_waves, rolling_update,
 };
+use headroom_migration::{Environment, goodput};
+use headroom_model::model::{Plan, PlatformId};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::HostIndex;
 use test_support::replay::schedule::{Flaw, Rules, schedule as check};
 use test_support::wording;
 
@@ -88,7 +88,8 @@ fn a_single_drain_takes_as_long_as_in_a_rolling_update() {
 fn record_waves(plan: &Plan) -> (usize, bool) {
     let answers = answers(plan);
     let update = schedule_update(plan, &answers);
-    let text = headroom::report::operations::maintenance_window(plan, &answers, Effort::THOROUGH);
+    let text =
+        headroom_text::report::operations::maintenance_window(plan, &answers, Effort::THOROUGH);
     wording::record_advice(&text);
     (update.waves.len(), update.are_fewest)
 }

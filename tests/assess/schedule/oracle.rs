@@ -1,10 +1,10 @@
 //! Checks capacity, quorum and storage at every moment of a schedule by brute force, on small mixed
 //! clusters. `HEADROOM_ORACLE_CASES` sets the number of clusters.
 
-use headroom::assess::{Answers, Basis, assess};
-use headroom::model::{HostState, Plan};
-use headroom::settings::Effort;
-use headroom::survival::Health;
+use headroom_assess::assess::{Answers, Basis, assess};
+use headroom_model::model::{HostState, Plan};
+use headroom_model::settings::Effort;
+use headroom_solver::survival::Health;
 
 use crate::schedule::quorum::wave_claims;
 use crate::schedule::schedule_update;

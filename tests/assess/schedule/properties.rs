@@ -1,14 +1,14 @@
 //! Property tests of schedules.
 
-use headroom::audit::{self, Violation};
-use headroom::cluster::{Cluster, Placement};
-use headroom::migration::schedule::{MoveKind, Wave};
-use headroom::migration::{Environment, goodput};
-use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
-use headroom::settings::Effort;
-use headroom::survival::{self, PlacementState, Verdict};
-use headroom::units::Memory;
+use headroom_assess::migration::schedule::{MoveKind, Wave};
+use headroom_migration::{Environment, goodput};
+use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_solver::audit::{self, Violation};
+use headroom_solver::cluster::{Cluster, Placement};
 use headroom_solver::packing::budget;
+use headroom_solver::survival::{self, PlacementState, Verdict};
 use proptest::prelude::*;
 
 use super::{answers, drain, find_flaws, schedule_update};
@@ -170,7 +170,7 @@ proptest! {
         let update = schedule_update(&plan, &answers);
         for step in update.schedule.steps.iter().filter(|step| step.way == MoveKind::Live) {
             let group = &plan.vms[answers.cluster.vms[step.vm.position()].group];
-            let in_use = headroom::migration::VmInputs::from_group(group, plan.platform).in_use;
+            let in_use = headroom_migration::VmInputs::from_group(group, plan.platform).in_use;
             prop_assert!(step.bytes as f64 >= in_use.bytes());
         }
         let total_bytes: u64 = update.schedule.steps.iter().map(|step| step.bytes).sum();
@@ -180,7 +180,7 @@ proptest! {
     /// Covers arbitrary plans, including zero and extreme values.
     #[test]
     fn scheduling_terminates_for_any_plan(plan in extreme_plans()) {
-        let answers = headroom::assess::assess(&plan, Effort::INTERACTIVE).answers.unwrap();
+        let answers = headroom_assess::assess::assess(&plan, Effort::INTERACTIVE).answers.unwrap();
         let update = schedule_update(&plan, &answers);
         let flaws = find_flaws(&plan, &answers, &update.schedule, true);
         prop_assert!(flaws.is_empty(), "{:?}", flaws);

@@ -5,9 +5,9 @@
 
 use std::time::Duration;
 
-use headroom::migration::schedule::time_ranges;
-use headroom::model::{HostGroup, Plan, PlatformId, VmGroup, Workload, WorkloadProfile};
-use headroom::units::{BitRate, Memory};
+use headroom_assess::migration::schedule::time_ranges;
+use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup, Workload, WorkloadProfile};
+use headroom_model::units::{BitRate, Memory};
 
 use super::{answers, drain};
 

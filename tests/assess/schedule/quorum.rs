@@ -2,14 +2,14 @@
 //!
 //! The expected values follow from the majority rule that more than n / 2 of n votes must remain.
 
-use headroom::assess::Answers;
-use headroom::migration::schedule::{
+use headroom_assess::assess::Answers;
+use headroom_assess::migration::schedule::{
     MoveKind, QuorumOrStorageRisk, RollingUpdate, Wave, WaveObstacle,
 };
-use headroom::model::{
+use headroom_model::model::{
     FailureUnit, HostState, Plan, PlatformId, QuorumRule, Shed, Witness, WitnessPlace,
 };
-use headroom::survival::Cause;
+use headroom_solver::survival::Cause;
 use test_support::replay::rolling_update::{WaveClaim, false_claims};
 
 use super::{answers, drain, schedule_update};

@@ -5,11 +5,11 @@
 //! which is down from `empty` until `patched`. A *step* moves or shuts down one VM. Its `way` is
 //! the kind of move, and `back` marks the return to the original host.
 
-use headroom::cluster::HostIndex;
-use headroom::migration::schedule::{MoveKind, RollingUpdate};
-use headroom::model::{
+use headroom_assess::migration::schedule::{MoveKind, RollingUpdate};
+use headroom_model::model::{
     FailureOrder, FailureUnit, HostState, Plan, PlatformId, QuorumRule, Witness, WitnessPlace,
 };
+use headroom_solver::cluster::HostIndex;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;

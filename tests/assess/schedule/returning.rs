@@ -1,9 +1,9 @@
 //! Rolling updates that move VMs back only at the end.
 
-use headroom::cluster::HostIndex;
-use headroom::migration::schedule::{ShutdownReason, stuck_without_return};
-use headroom::report::advice::advice;
-use headroom::settings::Effort;
+use headroom_assess::migration::schedule::{ShutdownReason, stuck_without_return};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::HostIndex;
+use headroom_text::report::advice::advice;
 
 use super::schedule_update;
 use test_support::rules::read_plan_file;

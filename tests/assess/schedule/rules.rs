@@ -1,6 +1,6 @@
 //! Waves keep named placement rules.
 
-use headroom::model::{PlacementRule, RuleKind};
+use headroom_model::model::{PlacementRule, RuleKind};
 use test_support::simple::{answers, simple_plan};
 
 use super::schedule_update;

@@ -1,10 +1,10 @@
 //! A wave stops no service that another order of hosts keeps running.
 
-use headroom::cluster::HostIndex;
-use headroom::migration::schedule::{MoveKind, service_outages};
-use headroom::model::{Plan, QuorumRule, Service, Takeover};
-use headroom::report::operations;
-use headroom::settings::Effort;
+use headroom_assess::migration::schedule::{MoveKind, service_outages};
+use headroom_model::model::{Plan, QuorumRule, Service, Takeover};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::HostIndex;
+use headroom_text::report::operations;
 use test_support::oracle::Random;
 use test_support::simple::{answers, simple_plan};
 use test_support::wording;

@@ -7,13 +7,13 @@
 
 use std::time::Duration;
 
-use headroom::migration::band::RangeSampler;
-use headroom::migration::schedule::time_ranges::{self, ScheduleRanges};
-use headroom::migration::schedule::{MoveKind, QuickReason, drain_each};
-use headroom::model::{Plan, PlatformId};
-use headroom::settings::Effort;
-use headroom::settings::ranges::{Range, UncertainInput};
-use headroom::units::{BitRate, ByteRate, Memory, Percent};
+use headroom_assess::migration::schedule::time_ranges::{self, ScheduleRanges};
+use headroom_assess::migration::schedule::{MoveKind, QuickReason, drain_each};
+use headroom_migration::ranges::RangeSampler;
+use headroom_model::model::{Plan, PlatformId};
+use headroom_model::settings::Effort;
+use headroom_model::settings::ranges::{Range, UncertainInput};
+use headroom_model::units::{BitRate, ByteRate, Memory, Percent};
 use proptest::prelude::*;
 
 use super::{answers, schedule_update};
@@ -256,12 +256,12 @@ fn is_within(inner: &Range, outer: &Range) -> bool {
 /// The plan with its default inputs specified explicitly, at the same values.
 fn with_explicit_defaults(plan: &Plan) -> Plan {
     let mut specified = plan.clone();
-    let network = headroom::migration::Environment::from_plan(plan).network;
+    let network = headroom_migration::Environment::from_plan(plan).network;
     specified.network.share = Some(network.share.value);
-    let operations = headroom::settings::EffectiveOperations::from_plan(plan);
+    let operations = headroom_model::settings::EffectiveOperations::from_plan(plan);
     specified.operations.patch_minutes = Some(operations.patch_minutes.value);
     for vm in &mut specified.vms {
-        let inputs = headroom::migration::VmInputs::from_group(vm, plan.platform);
+        let inputs = headroom_migration::VmInputs::from_group(vm, plan.platform);
         vm.memory_in_use = Some(inputs.in_use);
         vm.workload.boot_seconds = Some(inputs.boot.as_secs() as u32);
     }
@@ -279,7 +279,7 @@ proptest! {
     /// Covers arbitrary plans, including zero and extreme values.
     #[test]
     fn the_likely_time_is_within_its_range(plan in extreme_plans()) {
-        let answers = headroom::assess::assess(&plan, Effort::INTERACTIVE).answers.unwrap();
+        let answers = headroom_assess::assess::assess(&plan, Effort::INTERACTIVE).answers.unwrap();
         let update = schedule_update(&plan, &answers);
         let (estimates, _) = update_ranges(&plan);
         prop_assert!(all_ranges(&estimates).all(contains_likely));

@@ -13,14 +13,14 @@
 
 use std::time::Duration;
 
-use headroom::assess::Answers;
-use headroom::cluster::HostIndex;
-use headroom::migration::schedule::{
+use headroom_assess::assess::Answers;
+use headroom_assess::migration::schedule::{
     MoveKind, QuickReason, RollingUpdate, Schedule, ShutdownReason, Step, WaveObstacle,
 };
-use headroom::model::{Plan, PlatformId, Power, Priority, WorkloadProfile};
-use headroom::settings::Effort;
-use headroom::units::{BitRate, ByteRate, Memory, Percent};
+use headroom_model::model::{Plan, PlatformId, Power, Priority, WorkloadProfile};
+use headroom_model::settings::Effort;
+use headroom_model::units::{BitRate, ByteRate, Memory, Percent};
+use headroom_solver::cluster::HostIndex;
 use test_support::replay::schedule::Flaw;
 
 use super::{answers, drain, find_flaws, schedule_update};
@@ -276,7 +276,7 @@ fn explains_an_infeasible_wave_that_also_shuts_down_a_vm() {
     let (_, update) = checked_update(&plan);
     assert!(matches!(update.waves[0].doubt, Some(WaveObstacle::Impossible(_))));
     // `night` is the released key of the advice on rolling updates.
-    let text = headroom::report::advice::advice(&plan, "night", Effort::INTERACTIVE).unwrap();
+    let text = headroom_text::report::advice::advice(&plan, "night", Effort::INTERACTIVE).unwrap();
     assert!(format!("{:?}", text.blocks).contains("VMs"), "{text:?}");
 }
 
@@ -389,7 +389,7 @@ fn a_maintenance_window_copies_local_disks_both_ways() {
         plan.network.concurrent = Some(2);
         plan.operations.hosts_at_once = Some(1);
         for vm in &mut plan.vms {
-            vm.disk = Some(headroom::units::DiskSpace::from_gigabytes(100));
+            vm.disk = Some(headroom_model::units::DiskSpace::from_gigabytes(100));
             vm.disk_write_rate = Some(ByteRate::from_megabytes(2));
         }
         let seconds = |plan: &Plan| checked_update(plan).1.schedule.total.as_secs_f64();

@@ -1,10 +1,11 @@
 //! Small clusters whose restarts can be followed by hand.
 
-use headroom::assess::assess;
-use headroom::assess::checks::{Check, CheckState};
-use headroom::model::{CheckKind, FailureOrder, Priority, Scheduler};
-use headroom::scheduler::{Evidence, RestartState};
-use headroom::{Effort, Memory, Plan, PlatformId};
+use headroom_assess::assess::assess;
+use headroom_assess::assess::checks::{Check, CheckState};
+use headroom_assess::scheduler::{Evidence, RestartState};
+use headroom_model::model::{CheckKind, FailureOrder, Plan, PlatformId, Priority, Scheduler};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
 use test_support::start_order::with_ids;
 
 use super::{Case, plan};

@@ -6,11 +6,10 @@
 
 use std::collections::BTreeSet;
 
-use headroom::cluster::Dimension;
-use headroom::model::{FailureOrder, Priority, Scheduler};
-use headroom::scheduler::RestartState;
-use headroom::units::CpuRatio;
-use headroom::{Memory, Plan, PlatformId};
+use headroom_assess::scheduler::RestartState;
+use headroom_model::model::{FailureOrder, Plan, PlatformId, Priority, Scheduler};
+use headroom_model::units::{CpuRatio, Memory};
+use headroom_solver::cluster::Dimension;
 use test_support::oracle::{Random, cases};
 
 use super::{Case, plan};

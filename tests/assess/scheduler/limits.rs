@@ -4,15 +4,13 @@
 //! from the budget of the enclosing search (the *request*), up to a fixed multiple. The work grows with
 //! the number of failure sets, so the host counts below depend on the limits in `scheduler/budget.rs`.
 
-use headroom::cluster::HostIndex;
-use headroom::model::{Priority, Scheduler, SearchBudget};
-use headroom::packing::budget;
-use headroom::scheduler::{Evidence, RestartState};
-use headroom::{Plan, PlatformId};
 use headroom_assess::scheduler::budget::Budget;
 use headroom_assess::scheduler::engine::Engine;
 use headroom_assess::scheduler::layout::Layout;
-use headroom_solver::packing::budget::count_tally;
+use headroom_assess::scheduler::{Evidence, RestartState};
+use headroom_model::model::{Plan, PlatformId, Priority, Scheduler, SearchBudget};
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::packing::budget::{self, count_tally};
 use test_support::start_order::with_ids;
 
 use super::{Case, plan};

@@ -11,10 +11,10 @@ mod remedies;
 mod start_order;
 mod static_scores;
 
-use headroom::cluster::{Cluster, HostIndex, Placement};
-use headroom::model::{Scheduler, VmOverhead};
-use headroom::scheduler::{RestartCheck, Simulator};
-use headroom::{HostGroup, Memory, Plan, PlatformId, VmGroup};
+use headroom_assess::scheduler::{RestartCheck, Simulator};
+use headroom_model::model::{HostGroup, Plan, PlatformId, Scheduler, VmGroup, VmOverhead};
+use headroom_model::units::Memory;
+use headroom_solver::cluster::{Cluster, HostIndex, Placement};
 
 /// Hosts `h1`, `h2`, … of 64 GiB without reserves, and VMs `vm1`, `vm2`, … of these sizes in GiB.
 fn plan(platform: PlatformId, scheduler: Option<Scheduler>, hosts: &[&[u64]]) -> Plan {
@@ -44,7 +44,7 @@ struct Case {
 
 impl Case {
     fn new(plan: &Plan) -> Case {
-        let checked = headroom::validate::check(plan);
+        let checked = headroom_solver::validate::check(plan);
         let problems = checked.problems;
         let cluster = checked.cluster.unwrap_or_else(|| panic!("{problems:?}"));
         Case {

@@ -3,11 +3,10 @@
 
 use std::collections::BTreeMap;
 
-use headroom::Plan;
-use headroom::cluster::HostIndex;
-use headroom::model::Scheduler;
-use headroom::scheduler::{Evidence, RestartState};
-use headroom::units::CpuRatio;
+use headroom_assess::scheduler::{Evidence, RestartState};
+use headroom_model::model::{Plan, Scheduler};
+use headroom_model::units::CpuRatio;
+use headroom_solver::cluster::HostIndex;
 use test_support::pacemaker::{Mix, cib, cib_with_directions, crm_simulate, random_plan, run};
 
 use super::Case;

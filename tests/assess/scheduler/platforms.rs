@@ -1,10 +1,10 @@
 //! Behavior that is specific to one platform's scheduler, or to one of its versions.
 
-use headroom::cluster::{HostIndex, VmIndex};
-use headroom::model::{Power, Priority, Scheduler};
-use headroom::scheduler::RestartState::{Fail, Pass, Unconfirmed};
-use headroom::scheduler::{RestartState, restart_preferences};
-use headroom::{Effort, Plan, PlatformId};
+use headroom_assess::scheduler::RestartState::{Fail, Pass, Unconfirmed};
+use headroom_assess::scheduler::{RestartState, restart_preferences};
+use headroom_model::model::{Plan, PlatformId, Power, Priority, Scheduler};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{HostIndex, VmIndex};
 
 use super::{Case, plan};
 

@@ -1,10 +1,13 @@
 //! Restart preferences, proposed placements, and the headroom that keeps the check passing.
 
-use headroom::assess::{RestartLimit, assess};
-use headroom::model::{ProbeVm, Scheduler};
-use headroom::scheduler::{Preferences, RestartState, restart_preferences, with_preferences};
-use headroom::survival::{PlacementState, Verdict, survives};
-use headroom::{Effort, Memory, Plan, PlatformId};
+use headroom_assess::assess::{RestartLimit, assess};
+use headroom_assess::scheduler::{
+    Preferences, RestartState, restart_preferences, with_preferences,
+};
+use headroom_model::model::{Plan, PlatformId, ProbeVm, Scheduler};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_solver::survival::{PlacementState, Verdict, survives};
 use test_support::pacemaker::{Mix, random_plan};
 
 use super::{Case, plan};
@@ -73,8 +76,8 @@ fn a_proposed_placement_passes_the_check_more_often_than_the_solvers() {
         let answers = assess(&plan, Effort::INTERACTIVE).answers.unwrap();
         let cluster = &answers.cluster;
         let passes = answers.restart.state == RestartState::Pass;
-        if let headroom::placement::Answer::Placed(planned) =
-            headroom::placement::plan(cluster, 1, Effort::INTERACTIVE)
+        if let headroom_solver::placement::Answer::Placed(planned) =
+            headroom_solver::placement::plan(cluster, 1, Effort::INTERACTIVE)
         {
             let passed_before = answers.simulator.passes(cluster, &planned.placement);
             assert!(passes || !passed_before, "seed {seed}");

@@ -1,12 +1,15 @@
 //! Plans without a start order, against replays in which the order is given.
 
-use headroom::advice::change::placed;
-use headroom::cluster::{HostIndex, Placement};
-use headroom::model::{Scheduler, VmOverhead};
-use headroom::scheduler::{Prediction, RestartState};
-use headroom::{Analysis, HostGroup, Memory, Plan, PlatformId, SummaryStatus, VmGroup, analyze};
+use headroom::analyze;
+use headroom_analysis::advice::change::placed;
+use headroom_analysis::analysis::Analysis;
 use headroom_assess::assess::addition::with_probes;
+use headroom_assess::assess::checks::SummaryStatus;
 use headroom_assess::scheduler::filling::Filling;
+use headroom_assess::scheduler::{Prediction, RestartState};
+use headroom_model::model::{HostGroup, Plan, PlatformId, Scheduler, VmGroup, VmOverhead};
+use headroom_model::units::Memory;
+use headroom_solver::cluster::{HostIndex, Placement};
 use test_support::clusters::seeds;
 use test_support::oracle::Random;
 use test_support::start_order::{in_order, shuffled};
@@ -91,7 +94,7 @@ fn recovers(plan: &Plan) -> bool {
 }
 
 fn counts_vms(plan: &Plan) -> bool {
-    headroom::scheduler::effective(plan).scheduler.counts_vms()
+    headroom_assess::scheduler::effective(plan).scheduler.counts_vms()
 }
 
 /// The shares are measured on the same clusters in every run, because a few clusters decide them.

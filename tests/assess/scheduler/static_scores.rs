@@ -1,8 +1,7 @@
 //! Compares the choices of Proxmox VE's static scheduler with TOPSIS, computed without shortcuts.
 
-use headroom::PlatformId;
-use headroom::cluster::HostIndex;
-use headroom::model::Scheduler;
+use headroom_model::model::{PlatformId, Scheduler};
+use headroom_solver::cluster::HostIndex;
 use test_support::oracle::Random;
 
 use super::{Case, plan};

@@ -1,7 +1,7 @@
 //! A what-if gives the same status as collecting the changed cluster.
 
-use headroom::Effort;
-use headroom::what_if::{Change, WhatIf, what_if};
+use headroom_analysis::what_if::{Change, WhatIf, what_if};
+use headroom_model::settings::Effort;
 use test_support::clusters::{reassess, seeds};
 use test_support::oracle::Random;
 

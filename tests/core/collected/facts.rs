@@ -1,13 +1,15 @@
 //! Free space, restrictions, priorities and failover hosts reach the answers.
 
-use headroom::advice::recommend_actions;
-use headroom::assess::checks::{RestartEffect, SummaryStatus};
-use headroom::format::{document, link};
-use headroom::migration::Detection;
-use headroom::model::{CheckKind, VmMemory};
-use headroom::sizing::{HostModel, Request, size};
-use headroom::what_if::{Change, WhatIf, what_if};
-use headroom::{Analysis, CheckState, Effort, Memory, Plan};
+use headroom_analysis::advice::recommend_actions;
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::sizing::{HostModel, Request, size};
+use headroom_analysis::what_if::{Change, WhatIf, what_if};
+use headroom_assess::assess::checks::{CheckState, RestartEffect, SummaryStatus};
+use headroom_document::{document, link};
+use headroom_migration::Detection;
+use headroom_model::model::{CheckKind, Plan, VmMemory};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
 use headroom_text::report::advice::action_sentences;
 use headroom_text::report::headroom_answer;
 use serde_json::json;
@@ -41,8 +43,8 @@ fn separate(plan: &mut Plan, vms: usize) {
     }
 }
 
-fn overview(plan: &headroom::Plan) -> String {
-    headroom::format::text::from_analysis(&headroom::analyze(plan), &Default::default(), false)
+fn overview(plan: &headroom_model::model::Plan) -> String {
+    headroom_output::text::from_analysis(&headroom::analyze(plan), &Default::default(), false)
 }
 
 #[test]
@@ -231,7 +233,7 @@ fn a_rule_that_avoids_a_host_allows_a_new_one() {
         for is_avoiding in [true, false] {
             let plan = open(&inventory(&site, collector, is_avoiding)).plan;
             let plan = document::decode(&document::encode(&plan)).unwrap();
-            let larger = headroom::advice::change::with_hosts(&plan, &plan.hosts[0], 1);
+            let larger = headroom_analysis::advice::change::with_hosts(&plan, &plan.hosts[0], 1);
             let passes = |plan: &Plan| {
                 let analysis = Analysis::new(plan, Effort::THOROUGH);
                 analysis.overview().unwrap().status() != SummaryStatus::NotSafe

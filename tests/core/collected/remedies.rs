@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use headroom::report::migration::rounded_time;
-use headroom::units::BitRate;
-use headroom::{Analysis, Effort, Plan};
+use headroom_analysis::analysis::Analysis;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_model::units::BitRate;
 use headroom_text::report::migration::answer::lines;
+use headroom_text::report::migration::rounded_time;
 use serde_json::json;
 use test_support::fleet_steps::updated;
 

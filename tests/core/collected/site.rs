@@ -1,7 +1,7 @@
 //! A model-written cluster, and its inventory in the format of each collector.
 
-use headroom::Plan;
-use headroom::format::import::{Opened, detect_and_open_text};
+use headroom_import::{Opened, detect_and_open_text};
+use headroom_model::model::Plan;
 use serde_json::{Value, json};
 
 #[derive(Debug, Clone, Copy, PartialEq)]

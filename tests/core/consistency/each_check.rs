@@ -2,14 +2,15 @@
 //!
 //! The CLI and the web app test the same plans, for the metrics and the view models.
 
-use headroom::format::export::exported;
-use headroom::format::report::{self, Options};
-use headroom::format::text;
-use headroom::model::{CheckKind, Plan, PlatformId};
-use headroom::report::advice::describe;
-use headroom::report::fleet::FleetCluster;
-use headroom::survival::Verdict;
-use headroom::{Analysis, CheckState};
+use headroom_analysis::analysis::Analysis;
+use headroom_assess::assess::checks::CheckState;
+use headroom_model::model::{CheckKind, Plan, PlatformId};
+use headroom_output::export::exported;
+use headroom_output::report::{self, Options};
+use headroom_output::text;
+use headroom_solver::survival::Verdict;
+use headroom_text::report::advice::describe;
+use headroom_text::report::fleet::FleetCluster;
 use serde_json::Value;
 use test_support::failing_checks::failing_checks;
 use test_support::simple::{answers, simple_plan};
@@ -137,7 +138,7 @@ fn vms_that_stay_down_count_in_the_yearly_downtime() {
     assert_eq!(unplanned_seconds(&ha_off), unplanned_seconds(&unprotected));
     // Pacemaker starts all VMs if the large one comes first.
     let mut reordered = stranded.clone();
-    reordered.vms[2].priority = headroom::model::Priority::High;
+    reordered.vms[2].priority = headroom_model::model::Priority::High;
     assert!(unplanned_seconds(&stranded).unwrap() > 2.0 * unplanned_seconds(&reordered).unwrap());
 }
 
@@ -187,7 +188,7 @@ fn the_ranking_agrees_with_the_verdict_and_the_outages_on_random_plans() {
             "{name}: {worst:?}"
         );
         if answers.target() == 1 && worst.verdict != Verdict::Survives {
-            let outage = headroom::outage::worst(analysis.timelines()).unwrap();
+            let outage = headroom_analysis::outage::worst(analysis.timelines()).unwrap();
             assert_eq!(outage.failed.hosts, *hosts, "{name}");
             compared += 1;
         }

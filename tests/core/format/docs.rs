@@ -1,6 +1,6 @@
 //! Checks that the documentation of the formats covers every field.
 
-use headroom::model::PlatformId;
+use headroom_model::model::PlatformId;
 
 const FIELDS_SOURCE: &str = include_str!("../../../crates/document/src/document/fields.rs");
 const LINK_KEYS_SOURCE: &str = include_str!("../../../crates/document/src/link_codec/keys.rs");

@@ -2,12 +2,12 @@
 //!
 //! The logs are model-written, in the form of public ones. `tests/core/learning.rs` has real logs of libvirt.
 
-use headroom::format::logs::read;
-use headroom::migration::estimate::TransportOption;
-use headroom::migration::{Environment, goodput};
-use headroom::model::{Plan, PlatformId, VmGroup, WorkloadProfile};
-use headroom::report::migration::learned::{Learned, learned};
-use headroom::units::{BitRate, Memory};
+use headroom_migration::{Environment, goodput};
+use headroom_model::model::{Plan, PlatformId, VmGroup, WorkloadProfile};
+use headroom_model::settings::transport::TransportOption;
+use headroom_model::units::{BitRate, Memory};
+use headroom_output::logs::read;
+use headroom_text::report::migration::learned::{Learned, learned};
 
 /// Each VM has this many GiB, and uses all of them.
 const GIB: u64 = 24;

@@ -4,12 +4,12 @@
 
 use std::time::Duration;
 
-use headroom::format::logs::read;
-use headroom::migration::band::RangeSampler;
-use headroom::migration::calibration::{Calibration, LoggedMigration, MigrationLog, learn};
-use headroom::model::{Plan, PlatformId, VmGroup};
-use headroom::report::blocks::TextSection;
-use headroom::units::{BitRate, ByteRate, Memory};
+use headroom_migration::calibration::{Calibration, LoggedMigration, MigrationLog, learn};
+use headroom_migration::ranges::RangeSampler;
+use headroom_model::model::{Plan, PlatformId, VmGroup};
+use headroom_model::units::{BitRate, ByteRate, Memory};
+use headroom_output::logs::read;
+use headroom_text::report::blocks::TextSection;
 use proptest::prelude::*;
 use test_support::wording;
 
@@ -67,7 +67,7 @@ fn migrations(text: &str) -> Vec<LoggedMigration> {
 /// The description, and the calibrated plan unless nothing could be learned.
 fn learned(plan: &Plan, logged: &[LoggedMigration]) -> (TextSection, Option<Plan>) {
     let log = MigrationLog { migrations: logged.to_vec(), ..MigrationLog::default() };
-    let learned = headroom::report::migration::learned::learned(plan, &log);
+    let learned = headroom_text::report::migration::learned::learned(plan, &log);
     (learned.text, learned.plan)
 }
 

@@ -3,6 +3,7 @@
 
 mod docs;
 mod export;
+mod host_drains;
 mod log_cases;
 mod logs;
 mod module;

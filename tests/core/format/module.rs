@@ -1,6 +1,6 @@
 //! Checks the published schema of the JavaScript module against its types.
 
-use headroom::format::module;
+use headroom_output::module;
 
 const SCHEMA: &str = include_str!("../../../docs/schema/module-v1.schema.json");
 

@@ -9,19 +9,18 @@
 
 use std::collections::BTreeSet;
 
-use headroom::base::problem::Severity;
-use headroom::format::document;
-use headroom::format::settings::{
-    CURRENT_SCOPE, DEFAULT, FIND, Form, Input, NextForm, VMS, submit_form,
-};
-use headroom::model::{
-    MigrationMethod, MigrationNetwork, Operations, Plan, PlatformId, VmGroup, Workload,
+use headroom_document::document;
+use headroom_model::base::problem::Severity;
+use headroom_model::model::extras::AUTO_BALANCE;
+use headroom_model::model::{
+    Assumable, MigrationMethod, MigrationNetwork, Operations, Plan, PlatformId, VmGroup, Workload,
     WorkloadProfile, WritePattern,
 };
-use headroom::report::advice::effect;
-use headroom::units::{ByteRate, Memory, Percent};
-use headroom_model::model::Assumable;
-use headroom_model::model::extras::AUTO_BALANCE;
+use headroom_model::units::{ByteRate, Memory, Percent};
+use headroom_output::settings::{
+    CURRENT_SCOPE, DEFAULT, FIND, Form, Input, NextForm, VMS, submit_form,
+};
+use headroom_text::report::advice::effect;
 use proptest::prelude::*;
 use serde_json::Value;
 
@@ -166,7 +165,7 @@ proptest! {
         plan.edit_extras().confirm(Assumable::LinkSpeed);
         // Clear the fields that the form covers. Submitting the original form must restore them.
         let mut cleared = plan.clone();
-        for field in headroom::settings::NETWORK.iter().filter(|field| field.path.contains(".smb") || field.path.contains(".tcp")) {
+        for field in headroom_model::settings::NETWORK.iter().filter(|field| field.path.contains(".smb") || field.path.contains(".tcp")) {
             field.enter(&mut cleared, None);
         }
         cleared.network = MigrationNetwork {

@@ -16,13 +16,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use generate::{GeneratedCib, generate, location, utilization};
-use headroom::advice::fixes::{Action, Fix, Step};
-use headroom::assess::{Answers, assess};
-use headroom::format::link;
-use headroom::report::advice::action_sentences;
-use headroom::scheduler::RestartState;
-use headroom::settings::choices::Choice;
-use headroom::{Effort, Plan};
+use headroom_analysis::advice::fixes::{Action, Fix, Step};
+use headroom_assess::assess::{Answers, assess};
+use headroom_assess::scheduler::RestartState;
+use headroom_document::link;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_model::settings::choices::Choice;
+use headroom_text::report::advice::action_sentences;
 use simulator::SimulatedCluster;
 use test_support::inventories::open_with_form;
 
@@ -257,7 +258,9 @@ fn check_cluster(directory: &Path, results: &mut Results) {
     } else if does_recover {
         println!("seed {} recovers: {}", results.seed, summary.concerns().next().unwrap().reason());
     }
-    for action in headroom::advice::recommend_actions(&plan, Effort::THOROUGH).unwrap().actions {
+    for action in
+        headroom_analysis::advice::recommend_actions(&plan, Effort::THOROUGH).unwrap().actions
+    {
         let (mut fixed, text) = (pacemaker.clone(), action_sentences(&action).join(" "));
         let Some(nodes) = apply_action(&action, &plan, &generated, &mut fixed) else {
             results.count("fixes not applied", true);

@@ -1,9 +1,11 @@
 //! Updates from tables and collectors.
 
-use headroom::format::document;
-use headroom::format::import::{Content, DecodedInput, File, Options, decode_files, open};
-use headroom::model::{NoteResult, Power, Priority, Service};
-use headroom::{Memory, Plan, PlatformId, SummaryStatus};
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_document::document;
+use headroom_import::{Content, DecodedInput, File, Options, decode_files};
+use headroom_model::model::{NoteResult, Plan, PlatformId, Power, Priority, Service};
+use headroom_model::units::Memory;
+use headroom_output::import::open;
 use serde_json::json;
 use test_support::clusters::reassess;
 
@@ -99,15 +101,12 @@ fn a_finding_keeps_missing_vms_until_it_is_resolved() {
 fn another_cluster_inherits_nothing() {
     let other = "Host,Memory GiB,Cores,Cluster\ns1,64,8,Shop\ns2,64,8,Shop\n\nVM,Memory GiB,vCPUs,Host\ndns-a,4,2,s1\ntill,4,2,s2\n";
     let alone = headroom::read_plan(other).unwrap().plan;
-    let joined = open_all(&[&headroom::format::document::encode(&depot()), other]).unwrap();
+    let joined = open_all(&[&headroom_document::document::encode(&depot()), other]).unwrap();
     assert_eq!(
         Vec::from_iter(joined.clusters.into_iter().map(|entry| entry.opened.unwrap().plan)),
         [depot(), alone.clone()]
     );
-    assert_eq!(
-        headroom::format::import::detect_and_open_text(other, Some(&depot())).unwrap().plan,
-        alone
-    );
+    assert_eq!(headroom_import::detect_and_open_text(other, Some(&depot())).unwrap().plan, alone);
 }
 
 #[test]
@@ -130,7 +129,7 @@ fn unedited_plan_becomes_the_new_collection() {
                 updated(&earlier.collect(collector), &later.inventory(collector)).plan,
                 later.collect(collector),
             ]
-            .map(|plan| headroom::format::document::encode_compact(&plan));
+            .map(|plan| headroom_document::document::encode_compact(&plan));
             assert_eq!(plan, expected, "{collector:?}");
         }
     }

@@ -1,9 +1,10 @@
 //! An import states only what it has read.
 
-use headroom::format::import::detect_and_open_text;
-use headroom::model::{NoteResult, StorageKind};
-use headroom::units::{BitRate, Memory};
-use headroom::{Effort, Plan, SummaryStatus};
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_import::detect_and_open_text;
+use headroom_model::model::{NoteResult, Plan, StorageKind};
+use headroom_model::settings::Effort;
+use headroom_model::units::{BitRate, Memory};
 
 use super::{open_all, updated};
 
@@ -14,8 +15,8 @@ fn open(text: &str) -> Plan {
     detect_and_open_text(text, None).unwrap().plan
 }
 
-fn summary(plan: &Plan) -> headroom::Summary {
-    headroom::assess::assess(plan, Effort::THOROUGH).answers.unwrap().summary()
+fn summary(plan: &Plan) -> headroom_assess::assess::checks::Summary {
+    headroom_assess::assess::assess(plan, Effort::THOROUGH).answers.unwrap().summary()
 }
 
 /// The tables of an RVTools export with vSAN, whose hosts have NICs of this speed.
@@ -39,7 +40,7 @@ fn rvtools(megabits: u32) -> [String; 4] {
 }
 
 fn open_with(plan: Option<&Plan>, tables: &[String]) -> Plan {
-    let plan = plan.map(headroom::format::document::encode);
+    let plan = plan.map(headroom_document::document::encode);
     let texts: Vec<&str> = plan.iter().chain(tables).map(String::as_str).collect();
     open_all(&texts).unwrap().clusters.remove(0).opened.unwrap().plan
 }
@@ -70,7 +71,7 @@ fn a_resolved_finding_returns_only_with_other_facts() {
 #[test]
 fn a_new_host_has_no_rack_but_gets_the_common_reserve() {
     let mut plan = open(&format!("{HOSTS}\n{VMS}"));
-    plan.policy.failure_unit = Some(headroom::model::FailureUnit::FaultDomain);
+    plan.policy.failure_unit = Some(headroom_model::model::FailureUnit::FaultDomain);
     for (host, rack) in plan.hosts.iter_mut().zip(["A", "B", "C", "C"]) {
         (host.fault_domain, host.reserve) = (Some(rack.to_owned()), Some(Memory::from_gib(7)));
     }

@@ -1,9 +1,9 @@
 //! Hosts and VMs keep their settings when they change clusters, and count once.
 
-use headroom::Plan;
-use headroom::format::document;
-use headroom::format::import::detect_and_open_text;
-use headroom::units::Memory;
+use headroom_document::document;
+use headroom_import::detect_and_open_text;
+use headroom_model::model::Plan;
+use headroom_model::units::Memory;
 use test_support::fleet_steps::updated;
 
 use super::open_all;

@@ -1,10 +1,10 @@
 //! Every input yields a list of clusters, and no cluster is dropped.
 
-use headroom::Plan;
-use headroom::format::{code, document, link, plans};
-use headroom::model::NoteResult;
-use headroom_document::link::fragment;
-use headroom_document::plans::FleetFile;
+use headroom_document::document;
+use headroom_document::link::{self, fragment};
+use headroom_document::plans::{self, FleetFile};
+use headroom_model::base::code;
+use headroom_model::model::{NoteResult, Plan};
 
 use super::cases::{DEPOT, depot};
 use super::open_all;

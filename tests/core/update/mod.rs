@@ -7,9 +7,11 @@ mod lists;
 mod properties;
 mod sharing;
 
-use headroom::format::document;
-use headroom::format::import::{Content, File, ImportedClusters, open_each_in_files};
-use headroom::{Opened, Plan, Problem};
+use headroom_document::document;
+use headroom_import::{Content, File, ImportedClusters, Opened};
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
+use headroom_output::import::open_each_in_files;
 
 fn open_all(texts: &[&str]) -> Result<ImportedClusters, Problem> {
     let file = |(number, text): (usize, &&str)| File {

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use headroom::format::document;
-use headroom::model::{CheckKind, ImportNote, NoteResult};
-use headroom::settings::choices::Choice;
-use headroom::{Memory, Plan};
+use headroom_document::document;
+use headroom_model::model::{CheckKind, ImportNote, NoteResult, Plan};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::Memory;
 use headroom_model::update::groups::split;
 use proptest::prelude::*;
 use serde_json::Value;
@@ -44,7 +44,7 @@ fn with_plain_rows(mut plan: Plan) -> Plan {
     for (number, vm) in plan.vms.iter_mut().enumerate() {
         (vm.name, vm.count, vm.vcpus, vm.current_hosts) =
             (format!("guest{number}"), 1, 2, vec!["node0".to_owned()]);
-        vm.memory = headroom::model::VmMemory::Static(Memory::from_gib(8));
+        vm.memory = headroom_model::model::VmMemory::Static(Memory::from_gib(8));
     }
     plan.import_notes = vec![ImportNote::read(CheckKind::Inventory)];
     // An import leaves no other labels.
@@ -100,10 +100,12 @@ fn updating_twice_equals_updating_once() {
         let plan = varied_plan(seed);
         let mut later = split(&plan);
         later.vms[0].name = "another".to_owned();
-        later.hosts.push(headroom::HostGroup::new("spare", Memory::from_gib(512), 32));
+        later.hosts.push(headroom_model::model::HostGroup::new("spare", Memory::from_gib(512), 32));
         let last = later.vms.last_mut().unwrap();
-        (last.current_hosts, last.memory) =
-            (vec!["spare".to_owned()], headroom::model::VmMemory::Static(Memory::from_gib(3)));
+        (last.current_hosts, last.memory) = (
+            vec!["spare".to_owned()],
+            headroom_model::model::VmMemory::Static(Memory::from_gib(3)),
+        );
         for input in [host_table(&later), vm_table(&later), host_table(&later) + &vm_table(&later)]
         {
             let once = confirmed(&plan, &input);

@@ -1,9 +1,11 @@
 //! Hiding names changes no figure, and the sender gets them back.
 
-use headroom::format::link::anonymized;
-use headroom::what_if::{Change, what_if};
-use headroom::{Analysis, Effort, HostGroup, Memory, Plan, PlatformId, VmGroup};
-use headroom_document::link::restore_names;
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::what_if::{Change, what_if};
+use headroom_document::link::{anonymized, restore_names};
+use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
 use test_support::clusters::{seeds, varied_plan};
 
 #[test]

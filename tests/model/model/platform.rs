@@ -1,7 +1,7 @@
 //! Checks host reserves and VM overheads against the vendors' published values and formulas.
 
-use headroom::model::platform::PlatformId;
-use headroom::units::Memory;
+use headroom_model::model::platform::PlatformId;
+use headroom_model::units::Memory;
 
 fn reserve_mib(platform: PlatformId, gib: u64) -> u64 {
     let reserve = platform.facts().host_reserve.value;

@@ -1,12 +1,12 @@
 //! The independent checkers reject results that claim too much.
 
-use headroom::audit::{self, Check};
-use headroom::cluster::{Cluster, Dimension, HostIndex, Placement, Planned};
-use headroom::model::{FailureUnit, Plan};
-use headroom::packing::bounds::Reason;
-use headroom::packing::prices::{BoundReason, PriceProof, PricedClass, PricedKind, Row};
-use headroom::placement::Refutation;
-use headroom::validate::check;
+use headroom_model::model::{FailureUnit, Plan};
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement, Planned};
+use headroom_solver::packing::bounds::Reason;
+use headroom_solver::packing::prices::{BoundReason, PriceProof, PricedClass, PricedKind, Row};
+use headroom_solver::placement::Refutation;
+use headroom_solver::validate::check;
+use test_support::audit::{self, Check};
 use test_support::simple::simple_plan;
 
 /// Whether the audit accepts that these spares let the current placement survive.
@@ -17,7 +17,7 @@ fn spares_suffice(plan: &Plan, failures: u32, spares: &[u32]) -> bool {
         spares: spares.iter().copied().map(HostIndex).collect(),
         by_theorem: true,
     };
-    audit::planned(&cluster, failures, &planned).is_empty()
+    headroom_solver::audit::planned(&cluster, failures, &planned).is_empty()
 }
 
 #[test]

@@ -1,11 +1,11 @@
 //! Placements that need a long search, because they have more sizes or VMs than the default
 //! handles.
 
-use headroom::assess::assess;
-use headroom::model::{HostGroup, Plan, PlatformId, SearchBudget, VmGroup, VmOverhead};
-use headroom::placement::Answer;
-use headroom::settings::Effort;
-use headroom::units::{CpuRatio, Memory};
+use headroom_assess::assess::assess;
+use headroom_model::model::{HostGroup, Plan, PlatformId, SearchBudget, VmGroup, VmOverhead};
+use headroom_model::settings::Effort;
+use headroom_model::units::{CpuRatio, Memory};
+use headroom_solver::placement::Answer;
 
 /// The placement results with the default and the long search budget.
 fn solve_with_both_budgets(mut plan: Plan) -> [Answer; 2] {

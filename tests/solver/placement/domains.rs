@@ -1,12 +1,12 @@
 //! Members of an anti-affinity group stay in different fault domains.
 
-use headroom::assess::assess;
-use headroom::base::Status;
-use headroom::model::Plan;
-use headroom::placement::Answer;
-use headroom::report::placement;
-use headroom::settings::Effort;
-use headroom::units::Memory;
+use headroom_assess::assess::assess;
+use headroom_model::base::Status;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_solver::placement::Answer;
+use headroom_text::report::placement;
 
 use test_support::simple::simple_plan;
 use test_support::wording;
@@ -48,7 +48,7 @@ fn placement_preserves_spread_across_fault_domains() {
             let mut plan = plan_with_pair();
             plan.policy.anti_affinity_is_hard = Some(hard);
             for vm in &mut plan.vms[2..] {
-                vm.memory = headroom::model::VmMemory::Static(Memory::from_gib(large_gib));
+                vm.memory = headroom_model::model::VmMemory::Static(Memory::from_gib(large_gib));
             }
             assert_eq!(sites_of_pair(&plan), ["a", "b"], "{large_gib} GiB, hard: {hard}");
             // The same applies to sites, regardless of the failure unit.

@@ -10,13 +10,13 @@ mod site_affinity;
 mod site_anti_affinity;
 mod tight_fit;
 
-use headroom::assess::assess;
-use headroom::model::{AfterFailure, PlatformId, VmMemory};
-use headroom::placement::Answer;
-use headroom::proof::{Formula, derivation};
-use headroom::report;
-use headroom::settings::Effort;
-use headroom::units::Memory;
+use headroom_analysis::proof::{Formula, derivation};
+use headroom_assess::assess::assess;
+use headroom_model::model::{AfterFailure, PlatformId, VmMemory};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_solver::placement::Answer;
+use headroom_text::report;
 
 use test_support::simple::simple_plan;
 use test_support::wording;

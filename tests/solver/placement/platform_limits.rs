@@ -1,13 +1,13 @@
 //! Headroom stops at the limits of the platform.
 
-use headroom::advice::change::with_vms;
-use headroom::advice::frontier;
-use headroom::cluster::PlatformLimit;
-use headroom::format::report::{self, Options};
-use headroom::model::{FailureUnit, HostGroup, Plan, PlatformId, ProbeVm, VmGroup};
-use headroom::settings::Effort;
-use headroom::units::Memory;
-use headroom::validate::check;
+use headroom_analysis::advice::change::with_vms;
+use headroom_analysis::advice::frontier::frontier;
+use headroom_model::model::{FailureUnit, HostGroup, Plan, PlatformId, ProbeVm, VmGroup};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_output::report::{self, Options};
+use headroom_solver::cluster::PlatformLimit;
+use headroom_solver::validate::check;
 use test_support::oracle::{Random, cases};
 use test_support::simple::answers;
 
@@ -75,7 +75,7 @@ fn the_number_and_size_of_vms_are_limited() {
 #[test]
 fn the_text_and_the_report_name_the_limit() {
     let plan = cluster(&[8; 3], 20, 4);
-    let text = headroom::report::headroom(&answers(&plan), probe_vm(1, 4));
+    let text = headroom_text::report::headroom(&answers(&plan), probe_vm(1, 4));
     assert!(text.limit.unwrap().contains("64 running vCPUs per host"));
     let report = report::assess(&plan, &Options::default());
     let report = serde_json::to_value(report).unwrap();

@@ -4,11 +4,11 @@
 //! The cases here are small enough to decide by counting. The corpus's `placement` set has large
 //! ones.
 
-use headroom::assess::assess;
-use headroom::audit;
-use headroom::placement::Answer;
-use headroom::settings::Effort;
-use headroom::survival::Verdict;
+use headroom_assess::assess::assess;
+use headroom_model::settings::Effort;
+use headroom_solver::audit;
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::Verdict;
 use test_support::published::{Case, cases, plan};
 use test_support::replay;
 

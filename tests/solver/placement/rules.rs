@@ -1,13 +1,13 @@
 //! Named placement rules, including several per VM and a mix of hard and soft rules.
 
-use headroom::assess::blocking_rules::VmRule;
-use headroom::assess::checks::{CheckState, SummaryStatus};
-use headroom::cluster::HostIndex;
-use headroom::model::RuleKind::{Affinity, AntiAffinity};
-use headroom::model::{CheckKind, FailureUnit, PlacementRule, Plan, RuleKind};
-use headroom::settings::Effort;
-use headroom::survival::Verdict;
-use headroom::validate::check;
+use headroom_assess::assess::blocking_rules::VmRule;
+use headroom_assess::assess::checks::{CheckState, SummaryStatus};
+use headroom_model::model::RuleKind::{Affinity, AntiAffinity};
+use headroom_model::model::{CheckKind, FailureUnit, PlacementRule, Plan, RuleKind};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::survival::Verdict;
+use headroom_solver::validate::check;
 
 use test_support::simple::{answers, simple_plan};
 use test_support::wording;

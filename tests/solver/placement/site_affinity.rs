@@ -1,13 +1,13 @@
 //! Affinity within a site, on clusters small enough to solve by hand.
 
-use headroom::assess::assess;
-use headroom::assess::blocking_rules::VmRule;
-use headroom::base::problem::Code;
-use headroom::cluster::{HostIndex, UnitIndex};
-use headroom::model::{FailureUnit, HostGroup, PlacementRule, Plan, RuleKind};
-use headroom::placement::Answer;
-use headroom::settings::Effort;
-use headroom::survival::Verdict;
+use headroom_assess::assess::assess;
+use headroom_assess::assess::blocking_rules::VmRule;
+use headroom_model::base::problem::Code;
+use headroom_model::model::{FailureUnit, HostGroup, PlacementRule, Plan, RuleKind};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::{HostIndex, UnitIndex};
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::Verdict;
 
 use test_support::simple::{answers, simple_plan};
 use test_support::wording;

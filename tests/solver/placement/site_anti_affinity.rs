@@ -1,14 +1,14 @@
 //! Anti-affinity across sites, on clusters small enough to solve by hand.
 
-use headroom::advice::moves::{Advice, fewest_moves};
-use headroom::assess::assess;
-use headroom::base::problem::Code;
-use headroom::model::{FailureUnit, Plan};
-use headroom::packing::bounds::Reason;
-use headroom::placement::Answer;
-use headroom::report;
-use headroom::settings::Effort;
-use headroom::survival::{self, Verdict};
+use headroom_analysis::advice::moves::{Advice, fewest_moves};
+use headroom_assess::assess::assess;
+use headroom_model::base::problem::Code;
+use headroom_model::model::{FailureUnit, Plan};
+use headroom_model::settings::Effort;
+use headroom_solver::packing::bounds::Reason;
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::{self, Verdict};
+use headroom_text::report;
 use test_support::replay::{self, Check};
 use test_support::wording;
 
@@ -93,7 +93,7 @@ fn member_stays_down_when_its_site_fails() {
     plan.policy.failure_unit = Some(FailureUnit::Site);
     let result = answers(&plan);
     for (site, member) in [([0, 1], 0), ([2, 3], 1)] {
-        let failed = site.map(headroom::cluster::HostIndex);
+        let failed = site.map(headroom_solver::cluster::HostIndex);
         let outcome = result.fail(&failed, Effort::THOROUGH);
         assert_eq!(outcome.verdict, Verdict::Fails);
         let down: Vec<u32> = outcome.left_over.iter().map(|unit| unit.0).collect();
@@ -113,7 +113,8 @@ fn member_stays_down_when_its_site_fails() {
 fn smaller_failure_set_can_be_harder_to_survive() {
     let hosts = [(8, "a"), (4, "b"), (8, "b"), (4, "c")];
     let result = answers(&anti_affinity_plan(&hosts, &[(8, 0), (4, 1)], 2));
-    let double_failure = result.fail(&[0, 1].map(headroom::cluster::HostIndex), Effort::THOROUGH);
+    let double_failure =
+        result.fail(&[0, 1].map(headroom_solver::cluster::HostIndex), Effort::THOROUGH);
     assert_eq!(double_failure.verdict, Verdict::Survives);
     let counts = |failures: u32| {
         let level = survival::level(&result.placement_state(), failures, Effort::THOROUGH);

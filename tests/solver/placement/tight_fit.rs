@@ -1,11 +1,11 @@
 //! Clusters whose VMs fit exactly, or just fail to fit.
 
-use headroom::assess::{assess, assess_failures};
-use headroom::model::{HostGroup, Plan, PlatformId, VmGroup, VmOverhead};
-use headroom::packing::bounds::Reason;
-use headroom::placement::Answer;
-use headroom::settings::Effort;
-use headroom::units::{CpuRatio, Memory};
+use headroom_assess::assess::{assess, assess_failures};
+use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup, VmOverhead};
+use headroom_model::settings::Effort;
+use headroom_model::units::{CpuRatio, Memory};
+use headroom_solver::packing::bounds::Reason;
+use headroom_solver::placement::Answer;
 
 /// A plan without reserves or overheads. Host groups are `(count, GiB, cores)`, and VM groups are
 /// `(count, GiB, vCPUs)`.

@@ -1,19 +1,19 @@
 //! Verdicts, advice, outages and services account for quorum and storage consistently, especially
 //! when a site fails.
 
-use headroom::advice::fixes::Step;
-use headroom::advice::recommend_actions;
-use headroom::base::Status;
-use headroom::model::{
+use headroom_analysis::advice::fixes::Step;
+use headroom_analysis::advice::recommend_actions;
+use headroom_analysis::outage::service::{SiteFailureOutcome, services};
+use headroom_analysis::outage::timelines;
+use headroom_model::base::Status;
+use headroom_model::model::{
     FailureUnit, HostState, Plan, PlatformId, Power, Service, StorageKind, Takeover, Witness,
     WitnessPlace,
 };
-use headroom::outage::service::{SiteFailureOutcome, services};
-use headroom::outage::timelines;
-use headroom::report::advice::advice;
-use headroom::report::verdict;
-use headroom::settings::Effort;
-use headroom::survival::QuorumAndStorage;
+use headroom_model::settings::Effort;
+use headroom_solver::survival::QuorumAndStorage;
+use headroom_text::report::advice::advice;
+use headroom_text::report::verdict;
 
 use test_support::simple::{answers, simple_plan};
 use test_support::wording;

@@ -1,13 +1,13 @@
 //! Corosync's `two_node` option and per-node votes.
 
-use headroom::cluster::HostIndex;
-use headroom::format::report::{self, Options};
-use headroom::model::{
+use headroom_model::model::{
     FailureOrder, FailureUnit, HostState, Plan, PlatformId, QuorumRule, Witness, WitnessPlace,
 };
-use headroom::survival::Health;
-use headroom::survival::quorum::Quorum;
-use headroom::validate::check;
+use headroom_output::report::{self, Options};
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::survival::Health;
+use headroom_solver::survival::quorum::Quorum;
+use headroom_solver::validate::check;
 use test_support::oracle::{Random, cases, failure_combinations};
 use test_support::quorum_oracle::{
     describe_config, fails_with_unit, failure_units, is_initially_up, possible_locations,
@@ -52,7 +52,7 @@ fn two_node_lets_either_of_two_hosts_fail() {
 
 #[test]
 fn two_node_is_assumed_only_for_a_pacemaker_pair_without_quorum_settings() {
-    use headroom::CheckState::{Assumed, Fail, Pass};
+    use headroom_assess::assess::checks::CheckState::{Assumed, Fail, Pass};
     for (platform, two_node, witness, expected) in [
         (PlatformId::KvmPacemaker, None, None, Assumed),
         (PlatformId::KvmPacemaker, Some(true), None, Pass),
@@ -62,7 +62,10 @@ fn two_node_is_assumed_only_for_a_pacemaker_pair_without_quorum_settings() {
     ] {
         let mut plan = lightly_loaded(platform, 2);
         (plan.policy.two_node, plan.policy.witness) = (two_node, witness);
-        assert_eq!(answers(&plan).summary().state(headroom::model::CheckKind::Quorum), expected);
+        assert_eq!(
+            answers(&plan).summary().state(headroom_model::model::CheckKind::Quorum),
+            expected
+        );
     }
 }
 
@@ -70,7 +73,7 @@ fn two_node_is_assumed_only_for_a_pacemaker_pair_without_quorum_settings() {
 fn two_node_is_suggested_only_for_two_pacemaker_hosts() {
     let suggests = |plan: &Plan| {
         let answers = answers(plan);
-        let text = headroom::report::verdict(&answers, &answers.levels);
+        let text = headroom_text::report::verdict(&answers, &answers.levels);
         format!("{text:?}").contains("two_node")
     };
     let mut pair = lightly_loaded(PlatformId::KvmPacemaker, 2);

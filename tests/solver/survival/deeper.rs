@@ -1,6 +1,6 @@
 //! The choice of failure counts to analyze immediately.
 
-use headroom::survival::deeper::count_small;
+use headroom_solver::survival::deeper::count_small;
 
 use test_support::simple::{answers, simple_plan};
 

@@ -1,8 +1,8 @@
 //! A VM with a GPU partition restarts only where one is free.
 
-use headroom::model::Plan;
-use headroom::settings::Effort;
-use headroom::survival::{Verdict, level};
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_solver::survival::{Verdict, level};
 
 use test_support::simple::{answers, simple_plan};
 

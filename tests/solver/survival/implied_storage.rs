@@ -1,10 +1,10 @@
 //! Hyperconverged platforms imply their storage, and storage services use host memory.
 
-use headroom::model::{Plan, PlatformId, Pool, Protection, QuorumRule, StorageKind};
-use headroom::settings::host::host_reserve;
-use headroom::units::Memory;
-use headroom::validate::check;
 use headroom_model::base::code;
+use headroom_model::model::{Plan, PlatformId, Pool, Protection, QuorumRule, StorageKind};
+use headroom_model::settings::host::host_reserve;
+use headroom_model::units::Memory;
+use headroom_solver::validate::check;
 use test_support::simple::{answers, simple_plan};
 use test_support::sites::lightly_loaded;
 

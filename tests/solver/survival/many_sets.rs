@@ -1,7 +1,7 @@
 //! Failure analysis with very many failure sets.
 
-use headroom::settings::Effort;
-use headroom::survival::{Verdict, level};
+use headroom_model::settings::Effort;
+use headroom_solver::survival::{Verdict, level};
 
 use test_support::simple::{answers, simple_plan};
 

@@ -15,8 +15,8 @@ mod vm_outcome;
 mod witness;
 
 /// The headline of a verdict, and the text of its failed and unconfirmed checks.
-fn explanation(text: &headroom::report::VerdictText) -> String {
-    use headroom::CheckState::{Fail, Unconfirmed};
+fn explanation(text: &headroom_text::report::VerdictText) -> String {
+    use headroom_assess::assess::checks::CheckState::{Fail, Unconfirmed};
     let checks = text.summary.checks.iter();
     let not_passed = checks.filter(|check| matches!(check.state, Fail | Unconfirmed));
     let parts = not_passed.flat_map(|check| [check.finding.as_str(), check.detail.as_str()]);

@@ -1,17 +1,16 @@
 //! Every failure result accounts for quorum as well as capacity.
 
-use headroom::base::Status;
-use headroom::cluster::HostIndex;
-use headroom::format::export::exported;
-use headroom::format::report::{self, Options};
-use headroom::model::{
+use headroom_model::base::Status;
+use headroom_model::model::{
     FailureOrder, FailureUnit, HostState, Plan, PlatformId, QuorumRule, Witness, WitnessPlace,
 };
-use headroom::report::failure::failure;
-use headroom::report::{levels, placement, quorum, verdict};
-use headroom::settings::Effort;
-use headroom::survival::Health;
-use headroom::survival::Verdict;
+use headroom_model::settings::Effort;
+use headroom_output::export::exported;
+use headroom_output::report::{self, Options};
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::survival::{Health, Verdict};
+use headroom_text::report::failure::failure;
+use headroom_text::report::{levels, placement, quorum, verdict};
 use serde_json::Value;
 
 use test_support::simple::answers;
@@ -229,7 +228,7 @@ fn witness_on_one_of_two_hosts_does_not_help() {
     // An unknown host name is ignored, with a warning.
     plan.policy.witness_place = Some(WitnessPlace::FaultDomain("hv03".to_owned()));
     assert_tolerance(&plan, Some(1), Some(1), Status::Ok);
-    let problems = headroom::validate::check(&plan).problems;
+    let problems = headroom_solver::validate::check(&plan).problems;
     assert!(problems.iter().any(|problem| problem.code.to_string() == "E1028"));
 }
 

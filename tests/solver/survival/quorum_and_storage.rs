@@ -1,13 +1,13 @@
 //! Quorum and storage on small mixed clusters. Each failure is compared with a vote-by-vote count
 //! and with every distribution of the data.
 
-use headroom::cluster::HostIndex;
-use headroom::model::{
+use headroom_model::model::{
     FailureOrder, FailureUnit, HostState, Plan, PlatformId, Protection, QuorumRule, StorageKind,
     Witness, WitnessPlace,
 };
-use headroom::survival::{Health, QuorumAndStorage};
-use headroom::validate::check;
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::survival::{Health, QuorumAndStorage};
+use headroom_solver::validate::check;
 
 use super::storage::oracle_is_available;
 use test_support::oracle::{Random, case_count, failure_combinations};

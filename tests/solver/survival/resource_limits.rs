@@ -1,12 +1,12 @@
 //! The effect of vCPU counts, memory reservations and VM shedding on restarts.
 
-use headroom::base::problem::Code;
-use headroom::cluster::Cluster;
-use headroom::model::{Plan, PlatformId, Priority, Shed};
-use headroom::report::verdict;
-use headroom::survival::Verdict;
-use headroom::units::{Memory, Percent};
-use headroom::validate::check;
+use headroom_model::base::problem::Code;
+use headroom_model::model::{Plan, PlatformId, Priority, Shed};
+use headroom_model::units::{Memory, Percent};
+use headroom_solver::cluster::Cluster;
+use headroom_solver::survival::Verdict;
+use headroom_solver::validate::check;
+use headroom_text::report::verdict;
 
 use test_support::simple::{answers, simple_plan};
 use test_support::wording;
@@ -104,5 +104,5 @@ fn failure_target_for_vendor_rules_is_capped_by_cluster_size() {
     let mut plan = simple_plan(&[40; 3], &[(30, 0)]);
     plan.policy.tolerate = Some(u32::MAX);
     let cluster: Cluster = answers(&plan).cluster;
-    assert_eq!(headroom::rules::target_host_failures(&cluster), 4);
+    assert_eq!(headroom_analysis::rules::target_host_failures(&cluster), 4);
 }

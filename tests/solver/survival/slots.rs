@@ -1,7 +1,7 @@
 //! Proofs by slot counting, for VMs with rules.
 
-use headroom::Effort;
-use headroom::survival::{Verdict, level};
+use headroom_model::settings::Effort;
+use headroom_solver::survival::{Verdict, level};
 use test_support::oracle::{Case, Oracle, Random, cases};
 use test_support::simple::{answers, simple_plan};
 

@@ -14,15 +14,15 @@ mod majority;
 mod pool;
 mod space;
 
-use headroom::cluster::HostIndex;
-use headroom::model::{
+use headroom_model::model::{
     FailureOrder, FailureUnit, HostState, Plan, PlatformId, Protection, StorageKind, WitnessPlace,
 };
-use headroom::report::verdict;
-use headroom::survival::Health;
-use headroom::survival::storage::{Pool, StorageModel};
-use headroom::units::DiskSpace;
-use headroom::validate::check;
+use headroom_model::units::DiskSpace;
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::survival::Health;
+use headroom_solver::survival::storage::{Pool, StorageModel};
+use headroom_solver::validate::check;
+use headroom_text::report::verdict;
 
 use test_support::oracle::Random;
 use test_support::simple::answers;

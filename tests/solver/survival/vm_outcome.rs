@@ -2,18 +2,18 @@
 
 use std::collections::BTreeMap;
 
-use headroom::assess::{Answers, assess};
-use headroom::cluster::HostIndex;
-use headroom::format::report::{self, Options};
-use headroom::model::{
+use headroom_analysis::outage::timelines;
+use headroom_assess::assess::{Answers, assess};
+use headroom_model::model::{
     AfterFailure, FailureUnit, Plan, Power, Priority, QuorumRule, Shed, VmMemory, Witness,
 };
-use headroom::outage::timelines;
-use headroom::report::failure::failure;
-use headroom::report::{placement, restarts};
-use headroom::settings::Effort;
-use headroom::survival::{Verdict, VmOutcome};
-use headroom::units::Memory;
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_output::report::{self, Options};
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::survival::{Verdict, VmOutcome};
+use headroom_text::report::failure::failure;
+use headroom_text::report::{placement, restarts};
 use serde_json::Value;
 
 use test_support::sentences;
@@ -181,7 +181,7 @@ fn all_outputs_report_same_restarts() {
         let outages = json["outages"]["losses"].as_array().unwrap();
         let rows = restarts::table(&solved, solved.assumed_placement(), EFFORT);
         let placement_rows = placement::table(&solved, solved.assumed_placement(), EFFORT);
-        let timelines = headroom::outage::timelines(&plan, &solved, EFFORT);
+        let timelines = headroom_analysis::outage::timelines(&plan, &solved, EFFORT);
         for ((restart_plan, outage), timeline) in plans.iter().zip(outages).zip(&timelines) {
             let host = restart_plan["failedHost"].as_str().unwrap();
             let (restarts, down) = restart_summary(restart_plan);

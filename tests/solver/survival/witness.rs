@@ -1,15 +1,15 @@
 //! A file share witness on one of the hosts, common in small clusters, fails with that host in
 //! every result.
 
-use headroom::cluster::HostIndex;
-use headroom::migration::StaysDown;
-use headroom::migration::schedule::plan_rolling_update;
-use headroom::model::{HostState, Plan, PlatformId, QuorumRule, Witness, WitnessPlace};
-use headroom::outage::storm::NeverStarts;
-use headroom::outage::timelines;
-use headroom::report::{quorum, restarts};
-use headroom::settings::Effort;
-use headroom::survival::Health;
+use headroom_analysis::outage::storm::NeverStarts;
+use headroom_analysis::outage::timelines;
+use headroom_assess::migration::schedule::plan_rolling_update;
+use headroom_migration::StaysDown;
+use headroom_model::model::{HostState, Plan, PlatformId, QuorumRule, Witness, WitnessPlace};
+use headroom_model::settings::Effort;
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::survival::Health;
+use headroom_text::report::{quorum, restarts};
 
 use test_support::simple::answers;
 use test_support::sites::{in_site, lightly_loaded, sites};

@@ -1,12 +1,12 @@
 //! Warnings about platform limits, and the limits in the platform table.
 
-use headroom::cluster::HostIndex;
-use headroom::migration::migration_times;
-use headroom::model::{
+use headroom_migration::migration_times;
+use headroom_model::model::{
     FailureUnit, MigrationMethod, Plan, PlatformId, QuorumRule, VmMemory, Witness,
 };
-use headroom::units::Memory;
-use headroom::validate::check;
+use headroom_model::units::Memory;
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::validate::check;
 
 use test_support::simple::simple_plan;
 use test_support::wording;

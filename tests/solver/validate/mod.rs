@@ -4,7 +4,7 @@ mod limits;
 mod ranges;
 mod repeats;
 
-use headroom::validate::check;
+use headroom_solver::validate::check;
 
 use test_support::simple::simple_plan;
 use test_support::wording;

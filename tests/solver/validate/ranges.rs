@@ -1,9 +1,9 @@
 //! Warnings about operations settings that are out of range.
 
-use headroom::base::problem::Severity;
-use headroom::model::{Operations, Plan};
-use headroom::units::{ByteRate, Percent};
-use headroom::validate;
+use headroom_model::base::problem::Severity;
+use headroom_model::model::{Operations, Plan};
+use headroom_model::units::{ByteRate, Percent};
+use headroom_solver::validate;
 
 use test_support::simple::simple_plan;
 

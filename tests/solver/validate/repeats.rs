@@ -1,8 +1,8 @@
 //! A warning that applies to many VMs appears once.
 
-use headroom::model::{HostState, Plan, VmMemory};
-use headroom::units::Memory;
-use headroom::validate::check;
+use headroom_model::model::{HostState, Plan, VmMemory};
+use headroom_model::units::Memory;
+use headroom_solver::validate::check;
 
 use test_support::simple::simple_plan;
 use test_support::wording;

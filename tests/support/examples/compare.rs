@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 use std::{env, fs, io};
 
-use headroom::format::document;
-use headroom::{Plan, PlatformId};
+use headroom_document::document;
+use headroom_model::model::{Plan, PlatformId};
 use test_support::samples::{collected, inventories, platforms};
 use test_support::{clusters, failing_checks, ordinary, sites, valid_plans};
 

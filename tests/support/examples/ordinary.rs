@@ -3,7 +3,7 @@
 use std::error::Error;
 use std::path::Path;
 
-use headroom::format::document;
+use headroom_document::document;
 use test_support::ordinary::benchmark_plans;
 
 fn main() -> Result<(), Box<dyn Error>> {

@@ -1,8 +1,8 @@
 //! Settings shared by the tests of advice and of its wording.
 
-use headroom::model::{Plan, ProbeVm};
-use headroom::settings::Effort;
-use headroom::units::Memory;
+use headroom_model::model::{Plan, ProbeVm};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
 
 /// A search budget that decides most test clusters, and is fast enough for hundreds of them.
 pub const EFFORT: Effort = Effort {

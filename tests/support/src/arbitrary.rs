@@ -6,26 +6,24 @@
 
 use std::time::Duration;
 
-use headroom::model::AccessLimits;
-use headroom::model::{
-    AfterFailure, CheckKind, ClusterManager, Costs, Disk, DynamicMemoryCount, FailoverPolicy,
-    FailureOrder, FailureUnit, HostGroup, HostState, ImportNote, MemoryBasis, MigrationMethod,
-    MigrationNetwork, NoteResult, Operations, PlacementRule, Plan, PlatformId, Pool, PortRole,
-    Ports, Power, Priority, ProbeVm, Protection, QuorumRule, Readiness, Resiliency, RuleKind,
-    Scheduler, SearchBudget, Service, SharedDisk, SharedStorage, Shed, StorageKind, Takeover, Team,
-    Transport, VmGroup, VmMemory, VmOverhead, Witness, WitnessPlace, Workload, WorkloadProfile,
-    WritePattern,
-};
-use headroom::settings::choices::Choice;
-use headroom::units::{BitRate, ByteRate, CpuRatio, DiskSpace, Megahertz, Memory, Percent};
-use headroom_model::model::Assumable;
 use headroom_model::model::extras::{
     AUTO_BALANCE, CONTROL_PLANE_NODES, CONTROL_PLANE_NODES_ELSEWHERE, INSECURE_MIGRATION,
     MEMORY_REQUEST,
 };
+use headroom_model::model::{
+    AccessLimits, AfterFailure, Assumable, CheckKind, ClusterManager, Costs, Disk,
+    DynamicMemoryCount, FailoverPolicy, FailureOrder, FailureUnit, HostGroup, HostState,
+    ImportNote, MemoryBasis, MigrationMethod, MigrationNetwork, NoteResult, Operations,
+    PlacementRule, Plan, PlatformId, Pool, PortRole, Ports, Power, Priority, ProbeVm, Protection,
+    QuorumRule, Readiness, Resiliency, RuleKind, Scheduler, SearchBudget, Service, SharedDisk,
+    SharedStorage, Shed, StorageKind, Takeover, Team, Transport, VmGroup, VmMemory, VmOverhead,
+    Witness, WitnessPlace, Workload, WorkloadProfile, WritePattern,
+};
+use headroom_model::settings::choices::Choice;
 use headroom_model::settings::smb::{
     SMB_DIRECT, SMB_LIMIT, SMB_LINK_SPEED, SMB_LINKS, TCP_LINK_SPEED,
 };
+use headroom_model::units::{BitRate, ByteRate, CpuRatio, DiskSpace, Megahertz, Memory, Percent};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;

@@ -1,10 +1,13 @@
 //! Seeded clusters of ordinary sizes, for the tests that follow advice and compare answers.
 
-use headroom::assess::assess;
-use headroom::format::document;
-use headroom::model::{CheckKind, ImportNote, NoteResult, Priority, Scheduler};
-use headroom::units::Percent;
-use headroom::{Effort, HostGroup, Memory, Plan, PlatformId, Summary, VmGroup};
+use headroom_assess::assess::assess;
+use headroom_assess::assess::checks::Summary;
+use headroom_document::document;
+use headroom_model::model::{
+    CheckKind, HostGroup, ImportNote, NoteResult, Plan, PlatformId, Priority, Scheduler, VmGroup,
+};
+use headroom_model::settings::Effort;
+use headroom_model::units::{Memory, Percent};
 
 use crate::oracle::{Random, is_full};
 
@@ -50,7 +53,7 @@ pub fn typical_plan(seed: u64) -> Plan {
     }
     let mut modes = plan.schedulers().iter().copied().filter(|mode| *mode != Scheduler::Any);
     plan.policy.scheduler = modes.nth(random.below(5) as usize);
-    plan.policy.vm_overhead = Some(headroom::model::VmOverhead::Fixed(Memory::ZERO));
+    plan.policy.vm_overhead = Some(headroom_model::model::VmOverhead::Fixed(Memory::ZERO));
     plan.growth_per_month = random.chance(25).then_some(Percent::new(4));
     plan
 }

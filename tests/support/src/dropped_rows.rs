@@ -3,8 +3,8 @@
 //! A row was dropped silently if removing it changes nothing: it contributes to no host or VM, and
 //! no message names or counts it.
 
-use headroom::base::problem::Problem;
-use headroom::format::import::Opened;
+use headroom_import::Opened;
+use headroom_model::base::problem::Problem;
 use serde_json::Value;
 
 /// The number of rows checked per file. Longer samples are not designed to test for dropped rows.

@@ -1,14 +1,14 @@
 //! Valid plans with extreme values, for the tests that the core never panics.
 
-use headroom::model::{
+use headroom_model::model::bounds::{MAX_CPUS, MAX_HOST_MEMORY, MAX_VM_MEMORY};
+use headroom_model::model::{
     FailureUnit, HostGroup, HostState, Plan, PlatformId, VmGroup, VmMemory, member_name,
 };
-use headroom::settings::choices::Choice;
-use headroom::units::{DiskSpace, Megahertz, Memory};
-use headroom::validate;
-use headroom_model::model::bounds::{MAX_CPUS, MAX_HOST_MEMORY, MAX_VM_MEMORY};
 use headroom_model::settings::HasSettings;
+use headroom_model::settings::choices::Choice;
 use headroom_model::settings::value::Value;
+use headroom_model::units::{DiskSpace, Megahertz, Memory};
+use headroom_solver::validate;
 use proptest::prelude::*;
 
 use crate::arbitrary;

@@ -1,6 +1,6 @@
 //! For each check of the verdict, a plan that fails only that check.
 
-use headroom::model::{
+use headroom_model::model::{
     CheckKind, ImportNote, NoteResult, Plan, PlatformId, Priority, Scheduler, StorageKind, Witness,
     WitnessPlace,
 };

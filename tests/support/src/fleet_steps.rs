@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use headroom::Plan;
-use headroom::format::document;
-use headroom::format::import::{self, Content, File, Options};
-use headroom::units::{BitRate, Memory};
+use headroom_document::document;
+use headroom_import::{Content, File, Options};
+use headroom_model::model::Plan;
+use headroom_model::units::{BitRate, Memory};
+use headroom_output::import;
 
 use crate::oracle::Random;
 
@@ -69,7 +70,7 @@ pub fn entered_values(plans: &[Plan]) -> BTreeMap<(String, String), String> {
 
 /// The plans after a confirmed update, ordered by name. `None` if the input or a result is invalid.
 pub fn updated(plans: &[Plan], export: &str) -> Option<Vec<Plan>> {
-    let is_valid = |plan| headroom::validate::check(plan).cluster.is_some();
+    let is_valid = |plan| headroom_solver::validate::check(plan).cluster.is_some();
     let plans = confirmed(plans, export)?;
     plans.iter().all(is_valid).then(|| plans.clone())
 }
@@ -79,8 +80,8 @@ pub fn confirmed(plans: &[Plan], export: &str) -> Option<Vec<Plan>> {
     let texts = plans.iter().map(document::encode).chain([export.to_owned()]);
     let file =
         |text: String| File { name: String::new(), content: Content::Bytes(text.into_bytes()) };
-    let import::DecodedInput::Sources(sources) =
-        import::decode_files(texts.map(file).collect()).ok()?
+    let headroom_import::DecodedInput::Sources(sources) =
+        headroom_import::decode_files(texts.map(file).collect()).ok()?
     else {
         return None;
     };

@@ -1,11 +1,12 @@
 //! Imports sample inventories and summarizes each result as lines of text.
 
-use headroom::base::problem::Problem;
-use headroom::format::import::{
-    Choice, Content, DecodedInput, File, Opened, Options, Sources, decode_files, open, preview,
+use headroom_import::{
+    Choice, Content, DecodedInput, File, Opened, Options, Sources, decode_files,
 };
-use headroom::model::{HostState, Plan, Power, VmMemory};
-use headroom::report::blocks::{Block, TextSection};
+use headroom_model::base::problem::Problem;
+use headroom_model::model::{HostState, Plan, Power, VmMemory};
+use headroom_output::import::{open, preview};
+use headroom_text::report::blocks::{Block, TextSection};
 
 /// Decodes inventory files, given as `(name, content)` pairs.
 pub fn sources(files: &[(&str, &str)]) -> Result<Sources, Problem> {

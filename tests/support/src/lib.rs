@@ -5,6 +5,7 @@
 
 pub mod advice;
 pub mod arbitrary;
+pub mod audit;
 pub mod clusters;
 pub mod corpus;
 pub mod dropped_rows;

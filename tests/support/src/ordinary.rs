@@ -1,9 +1,9 @@
 //! Model-written clusters like those that administrators have: 3 to 16 hosts with 20 to 800 VMs.
 
-use headroom::format::document;
-use headroom::model::Scheduler;
-use headroom::{HostGroup, Memory, Plan, PlatformId, VmGroup};
+use headroom_document::document;
 use headroom_model::edit::names::single_hosts;
+use headroom_model::model::{HostGroup, Plan, PlatformId, Scheduler, VmGroup};
+use headroom_model::units::Memory;
 
 use crate::oracle::Random;
 

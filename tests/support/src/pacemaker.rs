@@ -10,8 +10,10 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-use headroom::model::{HostGroup, Plan, PlatformId, Priority, Scheduler, VmGroup, VmOverhead};
-use headroom::units::Memory;
+use headroom_model::model::{
+    HostGroup, Plan, PlatformId, Priority, Scheduler, VmGroup, VmOverhead,
+};
+use headroom_model::units::Memory;
 
 use crate::oracle::Random;
 

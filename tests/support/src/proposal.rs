@@ -1,7 +1,8 @@
 //! A plan and a proposed change to it.
 
-use headroom::advice::change::with_hosts;
-use headroom::{HostGroup, Memory, Plan, PlatformId, VmGroup};
+use headroom_analysis::advice::change::with_hosts;
+use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup};
+use headroom_model::units::Memory;
 
 /// Three hosts of almost 2 TiB, with four VMs on the first.
 pub fn cluster() -> Plan {

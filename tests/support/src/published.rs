@@ -1,7 +1,7 @@
 //! Placement problems with known verdicts, from the corpus and from a small built-in set.
 
-use headroom::model::{HostGroup, Plan, PlatformId, VmGroup, VmOverhead};
-use headroom::units::{CpuRatio, Memory};
+use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup, VmOverhead};
+use headroom_model::units::{CpuRatio, Memory};
 use serde::Deserialize;
 
 use crate::corpus;

@@ -5,7 +5,7 @@
 //! *Drained* hosts are shut down before any failure, so dynamic quorum has already adjusted to
 //! their absence. Hosts in maintenance still vote. Offline hosts do not, but count as members.
 
-use headroom::model::{
+use headroom_model::model::{
     FailureOrder, FailureUnit, HostGroup, HostState, Plan, PlatformId, QuorumRule, Witness,
     WitnessPlace,
 };

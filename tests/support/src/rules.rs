@@ -1,11 +1,11 @@
 //! Helpers to evaluate vendor rules and read their values.
 
-use headroom::assess::assess;
-use headroom::format::document;
-use headroom::model::{Plan, VmMemory};
-use headroom::report::rules::{calculation_tables, why};
-use headroom::rules::{Agreement, RuleComparison, RuleOptions, RuleVerdict, compare_with};
-use headroom::settings::Effort;
+use headroom_analysis::rules::{Agreement, RuleComparison, RuleOptions, RuleVerdict, compare_with};
+use headroom_assess::assess::assess;
+use headroom_document::document;
+use headroom_model::model::{Plan, VmMemory};
+use headroom_model::settings::Effort;
+use headroom_text::report::rules::{calculation_tables, why};
 use std::path::Path;
 
 /// The result of a vendor rule, in a form that is easy to assert on.

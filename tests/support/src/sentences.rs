@@ -6,12 +6,12 @@
 //! `random.chance(n)` is true in `n` percent of the draws, and `random.below(n)` is in `0..n`.
 //! Adding or reordering a draw changes the result for every seed.
 
-use headroom::model::{
+use headroom_model::model::{
     AfterFailure, Disk, FailureOrder, FailureUnit, HostGroup, HostState, Plan, PlatformId, Pool,
     Power, Priority, QuorumRule, Shed, VmGroup, VmMemory, Witness,
 };
-use headroom::settings::choices::Choice;
-use headroom::units::{CpuRatio, DiskSpace, Memory};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{CpuRatio, DiskSpace, Memory};
 
 use crate::oracle::Random;
 
@@ -61,7 +61,7 @@ fn random_host(random: &mut Random, index: u64) -> HostGroup {
 fn host_names(plan: &Plan) -> Vec<String> {
     let member_names = |host: &HostGroup| {
         let (name, count) = (host.name.clone(), host.count);
-        (0..count).map(move |member| headroom::model::member_name(&name, count, member))
+        (0..count).map(move |member| headroom_model::model::member_name(&name, count, member))
     };
     plan.hosts.iter().flat_map(member_names).collect()
 }

@@ -1,11 +1,13 @@
 //! Small plans without reserves or overhead, so that amounts count exactly as entered.
 
-use headroom::assess::{Answers, assess};
+use headroom_assess::assess::{Answers, assess};
 use std::time::Duration;
 
-use headroom::model::{HostGroup, Plan, PlatformId, Resiliency, VmGroup, VmMemory, VmOverhead};
-use headroom::settings::Effort;
-use headroom::units::{BitRate, Memory, Percent};
+use headroom_model::model::{
+    HostGroup, Plan, PlatformId, Resiliency, VmGroup, VmMemory, VmOverhead,
+};
+use headroom_model::settings::Effort;
+use headroom_model::units::{BitRate, Memory, Percent};
 
 /// A plan without overhead or reserves. `hosts` lists each host's memory in GiB, and `vms` each
 /// VM's `(GiB, host index)`. They are named `h0`, `v0` and so on.

@@ -1,6 +1,6 @@
 //! Clusters with ample capacity, so that quorum and storage alone decide the verdict.
 
-use headroom::model::{FailureUnit, Plan, PlatformId, WitnessPlace};
+use headroom_model::model::{FailureUnit, Plan, PlatformId, WitnessPlace};
 
 use crate::simple::simple_plan;
 

@@ -1,7 +1,7 @@
 //! Three hosts of 9 GiB and five VMs: small enough to follow by hand.
 
-use headroom::model::{HostGroup, Plan, PlatformId, VmGroup, VmOverhead};
-use headroom::units::Memory;
+use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup, VmOverhead};
+use headroom_model::units::Memory;
 
 /// `h1` runs `a`, `b` and `c` (4, 3 and 2 GiB), and `h3` runs `e` (5 GiB). `d` (4 GiB) runs on
 /// `host_of_d`, so passing `h1` overloads that host.

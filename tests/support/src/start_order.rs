@@ -1,6 +1,6 @@
 //! Gives the VMs of a plan a start order, through their names and rows.
 
-use headroom::{Plan, VmGroup};
+use headroom_model::model::{Plan, VmGroup};
 
 use crate::oracle::Random;
 

@@ -15,10 +15,10 @@
 
 use std::collections::BTreeSet;
 
-use headroom::model::{
+use headroom_model::model::{
     FailureOrder, FailureUnit, HostState, Plan, Protection, StorageKind, VmGroup, Witness,
 };
-use headroom::survival::Health;
+use headroom_solver::survival::Health;
 
 use super::quorum_oracle::{
     ResolvedLocation, fails_with_unit, failure_units, is_initially_up, possible_locations,

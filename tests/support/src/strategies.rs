@@ -1,8 +1,10 @@
 //! A proptest strategy for valid clusters that are often nearly full and have placement rules, and the
 //! configuration of property tests.
 
-use headroom::model::{FailureUnit, HostGroup, HostState, Plan, PlatformId, VmGroup, VmOverhead};
-use headroom::units::{CpuRatio, Memory};
+use headroom_model::model::{
+    FailureUnit, HostGroup, HostState, Plan, PlatformId, VmGroup, VmOverhead,
+};
+use headroom_model::units::{CpuRatio, Memory};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;

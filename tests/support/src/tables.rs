@@ -1,6 +1,6 @@
 //! Extracts the tables from a report section.
 
-use headroom::report::blocks::{Block, Table, TextSection};
+use headroom_text::report::blocks::{Block, Table, TextSection};
 
 /// All tables in display order, including those nested in details.
 pub fn tables(text: &TextSection) -> Vec<&Table> {

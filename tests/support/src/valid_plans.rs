@@ -11,7 +11,7 @@
 
 use std::time::Duration;
 
-use headroom::model::{
+use headroom_model::model::{
     AfterFailure, CheckKind, Costs, Disk, DynamicMemoryCount, FailoverPolicy, FailureOrder,
     FailureUnit, HostGroup, HostState, ImportNote, MemoryBasis, MigrationMethod, MigrationNetwork,
     NoteResult, Operations, PlacementRule, Plan, PlatformId, Pool, PortRole, Ports, Power,
@@ -19,9 +19,9 @@ use headroom::model::{
     SearchBudget, Service, SharedDisk, SharedStorage, Shed, StorageKind, Takeover, Team, Transport,
     VmGroup, VmMemory, VmOverhead, Witness, WitnessPlace, Workload, WorkloadProfile, WritePattern,
 };
-use headroom::settings::choices::Choice;
-use headroom::units::{BitRate, ByteRate, CpuRatio, DiskSpace, Megahertz, Memory, Percent};
-use headroom::validate;
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{BitRate, ByteRate, CpuRatio, DiskSpace, Megahertz, Memory, Percent};
+use headroom_solver::validate;
 
 use crate::oracle::Random;
 

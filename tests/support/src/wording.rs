@@ -9,10 +9,10 @@
 
 use std::cell::RefCell;
 
-use headroom::base::problem::Problem;
-use headroom::format::export::markdown;
-use headroom::report::blocks::TextSection;
-use headroom::report::summary::Section;
+use headroom_model::base::problem::Problem;
+use headroom_output::export::markdown;
+use headroom_text::report::blocks::TextSection;
+use headroom_text::report::summary::Section;
 
 thread_local! {
     /// The messages that the running test has recorded.

@@ -5,7 +5,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use headroom::model::Plan;
+use headroom_model::model::Plan;
 use yew::prelude::*;
 
 use crate::browser::worker::{self, WorkerResponse, send_pooled};

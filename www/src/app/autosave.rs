@@ -11,8 +11,8 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use headroom::format::document::encode_compact;
-use headroom::model::Plan;
+use headroom_document::document::encode_compact;
+use headroom_model::model::Plan;
 use yew::prelude::*;
 
 use super::opening::read_fleet;

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use headroom::model::Plan;
+use headroom_model::model::Plan;
 use yew::prelude::*;
 
 use crate::browser::worker::{RequestHandle, WorkerResponse, send_pooled};

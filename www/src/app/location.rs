@@ -1,7 +1,7 @@
 //! Records the open plan, fleet and view, so that the Back button, a reload or a new tab can
 //! restore them.
 
-use headroom::format::link::inventory;
+use headroom_document::link::inventory;
 use yew::prelude::*;
 
 use crate::browser::address::{self, Address, HistoryState};

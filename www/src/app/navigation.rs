@@ -1,6 +1,6 @@
 //! The sidebar, which is a bottom bar on phones, and the heading and tabs of the open view.
 
-use headroom::model::Plan;
+use headroom_model::model::Plan;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! Notifications, and the banners about the origin of the open plan.
 
 use gloo_timers::callback::Timeout;
-use headroom::base::Status;
+use headroom_model::base::Status;
 use yew::prelude::*;
 
 use crate::browser::address::{self, Address};

@@ -15,9 +15,8 @@ use std::rc::Rc;
 use crate::dialogs::import::matching::UpdateSearch;
 use crate::requests::fleet::Export;
 use crate::state::update::UpdateInput;
-use headroom::format::link::inventory;
-use headroom::model::Plan;
-use headroom_document::link::FLEET_PREFIX;
+use headroom_document::link::{FLEET_PREFIX, inventory};
+use headroom_model::model::Plan;
 use yew::Callback;
 
 use crate::browser::address::{self, Address, HistoryState};

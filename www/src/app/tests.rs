@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use headroom::assess::assess;
-use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
-use headroom::report::blocks::{Block, Table, TextSection};
-use headroom::settings::Effort;
-use headroom::units::Memory;
+use headroom_assess::assess::assess;
+use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_text::report::blocks::{Block, Table, TextSection};
 use yew::prelude::*;
 
 use super::{App, AppProps, first_view};

@@ -1,8 +1,8 @@
 //! The top bar: the cluster menu, the status, and the actions on the open plan.
 
-use headroom::base::words::{counted, vms};
-use headroom::model::{Plan, StorageKind};
-use headroom::settings::choices::Choice;
+use headroom_model::base::words::{counted, vms};
+use headroom_model::model::{Plan, StorageKind};
+use headroom_model::settings::choices::Choice;
 use yew::prelude::*;
 
 use crate::browser::dom;

@@ -16,7 +16,7 @@ use std::marker::PhantomData;
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use headroom::model::Plan;
+use headroom_model::model::Plan;
 use js_sys::{Array, Function, Promise, Uint8Array};
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};

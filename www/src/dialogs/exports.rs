@@ -3,9 +3,9 @@
 
 use std::rc::Rc;
 
-use headroom::format::export::{kinds, plan_file, unsupported};
-use headroom::model::Plan;
 use headroom_model::edit::names::members;
+use headroom_model::model::Plan;
+use headroom_output::export::{kinds, plan_file, unsupported};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

@@ -56,7 +56,7 @@ pub fn dialog(opened: Opened, page: Page<'_>, on_close: Callback<()>) -> Html {
 #[derive(Properties, Clone)]
 pub struct PlanDialogProps {
     /// The plan, which the user cannot edit while the dialog is open.
-    pub plan: std::rc::Rc<headroom::model::Plan>,
+    pub plan: std::rc::Rc<headroom_model::model::Plan>,
     /// Dispatches an action to the model.
     pub dispatch: Callback<crate::state::Action>,
     /// Called when the dialog was closed.

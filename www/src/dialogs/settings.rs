@@ -7,12 +7,12 @@
 
 use std::rc::Rc;
 
-use headroom::base::problem::Severity;
-use headroom::format::settings::{
+use headroom_model::base::problem::Severity;
+use headroom_model::model::Plan;
+use headroom_model::settings::Origin;
+use headroom_output::settings::{
     CURRENT_SCOPE, Chooser, DEFAULT, FIND, Form, Input, KEEP_VALUES, NextForm, VMS, submit_form,
 };
-use headroom::model::Plan;
-use headroom::settings::Origin;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

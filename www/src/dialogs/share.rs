@@ -2,10 +2,10 @@
 
 use crate::browser::storage;
 use crate::state::ViewState;
-use headroom::model::Plan;
-use headroom::units::count;
 use headroom_document::limits::{MESSAGE_LINK_CHARACTERS, NEW_LINK_CHARACTERS};
 use headroom_model::edit::private;
+use headroom_model::model::Plan;
+use headroom_model::units::count;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;

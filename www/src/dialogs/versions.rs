@@ -8,9 +8,9 @@ mod confirmation;
 pub mod copy;
 mod row;
 
-use headroom::base::words::counted;
-use headroom::format::document::encode_compact;
-use headroom::model::Plan;
+use headroom_document::document::encode_compact;
+use headroom_model::base::words::counted;
+use headroom_model::model::Plan;
 use yew::prelude::*;
 
 use crate::browser::storage::{self, with_library};

@@ -4,9 +4,9 @@
 
 pub mod table;
 
-use headroom::base::words::counted;
-use headroom::chart::Drawing;
-use headroom::report::blocks::{self, Block, Table, TextSection};
+use headroom_model::base::words::counted;
+use headroom_text::chart::Drawing;
+use headroom_text::report::blocks::{self, Block, Table, TextSection};
 use web_sys::HtmlDetailsElement;
 use yew::prelude::*;
 
@@ -176,8 +176,8 @@ mod tests {
     use super::{Answer, AnswerBlock, answer};
     use crate::shared;
     use crate::shared::Shared;
-    use headroom::base::Status;
-    use headroom::report::blocks::{Block, Cell, Row, Table, TextSection};
+    use headroom_model::base::Status;
+    use headroom_text::report::blocks::{Block, Cell, Row, Table, TextSection};
     use yew::prelude::*;
 
     #[derive(Properties, PartialEq)]

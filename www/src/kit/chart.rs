@@ -8,9 +8,9 @@
 //! labels) and a value (`figure`). In a row, `x` runs from 0 to `AXIS_LENGTH`, while `y` and a
 //! label's horizontal offset (`aside`) are in pixels.
 
-use headroom::chart::drawing::{Drawing, MIN_WIDTH, Mark, Row, Shape, Tone, path};
-use headroom::chart::navigation::{Direction, MarkPosition};
-use headroom::chart::{AXIS_LENGTH, format_position};
+use headroom_text::chart::drawing::{Drawing, MIN_WIDTH, Mark, Row, Shape, Tone, path};
+use headroom_text::chart::navigation::{Direction, MarkPosition};
+use headroom_text::chart::{AXIS_LENGTH, format_position};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;

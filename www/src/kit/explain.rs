@@ -1,6 +1,6 @@
 //! The button that opens the derivation of a value. A worker writes the derivation on demand.
 
-use headroom::base::explain::{DEFAULT, Explanation, Input};
+use headroom_model::base::explain::{DEFAULT, Explanation, Input};
 use yew::prelude::*;
 
 use super::{Dialog, WORKER_FAILED};
@@ -13,7 +13,7 @@ use crate::shared::{Shared, ShownPlan};
 pub struct ExplainButtonProps {
     /// The name of the value.
     pub subject: AttrValue,
-    /// The key of the derivation. See [`headroom::report::explain::for_key`].
+    /// The key of the derivation. See [`headroom_text::report::explain::for_key`].
     pub derivation_key: AttrValue,
     /// Whether the button is only a question mark, as in a table row.
     #[prop_or_default]

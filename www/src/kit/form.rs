@@ -1,9 +1,9 @@
 //! The parts that several forms share: default labels, validation styles and dropdowns.
 
 use super::inputs::FormErrors;
-use headroom::base::problem::Severity;
-use headroom::model::{Platform, PlatformId};
-use headroom::settings::Origin;
+use headroom_model::base::problem::Severity;
+use headroom_model::model::{Platform, PlatformId};
+use headroom_model::settings::Origin;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! Text inputs and their parsers, for forms that do not edit the open plan.
 
-use headroom::model::bounds::MAX_HOST_MEMORY;
-use headroom::units::Memory;
 pub use headroom_model::edit::typed::parse::{cpu_count, integer, memory};
+use headroom_model::model::bounds::MAX_HOST_MEMORY;
+use headroom_model::units::Memory;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The one input for the migration links of a plan.
 
-use headroom::model::Plan;
-use headroom::settings::EffectiveNetwork;
-use headroom::units::{BitRate, parse_links};
+use headroom_model::model::Plan;
+use headroom_model::settings::EffectiveNetwork;
+use headroom_model::units::{BitRate, parse_links};
 use headroom_text::report::migration::link_speeds::gigabits;
 use yew::prelude::*;
 

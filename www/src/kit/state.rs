@@ -1,7 +1,7 @@
 //! Statuses and check states. Each has its own shape and word, so color is never the only signal.
 
-use headroom::base::Status;
-use headroom::{CheckState, Summary};
+use headroom_assess::assess::checks::{CheckState, Summary};
+use headroom_model::base::Status;
 use yew::prelude::*;
 
 /// The icon of a status.
@@ -61,7 +61,7 @@ pub fn check_icon(state: CheckState) -> Html {
 }
 
 /// The class and the icon of a check's result.
-pub fn check_style(check: &headroom::Check) -> (&'static str, Html) {
+pub fn check_style(check: &headroom_assess::assess::checks::Check) -> (&'static str, Html) {
     if check.is_overcommitted() {
         (Status::Tight.key(), icon(Status::Tight))
     } else {
@@ -70,7 +70,7 @@ pub fn check_style(check: &headroom::Check) -> (&'static str, Html) {
 }
 
 /// A check's result as an icon and a word.
-pub fn check_state(check: &headroom::Check) -> Html {
+pub fn check_state(check: &headroom_assess::assess::checks::Check) -> Html {
     let (class, icon) = check_style(check);
     html! { <span class={classes!("status", class)}>{ icon }{ check.state_label() }</span> }
 }

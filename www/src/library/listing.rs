@@ -1,11 +1,11 @@
 //! Lists and deletes saved plans, fleets and versions.
 
-use headroom::base::sorting::sort_by;
-use headroom::base::words::{counted, vms};
-use headroom::format::document;
-use headroom::model::Plan;
-use headroom::units::Memory;
+use headroom_document::document;
 use headroom_document::plans::FleetFile;
+use headroom_model::base::sorting::sort_by;
+use headroom_model::base::words::{counted, vms};
+use headroom_model::model::Plan;
+use headroom_model::units::Memory;
 
 use super::{FLEET_PREFIX, Library, PROPOSAL_PREFIX, REPORT_PREFIX, SAVED_AT_PREFIX, migration};
 use crate::state::place::{Id, cluster_id, is_part_of};

@@ -4,8 +4,8 @@ use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use headroom::format::{document, plans};
-use headroom::model::PlatformId;
+use headroom_document::{document, plans};
+use headroom_model::model::PlatformId;
 
 use super::*;
 use crate::requests::backup_file::Backup;

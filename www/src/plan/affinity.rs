@@ -5,9 +5,9 @@
 
 use std::collections::BTreeMap;
 
-use headroom::base::words::{counted, list};
-use headroom::model::{CheckKind, FailureUnit, Plan, RuleKind, VmGroup};
-use headroom::units::count;
+use headroom_model::base::words::{counted, list};
+use headroom_model::model::{CheckKind, FailureUnit, Plan, RuleKind, VmGroup};
+use headroom_model::units::count;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

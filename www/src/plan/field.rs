@@ -3,10 +3,10 @@
 //! The text is parsed on each keystroke and stays as typed. It is reformatted when the input loses
 //! focus or the plan changes in another way.
 
-use headroom::base::problem::Severity;
-use headroom::base::words::capitalized;
-use headroom::settings::Origin;
-use headroom::settings::value::ChoiceOption;
+use headroom_model::base::problem::Severity;
+use headroom_model::base::words::capitalized;
+use headroom_model::settings::Origin;
+use headroom_model::settings::value::ChoiceOption;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

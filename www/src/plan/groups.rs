@@ -4,9 +4,9 @@
 //! and its `position` to the search results. The virtual list uses positions, so the search must be
 //! cleared before a row is revealed by its index.
 
-use headroom::base::words::{counted, vms};
-use headroom::model::Plan;
-use headroom::units::{Memory, count};
+use headroom_model::base::words::{counted, vms};
+use headroom_model::model::Plan;
+use headroom_model::units::{Memory, count};
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! Asks whether the labels that hosts and VMs share limit where the VMs run.
 
-use headroom::base::Status;
-use headroom::model::Plan;
+use headroom_model::base::Status;
+use headroom_model::model::Plan;
 use headroom_model::model::labels::SITE;
 use yew::prelude::*;
 

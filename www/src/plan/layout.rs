@@ -2,13 +2,13 @@
 
 use std::sync::LazyLock;
 
-use headroom::model::platform::MoveTool;
-use headroom::model::{Plan, PlatformId, QuorumRule, Scheduler, StorageKind, Witness};
-use headroom::settings::EffectivePolicy;
-use headroom::settings::choices::Choice;
-use headroom::settings::host::HOST;
-use headroom::settings::value::ChoiceOption;
-use headroom::settings::vm::VM;
+use headroom_model::model::platform::MoveTool;
+use headroom_model::model::{Plan, PlatformId, QuorumRule, Scheduler, StorageKind, Witness};
+use headroom_model::settings::EffectivePolicy;
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::host::HOST;
+use headroom_model::settings::value::ChoiceOption;
+use headroom_model::settings::vm::VM;
 
 use crate::state::panels::PANELS;
 use crate::state::{self, Field, IS_DYNAMIC, Path, TableKind, is_dynamic};
@@ -255,8 +255,8 @@ pub fn unavailable_options(field: Field, plan: &Plan) -> Vec<ChoiceOption> {
 mod tests {
     use super::*;
     use crate::state::panels::Panel;
-    use headroom::model::{Pool, Service};
-    use headroom::settings::HasSettings;
+    use headroom_model::model::{Pool, Service};
+    use headroom_model::settings::HasSettings;
 
     #[test]
     fn every_listed_path_is_a_setting_and_appears_once() {

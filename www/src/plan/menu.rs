@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::browser::address;
 use crate::browser::storage::with_library;
-use headroom::model::Plan;
+use headroom_model::model::Plan;
 use js_sys::Array;
 use wasm_bindgen::JsCast;
 use web_sys::{FileList, HtmlDetailsElement, HtmlElement, HtmlInputElement, Node};

@@ -4,12 +4,12 @@
 use headroom_model::base::sorting::inserted;
 use std::collections::BTreeSet;
 
-use headroom::base::Status;
-use headroom::base::code::HA_IS_OFF;
-use headroom::base::sorting::sort_by_key;
-use headroom::base::words::{counted, list, verb};
-use headroom::model::{CheckKind, ImportNote, NoteResult};
-use headroom::settings::choices::Choice;
+use headroom_model::base::Status;
+use headroom_model::base::code::HA_IS_OFF;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::words::{counted, list, verb};
+use headroom_model::model::{CheckKind, ImportNote, NoteResult};
+use headroom_model::settings::choices::Choice;
 use yew::prelude::*;
 
 use super::{label_questions, search};

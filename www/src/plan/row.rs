@@ -7,10 +7,10 @@
 use headroom_model::base::sorting::inserted;
 use std::collections::BTreeSet;
 
-use headroom::base::problem::Severity;
-use headroom::base::words::counted;
-use headroom::model::{HostGroup, Plan, Power, VmGroup};
-use headroom::settings::choices::Choice;
+use headroom_model::base::problem::Severity;
+use headroom_model::base::words::counted;
+use headroom_model::model::{HostGroup, Plan, Power, VmGroup};
+use headroom_model::settings::choices::Choice;
 use yew::prelude::*;
 
 use super::field_list::FieldList;

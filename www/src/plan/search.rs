@@ -1,9 +1,9 @@
 //! Searches all settings and navigates to the selected field on any tab.
 
-use headroom::base::sorting::sort_by_key;
-use headroom::base::words::counted;
-use headroom::model::{PlacementRule, Plan, Pool, Service};
-use headroom::settings::HasSettings;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::words::counted;
+use headroom_model::model::{PlacementRule, Plan, Pool, Service};
+use headroom_model::settings::HasSettings;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The Storage, Network and Policy tabs.
 
-use headroom::model::{CheckKind, Plan, Pool, Service};
-use headroom::settings::HasSettings;
+use headroom_model::model::{CheckKind, Plan, Pool, Service};
+use headroom_model::settings::HasSettings;
 use yew::prelude::*;
 
 use super::field_list::FieldList;

@@ -1,11 +1,11 @@
 //! Links each undecided check to the input that would decide it.
 
-use headroom::model::{
+use headroom_assess::assess::checks::{Check, CheckState};
+use headroom_model::model::{
     CheckKind, HostGroup, HostState, NoteResult, Plan, StorageKind, VmGroup, VmMemory,
 };
-use headroom::settings::HasSettings;
-use headroom::units::Percent;
-use headroom::{Check, CheckState};
+use headroom_model::settings::HasSettings;
+use headroom_model::units::Percent;
 
 use crate::page::Target;
 use crate::routes;

@@ -4,11 +4,11 @@
 
 use std::cmp::Reverse;
 
-use headroom::base::sorting::sort_by_key;
-use headroom::cluster::{Cluster, Dimension, HostIndex, Placement, VmIndex};
-use headroom::model::Plan;
-use headroom::units::{Memory, count};
 use headroom_assess::assess::checks::words::generated_size;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::Plan;
+use headroom_model::units::{Memory, count};
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement, VmIndex};
 use headroom_text::report::words::size_counts;
 use serde::{Deserialize, Serialize};
 

@@ -3,14 +3,14 @@
 use headroom_model::base::sorting::set_of;
 use std::cmp::Reverse;
 
-use headroom::assess::checks::words::{memory_rounded_up, shortfall};
-use headroom::base::sorting::sort_by_key;
-use headroom::base::words::{counted, vms};
-use headroom::cluster::{Dimension, HostIndex, VmIndex};
-use headroom::model::Plan;
-use headroom::report::hosts::load;
-use headroom::units::count;
 use headroom_analysis::capacity::load::Loads;
+use headroom_assess::assess::checks::words::{memory_rounded_up, shortfall};
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::words::{counted, vms};
+use headroom_model::model::Plan;
+use headroom_model::units::count;
+use headroom_solver::cluster::{Dimension, HostIndex, VmIndex};
+use headroom_text::report::hosts::load;
 use serde::{Deserialize, Serialize};
 
 use super::board::{Board, Layout, gib};

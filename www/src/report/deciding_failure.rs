@@ -1,12 +1,12 @@
 //! Selects the failure that the verdict's board opens on.
 
-use headroom::assess::Failures;
-use headroom::assess::checks::RestartEffect;
-use headroom::cluster::HostIndex;
-use headroom::model::CheckKind;
-use headroom::survival::{Health, Sets, Verdict};
-use headroom::{Check, Overview, SummaryStatus};
 use headroom_analysis::analysis::chosen_failure::evaluate_failure;
+use headroom_analysis::analysis::overview::Overview;
+use headroom_assess::assess::Failures;
+use headroom_assess::assess::checks::{Check, RestartEffect, SummaryStatus};
+use headroom_model::model::CheckKind;
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::survival::{Health, Sets, Verdict};
 
 /// The most failures that are tried for one that loses quorum or storage.
 const MAX_SETS: usize = 5_000;

@@ -1,11 +1,12 @@
 //! View data for the ranked fixes of a plan.
 
-use headroom::advice::RecommendedActions;
-use headroom::advice::fixes::step::Cost;
-use headroom::advice::fixes::{Action, PlanEvaluation};
-use headroom::assess::checks::SummaryStatus;
-use headroom::model::Plan;
-use headroom::{Analysis, Overview};
+use headroom_analysis::advice::RecommendedActions;
+use headroom_analysis::advice::fixes::step::Cost;
+use headroom_analysis::advice::fixes::{Action, PlanEvaluation};
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::analysis::overview::Overview;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::model::Plan;
 use headroom_text::report::advice::fix_summary::{
     duration_sentence, limitation_notes, result_label,
 };

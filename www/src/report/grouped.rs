@@ -1,7 +1,7 @@
 //! States a sentence once if it applies to several clusters or options.
 
-use headroom::base::sorting::sort_by_key;
-use headroom::base::words::list;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::words::list;
 
 /// Merges `(subject, sentence)` pairs into one line per distinct sentence.
 ///

@@ -1,12 +1,12 @@
 //! View data for the load of each host.
 
-use headroom::cluster::{Cluster, Dimension};
-use headroom::model::Plan;
-use headroom::report::blocks::Table;
-use headroom::report::hosts::load;
-use headroom::report::words::exact_memory;
-use headroom::units::{Memory, Percent, count, significant};
 use headroom_analysis::capacity::load::Loads;
+use headroom_model::model::Plan;
+use headroom_model::units::{Memory, Percent, count, significant};
+use headroom_solver::cluster::{Cluster, Dimension};
+use headroom_text::report::blocks::Table;
+use headroom_text::report::hosts::load;
+use headroom_text::report::words::exact_memory;
 
 use super::board::gib;
 use super::board_view::{RowState, row_state};

@@ -1,7 +1,7 @@
 //! The values that reports and previews compare.
 
-use headroom::Overview;
-use headroom::report::migration::rounded_time;
+use headroom_analysis::analysis::overview::Overview;
+use headroom_text::report::migration::rounded_time;
 use serde::{Deserialize, Serialize};
 
 /// The key figures that are calculated with the verdict.

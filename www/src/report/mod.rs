@@ -1,7 +1,7 @@
 //! View data for a plan: text, tables and charts, built in a worker.
 //!
 //! The UI renders a [`Report`] and calculates nothing. Numbers come from the core, and sentences
-//! from [`headroom::report`].
+//! from [`headroom_text::report`].
 //!
 //! | Module | Content |
 //! |---|---|
@@ -34,25 +34,26 @@ pub mod warning;
 pub mod what_if;
 pub(crate) mod worst_failure;
 
-use headroom::assess::{Answers, Basis};
-use headroom::base::problem::{Problem, Severity};
-use headroom::model::{MemoryBasis, ProbeVm};
-use headroom::placement::Answer;
-use headroom::report::blocks::{Block, Table};
-use headroom::report::placement::basis;
-use headroom::report::{
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::analysis::overview::Overview;
+use headroom_analysis::capacity::load::Loads;
+use headroom_assess::assess::{Answers, Basis};
+use headroom_model::base::problem::{Problem, Severity};
+use headroom_model::model::{MemoryBasis, ProbeVm};
+use headroom_model::settings::choices::Choice;
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::Level;
+use headroom_text::report::blocks::{Block, Table};
+use headroom_text::report::placement::basis;
+use headroom_text::report::{
     VerdictText, checks_table, probe, refutation_proof, restart_proof, verdict,
 };
-use headroom::settings::choices::Choice;
-use headroom::survival::Level;
-use headroom::{Analysis, Overview};
-use headroom_analysis::capacity::load::Loads;
 use serde::{Deserialize, Serialize};
 
 use crate::shared::Shared;
 
-pub use headroom::report::input::InputPlace;
 pub use headroom_text::report::failure::finding::Finding;
+pub use headroom_text::report::input::InputPlace;
 pub use scenarios::{FailureScenario, FailureScenarios};
 pub use worst_failure::{ChartNote, WorstFailure};
 

@@ -1,9 +1,9 @@
 //! The overview's answers that follow the verdict.
 
-use headroom::Analysis;
+use headroom_analysis::analysis::Analysis;
 use headroom_text::report::advice::FixText;
-use headroom_text::report::brief::{self, AdviceName, Brief, FailureLoad};
-use headroom_text::report::{HeadroomText, headroom_answer, survived_failures};
+use headroom_text::report::brief::{AdviceName, Brief, FailureLoad};
+use headroom_text::report::{HeadroomText, brief, headroom_answer, survived_failures};
 use serde::{Deserialize, Serialize};
 
 use super::WorstFailure;
@@ -97,7 +97,10 @@ impl Overview {
 }
 
 /// The headroom of the plan that passes. If that is the `second` one, the figure rises from zero.
-fn headroom_figure(passing: headroom::Overview, second: Option<&SecondPlan>) -> Figure {
+fn headroom_figure(
+    passing: headroom_analysis::analysis::overview::Overview,
+    second: Option<&SecondPlan>,
+) -> Figure {
     let text = headroom_answer(passing.analysis());
     let Some(headroom) = passing.headroom().filter(|headroom| headroom.vms > 0) else {
         return Figure::new("0", "more VMs", text.text());

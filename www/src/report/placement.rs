@@ -6,19 +6,20 @@
 //! with `Basis::Planned`, which means that the plan has none.
 
 use super::board::{Board, Layout};
-use headroom::assess::Basis;
-use headroom::migration::band::{MigrationRanges, RangeSampler};
-use headroom::model::Plan;
-use headroom::report::blocks::{Cell, Row, Table};
-use headroom::report::migration::time_cell;
-use headroom::report::placement::{self, PlacementRow};
-use headroom::{Analysis, Summary};
 use headroom_analysis::advice::moves::time_ranges;
 use headroom_analysis::advice::recommendation::{Advised, Route};
 use headroom_analysis::analysis::chosen_failure::TABLE_EFFORT;
-use headroom_analysis::analysis::{PlacementGoal, Unchanged};
+use headroom_analysis::analysis::{Analysis, PlacementGoal, Unchanged};
+use headroom_assess::assess::Basis;
+use headroom_assess::assess::checks::Summary;
+use headroom_migration::ranges::{MigrationRanges, RangeSampler};
+use headroom_model::model::Plan;
 use headroom_text::report::advice::moves_with_status;
+use headroom_text::report::blocks::{Cell, Row, Table};
 use headroom_text::report::change::ChangeSummary;
+use headroom_text::report::migration::time_cell;
+use headroom_text::report::placement;
+use headroom_text::report::placement::PlacementRow;
 use headroom_text::report::proposal::ProposalText;
 use serde::{Deserialize, Serialize};
 
@@ -210,9 +211,10 @@ fn time_cells(ranges: &MigrationRanges) -> [Cell; 2] {
 #[cfg(test)]
 mod tests {
     use super::PlacementGoal;
-    use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
-    use headroom::units::Memory;
-    use headroom::{SummaryStatus, analyze};
+    use headroom_analysis::analysis::Analysis;
+    use headroom_assess::assess::checks::SummaryStatus;
+    use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup};
+    use headroom_model::units::Memory;
 
     use super::PlacementReport;
 
@@ -245,10 +247,10 @@ mod tests {
             let mut plan = fragmented();
             plan.policy.ha_enabled = Some(ha_enabled);
             for method in [PlacementGoal::Fewest, PlacementGoal::Rebalance] {
-                let comparison = PlacementReport::new(&analyze(&plan), method).unwrap();
+                let comparison = PlacementReport::new(&Analysis::for_plan(&plan), method).unwrap();
                 let proposal = comparison.proposal.unwrap();
                 let moved_plan = proposal.moved_plan.unwrap();
-                let expected = analyze(&moved_plan).answers().unwrap().summary().status;
+                let expected = Analysis::for_plan(&moved_plan).answers().unwrap().summary().status;
                 assert!(!comparison.has_choice);
                 assert_eq!(proposal.summary.status, expected);
                 assert_eq!(expected == SummaryStatus::NotSafe, !ha_enabled);

@@ -1,12 +1,12 @@
 //! The overview's answer on where the VMs should run. It describes the placement after the free fix, if
 //! there is one.
 
-use headroom::Overview;
-use headroom::advice::fixes::Step;
-use headroom::assess::Basis;
-use headroom::base::words::list;
-use headroom::cluster::{Cluster, Placement};
-use headroom::units::count;
+use headroom_analysis::advice::fixes::Step;
+use headroom_analysis::analysis::overview::Overview;
+use headroom_assess::assess::Basis;
+use headroom_model::base::words::list;
+use headroom_model::units::count;
+use headroom_solver::cluster::{Cluster, Placement};
 use headroom_text::report::brief::{
     AdviceName, alternative_moves, placement_title, spread_cautions, spread_method,
 };

@@ -1,10 +1,10 @@
 //! Lists the failures within a plan's target, the worst first.
 
-use headroom::assess::{Failures, RankedFailure};
-use headroom::base::Status;
-use headroom::cluster::FailureUnit;
-use headroom::report::FailureModel;
-use headroom::survival::Sets;
+use headroom_assess::assess::{Failures, RankedFailure};
+use headroom_model::base::Status;
+use headroom_solver::cluster::FailureUnit;
+use headroom_solver::survival::Sets;
+use headroom_text::report::FailureModel;
 use headroom_text::report::failure::finding::Finding;
 use serde::{Deserialize, Serialize};
 

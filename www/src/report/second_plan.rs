@@ -1,9 +1,8 @@
 //! The plan after the free fix or under a condition, which views offer beside the current one.
 
-use headroom::Overview;
-use headroom::assess::Basis;
-use headroom::model::Plan;
-use headroom_analysis::analysis::overview;
+use headroom_analysis::analysis::overview::{self, Overview};
+use headroom_assess::assess::Basis;
+use headroom_model::model::Plan;
 use headroom_text::report::advice::{action_title, condition, free_steps_title};
 use headroom_text::report::brief::{leading_plan, placed_plan};
 use headroom_text::report::{HeadroomText, headroom_answer};

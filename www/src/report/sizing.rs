@@ -1,10 +1,9 @@
 //! View data for one option of a sizing, on new hosts or on given ones.
 
-use headroom::Analysis;
-use headroom::model::Plan;
-use headroom::report::blocks::Block;
-use headroom::sizing::Sizing;
-use headroom_analysis::sizing::Columns;
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::sizing::{Columns, Sizing};
+use headroom_model::model::Plan;
+use headroom_text::report::blocks::Block;
 use headroom_text::report::brief::AdviceName;
 use headroom_text::report::sizing::onto::{FitBrief, LineKind, placement_table};
 use headroom_text::report::sizing::options::OptionFigures;

@@ -1,9 +1,9 @@
-//! Topics that only the web app has, in addition to those of [`headroom::report::advice`].
+//! Topics that only the web app has, in addition to those of [`headroom_text::report::advice`].
 
-use headroom::Analysis;
-use headroom::report::blocks::{Block, TextSection};
-use headroom::report::pairs::{MAX_HOSTS, Matrix};
+use headroom_analysis::analysis::Analysis;
+use headroom_text::report::blocks::{Block, TextSection};
 use headroom_text::report::operations::compare_methods;
+use headroom_text::report::pairs::{MAX_HOSTS, Matrix};
 
 /// Returns `None` if the topic is unknown or the plan has errors.
 #[allow(clippy::disallowed_methods, reason = "the levels are evidence, and give no count")]

@@ -1,7 +1,7 @@
 //! A warning of an import, and the text in which the browser and fleet files store it.
 
-use headroom::base::problem::Problem;
-use headroom::model::ImportNote;
+use headroom_model::base::problem::Problem;
+use headroom_model::model::ImportNote;
 
 /// The fields of a stored warning.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -36,9 +36,9 @@ impl<'a> Warning<'a> {
 
 #[cfg(test)]
 mod tests {
-    use headroom::base::code;
-    use headroom::base::problem::Place;
-    use headroom::model::{CheckKind, NoteResult};
+    use headroom_model::base::code;
+    use headroom_model::base::problem::Place;
+    use headroom_model::model::{CheckKind, NoteResult};
 
     use super::*;
 

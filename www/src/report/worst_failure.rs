@@ -2,22 +2,23 @@
 
 use headroom_model::base::sorting::set_of;
 
-use headroom::assess::checks::words::failed_clause;
-use headroom::assess::{FailureResult, Failures};
-use headroom::base::Status;
-use headroom::base::words::counted;
-use headroom::cluster::{Dimension, FailureOrder, HostIndex};
-use headroom::model::CheckKind;
-use headroom::report::failure::failure;
-use headroom::report::predicted::predicted;
-use headroom::survival::{FailureOutcome, Health, Verdict};
-use headroom::{CheckState, Overview, Plan};
 use headroom_analysis::analysis::chosen_failure::evaluate_failure;
+use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::capacity::load::Loads;
+use headroom_assess::assess::checks::CheckState;
+use headroom_assess::assess::checks::words::failed_clause;
+use headroom_assess::assess::{FailureResult, Failures};
+use headroom_model::base::Status;
+use headroom_model::base::words::counted;
+use headroom_model::model::{CheckKind, Plan};
+use headroom_solver::cluster::{Dimension, FailureOrder, HostIndex};
+use headroom_solver::survival::{FailureOutcome, Health, Verdict};
+use headroom_text::report::failure::failure;
 use headroom_text::report::failure::finding::{Finding, existing_problem};
 use headroom_text::report::failure::sentences::{
     fullest_host_sentence, restarts_sentence, shed_sentence,
 };
+use headroom_text::report::predicted::predicted;
 use serde::{Deserialize, Serialize};
 
 use super::board_view::{Arrival, BoardView};

@@ -1,7 +1,7 @@
 //! The worker requests for the verdict and the overview's answers.
 
-use headroom::model::Plan;
 use headroom_assess::assess::variants;
+use headroom_model::model::Plan;
 use headroom_text::report::tolerance::ToleranceText;
 use serde::{Deserialize, Serialize};
 

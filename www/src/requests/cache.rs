@@ -1,10 +1,10 @@
 //! A worker's cache between requests: the last plan with its results, and the tables being
 //! imported.
 
-use headroom::Analysis;
-use headroom::Overview;
-use headroom::model::{HostLabels, Plan, PlatformId};
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::analysis::reuse::Reusable;
+use headroom_model::model::{HostLabels, Plan, PlatformId};
 
 use super::decode;
 use super::tables::ImportCache;

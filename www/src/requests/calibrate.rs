@@ -1,7 +1,7 @@
 //! The worker request that calibrates migration settings from logs.
 
-use headroom::format::logs;
-use headroom::units::Memory;
+use headroom_model::units::Memory;
+use headroom_output::logs;
 use headroom_text::report::migration::learned::{Learned, learned};
 use serde::{Deserialize, Serialize};
 

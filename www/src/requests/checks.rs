@@ -1,14 +1,15 @@
 //! Worker requests for the Checks tab: storage capacity and readiness.
 
-use headroom::base::sorting::sort_by_key;
-use headroom::model::Plan;
-use headroom::readiness::{self, Finding, Severity, State};
-use headroom::report::blocks::Table;
-use headroom::report::input::InputPlace;
-use headroom::survival::QuorumAndStorage;
-use headroom::survival::storage::Pool;
-use headroom::units::DiskSpace;
-use headroom::validate;
+use headroom_analysis::readiness;
+use headroom_analysis::readiness::{Finding, Severity, State};
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::Plan;
+use headroom_model::units::DiskSpace;
+use headroom_solver::survival::QuorumAndStorage;
+use headroom_solver::survival::storage::Pool;
+use headroom_solver::validate;
+use headroom_text::report::blocks::Table;
+use headroom_text::report::input::InputPlace;
 use headroom_text::report::{FailureModel, services};
 use serde::{Deserialize, Serialize};
 

@@ -1,7 +1,7 @@
 //! Worker requests for the worst failure and the list of failures.
 
-use headroom::Analysis;
-use headroom::advice::change::placed;
+use headroom_analysis::advice::change::placed;
+use headroom_analysis::analysis::Analysis;
 use serde::{Deserialize, Serialize};
 
 use super::{WorkerCache, WorkerRequest};

@@ -1,9 +1,9 @@
 //! Worker requests for fixes, the preview of a proposed plan, and its scripts.
 
-use headroom::Analysis;
-use headroom::format::export::{moves_between, placement_between, preferences_between};
-use headroom::model::Plan;
-use headroom::report::blocks::Table;
+use headroom_analysis::analysis::Analysis;
+use headroom_model::model::Plan;
+use headroom_output::export::{moves_between, placement_between, preferences_between};
+use headroom_text::report::blocks::Table;
 use headroom_text::report::change::{ChangeSummary, changed_vms_table, hosts_of};
 use headroom_text::report::verified_headroom;
 use serde::{Deserialize, Serialize};
@@ -134,10 +134,11 @@ impl WorkerRequest for ToScript {
 
 #[cfg(test)]
 mod tests {
-    use headroom::SummaryStatus;
-    use headroom::model::{CheckKind, ImportNote, NoteResult, Witness};
-    use headroom::model::{HostGroup, PlatformId, VmGroup, VmOverhead};
-    use headroom::units::Memory;
+    use headroom_assess::assess::checks::SummaryStatus;
+    use headroom_model::model::{
+        CheckKind, HostGroup, ImportNote, NoteResult, PlatformId, VmGroup, VmOverhead, Witness,
+    };
+    use headroom_model::units::Memory;
 
     use super::*;
     use crate::requests::run_sync;
@@ -189,13 +190,14 @@ mod tests {
 
     #[test]
     fn each_preview_is_the_plan_that_the_cli_exports() {
-        use headroom::format::{document, export::for_fix};
+        use headroom_document::document;
+        use headroom_output::export::for_fix;
         use test_support::clusters::{doubtful_plan, seeds};
 
         use crate::report::second_plan::SecondPlan;
 
         for plan in seeds(&[5, 11], 40).into_iter().map(doubtful_plan) {
-            let analysis = headroom::analyze(&plan);
+            let analysis = Analysis::for_plan(&plan);
             let export = |fix| Some(for_fix(&plan, fix, "plan", analysis.effort())?.text);
             let actions = &analysis.fixes(&mut |_| {}).expect("no errors").actions;
             for (option, action) in run_sync(FindFixes, &plan).options.iter().zip(actions) {

@@ -4,23 +4,22 @@
 //! [`ImportEarlierExport`]). Each plan is then a separate request ([`RateCluster`],
 //! [`FindNextStep`], [`DescribeCluster`]), so that workers run in parallel.
 
-use headroom::Analysis;
-use headroom::advice::fixes::step::Cost;
-use headroom::base::problem::Problem;
-use headroom::format::export::ordered_moves;
-use headroom::format::import::{
-    ClusterOpened, DecodedInput, ImportedClusters, Options, decode_files,
-};
-use headroom::format::report::fleet::row;
-use headroom::model::{FailureUnit, Plan};
-use headroom::report::blocks::Table;
-use headroom::report::fleet::{Fleet, FleetCluster};
+use headroom_analysis::advice::fixes::step::Cost;
 use headroom_analysis::advice::transition::AddedHardware;
+use headroom_analysis::analysis::Analysis;
 use headroom_document::plans::{Collection, StoredCluster};
-use headroom_import::open_each;
+use headroom_import::{
+    ClusterOpened, DecodedInput, ImportedClusters, Options, decode_files, open_each,
+};
+use headroom_model::base::problem::Problem;
+use headroom_model::model::{FailureUnit, Plan};
 use headroom_model::update::Stated;
+use headroom_output::export::ordered_moves;
+use headroom_output::report::fleet::row;
 use headroom_text::report::FailureModel;
+use headroom_text::report::blocks::Table;
 use headroom_text::report::brief::{Headline, leading_plan};
+use headroom_text::report::fleet::{Fleet, FleetCluster};
 use headroom_text::report::fleet_line::FleetLine;
 use serde::{Deserialize, Serialize};
 
@@ -333,8 +332,8 @@ pub(crate) use tests::{TWO_CLUSTERS, read_file, two_cluster_export};
 
 #[cfg(test)]
 mod tests {
-    use headroom::base::Status;
-    use headroom::report::fleet::Fleet;
+    use headroom_model::base::Status;
+    use headroom_text::report::fleet::Fleet;
     use test_support::wording;
 
     use super::{Export, FindNextStep, ImportEarlierExport, RateCluster, RateFleet};

@@ -1,8 +1,8 @@
 //! Encodes a fleet for a file, for browser storage and for a link.
 
-use headroom::format::{document, link};
-use headroom::model::Plan;
 use headroom_document::plans::{self, ClusterRecord, FleetFile};
+use headroom_document::{document, link};
+use headroom_model::model::Plan;
 use serde::{Deserialize, Serialize};
 
 use super::fleet::Export;
@@ -100,7 +100,7 @@ impl WorkerRequest for ReadFleetLink {
 
 #[cfg(test)]
 mod tests {
-    use headroom::format::plans;
+    use headroom_document::plans;
 
     use super::*;
     use crate::requests::fleet::Member;

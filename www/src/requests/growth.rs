@@ -1,8 +1,9 @@
 //! The worker request for what lies beyond the headroom.
 
-use headroom::report::blocks::Block;
-use headroom::report::{headroom, probe, refutation_proof};
-use headroom_text::report::{HeadroomText, ways_to_raise_headroom};
+use headroom_text::report::blocks::Block;
+use headroom_text::report::{
+    HeadroomText, headroom, probe, refutation_proof, ways_to_raise_headroom,
+};
 use serde::{Deserialize, Serialize};
 
 use super::{WorkerCache, WorkerRequest};

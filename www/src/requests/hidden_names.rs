@@ -1,8 +1,8 @@
 //! Hides the names in the inputs of a view, a report or a sizing.
 
-use headroom::model::Plan;
 use headroom_analysis::sizing::hidden_exclusions;
 use headroom_document::link::{self, anonymized_with_prefix};
+use headroom_model::model::Plan;
 
 use crate::percent::{escape, format_option, parse_option, unescape};
 use crate::shared::Shared;

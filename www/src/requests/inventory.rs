@@ -11,18 +11,17 @@
 
 mod preview;
 
-use headroom::base::code;
-use headroom::base::problem::Problem;
-use headroom::format::import::{
-    Content, DecodedInput, File, Kind, Opened, Options, Progress, ReportedSlots, Sources,
-    add_slot_comparison, decode_files, decode_files_with_progress, detect_and_open_text, plans_in,
-    without_example_data,
+use headroom_document::{link, plans};
+use headroom_import::{
+    Content, DecodedInput, File, InventoryCache, Joined, Kind, Opened, Options, Progress,
+    ReportedSlots, Sources, decode_files, decode_files_with_progress, detect_and_open_text, join,
+    open, plans_in, without_example_data,
 };
-use headroom::format::{link, plans};
-use headroom::model::Plan;
-use headroom::report::blocks::TextSection;
-use headroom_import::open;
-use headroom_import::{InventoryCache, Joined, join};
+use headroom_model::base::code;
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
+use headroom_output::import::add_slot_comparison;
+use headroom_text::report::blocks::TextSection;
 use serde::{Deserialize, Serialize};
 
 use self::preview::preview;

@@ -269,7 +269,7 @@ pub fn handle_encoded<Q: RequestSet>(
 
 /// Handles a request on the calling thread, for prerendering and tests.
 #[cfg(not(target_arch = "wasm32"))]
-pub fn run_sync<Q: WorkerRequest>(request: Q, plan: &headroom::model::Plan) -> Q::Response {
+pub fn run_sync<Q: WorkerRequest>(request: Q, plan: &headroom_model::model::Plan) -> Q::Response {
     let mut cache = WorkerCache::default();
     cache.set_plan(Some(&encode(plan)));
     request.handle(&mut cache, &mut |_| {})

@@ -2,18 +2,21 @@
 
 use crate::report::Report;
 use crate::report::overview::Overview;
-use headroom::advice::fixes::Step;
-use headroom::cluster::HostIndex;
-use headroom::format::report::overview::OverviewReport;
-use headroom::format::report::{self, Options};
-use headroom::format::{document, export, text};
-use headroom::report::advice;
-use headroom::report::blocks::{Block, TextSection};
-use headroom::report::compare::compare;
-use headroom::report::fleet::FleetCluster;
-use headroom::what_if::{Change, what_if};
-use headroom::{Analysis, Effort, Plan, PlatformId, SummaryStatus};
-use headroom_analysis::analysis::PlacementGoal;
+use headroom_analysis::advice::fixes::Step;
+use headroom_analysis::analysis::{Analysis, PlacementGoal};
+use headroom_analysis::what_if::{Change, what_if};
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_document::document;
+use headroom_model::model::{Plan, PlatformId};
+use headroom_model::settings::Effort;
+use headroom_output::report::overview::OverviewReport;
+use headroom_output::report::{self, Options};
+use headroom_output::{export, text};
+use headroom_solver::cluster::HostIndex;
+use headroom_text::report::advice;
+use headroom_text::report::blocks::{Block, TextSection};
+use headroom_text::report::compare::compare;
+use headroom_text::report::fleet::FleetCluster;
 use headroom_text::report::fleet_line::FleetLine;
 use headroom_text::report::migration::rounded_time;
 use headroom_text::report::proposal::ProposalText;
@@ -59,7 +62,7 @@ impl Routes<'_> {
         }
     }
 
-    fn overview(&self) -> headroom::Overview<'_> {
+    fn overview(&self) -> headroom_analysis::analysis::overview::Overview<'_> {
         self.analysis.overview().expect("a valid plan")
     }
 
@@ -240,7 +243,8 @@ impl Routes<'_> {
             let [from, to] = ["from", "to"].map(|key| row[key].as_u64().expect("a number") as u32);
             for failures in from..=to {
                 let status =
-                    reassess(&headroom::advice::change::tolerating(self.plan, failures)).status;
+                    reassess(&headroom_analysis::advice::change::tolerating(self.plan, failures))
+                        .status;
                 assert_eq!(row["status"], status.key(), "{failures} failures");
                 count += u32::from(status.recovers());
             }

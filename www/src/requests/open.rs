@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use headroom::base::problem::{Problem, Severity};
-use headroom::base::sorting::sort_by_key;
-use headroom::format::import::{Kind, Opened};
-use headroom::model::{Plan, PlatformId};
+use headroom_import::{Kind, Opened};
+use headroom_model::base::problem::{Problem, Severity};
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::{Plan, PlatformId};
 use serde::{Deserialize, Serialize};
 
 use crate::report::warning::Warning;

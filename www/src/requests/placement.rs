@@ -6,9 +6,9 @@ use super::{WorkerCache, WorkerRequest};
 use crate::report::board::Layout;
 use crate::report::placement::PlacementReport;
 use crate::shared::Shared;
-use headroom::Plan;
-use headroom::advice::change::placed;
+use headroom_analysis::advice::change::placed;
 use headroom_analysis::analysis::PlacementGoal;
+use headroom_model::model::Plan;
 use headroom_model::update::groups::split;
 
 /// Compares the current placement with one proposed by this method.

@@ -1,7 +1,9 @@
 //! Worker requests that convert plans to and from stored text, links and files.
 
-use headroom::format::{document, export, link};
-use headroom::model::Plan;
+use headroom_analysis::analysis::Analysis;
+use headroom_document::{document, link};
+use headroom_model::model::Plan;
+use headroom_output::export;
 use serde::{Deserialize, Serialize};
 
 use super::open::OpenError;
@@ -55,7 +57,7 @@ impl WorkerRequest for ToDocument {
     }
 }
 
-/// Requests an export by its kind (see [`headroom::format::export`]). The response is `None` if
+/// Requests an export by its kind (see [`headroom_output::export`]). The response is `None` if
 /// there is nothing to export.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ToExport(pub String);
@@ -76,7 +78,7 @@ impl WorkerRequest for ToExport {
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let plan = cache.plan_for_export();
-        export::from_analysis(&headroom::analyze(&plan), &self.0).map(Exported::from)
+        export::from_analysis(&Analysis::for_plan(&plan), &self.0).map(Exported::from)
     }
 }
 

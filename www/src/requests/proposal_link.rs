@@ -15,9 +15,9 @@
 use headroom_model::base::sorting::inserted;
 use std::collections::BTreeSet;
 
-use headroom::format::{document, link};
-use headroom::model::{HostGroup, PlacementRule, Plan, VmGroup};
-use headroom::units::Memory;
+use headroom_document::{document, link};
+use headroom_model::model::{HostGroup, PlacementRule, Plan, VmGroup};
+use headroom_model::units::Memory;
 use headroom_text::report::change::hosts_of;
 use serde::{Deserialize, Serialize};
 
@@ -267,8 +267,8 @@ fn apply_runs(
 
 #[cfg(test)]
 mod tests {
-    use headroom::assess::assess;
-    use headroom::settings::Effort;
+    use headroom_assess::assess::assess;
+    use headroom_model::settings::Effort;
 
     use super::*;
     use crate::requests::run_sync;

@@ -1,8 +1,8 @@
 //! Writes a link that shows its recipient the same figures, with or without names.
 
-use headroom::model::Plan;
 use headroom_document::link::{self, anonymized_with_prefix, without_contacts};
 use headroom_document::plans::read_link;
+use headroom_model::model::Plan;
 use serde::{Deserialize, Serialize};
 
 use super::fleet::Export;

@@ -1,11 +1,12 @@
 //! The worker request that sizes a cluster on one platform.
 
-use headroom::format::link;
-use headroom::model::{Plan, PlatformId, Protection, VmGroup};
-use headroom::sizing::{HostDetails, HostModel, Request, Target, Totals};
-use headroom::units::{CpuRatio, DiskSpace, Megahertz, Memory, Percent};
-use headroom_analysis::sizing::{ColumnHosts, Columns, typed_hosts};
+use headroom_analysis::sizing::{
+    ColumnHosts, Columns, HostDetails, HostModel, Request, Target, Totals, typed_hosts,
+};
+use headroom_document::link;
 use headroom_model::model::extras::CONTROL_PLANE_NODES;
+use headroom_model::model::{Plan, PlatformId, Protection, VmGroup};
+use headroom_model::units::{CpuRatio, DiskSpace, Megahertz, Memory, Percent};
 use serde::{Deserialize, Serialize};
 
 use super::open::OpenError;

@@ -1,7 +1,6 @@
 //! The files being imported and their parsed tables, cached between requests.
 
-use headroom::format::import::{ClusterSelection, Content, File, Options, Progress};
-use headroom_import::InventoryCache;
+use headroom_import::{ClusterSelection, Content, File, InventoryCache, Options, Progress};
 use headroom_workbook::{content as content_of, is_zip};
 
 /// The value of the form field `cluster` that imports every cluster separately.

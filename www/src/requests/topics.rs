@@ -1,11 +1,11 @@
 //! Worker requests for results that are calculated on demand.
 
-use headroom::assess::Answers;
-use headroom::base::explain::Explanation;
-use headroom::model::Plan;
-use headroom::report::advice::{describe, effect};
-use headroom::report::blocks::TextSection;
-use headroom::report::explain::for_key;
+use headroom_assess::assess::Answers;
+use headroom_model::base::explain::Explanation;
+use headroom_model::model::Plan;
+use headroom_text::report::advice::{describe, effect};
+use headroom_text::report::blocks::TextSection;
+use headroom_text::report::explain::for_key;
 use serde::{Deserialize, Serialize};
 
 use super::{WorkerCache, WorkerRequest};

@@ -1,15 +1,16 @@
 //! Worker requests that match an input with the user's plans, and assess the update.
 
-use headroom::base::sorting::sort_by_key;
-use headroom::format::document;
-use headroom::format::import::requirements;
-use headroom::format::report::fleet::UpdateLine;
-use headroom::model::Plan;
-use headroom::units::{Memory, count};
-use headroom::{Analysis, Summary};
+use headroom_analysis::analysis::Analysis;
+use headroom_assess::assess::checks::Summary;
+use headroom_document::document;
 use headroom_document::link::restore_names;
+use headroom_model::base::sorting::sort_by_key;
 use headroom_model::edit::typed::is_typed;
+use headroom_model::model::Plan;
+use headroom_model::units::{Memory, count};
 use headroom_model::update::{Match, Pairing, Stated, Update, find_matches, update, update_fleet};
+use headroom_output::import::requirements;
+use headroom_output::report::fleet::UpdateLine;
 use serde::{Deserialize, Serialize};
 
 use super::fleet::{Export, Member};
@@ -97,7 +98,7 @@ impl WorkerRequest for FindUpdates {
             sort_by_key(&mut self.open, |(id, _)| !self.in_fleet.contains(id));
         }
         let (whole_plan, unreadable) =
-            (Stated::whole_plan(), Plan::empty("", headroom::PlatformId::HyperV2022));
+            (Stated::whole_plan(), Plan::empty("", headroom_model::model::PlatformId::HyperV2022));
         let input_plans =
             self.input.members.iter().map(|member| member.plan.as_deref().unwrap_or(&unreadable));
         let inputs: Vec<_> = input_plans

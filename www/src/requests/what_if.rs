@@ -1,11 +1,11 @@
 //! Worker requests that run the core's what-if for new VMs, and for hosts that leave the cluster.
 
-use headroom::base::problem::Problem;
-use headroom::cluster::HostIndex;
-use headroom::model::Plan;
-use headroom::what_if::Change;
 use headroom_analysis::analysis::addition::search_fixes;
+use headroom_analysis::what_if::Change;
 use headroom_analysis::what_if::locations::{Location, predict_locations, recover_from};
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
+use headroom_solver::cluster::HostIndex;
 use serde::{Deserialize, Serialize};
 
 use super::{WorkerCache, WorkerRequest};

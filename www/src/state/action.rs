@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::update::PendingUpdate;
-use headroom::model::Plan;
+use headroom_model::model::Plan;
 use js_sys::Array;
 
 use super::form_draft::FormDraft;

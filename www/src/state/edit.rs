@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use headroom::model::{
-    HostGroup, PlacementRule, Plan, Pool, ProbeVm, Service, VmGroup, fresh_name,
-};
-use headroom::units::{Memory, Percent};
 use headroom_model::edit::references::follow_renames;
 use headroom_model::edit::resolve_note;
+use headroom_model::model::{
+    HostGroup, PlacementRule, Plan, Pool, ProbeVm, Service, VmGroup, fresh_name,
+};
+use headroom_model::units::{Memory, Percent};
 
 use super::rows::RowShift;
 use super::rules::RuleId;
@@ -237,7 +237,7 @@ fn unused_vm_name(plan: &Plan, template: &VmGroup) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use headroom::model::PlatformId;
+    use headroom_model::model::PlatformId;
 
     #[test]
     fn renaming_or_removing_a_rule_updates_its_vms() {

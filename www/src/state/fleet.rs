@@ -5,10 +5,10 @@ pub mod table;
 
 use std::rc::Rc;
 
-use headroom::SummaryStatus;
-use headroom::base::sorting::sort_by_key;
-use headroom::model::{ImportNote, NoteResult, Plan};
-use headroom::report::fleet::{Fleet, FleetCluster};
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::{ImportNote, NoteResult, Plan};
+use headroom_text::report::fleet::{Fleet, FleetCluster};
 use js_sys::Array;
 
 use super::ViewState;

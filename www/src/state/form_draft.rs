@@ -1,6 +1,6 @@
 //! The texts of the cluster form, which need not be valid.
 
-use headroom::model::Plan;
+use headroom_model::model::Plan;
 
 use crate::shared::Shared;
 

@@ -3,9 +3,9 @@
 use headroom_model::base::sorting::inserted;
 use std::collections::BTreeSet;
 
-use headroom::model::Plan;
-use headroom::settings::HasSettings;
-use headroom::settings::value::Value;
+use headroom_model::model::Plan;
+use headroom_model::settings::HasSettings;
+use headroom_model::settings::value::Value;
 
 use super::{Field, Path};
 
@@ -147,7 +147,7 @@ pub fn parse_cells(text: &str) -> Option<Vec<Vec<String>>> {
 mod tests {
     use super::{TableKind, has_header_row, parse_cells};
     use crate::state::Paste;
-    use headroom::model::{Plan, PlatformId};
+    use headroom_model::model::{Plan, PlatformId};
 
     fn paste_vms(text: &str) -> Result<Plan, String> {
         let mut plan = Plan::empty("", PlatformId::Proxmox);

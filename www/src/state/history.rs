@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use headroom::model::Plan;
+use headroom_model::model::Plan;
 
 use super::Field;
 use super::import_warnings::ImportWarnings;
@@ -190,7 +190,7 @@ impl History {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use headroom::model::PlatformId;
+    use headroom_model::model::PlatformId;
 
     fn plan(name: &str) -> Rc<Plan> {
         Rc::new(Plan::empty(name, PlatformId::Proxmox))

@@ -5,8 +5,8 @@
 
 use std::rc::Rc;
 
-use headroom::base::words::counted;
-use headroom::model::Plan;
+use headroom_model::base::words::counted;
+use headroom_model::model::Plan;
 
 /// The warnings of one import, each in the stored form of a [`crate::report::warning::Warning`].
 pub type ImportWarnings = Rc<Vec<String>>;

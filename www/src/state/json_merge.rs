@@ -6,9 +6,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use headroom::format::document;
-use headroom::model::Plan;
+use headroom_document::document;
 use headroom_model::base::sorting::inserted;
+use headroom_model::model::Plan;
 use serde_json::{Map, Value};
 
 /// The field with the ID of a row. It is not part of a document.
@@ -167,7 +167,7 @@ fn apply_json_diff(before: &Value, after: &Value, target: &Value) -> Value {
 #[cfg(test)]
 mod tests {
     use super::{apply_diff, apply_json_diff};
-    use headroom::model::{ImportNote, PlacementRule, Plan, PlatformId, Service};
+    use headroom_model::model::{ImportNote, PlacementRule, Plan, PlatformId, Service};
     use serde_json::json;
 
     #[test]

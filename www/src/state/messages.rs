@@ -1,6 +1,6 @@
 //! The validation messages of each input: parse errors and problems from the core.
 
-use headroom::base::problem::Severity;
+use headroom_model::base::problem::Severity;
 
 use super::Field;
 use crate::report::ProblemText;

@@ -20,9 +20,9 @@ use std::rc::Rc;
 
 use super::fleet::FixSearch;
 use super::update::PendingUpdate;
-use headroom::base::sorting::sort_by;
-use headroom::model::Plan;
+use headroom_model::base::sorting::sort_by;
 use headroom_model::edit::record_entries;
+use headroom_model::model::Plan;
 use js_sys::Array;
 
 use super::form_draft::FormDraft;

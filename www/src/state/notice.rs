@@ -1,7 +1,7 @@
 //! Notifications that confirm an action or report its failure. They never contain findings.
 
-use headroom::Plan;
 use headroom_model::edit::conversion;
+use headroom_model::model::Plan;
 
 use crate::requests::open::OpenError;
 

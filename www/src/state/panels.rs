@@ -3,8 +3,8 @@
 //! A setting that is not named here goes to the end of its tab's default card, so a new setting has
 //! an input as soon as the core defines it.
 
-use headroom::model::Plan;
-use headroom::settings::HasSettings;
+use headroom_model::model::Plan;
+use headroom_model::settings::HasSettings;
 
 use super::{Field, Path};
 use crate::routes::{NETWORK, POLICY, STORAGE};

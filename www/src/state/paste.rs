@@ -1,9 +1,9 @@
 //! Writes spreadsheet cells into the rows that the host or VM table shows.
 
-use headroom::base::words::counted;
-use headroom::model::Plan;
 use headroom_model::base::size_table::{Role, memory_unit, starts_with_digit};
+use headroom_model::base::words::counted;
 use headroom_model::edit::references::follow_renames;
+use headroom_model::model::Plan;
 
 use super::TableKind;
 
@@ -100,8 +100,8 @@ impl Paste {
 
 #[cfg(test)]
 mod tests {
-    use headroom::model::{HostGroup, PlatformId, VmGroup};
-    use headroom::units::Memory;
+    use headroom_model::model::{HostGroup, PlatformId, VmGroup};
+    use headroom_model::units::Memory;
 
     use super::*;
     use crate::state::{Edit, parse_cells};

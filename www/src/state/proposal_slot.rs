@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use headroom::model::Plan;
+use headroom_model::model::Plan;
 
 use super::proposal::{Proposal, ProposalState, ProposedChange};
 use super::rebase::{RebaseError, rebase};

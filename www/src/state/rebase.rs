@@ -8,12 +8,11 @@
 
 use std::collections::BTreeMap;
 
-use headroom::model::{HostGroup, HostState, Plan, PlatformId, VmGroup};
 use headroom_model::base::Lookup;
 use headroom_model::edit::typed::is_typed;
 use headroom_model::edit::{move_to, references};
 use headroom_model::model::bounds::{MAX_HOSTS, MAX_VMS};
-use headroom_model::model::member_name;
+use headroom_model::model::{HostGroup, HostState, Plan, PlatformId, VmGroup, member_name};
 use headroom_model::update::groups::{rejoin, split};
 
 use super::json_merge::apply_diff;

@@ -1,6 +1,6 @@
 //! Keeps per-field state with its row when rows are added or removed.
 
-use headroom::model::Plan;
+use headroom_model::model::Plan;
 
 use super::{Field, Path};
 
@@ -112,8 +112,8 @@ pub fn remap_field(field: Field, before: &Plan, after: &Plan) -> Option<Field> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use headroom::model::{HostGroup, PlatformId};
-    use headroom::units::Memory;
+    use headroom_model::model::{HostGroup, PlatformId};
+    use headroom_model::units::Memory;
 
     #[test]
     fn fields_follow_their_rows() {

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use headroom::base::sorting::sort_by_key;
-use headroom::model::{FailureUnit, Plan, RuleKind, VmGroup};
-use headroom::settings::EffectivePolicy;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::{FailureUnit, Plan, RuleKind, VmGroup};
+use headroom_model::settings::EffectivePolicy;
 
 /// Identifies a rule.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -133,7 +133,7 @@ impl RuleId {
 mod tests {
     use super::*;
     use crate::state::Edit;
-    use headroom::model::PlatformId;
+    use headroom_model::model::PlatformId;
 
     #[test]
     fn vms_join_and_leave_named_rules_and_groups() {

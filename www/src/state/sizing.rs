@@ -1,7 +1,7 @@
 //! What the rest of the app needs to know about a plan's sizing options.
 
-use headroom::model::{FailureUnit, Plan};
-use headroom::settings::EffectivePolicy;
+use headroom_model::model::{FailureUnit, Plan};
+use headroom_model::settings::EffectivePolicy;
 
 use crate::percent::{format_option, parse_option};
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use headroom::model::Plan;
+use headroom_model::model::Plan;
 use yew::Reducible;
 
 use super::{Action, LastInputs, Model, ViewState};
@@ -66,8 +66,8 @@ mod tests {
     use crate::requests::open::{OpenError, PlanReadResult};
     use crate::requests::run_sync;
     use crate::state::{Edit, Field, Freshness, NoticeButton, Origin, TableKind};
-    use headroom::base::problem::Severity;
-    use headroom::model::PlatformId;
+    use headroom_model::base::problem::Severity;
+    use headroom_model::model::PlatformId;
 
     /// The assessed model after starting with an optional saved plan and an optional link.
     fn initial_model(saved: Option<PlanReadResult>, link: Option<PlanReadResult>) -> Model {

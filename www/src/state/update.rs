@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use headroom::model::Plan;
 use headroom_document::plans::renumber_report;
+use headroom_model::model::Plan;
 
 use super::FleetState;
 use super::place::split_cluster_id;

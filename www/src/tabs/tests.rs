@@ -4,8 +4,8 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
-use headroom::model::{ImportNote, PlacementRule, PlatformId, VmGroup};
-use headroom::units::Memory;
+use headroom_model::model::{ImportNote, PlacementRule, PlatformId, VmGroup};
+use headroom_model::units::Memory;
 
 use super::*;
 

@@ -1,8 +1,8 @@
 //! The start of a cluster's page in both reports: its inventory, and the cards of its overview.
 
-use headroom::base::words::{counted, list};
-use headroom::model::{Plan, Power};
-use headroom::settings::EffectiveNetwork;
+use headroom_model::base::words::{counted, list};
+use headroom_model::model::{Plan, Power};
+use headroom_model::settings::EffectiveNetwork;
 use headroom_text::report::words::size_counts;
 use yew::prelude::*;
 

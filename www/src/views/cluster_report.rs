@@ -7,7 +7,7 @@ use super::three_answers::Progress;
 use super::topic::Topic;
 use std::iter::once;
 
-use headroom::base::words::counted;
+use headroom_model::base::words::counted;
 use yew::prelude::*;
 
 use super::checks::storage_results;

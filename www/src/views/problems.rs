@@ -1,9 +1,9 @@
 //! The errors and warnings of a plan, grouped by their code.
 
-use headroom::base::Status;
-use headroom::base::words::{counted, list};
-use headroom::model::Plan;
-use headroom::units::count;
+use headroom_model::base::Status;
+use headroom_model::base::words::{counted, list};
+use headroom_model::model::Plan;
+use headroom_model::units::count;
 use yew::prelude::*;
 
 use super::Page;

@@ -1,6 +1,6 @@
 //! Renders the plan's link as a QR code.
 
-use headroom::model::Plan;
+use headroom_model::model::Plan;
 use qrcodegen::{QrCode, QrCodeEcc};
 use yew::prelude::*;
 

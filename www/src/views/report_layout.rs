@@ -1,6 +1,6 @@
 //! The parts that all reports share: the print button, the letterhead and the expansion of tables.
 
-use headroom::model::Plan;
+use headroom_model::model::Plan;
 use headroom_text::report::inventory_dates;
 use yew::prelude::*;
 

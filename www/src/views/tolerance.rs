@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::kit::{pill, use_request};
 use crate::requests::assess::CountFailures;
-use headroom::report::blocks::Row;
+use headroom_text::report::blocks::Row;
 
 /// The verdict for each number of failures.
 #[component]

@@ -18,7 +18,7 @@ use crate::state::Action;
 /// Which topic to show, and how.
 #[derive(Properties, PartialEq, Clone)]
 pub struct TopicProps {
-    /// The key of the topic. See [`headroom::report::advice::topics`].
+    /// The key of the topic. See [`headroom_text::report::advice::topics`].
     pub topic: AttrValue,
     /// The heading, which may be empty.
     #[prop_or_default]

@@ -4,9 +4,9 @@
 //! cluster must survive. The verdict can describe an earlier state of the plan, while the target
 //! control shows and edits the open plan.
 
-use headroom::base::Status;
-use headroom::base::words::counted;
-use headroom::model::{FailureUnit, Plan};
+use headroom_model::base::Status;
+use headroom_model::base::words::counted;
+use headroom_model::model::{FailureUnit, Plan};
 use yew::prelude::*;
 
 use super::Page;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use headroom::format::document;
-use headroom::model::Plan;
+use headroom_document::document;
+use headroom_model::model::Plan;
 use yew::prelude::*;
 
 use super::Page;

@@ -3,10 +3,8 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use headroom::Opened;
-use headroom::format::import::Kind;
-use headroom::sizing::HostModel;
-use headroom_analysis::sizing::typed_hosts;
+use headroom_analysis::sizing::{HostModel, typed_hosts};
+use headroom_import::{Kind, Opened};
 
 use crate::answer::{Message, Refusal, refusal};
 use crate::assess::clusters::{Query, Selection, index_by_name};

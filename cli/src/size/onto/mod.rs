@@ -3,11 +3,12 @@
 mod inputs;
 mod screen;
 
-use headroom::base::code;
-use headroom::format::sizing::onto::{analyses, from_analyses};
-use headroom::sizing::{self, Fit, OntoOption, Target};
-use headroom::{Analysis, Opened, Problem};
-use headroom_analysis::sizing::{ColumnHosts, Columns};
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::sizing::{self, ColumnHosts, Columns, Fit, OntoOption, Target};
+use headroom_import::Opened;
+use headroom_model::base::code;
+use headroom_model::base::problem::Problem;
+use headroom_output::sizing::onto::{analyses, from_analyses};
 
 use super::Arguments;
 use super::warnings::concerns;

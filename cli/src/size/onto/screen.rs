@@ -1,12 +1,12 @@
 //! The text of `size --onto`. Several options get one column each, above their answers.
 
-use headroom::Analysis;
-use headroom::base::words::vms;
-use headroom::format::text::Outline;
-use headroom::model::ImportNote;
-use headroom::report::blocks::Cell;
-use headroom::units::count;
+use headroom_analysis::analysis::Analysis;
 use headroom_analysis::sizing::Columns;
+use headroom_model::base::words::vms;
+use headroom_model::model::ImportNote;
+use headroom_model::units::count;
+use headroom_output::text::Outline;
+use headroom_text::report::blocks::Cell;
 use headroom_text::report::brief::AdviceName;
 use headroom_text::report::sizing::onto::FitBrief;
 use headroom_text::report::sizing::options::{

@@ -68,7 +68,7 @@ pub struct Level {
 /// errors or no current placement.
 ///
 /// ```
-/// use headroom::advice::balance::balance;
+/// use headroom_analysis::advice::balance::balance;
 /// use headroom::settings::Effort;
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;

@@ -273,7 +273,6 @@ pub fn sites_of_new(plan: &Plan) -> Vec<(String, u32)> {
 }
 
 /// How many of the plan's last `added` hosts are in each site, if there are several.
-#[doc(hidden)]
 pub fn sites_of_last(plan: &Plan, added: u64) -> Vec<(String, u32)> {
     count_by_site(plan, split_added(plan, added).1.iter())
 }
@@ -333,7 +332,6 @@ pub(super) fn assumed_drives(plan: &Plan) -> Option<u32> {
 
 /// The raw space that `added` assumed drives have given each host of `enlarged`. `None` if the
 /// plan has a number of drives.
-#[doc(hidden)]
 pub fn added_raw_space(enlarged: &Plan, added: u32) -> Option<DiskSpace> {
     let (total, drives) = enlarged.storage.raw.zip(assumed_drives(enlarged))?;
     Some(total.mul_div(added.into(), drives.saturating_add(added).into()))

@@ -50,7 +50,6 @@ pub struct Growth {
     /// The check that rules out the month after that one, although the VMs fit.
     pub limiting_check: Option<Check>,
     /// Why that month is ruled out. The reason may be a margin instead of a check.
-    #[doc(hidden)]
     pub rejection: Option<Rejection>,
 }
 
@@ -140,7 +139,7 @@ fn rejection_in(baseline: Baseline, months: u32) -> Result<Option<Rejection>, Pr
 /// Forecasts how long the hosts suffice. Returns `None` if the plan has errors or no growth rate.
 ///
 /// ```
-/// use headroom::advice::growth;
+/// use headroom_analysis::advice::growth::growth;
 /// use headroom::settings::Effort;
 /// use headroom::units::Percent;
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};

@@ -112,80 +112,67 @@ impl VerifiedHeadroom {
     }
 
     /// The plan's targets for the vCPUs per core and for the CPU load, if one more VM exceeds them.
-    #[doc(hidden)]
     pub fn limiting_cpu_targets(&self) -> (Option<CpuRatio>, Option<Percent>) {
         self.cpu_targets
     }
 
     /// What one more VM would exceed. `None` if the count ended early.
-    #[doc(hidden)]
     pub fn cause(&self) -> Option<&HeadroomLimit> {
         self.cause.as_ref()
     }
 
     /// The number and the unit of the failures that the cluster still tolerates.
-    #[doc(hidden)]
     pub fn target(&self) -> (u32, FailureUnit) {
         (self.target, self.failure_unit)
     }
 
     /// The scheduler that restarts the VMs, and whether it is only the platform's default.
-    #[doc(hidden)]
     pub fn scheduler(&self) -> (Scheduler, bool) {
         (self.scheduler, self.is_default_scheduler)
     }
 
     /// The VMs that the spare memory holds, as one sum.
-    #[doc(hidden)]
     pub fn spare_vms(&self) -> u32 {
         self.spare_vms
     }
 
     /// Whether all VMs have the memory of the new ones, so that their order makes no difference.
-    #[doc(hidden)]
     pub fn has_one_size(&self) -> bool {
         self.has_one_size
     }
 
     /// Whether the spare memory holds over twice as many VMs, and at least three more.
-    #[doc(hidden)]
     pub fn is_far_below_spare(&self) -> bool {
         self.spare_vms > (2 * self.vms).max(self.vms + 2)
     }
 
     /// The large VM that would find no host with one more.
-    #[doc(hidden)]
     pub fn limiting_vm(&self) -> Option<&str> {
         let vm = self.limit.as_ref()?.vm.as_ref()?;
         vm.is_large.then_some(&vm.name)
     }
 
     /// The host that can take one VM, if the one with the most free memory cannot.
-    #[doc(hidden)]
     pub fn first_host(&self) -> Option<&str> {
         self.first_host.as_deref()
     }
 
     /// Whether one VM can be added only if all VMs are spread evenly again.
-    #[doc(hidden)]
     pub fn needs_spreading(&self) -> bool {
         self.one_more == Some(OneMore::AfterSpreading)
     }
 
     /// Whether one VM can be added to the emptiest host, although a new even spread fails with it.
-    #[doc(hidden)]
     pub fn needs_same_spread(&self) -> bool {
         self.one_more == Some(OneMore::OnEmptiestHost)
     }
 
     /// The measured disk space, if it allows no more than these VMs.
-    #[doc(hidden)]
     pub fn limiting_space(&self) -> Option<DiskBudget> {
         self.disk_budget.filter(|budget| budget.more_vms() <= self.vms)
     }
 
     /// Whether another cluster counts some of that space too.
-    #[doc(hidden)]
     pub fn shares_disk_space(&self) -> bool {
         self.shares_disk_space
     }

@@ -76,7 +76,7 @@ pub struct ClassPurchase {
 /// if the plan has errors.
 ///
 /// ```
-/// use headroom::advice::hosts_to_buy;
+/// use headroom_analysis::advice::hosts_to_buy;
 /// use headroom::settings::Effort;
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;
@@ -246,7 +246,6 @@ impl Purchases {
     }
 
     /// Whether only quorum is lost, and a new or relocated witness keeps it without more hosts.
-    #[doc(hidden)]
     pub fn witness_suffices(&self) -> bool {
         let (cluster, health) = (&self.now.cluster, self.now.health());
         let loses_only_quorum = health.votes == Health::Lost && health.data != Health::Lost;

@@ -51,7 +51,6 @@ mod projection;
 pub(crate) mod protection;
 pub mod recommendation;
 pub(crate) mod relocation;
-#[doc(hidden)]
 pub mod reversal;
 pub mod shared;
 mod site_needs;

@@ -30,7 +30,6 @@ use super::recommendation::{Advised, Baseline};
 use super::recommendation::{Assessed, Change};
 use super::{Bracket, BracketEnd, Trial, quick_effort, surviving_current_placement};
 use constraints::Constraints;
-#[doc(hidden)]
 pub use constraints::Obstacle;
 use order::{defer_needed_hosts, shutdown_order};
 
@@ -63,7 +62,7 @@ pub struct PowerOffAdvice {
 /// Finds the hosts that can be powered off overnight. Returns `None` if the plan has errors.
 ///
 /// ```
-/// use headroom::advice::power_off::hosts_to_power_off;
+/// use headroom_analysis::advice::power_off::hosts_to_power_off;
 /// use headroom::settings::Effort;
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;
@@ -82,7 +81,6 @@ pub fn hosts_to_power_off(plan: &Plan, effort: Effort) -> Option<PowerOffAdvice>
 }
 
 /// Whether the hosts store the VM disks by default, but the plan does not specify how.
-#[doc(hidden)]
 pub fn needs_storage_type(plan: &Plan) -> bool {
     plan.storage_kinds().all(|kind| kind == StorageKind::NotTold)
         && EffectivePolicy::from_plan(plan).quorum.value == QuorumRule::DynamicWithPool

@@ -51,7 +51,6 @@ impl SmallestHost {
 }
 
 /// Runs the search on its own, without adding a fault domain.
-#[doc(hidden)]
 pub fn smallest_host_like(
     plan: &Plan,
     failures: u32,

@@ -65,7 +65,7 @@ pub struct HostRating {
 /// placement.
 ///
 /// ```
-/// use headroom::advice::start::rate_hosts;
+/// use headroom_analysis::advice::start::rate_hosts;
 /// use headroom::settings::Effort;
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;

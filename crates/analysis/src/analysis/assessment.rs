@@ -65,21 +65,18 @@ impl<'a> CachedAssessment<'a> {
 
 impl<'a> Analysis<'a> {
     /// Limits the search for the extras, for a table of many plans. Their ranges can then be wider.
-    #[doc(hidden)]
     pub fn with_brief_extras(mut self) -> Analysis<'a> {
         self.assessment.extras_effort = self.effort.at_most(Effort::INTERACTIVE);
         self
     }
 
     /// Computes a level for this number of failures only, which must be the plan's target.
-    #[doc(hidden)]
     pub fn only_for_failures(mut self, failures: u32) -> Analysis<'a> {
         self.assessment.source = Source::OnlyFailures(failures);
         self
     }
 
     /// Reports the problems of the plan's import together with its own.
-    #[doc(hidden)]
     pub fn with_import_problems(mut self, problems: Vec<Problem>) -> Analysis<'a> {
         self.assessment.import_problems = problems;
         self
@@ -87,31 +84,26 @@ impl<'a> Analysis<'a> {
 
     /// The problems, the status and the placement. The levels end at the target, and the best-case
     /// headroom is not counted.
-    #[doc(hidden)]
     pub fn target_assessment(&self) -> &Assessment {
         self.fixed_assessment().unwrap_or_else(|| self.decided())
     }
 
     /// The problems of the import and of the plan, errors first.
-    #[doc(hidden)]
     pub fn problems(&self) -> &[Problem] {
         &self.target_assessment().problems
     }
 
     /// The plan's policy with its defaults.
-    #[doc(hidden)]
     pub fn policy(&self) -> &EffectivePolicy {
         &self.target_assessment().policy
     }
 
     /// The answers of [`Analysis::target_assessment`].
-    #[doc(hidden)]
     pub fn target_answers(&self) -> Option<&Answers> {
         self.answers_of(Analysis::target_assessment)
     }
 
     /// The same with the levels beyond the target.
-    #[doc(hidden)]
     pub fn answers_with_levels(&self) -> Option<&Answers> {
         self.answers_of(Analysis::with_levels)
     }
@@ -125,13 +117,11 @@ impl<'a> Analysis<'a> {
     }
 
     /// [`Analysis::target_answers`] with the solver's best placement and the best-case headroom.
-    #[doc(hidden)]
     pub fn answers_with_best_case(&self) -> Option<&Answers> {
         self.answers_of(Analysis::with_best_case)
     }
 
     /// The assessment with all extras.
-    #[doc(hidden)]
     pub fn full_assessment(&self) -> &Assessment {
         if let Some(fixed) = self.fixed_assessment() {
             return fixed;
@@ -148,7 +138,6 @@ impl<'a> Analysis<'a> {
     }
 
     /// The answers of [`Analysis::full_assessment`].
-    #[doc(hidden)]
     pub fn full_answers(&self) -> Option<&Answers> {
         self.answers_of(Analysis::full_assessment)
     }

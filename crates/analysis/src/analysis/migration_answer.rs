@@ -60,7 +60,6 @@ pub enum OutageMethod {
 
 impl MigrationAnswer {
     /// `times` has an entry for each VM group of the plan.
-    #[doc(hidden)]
     pub fn new(plan: &Plan, times: &[VmTimes]) -> MigrationAnswer {
         let mut answer = MigrationAnswer::default();
         for position in slowest(times) {
@@ -205,7 +204,6 @@ impl SlowestMigration {
     }
 
     /// The limit with all remedies.
-    #[doc(hidden)]
     pub fn speedups(&self) -> &Speedups {
         &self.speedups
     }

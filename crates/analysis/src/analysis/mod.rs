@@ -155,20 +155,17 @@ struct Results {
 
 impl<'a> Analysis<'a> {
     /// Prepares the analysis of a plan with its own search budget, as every output does.
-    #[doc(hidden)]
     pub fn for_plan(plan: &'a Plan) -> Analysis<'a> {
         Analysis::new(plan, Effort::thorough(plan))
     }
 
     /// The same as [`Analysis::for_plan`], but takes ownership of the plan.
-    #[doc(hidden)]
     pub fn for_owned_plan(plan: Plan) -> Analysis<'a> {
         let effort = Effort::thorough(&plan);
         Analysis::owning(plan, effort)
     }
 
     /// An analysis for the time in which a user types. It may be undecided where [`Analysis::for_plan`] is not.
-    #[doc(hidden)]
     pub fn provisional(plan: Plan) -> Analysis<'a> {
         Analysis::owning(plan, Effort::INTERACTIVE)
     }
@@ -193,13 +190,11 @@ impl<'a> Analysis<'a> {
     }
 
     /// Continues from existing answers, for callers that have no full assessment.
-    #[doc(hidden)]
     pub fn from_answers(plan: &'a Plan, answers: &'a Answers, effort: Effort) -> Analysis<'a> {
         Analysis::with_source(Cow::Borrowed(plan), effort, Source::Answers(answers))
     }
 
     /// Uses existing outage timelines.
-    #[doc(hidden)]
     pub fn with_timelines(mut self, timelines: &[Timeline]) -> Analysis<'a> {
         self.results.timelines = OnceLock::from(timelines.to_vec());
         self
@@ -230,7 +225,6 @@ impl<'a> Analysis<'a> {
     }
 
     /// The same for the other platform with this key.
-    #[doc(hidden)]
     pub fn moved_to(&self, key: &str) -> Analysis<'static> {
         let mut plan = self.plan().clone();
         headroom_model::edit::conversion::move_to_platform(&mut plan, key);
@@ -327,7 +321,6 @@ impl<'a> Analysis<'a> {
     }
 
     /// A free change that raises [`Analysis::headroom`], if one is found.
-    #[doc(hidden)]
     pub fn headroom_gain(&self) -> Option<&HeadroomGain> {
         let baseline =
             Baseline::new(&self.plan, self.target_answers()?, Effort::thorough(&self.plan));
@@ -337,7 +330,6 @@ impl<'a> Analysis<'a> {
     }
 
     /// The hosts on which more VMs than [`Analysis::headroom`] can be added, if any are found.
-    #[doc(hidden)]
     pub fn chosen_hosts(&self) -> Option<&ChosenHosts> {
         let (answers, vms) = (self.target_answers()?, self.headroom()?.vms);
         self.results
@@ -347,7 +339,6 @@ impl<'a> Analysis<'a> {
     }
 
     /// The failures that the cluster tolerates by all checks. Far beyond the target, it is a lower bound.
-    #[doc(hidden)]
     pub fn failure_count(&self) -> Option<&FailureCount> {
         Some(self.count_failures(self.target_answers()?))
     }
@@ -367,7 +358,6 @@ impl<'a> Analysis<'a> {
     /// # Errors
     ///
     /// Fails as [`crate::what_if::what_if`] does, and if a name is in use.
-    #[doc(hidden)]
     pub fn what_if(&self, changes: &[Change], names: &[&str]) -> Result<WhatIf, Problem> {
         let before = answers_or_error(self.decided().clone())?;
         what_if::from_baseline(Baseline::new(&self.plan, &before, self.effort), changes, names)
@@ -476,7 +466,6 @@ impl<'a> Analysis<'a> {
     }
 
     /// Like [`Analysis::next_actions`], but the levels of each result end one failure beyond the target.
-    #[doc(hidden)]
     pub fn fixes(
         &self,
         progress: &mut dyn FnMut(&RecommendedActions),
@@ -505,7 +494,6 @@ impl<'a> Analysis<'a> {
     }
 
     /// The warnings about actions that [`Analysis::fixes`] could not apply.
-    #[doc(hidden)]
     pub fn advice_problems(&self) -> &[Problem] {
         self.fixes(&mut |_| {});
         self.results.advice_problems.get().map_or(&[], Vec::as_slice)
@@ -556,7 +544,6 @@ impl<'a> Analysis<'a> {
 
     /// Like [`Analysis::hosts_off`], with the placement constraint that prevents powering off more
     /// hosts.
-    #[doc(hidden)]
     pub fn hosts_off_with_obstacle(&self) -> Option<&(PowerOffAdvice, Option<Obstacle>)> {
         let compute =
             || power_off::search(&self.plan, self.decided().answers.as_ref()?, self.effort);

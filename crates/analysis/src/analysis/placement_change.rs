@@ -52,7 +52,6 @@ pub enum Unchanged {
 
 impl Analysis<'_> {
     /// Where the VMs should run. `None` if the plan has errors.
-    #[doc(hidden)]
     pub fn placement_change(&self, goal: PlacementGoal) -> Option<Result<&Advised, &Unchanged>> {
         let baseline = Baseline::new(self.plan(), self.target_answers()?, self.effort);
         let fewest = self

@@ -69,13 +69,11 @@ impl Analysis<'_> {
 
     /// The preferences, and the schedulers that they are for. If none suit all of
     /// [`Analysis::preference_schedulers`], they are for the scheduler that the verdict assumes.
-    #[doc(hidden)]
     pub fn preferences_with_schedulers(&self) -> Option<(Preferences, Vec<Scheduler>)> {
         preferences::find(Baseline::new(self.plan(), self.target_answers()?, self.effort()))
     }
 
     /// Checks the installation of restart preferences, in the placement that they were made for.
-    #[doc(hidden)]
     pub fn check_preferences(&self, preferences: &Preferences) -> Option<Checked> {
         let (plan, answers) = (self.plan(), self.target_answers()?);
         let mut changes = record::preferences(plan, &answers.cluster, preferences);

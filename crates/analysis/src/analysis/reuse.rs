@@ -34,7 +34,6 @@ fn comparable(plan: &Plan) -> Plan {
 
 impl Analysis<'_> {
     /// The results so far of this plan and its second plan. Without any, those that it was given.
-    #[doc(hidden)]
     pub fn reusable(&self) -> Vec<Reusable> {
         let second = self.results.second_plan.get().and_then(Option::as_ref);
         let conditional = self.results.conditional_plan.get().and_then(Option::as_ref);
@@ -57,7 +56,6 @@ impl Analysis<'_> {
     }
 
     /// Starts with those of the earlier results that hold for this plan, or for its second plan.
-    #[doc(hidden)]
     #[must_use]
     pub fn reusing(mut self, earlier: Vec<Reusable>) -> Self {
         let plan = (!earlier.is_empty()).then(|| comparable(self.plan()));

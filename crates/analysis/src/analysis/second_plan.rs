@@ -40,7 +40,6 @@ impl ConditionalPlan {
 
 impl Analysis<'_> {
     /// The verdict. If the cluster recovers, the headline states how many failures it tolerates.
-    #[doc(hidden)]
     pub fn summary(&self) -> Option<Summary> {
         Some(self.overview()?.summary())
     }
@@ -57,19 +56,16 @@ impl Analysis<'_> {
     }
 
     /// The free action that reaches Safe or Tight without a condition.
-    #[doc(hidden)]
     pub fn free_fix(&self) -> Option<&Action> {
         self.recovery().action.as_ref().filter(|action| action.condition().is_none())
     }
 
     /// The analysis of the plan after [`Analysis::free_fix`].
-    #[doc(hidden)]
     pub fn second_plan(&self) -> Option<&Analysis<'static>> {
         self.results.second_plan.get_or_init(|| self.analyze_after(self.free_fix()?)).as_ref()
     }
 
     /// The condition under which a cluster without a free fix reaches Safe or Tight.
-    #[doc(hidden)]
     pub fn conditional_plan(&self) -> Option<&ConditionalPlan> {
         let analyze = || {
             let action = self.recovery().action.as_ref()?;
@@ -80,7 +76,6 @@ impl Analysis<'_> {
     }
 
     /// The free fix, or a condition that gives nothing up, with the analysis after it.
-    #[doc(hidden)]
     pub fn after_fix(&self) -> Option<(&Action, &Analysis<'static>)> {
         let action = self.recovery().action.as_ref().filter(|action| action.is_free())?;
         let conditional = self.conditional_plan().map(ConditionalPlan::analysis);
@@ -88,19 +83,16 @@ impl Analysis<'_> {
     }
 
     /// If there is no second plan, the free steps that repair some checks.
-    #[doc(hidden)]
     pub fn free_steps(&self) -> Option<&Action> {
         self.recovery().free_steps.as_ref()
     }
 
     /// The warnings about fixes that the search for the second plan could not apply.
-    #[doc(hidden)]
     pub fn fix_problems(&self) -> &[Problem] {
         &self.recovery().problems
     }
 
     /// Whether VMs or hosts may be missing, which rules out a second plan.
-    #[doc(hidden)]
     pub fn may_lack_inventory(&self) -> bool {
         let answers = self.target_answers();
         answers.is_some_and(|answers| fixes::may_lack_inventory(self.plan(), &answers.summary()))
@@ -114,7 +106,6 @@ impl Analysis<'_> {
     }
 
     /// The second plan's headroom, if only the findings about a few VMs withhold the plan's own.
-    #[doc(hidden)]
     pub fn headroom_when_settled(&self) -> Option<u32> {
         let is_about_vms =
             |note: &ImportNote| note.result != NoteResult::Read && !note.vms.is_empty();

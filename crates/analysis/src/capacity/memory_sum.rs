@@ -21,13 +21,11 @@ pub struct MemorySum {
 
 impl MemorySum {
     /// The sum for the plan's target.
-    #[doc(hidden)]
     pub fn new(answers: &Answers) -> MemorySum {
         MemorySum::after_failures(answers, answers.target())
     }
 
     /// The sum for any number of failures.
-    #[doc(hidden)]
     pub fn after_failures(answers: &Answers, failures: u32) -> MemorySum {
         MemorySum {
             totals: MemoryTotals::new(&answers.cluster, answers.assumed_placement(), failures),
@@ -83,19 +81,16 @@ impl MemorySum {
     }
 
     /// The hosts that fail.
-    #[doc(hidden)]
     pub fn failed(&self) -> Vec<HostIndex> {
         self.totals.failed()
     }
 
     /// Whether every failure of as many units has this sum.
-    #[doc(hidden)]
     pub fn is_any(&self) -> bool {
         self.totals.is_any
     }
 
     /// Whether no other failure leaves less memory.
-    #[doc(hidden)]
     pub fn is_largest(&self) -> bool {
         self.totals.is_largest
     }

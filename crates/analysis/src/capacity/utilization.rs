@@ -30,7 +30,6 @@ impl Utilization {
     }
 
     /// The same for any number of failures.
-    #[doc(hidden)]
     pub fn after_failures(cluster: &Cluster, failures: u32) -> Utilization {
         let kinds = cluster.unit_indices().map(|unit| cluster.kind_of(unit));
         let protected = kinds.filter(|kind| kind.restarts);

@@ -89,14 +89,14 @@ pub struct PriorityRecovery {
 /// plan's failure unit.
 ///
 /// ```
-/// use headroom::outage::{timelines, worst};
+/// use headroom_analysis::outage::{timelines, worst};
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;
 /// // Three hosts of 64 GiB, twelve VMs of 8 GiB.
 /// let mut plan = Plan::empty("Branch office", PlatformId::Proxmox);
 /// plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("node", Memory::from_gib(64), 16) });
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
-/// # use headroom::assess::assess;
+/// # use headroom_assess::assess::assess;
 /// # use headroom::settings::Effort;
 /// let answers = assess(&plan, Effort::THOROUGH).answers.ok_or("the plan has errors")?;
 /// let timelines = timelines(&plan, &answers, Effort::THOROUGH);

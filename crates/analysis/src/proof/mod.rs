@@ -22,14 +22,14 @@ use headroom_solver::placement::{Answer, Refutation, all_batches, first_refuted}
 /// refuted, returns the one for the smallest number of failures that is proved infeasible.
 ///
 /// ```
-/// use headroom::proof::refutation;
+/// use headroom_analysis::proof::refutation;
 /// // The remaining host of 64 GiB cannot run 96 GiB of VMs.
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;
 /// let mut plan = Plan::empty("Branch office", PlatformId::Proxmox);
 /// plan.hosts.push(HostGroup { count: 2, ..HostGroup::new("node", Memory::from_gib(64), 16) });
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
-/// # use headroom::assess::assess;
+/// # use headroom_assess::assess::assess;
 /// # use headroom::settings::Effort;
 /// let answers = assess(&plan, Effort::THOROUGH).answers.ok_or("the plan has errors")?;
 /// let refuted = refutation(&answers).ok_or("a placement survives")?;

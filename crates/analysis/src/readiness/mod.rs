@@ -146,13 +146,13 @@ impl Level {
 /// Runs every check that applies to the plan, level by level.
 ///
 /// ```
-/// use headroom::readiness::{State, readiness};
+/// use headroom_analysis::readiness::{State, readiness};
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;
 /// let mut plan = Plan::empty("Branch office", PlatformId::Proxmox);
 /// plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("node", Memory::from_gib(64), 16) });
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
-/// # use headroom::assess::assess;
+/// # use headroom_assess::assess::assess;
 /// # use headroom::settings::Effort;
 /// let answers = assess(&plan, Effort::THOROUGH).answers.ok_or("the plan has errors")?;
 /// let findings = readiness(&plan, &answers);

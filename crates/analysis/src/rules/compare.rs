@@ -62,14 +62,14 @@ impl RuleComparison {
 /// Every rule compared with the proved answer, those of the plan's platform first.
 ///
 /// ```
-/// use headroom::rules::compare;
+/// use headroom_analysis::rules::compare;
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;
 /// // Three hosts of 64 GiB, twelve VMs of 8 GiB.
 /// let mut plan = Plan::empty("Branch office", PlatformId::Proxmox);
 /// plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("node", Memory::from_gib(64), 16) });
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
-/// # use headroom::assess::assess;
+/// # use headroom_assess::assess::assess;
 /// # use headroom::settings::Effort;
 /// let answers = assess(&plan, Effort::THOROUGH).answers.ok_or("the plan has errors")?;
 /// // Every wrong rule has an explanation.

@@ -29,7 +29,6 @@ pub mod xapi_plan;
 
 pub use compare::{Discrepancy, RuleComparison, compare, compare_with};
 pub use judgment::{Agreement, Proof, accepts_failures, judge, judge_acceptance};
-#[doc(hidden)]
 pub use rule_view::UNLIMITED;
 pub use rule_view::{RuleView, target_host_failures};
 
@@ -230,7 +229,6 @@ impl Rule {
 
 impl RuleAnswer {
     /// An answer with only a verdict.
-    #[doc(hidden)]
     pub fn new(verdict: RuleVerdict) -> RuleAnswer {
         RuleAnswer { says: verdict, largest: None, loss: Vec::new(), figures: Vec::new() }
     }

@@ -23,7 +23,7 @@ pub fn max_powered_off_for(platform: PlatformId, hosts: u32) -> Option<[u32; 2]>
 /// disk.
 ///
 /// ```
-/// use headroom::rules::power_off::max_powered_off;
+/// use headroom_analysis::rules::power_off::max_powered_off;
 /// assert_eq!(max_powered_off(10, false), 3);
 /// assert_eq!(max_powered_off(10, true), 4);
 /// ```

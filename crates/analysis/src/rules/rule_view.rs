@@ -212,7 +212,6 @@ pub(super) fn total(amounts: &[i64]) -> i64 {
 }
 
 /// Represents an unlimited count, but is small enough to be summed without overflow.
-#[doc(hidden)]
 pub const UNLIMITED: i64 = u32::MAX as i64;
 
 /// The number of slots that fit in `amount`, or [`UNLIMITED`] if the slot size is not positive.

@@ -62,7 +62,6 @@ pub struct Design {
     /// The highest share of CPU capacity that the measured load uses after the failures.
     pub cpu_load: Option<Percent>,
     /// The least margin of a cluster, if that load is a snapshot.
-    #[doc(hidden)]
     pub cpu_margin: Option<SnapshotMargin>,
     /// The storage.
     pub storage: StorageDesign,
@@ -113,7 +112,6 @@ pub struct StorageDesign {
 
 impl Design {
     /// The label of the row in `needs` that sets the host count, or else of the limiting resource.
-    #[doc(hidden)]
     pub fn limit_label(&self) -> &'static str {
         let memory_needs = self.needs.iter().filter(|need| need.resource == Resource::Memory);
         let largest = memory_needs.max_by_key(|need| {
@@ -130,19 +128,16 @@ impl Design {
     }
 
     /// Whether the bare minimum passes only in another placement than the even spread.
-    #[doc(hidden)]
     pub fn minimum_needs_placement(&self) -> bool {
         self.minimum_needs_placement
     }
 
     /// The size of the SAN or NAS that stores the disks today, if it is known.
-    #[doc(hidden)]
     pub fn present_san(&self) -> Option<DiskSpace> {
         self.present_san
     }
 
     /// Each cluster's plan, with the results of its checks.
-    #[doc(hidden)]
     pub fn assessed_clusters(&self) -> impl Iterator<Item = (&Plan, &Answers)> {
         self.clusters.iter().zip(&self.answers)
     }

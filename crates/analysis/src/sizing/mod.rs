@@ -82,7 +82,6 @@ pub struct Sizing {
     /// Why the real need may be higher, such as an incomplete inventory. Show them above the result.
     pub warnings: Vec<String>,
     /// The same without the import notes, for a printed report.
-    #[doc(hidden)]
     pub report_warnings: Vec<String>,
     /// Sentences that describe the assumptions and the ignored inputs.
     pub assumptions: Vec<String>,
@@ -256,7 +255,6 @@ fn price_assumption(request: &Request) -> Option<String> {
 }
 
 /// The effort with which every front end sizes a cluster for these plans.
-#[doc(hidden)]
 pub fn default_effort(plans: &[Plan]) -> Effort {
     plans.first().map_or(Effort::THOROUGH, Effort::thorough)
 }

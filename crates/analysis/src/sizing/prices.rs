@@ -78,7 +78,6 @@ pub(super) fn cost(
 
 impl Request {
     /// The request for [`size_onto`](super::size_onto), which takes no prices.
-    #[doc(hidden)]
     #[must_use]
     pub fn without_prices(&self) -> Request {
         let mut request = self.clone();

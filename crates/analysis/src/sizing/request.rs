@@ -59,7 +59,6 @@ pub struct Request {
     /// Platform versions to compare, after `platforms`.
     pub versions: Vec<PlatformVersion>,
     /// Whether KVM means Pacemaker even for a cluster with another manager. It always does beside that one.
-    #[doc(hidden)]
     pub replaces_manager: bool,
     /// The host failures to survive. `None` means the first plan's target.
     pub tolerate: Option<u32>,
@@ -109,7 +108,6 @@ pub struct Request {
 
 impl Request {
     /// Adds the platform or version with this key. Returns `false` if the key is unknown.
-    #[doc(hidden)]
     pub fn add_platform(&mut self, key: &str) -> bool {
         let (platform, version) = (PlatformId::from_key(key), PlatformVersion::from_key(key));
         self.platforms.extend(platform);
@@ -118,7 +116,6 @@ impl Request {
     }
 
     /// The keys that [`Request::set_storage`] accepts.
-    #[doc(hidden)]
     pub fn storage_keys() -> Vec<&'static str> {
         let kinds = STORAGE_KINDS.iter().map(|kind| kind.word().key);
         [HYPERCONVERGED].into_iter().chain(kinds).collect()
@@ -126,7 +123,6 @@ impl Request {
 
     /// Selects the storage with this key. Returns `false` if the key is not one of
     /// [`Request::storage_keys`].
-    #[doc(hidden)]
     pub fn set_storage(&mut self, key: &str) -> bool {
         self.storage = StorageKind::of_key(key).filter(|kind| STORAGE_KINDS.contains(kind));
         self.is_hyperconverged = key == HYPERCONVERGED;

@@ -22,7 +22,6 @@ pub struct Doubt {
 
 impl WhatIf {
     /// The findings that could change the answer.
-    #[doc(hidden)]
     pub fn doubts(&self) -> Vec<Doubt> {
         let (request, moved) = (&self.request, self.moved_without_preparation());
         let needs_capacity = request.new_vms > 0

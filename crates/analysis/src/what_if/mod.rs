@@ -148,24 +148,19 @@ pub struct Steps {
     /// Whether they may rely on capacity that other changes add or free.
     pub follow_other_changes: bool,
     /// Whether the maintenance command is left every move that it can make safely.
-    #[doc(hidden)]
     pub is_by_platform: bool,
     /// For a scheduled drain, the number of moves at the end that the maintenance command makes.
     automatic_count: Option<usize>,
     /// The method of each moved VM.
-    #[doc(hidden)]
     pub passages: Passages,
     /// How many VMs leave a host at once.
-    #[doc(hidden)]
     pub concurrency: u32,
     /// The moved VMs that Pacemaker would move back, each with the node that a constraint bans it from.
-    #[doc(hidden)]
     pub held: Vec<(VmIndex, HostIndex)>,
 }
 
 impl Steps {
     /// The moves that the administrator makes, and those that the platform's maintenance command then makes.
-    #[doc(hidden)]
     pub fn single_and_automatic(&self) -> (&[Move], &[Move]) {
         self.moves
             .steps
@@ -186,7 +181,6 @@ impl WhatIf {
 
     /// The changed plan without the hosts that were only assumed for its VMs. `None` if they must stay,
     /// because new VMs pass only with them.
-    #[doc(hidden)]
     pub fn plan_without_assumed_hosts(&self) -> Option<Plan> {
         let plan =
             relocate::without_provisional_hosts(&self.original, &self.plan, &self.request.moved);
@@ -194,13 +188,11 @@ impl WhatIf {
     }
 
     /// The checked change that this result describes.
-    #[doc(hidden)]
     pub fn checked(&self) -> &Checked {
         &self.checked
     }
 
     /// The verdicts before and after, without the VMs that are tied to their hosts either way.
-    #[doc(hidden)]
     pub fn own_summaries(&self) -> [Summary; 2] {
         let own = |answers: &Answers| answers.summary_without_tied_vms(&self.before);
         match own(&self.after).and_then(|after| Some([own(&self.before)?, after])) {
@@ -210,19 +202,16 @@ impl WhatIf {
     }
 
     /// The plan before the changes.
-    #[doc(hidden)]
     pub fn original(&self) -> &Plan {
         &self.original
     }
 
     /// Counts the tolerated failures before and after the changes.
-    #[doc(hidden)]
     pub fn tolerances(&self) -> [Tolerance; 2] {
         [Tolerance::new(&self.original, &self.before), Tolerance::new(&self.plan, &self.after)]
     }
 
     /// The warnings about the changes, and those that only the changed plan has. The answer itself covers hosts that are out of service.
-    #[doc(hidden)]
     pub fn warnings(&self) -> Vec<Problem> {
         let mut warnings = self.request.warnings.clone();
         if self.is_possible() && self.request.failed.is_empty() && self.request.drained.is_empty() {
@@ -235,37 +224,31 @@ impl WhatIf {
     }
 
     /// The question that was asked.
-    #[doc(hidden)]
     pub fn request(&self) -> &Request {
         &self.request
     }
 
     /// The result of the requested host failures, before any step of the administrator.
-    #[doc(hidden)]
     pub fn failure(&self) -> Option<&FailureResult> {
         self.failure.as_deref()
     }
 
     /// The running VMs that are down after the failures, until the steps start them.
-    #[doc(hidden)]
     pub fn down(&self) -> &[String] {
         &self.down
     }
 
     /// The VMs of the changed plan that the cluster manager stops and boots, although their hosts are healthy.
-    #[doc(hidden)]
     pub fn rebooted(&self) -> &[VmIndex] {
         &self.rebooted
     }
 
     /// A free fix of the changed plan, if the changes would otherwise cost the cluster its status.
-    #[doc(hidden)]
     pub fn remedy(&self) -> Option<&Action> {
         self.remedy.as_deref()
     }
 
     /// The hosts of [`WhatIf::added`], after any moves of the remedy.
-    #[doc(hidden)]
     pub fn added_with_remedy(&self) -> Vec<(String, String)> {
         let Some(fix) = self.remedy().filter(|fix| fix.moves_vms()) else {
             return self.added.clone();
@@ -275,13 +258,11 @@ impl WhatIf {
     }
 
     /// Where the new VMs must run.
-    #[doc(hidden)]
     pub fn new_vm_hosts(&self) -> NewVmHosts {
         self.new_vm_hosts
     }
 
     /// Whether the VMs lack memory after the changes only because their configured memory counts.
-    #[doc(hidden)]
     pub fn fits_only_by_consumed_memory(&self) -> bool {
         let is_temporary = !self.request.drained.is_empty() || !self.request.failed.is_empty();
         self.is_possible_by_consumed_memory

@@ -72,7 +72,6 @@ pub enum Prerequisite {
 
 impl WhatIf {
     /// What an administrator must do or accept.
-    #[doc(hidden)]
     pub fn prerequisites(&self) -> Vec<Prerequisite> {
         let mut all = Vec::from_iter(self.needs.iter().cloned().map(Prerequisite::Provide));
         all.extend(self.quorum_device());
@@ -104,14 +103,12 @@ impl WhatIf {
     }
 
     /// Whether Pacemaker starts the waiting VMs by itself, once the moves have freed capacity.
-    #[doc(hidden)]
     pub fn starts_after_moves(&self) -> bool {
         self.plan.pacemaker_configuration().is_some()
             && self.steps.as_ref().is_some_and(|steps| steps.moves_others)
     }
 
     /// The names of the VMs that the cluster manager reboots on healthy hosts.
-    #[doc(hidden)]
     pub fn rebooted_vms(&self) -> Vec<String> {
         vm_names(&self.after.cluster, &self.rebooted)
     }

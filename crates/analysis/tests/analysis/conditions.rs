@@ -1,13 +1,14 @@
 //! A cluster without a free fix gets its answers under a condition, or else its free steps.
 
-use headroom::advice::fixes::{Fix, Step};
-use headroom::model::{
-    AccessKind, CheckKind, HostState, ImportNote, NoteResult, PlatformId, Protection, StorageKind,
-    VmMemory,
-};
-use headroom::units::{CpuRatio, DiskSpace, Megahertz};
-use headroom::{CheckState, Memory, Plan, SummaryStatus, analyze};
+use headroom::analyze;
+use headroom_analysis::advice::fixes::{Fix, Step};
+use headroom_assess::assess::checks::{CheckState, SummaryStatus};
 use headroom_model::base::code;
+use headroom_model::model::{
+    AccessKind, CheckKind, HostState, ImportNote, NoteResult, Plan, PlatformId, Protection,
+    StorageKind, VmMemory,
+};
+use headroom_model::units::{CpuRatio, DiskSpace, Megahertz, Memory};
 use headroom_text::report::advice::condition::{cause, clause};
 use headroom_text::report::advice::{action_title, free_steps_title};
 use test_support::simple::simple_plan;

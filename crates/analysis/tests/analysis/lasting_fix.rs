@@ -1,13 +1,16 @@
 //! The free fix lasts, can be followed as printed, and has the moves of every other output.
 
-use headroom::advice::fixes::{Action, Fix, Step};
-use headroom::advice::moves::Moves;
-use headroom::format::what_if::serializable;
-use headroom::model::{CheckKind, ImportNote, NoteResult, PlatformId, Priority};
-use headroom::what_if::Change;
-use headroom::{Analysis, Memory, Plan, VmGroup, analyze};
-use headroom_analysis::analysis::PlacementGoal;
+use headroom::analyze;
+use headroom_analysis::advice::fixes::{Action, Fix, Step};
+use headroom_analysis::advice::moves::Moves;
+use headroom_analysis::analysis::{Analysis, PlacementGoal};
+use headroom_analysis::what_if::Change;
 use headroom_model::base::code;
+use headroom_model::model::{
+    CheckKind, ImportNote, NoteResult, Plan, PlatformId, Priority, VmGroup,
+};
+use headroom_model::units::Memory;
+use headroom_output::what_if::serializable;
 use headroom_text::report::advice::{FixText, action_title};
 use headroom_text::report::proposal::ProposalText;
 use test_support::clusters::seeds;

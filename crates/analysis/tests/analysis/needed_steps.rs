@@ -1,9 +1,14 @@
 //! Every step of a fix is needed, and a smaller cluster keeps its answers.
 
-use headroom::advice::fixes::{Action, Fix, Step};
-use headroom::format::document;
-use headroom::model::{AccessKind, AfterFailure, Priority};
-use headroom::{HostGroup, Memory, Overview, Plan, PlatformId, SummaryStatus, VmGroup, analyze};
+use headroom::analyze;
+use headroom_analysis::advice::fixes::{Action, Fix, Step};
+use headroom_analysis::analysis::overview::Overview;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_document::document;
+use headroom_model::model::{
+    AccessKind, AfterFailure, HostGroup, Plan, PlatformId, Priority, VmGroup,
+};
+use headroom_model::units::Memory;
 use headroom_text::report::advice::FixText;
 use test_support::clusters::seeds;
 use test_support::oracle::{Random, sample};

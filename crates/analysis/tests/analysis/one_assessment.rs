@@ -1,9 +1,10 @@
 //! A plan is assessed once, with few steps, and its extras change no answer.
 
-use headroom::format::report::Options;
-use headroom::format::text;
-use headroom::{Analysis, Plan, analyze};
-use headroom_analysis::analysis::PlacementGoal;
+use headroom::analyze;
+use headroom_analysis::analysis::{Analysis, PlacementGoal};
+use headroom_model::model::Plan;
+use headroom_output::report::Options;
+use headroom_output::text;
 use headroom_solver::packing::budget;
 use test_support::clusters::{seeds, varied_plan};
 use test_support::oracle::Random;
@@ -33,7 +34,7 @@ fn split_steps(analysis: &Analysis) -> (u64, u64) {
 }
 
 /// Whether the start order is unknown, and every restart succeeds in the order by name.
-fn fails_only_by_order(answers: &headroom::Answers) -> bool {
+fn fails_only_by_order(answers: &headroom_assess::assess::Answers) -> bool {
     let (simulator, cluster) = (&answers.simulator, &answers.cluster);
     let recovers =
         |host| simulator.predict(cluster, answers.assumed_placement(), &[host]).succeeds();
@@ -115,7 +116,7 @@ fn extras_change_neither_the_summary_nor_the_placement() {
         );
         assert_eq!(
             analysis.assessment(),
-            &headroom::assess::assess(&plan, analysis.effort()),
+            &headroom_assess::assess::assess(&plan, analysis.effort()),
             "seed {seed}"
         );
         assert!(
@@ -233,7 +234,8 @@ fn a_proposal_takes_no_more_moves_than_a_known_repair() {
 
 #[test]
 fn a_cluster_with_very_many_failure_sets_leaves_the_larger_headroom_to_the_advice() {
-    use headroom::{HostGroup, Memory, PlatformId, VmGroup};
+    use headroom_model::model::{HostGroup, PlatformId, VmGroup};
+    use headroom_model::units::Memory;
     let mut plan = Plan::empty("", PlatformId::Vsphere8);
     plan.policy.tolerate = Some(3);
     plan.hosts.push(HostGroup { count: 40, ..HostGroup::new("esx", Memory::from_gib(256), 32) });
@@ -246,8 +248,8 @@ fn a_cluster_with_very_many_failure_sets_leaves_the_larger_headroom_to_the_advic
 
 #[test]
 fn a_free_fix_combines_a_strategy_with_the_priorities_that_it_needs() {
-    use headroom::model::{FailureUnit, Priority, Scheduler};
-    use headroom::{HostGroup, Memory, PlatformId, VmGroup};
+    use headroom_model::model::{FailureUnit, HostGroup, PlatformId, Priority, Scheduler, VmGroup};
+    use headroom_model::units::Memory;
     let mut plan = Plan::empty("", PlatformId::KvmPacemaker);
     plan.policy.failure_unit = Some(FailureUnit::FaultDomain);
     for (gib, number) in [128, 128, 192, 128, 128, 128].into_iter().zip(1..) {
@@ -271,8 +273,12 @@ fn a_free_fix_combines_a_strategy_with_the_priorities_that_it_needs() {
 /// A typed cluster with many small VMs and a few large ones, at N+2.
 fn typed_cluster(platform: &'static str, hosts: u32) -> Plan {
     use headroom_model::edit::typed::{Size, TypedCluster};
-    let size =
-        |row, count, gib, cpus| Size { row, count, memory: headroom::Memory::from_gib(gib), cpus };
+    let size = |row, count, gib, cpus| Size {
+        row,
+        count,
+        memory: headroom_model::units::Memory::from_gib(gib),
+        cpus,
+    };
     let vms = vec![size(0, 48 * hosts, 8, 2), size(1, hosts * 3 / 8, 128, 16)];
     let hosts = vec![size(0, hosts, 768, 48)];
     let mut plan = TypedCluster { platform: Some(platform), hosts, vms, storage: None }.plan(None);
@@ -302,7 +308,7 @@ fn a_new_link_speed_reuses_the_count_and_the_headroom_and_changes_no_answer() {
     for (name, mut plan) in plans {
         let earlier = Analysis::for_owned_plan(plan.clone());
         overview_steps(&earlier);
-        plan.set_link_speed(Some(headroom::units::BitRate::from_gigabits(1)));
+        plan.set_link_speed(Some(headroom_model::units::BitRate::from_gigabits(1)));
         let reused = Analysis::for_owned_plan(plan.clone()).reusing(earlier.reusable());
         let now = reused.overview().unwrap();
         now.status();

@@ -15,16 +15,16 @@ use std::fs;
 use std::panic::catch_unwind;
 use std::path::PathBuf;
 
-use headroom::assess::assess;
-use headroom::cluster::HostIndex;
-use headroom::format::export::{exported, why_none};
-use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
-use headroom::packing::bounds::Reason;
-use headroom::packing::prices::BoundReason;
-use headroom::placement::{Answer, Refutation};
-use headroom::proof::{Formula, derivation, refutation};
-use headroom::settings::Effort;
-use headroom::units::Memory;
+use headroom_analysis::proof::{Formula, derivation, refutation};
+use headroom_assess::assess::assess;
+use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_output::export::{exported, why_none};
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::packing::bounds::Reason;
+use headroom_solver::packing::prices::BoundReason;
+use headroom_solver::placement::{Answer, Refutation};
 
 use test_support::oracle::{Case, Random, sample};
 use test_support::published;

@@ -3,17 +3,17 @@
 //!
 //! `docs/reference/readiness.md` lists the checks by code.
 
-use headroom::assess::assess;
-use headroom::format::export::markdown;
-use headroom::format::{document, link};
-use headroom::migration::Outcome;
-use headroom::model::{
+use headroom_analysis::readiness::{State, readiness};
+use headroom_assess::assess::assess;
+use headroom_document::{document, link};
+use headroom_migration::Outcome;
+use headroom_model::model::{
     Plan, PlatformId, QuorumRule, Service, SharedDisk, StorageKind, Takeover, Witness, WitnessPlace,
 };
-use headroom::readiness::{State, readiness};
-use headroom::report::summary::summary;
-use headroom::settings::Effort;
-use headroom::units::{BitRate, Memory};
+use headroom_model::settings::Effort;
+use headroom_model::units::{BitRate, Memory};
+use headroom_output::export::markdown;
+use headroom_text::report::summary::summary;
 
 use test_support::simple::{answers, simple_plan};
 

@@ -1,15 +1,16 @@
 //! A cluster that is Not safe or Unconfirmed also gets the answers after its free fix.
 
-use headroom::advice::fixes::{Fix, Step};
-use headroom::cluster::{HostIndex, VmIndex};
-use headroom::format::report::{self, Options};
-use headroom::format::text;
-use headroom::model::{
-    AccessKind, CheckKind, ImportNote, NoteResult, PlatformId, Priority, StorageKind, Witness,
-};
-use headroom::{Analysis, CheckState, Plan, SummaryStatus, analyze};
-use headroom_analysis::analysis::PlacementGoal;
+use headroom::analyze;
+use headroom_analysis::advice::fixes::{Fix, Step};
+use headroom_analysis::analysis::{Analysis, PlacementGoal};
 use headroom_assess::assess::addition::with_probes;
+use headroom_assess::assess::checks::{CheckState, SummaryStatus};
+use headroom_model::model::{
+    AccessKind, CheckKind, ImportNote, NoteResult, Plan, PlatformId, Priority, StorageKind, Witness,
+};
+use headroom_output::report::{self, Options};
+use headroom_output::text;
+use headroom_solver::cluster::{HostIndex, VmIndex};
 use headroom_text::report::advice::action_sentences;
 use serde_json::Value;
 use test_support::clusters::{seeds, varied_plan};
@@ -61,8 +62,9 @@ fn applying_the_free_fix_gives_exactly_the_second_answers() {
         }
         let advice = analysis.fixes(&mut |_| {}).unwrap();
         let Some((fix, _)) = analysis.after_fix() else {
-            let is_free =
-                |action: &&std::rc::Rc<_>| headroom::advice::fixes::Action::is_free(action);
+            let is_free = |action: &&std::rc::Rc<_>| {
+                headroom_analysis::advice::fixes::Action::is_free(action)
+            };
             assert!(
                 advice.actions.iter().filter(is_free).all(|action| !action
                     .then

@@ -5,10 +5,11 @@ mod inputs;
 mod onto;
 mod properties;
 
-use headroom::model::{Plan, PlatformId, VmGroup, VmOverhead};
-use headroom::sizing::{Design, HostModel, Request, Resource, size};
-use headroom::units::{Memory, Percent};
-use headroom::{Effort, SummaryStatus};
+use headroom_analysis::sizing::{Design, HostModel, Request, Resource, size};
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::model::{Plan, PlatformId, VmGroup, VmOverhead};
+use headroom_model::settings::Effort;
+use headroom_model::units::{Memory, Percent};
 use test_support::oracle::{Case, Oracle, Random};
 use test_support::valid_plans::valid_plan;
 
@@ -40,11 +41,12 @@ fn first_design(plan: &Plan, request: &Request) -> Design {
 #[track_caller]
 fn assert_passes(design: &Design) {
     for plan in &design.clusters {
-        let analysis = headroom::Analysis::new(plan, Effort::QUICK);
+        let analysis = headroom_analysis::analysis::Analysis::new(plan, Effort::QUICK);
         let summary = analysis.answers().unwrap().summary();
         let is_standalone = summary.status == SummaryStatus::NotApplicable;
-        let is_import_gap =
-            |check: &headroom::Check| plan.import_notes.iter().any(|note| note.check == check.kind);
+        let is_import_gap = |check: &headroom_assess::assess::checks::Check| {
+            plan.import_notes.iter().any(|note| note.check == check.kind)
+        };
         assert!(is_standalone || summary.concerns().all(is_import_gap), "{summary:#?}");
     }
 }
@@ -70,7 +72,7 @@ fn the_bare_minimum_agrees_with_the_oracle() {
         request.memory_target = Some(Percent::HUNDRED);
         let design = first_design(&plan, &request);
         let sized = &design.clusters[0];
-        let reserve = headroom::settings::host::host_reserve(sized, &sized.hosts[0]).value;
+        let reserve = headroom_model::settings::host::host_reserve(sized, &sized.hosts[0]).value;
         let is_feasible = |hosts: u64| {
             let gib = request.hosts[0].memory.kib() >> 20;
             let case = Case::uniform(hosts as usize, gib, reserve.kib().div_ceil(1024), &sizes);
@@ -165,7 +167,7 @@ fn each_resource_has_its_own_minimum() {
 
     // Three copies need three hosts, even for one small VM.
     let mut plan = workload(PlatformId::Proxmox, &[(1, 4, 2)]);
-    plan.storage.kind = Some(headroom::model::StorageKind::Ceph);
+    plan.storage.kind = Some(headroom_model::model::StorageKind::Ceph);
     let ceph = minimums(&plan);
     assert!(ceph.contains(&(Resource::Memory, 2)), "{ceph:?}");
     assert!(ceph.contains(&(Resource::Storage, 3)), "{ceph:?}");

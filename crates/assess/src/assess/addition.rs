@@ -291,13 +291,11 @@ impl<'a> Addition<'a> {
 
 impl Answers {
     /// Whether the cluster recovers, but no VM can be added without another change.
-    #[doc(hidden)]
     pub fn is_full(&self) -> bool {
         self.findings.one_more == OneMore::Nowhere
     }
 
     /// Where one more VM can be added, apart from the plan's own margins.
-    #[doc(hidden)]
     pub fn one_more(&self) -> OneMore {
         self.findings.one_more
     }

@@ -164,7 +164,6 @@ fn survives(
 
 /// The hard anti-affinity rules that have as many running VMs as there are hosts in service, so that
 /// none of them can restart. Each comes with the positions of its VM groups.
-#[doc(hidden)]
 pub fn one_per_host_rules(plan: &Plan) -> Vec<(String, Vec<usize>)> {
     let in_service = plan.hosts.iter().filter(|host| host.state == HostState::InService);
     let hosts: u64 = in_service.map(|host| u64::from(host.count)).sum();
@@ -273,7 +272,6 @@ fn hard_rules(plan: &Plan) -> Vec<VmRule> {
 
 impl VmRule {
     /// Removes this rule from a plan.
-    #[doc(hidden)]
     pub fn remove_from(&self, plan: &mut Plan) {
         remove_rules(std::slice::from_ref(self), plan);
     }

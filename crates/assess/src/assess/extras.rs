@@ -14,7 +14,6 @@ use super::{Answers, Assessment, Basis, blocking_rules, soft_affinity, variants}
 
 impl Assessment {
     /// Applies [`Answers::add_levels`].
-    #[doc(hidden)]
     pub fn add_levels(&mut self, plan: &Plan, effort: Effort) {
         if let Some(answers) = &mut self.answers {
             answers.add_levels(plan, effort);
@@ -22,7 +21,6 @@ impl Assessment {
     }
 
     /// Adds the solver's best placement, and both bounds of the headroom by capacity.
-    #[doc(hidden)]
     pub fn add_best_case(&mut self, plan: &Plan, effort: Effort) {
         let Some(answers) = &mut self.answers else {
             return;
@@ -36,7 +34,6 @@ impl Assessment {
 
 impl Answers {
     /// Adds the levels beyond the target, the counts of those within it, and the other ways to count demand.
-    #[doc(hidden)]
     pub fn add_levels(&mut self, plan: &Plan, effort: Effort) {
         budget::within(budget::verdict_limit(effort), || {
             self.levels = self.all_levels(effort, effort != effort.to_decide(plan));
@@ -45,7 +42,6 @@ impl Answers {
     }
 
     /// Adds the verdict of the level after the target, if the target is survived.
-    #[doc(hidden)]
     pub fn add_next_level(&mut self, effort: Effort) {
         let (target, state) = (self.target(), self.placement_state());
         let is_survived =

@@ -54,7 +54,6 @@ impl FailureCount {
 
 impl Answers {
     /// The summary whose headline states the tolerated failures, as the overview of this plan does.
-    #[doc(hidden)]
     pub fn counted_summary(&self, plan: &Plan) -> Summary {
         let summary = self.summary();
         if !summary.status.recovers() {
@@ -66,7 +65,6 @@ impl Answers {
     }
 
     /// The summary whose headline states the target as a minimum, for a plan whose failures are not counted.
-    #[doc(hidden)]
     pub fn uncounted_summary(&self) -> Summary {
         let may_tolerate_more = (self.target() as usize + 1) < self.cluster.failure_units.len()
             && self.verdict_on(self.target() + 1) != Verdict::Fails;

@@ -53,12 +53,10 @@ use headroom_solver::survival::{
 use headroom_solver::validate;
 
 use completion::complete_placement;
-#[doc(hidden)]
 pub use decide::{decide, decide_knowing, decide_target};
 pub use failure::{FailureRank, FailureResult, Failures, RankedFailure, RestartBlocker};
 pub use refinement::Refined;
 pub use restart_headroom::{RestartHeadroom, RestartLimit};
-#[doc(hidden)]
 pub use restarts::downtimes_ignoring_capacity;
 
 /// All results for a plan.
@@ -105,7 +103,6 @@ pub struct Answers {
     /// Whether that scheduler restarts every VM of the tested placement.
     pub restart: RestartCheck,
     /// The remaining inputs of [`Answers::summary`].
-    #[doc(hidden)]
     pub findings: checks::Findings,
 }
 
@@ -135,7 +132,6 @@ pub fn assess_failures(plan: &Plan, failures: u32, effort: Effort) -> Assessment
 }
 
 /// [`decide_target`] with quick estimates of the extras.
-#[doc(hidden)]
 pub fn decide_for_failures(plan: &Plan, failures: u32, effort: Effort) -> Assessment {
     let mut assessment = decide_target(plan, failures, effort, &[]);
     if let Some(answers) = &mut assessment.answers {
@@ -149,7 +145,6 @@ pub fn decide_for_failures(plan: &Plan, failures: u32, effort: Effort) -> Assess
 ///
 /// It searches for no other placement and no headroom, and estimates no times. A cluster that recovers here also
 /// does in [`assess`], but may be Tight there instead of Safe.
-#[doc(hidden)]
 pub fn assess_checks(plan: &Plan, effort: Effort) -> Assessment {
     assess_checks_knowing(plan, effort, &[])
 }
@@ -189,7 +184,7 @@ pub fn assess_checks_knowing(
 /// The placement to test, and how it was obtained.
 pub struct TestedPlacement {
     pub(crate) basis: Basis,
-    #[doc(hidden)]
+    /// The host of each unit.
     pub placement: Placement,
     /// The proof that the unplaced units cannot all be placed.
     reason: Option<Reason>,
@@ -199,7 +194,6 @@ pub struct TestedPlacement {
 
 /// Returns the plan's current placement, completed for VMs without a host. If no VM has a host, it
 /// returns the planned placement where there is one.
-#[doc(hidden)]
 pub fn tested_placement(cluster: &Cluster, planned: &Answer) -> TestedPlacement {
     let given = Placement::given(cluster);
     let unplaced_count = given.0.iter().filter(|home| home.is_none()).count();
@@ -301,7 +295,6 @@ impl Answers {
     }
 
     /// Updates a result of [`assess_checks`] after a change that [`Cluster::relocate`] can follow.
-    #[doc(hidden)]
     pub fn relocate(&mut self, plan: &Plan, placement: &Placement, effort: Effort) {
         self.cluster.relocate(plan, placement);
         self.placement.clone_from(placement);
@@ -311,20 +304,17 @@ impl Answers {
     }
 
     /// The tested placement with its restart check.
-    #[doc(hidden)]
     pub fn checked_placement(&self) -> CheckedPlacement {
         CheckedPlacement { placement: self.placement.clone(), restart: self.restart.clone() }
     }
 
     /// Whether the plan specifies the host of every VM.
-    #[doc(hidden)]
     pub fn is_placement_known(&self) -> bool {
         self.basis != Basis::Planned
             && self.cluster.units.iter().all(|unit| unit.current_host().is_some())
     }
 
     /// Whether the tested placement has the capacity, restarts every VM and obeys the hard rules.
-    #[doc(hidden)]
     pub fn placement_passes(&self) -> bool {
         self.capacity_in(&self.levels).0 == Verdict::Survives
             && self.restart.state == scheduler::RestartState::Pass
@@ -332,7 +322,6 @@ impl Answers {
     }
 
     /// Whether the disks of all VMs fit, including the copies rebuilt after the failures to tolerate.
-    #[doc(hidden)]
     pub fn has_disk_space(&self) -> bool {
         self.cluster.disk_shortfall().is_none()
             && self
@@ -343,7 +332,6 @@ impl Answers {
     }
 
     /// Whether the plan specifies both the space for disks and their sizes.
-    #[doc(hidden)]
     pub fn checks_disk_space(&self) -> bool {
         let mut pools = self.ground.data.iter().flat_map(|storage| &storage.pools);
         self.cluster.disk_budget.is_some()

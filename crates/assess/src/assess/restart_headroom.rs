@@ -76,21 +76,18 @@ impl Answers {
 
     /// How many VMs, up to `max_vms`, can be added one at a time to the host with the most free
     /// memory, and what one more exceeds.
-    #[doc(hidden)]
     pub fn count_additions(&self, plan: &Plan, max_vms: u32) -> (u32, Option<HeadroomLimit>) {
         let vms = self.additions_up_to(plan, max_vms);
         (vms, self.limit_beyond(plan, vms))
     }
 
     /// What one VM more than this count would exceed.
-    #[doc(hidden)]
     pub fn limit_beyond(&self, plan: &Plan, vms: u32) -> Option<HeadroomLimit> {
         let mut addition = Addition::new(plan, self, Effort::thorough(plan));
         addition.limit(vms + 1).or_else(|| addition.limit_when_typed(vms + 1))
     }
 
     /// The count of [`Answers::count_additions`] alone.
-    #[doc(hidden)]
     pub fn additions_up_to(&self, plan: &Plan, max_vms: u32) -> u32 {
         let max = if self.is_full() { 0 } else { self.max_additions(plan) };
         let mut addition = Addition::new(plan, self, Effort::thorough(plan));
@@ -109,7 +106,6 @@ impl Answers {
     }
 
     /// The host of each VM, if more than `headroom` can be added on hosts that are chosen for them.
-    #[doc(hidden)]
     pub fn choose_hosts(&self, plan: &Plan, headroom: u32) -> Option<Vec<HostIndex>> {
         let max = if self.is_full() { 0 } else { self.max_additions(plan) as usize };
         let mut addition = Addition::new(plan, self, Effort::thorough(plan));
@@ -135,7 +131,6 @@ impl Answers {
     }
 
     /// The most VMs that the totals and the plan's margins allow, whatever the placement.
-    #[doc(hidden)]
     pub fn max_additions(&self, plan: &Plan) -> u32 {
         let memory = self.cluster.kind(self.cluster.probe).running.demand[Dimension::Memory].max(1);
         let margins = [memory_margin(plan, &self.cluster), dram_margin(plan, &self.cluster)];

@@ -21,7 +21,6 @@ use crate::scheduler::RestartState;
 
 /// The downtime of the VMs of each group. It is unbounded after a host failure that may stop the
 /// cluster. Capacity on the other hosts is not checked.
-#[doc(hidden)]
 pub fn downtimes_ignoring_capacity(plan: &Plan, cluster: &Cluster) -> Vec<VmTimes> {
     let mut group_times = migration_times(plan);
     if let Some(reason) = cluster_stop_risk(cluster, &QuorumAndStorage::from_cluster(cluster)) {

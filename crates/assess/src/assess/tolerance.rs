@@ -52,7 +52,6 @@ impl Tolerance {
 
     /// The same result, without repeating a sample of failures that `levels` has found survived.
     /// They must belong to the placement of `answers`, and come from the plan's own search budget.
-    #[doc(hidden)]
     pub fn reusing(plan: &Plan, answers: &Answers, levels: &[Level]) -> Tolerance {
         let placement = counted_placement(answers);
         let mut counter = Counter::new(plan, answers, placement.as_ref());
@@ -193,7 +192,6 @@ impl Answers {
     }
 
     /// The same with the plan's own search budget, as every output does.
-    #[doc(hidden)]
     pub fn summary_with_target(&self, plan: &Plan, failures: u32) -> Summary {
         self.summary_for(plan, failures, Effort::thorough(plan))
     }

@@ -40,7 +40,6 @@ pub struct Variant {
 }
 
 /// Whether some variant may apply to a plan.
-#[doc(hidden)]
 pub fn may_apply(plan: &Plan) -> bool {
     plan.policy.target.is_some() || plan.vms.iter().any(releases_startup_memory)
 }

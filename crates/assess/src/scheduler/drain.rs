@@ -16,7 +16,6 @@ struct DrainSimulator(Simulator);
 
 impl Simulator {
     /// The scheduler for drains, or `None` if its choices are unknown.
-    #[doc(hidden)]
     pub fn for_drains(&self) -> Option<Box<dyn DrainScheduler>> {
         let is_known = !matches!(
             self.effective.scheduler,

@@ -15,7 +15,6 @@ use super::{RestartState, Simulator};
 
 impl Simulator {
     /// The mode that weighs memory, if some even spread recovers only with that.
-    #[doc(hidden)]
     pub fn mode_for_other_spreads(&self, cluster: &Cluster) -> Option<Scheduler> {
         let mode = match self.effective.scheduler {
             Scheduler::ProxmoxBasic => Scheduler::ProxmoxStatic,

@@ -109,13 +109,11 @@ impl Prediction {
     }
 
     /// The host to which the scheduler sends a VM, if that host lacks the VM's disks.
-    #[doc(hidden)]
     pub fn wrong_host(&self, vm: VmIndex) -> Option<HostIndex> {
         self.misplaced.iter().find(|(other, _)| *other == vm).map(|(_, host)| *host)
     }
 
     /// The running VMs that are stopped and booted again without changing their host.
-    #[doc(hidden)]
     pub fn rebooted_in_place(&self) -> impl Iterator<Item = (VmIndex, Option<HostIndex>)> {
         let rebooted = self.rebooted.iter().map(|(vm, host)| (*vm, Some(*host)));
         rebooted.filter(|entry| !self.displaced.contains(entry))

@@ -57,7 +57,6 @@ pub struct Preferences {
 
 impl Preferences {
     /// The number of VMs that get a preference or a restriction.
-    #[doc(hidden)]
     pub fn vm_count(&self) -> usize {
         let restricted = self.restrictions.iter().map(|rule| rule.vm);
         self.list.iter().map(|pin| pin.vm).chain(restricted).collect::<BTreeSet<_>>().len()

@@ -125,7 +125,6 @@ fn kib(memory: Memory) -> i64 {
 
 impl Simulator {
     /// Adds memory to every host, so that a test can find where a bound is tightest.
-    #[doc(hidden)]
     pub fn add_installed_memory(&mut self, kib: i64) {
         for node in &mut self.nodes {
             node.installed += kib;
@@ -225,14 +224,12 @@ impl Simulator {
     }
 
     /// Whether VMs with a higher priority restart first.
-    #[doc(hidden)]
     pub fn orders_by_priority(&self) -> bool {
         self.orders_by_priority
     }
 
     /// Whether a higher priority in the plan can keep a VM from being left down. An imported Pacemaker
     /// configuration has priorities of its own.
-    #[doc(hidden)]
     pub fn gains_from_priorities(&self) -> bool {
         self.orders_by_priority
             || self.is_pacemaker && self.pacemaker.is_none() && self.checks_capacity()
@@ -255,19 +252,16 @@ impl Simulator {
     }
 
     /// Whether the scheduler chooses hosts by their number of VMs, and ignores memory.
-    #[doc(hidden)]
     pub fn counts_vms(&self) -> bool {
         self.effective.scheduler.counts_vms()
     }
 
     /// The VMs in each start order that is simulated.
-    #[doc(hidden)]
     pub fn start_orders(&self) -> Vec<&[headroom_solver::cluster::VmIndex]> {
         self.orders.iter().map(|order| &order.vms[..]).collect()
     }
 
     /// Whether the order in which the scheduler takes the VMs is missing from the plan.
-    #[doc(hidden)]
     pub fn assumes_start_order(&self) -> bool {
         let has_order = !matches!(
             self.effective.scheduler,
@@ -278,7 +272,6 @@ impl Simulator {
 
     /// Whether the restart check covers every start order, and not only the sample. Added VMs of one
     /// size leave a known order known.
-    #[doc(hidden)]
     pub fn takes_worst_order(&self) -> bool {
         self.counts_vms()
             && self.pacemaker.is_none()
@@ -286,7 +279,6 @@ impl Simulator {
     }
 
     /// What stands in for a start order that the plan does not specify, as a noun phrase.
-    #[doc(hidden)]
     pub fn start_order_assumption(&self) -> Option<&'static str> {
         let phrase = if self.takes_worst_order() {
             "the worst start order"

@@ -15,7 +15,6 @@
 //! assert_eq!(document::decode(&text), Ok(plan));
 //! ```
 
-#[doc(hidden)]
 pub mod duplicate_keys;
 mod fields;
 mod from_plan;
@@ -38,7 +37,6 @@ use headroom_model::settings;
 use headroom_model::units::excerpt;
 pub use into_plan::platform;
 #[cfg(feature = "schema")]
-#[doc(hidden)]
 pub use schema::add_integer_bounds;
 #[cfg(feature = "schema")]
 pub use schema::schema;

@@ -86,7 +86,6 @@ impl InventoryCache {
     }
 
     /// The questions of the last preview.
-    #[doc(hidden)]
     pub fn questions(&self) -> &[Question] {
         self.cached.as_ref().map_or(&[], |(_, inventory)| &inventory.questions.0)
     }

@@ -1,7 +1,7 @@
 //! Verbatim API and cmdlet responses, with numeric states and states of objects other than hosts.
 
-use headroom::format::import::{Opened, leaves_rows_out};
-use headroom::model::{HostState, Power, Priority};
+use headroom_import::{Opened, leaves_rows_out};
+use headroom_model::model::{HostState, Power, Priority};
 
 use test_support::inventories::{form_for_cluster, open_with_form, plan_lines};
 use test_support::wording;

@@ -1,7 +1,8 @@
 //! The preview's form changes only what the user has chosen. The inputs are model-written.
 
-use headroom::format::import::{Choice, Options, open, preview};
-use headroom::model::{HostState, Plan};
+use headroom_import::{Choice, Options};
+use headroom_model::model::{HostState, Plan};
+use headroom_output::import::{open, preview};
 use test_support::inventories::{open_with_form, plan_lines, sources};
 use test_support::samples::typed::{OFFLINE_HOST, TYPE_COLUMN, tables};
 

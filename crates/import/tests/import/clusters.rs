@@ -13,9 +13,8 @@
 //! - E3413: a VM's host cannot be identified.
 //! - E3416: logical processors count as cores.
 
-use headroom::format::import::{
-    Choice, Kind, Options, Preview, detect_and_open_text, open, preview,
-};
+use headroom_import::{Choice, Kind, Options, Preview, detect_and_open_text};
+use headroom_output::import::{open, preview};
 use test_support::inventories::{
     MERGE_CLUSTERS, V_HOST, V_INFO, codes, form_for_cluster, open_with_form, plan_lines, sources,
 };

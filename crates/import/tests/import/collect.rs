@@ -20,12 +20,12 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use headroom::assess::assess;
-use headroom::assess::checks::{CheckState, Summary, SummaryStatus};
-use headroom::format::import::detect_and_open_text;
-use headroom::model::{CheckKind, NoteResult, Plan, VmGroup};
-use headroom::settings::Effort;
-use headroom::what_if::{Change, what_if};
+use headroom_analysis::what_if::{Change, what_if};
+use headroom_assess::assess::assess;
+use headroom_assess::assess::checks::{CheckState, Summary, SummaryStatus};
+use headroom_import::detect_and_open_text;
+use headroom_model::model::{CheckKind, NoteResult, Plan, VmGroup};
+use headroom_model::settings::Effort;
 
 const README: &str = include_str!("../../../../docs/collect/README.md");
 
@@ -220,7 +220,7 @@ fn assert_tied(plan: &Plan, name: &str, blockers: &[&str]) {
 /// The answer to a drain of this host.
 fn drain(plan: &Plan, host: &str) -> String {
     let result = what_if(plan, &[Change::Drain { host: host.into() }], Effort::QUICK).unwrap();
-    headroom::format::what_if::serializable(&result).headline
+    headroom_output::what_if::serializable(&result).headline
 }
 
 /// The findings that still affect a check after a drain of this host, as their texts.

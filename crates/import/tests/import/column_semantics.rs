@@ -1,8 +1,8 @@
 //! Columns other than sizes: host states, HA, placement and row types.
 
-use headroom::format::import::{Content, DecodedInput, File, Opened, decode_files};
-use headroom::model::{HostState, Plan, VmMemory};
-use headroom::units::Memory;
+use headroom_import::{Content, DecodedInput, File, Opened, decode_files};
+use headroom_model::model::{HostState, Plan, VmMemory};
+use headroom_model::units::Memory;
 use test_support::inventories::{MERGE_CLUSTERS, open_with_form};
 use test_support::wording;
 

@@ -1,9 +1,10 @@
 //! Unusual layouts that could make an import incomplete or mix clusters, and so overstate what a
 //! cluster survives.
 
-use headroom::base::problem::Problem;
-use headroom::format::import::{ImportedClusters, Options, leaves_rows_out, open_each};
-use headroom::model::HostState;
+use headroom_import::{ImportedClusters, Options, leaves_rows_out};
+use headroom_model::base::problem::Problem;
+use headroom_model::model::HostState;
+use headroom_output::import::open_each;
 
 use test_support::inventories::{MERGE_CLUSTERS, open_with_form, plan_lines, sources};
 use test_support::wording;

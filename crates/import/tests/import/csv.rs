@@ -1,6 +1,6 @@
 //! Separator detection in delimited text.
 
-use headroom::format::import::csv;
+use headroom_import::csv;
 
 #[test]
 fn separator_ties_prefer_tab_then_semicolon_then_comma() {

@@ -1,7 +1,7 @@
 //! VM disk sizes from tools and generic tables.
 
-use headroom::model::CheckKind;
-use headroom::units::DiskSpace;
+use headroom_model::model::CheckKind;
+use headroom_model::units::DiskSpace;
 
 use test_support::inventories::{MERGE_CLUSTERS, codes, open_with_form};
 

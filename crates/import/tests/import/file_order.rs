@@ -1,7 +1,8 @@
 //! Repeating a file, reordering files or adding a table of known facts never improves the status.
 
-use headroom::assess::checks::SummaryStatus;
-use headroom::format::import::{Options, open_each};
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_import::Options;
+use headroom_output::import::open_each;
 use proptest::prelude::*;
 use serde_json::json;
 use test_support::inventories::sources;

@@ -4,7 +4,7 @@
 
 use std::path::Path;
 
-use headroom::format::import::formats_described;
+use headroom_import::formats_described;
 
 const INTRODUCTION: &str = "\
 # Import formats

@@ -1,6 +1,6 @@
 //! A small model-written sample of each tool's export.
 
-use headroom::model::PlatformId;
+use headroom_model::model::PlatformId;
 
 use test_support::inventories::{
     MERGE_CLUSTERS, V_HOST, V_INFO, codes, open_with_form, plan_lines,
@@ -149,7 +149,7 @@ fn the_cmdlets_of_hyper_v_are_read_from_one_file() {
 fn reads_utf16_output_of_windows_powershell() {
     let units = HYPER_V.encode_utf16().flat_map(u16::to_le_bytes);
     let bytes: Vec<u8> = [0xff, 0xfe].into_iter().chain(units).collect();
-    let opened = headroom::format::import::detect_and_open(&bytes, None).unwrap();
+    let opened = headroom_import::detect_and_open(&bytes, None).unwrap();
     assert_eq!((opened.plan.hosts.len(), opened.plan.vms.len()), (2, 4));
 }
 
@@ -226,7 +226,7 @@ fn proxmox_lists_nodes_and_guests_together() {
         &["E3416", "E3426", "E3409", "E3431"],
         &format!("{hosts}a 4 GiB 2 vCPU on n1, uses 1 GiB\nb 1 GiB 1 vCPU on n1, stopped\n"),
     );
-    let opened = headroom::format::import::detect_and_open_text(&resources(""), None).unwrap();
+    let opened = headroom_import::detect_and_open_text(&resources(""), None).unwrap();
     let restarts = opened.plan.vms.iter().map(|vm| vm.restarts_to_move);
     assert_eq!(restarts.collect::<Vec<_>>(), [false, true]);
 }

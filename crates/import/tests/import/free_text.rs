@@ -1,8 +1,8 @@
 //! Free text about hosts and VMs is either imported or flagged, never silently dropped.
 
-use headroom::format::import::{Opened, leaves_rows_out};
-use headroom::model::HostState;
-use headroom::units::Memory;
+use headroom_import::{Opened, leaves_rows_out};
+use headroom_model::model::HostState;
+use headroom_model::units::Memory;
 use test_support::inventories::{codes, open_with_form};
 use test_support::wording;
 
@@ -88,9 +88,9 @@ fn flags_column_that_may_identify_clusters() {
     let sizes = "Host,Cores,RAM (GB)\nk1,24,192\nk2,24,192\nk3,24,192\n";
     let clusters = "Host,Cluster\nk1,North\nk2,North\nk3,South\n";
     let files = [("sizes.csv", sizes), ("clusters.csv", clusters), ("vms.csv", VMS.trim_start())];
-    let result = headroom::format::import::open(
+    let result = headroom_output::import::open(
         &test_support::inventories::sources(&files).unwrap(),
-        &headroom::format::import::Options::default(),
+        &headroom_import::Options::default(),
         None,
     );
     let error = result.map(|imported| codes(&imported)).unwrap_err();

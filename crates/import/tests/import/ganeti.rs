@@ -29,10 +29,10 @@
 
 mod hcheck;
 
-use headroom::base::problem::{Place, Problem};
-use headroom::format::import::{Kind, Opened, ganeti};
-use headroom::model::{HostState, Power, VmGroup};
-use headroom::units::{CpuRatio, Memory};
+use headroom_import::{Kind, Opened, ganeti};
+use headroom_model::base::problem::{Place, Problem};
+use headroom_model::model::{HostState, Power, VmGroup};
+use headroom_model::units::{CpuRatio, Memory};
 use test_support::wording;
 
 /// A cluster with one node group, these node and instance lines, and no cluster tags.

@@ -1,7 +1,7 @@
 //! The GPU columns of generic tables. The inputs are model-written.
 
-use headroom::SummaryStatus;
-use headroom::model::CheckKind;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::model::CheckKind;
 
 use crate::helpers::{is_unconfirmed, open, open_reading, status};
 

@@ -4,8 +4,8 @@
 //! `assert_import` takes the input and the expected plan, as one line per host or VM group. Hosts
 //! have the default clock speed of 2.5 GHz.
 
-use headroom::format::import::{Opened, detect_and_open_text};
-use headroom::model::PlatformId;
+use headroom_import::{Opened, detect_and_open_text};
+use headroom_model::model::PlatformId;
 use test_support::inventories::{codes, open_with_form, plan_lines};
 
 use crate::helpers::assert_import;

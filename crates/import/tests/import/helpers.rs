@@ -1,10 +1,9 @@
 //! Import functions and assertions that several test files share.
 
-use headroom::format::import::{
-    ImportedClusters, Opened, Options, detect_and_open_text, leaves_rows_out, open_each,
-};
-use headroom::model::{CheckKind, Plan};
-use headroom::{CheckState, SummaryStatus};
+use headroom_assess::assess::checks::{CheckState, SummaryStatus};
+use headroom_import::{ImportedClusters, Opened, Options, detect_and_open_text, leaves_rows_out};
+use headroom_model::model::{CheckKind, Plan};
+use headroom_output::import::open_each;
 use test_support::inventories::{plan_lines, sources};
 use test_support::simple::answers;
 use test_support::wording;
@@ -47,8 +46,7 @@ pub(crate) fn is_incomplete(opened: &Opened) -> bool {
 pub(crate) fn open_reading(text: &str, name: &str, meaning: &str) -> Opened {
     let reading = headroom_import::Reading::parse(&format!("{name}={meaning}")).unwrap();
     let (sources, options) = (sources(&[("", text)]), headroom_import::Options::default());
-    headroom::format::import::open(&sources.unwrap(), &options.with_readings([reading]), None)
-        .unwrap()
+    headroom_import::open(&sources.unwrap(), &options.with_readings([reading]), None).unwrap()
 }
 
 pub(crate) fn has_problem(opened: &Opened, code: u16) -> bool {

@@ -1,8 +1,8 @@
 //! Details that would make an unsafe cluster look safe if they were ignored.
 
-use headroom::format::import::leaves_rows_out;
-use headroom::model::VmMemory;
-use headroom::units::Memory;
+use headroom_import::leaves_rows_out;
+use headroom_model::model::VmMemory;
+use headroom_model::units::Memory;
 
 use test_support::inventories::{open_with_form, plan_lines};
 

@@ -1,13 +1,12 @@
 //! Tests that import findings are stored in the plan of the affected cluster, and in no other plan.
 
-use headroom::assess::assess;
-use headroom::assess::checks::{Summary, SummaryStatus};
-use headroom::format::import::{
-    ImportedClusters, Opened, Options, detect_and_open_text, open, open_each,
-};
-use headroom::format::{document, link};
-use headroom::model::{CheckKind, NoteResult, Plan, StorageKind};
-use headroom::settings::Effort;
+use headroom_assess::assess::assess;
+use headroom_assess::assess::checks::{Summary, SummaryStatus};
+use headroom_document::{document, link};
+use headroom_import::{ImportedClusters, Opened, Options, detect_and_open_text};
+use headroom_model::model::{CheckKind, NoteResult, Plan, StorageKind};
+use headroom_model::settings::Effort;
+use headroom_output::import::{open, open_each};
 use test_support::inventories::{codes, form_for_cluster, open_with_form, sources};
 use test_support::samples::platforms::vendors::RVTOOLS;
 

@@ -1,8 +1,8 @@
 //! Headers and values in other languages and in manually assembled tables.
 
-use headroom::format::import::Opened;
-use headroom::model::{HostState, Power, VmGroup, VmMemory};
-use headroom::units::Memory;
+use headroom_import::Opened;
+use headroom_model::model::{HostState, Power, VmGroup, VmMemory};
+use headroom_model::units::Memory;
 use test_support::inventories::open_with_form;
 
 use crate::helpers::is_incomplete;

@@ -1,11 +1,13 @@
 //! Tests that an import confirms the inventory only if no count or size is left over. The inputs are
 //! model-written.
 
-use headroom::base::code;
-use headroom::format::import::{Choice, Opened, Options, detect_and_open_text, preview};
-use headroom::format::{document, link};
-use headroom::model::Plan;
-use headroom::{SummaryStatus, analyze};
+use headroom::analyze;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_document::{document, link};
+use headroom_import::{Choice, Opened, Options, detect_and_open_text};
+use headroom_model::base::code;
+use headroom_model::model::Plan;
+use headroom_output::import::preview;
 use test_support::inventories::{open_with_form, plan_lines, sources};
 
 use crate::helpers::{is_incomplete, open};
@@ -421,6 +423,6 @@ fn a_total_is_compared_with_the_listed_vms() {
 
 #[test]
 fn an_old_workbook_is_refused_with_the_way_to_convert_it() {
-    let error = headroom::format::import::detect_and_open(b"\xd0\xcf\x11\xe0\xa1\xb1", None);
+    let error = headroom_import::detect_and_open(b"\xd0\xcf\x11\xe0\xa1\xb1", None);
     assert!(error.unwrap_err().action.contains("save it as .xlsx"));
 }

@@ -1,6 +1,6 @@
 //! Storage, devices and local disks that restrict where a VM can restart.
 
-use headroom::format::import::leaves_rows_out;
+use headroom_import::leaves_rows_out;
 
 use test_support::inventories::open_with_form;
 

@@ -1,6 +1,7 @@
 //! Damaged and unusual inventories. Nothing is lost or misread without a warning.
 
-use headroom::format::import::{Content, DecodedInput, File, Options, decode_files, open, preview};
+use headroom_import::{Content, DecodedInput, File, Options, decode_files};
+use headroom_output::import::{open, preview};
 
 use test_support::inventories::{
     MERGE_CLUSTERS, V_HOST, V_INFO, codes, open_with_form, plan_lines, sources,
@@ -27,7 +28,7 @@ fn assert_rejected(text: &str, code: &str, values: &[&str]) {
 /// The preview of a text from which nothing can be imported.
 fn failed_import_preview(text: &str) -> String {
     let sources = sources(&[("list", text)]).unwrap();
-    assert!(headroom::format::import::open(&sources, &Options::default(), None).is_err());
+    assert!(headroom_output::import::open(&sources, &Options::default(), None).is_err());
     let import_preview = preview(&sources, &Options::default(), None);
     wording::record_advice(&import_preview.outcome);
     format!("{:?}", import_preview.outcome.blocks)
@@ -197,6 +198,6 @@ fn rejects_invalid_ganeti_numbers() {
 #[test]
 fn largest_count_is_not_a_row_number() {
     let text = "Host,Memory (GiB),Cores,Count\na,64,8,4294967295\nb,64,8,1\n";
-    let opened = headroom::format::import::detect_and_open_text(text, None).expect("a host table");
+    let opened = headroom_import::detect_and_open_text(text, None).expect("a host table");
     assert_eq!(opened.plan.hosts[0].count, u32::MAX);
 }

@@ -1,11 +1,12 @@
 //! Several files that describe one cluster. All inputs are model-written.
 
-use headroom::assess::assess;
-use headroom::assess::checks::SummaryStatus;
-use headroom::format::import::{Opened, Options, detect_and_open_text, preview};
-use headroom::model::{CheckKind, NoteResult, Plan};
-use headroom::settings::Effort;
-use headroom::units::Memory;
+use headroom_assess::assess::assess;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_import::{Opened, Options, detect_and_open_text};
+use headroom_model::model::{CheckKind, NoteResult, Plan};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_output::import::preview;
 use test_support::inventories::{open_with_form, sources};
 use test_support::samples::collected::COLLECTED;
 

@@ -1,7 +1,7 @@
 //! The migration link and the passthrough devices in tables.
 
-use headroom::settings::EffectiveNetwork;
-use headroom::units::BitRate;
+use headroom_model::settings::EffectiveNetwork;
+use headroom_model::units::BitRate;
 use test_support::inventories::open_with_form;
 
 const VMS: &str = "VM,Powerstate,Template,CPUs,Memory,Cluster,Host\ndb,poweredOn,False,2,8192,A,e1";

@@ -1,8 +1,8 @@
 //! Incomplete inventories: flavors without sizes, guests of single nodes, unnamed hosts and missing
 //! values.
 
-use headroom::format::import::detect_and_open_text;
-use headroom::model::PlatformId;
+use headroom_import::detect_and_open_text;
+use headroom_model::model::PlatformId;
 use test_support::inventories::{codes, open_with_form, plan_lines, sources};
 use test_support::wording;
 
@@ -31,7 +31,7 @@ fn openstack_servers_take_size_from_flavor() {
         assert!(summary.ends_with(vms), "{summary}{:#?}", imported.problems);
         assert!(!is_incomplete(&imported));
         let sources = sources(&[("h", HYPERVISORS), ("s", servers)]).unwrap();
-        let without_flavors = headroom::format::import::open(&sources, &Default::default(), None);
+        let without_flavors = headroom_output::import::open(&sources, &Default::default(), None);
         let problem = without_flavors.unwrap_err();
         wording::check(&problem.action, &["openstack flavor list"]);
     }

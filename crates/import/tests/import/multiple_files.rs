@@ -1,7 +1,7 @@
 //! Inventories of several files: separate rules, a VM in two tables, and disabled HA.
 
-use headroom::format::import::{Opened, leaves_rows_out};
-use headroom::model::HostState;
+use headroom_import::{Opened, leaves_rows_out};
+use headroom_model::model::HostState;
 
 use test_support::inventories::{codes, open_with_form, plan_lines};
 use test_support::wording;

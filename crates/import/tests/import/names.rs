@@ -1,8 +1,8 @@
 //! Names are kept whole, match if they look the same, and raise no false doubt. The inputs are model-written.
 
-use headroom::base::code;
-use headroom::format::import::detect_and_open_text;
-use headroom::model::Priority;
+use headroom_import::detect_and_open_text;
+use headroom_model::base::code;
+use headroom_model::model::Priority;
 
 use crate::helpers::{assert_no_problem, has_problem, import_clusters, open, open_reading};
 

@@ -2,7 +2,8 @@
 
 use std::sync::LazyLock;
 
-use headroom::format::import::{Options, preview};
+use headroom_import::Options;
+use headroom_output::import::preview;
 
 use test_support::inventories::{
     MERGE_CLUSTERS, V_HOST, V_INFO, codes, form_for_cluster, open_with_form, plan_lines, sources,
@@ -31,24 +32,24 @@ fn options_select_cluster_and_filter_vms() {
          vm1 4 GiB 2 vCPU on host1, High\nvm2 64 GiB 8 vCPU on host2\nvm3 2 GiB 1 vCPU, Low\n"
     );
     let input = sources(&files).unwrap();
-    let error = headroom::format::import::open(&input, &Options::from_form("form=1"), None);
+    let error = headroom_output::import::open(&input, &Options::from_form("form=1"), None);
     assert_eq!(error.unwrap_err().code.to_string(), "E3410");
     let only_stopped = [("v", "VM,Memory (GiB),Power state\na,1,off\n")];
     let input = sources(&only_stopped).unwrap();
-    let error = headroom::format::import::open(&input, &Options::from_form("form=1"), None);
+    let error = headroom_output::import::open(&input, &Options::from_form("form=1"), None);
     assert_eq!(error.unwrap_err().code.to_string(), "E3417");
 }
 
 #[test]
 fn import_merges_with_or_replaces_current_plan() {
     let current = "Host,Memory (GiB),Cores\nh1,64,8\nh2,64,8\n\nVM,Memory (GiB),vCPUs,Host\na,8,2,h1\nb,8,2,h2\n";
-    let mut current = headroom::format::import::detect_and_open_text(current, None).unwrap().plan;
+    let mut current = headroom_import::detect_and_open_text(current, None).unwrap().plan;
     current.name = "Mine".to_owned();
     let hosts = "Host,Memory (GiB),Cores\nh2,128,16\nh3,128,16\n";
     let vms = "VM,Memory (GiB),vCPUs,Host\nb,16,4,h3\nc,4,1,h1\n";
     let open = |files: &[(&str, &str)], form: &str| {
         let (sources, options) = (sources(files).unwrap(), Options::from_form(form));
-        headroom::format::import::open(&sources, &options, Some(&current)).unwrap()
+        headroom_output::import::open(&sources, &options, Some(&current)).unwrap()
     };
     let both = [("h", hosts), ("v", vms)];
     // On a name conflict, the imported row wins. VMs can refer to both existing and imported hosts.
@@ -72,7 +73,7 @@ fn import_merges_with_or_replaces_current_plan() {
     assert_eq!((vms_added.plan.hosts.len(), vms_added.plan.vms.len()), (2, 3));
     let named = open(&both, "form=1&plan-name=+North+&platform=proxmox-ve");
     assert_eq!(named.plan.name, "North");
-    assert_eq!(named.plan.platform, headroom::model::PlatformId::Proxmox);
+    assert_eq!(named.plan.platform, headroom_model::model::PlatformId::Proxmox);
 }
 
 #[test]
@@ -125,7 +126,7 @@ fn reads_any_table_with_manual_column_mapping() {
     );
     let saved_form = Options::merge_mappings(&format!("form=1&stopped=on&{form}"), "");
     let opened =
-        headroom::format::import::open(&sources, &Options::from_form(&saved_form), None).unwrap();
+        headroom_output::import::open(&sources, &Options::from_form(&saved_form), None).unwrap();
     assert_eq!(plan_lines(&opened.plan), "alpha 1.5 GiB 2 vCPU\nbeta 4 GiB 1 vCPU\n");
     wording::record(&import_preview.outcome.headline);
 }
@@ -140,8 +141,7 @@ fn reads_every_row_of_headerless_table() {
     let form = format!(
         "form=1&table-{fingerprint}=vms&column-{fingerprint}-0=name&column-{fingerprint}-1=memory&column-{fingerprint}-2=vcpus"
     );
-    let opened =
-        headroom::format::import::open(&sources, &Options::from_form(&form), None).unwrap();
+    let opened = headroom_output::import::open(&sources, &Options::from_form(&form), None).unwrap();
     assert_eq!(plan_lines(&opened.plan), "web1 8 GiB 2 vCPU\nweb2 16 GiB 4 vCPU\n");
 }
 
@@ -166,17 +166,18 @@ fn preview_shows_clusters_options_and_totals() {
 #[test]
 fn vm_only_import_keeps_current_hosts_and_reports_it() {
     let _wording = wording::snapshot!();
-    let mut current = headroom::model::Plan::empty("mine", headroom::model::PlatformId::Vsphere7);
-    current.hosts.push(headroom::model::HostGroup::new(
+    let mut current =
+        headroom_model::model::Plan::empty("mine", headroom_model::model::PlatformId::Vsphere7);
+    current.hosts.push(headroom_model::model::HostGroup::new(
         "esx1",
-        headroom::units::Memory::from_gib(64),
+        headroom_model::units::Memory::from_gib(64),
         8,
     ));
     let sources = sources(&[("i", V_INFO)]).unwrap();
     let all_clusters = Options::from_form(MERGE_CLUSTERS);
     let import_preview = preview(&sources, &all_clusters, Some(&current));
     wording::record_advice(&import_preview.outcome);
-    let opened = headroom::format::import::open(&sources, &all_clusters, Some(&current));
+    let opened = headroom_output::import::open(&sources, &all_clusters, Some(&current));
     let plan = opened.unwrap().plan;
     assert_eq!((plan.hosts, plan.platform), (current.hosts, current.platform));
 }
@@ -207,9 +208,8 @@ fn scales_to_many_distinct_clusters_and_groups() {
 mod arbitrary_input {
     //! Any file content yields a preview, and either a plan or an error.
 
-    use headroom::format::import::{
-        Content, DecodedInput, File, Options, Sheet, decode_files, open, preview,
-    };
+    use headroom_import::{Content, DecodedInput, File, Options, Sheet, decode_files};
+    use headroom_output::import::{open, preview};
     use proptest::prelude::*;
 
     /// Column headers, values and delimiters that at least one parser recognizes.
@@ -375,8 +375,7 @@ mod arbitrary_input {
 /// The text that precedes the cause in the headline of a preview that imports nothing.
 static ERROR_PREFIX: LazyLock<String> = LazyLock::new(|| {
     let empty = sources(&[("list", "VM,Memory (GiB),vCPUs\n")]).unwrap();
-    let cause =
-        headroom::format::import::open(&empty, &Options::default(), None).unwrap_err().cause;
+    let cause = headroom_output::import::open(&empty, &Options::default(), None).unwrap_err().cause;
     let headline = preview(&empty, &Options::default(), None).outcome.headline;
     headline.split_once(&cause).unwrap().0.to_owned()
 });

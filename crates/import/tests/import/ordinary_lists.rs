@@ -1,6 +1,6 @@
 //! Descriptive columns raise no question, and change no status. The inputs are model-written.
 
-use headroom::base::code;
+use headroom_model::base::code;
 use test_support::inventories::plan_lines;
 use test_support::simple::answers;
 
@@ -86,14 +86,17 @@ fn descriptive_columns_change_nothing() {
     let mut changed = Vec::new();
     for is_placed in [true, false] {
         let plain = open(&list(("", ""), is_placed)).plan;
-        assert_eq!(answers(&plain).summary().status, headroom::SummaryStatus::Safe);
+        assert_eq!(
+            answers(&plain).summary().status,
+            headroom_assess::assess::checks::SummaryStatus::Safe
+        );
         for columns in LISTS {
             let opened = open(&list(columns, is_placed));
             assert_eq!(plan_lines(&opened.plan), plan_lines(&plain), "{columns:?}");
             let harmless = [code::IGNORED_COLUMNS, code::ASSUMED_PLATFORM];
             let asks = opened.problems.iter().any(|problem| !harmless.contains(&problem.code.0));
             let summary = answers(&opened.plan).summary();
-            if asks || summary.status != headroom::SummaryStatus::Safe {
+            if asks || summary.status != headroom_assess::assess::checks::SummaryStatus::Safe {
                 changed.push((columns, is_placed, summary.headline, opened.problems));
             }
         }

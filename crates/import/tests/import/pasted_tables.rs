@@ -1,12 +1,14 @@
 //! Tables pasted from spreadsheets, and input of unknown type.
 
-use headroom::base::problem::{Problem, Severity};
-use headroom::format::export::{csv_row, placement_csv};
-use headroom::format::import::{Kind, csv, decode_text, detect_and_open, detect_and_open_text};
-use headroom::format::{document, link};
-use headroom::model::{HostGroup, HostState, Plan, PlatformId, Power, Priority, VmGroup, VmMemory};
-use headroom::report::placement::PlacementRow;
-use headroom::units::{Megahertz, Memory};
+use headroom_document::{document, link};
+use headroom_import::{Kind, csv, decode_text, detect_and_open, detect_and_open_text};
+use headroom_model::base::problem::{Problem, Severity};
+use headroom_model::model::{
+    HostGroup, HostState, Plan, PlatformId, Power, Priority, VmGroup, VmMemory,
+};
+use headroom_model::units::{Megahertz, Memory};
+use headroom_output::export::{csv_row, placement_csv};
+use headroom_text::report::placement::PlacementRow;
 use proptest::prelude::*;
 use test_support::{arbitrary, wording};
 

@@ -1,10 +1,11 @@
 //! Tests of sizing VMs from physical servers. A VM gets its server's peak usage plus a 25% margin.
 
-use headroom::advice::hosts_to_buy;
-use headroom::format::import::{
-    Content, DecodedInput, File, Opened, Options, decode_files, detect_and_open_text, open,
+use headroom_analysis::advice::hosts_to_buy;
+use headroom_import::{
+    Content, DecodedInput, File, Opened, Options, decode_files, detect_and_open_text,
 };
-use headroom::settings::Effort;
+use headroom_model::settings::Effort;
+use headroom_output::import::open;
 
 use test_support::inventories::{codes, plan_lines};
 use test_support::wording;

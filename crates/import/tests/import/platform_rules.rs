@@ -1,8 +1,8 @@
 //! Tests of placement rules from KubeVirt, CloudStack, Proxmox VE and govc, and of Hyper-V
 //! witnesses.
 
-use headroom::format::import::Opened;
-use headroom::model::{VmGroup, Witness};
+use headroom_import::Opened;
+use headroom_model::model::{VmGroup, Witness};
 use test_support::inventories::{form_for_cluster, open_with_form, plan_lines};
 
 use crate::helpers::is_incomplete;

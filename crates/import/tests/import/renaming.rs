@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use headroom::analyze;
-use headroom::format::import::{Opened, Options, open_each};
-use headroom_import::formats_described;
+use headroom_import::{Opened, Options, formats_described};
+use headroom_output::import::open_each;
 use proptest::prelude::RngExt as _;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use test_support::inventories::sources;

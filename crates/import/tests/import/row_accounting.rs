@@ -1,6 +1,6 @@
 //! A row with any damaged cell is either imported or reported.
 
-use headroom::format::import::detect_and_open_text;
+use headroom_import::detect_and_open_text;
 
 use test_support::inventories::check_rows;
 use test_support::samples::{inventories, platforms};

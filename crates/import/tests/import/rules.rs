@@ -1,6 +1,6 @@
 //! Fault domains, placement rules, owners and priorities.
 
-use headroom::model::{Plan, Priority, VmGroup};
+use headroom_model::model::{Plan, Priority, VmGroup};
 
 use test_support::inventories::{
     MERGE_CLUSTERS, V_HOST, V_INFO, codes, open_with_form, plan_lines,

@@ -1,12 +1,12 @@
 //! Tests the columns of an RVTools export that reduce capacity, and the warnings that need no action.
 
-use headroom::Analysis;
-use headroom::assess::checks::CheckState::{Fail, Pass, Unconfirmed};
-use headroom::base::code;
-use headroom::format::import::is_informational;
-use headroom::format::link;
-use headroom::model::CheckKind::{Capacity, Ha, Inventory};
-use headroom::model::NoteResult;
+use headroom_analysis::analysis::Analysis;
+use headroom_assess::assess::checks::CheckState::{Fail, Pass, Unconfirmed};
+use headroom_document::link;
+use headroom_import::is_informational;
+use headroom_model::base::code;
+use headroom_model::model::CheckKind::{Capacity, Ha, Inventory};
+use headroom_model::model::NoteResult;
 
 use crate::helpers::assert_no_problem;
 use crate::import_notes::summary;

@@ -1,13 +1,14 @@
 //! Tests how the totals, devices and versions in an RVTools export affect the checks. The export is
 //! model-written.
 
-use headroom::assess::checks::CheckState::{Fail, Unconfirmed};
-use headroom::assess::checks::SummaryStatus;
-use headroom::format::import::{Options, open_each};
-use headroom::format::link;
-use headroom::model::CheckKind::{Cpu, Ha, Inventory, Rules, Storage};
-use headroom::model::{Plan, PlatformId};
-use headroom::units::{BitRate, Megahertz};
+use headroom_assess::assess::checks::CheckState::{Fail, Unconfirmed};
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_document::link;
+use headroom_import::Options;
+use headroom_model::model::CheckKind::{Cpu, Ha, Inventory, Rules, Storage};
+use headroom_model::model::{Plan, PlatformId};
+use headroom_model::units::{BitRate, Megahertz};
+use headroom_output::import::open_each;
 use test_support::inventories::{open_with_form, sources};
 
 use crate::import_notes::{apply_edits, summary};
@@ -174,7 +175,7 @@ fn repeated_hosts_with_vcpus_are_vms_without_names() {
     {
         let plan = open_with_form(&[("one", hosts), ("two", vms)], "").plan;
         assert_eq!((plan.host_count(), plan.vm_count()), (2, 3), "{vms}");
-        assert_eq!(plan.hosts[1].memory, headroom::units::Memory::from_gib(128));
+        assert_eq!(plan.hosts[1].memory, headroom_model::units::Memory::from_gib(128));
         assert_eq!(plan.vms[2].current_hosts, ["b"]);
     }
 }
@@ -238,18 +239,21 @@ lost,False,900000,50,450000,\"e1, e2\"
 own,True,900000,50,450000,e1";
     let plan = open_with_form(&[("vms", vms), ("hosts", hosts), ("stores", datastores)], "").plan;
     assert_eq!(
-        headroom::Analysis::new(&plan, headroom::Effort::THOROUGH)
-            .answers()
-            .unwrap()
-            .headroom
-            .at_most,
+        headroom_analysis::analysis::Analysis::new(
+            &plan,
+            headroom_model::settings::Effort::THOROUGH
+        )
+        .answers()
+        .unwrap()
+        .headroom
+        .at_most,
         3
     );
 }
 
 #[test]
 fn only_fully_automated_drs_rearranges_after_a_failure() {
-    use headroom::model::AfterFailure::{Rearrange, RestartOnly};
+    use headroom_model::model::AfterFailure::{Rearrange, RestartOnly};
     for (cells, expected) in [
         ("True,fullyAutomated", Some(Rearrange)),
         ("True,manual", Some(RestartOnly)),

@@ -1,6 +1,6 @@
 //! A model-written RVTools export, which tests edit cell by cell.
 
-use headroom::format::import::Opened;
+use headroom_import::Opened;
 use test_support::inventories::open_with_form;
 
 /// A header, and rows that are named by their first cell.

@@ -1,7 +1,7 @@
 //! Follows the printed words of each free fix in an RVTools export, and imports it again.
 
-use headroom::Analysis;
-use headroom::assess::checks::SummaryStatus;
+use headroom_analysis::analysis::Analysis;
+use headroom_assess::assess::checks::SummaryStatus;
 use headroom_text::report::advice::action_sentences;
 
 use crate::rvtools_export::Export;

@@ -1,7 +1,7 @@
 //! A column that hosts and VMs share is asked about once it changes the result. The inputs are model-written.
 
-use headroom::SummaryStatus::{NotSafe, Safe, Unconfirmed};
-use headroom::format::import::detect_and_open_text;
+use headroom_assess::assess::checks::SummaryStatus::{NotSafe, Safe, Unconfirmed};
+use headroom_import::detect_and_open_text;
 
 use crate::helpers::{open, open_reading, status};
 

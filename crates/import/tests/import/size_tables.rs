@@ -1,6 +1,6 @@
 //! Tests tables of counts and sizes, and counts inside names. The inputs are model-written.
 
-use headroom::base::code;
+use headroom_model::base::code;
 use test_support::inventories::open_with_form;
 
 use crate::helpers::{is_incomplete, open};
@@ -90,7 +90,6 @@ fn other_numbers_in_names_are_not_counts() {
 #[test]
 fn a_missing_or_unreadable_count_is_not_taken_for_one() {
     assert!(is_incomplete(&open("Count,RAM (GB),vCPU\n,8,2\n5,16,4")));
-    let refused =
-        headroom::format::import::detect_and_open_text("Count,RAM (GB),vCPU\n10-15,8,2", None);
+    let refused = headroom_import::detect_and_open_text("Count,RAM (GB),vCPU\n10-15,8,2", None);
     assert_eq!(refused.unwrap_err().code.0, code::UNREADABLE_CELL);
 }

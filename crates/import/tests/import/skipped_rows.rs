@@ -1,7 +1,8 @@
 //! Totals, notes, unrelated tables, repeated headers and unsupported columns are left out and reported.
 
-use headroom::format::import::{Opened, Options, detect_and_open_text, preview};
-use headroom::model::PlatformId;
+use headroom_import::{Opened, Options, detect_and_open_text};
+use headroom_model::model::PlatformId;
+use headroom_output::import::preview;
 use test_support::inventories::{self, MERGE_CLUSTERS, open_with_form, plan_lines, sources};
 use test_support::wording;
 
@@ -144,8 +145,7 @@ fn second_table_can_be_mapped_manually() {
     let form = format!(
         "form=1&table-{id}=vms&column-{id}-0=name&column-{id}-1=vcpus&column-{id}-2=memory"
     );
-    let opened =
-        headroom::format::import::open(&sources, &Options::from_form(&form), None).unwrap();
+    let opened = headroom_output::import::open(&sources, &Options::from_form(&form), None).unwrap();
     assert_eq!(names(&opened).1, ["mail"]);
     assert_no_problem(&opened, 3422);
 }
@@ -234,7 +234,7 @@ fn memory_in_use_above_the_size_is_capped_or_reported_once() {
             "Host,Cores,Memory (GB)\nh1,16,256\n\nVM,vCPU,Memory (GB),Used memory (GB)\n{vms}"
         ))
         .plan;
-        let mut problems = headroom::validate::check(&plan).problems;
+        let mut problems = headroom_solver::validate::check(&plan).problems;
         problems.retain(|problem| problem.code.0 == 1038);
         problems
     };

@@ -1,7 +1,7 @@
 //! Tables as administrators write them: in other languages, with extra words in cells, with hosts and
 //! VMs in one row, transposed or nested.
 
-use headroom::format::import::{Opened, detect_and_open_text};
+use headroom_import::{Opened, detect_and_open_text};
 use test_support::inventories::{
     MERGE_CLUSTERS, codes, form_for_cluster, open_with_form, plan_lines,
 };

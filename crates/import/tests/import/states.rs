@@ -1,7 +1,7 @@
 //! Tests of power states, host states, duplicate hosts and boolean values.
 
-use headroom::format::import::{Opened, leaves_rows_out};
-use headroom::model::HostState;
+use headroom_import::{Opened, leaves_rows_out};
+use headroom_model::model::HostState;
 use test_support::inventories::plan_lines;
 use test_support::wording;
 

@@ -1,8 +1,8 @@
 //! Tests of distinguishing host and VM tables from similar tables, and of recognizing their
 //! columns.
 
-use headroom::format::import::{Sheet, columns_read};
-use headroom::model::Power;
+use headroom_import::{Sheet, columns_read};
+use headroom_model::model::Power;
 use test_support::inventories::{
     MERGE_CLUSTERS, V_HOST, V_INFO, codes, open_with_form, plan_lines,
 };

@@ -1,8 +1,8 @@
 //! API and console output of platforms other than VMware and Hyper-V, and tables with unusual headers,
 //! languages and units.
 
-use headroom::format::import::detect_and_open_text;
-use headroom::model::PlatformId;
+use headroom_import::detect_and_open_text;
+use headroom_model::model::PlatformId;
 
 use test_support::inventories::{MERGE_CLUSTERS, open_with_form, plan_lines};
 use test_support::wording;

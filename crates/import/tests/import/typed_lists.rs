@@ -1,7 +1,7 @@
 //! Tests the IDs, host names and sizes in ordinary tables. The inputs are model-written.
 
-use headroom::model::{PlatformId, Power};
-use headroom::units::Memory;
+use headroom_model::model::{PlatformId, Power};
+use headroom_model::units::Memory;
 use test_support::inventories::open_with_form;
 
 use crate::helpers::{is_incomplete, open};

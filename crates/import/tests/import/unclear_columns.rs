@@ -1,9 +1,9 @@
 //! A column that decides the capacity is read, or asked about. The inputs are model-written.
 
-use headroom::base::code;
-use headroom::format::import::Opened;
-use headroom::model::CheckKind;
-use headroom::units::Memory;
+use headroom_import::Opened;
+use headroom_model::base::code;
+use headroom_model::model::CheckKind;
+use headroom_model::units::Memory;
 
 use crate::helpers::{assert_no_problem, has_problem, is_unconfirmed, open, open_reading};
 

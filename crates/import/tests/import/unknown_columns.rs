@@ -1,8 +1,8 @@
 //! A column that is not understood removes no doubt. The inputs are model-written.
 
-use headroom::base::code;
-use headroom::format::import::detect_and_open_text;
-use headroom::model::ImportNote;
+use headroom_import::detect_and_open_text;
+use headroom_model::base::code;
+use headroom_model::model::ImportNote;
 use test_support::inventories::open_with_form;
 
 use crate::helpers::{has_problem, is_incomplete, open};

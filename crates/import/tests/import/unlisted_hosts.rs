@@ -1,13 +1,12 @@
 //! Tests of hosts that VMs refer to but that no table lists, and of offline hosts.
 
-use headroom::assess::assess;
-use headroom::base::problem::{Place, Severity};
-use headroom::format::import::{
-    Choice, Options, Preview, detect_and_open_text, open, preview, without_example_data,
-};
-use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
-use headroom::settings::Effort;
-use headroom::units::Memory;
+use headroom_assess::assess::assess;
+use headroom_import::{Choice, Options, Preview, detect_and_open_text, without_example_data};
+use headroom_model::base::problem::{Place, Severity};
+use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_output::import::{open, preview};
 
 use test_support::inventories::{codes, open_with_form, plan_lines, sources};
 use test_support::wording;

@@ -1,8 +1,8 @@
 //! Unreadable input is always reported. An unreadable VM table gives no plan, and an unreadable
 //! optional cell does not drop its row.
 
-use headroom::base::problem::{Problem, Severity};
-use headroom::format::import::{Opened, detect_and_open_each, detect_and_open_text};
+use headroom_import::{Opened, detect_and_open_each, detect_and_open_text};
+use headroom_model::base::problem::{Problem, Severity};
 use test_support::inventories::plan_lines;
 use test_support::wording;
 
@@ -19,7 +19,7 @@ fn assert_rejected(text: &str, code: u16, values: &[&str]) -> Problem {
     assert_eq!(problem.severity, Severity::Error);
     wording::check(&problem.cause, values);
     let per_cluster = detect_and_open_each(text.as_bytes());
-    let all_fail = |clusters: Vec<headroom::format::import::ClusterOpened>| {
+    let all_fail = |clusters: Vec<headroom_import::ClusterOpened>| {
         clusters.iter().all(|cluster| cluster.opened.is_err())
     };
     assert!(per_cluster.is_err() || all_fail(per_cluster.unwrap().clusters));

@@ -1,14 +1,13 @@
 //! Tests of vendor-specific fields that affect a check.
 
-use headroom::assess::checks::SummaryStatus;
-use headroom::format::import::{
-    Content, File, Opened, Options, csv, open_each, open_each_in_files,
-};
-use headroom::model::{
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_import::{Content, File, Opened, Options, csv};
+use headroom_model::model::{
     CheckKind, ClusterManager, HostState, NoteResult, Priority, Protection, RuleKind,
 };
-use headroom::settings::host::host_reserve;
-use headroom::units::Memory;
+use headroom_model::settings::host::host_reserve;
+use headroom_model::units::Memory;
+use headroom_output::import::{open_each, open_each_in_files};
 use test_support::inventories::{codes, open_with_form, plan_lines, sources};
 use test_support::samples::platforms::vendors::{
     ALL, CLOUDSTACK, COLLECTOR, KUBEVIRT, NUTANIX, OPENSTACK, OVIRT,
@@ -23,7 +22,7 @@ fn import(files: &[&str], edits: &[(&str, &str)]) -> Opened {
 }
 
 /// The plan after its findings about HA are resolved.
-fn with_ha(mut plan: headroom::model::Plan) -> headroom::model::Plan {
+fn with_ha(mut plan: headroom_model::model::Plan) -> headroom_model::model::Plan {
     plan.import_notes.retain(|note| note.check != CheckKind::Ha);
     plan
 }

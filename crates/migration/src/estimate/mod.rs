@@ -94,7 +94,6 @@ pub fn estimate(request: &EstimateRequest) -> Result<Estimate, Problem> {
 
 impl Estimate {
     /// What limits a scenario's live migration, and what would shorten it.
-    #[doc(hidden)]
     pub fn speedups(&self, scenario: &Scenario) -> Option<Speedups> {
         let request = &self.request;
         Speedups::with_trials(&request.plan(), &scenario.vm, &|improvement| match improvement {
@@ -104,7 +103,6 @@ impl Estimate {
     }
 
     /// If no link speed meets the requested limits, another transport and the speed that suffices with it.
-    #[doc(hidden)]
     pub fn required_transport(&self, scenario: &Scenario) -> Option<(TransportOption, BitRate)> {
         if scenario.required_link?.likely.is_some() {
             return None;
@@ -133,7 +131,6 @@ impl Scenario {
     }
 
     /// The times of a VM with a plan's settings, without the comparison of links.
-    #[doc(hidden)]
     pub fn in_plan(plan: &headroom_model::model::Plan, vm: VmGroup) -> Scenario {
         let (environment, inputs) =
             (Environment::from_plan(plan), VmInputs::from_group(&vm, plan.platform));

@@ -158,7 +158,6 @@ impl EstimateRequest {
     }
 
     /// The plan with the network and storage settings that this request specifies.
-    #[doc(hidden)]
     pub fn applied_to(&self, mut plan: Plan) -> Plan {
         let network = &mut plan.network;
         network.link_speed = self.link_speed.or(network.link_speed);

@@ -13,7 +13,6 @@ mod status;
 pub mod words;
 
 pub use catalog::code;
-#[doc(hidden)]
 pub use interner::{Interner, Lookup};
 pub use status::Status;
 

@@ -73,7 +73,6 @@ impl Assignment {
     }
 
     /// Checks that the key exists. The name of a group selects all its members.
-    #[doc(hidden)]
     pub fn new(key: &str, value: &str) -> Result<Assignment, String> {
         let key = key.trim();
         let selected = key.split_once('[').and_then(|(list, rest)| {
@@ -128,7 +127,6 @@ impl Assignment {
     }
 
     /// Like [`Self::apply`], but a note's result frees no VMs, because a fix lists those separately.
-    #[doc(hidden)]
     pub fn replay(&self, plan: &mut Plan) -> Result<usize, String> {
         edit_field(plan, &self.path, |plan| {
             self.isolate_member(plan);
@@ -188,7 +186,6 @@ impl Assignment {
     }
 
     /// A warning if the key names a group, all of whose members then change.
-    #[doc(hidden)]
     pub fn group_warning(&self, plan: &Plan) -> Option<Problem> {
         let (members, noun) = self.group_size(plan)?;
         if members < 2 || self.name.is_empty() || self.path.ends_with(".count") {
@@ -236,7 +233,6 @@ impl Assignment {
 
     /// Sets the field in the selected entries, and returns their number. That is 0 if the field
     /// belongs to another type.
-    #[doc(hidden)]
     pub fn apply_to<T: Entry>(&self, entries: &mut [T]) -> Result<usize, String> {
         let Some(field) = T::fields().find(|field| field.path == self.path) else {
             return Ok(0);

@@ -62,7 +62,6 @@ impl AccessLimits {
     }
 
     /// Whether a snapshot, a device or the guest adds a step to a move.
-    #[doc(hidden)]
     pub fn needs_steps(&self) -> bool {
         self.local_snapshot
             || self.needs_certificates

@@ -36,14 +36,12 @@ impl ControlPlane {
 
 impl Plan {
     /// The entered number of control-plane nodes, if KubeVirt manages the cluster.
-    #[doc(hidden)]
     pub fn control_plane_nodes(&self) -> Option<u32> {
         let nodes = self.is_kubevirt().then(|| self.extras().number(CONTROL_PLANE_NODES))??;
         u32::try_from(nodes).ok()
     }
 
     /// The number of KubeVirt's control-plane nodes that are not hosts.
-    #[doc(hidden)]
     pub fn control_plane_nodes_elsewhere(&self) -> u32 {
         let nodes = self.is_kubevirt().then(|| self.extras().number(CONTROL_PLANE_NODES_ELSEWHERE));
         nodes.flatten().and_then(|nodes| u32::try_from(nodes).ok()).unwrap_or(0)
@@ -67,7 +65,6 @@ impl Plan {
     }
 
     /// The control plane of a KubeVirt cluster, unless it runs elsewhere or a quorum rule replaces it.
-    #[doc(hidden)]
     pub fn control_plane(&self) -> Option<ControlPlane> {
         let described = self.described_control_plane();
         let applies = match self.specified_quorum() {

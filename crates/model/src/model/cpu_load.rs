@@ -10,7 +10,6 @@ use crate::units::Megahertz;
 
 impl Plan {
     /// The vCPUs of all running VMs.
-    #[doc(hidden)]
     pub fn running_vcpus(&self) -> u64 {
         let running = self.vms.iter().filter(|vm| vm.power == Power::Running);
         running.map(|vm| u64::from(vm.vcpus) * u64::from(vm.count)).fold(0, u64::saturating_add)
@@ -25,13 +24,11 @@ impl Plan {
     }
 
     /// The load of the running VMs, if it is a peak.
-    #[doc(hidden)]
     pub fn cpu_peak(&self) -> Option<Megahertz> {
         self.running_cpu_load().filter(|_| self.policy.cpu_load_is_peak == Some(true))
     }
 
     /// The load of the running VMs, if it was measured at one moment.
-    #[doc(hidden)]
     pub fn cpu_snapshot(&self) -> Option<Megahertz> {
         self.running_cpu_load().filter(|_| self.policy.cpu_load_is_peak != Some(true))
     }
@@ -41,7 +38,6 @@ impl Plan {
     /// # Errors
     ///
     /// Returns the plan's snapshot, and keeps it, if it is higher and so disproves the peak.
-    #[doc(hidden)]
     pub fn set_cpu_peak(&mut self, peak: Megahertz) -> Result<(), Megahertz> {
         if let Some(snapshot) = self.cpu_snapshot().filter(|snapshot| *snapshot > peak) {
             return Err(snapshot);
@@ -51,7 +47,6 @@ impl Plan {
     }
 
     /// Ties the load to the present VMs, unless it is tied already. Call this before adding or removing VMs.
-    #[doc(hidden)]
     pub fn pin_cpu_load(&mut self) {
         if let Some((load, vcpus)) = self.cpu_measurement() {
             self.policy.cpu_load_vm_sum = self.vm_load_sum(vcpus).map(megahertz);
@@ -61,7 +56,6 @@ impl Plan {
     }
 
     /// The expected load of some VM groups. `None`: no load was measured.
-    #[doc(hidden)]
     pub fn cpu_load_of_vms<'a>(
         &self,
         vms: impl IntoIterator<Item = &'a VmGroup>,
@@ -83,19 +77,16 @@ impl Plan {
     }
 
     /// The expected load of all running VMs. `None`: no load was measured.
-    #[doc(hidden)]
     pub fn running_cpu_load(&self) -> Option<Megahertz> {
         self.cpu_load_of_vms(self.vms.iter().filter(|vm| vm.power == Power::Running))
     }
 
     /// The cores of a host that are available to VMs.
-    #[doc(hidden)]
     pub fn cores_for_vms(&self, host: &HostGroup) -> u32 {
         host.cores.saturating_sub(self.policy.reserved_cores.unwrap_or(0))
     }
 
     /// The expected load of this many vCPUs. `None`: no load was measured.
-    #[doc(hidden)]
     pub fn cpu_load_of(&self, vcpus: u64) -> Option<Megahertz> {
         let (load, measured_vcpus) = self.cpu_measurement()?;
         let scaled = (load * u128::from(vcpus)).div_ceil(measured_vcpus);
@@ -103,7 +94,6 @@ impl Plan {
     }
 
     /// The most vCPUs whose expected load fits in a capacity. `None`: no load was measured.
-    #[doc(hidden)]
     pub fn vcpus_within(&self, capacity: Megahertz) -> Option<u64> {
         let (load, measured_vcpus) = self.cpu_measurement()?;
         let vcpus = (u128::from(capacity.mhz()) * measured_vcpus).checked_div(load)?;

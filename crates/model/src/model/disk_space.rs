@@ -60,7 +60,6 @@ fn disk_usage(plan: &Plan) -> (DiskSpace, u64) {
 
 impl VmGroup {
     /// The space that the disks of one VM use. A disk of unknown usage counts in full.
-    #[doc(hidden)]
     pub fn used_disk_space(&self) -> Option<DiskSpace> {
         let listed = self.disks.iter().map(|disk| disk.used.unwrap_or(disk.size));
         listed.reduce(DiskSpace::plus).or(self.disk_used).or(self.disk)
@@ -69,7 +68,6 @@ impl VmGroup {
 
 impl Plan {
     /// Records the space that is free with the present VMs. `is_on_hosts` means that each host provides an equal part.
-    #[doc(hidden)]
     pub fn set_free_space(&mut self, free: DiskSpace, is_on_hosts: bool) {
         const GB: u64 = 1_000_000_000;
         let (used, vms) = disk_usage(self);

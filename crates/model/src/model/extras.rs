@@ -426,7 +426,6 @@ impl ExtrasEditor<'_> {
 
 impl Plan {
     /// Whether the changes of a fix have assumed the data protection.
-    #[doc(hidden)]
     pub fn accepts_assumed_protection(&self) -> bool {
         self.extras().is_assumed(Assumable::Protection)
             && self
@@ -435,13 +434,11 @@ impl Plan {
     }
 
     /// The additional settings and the assumptions.
-    #[doc(hidden)]
     pub fn extras(&self) -> Extras<'_> {
         Extras { plan: self }
     }
 
     /// Changes the additional settings and the assumptions.
-    #[doc(hidden)]
     pub fn edit_extras(&mut self) -> ExtrasEditor<'_> {
         ExtrasEditor { plan: self }
     }
@@ -452,13 +449,11 @@ impl Plan {
     }
 
     /// The findings, to change them in place.
-    #[doc(hidden)]
     pub fn findings_mut(&mut self) -> impl Iterator<Item = &mut ImportNote> {
         self.import_notes.iter_mut().filter(|note| !is_reserved(note))
     }
 
     /// Adds, removes or replaces findings. The extras stay.
-    #[doc(hidden)]
     pub fn edit_findings<T>(&mut self, edit: impl FnOnce(&mut Vec<ImportNote>) -> T) -> T {
         let (mut findings, mut reserved) = (Vec::new(), Vec::new());
         for (position, note) in std::mem::take(&mut self.import_notes).into_iter().enumerate() {
@@ -477,7 +472,6 @@ impl Plan {
     }
 
     /// Gives this plan the findings and extras of `edited`, with the changes from `before` to `after`.
-    #[doc(hidden)]
     pub fn merge_notes(&mut self, plans: [&Plan; 3]) {
         let [old, new, edited] = plans.map(|plan| &plan.import_notes);
         let kept = edited.iter().filter(|note| new.contains(note) || !old.contains(note));
@@ -486,13 +480,11 @@ impl Plan {
     }
 
     /// The saved options of the web app's sizing. No answer for this plan depends on them.
-    #[doc(hidden)]
     pub fn sizing_options(&self) -> &[String] {
         self.extras().values(SIZING_OPTIONS).unwrap_or_default()
     }
 
     /// Replaces those options.
-    #[doc(hidden)]
     pub fn set_sizing_options(&mut self, options: &[String]) {
         if self.sizing_options() != options {
             self.edit_extras().set_values(SIZING_OPTIONS, options);
@@ -500,19 +492,16 @@ impl Plan {
     }
 
     /// Whether the plan has the findings of an import.
-    #[doc(hidden)]
     pub fn is_imported(&self) -> bool {
         self.findings().next().is_some()
     }
 
     /// Whether Proxmox VE sends memory without its SSH tunnel.
-    #[doc(hidden)]
     pub fn has_insecure_migration(&self) -> bool {
         self.platform == PlatformId::Proxmox && self.extras().number(INSECURE_MIGRATION) == Some(1)
     }
 
     /// Selects Proxmox VE's migration type. A change of type ends a measured connection limit.
-    #[doc(hidden)]
     pub fn set_insecure_migration(&mut self, is_insecure: bool) {
         if is_insecure != (self.extras().number(INSECURE_MIGRATION) == Some(1)) {
             self.network.stream_limit = None;
@@ -521,19 +510,16 @@ impl Plan {
     }
 
     /// Whether the cluster moves VMs by itself to balance their load.
-    #[doc(hidden)]
     pub fn balances_automatically(&self) -> bool {
         self.extras().number(AUTO_BALANCE) == Some(1)
     }
 
     /// Whether an import has guessed the plan's link speed.
-    #[doc(hidden)]
     pub fn has_guessed_link(&self) -> bool {
         self.extras().is_assumed(Assumable::LinkSpeed)
     }
 
     /// Enters or clears the link speed, which ends any guess. An entered speed is that of every transport.
-    #[doc(hidden)]
     pub fn set_link_speed(&mut self, speed: Option<BitRate>) {
         self.edit_extras().confirm(Assumable::LinkSpeed);
         self.network.link_speed = speed;

@@ -63,7 +63,6 @@ pub enum HostState {
 
 impl HostGroup {
     /// The clock that is assumed unless one is given.
-    #[doc(hidden)]
     pub const DEFAULT_CLOCK: Megahertz = Megahertz::new(2_500);
 
     /// Creates a single host in service, with the platform's default reserve.

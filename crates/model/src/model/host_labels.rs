@@ -9,14 +9,12 @@ impl Plan {
     }
 
     /// A host's name without the domain that the hosts share.
-    #[doc(hidden)]
     pub fn short_host_name<'a>(&self, name: &'a str) -> &'a str {
         let domain = self.shared_domain().unwrap_or_default();
         name.strip_suffix(domain).unwrap_or(name)
     }
 
     /// The suffix that host labels omit. It may be empty.
-    #[doc(hidden)]
     pub fn hidden_domain(&self) -> &str {
         match self.host_labels {
             HostLabels::Full => "",

@@ -109,7 +109,6 @@ pub enum NoteResult {
 
 impl ImportNote {
     /// The part of the plan that an inventory note concerns, or `None` if it concerns both.
-    #[doc(hidden)]
     pub fn part(&self) -> Option<PlanPart> {
         let text = self.text.as_deref()?;
         [PlanPart::Hosts, PlanPart::Vms]
@@ -118,14 +117,12 @@ impl ImportNote {
     }
 
     /// The text without the prefix for its part.
-    #[doc(hidden)]
     pub fn finding(&self) -> Option<&str> {
         let prefix = self.part().map_or("", PlanPart::note_prefix);
         self.text.as_deref()?.strip_prefix(prefix)
     }
 
     /// Whether the note only reports data that its kind of export never has.
-    #[doc(hidden)]
     pub fn is_gap(&self) -> bool {
         self.result == NoteResult::NotExported && self.code.is_none()
     }
@@ -147,75 +144,63 @@ impl ImportNote {
     }
 
     /// Whether the note records that the import guessed the platform.
-    #[doc(hidden)]
     pub fn is_platform_guess(&self) -> bool {
         self.code == Some(ASSUMED_PLATFORM)
     }
 
     /// Whether the note concerns only powered-off VMs. It counts as [`NoteResult::Unread`] if the plan counts them.
-    #[doc(hidden)]
     pub fn is_about_stopped_vms(&self) -> bool {
         self.code == Some(STOPPED_VMS)
     }
 
     /// Whether the note reports disks or devices that other hosts cannot reach.
-    #[doc(hidden)]
     pub fn is_about_local_storage(&self) -> bool {
         self.code == Some(LOCAL_STORAGE)
     }
 
     /// Whether the note reports VMs without a vCPU count.
-    #[doc(hidden)]
     pub fn is_about_vcpus(&self) -> bool {
         self.code == Some(ASSUMED_VCPUS)
     }
 
     /// Whether the note reports memory tiering, and is not resolved. It affects its check only if the
     /// VMs do not fit in DRAM.
-    #[doc(hidden)]
     pub fn limits_to_dram(&self) -> bool {
         self.code == Some(MEMORY_TIERING) && self.result != NoteResult::Read
     }
 
     /// Whether importing the same cluster again would give the same note.
-    #[doc(hidden)]
     pub fn needs_inspection(&self) -> bool {
         matches!(self.code, Some(NEEDS_INSPECTION | NO_FENCING)) || self.is_about_removable_device()
     }
 
     /// Whether the note reports ports, TPM certificates or bind mounts, which a step before a move
     /// deals with.
-    #[doc(hidden)]
     pub fn is_about_removable_device(&self) -> bool {
         self.code == Some(REMOVABLE_DEVICE)
     }
 
     /// Whether the note asks for the capacity of storage that has replaced the imported one.
-    #[doc(hidden)]
     pub fn is_about_new_storage(&self) -> bool {
         self.code == Some(NEW_STORAGE)
     }
 
     /// Whether the note reports the memory in use on the hosts. It matters only while VMs are missing.
-    #[doc(hidden)]
     pub fn is_about_host_usage(&self) -> bool {
         self.code == Some(HOST_USAGE)
     }
 
     /// Whether the changes of a fix have assumed that a doubt is harmless.
-    #[doc(hidden)]
     pub fn is_assumed_harmless(&self) -> bool {
         self.code == Some(ASSUMED_HARMLESS)
     }
 
     /// Whether the note records that each row of a table is assumed to be one VM.
-    #[doc(hidden)]
     pub fn assumes_single_vms(&self) -> bool {
         self.code == Some(ASSUMED_COUNTS)
     }
 
     /// Whether the note reports that the inventory lacks VMs, and is not resolved.
-    #[doc(hidden)]
     pub fn reports_missing_vms(&self) -> bool {
         self.code == Some(INCOMPLETE)
             && self.result != NoteResult::Read
@@ -223,7 +208,6 @@ impl ImportNote {
     }
 
     /// Whether the note asks if its hosts belong to the cluster, and is not resolved.
-    #[doc(hidden)]
     pub fn questions_hosts(&self) -> bool {
         self.code == Some(DOUBTFUL_HOST)
             && self.result == NoteResult::Unread
@@ -231,7 +215,6 @@ impl ImportNote {
     }
 
     /// Whether the note reports a witness that exists, but is not online.
-    #[doc(hidden)]
     pub fn is_about_failed_witness(&self) -> bool {
         self.code == Some(WITNESS_IS_DOWN)
     }

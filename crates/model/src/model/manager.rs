@@ -16,7 +16,6 @@ impl Plan {
     }
 
     /// Whether KubeVirt manages the cluster.
-    #[doc(hidden)]
     pub fn is_kubevirt(&self) -> bool {
         self.foreign_manager() == Some(ClusterManager::KubeVirt)
     }

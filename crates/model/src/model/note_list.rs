@@ -6,7 +6,6 @@ use super::{CheckKind, Plan};
 
 impl Plan {
     /// Drops repeated and contradicted notes, and limits the number of similar ones.
-    #[doc(hidden)]
     pub fn deduplicate_notes(&mut self) {
         const MAX_SIMILAR_NOTES: usize = 5;
         let notes = std::mem::take(&mut self.import_notes);
@@ -21,7 +20,6 @@ impl Plan {
     }
 
     /// Records the rules that came from the cluster, in the first note about rules.
-    #[doc(hidden)]
     pub fn set_imported_rules(&mut self, mut names: BTreeSet<String>) {
         for note in self.import_notes.iter_mut().filter(|note| note.check == CheckKind::Rules) {
             note.rules = std::mem::take(&mut names).into_iter().collect();

@@ -175,7 +175,6 @@ impl Plan {
     }
 
     /// The version that selects the plan's platform in a form or a request.
-    #[doc(hidden)]
     pub fn selected_version(&self) -> Option<PlatformVersion> {
         self.effective_version().or_else(|| {
             let manager = self.foreign_manager()?;
@@ -217,7 +216,6 @@ impl Plan {
     }
 
     /// Whether the plan specifies the hosts of Ceph's monitors.
-    #[doc(hidden)]
     pub fn specifies_monitors(&self) -> bool {
         self.hosts.iter().any(|host| host.count > 0 && host.ceph_monitor.is_some())
     }
@@ -265,13 +263,11 @@ impl Plan {
     }
 
     /// Whether the name identifies the cluster, unlike those that new plans get.
-    #[doc(hidden)]
     pub fn has_own_name(&self) -> bool {
         !["", "Imported list", "Imported cluster", "My cluster"].contains(&self.name.trim())
     }
 
     /// The names of all affinity and anti-affinity rules and groups.
-    #[doc(hidden)]
     pub fn rule_names(&self) -> BTreeSet<String> {
         let names = self.vms.iter().flat_map(VmGroup::rule_names);
         names.chain(self.rules.iter().map(|rule| &rule.name)).cloned().collect()

@@ -16,7 +16,6 @@ use std::time::Duration;
 pub use details::Details;
 pub(super) use failover::OTHER_MANAGER;
 pub use failover::{Failover, Heartbeats, Isolation};
-#[doc(hidden)]
 pub use overhead::{ASSUMED_OTHER_PODS, kubevirt as kubevirt_overhead};
 pub use sizes::{RunningVcpus, Sizes};
 pub use table::PlatformId;
@@ -361,7 +360,6 @@ impl Platform {
     }
 
     /// The reserves in MiB, by host size in GiB, up to the size from which `host_reserve` applies.
-    #[doc(hidden)]
     pub fn small_host_reserves(&self) -> curve::Curve {
         table::small_host_reserves(self)
     }
@@ -384,7 +382,6 @@ impl Platform {
 
 impl PlatformId {
     /// Whether two platforms are versions of the same product, judged by the prefix of their keys.
-    #[doc(hidden)]
     pub fn is_same_product(self, other: PlatformId) -> bool {
         let family = |id: PlatformId| {
             let key = id.facts().key;

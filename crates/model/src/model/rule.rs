@@ -30,7 +30,6 @@ pub enum RuleKind {
 
 impl RuleKind {
     /// Whether a rule of this kind is hard unless it specifies otherwise.
-    #[doc(hidden)]
     pub fn is_hard_by_default(self, anti_affinity_is_hard: bool) -> bool {
         self == RuleKind::Affinity || anti_affinity_is_hard
     }

@@ -26,7 +26,6 @@ pub fn schedulers_of(platform: PlatformId) -> &'static [Scheduler] {
 
 impl Scheduler {
     /// Whether it chooses hosts by their number of VMs, and ignores memory.
-    #[doc(hidden)]
     pub fn counts_vms(self) -> bool {
         matches!(self, Scheduler::PacemakerDefault | Scheduler::ProxmoxBasic)
     }
@@ -35,7 +34,6 @@ impl Scheduler {
 impl Plan {
     /// Whether this is a pair of Pacemaker nodes whose quorum settings are unknown. `pcs cluster setup`
     /// sets `two_node` for such a pair. A collected cluster always specifies its witness.
-    #[doc(hidden)]
     pub fn assumes_two_node(&self) -> bool {
         self.schedulers().contains(&Scheduler::PacemakerDefault)
             && self.host_count() == 2

@@ -38,14 +38,12 @@ impl SharedDatastore {
 
 impl Plan {
     /// The datastores that other clusters mount too. `None` if the plan lists none, or if an entry is invalid.
-    #[doc(hidden)]
     pub fn shared_datastores(&self) -> Option<Vec<SharedDatastore>> {
         let entries = self.extras().values(SPACE_BY_DATASTORE)?;
         entries.iter().map(|entry| SharedDatastore::parse(entry)).collect()
     }
 
     /// Replaces that list.
-    #[doc(hidden)]
     pub fn set_shared_datastores(&mut self, datastores: &[SharedDatastore]) {
         let entries = Vec::from_iter(datastores.iter().map(SharedDatastore::entry));
         self.edit_extras().set_values(SPACE_BY_DATASTORE, &entries);

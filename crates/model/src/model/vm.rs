@@ -257,7 +257,6 @@ impl VmGroup {
     }
 
     /// Binds the VM to its host, because no other host has its storage, a network or a device.
-    #[doc(hidden)]
     pub fn bind_by_access(&mut self) {
         if !self.host_bound && self.current_hosts.len() == 1 {
             self.host_bound = true;
@@ -266,14 +265,12 @@ impl VmGroup {
     }
 
     /// Whether the VM is bound only until other hosts get its storage, networks and devices.
-    #[doc(hidden)]
     pub fn is_bound_by_access(&self) -> bool {
         self.host_bound && !self.storage_hosts.is_empty()
     }
 
     /// Limits the VM to the hosts that have an object, in addition to earlier limits. Returns false,
     /// and changes nothing, if no host would remain.
-    #[doc(hidden)]
     pub fn limit_access(&mut self, kind: AccessKind, name: &str, mut hosts: Vec<String>) -> bool {
         hosts.retain(|host| self.storage_hosts.is_empty() || self.storage_hosts.contains(host));
         if hosts.is_empty() {
@@ -288,7 +285,6 @@ impl VmGroup {
     }
 
     /// Gives every host the VM's storage, networks and devices.
-    #[doc(hidden)]
     pub fn remove_access_limits(&mut self) {
         self.share_access();
         self.storage_hosts.clear();
@@ -299,7 +295,6 @@ impl VmGroup {
     /// Records a device with which the VM cannot migrate live. Its name is empty if it is unknown.
     ///
     /// A protected VM then moves by a restart. Nothing shows that any other can run elsewhere.
-    #[doc(hidden)]
     pub fn forbid_live_migration(&mut self, device: &str) {
         self.limited_by.add(AccessKind::Device, device);
         self.restarts_to_move = true;
@@ -307,7 +302,6 @@ impl VmGroup {
     }
 
     /// Whether an attached ISO image is all that keeps the VM on its host.
-    #[doc(hidden)]
     pub fn is_held_by_image(&self) -> bool {
         !self.limited_by.images.is_empty()
             && self.limited_by.objects().all(|(kind, _)| kind == AccessKind::Image)
@@ -316,7 +310,6 @@ impl VmGroup {
     }
 
     /// Frees a VM that only an ISO image holds. The image stays on record, because a move must eject it.
-    #[doc(hidden)]
     pub fn release_from_image(&mut self) {
         if self.is_held_by_image() {
             self.share_access();
@@ -325,7 +318,6 @@ impl VmGroup {
     }
 
     /// Whether the VM may have an ISO image attached that its next host lacks.
-    #[doc(hidden)]
     pub fn has_local_image(&self) -> bool {
         // Otherwise the storage hosts are exactly those that have the image.
         let has_other_limit = self.limited_by.objects().any(|(kind, _)| kind != AccessKind::Image);
@@ -333,7 +325,6 @@ impl VmGroup {
     }
 
     /// Reverses [`VmGroup::bind_by_access`].
-    #[doc(hidden)]
     pub fn share_access(&mut self) {
         if self.is_bound_by_access() {
             self.host_bound = false;
@@ -349,7 +340,6 @@ impl VmGroup {
 
     /// The possible owners that reach the VM's storage, or `storage_hosts` if none does. Empty
     /// means all hosts.
-    #[doc(hidden)]
     pub fn usable_hosts(&self) -> Cow<'_, [String]> {
         if self.storage_hosts.is_empty() {
             return Cow::Borrowed(&self.possible_owners);
@@ -366,13 +356,11 @@ impl VmGroup {
     }
 
     /// The names of its affinity and anti-affinity rules and groups.
-    #[doc(hidden)]
     pub fn rule_names(&self) -> impl Iterator<Item = &String> {
         self.anti_affinity.iter().chain(&self.affinity).chain(&self.rules)
     }
 
     /// The name and the scope of its group of this kind.
-    #[doc(hidden)]
     pub fn group_fields(&mut self, kind: RuleKind) -> (&mut Option<String>, &mut FailureUnit) {
         match kind {
             RuleKind::Affinity => (&mut self.affinity, &mut self.affinity_by),
@@ -389,13 +377,11 @@ impl VmGroup {
     }
 
     /// The name of each VM.
-    #[doc(hidden)]
     pub fn member_names(&self) -> impl Iterator<Item = String> {
         (0..self.count).map(|member| member_name(&self.name, self.count, member))
     }
 
     /// Each preferred owner with its priority, or `None` unless all have one.
-    #[doc(hidden)]
     pub fn ranked_owners(&self) -> Option<Vec<(&String, i64)>> {
         if self.owner_priorities.is_empty()
             || self.owner_priorities.len() != self.preferred_owners.len()

@@ -120,7 +120,6 @@ impl Effort {
     ///
     /// `rounds` measures how far this budget is scaled beyond [`Effort::THOROUGH`]. Cost is taken to be
     /// quadratic in size, so 16 times the rounds give a factor of 4. The factor is at least 1.
-    #[doc(hidden)]
     pub fn breadth(self) -> usize {
         (self.rounds / Effort::THOROUGH.rounds).max(1).isqrt() as usize
     }
@@ -143,7 +142,6 @@ impl Effort {
     }
 
     /// Scales every count by the search budget.
-    #[doc(hidden)]
     pub fn for_budget(self, budget: SearchBudget) -> Effort {
         let scaled = |count: u64| match budget {
             SearchBudget::Short => count / 4,

@@ -88,7 +88,6 @@ pub fn host_reserve(plan: &Plan, host: &HostGroup) -> Setting<Memory> {
 
 /// Returns the plan's hosts with an explicit reserve wherever the default depends on the name of a
 /// controller VM, so that renaming VMs does not change it.
-#[doc(hidden)]
 pub fn hosts_for_renaming(plan: &Plan) -> Vec<HostGroup> {
     let mut hosts = plan.hosts.clone();
     for host in hosts.iter_mut().filter(|host| has_controller_vms(plan, host)) {

@@ -9,7 +9,6 @@ pub mod growth;
 pub mod host;
 mod import_note;
 pub mod local_disks;
-#[doc(hidden)]
 pub mod network;
 mod operations;
 mod policy;
@@ -23,7 +22,6 @@ mod rule;
 pub mod service;
 pub mod smb;
 mod storage;
-#[doc(hidden)]
 pub mod storage_memory;
 mod text;
 pub mod transport;

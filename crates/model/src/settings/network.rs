@@ -226,19 +226,16 @@ impl EffectiveNetwork {
     }
 
     /// Whether the link speed was neither entered nor read.
-    #[doc(hidden)]
     pub fn is_link_assumed(&self) -> bool {
         matches!(self.link_speed.origin, Origin::Default { verified: false, .. })
     }
 
     /// Whether the connection limit is the assumed one of Proxmox VE's insecure mode.
-    #[doc(hidden)]
     pub fn has_unencrypted_limit(&self) -> bool {
         self.stream_limit.origin == Setting::from(UNENCRYPTED_STREAM).origin
     }
 
     /// Whether the bandwidth cap is Hyper-V's SMB limit.
-    #[doc(hidden)]
     pub fn has_smb_limit(&self) -> bool {
         self.bandwidth_cap.origin == Origin::Default { source: smb::LIMIT_SOURCE, verified: true }
     }

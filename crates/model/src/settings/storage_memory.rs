@@ -67,7 +67,6 @@ pub fn assumed_for_ceph(plan: &Plan, host: &HostGroup) -> Option<Memory> {
 }
 
 /// The memory that Ceph needs on this host, or `None` if it has no OSDs.
-#[doc(hidden)]
 pub fn needed_for_ceph(plan: &Plan, host: &HostGroup) -> Option<Memory> {
     memory_for_kind(plan, host, StorageKind::Ceph).map(|needed| needed.value)
 }
@@ -100,7 +99,6 @@ fn memory_for_kind(plan: &Plan, host: &HostGroup, kind: StorageKind) -> Option<F
 }
 
 /// Whether a name is that of a Nutanix controller VM.
-#[doc(hidden)]
 pub fn is_controller(name: &str) -> bool {
     name.starts_with("NTNX-") && name.ends_with("-CVM")
 }

@@ -31,7 +31,6 @@ use TransportOption::{Compression, Insecure, Parallel, Rdma, Smb, Tcp, Tunnel};
 
 impl TransportOption {
     /// Like [`TransportOption::offered`], but without any for KubeVirt, which chooses its own.
-    #[doc(hidden)]
     pub fn offered_by(facts: &crate::model::Platform) -> &'static [TransportOption] {
         if facts.is_kubevirt() { &[] } else { TransportOption::offered(facts.id) }
     }
@@ -82,7 +81,6 @@ impl TransportOption {
     }
 
     /// Its name in the platform's own settings.
-    #[doc(hidden)]
     pub fn label_on(self, platform: PlatformId) -> &'static str {
         match self {
             Rdma if platform.is_windows() => "SMB Direct",
@@ -92,7 +90,6 @@ impl TransportOption {
     }
 
     /// The option that a plan uses.
-    #[doc(hidden)]
     pub fn from_plan(plan: &Plan) -> TransportOption {
         let network = EffectiveNetwork::from_plan(plan);
         let compresses = network.compression_ratio.value > Percent::HUNDRED;
@@ -113,20 +110,17 @@ impl TransportOption {
 
     /// The option that a VM uses whichever is selected. Hyper-V falls back to compression for a GPU
     /// partition. Source: Microsoft, "Partition and assign GPUs to a virtual machine".
-    #[doc(hidden)]
     pub fn forced_for(platform: PlatformId, vm: &VmGroup) -> Option<TransportOption> {
         (vm.gpu_parts > 0 && TransportOption::offered(platform).contains(&Compression))
             .then_some(Compression)
     }
 
     /// Whether it needs adapters that the cluster is not known to have.
-    #[doc(hidden)]
     pub fn may_need_adapters(self, plan: &Plan) -> bool {
         self == Rdma && smb::has_rdma(plan) != Some(true)
     }
 
     /// Selects this option in a plan. A throughput of another option does not carry over.
-    #[doc(hidden)]
     pub fn apply_to(self, plan: &mut Plan) {
         let previous = TransportOption::from_plan(plan);
         if self == Parallel {

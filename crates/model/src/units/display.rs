@@ -28,7 +28,6 @@ pub fn significant(value: f64) -> String {
 ///
 /// This uses integer arithmetic because `{:.1}` rounds half to even, which turns 0.25 into 0.2
 /// instead of 0.3.
-#[doc(hidden)]
 pub fn fixed(value: f64, decimals: usize) -> String {
     const POWERS: [u64; 7] = [1, 10, 100, 1_000, 10_000, 100_000, 1_000_000];
     let power = POWERS[decimals.min(6)];
@@ -69,7 +68,6 @@ pub fn exact_memory(memory: Memory) -> String {
 }
 
 /// The number of [`exact_memory`], without its unit.
-#[doc(hidden)]
 pub fn exact_gib(memory: Memory) -> String {
     let thousandths = (memory.gib() * 1000.0 + 0.5).floor() as u64;
     let (integer, fraction) = (thousandths / 1000, thousandths % 1000);
@@ -83,14 +81,12 @@ pub fn exact_gib(memory: Memory) -> String {
 }
 
 /// Formats memory as the nearest whole number of GiB: `1,536 GiB`.
-#[doc(hidden)]
 pub fn whole_gib(memory: Memory) -> String {
     const GIB: u64 = 1 << 20;
     format!("{} GiB", count(memory.kib().saturating_add(GIB / 2) / GIB))
 }
 
 /// Formats a setting that is entered in hours: `26,280 h`.
-#[doc(hidden)]
 pub fn whole_hours(hours: u32) -> String {
     format!("{} h", count(hours.into()))
 }
@@ -98,7 +94,7 @@ pub fn whole_hours(hours: u32) -> String {
 /// Formats a duration: `85 ms`, `4.2 s`, `1 min 12 s`, `4 min`, `2 h 05 min`, `3 d 4 h`.
 ///
 /// ```
-/// use headroom::units::duration;
+/// use headroom_model::units::duration;
 /// use std::time::Duration;
 ///
 /// assert_eq!(duration(Duration::from_secs(72)), "1 min 12 s");
@@ -120,7 +116,6 @@ pub fn duration(time: Duration) -> String {
 }
 
 /// Trims user text and truncates it to 40 characters and an ellipsis, for quoting in a message.
-#[doc(hidden)]
 pub fn excerpt(text: &str) -> String {
     const MAX_CHARS: usize = 40;
     let text = text.trim();

@@ -20,12 +20,9 @@ use std::time::Duration;
 
 pub use disk::DiskSpace;
 pub use display::{count, duration, exact_memory, significant};
-#[doc(hidden)]
 pub use display::{exact_gib, excerpt, fixed, whole_gib, whole_hours};
 pub use mark::{Mark, Plausible, TwoReadings};
-#[doc(hidden)]
 pub use number::{Decimal, read_decimal};
-#[doc(hidden)]
 pub use parse::parse_links;
 pub use parse::{
     QuantityError, bare_memory, parse_bit_rate, parse_byte_rate, parse_count, parse_cpu_load,

@@ -12,7 +12,6 @@ const MAX_DIGITS: u32 = 24;
 
 /// A number as it was written: `digits` divided by 10 to the power of `places`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct Decimal {
     digits: u128,
     places: u32,
@@ -29,7 +28,6 @@ impl Decimal {
     }
 
     /// Converts to a float, which preserves up to 15 digits.
-    #[doc(hidden)]
     pub fn to_f64(self) -> f64 {
         let scale = (0..self.places).fold(1.0, |scale, _| scale * 10.0);
         self.digits as f64 / scale
@@ -81,7 +79,6 @@ fn numeric_prefix_len(text: &str) -> usize {
 /// (`1,024`). If both appear, the last one is the decimal separator. Spaces, apostrophes and
 /// underscores are valid only between groups of three digits, so `1 024` is a number and `1024
 /// 1024` is not.
-#[doc(hidden)]
 pub fn read_decimal(text: &str) -> Option<Decimal> {
     let last_separator_index = text.rfind(['.', ',']);
     let (integer, fraction) = match last_separator_index {

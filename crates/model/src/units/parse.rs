@@ -27,7 +27,7 @@ impl std::error::Error for QuantityError {}
 /// as `1.024` is rejected if a VM could have the size of either reading.
 ///
 /// ```
-/// use headroom::units::{Memory, parse_memory};
+/// use headroom_model::units::{Memory, parse_memory};
 ///
 /// let gib = Memory::from_gib(1);
 /// assert_eq!(parse_memory("1.5 TiB", gib), Ok(Memory::from_gib(1536)));
@@ -131,7 +131,6 @@ pub fn parse_bit_rate(text: &str) -> Result<BitRate, QuantityError> {
 
 /// Reads the links of a host: `2.5`, `25G` or `2x25G`. Returns their number, if it is given, and the
 /// speed of one.
-#[doc(hidden)]
 pub fn parse_links(text: &str) -> Result<(Option<u32>, BitRate), QuantityError> {
     /// A bare number from here on is more likely Mbit/s.
     const MIN_AMBIGUOUS: BitRate = BitRate::from_gigabits(1_000);

@@ -104,9 +104,9 @@ enum Scope {
 /// Returns all violations in a placement of all units. A valid placement has none.
 ///
 /// ```
-/// use headroom::audit;
-/// use headroom::cluster::{HostIndex, Placement};
-/// use headroom::validate::check;
+/// use headroom_solver::audit;
+/// use headroom_solver::cluster::{HostIndex, Placement};
+/// use headroom_solver::validate::check;
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;
 /// // Three hosts of 64 GiB, twelve VMs of 8 GiB.

@@ -130,7 +130,6 @@ impl Cluster {
     ///
     /// `placement` must give each unit its host in the plan, which is in service. Kinds and units
     /// stay as they are, so no VM may have moved whose allowed hosts depend on where it runs.
-    #[doc(hidden)]
     pub fn relocate(&mut self, plan: &Plan, placement: &Placement) {
         let policy = &EffectivePolicy::from_plan(plan);
         self.hosts = expand_hosts(plan, policy);

@@ -45,14 +45,12 @@ impl Cluster {
     }
 
     /// [`Cluster::hard_groups`] as a slice.
-    #[doc(hidden)]
     pub fn hard_exclusions<'a>(&self, claim: &'a Claim) -> &'a [u32] {
         let hard_count = claim.exclusions.partition_point(|group| self.is_hard(*group));
         &claim.exclusions[..hard_count]
     }
 
     /// Whether any hard anti-affinity group separates its members by fault domain or site.
-    #[doc(hidden)]
     pub fn has_hard_location_exclusion(&self) -> bool {
         let groups = self.exclusion_groups.iter().zip(0..);
         let mut hard = groups.take_while(|(_, group)| self.is_hard(*group));
@@ -61,7 +59,6 @@ impl Cluster {
 
     /// Returns all hard and soft anti-affinity violations when each counted VM runs on
     /// `host_of(vm)`.
-    #[doc(hidden)]
     pub fn clashes(&self, host_of: impl Fn(&Vm) -> Option<HostIndex>) -> Vec<Clash> {
         // Entries are (group, location, VM).
         let mut members: Vec<(u32, HostIndex, VmIndex)> = Vec::new();
@@ -109,7 +106,6 @@ impl Cluster {
 
     /// Whether two empty hosts are equivalent for all anti-affinity groups, because they share
     /// their locations.
-    #[doc(hidden)]
     pub fn share_locations(&self, a: HostIndex, b: HostIndex) -> bool {
         let groups = self.exclusion_groups.iter().zip(0..);
         let mut location_groups = groups.filter(|(group, _)| group.by != FailureUnit::Host);

@@ -37,7 +37,6 @@ fn priorities(vm: &VmGroup) -> Priorities {
 
 impl Cluster {
     /// Whether the cluster manager would refuse or reverse a move, while its source is still usable.
-    #[doc(hidden)]
     pub fn fails_back(&self, vm: VmIndex, from: HostIndex, to: HostIndex) -> bool {
         let groups = &self.failback.0;
         let Ok(position) = groups.binary_search_by_key(&self.vms[vm].group, |(group, _)| *group)

@@ -52,17 +52,12 @@ pub use free_capacity::FreeCapacity;
 pub use host_set::HostSet;
 pub use index::{HostIndex, KindIndex, UnitIndex, VmIndex};
 pub use limits::PlatformLimit;
-#[doc(hidden)]
-#[doc(hidden)]
 pub use move_restrictions::CpuFit;
 pub use placement::{Placement, Planned};
-#[doc(hidden)]
 pub use probe::{probe_vm, second_probe_vm};
-#[doc(hidden)]
 pub use rules::{PlanRules, Rule};
 pub use size::{Dimension, Size};
 pub use soft_affinity::SoftAffinity;
-#[doc(hidden)]
 pub use storage::MIN_DRIVES;
 pub use storage::{Holder, Storage};
 pub(crate) use voters::uses_votequorum;
@@ -104,7 +99,6 @@ pub struct Cluster {
     /// The quorum configuration.
     pub voters: Voters,
     /// The control plane of KubeVirt, whose nodes are the only voters.
-    #[doc(hidden)]
     pub control_plane: Option<headroom_model::model::ControlPlane>,
     /// The storage pools. Empty if no storage type is specified.
     pub storage: Vec<Storage>,
@@ -123,7 +117,6 @@ pub struct Cluster {
     /// The result of [`Cluster::migration_kind`] for each kind.
     pub(crate) migration_kinds: Vec<KindIndex>,
     /// The measured space for disks, if the plan specifies it.
-    #[doc(hidden)]
     pub disk_budget: Option<headroom_model::model::DiskBudget>,
     limits: limits::LimitInputs,
     failback: failback::Failback,
@@ -192,7 +185,6 @@ pub struct Host {
     /// compatible with every class.
     pub processor: Option<u32>,
     /// The number of its CPU's vendor, if that is known.
-    #[doc(hidden)]
     pub cpu_vendor: Option<u32>,
 }
 
@@ -224,10 +216,8 @@ pub struct Vm {
     /// Whether it migrates live or with saved state, which requires a compatible CPU.
     pub moves_running: bool,
     /// Whether it has a processor compatibility mode of its own.
-    #[doc(hidden)]
     pub has_cpu_compatibility: bool,
     /// Whether it has an ISO image attached that other hosts may lack.
-    #[doc(hidden)]
     pub has_local_image: bool,
     /// Whether its disks are replicated to specific hosts only. When the VM moves, the replica and
     /// the original swap roles.
@@ -490,7 +480,6 @@ impl Cluster {
 
     /// The kind to use for a unit that migrates instead of restarting. It differs from `kind` only
     /// if the restart demand exceeds the running demand.
-    #[doc(hidden)]
     pub fn migration_kind(&self, kind: KindIndex) -> KindIndex {
         self.migration_kinds.get(kind.position()).copied().unwrap_or(kind)
     }
@@ -507,13 +496,11 @@ impl Cluster {
     }
 
     /// The number of failures to survive, capped at the number of failure units.
-    #[doc(hidden)]
     pub fn target(&self) -> u32 {
         self.failures.min(self.failure_units.len() as u32)
     }
 
     /// The amount by which the disks exceed their measured space, if they do.
-    #[doc(hidden)]
     pub fn disk_shortfall(&self) -> Option<headroom_model::units::DiskSpace> {
         self.disk_budget?.shortfall()
     }

@@ -27,13 +27,11 @@ impl MoveNeeds {
 
 impl Cluster {
     /// The limits of a VM, if they add a step to its moves.
-    #[doc(hidden)]
     pub fn move_limits(&self, vm: VmIndex) -> Option<&AccessLimits> {
         self.move_needs.limits.get(&self.vms[vm].group)
     }
 
     /// Whether a host has older software than another.
-    #[doc(hidden)]
     pub fn has_older_software(&self, host: HostIndex, other: HostIndex) -> bool {
         self.software_age(host) > self.software_age(other)
     }

@@ -61,7 +61,6 @@ impl Cluster {
     }
 
     /// Whether a VM can keep its state when it moves between two hosts.
-    #[doc(hidden)]
     pub fn cpu_fit(&self, vm: VmIndex, from: HostIndex, to: HostIndex) -> CpuFit {
         let vm = &self.vms[vm];
         let vendors = self.host(from).cpu_vendor.zip(self.host(to).cpu_vendor);
@@ -111,7 +110,6 @@ impl Cluster {
 
     /// The same for drains. A unit that the compatible hosts cannot take may use the other CPU
     /// generations, because a check is better than a shutdown. The `leaving` hosts take no unit.
-    #[doc(hidden)]
     pub fn restricted_for_drains(
         &self,
         placement: &Placement,
@@ -214,7 +212,6 @@ impl Cluster {
 
     /// Returns a copy in which the VMs of each currently satisfied soft affinity rule are
     /// restricted to the location that they share.
-    #[doc(hidden)]
     pub fn restricted_by_soft_affinity(&self) -> Cluster {
         let current = Placement::given(self);
         let mut cluster = self.clone();

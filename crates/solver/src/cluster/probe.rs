@@ -9,7 +9,6 @@ use headroom_model::units::Memory;
 use crate::cluster::sizing::{is_counted, restart_memory};
 
 /// The VM size in which headroom is counted. It defaults to the most frequent size in the plan.
-#[doc(hidden)]
 pub fn probe_vm(plan: &Plan, policy: &EffectivePolicy) -> ProbeVm {
     let default_size = ProbeVm { memory: Memory::from_gib(8), vcpus: 2 };
     plan.probe.or_else(|| most_frequent_size(plan, policy, None)).unwrap_or(default_size)
@@ -17,7 +16,6 @@ pub fn probe_vm(plan: &Plan, policy: &EffectivePolicy) -> ProbeVm {
 
 /// The second VM size, for headroom in a mix of two sizes. It defaults to the most frequent size
 /// other than the first, or else to twice the first.
-#[doc(hidden)]
 pub fn second_probe_vm(plan: &Plan, policy: &EffectivePolicy) -> ProbeVm {
     let first = probe_vm(plan, policy);
     let doubled = ProbeVm {

@@ -167,7 +167,6 @@ fn demand_with(plan: &Plan, policy: &EffectivePolicy, vm: &VmGroup, memory: Memo
 ///
 /// With overcommit factor f, unreserved memory U and reserved memory R fit into physical memory P
 /// if U ≤ f × (P − R), that is, if U + f × R ≤ f × P. The surcharge is therefore (f − 1) × R.
-#[doc(hidden)]
 pub fn reservation_surcharge(policy: &EffectivePolicy, reserved: Memory) -> Memory {
     let overcommitted = reserved.share(policy.memory_overcommit.value);
     overcommitted.minus(reserved)

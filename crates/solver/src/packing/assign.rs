@@ -21,7 +21,6 @@ pub fn assign(cluster: &Cluster, assignments: &[Assignment]) -> Placement {
 }
 
 /// Like [`assign`], but only for the `unassigned` units, with the given kinds and current hosts.
-#[doc(hidden)]
 pub fn assign_units(
     cluster: &Cluster,
     assignments: &[Assignment],
@@ -83,7 +82,6 @@ impl Slots {
 }
 
 /// Groups units into one queue per kind, preserving their order.
-#[doc(hidden)]
 pub fn queues_by_kind(
     cluster: &Cluster,
     units: impl Iterator<Item = UnitIndex>,
@@ -96,7 +94,6 @@ pub fn queues_by_kind(
 }
 
 /// Removes up to `assignment.count` units from the queue of the assignment's kind.
-#[doc(hidden)]
 pub fn take_units(
     queues: &mut [VecDeque<UnitIndex>],
     assignment: Assignment,

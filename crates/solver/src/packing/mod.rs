@@ -15,7 +15,6 @@ mod assign;
 mod bin_centric;
 pub(crate) mod bisection;
 pub mod bounds;
-#[doc(hidden)]
 pub mod budget;
 mod by_score;
 mod dive;
@@ -34,7 +33,6 @@ pub mod simplex;
 pub(crate) mod split;
 
 pub use assign::assign;
-#[doc(hidden)]
 pub use assign::{assign_units, queues_by_kind, take_units};
 pub use ranks::Ranks;
 pub(crate) use round_robin::fit_round_robin;
@@ -242,9 +240,9 @@ impl Packing {
 /// Packs sorted batches greedily by `rule`, and deducts the placed units from `free`.
 ///
 /// ```
-/// use headroom::cluster::FreeCapacity;
-/// use headroom::packing::{Fit, Batch, Need, Weights, pack};
-/// # use headroom::validate::check;
+/// use headroom_solver::cluster::FreeCapacity;
+/// use headroom_solver::packing::{Fit, Batch, Need, Weights, pack};
+/// # use headroom_solver::validate::check;
 /// // Two hosts of 64 GiB, each large enough for two VMs of 30 GiB.
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;

@@ -58,7 +58,6 @@ fn groups_by_spread(
 ///
 /// The first copy restricts every group that spans several locations, because other groups could be
 /// joined instead. The second restricts only the joined groups.
-#[doc(hidden)]
 pub fn clusters_preserving_spread(cluster: &Cluster, placement: &Placement) -> Vec<Cluster> {
     let joined = joined(cluster, placement);
     if joined.is_empty() {

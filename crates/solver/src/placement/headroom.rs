@@ -42,7 +42,6 @@ pub struct Headroom {
 
 impl Headroom {
     /// Combines two results for the same problem, taking the tighter of each bound.
-    #[doc(hidden)]
     pub fn tightened_by(mut self, other: &Headroom) -> Headroom {
         if !self.base_fits {
             return self;

@@ -45,7 +45,6 @@ mod preferred;
 mod refutation;
 pub mod spares;
 
-#[doc(hidden)]
 pub use domains::clusters_preserving_spread;
 pub use domains::joined;
 pub use headroom::{Headroom, headroom};
@@ -62,7 +61,6 @@ use crate::packing::{Assignment, Batch, Need, Packing};
 use crate::packing::{assign, pack_by_relaxation};
 use crate::survival::{self, PlacementState, Verdict};
 use refutation::{refute_by_prices, refute_by_sums, typical_failures};
-#[doc(hidden)]
 pub use spares::spare_choices;
 use spares::{covering_spares, dominating_spares};
 
@@ -84,9 +82,10 @@ pub enum Answer {
 /// checker.
 ///
 /// ```
-/// use headroom::placement::{self, Answer};
+/// use headroom_solver::placement;
+/// use headroom_solver::placement::Answer;
 /// use headroom::settings::Effort;
-/// use headroom::validate::check;
+/// use headroom_solver::validate::check;
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;
 /// // Three hosts of 64 GiB, twelve VMs of 8 GiB.
@@ -104,7 +103,6 @@ pub fn plan(cluster: &Cluster, failures: u32, effort: Effort) -> Answer {
 }
 
 /// Like [`plan`], but also returns the checker's finding if a placement was withheld.
-#[doc(hidden)]
 pub fn plan_checked(
     cluster: &Cluster,
     failures: u32,
@@ -301,7 +299,7 @@ pub struct Planner<'a> {
 }
 
 impl<'a> Planner<'a> {
-    #[doc(hidden)]
+    /// Prepares the search for placements that survive this many failures.
     pub fn new(cluster: &'a Cluster, failures: u32, effort: Effort) -> Planner<'a> {
         let spare_count = failures as usize;
         // Rules on fault domains or sites break the theorem. Anti-affinity may exclude a VM from

@@ -52,7 +52,6 @@ const MIN_HOSTS_PER_SPARE: usize = 4;
 
 /// The hosts of each failure unit that dominates all units. If there are fewer than `failures` such
 /// units, returns the dominating spares instead.
-#[doc(hidden)]
 pub fn spare_choices(cluster: &Cluster, failures: usize) -> Vec<Vec<HostIndex>> {
     let checker = SpareChecker::new(cluster);
     let units: Vec<Vec<HostIndex>> =

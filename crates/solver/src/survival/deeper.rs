@@ -83,7 +83,6 @@ fn find_level(levels: &[Level], failures: u32) -> Option<&Level> {
 }
 
 /// Whether every set of the level was tested and decided.
-#[doc(hidden)]
 pub fn is_complete(level: &Level) -> bool {
     level.tested == level.sets && level.survived + level.failed == level.tested
 }

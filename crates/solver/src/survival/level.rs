@@ -70,7 +70,6 @@ impl FailingSet {
 
 impl Level {
     /// The result if every set is known to be survived.
-    #[doc(hidden)]
     pub fn survived(state: &PlacementState, failures: u32) -> Level {
         let level = Level::untested(state, failures);
         Level { tested: level.sets, survived: level.sets, verdict: Verdict::Survives, ..level }

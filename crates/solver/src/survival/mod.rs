@@ -30,7 +30,6 @@ pub mod restart;
 mod rule_violators;
 mod sequence;
 pub mod sets;
-#[doc(hidden)]
 pub mod slack;
 mod slots;
 mod stays_down;
@@ -42,7 +41,6 @@ use initial_violations::{initial_violation, level_with_violation};
 pub use level::{FailingSet, Level, Verdict};
 pub use outcome::FailureOutcome;
 pub use placement_state::PlacementState;
-#[doc(hidden)]
 pub use prefix_cache::PrefixCache;
 pub use quorum_and_storage::QuorumAndStorage;
 pub use rearrange::test;
@@ -54,7 +52,6 @@ use crate::cluster::HostIndex;
 pub use headroom_model::settings::Effort;
 use level::is_sequential;
 use sequence::SequenceOutcome;
-#[doc(hidden)]
 pub use sets::{Sets, sizes};
 use stays_down::{describe, record_if_worst, with_root_cause};
 use sums::CapacitySums;
@@ -67,7 +64,6 @@ pub fn levels(state: &PlacementState, effort: Effort) -> Vec<Level> {
 }
 
 /// Continues [`levels`] after the last of these, up to `max_failures`.
-#[doc(hidden)]
 pub fn extend_levels(
     state: &PlacementState,
     levels: &mut Vec<Level>,
@@ -87,14 +83,14 @@ pub fn extend_levels(
 /// Analyzes one number of failures.
 ///
 /// ```
-/// use headroom::survival::{Verdict, level};
+/// use headroom_solver::survival::{Verdict, level};
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;
 /// // Three hosts of 64 GiB, twelve VMs of 8 GiB.
 /// let mut plan = Plan::empty("Branch office", PlatformId::Proxmox);
 /// plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("node", Memory::from_gib(64), 16) });
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
-/// # use headroom::assess::assess;
+/// # use headroom_assess::assess::assess;
 /// # use headroom::settings::Effort;
 /// let answers = assess(&plan, Effort::THOROUGH).answers.ok_or("the plan has errors")?;
 /// let single_failure_verdict = level(&answers.placement_state(), 1, Effort::THOROUGH);
@@ -108,7 +104,6 @@ pub fn level(state: &PlacementState, failures: u32, effort: Effort) -> Level {
 
 /// Like [`level`], but only for the verdict. It starts with the most demanding sets, and stops at the
 /// first that fails. After an undecided set, it tries only cheap proofs.
-#[doc(hidden)]
 pub fn level_until_failure(state: &PlacementState, failures: u32, effort: Effort) -> Level {
     analyze_level(state, failures, Effort { counts: false, ..effort }, Detail::Verdict)
 }
@@ -142,7 +137,6 @@ fn analyze_level(state: &PlacementState, failures: u32, effort: Effort, detail: 
 }
 
 /// Whether a bound proves that every set of this many failures is survived, without enumeration.
-#[doc(hidden)]
 pub fn all_survive_by_bounds(state: &PlacementState, failures: u32) -> bool {
     let units = &state.cluster.failure_units;
     let is_proved = |conditions: Vec<slack::Condition>| {
@@ -153,7 +147,6 @@ pub fn all_survive_by_bounds(state: &PlacementState, failures: u32) -> bool {
 }
 
 /// The number of failure tests needed to analyze a level.
-#[doc(hidden)]
 pub fn test_count(state: &PlacementState, failures: u32) -> u64 {
     let units = &state.cluster.failure_units;
     if is_sequential(state, failures) {
@@ -167,7 +160,6 @@ pub fn test_count(state: &PlacementState, failures: u32) -> u64 {
 
 /// Decides whether every failure of `failures` hosts is survived. It returns only the verdict, and
 /// so can stop at the first set that is not.
-#[doc(hidden)]
 pub fn survives(state: &PlacementState, failures: u32, effort: Effort) -> Verdict {
     let mut budget = TestBudget::new(u64::MAX);
     survives_within(state, failures, effort, &mut budget)
@@ -182,7 +174,7 @@ pub struct TestBudget {
 }
 
 impl TestBudget {
-    #[doc(hidden)]
+    /// A budget for this many tests.
     pub fn new(tests: u64) -> TestBudget {
         TestBudget { tests_left: tests, last_failing: None }
     }

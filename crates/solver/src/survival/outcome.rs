@@ -62,7 +62,6 @@ pub struct FailureOutcome {
 impl FailureOutcome {
     /// The outcome when these hosts fail simultaneously with the given placement. The caller has
     /// already checked quorum and storage.
-    #[doc(hidden)]
     pub fn simulate(
         cluster: &Cluster,
         placement: &Placement,
@@ -75,7 +74,6 @@ impl FailureOutcome {
     }
 
     /// Like [`FailureOutcome::simulate`], but reuses the prepared `state` of the placement.
-    #[doc(hidden)]
     pub fn simulate_in(
         state: &PlacementState,
         placement: &Placement,

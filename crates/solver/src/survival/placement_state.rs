@@ -128,7 +128,6 @@ impl<'a> PlacementState<'a> {
     /// `cluster` is a copy with more hosts out of service. The result equals that of
     /// [`PlacementState::new`], but only the drained units are placed again. Returns `None` unless
     /// `placement` moves exactly the units of those hosts.
-    #[doc(hidden)]
     pub fn drained<'b>(
         &self,
         cluster: &'b Cluster,
@@ -207,7 +206,6 @@ impl<'a> PlacementState<'a> {
 
     /// Moves one unit of a kind to another host. No other member of its anti-affinity groups may be
     /// running on `from`.
-    #[doc(hidden)]
     pub fn move_unit(&mut self, kind_index: KindIndex, from: HostIndex, to: HostIndex) {
         let kind = self.cluster.kind(kind_index);
         self.before.move_unit(&kind.running, from, to);
@@ -287,7 +285,6 @@ impl<'a> PlacementState<'a> {
         state
     }
     /// Whether the placement gives every unit a host, and obeys every rule.
-    #[doc(hidden)]
     pub fn is_legal(&self) -> bool {
         let mut free = FreeCapacity::empty(self.cluster, self.cluster.exclusion_is_hard);
         let mut try_place = |unit: UnitIndex| {

@@ -61,7 +61,6 @@ enum Heuristic {
 }
 
 /// The restart states for the prefix of the most recently tested failure set.
-#[doc(hidden)]
 pub struct PrefixCache<'a> {
     initial: InitialState<'a>,
     /// Whether a complete restart plan proves survival. It does not if the order of failures
@@ -103,7 +102,7 @@ struct ChainState<'a> {
 }
 
 impl<'a> PrefixCache<'a> {
-    #[doc(hidden)]
+    /// An empty cache for one placement.
     pub fn new(state: &'a PlacementState<'a>) -> PrefixCache<'a> {
         let new_chain = |rules| Chain { rules, steps: Vec::new() };
         PrefixCache {
@@ -120,7 +119,6 @@ impl<'a> PrefixCache<'a> {
 
     /// Whether some strategy restarts all VMs of the `failed` hosts under all rules, including soft
     /// ones. `false` proves nothing.
-    #[doc(hidden)]
     pub fn proves_survival(&mut self, failed: &[HostIndex]) -> bool {
         let Some((last, prefix)) = failed.split_last().filter(|_| self.is_applicable) else {
             return false;

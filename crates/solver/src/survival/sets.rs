@@ -16,7 +16,6 @@ use crate::cluster::{Cluster, FailureUnit, HostIndex};
 /// - With anti-affinity across sites or fault domains, a VM that survives the smaller set keeps
 ///   other VMs out of its location.
 /// - VMs that must share a location may leave it only when all of its hosts have failed.
-#[doc(hidden)]
 pub fn sizes(cluster: &Cluster, failures: u32) -> RangeInclusive<u32> {
     let has_domain_anti_affinity = cluster.has_hard_location_exclusion();
     let min_size = if has_domain_anti_affinity || cluster.has_fallbacks() {
@@ -30,7 +29,6 @@ pub fn sizes(cluster: &Cluster, failures: u32) -> RangeInclusive<u32> {
 /// Iterates over the k-combinations of failure units in lexicographic order, and yields the hosts
 /// of each.
 #[derive(Debug, Clone)]
-#[doc(hidden)]
 pub struct Sets<'a> {
     units: &'a [FailureUnit],
     /// The ascending unit indices of the next set. `None` when exhausted.
@@ -40,7 +38,6 @@ pub struct Sets<'a> {
 
 impl<'a> Sets<'a> {
     /// Enumerates the sets of `size` units.
-    #[doc(hidden)]
     pub fn new(units: &'a [FailureUnit], size: usize) -> Sets<'a> {
         Sets {
             units,
@@ -50,7 +47,6 @@ impl<'a> Sets<'a> {
     }
 
     /// The number of sets, saturating at `u64::MAX`.
-    #[doc(hidden)]
     pub fn total(&self) -> u64 {
         self.count
     }

@@ -126,14 +126,12 @@ pub(super) fn check_e2001_platform_limits(
 }
 
 /// The supported number of hosts, or `None` if no limit is known or the plan already exceeds it.
-#[doc(hidden)]
 pub fn max_hosts(plan: &Plan) -> Option<u32> {
     let limit = supported_hosts(plan).value;
     limit.filter(|limit| plan.host_count() <= u64::from(*limit))
 }
 
 /// The number of hosts that the plan's platform and storage support.
-#[doc(hidden)]
 pub fn supported_hosts(plan: &Plan) -> Fact<Option<u32>> {
     host_limit(plan, &EffectivePolicy::from_plan(plan))
 }

@@ -17,9 +17,7 @@ mod services;
 mod sizes;
 mod storage;
 
-#[doc(hidden)]
 pub use limits::{host_limit_name, max_hosts, storage_host_limit, supported_hosts};
-#[doc(hidden)]
 pub use storage::pool_display_name;
 
 use headroom_model::base::code;
@@ -52,7 +50,7 @@ pub struct Checked {
 ///
 /// ```
 /// use headroom::model::{Plan, PlatformId};
-/// use headroom::validate::check;
+/// use headroom_solver::validate::check;
 ///
 /// let checked = check(&Plan::empty("Nothing yet", PlatformId::Proxmox));
 /// assert!(checked.cluster.is_none());
@@ -63,7 +61,6 @@ pub fn check(plan: &Plan) -> Checked {
 }
 
 /// The cluster that [`check`] returns. It is faster for trial plans, whose warnings are never shown.
-#[doc(hidden)]
 pub fn cluster(plan: &Plan) -> Option<Cluster> {
     run(plan, false).cluster
 }
@@ -168,7 +165,6 @@ fn run(plan: &Plan, with_all_warnings: bool) -> Checked {
 }
 
 /// The warnings about too many running vCPUs, the only platform limit that depends on the placement.
-#[doc(hidden)]
 pub fn running_vcpus(plan: &Plan, cluster: &Cluster) -> Vec<Problem> {
     let mut problems = Vec::new();
     sizes::check_e2011_running_vcpus(plan, cluster, &mut problems);

@@ -261,7 +261,6 @@ fn check_protection(plan: &Plan, storage: &Storage, problems: &mut Vec<Problem>)
 }
 
 /// The name of a pool in a sentence. The first pool has index 0.
-#[doc(hidden)]
 pub fn pool_display_name(plan: &Plan, index: usize) -> String {
     let name = match index.checked_sub(1) {
         None => plan.storage.name.as_deref(),

@@ -33,7 +33,6 @@ pub fn compare(plans: [(&str, &Plan); 2], effort: Effort) -> TextSection {
 }
 
 /// Like [`compare`], for the analysis of each plan.
-#[doc(hidden)]
 pub fn compare_analyses(analyses: [(&str, Analysis); 2]) -> TextSection {
     let sides = analyses.each_ref().map(|(title, analysis)| Side {
         title,

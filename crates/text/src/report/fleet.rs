@@ -115,7 +115,6 @@ impl FleetCluster {
     }
 
     /// The row of an analysis.
-    #[doc(hidden)]
     pub fn new(name: &str, analysis: &Analysis) -> FleetCluster {
         let (plan, overview) =
             (analysis.plan(), analysis.overview().map(Overview::with_exact_count));
@@ -276,7 +275,6 @@ impl FleetCluster {
 
     /// The sort key that puts the highest risk first: the worst status, then the fewest tolerated
     /// failures, then the fullest memory.
-    #[doc(hidden)]
     pub fn risk_key(&self) -> impl Ord + use<> {
         let rank: u8 = match self.summary_status() {
             Some(SummaryStatus::NotSafe) => 0,
@@ -317,7 +315,6 @@ pub const COLUMN_HEADERS: [&str; CSV_HEADERS.len()] = [
 ];
 
 /// The headers of a short row.
-#[doc(hidden)]
 pub const BRIEF_HEADERS: [&str; 6] =
     ["Cluster", "Status", "Can fail", "More VMs", "Full", "Fix or finding"];
 

@@ -35,7 +35,6 @@ pub struct HeadroomText {
 
 impl HeadroomText {
     /// The sentence, followed by the limit.
-    #[doc(hidden)]
     pub fn text(&self) -> String {
         match &self.limit {
             Some(limit) => format!("{} {limit}", self.sentence),
@@ -107,7 +106,6 @@ pub fn verified_headroom(verified: Option<&VerifiedHeadroom>) -> HeadroomText {
 }
 
 /// The target as the object of "survive", such as `one host failure`. `None` if it is no failure.
-#[doc(hidden)]
 pub fn survived_failures(verified: &VerifiedHeadroom) -> Option<String> {
     let (failures, unit) = verified.target();
     match failures {
@@ -118,7 +116,6 @@ pub fn survived_failures(verified: &VerifiedHeadroom) -> Option<String> {
 }
 
 /// The target as a phrase, such as `, keeping N+1`. Empty if no failure must be tolerated.
-#[doc(hidden)]
 pub fn keeping_target(verified: &VerifiedHeadroom) -> String {
     match verified.target() {
         (0, _) => String::new(),

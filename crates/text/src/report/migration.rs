@@ -6,21 +6,17 @@
 //! migration saves and restores the VM, and a *bound* VM cannot leave its host. Each `*_note` is
 //! empty or starts with a space, so that it can be appended.
 
-#[doc(hidden)]
 pub mod answer;
 mod cautions;
 mod chart;
 pub mod effects;
 pub mod estimate;
 pub mod evidence;
-#[doc(hidden)]
 pub mod impact;
 pub mod learned;
-#[doc(hidden)]
 pub mod limit;
 pub mod link_speeds;
 pub mod measure;
-#[doc(hidden)]
 pub mod memory_share;
 mod pause;
 pub(super) mod rounded;

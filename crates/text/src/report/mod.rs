@@ -48,7 +48,6 @@ mod money;
 pub mod moves;
 pub mod operations;
 pub mod pairs;
-#[doc(hidden)]
 pub mod passages;
 pub mod placement;
 pub mod platform;

@@ -76,7 +76,6 @@ pub fn units_down(
 }
 
 /// A unit of this kind, preferably one that is down.
-#[doc(hidden)]
 pub fn unit_of_kind(cluster: &Cluster, kind: KindIndex, down: &[UnitIndex]) -> Option<UnitIndex> {
     let units = down.iter().copied().chain(cluster.unit_indices());
     units.into_iter().find(|unit| {
@@ -115,7 +114,6 @@ pub(crate) fn vm_name(cluster: &Cluster, vm: VmIndex) -> String {
 }
 
 /// Names a unit by listing its first few VMs.
-#[doc(hidden)]
 pub fn unit_name(cluster: &Cluster, unit: UnitIndex) -> String {
     let names = cluster.unit(unit).vms.iter().map(|vm| vm_name(cluster, *vm));
     list(names, 3)

@@ -1,12 +1,12 @@
 //! Tests the headlines and tables of the advice topics.
 
-use headroom::model::{
+use headroom_model::model::{
     HostGroup, Plan, PlatformId, ProbeVm, Service, SharedDisk, Takeover, VmGroup, Witness,
 };
-use headroom::report::advice::{advice, topics};
-use headroom::report::blocks::Block;
-use headroom::settings::Effort;
-use headroom::units::{ByteRate, Memory, Percent};
+use headroom_model::settings::Effort;
+use headroom_model::units::{ByteRate, Memory, Percent};
+use headroom_text::report::advice::{advice, topics};
+use headroom_text::report::blocks::Block;
 
 use test_support::advice::{EFFORT, set_two_probe_sizes};
 use test_support::simple::simple_plan;

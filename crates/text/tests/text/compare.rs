@@ -1,10 +1,10 @@
 //! Tests the comparison of two plans.
 
-use headroom::model::{ImportNote, PlacementRule, Plan, VmMemory};
-use headroom::report::blocks::{Block, Table, TextSection};
-use headroom::report::compare::compare;
-use headroom::settings::Effort;
-use headroom::units::Memory;
+use headroom_model::model::{ImportNote, PlacementRule, Plan, VmMemory};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_text::report::blocks::{Block, Table, TextSection};
+use headroom_text::report::compare::compare;
 
 use test_support::simple::simple_plan;
 

@@ -1,17 +1,17 @@
 //! Checks that the texts about maintenance, purchases and storage agree for one plan.
 
-use headroom::advice::fixes::Step;
-use headroom::advice::recommend_actions;
-use headroom::base::Status;
-use headroom::migration::schedule::plan_rolling_update;
-use headroom::model::{
+use headroom_analysis::advice::fixes::Step;
+use headroom_analysis::advice::recommend_actions;
+use headroom_assess::migration::schedule::plan_rolling_update;
+use headroom_model::base::Status;
+use headroom_model::model::{
     FailureOrder, FailureUnit, HostState, Plan, PlatformId, Protection, StorageKind, VmGroup,
     Witness, WitnessPlace,
 };
-use headroom::report::advice::advice;
-use headroom::report::{storage, verdict};
-use headroom::settings::Effort;
-use headroom::units::{DiskSpace, Memory};
+use headroom_model::settings::Effort;
+use headroom_model::units::{DiskSpace, Memory};
+use headroom_text::report::advice::advice;
+use headroom_text::report::{storage, verdict};
 
 use test_support::simple::{answers, simple_plan};
 use test_support::sites::{lightly_loaded, sites};
@@ -90,7 +90,7 @@ fn cluster_without_rebuild_space_is_tight() {
     let results = answers(&plan);
     let text = verdict(&results, &results.levels);
     assert_eq!(text.status, Status::Tight);
-    let storage = text.summary.check(headroom::model::CheckKind::Storage).unwrap();
+    let storage = text.summary.check(headroom_model::model::CheckKind::Storage).unwrap();
     assert_contains_all(&storage.reason(), &["too little free space to rebuild"]);
 }
 
@@ -326,7 +326,7 @@ fn lost_quorum_is_not_reported_as_insufficient_capacity() {
     let mut plan = simple_plan(&[64; 3], &[(4, 0), (4, 0)]);
     plan.platform = PlatformId::Proxmox;
     plan.policy.tolerate = Some(0);
-    plan.policy.target = Some(headroom::units::Percent::from_hundredths(8_000));
+    plan.policy.target = Some(headroom_model::units::Percent::from_hundredths(8_000));
     for host in &mut plan.hosts[1..] {
         host.state = HostState::Offline;
     }

@@ -1,9 +1,12 @@
 //! A fix is a title and steps in a safe order, and a headline names its cause.
 
-use headroom::model::{AccessKind, CheckKind, ImportNote, NoteResult, PlatformId, PlatformVersion};
-use headroom::what_if::Change;
-use headroom::{Plan, SummaryStatus, analyze};
+use headroom::analyze;
+use headroom_analysis::what_if::Change;
+use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::base::code;
+use headroom_model::model::{
+    AccessKind, CheckKind, ImportNote, NoteResult, Plan, PlatformId, PlatformVersion,
+};
 use headroom_text::report::advice::{FixText, condition};
 use headroom_text::report::brief::{AdviceName, Brief};
 use headroom_text::report::what_if::instructions::remedy_instructions;
@@ -120,7 +123,7 @@ fn a_witness_comes_before_ha_and_the_balancer_stops_before_the_moves() {
 fn a_rule_keeps_drs_from_undoing_the_moves() {
     let vms = [(40, 0), (40, 0), (8, 1)];
     let mut plan = Plan { platform: PlatformId::Vsphere8, ..simple_plan(&[64; 4], &vms) };
-    plan.policy.after_failure = Some(headroom::model::AfterFailure::Rearrange);
+    plan.policy.after_failure = Some(headroom_model::model::AfterFailure::Rearrange);
     plan.policy.ha_enabled = Some(false);
     let lines = first_fix(&plan).lines();
     assert!(lines[0].starts_with("Step 1: Enable HA"), "{lines:?}");

@@ -1,10 +1,10 @@
 //! Tests the fleet table and its comparison with an earlier export.
 
-use headroom::assess::assess;
-use headroom::format::report::fleet::row;
-use headroom::model::{HostState, Plan};
-use headroom::report::fleet::{Fleet, FleetCluster};
-use headroom::settings::Effort;
+use headroom_assess::assess::assess;
+use headroom_model::model::{HostState, Plan};
+use headroom_model::settings::Effort;
+use headroom_output::report::fleet::row;
+use headroom_text::report::fleet::{Fleet, FleetCluster};
 
 use test_support::simple::simple_plan;
 

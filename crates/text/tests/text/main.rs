@@ -20,22 +20,22 @@ mod reason;
 mod services;
 mod verdict;
 
-use headroom::assess::{Answers, assess};
-use headroom::base::Status;
-use headroom::base::words::list;
-use headroom::chart::drawing::{Mark, Shape, Tone};
-use headroom::chart::hosts::hosts;
-use headroom::cluster::HostIndex;
-use headroom::model::{
+use headroom_assess::assess::{Answers, assess};
+use headroom_model::base::Status;
+use headroom_model::base::words::list;
+use headroom_model::model::{
     FailureOrder, FailureUnit, Plan, PlatformId, ProbeVm, Witness, WitnessPlace,
 };
-use headroom::placement::{Answer, Headroom};
-use headroom::report::explain::more_vms;
-use headroom::report::failure::failure;
-use headroom::report::levels::{sentence, share, takeaway};
-use headroom::report::{headroom, placement, probe, quorum, verdict, words};
-use headroom::settings::Effort;
-use headroom::units::Memory;
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::placement::{Answer, Headroom};
+use headroom_text::chart::drawing::{Mark, Shape, Tone};
+use headroom_text::chart::hosts::hosts;
+use headroom_text::report::explain::more_vms;
+use headroom_text::report::failure::failure;
+use headroom_text::report::levels::{sentence, share, takeaway};
+use headroom_text::report::{headroom, placement, probe, quorum, verdict, words};
 
 use test_support::simple::simple_plan;
 

@@ -1,9 +1,9 @@
 //! The text that describes recommended moves.
 
-use headroom::advice::moves::fewest_moves;
-use headroom::model::{FailureUnit, Plan, PlatformId, StorageKind};
-use headroom::report::moves::{MovesText, moves};
-use headroom::settings::Effort;
+use headroom_analysis::advice::moves::fewest_moves;
+use headroom_model::model::{FailureUnit, Plan, PlatformId, StorageKind};
+use headroom_model::settings::Effort;
+use headroom_text::report::moves::{MovesText, moves};
 
 use test_support::simple::{answers, simple_plan};
 

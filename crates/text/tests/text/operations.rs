@@ -1,14 +1,14 @@
 //! The text for maintenance windows, outages and yearly downtime.
 
-use headroom::format::export::exported;
-use headroom::model::{
+use headroom_model::model::{
     FailureUnit, Plan, PlatformId, Priority, QuorumRule, StorageKind, Witness, WitnessPlace,
 };
-use headroom::report::advice::{advice, topics};
-use headroom::report::blocks::{Block, TextSection};
-use headroom::report::operations::TOPICS;
-use headroom::settings::Effort;
-use headroom::units::ByteRate;
+use headroom_model::settings::Effort;
+use headroom_model::units::ByteRate;
+use headroom_output::export::exported;
+use headroom_text::report::advice::{advice, topics};
+use headroom_text::report::blocks::{Block, TextSection};
+use headroom_text::report::operations::TOPICS;
 use proptest::prelude::*;
 
 use test_support::extreme_plans::extreme_plans;
@@ -226,9 +226,9 @@ fn every_estimate_has_a_range_and_a_derivation() {
     // The notes name a VM whose live migration may not converge.
     plan.platform = PlatformId::KvmPacemaker;
     plan.network.concurrent = Some(1);
-    plan.network.link_speed = Some(headroom::units::BitRate::from_gigabits(1));
+    plan.network.link_speed = Some(headroom_model::units::BitRate::from_gigabits(1));
     plan.vms[1].workload.dirty_rate = Some(ByteRate::from_megabytes(100));
-    plan.vms[1].workload.working_set = Some(headroom::units::Memory::from_gib(4));
+    plan.vms[1].workload.working_set = Some(headroom_model::units::Memory::from_gib(4));
     let text = topic_text(&plan, "night");
     let notes = text.blocks.iter().filter_map(|block| match block {
         Block::Note(note) => Some(&**note),

@@ -1,12 +1,14 @@
 //! Disk space in options and fixes: every figure holds with the space that is measured or advised.
 
-use headroom::model::PlatformId::{self, *};
-use headroom::model::{HostGroup, Plan, Protection, StorageKind, VmGroup};
-use headroom::sizing::{HostDetails, HostModel, Request, Target};
-use headroom::units::{DiskSpace, Megahertz, Memory, Percent};
-use headroom::{SummaryStatus, analyze};
+use headroom::analyze;
 use headroom_analysis::advice::fixes::{Action, Fix};
-use headroom_analysis::sizing::{ColumnHosts, Columns, Fit, SpacePurchase, typed_hosts};
+use headroom_analysis::sizing::{
+    ColumnHosts, Columns, Fit, HostDetails, HostModel, Request, SpacePurchase, Target, typed_hosts,
+};
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::model::PlatformId::*;
+use headroom_model::model::{HostGroup, Plan, PlatformId, Protection, StorageKind, VmGroup};
+use headroom_model::units::{DiskSpace, Megahertz, Memory, Percent};
 use headroom_text::report::sizing::options::OptionFigures;
 use headroom_text::report::sizing::today_heading;
 use test_support::oracle::{Random, rotating};

@@ -1,11 +1,16 @@
 //! The columns of a comparison: equal hosts give equal cells, and a row names what differs.
 
-use headroom::model::PlatformId::{self, *};
-use headroom::model::{CheckKind, HostGroup, ImportNote, NoteResult, Plan, StorageKind, VmGroup};
-use headroom::sizing::{HostModel, Request, Target, size};
-use headroom::units::{DiskSpace, Megahertz, Memory, Percent};
-use headroom::{Effort, SummaryStatus, analyze};
-use headroom_analysis::sizing::{ColumnHosts, Columns, typed_hosts};
+use headroom::analyze;
+use headroom_analysis::sizing::{
+    ColumnHosts, Columns, HostModel, Request, Target, size, typed_hosts,
+};
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::model::PlatformId::*;
+use headroom_model::model::{
+    CheckKind, HostGroup, ImportNote, NoteResult, Plan, PlatformId, StorageKind, VmGroup,
+};
+use headroom_model::settings::Effort;
+use headroom_model::units::{DiskSpace, Megahertz, Memory, Percent};
 use headroom_text::report::headroom_answer;
 use headroom_text::report::sizing::both_counts;
 use headroom_text::report::sizing::options::{OptionFigures, SharedTerms};

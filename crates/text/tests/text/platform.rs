@@ -4,12 +4,11 @@ use std::fmt::Write;
 use std::fs;
 use std::path::Path;
 
-use headroom::model::{Platform, PlatformId, StorageKind};
-use headroom::report::platform::{FactText, facts};
-use headroom::settings::choices::Choice;
-use headroom::settings::storage_memory::assumed;
-use headroom::validate::storage_host_limit;
-use headroom_text::report::platform::product_facts;
+use headroom_model::model::{Platform, PlatformId, StorageKind};
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::storage_memory::assumed;
+use headroom_solver::validate::storage_host_limit;
+use headroom_text::report::platform::{FactText, facts, product_facts};
 
 const INTRODUCTION: &str = "# Platform limits and defaults
 

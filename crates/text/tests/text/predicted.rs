@@ -1,8 +1,8 @@
 //! Tests the sentence that describes the scheduler's response to one failure.
 
-use headroom::cluster::HostIndex;
-use headroom::model::{Plan, PlatformId};
-use headroom::report::predicted::predicted;
+use headroom_model::model::{Plan, PlatformId};
+use headroom_solver::cluster::HostIndex;
+use headroom_text::report::predicted::predicted;
 use test_support::simple::simple_plan;
 
 use crate::answers;

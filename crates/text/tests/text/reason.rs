@@ -1,8 +1,8 @@
 //! Tests the reported reason and the named VM on clusters with known results.
 
-use headroom::model::Plan;
-use headroom::report::{levels, reason};
-use headroom::survival::Level;
+use headroom_model::model::Plan;
+use headroom_solver::survival::Level;
+use headroom_text::report::{levels, reason};
 
 use test_support::simple::{answers, simple_plan};
 
@@ -87,7 +87,7 @@ fn names_a_vm_from_a_failed_host() {
         assert_eq!(explanation, expected);
     };
     assert_texts("h0 + h1", "h0 and h1 fail", worst_case(&plan, 2));
-    plan.hosts[1].memory = headroom::units::Memory::from_gib(1);
+    plan.hosts[1].memory = headroom_model::units::Memory::from_gib(1);
     assert_texts("h0", "h0 fails", worst_case(&plan, 1));
 }
 
@@ -120,14 +120,15 @@ fn named_vm_matches_the_reported_reason() {
     for index in 0..3 {
         let mut vm = plan.vms[0].clone();
         vm.name = format!("dc{index}");
-        vm.memory = headroom::model::VmMemory::Static(headroom::units::Memory::from_gib(4));
+        vm.memory =
+            headroom_model::model::VmMemory::Static(headroom_model::units::Memory::from_gib(4));
         vm.anti_affinity = Some("dc".to_owned());
-        vm.priority = headroom::model::Priority::High;
+        vm.priority = headroom_model::model::Priority::High;
         vm.current_hosts = vec![format!("h{index}")];
         plan.vms.push(vm);
     }
     let answers = test_support::simple::answers(&plan);
-    let text = headroom::report::verdict(&answers, &answers.levels);
+    let text = headroom_text::report::verdict(&answers, &answers.levels);
     let (scenario, _) = worst_case(&plan, 1);
     assert!(scenario.contains("The closest fit for v0, "), "{scenario}");
     assert!(scenario.ends_with("is 4 GiB of memory short"), "{scenario}");
@@ -142,7 +143,7 @@ fn affinity_group_takes_a_plural_verb() {
         vm.affinity = Some("together".to_owned());
     }
     let answers = test_support::simple::answers(&plan);
-    let text = headroom::report::verdict(&answers, &answers.levels);
+    let text = headroom_text::report::verdict(&answers, &answers.levels);
     let explanation = text.next.unwrap();
     assert!(explanation.contains("v0, v1 and v2 need 72 GiB of memory."), "{explanation}");
 }

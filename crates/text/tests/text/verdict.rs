@@ -1,14 +1,14 @@
 //! Tests the status and text of the verdict.
 
-use headroom::assess::checks::CheckState;
-use headroom::base::Status;
-use headroom::format::report::{FailoverCapacity, Options};
-use headroom::model::{
+use headroom_assess::assess::checks::CheckState;
+use headroom_model::base::Status;
+use headroom_model::model::{
     CheckKind, FailureOrder, FailureUnit, PlatformId, Priority, ProbeVm, QuorumRule, Shed, Witness,
 };
-use headroom::report::{levels, placement, verdict};
-use headroom::settings::Effort;
-use headroom::units::Memory;
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_output::report::{FailoverCapacity, Options};
+use headroom_text::report::{levels, placement, verdict};
 
 use test_support::simple::{answers, simple_plan};
 
@@ -50,7 +50,7 @@ fn cluster_without_protected_vms_is_not_safe() {
     plan.policy.witness = Some(Witness::None);
     let results = answers(&plan);
     assert_eq!(
-        results.summary().check(headroom::model::CheckKind::Quorum).unwrap().finding,
+        results.summary().check(headroom_model::model::CheckKind::Quorum).unwrap().finding,
         "The cluster can lose quorum if 3 hosts fail."
     );
 }

@@ -1,8 +1,8 @@
 //! Archives and OpenDocument workbooks. The inputs are model-written.
 
-use headroom::base::code;
-use headroom::format::document;
-use headroom::format::import::{Opened, leaves_rows_out};
+use headroom_document::document;
+use headroom_import::{Opened, leaves_rows_out};
+use headroom_model::base::code;
 
 use crate::support::{
     Part, import_files, open_cell, open_document, open_document_parts, open_table, part, workbook,

@@ -3,9 +3,9 @@
 
 mod writing;
 
-use headroom::base::code;
-use headroom::format::import::{Opened, leaves_rows_out};
-use headroom::units::Memory;
+use headroom_import::{Opened, leaves_rows_out};
+use headroom_model::base::code;
+use headroom_model::units::Memory;
 use test_support::oracle::{Random, sample};
 
 use crate::support::import_files;

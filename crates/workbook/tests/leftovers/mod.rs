@@ -1,7 +1,8 @@
 //! Tests that a typed workbook never passes with other VMs than it lists. The inputs are model-written.
 
-use headroom::format::import::{Content, DecodedInput, File, Opened, Options, decode_files, open};
-use headroom::model::{CheckKind, NoteResult};
+use headroom_import::{Content, DecodedInput, File, Opened, Options, decode_files};
+use headroom_model::model::{CheckKind, NoteResult};
+use headroom_output::import::open;
 use headroom_workbook::read;
 use test_support::oracle::{self, Random};
 

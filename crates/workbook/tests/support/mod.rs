@@ -5,11 +5,11 @@
 
 use std::io::{Cursor, Write};
 
-use headroom::base::problem::Problem;
-use headroom::format::import::{
-    Content, DecodedInput, File, Opened, Options, Sheet, decode_files, open,
+use headroom_import::{
+    Content, DecodedInput, File, Opened, Options, Progress, Sheet, decode_files, open_decoded,
 };
-use headroom_import::{Progress, open_decoded};
+use headroom_model::base::problem::Problem;
+use headroom_output::import::open;
 use headroom_workbook::{content, read};
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;

@@ -1,9 +1,9 @@
 //! Checks the steps in generated move scripts, and that VM names cannot inject code.
 
-use headroom::format::export::commands::{Mode, Script, VmMove, commands};
-use headroom::format::export::exported;
-use headroom::model::{ClusterManager, Plan, PlatformId};
-use headroom::settings::Effort;
+use headroom_model::model::{ClusterManager, Plan, PlatformId};
+use headroom_model::settings::Effort;
+use headroom_output::export::commands::{Mode, Script, VmMove, commands};
+use headroom_output::export::exported;
 use proptest::prelude::*;
 
 use test_support::arbitrary;
@@ -165,7 +165,7 @@ fn other_cluster_managers_get_manual_steps_and_longer_detection() {
         assert!(text.contains("\n# 1. Move ") && text.ends_with("\nexit 1\n"), "{text}");
         assert!(!text.contains("virsh") && !text.contains("crm_"), "{text}");
         wording::record(&text);
-        let detection = headroom::migration::Detection::from_plan(&plan).total();
+        let detection = headroom_migration::Detection::from_plan(&plan).total();
         assert!(detection > pacemaker.value && !plan.failover().detection().verified);
     }
     plan.policy.manager = Some(ClusterManager::Pacemaker);

@@ -1,10 +1,13 @@
 //! Drain scripts, run against the stand-ins for each platform's tools.
 
-use headroom::format::export::what_if_script;
-use headroom::model::PlatformId::{self, *};
-use headroom::model::{AccessKind, Power, Priority, StorageKind};
-use headroom::what_if::{Change, what_if};
-use headroom::{Effort, HostGroup, Memory, Plan, VmGroup};
+use headroom_analysis::what_if::{Change, what_if};
+use headroom_model::model::PlatformId::*;
+use headroom_model::model::{
+    AccessKind, HostGroup, Plan, PlatformId, Power, Priority, StorageKind, VmGroup,
+};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_output::export::what_if_script;
 use serde_json::json;
 
 use super::lab::{Lab, VMS};

@@ -2,11 +2,12 @@
 //!
 //! The clusters are generated in the cluster managers' own formats, with home nodes and failback.
 
-use headroom::advice::fixes::recommend_actions;
-use headroom::format::export::{for_fix, what_if_script};
-use headroom::format::import::detect_and_open_text;
-use headroom::what_if::{Change, WhatIf, what_if};
-use headroom::{Effort, Plan};
+use headroom_analysis::advice::fixes::recommend_actions;
+use headroom_analysis::what_if::{Change, WhatIf, what_if};
+use headroom_import::detect_and_open_text;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_output::export::{for_fix, what_if_script};
 use serde_json::{Value, json};
 use test_support::clusters::seeds;
 use test_support::oracle::Random;
@@ -314,7 +315,7 @@ fn a_failure_names_the_reboots_on_healthy_hosts() {
     };
     let plan = collect(&lab);
     let rebooted =
-        |change| headroom::format::what_if::serializable(&evaluate(&plan, change)).rebooted;
+        |change| headroom_output::what_if::serializable(&evaluate(&plan, change)).rebooted;
     assert_eq!(rebooted(Change::Fail { host: "h1".into() }), ["v102"]);
     assert_eq!(rebooted(Change::Drain { host: "h1".into() }), [""; 0]);
 }
@@ -350,7 +351,7 @@ fn a_wave_of_two_nodes_drains_to_the_nodes_that_pacemaker_chooses() {
         };
         let mut plan = collect(&lab);
         plan.operations.hosts_at_once = Some(2);
-        let analysis = headroom::Analysis::new(&plan, Effort::THOROUGH);
+        let analysis = headroom_analysis::analysis::Analysis::new(&plan, Effort::THOROUGH);
         let (cluster, wave) =
             (&analysis.answers().unwrap().cluster, &analysis.rolling_update().unwrap().waves[0]);
         assert!(wave.hosts.len() == 2 && !wave.drain.needs_planned_targets);
@@ -359,7 +360,7 @@ fn a_wave_of_two_nodes_drains_to_the_nodes_that_pacemaker_chooses() {
         });
         let run = lab.run(&(String::from_iter(standby) + "crm_resource --wait"), "");
         assert!(run.succeeded, "{run:#?}");
-        let predicted = headroom::advice::change::placed(&plan, cluster, &wave.placement);
+        let predicted = headroom_analysis::advice::change::placed(&plan, cluster, &wave.placement);
         for (actual, predicted) in collect(&lab).vms.iter().zip(&predicted.vms) {
             assert_eq!(
                 actual.current_hosts, predicted.current_hosts,

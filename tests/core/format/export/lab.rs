@@ -9,11 +9,11 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::atomic::{AtomicU32, Ordering};
 
-use headroom::format::export::commands::{Mode, Script, VmMove, commands};
-use headroom::format::export::exported;
-use headroom::model::{Plan, PlatformId, WorkloadProfile};
-use headroom::settings::Effort;
-use headroom::units::BitRate;
+use headroom_model::model::{Plan, PlatformId, WorkloadProfile};
+use headroom_model::settings::Effort;
+use headroom_model::units::BitRate;
+use headroom_output::export::commands::{Mode, Script, VmMove, commands};
+use headroom_output::export::exported;
 use serde::Deserialize;
 use test_support::find_tool;
 use test_support::small_cluster::three_hosts;

@@ -28,12 +28,12 @@ test_support::skip_without_unix!(
     shell
 );
 
-use headroom::format::document;
-use headroom::format::export::{Exported, csv_row, exported, kinds, restarts_csv, why_none};
-use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
-use headroom::report::restarts::RestartRow;
-use headroom::settings::Effort;
-use headroom::units::Memory;
+use headroom_document::document;
+use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_output::export::{Exported, csv_row, exported, kinds, restarts_csv, why_none};
+use headroom_text::report::restarts::RestartRow;
 use proptest::prelude::*;
 
 use test_support::small_cluster::three_hosts;

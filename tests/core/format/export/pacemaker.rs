@@ -4,11 +4,11 @@
 //! No daemon runs. Instead, a mock of `crm_resource --wait` applies `crm_simulate` to the file and
 //! logs the actions. The CIB's structure follows "Pacemaker Explained".
 
-use headroom::format::export::commands::Mode;
-use headroom::format::export::moves_between;
-use headroom::migration::band::RangeSampler;
-use headroom::model::PlatformId::KvmPacemaker;
-use headroom::model::WorkloadProfile;
+use headroom_migration::ranges::RangeSampler;
+use headroom_model::model::PlatformId::KvmPacemaker;
+use headroom_model::model::WorkloadProfile;
+use headroom_output::export::commands::Mode;
+use headroom_output::export::moves_between;
 
 use super::lab::{Lab, VMS, export_text, one_move_plan, script, slow_plan, step};
 

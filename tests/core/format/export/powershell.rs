@@ -1,7 +1,7 @@
 //! PowerShell scripts, run by the real PowerShell against `tests/exports/stand-ins.ps1`.
 
-use headroom::format::export::commands::Mode;
-use headroom::model::PlatformId::{HyperV2008, HyperV2008R2, HyperV2022, Vsphere8};
+use headroom_model::model::PlatformId::{HyperV2008, HyperV2008R2, HyperV2022, Vsphere8};
+use headroom_output::export::commands::Mode;
 use serde_json::{Value, json};
 use test_support::powershell;
 
@@ -167,7 +167,7 @@ fn add_name_cases(cases: &mut Cases) {
 }
 
 /// Hyper-V scripts move only VMs that have a cluster role.
-fn protected(mut plan: headroom::Plan) -> headroom::Plan {
+fn protected(mut plan: headroom_model::model::Plan) -> headroom_model::model::Plan {
     plan.vms[0].highly_available = true;
     plan
 }

@@ -3,14 +3,14 @@
 
 use std::collections::BTreeMap;
 
-use headroom::format::export::{exported, why_none};
-use headroom::format::import::detect_and_open_text;
-use headroom::model::{
+use headroom_assess::scheduler::RestartState;
+use headroom_import::detect_and_open_text;
+use headroom_model::model::{
     ClusterManager, HostGroup, Plan, PlatformId, Scheduler, VmGroup, VmOverhead,
 };
-use headroom::scheduler::RestartState;
-use headroom::settings::Effort;
-use headroom::units::Memory;
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_output::export::{exported, why_none};
 use serde_json::json;
 use test_support::pacemaker::{Mix, cib, crm_simulate, random_plan};
 use test_support::wording;
@@ -53,7 +53,7 @@ fn import(inventory: &str) -> Plan {
 }
 
 fn restart_check(plan: &Plan) -> RestartState {
-    let answers = headroom::assess::assess(plan, Effort::INTERACTIVE).answers;
+    let answers = headroom_assess::assess::assess(plan, Effort::INTERACTIVE).answers;
     answers.unwrap().restart.state
 }
 
@@ -159,7 +159,7 @@ fn run_random_clusters(clusters: u32, mix: Mix) -> Option<Tally> {
         }
         let mut plan = with_resource_ids(random_plan(seed, mix));
         plan.policy.scheduler = Some(strategies[tally.clusters as usize % 4]);
-        let answers = headroom::assess::assess(&plan, Effort::INTERACTIVE).answers;
+        let answers = headroom_assess::assess::assess(&plan, Effort::INTERACTIVE).answers;
         if answers.and_then(|answers| answers.tolerated()).unwrap_or(0) == 0 {
             continue;
         }

@@ -1,16 +1,16 @@
 //! Moves that are predicted to fail or to time out: warnings, schedules and scripts.
 
-use headroom::assess::assess;
-use headroom::base::code::MIGRATION_MAY_TIME_OUT;
-use headroom::base::problem::Place;
-use headroom::format::export::commands::Mode;
-use headroom::format::export::moves_between;
-use headroom::model::PlatformId::{Ganeti, KvmPacemaker, NutanixAhv, Proxmox, XcpNg};
-use headroom::model::{ClusterManager, MigrationMethod, Plan, Power, WorkloadProfile};
-use headroom::report::advice::describe;
-use headroom::settings::Effort;
-use headroom::units::{BitRate, ByteRate};
-use headroom::{Analysis, migration};
+use headroom_analysis::analysis::Analysis;
+use headroom_assess::assess::assess;
+use headroom_model::base::code::MIGRATION_MAY_TIME_OUT;
+use headroom_model::base::problem::Place;
+use headroom_model::model::PlatformId::{Ganeti, KvmPacemaker, NutanixAhv, Proxmox, XcpNg};
+use headroom_model::model::{ClusterManager, MigrationMethod, Plan, Power, WorkloadProfile};
+use headroom_model::settings::Effort;
+use headroom_model::units::{BitRate, ByteRate};
+use headroom_output::export::commands::Mode;
+use headroom_output::export::moves_between;
+use headroom_text::report::advice::describe;
 use test_support::small_cluster::three_hosts;
 
 use super::lab::{Lab, export_text, one_move_plan, script, slow_plan, three_moves};
@@ -54,7 +54,7 @@ fn each_running_vm_that_may_time_out_has_a_warning() {
 #[test]
 fn the_upper_end_of_the_range_counts_only_where_a_timeout_restarts_the_vm() {
     let mut plan = with_timeout(600);
-    let likely = migration::migration_times(&plan)[0].live.unwrap().times().unwrap().total;
+    let likely = headroom_migration::migration_times(&plan)[0].live.unwrap().times().unwrap().total;
     plan.vms[0].migration_timeout_seconds = Some(likely.as_secs() as u32 + 1);
     assert_eq!(vms_with_timeout_warning(&plan), [0]);
     plan.policy.manager = Some(ClusterManager::OpenStack);

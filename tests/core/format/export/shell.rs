@@ -3,8 +3,9 @@
 //! `FAULT` makes a move fail (`fail`), have no effect (`ignore`), finish late (`lag`), never finish
 //! (`hang`) or be reverted (`back`). The lab's `flight` file describes a move in progress.
 
-use headroom::format::export::commands::{Mode, Script, commands};
-use headroom::model::PlatformId::{self, Ganeti, KvmPacemaker, NutanixAhv, Proxmox, XcpNg};
+use headroom_model::model::PlatformId;
+use headroom_model::model::PlatformId::{Ganeti, KvmPacemaker, NutanixAhv, Proxmox, XcpNg};
+use headroom_output::export::commands::{Mode, Script, commands};
 
 use super::lab::{Lab, export_text, one_move_plan, script, step, three_moves};
 
@@ -203,7 +204,7 @@ fn each_method_has_its_command() {
     assert!(!lab.dir.join("flight").exists());
 
     let mut plan = one_move_plan(Proxmox, "vm:101");
-    plan.storage.kind = Some(headroom::model::StorageKind::Replicated);
+    plan.storage.kind = Some(headroom_model::model::StorageKind::Replicated);
     plan.vms[0].copies_on = vec!["h1".to_owned(), "h2".to_owned()];
     let replicated = Lab::new().run(&export_text(&plan, "moves"), "");
     replicated.assert_done(&[&format!("{} --with-local-disks 1", LIVE_COMMANDS[0].1)]);

@@ -1,8 +1,10 @@
 //! Checks that the report has the effective settings and the values that the verdict is based on.
 
-use headroom::format::{document, report};
-use headroom::settings::HasSettings;
-use headroom::{Analysis, Effort, Plan};
+use headroom_analysis::analysis::Analysis;
+use headroom_document::document;
+use headroom_model::model::Plan;
+use headroom_model::settings::{Effort, HasSettings};
+use headroom_output::report;
 use serde_json::{Value, json};
 
 use super::full_report;
@@ -32,8 +34,8 @@ fn every_setting_of_a_section_is_reported() {
 #[test]
 fn settings_have_their_effective_value_and_origin() {
     let mut plan = plan(&json!({"haEnabled": false}));
-    plan.storage.kind = Some(headroom::model::StorageKind::Ceph);
-    plan.pools.push(headroom::model::Pool::default());
+    plan.storage.kind = Some(headroom_model::model::StorageKind::Ceph);
+    plan.pools.push(headroom_model::model::Pool::default());
     plan.pools[0].hosts = vec!["h1".to_owned()];
     let report = full_report(&plan);
     for (path, value, origin) in [

@@ -6,10 +6,11 @@ mod schema;
 
 use std::collections::BTreeSet;
 
-use headroom::format::report::{self, Effort, Options};
-use headroom::format::{document, module};
-use headroom::model::{FailureUnit, Plan, PlatformId, WorkloadProfile};
-use headroom::units::{BitRate, Percent};
+use headroom_document::document;
+use headroom_model::model::{FailureUnit, Plan, PlatformId, WorkloadProfile};
+use headroom_model::units::{BitRate, Percent};
+use headroom_output::module;
+use headroom_output::report::{self, Effort, Options};
 use proptest::prelude::*;
 use serde_json::{Value, json};
 

@@ -1,7 +1,7 @@
 //! Checks that the JSON report has the same services and readiness checks as the text.
 
-use headroom::format::report::{self, Options};
-use headroom::model::{Service, Takeover};
+use headroom_model::model::{Service, Takeover};
+use headroom_output::report::{self, Options};
 use serde_json::json;
 
 use test_support::simple::simple_plan;

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use headroom::format::report::{self, Effort, Options};
-use headroom::model::{Plan, PlatformId, VmGroup};
-use headroom::units::{Memory, Percent};
+use headroom_model::model::{Plan, PlatformId, VmGroup};
+use headroom_model::units::{Memory, Percent};
+use headroom_output::report::{self, Effort, Options};
 use proptest::prelude::*;
 use serde_json::{Value, json};
 

@@ -1,12 +1,12 @@
 //! Four copies on vSAN, and the space used by unsupported protections.
 
-use headroom::cluster::HostIndex;
-use headroom::model::{
+use headroom_model::model::{
     FailureUnit, Plan, PlatformId, Protection, StorageKind, Witness, WitnessPlace,
 };
-use headroom::survival::Health;
-use headroom::units::{DiskSpace, Percent};
-use headroom::validate::check;
+use headroom_model::units::{DiskSpace, Percent};
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::survival::Health;
+use headroom_solver::validate::check;
 
 use super::{TB, first_pool, storage_plan};
 use test_support::simple::answers;

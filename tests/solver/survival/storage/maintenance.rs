@@ -1,11 +1,11 @@
 //! The effect of a host in maintenance on each storage type.
 
-use headroom::cluster::HostIndex;
-use headroom::model::{FailureOrder, HostState, Plan, Protection, StorageKind, Witness};
-use headroom::report::verdict;
-use headroom::survival::Health;
-use headroom::units::{DiskSpace, Percent};
-use headroom::validate::check;
+use headroom_model::model::{FailureOrder, HostState, Plan, Protection, StorageKind, Witness};
+use headroom_model::units::{DiskSpace, Percent};
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::survival::Health;
+use headroom_solver::validate::check;
+use headroom_text::report::verdict;
 
 use super::{TB, first_pool, storage_plan};
 use test_support::simple::answers;

@@ -1,15 +1,15 @@
 //! Storage needs enough locations, a tiebreaker between two, and a majority of monitors.
 
-use headroom::cluster::HostIndex;
-use headroom::model::{
+use headroom_model::model::{
     FailureOrder, FailureUnit, HostState, Plan, PlatformId, Protection, StorageKind, Witness,
     WitnessPlace,
 };
-use headroom::report::verdict;
-use headroom::settings::choices::Choice;
-use headroom::survival::Health;
-use headroom::units::DiskSpace;
-use headroom::validate::check;
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::DiskSpace;
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::survival::Health;
+use headroom_solver::validate::check;
+use headroom_text::report::verdict;
 
 use super::{TB, first_pool, storage_plan};
 use test_support::simple::answers;
@@ -198,7 +198,7 @@ fn losing_the_witness_costs_the_pool_no_vote() {
         plan.policy.witness_place = Some(WitnessPlace::FaultDomain("h1".to_owned()));
         let with_witness = answers(&plan);
         assert_eq!(with_witness.tolerated(), Some(tolerated), "{hosts}");
-        let text = headroom::report::storage::sentence(&with_witness).unwrap();
+        let text = headroom_text::report::storage::sentence(&with_witness).unwrap();
         assert!(hosts != 5 || !text.contains("majority"), "{text}");
     }
 }

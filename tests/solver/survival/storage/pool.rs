@@ -5,17 +5,17 @@
 //! others, whereas `StorageModel::pools` includes the first. The argument of `usable`, `data_fits`
 //! and `more_vms` is a number of failures.
 
-use headroom::cluster::HostIndex;
-use headroom::model::{
+use headroom_model::model::{
     Disk, FailureOrder, FailureUnit, Plan, PlatformId, Pool, Power, Protection, QuorumRule,
     StorageKind, Witness, WitnessPlace,
 };
-use headroom::report::verdict;
-use headroom::settings::host::host_reserve;
-use headroom::survival::Health;
-use headroom::survival::storage::StorageModel;
-use headroom::units::{DiskSpace, Memory, Percent};
-use headroom::validate::check;
+use headroom_model::settings::host::host_reserve;
+use headroom_model::units::{DiskSpace, Memory, Percent};
+use headroom_solver::cluster::HostIndex;
+use headroom_solver::survival::Health;
+use headroom_solver::survival::storage::StorageModel;
+use headroom_solver::validate::check;
+use headroom_text::report::verdict;
 
 use super::{TB, storage_model, storage_plan};
 use test_support::oracle::{Random, case_count};

@@ -1,10 +1,10 @@
 //! The capacity of drives that several pools share, checked on small clusters by brute force over
 //! every set of hosts and every failure order.
 
-use headroom::model::{FailureOrder, HostGroup, Plan, Pool, Protection, StorageKind};
-use headroom::survival::Health;
-use headroom::units::{DiskSpace, Percent};
-use headroom::validate::check;
+use headroom_model::model::{FailureOrder, HostGroup, Plan, Pool, Protection, StorageKind};
+use headroom_model::units::{DiskSpace, Percent};
+use headroom_solver::survival::Health;
+use headroom_solver::validate::check;
 
 use super::pool::{disk, pool};
 use super::{TB, first_pool, storage_model, storage_plan};

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use headroom::model::HostState;
+use headroom_model::model::HostState;
 
 use super::case::Case;
 

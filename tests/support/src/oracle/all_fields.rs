@@ -7,7 +7,7 @@
 //! `random.chance(n)` is true in `n` percent of the draws, and `random.below(n)` is in `0..n`.
 //! Adding or reordering a draw changes the result for every seed.
 
-use headroom::model::{
+use headroom_model::model::{
     AfterFailure, DynamicMemoryCount, FailureOrder, FailureUnit, HostState, Priority,
 };
 

@@ -1,6 +1,6 @@
 //! Calculates demand and capacity directly from the fields of a case.
 
-use headroom::model::{DynamicMemoryCount, HostState};
+use headroom_model::model::{DynamicMemoryCount, HostState};
 
 use super::case::{Case, OracleHost, OracleVm, Overhead};
 

@@ -8,12 +8,12 @@
 //! `random.chance(n)` is true in `n` percent of the draws, and `random.below(n)` is in `0..n`.
 //! Adding or reordering a draw changes the result for every seed.
 
-use headroom::assess::blocking_rules::VmRule;
-use headroom::cluster::{Cluster, Placement};
-use headroom::model::{
+use headroom_assess::assess::blocking_rules::VmRule;
+use headroom_model::model::{
     AfterFailure, DynamicMemoryCount, FailureOrder, FailureUnit, HostState, PlacementRule,
     Priority, Shed,
 };
+use headroom_solver::cluster::{Cluster, Placement};
 
 use super::quorum_and_storage::QuorumAndStorageConfig;
 use super::random::Random;

@@ -23,7 +23,7 @@ mod to_plan;
 mod uniform;
 
 pub use case::{Case, OracleHost, OracleVm};
-use headroom::model::{AfterFailure, FailureOrder, HostState};
+use headroom_model::model::{AfterFailure, FailureOrder, HostState};
 pub use quorum_and_storage::failure_combinations;
 pub use random::{Random, case_count, cases, is_full, quarter, rotating, sample};
 

@@ -1,9 +1,9 @@
 //! Quorum, witness location and storage of a random cluster.
 
-use headroom::model::{
+use headroom_model::model::{
     FailureUnit, Plan, PlatformId, Protection, QuorumRule, StorageKind, Witness, WitnessPlace,
 };
-use headroom::units::DiskSpace;
+use headroom_model::units::DiskSpace;
 
 use super::case::{Case, Overhead};
 use super::random::Random;

@@ -7,7 +7,7 @@
 //! ordered from host to fault domain to site. If a rule's `hard` is `None`, affinity is hard, and
 //! anti-affinity follows [`Case::hard`].
 
-use headroom::model::{FailureUnit, PlacementRule, RuleKind};
+use headroom_model::model::{FailureUnit, PlacementRule, RuleKind};
 
 use super::case::{Case, OracleVm};
 use super::random::Random;

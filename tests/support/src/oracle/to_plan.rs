@@ -7,11 +7,11 @@
 //! and `local_disks`. They are tested by using them, in some cases, to express an equivalent
 //! constraint.
 
-use headroom::model::{
+use headroom_model::model::{
     FailureUnit, HostGroup, MemoryBasis, Plan, PlatformId, Power, Priority, ProbeVm, VmGroup,
     VmMemory, VmOverhead, member_name,
 };
-use headroom::units::{CpuRatio, Megahertz, Memory, Percent};
+use headroom_model::units::{CpuRatio, Megahertz, Memory, Percent};
 
 use super::case::{Case, OracleHost, OracleVm, Overhead};
 

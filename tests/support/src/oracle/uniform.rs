@@ -1,6 +1,6 @@
 //! Cases with identical hosts, for sizing.
 
-use headroom::model::{AfterFailure, FailureOrder, FailureUnit, HostState, Shed};
+use headroom_model::model::{AfterFailure, FailureOrder, FailureUnit, HostState, Shed};
 
 use super::{Case, OracleHost, OracleVm, Random};
 

@@ -4,4 +4,4 @@
 
 pub mod rolling_update;
 
-pub use headroom::audit::{Check, refutation, schedule};
+pub use crate::audit::{Check, refutation, schedule};

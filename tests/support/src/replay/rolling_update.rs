@@ -17,13 +17,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::time::Duration;
 
-use headroom::base::sorting::{sort_by, sort_by_key};
-use headroom::cluster::{
+use headroom_assess::migration::schedule::{MoveKind, Schedule};
+use headroom_model::base::sorting::{sort_by, sort_by_key};
+use headroom_model::model::{QuorumRule, Witness};
+use headroom_solver::cluster::{
     AfterFailure, Ballot, Cluster, Dimension, FailureOrder, HostIndex, Location, Placement,
     UnitIndex, VmIndex,
 };
-use headroom::migration::schedule::{MoveKind, Schedule};
-use headroom::model::{QuorumRule, Witness};
 
 /// The maximum number of failure sets to check at each moment.
 const MAX_SETS: usize = 3_000;
@@ -140,7 +140,7 @@ pub fn moments(
                 _ => {}
             }
         }
-        let is_down = |lane: &&headroom::migration::schedule::Lane| {
+        let is_down = |lane: &&headroom_assess::migration::schedule::Lane| {
             lane.empty <= instant && instant < lane.patched
         };
         let mut down: Vec<HostIndex> =

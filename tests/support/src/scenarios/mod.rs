@@ -5,14 +5,14 @@ mod storage;
 
 use std::fmt::Write;
 
-use headroom::assess::{Answers, Assessment, Basis};
-use headroom::base::problem::{Place, Problem, Severity};
-use headroom::cluster::{Cluster, Dimension, HostIndex};
-use headroom::model::Plan;
-use headroom::packing::bounds::Reason;
-use headroom::placement::{Answer, Refutation};
-use headroom::survival::{FailingSet, Level, Verdict};
-use headroom::units::{count, duration};
+use headroom_assess::assess::{Answers, Assessment, Basis};
+use headroom_model::base::problem::{Place, Problem, Severity};
+use headroom_model::model::Plan;
+use headroom_model::units::{count, duration};
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex};
+use headroom_solver::packing::bounds::Reason;
+use headroom_solver::placement::{Answer, Refutation};
+use headroom_solver::survival::{FailingSet, Level, Verdict};
 
 /// Renders the problems, followed by the results if the plan has no errors.
 pub fn report(plan: &Plan, assessment: &Assessment) -> String {

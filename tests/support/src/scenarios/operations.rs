@@ -1,18 +1,18 @@
 //! Renders drains, maintenance windows and outages, for plans with operations settings.
 
-use headroom::assess::Answers;
-use headroom::model::Plan;
-use headroom::outage::availability::{Method, chance, year};
-use headroom::outage::{PriorityRecovery, timelines};
-use headroom::report::migration::between;
-use headroom::settings::Effort;
-use headroom::settings::priors::UncertainInput;
-use headroom::survival::Cause;
-use headroom::units::duration;
+use headroom_analysis::outage::availability::{Method, chance, year};
+use headroom_analysis::outage::{PriorityRecovery, timelines};
+use headroom_assess::assess::Answers;
 use headroom_assess::migration::schedule::{
     MoveKind, QuorumOrStorageRisk, Step, Wave, WaveObstacle, explain_waves, rolling_update,
     time_ranges,
 };
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_model::settings::priors::UncertainInput;
+use headroom_model::units::duration;
+use headroom_solver::survival::Cause;
+use headroom_text::report::migration::between;
 
 use super::{host_names, refutation};
 

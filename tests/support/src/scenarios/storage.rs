@@ -1,8 +1,8 @@
 //! Renders storage fault tolerance and capacity, for plans that specify storage.
 
-use headroom::assess::Answers;
-use headroom::survival::storage::Pool;
-use headroom::units::{DiskSpace, count};
+use headroom_assess::assess::Answers;
+use headroom_model::units::{DiskSpace, count};
+use headroom_solver::survival::storage::Pool;
 
 /// A line for each pool.
 pub fn lines(answers: &Answers) -> Vec<String> {

@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 use std::marker::PhantomData;
 use std::rc::Rc;
 
-use headroom::model::Plan;
+use headroom_model::model::Plan;
 
 use super::{Worker, WorkerResponse, WorkerState};
 use crate::requests::{MainModule, WasmModule, WorkerRequest};

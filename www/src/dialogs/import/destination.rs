@@ -1,6 +1,6 @@
 //! Asks whether imported clusters join the open fleet or take its place.
 
-use headroom::base::words::counted;
+use headroom_model::base::words::counted;
 use yew::prelude::*;
 
 use crate::kit::Dialog;

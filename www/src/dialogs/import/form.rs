@@ -1,12 +1,11 @@
 //! The content of the import dialog: the result, the questions (inputs that the user should
 //! review), and collapsed options and details.
 
-use headroom::CheckState;
-use headroom::base::words::counted;
-use headroom::format::import::{Choice, Input};
-use headroom::model::{ImportNote, NoteResult};
-use headroom::settings::choices::Choice as _;
-use headroom_import::READING_FIELD;
+use headroom_assess::assess::checks::CheckState;
+use headroom_import::{Choice, Input, READING_FIELD};
+use headroom_model::base::words::counted;
+use headroom_model::model::{ImportNote, NoteResult};
+use headroom_model::settings::choices::Choice as _;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;

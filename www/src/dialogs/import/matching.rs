@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use headroom::model::Plan;
+use headroom_model::model::Plan;
 use headroom_model::update::Stated;
 
 use crate::browser::storage::with_library;

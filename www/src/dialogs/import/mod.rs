@@ -17,10 +17,10 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use crate::state::update::UpdateInput;
-use headroom::model::Plan;
-use headroom::report::blocks::TextSection;
 use headroom_import::Reading;
+use headroom_model::model::Plan;
 use headroom_model::update::Stated;
+use headroom_text::report::blocks::TextSection;
 use js_sys::Array;
 use matching::{UpdateSearch, single_cluster};
 use yew::prelude::*;

@@ -1,6 +1,6 @@
 //! Saves everything in this browser as a file, and restores such a file.
 
-use headroom::base::words::{counted, list};
+use headroom_model::base::words::{counted, list};
 
 use super::OpenPlan;
 use crate::browser::storage::{self, now, with_library};

@@ -1,7 +1,7 @@
 //! Opens a saved version as a plan of its own.
 
-use headroom::format::document;
-use headroom::model::Plan;
+use headroom_document::document;
+use headroom_model::model::Plan;
 
 use crate::browser::storage::unused_name;
 use crate::requests::open::OpenError;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use headroom::base::words::{capitalized, counted};
-use headroom::format::document;
-use headroom::model::Plan;
+use headroom_document::document;
+use headroom_model::base::words::{capitalized, counted};
+use headroom_model::model::Plan;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

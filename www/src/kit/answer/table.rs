@@ -8,9 +8,9 @@
 
 use std::rc::Rc;
 
-use headroom::model::Plan;
-use headroom::report::blocks::{Cell, Row, Table};
-use headroom::units::count;
+use headroom_model::model::Plan;
+use headroom_model::units::count;
+use headroom_text::report::blocks::{Cell, Row, Table};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

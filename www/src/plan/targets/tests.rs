@@ -1,11 +1,11 @@
 //! Tests that each assumed or unconfirmed check links to an input that decides it.
 
-use headroom::model::{
+use headroom_assess::assess::checks::{Check, CheckState};
+use headroom_model::model::{
     CheckKind, FailureUnit, HostGroup, HostState, ImportNote, NoteResult, Plan, PlatformId,
     StorageKind, VmGroup, Witness,
 };
-use headroom::units::{DiskSpace, Memory, Percent};
-use headroom::{Check, CheckState};
+use headroom_model::units::{DiskSpace, Memory, Percent};
 
 use super::{NOTES, Target, resolution_link};
 use crate::requests::assess::Assess;
@@ -95,7 +95,7 @@ fn storage_links_to_the_field_for_each_cause() {
     let with_storage = |mut plan: Plan, kind| {
         plan.storage.kind = Some(kind);
         plan.storage.protection =
-            kind.has_witness().then_some(headroom::model::Protection::TwoCopies);
+            kind.has_witness().then_some(headroom_model::model::Protection::TwoCopies);
         plan
     };
     let check = |plan, text| check_field(plan, CheckKind::Storage, text);

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use headroom::cluster::{HostIndex, VmIndex};
-use headroom::model::{FailureUnit, StorageKind, Witness};
-use headroom::{Analysis, Plan, PlatformId};
+use headroom_analysis::analysis::Analysis;
 use headroom_assess::assess::checks::words::{failed_clause, host_names, vm_name};
+use headroom_model::model::{FailureUnit, Plan, PlatformId, StorageKind, Witness};
+use headroom_solver::cluster::{HostIndex, VmIndex};
 use test_support::clusters::{seeds, varied_plan};
 
 use crate::report::board_view::{BoardRow, RowState};

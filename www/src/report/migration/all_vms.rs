@@ -1,16 +1,16 @@
 //! The migration times of every VM in a cluster.
 
-use headroom::base::Status;
-use headroom::base::words::{counted, list};
-use headroom::migration::band::{Downtime, RangeSampler};
-use headroom::migration::{Outcome, StaysDown, VmTimes};
-use headroom::model::{Plan, Power, VmGroup};
-use headroom::report::blocks::{Cell, Row, Table};
-use headroom::report::migration::{outcome, slowest, takeaway, time_cell};
-use headroom::report::words::named;
-use headroom::settings::EffectiveNetwork;
-use headroom::units::count;
+use headroom_migration::ranges::{Downtime, RangeSampler};
+use headroom_migration::{Outcome, StaysDown, VmTimes};
+use headroom_model::base::Status;
+use headroom_model::base::words::{counted, list};
+use headroom_model::model::{Plan, Power, VmGroup};
+use headroom_model::settings::EffectiveNetwork;
+use headroom_model::units::count;
+use headroom_text::report::blocks::{Cell, Row, Table};
 use headroom_text::report::migration::link_speeds::ethernet_label;
+use headroom_text::report::migration::{outcome, slowest, takeaway, time_cell};
+use headroom_text::report::words::named;
 use serde::{Deserialize, Serialize};
 
 use super::{FAILURE, rounded_memory, saved_move_name};
@@ -131,8 +131,9 @@ impl MergedRow<'_> {
 
 #[cfg(test)]
 mod tests {
-    use headroom::migration::migration_times;
-    use headroom::{Memory, Plan, PlatformId, VmGroup};
+    use headroom_migration::migration_times;
+    use headroom_model::model::{Plan, PlatformId, VmGroup};
+    use headroom_model::units::Memory;
 
     #[test]
     fn equal_vms_share_a_row_and_the_links_are_stated() {

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use headroom::migration::Outcome;
-use headroom::migration::precopy::Limit;
-use headroom::report::migration::rounded_time;
-use headroom::units::seconds;
+use headroom_migration::Outcome;
+use headroom_migration::precopy::Limit;
+use headroom_model::units::seconds;
+use headroom_text::report::migration::rounded_time;
 use serde::{Deserialize, Serialize};
 
 /// A set of bars with a common time axis.

@@ -1,19 +1,18 @@
-//! The result of the migration calculator, built on [`headroom::estimate`].
+//! The result of the migration calculator, built on [`headroom_migration::estimate::estimate`].
 
 use super::slowest_vm;
-use headroom::base::Status;
-use headroom::migration::VmTimes;
-use headroom::migration::basis::Basis;
-use headroom::migration::estimate::Scenario;
-use headroom::migration::{Environment, Outcome, goodput};
-use headroom::model::Plan;
-use headroom::settings::choices::Choice;
-use headroom::units::{count, significant};
 use headroom_analysis::advice::link_speeds::{SpeedEstimate, compare_link_speeds};
 use headroom_analysis::analysis::migration_answer::MigrationAnswer;
-use headroom_text::report::migration::link_speeds::{self, ethernet_label};
+use headroom_migration::basis::Basis;
+use headroom_migration::estimate::Scenario;
+use headroom_migration::{Environment, Outcome, VmTimes, goodput};
+use headroom_model::base::Status;
+use headroom_model::model::Plan;
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{count, significant};
+use headroom_text::report::migration::link_speeds::ethernet_label;
 use headroom_text::report::migration::memory_share::MemoryShare;
-use headroom_text::report::migration::{evidence, impact, rounded_time};
+use headroom_text::report::migration::{evidence, impact, link_speeds, rounded_time};
 use serde::{Deserialize, Serialize};
 
 use super::bars::{TimeBar, TimeChart};
@@ -257,9 +256,10 @@ fn format_megabytes_per_second(bytes_per_second: u64) -> String {
 
 #[cfg(test)]
 mod tests {
-    use headroom::model::{PlatformId, WorkloadProfile};
-    use headroom::report::migration::rounded_time;
-    use headroom::{EstimateRequest, Memory, estimate};
+    use headroom_migration::estimate::{EstimateRequest, estimate};
+    use headroom_model::model::{PlatformId, WorkloadProfile};
+    use headroom_model::units::Memory;
+    use headroom_text::report::migration::rounded_time;
 
     use super::{Calculation, InputTexts, calculate};
 

@@ -2,17 +2,16 @@
 
 use std::time::Duration;
 
-use headroom::migration::estimate::TransportOption;
-use headroom::model::bounds::MAX_VM_MEMORY;
-use headroom::model::{Plan, PlatformVersion, VmGroup};
-use headroom::model::{PlatformId, WorkloadProfile};
-use headroom::settings::EffectiveNetwork;
-use headroom::settings::choices::Choice;
-use headroom::units::{
-    BitRate, DiskSpace, excerpt, parse_byte_rate, parse_count, parse_disk_space, parse_links,
-    parse_memory,
+use headroom_migration::estimate::EstimateRequest;
+use headroom_model::model::bounds::MAX_VM_MEMORY;
+use headroom_model::model::{Plan, PlatformId, PlatformVersion, VmGroup, WorkloadProfile};
+use headroom_model::settings::EffectiveNetwork;
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::transport::TransportOption;
+use headroom_model::units::{
+    BitRate, DiskSpace, Memory, excerpt, parse_byte_rate, parse_count, parse_disk_space,
+    parse_links, parse_memory,
 };
-use headroom::{EstimateRequest, Memory};
 use headroom_text::report::migration::link_speeds::gigabits;
 use serde::{Deserialize, Serialize};
 

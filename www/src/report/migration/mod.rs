@@ -7,13 +7,12 @@ pub mod inputs;
 pub mod slowest_vm;
 pub mod window;
 
-use headroom::base::Status;
-use headroom::migration::band::Range;
-use headroom::model::Plan;
-use headroom::report::migration::time_cell;
-use headroom::units::{Memory, fixed};
-use headroom_model::units::whole_gib;
+use headroom_migration::ranges::Range;
+use headroom_model::base::Status;
+use headroom_model::model::Plan;
+use headroom_model::units::{Memory, fixed, whole_gib};
 use headroom_text::report::migration::impact::saved_move_name;
+use headroom_text::report::migration::time_cell;
 use serde::{Deserialize, Serialize};
 
 /// A card with one prominent value, its range and an explanation.

@@ -1,13 +1,12 @@
 //! The overview's answer on downtime, which is for the cluster's slowest VM.
 
-use headroom::migration::ranges::{LiveSampler, MigrationRanges};
-use headroom::migration::{Environment, VmTimes};
-use headroom::model::{Plan, Power, VmGroup};
-use headroom::report::migration::rounded_time;
 use headroom_analysis::analysis::migration_answer::MigrationAnswer;
+use headroom_migration::ranges::{LiveSampler, MigrationRanges};
+use headroom_migration::{Environment, VmTimes};
+use headroom_model::model::{Plan, Power, VmGroup};
 use headroom_text::report::migration::answer::{exceptions, limit, sized_name, title};
 use headroom_text::report::migration::memory_share::MemoryShare;
-use headroom_text::report::migration::range_ends;
+use headroom_text::report::migration::{range_ends, rounded_time};
 use serde::{Deserialize, Serialize};
 
 use super::QUICK;

@@ -2,18 +2,16 @@
 
 use std::time::Duration;
 
-use headroom::Analysis;
-use headroom::base::Status;
-use headroom::base::words::{counted, vms};
-use headroom::chart::Drawing;
-use headroom::chart::drawing::Row;
-use headroom::cluster::HostIndex;
-use headroom::migration::schedule::{Lane, MoveKind, RollingUpdate};
-use headroom::report::blocks::Block;
-use headroom::report::migration::time_cell;
-use headroom::report::operations::rolling_update;
-use headroom_text::report::migration::{effects, rounded_time};
-use headroom_text::report::operations::drains;
+use headroom_analysis::analysis::Analysis;
+use headroom_assess::migration::schedule::{Lane, MoveKind, RollingUpdate};
+use headroom_model::base::Status;
+use headroom_model::base::words::{counted, vms};
+use headroom_solver::cluster::HostIndex;
+use headroom_text::chart::Drawing;
+use headroom_text::chart::drawing::Row;
+use headroom_text::report::blocks::Block;
+use headroom_text::report::migration::{effects, rounded_time, time_cell};
+use headroom_text::report::operations::{drains, rolling_update};
 use serde::{Deserialize, Serialize};
 
 use super::ResultCard;
@@ -221,7 +219,8 @@ mod tests {
 
     #[test]
     fn a_large_cluster_has_a_row_for_each_wave() {
-        use headroom::{HostGroup, Memory, Plan, PlatformId, VmGroup};
+        use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup};
+        use headroom_model::units::Memory;
         let mut plan = Plan::empty("", PlatformId::Proxmox);
         plan.hosts
             .push(HostGroup { count: 30, ..HostGroup::new("host", Memory::from_gib(64), 16) });

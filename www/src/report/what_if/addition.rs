@@ -1,14 +1,13 @@
 //! View data for adding VMs: the answer, the host of each VM, and what else must change.
 
-use headroom::Summary;
-use headroom::advice::RecommendedActions;
-use headroom::advice::fixes::{Action, Fix};
-use headroom::assess::checks::SummaryStatus;
-use headroom::cluster::VmIndex;
-use headroom::model::Plan;
-use headroom::report::blocks::Table;
-use headroom::what_if::WhatIf;
+use headroom_analysis::advice::RecommendedActions;
+use headroom_analysis::advice::fixes::{Action, Fix};
+use headroom_analysis::what_if::WhatIf;
+use headroom_assess::assess::checks::{Summary, SummaryStatus};
+use headroom_model::model::Plan;
+use headroom_solver::cluster::VmIndex;
 use headroom_text::report::advice::{FixStep, FixText};
+use headroom_text::report::blocks::Table;
 use headroom_text::report::change::{ChangeSummary, restart_hosts_table};
 use headroom_text::report::proposal::empty_hosts_note;
 use headroom_text::report::what_if::headlines::{Headline, answer};

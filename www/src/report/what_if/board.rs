@@ -1,9 +1,9 @@
 //! The board after a what-if.
 
-use headroom::assess::Answers;
-use headroom::cluster::VmIndex;
-use headroom::model::Plan;
 use headroom_analysis::capacity::load::Loads;
+use headroom_assess::assess::Answers;
+use headroom_model::model::Plan;
+use headroom_solver::cluster::VmIndex;
 
 use crate::report::board_view::{Arrival, BoardView};
 use crate::shared::Shared;

@@ -1,12 +1,12 @@
 //! View data for hosts that fail, are drained or are retired.
 
-use headroom::Summary;
-use headroom::cluster::VmIndex;
-use headroom::format::export::what_if_script;
-use headroom::model::{CheckKind, Priority};
-use headroom::report::FailureModel;
-use headroom::what_if::WhatIf;
+use headroom_analysis::what_if::WhatIf;
 use headroom_analysis::what_if::step_times::leading_move_count;
+use headroom_assess::assess::checks::Summary;
+use headroom_model::model::{CheckKind, Priority};
+use headroom_output::export::what_if_script;
+use headroom_solver::cluster::VmIndex;
+use headroom_text::report::FailureModel;
 use headroom_text::report::change::ChangeLine;
 use headroom_text::report::what_if::headlines::{Headline, answer, name_list};
 use headroom_text::report::what_if::instructions::{Instruction, assumed_placement_note};

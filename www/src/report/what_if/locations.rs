@@ -1,11 +1,11 @@
 //! The board after HA has reacted to a failure, before any manual steps.
 
-use headroom::assess::Answers;
-use headroom::cluster::HostIndex;
-use headroom::model::Plan;
 use headroom_analysis::analysis::chosen_failure::evaluate_failure;
 use headroom_analysis::capacity::load::Loads;
 use headroom_analysis::what_if::locations::Location;
+use headroom_assess::assess::Answers;
+use headroom_model::model::Plan;
+use headroom_solver::cluster::HostIndex;
 
 use crate::report::board_view::{Arrival, BoardView};
 

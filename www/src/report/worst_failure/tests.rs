@@ -1,7 +1,10 @@
 //! Tests that the failure chart agrees with the verdict for every cause of failure.
 
-use headroom::model::{AfterFailure, FailureUnit, Scheduler, VmOverhead, Witness};
-use headroom::{HostGroup, Memory, Plan, PlatformId, Status, VmGroup};
+use headroom_model::base::Status;
+use headroom_model::model::{
+    AfterFailure, FailureUnit, HostGroup, Plan, PlatformId, Scheduler, VmGroup, VmOverhead, Witness,
+};
+use headroom_model::units::Memory;
 
 use super::WorstFailure;
 use crate::report::FailureScenarios;
@@ -218,7 +221,10 @@ fn the_views_agree_whichever_check_fails() {
             "{kind:?}"
         );
         let has_restarts = worst.board.rows.iter().any(|row| !row.arrivals.is_empty());
-        let analysis = headroom::Analysis::new(plan, headroom::Effort::THOROUGH);
+        let analysis = headroom_analysis::analysis::Analysis::new(
+            plan,
+            headroom_model::settings::Effort::THOROUGH,
+        );
         let has_times = headroom_analysis::outage::timeline::worst(analysis.timelines())
             .is_some_and(|timeline| timeline.recovery_milestones().is_some());
         assert_eq!([has_restarts, has_times], [!case.restarted.is_empty(); 2], "{kind:?}");

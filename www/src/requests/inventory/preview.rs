@@ -8,20 +8,19 @@
 //! `(value, label)` options and the selected value, and `Choice::Either` is a radio button.
 
 use crate::requests::fleet::Export;
-use headroom::base::form_text::MemoryOwner;
-use headroom::base::problem::Problem;
-use headroom::base::words::{counted, vms};
-use headroom::format::code;
-use headroom::format::import::{
+use headroom_import::{
     Choice, ClusterSelection, Controls, Draft, ImportedClusters, Input, Opened, Options, Progress,
-    ReportedSlots,
+    Question, READING_FIELD, ReportedSlots,
 };
-use headroom::model::{ImportNote, NoteResult, Plan};
-use headroom::report::blocks::TextSection;
-use headroom::settings::value::Kind;
-use headroom::units::Memory;
-use headroom_import::{Question, READING_FIELD};
+use headroom_model::base::code;
+use headroom_model::base::form_text::MemoryOwner;
+use headroom_model::base::problem::Problem;
+use headroom_model::base::words::{counted, vms};
 use headroom_model::edit::typed::parse;
+use headroom_model::model::{ImportNote, NoteResult, Plan};
+use headroom_model::settings::value::Kind;
+use headroom_model::units::Memory;
+use headroom_text::report::blocks::TextSection;
 use serde::{Deserialize, Serialize};
 
 use crate::requests::tables::{EACH_CLUSTER, ImportCache};

@@ -1,10 +1,10 @@
 //! Checks the results of both what-if requests against the plans that they produce.
 
-use headroom::SummaryStatus;
-use headroom::base::Status;
-use headroom::cluster::VmIndex;
-use headroom::model::{HostGroup, HostState, PlatformId, VmGroup, VmOverhead, Witness};
-use headroom::units::Memory;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::base::Status;
+use headroom_model::model::{HostGroup, HostState, PlatformId, VmGroup, VmOverhead, Witness};
+use headroom_model::units::Memory;
+use headroom_solver::cluster::VmIndex;
 
 use super::*;
 use crate::requests::run_sync;
@@ -56,9 +56,12 @@ fn addition_procedure_matches_the_status_and_hosts_of_its_plan() {
                 rejected += 1;
                 continue;
             };
-            let checked = headroom::assess::assess(&procedure.plan, headroom::Effort::THOROUGH)
-                .answers
-                .expect("a valid plan");
+            let checked = headroom_assess::assess::assess(
+                &procedure.plan,
+                headroom_model::settings::Effort::THOROUGH,
+            )
+            .answers
+            .expect("a valid plan");
             assert_eq!(checked.summary().status, procedure.after.status);
             assert_eq!(
                 matches!(answer.headline.tone, Status::Ok | Status::Tight),

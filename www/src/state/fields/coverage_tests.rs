@@ -9,14 +9,17 @@
 
 use std::collections::BTreeSet;
 
-use headroom::format::document;
-use headroom::format::settings::submit_form;
-use headroom::model::{
+use headroom_document::document;
+use headroom_model::model::{
     Disk, HostGroup, ImportNote, PlacementRule, Plan, PlatformId, Pool, PortRole, Ports, ProbeVm,
     Service, VmGroup, VmMemory,
 };
-use headroom::settings::{host::HOST, pool::POOL, service::SERVICE, vm::VM};
-use headroom::units::{BitRate, DiskSpace, Memory, Percent};
+use headroom_model::settings::host::HOST;
+use headroom_model::settings::pool::POOL;
+use headroom_model::settings::service::SERVICE;
+use headroom_model::settings::vm::VM;
+use headroom_model::units::{BitRate, DiskSpace, Memory, Percent};
+use headroom_output::settings::submit_form;
 use serde_json::Value;
 
 use super::{Field, IS_DYNAMIC, SETTINGS, input_paths, rule_inputs};

@@ -12,14 +12,14 @@
 #[cfg(test)]
 mod coverage_tests;
 
-use headroom::base::sorting::sort_by_key;
-use headroom::model::{HostGroup, PlacementRule, Plan, Pool, Service, VmGroup, VmMemory};
-use headroom::settings::value::{ChoiceOption, Kind, NO_YES, Value};
-use headroom::settings::{
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::edit::conversion;
+use headroom_model::model::{HostGroup, PlacementRule, Plan, Pool, Service, VmGroup, VmMemory};
+use headroom_model::settings::value::{ChoiceOption, Kind, NO_YES, Value};
+use headroom_model::settings::{
     COSTS, HasSettings, NETWORK, OPERATIONS, Origin, POLICY, STORAGE, fields,
 };
-use headroom::units::{Memory, fixed};
-use headroom_model::edit::conversion;
+use headroom_model::units::{Memory, fixed};
 
 use crate::report::InputPlace;
 
@@ -418,7 +418,7 @@ impl Field {
 
 #[cfg(test)]
 mod tests {
-    use headroom::model::PlatformId;
+    use headroom_model::model::PlatformId;
 
     use super::*;
 

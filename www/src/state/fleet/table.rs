@@ -2,9 +2,9 @@
 
 use std::cmp::Reverse;
 
-use headroom::SummaryStatus;
-use headroom::base::sorting::sort_by;
-use headroom::report::fleet::FleetCluster;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::base::sorting::sort_by;
+use headroom_text::report::fleet::FleetCluster;
 
 use super::{ClusterEntry, FleetState};
 

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use headroom::model::Plan;
 use headroom_model::edit::typed;
+use headroom_model::model::Plan;
 
 use super::Model;
 use crate::routes::Section;

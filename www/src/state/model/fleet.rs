@@ -113,7 +113,7 @@ impl Model {
 mod tests {
     use std::rc::Rc;
 
-    use headroom::model::Plan;
+    use headroom_model::model::Plan;
     use yew::Reducible;
 
     use super::Model;

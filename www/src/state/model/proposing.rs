@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use headroom::model::Plan;
+use headroom_model::model::Plan;
 
 use super::Model;
 use crate::requests::open::PlanReadResult;

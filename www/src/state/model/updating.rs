@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use headroom::base::words::counted;
-use headroom::model::Plan;
+use headroom_model::base::words::counted;
+use headroom_model::model::Plan;
 use headroom_model::update::Match;
 
 use super::Model;

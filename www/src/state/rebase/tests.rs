@@ -1,8 +1,8 @@
 //! Checks that an edit and a proposed change give the same plan in either order.
 
-use headroom::model::{ImportNote, Priority};
-use headroom::units::Memory;
 use headroom_model::edit::move_member;
+use headroom_model::model::{ImportNote, Priority};
+use headroom_model::units::Memory;
 use test_support::proposal::{cluster, enlarged};
 
 use super::*;

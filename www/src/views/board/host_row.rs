@@ -2,8 +2,8 @@
 //!
 //! The board handles the events of all rows, and finds their targets by the `data-` attributes.
 
-use headroom::base::words::list;
-use headroom::units::significant;
+use headroom_model::base::words::list;
+use headroom_model::units::significant;
 use yew::prelude::*;
 
 use crate::report::board::Board;

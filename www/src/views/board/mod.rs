@@ -3,7 +3,7 @@
 mod editor;
 mod host_row;
 
-use headroom::base::words::{counted, vms};
+use headroom_model::base::words::{counted, vms};
 use yew::prelude::*;
 
 use crate::browser::dom::{self, number_at};

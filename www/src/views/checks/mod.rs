@@ -4,9 +4,9 @@ mod storage;
 
 use super::topic::Topic;
 use crate::views::tolerance::ToleranceSentence;
-use headroom::base::words::{are, counted, verb};
-use headroom::model::CheckKind;
-use headroom::{Check, CheckState, Summary};
+use headroom_assess::assess::checks::{Check, CheckState, Summary};
+use headroom_model::base::words::{are, counted, verb};
+use headroom_model::model::CheckKind;
 use yew::prelude::*;
 
 use super::Page;

@@ -1,6 +1,6 @@
 //! The Storage tab of the inventory: its settings, the utilization of each pool, and the redundancy.
 
-use headroom::model::StorageKind;
+use headroom_model::model::StorageKind;
 use yew::prelude::*;
 
 use crate::kit::{Card, meter, use_request};

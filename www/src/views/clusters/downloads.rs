@@ -1,6 +1,6 @@
 //! Saves the fleet as CSV, as Markdown or as a fleet file.
 
-use headroom::format::export::fleet_csv;
+use headroom_output::export::fleet_csv;
 use yew::prelude::*;
 
 use super::{Page, findings, markdown};

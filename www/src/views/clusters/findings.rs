@@ -4,13 +4,13 @@
 //! `rating`, which includes the summary `row()`, and later its `advice`, the result of the search
 //! for a fix.
 
-use headroom::base::sorting::sort_by_key;
-use headroom::base::words::{counted, list, verb, vms};
-use headroom::model::{CheckKind, Plan};
-use headroom::report::blocks::{Cell, Table};
-use headroom::{Check, CheckState, SummaryStatus};
 use headroom_analysis::advice::transition::AddedHardware;
+use headroom_assess::assess::checks::{Check, CheckState, SummaryStatus};
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::words::{counted, list, verb, vms};
+use headroom_model::model::{CheckKind, Plan};
 use headroom_text::report::advice::fix_summary::added_hardware_sentence;
+use headroom_text::report::blocks::{Cell, Table};
 
 use crate::report::grouped::grouped;
 use crate::requests::fleet::NextStep;

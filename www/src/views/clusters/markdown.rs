@@ -1,9 +1,9 @@
 //! The fleet as Markdown, with the checks, the memory use and the fixes.
 
-use headroom::format::export::markdown;
-use headroom::report::blocks::Block;
-use headroom::report::summary::Section;
+use headroom_output::export::markdown;
+use headroom_text::report::blocks::Block;
 use headroom_text::report::inventory_sentence;
+use headroom_text::report::summary::Section;
 
 use super::findings;
 use crate::state::FleetState;

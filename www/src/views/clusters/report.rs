@@ -1,6 +1,6 @@
 //! The client report: the fleet, the overview of each cluster, the replacement options and the assumptions.
 
-use headroom::base::words::counted;
+use headroom_model::base::words::counted;
 use yew::prelude::*;
 
 use super::{findings, summary};

@@ -1,8 +1,8 @@
 //! One cluster in the fleet table.
 
-use headroom::SummaryStatus;
-use headroom::base::words::list;
-use headroom::report::fleet::FleetCluster;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::base::words::list;
+use headroom_text::report::fleet::FleetCluster;
 use yew::prelude::*;
 
 use super::{Page, findings, fresh_view, open_cluster};

@@ -1,10 +1,10 @@
 //! The headline and the summary cards of the fleet.
 
-use headroom::base::words::{capitalized, counted, list, vms};
-use headroom::model::{CheckKind, Plan};
-use headroom::settings::choices::Choice;
-use headroom::units::count;
-use headroom::{CheckState, SummaryStatus};
+use headroom_assess::assess::checks::{CheckState, SummaryStatus};
+use headroom_model::base::words::{capitalized, counted, list, vms};
+use headroom_model::model::{CheckKind, Plan};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::count;
 use yew::prelude::*;
 
 use super::{Page, update_table};

@@ -1,9 +1,9 @@
 //! The fleet table with its filters, search and legend.
 
-use headroom::SummaryStatus;
-use headroom::base::words::{counted, vms};
-use headroom::model::Plan;
-use headroom::units::count;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::base::words::{counted, vms};
+use headroom_model::model::Plan;
+use headroom_model::units::count;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

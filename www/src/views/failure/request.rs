@@ -4,8 +4,8 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use crate::kit::{Retry, placeholder};
-use headroom::Summary;
-use headroom::report::blocks::Table;
+use headroom_assess::assess::checks::Summary;
+use headroom_text::report::blocks::Table;
 use yew::prelude::*;
 
 use crate::browser::worker::{self, WorkerResponse, send_pooled};

@@ -1,8 +1,8 @@
 //! The table of failure scenarios, which compares the best possible restart placement with the
 //! scheduler's.
 
-use headroom::Status;
-use headroom::units::count;
+use headroom_model::base::Status;
+use headroom_model::units::count;
 use yew::prelude::*;
 
 use super::notes::{beyond_target_pill, failure_link};

@@ -1,8 +1,8 @@
 //! Shows the status before and after the proposed change, side by side.
 
-use headroom::Summary;
-use headroom::model::Plan;
-use headroom::units::count;
+use headroom_assess::assess::checks::Summary;
+use headroom_model::model::Plan;
+use headroom_model::units::count;
 use yew::prelude::*;
 
 use crate::kit::{WorkerError, check_state, facts, status_pill};

@@ -7,10 +7,9 @@
 
 use std::rc::Rc;
 
-use headroom::CheckState;
-use headroom::assess::checks::SummaryStatus;
-use headroom::base::words::counted;
-use headroom::model::HostState;
+use headroom_assess::assess::checks::{CheckState, SummaryStatus};
+use headroom_model::base::words::counted;
+use headroom_model::model::HostState;
 use yew::prelude::*;
 
 use super::change::{fix_steps, lines, script_buttons};

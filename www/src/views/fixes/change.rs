@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use headroom::model::Plan;
+use headroom_model::model::Plan;
 use headroom_text::report::advice::{FixStep, FixText};
 use headroom_text::report::change::{ChangeLine, ChangeSummary};
 use yew::prelude::*;

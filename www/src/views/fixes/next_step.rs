@@ -1,6 +1,6 @@
 //! The recommendation in a report: the proposed change if there is one, or else the choices or the best fix.
 
-use headroom::assess::checks::SummaryStatus;
+use headroom_assess::assess::checks::SummaryStatus;
 use headroom_text::report::change::ChangeSummary;
 use yew::prelude::*;
 

@@ -9,7 +9,7 @@ use crate::requests::fixes::{ScriptKind, ToScript};
 use crate::requests::plan_io::Exported;
 use crate::shared::Shared;
 use crate::state::Notice;
-use headroom::model::Plan;
+use headroom_model::model::Plan;
 
 const NO_SCRIPT: &str = "There is no script for this change. Enter the current host of every VM, or \
                          make the listed changes manually.";

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use headroom::advice::change::with_hosts;
-use headroom::model::{HostGroup, HostState, Plan};
-use headroom::units::BitRate;
+use headroom_analysis::advice::change::with_hosts;
+use headroom_model::model::{HostGroup, HostState, Plan};
+use headroom_model::units::BitRate;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -159,7 +159,7 @@ fn Stepper(props: &StepperProps) -> Html {
             <input {id} inputmode="numeric" value={text} aria-invalid={is_invalid.to_string()} {oninput} {onchange} />
             { button("+", "More", 1) }
             if is_invalid {
-                <p class="error" role="alert">{ format!("Enter a whole number from 0 to {}.", headroom::units::count(max.into())) }</p>
+                <p class="error" role="alert">{ format!("Enter a whole number from 0 to {}.", headroom_model::units::count(max.into())) }</p>
             }
         </div>
     }

@@ -1,8 +1,8 @@
 //! The inputs of the headroom and the forecast: two VM sizes and the monthly growth.
 
-use headroom::base::form_text::{MemoryOwner, ambiguous_memory_warning};
-use headroom::model::{Plan, ProbeVm};
-use headroom::units::{Memory, Percent, parse_count, parse_memory, parse_percent};
+use headroom_model::base::form_text::{MemoryOwner, ambiguous_memory_warning};
+use headroom_model::model::{Plan, ProbeVm};
+use headroom_model::units::{Memory, Percent, parse_count, parse_memory, parse_percent};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

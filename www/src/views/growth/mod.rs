@@ -2,8 +2,8 @@
 
 mod inputs;
 
-use headroom::SummaryStatus;
-use headroom::model::{HostGroup, HostState};
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::model::{HostGroup, HostState};
 use yew::prelude::*;
 
 use super::Page;

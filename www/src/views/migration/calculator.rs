@@ -2,10 +2,9 @@
 
 use std::rc::Rc;
 
-use headroom::PlatformId;
-use headroom::base::words::list;
-use headroom::migration::estimate::TransportOption;
-use headroom::model::{Plan, VmGroup};
+use headroom_model::base::words::list;
+use headroom_model::model::{Plan, PlatformId, VmGroup};
+use headroom_model::settings::transport::TransportOption;
 use headroom_text::report::migration::answer::assumed_link;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;

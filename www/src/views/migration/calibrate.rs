@@ -3,11 +3,11 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use headroom::base::words::list;
-use headroom::model::platform::MoveTool;
-use headroom::report::migration::measure;
-use headroom::settings::priors::UncertainInput;
-use headroom::units::{Memory, excerpt, parse_memory};
+use headroom_model::base::words::list;
+use headroom_model::model::platform::MoveTool;
+use headroom_model::settings::priors::UncertainInput;
+use headroom_model::units::{Memory, excerpt, parse_memory};
+use headroom_text::report::migration::measure;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 

@@ -1,11 +1,10 @@
 //! The input card of the migration calculator.
 
-use headroom::migration::estimate::TransportOption;
-use headroom::model::PlatformId;
-use headroom::model::WorkloadProfile;
-use headroom::settings::choices::Choice;
-use headroom::units::excerpt;
 use headroom_model::model::platform::PlatformVersion;
+use headroom_model::model::{PlatformId, WorkloadProfile};
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::transport::TransportOption;
+use headroom_model::units::excerpt;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

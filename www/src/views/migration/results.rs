@@ -110,5 +110,5 @@ fn row(bar: &TimeBar) -> Html {
 }
 
 fn percent(share: f64) -> String {
-    format!("{}%", headroom::chart::format_position(share))
+    format!("{}%", headroom_text::chart::format_position(share))
 }

@@ -1,7 +1,7 @@
 //! The Patch window tab, which shows whether a rolling update fits the maintenance window, and its
 //! timeline.
 
-use headroom::Status;
+use headroom_model::base::Status;
 use yew::prelude::*;
 
 use super::results;

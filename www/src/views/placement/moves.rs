@@ -1,6 +1,6 @@
 //! The recommended moves in order, with their times.
 
-use headroom::report::blocks::Cell;
+use headroom_text::report::blocks::Cell;
 use yew::prelude::*;
 
 use crate::kit::status_pill;

@@ -3,7 +3,8 @@
 
 use std::rc::Rc;
 
-use headroom::{Plan, Summary};
+use headroom_assess::assess::checks::Summary;
+use headroom_model::model::Plan;
 use yew::prelude::*;
 
 use crate::browser::worker;

@@ -1,8 +1,9 @@
 //! The status of the shown placement, and the buttons that act on it.
 
-use headroom::base::words::counted;
-use headroom::{Plan, Summary};
 use headroom_analysis::analysis::PlacementGoal;
+use headroom_assess::assess::checks::Summary;
+use headroom_model::base::words::counted;
+use headroom_model::model::Plan;
 use yew::prelude::*;
 
 use super::own::OpenProposal;

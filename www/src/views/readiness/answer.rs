@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use headroom::model::{Plan, Readiness};
+use headroom_model::model::{Plan, Readiness};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -138,7 +138,7 @@ pub fn set_answer(readiness: &mut Readiness, code: &str, answer: &str, reason: &
 
 #[cfg(test)]
 mod tests {
-    use headroom::model::Readiness;
+    use headroom_model::model::Readiness;
 
     use super::{set_answer, stored_answer};
 

@@ -9,10 +9,10 @@ mod answer;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use headroom::base::Status;
-use headroom::base::sorting::sort_by_key;
-use headroom::base::words::list;
-use headroom::model::Plan;
+use headroom_model::base::Status;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::words::list;
+use headroom_model::model::Plan;
 use yew::prelude::*;
 
 use super::{Page, focus_field};
@@ -225,7 +225,7 @@ fn services_card(props: &ResultsProps, checklist: &Checklist) -> Html {
 
 #[cfg(test)]
 mod tests {
-    use headroom::model::Service;
+    use headroom_model::model::Service;
 
     use crate::example;
     use crate::requests::checks::CheckReadiness;

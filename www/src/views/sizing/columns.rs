@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use headroom::base::words::list;
+use headroom_model::base::words::list;
 use headroom_text::report::sizing::options::today_title;
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use headroom::model::Plan;
-use headroom::units::Memory;
+use headroom_model::model::Plan;
+use headroom_model::units::Memory;
 
 /// The assumed GiB and cores of a current host.
 const WITHOUT_CLUSTER: (u64, u32) = (512, 32);
@@ -29,7 +29,7 @@ pub fn default_host(plans: &[&Plan]) -> (u64, u32) {
 
 #[cfg(test)]
 mod tests {
-    use headroom::model::{HostGroup, PlatformId, VmGroup};
+    use headroom_model::model::{HostGroup, PlatformId, VmGroup};
 
     use super::*;
 

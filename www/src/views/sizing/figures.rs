@@ -1,7 +1,7 @@
 //! The cells that compare the options, in the sizing and in the reports.
 
-use headroom::base::words::capitalized;
-use headroom::units::count;
+use headroom_model::base::words::capitalized;
+use headroom_model::units::count;
 use headroom_text::report::sizing::options::{
     COST, CPU, FAILURES, HEADROOM, HOSTS, LABELS, MARGINS, MEMORY, OptionFigures, STORAGE,
     SharedTerms, TARGET, WORKLOAD,

@@ -4,10 +4,10 @@
 //! texts the `request` module validates. An optional input is named by its URL parameter, and an
 //! empty text selects its default.
 
-use headroom::base::words::{counted, vms};
-use headroom::model::{Plan, Protection};
-use headroom::settings::choices::Choice;
-use headroom::sizing::{HYPERCONVERGED, STORAGE_KINDS};
+use headroom_analysis::sizing::{HYPERCONVERGED, STORAGE_KINDS};
+use headroom_model::base::words::{counted, vms};
+use headroom_model::model::{Plan, Protection};
+use headroom_model::settings::choices::Choice;
 use yew::prelude::*;
 
 use super::folded::{FoldedInput, Part, fold};

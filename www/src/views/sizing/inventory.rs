@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use headroom::model::{Plan, VmGroup};
+use headroom_model::model::{Plan, VmGroup};
 
 use crate::shared::Shared;
 use crate::state::{Model, ViewSubject};

@@ -1,10 +1,9 @@
 //! The optional numbers of the sizing calculator: their names, units and ranges.
 
-use headroom::model::bounds::MAX_VMS;
-use headroom::settings::value::Kind;
-use headroom::units::{Memory, count};
+use headroom_model::model::bounds::MAX_VMS;
+use headroom_model::settings::value::Kind;
 use headroom_model::units::{
-    Megahertz, Plausible, TwoReadings, parse_cpu_load, parse_memory_within,
+    Megahertz, Memory, Plausible, TwoReadings, count, parse_cpu_load, parse_memory_within,
 };
 
 use crate::requests::size::NumericInput;
@@ -109,7 +108,7 @@ impl NumberSpec {
             .filter(|value| (min..=max).contains(&(*value as f64 / unit_size)));
         value.ok_or_else(|| {
             let (max, unit) = (count(max as u64), self.unit());
-            let min = headroom::units::significant(min);
+            let min = headroom_model::units::significant(min);
             match self.kind {
                 Kind::Whole => format!("Enter a whole number from {min} to {max}."),
                 Kind::Share => format!("Enter a percentage from {min} to {max}."),

@@ -1,6 +1,6 @@
 //! The inputs in an option's column: its hosts, its platform and its host price. Also its core price.
 
-use headroom::base::words::counted;
+use headroom_model::base::words::counted;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

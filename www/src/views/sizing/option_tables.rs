@@ -1,6 +1,6 @@
 //! The saved options in a report, side by side. They are calculated again for the current VMs.
 
-use headroom::base::words::counted;
+use headroom_model::base::words::counted;
 use yew::prelude::*;
 
 use super::columns::{Column, use_results};
@@ -39,8 +39,9 @@ fn Replacement(props: &ReplacementProps) -> Html {
             let mut saved = model.plan().sizing_options().to_vec();
             let Some(in_address) = position.checked_sub(saved.len()) else {
                 saved.remove(position);
-                let patch =
-                    Patch::new(move |plan: &mut headroom::Plan| plan.set_sizing_options(&saved));
+                let patch = Patch::new(move |plan: &mut headroom_model::model::Plan| {
+                    plan.set_sizing_options(&saved)
+                });
                 return vec![Action::Edit(Edit::Patch(patch))];
             };
             vec![Action::edit_view(move |view| remove_option(&mut view.params, in_address))]

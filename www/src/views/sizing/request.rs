@@ -9,12 +9,12 @@
 
 use std::collections::BTreeMap;
 
-use headroom::model::bounds::MAX_HOSTS;
-use headroom::model::platform::Platform;
-use headroom::model::{Plan, PlatformId, PlatformVersion, Protection, VmGroup};
-use headroom::settings::choices::Choice;
-use headroom::sizing::Request;
-use headroom::units::{Percent, excerpt, parse_percent};
+use headroom_analysis::sizing::Request;
+use headroom_model::model::bounds::MAX_HOSTS;
+use headroom_model::model::platform::Platform;
+use headroom_model::model::{Plan, PlatformId, PlatformVersion, Protection, VmGroup};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{Percent, excerpt, parse_percent};
 
 use super::default_host::default_host;
 use super::host_source::{HostSource, TYPED};

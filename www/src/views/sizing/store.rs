@@ -7,8 +7,8 @@
 
 use std::rc::Rc;
 
-use headroom::model::{Plan, PlatformId, VmGroup};
 use headroom_document::limits::DOCUMENT_TEXT_BYTES;
+use headroom_model::model::{Plan, PlatformId, VmGroup};
 
 use super::inventory::Inventory;
 use super::request::{SizingInputs, VmSource};

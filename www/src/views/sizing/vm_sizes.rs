@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use headroom::model::{Power, VmGroup};
-use headroom::units::Memory;
+use headroom_model::model::{Power, VmGroup};
+use headroom_model::units::Memory;
 
 use crate::views::start::vm_rows::{MAX_ROWS, Row, VMS};
 

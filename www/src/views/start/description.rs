@@ -1,10 +1,10 @@
 //! The content of the cluster form, and the plan that it describes.
 
-use headroom::model::{Plan, PlatformId, PlatformVersion, Scheduler, StorageKind, VmGroup};
-use headroom::settings::choices::Choice;
-use headroom::units::{DiskSpace, parse_disk_space};
-use headroom_model::edit::references;
-use headroom_model::edit::typed::{self, TypedCluster};
+use headroom_model::edit::typed::TypedCluster;
+use headroom_model::edit::{references, typed};
+use headroom_model::model::{Plan, PlatformId, PlatformVersion, Scheduler, StorageKind, VmGroup};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{DiskSpace, parse_disk_space};
 
 use super::vm_rows::{self, HOSTS, MAX_ROWS, Row, VMS};
 use crate::kit::inputs::{self, FormErrors};
@@ -235,7 +235,7 @@ mod tests {
                 let plan = description.plan(None).expect("valid inputs");
                 assert_eq!((plan.storage_kind(), plan.unsupported_storage()), (kind, None));
                 assert_eq!((plan.vms.len(), plan.vm_count()), (2, 11));
-                let checked = headroom::validate::check(&plan);
+                let checked = headroom_solver::validate::check(&plan);
                 assert!(checked.cluster.is_some(), "{:?}", checked.problems);
             }
         }

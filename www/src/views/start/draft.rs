@@ -1,6 +1,6 @@
 //! Applies the edits of the cluster form to its draft.
 
-use headroom::model::Plan;
+use headroom_model::model::Plan;
 
 use super::description::ClusterDescription;
 use super::params;

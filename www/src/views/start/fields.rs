@@ -1,11 +1,11 @@
 //! The inputs of the cluster form. They are native controls, which work before the app has started.
 
-use headroom::base::words::counted;
-use headroom::model::{FailureUnit, Plan, Scheduler, StorageKind};
-use headroom::scheduler::schedulers_of;
-use headroom::settings::choices::Choice;
-use headroom::settings::host::host_reserve;
-use headroom::units::significant;
+use headroom_assess::scheduler::schedulers_of;
+use headroom_model::base::words::counted;
+use headroom_model::model::{FailureUnit, Plan, Scheduler, StorageKind};
+use headroom_model::settings::choices::Choice;
+use headroom_model::settings::host::host_reserve;
+use headroom_model::units::significant;
 use yew::prelude::*;
 
 use super::description::{ClusterDescription, id};

@@ -1,6 +1,6 @@
 //! The cluster form, which edits the open plan with each keystroke.
 
-use headroom::model::{Plan, PlatformId};
+use headroom_model::model::{Plan, PlatformId};
 use yew::prelude::*;
 
 use super::description::ClusterDescription;

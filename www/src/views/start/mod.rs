@@ -10,7 +10,7 @@ mod pasting;
 mod row;
 pub(super) mod vm_rows;
 
-use headroom::model::{Plan, PlatformId};
+use headroom_model::model::{Plan, PlatformId};
 use yew::prelude::*;
 
 use super::Page;

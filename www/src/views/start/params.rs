@@ -1,7 +1,7 @@
 //! Stores the form of a new cluster in URL parameters, so that it survives back navigation and reloads.
 
-use headroom::model::{Scheduler, StorageKind};
-use headroom::settings::choices::Choice;
+use headroom_model::model::{Scheduler, StorageKind};
+use headroom_model::settings::choices::Choice;
 
 use super::description::ClusterDescription;
 use super::vm_rows::{MAX_ROWS, Row};
@@ -63,7 +63,7 @@ mod tests {
     #[test]
     fn any_typed_text_is_restored() {
         let form = ClusterDescription {
-            platform: Some(headroom::PlatformId::Proxmox),
+            platform: Some(headroom_model::model::PlatformId::Proxmox),
             scheduler: Some(Scheduler::ProxmoxStatic),
             chosen_storage: Some(StorageKind::Ceph),
             hosts: vec![["4 & 5", "256", "1,2"].map(str::to_owned)],

@@ -2,7 +2,7 @@
 //!
 //! Invariant: every pasted cell fills a field or reaches the importer, or else the user gets a message.
 
-use headroom::base::form_text::MemoryOwner;
+use headroom_model::base::form_text::MemoryOwner;
 use headroom_model::base::size_table::{Role, SizeColumns, memory_unit, starts_with_digit};
 
 use super::row::{MAX_ROWS, Row};

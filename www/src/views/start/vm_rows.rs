@@ -1,11 +1,12 @@
 //! Rows of VM or host sizes, each with a count, memory and CPUs.
 
-use headroom::base::form_text::MemoryOwner;
-use headroom::base::words::capitalized;
-use headroom::model::{Plan, VmGroup};
-use headroom::units::Memory;
+use headroom_model::base::form_text::MemoryOwner;
+use headroom_model::base::words::capitalized;
+use headroom_model::edit::typed;
+use headroom_model::edit::typed::Size;
 use headroom_model::edit::typed::parse::{check_total, max_count, row_memory};
-use headroom_model::edit::typed::{self, Size};
+use headroom_model::model::{Plan, VmGroup};
+use headroom_model::units::Memory;
 use yew::prelude::*;
 
 use super::pasting::{self, Pasted};

@@ -2,7 +2,7 @@
 //!
 //! Invariant: their box has its height before they are found, so that nothing moves when they arrive.
 
-use headroom::SummaryStatus;
+use headroom_assess::assess::checks::SummaryStatus;
 use headroom_text::report::advice::{ChoiceText, ChoicesText};
 use yew::prelude::*;
 

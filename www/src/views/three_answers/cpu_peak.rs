@@ -1,6 +1,6 @@
 //! The input that replaces a CPU snapshot with the real peak.
 
-use headroom::model::Plan;
+use headroom_model::model::Plan;
 use headroom_model::units::{Megahertz, TwoReadings, parse_cpu_load};
 use headroom_text::report::cpu_snapshot::peak_too_low;
 use web_sys::HtmlInputElement;

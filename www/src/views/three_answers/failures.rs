@@ -1,7 +1,7 @@
 //! The first card: the verdict, its board, the calculation, and the free fix or the choices.
 
-use headroom::report::blocks::{Row, Table};
-use headroom::{Check, CheckState};
+use headroom_assess::assess::checks::{Check, CheckState};
+use headroom_text::report::blocks::{Row, Table};
 use headroom_text::report::brief::{FailureLoad, Headline};
 use yew::prelude::*;
 

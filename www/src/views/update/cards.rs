@@ -1,8 +1,8 @@
 //! The cards that describe the update of one cluster.
 
-use headroom::Summary;
-use headroom::base::words::counted;
-use headroom::model::Plan;
+use headroom_assess::assess::checks::Summary;
+use headroom_model::base::words::counted;
+use headroom_model::model::Plan;
 use headroom_model::update::{Change, ChangeKind, KeptSettings, Update};
 use yew::prelude::*;
 

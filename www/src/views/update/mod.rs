@@ -4,10 +4,10 @@ mod cards;
 
 use std::rc::Rc;
 
-use headroom::base::sorting::sort_by_key;
-use headroom::base::words::{counted, list};
-use headroom::format::report::fleet::UpdateLine;
-use headroom::model::Plan;
+use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::words::{counted, list};
+use headroom_model::model::Plan;
+use headroom_output::report::fleet::UpdateLine;
 use yew::prelude::*;
 
 use super::Page;

@@ -4,7 +4,7 @@
 //! which the user overrides a VM's predicted host. For example, `failed=1&on=7:2,8:0` means that VM
 //! 7 runs on host 2 and VM 8 is down.
 
-use headroom::model::{HostState, Plan};
+use headroom_model::model::{HostState, Plan};
 use headroom_text::report::change::hosts_of;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

@@ -4,10 +4,10 @@ use crate::views::board::{BoardEdit, HostBoard};
 use crate::views::failure::{Revision, ScenarioTable, use_reply};
 use crate::views::tolerance::ToleranceTable;
 use crate::views::topic::Topic;
-use headroom::base::words::counted;
-use headroom::format::export::commands::file_extension;
-use headroom::model::CheckKind;
-use headroom::{Check, Summary};
+use headroom_assess::assess::checks::{Check, Summary};
+use headroom_model::base::words::counted;
+use headroom_model::model::CheckKind;
+use headroom_output::export::commands::file_extension;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

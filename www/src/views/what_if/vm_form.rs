@@ -1,10 +1,10 @@
 //! The form for the VMs to add. The URL stores its rows as typed, as in
 //! `rows=2:8:2,1:16:4&names=web,db`.
 
-use headroom::base::words::{counted, vms};
-use headroom::model::ProbeVm;
-use headroom::model::bounds::{MAX_VM_MEMORY, MAX_VMS};
-use headroom::units::Memory;
+use headroom_model::base::words::{counted, vms};
+use headroom_model::model::ProbeVm;
+use headroom_model::model::bounds::{MAX_VM_MEMORY, MAX_VMS};
+use headroom_model::units::Memory;
 use yew::prelude::*;
 
 use crate::browser::clipboard::pasted_text;

@@ -121,82 +121,69 @@ impl Action {
     }
 
     /// The verdict for one failure more than the target, if the action adds the capacity for it.
-    #[doc(hidden)]
     pub fn beyond_target(&self) -> Option<&Summary> {
         self.beyond_target.as_ref()
     }
 
     /// What forces its purchase, if it is the first fix.
-    #[doc(hidden)]
     pub fn grounds(&self) -> &Grounds {
         &self.grounds
     }
 
     /// Whether it is undecided if less memory is enough.
-    #[doc(hidden)]
     pub fn is_upper_bound(&self) -> bool {
         self.is_upper_bound
     }
 
     /// Whether its last setting only raises the headroom of a purchase that passes without it.
-    #[doc(hidden)]
     pub fn has_optional_setting(&self) -> bool {
         self.has_optional_setting
     }
 
     /// Whether fewer hosts than it buys fit by the memory sum, and were not tried with a placement.
-    #[doc(hidden)]
     pub fn may_need_fewer_hosts(&self) -> bool {
         self.may_need_fewer_hosts
     }
 
     /// Whether the action takes effect only after the inventory is imported again.
-    #[doc(hidden)]
     pub fn needs_import(&self) -> bool {
         self.fixes.iter().any(|fix| fix.traits().needs_import)
     }
 
     /// Whether it asks for missing hosts or VMs. Its assessment lacks them, and so predicts nothing.
-    #[doc(hidden)]
     pub fn completes_inventory(&self) -> bool {
         self.fixes.contains(&Fix::SupplyInput(CheckKind::Inventory))
     }
 
     /// Whether a measured CPU load is all that must confirm its result.
-    #[doc(hidden)]
     pub fn awaits_only_cpu_load(&self) -> bool {
         self.needs_import()
             && self.fixes.iter().all(|fix| *fix == Fix::MeasureCpu || !fix.traits().needs_import)
     }
 
     /// Whether its result rests on something that is yet to be measured, checked or imported.
-    #[doc(hidden)]
     pub fn has_unknowns(&self) -> bool {
         self.parts.iter().any(|part| part.role() == Role::Unknown)
     }
 
     /// The changes of its work and its acceptances, which leave each unknown open.
-    #[doc(hidden)]
     pub fn changes_to_store(&self) -> Vec<Change> {
         part::changes(self.parts.iter().filter(|part| part.role() != Role::Unknown))
     }
 
     /// The plan for exports, links and previews, which is `before` with
     /// [`Action::changes_to_store`]. `None` if the action has only unknowns.
-    #[doc(hidden)]
     pub fn stored_plan(&self, before: &Plan) -> Option<Plan> {
         let changes = Some(self.changes_to_store()).filter(|changes| !changes.is_empty())?;
         Some(EditedPlan::new(before.clone(), &changes).ok()?.finish())
     }
 
     /// The [`Action::stored_plan`] for the plan whose advice lists it.
-    #[doc(hidden)]
     pub fn stored_for_origin(&self) -> Option<Plan> {
         self.stored_plan(self.origin.as_ref()?)
     }
 
     /// The hosts that must stay empty after its moves, although they run VMs now or in an even spread.
-    #[doc(hidden)]
     pub fn emptied_hosts(&self, before: &Answers) -> Vec<HostIndex> {
         if self.moves_vms() { emptied_hosts(before, &self.then.answers) } else { Vec::new() }
     }
@@ -270,31 +257,26 @@ impl Action {
     }
 
     /// Whether it buys nothing, and gives up no rule, protection, copy of data or device.
-    #[doc(hidden)]
     pub fn is_free(&self) -> bool {
         self.sacrifice.is_none()
     }
 
     /// Whether it gives up a rule, protection, copy of data or device.
-    #[doc(hidden)]
     pub fn gives_up(&self) -> bool {
         self.sacrifice > Some(Sacrifice::Hardware)
     }
 
     /// Whether it gives up a copy of data.
-    #[doc(hidden)]
     pub fn weakens_protection(&self) -> bool {
         self.sacrifice == Some(Sacrifice::Redundancy)
     }
 
     /// Whether any part is a purchase, now or later.
-    #[doc(hidden)]
     pub fn buys_hardware(&self) -> bool {
         self.parts.iter().any(|part| matches!(part.cost(), Cost::Purchase | Cost::Later))
     }
 
     /// Whether it adds drives or storage space now.
-    #[doc(hidden)]
     pub fn adds_disk_space(&self) -> bool {
         self.fixes.iter().any(|fix| matches!(fix, Fix::AddDiskSpace(_)))
             || self.steps.iter().any(|step| {
@@ -306,19 +288,16 @@ impl Action {
     }
 
     /// Whether it moves VMs, or gives single VMs hosts to restart on.
-    #[doc(hidden)]
     pub fn needs_placement(&self) -> bool {
         self.moves_vms() || self.fixes.iter().any(|fix| matches!(fix, Fix::InstallPreferences(_)))
     }
 
     /// Whether it changes the placement.
-    #[doc(hidden)]
     pub fn moves_vms(&self) -> bool {
         self.steps.iter().any(|step| matches!(step, Step::Move(_)))
     }
 
     /// The headroom after it, counted on first use. `None` unless the cluster then recovers.
-    #[doc(hidden)]
     pub fn headroom(&self) -> Option<u32> {
         let count = || self.then.answers.additions_up_to(&self.plan, u32::MAX);
         self.then.summary.status.recovers().then(|| *self.headroom.get_or_init(count))
@@ -374,7 +353,6 @@ impl Action {
     }
 
     /// The memory that it adds to present hosts in total, and the number of those.
-    #[doc(hidden)]
     pub fn upgrade_size(&self) -> Option<(Memory, usize)> {
         let (memory, hosts) = self.fixes.iter().find_map(Fix::added_memory)?;
         let all = self.then.answers.cluster.hosts_in_service().count();
@@ -404,7 +382,6 @@ impl Action {
     }
 
     /// The hosts that it buys now.
-    #[doc(hidden)]
     pub fn purchases(&self) -> impl Iterator<Item = &HostPurchase> + Clone {
         self.steps.iter().flat_map(|step| match step {
             Step::Buy(bought) => bought.as_slice(),

@@ -56,13 +56,11 @@ impl Condition {
 
 impl Fix {
     /// Whether it is a part of a condition, and repairs nothing.
-    #[doc(hidden)]
     pub fn is_condition(&self) -> bool {
         self.assumption().is_some() || self.tie().is_some() || self.version().is_some()
     }
 
     /// Whether it changes only the plan, and so is no step for the real cluster.
-    #[doc(hidden)]
     pub fn edits_only_plan(&self) -> bool {
         self.role() != Role::Work
     }
@@ -85,7 +83,6 @@ impl Fix {
 
 impl Action {
     /// What its result depends on, if anything.
-    #[doc(hidden)]
     pub fn condition(&self) -> Option<Condition> {
         let mut assumptions = Vec::new();
         for assumption in self.fixes.iter().filter_map(Fix::assumption) {

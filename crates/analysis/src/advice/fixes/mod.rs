@@ -119,7 +119,7 @@ pub struct RecommendedActions {
 /// Finds the recommended actions. Returns `None` if the plan has errors.
 ///
 /// ```
-/// use headroom::advice::recommend_actions;
+/// use headroom_analysis::advice::recommend_actions;
 /// use headroom::settings::Effort;
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;
@@ -216,7 +216,6 @@ pub(crate) fn from_assessment(
 
 impl RecommendedActions {
     /// The confirmations that no action includes. There are none if the best action needs none.
-    #[doc(hidden)]
     pub fn open_confirmations(&self) -> Vec<&Fix> {
         let is_enough =
             self.actions.first().is_some_and(|best| best.then.summary.status.recovers());
@@ -225,7 +224,6 @@ impl RecommendedActions {
     }
 
     /// Whether hosts or VMs may be missing, so that no action buys hardware.
-    #[doc(hidden)]
     pub fn may_lack_inventory(&self) -> bool {
         let asks = |fix: &Fix| {
             matches!(

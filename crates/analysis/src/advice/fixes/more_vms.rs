@@ -42,7 +42,6 @@ pub struct HeadroomGain {
 
 impl HeadroomGain {
     /// Whether the count ended early, so that more VMs may fit.
-    #[doc(hidden)]
     pub fn is_lower_bound(&self) -> bool {
         self.is_lower_bound
     }

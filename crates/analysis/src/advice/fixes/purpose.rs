@@ -92,7 +92,6 @@ pub enum Fix {
     /// Accept that VMs which need their own hosts stay down with them.
     LeaveBoundDown {
         /// What they need.
-        #[doc(hidden)]
         binding: Binding,
         /// The names of the VMs.
         vms: Vec<String>,
@@ -265,7 +264,6 @@ impl Fix {
     }
 
     /// The memory that it adds to a host, and the hosts unless all get it.
-    #[doc(hidden)]
     pub fn added_memory(&self) -> Option<(Memory, Option<&[String]>)> {
         match self {
             Fix::AddMemory(memory) => Some((*memory, None)),
@@ -308,7 +306,6 @@ impl Fix {
     }
 
     /// The instruction for a fix.
-    #[doc(hidden)]
     pub fn instruction(&self) -> String {
         let label = |name: &String| {
             if name.trim().is_empty() { "Unnamed VM".to_owned() } else { excerpt(name) }

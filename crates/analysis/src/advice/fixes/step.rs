@@ -117,7 +117,6 @@ impl PlacementChange {
     }
 
     /// How many moves lead to the new placement from an even spread, if the plan has no current one.
-    #[doc(hidden)]
     pub fn moves_from_even_spread(&self) -> Option<u64> {
         let cluster = &self.cluster;
         if cluster.units.iter().any(|unit| unit.current_host().is_some()) {

@@ -32,7 +32,6 @@ mod times;
 mod towards;
 
 pub use bounds::Proof;
-#[doc(hidden)]
 pub use times::time_between_hosts;
 pub use times::{MoveMethod, MoveTime, move_times};
 pub use towards::moves_towards;
@@ -112,7 +111,6 @@ pub struct Move {
 }
 
 /// The VMs that need each preparation before these moves.
-#[doc(hidden)]
 pub fn prepared_vms(cluster: &Cluster, moves: &[Move]) -> BTreeMap<Preparation, Vec<VmIndex>> {
     let mut prepared: BTreeMap<Preparation, Vec<VmIndex>> = BTreeMap::new();
     for step in moves.iter().filter(|step| step.time.way != MoveMethod::Start) {

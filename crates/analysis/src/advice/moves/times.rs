@@ -95,7 +95,6 @@ pub fn move_times(cluster: &Cluster, times: &[VmTimes]) -> Vec<MoveTime> {
 
 /// Adjusts `time` for a specific source and destination. A unit must restart if their CPUs are
 /// incompatible.
-#[doc(hidden)]
 pub fn time_between_hosts(
     cluster: &Cluster,
     (unit, from, to): (UnitIndex, HostIndex, HostIndex),

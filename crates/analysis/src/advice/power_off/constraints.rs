@@ -18,7 +18,6 @@ use super::services::service_of;
 use crate::advice::{quick_effort, surviving_current_placement};
 
 /// Why a set of hosts cannot be powered off.
-#[doc(hidden)]
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Obstacle {
     /// No remaining host may run this VM.

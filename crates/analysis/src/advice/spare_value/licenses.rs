@@ -46,7 +46,7 @@ pub enum Edition {
 /// cores. Returns `None` if there are VMs but no price.
 ///
 /// ```
-/// use headroom::advice::spare_value::{Edition, windows};
+/// use headroom_analysis::advice::spare_value::{Edition, windows};
 /// // Standard costs 1,000 and Datacenter 6,000. A 13th VM would need a seventh Standard license.
 /// assert_eq!(windows(16, 2, 12, [Some(1_000), Some(6_000)]), Some((Edition::Standard, 6_000)));
 /// assert_eq!(windows(16, 2, 13, [Some(1_000), Some(6_000)]), Some((Edition::Datacenter, 6_000)));

@@ -12,7 +12,6 @@ const MAX_CHOICES: usize = 3;
 
 impl<'a> Overview<'a> {
     /// Whether the verdict offers [choices](Self::choices). This does not search for them.
-    #[doc(hidden)]
     pub fn has_choices(self) -> bool {
         let (status, cluster) = (self.status(), &self.answers.cluster);
         if status > SummaryStatus::Unconfirmed
@@ -33,7 +32,6 @@ impl<'a> Overview<'a> {
 
     /// The free fix, a memory upgrade and more hosts, or else whatever cures the cluster. Their search
     /// can take longer than all other answers.
-    #[doc(hidden)]
     pub fn choices(self) -> Vec<&'a Action> {
         if !self.has_choices() {
             return Vec::new();

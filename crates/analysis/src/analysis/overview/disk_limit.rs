@@ -8,7 +8,6 @@ use crate::analysis::Analysis;
 
 impl<'a> Overview<'a> {
     /// The headroom with enough space for any disks. `None` unless it is larger than the present one.
-    #[doc(hidden)]
     pub fn headroom_with_more_space(self) -> Option<&'a VerifiedHeadroom> {
         let present =
             self.headroom().filter(|now| now.cause() == Some(&HeadroomLimit::DiskSpace))?;

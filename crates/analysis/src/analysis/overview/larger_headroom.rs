@@ -70,7 +70,6 @@ impl<'a> Overview<'a> {
     }
 
     /// Whether [`Overview::larger_headroom`] has to search, which can take longer than all other answers.
-    #[doc(hidden)]
     pub fn seeks_larger_headroom(self) -> bool {
         self.larger_headroom_limit().is_some()
     }
@@ -92,13 +91,11 @@ impl<'a> Overview<'a> {
     }
 
     /// A free change that raises the headroom by any amount, for the advice.
-    #[doc(hidden)]
     pub fn headroom_gain(self) -> Option<&'a HeadroomGain> {
         self.analysis.headroom_gain()
     }
 
     /// The hosts on which any higher number of VMs can be added, for the advice.
-    #[doc(hidden)]
     pub fn chosen_hosts(self) -> Option<&'a ChosenHosts> {
         self.analysis.chosen_hosts()
     }

@@ -141,14 +141,12 @@ impl<'a> Overview<'a> {
     }
 
     /// The sum of [`Overview::memory`] by consumed memory, if the plan could count that instead.
-    #[doc(hidden)]
     pub fn consumed_memory(self) -> Option<MemorySum> {
         self.answers.memory_comparison().filter(|both| both.basis == MemoryBasis::Configured)?;
         MemorySum::by_consumed_memory(self.plan(), self.answers)
     }
 
     /// For a plan without hosts for its VMs, the scheduler mode that other even spreads need.
-    #[doc(hidden)]
     pub fn mode_for_other_spreads(self) -> Option<Scheduler> {
         let Answers { simulator, cluster, .. } = self.answers;
         let compute =
@@ -169,25 +167,21 @@ impl<'a> Overview<'a> {
     }
 
     /// The assessment behind the answers, which has the names of hosts and VMs.
-    #[doc(hidden)]
     pub fn answers(self) -> &'a Answers {
         self.answers
     }
 
     /// The analysis, for results beyond the overview.
-    #[doc(hidden)]
     pub fn analysis(self) -> &'a Analysis<'a> {
         self.analysis
     }
 
     /// The verdict for each number of failures.
-    #[doc(hidden)]
     pub fn tolerance(self) -> &'a Tolerance {
         self.analysis.count_exactly(self.answers)
     }
 
     /// The checks. If the cluster recovers, the headline states [`Overview::failures`].
-    #[doc(hidden)]
     pub fn summary(self) -> Summary {
         let summary = self.answers.summary();
         if !summary.status.recovers() {

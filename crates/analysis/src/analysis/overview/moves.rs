@@ -37,7 +37,6 @@ impl<'a> ProposedMove<'a> {
     }
 
     /// The move, with the cluster that its indices refer to.
-    #[doc(hidden)]
     pub fn step(self) -> (&'a Cluster, &'a Move) {
         (self.cluster, self.step)
     }
@@ -74,13 +73,11 @@ impl<'a> Overview<'a> {
     }
 
     /// The checked change behind the moves, or why there is none.
-    #[doc(hidden)]
     pub fn placement(self) -> Result<&'a Advised, &'a Unchanged> {
         self.placement_for(PlacementGoal::Fewest)
     }
 
     /// The same for any goal.
-    #[doc(hidden)]
     pub fn placement_for(self, goal: PlacementGoal) -> Result<&'a Advised, &'a Unchanged> {
         self.analysis.placement_change(goal).unwrap_or(Err(&Unchanged::NotFound))
     }

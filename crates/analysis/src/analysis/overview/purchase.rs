@@ -93,25 +93,21 @@ impl SmallestPurchase {
     }
 
     /// The upgrade that the verdict offers, with what it needs.
-    #[doc(hidden)]
     pub fn advised_upgrade(&self) -> Option<&(Fix, Needs)> {
         self.upgrades.get(self.advised)
     }
 
     /// The smallest upgrade found, followed by those that leave more room or need less.
-    #[doc(hidden)]
     pub fn upgrades(&self) -> &[(Fix, Needs)] {
         &self.upgrades
     }
 
     /// What the hosts need to be enough.
-    #[doc(hidden)]
     pub fn host_needs(&self) -> &Needs {
         &self.needs
     }
 
     /// What forces it.
-    #[doc(hidden)]
     pub fn grounds(&self) -> &Grounds {
         &self.grounds
     }
@@ -122,7 +118,6 @@ impl SmallestPurchase {
     }
 
     /// The same with their locations.
-    #[doc(hidden)]
     pub fn host_purchase(&self) -> Option<&HostPurchase> {
         self.hosts.as_ref()
     }
@@ -211,13 +206,11 @@ impl<'a> Overview<'a> {
     }
 
     /// The free steps, unless they move VMs, which new hardware would move again.
-    #[doc(hidden)]
     pub fn steps_before_purchase(self) -> Option<&'a Action> {
         self.free_steps().filter(|steps| !steps.moves_vms())
     }
 
     /// Whether the disks do not fit, which no [`SmallestPurchase`] covers.
-    #[doc(hidden)]
     pub fn lacks_disk_space(self) -> bool {
         lacks_disk_space(self.answers)
     }

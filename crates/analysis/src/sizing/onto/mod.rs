@@ -56,7 +56,6 @@ pub struct Onto {
     /// Why the real need may be higher, such as an incomplete inventory.
     pub warnings: Vec<String>,
     /// The same without the import notes, for a printed report.
-    #[doc(hidden)]
     pub report_warnings: Vec<String>,
 }
 
@@ -126,31 +125,26 @@ impl Fit {
     }
 
     /// The workload.
-    #[doc(hidden)]
     pub fn demand(&self) -> Demand {
         self.demand
     }
 
     /// Whether the plan relies on shared storage or on drives that have yet to be bought.
-    #[doc(hidden)]
     pub fn buys_storage(&self) -> bool {
         self.buys_storage
     }
 
     /// The disk space to buy, which the plan already includes.
-    #[doc(hidden)]
     pub fn space_purchase(&self) -> Option<SpacePurchase> {
         self.space_purchase
     }
 
     /// The disk space to buy instead, so that this many more average VMs fit.
-    #[doc(hidden)]
     pub fn space_for(&self, more_vms: u32) -> Option<SpacePurchase> {
         SpacePurchase::for_more_vms(&self.plan, self.space_purchase, more_vms)
     }
 
     /// Short names for the ways in which the VMs are treated differently than today.
-    #[doc(hidden)]
     pub fn treatments(&self) -> &[&'static str] {
         &self.treatments
     }
@@ -235,7 +229,6 @@ pub fn size_onto(plans: &[Plan], target: Target, request: &Request) -> Result<On
 }
 
 /// A plan with only these hosts, as a [`Target`]. It has no platform of its own.
-#[doc(hidden)]
 pub fn typed_hosts(count: u32, model: HostModel) -> Plan {
     let hosts = vec![Size { row: 0, count, memory: model.memory, cpus: model.cores }];
     let cluster = TypedCluster { platform: None, hosts, vms: Vec::new(), storage: None };

@@ -3,15 +3,15 @@
 //! Plans are built from host sizes in GiB and VMs given as (GiB, host index). In the results, `now`
 //! evaluates the unchanged plan and `then` the plan after an action.
 
-use headroom::advice::fixes::{Action, Deficiency, RecommendedActions, Step};
-use headroom::advice::{purchases, recommend_actions};
-use headroom::assess::assess;
-use headroom::model::{
+use headroom_analysis::advice::fixes::{Action, Deficiency, RecommendedActions, Step};
+use headroom_analysis::advice::{purchases, recommend_actions};
+use headroom_assess::assess::assess;
+use headroom_model::model::{
     FailureUnit, HostGroup, HostState, Plan, PlatformId, Protection, Service, StorageKind,
     Takeover, VmGroup, Witness, WitnessPlace,
 };
-use headroom::settings::Effort;
-use headroom::units::Memory;
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
 use proptest::prelude::*;
 
 use crate::advice::{EFFORT, property_case_count};
@@ -323,7 +323,7 @@ fn moving_to_a_replica_host_reverses_replication() {
         (&"h2".to_owned(), &"h1".to_owned())
     );
     assert_eq!(tolerated_after(action), Some(1));
-    let text = headroom::report::advice::recommendations(&fixes);
+    let text = headroom_text::report::advice::recommendations(&fixes);
     wording::check(&text.headline, &["v1", "h1", "h2"]);
 }
 
@@ -375,10 +375,10 @@ fn actions_give_predicted_result_for_an_overloaded_cluster_in_maintenance() {
     for (index, gib) in [10, 8, 6].into_iter().enumerate() {
         let mut host = HostGroup::new(&format!("host{index}x"), Memory::from_gib(gib), 4);
         (host.reserve, host.site) = (Some(Memory::ZERO), Some(format!("site{index}")));
-        host.clock = headroom::units::Megahertz::new(2500);
+        host.clock = headroom_model::units::Megahertz::new(2500);
         plan.hosts.push(host);
     }
-    plan.hosts[2].state = headroom::model::HostState::Maintenance;
+    plan.hosts[2].state = headroom_model::model::HostState::Maintenance;
     let vms: [(u64, u32, &[u8]); 5] =
         [(2, 2, &[0]), (3, 1, &[0]), (2, 1, &[0, 1, 0]), (4, 2, &[1]), (4, 2, &[0; 3])];
     for (index, (gib, vcpus, hosts)) in vms.into_iter().enumerate() {
@@ -388,7 +388,7 @@ fn actions_give_predicted_result_for_an_overloaded_cluster_in_maintenance() {
         plan.vms.push(vm);
     }
     plan.policy.tolerate = Some(1);
-    plan.policy.vm_overhead = Some(headroom::model::VmOverhead::Fixed(Memory::ZERO));
+    plan.policy.vm_overhead = Some(headroom_model::model::VmOverhead::Fixed(Memory::ZERO));
     plan.policy.anti_affinity_is_hard = Some(true);
     check_actions(&plan).unwrap();
 }

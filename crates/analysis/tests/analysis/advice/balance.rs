@@ -1,9 +1,9 @@
 //! Load balancing moves.
 
-use headroom::advice::balance::balance;
-use headroom::report::advice::advice;
-use headroom::settings::Effort;
-use headroom::units::CpuRatio;
+use headroom_analysis::advice::balance::balance;
+use headroom_model::settings::Effort;
+use headroom_model::units::CpuRatio;
+use headroom_text::report::advice::advice;
 
 use test_support::simple::simple_plan;
 use test_support::wording;

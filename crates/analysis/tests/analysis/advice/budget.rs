@@ -1,11 +1,11 @@
 //! The nested searches of an analysis share one step budget.
 
-use headroom::Analysis;
-use headroom::advice::frontier;
-use headroom::model::{AfterFailure, Plan, SearchBudget};
-use headroom::packing::budget;
-use headroom::report::advice::{describe, topics};
-use headroom::settings::Effort;
+use headroom_analysis::advice::frontier::frontier;
+use headroom_analysis::analysis::Analysis;
+use headroom_model::model::{AfterFailure, Plan, SearchBudget};
+use headroom_model::settings::Effort;
+use headroom_solver::packing::budget;
+use headroom_text::report::advice::{describe, topics};
 use test_support::oracle::cases;
 use test_support::valid_plans::valid_plan;
 

@@ -1,8 +1,8 @@
 //! Plans with more hosts and VMs.
 
-use headroom::advice::change;
-use headroom::model::{FailureUnit, Plan};
-use headroom::validate;
+use headroom_analysis::advice::change;
+use headroom_model::model::{FailureUnit, Plan};
+use headroom_solver::validate;
 
 use test_support::simple::simple_plan;
 

@@ -1,13 +1,13 @@
 //! Moves when no placement survives, and moves that keep VMs in their site.
 
-use headroom::advice::moves::{Advice, Moves, fewest_moves};
-use headroom::assess::Answers;
-use headroom::base::Status;
-use headroom::model::{HostState, Plan};
-use headroom::placement;
-use headroom::report::advice::advice;
-use headroom::report::moves::moves as describe_moves;
-use headroom::settings::Effort;
+use headroom_analysis::advice::moves::{Advice, Moves, fewest_moves};
+use headroom_assess::assess::Answers;
+use headroom_model::base::Status;
+use headroom_model::model::{HostState, Plan};
+use headroom_model::settings::Effort;
+use headroom_solver::placement;
+use headroom_text::report::advice::advice;
+use headroom_text::report::moves::moves as describe_moves;
 
 use crate::advice::EFFORT;
 use test_support::simple::{answers, simple_plan};

@@ -1,14 +1,14 @@
 //! Hosts to buy, with fault domains and quorum.
 
-use headroom::advice::fixes::Step;
-use headroom::advice::{purchases, recommend_actions};
-use headroom::model::{
+use headroom_analysis::advice::fixes::Step;
+use headroom_analysis::advice::{purchases, recommend_actions};
+use headroom_model::model::{
     Disk, FailureUnit, Plan, PlatformId, Pool, StorageKind, VmGroup, Witness, WitnessPlace,
 };
-use headroom::placement::Answer;
-use headroom::report::advice::advice;
-use headroom::settings::Effort;
-use headroom::units::{DiskSpace, Memory};
+use headroom_model::settings::Effort;
+use headroom_model::units::{DiskSpace, Memory};
+use headroom_solver::placement::Answer;
+use headroom_text::report::advice::advice;
 
 use test_support::sites::{lightly_loaded, sites};
 use test_support::wording;
@@ -45,16 +45,17 @@ fn buys_hosts_for_undersized_fault_domains() {
     assert!(smallest.unwrap().is_impossible());
     // The second site has two already.
     let mut larger_second_site = plan.clone();
-    larger_second_site
-        .hosts
-        .push(headroom::model::HostGroup { name: "more".to_owned(), ..plan.hosts[1].clone() });
+    larger_second_site.hosts.push(headroom_model::model::HostGroup {
+        name: "more".to_owned(),
+        ..plan.hosts[1].clone()
+    });
     assert_eq!(
         purchase_bounds(&larger_second_site),
         (Some(0), Some(1), vec![domain(0, 1), domain(1, 0)])
     );
     // With three sites, the two survivors can run all VMs together.
     let mut three_sites = plan.clone();
-    three_sites.hosts.push(headroom::model::HostGroup {
+    three_sites.hosts.push(headroom_model::model::HostGroup {
         name: "third".to_owned(),
         fault_domain: Some("site2".to_owned()),
         ..plan.hosts[1].clone()
@@ -142,7 +143,7 @@ fn the_pool_that_fails_with_a_site_is_named() {
     }
     let next = recommend_actions(&plan, Effort::THOROUGH).unwrap();
     assert!(next.actions[0].then.survives(1));
-    let text = headroom::report::advice::recommendations(&next).headline;
+    let text = headroom_text::report::advice::recommendations(&next).headline;
     wording::check_line(&text, &["Archive"]);
 }
 

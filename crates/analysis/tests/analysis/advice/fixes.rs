@@ -1,16 +1,16 @@
 //! Each failed or unconfirmed check gets its own first action.
 
-use headroom::advice::fixes::{Fix, RecommendedActions, Step, recommend_actions};
-use headroom::advice::growth::growth;
-use headroom::advice::power_off::hosts_to_power_off;
-use headroom::assess::checks::SummaryStatus;
-use headroom::model::{
+use headroom_analysis::advice::fixes::{Fix, RecommendedActions, Step, recommend_actions};
+use headroom_analysis::advice::growth::growth;
+use headroom_analysis::advice::power_off::hosts_to_power_off;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::model::{
     CheckKind, HostGroup, HostState, ImportNote, NoteResult, Plan, PlatformId, QuorumRule,
     Scheduler, Service, StorageKind, Takeover, VmGroup,
 };
-use headroom::report::advice::advice;
-use headroom::settings::Effort;
-use headroom::units::{CpuRatio, Memory, Percent};
+use headroom_model::settings::Effort;
+use headroom_model::units::{CpuRatio, Memory, Percent};
+use headroom_text::report::advice::advice;
 use test_support::simple::simple_plan;
 use test_support::wording;
 

@@ -1,9 +1,9 @@
 //! Headroom for two VM sizes together.
 
-use headroom::advice::frontier;
-use headroom::model::{Disk, Plan, StorageKind};
-use headroom::settings::Effort;
-use headroom::units::{DiskSpace, Memory};
+use headroom_analysis::advice::frontier::frontier;
+use headroom_model::model::{Disk, Plan, StorageKind};
+use headroom_model::settings::Effort;
+use headroom_model::units::{DiskSpace, Memory};
 
 use crate::advice::{EFFORT, set_two_probe_sizes};
 use test_support::simple::simple_plan;

@@ -1,11 +1,13 @@
 //! The capacity forecast.
 
-use headroom::advice::BracketEnd;
-use headroom::advice::growth::{added_vms, grown, growth, growth_alternatives};
-use headroom::model::{AfterFailure, PlatformId, Priority, SearchBudget, StorageKind, Witness};
-use headroom::report::advice::advice;
-use headroom::settings::Effort;
-use headroom::units::Percent;
+use headroom_analysis::advice::BracketEnd;
+use headroom_analysis::advice::growth::{added_vms, grown, growth, growth_alternatives};
+use headroom_model::model::{
+    AfterFailure, PlatformId, Priority, SearchBudget, StorageKind, Witness,
+};
+use headroom_model::settings::Effort;
+use headroom_model::units::Percent;
+use headroom_text::report::advice::advice;
 
 use crate::advice::{EFFORT, verified_bounds};
 use test_support::simple::simple_plan;

@@ -1,13 +1,16 @@
 //! Follows the headroom as an administrator would, one VM at a time.
 
-use headroom::advice::change::placed;
-use headroom::assess::Basis;
-use headroom::cluster::{Dimension, HostIndex};
-use headroom::model::{PlatformId, Priority, Scheduler};
-use headroom::report::advice::action_sentences;
-use headroom::{Analysis, HostGroup, Memory, Plan, SummaryStatus, VmGroup, analyze};
+use headroom::analyze;
+use headroom_analysis::advice::change::placed;
 use headroom_analysis::advice::fixes::Fix;
+use headroom_analysis::analysis::Analysis;
+use headroom_assess::assess::Basis;
+use headroom_assess::assess::checks::SummaryStatus;
 use headroom_assess::assess::memory_target::exceeded_target;
+use headroom_model::model::{HostGroup, Plan, PlatformId, Priority, Scheduler, VmGroup};
+use headroom_model::units::Memory;
+use headroom_solver::cluster::{Dimension, HostIndex};
+use headroom_text::report::advice::action_sentences;
 use test_support::clusters::{seeds, varied_plan};
 use test_support::oracle::Random;
 use test_support::ordinary::{Shape, ordinary_plan};

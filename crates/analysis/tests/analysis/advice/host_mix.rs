@@ -1,8 +1,8 @@
 //! The cheapest mix of host classes, compared with exhaustive search.
 
-use headroom::advice::hosts_to_buy;
-use headroom::model::{HostGroup, Plan};
-use headroom::settings::Effort;
+use headroom_analysis::advice::hosts_to_buy;
+use headroom_model::model::{HostGroup, Plan};
+use headroom_model::settings::Effort;
 
 use test_support::oracle::Random;
 use test_support::simple::simple_plan;
@@ -26,7 +26,12 @@ fn mix_of_two_classes_can_be_cheaper_than_one_class() {
     // A large host fits 16 of the 40 VMs and a small one 8. Three large hosts cost 27, five small
     // ones 25, and two large plus one small 23.
     let plan = plan_with_priced_classes(40, &[(256, 9), (128, 5)]);
-    assert!(headroom::validate::check(&plan).problems.iter().all(|problem| problem.code.0 != 1005));
+    assert!(
+        headroom_solver::validate::check(&plan)
+            .problems
+            .iter()
+            .all(|problem| problem.code.0 != 1005)
+    );
     let purchases = hosts_to_buy(&plan, Effort::THOROUGH);
     let mix = purchases[0].cheapest.as_ref().unwrap();
     let hosts: Vec<(u32, u32)> =

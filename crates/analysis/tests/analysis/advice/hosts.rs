@@ -1,8 +1,8 @@
 //! The number of hosts to buy.
 
-use headroom::advice::{hosts_to_buy, purchases};
-use headroom::model::{FailureUnit, Plan, Witness, WitnessPlace};
-use headroom::settings::Effort;
+use headroom_analysis::advice::{hosts_to_buy, purchases};
+use headroom_model::model::{FailureUnit, Plan, Witness, WitnessPlace};
+use headroom_model::settings::Effort;
 
 use crate::advice::smallest_host::smallest_host_bounds;
 use crate::advice::{check_hosts, is_proved};
@@ -51,8 +51,10 @@ fn reports_hosts_needed_for_a_plan_without_hosts() {
     });
     // At two VMs per host, three hosts are needed, plus one or two spares.
     assert_eq!(enough.collect::<Vec<_>>(), [(Some(3), Some(4)), (Some(4), Some(5))]);
-    let text =
-        headroom::report::advice::hosts(headroom::report::FailureModel::from_plan(&plan), &needed);
+    let text = headroom_text::report::advice::hosts(
+        headroom_text::report::FailureModel::from_plan(&plan),
+        &needed,
+    );
     wording::check(&text.headline, &["4", "16 GiB"]);
 }
 
@@ -67,7 +69,7 @@ fn reports_every_host_model_in_json_and_markdown() {
     for vm in &mut plan.vms {
         vm.current_hosts.clear();
     }
-    let report = headroom::format::report::assess(&plan, &Default::default());
+    let report = headroom_output::report::assess(&plan, &Default::default());
     assert!(report.answers.is_none());
     // The models fit two and four VMs per host, and one host may fail.
     let enough: Vec<_> = report.hosts_needed[0].classes.iter().map(|class| class.enough).collect();
@@ -76,7 +78,7 @@ fn reports_every_host_model_in_json_and_markdown() {
         report.problems.iter().map(|problem| (problem.code.as_str(), problem.severity)).collect();
     assert_eq!(problems, [("E1001", "warning")]);
     let markdown =
-        headroom::format::export::exported(&plan, "report", Effort::INTERACTIVE).unwrap().text;
+        headroom_output::export::exported(&plan, "report", Effort::INTERACTIVE).unwrap().text;
     wording::check(&markdown, &["32 GiB", "16 GiB"]);
 }
 
@@ -104,8 +106,11 @@ fn headline_names_new_host_site_and_assumed_witness() {
     let _wording = wording::snapshot!();
     let text = |plan: &Plan| {
         let options = hosts_to_buy(plan, Effort::THOROUGH);
-        headroom::report::advice::hosts(headroom::report::FailureModel::from_plan(plan), &options)
-            .headline
+        headroom_text::report::advice::hosts(
+            headroom_text::report::FailureModel::from_plan(plan),
+            &options,
+        )
+        .headline
     };
     let mut plan = simple_plan(&[16; 3], &[(8, 0); 5]);
     for (host, site) in plan.hosts.iter_mut().zip(["north", "north", "south"]) {

@@ -21,12 +21,12 @@ mod smallest_host;
 mod spare_value;
 mod start;
 
-use headroom::advice::{Bracket, BracketEnd, Purchases, Trial, purchases};
-use headroom::audit;
-use headroom::model::Plan;
-use headroom::placement::Answer;
-use headroom::settings::Effort;
-use headroom::survival::{self, Health, PlacementState, Verdict};
+use headroom_analysis::advice::{Bracket, BracketEnd, Purchases, Trial, purchases};
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_solver::audit;
+use headroom_solver::placement::Answer;
+use headroom_solver::survival::{self, Health, PlacementState, Verdict};
 use test_support::advice::{EFFORT, set_two_probe_sizes};
 use test_support::oracle::cases;
 use test_support::replay::{self, Check};

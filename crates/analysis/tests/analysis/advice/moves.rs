@@ -4,18 +4,20 @@
 //! finds the minimum number of moves by breadth-first search. `HEADROOM_ORACLE_CASES` sets the
 //! number of random clusters.
 
-use headroom::advice::moves::{Advice, MoveMethod, Moves, Proof, fewest_moves, moves_towards};
-use headroom::assess::{Answers, assess};
-use headroom::audit;
-use headroom::base::Status;
-use headroom::cluster::{HostIndex, Placement};
-use headroom::model::{
+use headroom_analysis::advice::moves::{
+    Advice, MoveMethod, Moves, Proof, fewest_moves, moves_towards,
+};
+use headroom_assess::assess::{Answers, assess};
+use headroom_model::base::Status;
+use headroom_model::model::{
     HostGroup, HostState, PlacementRule, Plan, PlatformId, RuleKind, VmGroup, VmOverhead,
 };
-use headroom::report;
-use headroom::report::moves::MovesText;
-use headroom::settings::Effort;
-use headroom::units::{CpuRatio, Memory};
+use headroom_model::settings::Effort;
+use headroom_model::units::{CpuRatio, Memory};
+use headroom_solver::audit;
+use headroom_solver::cluster::{HostIndex, Placement};
+use headroom_text::report;
+use headroom_text::report::moves::MovesText;
 
 use test_support::oracle::{Case, Oracle, Random};
 use test_support::wording;

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use headroom::advice::power_off::hosts_to_power_off;
-use headroom::model::{
+use headroom_analysis::advice::power_off::hosts_to_power_off;
+use headroom_model::model::{
     FailureUnit, Plan, PlatformId, QuorumRule, StorageKind, Witness, WitnessPlace,
 };
-use headroom::report::advice::advice;
-use headroom::settings::Effort;
-use headroom::units::Memory;
-use headroom::validate::check;
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_solver::validate::check;
+use headroom_text::report::advice::advice;
 
 use test_support::oracle::Random;
 use test_support::simple::simple_plan;
@@ -27,10 +27,10 @@ fn powers_off_as_many_hosts_as_capacity_allows() {
     let mut plan = simple_plan(&[64; 5], &[(30, 0), (30, 1), (30, 2), (30, 3)]);
     plan.platform = PlatformId::KvmPacemaker;
     plan.policy.witness = Some(Witness::None);
-    plan.policy.quorum = Some(headroom::model::QuorumRule::NotNeeded);
+    plan.policy.quorum = Some(headroom_model::model::QuorumRule::NotNeeded);
     // The default strategy ignores memory, and would overcommit one of three hosts.
     assert_eq!(powered_off_names(&plan), ["h4"]);
-    plan.policy.scheduler = Some(headroom::model::Scheduler::PacemakerBalanced);
+    plan.policy.scheduler = Some(headroom_model::model::Scheduler::PacemakerBalanced);
     let result = hosts_to_power_off(&plan, Effort::THOROUGH).unwrap();
     // The empty host is chosen first, then the last of the equally loaded hosts.
     assert_eq!(result.hosts, ["h4", "h3"]);
@@ -105,7 +105,7 @@ fn hosts_needed_by_a_restricted_vm_stay_on() {
     ];
     for restrict in restrictions {
         let mut plan = simple_plan(&[64, 32, 64, 64, 64], &[(4, 0), (8, 2), (8, 3), (8, 4)]);
-        plan.policy.quorum = Some(headroom::model::QuorumRule::NotNeeded);
+        plan.policy.quorum = Some(headroom_model::model::QuorumRule::NotNeeded);
         restrict(&mut plan);
         assert_eq!(powered_off_names(&plan), ["h4", "h3", "h2"]);
     }
@@ -127,7 +127,7 @@ fn describes_scvmm_power_optimization() {
 #[test]
 fn splits_a_host_group_into_its_members() {
     let mut plan = simple_plan(&[64], &[(8, 0)]);
-    plan.policy.quorum = Some(headroom::model::QuorumRule::NotNeeded);
+    plan.policy.quorum = Some(headroom_model::model::QuorumRule::NotNeeded);
     plan.hosts[0].name = "esx08".to_owned();
     plan.hosts[0].count = 4;
     plan.vms[0].current_hosts = vec!["esx09".to_owned()];
@@ -168,7 +168,7 @@ fn a_site_whose_witness_is_needed_is_not_switched_off() {
     let mut plan = sites(PlatformId::HyperV2022, &[1, 2]);
     plan.hosts[0].memory = Memory::from_gib(256);
     plan.policy.tolerate = Some(0);
-    plan.policy.quorum = Some(headroom::model::QuorumRule::Majority);
+    plan.policy.quorum = Some(headroom_model::model::QuorumRule::Majority);
     plan.policy.witness = Some(Witness::FileShare);
     for (place, is_off) in [(Some(WitnessPlace::Elsewhere), true), (in_site(0), false)] {
         plan.policy.witness_place = place;

@@ -1,13 +1,13 @@
 //! Following any advice gives the promised status, and breaks no check that passed before.
 
-use headroom::Analysis;
-use headroom::advice::change::placed;
-use headroom::advice::moves::Advice;
-use headroom::assess::assess;
-use headroom::assess::checks::{CheckState, Summary, SummaryStatus};
-use headroom::model::Plan;
-use headroom::report::advice::describe;
-use headroom::survival::Health;
+use headroom_analysis::advice::change::placed;
+use headroom_analysis::advice::moves::Advice;
+use headroom_analysis::analysis::Analysis;
+use headroom_assess::assess::assess;
+use headroom_assess::assess::checks::{CheckState, Summary, SummaryStatus};
+use headroom_model::model::Plan;
+use headroom_solver::survival::Health;
+use headroom_text::report::advice::describe;
 use test_support::advice::EFFORT;
 use test_support::oracle::cases;
 use test_support::valid_plans::valid_plan;

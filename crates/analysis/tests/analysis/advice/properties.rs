@@ -1,11 +1,12 @@
 //! Properties that advice must have for every cluster.
 
-use headroom::advice::growth::{grown, growth};
-use headroom::advice::{change, frontier, hosts_to_buy};
-use headroom::assess::Basis;
-use headroom::report::advice::{advice, topics};
-use headroom::units::Percent;
-use headroom::validate;
+use headroom_analysis::advice::frontier::frontier;
+use headroom_analysis::advice::growth::{grown, growth};
+use headroom_analysis::advice::{change, hosts_to_buy};
+use headroom_assess::assess::Basis;
+use headroom_model::units::Percent;
+use headroom_solver::validate;
+use headroom_text::report::advice::{advice, topics};
 use proptest::prelude::*;
 use test_support::replay::{self, Check};
 
@@ -32,7 +33,7 @@ proptest! {
 
     #[test]
     fn every_valid_plan_gets_advice_on_every_topic(plan in extreme_plans()) {
-        let answers = headroom::assess::assess(&plan, EFFORT).answers.unwrap();
+        let answers = headroom_assess::assess::assess(&plan, EFFORT).answers.unwrap();
         for (topic, _) in topics(&plan) {
             let applies = match topic {
                 "balance" => answers.basis == Basis::Given,

@@ -1,14 +1,16 @@
 //! A problem in the plan's settings gets an action that fixes it, instead of a purchase.
 
-use headroom::advice::fixes::{Action, Deficiency, RecommendedActions, SettingChange, Step};
-use headroom::advice::recommend_actions;
-use headroom::model::{
+use headroom_analysis::advice::fixes::{
+    Action, Deficiency, RecommendedActions, SettingChange, Step,
+};
+use headroom_analysis::advice::recommend_actions;
+use headroom_model::model::{
     FailureUnit, HostState, Plan, PlatformId, Protection, QuorumRule, Service, SharedDisk,
     StorageKind, Takeover, VmGroup, Witness, WitnessPlace,
 };
-use headroom::report;
-use headroom::settings::Effort;
-use headroom::units::{BitRate, DiskSpace, Percent};
+use headroom_model::settings::Effort;
+use headroom_model::units::{BitRate, DiskSpace, Percent};
+use headroom_text::report;
 
 use test_support::simple::simple_plan;
 use test_support::wording;

@@ -1,8 +1,8 @@
 //! The minimum memory of a single additional host.
 
-use headroom::advice::{Purchases, SmallestHost, purchases};
-use headroom::settings::Effort;
-use headroom::units::Memory;
+use headroom_analysis::advice::{Purchases, SmallestHost, purchases};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
 
 use crate::advice::{check_hosts, verified_bounds};
 use test_support::simple::simple_plan;

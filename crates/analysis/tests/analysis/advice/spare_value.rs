@@ -1,16 +1,16 @@
 //! The yearly cost of spare hosts, compared with the cost of the downtime that they prevent.
 
-use headroom::advice::spare_value::{
+use headroom_analysis::advice::spare_value::{
     cluster_cost, compare_costs, protection, simulates_all_failures,
 };
-use headroom::assess::assess;
-use headroom::model::{Costs, Plan, PlatformId, Service, Takeover};
-use headroom::outage::service::services;
-use headroom::report;
-use headroom::report::advice::advice;
-use headroom::settings::Effort;
-use headroom::units::Memory;
-use headroom::validate::check;
+use headroom_analysis::outage::service::services;
+use headroom_assess::assess::assess;
+use headroom_model::model::{Costs, Plan, PlatformId, Service, Takeover};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_solver::validate::check;
+use headroom_text::report;
+use headroom_text::report::advice::advice;
 
 use test_support::simple::simple_plan;
 use test_support::wording;

@@ -1,13 +1,13 @@
 //! Star ratings of the hosts on which a new VM could start.
 
-use headroom::advice::start::rate_hosts;
-use headroom::assess::assess;
-use headroom::assess::checks::CheckState;
-use headroom::cluster::{Dimension, HostIndex};
-use headroom::model::{CheckKind, Plan, ProbeVm, StorageKind, WitnessPlace};
-use headroom::report::advice::advice;
-use headroom::settings::Effort;
-use headroom::units::{DiskSpace, Memory};
+use headroom_analysis::advice::start::rate_hosts;
+use headroom_assess::assess::assess;
+use headroom_assess::assess::checks::CheckState;
+use headroom_model::model::{CheckKind, Plan, ProbeVm, StorageKind, WitnessPlace};
+use headroom_model::settings::Effort;
+use headroom_model::units::{DiskSpace, Memory};
+use headroom_solver::cluster::{Dimension, HostIndex};
+use headroom_text::report::advice::advice;
 use proptest::prelude::*;
 
 use crate::advice::property_case_count;

@@ -5,13 +5,13 @@
 
 use std::time::Duration;
 
-use headroom::model::{Plan, PlatformId, Power, Witness, WitnessPlace};
-use headroom::outage::availability::{
+use headroom_analysis::outage::availability::{
     Method, MethodYear, NoEstimate, Year, allowed_downtime, availability, chance, nines, year,
 };
-use headroom::outage::timelines;
-use headroom::settings::Effort;
-use headroom::units::{BitRate, ByteRate};
+use headroom_analysis::outage::timelines;
+use headroom_model::model::{Plan, PlatformId, Power, Witness, WitnessPlace};
+use headroom_model::settings::Effort;
+use headroom_model::units::{BitRate, ByteRate};
 
 use super::{answers, assert_seconds};
 use test_support::simple::{simple_plan, with_fixed_timings};

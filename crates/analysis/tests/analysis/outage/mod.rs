@@ -7,9 +7,9 @@ mod timeline;
 
 use std::time::Duration;
 
-use headroom::model::Plan;
-use headroom::outage::{Timeline, timelines};
-use headroom::settings::Effort;
+use headroom_analysis::outage::{Timeline, timelines};
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
 
 use test_support::simple::answers;
 

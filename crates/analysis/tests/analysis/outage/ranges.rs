@@ -2,13 +2,13 @@
 
 use std::time::Duration;
 
-use headroom::migration::{Detection, GuestFailover, range};
-use headroom::model::{Plan, PlatformId};
-use headroom::outage::availability::{Method, year};
-use headroom::outage::timelines;
-use headroom::settings::Effort;
-use headroom::settings::ranges::Range;
-use headroom::units::{BitRate, ByteRate, Memory};
+use headroom_analysis::outage::availability::{Method, year};
+use headroom_analysis::outage::timelines;
+use headroom_migration::{Detection, GuestFailover, range};
+use headroom_model::model::{Plan, PlatformId};
+use headroom_model::settings::Effort;
+use headroom_model::settings::ranges::Range;
+use headroom_model::units::{BitRate, ByteRate, Memory};
 use proptest::prelude::*;
 
 use super::{answers, assert_seconds, failure_timelines};
@@ -109,12 +109,13 @@ fn report_flags_a_disputed_default() {
     let mut plan = simple_plan(&[32, 32], &[(2, 0)]);
     plan.platform = PlatformId::HyperV2022;
     let record_outage = |plan: &Plan| {
-        let text = headroom::report::advice::advice(plan, "outage", Effort::INTERACTIVE).unwrap();
+        let text =
+            headroom_text::report::advice::advice(plan, "outage", Effort::INTERACTIVE).unwrap();
         wording::record_advice(&text);
     };
     // The default is disputed, so other times are listed. An entered value leaves none.
     record_outage(&plan);
-    plan.operations.resiliency = Some(headroom::model::Resiliency::IsolateOnSpecialHeartbeat);
+    plan.operations.resiliency = Some(headroom_model::model::Resiliency::IsolateOnSpecialHeartbeat);
     record_outage(&plan);
 }
 
@@ -190,7 +191,7 @@ fn yearly_downtime_range_matches_worked_example() {
         vm.host_bound = true;
     }
     let answers = super::answers(&host_bound_plan);
-    let host_bound_year = headroom::outage::availability::year(
+    let host_bound_year = headroom_analysis::outage::availability::year(
         &host_bound_plan,
         &answers,
         &failure_timelines(&host_bound_plan),
@@ -219,7 +220,7 @@ fn contains_likely(range: &Range) -> bool {
 fn all_ranges(plan: &Plan) -> Vec<Range> {
     let mut ranges =
         vec![Detection::from_plan(plan).range(), GuestFailover::from_plan(plan).total()];
-    let answers = headroom::assess::assess(plan, Effort::INTERACTIVE).answers.unwrap();
+    let answers = headroom_assess::assess::assess(plan, Effort::INTERACTIVE).answers.unwrap();
     let failures = timelines(plan, &answers, Effort::INTERACTIVE);
     for class in failures.iter().flat_map(|failure| failure.classes()) {
         ranges.extend([class.first, class.median, class.last]);
@@ -250,8 +251,8 @@ proptest! {
     fn entered_values_narrow_the_range(mut plan in clusters()) {
         plan.operations.starts_at_once = Some(1);
         let mut entered = plan.clone();
-        let operations = headroom::settings::EffectiveOperations::from_plan(&plan);
-        let network = headroom::migration::Environment::from_plan(&plan).network;
+        let operations = headroom_model::settings::EffectiveOperations::from_plan(&plan);
+        let network = headroom_migration::Environment::from_plan(&plan).network;
         entered.network.share = Some(network.share.value);
         entered.operations.patches_per_year = Some(operations.patches_per_year.value);
         entered.operations.patch_minutes = Some(operations.patch_minutes.value);
@@ -262,7 +263,7 @@ proptest! {
         entered.operations.storage_read = Some(operations.storage_read.value);
         entered.storage.read = Some(operations.host_read.value);
         for vm in &mut entered.vms {
-            let inputs = headroom::migration::VmInputs::from_group(vm, plan.platform);
+            let inputs = headroom_migration::VmInputs::from_group(vm, plan.platform);
             vm.workload.boot_seconds = Some(inputs.boot.as_secs() as u32);
         }
         let tolerance = Duration::from_millis(1);

@@ -1,15 +1,15 @@
 //! Service downtime matches the failover method, and safety is never overstated.
 
-use headroom::assess::assess;
-use headroom::model::{
+use headroom_analysis::outage::service::{
+    Alternative, ServiceAnswer, ServiceDowntime, SiteFailureOutcome, services,
+};
+use headroom_assess::assess::assess;
+use headroom_model::model::{
     HostGroup, HostState, Plan, PlatformId, Power, Priority, Service, SharedDisk, Takeover,
     VmGroup, Witness, WitnessPlace,
 };
-use headroom::outage::service::{
-    Alternative, ServiceAnswer, ServiceDowntime, SiteFailureOutcome, services,
-};
-use headroom::settings::Effort;
-use headroom::units::Memory;
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
 use std::time::Duration;
 
 /// Four hosts in two sites, and a service whose two VMs run on `vm_hosts`.
@@ -208,7 +208,7 @@ fn handles_extreme_node_counts() {
 fn guest_cluster_needs_its_own_quorum() {
     let tolerated_failures = |nodes: usize| {
         let mut plan = service_plan(Takeover::GuestCluster, ["a1", "b1"]);
-        plan.policy.failure_unit = Some(headroom::model::FailureUnit::Host);
+        plan.policy.failure_unit = Some(headroom_model::model::FailureUnit::Host);
         plan.policy.witness = Some(Witness::Cloud);
         plan.hosts.extend(
             (3..=5).map(|index| HostGroup::new(&format!("a{index}"), Memory::from_gib(64), 16)),

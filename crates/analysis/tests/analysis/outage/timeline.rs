@@ -7,13 +7,13 @@
 //! A restart's `answers` is the time until the VM responds, and `left_over` lists the VMs that must
 //! restart but get no host. `simple_plan` takes host sizes in GiB, and VMs as `(GiB, host index)`.
 
-use headroom::cluster::Priority;
-use headroom::migration::Detection;
-use headroom::model::{FailureUnit, Plan, PlatformId, Power, QuorumRule, Witness};
-use headroom::outage::storm::NeverStarts;
-use headroom::outage::{Timeline, timelines, worst};
-use headroom::settings::{EffectiveOperations, Effort};
-use headroom::units::{ByteRate, Memory, Percent};
+use headroom_analysis::outage::storm::NeverStarts;
+use headroom_analysis::outage::{Timeline, timelines, worst};
+use headroom_migration::Detection;
+use headroom_model::model::{FailureUnit, Plan, PlatformId, Power, QuorumRule, Witness};
+use headroom_model::settings::{EffectiveOperations, Effort};
+use headroom_model::units::{ByteRate, Memory, Percent};
+use headroom_solver::cluster::Priority;
 use proptest::prelude::*;
 
 use super::{answers, assert_seconds, failure_timelines};
@@ -70,7 +70,7 @@ fn nothing_restarts_without_quorum() {
         assert!(failures.iter().all(|failure| failure.restarts.is_ok()));
     }
     let answers = answers(&two_hosts(QuorumRule::Majority, Witness::None));
-    let stops = headroom::migration::StaysDown::ClusterStops;
+    let stops = headroom_migration::StaysDown::ClusterStops;
     assert!(answers.migration.iter().all(|times| times.unplanned == Err(stops)));
 }
 
@@ -148,7 +148,7 @@ fn worst_failure_leaves_most_vms_down_or_takes_longest() {
     assert!(worst.left_over.is_empty());
     let tight = simple_plan(&[8, 8], &[(7, 0), (1, 1), (1, 1)]);
     let failures = super::failure_timelines(&tight);
-    assert_eq!(headroom::outage::worst(&failures).unwrap().left_over.len(), 1);
+    assert_eq!(headroom_analysis::outage::worst(&failures).unwrap().left_over.len(), 1);
 }
 
 /// Two hosts in each of two sites, a VM on each host of the first.
@@ -178,10 +178,11 @@ fn site_failure_restarts_the_vms_of_all_its_hosts() {
         assert_seconds(restart.answers, 18.0 + 5.0 + 60.0);
     }
     // Yearly downtime counts each host once and ignores the site scenarios.
-    let year =
-        |failures: &[Timeline]| headroom::outage::availability::year(&plan, &answers, failures);
+    let year = |failures: &[Timeline]| {
+        headroom_analysis::outage::availability::year(&plan, &answers, failures)
+    };
     assert_eq!(year(&failures), year(&failures[..4]));
-    let text = headroom::report::operations::outage(&plan, &answers, &failures);
+    let text = headroom_text::report::operations::outage(&plan, &answers, &failures);
     wording::check(&text.headline, &["east", "2"]);
 }
 
@@ -256,7 +257,7 @@ proptest! {
         for failure in &failures {
             for restart in failure.restarted() {
                 let group = &plan.vms[answers.cluster.vms[restart.vm.position()].group];
-                let boot = headroom::migration::VmInputs::from_group(group, plan.platform).boot;
+                let boot = headroom_migration::VmInputs::from_group(group, plan.platform).boot;
                 let uncontended = failure.detection.total() + std::time::Duration::from_secs(5) + boot;
                 prop_assert!(restart.answers + std::time::Duration::from_millis(1) >= uncontended);
                 prop_assert!(restart.begins < restart.answers);
@@ -284,11 +285,11 @@ proptest! {
 
     #[test]
     fn arbitrary_plans_give_consistent_results(plan in extreme_plans()) {
-        let answers = headroom::assess::assess(&plan, Effort::INTERACTIVE).answers.unwrap();
+        let answers = headroom_assess::assess::assess(&plan, Effort::INTERACTIVE).answers.unwrap();
         let failures = timelines(&plan, &answers, Effort::INTERACTIVE);
         let host_failures = failures.iter().filter(|failure| failure.is_host_failure()).count();
         prop_assert_eq!(host_failures, answers.cluster.hosts_in_service().count());
-        let year = headroom::outage::availability::year(&plan, &answers, &failures);
+        let year = headroom_analysis::outage::availability::year(&plan, &answers, &failures);
         let concurrent_starts = EffectiveOperations::from_plan(&plan).starts_at_once.value;
         for failure in failures.iter().filter(|failure| !failure.restarted().is_empty()) {
             prop_assert!(concurrent_starts > 0 && failure.last() >= failure.detection.total());
@@ -296,7 +297,7 @@ proptest! {
         prop_assert!(year.beyond.is_none_or(|chance| (0.0..=1.0).contains(&chance)));
         for (_, method) in &year.methods {
             if let Ok(method) = method {
-                let availability = headroom::outage::availability::availability(method.downtime().likely);
+                let availability = headroom_analysis::outage::availability::availability(method.downtime().likely);
                 prop_assert!((0.0..=1.0).contains(&availability));
             }
         }

@@ -3,12 +3,13 @@
 use std::fs;
 use std::process::Command;
 
-use headroom::format::{document, export::exported};
-use headroom::model::{
+use headroom_document::document;
+use headroom_model::model::{
     AfterFailure, FailureUnit, HostGroup, Plan, PlatformId, QuorumRule, VmGroup, VmOverhead,
 };
-use headroom::settings::Effort;
-use headroom::units::{CpuRatio, Memory, Percent};
+use headroom_model::settings::Effort;
+use headroom_model::units::{CpuRatio, Memory, Percent};
+use headroom_output::export::exported;
 
 use super::TempDir;
 
@@ -41,7 +42,7 @@ fn plan_variants() -> Vec<(&'static str, Plan)> {
     let mut racks = explicit_plan();
     racks.policy.failure_unit = Some(FailureUnit::FaultDomain);
     racks.policy.quorum = Some(QuorumRule::NotNeeded);
-    racks.policy.scheduler = Some(headroom::model::Scheduler::PacemakerBalanced);
+    racks.policy.scheduler = Some(headroom_model::model::Scheduler::PacemakerBalanced);
     // Rack a has only one possible owner for the two DNS VMs, so they must be able to share it.
     racks.vms[1].anti_affinity = None;
     let mut rearranging = explicit_plan();
@@ -53,7 +54,7 @@ fn plan_variants() -> Vec<(&'static str, Plan)> {
     // The default strategy overcommits a small host in some start orders.
     heterogeneous.policy.scheduler = racks.policy.scheduler;
     heterogeneous.hosts[1].memory = Memory::from_gib(128);
-    heterogeneous.vms[0].memory = headroom::model::VmMemory::Static(Memory::from_gib(13));
+    heterogeneous.vms[0].memory = headroom_model::model::VmMemory::Static(Memory::from_gib(13));
     vec![
         ("told", explicit_plan()),
         ("racks", racks),

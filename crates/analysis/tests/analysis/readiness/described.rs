@@ -1,6 +1,6 @@
 //! Generates `docs/reference/readiness.md` from the checks and verifies that the page is current.
 
-use headroom::readiness::{Level, Severity};
+use headroom_analysis::readiness::{Level, Severity};
 
 const INTRODUCTION: &str = "\
 # Readiness checks

@@ -4,12 +4,12 @@
 
 use std::time::Duration;
 
-use headroom::model::{
+use headroom_analysis::readiness::{Check, Level, State};
+use headroom_model::model::{
     FailureUnit, Plan, PlatformId, QuorumRule, SharedDisk, StorageKind, Takeover, VmMemory,
     Witness, WitnessPlace,
 };
-use headroom::readiness::{Check, Level, State};
-use headroom::units::{BitRate, ByteRate, Memory};
+use headroom_model::units::{BitRate, ByteRate, Memory};
 
 use super::ports::with_ports;
 use super::{assert_state, state, three_hosts, with_service};
@@ -383,7 +383,8 @@ fn assert_manual_answers_apply(code: &str) {
 fn each_failed_check_points_to_a_plan_field() {
     for (code, failing, ..) in CASES {
         let plan = failing();
-        let findings = headroom::readiness::readiness(&plan, &test_support::simple::answers(&plan));
+        let findings =
+            headroom_analysis::readiness::readiness(&plan, &test_support::simple::answers(&plan));
         let finding = findings.iter().find(|finding| finding.check.code == code);
         assert!(finding.is_some_and(|finding| finding.place.is_some()), "{code}");
     }

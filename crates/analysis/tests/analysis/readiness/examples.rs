@@ -1,8 +1,8 @@
 //! The failed and unanswered checks of typical clusters.
 
-use headroom::format::document;
-use headroom::model::Plan;
-use headroom::readiness::{State, readiness};
+use headroom_analysis::readiness::{State, readiness};
+use headroom_document::document;
+use headroom_model::model::Plan;
 
 use test_support::simple::answers;
 
@@ -53,7 +53,7 @@ fn examples_fail_the_expected_checks() {
 fn drive_letter_limit_applies_only_without_shared_volumes() {
     for (name, has_too_many) in [("sixteen-nodes-2008", true), ("sixteen-nodes-2008-r2", false)] {
         let plan = read_plan(&format!("examples/plans/{name}.json"));
-        let problems = headroom::validate::check(&plan).problems;
+        let problems = headroom_solver::validate::check(&plan).problems;
         let is_reported = problems.iter().any(|problem| problem.code.0 == 2005);
         assert_eq!(is_reported, has_too_many, "{name}: {problems:?}");
     }

@@ -1,9 +1,9 @@
 //! Check N1 and warning E2001 name the storage when it sets the host limit.
 
-use headroom::assess::assess;
-use headroom::model::{PlatformId, StorageKind};
-use headroom::readiness::readiness;
-use headroom::settings::Effort;
+use headroom_analysis::readiness::readiness;
+use headroom_assess::assess::assess;
+use headroom_model::model::{PlatformId, StorageKind};
+use headroom_model::settings::Effort;
 use test_support::simple::simple_plan;
 
 /// The finding of N1 and the text of E2001 for 20 hosts.

@@ -9,15 +9,15 @@
 
 use std::time::Duration;
 
-use headroom::base::problem::Place;
-use headroom::model::{
+use headroom_analysis::readiness::{State, readiness, unknown_codes};
+use headroom_model::base::problem::Place;
+use headroom_model::model::{
     FailureUnit, HostState, Plan, PlatformId, Priority, QuorumRule, Service, StorageKind, Witness,
 };
-use headroom::readiness::{State, readiness, unknown_codes};
-use headroom::report::advice::advice;
-use headroom::report::blocks::Block;
-use headroom::settings::Effort;
-use headroom::units::{BitRate, ByteRate, Memory};
+use headroom_model::settings::Effort;
+use headroom_model::units::{BitRate, ByteRate, Memory};
+use headroom_text::report::advice::advice;
+use headroom_text::report::blocks::Block;
 
 use super::{assert_state, state, three_hosts};
 use test_support::simple::{answers, simple_plan};
@@ -249,7 +249,7 @@ fn accepting_a_risk_requires_a_reason() {
         plan.readiness.accepted.push(risk.to_owned());
         let actual = state(&plan, "H2");
         assert_eq!(actual != Some(State::Missing), is_accepted, "{risk}");
-        let problems = headroom::validate::check(&plan).problems;
+        let problems = headroom_solver::validate::check(&plan).problems;
         // E1061: an accepted risk has no reason and is ignored.
         let missing_reason = problems.iter().find(|problem| problem.code.0 == 1061);
         assert_eq!(missing_reason.is_none(), is_accepted, "{risk}");

@@ -2,14 +2,14 @@
 //!
 //! `docs/reference/readiness.md` lists the checks by code.
 
-use headroom::model::{
+use headroom_analysis::readiness::State;
+use headroom_analysis::readiness::State::{Met, Missing, NotTold};
+use headroom_model::model::{
     HostState, Plan, PlatformId, PortRole, Service, SharedDisk, StorageKind, Transport,
 };
-use headroom::readiness::State;
-use headroom::readiness::State::{Met, Missing, NotTold};
-use headroom::settings::EffectiveNetwork;
-use headroom::settings::ports::{GuestPorts, read};
-use headroom::units::BitRate;
+use headroom_model::settings::EffectiveNetwork;
+use headroom_model::settings::ports::{GuestPorts, read};
+use headroom_model::units::BitRate;
 
 use super::{state, three_hosts};
 use test_support::simple::simple_plan;
@@ -119,7 +119,7 @@ fn faster_ports_serve_more_vms() {
         plan.vms[0].count = 30;
         plan.vms[0].current_hosts.clear();
         change(&mut plan);
-        let problems = headroom::validate::check(&plan).problems;
+        let problems = headroom_solver::validate::check(&plan).problems;
         let has_warning = problems.iter().any(|problem| problem.code.0 == 2006);
         (state(&plan, "P6"), has_warning)
     };
@@ -191,7 +191,7 @@ fn asynchronous_replication_needs_no_storage_network() {
         vec![PortRole::Management, PortRole::Heartbeat, PortRole::Migration, PortRole::Guests];
     assert_eq!(state(&plan, "P1"), Some(NotTold));
     // An additional synchronous pool does need a storage network.
-    plan.pools.push(headroom::model::Pool {
+    plan.pools.push(headroom_model::model::Pool {
         name: "mirrored".to_owned(),
         kind: Some(StorageKind::StorageSpacesDirect),
         ..Default::default()

@@ -1,6 +1,6 @@
 //! Cluster totals, which can hide that no single host has enough capacity.
 
-use headroom::rules::Agreement;
+use headroom_analysis::rules::Agreement;
 
 use test_support::rules::{all_reserved, evaluate_rule};
 use test_support::simple::simple_plan;

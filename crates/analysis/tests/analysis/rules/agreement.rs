@@ -1,11 +1,11 @@
 //! The largest number of failures that a vendor rule accepts is compared with the proof, even if it
 //! exceeds the target.
 
-use headroom::assess::assess;
-use headroom::model::{QuorumRule, Witness};
-use headroom::report;
-use headroom::rules::{Agreement, RuleVerdict, compare};
-use headroom::settings::Effort;
+use headroom_analysis::rules::{Agreement, RuleVerdict, compare};
+use headroom_assess::assess::assess;
+use headroom_model::model::{QuorumRule, Witness};
+use headroom_model::settings::Effort;
+use headroom_text::report;
 
 use test_support::rules::{all_reserved, evaluate_rule, tolerating};
 use test_support::simple::{answers, simple_plan};

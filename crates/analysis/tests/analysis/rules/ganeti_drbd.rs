@@ -1,6 +1,6 @@
 //! Ganeti with DRBD, where each instance can fail over only to its secondary node.
 
-use headroom::rules::{Agreement, RuleVerdict};
+use headroom_analysis::rules::{Agreement, RuleVerdict};
 
 use test_support::rules::{evaluate_rule, read_plan_file};
 

@@ -1,6 +1,6 @@
 //! Ganeti's global N+1 check on shared storage.
 
-use headroom::rules::{Agreement, RuleVerdict};
+use headroom_analysis::rules::{Agreement, RuleVerdict};
 
 use test_support::rules::{evaluate_rule, read_plan_file};
 

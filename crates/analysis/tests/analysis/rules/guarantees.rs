@@ -6,13 +6,15 @@
 //! guarantee, the smallest counterexample is tested instead. `HEADROOM_RULE_CASES` sets the number
 //! of clusters.
 
-use headroom::cluster::Placement;
-use headroom::model::{AfterFailure, FailureUnit, Plan, Shed};
-use headroom::rules::{Agreement, Guarantee, RULES, Rule, RuleOptions, RuleVerdict, RuleView};
-use headroom::settings::Effort;
-use headroom::survival::{PlacementState, Verdict, level};
-use headroom::units::Percent;
-use headroom::validate;
+use headroom_analysis::rules::{
+    Agreement, Guarantee, RULES, Rule, RuleOptions, RuleVerdict, RuleView,
+};
+use headroom_model::model::{AfterFailure, FailureUnit, Plan, Shed};
+use headroom_model::settings::Effort;
+use headroom_model::units::Percent;
+use headroom_solver::cluster::Placement;
+use headroom_solver::survival::{PlacementState, Verdict, level};
+use headroom_solver::validate;
 
 use test_support::oracle::{Case, Random};
 use test_support::rules::{all_reserved, evaluate_rule, evaluate_rule_with, tolerating};

@@ -20,13 +20,15 @@ mod vsphere_failover_hosts;
 mod vsphere_percentage;
 mod vsphere_slots;
 
-use headroom::assess::assess;
-use headroom::model::{FailureUnit, HostGroup, HostState, Plan, PlatformId, VmGroup, WitnessPlace};
-use headroom::report;
-use headroom::rules::{Agreement, RULES, RuleVerdict, compare, target_host_failures};
-use headroom::settings::Effort;
-use headroom::units::Memory;
-use headroom::validate::check;
+use headroom_analysis::rules::{Agreement, RULES, RuleVerdict, compare, target_host_failures};
+use headroom_assess::assess::assess;
+use headroom_model::model::{
+    FailureUnit, HostGroup, HostState, Plan, PlatformId, VmGroup, WitnessPlace,
+};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_solver::validate::check;
+use headroom_text::report;
 
 use test_support::rules::{all_reserved, evaluate_rule, read_plan_file, tolerating};
 use test_support::simple::simple_plan;

@@ -1,6 +1,6 @@
 //! Platforms that admit every VM.
 
-use headroom::rules::Agreement;
+use headroom_analysis::rules::Agreement;
 
 use test_support::rules::evaluate_rule;
 use test_support::simple::simple_plan;

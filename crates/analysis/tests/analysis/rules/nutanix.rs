@@ -1,6 +1,6 @@
 //! The HA guarantee of Nutanix AHV, which reserves memory in segments.
 
-use headroom::rules::{Agreement, RuleVerdict};
+use headroom_analysis::rules::{Agreement, RuleVerdict};
 
 use test_support::rules::{evaluate_rule, tolerating};
 use test_support::simple::simple_plan;

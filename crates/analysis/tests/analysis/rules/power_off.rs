@@ -1,6 +1,6 @@
 //! SCVMM's power-off limits match Microsoft's table.
 
-use headroom::rules::power_off::max_powered_off;
+use headroom_analysis::rules::power_off::max_powered_off;
 
 #[test]
 fn matches_the_published_table() {

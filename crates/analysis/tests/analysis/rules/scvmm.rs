@@ -6,8 +6,8 @@
 //! - Hosts: name, available memory, used slots, memory of HA VMs, largest VM.
 //! - Checks: name, failed hosts, largest VM, needed, available, passes.
 
-use headroom::rules::{Agreement, RuleOptions, RuleVerdict};
-use headroom::units::Memory;
+use headroom_analysis::rules::{Agreement, RuleOptions, RuleVerdict};
+use headroom_model::units::Memory;
 
 use super::four_hosts;
 use test_support::rules::{evaluate_rule, evaluate_rule_with, read_plan_file, tolerating};

@@ -1,11 +1,11 @@
 //! The failure simulations of ProxCenter and PegaProx can accept unsafe clusters and reject safe
 //! ones.
 
-use headroom::assess::assess;
-use headroom::model::{Plan, PlatformId, Protection, StorageKind, VmMemory};
-use headroom::rules::{RuleVerdict, compare};
-use headroom::settings::Effort;
-use headroom::units::Memory;
+use headroom_analysis::rules::{RuleVerdict, compare};
+use headroom_assess::assess::assess;
+use headroom_model::model::{Plan, PlatformId, Protection, StorageKind, VmMemory};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
 
 use test_support::simple::simple_plan;
 
@@ -23,7 +23,7 @@ fn simulate(plan: &Plan) -> ([RuleVerdict; 2], bool) {
 fn proxmox_plan(hosts: &[u64], vms: &[(u64, usize)]) -> Plan {
     let mut plan = simple_plan(hosts, vms);
     plan.platform = PlatformId::Proxmox;
-    plan.policy.quorum = Some(headroom::model::QuorumRule::NotNeeded);
+    plan.policy.quorum = Some(headroom_model::model::QuorumRule::NotNeeded);
     for vm in &mut plan.vms {
         vm.memory_in_use = Some(vm.memory.assigned());
     }

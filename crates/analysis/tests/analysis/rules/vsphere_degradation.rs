@@ -1,7 +1,7 @@
 //! The performance degradation that vSphere tolerates.
 
-use headroom::rules::{Agreement, RuleOptions, RuleVerdict};
-use headroom::units::Percent;
+use headroom_analysis::rules::{Agreement, RuleOptions, RuleVerdict};
+use headroom_model::units::Percent;
 
 use test_support::rules::{evaluate_rule, evaluate_rule_with, tolerating};
 use test_support::simple::simple_plan;

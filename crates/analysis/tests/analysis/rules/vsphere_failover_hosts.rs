@@ -1,6 +1,6 @@
 //! The dedicated failover hosts policy of vSphere HA.
 
-use headroom::rules::{Agreement, RuleVerdict};
+use headroom_analysis::rules::{Agreement, RuleVerdict};
 
 use test_support::rules::evaluate_rule;
 use test_support::simple::simple_plan;

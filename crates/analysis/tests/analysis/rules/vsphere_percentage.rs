@@ -1,7 +1,7 @@
 //! The cluster resource percentage policy of vSphere HA, including the example from VMware's guide.
 
-use headroom::rules::{RuleOptions, RuleVerdict};
-use headroom::units::Percent;
+use headroom_analysis::rules::{RuleOptions, RuleVerdict};
+use headroom_model::units::Percent;
 
 use super::vsphere_guide_plan;
 use test_support::rules::{evaluate_rule, evaluate_rule_with, tolerating};

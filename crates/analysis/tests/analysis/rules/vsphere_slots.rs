@@ -6,8 +6,8 @@
 //! - Hosts: name, slots, used slots.
 //! - After the failures: slots left, needed, available, most available on one host.
 
-use headroom::rules::{Agreement, RuleOptions, RuleVerdict};
-use headroom::units::{Megahertz, Memory};
+use headroom_analysis::rules::{Agreement, RuleOptions, RuleVerdict};
+use headroom_model::units::{Megahertz, Memory};
 
 use super::vsphere_guide_plan;
 use test_support::rules::{all_reserved, evaluate_rule, evaluate_rule_with, tolerating};

@@ -1,9 +1,10 @@
 //! Worked examples, with the counts of other sizers or of hand calculations.
 
-use headroom::model::{PlatformId::*, Protection, StorageKind};
-use headroom::sizing::{Constraint, HostDetails, Request};
-use headroom::units::{CpuRatio, DiskSpace, Megahertz};
-use headroom::{Plan, PlatformId, SummaryStatus};
+use headroom_analysis::sizing::{Constraint, HostDetails, Request};
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::model::PlatformId::*;
+use headroom_model::model::{Plan, PlatformId, Protection, StorageKind};
+use headroom_model::units::{CpuRatio, DiskSpace, Megahertz};
 
 use super::{assert_passes, first_design, host_request, workload};
 

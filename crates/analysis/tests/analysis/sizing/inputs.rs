@@ -1,9 +1,11 @@
 //! Each input takes effect, is reported as unused, or is named in an error.
 
-use headroom::model::{FailureUnit, PlatformId::*, Power, Protection, StorageKind};
-use headroom::sizing::{Request, Sizing, Totals, size};
-use headroom::units::{DiskSpace, Megahertz, Percent};
-use headroom::{Effort, Memory, Plan, SummaryStatus};
+use headroom_analysis::sizing::{Request, Sizing, Totals, size};
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::model::PlatformId::*;
+use headroom_model::model::{FailureUnit, Plan, Power, Protection, StorageKind};
+use headroom_model::settings::Effort;
+use headroom_model::units::{DiskSpace, Megahertz, Memory, Percent};
 
 use super::examples::{with_disks, with_drives};
 use super::{first_design, host_request, workload};
@@ -83,7 +85,7 @@ fn exhausted_search_budget_adds_no_hosts() {
         (workload(Proxmox, &[(1008, 4, 1), (24, 4, 1)]), host_request(128, 32));
     // The group is too large for a proof by slot counting.
     plan.vms[1].anti_affinity = Some("apart".to_owned());
-    plan.policy.scheduler = Some(headroom::model::Scheduler::ProxmoxStatic);
+    plan.policy.scheduler = Some(headroom_model::model::Scheduler::ProxmoxStatic);
     request.tolerate = Some(6);
     let result = sizing(&plan, &request).options.remove(0).design.unwrap();
     assert!(result.is_undecided);

@@ -2,13 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use headroom::format::document;
-use headroom::format::report::overview::OverviewReport;
-use headroom::model::PlatformId::{self, *};
-use headroom::model::{CheckKind, FailureUnit, HostState, PlacementRule, Power, RuleKind, Witness};
-use headroom::sizing::{Conversion, Fit, Request, Target, size_onto};
-use headroom::units::{Megahertz, Percent};
-use headroom::{HostGroup, Memory, Plan, SummaryStatus, VmGroup, analyze};
+use headroom::analyze;
+use headroom_analysis::sizing::{Conversion, Fit, Request, Target, size_onto};
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_document::document;
+use headroom_model::model::PlatformId::*;
+use headroom_model::model::{
+    CheckKind, FailureUnit, HostGroup, HostState, PlacementRule, Plan, PlatformId, Power, RuleKind,
+    VmGroup, Witness,
+};
+use headroom_model::units::{Megahertz, Memory, Percent};
+use headroom_output::report::overview::OverviewReport;
 use test_support::oracle::{Random, quarter, rotating};
 
 use super::properties::{pick, random_case};

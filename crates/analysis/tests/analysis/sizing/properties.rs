@@ -1,10 +1,11 @@
 //! Property tests of sizing, with seeded random requests on every platform family.
 
-use headroom::format::document;
-use headroom::model::{PlatformId::*, VmMemory};
-use headroom::sizing::{Item, Request};
-use headroom::units::{CpuRatio, DiskSpace, Megahertz, Percent};
-use headroom::{Memory, Plan, SummaryStatus, VmGroup};
+use headroom_analysis::sizing::{Item, Request};
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_document::document;
+use headroom_model::model::PlatformId::*;
+use headroom_model::model::{Plan, VmGroup, VmMemory};
+use headroom_model::units::{CpuRatio, DiskSpace, Megahertz, Memory, Percent};
 use test_support::oracle::Random;
 
 use super::examples::with_drives;

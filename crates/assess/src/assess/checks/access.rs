@@ -31,7 +31,6 @@ fn check_of(gap: &AccessGap) -> CheckKind {
 
 impl Answers {
     /// The missing objects with which the worst failure would be survived.
-    #[doc(hidden)]
     pub fn access_gaps(&self) -> &[AccessGap] {
         &self.findings.access_gaps
     }

@@ -81,7 +81,6 @@ pub struct Check {
     /// The effect on the VMs, if the finding is about their restart.
     pub effect: Option<RestartEffect>,
     /// The VM that finds no host, if the finding is about one.
-    #[doc(hidden)]
     pub vm: Option<LimitingVm>,
     pub(super) parts: Box<DetailParts>,
 }
@@ -96,7 +95,6 @@ pub(super) struct DetailParts {
 }
 
 /// A VM that finds no host after a failure.
-#[doc(hidden)]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct LimitingVm {
@@ -152,7 +150,6 @@ pub enum RestartEffect {
 
 impl Check {
     /// Creates a result. By default, only a failed check is serious; see [`Check::serious`].
-    #[doc(hidden)]
     pub fn new(kind: CheckKind, state: CheckState, finding: impl Into<String>) -> Check {
         Check {
             kind,
@@ -173,7 +170,6 @@ impl Check {
     }
 
     /// Whether this is a restart check that would fail if the platform did not overcommit memory.
-    #[doc(hidden)]
     pub fn is_overcommitted(&self) -> bool {
         self.kind == CheckKind::Restart && self.effect == Some(RestartEffect::Overcommitted)
     }
@@ -184,7 +180,6 @@ impl Check {
     }
 
     /// Appends a sentence to the detail, unless it is empty.
-    #[doc(hidden)]
     pub fn and(mut self, sentence: impl AsRef<str>) -> Check {
         let sentence = sentence.as_ref();
         if !self.detail.is_empty() && !sentence.is_empty() {
@@ -202,13 +197,11 @@ impl Check {
     }
 
     /// What is missing, or else the whole detail.
-    #[doc(hidden)]
     pub fn brief_detail(&self) -> &str {
         self.parts.shortage.as_ref().unwrap_or(&self.detail)
     }
 
     /// Marks an unconfirmed check as serious.
-    #[doc(hidden)]
     pub fn serious(mut self) -> Check {
         self.is_serious = true;
         self
@@ -250,7 +243,6 @@ impl Check {
     }
 
     /// Combines two results of one check. The worse one comes first, and a harmless one is dropped.
-    #[doc(hidden)]
     pub fn worst_of(self, other: Check) -> Check {
         let (mut worse, better) =
             if other.severity() > self.severity() { (other, self) } else { (self, other) };

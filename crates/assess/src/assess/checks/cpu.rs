@@ -100,7 +100,6 @@ impl fmt::Display for SnapshotMargin {
 
 /// The maximum number of vCPUs whose measured load fits after the target failures. `None` if no
 /// load was measured.
-#[doc(hidden)]
 pub fn vcpus_by_load(plan: &Plan, cluster: &Cluster) -> Option<u64> {
     let (load, capacity) = load_and_capacity(plan, cluster)?;
     let allowed = allowed_load(plan, capacity);
@@ -112,7 +111,6 @@ pub fn vcpus_by_load(plan: &Plan, cluster: &Cluster) -> Option<u64> {
 }
 
 /// Whether the default ratio applies. A limit, a target or a measured peak replaces it, but a snapshot does not.
-#[doc(hidden)]
 pub fn uses_default_ratio(plan: &Plan) -> bool {
     plan.policy.vcpu_target.is_none()
         && !has_peak(plan)
@@ -120,21 +118,18 @@ pub fn uses_default_ratio(plan: &Plan) -> bool {
 }
 
 /// The average ratio above which the check is unconfirmed.
-#[doc(hidden)]
 pub fn average_ratio_limit(plan: &Plan) -> Option<CpuRatio> {
     let default = uses_default_ratio(plan).then_some(CpuRatio::new(MAX_VCPUS_PER_CORE));
     plan.policy.vcpu_target.or(default)
 }
 
 /// Whether the cluster has more vCPUs per core than the default ratio, where that applies.
-#[doc(hidden)]
 pub fn exceeds_default_ratio(plan: &Plan, cluster: &Cluster) -> bool {
     let (vcpus, cores) = vcpus_and_cores(plan, cluster);
     uses_default_ratio(plan) && vcpus > cores.saturating_mul(MAX_VCPUS_PER_CORE)
 }
 
 /// Whether the measured load, or a ratio that the plan specifies as its target, needs more cores.
-#[doc(hidden)]
 pub fn lacks_cores(plan: &Plan, cluster: &Cluster) -> bool {
     let (vcpus, cores) = vcpus_and_cores(plan, cluster);
     let is_above = |target: CpuRatio| vcpus * 1000 > cores.saturating_mul(target.thousandths());

@@ -99,7 +99,6 @@ pub(super) fn capacity_of(plan: &Plan, answers: &Answers, effort: Effort) -> Opt
 
 impl Answers {
     /// Whether the verdict counts configured memory, and the VMs fit only by consumed memory.
-    #[doc(hidden)]
     pub fn fits_only_by_consumed_memory(&self) -> bool {
         let fits_by_consumed =
             MemoryComparison { basis: MemoryBasis::Configured, other: Verdict::Survives };

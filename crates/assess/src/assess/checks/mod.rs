@@ -19,16 +19,12 @@ mod scope;
 mod spread;
 mod storage;
 mod summary;
-#[doc(hidden)]
 pub mod tiering;
-#[doc(hidden)]
 pub mod words;
 
 pub use check::{Check, CheckState, LimitingVm, RestartEffect};
 pub use memory_basis::MemoryComparison;
-#[doc(hidden)]
 pub use restart::{describe_effect, describe_shortfall, impossible_overcommit};
-#[doc(hidden)]
 pub use storage::{StorageGuess, decisive_guess, storage_assumptions};
 pub use summary::{Success, Summary, SummaryStatus, WITH_PROPOSED};
 
@@ -171,19 +167,16 @@ impl Answers {
     }
 
     /// The summary, whose headline states these tolerated failures instead of the target.
-    #[doc(hidden)]
     pub fn summary_with_count(&self, failures: u32, is_lower_bound: bool) -> Summary {
         self.summary_stating(&self.levels, failures, is_lower_bound)
     }
 
     /// The largest VM that fits on no host.
-    #[doc(hidden)]
     pub fn oversized_vm(&self) -> Option<&LimitingVm> {
         self.findings.oversized.as_ref()?.vm.as_ref()
     }
 
     /// The sentence about a default host reserve, if the VMs would fit with a smaller one.
-    #[doc(hidden)]
     pub fn decisive_reserve(&self) -> Option<&str> {
         self.findings.assumed_reserve.as_deref()
     }
@@ -219,7 +212,6 @@ impl Answers {
 
     /// Returns the first of the capacity, quorum and storage checks that does not pass at this
     /// level. Returns `None` if all pass, or if every host fails.
-    #[doc(hidden)]
     pub fn obstacle_at(&self, level: &Level) -> Option<Check> {
         let worst = level.worst.as_ref().filter(|worst| worst.reason.is_some());
         let all_hosts_fail = level.failures as usize >= self.cluster.failure_units.len();
@@ -234,7 +226,6 @@ impl Answers {
 
     /// The failed checks of quorum and storage, in that order, if these hosts are lost at once. A plan
     /// in which they are offline can pass, because it assumes that the cluster has adjusted to each.
-    #[doc(hidden)]
     pub fn checks_lost_with(&self, hosts: &[HostIndex]) -> Vec<Check> {
         let (health, cluster) = (self.failures().health(hosts), &self.cluster);
         let failures = self.failures().units(hosts).len() as u32;
@@ -255,7 +246,6 @@ impl Answers {
     }
 
     /// Whether no check fails, but one ran out of steps.
-    #[doc(hidden)]
     pub fn is_over_budget(&self) -> bool {
         let (levels, restart) = self
             .spread_results()
@@ -286,7 +276,6 @@ impl Answers {
     }
 
     /// Evaluates the checks that need the plan. Call it again after the placement changes.
-    #[doc(hidden)]
     pub fn evaluate_checks(&mut self, plan: &Plan, effort: Effort) {
         self.evaluate_checks_with(plan, &[], effort);
     }
@@ -329,20 +318,17 @@ impl Answers {
     }
 
     /// How the VMs are spread, if the plan has no current placement.
-    #[doc(hidden)]
     pub fn spread(&self) -> Option<Spread> {
         let spread = || self.findings.spread_kind.unwrap_or_else(|| Spread::new(&self.cluster));
         (self.basis == Basis::Planned).then(spread)
     }
 
     /// The check that an even spread does not pass, if the plan has no current placement.
-    #[doc(hidden)]
     pub fn spread_concern(&self) -> Option<&Check> {
         self.findings.spread.as_ref().map(|spread| &spread.check)
     }
 
     /// Where the VMs are assumed to run: the tested placement, unless an even spread gives a worse result.
-    #[doc(hidden)]
     pub fn assumed_placement(&self) -> &Placement {
         let even_spread =
             self.findings.spread.as_ref().and_then(|spread| spread.placement.as_ref());
@@ -376,7 +362,6 @@ impl Answers {
     }
 
     /// Whether the VMs fit after the target failures, with the level that decides it.
-    #[doc(hidden)]
     pub fn capacity_in<'a>(&self, levels: &'a [Level]) -> (Verdict, Option<&'a Level>) {
         let target = self.target();
         let levels_within_target = || levels.iter().filter(|level| level.failures <= target);
@@ -429,7 +414,6 @@ impl Answers {
     }
 
     /// Names the VMs whose host is assumed, if the plan specifies that of others.
-    #[doc(hidden)]
     pub fn assumed_hosts(&self) -> Option<String> {
         let (cluster, Basis::Completed(_)) = (&self.cluster, self.basis) else {
             return None;

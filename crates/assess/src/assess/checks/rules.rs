@@ -67,13 +67,11 @@ pub(super) struct SoftRule {
 
 impl Answers {
     /// Whether a soft rule is broken in the tested placement, or after a failure within the target.
-    #[doc(hidden)]
     pub fn breaks_soft_rule(&self) -> bool {
         broken_soft_rule(self, &self.levels).is_some()
     }
 
     /// Whether a soft rule is broken before any failure.
-    #[doc(hidden)]
     pub fn breaks_soft_rule_now(&self) -> bool {
         describe_soft_violation(self).is_some()
     }

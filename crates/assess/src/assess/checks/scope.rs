@@ -17,13 +17,11 @@ fn is_fault_of_vms(note: &ImportNote) -> bool {
 
 impl Answers {
     /// The import notes that keep a check from passing, each with its result.
-    #[doc(hidden)]
     pub fn open_notes(&self) -> impl Iterator<Item = (&ImportNote, Check)> {
         self.findings.notes.iter().filter_map(|note| Some((note, from_note(note)?)))
     }
 
     /// The checks that fail even if no host does, apart from the faults of single VMs.
-    #[doc(hidden)]
     pub fn failed_checks_now(&self, plan: &Plan, effort: Effort) -> Vec<Check> {
         let mut checks = if plan.findings().any(is_fault_of_vms) {
             let (mut plan, mut answers) = (plan.clone(), self.clone());
@@ -38,7 +36,6 @@ impl Answers {
     }
 
     /// The summary without the VMs that were already tied to their hosts `before`. `None` if there are none.
-    #[doc(hidden)]
     pub fn summary_without_tied_vms(&self, before: &Answers) -> Option<Summary> {
         let names = |answers: &Answers| {
             Vec::from_iter(answers.findings.ha.stuck.iter().map(|vm| answers.cluster.vm_name(*vm)))
@@ -61,7 +58,6 @@ impl Answers {
     }
 
     /// The doubts whether the VMs get their memory while no host fails.
-    #[doc(hidden)]
     pub fn memory_doubts(&self, plan: &Plan) -> Vec<Check> {
         let tiering = self.findings.tiering.as_ref().and_then(|_| {
             let mut cluster = self.cluster.clone();
@@ -72,7 +68,6 @@ impl Answers {
     }
 
     /// The doubts whether quorum and storage survive while these hosts are off.
-    #[doc(hidden)]
     pub fn doubts_without(&self, plan: &Plan, hosts: &[HostIndex]) -> Vec<Check> {
         let mut units = self.failures().units(hosts);
         units.retain(|unit| unit.hosts.iter().all(|host| hosts.contains(host)));

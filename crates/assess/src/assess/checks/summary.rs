@@ -177,7 +177,6 @@ impl Summary {
     }
 
     /// The parts of the headline, if the cluster recovers.
-    #[doc(hidden)]
     pub fn success(&self) -> Option<&Success> {
         self.success.as_deref()
     }
@@ -217,13 +216,11 @@ impl Summary {
     }
 
     /// The check that the headline of a cluster that does not recover is about.
-    #[doc(hidden)]
     pub fn leading_concern(&self) -> Option<&Check> {
         leading_concern(&self.checks)
     }
 
     /// The check that ends the count of tolerated failures.
-    #[doc(hidden)]
     pub fn limiting_concern(&self) -> Option<&Check> {
         limiting_concern(&self.checks)
     }

@@ -261,7 +261,6 @@ impl<'a> Failures<'a> {
     }
 
     /// The state of quorum and storage. A fault domain fails as a whole if all its hosts do.
-    #[doc(hidden)]
     pub fn health(&self, hosts: &[HostIndex]) -> ClusterHealth {
         let mut domains = self.units(hosts);
         domains.retain(|unit| {

@@ -20,7 +20,7 @@ pub struct WaveConcern {
 }
 
 impl WaveConcern {
-    #[doc(hidden)]
+    /// A concern that another placement may remove, if `depends_on_placement` is set.
     pub fn new(finding: String, depends_on_placement: bool) -> WaveConcern {
         WaveConcern { finding, depends_on_placement }
     }

@@ -57,12 +57,9 @@ pub use drain_packing::vms_without_destination;
 pub use explain::explain;
 pub use headroom_migration::mobility::{MoveKind, QuickReason, ShutdownReason};
 pub use limits::{Limits, MAX_CONCURRENCY};
-#[doc(hidden)]
 pub use platform_drain::{DrainPlatform, DrainScheduler, PredictedDrain, stops_controller_first};
-#[doc(hidden)]
 pub use services::spare_nodes;
 pub use services::{ServiceOutage, service_outages};
-#[doc(hidden)]
 pub use update::{explain_waves, parallel_update, platform_update, rolling_update};
 
 /// Concurrencies up to this value are simulated even if the limit is lower.
@@ -87,18 +84,15 @@ pub struct Wave {
     /// The check that rules out one more failure, although capacity, quorum and storage suffice.
     pub concern: Option<WaveConcern>,
     /// The moves that precede the maintenance command, and its side effects.
-    #[doc(hidden)]
     pub drain: WaveDrain,
 }
 
 /// A unit and its next host.
-#[doc(hidden)]
 pub type UnitMove = (UnitIndex, HostIndex);
 
 /// How the hosts of a wave are emptied.
 #[derive(Debug, Clone, PartialEq, Default)]
 #[non_exhaustive]
-#[doc(hidden)]
 pub struct WaveDrain {
     /// The moves to make first, in their order.
     pub single_moves: Vec<UnitMove>,
@@ -251,14 +245,14 @@ pub struct HostSchedule {
 /// and storage. `Analysis::rolling_update` also runs the other checks.
 ///
 /// ```
-/// use headroom::migration::schedule::plan_rolling_update;
+/// use headroom_assess::migration::schedule::plan_rolling_update;
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;
 /// // Three hosts of 64 GiB, twelve VMs of 8 GiB.
 /// let mut plan = Plan::empty("Branch office", PlatformId::Proxmox);
 /// plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("node", Memory::from_gib(64), 16) });
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
-/// # use headroom::assess::assess;
+/// # use headroom_assess::assess::assess;
 /// # use headroom::settings::Effort;
 /// let answers = assess(&plan, Effort::THOROUGH).answers.ok_or("the plan has errors")?;
 /// let update = plan_rolling_update(&plan, &answers.cluster, &answers.placement, Effort::THOROUGH);
@@ -323,7 +317,6 @@ pub fn drain_each(
 }
 
 /// Like [`drain_each`], but reuses the single-host waves among `planned_waves`.
-#[doc(hidden)]
 pub fn drain_each_with(
     plan: &Plan,
     cluster: &Cluster,

@@ -24,7 +24,6 @@ use super::{MoveKind, Schedule, Step, Wave};
 /// The number of a service's running nodes that may be down simultaneously, or `None` if too few
 /// run. A guest cluster also needs a majority, in which a witness votes if the number of nodes is
 /// even.
-#[doc(hidden)]
 pub fn spare_nodes(takeover: Takeover, running: u32, needed: u32, witness: bool) -> Option<u32> {
     let spare = running.checked_sub(needed)?;
     let votes = running.saturating_add(u32::from(witness && running.is_multiple_of(2)));

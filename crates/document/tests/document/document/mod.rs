@@ -2,13 +2,13 @@
 
 mod schema;
 
-use headroom::format::document;
-use headroom::format::import::detect_and_open_text;
-use headroom::model::{
+use headroom_document::document;
+use headroom_import::detect_and_open_text;
+use headroom_model::model::{
     AfterFailure, FailoverPolicy, FailureOrder, FailureUnit, HostGroup, Plan, PlatformId, ProbeVm,
     SearchBudget, Shed, VmGroup, VmMemory,
 };
-use headroom::units::{Memory, Percent};
+use headroom_model::units::{Memory, Percent};
 use proptest::prelude::*;
 use serde_json::Value;
 

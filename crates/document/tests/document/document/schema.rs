@@ -1,8 +1,8 @@
 //! Checks that the published schemas accept exactly the valid plan files.
 
-use headroom::format::document;
-use headroom::model::{PortRole, Protection, SharedDisk, StorageKind, Takeover, Team};
-use headroom::settings::choices::Choice;
+use headroom_document::document;
+use headroom_model::model::{PortRole, Protection, SharedDisk, StorageKind, Takeover, Team};
+use headroom_model::settings::choices::Choice;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
@@ -464,7 +464,7 @@ fn facts_in_released_notes_become_fields_and_keep_their_version() {
     assert_eq!([0, 1].map(|vm| written["vms"][vm]["localSnapshot"] == true), [false, true]);
     let ages = |[first, second]: [&str; 2]| json!([{"hosts": [first], "newerVersions": 1}, {"hosts": [second], "newerVersions": 2}]);
     assert_eq!(written["softwareAges"], ages(["h3", "h2"]));
-    let hidden = document::to_value(&headroom::format::link::anonymized(&plan));
+    let hidden = document::to_value(&headroom_document::link::anonymized(&plan));
     assert_eq!(hidden["softwareAges"], ages(["host3", "host2"]));
     assert_eq!(document::from_value(written), Ok(plan));
 }

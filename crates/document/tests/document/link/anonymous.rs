@@ -1,8 +1,8 @@
 //! Tests the anonymization of plans for shared links.
 
-use headroom::format::{document, link};
-use headroom::model::{HostGroup, Plan, PlatformId, VmGroup, member_name};
-use headroom::units::Memory;
+use headroom_document::{document, link};
+use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup, member_name};
+use headroom_model::units::Memory;
 use proptest::prelude::*;
 use test_support::arbitrary;
 

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use headroom::format::link;
-use headroom::model::{HostGroup, HostState, Plan, PlatformId, Priority, VmGroup};
-use headroom::units::{BitRate, ByteRate, CpuRatio, Megahertz, Memory, Percent};
+use headroom_document::link;
+use headroom_model::model::{HostGroup, HostState, Plan, PlatformId, Priority, VmGroup};
+use headroom_model::units::{BitRate, ByteRate, CpuRatio, Megahertz, Memory, Percent};
 use serde_json::{Map, Value, json};
 
 use test_support::oracle::Random;

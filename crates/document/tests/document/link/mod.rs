@@ -5,9 +5,9 @@ mod anonymous;
 mod lengths;
 
 use base64::Engine;
-use headroom::format::{document, link};
-use headroom::model::{HostGroup, Plan, PlatformId, VmGroup, WitnessPlace};
-use headroom::units::Memory;
+use headroom_document::{document, link};
+use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup, WitnessPlace};
+use headroom_model::units::Memory;
 use proptest::prelude::*;
 
 use test_support::arbitrary;
@@ -178,7 +178,7 @@ fn inventory_round_trips_through_a_link() {
         format!("<a href=\"https://example.org/#{payload}\">The cluster</a>"),
         format!("Hello,\n\nsee https://example.org/#{payload}.\n\nRegards"),
     ] {
-        let opened = headroom::format::import::detect_and_open_text(&link, None).unwrap();
+        let opened = headroom_import::detect_and_open_text(&link, None).unwrap();
         assert_eq!(opened.plan.vms[0].name, "a");
     }
     let rows = (0..40).map(|index| format!("vm-{},{},4\n", index * 7919, index % 9 + 1));
@@ -205,7 +205,7 @@ fn inventory_round_trips_through_a_link() {
     let truncated = decode_error(&payload[..payload.len() - 20]);
     assert_eq!(truncated.code.to_string(), "E3102", "{truncated}");
     let nested = link::inventory::encode(format!("#{payload}").as_bytes());
-    let nested = headroom::format::import::detect_and_open_text(&format!("#{nested}"), None);
+    let nested = headroom_import::detect_and_open_text(&format!("#{nested}"), None);
     wording::record(&nested.unwrap_err().cause);
 }
 

@@ -1,8 +1,9 @@
 //! One cluster with each device gets the same status and the same drain from every input that shows it.
 
-use headroom::Plan;
-use headroom::assess::checks::SummaryStatus::{self, NotSafe, Safe, Unconfirmed};
-use headroom::what_if::{Change, what_if};
+use headroom_analysis::what_if::{Change, what_if};
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_assess::assess::checks::SummaryStatus::{NotSafe, Safe, Unconfirmed};
+use headroom_model::model::Plan;
 use serde_json::{Value, json};
 use test_support::inventories::open_with_form;
 
@@ -24,7 +25,11 @@ fn assert_agreement(
     case: &str,
 ) {
     let steps = |plan: &Plan| {
-        let result = what_if(plan, &[Change::Drain { host: host.into() }], headroom::Effort::QUICK);
+        let result = what_if(
+            plan,
+            &[Change::Drain { host: host.into() }],
+            headroom_model::settings::Effort::QUICK,
+        );
         result.unwrap().prerequisites()
     };
     for (input, plan) in plans.iter().enumerate() {

@@ -3,10 +3,10 @@
 //! The fixture follows the output of govc 0.55 for vcsim (`cli/object/collect.go`,
 //! `cli/cluster/rule/info.go`).
 
-use headroom::assess::checks::CheckState::{Fail, Unconfirmed};
-use headroom::model::CheckKind::{Capacity, Cpu, Ha, Rules, Storage};
-use headroom::model::{AfterFailure, PlatformId, Priority};
-use headroom::units::Memory;
+use headroom_assess::assess::checks::CheckState::{Fail, Unconfirmed};
+use headroom_model::model::CheckKind::{Capacity, Cpu, Ha, Rules, Storage};
+use headroom_model::model::{AfterFailure, PlatformId, Priority};
+use headroom_model::units::Memory;
 
 use super::{MockTool, assert_safe, assert_tied, assert_unconfirmed, one_liner, script, vm};
 

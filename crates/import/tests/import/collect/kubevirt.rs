@@ -3,12 +3,14 @@
 
 use std::collections::BTreeSet;
 
-use headroom::format::report::overview::OverviewReport;
-use headroom::{Analysis, Effort, Memory, Plan};
+use headroom_analysis::analysis::Analysis;
 use headroom_model::base::random::Xorshift;
 use headroom_model::edit::typed::{Size, TypedCluster};
 use headroom_model::model::extras::CONTROL_PLANE_NODES;
-use headroom_model::model::member_name;
+use headroom_model::model::{Plan, member_name};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_output::report::overview::OverviewReport;
 use serde_json::{Value, json};
 
 use super::{MockTool, assert_safe, script, summary};

@@ -2,9 +2,8 @@
 //!
 //! The inputs are model-written. The pods follow `template.go` and `migration.go` in KubeVirt.
 
-use headroom::Plan;
-use headroom::assess::checks::{CheckState, SummaryStatus};
-use headroom::model::{CheckKind, HostState, NoteResult};
+use headroom_assess::assess::checks::{CheckState, SummaryStatus};
+use headroom_model::model::{CheckKind, HostState, NoteResult, Plan};
 use serde_json::{Value, json};
 
 use super::{

@@ -4,13 +4,14 @@
 //! its enhancement `20231113-witness-node-support`, and OpenShift's standard, compact and
 //! `arbiter-clusters` layouts.
 
-use headroom::assess::checks::{CheckState, SummaryStatus};
-use headroom::format::import::detect_and_open_text;
-use headroom::format::report::overview::OverviewReport;
-use headroom::format::{document, link};
-use headroom::model::CheckKind;
-use headroom::what_if::{Change, what_if};
-use headroom::{Analysis, Effort, Plan};
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::what_if::{Change, what_if};
+use headroom_assess::assess::checks::{CheckState, SummaryStatus};
+use headroom_document::{document, link};
+use headroom_import::detect_and_open_text;
+use headroom_model::model::{CheckKind, Plan};
+use headroom_model::settings::Effort;
+use headroom_output::report::overview::OverviewReport;
 use serde_json::{Value, json};
 
 use super::{MockTool, assert_safe, open, replace_text, script, summary, updated};

@@ -5,11 +5,11 @@ use std::path::Path;
 use std::process::Command;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use headroom::assess::checks::CheckState;
-use headroom::model::{
+use headroom_assess::assess::checks::CheckState;
+use headroom_model::model::{
     CheckKind, HostGroup, HostState, Plan, PlatformId, Protection, StorageKind, VmGroup,
 };
-use headroom::units::Memory;
+use headroom_model::units::Memory;
 use serde_json::{Value, json};
 use test_support::{ROOT, require_tool};
 

@@ -2,10 +2,10 @@
 
 mod failover;
 
-use headroom::assess::checks::CheckState::{Fail, Unconfirmed};
-use headroom::format::import::detect_and_open_text;
-use headroom::model::CheckKind::{Capacity, Ha, Inventory, Quorum, Restart, Rules};
-use headroom::model::{NoteResult, Plan, Scheduler};
+use headroom_assess::assess::checks::CheckState::{Fail, Unconfirmed};
+use headroom_import::detect_and_open_text;
+use headroom_model::model::CheckKind::{Capacity, Ha, Inventory, Quorum, Restart, Rules};
+use headroom_model::model::{NoteResult, Plan, Scheduler};
 use test_support::pacemaker::{Mix, cib, random_plan};
 
 use super::{MockTool, assert_tied, assert_unsafe, open, replace_text, script, summary, vm};
@@ -301,7 +301,7 @@ fn the_devices_in_a_libvirt_definition_are_reported() {
 fn a_missing_definition_is_reported_unless_the_cluster_mounts_it() {
     let config = ("config", "/srv/guests/web.xml");
     let plan = open(&collect_web("pacemaker-undefined", &[config], ""));
-    super::assert_unconfirmed(&plan, &[headroom::model::CheckKind::Storage]);
+    super::assert_unconfirmed(&plan, &[headroom_model::model::CheckKind::Storage]);
     let mounted = collect_web("pacemaker-mounted", &[config, ("directory", "/srv/guests")], "");
     super::assert_safe(&open(&mounted));
 }
@@ -322,7 +322,7 @@ fn two_nodes_with_only_a_watchdog_lose_quorum() {
 
 #[test]
 fn the_migration_parameters_are_read() {
-    use headroom::model::Transport::{Rdma, Tunnel};
+    use headroom_model::model::Transport::{Rdma, Tunnel};
     for (options, streams, transport) in [
         ("--parallel --parallel-connections 8 --migrateuri tcp://S3CRET", Some(8), None),
         ("--parallel-connections=4 --parallel", Some(4), None),

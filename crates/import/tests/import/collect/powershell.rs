@@ -4,14 +4,14 @@
 
 use std::collections::BTreeMap;
 
-use headroom::assess::checks::CheckState::{Fail, Unconfirmed};
-use headroom::format::import::detect_and_open_each;
-use headroom::model::CheckKind::{Capacity, Cpu, Ha, Inventory, Quorum, Rules, Storage};
-use headroom::model::{
+use headroom_assess::assess::checks::CheckState::{Fail, Unconfirmed};
+use headroom_import::detect_and_open_each;
+use headroom_model::model::CheckKind::{Capacity, Cpu, Ha, Inventory, Quorum, Rules, Storage};
+use headroom_model::model::{
     AfterFailure, HostState, Plan, PlatformId, Priority, Protection, Transport, Witness,
 };
-use headroom::settings::EffectiveNetwork;
-use headroom::units::Memory;
+use headroom_model::settings::EffectiveNetwork;
+use headroom_model::units::Memory;
 use test_support::powershell;
 
 use super::{
@@ -306,7 +306,7 @@ fn a_tpm_moves_once_its_certificates_are_copied() {
         super::drain(plan, "hv1").starts_with("Yes, if you copy the certificates of ")
     };
     let mut plan = open(&links["tpm"]);
-    assert!(needs_copy(&open(&headroom::format::link::encode(&plan))));
+    assert!(needs_copy(&open(&headroom_document::link::encode(&plan))));
     assert_eq!(super::findings_after_drain(&plan, "hv1"), [""; 0]);
     assert!(!needs_copy(&open(&links["tpm-shared"])));
     assert!(!needs_copy(&super::updated(&plan, &links["tpm-shared"])));

@@ -8,12 +8,12 @@
 //! text, new text)`. It discards text by moving it under `@@ unused`. Edits of `65498251264` shrink
 //! `db` to 4 GiB (`4294967296`) or 32 GiB (`34359738368`).
 
-use headroom::assess::checks::CheckState::{Fail, Unconfirmed};
-use headroom::model::CheckKind::{Capacity, Ha, Quorum, Rules, Storage};
-use headroom::model::{Protection, Scheduler, StorageKind, Witness};
-use headroom::units::DiskSpace;
-use headroom::what_if::{Change, what_if};
-use headroom::{Effort, Memory, Plan};
+use headroom_analysis::what_if::{Change, what_if};
+use headroom_assess::assess::checks::CheckState::{Fail, Unconfirmed};
+use headroom_model::model::CheckKind::{Capacity, Ha, Quorum, Rules, Storage};
+use headroom_model::model::{Plan, Protection, Scheduler, StorageKind, Witness};
+use headroom_model::settings::Effort;
+use headroom_model::units::{DiskSpace, Memory};
 use test_support::inventories::open_with_form;
 
 use super::{
@@ -222,7 +222,7 @@ fn a_stopped_guest_that_ha_should_run_needs_capacity() {
         open_with_form(&[("resources.json", &replace_text(resources(), from, to))], "").plan,
         mock_pvesh("pve-down").collect_plan(&script("proxmox-ve.sh"), &[(from, to)]),
     ] {
-        assert_eq!(vm(&plan, "db").power, headroom::model::Power::Running);
+        assert_eq!(vm(&plan, "db").power, headroom_model::model::Power::Running);
         assert_unsafe(&plan, Ha, Unconfirmed, "stopped");
         let mut notes = plan.import_notes.iter().filter(|note| note.check == Ha);
         assert!(notes.any(|note| note.text.as_ref().is_some_and(|text| text.contains("db"))));
@@ -325,7 +325,7 @@ fn the_cpu_load_is_a_snapshot_of_all_nodes() {
     ] {
         // 3 nodes × 32 CPUs × 2,500 MHz (the default) × 0.75.
         assert_eq!(plan.policy.cpu_load.unwrap().mhz(), 180_000);
-        assert_unsafe(&plan, headroom::model::CheckKind::Cpu, Unconfirmed, "busy");
+        assert_unsafe(&plan, headroom_model::model::CheckKind::Cpu, Unconfirmed, "busy");
     }
 }
 
@@ -347,7 +347,7 @@ fn a_rules_file_may_be_empty_but_has_a_limit() {
 
 fn answer(plan: &Plan, change: Change) -> String {
     let result = what_if(plan, &[change], Effort::QUICK).unwrap();
-    headroom::format::what_if::serializable(&result).headline
+    headroom_output::what_if::serializable(&result).headline
 }
 
 #[test]
@@ -431,7 +431,7 @@ fn the_migration_type_and_the_adapter_below_a_bond_are_read() {
     assert!(!secure.has_insecure_migration());
 
     let mut stated = headroom_model::update::Stated::default();
-    stated.checks.insert(headroom::model::CheckKind::Capacity);
+    stated.checks.insert(headroom_model::model::CheckKind::Capacity);
     let updated = headroom_model::update::update(&plan, &secure, &stated).plan;
     assert!(updated.has_guessed_link() && updated.network.stream_limit.is_none());
 }

@@ -1,7 +1,7 @@
 //! Tests of encodings, truncated input and size limits for collected inventories and CIBs.
 
-use headroom::format::import::{detect_and_open, detect_and_open_text};
-use headroom::format::link::inventory;
+use headroom_document::link::inventory;
+use headroom_import::{detect_and_open, detect_and_open_text};
 use test_support::samples::collected::COLLECTED;
 
 use super::{open, replace_text};

@@ -5,12 +5,12 @@
 //! command` starts the output of that `xe` command. Tests vary the fixture with `(old text, new
 //! text)` pairs.
 
-use headroom::Effort;
-use headroom::assess::checks::CheckState::{Fail, Unconfirmed};
-use headroom::assess::checks::SummaryStatus;
-use headroom::model::CheckKind::{Capacity, Ha, Rules, Storage};
-use headroom::units::Memory;
-use headroom::what_if::{Change, what_if};
+use headroom_analysis::what_if::{Change, what_if};
+use headroom_assess::assess::checks::CheckState::{Fail, Unconfirmed};
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::model::CheckKind::{Capacity, Ha, Rules, Storage};
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
 use serde_json::json;
 
 use super::{
@@ -226,9 +226,9 @@ fn only_a_move_to_older_software_needs_an_update() {
         });
         let mut plan =
             pool.collect_plan(&script, &[("( RW): xcp1", &own), ("( RW): xcp2", &other)]);
-        let needs_update = |plan: &headroom::Plan| {
+        let needs_update = |plan: &headroom_model::model::Plan| {
             let drain = what_if(plan, &[Change::Drain { host: "xcp1".into() }], Effort::QUICK);
-            let text = headroom::format::what_if::serializable(&drain.unwrap()).headline;
+            let text = headroom_output::what_if::serializable(&drain.unwrap()).headline;
             text.contains("update the target host")
         };
         assert_eq!(needs_update(&plan), is_needed, "{own} and {other}");

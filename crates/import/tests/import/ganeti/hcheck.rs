@@ -1,8 +1,8 @@
 //! Clusters with recorded results from Ganeti's checker `hcheck`.
 
-use headroom::assess::assess;
-use headroom::format::import::{detect_and_open_each, ganeti};
-use headroom::settings::Effort;
+use headroom_assess::assess::assess;
+use headroom_import::{detect_and_open_each, ganeti};
+use headroom_model::settings::Effort;
 
 use super::{cluster_text, codes, open, shared_n1_failure};
 use test_support::corpus;

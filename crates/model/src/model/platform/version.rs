@@ -14,12 +14,10 @@ pub struct PlatformVersion(u16);
 
 impl PlatformVersion {
     /// Selects KubeVirt in a request.
-    #[doc(hidden)]
     pub const KUBEVIRT: PlatformVersion = PlatformVersion(u16::MAX);
 
     /// What selects each cluster manager of KVM other than Pacemaker in a request. They are not among
     /// [`PlatformVersion::all`], because a plan stores them as `policy.manager`.
-    #[doc(hidden)]
     pub fn managers() -> impl Iterator<Item = PlatformVersion> {
         (0..=u16::MAX).rev().take(MANAGERS.len()).map(PlatformVersion)
     }
@@ -50,25 +48,21 @@ impl PlatformVersion {
     }
 
     /// The cluster manager that it selects, if it is one of [`PlatformVersion::managers`].
-    #[doc(hidden)]
     pub fn manager(self) -> Option<ClusterManager> {
         self.managed().map(|managed| managed.manager)
     }
 
     /// Whether it is one product with a cluster manager, as Harvester is with KubeVirt.
-    #[doc(hidden)]
     pub fn is_distribution(self) -> bool {
         self.managed().is_some_and(|managed| managed.is_distribution)
     }
 
     /// The versions and distributions, which a plan stores as `platformVersion`.
-    #[doc(hidden)]
     pub fn stored() -> impl Iterator<Item = PlatformVersion> {
         Self::all().chain(Self::managers().filter(|manager| manager.is_distribution()))
     }
 
     /// Its key, and the other keys that select it.
-    #[doc(hidden)]
     pub fn keys(self) -> impl Iterator<Item = &'static str> {
         let aliases = self.managed().map_or(&[][..], |managed| managed.aliases);
         std::iter::once(self.key()).chain(aliases.iter().copied())
@@ -121,13 +115,11 @@ impl PlatformId {
     }
 
     /// The keys and facts of this platform, its cluster managers and its versions, for a selection list.
-    #[doc(hidden)]
     pub fn choices(self) -> impl Iterator<Item = (&'static str, &'static Platform)> {
         self.with_managers().chain(self.versions().map(|version| (version.key(), version.facts())))
     }
 
     /// The same without versions.
-    #[doc(hidden)]
     pub fn with_managers(self) -> impl Iterator<Item = (&'static str, &'static Platform)> {
         let managers = PlatformVersion::managers().filter(move |manager| manager.base() == self);
         let managers = managers.map(|manager| (manager.key(), manager.facts()));
@@ -135,7 +127,6 @@ impl PlatformId {
     }
 
     /// The same for a comparison. It omits distributions, and the managers that size hosts and VMs as KVM does.
-    #[doc(hidden)]
     pub fn products(self) -> impl Iterator<Item = (&'static str, &'static Platform)> {
         let kubevirt = PlatformVersion::KUBEVIRT.key();
         self.with_managers().filter(move |(key, facts)| *key == facts.key || *key == kubevirt)
@@ -144,14 +135,12 @@ impl PlatformId {
 
 impl Platform {
     /// Whether these are the facts of KubeVirt, which has the `id` and the `key` of KVM with Pacemaker.
-    #[doc(hidden)]
     pub fn is_kubevirt(&self) -> bool {
         self.id == PlatformId::KvmPacemaker
             && self.managed().is_some_and(|managed| managed.manager == ClusterManager::KubeVirt)
     }
 
     /// The name in a selection list.
-    #[doc(hidden)]
     pub fn choice_label(&self) -> &'static str {
         self.managed().map_or(self.name, |managed| managed.label)
     }

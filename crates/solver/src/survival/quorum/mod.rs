@@ -48,7 +48,6 @@ pub struct Quorum {
     /// Voters that are offline before any failure. Static votes still count toward the total.
     pub missing: LostVotes,
     /// The control plane of KubeVirt, whose nodes are the only voters.
-    #[doc(hidden)]
     pub control_plane: Option<ControlPlane>,
     voters: Voters,
     /// Whether the plan's failures are sequential rather than simultaneous.
@@ -86,7 +85,6 @@ impl Quorum {
     }
 
     /// This quorum without any witness.
-    #[doc(hidden)]
     pub fn without_witness(&self) -> Quorum {
         let mut quorum = self.clone();
         quorum.voting.witness = Witness::None;
@@ -391,7 +389,6 @@ impl Quorum {
 
 /// The number of hosts in each unit, in descending order.
 #[inline(never)]
-#[doc(hidden)]
 pub fn unit_sizes(units: &[FailureUnit]) -> Vec<u32> {
     let mut sizes = Vec::with_capacity(units.len());
     for unit in units {

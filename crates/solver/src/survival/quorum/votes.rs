@@ -114,7 +114,6 @@ impl Voting {
     /// half takes over only in a cluster with a witness. An odd number of hosts cannot tie.
     ///
     /// Source: Microsoft, "Understanding cluster and pool quorum".
-    #[doc(hidden)]
     pub fn for_pool(self) -> Voting {
         let can_tie = self.hosts.is_multiple_of(2);
         Voting {

@@ -22,7 +22,6 @@ impl Pool {
     }
 
     /// The hosts that serve no data because they are in maintenance.
-    #[doc(hidden)]
     pub fn hosts_in_maintenance(&self) -> Vec<HostIndex> {
         let holders = self.storage.holders.iter();
         let absent = holders.filter(|holder| self.is_in_maintenance(holder));
@@ -30,7 +29,6 @@ impl Pool {
     }
 
     /// The absent hosts whose data is assumed to have been rebuilt on the others.
-    #[doc(hidden)]
     pub fn rebuilt_hosts(&self) -> Vec<HostIndex> {
         if !self.is_self_healing()
             || !self.initial_state(&[], self.witness_location()).missing.is_empty()
@@ -43,7 +41,6 @@ impl Pool {
 
     /// The absent hosts of a replicated pool. Nothing rebuilds their replicas, and the pool's fault
     /// tolerance applies only to VMs that have none there.
-    #[doc(hidden)]
     pub fn absent_replica_hosts(&self) -> Vec<HostIndex> {
         let holders = self.storage.holders.iter();
         let absent = holders.filter(|holder| !holder.is_up && !self.is_self_healing());
@@ -51,7 +48,6 @@ impl Pool {
     }
 
     /// This pool after all hosts have left maintenance.
-    #[doc(hidden)]
     pub fn after_maintenance(&self) -> Pool {
         let mut pool = self.clone();
         for holder in &mut pool.storage.holders {

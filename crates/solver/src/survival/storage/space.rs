@@ -119,7 +119,6 @@ impl Pool {
     }
 
     /// The capacity when completely full, including offline hosts, if known.
-    #[doc(hidden)]
     pub fn max_capacity(&self) -> Option<DiskSpace> {
         if self.is_external() {
             return self.storage.outside;

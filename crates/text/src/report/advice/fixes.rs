@@ -35,7 +35,6 @@ pub fn recommendations(recommendations: &RecommendedActions) -> TextSection {
 
 /// The recommended actions as a short numbered list, each with its result. The first also lists its moves.
 /// Each block has its level of indentation.
-#[doc(hidden)]
 pub fn numbered_fixes(recommendations: &RecommendedActions) -> Vec<(usize, Block)> {
     let (current, mut blocks) = (&*recommendations.now, Vec::new());
     if recommendations

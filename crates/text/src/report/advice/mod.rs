@@ -40,11 +40,9 @@ use super::rules::rules as describe_rules;
 use super::{readiness, storage};
 
 pub use super::proposal::{balancer_instruction, moves_with_status};
-#[doc(hidden)]
 pub use choices::{ChoiceText, ChoicesText};
 pub use effect::effect;
 pub(super) use fix_text::ordered_steps;
-#[doc(hidden)]
 pub use fix_text::{
     FixStep, FixText, free_steps_title, sentences as action_sentences, title as action_title,
 };
@@ -53,14 +51,11 @@ pub use fixes::{numbered_fixes, recommendations};
 pub(super) use fixes::{status_after, with_status as action_with_status};
 pub use frontier::frontier;
 pub use growth::growth;
-#[doc(hidden)]
 pub use hosts::nominal as nominal_memory;
 pub use hosts::{describe_needed, hosts, needed};
-#[doc(hidden)]
 pub use platforms::platforms;
 pub(super) use steps::Source;
 pub(super) use steps::describe_purchase;
-#[doc(hidden)]
 pub use steps::fix as fix_sentence;
 pub(super) use steps::raised_vms;
 
@@ -111,7 +106,7 @@ pub fn topics(plan: &Plan) -> Vec<(&'static str, &'static str)> {
 /// the current hosts of VMs and the plan lacks them.
 ///
 /// ```
-/// use headroom::report::advice::advice;
+/// use headroom_text::report::advice::advice;
 /// use headroom::settings::Effort;
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;

@@ -25,7 +25,6 @@ pub(in crate::report) fn cell(range: &Range) -> Cell {
 }
 
 /// The ends of a range, such as `38–76 s`. `None` if they round to the same value.
-#[doc(hidden)]
 pub fn range_ends(range: &Range) -> Option<String> {
     let (low, unit) = value_and_unit(range.low);
     Some(match range.high.map(value_and_unit) {

@@ -1,7 +1,6 @@
 //! Renders the maintenance window, the outage after a host failure, and the yearly downtime.
 
 mod drain_chart;
-#[doc(hidden)]
 pub mod drains;
 mod methods;
 mod outage;

@@ -73,7 +73,6 @@ pub struct RollingUpdateText {
     /// Whether the update fits the plan's window, if there is one.
     pub window: Option<String>,
     /// Whether a wave leaves less CPU than the measured load needs.
-    #[doc(hidden)]
     pub overloads_cpu: bool,
     /// How long the update takes.
     pub duration: String,

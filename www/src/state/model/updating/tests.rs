@@ -2,9 +2,8 @@
 
 use std::rc::Rc;
 
-use headroom::format::import::{Content, DecodedInput, File, Options, decode_files};
-use headroom::model::Plan;
-use headroom_import::InventoryCache;
+use headroom_import::{Content, DecodedInput, File, InventoryCache, Options, decode_files};
+use headroom_model::model::Plan;
 use test_support::fleet_steps::{Step, edit, steps, updated};
 use test_support::oracle;
 

@@ -1,13 +1,13 @@
 //! Fencing, timers, migrations in progress and edits of an imported Pacemaker cluster. All CIBs are model-written.
 
-use headroom::assess::checks::CheckState::{Fail, Pass, Unconfirmed};
-use headroom::assess::{Answers, assess};
-use headroom::model::CheckKind::{Ha, Restart};
-use headroom::model::Plan;
-use headroom::outage::timelines;
-use headroom::report::advice::action_sentences;
-use headroom::settings::Effort;
-use headroom::units::Memory;
+use headroom_analysis::outage::timelines;
+use headroom_assess::assess::checks::CheckState::{Fail, Pass, Unconfirmed};
+use headroom_assess::assess::{Answers, assess};
+use headroom_model::model::CheckKind::{Ha, Restart};
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_model::units::Memory;
+use headroom_text::report::advice::action_sentences;
 
 use super::{open, replace_text, summary, vm};
 
@@ -168,7 +168,8 @@ fn migration_timeouts_are_inherited() {
 #[test]
 fn a_strategy_is_recommended_only_if_it_stops_no_vm() {
     let advice = |plan: &Plan| {
-        let actions = headroom::advice::recommend_actions(plan, Effort::THOROUGH).unwrap().actions;
+        let actions =
+            headroom_analysis::advice::recommend_actions(plan, Effort::THOROUGH).unwrap().actions;
         assert!(!actions.is_empty());
         let mut texts = actions.iter().map(|action| action_sentences(action).join(" "));
         texts.find(|text| text.contains("placement-strategy"))

@@ -23,7 +23,6 @@ pub use assumptions::{Assumption, assumptions};
 
 /// The answer on one screen. The headline gives the required link speed if a time limit was
 /// requested, and otherwise the effect of the migration.
-#[doc(hidden)]
 pub fn summary(estimate: &Estimate) -> TextSection {
     answer(estimate, brief_effect(&estimate.request.plan(), &estimate.main))
 }

@@ -1,0 +1,80 @@
+//! Builds each cluster's row of a fleet comparison, from the same results as its report.
+
+use headroom_analysis::analysis::Analysis;
+use headroom_assess::assess::Answers;
+use headroom_assess::assess::checks::CheckState;
+use headroom_model::model::{CheckKind, Plan};
+use headroom_model::update::Update;
+use headroom_solver::survival::Verdict;
+use headroom_text::report::fleet::FleetCluster;
+use serde::{Deserialize, Serialize};
+
+use headroom_import::ClusterOpened;
+
+/// The row for an imported cluster. If the import failed, the row contains the error.
+pub fn row_for_cluster(cluster: &ClusterOpened) -> FleetCluster {
+    let name = cluster.cluster.display_label();
+    match &cluster.opened {
+        Ok(opened) => row(&name, &opened.plan),
+        Err(problem) => FleetCluster::unanswered(&name, problem.cause.clone()),
+    }
+}
+
+/// The row for a plan.
+pub fn row(name: &str, plan: &Plan) -> FleetCluster {
+    FleetCluster::new(name, &Analysis::for_plan(plan).with_brief_extras())
+}
+
+/// What an update has done to one cluster.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct UpdateLine {
+    /// The first field, so that status changes sort first, and then removals.
+    rank: u8,
+    /// The sentences, without the name of the cluster.
+    pub text: String,
+}
+
+impl UpdateLine {
+    /// Describes the update of `before`. `after` is `None` if the cluster has ceased to exist.
+    pub fn new(before: &Plan, after: Option<&Plan>, update: &Update) -> UpdateLine {
+        let label = |plan| {
+            Analysis::for_plan(plan).overview().map_or("No answer".to_owned(), |overview| {
+                overview.answers().uncounted_summary().label
+            })
+        };
+        let status = match after {
+            None => Some("The cluster has ceased to exist.".to_owned()),
+            Some(after) if after == before => None,
+            Some(after) => {
+                let (old, new) = (label(before), label(after));
+                (old != new).then(|| format!("The status changed from {old} to {new}."))
+            }
+        };
+        match status {
+            Some(status) => {
+                UpdateLine { rank: 0, text: format!("{status} {}", update.sentences()) }
+            }
+            None => {
+                UpdateLine { rank: 1 + u8::from(!update.has_removals()), text: update.sentences() }
+            }
+        }
+    }
+
+    /// Describes a cluster that no plan had. `update` has the hosts and VMs that it took over.
+    pub fn added(update: Option<&Update>) -> UpdateLine {
+        let sentences = update.map(|update| format!(" {}", update.sentences()));
+        UpdateLine {
+            rank: 2,
+            text: format!("The cluster is new.{}", sentences.unwrap_or_default()),
+        }
+    }
+}
+
+/// Whether a longer search could change the summary of these answers. Only outside programs use it.
+pub fn needs_longer_search(answers: &Answers) -> bool {
+    let restart = answers.uncounted_summary().check(CheckKind::Restart).cloned();
+    answers.is_provisional()
+        || answers.capacity_in(&answers.levels).0 == Verdict::Undecided
+        || restart.is_some_and(|check| check.state == CheckState::Unconfirmed && check.is_serious)
+        || (answers.headroom.at_least == 0 && answers.headroom.at_most > 0)
+}

@@ -1,0 +1,265 @@
+//! The JSON report of an assessment.
+//!
+//! Fields have a fixed order, and `docs/reference/report.md` explains each. Field names include their units, and hosts and VMs
+//! have their names from the plan. Numeric fields never contain text ([`number`]). The same plan and options give
+//! the same bytes.
+//!
+//! ```
+//! use headroom_output::report::{self, Options};
+//! use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
+//! use headroom::units::Memory;
+//!
+//! let mut plan = Plan::empty("Production", PlatformId::Proxmox);
+//! plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("node1", Memory::from_gib(64), 16) });
+//! plan.vms.push(VmGroup { count: 20, ..VmGroup::new("web1", Memory::from_gib(4), 2) });
+//! let report = report::assess(&plan, &Options::default());
+//! let answers = report.answers.expect("the plan has no errors");
+//! assert_eq!(answers.summary.failures_tolerated, Some(1));
+//! ```
+
+#![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
+
+pub mod advice;
+mod amount;
+mod capacity;
+mod change;
+pub mod clusters;
+pub(crate) mod drain;
+pub mod fleet;
+mod hosts;
+pub mod migration;
+pub mod moves;
+mod number;
+mod opened;
+mod options;
+pub mod outage;
+mod outcome;
+pub mod overview;
+mod part;
+pub mod placement;
+mod pretty;
+mod prices;
+mod problems;
+pub mod ranges;
+mod readiness;
+mod reason;
+pub mod rolling_update;
+pub mod rules;
+#[cfg(feature = "schema")]
+mod schema;
+mod settings;
+mod storage;
+mod summary;
+
+use headroom_analysis::analysis::Analysis;
+use headroom_assess::assess::Assessment;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_assess::scheduler::RestartState;
+use headroom_model::model::Plan;
+use serde::Serialize;
+
+pub use advice::{Advice, HostsToBuy};
+pub use amount::Amount;
+pub use capacity::FailoverCapacity;
+pub use change::ClusterChange;
+pub use clusters::{ClusterOfInventory, ClusterReport, Clusters};
+pub use hosts::HostMemory;
+pub use migration::Migration;
+pub use moves::{CheckedMoves, Moves, MovesProof, Step};
+pub use number::Number;
+pub use opened::{Opened, OpenedCluster, OpenedClusters, opened, opened_clusters};
+pub use options::{Effort, Options};
+pub use outage::{Outages, Year};
+pub use outcome::{Live, RoundLimit, StallCause};
+pub use part::{CheckedFailoverCapacity, Part, failover_capacity, migration_times, placement};
+pub use placement::Placement;
+pub use prices::{PriceRow, PricedHosts, PricedSize};
+pub use problems::{Problem, ProblemPlace, problems};
+pub use readiness::{CheckResult, Readiness, ServiceTimes, TimesAway};
+pub use reason::{Impossible, Reason, Shortage};
+pub use rolling_update::PatchNight;
+pub use rules::Rules;
+#[cfg(feature = "schema")]
+pub use schema::{clusters_schema, overview_schema, schema};
+pub use settings::{
+    Decided, EffectiveValue, Network, Operations, Platform, Policy, PoolSettings, Storage,
+};
+pub use summary::{MemoryResults, Summary, SummaryCheck, SummaryHeadroom};
+
+/// The value of every report's `format` field.
+pub const FORMAT: &str = "headroom-report";
+/// The version of the report format.
+pub const VERSION: u32 = 1;
+
+/// All results for a plan.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct Report {
+    /// Identifies the kind of document.
+    #[cfg_attr(feature = "schema", schemars(extend("const" = FORMAT)))]
+    pub format: &'static str,
+    /// The version of its format.
+    #[cfg_attr(feature = "schema", schemars(extend("const" = VERSION)))]
+    pub version: u32,
+    /// The plan's name.
+    pub name: String,
+    /// When the inventory was taken, as in the plan file. Absent if that is not known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub inventory_date: Option<String>,
+    pub platform: Platform,
+    pub policy: Policy,
+    pub network: Network,
+    pub storage: Storage,
+    /// The storage pools other than the first.
+    pub pools: Vec<PoolSettings>,
+    pub operations: Operations,
+    /// How the memory of each host is divided.
+    pub hosts: Vec<HostMemory>,
+    /// The errors, followed by the warnings.
+    pub problems: Vec<Problem>,
+    /// `None` if there is an error or no host is in service.
+    pub answers: Option<Sections>,
+    /// How many hosts the VMs need. Empty if a host is in service, or none is described. Their `verdict` refers to a
+    /// single host.
+    pub hosts_needed: Vec<HostsToBuy>,
+}
+
+/// The answers to the three questions.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct Sections {
+    /// The verdict.
+    pub summary: Summary,
+    pub failover_capacity: FailoverCapacity,
+    pub migration: Migration,
+    pub placement: Placement,
+    /// The fewest moves after which the VMs fit, by capacity alone; `None`: not requested.
+    pub moves: Option<Moves>,
+    /// The recommended moves by all checks, as in the text and the scripts; `None`: not requested.
+    pub checked_moves: Option<CheckedMoves>,
+    /// `None` unless asked for.
+    pub advice: Option<Advice>,
+    /// `None` unless advice is asked for.
+    pub readiness: Option<Readiness>,
+    /// `None` unless asked for.
+    pub rules: Option<Rules>,
+    /// `None` unless asked for.
+    pub patch_night: Option<PatchNight>,
+    /// `None` unless asked for.
+    pub outages: Option<Outages>,
+    /// `None` unless asked for.
+    pub year: Option<Year>,
+}
+
+/// Assesses a plan, and builds a report with the sections that `options` selects.
+pub fn assess(plan: &Plan, options: &Options) -> Report {
+    from_analysis(&analysis(plan, options), options)
+}
+
+/// The analysis of a plan with the effort and the failure target of `options`.
+pub fn analysis(plan: &Plan, options: &Options) -> Analysis<'static> {
+    let analysis = Analysis::owning(options.apply_to(plan), options.effort.steps(plan));
+    match options.failures {
+        Some(failures) => analysis.only_for_failures(failures),
+        None => analysis,
+    }
+}
+
+/// Assesses a plan for a report. Also returns the assessed plan, whose failure target `options` may
+/// override.
+#[allow(clippy::disallowed_methods, reason = "released fields count capacity alone")]
+pub fn assessment(plan: &Plan, options: &Options) -> (Plan, Assessment) {
+    let analysis = analysis(plan, options);
+    (analysis.plan().clone(), analysis.full_assessment().clone())
+}
+
+/// Builds a report from an existing assessment of `plan`.
+pub fn from_assessment(plan: &Plan, assessment: &Assessment, options: &Options) -> Report {
+    let effort = options.effort.steps(plan);
+    from_analysis(&Analysis::from_assessment(plan, assessment, effort), options)
+}
+
+/// The report of an analysis. `options` selects the sections; the analysis has its own effort.
+#[allow(clippy::disallowed_methods, reason = "released fields count capacity alone")]
+pub fn from_analysis(analysis: &Analysis, options: &Options) -> Report {
+    let (plan, assessment) = (analysis.plan(), analysis.full_assessment());
+    Report {
+        format: FORMAT,
+        version: VERSION,
+        name: plan.name.clone(),
+        inventory_date: plan.inventory_date.map(|date| date.to_string()),
+        platform: Platform::from_plan(plan),
+        policy: Policy::new(plan, plan),
+        network: Network::new(plan, plan),
+        storage: Storage::new(plan, plan),
+        pools: plan.pools.iter().map(|pool| PoolSettings::new(pool, plan)).collect(),
+        operations: Operations::new(plan, plan),
+        hosts: HostMemory::from_plan(plan),
+        problems: problems(&assessment.problems, Some(plan)),
+        answers: sections(analysis, options),
+        hosts_needed: match assessment.answers {
+            Some(_) => Vec::new(),
+            None => HostsToBuy::needed(analysis),
+        },
+    }
+}
+
+/// Builds the result sections, or returns `None` if the plan could not be assessed.
+#[allow(clippy::disallowed_methods, reason = "released fields count capacity alone")]
+fn sections(analysis: &Analysis, options: &Options) -> Option<Sections> {
+    let (plan, effort) = (analysis.plan(), analysis.effort());
+    let (answers, overview) = (analysis.full_answers()?, analysis.overview()?.with_exact_count());
+    Some(Sections {
+        summary: Summary {
+            headroom: Some(SummaryHeadroom::new(overview)),
+            after_fix: summary::AfterFix::new(overview),
+            ..Summary::with_tolerance(plan, answers, overview.tolerance())
+        },
+        failover_capacity: FailoverCapacity::new(answers, overview, options, effort),
+        migration: Migration::from_answers(plan, answers),
+        placement: placement_section(analysis)?,
+        checked_moves: options.moves.then(|| CheckedMoves::new(overview)),
+        moves: options
+            .moves
+            .then(|| analysis.moves())
+            .flatten()
+            .map(|moves| Moves::new(&answers.cluster, moves)),
+        advice: options.advice.then(|| Advice::new(analysis)),
+        readiness: options.advice.then(|| Readiness::new(analysis)),
+        rules: options.rules.then(|| Rules::new(analysis, answers)),
+        patch_night: options.schedule.then(|| PatchNight::new(analysis)).flatten(),
+        outages: options.outage.then(|| Outages::new(plan, answers, analysis.timelines())),
+        year: options.year.then(|| analysis.year()).flatten().map(Year::new),
+    })
+}
+
+/// The proposed placement and the best-case headroom.
+#[allow(clippy::disallowed_methods, reason = "released fields count capacity alone")]
+fn placement_section(analysis: &Analysis) -> Option<Placement> {
+    let (plan, answers) = (analysis.plan(), analysis.answers_with_best_case()?);
+    let mut placement = Placement::new(
+        plan,
+        analysis.policy(),
+        &answers.cluster,
+        &answers.planned,
+        &answers.headroom,
+    );
+    if answers.restart.state == RestartState::Pass
+        && analysis.overview()?.status() != SummaryStatus::NotSafe
+    {
+        placement.headroom.with_restart_check = analysis
+            .overview()?
+            .headroom()
+            .map(|headroom| headroom.vms.min(answers.headroom.at_least))
+            .or_else(|| analysis.restart_headroom().map(|headroom| headroom.vms));
+    }
+    Some(placement)
+}
+
+/// Renders the report as indented JSON, with fields in a fixed order.
+pub fn to_json(report: &Report) -> String {
+    // Serialization fails only for maps with keys that are not strings, and there are none.
+    pretty::to_string(report)
+}

@@ -1,4 +1,0 @@
-//! Release 1.
-
-mod example;
-mod output;

@@ -1,3 +1,0 @@
-//! Release 3.
-
-mod program;
