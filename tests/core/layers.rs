@@ -16,7 +16,10 @@ const LAYERS: [(&str, &[&str]); 8] = [
         "crates/model/src",
         &["sorting", "units", "model", "base", "settings", "edit", "update", "presentation"],
     ),
-    ("crates/solver/src", &["cluster", "audit", "packing", "survival", "placement", "validate"]),
+    (
+        "crates/solver/src",
+        &["bisect", "cluster", "audit", "packing", "survival", "placement", "validate"],
+    ),
     (
         "crates/migration/src",
         &[

@@ -11,6 +11,7 @@
 //! results.
 
 pub mod audit;
+pub mod bisect;
 pub mod cluster;
 pub mod packing;
 pub mod placement;

@@ -7,6 +7,8 @@
 //! Invariant: each end of the bracket has its own proof, so the interval is valid whatever path the
 //! search took.
 
+use headroom_solver::bisect::last_passing;
+
 use super::Trial;
 
 /// One end of a [`Bracket`].
@@ -153,22 +155,15 @@ impl<Test: FnMut(u32, bool) -> Option<(Side, Trial)>> Bisection<Test> {
         let Some(undecided) = undecided else {
             return;
         };
-        let (mut low, mut high) = (self.low(), undecided);
-        while high - low > 1 {
-            let middle = low + (high - low) / 2;
-            match self.probe(middle, false) {
-                Side::Below => low = middle,
-                _ => high = middle,
-            }
-        }
-        let (mut low, mut high) = (undecided, self.high());
-        while high - low > 1 {
-            let middle = low + (high - low) / 2;
-            match self.probe(middle, false) {
-                Side::Above => high = middle,
-                _ => low = middle,
-            }
-        }
+        self.probe_between(self.low(), undecided, |side| side == Side::Below);
+        self.probe_between(undecided, self.high(), |side| side != Side::Above);
+    }
+
+    /// Bisects with quick tests between two numbers, for the last one whose side `is_low`.
+    fn probe_between(&mut self, low: i64, high: i64, is_low: fn(Side) -> bool) {
+        last_passing(0, (high - low) as usize, |offset| {
+            is_low(self.probe(low + offset as i64, false))
+        });
     }
 
     /// Bisects the remaining gap with full effort, provided that it has an upper end.

@@ -29,7 +29,6 @@
 //! | [`bracket`] | The bisection that these analyses share |
 
 pub mod balance;
-pub(crate) mod bisect;
 pub mod bracket;
 pub mod change;
 mod domains;

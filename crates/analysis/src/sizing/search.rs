@@ -8,6 +8,7 @@ use headroom_model::base::problem::Problem;
 use headroom_model::model::Plan;
 use headroom_model::model::bounds::MAX_HOSTS;
 use headroom_model::settings::Effort;
+use headroom_solver::bisect::first_passing;
 use headroom_solver::validate::supported_hosts;
 
 use super::errors::no_vms;
@@ -16,7 +17,6 @@ use super::limit::Limit;
 use super::needs::{Constraint, Need, largest, needs};
 use super::template::Goal;
 use super::trial::{Trial, TrialOutcome};
-use crate::advice::bisect::first_passing;
 
 /// The maximum number of hosts added to an undecided count in order to reach a confirmed one.
 const MAX_HOSTS_TO_CONFIRM: u32 = 2;

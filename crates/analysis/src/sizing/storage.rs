@@ -14,13 +14,13 @@ use headroom_model::model::{Plan, Protection, VmGroup};
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::{DiskSpace, Memory};
+use headroom_solver::bisect::first_passing;
 use headroom_solver::survival::storage::Pool;
 use headroom_solver::survival::{Health, QuorumAndStorage};
 use headroom_solver::validate;
 
 use super::errors::impossible;
 use super::totals::counted_space;
-use crate::advice::bisect::first_passing;
 
 /// No protection needs more hosts than this.
 const MAX_HOSTS_FOR_PROTECTION: u32 = 9;

@@ -10,6 +10,7 @@ use headroom_model::model::{CheckKind, Plan};
 use headroom_model::settings::{EffectivePolicy, Effort};
 use headroom_model::units::CpuRatio;
 use headroom_model::units::Percent;
+use headroom_solver::bisect::last_passing;
 use headroom_solver::cluster::{Cluster, HostIndex, Placement, UnitIndex, probe_vm};
 use headroom_solver::packing::budget;
 use headroom_solver::survival::{self, Level, Verdict};
@@ -184,7 +185,7 @@ impl<'a> Addition<'a> {
         if count == 0 || passes(count) {
             return count as u32;
         }
-        crate::scheduler::filling::last_passing(0, count, passes) as u32
+        last_passing(0, count, passes) as u32
     }
 
     /// The limit that this many VMs exceed on the emptiest hosts.

@@ -9,6 +9,7 @@
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::model::{CheckKind, Plan};
 use headroom_model::settings::{EffectivePolicy, Effort};
+use headroom_solver::bisect::last_passing;
 use headroom_solver::cluster::{Dimension, HostIndex, probe_vm};
 
 use super::Answers;
@@ -17,7 +18,6 @@ use super::checks::cpu::{average_ratio_limit, vcpus_and_cores, vcpus_by_load};
 use super::checks::tiering::dram_margin;
 use super::memory_target::memory_margin;
 use crate::scheduler::RestartState;
-use crate::scheduler::filling::last_passing;
 
 /// The maximum number of VMs to add.
 const MAX_VMS: u32 = 20_000;

@@ -11,6 +11,7 @@
 //! Invariant: the checks pass for the resulting number.
 
 use headroom_model::settings::Effort;
+use headroom_solver::bisect::last_passing;
 use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex};
 use headroom_solver::survival::slack::max_failed_hosts;
 use headroom_solver::survival::{self, PlacementState, TestBudget, Verdict};
@@ -124,23 +125,6 @@ impl<'a> Filling<'a> {
         }
         max
     }
-}
-
-/// Bisects between a number that passes and one that does not.
-pub(crate) fn last_passing(
-    mut passing: usize,
-    mut failing: usize,
-    mut passes: impl FnMut(usize) -> bool,
-) -> usize {
-    while passing + 1 < failing {
-        let middle = passing.midpoint(failing);
-        if passes(middle) {
-            passing = middle;
-        } else {
-            failing = middle;
-        }
-    }
-    passing
 }
 
 /// The scheduler's view of a placement with some of the new units.

@@ -13,10 +13,10 @@ use headroom_model::model::DiskBudget;
 use headroom_model::settings::Effort;
 use serde::{Deserialize, Serialize};
 
-use super::bisect::bisect;
 use super::max_packing::MaxPacking;
 use super::refutation::{Refutation, refute_all_placements, refute_by_divisor, refute_by_sums};
 use super::{Answer, Decision, Planner, all_batches};
+use crate::bisect::bisect;
 use crate::cluster::{Cluster, KindIndex, PlatformLimit};
 use crate::packing::bounds::Reason;
 use crate::packing::{Assignment, Batch};

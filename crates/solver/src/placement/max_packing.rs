@@ -12,10 +12,10 @@
 
 use headroom_model::settings::Effort;
 
-use super::bisect::bisect;
 use super::eject::{PartialPacking, eject};
 use super::loads::HostLoads;
 use super::{Arrangement, PinnedStart, Planner, SoftRules};
+use crate::bisect::bisect;
 use crate::cluster::{FreeCapacity, HostIndex, KindIndex};
 use crate::packing::portfolio::{Density, Heuristic};
 use crate::packing::relaxation::shares_maximizing;

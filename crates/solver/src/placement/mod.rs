@@ -31,7 +31,6 @@
 
 use serde::{Deserialize, Serialize};
 
-mod bisect;
 mod consolidate;
 mod decide;
 mod domains;

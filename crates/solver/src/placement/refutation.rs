@@ -20,7 +20,7 @@ use headroom_model::base::Interner;
 use headroom_model::base::sorting::{sort_by, sort_by_key};
 use serde::{Deserialize, Serialize};
 
-use super::bisect::bisect;
+use crate::bisect::bisect;
 use crate::cluster::{Cluster, Dimension, FailureUnit, FreeCapacity, HostIndex, HostSet};
 use crate::packing::bounds::{Reason, refute};
 use crate::packing::pattern_packing::{PatternResult, solve_by_patterns};

@@ -10,11 +10,11 @@ use std::cmp::Reverse;
 use headroom_assess::assess::checks::cpu::lacks_cores;
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::model::{HostGroup, HostState, Plan};
+use headroom_solver::bisect::first_passing;
 use headroom_solver::packing::budget;
 use headroom_solver::placement::{self, Answer};
 use headroom_solver::validate;
 
-use super::super::bisect::first_passing;
 use super::super::host_classes::host_classes;
 use super::super::recommendation::Assessed;
 use super::action::Action;
