@@ -21,6 +21,7 @@ use headroom_solver::packing::budget;
 use headroom_text::report::advice::ChoicesText;
 use headroom_text::report::brief::{AdviceName, Brief};
 use headroom_text::report::fleet::FleetCluster;
+use test_support::advice::fixes_of;
 use test_support::clusters::seeds;
 use test_support::oracle::is_full;
 use test_support::ordinary::plan_with_short_sum;
@@ -63,7 +64,7 @@ fn each_choice_for_a_short_memory_sum_is_practical_and_keeps_its_promise() {
         check((1..=3).contains(&choices.len()), "count");
         for ((choice, row), listed) in choices.iter().zip(&text.rows).zip(&advice.actions) {
             rows += 1;
-            check(choice.changes == listed.changes, "other advice");
+            check(choice.changes() == listed.changes(), "other advice");
             let stored = saved(&analysis, listed);
             let reopened = analyze(&stored);
             let mut after = reopened.overview().unwrap();
@@ -99,7 +100,7 @@ fn each_choice_for_a_short_memory_sum_is_practical_and_keeps_its_promise() {
         let bought = sized.overview().unwrap().smallest_purchase().unwrap();
         let upgrade = choices
             .iter()
-            .flat_map(|choice| &choice.fixes)
+            .flat_map(|choice| choice.fixes())
             .find(|fix| fix.added_memory().is_some());
         check(upgrade == bought.advised_upgrade().map(|(fix, _)| fix), "other memory");
         let hosts = advice.actions.iter().find_map(|action| action.purchases().next());
@@ -341,7 +342,7 @@ fn a_large_vm_beside_a_rule_is_named_by_every_route() {
     let cause = [Cause::Vms("db".to_owned(), 1)];
     assert_eq!(overview.choices()[0].grounds().causes, cause);
     assert!(
-        matches!(&overview.choices()[0].fixes[..], [Fix::LeaveDown { .. }, Fix::AddMemoryTo { hosts, .. }, ..] if hosts.len() == 2)
+        matches!(&fixes_of(overview.choices()[0])[..], [Fix::LeaveDown { .. }, Fix::AddMemoryTo { hosts, .. }, ..] if hosts.len() == 2)
     );
     let bought = overview.smallest_purchase().unwrap();
     assert_eq!((&bought.grounds().causes[..], bought.memory_per_host()), (&cause[..], None));

@@ -117,7 +117,7 @@ impl Case<'_> {
         for fix in &analysis.next_actions(&mut |_| {}).unwrap().actions {
             let export =
                 |kind| for_fix(self.plan, fix, kind, analysis.effort()).map(|file| file.text);
-            let (mut followed, status) = (fix.plan.clone(), fix.then.summary.status.key());
+            let (mut followed, status) = (fix.then.plan.clone(), fix.then.summary.status.key());
             for (vm, original) in followed.vms.iter_mut().zip(&self.plan.vms) {
                 vm.current_hosts.clone_from(&original.current_hosts);
                 vm.preferred_owners.clear();
@@ -126,11 +126,11 @@ impl Case<'_> {
                 assert_eq!(stated(&script, "after"), status, "seed {}", self.seed);
                 follow_moves(&mut followed, &script);
             } else if followed.vms[0].current_hosts.is_empty()
-                && !fix.plan.vms[0].current_hosts.is_empty()
+                && !fix.then.plan.vms[0].current_hosts.is_empty()
             {
                 assert_eq!(follow_csv(&mut followed, &export("placement").unwrap()), status);
             }
-            if fix.plan.vms.iter().any(|vm| !vm.preferred_owners.is_empty()) {
+            if fix.then.plan.vms.iter().any(|vm| !vm.preferred_owners.is_empty()) {
                 follow_preferences(&mut followed, &export("restart-preferences").unwrap());
             }
             self.check("fix", &followed, status);

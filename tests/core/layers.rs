@@ -392,7 +392,7 @@ fn only_the_lower_crates_see_the_reserved_notes() {
 /// The plan of an action has stand-ins for its unknowns.
 #[test]
 fn no_front_end_reads_the_trial_plan_of_a_fix() {
-    const READS: [&str; 3] = ["action.plan", "fix.plan", "fix().plan"];
+    const READS: [&str; 3] = ["action.then.plan", "fix.then.plan", "fix().plan"];
     let mut sources = files(&["src", "crates/output/src", "cli/src", "www/src"], &[".rs"]);
     sources.retain(|(path, text)| {
         let is_test = path.contains("tests") || path.ends_with("one_answer.rs");

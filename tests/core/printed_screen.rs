@@ -220,7 +220,7 @@ fn follow(mut plan: Plan, condition: &str, count: u32, gib: u64) -> Plan {
             plan.policy.scheduler = Some(Scheduler::PacemakerUtilization)
         }
         "you make the moves that --advice lists" => {
-            let moved = analyze(&plan).headroom_gain().unwrap().action.plan.clone();
+            let moved = analyze(&plan).headroom_gain().unwrap().action.then.plan.clone();
             plan = moved;
         }
         priorities => {

@@ -3,7 +3,7 @@
 
 use headroom::analyze;
 use headroom_analysis::advice::change::with_hosts;
-use headroom_analysis::advice::fixes::{Action, Step};
+use headroom_analysis::advice::fixes::{Action, Fix};
 use headroom_analysis::analysis::overview::Overview;
 use headroom_document::document;
 use headroom_model::model::{HostGroup, Plan, VmGroup};
@@ -63,7 +63,7 @@ fn passes(plan: &Plan) -> bool {
 
 /// The plan after an action that buys hosts, without its last host and its moves.
 fn with_one_fewer(action: &Action, before: &Plan) -> Plan {
-    let mut plan = action.plan.clone();
+    let mut plan = action.then.plan.clone();
     plan.hosts.last_mut().unwrap().count -= 1;
     plan.hosts.retain(|host| host.count > 0);
     for (vm, old) in plan.vms.iter_mut().zip(&before.vms) {
@@ -78,14 +78,14 @@ fn smaller_purchases(overview: Overview) -> Vec<(&'static str, Plan)> {
     let (plan, analysis, mut plans) = (overview.plan(), overview.analysis(), Vec::new());
     let decided = overview.smallest_purchase().filter(|bought| !bought.is_upper_bound());
     if let Some((count, model)) = decided.and_then(|bought| bought.hosts()) {
-        let start = overview.steps_before_purchase().map_or(plan, |steps| &steps.plan);
+        let start = overview.steps_before_purchase().map_or(plan, |steps| &steps.then.plan);
         plans.push(("given hosts", with_hosts(start, model, count - 1)));
     }
     let advice = analysis.fixes(&mut |_| {}).unwrap();
     // The advice may buy a host more, where that avoids a placement. The sizing then says so.
     let is_decided = overview.smallest_purchase().is_some_and(|bought| !bought.is_upper_bound());
     for action in advice.actions.iter().filter(|action| !action.is_optional(&advice.now)) {
-        if is_decided && action.steps.iter().any(|step| matches!(step, Step::Buy(_))) {
+        if is_decided && action.fixes().any(|fix| matches!(fix, Fix::Buy(_))) {
             plans.push(("advice", with_one_fewer(action, plan)));
         }
     }
@@ -158,7 +158,7 @@ fn the_advice_buys_nothing_for_the_default_ratio() {
     let analysis = analyze(&plan);
     let advice = analysis.fixes(&mut |_| {}).unwrap();
     assert!(!advice.actions.is_empty());
-    assert!(advice.actions.iter().all(|action| action.plan.hosts == plan.hosts));
+    assert!(advice.actions.iter().all(|action| action.then.plan.hosts == plan.hosts));
 }
 
 #[test]
@@ -168,7 +168,7 @@ fn the_advice_buys_for_a_measured_overload_although_the_default_ratio_stays_exce
     plan.vms[0].memory = VmGroup::new("", Memory::from_gib(8), 8).memory;
     let analysis = analyze(&plan);
     let best = &analysis.fixes(&mut |_| {}).unwrap().actions[0];
-    assert_eq!(best.plan.host_count(), 5);
+    assert_eq!(best.then.plan.host_count(), 5);
     assert!(best.then.summary.status.recovers() && best.condition().is_some());
 }
 

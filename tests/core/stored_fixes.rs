@@ -19,7 +19,7 @@ fn assumed_checks(action: &Action) -> Vec<CheckKind> {
         Fix::MeasureCpu => Some(CheckKind::Cpu),
         _ => None,
     };
-    action.fixes.iter().filter_map(check).collect()
+    action.fixes().filter_map(check).collect()
 }
 
 fn last_line(plan: &Plan) -> String {
@@ -35,8 +35,7 @@ fn a_check_that_only_an_unknown_settled_stays_unconfirmed() {
         let analysis = analyze(&plan);
         for action in &analysis.fixes(&mut |_| {}).unwrap().actions {
             let Some(file) = for_fix(&plan, action, "plan", analysis.effort()) else {
-                assert!(action.steps.is_empty(), "seed {seed}");
-                assert_eq!(assumed_checks(action).len(), action.fixes.len(), "seed {seed}");
+                assert_eq!(assumed_checks(action).len(), action.parts.len(), "seed {seed}");
                 refused += 1;
                 continue;
             };
@@ -44,7 +43,7 @@ fn a_check_that_only_an_unknown_settled_stays_unconfirmed() {
             assert_eq!(stored.policy.vcpu_target, plan.policy.vcpu_target, "seed {seed}");
             assert!(stored.findings().eq(plan.findings()), "seed {seed}");
             if !action.has_unknowns() {
-                assert_eq!(file.text, document::encode(&action.plan), "seed {seed}");
+                assert_eq!(file.text, document::encode(&action.then.plan), "seed {seed}");
             }
             for check in assumed_checks(action) {
                 assert_eq!(reassess(&stored).state(check), CheckState::Unconfirmed, "seed {seed}");
@@ -63,7 +62,7 @@ fn a_plan_from_all_changes_names_what_they_assume() {
         let plan = doubtful_plan(seed);
         let analysis = analyze(&plan);
         for action in analysis.fixes(&mut |_| {}).unwrap().actions.iter().take(1) {
-            let line = last_line(&analysis.what_if(&action.changes, &[]).unwrap().plan);
+            let line = last_line(&analysis.what_if(&action.changes(), &[]).unwrap().plan);
             for check in assumed_checks(action) {
                 let phrase = match check {
                     CheckKind::Cpu => "enough CPU",
@@ -99,7 +98,7 @@ fn a_plan_from_all_changes_names_the_storage_that_they_assume() {
         let analysis = analyze(&plan);
         let action = &analysis.fixes(&mut |_| {}).unwrap().actions[0];
         assert!(action.stored_plan(&plan).is_none(), "{phrase}");
-        let changed = analysis.what_if(&action.changes, &[]).unwrap().plan;
+        let changed = analysis.what_if(&action.changes(), &[]).unwrap().plan;
         assert!(reassess(&changed).status.recovers(), "{phrase}");
         assert!(last_line(&changed).contains(phrase), "{}", last_line(&changed));
     }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use headroom::analyze;
 use headroom_analysis::advice::fixes::grounds::{Cause, Remainder};
-use headroom_analysis::advice::fixes::{Action, Fix, Step};
+use headroom_analysis::advice::fixes::{Action, Fix};
 use headroom_analysis::what_if::Change;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::model::{
@@ -12,6 +12,7 @@ use headroom_model::model::{
 };
 use headroom_model::units::Memory;
 use headroom_text::report::advice::FixText;
+use test_support::advice::fixes_of;
 use test_support::clusters::{doubtful_plan, reassess, seeds};
 use test_support::oracle::is_full;
 use test_support::ordinary::{plan_lacking_memory, plan_with_large_vms};
@@ -33,7 +34,7 @@ fn advice(plan: &Plan) -> Vec<Action> {
 }
 
 fn added_memory(action: &Action) -> Option<(Memory, Option<&[String]>)> {
-    action.fixes.iter().find_map(Fix::added_memory)
+    action.fixes().find_map(Fix::added_memory)
 }
 
 fn upgraded(plan: &Plan, added: Memory) -> Plan {
@@ -139,7 +140,7 @@ fn hosts_for_a_rule_name_it_and_the_purchase_without_it() {
         plan.policy.anti_affinity_is_hard = Some(true);
         plan.vms[0].anti_affinity = Some("front".to_owned());
         let best = &advice(&plan)[0];
-        assert_eq!(best.plan.host_count(), 6);
+        assert_eq!(best.then.plan.host_count(), 6);
         assert!(matches!(best.grounds().causes[..], [.., Cause::Rules(_)]));
         let remainder = best.grounds().remainder.as_ref().unwrap();
         assert_eq!(matches!(remainder, Remainder::Memory(_)), needs_memory);
@@ -152,7 +153,7 @@ fn the_advice_also_lists_the_upgrade_that_needs_no_setting() {
     let upgrades = actions.iter().filter(|action| added_memory(action).is_some());
     let add = |gib| Fix::AddMemory(Memory::from_gib(gib));
     assert_eq!(
-        Vec::from_iter(upgrades.map(|action| action.fixes.clone())),
+        Vec::from_iter(upgrades.map(|action| fixes_of(action))),
         [vec![add(128)], vec![add(64), Fix::SetScheduler(Scheduler::ProxmoxStatic)], vec![add(96)]]
     );
 }
@@ -182,8 +183,12 @@ fn drives_come_before_a_host_for_storage_that_is_too_full() {
     let changes = settings.map(|(key, value)| Change::Set { key: key.into(), value: value.into() });
     plan = analyze(&plan).what_if(&changes, &[]).unwrap().plan;
     let actions = advice(&plan);
-    assert!(matches!(actions[0].steps[..], [Step::AddDrives { .. }]), "{:?}", actions[0].steps);
-    assert!(actions[1..].iter().any(|action| action.plan.host_count() > 4));
+    assert!(
+        matches!(fixes_of(&actions[0])[..], [Fix::AddDrives { .. }]),
+        "{:?}",
+        fixes_of(&actions[0])
+    );
+    assert!(actions[1..].iter().any(|action| action.then.plan.host_count() > 4));
 }
 
 #[test]
@@ -203,11 +208,11 @@ fn storage_with_only_a_raw_capacity_gets_the_space_of_equal_drives() {
         let raw = first_fix(kind, &[("storage.rawGigabytes", "10000")]);
         let drives =
             first_fix(kind, &[("storage.drivesPerHost", "4"), ("storage.driveGigabytes", "2500")]);
-        assert!(matches!(raw.steps[..], [Step::AddDrives { .. }]), "{:?}", raw.steps);
+        assert!(matches!(fixes_of(&raw)[..], [Fix::AddDrives { .. }]), "{:?}", fixes_of(&raw));
         assert_eq!(raw.then.summary.status, SummaryStatus::Safe);
-        let bytes = u64::from(drives.plan.storage.drives.unwrap()) * 2_500_000_000_000;
-        assert_eq!(raw.plan.storage.raw.unwrap().bytes(), bytes);
-        assert_eq!(raw.plan.storage.drives, None);
+        let bytes = u64::from(drives.then.plan.storage.drives.unwrap()) * 2_500_000_000_000;
+        assert_eq!(raw.then.plan.storage.raw.unwrap().bytes(), bytes);
+        assert_eq!(raw.then.plan.storage.drives, None);
     }
 }
 
@@ -233,7 +238,7 @@ fn drives_come_before_hosts_for_a_third_copy() {
         let changes =
             settings.map(|(key, value)| Change::Set { key: key.into(), value: value.into() });
         let first = advice(&analyze(&plan).what_if(&changes, &[]).unwrap().plan).remove(0);
-        assert_eq!(first.plan.host_count(), 6, "{kind} {disk}: {:?}", first.steps);
+        assert_eq!(first.then.plan.host_count(), 6, "{kind} {disk}: {:?}", fixes_of(&first));
         assert_eq!(first.then.summary.status, SummaryStatus::Safe, "{kind} {disk}");
     }
 }
@@ -242,7 +247,7 @@ fn drives_come_before_hosts_for_a_third_copy() {
 fn an_upgrade_far_above_the_shortfall_names_the_smallest_amount() {
     for (vms, is_rounded_up) in [(45, true), (52, false)] {
         let best = &advice(&typed(PlatformId::HyperV2022, (2, 768), &[(vms, 16)]))[0];
-        assert_eq!(best.grounds().is_rounded_up, is_rounded_up, "{:?}", best.fixes);
+        assert_eq!(best.grounds().is_rounded_up, is_rounded_up, "{:?}", fixes_of(best));
     }
 }
 

@@ -58,8 +58,8 @@ fn kinds(overview: Overview, fix: &Action) -> impl Iterator<Item = &'static str>
     let is_known = overview.answers().is_placement_known();
     let sets_preferences =
         |part| matches!(part, &Fix::InstallPreferences(_) | &Fix::RestrictToDisks(_));
-    let has_preferences = fix.fixes.iter().any(sets_preferences)
-        && unsupported(overview.plan(), PREFERENCES).is_none();
+    let has_preferences =
+        fix.fixes().any(sets_preferences) && unsupported(overview.plan(), PREFERENCES).is_none();
     let has_names = overview.plan().vms.iter().any(|vm| !is_generated_vm_name(&vm.name));
     [
         (MOVES, is_known && fix.moves_vms()),

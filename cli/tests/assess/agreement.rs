@@ -163,7 +163,7 @@ fn the_title_of_a_long_fix_names_its_purchase() {
         headroom_model::settings::Effort::THOROUGH,
     )
     .unwrap();
-    let mut long = advice.actions.iter().filter(|fix| fix.steps.len() + fix.fixes.len() > 3);
+    let mut long = advice.actions.iter().filter(|fix| fix.parts.len() > 3);
     let title = headroom_text::report::advice::action_title(long.next().unwrap());
     assert!(title.contains("GiB") && !title.contains("more changes"), "{title}");
 }

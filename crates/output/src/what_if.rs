@@ -138,7 +138,7 @@ pub fn serializable(result: &WhatIf) -> WhatIfResult<impl Serialize> {
     let [before, after] = result.tolerances();
     WhatIfResult {
         format: FORMAT,
-        remedy: result.remedy().map(|fix| ClusterChange::list(&fix.changes)),
+        remedy: result.remedy().map(|fix| ClusterChange::list(&fix.changes())),
         version: 1,
         possible: result.is_possible(),
         answer: answer_key(result),

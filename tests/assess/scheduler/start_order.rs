@@ -82,7 +82,7 @@ fn all_promises(plan: &Plan) -> Vec<Plan> {
     let analysis = analyze(plan);
     let mut plans = promises(plan, &analysis);
     if let Some((fix, second)) = analysis.free_fix().zip(analysis.second_plan()) {
-        plans.extend(promises(&fix.plan, second));
+        plans.extend(promises(&fix.then.plan, second));
     }
     plans
 }
@@ -221,7 +221,10 @@ fn a_result_that_depends_on_the_order_is_unconfirmed_and_the_scheduler_fixes_it(
     let analysis = analyze(&plan);
     assert_eq!(status(&analysis), SummaryStatus::Unconfirmed);
     assert!(analysis.summary().unwrap().headline.contains("by 4 GiB in some start orders"));
-    assert_eq!(analysis.free_fix().unwrap().plan.policy.scheduler, Some(Scheduler::ProxmoxStatic));
+    assert_eq!(
+        analysis.free_fix().unwrap().then.plan.policy.scheduler,
+        Some(Scheduler::ProxmoxStatic)
+    );
 }
 
 #[test]

@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use generate::{GeneratedCib, generate, location, utilization};
-use headroom_analysis::advice::fixes::{Action, Fix, Step};
+use headroom_analysis::advice::fixes::{Action, Fix};
 use headroom_assess::assess::{Answers, assess};
 use headroom_assess::scheduler::RestartState;
 use headroom_document::link;
@@ -132,13 +132,15 @@ fn apply_action(
     pacemaker: &mut SimulatedCluster,
 ) -> Option<BTreeMap<String, u64>> {
     let (mut nodes, cluster) = (generated.nodes.clone(), &action.then.answers.cluster);
-    for step in &action.steps {
-        match step {
-            Step::Witness { .. } => {}
-            Step::Buy(_) => {
+    for fix in action.fixes().filter(|fix| fix.changes_layout()) {
+        match fix {
+            Fix::Witness { .. } => {}
+            Fix::Buy(_) => {
                 for host in cluster.host_indices() {
-                    let (name, group) =
-                        (cluster.host_name(host), &action.plan.hosts[cluster.host(host).group]);
+                    let (name, group) = (
+                        cluster.host_name(host),
+                        &action.then.plan.hosts[cluster.host(host).group],
+                    );
                     let memory_mib = group.memory.kib() >> 10;
                     let is_new_node = nodes.insert(name.clone(), memory_mib).is_none();
                     if is_new_node {
@@ -158,7 +160,7 @@ fn apply_action(
                 }
                 pacemaker.settle();
             }
-            Step::Move(moved) => {
+            Fix::Move(moved) => {
                 // A temporary constraint forces each move. Infinite stickiness is lowered for the
                 // moves only if the advice includes that step, so its absence is tested too.
                 let [infinite, lowered] =
@@ -185,7 +187,7 @@ fn apply_action(
             _ => return None,
         }
     }
-    for fix in &action.fixes {
+    for fix in action.fixes().filter(|fix| !fix.changes_layout()) {
         match fix {
             Fix::SetScheduler(mode) => {
                 let strategy = mode.word().key.strip_prefix("pacemaker-").unwrap();
@@ -193,7 +195,7 @@ fn apply_action(
                     .run("crm_attribute", &["--name", "placement-strategy", "--update", strategy]);
             }
             Fix::InstallPreferences(_) => {
-                for (old, new) in plan.vms.iter().zip(&action.plan.vms) {
+                for (old, new) in plan.vms.iter().zip(&action.then.plan.vms) {
                     if old.preferred_owners != new.preferred_owners {
                         pacemaker.append_xml(
                             "constraints",

@@ -1,7 +1,7 @@
 //! Verdicts, advice, outages and services account for quorum and storage consistently, especially
 //! when a site fails.
 
-use headroom_analysis::advice::fixes::Step;
+use headroom_analysis::advice::fixes::Fix;
 use headroom_analysis::advice::recommend_actions;
 use headroom_analysis::outage::service::{SiteFailureOutcome, services};
 use headroom_analysis::outage::timelines;
@@ -15,6 +15,7 @@ use headroom_solver::survival::QuorumAndStorage;
 use headroom_text::report::advice::advice;
 use headroom_text::report::verdict;
 
+use test_support::advice::fixes_of;
 use test_support::simple::{answers, simple_plan};
 use test_support::wording;
 
@@ -62,8 +63,8 @@ fn recommends_spreading_copies_across_sites() {
     plan.policy.witness = Some(Witness::Cloud);
     plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
     let suggestions = recommend_actions(&plan, Effort::THOROUGH).unwrap();
-    let first = suggestions.actions.first().map(|action| action.steps.as_slice());
-    assert!(matches!(first, Some([Step::KeepCopiesApart(FailureUnit::Site)])));
+    let first = fixes_of(&suggestions.actions[0]);
+    assert_eq!(first, [Fix::KeepCopiesApart(FailureUnit::Site)]);
     let text = advice(&plan, "next", Effort::THOROUGH).unwrap();
     wording::record(&text.headline);
 }

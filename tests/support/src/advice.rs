@@ -1,5 +1,6 @@
 //! Settings shared by the tests of advice and of its wording.
 
+use headroom_analysis::advice::fixes::{Action, Fix};
 use headroom_model::model::{Plan, ProbeVm};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
@@ -20,4 +21,9 @@ pub const EFFORT: Effort = Effort {
 pub fn set_two_probe_sizes(plan: &mut Plan) {
     let size = |gib| ProbeVm { memory: Memory::from_gib(gib), vcpus: 1 };
     (plan.probe, plan.second_probe) = (Some(size(8)), Some(size(4)));
+}
+
+/// The fixes of an action, to compare or match as a slice.
+pub fn fixes_of(action: &Action) -> Vec<Fix> {
+    action.fixes().cloned().collect()
 }

@@ -1,8 +1,7 @@
 //! View data for the ranked fixes of a plan.
 
 use headroom_analysis::advice::RecommendedActions;
-use headroom_analysis::advice::fixes::step::Cost;
-use headroom_analysis::advice::fixes::{Action, PlanEvaluation};
+use headroom_analysis::advice::fixes::{Action, Cost, PlanEvaluation};
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::checks::SummaryStatus;
@@ -10,7 +9,7 @@ use headroom_model::model::Plan;
 use headroom_text::report::advice::fix_summary::{
     duration_sentence, limitation_notes, result_label,
 };
-use headroom_text::report::advice::{ChoicesText, FixText, fix_sentence};
+use headroom_text::report::advice::{ChoicesText, FixText, confirmations};
 use headroom_text::report::change::ChangeSummary;
 use serde::{Deserialize, Serialize};
 
@@ -79,7 +78,7 @@ impl Fixes {
         let actions = advice.actions.iter().take(max_options);
         Fixes {
             options: actions.map(|action| FixOption::new(plan, &advice.now, action)).collect(),
-            confirmations: advice.open_confirmations().into_iter().map(fix_sentence).collect(),
+            confirmations: confirmations(advice),
             notes: limitation_notes(advice),
             has_gaps: !advice.now.lacks.is_empty(),
             choices: None,

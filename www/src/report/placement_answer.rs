@@ -1,7 +1,6 @@
 //! The overview's answer on where the VMs should run. It describes the placement after the free fix, if
 //! there is one.
 
-use headroom_analysis::advice::fixes::Step;
 use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::Basis;
 use headroom_model::base::words::list;
@@ -76,12 +75,10 @@ fn figure(overview: Overview, is_proposed: bool, per_host: Option<String>) -> Fi
         }
         _ => format!("{}.", placement_title(overview)),
     };
-    let moves_in = |step: &Step| match step {
-        Step::Move(relocation) => relocation.moves.iter().map(|moves| moves.steps.len()).sum(),
-        _ => 0,
-    };
-    let moves =
-        fix.map_or_else(|| overview.moves().len(), |fix| fix.steps.iter().map(moves_in).sum());
+    let moves = fix.map_or_else(
+        || overview.moves().len(),
+        |fix| fix.placements().flat_map(|moved| &moved.moves).map(|moves| moves.steps.len()).sum(),
+    );
     match (moves, per_host) {
         (0, Some(range)) if is_proposed || answers.basis == Basis::Planned => {
             Figure::new(&range, if range == "1" { "VM per host" } else { "VMs per host" }, line)

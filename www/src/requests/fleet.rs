@@ -4,7 +4,7 @@
 //! [`ImportEarlierExport`]). Each plan is then a separate request ([`RateCluster`],
 //! [`FindNextStep`], [`DescribeCluster`]), so that workers run in parallel.
 
-use headroom_analysis::advice::fixes::step::Cost;
+use headroom_analysis::advice::fixes::Cost;
 use headroom_analysis::advice::transition::AddedHardware;
 use headroom_analysis::analysis::Analysis;
 use headroom_document::plans::{Collection, StoredCluster};

@@ -2,7 +2,7 @@
 
 use crate::report::Report;
 use crate::report::overview::Overview;
-use headroom_analysis::advice::fixes::Step;
+
 use headroom_analysis::analysis::{Analysis, PlacementGoal};
 use headroom_analysis::what_if::{Change, what_if};
 use headroom_assess::assess::checks::SummaryStatus;
@@ -288,7 +288,7 @@ impl Routes<'_> {
             assert_eq!(ratings.hosts.iter().any(|host| host.stars > 0), has_host, "best host");
         }
         if let Some(gain) = self.analysis.headroom_gain() {
-            assert_eq!(streamed(&gain.action.plan).1.more_vms, gain.vms);
+            assert_eq!(streamed(&gain.action.then.plan).1.more_vms, gain.vms);
         }
         let (memory_mib, vcpus) = ((headroom.size.memory.kib() / 1024) as u32, headroom.size.vcpus);
         for count in [1, vms / 2, vms, vms + 1].into_iter().filter(|count| *count > 0) {
@@ -338,13 +338,11 @@ impl Routes<'_> {
             return;
         }
         let mut by_moves = advice.actions.iter().filter(|action| {
-            matches!(action.steps[..], [Step::Move(_)])
-                && action.fixes.is_empty()
-                && action.then.summary.status.recovers()
+            action.parts.len() == 1 && action.moves_vms() && action.then.summary.status.recovers()
         });
         match web.moved_plan.filter(|_| !web.needs_other_fix) {
             Some(plan) => assert!(
-                by_moves.any(|action| action.plan.vms == plan.vms),
+                by_moves.any(|action| action.then.plan.vms == plan.vms),
                 "no fix for: {sentence}"
             ),
             None => assert!(by_moves.next().is_none(), "a fix in spite of: {sentence}"),

@@ -11,7 +11,6 @@
 use super::bracket::{Bracket, Side, bisect};
 use super::change::{tolerating, with_hosts};
 use super::host_classes::host_classes;
-use super::judge::Outcome;
 pub use super::projection::{MAX_MONTHS, added_vms, grown};
 use headroom_assess::assess::checks::{Check, SummaryStatus};
 use headroom_model::base::problem::Problem;
@@ -46,7 +45,7 @@ pub struct Growth {
     pub months: Bracket,
     /// The last month found in which no check fails or is worse than now, with its verdict. No existing VM moves.
     /// Always `None` in [`GrowthAlternatives`].
-    pub verified: Option<(u32, Outcome)>,
+    pub verified: Option<(u32, Assessed)>,
     /// The check that rules out the month after that one, although the VMs fit.
     pub limiting_check: Option<Check>,
     /// Why that month is ruled out. The reason may be a margin instead of a check.
@@ -77,8 +76,7 @@ impl Growth {
         if let Ok(checked) = baseline.check(vec![Change::Grow { months: month }])
             && (month == 0 || checked.rejection().is_none())
         {
-            let (plan, summary) = (checked.plan().clone(), checked.after().clone());
-            self.verified = Some((month, Outcome { plan, summary, moves_vms: false }));
+            self.verified = Some((month, checked.into_result()));
         }
     }
 
@@ -132,8 +130,9 @@ fn narrow_down(
 }
 
 fn rejection_in(baseline: Baseline, months: u32) -> Result<Option<Rejection>, Problem> {
-    let grown = Assessed::quick(baseline.plan, vec![Change::Grow { months }], baseline.effort)?;
-    Ok(baseline.rejection(&grown.changes, grown.plan(), grown.answers()))
+    let changes = [Change::Grow { months }];
+    let grown = Assessed::quick(baseline.plan, &changes, baseline.effort)?;
+    Ok(baseline.rejection(&changes, grown.plan(), grown.answers()))
 }
 
 /// Forecasts how long the hosts suffice. Returns `None` if the plan has errors or no growth rate.

@@ -22,8 +22,9 @@ use super::bracket::{Bracket, BracketEnd, Side, bisect_from};
 use super::change::{is_in_service, tolerating, with_hosts, with_hosts_in};
 use super::domains::{Domains, MAX_NEW_DOMAINS};
 use super::host_classes::host_classes;
-use super::judge::Outcome;
 use super::mix::{Mix, cheapest_mix};
+use super::purchase_verdict;
+use super::recommendation::Assessed;
 use super::recommendation::assess_current;
 use super::smallest::{SmallestHost, smallest_host};
 use super::{Trial, purchase_side, quick_effort};
@@ -55,8 +56,8 @@ pub struct Purchases {
     /// The least memory with which one additional host is enough. `None` if the current hosts are
     /// enough.
     pub smallest: Option<SmallestHost>,
-    /// The plan with the [advised](Purchases::advised) hosts, and its verdict for these failures.
-    pub outcome: Option<Outcome>,
+    /// The plan with the [advised](Purchases::advised) hosts, assessed for these failures, and whether VMs move in it.
+    pub outcome: Option<(Assessed, bool)>,
     /// A check that passes now and would not with those hosts. The purchase then has no `outcome`.
     pub broken_check: Option<Check>,
 }
@@ -285,18 +286,18 @@ impl Purchases {
         })
     }
 
-    fn assess_advised(&self, plan: &Plan, effort: Effort) -> Option<Outcome> {
+    fn assess_advised(&self, plan: &Plan, effort: Effort) -> Option<(Assessed, bool)> {
         let (class, BracketEnd { number, tried: trial }) = self.advised()?;
         let plan = match trial.domains.as_slice() {
             [] => with_hosts(plan, &class.like, *number),
             domains => with_hosts_in(plan, &class.like, trial.cluster.failure_unit, domains),
         };
-        Outcome::new(&plan, trial, effort)
+        purchase_verdict::assess(&plan, trial, effort)
     }
 
     /// A check that currently passes, but would not after the advised purchase.
     fn find_broken_check(&self, plan: &Plan, effort: Effort) -> Option<Check> {
-        let after = &self.outcome.as_ref()?.summary;
+        let after = &self.outcome.as_ref()?.0.summary;
         after.concerns().next()?;
         let before = assess_current(&tolerating(plan, self.failures), effort).answers?.summary();
         let mut concerns = after.concerns();

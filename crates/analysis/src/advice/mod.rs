@@ -21,7 +21,7 @@
 //! | [`headroom`] | The VMs that can be added with no other change |
 //! | [`recommendation`] | Changes, and the verdict after them |
 //! | `relocation` | The moves after which every check passes |
-//! | [`judge`] | The verdict for a proposed plan |
+//! | `purchase_verdict` | The verdict with the hosts to buy |
 //! | [`change`] | Modified plans |
 //! | [`transition`] | The moves and hardware between two plans |
 //! | [`link_speeds`] | One migration at several link speeds |
@@ -39,7 +39,6 @@ pub mod growth;
 pub mod headroom;
 pub(crate) mod host_classes;
 pub mod hosts;
-pub mod judge;
 pub mod license_count;
 pub mod link_speeds;
 mod mix;
@@ -48,6 +47,7 @@ pub mod power_off;
 pub(crate) mod preferences;
 mod projection;
 pub(crate) mod protection;
+mod purchase_verdict;
 pub mod recommendation;
 pub(crate) mod relocation;
 pub mod reversal;

@@ -295,7 +295,7 @@ fn assess_power_off(
     let mut before = current.summary();
     if before.status.recovers() && current.basis == Basis::Planned {
         // No moves can be listed, so an even spread must pass too.
-        before = Assessed::quick(plan, shutdowns.clone(), effort).ok()?.summary().clone();
+        before = Assessed::quick(plan, &shutdowns, effort).ok()?.summary().clone();
     }
     if let Some(check) = before.concerns().next() {
         return Some(Err(check.clone()));

@@ -10,7 +10,7 @@ use headroom_model::units::Memory;
 use headroom_solver::cluster::{HostIndex, Placement};
 use serde::{Deserialize, Serialize};
 
-use super::fixes::{Action, Step};
+use super::fixes::{Action, Fix};
 use super::recommendation::edit::EditedPlan;
 use super::recommendation::{Advised, Baseline, Change, Checked, Route, assess_current};
 use crate::advice::moves::moves_towards;
@@ -31,13 +31,14 @@ pub fn plan_moves(current: &Plan, proposed: &Plan) -> Option<Route> {
 /// Checks a fix of `plan`, and orders its moves. They follow the changes that precede them in the fix.
 pub fn check_fix(plan: &Plan, fix: &Action, effort: Effort) -> Option<Advised> {
     let answers = assess_current(plan, effort).answers?;
-    let checked = Baseline::new(plan, &answers, effort).check(fix.changes.clone()).ok()?;
-    let mut earlier = fix.changes.clone();
+    let checked = Baseline::new(plan, &answers, effort).check(fix.changes()).ok()?;
+    let mut earlier = fix.changes();
     earlier.truncate(earlier.iter().rposition(is_move).unwrap_or(0));
     earlier.retain(|change| !is_move(change));
-    let mut route = route(EditedPlan::new(plan.clone(), &earlier).ok()?.finish(), &fix.plan);
+    let mut route = route(EditedPlan::new(plan.clone(), &earlier).ok()?.finish(), &fix.then.plan);
     // The fix's own order may have detours that ordering the moves again does not find.
-    if let (Some(route), Some(Step::Move(moved))) = (&mut route, fix.steps.last())
+    if let (Some(route), Some(Fix::Move(moved))) =
+        (&mut route, fix.fixes().rfind(|fix| fix.changes_layout()))
         && let Some(moves) = &moved.moves
         && Placement::given(&moved.cluster) == Placement::given(&route.answers.cluster)
     {

@@ -11,8 +11,8 @@ use serde::{Deserialize, Serialize};
 
 use super::Analysis;
 use crate::advice::change::placed;
+use crate::advice::fixes::Action;
 use crate::advice::fixes::no_fix::not_applied;
-use crate::advice::fixes::{Action, Step};
 use crate::advice::moves::{MoveMethod, Moves, move_times, moves_towards};
 use crate::advice::recommendation::record::moves_to;
 use crate::advice::recommendation::{Advised, Baseline, Rejection, Route};
@@ -111,11 +111,9 @@ fn moves_of_fix(baseline: Baseline, fix: &Action) -> Result<Advised, Unchanged> 
     if !is_permitted(baseline, &placement) {
         return Err(Unchanged::NeedsFix);
     }
-    let mut steps = fix.steps.iter().filter(|step| matches!(step, Step::Move(_)));
-    let moves = match (steps.next(), steps.next()) {
-        (Some(Step::Move(moved)), None)
-            if Placement::given(&moved.cluster) == Placement::given(cluster) =>
-        {
+    let mut placements = fix.placements();
+    let moves = match (placements.next(), placements.next()) {
+        (Some(moved), None) if Placement::given(&moved.cluster) == Placement::given(cluster) => {
             moved.moves.clone()
         }
         _ => None,

@@ -7,7 +7,7 @@ use headroom_model::base::problem::Problem;
 use headroom_model::model::{ImportNote, NoteResult};
 
 use super::Analysis;
-use crate::advice::fixes::{self, Action, Condition, Fix, Hardware, Recovery};
+use crate::advice::fixes::{self, Action, Condition, Fix, Hardware, Recovery, Stage};
 
 /// The second plan of a cluster that recovers only under a condition.
 pub struct ConditionalPlan {
@@ -29,7 +29,7 @@ impl ConditionalPlan {
 
     /// Whether the cluster needs a change besides the condition.
     pub fn has_free_steps(&self) -> bool {
-        !self.action.steps.is_empty() || !self.action.fixes.iter().all(Fix::is_condition)
+        !self.action.fixes().all(Fix::is_condition)
     }
 
     /// The answers under the condition.
@@ -99,7 +99,7 @@ impl Analysis<'_> {
     }
 
     fn analyze_after(&self, action: &Action) -> Option<Analysis<'static>> {
-        let after = Analysis::owning(action.plan.clone(), self.effort)
+        let after = Analysis::owning(action.then.plan.clone(), self.effort)
             .reusing(self.results.earlier.clone());
         let recovers = after.target_answers()?.summary().status.recovers();
         (recovers && !self.may_lack_inventory()).then_some(after)
@@ -111,9 +111,9 @@ impl Analysis<'_> {
             |note: &ImportNote| note.result != NoteResult::Read && !note.vms.is_empty();
         let is_pending = self.plan.findings().any(is_about_vms)
             && self.target_answers()?.summary().status == SummaryStatus::Unconfirmed
-            && self.after_fix().is_some_and(|(fix, _)| {
-                fix.steps.is_empty() && !fix.fixes.iter().any(Fix::comes_last)
-            });
+            && self
+                .after_fix()
+                .is_some_and(|(fix, _)| fix.fixes().all(|fix| fix.stage() == Stage::Preparation));
         Some(self.after_fix().filter(|_| is_pending)?.1.headroom()?.vms)
     }
 }

@@ -9,7 +9,6 @@ use headroom_model::model::Plan;
 use headroom_model::model::extras::CONTROL_PLANE_NODES;
 use headroom_model::settings::Effort;
 
-use crate::advice::fixes::Fix;
 use crate::advice::recommendation::Assessed;
 
 /// The hosts that would have to run the control plane, if that is more than in the plan.
@@ -38,11 +37,14 @@ pub(super) fn restore(
     let mut plan = sized.plan().clone();
     plan.edit_extras()
         .set_number(CONTROL_PLANE_NODES, template.control_plane_nodes().map(u64::from));
-    Assessed::new(&plan, Vec::new(), effort)
+    Assessed::new(&plan, &[], effort)
 }
 
 /// The condition under which the counted hosts survive the target failures.
 pub(super) fn condition(template: &Plan) -> Option<String> {
-    let step = Fix::EnlargeControlPlane(needed_nodes(template)?).instruction();
-    Some(format!("These hosts suffice only if the control plane survives the failures. {step}"))
+    Some(format!(
+        "These hosts suffice only if the control plane survives the failures. Run the control \
+         plane on {} hosts if your distribution supports that, or else on separate machines.",
+        needed_nodes(template)?
+    ))
 }

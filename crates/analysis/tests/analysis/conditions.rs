@@ -1,7 +1,7 @@
 //! A cluster without a free fix gets its answers under a condition, or else its free steps.
 
 use headroom::analyze;
-use headroom_analysis::advice::fixes::{Fix, Step};
+use headroom_analysis::advice::fixes::Fix;
 use headroom_assess::assess::checks::{CheckState, SummaryStatus};
 use headroom_model::base::code;
 use headroom_model::model::{
@@ -11,6 +11,7 @@ use headroom_model::model::{
 use headroom_model::units::{CpuRatio, DiskSpace, Megahertz, Memory};
 use headroom_text::report::advice::condition::{cause, clause};
 use headroom_text::report::advice::{action_title, free_steps_title};
+use test_support::advice::fixes_of;
 use test_support::simple::simple_plan;
 
 /// vSphere hosts of 128 GiB, each with three VMs of 8 GiB. The first VMs are on different hosts.
@@ -51,7 +52,10 @@ fn a_rule_with_one_vm_per_host_keeps_the_status_and_gets_figures() {
     assert!(second.condition().gives_up() && !second.has_free_steps());
     // The remaining host runs five VMs.
     assert_eq!(second.analysis().headroom().unwrap().vms, 128 / 8 - 5);
-    assert_eq!(analysis.fixes(&mut |_| {}).unwrap().actions[0].changes, second.action().changes);
+    assert_eq!(
+        analysis.fixes(&mut |_| {}).unwrap().actions[0].changes(),
+        second.action().changes()
+    );
 }
 
 #[test]
@@ -183,7 +187,7 @@ fn the_free_steps_of_an_overloaded_cluster_are_all_needed() {
 fn a_witness_is_named_although_memory_is_short() {
     let mut plan = simple_plan(&[64; 2], &[(40, 0), (40, 1)]);
     plan.platform = PlatformId::Proxmox;
-    assert!(matches!(analyze(&plan).free_steps().unwrap().steps[..], [Step::Witness { .. }]));
+    assert!(matches!(fixes_of(analyze(&plan).free_steps().unwrap())[..], [Fix::Witness { .. }]));
 }
 
 #[test]
@@ -193,9 +197,9 @@ fn a_measured_overload_is_fixed_by_hosts_and_not_by_a_ratio() {
     overload_cpu(&mut plan);
     let analysis = analyze(&plan);
     let best = &analysis.fixes(&mut |_| {}).unwrap().actions[0];
-    assert!(matches!(best.steps[0], Step::Buy(_)));
-    assert!(!best.fixes.iter().any(|fix| matches!(fix, Fix::LimitCpuByLoad(_))));
-    assert_eq!(best.plan.policy.vcpus_per_core, None);
+    assert!(matches!(best.fixes().find(|fix| fix.changes_layout()), Some(Fix::Buy(_))));
+    assert!(!best.fixes().any(|fix| matches!(fix, Fix::LimitCpuByLoad(_))));
+    assert_eq!(best.then.plan.policy.vcpus_per_core, None);
     assert_eq!(best.then.summary.state(CheckKind::Cpu), CheckState::Pass);
 }
 

@@ -1,7 +1,7 @@
 //! The free fix lasts, can be followed as printed, and has the moves of every other output.
 
 use headroom::analyze;
-use headroom_analysis::advice::fixes::{Action, Fix, Step};
+use headroom_analysis::advice::fixes::{Action, Fix};
 use headroom_analysis::advice::moves::Moves;
 use headroom_analysis::analysis::{Analysis, PlacementGoal};
 use headroom_analysis::what_if::Change;
@@ -13,6 +13,7 @@ use headroom_model::units::Memory;
 use headroom_output::what_if::serializable;
 use headroom_text::report::advice::{FixText, action_title};
 use headroom_text::report::proposal::ProposalText;
+use test_support::advice::fixes_of;
 use test_support::clusters::seeds;
 use test_support::oracle::Random;
 use test_support::ordinary::{Shape, ordinary_plan};
@@ -31,12 +32,12 @@ fn moves_yield_to_a_setting_and_remain_the_placement_answer() {
     let plan = with_database(100);
     let analysis = analyze(&plan);
     let fix = analysis.free_fix().unwrap();
-    assert_eq!(fix.fixes, [Fix::AutomateDrs]);
+    assert_eq!(fixes_of(fix), [Fix::AutomateDrs]);
     assert_eq!(fix.headroom(), Some((5 * 256 - 128) / 8 - 100));
     let moved = analysis.placement_change(PlacementGoal::Fewest).unwrap().unwrap();
     assert!(moved.after().status.recovers());
     let actions = &analysis.fixes(&mut |_| {}).unwrap().actions;
-    assert!(actions[0].changes == fix.changes && actions[1].moves_vms());
+    assert!(actions[0].changes() == fix.changes() && actions[1].moves_vms());
 }
 
 #[test]
@@ -44,7 +45,7 @@ fn a_passing_cluster_is_offered_drs() {
     let plan = with_database(76);
     let analysis = analyze(&plan);
     let gain = analysis.headroom_gain().unwrap();
-    assert_eq!(gain.action.fixes, [Fix::AutomateDrs]);
+    assert_eq!(fixes_of(&gain.action), [Fix::AutomateDrs]);
     assert_eq!(gain.vms, (5 * 256 - 128) / 8 - 76);
 }
 
@@ -82,13 +83,14 @@ fn many_priorities_are_described_completely() {
         simple_plan(&[512; 2], &[&[(4, 0), (8, 0), (64, 0)][..], &[(32, 1); 10]].concat());
     plan.policy.ha_enabled = Some(false);
     let mut action = analyze(&plan).free_fix().unwrap().clone();
-    action.plan.vms[2].priority = Priority::Low;
+    action.then.assessed.plan.vms[2].priority = Priority::Low;
     let mut names = Vec::new();
     for position in [0].into_iter().chain(3..13) {
-        action.plan.vms[position].priority = Priority::High;
+        action.then.assessed.plan.vms[position].priority = Priority::High;
         names.push(format!("v{position}"));
     }
-    action.fixes = vec![Fix::RaisePriority(names)];
+    action.parts.truncate(1);
+    action.parts[0].fix = Fix::RaisePriority(names);
     assert_eq!(
         FixText::new(&action).paragraph(),
         "Give v0 and the 10 VMs of 32 GiB or more with HA and the default priority a high restart priority."
@@ -119,7 +121,7 @@ fn assert_same_moves(analysis: &Analysis, fix: &Action, seed: u64) {
     assert_eq!(change.answers().placement, fix.then.answers.placement, "seed {seed}");
     let targets =
         |moves: &Moves| Vec::from_iter(moves.steps.iter().map(|step| (step.unit, step.to)));
-    let [Step::Move(moved)] = &fix.steps[..] else {
+    let [Fix::Move(moved)] = &fixes_of(fix)[..] else {
         panic!("seed {seed}: {}", action_title(fix));
     };
     assert_eq!(
@@ -148,8 +150,8 @@ fn no_listed_setting_outlasts_the_free_fix_and_its_moves_are_the_only_ones() {
         by_moves += 1;
         assert_same_moves(&analysis, fix, seed);
         for action in &analysis.fixes(&mut |_| {}).unwrap().actions {
-            if let ([], [Fix::AutomateDrs | Fix::SetScheduler(_) | Fix::RaisePriority(_)]) =
-                (&action.steps[..], &action.fixes[..])
+            if let [Fix::AutomateDrs | Fix::SetScheduler(_) | Fix::RaisePriority(_)] =
+                fixes_of(action)[..]
             {
                 let vms = action.headroom().unwrap_or(0);
                 assert!(

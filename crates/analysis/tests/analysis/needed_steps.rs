@@ -1,10 +1,11 @@
 //! Every step of a fix is needed, and a smaller cluster keeps its answers.
 
 use headroom::analyze;
-use headroom_analysis::advice::fixes::{Action, Fix, Step};
+use headroom_analysis::advice::fixes::{Action, Fix};
 use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_document::document;
+use headroom_model::edit::move_to;
 use headroom_model::model::{
     AccessKind, AfterFailure, HostGroup, Plan, PlatformId, Priority, VmGroup,
 };
@@ -121,6 +122,12 @@ fn follow(plan: &mut Plan, fix: &Fix, fixed: &Plan) {
                 }
             }
         }
+        Fix::Witness { kind, .. } => plan.policy.witness = Some(*kind),
+        Fix::Move(moved) => {
+            plan.vms.iter_mut().zip(&moved.places).for_each(|(vm, hosts)| move_to(vm, hosts));
+        }
+        Fix::Buy(purchases) => purchases.iter().for_each(|bought| *plan = bought.added_to(plan)),
+        Fix::Lift(rule) => rule.remove_from(plan),
         Fix::ConfirmVersion(_) => {}
         other => panic!("{other:?} cannot be followed"),
     }
@@ -132,20 +139,17 @@ fn figures(overview: Overview) -> (SummaryStatus, Option<u32>, Option<u32>) {
     (overview.status(), overview.failures().count(), headroom)
 }
 
-/// The figures after all parts of an action, except the one at `omitted`. Its fixes come first.
+/// The figures after all parts of an action, except the one at `omitted`. The layout changes last.
 fn result_without(
     plan: &Plan,
     action: &Action,
     omitted: Option<usize>,
 ) -> (SummaryStatus, Option<u32>, Option<u32>) {
     let mut plan = plan.clone();
-    for (_, fix) in action.fixes.iter().enumerate().filter(|(part, _)| Some(*part) != omitted) {
-        follow(&mut plan, fix, &action.plan);
-    }
-    for (_, step) in
-        (action.fixes.len()..).zip(&action.steps).filter(|(part, _)| Some(*part) != omitted)
-    {
-        step.apply(&mut plan);
+    let mut fixes = Vec::from_iter(action.fixes().enumerate());
+    fixes.sort_by_key(|(_, fix)| fix.changes_layout());
+    for (_, fix) in fixes.into_iter().filter(|(part, _)| Some(*part) != omitted) {
+        follow(&mut plan, fix, &action.then.plan);
     }
     figures(analyze(&plan).overview().unwrap())
 }
@@ -153,16 +157,13 @@ fn result_without(
 /// Whether the part lets a VM move, gives restart preferences their placement, or is a version.
 fn keeps_another_in_effect(plan: &Plan, action: &Action, part: usize) -> bool {
     let moves = |name: &String| {
-        let mut vms = plan.vms.iter().zip(&action.plan.vms);
+        let mut vms = plan.vms.iter().zip(&action.then.plan.vms);
         vms.any(|(old, new)| old.name == *name && old.current_hosts != new.current_hosts)
     };
-    match action.fixes.get(part) {
-        Some(Fix::ProvideAccess(gap)) => gap.vms().iter().any(moves),
-        Some(fix) => matches!(fix, Fix::ConfirmVersion(_)),
-        None => {
-            matches!(action.steps[part - action.fixes.len()], Step::Move(_))
-                && action.fixes.iter().any(|fix| matches!(fix, Fix::InstallPreferences(_)))
-        }
+    match &action.parts[part].fix {
+        Fix::ProvideAccess(gap) => gap.vms().iter().any(moves),
+        Fix::Move(_) => action.fixes().any(|fix| matches!(fix, Fix::InstallPreferences(_))),
+        fix => matches!(fix, Fix::ConfirmVersion(_)),
     }
 }
 
@@ -178,10 +179,10 @@ fn leaving_out_any_step_gives_a_worse_result() {
         let actions = &analysis.fixes(&mut |_| {}).unwrap().actions;
         for action in actions.iter().filter(|action| action.then.summary.status.recovers()) {
             let (full, text) = (result_without(&plan, action, None), FixText::new(action));
-            let stated = figures(analyze(&action.plan).overview().unwrap());
+            let stated = figures(analyze(&action.then.plan).overview().unwrap());
             assert_eq!(full, stated, "seed {seed}: {}", text.paragraph());
             fixes += 1;
-            for part in 0..action.fixes.len() + action.steps.len() {
+            for part in 0..action.parts.len() {
                 if keeps_another_in_effect(&plan, action, part) {
                     continue;
                 }

@@ -1,7 +1,7 @@
 //! A cluster that is Not safe or Unconfirmed also gets the answers after its free fix.
 
 use headroom::analyze;
-use headroom_analysis::advice::fixes::{Fix, Step};
+use headroom_analysis::advice::fixes::Fix;
 use headroom_analysis::analysis::{Analysis, PlacementGoal};
 use headroom_assess::assess::addition::with_probes;
 use headroom_assess::assess::checks::{CheckState, SummaryStatus};
@@ -13,6 +13,7 @@ use headroom_output::text;
 use headroom_solver::cluster::{HostIndex, VmIndex};
 use headroom_text::report::advice::action_sentences;
 use serde_json::Value;
+use test_support::advice::fixes_of;
 use test_support::clusters::{seeds, varied_plan};
 use test_support::oracle::Random;
 use test_support::ordinary::{Shape, ordinary_plan};
@@ -76,8 +77,8 @@ fn applying_the_free_fix_gives_exactly_the_second_answers() {
             continue;
         };
         fixed += 1;
-        assert_eq!(advice.actions[0].changes, fix.changes, "seed {seed}");
-        let applied = analysis.what_if(&fix.changes, &[]).unwrap();
+        assert_eq!(advice.actions[0].changes(), fix.changes(), "seed {seed}");
+        let applied = analysis.what_if(&fix.changes(), &[]).unwrap();
         let (second, again) = (&json_summary(&plan)["afterFix"], json_summary(&applied.plan));
         assert_eq!(
             [&second["status"], &second["failuresTolerated"], &second["vms"]],
@@ -175,8 +176,10 @@ fn the_free_fix_covers_a_failed_and_an_unconfirmed_check() {
     assert_eq!(status(&analysis), SummaryStatus::NotSafe);
     let (fix, after) = analysis.after_fix().unwrap();
     assert!(
-        matches!(fix.steps[..], [Step::Move(_)])
-            && fix.fixes.contains(&Fix::SupplyInput(CheckKind::Rules))
+        matches!(
+            Vec::from_iter(fix.fixes().filter(|fix| fix.changes_layout()))[..],
+            [Fix::Move(_)]
+        ) && fix.includes(&Fix::SupplyInput(CheckKind::Rules))
     );
     assert!(status(after).recovers());
 }
@@ -199,11 +202,11 @@ fn an_overloaded_host_does_not_hide_a_missing_network() {
 #[test]
 fn drs_is_a_free_fix_on_vsphere_only() {
     let mut plan = simple_plan(&[64; 3], &[(44, 0), (24, 1), (24, 2)]);
-    assert!(analyze(&plan).free_fix().unwrap().fixes.is_empty());
+    assert!(analyze(&plan).free_fix().unwrap().only_moves_vms());
     plan.platform = PlatformId::Vsphere8;
     let analysis = analyze(&plan);
     assert_eq!(status(&analysis), SummaryStatus::NotSafe);
-    assert_eq!(analysis.free_fix().unwrap().fixes, [Fix::AutomateDrs]);
+    assert_eq!(fixes_of(analysis.free_fix().unwrap()), [Fix::AutomateDrs]);
 }
 
 #[test]

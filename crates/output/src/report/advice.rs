@@ -255,7 +255,7 @@ impl Advice {
             steps: action_sentences(action),
             status: action.then.summary.status.key(),
             headline: action.then.summary.headline.clone(),
-            changes: ClusterChange::list(&action.changes),
+            changes: ClusterChange::list(&action.changes()),
             optional: fixes.is_some_and(|fixes| action.is_optional(&fixes.now)),
         });
         let power_off = analysis.hosts_off().and_then(|power_off| {
@@ -376,7 +376,7 @@ impl HostsToBuy {
             cheapest: purchases.cheapest.as_ref().map(CheapestHosts::new),
             other_classes: Number::count(purchases.other_classes as u64),
             smallest_host: purchases.smallest.as_ref().map(SmallestHost::new),
-            status: purchases.outcome.as_ref().map(|outcome| outcome.summary.status.key()),
+            status: purchases.outcome.as_ref().map(|(outcome, _)| outcome.summary.status.key()),
         }
     }
 }

@@ -485,7 +485,7 @@ impl OverviewFix {
             instructions: text.steps.iter().map(instruction).collect(),
             conditions: text.conditions.iter().map(FixStep::text).collect(),
             title: text.title,
-            changes: ClusterChange::list(&action.changes),
+            changes: ClusterChange::list(&action.changes()),
             changes_to_store: ClusterChange::list(&action.changes_to_store()),
         }
     }

@@ -116,7 +116,7 @@ impl AfterFix {
             fix: text.sentences().join(" "),
             steps: text.steps.iter().map(|step| step.text()).collect(),
             title: text.title,
-            changes: ClusterChange::list(&fix.changes),
+            changes: ClusterChange::list(&fix.changes()),
             changes_to_store: ClusterChange::list(&fix.changes_to_store()),
             condition: second.condition().map(condition::clause),
             status: after.status().key(),
@@ -226,7 +226,7 @@ impl SummaryHeadroom {
                 .map(Number::count),
             raised: overview.headroom_gain().map(|gain| RaisedHeadroom {
                 vms: gain.vms,
-                changes: ClusterChange::list(&gain.action.changes),
+                changes: ClusterChange::list(&gain.action.changes()),
             }),
             over_budget: headroom.is_some_and(|headroom| headroom.is_over_budget),
             changes: headroom

@@ -1,6 +1,6 @@
 //! The complete answer to how many VMs can be added: the number, its limit and the ways to raise it.
 
-use headroom_analysis::advice::fixes::{Action, Step};
+use headroom_analysis::advice::fixes::Action;
 use headroom_analysis::advice::moves::Advice;
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::Overview;
@@ -93,8 +93,6 @@ pub fn ways_to_raise_headroom(analysis: &Analysis) -> Vec<Block> {
 }
 
 fn move_table(action: &Action) -> Option<Block> {
-    let Some(Step::Move(moved)) = action.steps.first() else {
-        return None;
-    };
+    let moved = action.placements().next()?;
     moves(&moved.cluster, &Advice::Moves(moved.moves.clone()?)).table()
 }

@@ -198,7 +198,10 @@ fn verdict_table(result: &WhatIf) -> Table {
     }
     rows.extend(result.during_reboot.iter().map(|summary| verdict_row("During a reboot", summary)));
     if let Some(fix) = result.remedy() {
-        rows.push(verdict_row("With that change", &fix.then.answers.counted_summary(&fix.plan)));
+        rows.push(verdict_row(
+            "With that change",
+            &fix.then.answers.counted_summary(&fix.then.plan),
+        ));
     }
     Table::new("What the cluster tolerates", ["When", "Status", "Result"], rows)
 }

@@ -1,6 +1,6 @@
 //! Checks that the texts about maintenance, purchases and storage agree for one plan.
 
-use headroom_analysis::advice::fixes::Step;
+use headroom_analysis::advice::fixes::Fix;
 use headroom_analysis::advice::recommend_actions;
 use headroom_assess::migration::schedule::plan_rolling_update;
 use headroom_model::base::Status;
@@ -100,18 +100,19 @@ fn sufficient_fixes(plan: &Plan, failures: u32) -> Vec<Vec<String>> {
     let suggestions = recommend_actions(plan, Effort::THOROUGH).unwrap();
     let sufficient = suggestions.actions.iter();
     let sufficient = sufficient.filter(|action| action.then.survives(failures));
-    let name = |step: &Step| match step {
-        Step::Buy(purchases) => {
+    let name = |step: &Fix| match step {
+        Fix::Buy(purchases) => {
             purchases.iter().map(|purchase| purchase.hosts()).sum::<u64>().to_string()
         }
-        Step::Witness { .. } => "witness".to_owned(),
-        Step::ThirdPlace => "place".to_owned(),
-        Step::Return(_) => "return".to_owned(),
-        Step::KeepCopiesApart(_) => "apart".to_owned(),
-        Step::DataWitnessElsewhere => "witness of data".to_owned(),
+        Fix::Witness { .. } => "witness".to_owned(),
+        Fix::ThirdPlace => "place".to_owned(),
+        Fix::Return(_) => "return".to_owned(),
+        Fix::KeepCopiesApart(_) => "apart".to_owned(),
+        Fix::DataWitnessElsewhere => "witness of data".to_owned(),
         _ => "other".to_owned(),
     };
-    let steps = sufficient.map(|action| action.steps.iter().map(name).collect());
+    let steps = sufficient
+        .map(|action| action.fixes().filter(|fix| fix.changes_layout()).map(name).collect());
     steps.collect()
 }
 

@@ -11,6 +11,7 @@ use headroom_model::model::{HostGroup, Plan, PlatformId, Protection, StorageKind
 use headroom_model::units::{DiskSpace, Megahertz, Memory, Percent};
 use headroom_text::report::sizing::options::OptionFigures;
 use headroom_text::report::sizing::today_heading;
+use test_support::advice::fixes_of;
 use test_support::oracle::{Random, rotating};
 
 const SETUPS: [(PlatformId, StorageKind); 10] = [
@@ -217,7 +218,8 @@ fn a_third_copy_is_free_only_if_it_fits_in_the_measured_space() {
             let expected = is_free.then_some(DiskSpace::from_gigabytes(60_000));
             assert_eq!((second.is_some(), space), (is_free, expected), "{kind:?}");
             let choices = analysis.overview().unwrap().choices();
-            let adds_space = |action: &&Action| matches!(action.fixes[..], [Fix::AddDiskSpace(_)]);
+            let adds_space =
+                |action: &&Action| matches!(fixes_of(action)[..], [Fix::AddDiskSpace(_)]);
             assert_eq!(choices.iter().any(adds_space), !is_free, "{kind:?}");
 
             let mut request = Request::default();

@@ -54,7 +54,7 @@ fn assert_dry_runs(lab: &Lab, plan: &Plan, seed: u64) {
         changes.into_iter().filter_map(|change| what_if_script(&evaluate(plan, change))),
     );
     for fix in recommend_actions(plan, Effort::QUICK).iter().flat_map(|fixes| &fixes.actions) {
-        if fix.plan.host_count() == plan.host_count() {
+        if fix.then.plan.host_count() == plan.host_count() {
             scripts.extend(for_fix(plan, fix, "moves", Effort::QUICK).map(|file| file.text));
         }
     }

@@ -61,7 +61,7 @@ impl Addition {
         if let Some(advice) = advice {
             let required = advice.actions.iter().filter(|action| {
                 !action.is_optional(&advice.now)
-                    && fix.is_none_or(|fix| fix.changes != action.changes)
+                    && fix.is_none_or(|fix| fix.changes() != action.changes())
             });
             alternatives.extend(
                 required
@@ -90,7 +90,7 @@ fn build_procedure(current: &Plan, result: &WhatIf, fix: Option<&Action>) -> Pro
     let created = vec![create_vms_instruction(answers, new_vms.clone())];
     let steps = [move_instructions(result), before, created, after].concat();
     let has_preferences =
-        fix.iter().flat_map(|fix| &fix.fixes).any(|fix| matches!(fix, Fix::InstallPreferences(_)));
+        fix.iter().flat_map(|fix| fix.fixes()).any(|fix| matches!(fix, Fix::InstallPreferences(_)));
     let preferences = has_preferences.then(|| Shared::new(restart_hosts_table(&result.plan, plan)));
     let conditions = fix.map(|fix| FixText::new(fix).conditions).unwrap_or_default();
     Procedure {

@@ -17,33 +17,26 @@ use super::super::change::split_added;
 use super::super::recommendation::edit::EditedPlan;
 use super::super::recommendation::record;
 use super::super::recommendation::{Assessed, Baseline, Change, Rejection};
+use super::draft::Draft;
 use super::evaluation::{Deficiency, PlanEvaluation};
 use super::grounds::Grounds;
+use super::host_purchase::HostPurchase;
 use super::no_fix::NoFix;
 use super::part::{self, Part};
-use super::purpose::{Fix, Role};
+use super::placement_change::PlacementChange;
+use super::purpose::{Cost, Fix, Role};
 use super::sacrifice::{self, Sacrifice};
-use super::step::{Cost, HostPurchase, Step};
 
-/// A set of changes that belong together, and their assessed result. Its fields are public, so its
-/// changes are checked again before a script is built from them.
+/// Fixes that belong together, and their assessed result. Its fields are public, so its changes are
+/// checked again before a script is built from them.
 #[derive(Debug, Clone)]
-#[non_exhaustive]
 pub struct Action {
-    /// The changes to hosts, VMs, quorum and storage, in this order.
-    pub steps: Vec<Step>,
-    /// The additional changes that single checks need. See [`Fix::comes_last`] for their order.
-    pub fixes: Vec<Fix>,
-    /// The steps and fixes as changes, which a what-if accepts.
-    pub changes: Vec<Change>,
-    /// The plan with all these changes. It assumes the good case of each unknown.
-    pub plan: Plan,
-    /// The assessment of that plan.
+    /// The fixes, in the order in which their changes are applied.
+    pub parts: Vec<Part>,
+    /// The result of all their changes. It assumes the good case of each unknown.
     pub then: PlanEvaluation,
     /// The verdict for one failure more than the target, if the action adds the capacity for it.
     pub(super) beyond_target: Option<Summary>,
-    /// The source of `steps`, `fixes` and `changes`.
-    pub(super) parts: Vec<Part>,
     pub(super) grounds: Grounds,
     pub(super) is_upper_bound: bool,
     pub(super) has_optional_setting: bool,
@@ -56,17 +49,13 @@ pub struct Action {
 
 impl Action {
     /// The empty action, which leaves the plan unchanged.
-    pub(super) fn unchanged(plan: &Plan, current: &PlanEvaluation) -> Action {
-        Action::from_result(Vec::new(), plan.clone(), current.clone())
+    pub(super) fn unchanged(current: &PlanEvaluation) -> Action {
+        Action::from_result(Vec::new(), current.clone())
     }
 
-    fn from_result(parts: Vec<Part>, plan: Plan, then: PlanEvaluation) -> Action {
+    fn from_result(parts: Vec<Part>, then: PlanEvaluation) -> Action {
         Action {
-            steps: parts.iter().filter_map(|part| part.step_in(&plan)).collect(),
-            fixes: parts.iter().filter_map(Part::fix).cloned().collect(),
-            changes: part::changes(&parts),
             parts,
-            plan,
             then,
             beyond_target: None,
             grounds: Grounds::default(),
@@ -83,41 +72,62 @@ impl Action {
     pub(super) fn new(baseline: Baseline, parts: Vec<Part>) -> Result<Action, NoFix> {
         parts.first().ok_or(NoFix::NotFound)?;
         let Assessed { plan, answers, problems, .. } =
-            Assessed::new(baseline.plan, part::changes(&parts), baseline.effort)?;
-        let then = PlanEvaluation::new(&plan, answers, problems, baseline.effort);
-        let action = Action::from_result(parts, plan, then);
-        let sacrifice = sacrifice::greatest(baseline, &action.steps, &action.fixes);
-        Ok(Action { sacrifice, ..action })
+            Assessed::new(baseline.plan, &part::changes(&parts), baseline.effort)?;
+        let then = PlanEvaluation::new(plan, answers, problems, baseline.effort);
+        let sacrifice = sacrifice::greatest(baseline, &parts);
+        Ok(Action { sacrifice, ..Action::from_result(parts, then) })
     }
 
-    pub(super) fn from_steps(baseline: Baseline, steps: Vec<Step>) -> Result<Action, NoFix> {
-        let mut plan = baseline.plan.clone();
-        let parts = steps.into_iter().map(|step| Part::from_step(step, &mut plan));
-        Action::new(baseline, parts.collect())
+    /// Checks these fixes of the layout.
+    pub(super) fn from_layout(baseline: Baseline, fixes: &[Fix]) -> Result<Action, NoFix> {
+        Action::new(baseline, Draft::new(baseline.plan).with(fixes).parts)
     }
 
     /// The action whose only fix sets the fields in which `edited` differs.
     pub(super) fn from_fix(baseline: Baseline, fix: Fix, edited: &Plan) -> Result<Action, NoFix> {
-        Action::new(baseline, vec![Part::from_fix(fix, record::settings(baseline.plan, edited))])
+        Action::new(baseline, vec![Part::new(fix, record::settings(baseline.plan, edited))])
     }
 
     /// The action that has only the other parts.
     pub(super) fn without(
         &self,
         baseline: Baseline,
-        is_omitted: impl Fn(&Part) -> bool,
+        is_omitted: impl Fn(&Fix) -> bool,
     ) -> Result<Action, NoFix> {
-        Action::new(baseline, self.parts.iter().filter(|part| !is_omitted(part)).cloned().collect())
+        Action::new(
+            baseline,
+            self.parts.iter().filter(|part| !is_omitted(&part.fix)).cloned().collect(),
+        )
+    }
+
+    /// The fix of each part.
+    pub fn fixes(&self) -> impl DoubleEndedIterator<Item = &Fix> + Clone {
+        part::fixes(&self.parts)
+    }
+
+    /// Whether a part has this fix.
+    pub fn includes(&self, fix: &Fix) -> bool {
+        self.fixes().any(|own| own == fix)
+    }
+
+    /// The changes of all parts, which a what-if accepts.
+    pub fn changes(&self) -> Vec<Change> {
+        part::changes(&self.parts)
+    }
+
+    /// Each new placement that it moves the VMs to.
+    pub fn placements(&self) -> impl Iterator<Item = &PlacementChange> {
+        self.fixes().filter_map(Fix::placement)
     }
 
     /// The changed plan, as the start of further changes.
     pub(super) fn baseline(&self, effort: Effort) -> Baseline<'_> {
-        Baseline::new(&self.plan, &self.then.answers, effort)
+        Baseline::new(&self.then.plan, &self.then.answers, effort)
     }
 
     /// Why the action may not be recommended for the plan from which it starts.
     pub(super) fn rejection(&self, baseline: Baseline) -> Option<Rejection> {
-        baseline.rejection(&self.changes, &self.plan, &self.then.answers)
+        baseline.rejection(&self.changes(), &self.then.plan, &self.then.answers)
     }
 
     /// The verdict for one failure more than the target, if the action adds the capacity for it.
@@ -147,28 +157,28 @@ impl Action {
 
     /// Whether the action takes effect only after the inventory is imported again.
     pub fn needs_import(&self) -> bool {
-        self.fixes.iter().any(|fix| fix.traits().needs_import)
+        self.fixes().any(Fix::needs_import)
     }
 
     /// Whether it asks for missing hosts or VMs. Its assessment lacks them, and so predicts nothing.
     pub fn completes_inventory(&self) -> bool {
-        self.fixes.contains(&Fix::SupplyInput(CheckKind::Inventory))
+        self.includes(&Fix::SupplyInput(CheckKind::Inventory))
     }
 
     /// Whether a measured CPU load is all that must confirm its result.
     pub fn awaits_only_cpu_load(&self) -> bool {
         self.needs_import()
-            && self.fixes.iter().all(|fix| *fix == Fix::MeasureCpu || !fix.traits().needs_import)
+            && self.fixes().all(|fix| *fix == Fix::MeasureCpu || !fix.needs_import())
     }
 
     /// Whether its result rests on something that is yet to be measured, checked or imported.
     pub fn has_unknowns(&self) -> bool {
-        self.parts.iter().any(|part| part.role() == Role::Unknown)
+        self.fixes().any(|fix| fix.role() == Role::Unknown)
     }
 
     /// The changes of its work and its acceptances, which leave each unknown open.
     pub fn changes_to_store(&self) -> Vec<Change> {
-        part::changes(self.parts.iter().filter(|part| part.role() != Role::Unknown))
+        part::changes(self.parts.iter().filter(|part| part.fix.role() != Role::Unknown))
     }
 
     /// The plan for exports, links and previews, which is `before` with
@@ -199,14 +209,14 @@ impl Action {
             is_upper_bound: self.is_upper_bound,
             has_optional_setting: self.has_optional_setting,
             headroom: next.headroom,
-            ..Action::from_result(parts, next.plan, next.then)
+            ..Action::from_result(parts, next.then)
         }
     }
 
     /// This action after parts that lead from `baseline` to the plan from which it starts.
     pub(super) fn preceded_by(self, baseline: Baseline, parts: Vec<Part>) -> Action {
-        let first = Action::from_result(parts, self.plan.clone(), self.then.clone());
-        let sacrifice = sacrifice::greatest(baseline, &first.steps, &first.fixes);
+        let sacrifice = sacrifice::greatest(baseline, &parts);
+        let first = Action::from_result(parts, self.then.clone());
         Action { sacrifice, ..first }.followed_by(self)
     }
 
@@ -224,8 +234,9 @@ impl Action {
     /// A sort key from the cheapest action: a setting or priority, moves, preferences, more memory,
     /// hosts. The flag marks the more expensive option within one [`Cost`].
     pub(super) fn rank(&self, current: &PlanEvaluation) -> Option<(Cost, bool)> {
-        let fixes = self.fixes.iter().map(|fix| match fix {
+        let fixes = self.fixes().map(|fix| match fix {
             Fix::InstallPreferences(_) => (Cost::Moves, true),
+            Fix::Buy(_) => (Cost::Purchase, true),
             // This gives up a restart, so it follows the work or the purchase that removes a cause.
             Fix::LeaveDown { .. } if self.cost() == Some(Cost::Purchase) => (Cost::Wish, false),
             Fix::LeaveDown { .. } | Fix::LeaveBoundDown { .. } => (Cost::Work, true),
@@ -234,10 +245,7 @@ impl Action {
         // A load balancer fills an empty host again, so keeping one empty takes continued work.
         let spare =
             (!self.emptied_hosts(&current.answers).is_empty()).then_some((Cost::Work, false));
-        self.steps
-            .iter()
-            .map(|step| (step.cost(), matches!(step, Step::Buy(_))))
-            .chain(fixes)
+        fixes
             .chain(spare)
             .chain((self.sacrifice >= Some(Sacrifice::Safeguard)).then_some((Cost::Wish, false)))
             .max()
@@ -273,66 +281,65 @@ impl Action {
 
     /// Whether any part is a purchase, now or later.
     pub fn buys_hardware(&self) -> bool {
-        self.parts.iter().any(|part| matches!(part.cost(), Cost::Purchase | Cost::Later))
+        self.fixes().any(|fix| matches!(fix.cost(), Cost::Purchase | Cost::Later))
     }
 
     /// Whether it adds drives or storage space now.
     pub fn adds_disk_space(&self) -> bool {
-        self.fixes.iter().any(|fix| matches!(fix, Fix::AddDiskSpace(_)))
-            || self.steps.iter().any(|step| {
-                matches!(
-                    step,
-                    Step::Enlarge { month: None, .. } | Step::AddDrives { month: None, .. }
-                )
-            })
+        self.fixes().any(|fix| {
+            matches!(
+                fix,
+                Fix::AddDiskSpace(_)
+                    | Fix::Enlarge { month: None, .. }
+                    | Fix::AddDrives { month: None, .. }
+            )
+        })
     }
 
     /// Whether it moves VMs, or gives single VMs hosts to restart on.
     pub fn needs_placement(&self) -> bool {
-        self.moves_vms() || self.fixes.iter().any(|fix| matches!(fix, Fix::InstallPreferences(_)))
+        self.moves_vms() || self.fixes().any(|fix| matches!(fix, Fix::InstallPreferences(_)))
     }
 
     /// Whether it changes the placement.
     pub fn moves_vms(&self) -> bool {
-        self.steps.iter().any(|step| matches!(step, Step::Move(_)))
+        self.placements().next().is_some()
+    }
+
+    /// Whether it has no part other than moves.
+    pub fn only_moves_vms(&self) -> bool {
+        self.fixes().all(|fix| matches!(fix, Fix::Move(_)))
     }
 
     /// The headroom after it, counted on first use. `None` unless the cluster then recovers.
     pub fn headroom(&self) -> Option<u32> {
-        let count = || self.then.answers.additions_up_to(&self.plan, u32::MAX);
+        let count = || self.then.answers.additions_up_to(&self.then.plan, u32::MAX);
         self.then.summary.status.recovers().then(|| *self.headroom.get_or_init(count))
     }
 
     /// Whether some host can then take another VM, as far as the totals allow one.
     pub(super) fn leaves_room(&self) -> bool {
-        !self.then.answers.is_full() || self.then.answers.max_additions(&self.plan) == 0
+        !self.then.answers.is_full() || self.then.answers.max_additions(&self.then.plan) == 0
     }
 
     /// The cost of its most expensive part.
     pub fn cost(&self) -> Option<Cost> {
-        let fixes = self.fixes.iter().map(Fix::cost);
-        self.steps.iter().map(Step::cost).chain(fixes).max()
+        self.fixes().map(Fix::cost).max()
     }
 
     /// Whether it has all parts of another action and some more, with no better result.
     pub(super) fn adds_nothing_to(&self, other: &Action) -> bool {
-        let has_step = |step: &Step| {
-            self.steps.iter().any(|included| discriminant(included) == discriminant(step))
-        };
-        let has_fix = |fix: &Fix| {
-            self.fixes.iter().any(|included| discriminant(included) == discriminant(fix))
-        };
+        let has_fix =
+            |fix: &Fix| self.fixes().any(|included| discriminant(included) == discriminant(fix));
         let bought_memory = |action: &Action| -> u64 {
             action.purchases().map(|bought| bought.like.memory.kib() * bought.hosts()).sum()
         };
-        let part_count = |action: &Action| action.steps.len() + action.fixes.len();
         let result = |action: &Action| {
             let after = &action.then;
             (after.answers.tolerated(), after.lacks.len(), after.concern_counts())
         };
-        part_count(self) > part_count(other)
-            && other.steps.iter().all(has_step)
-            && other.fixes.iter().all(has_fix)
+        self.parts.len() > other.parts.len()
+            && other.fixes().all(has_fix)
             && result(self) == result(other)
             && self.purchase_size() >= other.purchase_size()
             && bought_memory(self) >= bought_memory(other)
@@ -342,19 +349,19 @@ impl Action {
     /// Whether its work has the same summary as that of another action. Two without work are compared by their conditions.
     pub(super) fn resembles(&self, other: &Action) -> bool {
         let [own, others] = [self, other].map(|action| {
-            Vec::from_iter(action.parts.iter().filter(|part| part.role() == Role::Work))
+            Vec::from_iter(action.parts.iter().filter(|part| part.fix.role() == Role::Work))
         });
         let covers = |parts: &[&Part], others: &[&Part]| {
             parts.iter().all(|part| others.iter().any(|other| part.resembles(other)))
         };
         covers(&own, &others)
             && covers(&others, &own)
-            && (!own.is_empty() || self.fixes == other.fixes)
+            && (!own.is_empty() || self.fixes().eq(other.fixes()))
     }
 
     /// The memory that it adds to present hosts in total, and the number of those.
     pub fn upgrade_size(&self) -> Option<(Memory, usize)> {
-        let (memory, hosts) = self.fixes.iter().find_map(Fix::added_memory)?;
+        let (memory, hosts) = self.fixes().find_map(Fix::added_memory)?;
         let all = self.then.answers.cluster.hosts_in_service().count();
         let hosts = hosts.map_or(all, <[String]>::len);
         Some((memory.times(hosts as u64), hosts))
@@ -371,20 +378,23 @@ impl Action {
             && (!self.only_buys() || other.only_buys())
             && other_domains <= domains
             && other.purchases().all(is_same_model)
-            && other.steps.iter().all(|step| matches!(step, Step::Buy(_) | Step::Move(_)))
+            && other
+                .fixes()
+                .all(|fix| !fix.changes_layout() || matches!(fix, Fix::Buy(_) | Fix::Move(_)))
             && other.then.summary.status.recovers()
             && !other.gives_up()
     }
 
     /// Whether new hosts are its only work.
     pub(super) fn only_buys(&self) -> bool {
-        matches!(self.steps[..], [Step::Buy(_)]) && self.fixes.iter().all(Fix::is_condition)
+        let mut work = self.fixes().filter(|fix| !fix.is_condition());
+        matches!((work.next(), work.next()), (Some(Fix::Buy(_)), None))
     }
 
     /// The hosts that it buys now.
     pub fn purchases(&self) -> impl Iterator<Item = &HostPurchase> + Clone {
-        self.steps.iter().flat_map(|step| match step {
-            Step::Buy(bought) => bought.as_slice(),
+        self.fixes().flat_map(|fix| match fix {
+            Fix::Buy(bought) => bought.as_slice(),
             _ => &[],
         })
     }
@@ -393,7 +403,8 @@ impl Action {
     /// it buys.
     pub(super) fn purchase_size(&self) -> (usize, u64) {
         let bought = self.purchases();
-        let existing = split_added(&self.plan, bought.clone().map(HostPurchase::hosts).sum()).0;
+        let existing =
+            split_added(&self.then.plan, bought.clone().map(HostPurchase::hosts).sum()).0;
         let domain_exists = |name: &String| {
             let mut hosts = existing.iter();
             hosts.any(|host| [&host.site, &host.fault_domain].contains(&&Some(name.clone())))

@@ -108,18 +108,18 @@ fn smaller_purchase(
         return Some(Remainder::Nothing);
     }
     let answers = assess_current(relaxed, effort).answers?;
-    let current = PlanEvaluation::new(relaxed, answers, Vec::new(), effort);
+    let current = PlanEvaluation::new(relaxed.clone(), answers, Vec::new(), effort);
     let baseline = Baseline::new(relaxed, &current.answers, effort);
     let search = PurchaseSearch {
         trial: Trial { baseline, unapplied: &UnappliedFixes::default() },
-        start: &Action::unchanged(relaxed, &current),
+        start: &Action::unchanged(&current),
         is_forced: force_purchase(baseline),
         needs_room: false,
     };
     let upgrades = search.upgrades();
     if let Some(found) = upgrades.with_room.or(upgrades.without_room) {
         let total = found.upgrade_size()?.0;
-        let fix = found.fixes.into_iter().find(|fix| fix.added_memory().is_some())?;
+        let fix = found.fixes().find(|fix| fix.added_memory().is_some())?.clone();
         return memory.is_none_or(|memory| total < memory).then_some(Remainder::Memory(fix));
     }
     let bought = search.hosts()?.action.purchases().next()?.clone();

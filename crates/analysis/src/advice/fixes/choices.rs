@@ -66,7 +66,7 @@ impl Hardware {
         }
         let search = || {
             let problems = assessment.problems.clone();
-            let current = PlanEvaluation::new(plan, answers.clone(), problems, effort);
+            let current = PlanEvaluation::new(plan.clone(), answers.clone(), problems, effort);
             Hardware::for_plan(plan, current, recovery.action.as_ref(), effort)
         };
         Some(budget::separate(budget::limit(effort), search).0)
@@ -83,7 +83,7 @@ impl Hardware {
         let trial = Trial { baseline, unapplied: &unapplied };
         // No memory helps the VMs for which their rule leaves no host, but more hosts do.
         let start = trial.start(&current, true);
-        let accepts_rule = start.fixes.iter().any(|fix| matches!(fix, Fix::LeaveDown { .. }));
+        let accepts_rule = start.fixes().any(|fix| matches!(fix, Fix::LeaveDown { .. }));
         let strict = accepts_rule.then(|| trial.start(&current, false));
         let needs_room = free_fix.is_some_and(|fix| fix.headroom() == Some(0));
         let leads = free_fix.is_none() || needs_room;
@@ -99,7 +99,7 @@ impl Hardware {
             Upgrades::default()
         };
         let hosts = [strict.as_ref(), Some(&start)].into_iter().flatten().find_map(|start| {
-            let is_needed = needs_room || leads && !passes(&start.plan, &start.then.answers);
+            let is_needed = needs_room || leads && !passes(&start.then.plan, &start.then.answers);
             Some((start, is_needed.then(|| search(start).hosts())??))
         });
         let Upgrades { with_room, without_room, is_cut_short } = upgrades;
@@ -125,7 +125,7 @@ impl Hardware {
             if let Some((start, action)) = &mut hosts {
                 action.may_need_fewer_hosts = hosts_are_upper_bound
                     && !action.needs_placement()
-                    && passes_totals(&start.plan, &start.then.answers);
+                    && passes_totals(&start.then.plan, &start.then.answers);
             }
             let hosts_lead =
                 hosts_come_first(upgrade.as_ref(), hosts.as_ref().map(|(_, hosts)| hosts));
@@ -176,7 +176,7 @@ impl Hardware {
         if purchases.iter().any(|action| !action.needs_placement()) {
             let is_planned = |action: &Action| {
                 !self.current.answers.is_placement_known()
-                    || action.fixes.iter().any(|fix| matches!(fix, Fix::InstallPreferences(_)))
+                    || action.fixes().any(|fix| matches!(fix, Fix::InstallPreferences(_)))
             };
             purchases.retain(|action| {
                 self.is_forced || !action.needs_placement() || !is_planned(action)
@@ -237,5 +237,5 @@ fn lacks_hardware(start: &Action) -> bool {
     // If the scheduler picks a host without the VM's disks, only a rule fixes that reliably.
     let is_misplaced = fits_by_sum(&answers.cluster)
         && answers.restart.finding.iter().any(|finding| !finding.misplaced.is_empty());
-    !restarts_all(answers) && !is_misplaced || lacks_cores(&start.plan, &answers.cluster)
+    !restarts_all(answers) && !is_misplaced || lacks_cores(&start.then.plan, &answers.cluster)
 }

@@ -85,15 +85,15 @@ impl Action {
     /// What its result depends on, if anything.
     pub fn condition(&self) -> Option<Condition> {
         let mut assumptions = Vec::new();
-        for assumption in self.fixes.iter().filter_map(Fix::assumption) {
+        for assumption in self.fixes().filter_map(Fix::assumption) {
             if !assumptions.contains(&assumption) {
                 assumptions.push(assumption);
             }
         }
-        let ties: Vec<_> = self.fixes.iter().filter_map(Fix::tie).collect();
+        let ties: Vec<_> = self.fixes().filter_map(Fix::tie).collect();
         let hosts = self.then.answers.cluster.hosts_in_service().count();
-        let version = self.fixes.iter().find_map(Fix::version);
-        let has_condition = self.fixes.iter().any(Fix::is_condition);
+        let version = self.fixes().find_map(Fix::version);
+        let has_condition = self.fixes().any(Fix::is_condition);
         has_condition.then_some(Condition { assumptions, ties, version, hosts })
     }
 }

@@ -16,14 +16,14 @@ use headroom_solver::survival::storage::{Pool, StorageModel};
 use headroom_solver::validate;
 
 use super::super::change::{add_drives, assumed_drives};
-use super::Step;
+use super::draft::plan_after;
 use super::purpose::Fix;
 
 /// Maximum drives per host: the bays of a 2U server.
 const MAX_DRIVES: u32 = 24;
 
 /// Steps that may let storage survive these failures. Empty if it already does.
-pub(super) fn storage_survival_steps(plan: &Plan, answers: &Answers, failures: u32) -> Vec<Step> {
+pub(super) fn storage_survival_steps(plan: &Plan, answers: &Answers, failures: u32) -> Vec<Fix> {
     let health = answers.ground.after(failures).data;
     let Some(storage) = answers.ground.data.as_ref() else {
         return Vec::new();
@@ -38,41 +38,39 @@ pub(super) fn storage_survival_steps(plan: &Plan, answers: &Answers, failures: u
                 && pool.survives(&[], failures) != Health::Kept
         });
         let pools = pools.filter_map(|pool| plan.pool_index(&pool.storage.name));
-        return vec![Step::StorageElsewhere(pools.collect())];
+        return vec![Fix::StorageElsewhere(pools.collect())];
     }
-    let move_witness = pool.storage.kind.has_witness().then_some(Step::DataWitnessElsewhere);
+    let move_witness = pool.storage.kind.has_witness().then_some(Fix::DataWitnessElsewhere);
     if health != Health::Lost {
         return move_witness.into_iter().collect();
     }
     let unit = answers.cluster.failure_unit;
-    let separate_copies = (unit != FailureUnit::Host).then_some(Step::KeepCopiesApart(unit));
+    let separate_copies = (unit != FailureUnit::Host).then_some(Fix::KeepCopiesApart(unit));
     let stronger = pool.protection_for(failures);
-    let stronger = stronger.map(|(protection, _)| Step::Protect(protection));
+    let stronger = stronger.map(|(protection, _)| Fix::Protect(protection));
     separate_copies.into_iter().chain(move_witness).chain(stronger).collect()
 }
 
 /// A protection that survives these failures but does not fit today, and the drives that it needs.
-pub(super) fn protection_with_drives(plan: &Plan, answers: &Answers, failures: u32) -> Vec<Step> {
+pub(super) fn protection_with_drives(plan: &Plan, answers: &Answers, failures: u32) -> Vec<Fix> {
     let is_lost = answers.ground.after(failures).data == Health::Lost;
     let pool = answers.ground.data.as_ref().and_then(|storage| storage.weakest(failures));
     let pool = pool.filter(|pool| is_lost && !pool.is_external());
     let protection = pool.filter(|pool| pool.protection_for(failures).is_none()).and_then(|pool| {
         pool.protection_on_more_hosts(failures).filter(|new| *new != pool.storage.protection)
     });
-    let Some(protect) = protection.map(Step::Protect) else { return Vec::new() };
-    let mut protected = plan.clone();
-    protect.apply(&mut protected);
-    let drives = disk_space_steps(&protected, None);
+    let Some(protect) = protection.map(Fix::Protect) else { return Vec::new() };
+    let drives = disk_space_steps(&plan_after(plan, std::slice::from_ref(&protect)), None);
     if drives.is_empty() { drives } else { [vec![protect], drives].concat() }
 }
 
 /// Steps that enlarge external storage or add host drives until the disks fit. `month` is when
 /// growth makes that necessary, or `None` for now.
-pub(super) fn disk_space_steps(plan: &Plan, month: Option<u32>) -> Vec<Step> {
+pub(super) fn disk_space_steps(plan: &Plan, month: Option<u32>) -> Vec<Fix> {
     let larger = larger_storage(plan).filter(|pools| !pools.is_empty());
-    let larger = larger.map(|pools| Step::Enlarge { month, pools });
+    let larger = larger.map(|pools| Fix::Enlarge { month, pools });
     let drives = more_drives(plan).filter(|pools| !pools.is_empty());
-    let drives = drives.map(|pools| Step::AddDrives { month, pools });
+    let drives = drives.map(|pools| Fix::AddDrives { month, pools });
     larger.into_iter().chain(drives).collect()
 }
 

@@ -1,13 +1,14 @@
-//! Collects direct fixes, each with the changes that its edit makes to a trial plan.
+//! Collects the parts of an action, each with the changes that it makes to a trial plan.
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use headroom_model::model::{Assumable, Plan};
 
-use super::super::recommendation::edit::assumption;
+use super::super::recommendation::edit::{EditedPlan, assumption};
 use super::super::recommendation::{Change, record};
-use super::part::Part;
+use super::layout;
+use super::part::{self, Part};
 use super::purpose::Fix;
 
 /// The parts of an action that is not assessed yet.
@@ -29,8 +30,22 @@ impl<'a> Draft<'a> {
         &self.plan
     }
 
-    pub(super) fn fixes(&self) -> Vec<Fix> {
-        self.parts.iter().filter_map(Part::fix).cloned().collect()
+    pub(super) fn fixes(&self) -> impl Iterator<Item = &Fix> {
+        part::fixes(&self.parts)
+    }
+
+    /// Adds fixes of the layout, and applies the changes of each.
+    pub(super) fn with(mut self, fixes: &[Fix]) -> Draft<'a> {
+        for fix in fixes {
+            let changes = layout::changes(fix, &self.plan);
+            // An invalid change is reported when the parts are assessed.
+            if let Ok(edited) = EditedPlan::new(self.plan.clone(), &changes) {
+                self.plan = edited.finish();
+                self.recorded = Cow::Owned(self.plan.clone());
+            }
+            self.parts.push(Part::new(fix.clone(), changes));
+        }
+        self
     }
 
     /// Makes an edit, which returns its fix if it applies. Equal fixes become one part.
@@ -51,9 +66,9 @@ impl<'a> Draft<'a> {
 
     fn record(&mut self, fix: Fix) {
         let changes = record::settings(&self.recorded, &self.plan);
-        match self.parts.iter_mut().find(|part| part.fix() == Some(&fix)) {
+        match self.parts.iter_mut().find(|part| part.fix == fix) {
             Some(part) => part.changes.extend(changes),
-            None => self.parts.push(Part::from_fix(fix, changes)),
+            None => self.parts.push(Part::new(fix, changes)),
         }
         self.recorded = Cow::Owned(self.plan.clone());
     }
@@ -69,10 +84,10 @@ impl<'a> Draft<'a> {
 
     fn record_vms(&mut self, fixes: Vec<Fix>) {
         let first_new = self.parts.len();
-        self.parts.extend(fixes.into_iter().map(|fix| Part::from_fix(fix, Vec::new())));
+        self.parts.extend(fixes.into_iter().map(|fix| Part::new(fix, Vec::new())));
         let mut by_vm: BTreeMap<String, Vec<usize>> = BTreeMap::new();
         for (position, part) in self.parts.iter().enumerate() {
-            for vm in part.fix().into_iter().flat_map(Fix::vms) {
+            for vm in part.fix.vms() {
                 by_vm.entry(vm.clone()).or_default().push(position);
             }
         }
@@ -94,6 +109,11 @@ impl<'a> Draft<'a> {
         }
         self.recorded = Cow::Owned(self.plan.clone());
     }
+}
+
+/// The plan after these fixes of the layout.
+pub(super) fn plan_after(plan: &Plan, fixes: &[Fix]) -> Plan {
+    Draft::new(plan).with(fixes).plan
 }
 
 /// Gives the changes to the first of the parts that they need.

@@ -3,7 +3,7 @@
 use headroom_assess::scheduler::Prediction;
 
 use super::action::Action;
-use super::step::Step;
+use super::purpose::Fix;
 
 impl Action {
     /// The VMs that the cluster manager moves, restarts or stops by itself once the action is
@@ -16,13 +16,14 @@ impl Action {
     /// Whether the action lifts a VM's host restriction that comes from a dependency on another
     /// Pacemaker resource. Such a restriction is not a rule that can be removed.
     pub(super) fn ignores_dependency(&self) -> bool {
-        let Some(configuration) = self.plan.pacemaker_configuration() else {
+        let Some(configuration) = self.then.plan.pacemaker_configuration() else {
             return false;
         };
         let mut limited = configuration.vms().filter(|vm| !vm.indirect_bans.is_empty());
-        self.steps.iter().any(|step| matches!(step, Step::Lift(_)))
+        self.fixes().any(|fix| matches!(fix, Fix::Lift(_)))
             && limited.any(|resource| {
-                self.plan
+                self.then
+                    .plan
                     .vms
                     .iter()
                     .any(|vm| vm.name == resource.name && vm.possible_owners.is_empty())

@@ -1,7 +1,9 @@
 //! The assessment of a candidate plan, and the comparison of two.
 
+use std::ops::Deref;
+
 use headroom_assess::assess::Answers;
-use headroom_assess::assess::checks::{CheckState, Summary};
+use headroom_assess::assess::checks::CheckState;
 use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
 use headroom_model::model::Plan;
@@ -10,19 +12,24 @@ use headroom_model::settings::Effort;
 use headroom_solver::survival::Verdict;
 
 use crate::advice::drains;
+use crate::advice::recommendation::Assessed;
 use crate::readiness::{Severity, State, findings};
 
-/// A plan's assessment, verdict and remaining deficiencies.
+/// An [`Assessed`] plan with its deficiencies, by which actions of equal verdicts are ranked.
 #[derive(Debug, Clone)]
 pub struct PlanEvaluation {
-    /// The full assessment.
-    pub answers: Answers,
-    /// The verdict.
-    pub summary: Summary,
+    /// The plan and its verdict.
+    pub assessed: Assessed,
     /// The deficiencies other than the failure target.
     pub lacks: Vec<Deficiency>,
-    /// The platform limits that the plan exceeds. No recommended action fixes them.
-    pub limits: Vec<Problem>,
+}
+
+impl Deref for PlanEvaluation {
+    type Target = Assessed;
+
+    fn deref(&self) -> &Assessed {
+        &self.assessed
+    }
 }
 
 /// The codes of problems with limits of the platform.
@@ -50,33 +57,30 @@ pub enum Deficiency {
 
 impl PlanEvaluation {
     pub(super) fn new(
-        plan: &Plan,
+        plan: Plan,
         mut answers: Answers,
         problems: Vec<Problem>,
         effort: Effort,
     ) -> PlanEvaluation {
         // The advice for a cluster that meets its target looks at one more failure.
-        answers.add_next_level(effort.to_decide(plan));
-        let limits =
-            problems.into_iter().filter(|problem| LIMIT_CODES.contains(&problem.code.0)).collect();
+        answers.add_next_level(effort.to_decide(&plan));
         let cluster = &answers.cluster;
         // A readiness check already reports anti-affinity violations.
         let breaks_rules = cluster.breaks_rules() && !cluster.violates_anti_affinity();
         let deficiencies = [
             breaks_rules.then_some(Deficiency::Rules),
             (!answers.has_disk_space()).then_some(Deficiency::DiskSpace),
-            patches_too_many(plan, &answers).then_some(Deficiency::Night),
+            patches_too_many(&plan, &answers).then_some(Deficiency::Night),
         ];
-        PlanEvaluation {
-            lacks: deficiencies
-                .into_iter()
-                .flatten()
-                .chain(readiness_errors(plan, &answers))
-                .collect(),
-            limits,
-            summary: answers.uncounted_summary(),
-            answers,
-        }
+        let lacks =
+            deficiencies.into_iter().flatten().chain(readiness_errors(&plan, &answers)).collect();
+        let summary = answers.uncounted_summary();
+        PlanEvaluation { assessed: Assessed { plan, answers, summary, problems }, lacks }
+    }
+
+    /// The first platform limit that the plan exceeds. No recommended action fixes it.
+    pub fn limit(&self) -> Option<&Problem> {
+        self.problems.iter().find(|problem| LIMIT_CODES.contains(&problem.code.0))
     }
 
     /// Whether the cluster survives any `failures` failures.

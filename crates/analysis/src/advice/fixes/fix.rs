@@ -74,7 +74,7 @@ pub(super) fn remove_obstacles(draft: &mut Draft, current: &PlanEvaluation, goal
     let plan = draft.plan();
     let keeps_device = goal == Goal::Free
         && plan.vms.iter().any(|vm| may_need_device(vm) && expects_restart(plan, vm));
-    let enables_ha = draft.fixes().contains(&Fix::EnableHa);
+    let enables_ha = draft.fixes().any(|fix| *fix == Fix::EnableHa);
     resolve_notes(draft, &|note| match subject(note) {
         _ if note.result != NoteResult::Failed || note.limits_to_dram() => None,
         _ if keeps_device && note.is_about_local_storage() => None,
@@ -231,7 +231,7 @@ pub(super) fn add_monitors(plan: &Plan, answers: &Answers, target: u32) -> Optio
         changes.push(set(name, "yes"));
     }
     let names = Vec::from_iter(added.iter().map(|host| cluster.host_label(*host)));
-    (!names.is_empty()).then(|| Part::from_fix(Fix::AddMonitors(names), changes))
+    (!names.is_empty()).then(|| Part::new(Fix::AddMonitors(names), changes))
 }
 
 fn is_unread(note: &ImportNote) -> bool {

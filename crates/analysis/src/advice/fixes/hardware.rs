@@ -15,8 +15,9 @@ use super::super::host_classes::most_common_host;
 use super::super::recommendation::{Assessed, Baseline};
 use super::action::Action;
 use super::evaluation::PlanEvaluation;
+use super::host_purchase::HostPurchase;
 use super::no_fix::NoFix;
-use super::step::{HostPurchase, Step};
+use super::purpose::Fix;
 
 /// The most hosts that are proposed.
 const MAX_HOSTS: u32 = 3;
@@ -31,7 +32,7 @@ fn is_needed(current: &PlanEvaluation) -> bool {
 }
 
 fn passes(proposed: &Plan, effort: Effort) -> bool {
-    Assessed::quick(proposed, Vec::new(), effort).is_ok_and(|result| {
+    Assessed::quick(proposed, &[], effort).is_ok_and(|result| {
         result.summary().status != SummaryStatus::NotSafe
             && CHECKS.iter().all(|check| result.summary().state(*check).is_acceptable())
     })
@@ -46,18 +47,14 @@ pub(super) fn add_hosts(
     if !is_needed(current) {
         return Err(NoFix::NotFound);
     }
-    let step = purchases(plan).map(Step::Buy).find(|step| {
-        let mut proposed = plan.clone();
-        step.apply(&mut proposed);
-        passes(&proposed, effort)
-    });
-    let step = step.ok_or(NoFix::NotFound)?;
-    Action::from_steps(Baseline::new(plan, &current.answers, effort), vec![step])
+    let bought = purchases(plan).find(|bought| passes(&bought.added_to(plan), effort));
+    let fix = Fix::Buy(vec![bought.ok_or(NoFix::NotFound)?]);
+    Action::from_layout(Baseline::new(plan, &current.answers, effort), &[fix])
 }
 
 /// Candidate purchases of the most common host class, the smallest first. If sites or fault domains
 /// fail, each gets the same number.
-pub(super) fn purchases(plan: &Plan) -> impl Iterator<Item = Vec<HostPurchase>> {
+pub(super) fn purchases(plan: &Plan) -> impl Iterator<Item = HostPurchase> {
     most_common_host(plan).into_iter().flat_map(|class| purchases_of(plan, class, MAX_HOSTS))
 }
 
@@ -66,7 +63,7 @@ pub(super) fn purchases_of(
     plan: &Plan,
     class: HostGroup,
     limit: u32,
-) -> impl Iterator<Item = Vec<HostPurchase>> {
+) -> impl Iterator<Item = HostPurchase> {
     let unit = EffectivePolicy::from_plan(plan).failure_unit.value;
     let in_service = plan
         .hosts
@@ -85,6 +82,6 @@ pub(super) fn purchases_of(
         };
         max_hosts(plan)
             .is_none_or(|max_hosts| plan.host_count() + bought.hosts() <= max_hosts.into())
-            .then(|| vec![bought])
+            .then_some(bought)
     })
 }

@@ -9,7 +9,6 @@ use super::super::recommendation::Baseline;
 use super::action::Action;
 use super::evaluation::PlanEvaluation;
 use super::no_fix::UnappliedFixes;
-use super::part::Part;
 use super::purpose::Fix;
 use super::restart::{self, Method};
 
@@ -34,8 +33,8 @@ pub(super) fn instead_of_moves(
 ) -> Option<Action> {
     let is_typed = baseline.answers.basis == Basis::Planned;
     // Restart preferences work only in the placement that they were made for.
-    let is_preference = |part: &Part| matches!(part.fix(), Some(Fix::InstallPreferences(_)));
-    if !by_moves.moves_vms() || !is_typed && by_moves.parts.iter().any(is_preference) {
+    let is_preference = |fix: &Fix| matches!(fix, Fix::InstallPreferences(_));
+    if !by_moves.moves_vms() || !is_typed && by_moves.fixes().any(is_preference) {
         return None;
     }
     // With current hosts, the search tries modes and priorities before any move.
@@ -45,22 +44,22 @@ pub(super) fn instead_of_moves(
         return None;
     }
     let needed = if is_typed { 0 } else { much_larger(by_moves.headroom()?) };
-    if by_moves.then.answers.max_additions(&by_moves.plan) < needed {
+    if by_moves.then.answers.max_additions(&by_moves.then.plan) < needed {
         return None;
     }
 
-    let is_replaced = |part: &Part| {
-        part.placement().is_some() || is_typed && part.fix().is_some_and(is_restart_setting)
-    };
+    let is_replaced =
+        |fix: &Fix| matches!(fix, Fix::Move(_)) || is_typed && is_restart_setting(fix);
     let rest = unapplied.check(by_moves.without(baseline, is_replaced));
-    let rest = rest.unwrap_or_else(|| Action::unchanged(baseline.plan, current));
+    let rest = rest.unwrap_or_else(|| Action::unchanged(current));
     let start = rest.baseline(baseline.effort);
     let others = methods.iter().map(|method| method.fix(start, None));
     for setting in [restart::automate_drs(start)].into_iter().chain(others) {
         if let Some(action) = unapplied.check(setting).map(|setting| rest.followed_by(setting))
             && action.then.summary.status.recovers()
             && action.is_fix_for(baseline)
-            && (is_typed || action.then.answers.additions_up_to(&action.plan, needed) == needed)
+            && (is_typed
+                || action.then.answers.additions_up_to(&action.then.plan, needed) == needed)
         {
             return Some(action);
         }

@@ -9,17 +9,18 @@
 //! Invariant: an action is listed only if no check of the verdict fails afterward and none gets
 //! worse, so it contains every step that this takes, and no other.
 //!
-//! An action consists of parts. Each has a [`Step`] or a [`Fix`], from which its cost and its wording
+//! An action consists of parts. Each has a [`Fix`], from which its cost and its wording
 //! follow, and its own changes. It is work, an acceptance or an unknown. All changes are checked, but
 //! [`Action::stored_plan`] applies none of an unknown.
 //!
 //! | File | Contents |
 //! |---|---|
 //! | [`evaluation`] | The assessment of a plan, and the comparison of two |
-//! | [`step`], [`setting_change`] | Changes to hosts, VMs, quorum, storage and settings |
+//! | `purpose`, `placement_change`, `host_purchase` | The kinds of fixes, and their data |
+//! | `layout` | The changes of a fix to hosts, quorum, storage, rules or the placement |
 //! | `more_vms` | A free change that raises the headroom |
-//! | `purpose`, `fix` | Direct fixes for single checks, such as enabling HA |
-//! | `search`, `disks`, `witness` | The search for steps |
+//! | `fix`, `control_plane` | Direct fixes for single checks, such as enabling HA |
+//! | `search`, `disks`, `witness`, `setting_change` | The search for fixes of the layout |
 //! | `restart` | The search for fixes of the restart check |
 //! | `restrictions` | Missing networks, datastores and devices, and rules with one VM per host |
 //! | `hardware` | More hosts, with no other change |
@@ -28,7 +29,7 @@
 //! | `cause`, `exceptions`, [`grounds`] | What forces a purchase |
 //! | `wide_vms` | Fewer vCPUs instead of a purchase |
 //! | `effect` | The cluster manager's immediate reaction, which must not interrupt a VM |
-//! | `part`, `draft` | A step or fix with its changes, and the recording of those |
+//! | `part`, `draft` | A fix with its changes, and the recording of those |
 //! | `action`, `planner` | The combination of all these into actions |
 //! | `needed` | The last pass, which removes each step that the result does not need |
 //! | `recovery`, `lasting` | The choice of the action that leads to the second plan |
@@ -49,11 +50,14 @@ mod exceptions;
 mod fix;
 pub mod grounds;
 mod hardware;
+mod host_purchase;
 mod lasting;
+mod layout;
 pub(crate) mod more_vms;
 pub(crate) mod needed;
 pub(crate) mod no_fix;
 mod part;
+mod placement_change;
 mod planner;
 mod purchase;
 mod purchase_order;
@@ -64,8 +68,7 @@ pub(crate) mod restart;
 pub(crate) mod restrictions;
 mod sacrifice;
 mod search;
-pub mod setting_change;
-pub mod step;
+mod setting_change;
 mod tied_vms;
 pub(crate) mod trial;
 mod upgrade;
@@ -90,15 +93,15 @@ pub(crate) use choices::Hardware;
 pub use condition::{Condition, Tie};
 pub use evaluation::{Deficiency, PlanEvaluation};
 pub(crate) use fix::may_lack_inventory;
+pub use host_purchase::HostPurchase;
 pub use lasting::is_much_larger;
 pub use more_vms::HeadroomGain;
 use no_fix::UnappliedFixes;
+pub use part::Part;
+pub use placement_change::PlacementChange;
 use planner::{ActionCandidates, KnownActions};
-pub use purpose::{Assumption, Binding, Fix};
+pub use purpose::{Assumption, Binding, Cost, Fix, Stage};
 pub(crate) use recovery::Recovery;
-pub use setting_change::SettingChange;
-use step::Cost;
-pub use step::{HostPurchase, PlacementChange, Step};
 
 /// The most actions that are listed.
 const MAX_ACTIONS: usize = 8;
@@ -161,11 +164,16 @@ pub(crate) fn from_assessment(
     effort: Effort,
     on_progress: &mut dyn FnMut(&RecommendedActions),
 ) -> Option<RecommendedActions> {
-    let current =
-        Rc::new(PlanEvaluation::new(plan, assessment.answers?, assessment.problems, effort));
+    let current = Rc::new(PlanEvaluation::new(
+        plan.clone(),
+        assessment.answers?,
+        assessment.problems,
+        effort,
+    ));
     let mut released = plan.clone();
     restrictions::release_bound_vms(&mut released, search::Goal::All);
-    let mut confirmations = fix::for_unconfirmed(&released, &current, false).fixes();
+    let mut confirmations =
+        Vec::from_iter(fix::for_unconfirmed(&released, &current, false).fixes().cloned());
     if exceeds_default_ratio(plan, &current.answers.cluster) {
         // The assumed ratio needs a measurement, and not a limit that the cluster would fail.
         let limits = confirmations.iter_mut().filter(|fix| matches!(fix, Fix::LimitCpu(_)));
@@ -203,7 +211,7 @@ pub(crate) fn from_assessment(
     });
     let mut result = to_result(&candidates);
     if let Some(best) = result.actions.first_mut()
-        && best.parts.iter().any(|part| part.cost() == Cost::Purchase)
+        && best.fixes().any(|fix| fix.cost() == Cost::Purchase)
         && best.grounds.causes.is_empty()
         && !best.is_optional(&current)
     {
@@ -219,7 +227,7 @@ impl RecommendedActions {
     pub fn open_confirmations(&self) -> Vec<&Fix> {
         let is_enough =
             self.actions.first().is_some_and(|best| best.then.summary.status.recovers());
-        let is_listed = |fix: &Fix| self.actions.iter().any(|action| action.fixes.contains(fix));
+        let is_listed = |fix: &Fix| self.actions.iter().any(|action| action.includes(fix));
         self.confirmations.iter().filter(|fix| !is_enough && !is_listed(fix)).collect()
     }
 
@@ -241,11 +249,12 @@ impl RecommendedActions {
         let effort = effort.to_decide(plan);
         let complete = |action: &Rc<Action>| {
             let mut action = Action::clone(action);
-            action.then.answers.add_levels(&action.plan, effort);
+            let after = &mut action.then.assessed;
+            after.answers.add_levels(&after.plan, effort);
             Rc::new(action)
         };
         let mut now = PlanEvaluation::clone(&self.now);
-        now.answers.add_levels(plan, effort);
+        now.assessed.answers.add_levels(plan, effort);
         RecommendedActions {
             now: Rc::new(now),
             actions: self.actions.iter().map(complete).collect(),
@@ -268,7 +277,7 @@ impl RecommendedActions {
             let helps =
                 is_settled || action.then.improves_on(current) || action.purchase_size().1 == 0;
             // Dropping a rule is the last resort, and a purchase that settles nothing must beat the free steps.
-            let is_costly = action.steps.iter().any(|step| matches!(step, Step::Lift(_)))
+            let is_costly = action.fixes().any(|fix| matches!(fix, Fix::Lift(_)))
                 || !action.is_free()
                     && !action.gives_up()
                     && !action.then.summary.status.recovers();
@@ -305,7 +314,7 @@ impl RecommendedActions {
         for action in actions {
             if !listed
                 .iter()
-                .any(|other| action.changes == other.changes || action.resembles(other))
+                .any(|other| action.changes() == other.changes() || action.resembles(other))
             {
                 listed.push(action);
             }

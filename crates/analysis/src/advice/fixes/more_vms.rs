@@ -19,8 +19,8 @@ use super::super::recommendation::{Assessed, Baseline};
 use super::super::relocation::{Relocation, existing_part, relocate_requiring};
 use super::action::Action;
 use super::no_fix::{NoFix, UnappliedFixes};
+use super::purpose::Fix;
 use super::restart::{self, Method};
-use super::step::Step;
 use crate::advice::moves::MoveMethod;
 
 /// A change is offered only if it raises the headroom by more than this fraction of itself.
@@ -68,7 +68,7 @@ pub(crate) fn find(
         let found = by_setting.or_else(|| {
             may_move.then(|| gain(baseline, moves(baseline, vms + 1, &[]).ok()?, vms))?
         })?;
-        let limit = found.action.then.answers.limit_beyond(&found.action.plan, found.vms);
+        let limit = found.action.then.answers.limit_beyond(&found.action.then.plan, found.vms);
         let is_lower_bound = matches!(limit, None | Some(HeadroomLimit::OverBudget(_)));
         Some(HeadroomGain { is_lower_bound, ..found })
     };
@@ -85,7 +85,7 @@ pub(crate) fn with_chosen_hosts(baseline: Baseline, vms: u32) -> Option<(Action,
         };
         let action = setting.ok().filter(|action| is_advisable(baseline, action))?;
         let to_beat = vms + vms / MIN_GAIN_DIVISOR;
-        let hosts = ChosenHosts::new(&action.plan, &action.then.answers, to_beat)?;
+        let hosts = ChosenHosts::new(&action.then.plan, &action.then.answers, to_beat)?;
         Some((action, hosts))
     };
     budget::separate(budget::limit(baseline.effort), search).0
@@ -117,7 +117,7 @@ pub(super) fn make_room(
     let has_room =
         |action: &Action| is_advisable(baseline, action) && !action.then.answers.is_full();
     let search = || {
-        let larger = Assessed::new(&with_probes(plan, 1), Vec::new(), effort).ok()?;
+        let larger = Assessed::new(&with_probes(plan, 1), &[], effort).ok()?;
         let larger = Baseline::new(larger.plan(), larger.answers(), effort);
         for method in [Method::Mode, Method::Priorities] {
             if let Some(fix) = unapplied.check(method.fix(larger, None))
@@ -146,7 +146,7 @@ pub(super) fn make_room(
 
 /// Whether a fix of the plan with one more VM gives that VM a high priority.
 fn raises_new_vm(fix: &Action) -> bool {
-    fix.plan.vms.last().is_some_and(|vm| vm.priority == Priority::High)
+    fix.then.plan.vms.last().is_some_and(|vm| vm.priority == Priority::High)
 }
 
 fn is_gain(before: u32, after: u32) -> bool {
@@ -230,15 +230,15 @@ fn moves(baseline: Baseline, new_vms: u32, used: &[HostIndex]) -> Result<Action,
         return Err(NoFix::NotFound);
     }
     let placement = existing_part(&answers.cluster, &found.cluster, &found.placement);
-    let step = Step::moving(
+    let step = Fix::moving(
         plan,
         Relocation { cluster: answers.cluster.clone(), placement, moves: found.moves },
     );
-    Action::from_steps(baseline, vec![step])
+    Action::from_layout(baseline, &[step])
 }
 
 fn is_advisable(baseline: Baseline, action: &Action) -> bool {
-    !action.changes.is_empty()
+    !action.changes().is_empty()
         && action.is_fix_for(baseline)
         && action.then.summary.status >= baseline.answers.summary().status
 }

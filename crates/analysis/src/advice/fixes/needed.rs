@@ -15,9 +15,8 @@ use headroom_model::model::Plan;
 use super::super::recommendation::{Assessed, Baseline, Change};
 use super::action::Action;
 use super::evaluation::Deficiency;
-use super::part::{self, Part};
-use super::purpose::{Fix, Role};
-use super::step::{Cost, Step};
+use super::part;
+use super::purpose::{Cost, Fix, Role};
 use super::tied_vms::{expects_restart, left_down};
 
 /// The action without the parts that its result does not need.
@@ -32,11 +31,11 @@ pub(crate) fn only_needed(baseline: Baseline, mut action: Action) -> Action {
 
 /// Leaves out the first part that is not needed. Conditions go first, and then the most work.
 fn without_one(baseline: Baseline, action: &Action) -> Option<Action> {
-    let mut parts = Vec::from_iter(action.parts.iter().enumerate());
-    sort_by_key(&mut parts, |(_, part)| {
-        Reverse((part.role() != Role::Work, part.cost(), part.step().is_some()))
+    let mut fixes = Vec::from_iter(action.fixes().enumerate());
+    sort_by_key(&mut fixes, |(_, fix)| {
+        Reverse((fix.role() != Role::Work, fix.cost(), fix.changes_layout()))
     });
-    let mut tested = parts.into_iter().filter(|(_, part)| !is_kept(baseline.plan, action, part));
+    let mut tested = fixes.into_iter().filter(|(_, fix)| !is_kept(baseline.plan, action, fix));
     tested.find_map(|(position, _)| without(baseline, action, position))
 }
 
@@ -46,7 +45,7 @@ fn without(baseline: Baseline, action: &Action, position: usize) -> Option<Actio
     part::remove(&mut parts, position);
     let changes = Some(part::changes(&parts)).filter(|changes| !changes.is_empty())?;
     // Most parts repair a check, which a quick assessment shows.
-    let quick = Assessed::quick(baseline.plan, changes, baseline.effort).ok()?;
+    let quick = Assessed::quick(baseline.plan, &changes, baseline.effort).ok()?;
     if has_new_concern(quick.summary(), &action.then.summary) {
         return None;
     }
@@ -66,7 +65,8 @@ fn is_as_good(baseline: Baseline, shorter: &Action, action: &Action) -> bool {
     let is_optional = baseline.answers.summary().status.recovers();
     let counts = |lack: &&Deficiency| is_optional || !matches!(lack, Deficiency::Danger { .. });
     let failures = baseline.answers.cluster.failures.saturating_add(is_optional.into());
-    let count = |action: &Action| FailureCount::new(&action.plan, &action.then.answers).count();
+    let count =
+        |action: &Action| FailureCount::new(&action.then.plan, &action.then.answers).count();
     after.summary.status >= full.summary.status
         && !has_new_concern(&after.summary, &full.summary)
         && after.lacks.iter().filter(counts).all(|lack| full.lacks.contains(lack))
@@ -76,36 +76,36 @@ fn is_as_good(baseline: Baseline, shorter: &Action, action: &Action) -> bool {
 }
 
 /// Whether a part is needed for a reason that an assessment without it would not show.
-fn is_kept(plan: &Plan, action: &Action, part: &Part) -> bool {
-    let has = |is_kind: fn(&Fix) -> bool| action.fixes.iter().any(is_kind);
-    match (part.step(), part.fix()) {
+fn is_kept(plan: &Plan, action: &Action, fix: &Fix) -> bool {
+    let has = |is_kind: fn(&Fix) -> bool| action.fixes().any(is_kind);
+    match fix {
         // Restart preferences and further moves work only in the placement that they were made for.
-        (Some(Step::Move(_)), _) => {
-            has(|fix| matches!(fix, Fix::InstallPreferences(_)))
-                || action.parts.iter().filter_map(Part::placement).count() > 1
+        Fix::Move(_) => {
+            has(|fix| matches!(fix, Fix::InstallPreferences(_))) || action.placements().count() > 1
         }
         // The new restriction overwrites the old one in the plan, but not in the cluster.
-        (Some(Step::Lift(_)), _) => has(|fix| matches!(fix, Fix::RestrictToDisks(_))),
+        Fix::Lift(_) => has(|fix| matches!(fix, Fix::RestrictToDisks(_))),
         // A later addition records the total space, which includes this one.
-        (_, Some(Fix::AddDiskSpace(_))) => {
-            action.fixes.iter().filter(|fix| matches!(fix, Fix::AddDiskSpace(_))).count() > 1
+        Fix::AddDiskSpace(_) => {
+            action.fixes().filter(|fix| matches!(fix, Fix::AddDiskSpace(_))).count() > 1
         }
         // A VM without HA fails no check, and a version has no changes.
-        (_, Some(Fix::ProtectVms | Fix::ConfirmVersion(_))) => true,
-        (_, Some(fix @ (Fix::ProvideAccess(_) | Fix::ShareAccess(_) | Fix::ShareDisks(_)))) => {
+        Fix::ProtectVms | Fix::ConfirmVersion(_) => true,
+        Fix::ProvideAccess(_) | Fix::ShareAccess(_) | Fix::ShareDisks(_) => {
             needs_access(plan, action, fix.vms())
         }
         // A check that stays open for another reason hides the answer to an unknown.
-        _ if part.role() == Role::Unknown => !action.then.summary.status.recovers(),
-        _ => part.cost() == Cost::Later,
+        _ if fix.role() == Role::Unknown => !action.then.summary.status.recovers(),
+        _ => fix.cost() == Cost::Later,
     }
 }
 
 /// Whether one of these VMs moves, or could not restart. An inventory can have hundreds of such
 /// steps, so the evident cases take no assessment.
 fn needs_access(plan: &Plan, action: &Action, names: &[String]) -> bool {
-    let (left_down, names_set) = (left_down(&action.fixes), set_of(names));
-    let moved = set_of(action.changes.iter().filter_map(|change| match change {
+    let (left_down, names_set) = (left_down(action.fixes()), set_of(names));
+    let changes = action.parts.iter().flat_map(|part| &part.changes);
+    let moved = set_of(changes.filter_map(|change| match change {
         Change::MoveVm { vm, .. } => Some(vm),
         _ => None,
     }));

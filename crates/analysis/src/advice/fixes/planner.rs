@@ -27,13 +27,11 @@ use super::fix::{
 use super::more_vms;
 use super::needed::only_needed;
 use super::no_fix::{NoFix, UnappliedFixes};
-use super::part::Part;
-use super::purpose::Fix;
+use super::purpose::{Cost, Fix};
 use super::restart::Method;
 use super::search::Goal;
-use super::step::Cost;
 use super::witness::TIE_CHECK;
-use super::{Step, control_plane, hardware, restart, restrictions, search};
+use super::{control_plane, hardware, restart, restrictions, search};
 
 /// How often the search continues from the best action that leaves the cluster unsafe.
 const MAX_CONTINUATIONS: u32 = 2;
@@ -180,7 +178,7 @@ impl<'a> ActionPlanner<'a> {
         restore_ha(&mut draft, current);
         remove_obstacles(&mut draft, current, self.goal);
         let start = self.unapplied.check(Action::new(baseline, draft.parts));
-        let start = start.unwrap_or_else(|| Action::unchanged(baseline.plan, current));
+        let start = start.unwrap_or_else(|| Action::unchanged(current));
         if start.then.summary.status == SummaryStatus::Unconfirmed {
             self.confirm(&start);
         }
@@ -195,7 +193,7 @@ impl<'a> ActionPlanner<'a> {
         let mut last = Rc::new(start.clone());
         for _ in 0..MAX_CONTINUATIONS {
             let is_new = |partial: &Rc<Action>| {
-                partial.plan != last.plan && self.candidates.fixes.is_empty()
+                partial.then.plan != last.then.plan && self.candidates.fixes.is_empty()
             };
             let Some(partial) = self.candidates.partial.clone().filter(is_new) else {
                 break;
@@ -284,7 +282,7 @@ impl<'a> ActionPlanner<'a> {
             || super::witness::supported_witness(&start.then).is_some()
         {
             search::actions(
-                &start.plan,
+                &start.then.plan,
                 &start.then,
                 shared,
                 effort,
@@ -316,12 +314,12 @@ impl<'a> ActionPlanner<'a> {
         let effort = self.effort;
         let buys_hosts = |action: &Rc<Action>| {
             !action.is_optional(self.current)
-                && action.steps.iter().any(|step| matches!(step, Step::Buy(_)))
+                && action.fixes().any(|fix| matches!(fix, Fix::Buy(_)))
                 && (!start.is_empty() || action.only_buys())
         };
         if (needs_restart_fix(&start.then) || !self.candidates.fixes.iter().any(buys_hosts))
             && let Some(action) =
-                self.unapplied.check(hardware::add_hosts(&start.plan, &start.then, effort))
+                self.unapplied.check(hardware::add_hosts(&start.then.plan, &start.then, effort))
         {
             self.record(start.followed_by(action));
         }
@@ -349,11 +347,12 @@ impl<'a> ActionPlanner<'a> {
 
     /// Adds the Ceph monitors that the storage still needs after a purchase of hosts or drives.
     fn with_monitors(&self, action: Action) -> Action {
-        let buys = |step: &Step| matches!(step, Step::Buy(_) | Step::AddDrives { month: None, .. });
-        let is_open = action.steps.iter().any(buys)
+        let buys = |fix: &Fix| matches!(fix, Fix::Buy(_) | Fix::AddDrives { month: None, .. });
+        let is_open = action.fixes().any(buys)
             && action.then.summary.state(CheckKind::Storage) == CheckState::Unconfirmed;
         let answers = &action.then.answers;
-        match is_open.then(|| add_monitors(&action.plan, answers, answers.target())).flatten() {
+        match is_open.then(|| add_monitors(&action.then.plan, answers, answers.target())).flatten()
+        {
             Some(monitors) => {
                 let next = Action::new(action.baseline(self.effort), vec![monitors]);
                 self.extended(action, next)
@@ -370,7 +369,7 @@ impl<'a> ActionPlanner<'a> {
         if !is_open {
             return action;
         }
-        let mut draft = Draft::new(&action.plan);
+        let mut draft = Draft::new(&action.then.plan);
         draft.edit(|plan| assume_enough_cpu(plan, &action.then.answers.cluster));
         let condition = Action::new(action.baseline(self.effort), draft.parts);
         self.extended(action, condition)
@@ -389,7 +388,7 @@ impl<'a> ActionPlanner<'a> {
             let next = restrictions::leave_down(action.baseline(self.effort));
             action = self.extended(action, next);
         }
-        if action.fixes.len() > start.fixes.len() {
+        if action.parts.len() > start.parts.len() {
             self.continue_from(&action);
         }
     }
@@ -412,15 +411,14 @@ impl<'a> ActionPlanner<'a> {
             if accepts_ratio && self.goal == Goal::Free {
                 return;
             }
-            let draft = for_unconfirmed(&start.plan, &start.then, accepts_ratio);
-            let fixes = draft.fixes();
-            if accepts_ratio && !fixes.iter().any(|fix| matches!(fix, Fix::AcceptCpuRatio(_))) {
+            let draft = for_unconfirmed(&start.then.plan, &start.then, accepts_ratio);
+            if accepts_ratio && !draft.fixes().any(|fix| matches!(fix, Fix::AcceptCpuRatio(_))) {
                 return;
             }
             // As a limit, the assumed ratio would fail the cluster and call for a purchase.
             if self.goal == Goal::All
-                && fixes.iter().any(|fix| matches!(fix, Fix::LimitCpu(_)))
-                && exceeds_default_ratio(&start.plan, &start.then.answers.cluster)
+                && draft.fixes().any(|fix| matches!(fix, Fix::LimitCpu(_)))
+                && exceeds_default_ratio(&start.then.plan, &start.then.answers.cluster)
             {
                 continue;
             }
@@ -439,7 +437,7 @@ impl<'a> ActionPlanner<'a> {
         if self.goal == Goal::Free && needs_restart_fix(&action.then) {
             return self.continue_from(&action);
         }
-        let (plan, after, effort) = (&action.plan, &action.then, self.effort);
+        let (plan, after, effort) = (&action.then.plan, &action.then, self.effort);
         let cheapest = || {
             let without_purchase = Method::ALL
                 .into_iter()
@@ -461,12 +459,13 @@ impl<'a> ActionPlanner<'a> {
             best.is_none_or(|best| action.then.concern_counts() < best.then.concern_counts());
         // A direct fix can uncover a failure that it does not cause.
         let is_harmless = || match action.rejection(self.baseline) {
-            Some(rejection) => action.steps.is_empty() && rejection != Rejection::DisturbsVms,
+            Some(rejection) => {
+                !action.fixes().any(Fix::changes_layout) && rejection != Rejection::DisturbsVms
+            }
             None => true,
         };
-        let repairs =
-            action.then.repairs_check_of(self.current) || action.fixes.contains(&Fix::EnableHa);
-        if is_best && repairs && !action.fixes.iter().any(Fix::edits_only_plan) && is_harmless() {
+        let repairs = action.then.repairs_check_of(self.current) || action.includes(&Fix::EnableHa);
+        if is_best && repairs && !action.fixes().any(Fix::edits_only_plan) && is_harmless() {
             self.candidates.free_steps = Some(action.clone());
         }
     }
@@ -479,10 +478,10 @@ impl<'a> ActionPlanner<'a> {
             return action;
         }
         let verdict =
-            |action: &Action| action.then.answers.summary_for(&action.plan, next, self.effort);
+            |action: &Action| action.then.answers.summary_for(&action.then.plan, next, self.effort);
         action.beyond_target = Some(verdict(&action));
         if action.is_optional(self.current) && !tolerates_more(&action) {
-            let parts = Vec::from_iter(add_monitors(&action.plan, &action.then.answers, next));
+            let parts = Vec::from_iter(add_monitors(&action.then.plan, &action.then.answers, next));
             if let Ok(monitors) = Action::new(action.baseline(self.effort), parts) {
                 let mut extended = action.followed_by(monitors);
                 extended.beyond_target = Some(verdict(&extended));
@@ -499,14 +498,14 @@ impl<'a> ActionPlanner<'a> {
     /// A witness that only breaks a tie raises no figure.
     fn raises_figure(&self, action: &Action) -> bool {
         let (Baseline { plan, answers, .. }, current) = (self.baseline, self.current);
-        let has = |is_kind: fn(&Step) -> bool| action.steps.iter().any(is_kind);
+        let has = |is_kind: fn(&Fix) -> bool| action.fixes().any(is_kind);
         let is_more = |vms| answers.additions_up_to(plan, vms) < vms;
         let is_tie = |lack: &Deficiency| matches!(lack, Deficiency::Danger { code: TIE_CHECK, .. });
         tolerates_more(action)
             || current.lacks.iter().any(|lack| !is_tie(lack) && !action.then.lacks.contains(lack))
-            || has(|step| step.cost() == Cost::Later || matches!(step, Step::Mend(_)))
+            || has(|fix| fix.cost() == Cost::Later || is_setting_change(fix))
             || action.then.summary.status > current.summary.status
-                && !has(|step| matches!(step, Step::Protect(_)))
+                && !has(|fix| matches!(fix, Fix::Protect(_)))
             || action.is_free() && action.headroom().is_some_and(is_more)
     }
 
@@ -523,8 +522,8 @@ impl<'a> ActionPlanner<'a> {
             self.record_free_steps(&action);
         }
         // This limit only leads the search to enough cores, and lowers no load.
-        let is_limit = |part: &Part| matches!(part.fix(), Some(Fix::LimitCpuByLoad(_)));
-        if action.parts.iter().any(is_limit) && action.is_fix_for(self.baseline) {
+        let is_limit = |fix: &Fix| matches!(fix, Fix::LimitCpuByLoad(_));
+        if action.fixes().any(is_limit) && action.is_fix_for(self.baseline) {
             match self.unapplied.check(action.without(self.baseline, is_limit)) {
                 Some(real) if !is_short_of_cores(&real) => action = real,
                 _ => return,
@@ -537,7 +536,7 @@ impl<'a> ActionPlanner<'a> {
                 action = only_needed(self.baseline, action);
             }
             let is_same = |existing: &Rc<Action>| {
-                existing.cost() == action.cost() && existing.plan == action.plan
+                existing.cost() == action.cost() && existing.then.plan == action.then.plan
             };
             if !self.candidates.fixes.iter().any(is_same) {
                 if self.goal == Goal::All {
@@ -567,7 +566,7 @@ impl<'a> ActionPlanner<'a> {
         let best = candidates.partial.as_ref().map_or(self.current, |existing| &existing.then);
         let rejection = action.rejection(self.baseline);
         // A direct fix can uncover a failure that it does not cause, so it is always worth continuing from.
-        let is_first = candidates.partial.is_none() && !action.fixes.is_empty();
+        let is_first = candidates.partial.is_none() && !action.fixes().all(Fix::changes_layout);
         let is_unsafe = self.current.summary.status == SummaryStatus::NotSafe;
         let is_better = is_first || rejection.is_none() && score(&action.then) > score(best);
         if is_unsafe && is_better && rejection != Some(Rejection::DisturbsVms) {
@@ -587,8 +586,19 @@ fn needs_restart_fix(evaluation: &PlanEvaluation) -> bool {
     is_unresolved && !fails_non_restart_check(evaluation)
 }
 
+fn is_setting_change(fix: &Fix) -> bool {
+    matches!(
+        fix,
+        Fix::HostsVote
+            | Fix::LinkSpeed(_)
+            | Fix::SharedDisk(..)
+            | Fix::KeepApart(_)
+            | Fix::PatchSafely
+    )
+}
+
 fn returns_hosts(action: &Action) -> bool {
-    action.steps.iter().any(|step| matches!(step, Step::Return(_)))
+    action.fixes().any(|fix| matches!(fix, Fix::Return(_)))
 }
 
 fn tolerates_more(action: &Action) -> bool {
@@ -600,5 +610,5 @@ fn has_capacity(evaluation: &PlanEvaluation) -> bool {
 }
 
 fn is_short_of_cores(action: &Action) -> bool {
-    lacks_cores(&action.plan, &action.then.answers.cluster)
+    lacks_cores(&action.then.plan, &action.then.answers.cluster)
 }

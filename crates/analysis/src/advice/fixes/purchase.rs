@@ -19,8 +19,10 @@ use super::super::host_classes::host_classes;
 use super::super::recommendation::Assessed;
 use super::action::Action;
 use super::hardware::purchases_of;
+use super::host_purchase::HostPurchase;
+use super::layout;
 use super::part::Part;
-use super::step::Step;
+use super::purpose::Fix;
 use super::trial::{
     Allowed, Trial, fits_by_sum, has_spare_memory, leaves_room, passes_as_it_is, passes_totals,
     with_free_fix,
@@ -87,7 +89,7 @@ impl PurchaseSearch<'_> {
 
     /// The upgrades with the free changes that they need.
     pub(super) fn upgrades(self) -> Upgrades {
-        if lacks_cores(&self.start.plan, &self.start.then.answers.cluster) {
+        if lacks_cores(&self.start.then.plan, &self.start.then.answers.cluster) {
             return Upgrades::default();
         }
         let by_hosts = self.is_forced.then(|| self.separately(|| self.on_single_hosts()));
@@ -105,7 +107,7 @@ impl PurchaseSearch<'_> {
     /// The same hosts as those of `advised`, brought to the next usual size.
     pub(super) fn usual_upgrade(self, advised: &Action) -> Option<Action> {
         let baseline = self.start.baseline(self.trial.baseline.effort);
-        let upgrade = advised.fixes.iter().find_map(|fix| Upgrade::from_fix(baseline, fix))?;
+        let upgrade = advised.fixes().find_map(|fix| Upgrade::from_fix(baseline, fix))?;
         let (_, part) =
             self.trial.unapplied.check(upgrade.at_usual_size(baseline)?.part(baseline))?;
         let allowed =
@@ -151,9 +153,8 @@ impl PurchaseSearch<'_> {
 
     fn max_tests(self, allowed: Allowed) -> u64 {
         match allowed {
-            Allowed::Placement => {
-                (MAX_UPGRADE_WORK / self.start.plan.vm_count().max(1)).clamp(2, MAX_UPGRADE_TESTS)
-            }
+            Allowed::Placement => (MAX_UPGRADE_WORK / self.start.then.plan.vm_count().max(1))
+                .clamp(2, MAX_UPGRADE_TESTS),
             _ => MAX_UPGRADE_TESTS,
         }
     }
@@ -196,7 +197,7 @@ impl PurchaseSearch<'_> {
     }
 
     fn of_any_model(self, allowed: Allowed) -> Option<NewHosts> {
-        let models = host_models(&self.start.plan);
+        let models = host_models(&self.start.then.plan);
         let are_priced = models.iter().all(|model| model.price.is_some());
         let (mut best, mut is_upper_bound) = (None::<(u64, Action)>, false);
         for model in models.into_iter().take(MAX_MODELS) {
@@ -218,14 +219,12 @@ impl PurchaseSearch<'_> {
         allowed: Allowed,
         is_upper_bound: &mut bool,
     ) -> Option<Action> {
-        let plan = &self.start.plan;
-        let candidates = purchases_of(plan, model, MAX_HOSTS)
-            .take_while(|bought| bought.iter().all(|bought| bought.hosts() <= limit));
-        let steps = Vec::from_iter(candidates.map(Step::Buy));
-        let mut last = steps.len().checked_sub(1)? as u32;
+        let plan = &self.start.then.plan;
+        let candidates = purchases_of(plan, model, MAX_HOSTS);
+        let candidates = Vec::from_iter(candidates.take_while(|bought| bought.hosts() <= limit));
+        let mut last = candidates.len().checked_sub(1)? as u32;
         let first = first_passing(0, last, |position| {
-            let mut proposed = plan.clone();
-            steps[position as usize].apply(&mut proposed);
+            let proposed = candidates[position as usize].added_to(plan);
             validate::cluster(&proposed)
                 .is_some_and(|cluster| fits_by_sum(&cluster) && !lacks_cores(&proposed, &cluster))
         })?;
@@ -238,14 +237,15 @@ impl PurchaseSearch<'_> {
             tests += 1;
             let allowed = if tests > MAX_FIX_SEARCHES { Allowed::Settings } else { allowed };
             unsearched.extend((allowed < Allowed::Placement).then_some(position + 1));
-            let part = Part::from_step(steps[position as usize].clone(), &mut plan.clone());
+            let fix = Fix::Buy(vec![candidates[position as usize].clone()]);
+            let part = Part::new(fix.clone(), layout::changes(&fix, plan));
             let action = self.trial.passing(self.start, part, allowed);
             let action = action.map(|action| self.trial.with_gainful_setting(action));
             let action = action.filter(|action| !self.needs_room || leaves_room(action));
             action.map(|action| found = Some(action)).is_some()
         });
         let is_open = |position: u32| {
-            position > first && self.has_capacity_with(&steps[position as usize - 1])
+            position > first && self.has_capacity_with(&candidates[position as usize - 1])
         };
         // The search for a free fix is greedy, so it rules out no count that has the capacity.
         *is_upper_bound |= unsearched.contains(&position.unwrap_or(last + 1))
@@ -254,11 +254,10 @@ impl PurchaseSearch<'_> {
     }
 
     /// Whether some placement passes every check but the restart check after this purchase.
-    fn has_capacity_with(self, bought: &Step) -> bool {
-        let mut plan = self.start.plan.clone();
-        bought.apply(&mut plan);
+    fn has_capacity_with(self, bought: &HostPurchase) -> bool {
+        let plan = bought.added_to(&self.start.then.plan);
         let effort = self.trial.baseline.effort.to_decide(&plan);
-        Assessed::quick(&plan, Vec::new(), effort).is_ok_and(|result| {
+        Assessed::quick(&plan, &[], effort).is_ok_and(|result| {
             let cluster = &result.answers().cluster;
             let search = || placement::plan(cluster, cluster.failures, self.trial.baseline.effort);
             passes_totals(&plan, result.answers()) && matches!(search(), Answer::Placed(_))
@@ -268,7 +267,7 @@ impl PurchaseSearch<'_> {
 
 /// Whether the CPU or the disk space allows no further VM, whatever the memory.
 fn is_full_otherwise(action: &Action) -> bool {
-    let (plan, answers) = (&action.plan, &action.then.answers);
+    let (plan, answers) = (&action.then.plan, &action.then.answers);
     plan.policy.target.is_none() && has_spare_memory(answers) && answers.max_additions(plan) == 0
 }
 

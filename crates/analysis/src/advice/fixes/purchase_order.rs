@@ -26,7 +26,7 @@ pub(super) fn usual_size_comes_first(plan: &Plan, smallest: &Action, usual: &Act
         .headroom()
         .is_some_and(|vms| vms < MIN_ROOM || u64::from(vms) * MIN_GROWTH_DIVISOR < plan.vm_count());
     let sets_priorities =
-        |action: &Action| action.fixes.iter().any(|fix| matches!(fix, Fix::RaisePriority(_)));
+        |action: &Action| action.fixes().any(|fix| matches!(fix, Fix::RaisePriority(_)));
     usual_total.times(3) <= total.times(4)
         || is_soon_full
         || sets_priorities(smallest) && !sets_priorities(usual)
@@ -46,8 +46,8 @@ pub(super) fn hosts_come_first(upgrade: Option<&Action>, hosts: Option<&Action>)
     let faults = |action: &Action| {
         (
             !action.then.summary.status.recovers(),
-            action.fixes.iter().any(|fix| matches!(fix, Fix::LeaveDown { .. })),
-            is_large && action.fixes.contains(&Fix::MeasureCpu),
+            action.fixes().any(|fix| matches!(fix, Fix::LeaveDown { .. })),
+            is_large && action.includes(&Fix::MeasureCpu),
         )
     };
     let gives_as_much = total > in_hosts && hosts.headroom() >= upgrade.headroom();

@@ -1,23 +1,33 @@
-//! The kinds of [`Fix`], with the cost, order and instruction of each.
+//! The kinds of [`Fix`], with the cost, stage and role of each.
 //!
-//! Every match lists all kinds, so a new one does not compile until it is described.
+//! `Fix::traits` lists all kinds, so a new one does not compile until it is classified.
 
+use std::sync::Arc;
+
+use headroom_assess::assess::blocking_rules::VmRule;
 use headroom_model::base::access_gap::AccessGap;
-use headroom_model::base::words::{alternatives, counted, list, vms};
-use headroom_model::model::{CheckKind, Protection, Scheduler};
-use headroom_model::settings::choices::Choice;
-use headroom_model::units::{CpuRatio, DiskSpace, Memory, excerpt, significant};
+use headroom_model::model::{
+    CheckKind, FailureUnit, Plan, Protection, Scheduler, SharedDisk, Witness,
+};
+use headroom_model::units::{BitRate, CpuRatio, DiskSpace, Memory};
 
-use super::step::Cost;
+use super::super::change::host_names_by_group;
+use super::super::relocation::Relocation;
+use super::host_purchase::HostPurchase;
+use super::placement_change::PlacementChange;
 
-/// A part of an action that addresses one check of the verdict.
-#[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
+/// One thing that an administrator does, accepts or finds out.
+#[derive(Debug, Clone, PartialEq)]
 pub enum Fix {
+    // Work that prepares the hosts and VMs.
     /// Enable HA for the cluster.
     EnableHa,
+    /// Enable host monitoring, without which vSphere HA restarts nothing.
+    EnableHostMonitoring,
     /// Enable HA for the VMs, none of which is protected.
     ProtectVms,
+    /// Let vSphere DRS move VMs by itself, so that it frees capacity after a failover.
+    AutomateDrs,
     /// Return hosts to service, because protected VMs are down without them.
     RestoreHosts {
         /// The names of the hosts.
@@ -25,69 +35,130 @@ pub enum Fix {
         /// The names of the VMs.
         vms: Vec<String>,
     },
-    /// Wait until the copies on the hosts with these names have been rebuilt.
-    AwaitRebuild(Vec<String>),
     /// Correct the failure that the import found for this check.
     CorrectFinding(CheckKind),
-    /// Supply what the import could not read for this check. The resulting status assumes that it adds no constraint.
-    SupplyInput(CheckKind),
-    /// Limit the vCPUs per core to the usual maximum.
-    LimitCpu(CpuRatio),
-    /// Accept the present vCPUs per core, by setting this limit.
-    AcceptCpuRatio(CpuRatio),
-    /// Switch the platform's scheduler to this mode.
-    SetScheduler(Scheduler),
-    /// Install restart preferences for this number of VMs.
-    InstallPreferences(usize),
-    /// Add rules that limit this number of VMs to the hosts that have their disks.
-    RestrictToDisks(usize),
-    /// Lower the CPU load or add capacity. The measured load fits at this vCPU-to-core ratio.
-    LimitCpuByLoad(CpuRatio),
-    /// Give the VMs with these names a high restart priority.
-    RaisePriority(Vec<String>),
-    /// Add this much memory to each host in service.
-    AddMemory(Memory),
     /// Give the highly available VMs with these names disks and devices that every host has.
     ShareDisks(Vec<String>),
-    /// Remove the memory overcommitment from the plan, because the platform has none.
-    RemoveOvercommit,
-    /// Make the soft placement rules with these names mandatory.
-    HardenRules(Vec<String>),
-    /// Specify that the disks are on storage that survives the failure of any site.
-    ConfirmSiteStorage,
-    /// Enter the capacity of the storage that replaces the imported one.
-    ConfirmDiskSpace,
-    /// Check that the hosts mount the datastores of the VMs that a merge has added.
-    ConfirmDatastores,
-    /// Replace Corosync's `two_node` option with a quorum device.
-    ReplaceTwoNode,
     /// Give the other hosts the storage, networks and devices of the VMs with these names.
     ShareAccess(Vec<String>),
     /// Give the other hosts one network or datastore, or remove an image or device.
     ProvideAccess(AccessGap),
+    /// Replace Corosync's `two_node` option with a quorum device.
+    ReplaceTwoNode,
+    /// Run KubeVirt's control plane on this many hosts.
+    EnlargeControlPlane(u32),
+    /// Add a node that runs only etcd beside the two hosts of a KubeVirt cluster.
+    AddWitnessNode,
+    /// Run Ceph monitors on the hosts with these names.
+    AddMonitors(Vec<String>),
+    /// Wait until the copies on the hosts with these names have been rebuilt.
+    AwaitRebuild(Vec<String>),
+    /// Restore the redundancy of the volumes with these names.
+    RepairVolumes(Vec<String>),
+    /// Add this much space to the shared datastores.
+    AddDiskSpace(DiskSpace),
+    /// Add this much memory to each host in service.
+    AddMemory(Memory),
+    /// Add memory to some hosts. The others need none.
+    AddMemoryTo {
+        /// The names of the hosts.
+        hosts: Vec<String>,
+        /// The amount for each of them.
+        memory: Memory,
+    },
+    /// Give VMs only as many vCPUs as the hosts that remain after a failure can run.
+    ReduceVcpus {
+        /// The names of the VMs.
+        vms: Vec<String>,
+        /// The new number of vCPUs of each.
+        vcpus: u32,
+    },
+
+    // Work on the layout.
+    /// Add a witness.
+    Witness {
+        /// The kind of the witness.
+        kind: Witness,
+        /// Whether it must be in a third location, independent of the hosts.
+        is_elsewhere: bool,
+    },
+    /// Move the witness to a third location.
+    ThirdPlace,
+    /// Return the hosts with these names to service.
+    Return(Vec<String>),
+    /// Move VMs to other hosts.
+    Move(Arc<PlacementChange>),
+    /// Switch the storage to this protection scheme.
+    Protect(Protection),
+    /// Store the copies of the data in separate fault domains or sites.
+    KeepCopiesApart(FailureUnit),
+    /// Move these external pools to a third location. Pool 0 is `plan.storage`.
+    StorageElsewhere(Vec<usize>),
+    /// Move the witness of host-based storage to a third location.
+    DataWitnessElsewhere,
+    /// Meet the requirement of a readiness check.
+    Settle {
+        /// The code of the check.
+        code: &'static str,
+        /// How to make the check pass.
+        remedy: &'static str,
+    },
+    /// Replace disk-only quorum with the platform's default, in which the hosts vote.
+    HostsVote,
+    /// Connect the hosts that store the disks at this link speed.
+    LinkSpeed(BitRate),
+    /// Switch the services at these indices to this kind of shared disk.
+    SharedDisk(SharedDisk, Vec<usize>),
+    /// Add an anti-affinity rule for the VMs of each service at these indices.
+    KeepApart(Vec<usize>),
+    /// Patch only as many hosts simultaneously as is proved safe.
+    PatchSafely,
+    /// Buy hosts before growth fills the existing ones.
+    BuyLater {
+        /// The month in which not all VMs fit without them.
+        month: u32,
+        /// The hosts that are enough for that month.
+        bought: Vec<HostPurchase>,
+    },
+    /// Buy hosts now.
+    Buy(Vec<HostPurchase>),
+    /// Enlarge external storage.
+    Enlarge {
+        /// The month in which the disks stop fitting, or `None` if they already do not fit.
+        month: Option<u32>,
+        /// The index and new usable size of each pool. Pool 0 is `plan.storage`.
+        pools: Vec<(usize, DiskSpace)>,
+    },
+    /// Add drives to each host that stores data.
+    AddDrives {
+        /// The month in which the disks stop fitting, or `None` if they already do not fit.
+        month: Option<u32>,
+        /// The index of each pool, and the drives to add per host. Pool 0 is `plan.storage`. If it has
+        /// only a raw capacity, a drive is a quarter of that.
+        pools: Vec<(usize, u32)>,
+    },
+    /// Drop a placement rule.
+    Lift(VmRule),
+
+    // Work that steers the restarts.
+    /// Switch the platform's scheduler to this mode.
+    SetScheduler(Scheduler),
+    /// Give the VMs with these names a high restart priority.
+    RaisePriority(Vec<String>),
+    /// Install restart preferences for this number of VMs.
+    InstallPreferences(usize),
+    /// Add rules that limit this number of VMs to the hosts that have their disks.
+    RestrictToDisks(usize),
+    /// Make the soft placement rules with these names mandatory.
+    HardenRules(Vec<String>),
+
+    // Acceptances.
     /// Accept that VMs which a rule keeps on one host each stay down with their hosts.
     LeaveDown {
         /// The name of the rule.
         rule: String,
         /// The names of the VMs.
         vms: Vec<String>,
-    },
-    /// Run Ceph monitors on the hosts with these names.
-    AddMonitors(Vec<String>),
-    /// Add this much space to the shared datastores.
-    AddDiskSpace(DiskSpace),
-    /// Restore the redundancy of the volumes with these names.
-    RepairVolumes(Vec<String>),
-    /// Verify that the data has the assumed protection.
-    ConfirmProtection(Protection),
-    /// Let vSphere DRS move VMs by itself, so that it frees capacity after a failover.
-    AutomateDrs,
-    /// Verify a finding that a new import would repeat. The resulting status assumes that it adds no constraint.
-    Inspect {
-        /// The check that it leaves unconfirmed.
-        check: CheckKind,
-        /// The finding, or an empty string if a link omitted it.
-        finding: String,
     },
     /// Accept that VMs which need their own hosts stay down with them.
     LeaveBoundDown {
@@ -96,36 +167,41 @@ pub enum Fix {
         /// The names of the VMs.
         vms: Vec<String>,
     },
+    /// Limit the vCPUs per core to the usual maximum.
+    LimitCpu(CpuRatio),
+    /// Accept the present vCPUs per core, by setting this limit.
+    AcceptCpuRatio(CpuRatio),
+    /// Remove the memory overcommitment from the plan, because the platform has none.
+    RemoveOvercommit,
+
+    // Unknowns.
+    /// Supply what the import could not read for this check. The resulting status assumes that it adds no constraint.
+    SupplyInput(CheckKind),
+    /// Verify a finding that a new import would repeat. The resulting status assumes that it adds no constraint.
+    Inspect {
+        /// The check that it leaves unconfirmed.
+        check: CheckKind,
+        /// The finding, or an empty string if a link omitted it.
+        finding: String,
+    },
     /// Measure the peak CPU load. The resulting status assumes that it fits.
     MeasureCpu,
-    /// Enable host monitoring, without which vSphere HA restarts nothing.
-    EnableHostMonitoring,
+    /// Lower the CPU load or add capacity. The measured load fits at this vCPU-to-core ratio.
+    LimitCpuByLoad(CpuRatio),
     /// Verify that the active memory fits in the DRAM of hosts with memory tiering.
     ConfirmActiveMemory,
     /// Specify whether these labels limit where VMs run. The resulting status assumes that they do not.
     ConfirmLabels(Vec<String>),
-    /// Add memory to some hosts. The others need none.
-    #[non_exhaustive]
-    AddMemoryTo {
-        /// The names of the hosts.
-        hosts: Vec<String>,
-        /// The amount for each of them.
-        memory: Memory,
-    },
+    /// Verify that the data has the assumed protection.
+    ConfirmProtection(Protection),
+    /// Specify that the disks are on storage that survives the failure of any site.
+    ConfirmSiteStorage,
+    /// Enter the capacity of the storage that replaces the imported one.
+    ConfirmDiskSpace,
+    /// Check that the hosts mount the datastores of the VMs that a merge has added.
+    ConfirmDatastores,
     /// Verify that the cluster runs this release or a later one, which another part needs.
     ConfirmVersion(&'static str),
-    /// Run KubeVirt's control plane on this many hosts.
-    EnlargeControlPlane(u32),
-    /// Add a node that runs only etcd beside the two hosts of a KubeVirt cluster.
-    AddWitnessNode,
-    /// Give VMs only as many vCPUs as the hosts that remain after a failure can run.
-    #[non_exhaustive]
-    ReduceVcpus {
-        /// The names of the VMs.
-        vms: Vec<String>,
-        /// The new number of vCPUs of each.
-        vcpus: u32,
-    },
 }
 
 /// What binds a VM to its hosts.
@@ -186,16 +262,54 @@ pub(super) enum Role {
     Unknown,
 }
 
+/// The effort or expense of a fix, ordered from the lowest.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Cost {
+    /// Changing a setting, or using an existing machine.
+    Setting,
+    /// Moving VMs.
+    Moves,
+    /// Work on hosts, networks or storage.
+    Work,
+    /// Buying hardware in a later month.
+    Later,
+    /// Buying hardware now.
+    Purchase,
+    /// Giving up a rule or target of the plan.
+    Wish,
+}
+
+/// When a fix is made within its action, from the earliest.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Stage {
+    /// It gives a single check what that needs, such as HA, shared disks or memory.
+    Preparation,
+    /// It changes which hosts, votes, copies and rules the cluster has, or where its VMs run. Such
+    /// fixes build on each other, so their order matters.
+    Layout,
+    /// It steers the restarts within that layout.
+    Restarts,
+}
+
 /// How a fix takes part in an action.
-pub(super) struct Traits {
+struct Traits {
     cost: Cost,
-    comes_last: bool,
-    pub(super) needs_import: bool,
+    stage: Stage,
+    needs_import: bool,
 }
 
 impl Fix {
-    pub(super) fn traits(&self) -> Traits {
-        let setting = Traits { cost: Cost::Setting, comes_last: false, needs_import: false };
+    /// The fix that leads to a new placement.
+    pub(super) fn moving(plan: &Plan, relocation: Relocation) -> Fix {
+        let Relocation { cluster, placement, moves } = relocation;
+        let places = host_names_by_group(plan, &cluster, &placement);
+        Fix::Move(Arc::new(PlacementChange { cluster, moves, places }))
+    }
+
+    fn traits(&self) -> Traits {
+        let setting =
+            Traits { cost: Cost::Setting, stage: Stage::Preparation, needs_import: false };
+        let layout = |cost| Traits { cost, stage: Stage::Layout, needs_import: false };
         match self {
             Fix::EnableHa
             | Fix::AutomateDrs
@@ -228,8 +342,7 @@ impl Fix {
             | Fix::InstallPreferences(_)
             | Fix::RestrictToDisks(_)
             | Fix::RaisePriority(_)
-            | Fix::HardenRules(_) => Traits { comes_last: true, ..setting },
-            // `Wish` is the cost of giving up a rule or target.
+            | Fix::HardenRules(_) => Traits { stage: Stage::Restarts, ..setting },
             Fix::AcceptCpuRatio(_) | Fix::ReduceVcpus { .. } => {
                 Traits { cost: Cost::Wish, ..setting }
             }
@@ -240,12 +353,56 @@ impl Fix {
             Fix::ShareAccess(_) | Fix::ProvideAccess(_) => {
                 Traits { cost: Cost::Work, needs_import: true, ..setting }
             }
+            Fix::Witness { .. }
+            | Fix::ThirdPlace
+            | Fix::DataWitnessElsewhere
+            | Fix::Return(_)
+            | Fix::HostsVote
+            | Fix::KeepApart(_)
+            | Fix::PatchSafely => layout(Cost::Setting),
+            Fix::Move(_) => layout(Cost::Moves),
+            Fix::Protect(_)
+            | Fix::KeepCopiesApart(_)
+            | Fix::StorageElsewhere(_)
+            | Fix::LinkSpeed(_)
+            | Fix::SharedDisk(..)
+            | Fix::Enlarge { month: None, .. }
+            | Fix::AddDrives { month: None, .. }
+            | Fix::Settle { .. } => layout(Cost::Work),
+            Fix::BuyLater { .. } | Fix::Enlarge { .. } | Fix::AddDrives { .. } => {
+                layout(Cost::Later)
+            }
+            Fix::Buy(_) => layout(Cost::Purchase),
+            Fix::Lift(_) => layout(Cost::Wish),
         }
     }
 
-    /// The effort that the fix takes.
+    /// The effort or money that it costs.
     pub fn cost(&self) -> Cost {
         self.traits().cost
+    }
+
+    /// When it is made within its action.
+    pub fn stage(&self) -> Stage {
+        self.traits().stage
+    }
+
+    /// Whether its stage is [`Stage::Layout`].
+    pub fn changes_layout(&self) -> bool {
+        self.stage() == Stage::Layout
+    }
+
+    /// Whether it takes effect only after the inventory is imported again.
+    pub(super) fn needs_import(&self) -> bool {
+        self.traits().needs_import
+    }
+
+    /// The new placement, if it moves VMs.
+    pub fn placement(&self) -> Option<&PlacementChange> {
+        match self {
+            Fix::Move(moved) => Some(moved),
+            _ => None,
+        }
     }
 
     pub(super) fn role(&self) -> Role {
@@ -298,171 +455,5 @@ impl Fix {
             Fix::ConfirmSiteStorage => Some(Assumption::SiteStorage),
             _ => None,
         }
-    }
-
-    /// Whether it follows the steps of its action. Other fixes precede them.
-    pub fn comes_last(&self) -> bool {
-        self.traits().comes_last
-    }
-
-    /// The instruction for a fix.
-    pub fn instruction(&self) -> String {
-        let label = |name: &String| {
-            if name.trim().is_empty() { "Unnamed VM".to_owned() } else { excerpt(name) }
-        };
-        let names = |names: &[String]| list(names.iter().map(label), 3);
-        let all_names = |names: &[String]| list(names.iter().map(label), usize::MAX);
-        let ratio = |limit: &CpuRatio| significant(limit.thousandths() as f64 / 1000.0);
-        match self {
-            Fix::AutomateDrs => {
-                "Set DRS to fully automated, and turn it on if it is off.".to_owned()
-            }
-            Fix::EnableHa => "Enable HA for the cluster.".to_owned(),
-            Fix::EnableHostMonitoring => "Enable host monitoring.".to_owned(),
-            Fix::ConfirmActiveMemory => {
-                "Check that the active memory fits in DRAM after a failure, and mark the import \
-                 note as resolved."
-                    .to_owned()
-            }
-            Fix::ProtectVms => "Enable HA for the VMs.".to_owned(),
-            Fix::RestoreHosts { hosts, vms } => {
-                format!("Return {} to service and start {}.", names(hosts), names(vms))
-            }
-            Fix::AwaitRebuild(hosts) => format!(
-                "Wait until the copies on {} are rebuilt, then set the drives of each \
-                 absent host to 0 in the plan.",
-                names(hosts)
-            ),
-            Fix::ShareAccess(vms) => format!(
-                "Make the storage, networks and devices of {} available on the other hosts. For \
-                 a datastore, mount it there or move the files to shared storage.",
-                all_names(vms)
-            ),
-            Fix::ProvideAccess(gap) => gap.instruction(),
-            Fix::LeaveDown { vms, .. } | Fix::LeaveBoundDown { vms, .. } => {
-                let subject = match vms.len() {
-                    ..=3 => alternatives(&Vec::from_iter(vms.iter().map(label))),
-                    _ => format!("each of {}", all_names(vms)),
-                };
-                format!("Accept that {subject} stays down until its host returns.")
-            }
-            Fix::ConfirmVersion(release) => {
-                format!("Check that the cluster has {release} or later.")
-            }
-            Fix::EnlargeControlPlane(nodes) => format!(
-                "Run the control plane on {nodes} hosts if your distribution supports that, or \
-                 else on separate machines."
-            ),
-            Fix::AddWitnessNode => "Add a small witness node (an arbiter on OpenShift), which \
-                 votes with both hosts but runs no VMs."
-                .to_owned(),
-            Fix::AddMonitors(hosts) => format!(
-                "Run a Ceph monitor on {}.",
-                list(hosts.iter().map(|name| excerpt(name)), 7)
-            ),
-            Fix::AddDiskSpace(space) => {
-                format!("Free or add {space} of usable space on the shared datastores.")
-            }
-            Fix::RepairVolumes(volumes) => format!("Let the repair of {} finish.", names(volumes)),
-            Fix::ConfirmProtection(protection) => format!(
-                "Check that all data is stored with {}, and enter that as the data protection.",
-                protection.word().phrase
-            ),
-            Fix::ConfirmLabels(names) => format!(
-                "Specify whether {} limits where VMs run.",
-                list(names.iter().map(|name| format!("“{}”", excerpt(name))), 3)
-            ),
-            Fix::ConfirmDatastores => {
-                "Check that every host mounts the datastores of the arriving VMs.".to_owned()
-            }
-            Fix::ConfirmDiskSpace => "Enter the type and the drives of the new storage.".to_owned(),
-            Fix::Inspect { check, finding } if finding.is_empty() => format!(
-                "Check the import note about the {} check on the cluster, and mark it as \
-                 resolved if it blocks no restart.",
-                check.word().phrase
-            ),
-            Fix::Inspect { finding, .. } => format!(
-                "Check this on the cluster, and mark its import note as resolved if it blocks no \
-                 restart: {finding}"
-            ),
-            Fix::CorrectFinding(kind) => format!(
-                "Correct what the import found for the {} check, and import the cluster again.",
-                kind.word().phrase
-            ),
-            Fix::SupplyInput(CheckKind::Rules) => {
-                "Import the cluster again with its placement rules.".to_owned()
-            }
-            Fix::SupplyInput(CheckKind::Inventory) => {
-                "Import a complete export of the cluster.".to_owned()
-            }
-            Fix::SupplyInput(kind) => format!(
-                "Import the cluster again with the information that the {} check lacks.",
-                kind.word().phrase
-            ),
-            Fix::LimitCpu(limit) => format!(
-                "Measure the peak CPU load, or keep to {} vCPUs per core after a failure.",
-                ratio(limit)
-            ),
-            Fix::AcceptCpuRatio(limit) => format!(
-                "If the measured CPU load allows it, accept up to {} vCPUs per core in the plan.",
-                ratio(limit)
-            ),
-            Fix::SetScheduler(mode) => scheduler_instruction(*mode),
-            Fix::RestrictToDisks(count) => format!(
-                "Restrict {} to the nodes that have the disks, with strict HA rules.",
-                vms(*count as u64)
-            ),
-            Fix::LimitCpuByLoad(_) => {
-                "Lower the CPU load or add hosts, until the measured load fits.".to_owned()
-            }
-            Fix::MeasureCpu => "Measure the peak CPU load, and enter it.".to_owned(),
-            Fix::InstallPreferences(count) => {
-                format!("Set a preferred failover host for {}.", vms(*count as u64))
-            }
-            Fix::RaisePriority(vms) => {
-                format!("Give {} a high restart priority.", all_names(vms))
-            }
-            Fix::AddMemory(memory) => format!("Add {memory} of memory to each host."),
-            Fix::AddMemoryTo { hosts, memory } => {
-                let each = if hosts.len() > 1 { "each of " } else { "" };
-                format!("Add {memory} of memory to {each}{}.", all_names(hosts))
-            }
-            Fix::ShareDisks(vms) => {
-                format!("Give {} shared storage and no host devices.", all_names(vms))
-            }
-            Fix::ReduceVcpus { vms, vcpus } => {
-                format!(
-                    "Reduce {} to {}.",
-                    all_names(vms),
-                    counted((*vcpus).into(), "vCPU", "vCPUs")
-                )
-            }
-            Fix::RemoveOvercommit => "Remove the memory overcommit from the plan.".to_owned(),
-            Fix::HardenRules(rules) => format!(
-                "Make these rules mandatory: {}. To keep them soft, import the CIB, which has \
-                 their scores.",
-                names(rules)
-            ),
-            Fix::ConfirmSiteStorage => {
-                "Enter the storage type and its location. This result is for external storage \
-                 that survives the loss of any site."
-                    .to_owned()
-            }
-            Fix::ReplaceTwoNode => "Replace the two_node option with a quorum device.".to_owned(),
-        }
-    }
-}
-
-fn scheduler_instruction(mode: Scheduler) -> String {
-    // The key starts with the product, and the rest is that product's own name for the mode.
-    let key = mode.word().key;
-    match key.split_once('-') {
-        Some(("pacemaker", strategy)) => {
-            format!("Set Pacemaker's placement-strategy to {strategy}.")
-        }
-        Some(("proxmox", mode)) => {
-            format!("Set the HA scheduler mode to {mode} (crs: ha={mode} in datacenter.cfg).")
-        }
-        _ => format!("Set the scheduler to {key}."),
     }
 }

@@ -70,8 +70,12 @@ impl Recovery {
         };
         let unapplied = UnappliedFixes::default();
         let search = || {
-            let current =
-                PlanEvaluation::new(plan, answers.clone(), assessment.problems.clone(), effort);
+            let current = PlanEvaluation::new(
+                plan.clone(),
+                answers.clone(),
+                assessment.problems.clone(),
+                effort,
+            );
             let baseline = Baseline::new(plan, &current.answers, effort);
             let free = by_free_steps(baseline, &current, shared, &unapplied, seeks_best);
             let found = if free.action.is_some() || fix::may_lack_inventory(plan, &current.summary)
@@ -153,10 +157,10 @@ fn after_concession(
     for shares_access in [true, false] {
         let mut draft = with_tied_vms_down(baseline, current, shares_access, true);
         draft.edit(|plan| fix::assume_enough_cpu(plan, &current.answers.cluster));
-        let (plan, fixes) = (draft.plan().clone(), draft.fixes());
+        let plan = draft.plan().clone();
         let is_excluded =
-            !seeks_best && fixes.iter().any(|fix| matches!(fix, Fix::LeaveDown { .. }));
-        if is_excluded || !fixes.iter().any(Fix::is_condition) || tried.as_ref() == Some(&plan) {
+            !seeks_best && draft.fixes().any(|fix| matches!(fix, Fix::LeaveDown { .. }));
+        if is_excluded || !draft.fixes().any(Fix::is_condition) || tried.as_ref() == Some(&plan) {
             continue;
         }
         if let Some(start) = unapplied.check(Action::new(baseline, draft.parts))
@@ -217,7 +221,7 @@ fn complete(
     unapplied: &UnappliedFixes,
     seeks_best: bool,
 ) -> Option<Recovery> {
-    if !tied_vms::are_few(baseline.plan, &start.fixes) {
+    if !tied_vms::are_few(baseline.plan, &start.parts) {
         return None;
     }
     let (action, by_moves) = if start.then.summary.status.recovers() {

@@ -22,10 +22,10 @@ use super::super::recommendation::{Baseline, record};
 use super::super::relocation::{Relocation, relocate};
 use super::super::shared::SharedSearches;
 use super::action::Action;
+use super::draft::Draft;
 use super::no_fix::NoFix;
 use super::part::Part;
 use super::purpose::Fix;
-use super::step::Step;
 use crate::advice::preferences;
 
 /// The number of rounds that raise the priority of one stranded VM each.
@@ -116,11 +116,11 @@ fn mode_with_placement(baseline: Baseline) -> Result<Action, NoFix> {
     for mode in offered_modes(plan) {
         let mut changed = plan.clone();
         changed.policy.scheduler = Some(mode);
-        let result = Assessed::new(&changed, Vec::new(), effort)?;
+        let result = Assessed::new(&changed, &[], effort)?;
         if result.answers().restart.state != RestartState::Pass {
             continue;
         }
-        let moved = Action::from_steps(baseline, vec![adoption(plan, result.answers())])?;
+        let moved = Action::from_layout(baseline, &[adoption(plan, result.answers())])?;
         if passes(&moved) {
             return Ok(moved);
         }
@@ -146,7 +146,7 @@ fn mode_with_priorities(baseline: Baseline) -> Result<Action, NoFix> {
         return Err(NoFix::NotFound);
     }
     let setting = mode_part(baseline, mode);
-    let switched = Assessed::quick(plan, setting.changes.clone(), effort)?;
+    let switched = Assessed::quick(plan, &setting.changes, effort)?;
     let raised = raise_priorities(Baseline::new(switched.plan(), switched.answers(), effort))?;
     // The priorities come first, because the strategy alone would leave a VM down.
     Action::new(baseline, vec![raised, setting])
@@ -194,7 +194,7 @@ fn newer_mode(baseline: Baseline) -> Result<Action, NoFix> {
     {
         return Err(NoFix::NotFound);
     }
-    let version = Part::from_fix(Fix::ConfirmVersion(DYNAMIC_SINCE), Vec::new());
+    let version = Part::new(Fix::ConfirmVersion(DYNAMIC_SINCE), Vec::new());
     Action::new(baseline, vec![mode_part(baseline, mode), version])
 }
 
@@ -213,7 +213,7 @@ fn mode_part(baseline: Baseline, mode: Scheduler) -> Part {
     if baseline.plan.pacemaker_configuration().is_some_and(has_cpu) {
         proposed.policy.vcpus_per_core = Some(CpuRatio::new(1));
     }
-    Part::from_fix(Fix::SetScheduler(mode), record::settings(baseline.plan, &proposed))
+    Part::new(Fix::SetScheduler(mode), record::settings(baseline.plan, &proposed))
 }
 
 /// Adds the host restrictions and restart preferences that steer each VM to a suitable host.
@@ -229,13 +229,13 @@ fn install_preferences(baseline: Baseline) -> Result<Action, NoFix> {
     let mut restricted = record::preferences(plan, &answers.cluster, &suggested);
     let pinned = restricted.split_off(suggested.restrictions.len());
     let mut parts = vec![
-        Part::from_fix(Fix::RestrictToDisks(restricted.len()), restricted),
-        Part::from_fix(Fix::InstallPreferences(pinned.len()), pinned),
+        Part::new(Fix::RestrictToDisks(restricted.len()), restricted),
+        Part::new(Fix::InstallPreferences(pinned.len()), pinned),
     ];
     parts.retain(|part| !part.changes.is_empty());
     // Preferences work only in the placement that they were made for.
     if answers.basis == Basis::Planned {
-        parts.insert(0, Part::from_step(adoption(plan, answers), &mut plan.clone()));
+        parts.splice(..0, Draft::new(plan).with(&[adoption(plan, answers)]).parts);
     }
     Action::new(baseline, parts)
 }
@@ -286,9 +286,9 @@ fn raise_priorities(baseline: Baseline) -> Result<Part, NoFix> {
             return Err(NoFix::NotFound);
         }
         let (names, changes) = high_priority(plan, &raised);
-        let result = Assessed::quick(plan, changes.clone(), effort)?;
+        let result = Assessed::quick(plan, &changes, effort)?;
         if result.answers().restart.state == RestartState::Pass {
-            return Ok(Part::from_fix(Fix::RaisePriority(names), changes));
+            return Ok(Part::new(Fix::RaisePriority(names), changes));
         }
         finding = result.answers().restart.finding.clone();
     }
@@ -300,7 +300,7 @@ pub(super) fn raise_from_size(baseline: Baseline, size: i64) -> Result<Action, N
     let (names, changes) =
         high_priority(baseline.plan, &default_priority_from_size(baseline, size));
     changes.first().ok_or(NoFix::NotFound)?;
-    Action::new(baseline, vec![Part::from_fix(Fix::RaisePriority(names), changes)])
+    Action::new(baseline, vec![Part::new(Fix::RaisePriority(names), changes)])
 }
 
 /// The action that gives a high priority to the VMs of rules, which few hosts may take, and to those from a size on.
@@ -315,7 +315,7 @@ pub(super) fn raise_restricted(baseline: Baseline, size: Option<i64>) -> Result<
         .ok_or(NoFix::NotFound)?;
     vms.extend(size.into_iter().flat_map(|size| default_priority_from_size(baseline, size)));
     let (names, changes) = high_priority(baseline.plan, &vms);
-    Action::new(baseline, vec![Part::from_fix(Fix::RaisePriority(names), changes)])
+    Action::new(baseline, vec![Part::new(Fix::RaisePriority(names), changes)])
 }
 
 /// The protected VMs with at least this much memory that have the default priority.
@@ -347,19 +347,19 @@ fn move_vms(baseline: Baseline, shared: Option<&SharedSearches>) -> Result<Actio
     let Baseline { plan, answers, effort } = baseline;
     let failures = answers.cluster.failures;
     if answers.basis == Basis::Planned {
-        return Action::from_steps(baseline, vec![adoption(plan, answers)]);
+        return Action::from_layout(baseline, &[adoption(plan, answers)]);
     }
     let relocation = match shared {
         Some(shared) => shared.relocation(plan, failures, effort),
         None => relocate(plan, None, failures, effort),
     };
     let relocation = relocation.map_err(|_| NoFix::NotFound)?;
-    Action::from_steps(baseline, vec![Step::moving(plan, relocation)])
+    Action::from_layout(baseline, &[Fix::moving(plan, relocation)])
 }
 
 /// The step that adopts the proposed placement of a plan without a current one.
-fn adoption(plan: &Plan, answers: &Answers) -> Step {
-    Step::moving(
+fn adoption(plan: &Plan, answers: &Answers) -> Fix {
+    Fix::moving(
         plan,
         Relocation {
             cluster: answers.cluster.clone(),

@@ -3,9 +3,8 @@
 use headroom_model::model::{AccessKind, Plan, Protection};
 
 use super::super::recommendation::Baseline;
-use super::purpose::Fix;
-use super::setting_change::SettingChange;
-use super::step::{Cost, Step};
+use super::part::{self, Part};
+use super::purpose::{Cost, Fix};
 
 /// What keeps an action from being free, from the lesser.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -21,41 +20,30 @@ pub(super) enum Sacrifice {
 }
 
 /// The greatest sacrifice of these parts, if they start from `before`.
-pub(super) fn greatest(before: Baseline, steps: &[Step], fixes: &[Fix]) -> Option<Sacrifice> {
-    let of_steps = steps.iter().filter_map(|step| of_step(before, step));
-    of_steps.chain(fixes.iter().filter_map(|fix| of_fix(before.plan, fix))).max()
+pub(super) fn greatest(before: Baseline, parts: &[Part]) -> Option<Sacrifice> {
+    part::fixes(parts).filter_map(|fix| of_fix(before, fix)).max()
 }
 
-fn of_step(before: Baseline, step: &Step) -> Option<Sacrifice> {
-    match step {
-        Step::Protect(protection) if !is_stronger(before, *protection) => {
+pub(super) fn of_fix(before: Baseline, fix: &Fix) -> Option<Sacrifice> {
+    match fix {
+        Fix::Protect(protection) if !is_stronger(before, *protection) => {
             Some(Sacrifice::Redundancy)
         }
-        Step::Enlarge { .. }
-        | Step::AddDrives { .. }
-        | Step::StorageElsewhere(_)
-        | Step::Mend(SettingChange::LinkSpeed(_)) => Some(Sacrifice::Hardware),
-        _ => of_cost(step.cost()),
-    }
-}
-
-fn of_fix(before: &Plan, fix: &Fix) -> Option<Sacrifice> {
-    match fix {
-        Fix::LeaveDown { .. } | Fix::LeaveBoundDown { .. } => Some(Sacrifice::Restarts),
         Fix::ProvideAccess(gap) if gap.kind() == Some(AccessKind::Device) => {
             Some(Sacrifice::Safeguard)
         }
-        Fix::ShareDisks(vms) if is_any_bound(before, vms) => Some(Sacrifice::Safeguard),
-        Fix::AddDiskSpace(_) => Some(Sacrifice::Hardware),
-        _ => of_cost(fix.cost()),
-    }
-}
-
-fn of_cost(cost: Cost) -> Option<Sacrifice> {
-    match cost {
-        Cost::Setting | Cost::Moves | Cost::Work => None,
-        Cost::Later | Cost::Purchase => Some(Sacrifice::Hardware),
-        Cost::Wish => Some(Sacrifice::Safeguard),
+        Fix::ShareDisks(vms) if is_any_bound(before.plan, vms) => Some(Sacrifice::Safeguard),
+        Fix::LeaveDown { .. } | Fix::LeaveBoundDown { .. } => Some(Sacrifice::Restarts),
+        Fix::AddDiskSpace(_)
+        | Fix::Enlarge { .. }
+        | Fix::AddDrives { .. }
+        | Fix::StorageElsewhere(_)
+        | Fix::LinkSpeed(_) => Some(Sacrifice::Hardware),
+        _ => match fix.cost() {
+            Cost::Setting | Cost::Moves | Cost::Work => None,
+            Cost::Later | Cost::Purchase => Some(Sacrifice::Hardware),
+            Cost::Wish => Some(Sacrifice::Safeguard),
+        },
     }
 }
 

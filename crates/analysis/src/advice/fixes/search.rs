@@ -4,16 +4,15 @@
 //! Invariant: every emitted action has been applied to the plan and assessed. The caller decides
 //! whether it is a complete fix.
 //!
-//! A *step* is one change, and an *action* is a list of steps with the evaluation of the resulting
-//! plan (`then`). An evaluation lists its deficiencies in `lacks`. `ground` models quorum (`votes`)
-//! and storage (`data`). `Step::Mend` changes a setting, `Step::Lift` drops a rule, and
-//! `Step::Settle` applies the remedy of a readiness check.
+//! A *step* is a fix of the layout. An evaluation lists its deficiencies in `lacks`, and `ground`
+//! models quorum (`votes`) and storage (`data`).
 //!
 //! The order in `actions` matters, because later stages look at what earlier ones recorded. Single
 //! steps and moves come first, and are combined only if none is a solution. Settings, readiness
 //! remedies and purchases follow. Dropping rules is the last resort.
 
 use headroom_assess::assess::{Answers, Basis};
+use headroom_model::edit::names::single_hosts;
 use headroom_model::model::{FailureUnit, HostState, Plan, RuleKind};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
@@ -31,14 +30,14 @@ use super::action::Action;
 use super::disks::{
     add_disk_space, disk_space_steps, protection_with_drives, storage_survival_steps,
 };
-use super::draft::Draft;
+use super::draft::{Draft, plan_after};
 use super::hardware;
 use super::no_fix::UnappliedFixes;
 use super::witness::{
     can_tie, supported_witness, witness_for_more_hosts, witness_for_quorum, witness_for_sites,
     witness_for_tie,
 };
-use super::{Deficiency, HostPurchase, PlanEvaluation, SettingChange, Step};
+use super::{Deficiency, Fix, HostPurchase, PlanEvaluation, setting_change};
 use crate::outage::service::{has_anti_affinity, spread_nodes};
 
 /// Growth beyond this month is ignored, because hosts are not ordered two years ahead.
@@ -82,6 +81,7 @@ pub(super) fn actions(
         failures: target + u32::from(aims_higher),
         effort,
         actions: Vec::new(),
+        layouts: Vec::new(),
         unapplied,
         emit,
     };
@@ -124,6 +124,8 @@ struct StepSearch<'a> {
     failures: u32,
     effort: Effort,
     actions: Vec<Action>,
+    /// The plan after the steps of each action.
+    layouts: Vec<Plan>,
     unapplied: &'a UnappliedFixes,
     emit: &'a mut dyn FnMut(&Action),
 }
@@ -135,21 +137,15 @@ impl StepSearch<'_> {
         actions.any(|action| action.then.survives(self.failures))
     }
 
-    fn plan_after(&self, steps: &[Step]) -> Plan {
-        let mut plan = self.plan.clone();
-        for step in steps {
-            step.apply(&mut plan);
-        }
-        plan
-    }
-
     fn record(&mut self, action: Action) {
         (self.emit)(&action);
+        let steps = Vec::from_iter(action.fixes().filter(|fix| fix.changes_layout()).cloned());
+        self.layouts.push(plan_after(self.plan, &steps));
         self.actions.push(action);
     }
 
     /// Records these steps as an action if they improve the plan.
-    fn offer(&mut self, steps: Vec<Step>) {
+    fn offer(&mut self, steps: &[Fix]) {
         if !steps.is_empty()
             && let Some(action) = self.evaluate(steps)
         {
@@ -159,27 +155,26 @@ impl StepSearch<'_> {
 
     /// Assesses the plan after these steps. Returns `None` if it has errors, or if a recorded
     /// action leads to the same plan.
-    fn evaluate(&self, steps: Vec<Step>) -> Option<Action> {
-        let plan = self.plan_after(&steps);
-        if self.actions.iter().any(|action| self.plan_after(&action.steps) == plan) {
+    fn evaluate(&self, steps: &[Fix]) -> Option<Action> {
+        let draft = Draft::new(self.plan).with(steps);
+        if self.layouts.contains(draft.plan()) {
             return None;
         }
-        self.unapplied.check(Action::from_steps(self.baseline(), steps))
+        self.unapplied.check(Action::new(self.baseline(), draft.parts))
     }
 
     /// Adds the disk space that a stronger data protection needs.
     fn with_disk_space(&self, action: Action) -> Action {
-        let protects = action.steps.iter().any(|step| matches!(step, Step::Protect(_)));
-        if !protects {
+        if !action.fixes().any(|fix| matches!(fix, Fix::Protect(_))) {
             return action;
         }
         let baseline = action.baseline(self.effort);
         let next = if action.then.answers.cluster.disk_shortfall().is_some() {
-            let mut draft = Draft::new(&action.plan);
+            let mut draft = Draft::new(&action.then.plan);
             draft.edit(add_disk_space);
             Action::new(baseline, draft.parts)
         } else if action.then.lacks.contains(&Deficiency::DiskSpace) {
-            Action::from_steps(baseline, disk_space_steps(&action.plan, None))
+            Action::from_layout(baseline, &disk_space_steps(&action.then.plan, None))
         } else {
             return action;
         };
@@ -206,11 +201,11 @@ impl StepSearch<'_> {
         let host_step = return_to_service(self.plan);
         let storage_steps = storage_survival_steps(self.plan, answers, self.failures);
         for step in quorum_steps.into_iter().flatten().chain(host_step).chain(storage_steps) {
-            self.offer(vec![step]);
+            self.offer(&[step]);
         }
-        self.offer(protection_with_drives(self.plan, answers, answers.target()));
+        self.offer(&protection_with_drives(self.plan, answers, answers.target()));
         if self.current.lacks.contains(&Deficiency::DiskSpace) {
-            self.offer(disk_space_steps(self.plan, None));
+            self.offer(&disk_space_steps(self.plan, None));
         }
     }
 
@@ -233,17 +228,17 @@ impl StepSearch<'_> {
             );
         }
         for step in steps {
-            self.offer(vec![step]);
+            self.offer(&[step]);
         }
     }
 
-    fn moves_for(&self, failures: u32) -> Option<Step> {
+    fn moves_for(&self, failures: u32) -> Option<Fix> {
         let Some(shared) = self.shared else {
             return move_step(self.plan, failures, self.effort);
         };
         let relocation =
             budget::trial(|| shared.relocation(self.plan, failures, self.effort)).ok()?;
-        Some(Step::moving(self.plan, relocation))
+        Some(Fix::moving(self.plan, relocation))
     }
 
     fn baseline(&self) -> Baseline<'_> {
@@ -263,14 +258,14 @@ impl StepSearch<'_> {
 
     /// Offers steps together with the moves that they need, unless a solution exists. Single steps
     /// were already tried.
-    fn offer_with_moves(&mut self, steps: &[Step]) {
+    fn offer_with_moves(&mut self, steps: &[Fix]) {
         if steps.is_empty() || self.has_solution() {
             return;
         }
-        let moves = move_step(&self.plan_after(steps), self.failures, self.effort);
-        let combined: Vec<Step> = steps.iter().cloned().chain(moves).collect();
+        let moves = move_step(&plan_after(self.plan, steps), self.failures, self.effort);
+        let combined: Vec<Fix> = steps.iter().cloned().chain(moves).collect();
         if combined.len() > 1 {
-            self.offer(combined);
+            self.offer(&combined);
         }
     }
 
@@ -278,40 +273,39 @@ impl StepSearch<'_> {
     fn try_dropping_rules(&mut self) {
         let answers = &self.current.answers;
         for blame in [&answers.blame_for_loss, &answers.blame_for_placement] {
-            let removals: Vec<Step> = blame.rules.iter().cloned().map(Step::Lift).collect();
+            let removals: Vec<Fix> = blame.rules.iter().cloned().map(Fix::Lift).collect();
             // Drop the rules one at a time, unless only dropping all of them helps.
             let size = if blame.together { removals.len() } else { 1 };
             for removed in removals.chunks(size.max(1)) {
                 let health_steps = quorum_and_storage_steps(self.plan, answers, self.failures);
-                let steps: Vec<Step> =
+                let mut steps: Vec<Fix> =
                     health_steps.into_iter().chain(removed.iter().cloned()).collect();
-                if let Some(action) = self
-                    .evaluate(steps.clone())
-                    .filter(|action| action.then.survives(self.failures))
+                if let Some(action) =
+                    self.evaluate(&steps).filter(|action| action.then.survives(self.failures))
                 {
                     self.record_if_better(action);
                     continue;
                 }
-                let moves = move_step(&self.plan_after(&steps), self.failures, self.effort);
-                self.offer(steps.into_iter().chain(moves).collect());
+                let moves = move_step(&plan_after(self.plan, &steps), self.failures, self.effort);
+                steps.extend(moves);
+                self.offer(&steps);
             }
         }
     }
 
     /// Tries each setting change that may fix a deficiency.
     fn try_setting_fixes(&mut self) {
-        let deficiencies = self.current.lacks.iter();
-        let fixes = deficiencies
-            .filter_map(|deficiency| SettingChange::for_deficiency(self.plan, deficiency));
-        for fix in fixes.collect::<Vec<SettingChange>>() {
-            let Some(mut action) = self.evaluate(vec![Step::Mend(fix)]) else {
+        for deficiency in &self.current.lacks {
+            let Some(fix) = setting_change::for_deficiency(self.plan, deficiency) else {
+                continue;
+            };
+            let Some(action) = self.evaluate(std::slice::from_ref(&fix)) else {
                 continue;
             };
             // Giving the hosts votes can create a tie, which then needs a witness.
             let creates_tie = can_tie(&action.then) && !can_tie(self.current);
             if let Some(tiebreaker) = witness_for_tie(&action.then).filter(|_| creates_tie) {
-                action.steps.push(tiebreaker);
-                self.offer(action.steps);
+                self.offer(&[fix, tiebreaker]);
             } else {
                 self.record_if_better(action);
             }
@@ -327,7 +321,7 @@ impl StepSearch<'_> {
         {
             return;
         }
-        let services = SettingChange::services_needing_rule(self.plan);
+        let services = setting_change::services_needing_rule(self.plan);
         if services.len() < 2 || !self.try_anti_affinity(&services) {
             for service in services {
                 self.try_anti_affinity(&[service]);
@@ -338,8 +332,8 @@ impl StepSearch<'_> {
     /// Records anti-affinity rules for these services if they make nothing worse. Returns whether
     /// it did.
     fn try_anti_affinity(&mut self, services: &[usize]) -> bool {
-        let steps = vec![Step::Mend(SettingChange::KeepApart(services.to_vec()))];
-        let plan = self.plan_after(&steps);
+        let steps = [Fix::KeepApart(services.to_vec())];
+        let plan = plan_after(self.plan, &steps);
         // A VM has one `anti_affinity` field, so services that share a VM can overwrite each
         // other's rule.
         if !services.iter().all(|index| has_anti_affinity(&plan, &plan.services[*index])) {
@@ -350,7 +344,7 @@ impl StepSearch<'_> {
                 && after.lacks.iter().all(|deficiency| self.current.lacks.contains(deficiency))
                 && !after.fails_readiness(SEPARATION_CHECK)
         };
-        let Some(action) = self.evaluate(steps).filter(|action| is_as_good(&action.then)) else {
+        let Some(action) = self.evaluate(&steps).filter(|action| is_as_good(&action.then)) else {
             return false;
         };
         self.record(action);
@@ -376,12 +370,12 @@ impl StepSearch<'_> {
         plan.policy.failure_unit = Some(FailureUnit::Site);
         // From here on, the target is the failure of one site.
         let mut steps = steps_before_purchase(&plan, &answers, 1, None);
-        steps.iter().for_each(|step| step.apply(&mut plan));
+        plan = plan_after(&plan, &steps);
         let Some(purchases) = purchases_by_class(&plan, 1, effort) else {
             return;
         };
-        if let Some(bought) = purchase_options(&purchases).into_iter().next().map(Step::Buy) {
-            bought.apply(&mut plan);
+        if let Some(bought) = purchase_options(&purchases).into_iter().next().map(Fix::Buy) {
+            plan = plan_after(&plan, std::slice::from_ref(&bought));
             steps.push(bought);
         } else if !purchases.needs_no_purchase() {
             return;
@@ -389,7 +383,7 @@ impl StepSearch<'_> {
         if current.basis == Basis::Given {
             steps.extend(move_step(&plan, 1, effort));
         }
-        self.offer(steps);
+        self.offer(&steps);
     }
 
     /// Proposes the remedy for each readiness check that the plan marks as missing.
@@ -397,7 +391,7 @@ impl StepSearch<'_> {
         for deficiency in &self.current.lacks {
             if let Deficiency::Danger { code, remedy, .. } = *deficiency
                 && self.plan.readiness.missing.iter().any(|missing| missing == code)
-                && let Some(action) = self.evaluate(vec![Step::Settle { code, remedy }])
+                && let Some(action) = self.evaluate(&[Fix::Settle { code, remedy }])
                 && !action.then.lacks.contains(deficiency)
             {
                 self.record(action);
@@ -410,7 +404,7 @@ impl StepSearch<'_> {
     fn try_purchases(&mut self) {
         self.try_purchase_after(Vec::new(), self.failures);
         let answers = &self.current.answers;
-        let returning: Vec<Step> = return_to_service(self.plan).into_iter().collect();
+        let returning: Vec<Fix> = return_to_service(self.plan).into_iter().collect();
         let sites_fail = answers.cluster.failure_unit == FailureUnit::Site;
         let quorum_step = sites_fail.then(|| witness_for_sites(self.current)).flatten();
         let health_steps = steps_before_purchase(self.plan, answers, self.failures, quorum_step);
@@ -445,19 +439,18 @@ impl StepSearch<'_> {
         let by_capacity =
             std::iter::once_with(|| find_purchase_options(&grown, target, self.effort)).flatten();
         let purchases = by_capacity
-            .chain(hardware::purchases(self.plan))
-            .map(|bought| vec![Step::BuyLater { month, bought }]);
+            .chain(hardware::purchases(self.plan).map(|bought| vec![bought]))
+            .map(|bought| vec![Fix::BuyLater { month, bought }]);
         let candidates = [disk_space_steps(&grown, Some(month))].into_iter().chain(purchases);
         let covers_growth = |action: &Action| {
-            let after_growth =
-                Assessed::quick(&action.plan, vec![Change::Grow { months: month }], self.effort);
-            after_growth.is_ok_and(|grown| {
-                self.baseline().rejection(&grown.changes, grown.plan(), grown.answers()).is_none()
+            let changes = [Change::Grow { months: month }];
+            Assessed::quick(&action.then.plan, &changes, self.effort).is_ok_and(|grown| {
+                self.baseline().rejection(&changes, grown.plan(), grown.answers()).is_none()
             })
         };
         let sufficient = candidates
             .filter(|steps| !steps.is_empty())
-            .filter_map(|steps| self.unapplied.check(Action::from_steps(self.baseline(), steps)))
+            .filter_map(|steps| self.unapplied.check(Action::from_layout(self.baseline(), &steps)))
             .find(covers_growth);
         if let Some(action) = sufficient {
             self.record(action);
@@ -465,58 +458,60 @@ impl StepSearch<'_> {
     }
 
     /// Offers `prior_steps` followed by a purchase, once for each option under “Hosts to buy”.
-    fn try_purchase_after(&mut self, prior_steps: Vec<Step>, failures: u32) {
+    fn try_purchase_after(&mut self, prior_steps: Vec<Fix>, failures: u32) {
         let options = match self.shared.filter(|_| prior_steps.is_empty()) {
             Some(shared) => budget::trial(|| shared.purchases(self.plan, failures, self.effort))
                 .map_or_else(Vec::new, |result| purchase_options(&result.purchases)),
-            None => find_purchase_options(&self.plan_after(&prior_steps), failures, self.effort),
+            None => {
+                find_purchase_options(&plan_after(self.plan, &prior_steps), failures, self.effort)
+            }
         };
         if !options.is_empty() {
             for bought in options {
-                self.offer_purchase([&prior_steps[..], &[Step::Buy(bought)]].concat(), failures);
+                self.offer_purchase([&prior_steps[..], &[Fix::Buy(bought)]].concat(), failures);
             }
         } else if !prior_steps.is_empty() {
             // These steps may make a purchase unnecessary.
-            self.offer(prior_steps);
+            self.offer(&prior_steps);
         } else if let Some(steps) = self.purchase_with_protection(failures) {
             self.offer_purchase(steps, failures);
         }
     }
 
     /// Offers a purchase with what it needs to help: a witness, storage changes and moves.
-    fn offer_purchase(&mut self, steps: Vec<Step>, failures: u32) {
-        let Some(action) = self.evaluate(steps) else {
+    fn offer_purchase(&mut self, mut steps: Vec<Fix>, failures: u32) {
+        let Some(action) = self.evaluate(&steps) else {
             return;
         };
-        let (after, mut steps) = (&action.then, action.steps.clone());
+        let after = &action.then;
         if !after.survives(failures) {
-            steps.extend(quorum_and_storage_steps(&action.plan, &after.answers, failures));
-            steps.extend(move_step(&self.plan_after(&steps), failures, self.effort));
+            steps.extend(quorum_and_storage_steps(&action.then.plan, &after.answers, failures));
+            steps.extend(move_step(&plan_after(self.plan, &steps), failures, self.effort));
         }
         // Without added steps, the evaluation above still applies.
-        if steps.len() == action.steps.len() {
+        if steps.len() == action.parts.len() {
             self.record_if_better(action);
         } else {
-            self.offer(steps);
+            self.offer(&steps);
         }
     }
 
     /// A purchase combined with stronger storage protection, for when no number of hosts is enough
     /// with the current protection.
-    fn purchase_with_protection(&self, failures: u32) -> Option<Vec<Step>> {
+    fn purchase_with_protection(&self, failures: u32) -> Option<Vec<Fix>> {
         let quorum_and_storage = &self.current.answers.ground;
         let is_lost = quorum_and_storage.after(failures).data == Health::Lost;
         let storage = quorum_and_storage.data.as_ref().filter(|_| is_lost)?;
         let pool = storage.weakest(failures).filter(|pool| !pool.is_external())?;
-        let protect = Step::Protect(pool.protection_on_more_hosts(failures)?);
-        let plan = self.plan_after(std::slice::from_ref(&protect));
+        let protect = Fix::Protect(pool.protection_on_more_hosts(failures)?);
+        let plan = plan_after(self.plan, std::slice::from_ref(&protect));
         let bought = find_purchase_options(&plan, failures, self.effort).into_iter().next()?;
-        Some(vec![Step::Buy(bought), protect])
+        Some(vec![Fix::Buy(bought), protect])
     }
 }
 
 /// Steps that may let quorum and storage survive these failures without additional hosts.
-pub(super) fn quorum_and_storage_steps(plan: &Plan, answers: &Answers, failures: u32) -> Vec<Step> {
+pub(super) fn quorum_and_storage_steps(plan: &Plan, answers: &Answers, failures: u32) -> Vec<Fix> {
     let quorum_step = match answers.ground.after(failures).votes {
         Health::Kept => None,
         _ => witness_for_quorum(&answers.ground.quorum),
@@ -530,8 +525,8 @@ fn steps_before_purchase(
     plan: &Plan,
     answers: &Answers,
     failures: u32,
-    quorum_step: Option<Step>,
-) -> Vec<Step> {
+    quorum_step: Option<Fix>,
+) -> Vec<Fix> {
     let needs_quorum_fix = answers.ground.after(failures).votes != Health::Kept;
     let quorum_step = quorum_step
         .or_else(|| witness_for_more_hosts(&answers.ground.quorum).filter(|_| needs_quorum_fix));
@@ -540,25 +535,24 @@ fn steps_before_purchase(
 }
 
 /// The step that returns all unavailable hosts to service, if there are any.
-pub(super) fn return_to_service(plan: &Plan) -> Option<Step> {
-    let groups = plan.hosts.iter().enumerate().filter(|(_, group)| {
-        group.state != HostState::InService && group.count > 0 && group.memory > Memory::ZERO
-    });
-    let groups: Vec<usize> = groups.map(|(index, _)| index).collect();
-    (!groups.is_empty()).then_some(Step::Return(groups))
+pub(super) fn return_to_service(plan: &Plan) -> Option<Fix> {
+    let groups = (plan.hosts.iter())
+        .filter(|group| group.state != HostState::InService && group.memory > Memory::ZERO);
+    let hosts = Vec::from_iter(groups.flat_map(single_hosts).map(|host| host.name));
+    (!hosts.is_empty()).then_some(Fix::Return(hosts))
 }
 
 /// The moves after which these failures are survived.
-fn move_step(plan: &Plan, failures: u32, effort: Effort) -> Option<Step> {
+fn move_step(plan: &Plan, failures: u32, effort: Effort) -> Option<Fix> {
     let relocation = budget::trial(|| relocate(plan, None, failures, effort)).ok()?;
-    Some(Step::moving(plan, relocation))
+    Some(Fix::moving(plan, relocation))
 }
 
 /// The moves after which each service keeps enough nodes, whichever host fails.
-fn separate_service_nodes(plan: &Plan, answers: &Answers) -> Option<Step> {
+fn separate_service_nodes(plan: &Plan, answers: &Answers) -> Option<Fix> {
     let placement = spread_nodes(plan, answers)?;
     let moves = moves_towards(&answers.cluster, &placement, &answers.migration);
-    Some(Step::moving(plan, Relocation { cluster: answers.cluster.clone(), placement, moves }))
+    Some(Fix::moving(plan, Relocation { cluster: answers.cluster.clone(), placement, moves }))
 }
 
 /// Searches for the [`purchase_options`] that survive these failures.

@@ -13,6 +13,7 @@ use headroom_model::model::{CheckKind, FailureUnit, ImportNote, Plan, Power, Pri
 use headroom_model::units::Memory;
 use headroom_solver::cluster::Cluster;
 
+use super::part::{self, Part};
 use super::purpose::{Binding, Fix};
 
 /// Bound VMs are few if there are at most this many for each host.
@@ -79,8 +80,8 @@ pub(super) fn leave_bound_down(plan: &mut Plan, cluster: &Cluster) -> Vec<Fix> {
 }
 
 /// The names of the VMs that these fixes let stay down.
-pub(super) fn left_down(fixes: &[Fix]) -> BTreeSet<&String> {
-    let names = fixes.iter().filter_map(|fix| match fix {
+pub(super) fn left_down<'a>(fixes: impl IntoIterator<Item = &'a Fix>) -> BTreeSet<&'a String> {
+    let names = fixes.into_iter().filter_map(|fix| match fix {
         Fix::LeaveDown { vms, .. } | Fix::LeaveBoundDown { vms, .. } => Some(vms),
         _ => None,
     });
@@ -145,10 +146,9 @@ fn binding(cluster: &Cluster, vm: &VmGroup) -> Option<Binding> {
 /// Whether the VMs that need their own hosts are a small part of the cluster. The limit depends only
 /// on the hosts, so that removing a VM never exceeds it. A rule keeps one of its VMs running, so
 /// those do not count.
-pub(super) fn are_few(plan: &Plan, fixes: &[Fix]) -> bool {
-    let bound = fixes.iter().filter(|fix| matches!(fix, Fix::LeaveBoundDown { .. }));
-    let bound: Vec<Fix> = bound.cloned().collect();
-    let names = left_down(&bound);
+pub(super) fn are_few(plan: &Plan, parts: &[Part]) -> bool {
+    let names =
+        left_down(part::fixes(parts).filter(|fix| matches!(fix, Fix::LeaveBoundDown { .. })));
     let groups = plan.vms.iter().filter(|vm| vm.member_names().any(|name| names.contains(&name)));
     let used = groups.map(|vm| vm.memory.assigned().times(vm.count.into()));
     let installed = plan.hosts.iter().map(|host| host.memory.times(host.count.into()));

@@ -23,7 +23,7 @@ use super::lasting::much_larger;
 use super::needed::only_needed;
 use super::no_fix::UnappliedFixes;
 use super::part::{self, Part};
-use super::purpose::{Fix, Role};
+use super::purpose::{Cost, Fix, Role};
 use super::recovery::{Recovery, with_tied_vms_down};
 use super::restart::{self, Method};
 use super::search::{Goal, quorum_and_storage_steps, return_to_service};
@@ -56,16 +56,15 @@ impl Trial<'_> {
     pub(super) fn start(self, current: &PlanEvaluation, accepts_rules: bool) -> Action {
         let baseline = self.baseline;
         let mut draft = with_tied_vms_down(baseline, current, true, accepts_rules);
-        if !tied_vms::are_few(baseline.plan, &draft.fixes()) {
+        if !tied_vms::are_few(baseline.plan, &draft.parts) {
             draft = Draft::new(baseline.plan);
             restore_ha(&mut draft, current);
             remove_obstacles(&mut draft, current, Goal::All);
         }
-        let returned = return_to_service(draft.plan())
-            .map(|step| Part::from_step(step, &mut draft.plan().clone()));
-        draft.parts.extend(returned);
+        let returned = return_to_service(draft.plan());
+        let draft = draft.with(returned.as_slice());
         let start = self.unapplied.check(Action::new(baseline, draft.parts));
-        let start = start.unwrap_or_else(|| Action::unchanged(baseline.plan, current));
+        let start = start.unwrap_or_else(|| Action::unchanged(current));
         let unknowns = unknowns(&start);
         self.extended(start, unknowns)
     }
@@ -74,8 +73,8 @@ impl Trial<'_> {
     pub(super) fn passing(self, start: &Action, bought: Part, allowed: Allowed) -> Option<Action> {
         let (baseline, effort) = (start.baseline(self.baseline.effort), self.baseline.effort);
         let assess = |parts: &[Part]| {
-            let brief = effort.to_decide(&start.plan);
-            Assessed::quick(&start.plan, part::changes(parts), brief).ok()
+            let brief = effort.to_decide(&start.then.plan);
+            Assessed::quick(&start.then.plan, &part::changes(parts), brief).ok()
         };
         let mut parts = vec![bought];
         let mut tested = assess(&parts)?;
@@ -94,7 +93,7 @@ impl Trial<'_> {
             setting.flatten().or_else(placement)?.preceded_by(baseline, parts)
         };
         let action = start.followed_by(next);
-        passes(&action.plan, &action.then.answers).then(|| self.confirmed(action))
+        passes(&action.then.plan, &action.then.answers).then(|| self.confirmed(action))
     }
 
     /// Adds a setting that gives a purchase much more headroom, or its first VM.
@@ -114,17 +113,17 @@ impl Trial<'_> {
     /// Adds the disk space that is still missing, and removes the repairs that the purchase replaces.
     pub(super) fn finished(self, mut action: Action) -> Action {
         if action.then.summary.status == SummaryStatus::NotSafe {
-            let mut draft = Draft::new(&action.plan);
+            let mut draft = Draft::new(&action.then.plan);
             remove_obstacles(&mut draft, &action.then, Goal::All);
-            let (mut plan, mut parts) = (draft.plan().clone(), draft.parts);
             if lacks_disk_space(&action.then.answers) {
-                let steps = disk_space_steps(&plan, None).into_iter();
-                parts.extend(steps.map(|step| Part::from_step(step, &mut plan)));
+                let steps = disk_space_steps(draft.plan(), None);
+                draft = draft.with(&steps);
             }
+            let parts = draft.parts;
             action = self.confirmed(self.extended(action, parts));
         }
-        let is_chosen = |part: &Part| part.is_purchase() || part.fix().is_some_and(is_setting);
-        if action.parts.iter().all(is_chosen) { action } else { only_needed(self.baseline, action) }
+        let is_chosen = |fix: &Fix| fix.cost() == Cost::Purchase || is_setting(fix);
+        if action.fixes().all(is_chosen) { action } else { only_needed(self.baseline, action) }
     }
 
     /// Turns what is still unknown into conditions, and adds Ceph monitors on new hosts.
@@ -134,11 +133,11 @@ impl Trial<'_> {
         }
         let parts = unknowns(&action);
         action = self.extended(action, parts);
-        let (answers, mut draft) = (&action.then.answers, Draft::new(&action.plan));
+        let (answers, mut draft) = (&action.then.answers, Draft::new(&action.then.plan));
         draft.edit(|plan| assume_enough_cpu(plan, &answers.cluster));
         let mut parts = draft.parts;
         if action.then.summary.state(CheckKind::Storage) == CheckState::Unconfirmed {
-            parts.extend(add_monitors(&action.plan, answers, answers.target()));
+            parts.extend(add_monitors(&action.then.plan, answers, answers.target()));
         }
         self.extended(action, parts)
     }
@@ -153,8 +152,8 @@ impl Trial<'_> {
 
 /// The good cases of what the input cannot show.
 fn unknowns(action: &Action) -> Vec<Part> {
-    let mut parts = for_unconfirmed(&action.plan, &action.then, false).parts;
-    parts.retain(|part| part.role() == Role::Unknown && part.fix().is_some_and(Fix::is_condition));
+    let mut parts = for_unconfirmed(&action.then.plan, &action.then, false).parts;
+    parts.retain(|part| part.fix.role() == Role::Unknown && part.fix.is_condition());
     parts
 }
 
@@ -167,10 +166,8 @@ fn is_setting(fix: &Fix) -> bool {
 fn free_repairs(baseline: Baseline) -> Option<Vec<Part>> {
     let mut steps =
         quorum_and_storage_steps(baseline.plan, baseline.answers, baseline.answers.target());
-    steps.retain(|step| sacrifice::greatest(baseline, std::slice::from_ref(step), &[]).is_none());
-    steps.first()?;
-    let mut plan = baseline.plan.clone();
-    Some(steps.into_iter().map(|step| Part::from_step(step, &mut plan)).collect())
+    steps.retain(|step| sacrifice::of_fix(baseline, step).is_none());
+    (!steps.is_empty()).then(|| Draft::new(baseline.plan).with(&steps).parts)
 }
 
 /// The setting with which a plan passes. DRS needs a license, so it comes last.
@@ -193,7 +190,7 @@ fn passing_setting(baseline: Baseline) -> Option<Action> {
             .then(|| restart::set_mode(baseline, Scheduler::PacemakerBalanced))?
             .ok()?;
         let mut raised = for_rules(mode.baseline(baseline.effort));
-        let found = raised.find(|fix| passes(&fix.plan, &fix.then.answers))?;
+        let found = raised.find(|fix| passes(&fix.then.plan, &fix.then.answers))?;
         Some(mode.followed_by(found)).filter(|fix| fix.rejection(baseline).is_none())
     });
     let restricted = for_rules(baseline).map(Some).chain(with_mode);
@@ -209,7 +206,7 @@ fn passing_setting(baseline: Baseline) -> Option<Action> {
         others.chain(restricted).chain(by_size).chain(once_with(automate_drs)).flatten();
     // This strategy packs the VMs onto the fewest hosts, which nobody buys hardware for.
     let packs = Fix::SetScheduler(Scheduler::PacemakerMinimal);
-    settings.find(|fix| !fix.fixes.contains(&packs) && passes(&fix.plan, &fix.then.answers))
+    settings.find(|fix| !fix.includes(&packs) && passes(&fix.then.plan, &fix.then.answers))
 }
 
 /// The actions that raise the priority of the VMs of rules, alone and with the largest VMs.
@@ -221,7 +218,7 @@ fn for_rules(baseline: Baseline) -> impl Iterator<Item = Action> {
 
 /// Whether a plan [`passes`] with no change.
 pub(super) fn passes_as_it_is(plan: &Plan, effort: Effort) -> bool {
-    let result = Assessed::quick(plan, Vec::new(), effort.to_decide(plan));
+    let result = Assessed::quick(plan, &[], effort.to_decide(plan));
     result.is_ok_and(|result| passes(plan, result.answers()))
 }
 
@@ -233,7 +230,11 @@ pub(super) fn with_free_fix(plan: &Plan, effort: Effort) -> Option<Option<Action
         return Some(None);
     }
     let found = Recovery::first(plan, &assessment, effort);
-    found.action.or(found.free_steps).filter(|fix| passes(&fix.plan, &fix.then.answers)).map(Some)
+    found
+        .action
+        .or(found.free_steps)
+        .filter(|fix| passes(&fix.then.plan, &fix.then.answers))
+        .map(Some)
 }
 
 /// Whether the protected VMs fit by the sum of memory.

@@ -62,7 +62,7 @@ impl Upgrade {
     /// The upgraded plan, and the part of an action that leads to it.
     pub(super) fn part(&self, baseline: Baseline) -> Result<(Plan, Part), NoFix> {
         let (plan, changes) = self.apply(baseline)?;
-        Ok((plan, Part::from_fix(self.fix(baseline.answers), changes)))
+        Ok((plan, Part::new(self.fix(baseline.answers), changes)))
     }
 
     /// The upgrade of an action for the baseline.

@@ -47,6 +47,6 @@ pub(super) fn reduction(trial: Trial, start: &Action) -> Option<Action> {
     let wide = WideVms::find(baseline)?;
     let vms = wide.vms.iter().map(|vm| baseline.answers.cluster.vm_name(*vm)).collect();
     let fix = Fix::ReduceVcpus { vms, vcpus: wide.limit };
-    let part = Part::from_fix(fix, record::settings(baseline.plan, &wide.reduced));
+    let part = Part::new(fix, record::settings(baseline.plan, &wide.reduced));
     Some(trial.finished(trial.passing(start, part, Allowed::Placement)?))
 }

@@ -5,7 +5,7 @@ use headroom_model::base::code;
 use headroom_model::model::{CheckKind, Witness};
 use headroom_solver::survival::quorum::{Quorum, Remedy};
 
-use super::{Deficiency, PlanEvaluation, Step};
+use super::{Deficiency, Fix, PlanEvaluation};
 
 /// The readiness check that a cluster with an even number of votes has a witness.
 pub(super) const TIE_CHECK: &str = "N3";
@@ -17,7 +17,7 @@ pub(super) fn can_tie(evaluation: &PlanEvaluation) -> bool {
 
 /// A witness change that may let either site survive alone, if a readiness check for sites (code
 /// L…) fails.
-pub(super) fn witness_for_sites(evaluation: &PlanEvaluation) -> Option<Step> {
+pub(super) fn witness_for_sites(evaluation: &PlanEvaluation) -> Option<Fix> {
     let mut deficiencies = evaluation.lacks.iter();
     let fails_site_check = deficiencies.any(
         |deficiency| matches!(deficiency, Deficiency::Danger { code, .. } if code.starts_with('L')),
@@ -27,16 +27,16 @@ pub(super) fn witness_for_sites(evaluation: &PlanEvaluation) -> Option<Step> {
     if !fails_site_check {
         None
     } else if evaluation.answers.cluster.voters.has_witness() {
-        Some(Step::ThirdPlace)
+        Some(Fix::ThirdPlace)
     } else {
-        (kind != Witness::None).then_some(Step::Witness { kind, is_elsewhere: true })
+        (kind != Witness::None).then_some(Fix::Witness { kind, is_elsewhere: true })
     }
 }
 
 /// The witness change that lets quorum survive more failures, if any.
-pub(super) fn witness_for_quorum(quorum: &Quorum) -> Option<Step> {
+pub(super) fn witness_for_quorum(quorum: &Quorum) -> Option<Fix> {
     match quorum.remedy() {
-        Remedy::TellPlace | Remedy::ThirdPlace(_) => Some(Step::ThirdPlace),
+        Remedy::TellPlace | Remedy::ThirdPlace(_) => Some(Fix::ThirdPlace),
         Remedy::Witness(kind, _) => Some(add_witness(quorum, kind)),
         Remedy::BringBack | Remedy::Hosts => None,
     }
@@ -44,16 +44,16 @@ pub(super) fn witness_for_quorum(quorum: &Quorum) -> Option<Step> {
 
 /// Like [`witness_for_quorum`], but also proposes a change that may help only with additional
 /// hosts.
-pub(super) fn witness_for_more_hosts(quorum: &Quorum) -> Option<Step> {
+pub(super) fn witness_for_more_hosts(quorum: &Quorum) -> Option<Fix> {
     let kind = Some(quorum.recommended_witness()).filter(|kind| *kind != Witness::None);
     witness_for_quorum(quorum).or_else(|| match quorum.voting.witness {
         Witness::None => kind.map(|kind| add_witness(quorum, kind)),
-        _ => quorum.witness_may_fail().then_some(Step::ThirdPlace),
+        _ => quorum.witness_may_fail().then_some(Fix::ThirdPlace),
     })
 }
 
 /// Like [`witness_for_quorum`], but also proposes a witness that only breaks a tie.
-pub(super) fn witness_for_tie(evaluation: &PlanEvaluation) -> Option<Step> {
+pub(super) fn witness_for_tie(evaluation: &PlanEvaluation) -> Option<Fix> {
     let quorum = &evaluation.answers.ground.quorum;
     let kind = Some(quorum.recommended_witness())
         .filter(|kind| can_tie(evaluation) && *kind != Witness::None);
@@ -61,7 +61,7 @@ pub(super) fn witness_for_tie(evaluation: &PlanEvaluation) -> Option<Step> {
 }
 
 /// The platform's own witness, if quorum depends on one that it does not support.
-pub(super) fn supported_witness(evaluation: &PlanEvaluation) -> Option<Step> {
+pub(super) fn supported_witness(evaluation: &PlanEvaluation) -> Option<Fix> {
     let quorum = &evaluation.answers.ground.quorum;
     let kind = quorum.recommended_witness();
     let is_needed = evaluation.answers.findings.has_warning(code::UNSUPPORTED_WITNESS)
@@ -69,6 +69,6 @@ pub(super) fn supported_witness(evaluation: &PlanEvaluation) -> Option<Step> {
     (is_needed && kind != Witness::None).then(|| add_witness(quorum, kind))
 }
 
-fn add_witness(quorum: &Quorum, kind: Witness) -> Step {
-    Step::Witness { kind, is_elsewhere: quorum.witness_may_fail() }
+fn add_witness(quorum: &Quorum, kind: Witness) -> Fix {
+    Fix::Witness { kind, is_elsewhere: quorum.witness_may_fail() }
 }

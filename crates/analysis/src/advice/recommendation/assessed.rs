@@ -14,13 +14,16 @@ use headroom_solver::packing::budget;
 use super::change::Change;
 use super::edit::EditedPlan;
 
-/// A changed plan with its verdict, as a trial of a search. No script is built from it.
-#[derive(Debug, Clone)]
+/// A changed plan with its assessment, which is the result of any advice. No script is built from it.
+#[derive(Debug, Clone, PartialEq)]
 pub struct Assessed {
-    pub changes: Vec<Change>,
+    /// The plan after the changes.
     pub plan: Plan,
+    /// Its assessment.
     pub answers: Answers,
+    /// Its verdict.
     pub summary: Summary,
+    /// Its warnings.
     pub problems: Vec<Problem>,
 }
 
@@ -29,7 +32,7 @@ impl Assessed {
     /// change is invalid, or if the changed plan has errors.
     pub(crate) fn new(
         plan: &Plan,
-        changes: Vec<Change>,
+        changes: &[Change],
         effort: Effort,
     ) -> Result<Assessed, Problem> {
         Assessed::with(&|plan| decide(plan, effort), plan, changes)
@@ -38,7 +41,7 @@ impl Assessed {
     /// A faster variant, which runs only the checks. Its Safe may really be Tight.
     pub(crate) fn quick(
         plan: &Plan,
-        changes: Vec<Change>,
+        changes: &[Change],
         effort: Effort,
     ) -> Result<Assessed, Problem> {
         Assessed::with(&|plan| assess_checks(plan, effort), plan, changes)
@@ -51,7 +54,7 @@ impl Assessed {
         checked: Option<&CheckedPlacement>,
     ) -> Result<Assessed, Problem> {
         let checked = checked.map(std::slice::from_ref).unwrap_or_default();
-        Assessed::with(&|plan| assess_checks_knowing(plan, effort, checked), plan, Vec::new())
+        Assessed::with(&|plan| assess_checks_knowing(plan, effort, checked), plan, &[])
     }
 
     /// The full verdict for a plan that specifies the placement and the scheduler of this result.
@@ -59,19 +62,19 @@ impl Assessed {
         Assessed::with(
             &|plan| decide_knowing(plan, effort, &[self.answers.checked_placement()]),
             plan,
-            Vec::new(),
+            &[],
         )
     }
 
     pub(super) fn with(
         assess: &dyn Fn(&Plan) -> Assessment,
         plan: &Plan,
-        changes: Vec<Change>,
+        changes: &[Change],
     ) -> Result<Assessed, Problem> {
-        let plan = EditedPlan::new(plan.clone(), &changes)?.finish();
+        let plan = EditedPlan::new(plan.clone(), changes)?.finish();
         let assessment = budget::trial(|| assess(&plan));
         let (problems, answers) = (assessment.problems.clone(), answers_or_error(assessment)?);
-        Ok(Assessed { summary: answers.summary(), changes, plan, answers, problems })
+        Ok(Assessed { summary: answers.summary(), plan, answers, problems })
     }
 
     pub(crate) fn plan(&self) -> &Plan {

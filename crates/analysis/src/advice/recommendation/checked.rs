@@ -35,22 +35,20 @@ impl<'a> Baseline<'a> {
     /// Applies exactly these changes, and runs all checks. Fails if a change is invalid, or if the
     /// changed plan has errors.
     pub(crate) fn check(&self, changes: Vec<Change>) -> Result<Checked, Problem> {
-        Ok(self.compare(Assessed::new(self.plan, changes, self.effort)?))
+        Ok(self.compare(Assessed::new(self.plan, &changes, self.effort)?, changes))
     }
 
     /// Checks a plan that the user asked for, with the verdict's own budget.
     pub(crate) fn check_plan(&self, plan: &Plan) -> Result<Checked, Problem> {
-        Ok(self.compare(Assessed::with(
-            &|plan| assess_current(plan, self.effort),
-            plan,
-            Vec::new(),
-        )?))
+        let after = Assessed::with(&|plan| assess_current(plan, self.effort), plan, &[])?;
+        Ok(self.compare(after, Vec::new()))
     }
 
-    fn compare(&self, after: Assessed) -> Checked {
+    fn compare(&self, after: Assessed, changes: Vec<Change>) -> Checked {
         Checked {
             before: self.answers.summary(),
-            rejection: self.rejection(&after.changes, &after.plan, &after.answers),
+            rejection: self.rejection(&changes, &after.plan, &after.answers),
+            changes,
             after,
             route: None,
         }
@@ -113,10 +111,11 @@ impl Route {
     }
 }
 
-/// A change on whose result all checks have run. It may lower the status.
+/// A change whose [`Assessed`] result has been compared with the plan before it. It may lower the status.
 #[derive(Debug, Clone)]
 pub struct Checked {
     before: Summary,
+    changes: Vec<Change>,
     after: Assessed,
     rejection: Option<Rejection>,
     route: Option<Box<Route>>,
@@ -135,7 +134,7 @@ impl Checked {
 
     /// The changes, in their order.
     pub fn changes(&self) -> &[Change] {
-        &self.after.changes
+        &self.changes
     }
 
     /// The changed plan.
@@ -146,6 +145,11 @@ impl Checked {
     /// The assessment of the changed plan.
     pub fn answers(&self) -> &Answers {
         &self.after.answers
+    }
+
+    /// The result without the comparison.
+    pub(crate) fn into_result(self) -> Assessed {
+        self.after
     }
 
     /// The resulting placement, for the units of the cluster before the change.

@@ -14,7 +14,8 @@ pub mod wave_verdicts;
 
 pub use acceptance::{Rejection, worsened};
 
-pub(crate) use assessed::{Assessed, answers_or_error, assess_current};
+pub use assessed::Assessed;
+pub(crate) use assessed::{answers_or_error, assess_current};
 pub use change::Change;
 pub(crate) use checked::Baseline;
 pub use checked::{Advised, Checked, Route};

@@ -81,7 +81,7 @@ impl<'a> WaveVerdicts<'a> {
             .extend(hosts.iter().map(|host| Change::PowerOff { host: cluster.host_name(*host) }));
         changes
             .push(Change::Set { key: "policy.tolerate".to_owned(), value: failures.to_string() });
-        Assessed::quick(self.plan, changes, self.effort)
+        Assessed::quick(self.plan, &changes, self.effort)
     }
 
     /// Updates another wave's result for this wave. Returns `None` if a full assessment is needed.

@@ -25,7 +25,7 @@ impl<'a> Overview<'a> {
             return is_unsafe || lacks_cores(self.plan(), cluster);
         };
         let fix = second.fix();
-        let has_work = !fix.steps.is_empty() || !fix.fixes.iter().all(Fix::edits_only_plan);
+        let has_work = !fix.fixes().all(Fix::edits_only_plan);
         (is_unsafe || has_work)
             && second.overview().headroom().is_some_and(|headroom| headroom.vms == 0)
     }

@@ -11,7 +11,7 @@ use headroom_model::units::Memory;
 use super::Overview;
 use crate::advice::fixes::grounds::Grounds;
 use crate::advice::fixes::trial::{lacks_disk_space, passes};
-use crate::advice::fixes::{Action, Fix, HostPurchase, Step};
+use crate::advice::fixes::{Action, Fix, HostPurchase};
 
 /// What new hardware needs to be enough.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -21,8 +21,6 @@ pub struct Needs {
     pub moves: bool,
     /// Free fixes, such as a scheduler mode or a higher restart priority, and the VMs of a rule that stay down.
     pub fixes: Vec<Fix>,
-    /// Any other free step.
-    pub other_steps: bool,
     /// A witness that the plan does not name.
     pub witness: bool,
     /// A smaller purchase, with moves or for single hosts, was not ruled out.
@@ -34,34 +32,41 @@ pub struct Needs {
 impl Needs {
     /// The parts of a purchase, apart from its hardware and the free steps that are `done`.
     fn new(purchase: &Action, done: Option<&Action>, is_upper_bound: bool) -> Needs {
-        let is_needed = |fix: &&Fix| {
-            (!fix.is_condition() || matches!(fix, Fix::LeaveDown { .. }))
-                && fix.added_memory().is_none()
-                && !matches!(fix, Fix::AddDiskSpace(_))
-                && !done.is_some_and(|done| done.fixes.contains(fix))
+        let is_done = |fix: &Fix| {
+            let is_same = |done: &Fix| {
+                if fix.changes_layout() {
+                    discriminant(done) == discriminant(fix)
+                } else {
+                    done == fix
+                }
+            };
+            done.is_some_and(|done| done.fixes().any(is_same))
         };
-        let is_other = |step: &Step| {
-            let mut done = done.iter().flat_map(|done| &done.steps);
-            !matches!(
-                step,
-                Step::Buy(_) | Step::Move(_) | Step::Enlarge { .. } | Step::AddDrives { .. }
-            ) && !done.any(|done| discriminant(done) == discriminant(step))
+        let is_needed = |fix: &&Fix| match fix {
+            Fix::Buy(_)
+            | Fix::AddMemory(_)
+            | Fix::AddMemoryTo { .. }
+            | Fix::AddDiskSpace(_)
+            | Fix::Enlarge { .. }
+            | Fix::AddDrives { .. }
+            | Fix::Move(_) => false,
+            Fix::LeaveDown { .. } => !is_done(fix),
+            _ => !fix.is_condition() && !is_done(fix),
         };
         let assumes_quorum = purchase.then.summary.state(CheckKind::Quorum) == CheckState::Assumed;
         Needs {
             moves: purchase.moves_vms(),
-            fixes: purchase.fixes.iter().filter(is_needed).cloned().collect(),
-            other_steps: purchase.steps.iter().any(is_other),
-            witness: assumes_quorum && !purchase.plan.assumes_two_node(),
+            fixes: purchase.fixes().filter(is_needed).cloned().collect(),
+            witness: assumes_quorum && !purchase.then.plan.assumes_two_node(),
             is_upper_bound,
-            enough_cpu: purchase.fixes.contains(&Fix::MeasureCpu)
-                || exceeds_default_ratio(&purchase.plan, &purchase.then.answers.cluster),
+            enough_cpu: purchase.includes(&Fix::MeasureCpu)
+                || exceeds_default_ratio(&purchase.then.plan, &purchase.then.answers.cluster),
         }
     }
 
     /// Whether it needs a free change other than moves.
     pub fn has_settings(&self) -> bool {
-        self.other_steps || !self.fixes.is_empty()
+        !self.fixes.is_empty()
     }
 }
 
@@ -137,8 +142,7 @@ impl SmallestPurchase {
 
     /// Whether those hosts need another free change, which the second plan with them names.
     pub fn needs_other_changes(&self) -> bool {
-        self.needs.other_steps
-            || self.needs.fixes.iter().any(|fix| !matches!(fix, Fix::SetScheduler(_)))
+        self.needs.fixes.iter().any(|fix| !matches!(fix, Fix::SetScheduler(_)))
     }
 
     /// Whether it is undecided if fewer hosts are enough.
@@ -172,7 +176,7 @@ impl<'a> Overview<'a> {
         if !is_needed {
             return None;
         }
-        let repaired = self.free_steps().map(|steps| (&steps.plan, &steps.then.answers));
+        let repaired = self.free_steps().map(|steps| (&steps.then.plan, &steps.then.answers));
         let (plan, answers) = repaired.unwrap_or((self.plan(), self.answers));
         if passes(plan, answers) {
             return None;
@@ -188,7 +192,7 @@ impl<'a> Overview<'a> {
         upgrades.extend(hardware.other_upgrades(self.plan(), effort));
         sort_by_key(&mut upgrades, |action| action.upgrade_size());
         let figures = |action: &&Action| {
-            let fix = action.fixes.iter().find(|fix| fix.added_memory().is_some())?;
+            let fix = action.fixes().find(|fix| fix.added_memory().is_some())?;
             Some((fix.clone(), Needs::new(action, done, hardware.is_upper_bound(action, effort))))
         };
         let hosts = hardware.hosts.as_ref();

@@ -342,7 +342,7 @@ fn scheduler(plan: &Plan) -> Result<Option<Scheduler>, Problem> {
     let (mut trial, effort) = (plan.clone(), Effort::thorough(plan).to_decide(plan));
     for &mode in &modes {
         trial.policy.scheduler = mode;
-        let result = Assessed::quick(&trial, Vec::new(), effort)?;
+        let result = Assessed::quick(&trial, &[], effort)?;
         if result.summary().state(CheckKind::Restart).is_acceptable() {
             return Ok(mode);
         }

@@ -3,7 +3,7 @@
 //! Plans are built from host sizes in GiB and VMs given as (GiB, host index). In the results, `now`
 //! evaluates the unchanged plan and `then` the plan after an action.
 
-use headroom_analysis::advice::fixes::{Action, Deficiency, RecommendedActions, Step};
+use headroom_analysis::advice::fixes::{Action, Deficiency, Fix, RecommendedActions};
 use headroom_analysis::advice::{purchases, recommend_actions};
 use headroom_assess::assess::assess;
 use headroom_model::model::{
@@ -15,6 +15,7 @@ use headroom_model::units::Memory;
 use proptest::prelude::*;
 
 use crate::advice::{EFFORT, property_case_count};
+use test_support::advice::fixes_of;
 use test_support::extreme_plans::extreme_plans;
 use test_support::simple::simple_plan;
 use test_support::sites::{in_site, sites};
@@ -54,14 +55,14 @@ fn witness_ranks_before_a_third_host() {
     let [add_witness, add_host] = fixes.actions.as_slice() else {
         panic!("{:?}", fixes.actions.len());
     };
-    let [Step::Witness { kind, .. }] = add_witness.steps.as_slice() else {
-        panic!("{:?}", add_witness.steps);
+    let [Fix::Witness { kind, .. }] = &fixes_of(add_witness)[..] else {
+        panic!("{:?}", fixes_of(add_witness));
     };
     assert_eq!(*kind, Witness::Disk);
-    assert_eq!(add_witness.plan.policy.witness, Some(Witness::Disk));
+    assert_eq!(add_witness.then.plan.policy.witness, Some(Witness::Disk));
     // A third host also provides a third vote.
-    assert!(matches!(add_host.steps.as_slice(), [Step::Buy(_)]));
-    assert_eq!(add_host.plan.host_count(), 3);
+    assert!(matches!(fixes_of(add_host).as_slice(), [Fix::Buy(_)]));
+    assert_eq!(add_host.then.plan.host_count(), 3);
     for action in [add_witness, add_host] {
         assert_eq!(tolerated_after(action), Some(1));
         assert!(action.then.is_settled());
@@ -74,12 +75,12 @@ fn moves_come_before_a_purchase() {
     let plan = simple_plan(&[16; 3], &[(12, 0), (6, 1), (6, 2)]);
     let fixes = recommend(&plan, 0);
     let action = &fixes.actions[0];
-    let [Step::Move(relocation)] = action.steps.as_slice() else {
-        panic!("{:?}", action.steps);
+    let [Fix::Move(relocation)] = &fixes_of(action)[..] else {
+        panic!("{:?}", fixes_of(action));
     };
     assert_eq!(relocation.moves.as_ref().unwrap().steps.len(), 1);
     assert_eq!(tolerated_after(action), Some(1));
-    let hosts: Vec<_> = action.plan.vms.iter().map(|vm| &vm.current_hosts).collect();
+    let hosts: Vec<_> = action.then.plan.vms.iter().map(|vm| &vm.current_hosts).collect();
     assert_eq!(hosts[0], &["h0"]);
     assert_eq!(hosts[1], hosts[2], "{hosts:?}");
     // More memory and another host are the alternatives.
@@ -92,8 +93,8 @@ fn purchase_action_matches_purchase_advice() {
     let mut plan = simple_plan(&[16; 3], &[(8, 0), (8, 0), (8, 1), (8, 1), (8, 2)]);
     let fixes = recommend(&plan, 0);
     let action = &fixes.actions[1];
-    let [Step::Buy(bought)] = action.steps.as_slice() else {
-        panic!("{:?}", action.steps);
+    let [Fix::Buy(bought)] = &fixes_of(action)[..] else {
+        panic!("{:?}", fixes_of(action));
     };
     let purchase_advice = purchases(&plan, 1, Effort::THOROUGH).unwrap();
     assert_eq!((bought[0].count, tolerated_after(action)), (1, Some(1)));
@@ -101,7 +102,7 @@ fn purchase_action_matches_purchase_advice() {
     // Four hosts keep quorum without a witness, so the fix does not include one.
     plan.policy.witness = Some(Witness::None);
     let purchase = &recommend(&plan, 0).actions[1];
-    assert!(matches!(purchase.steps[..], [Step::Buy(_)]));
+    assert!(matches!(fixes_of(purchase)[..], [Fix::Buy(_)]));
     assert_eq!(failed_checks(&purchase.then.lacks), ["N3"]);
 }
 
@@ -112,8 +113,8 @@ fn hosts_are_of_the_most_common_model_and_need_no_moves() {
     let vms = [(14, 0), (14, 0), (14, 1), (14, 1), (2, 2), (2, 2)];
     let fixes = recommend(&simple_plan(&[32, 32, 16], &vms), 0);
     let action = &fixes.actions[1];
-    let [Step::Buy(bought)] = action.steps.as_slice() else {
-        panic!("{:?}", action.steps);
+    let [Fix::Buy(bought)] = &fixes_of(action)[..] else {
+        panic!("{:?}", fixes_of(action));
     };
     assert_eq!(bought[0].like.memory, Memory::from_gib(32));
     assert!(action.then.is_settled() && tolerated_after(action) == Some(1));
@@ -129,8 +130,8 @@ fn move_fixes_anti_affinity_violation() {
         let fixes = recommend(&plan, 1);
         assert_eq!(failed_checks(&fixes.now.lacks), ["S1"]);
         let action = &fixes.actions[0];
-        assert!(matches!(action.steps.as_slice(), [Step::Move(_)]));
-        assert_ne!(action.plan.vms[0].current_hosts, action.plan.vms[1].current_hosts);
+        assert!(matches!(fixes_of(action).as_slice(), [Fix::Move(_)]));
+        assert_ne!(action.then.plan.vms[0].current_hosts, action.then.plan.vms[1].current_hosts);
         assert!(action.then.is_settled() && tolerated_after(action) == Some(1));
     }
 }
@@ -149,8 +150,8 @@ fn moves_separate_guest_cluster_nodes() {
     let fixes = recommend(&plan, 1);
     assert_eq!(failed_checks(&fixes.now.lacks), ["S1"]);
     let action = &fixes.actions[0];
-    let [Step::Move(relocation)] = action.steps.as_slice() else {
-        panic!("{:?}", action.steps);
+    let [Fix::Move(relocation)] = &fixes_of(action)[..] else {
+        panic!("{:?}", fixes_of(action));
     };
     // The service tolerates one failed node, so each node needs its own host.
     let moves = relocation.moves.as_ref().unwrap();
@@ -167,7 +168,7 @@ fn recommends_quorum_device_for_four_votes() {
     let fixes = recommend(&plan, 1);
     assert_eq!(failed_checks(&fixes.now.lacks), ["N3"]);
     let action = &fixes.actions[0];
-    assert_eq!(action.plan.policy.witness, Some(Witness::QuorumDevice));
+    assert_eq!(action.then.plan.policy.witness, Some(Witness::QuorumDevice));
     assert!(action.then.is_settled());
     assert_eq!(tolerated_after(action), Some(2));
 }
@@ -182,10 +183,10 @@ fn more_data_copies_can_require_more_hosts() {
     plan.storage.protection = Some(Protection::ThreeCopies);
     let fixes = recommend(&plan, 1);
     let action = &fixes.actions[0];
-    let [Step::Buy(_), Step::Protect(Protection::FourCopies)] = action.steps.as_slice() else {
-        panic!("{:?}", action.steps);
+    let [Fix::Buy(_), Fix::Protect(Protection::FourCopies)] = &fixes_of(action)[..] else {
+        panic!("{:?}", fixes_of(action));
     };
-    assert_eq!((action.plan.host_count(), tolerated_after(action)), (5, Some(2)));
+    assert_eq!((action.then.plan.host_count(), tolerated_after(action)), (5, Some(2)));
 }
 
 /// The witness is in the first of two sites with two hosts each, so a failure of that site leaves 2
@@ -197,8 +198,8 @@ fn recommends_moving_witness_to_a_third_site() {
     plan.policy.witness_place = in_site(0);
     let fixes = recommend(&plan, 0);
     let action = &fixes.actions[0];
-    assert!(matches!(action.steps.as_slice(), [Step::ThirdPlace]), "{:?}", action.steps);
-    assert_eq!(action.plan.policy.witness_place, Some(WitnessPlace::Elsewhere));
+    assert!(matches!(fixes_of(action).as_slice(), [Fix::ThirdPlace]), "{:?}", fixes_of(action));
+    assert_eq!(action.then.plan.policy.witness_place, Some(WitnessPlace::Elsewhere));
     assert_eq!(tolerated_after(action), Some(1));
 }
 
@@ -220,7 +221,7 @@ fn a_witness_that_only_breaks_a_tie_is_an_open_issue_and_no_action() {
     plan.storage.place = Some(WitnessPlace::Elsewhere);
     let fixes = recommend(&plan, 1);
     assert_eq!(failed_checks(&fixes.now.lacks), ["N3"]);
-    assert!(fixes.actions.iter().all(|action| action.plan.policy.witness.is_none()));
+    assert!(fixes.actions.iter().all(|action| action.then.plan.policy.witness.is_none()));
 }
 
 #[test]
@@ -233,7 +234,7 @@ fn combines_dependent_steps_into_one_action() {
     plan.hosts[3].state = HostState::Maintenance;
     let fixes = recommend_actions(&plan, Effort::THOROUGH).unwrap();
     let sufficient_action = fixes.actions.iter().find(|action| tolerated_after(action) >= Some(2));
-    let steps = &sufficient_action.expect("an action").steps;
+    let steps = fixes_of(sufficient_action.expect("an action"));
     assert!(steps.len() > 1, "{steps:?}");
 }
 
@@ -246,8 +247,8 @@ fn drops_a_rule_only_as_a_last_resort() {
     let [action] = fixes.actions.as_slice() else {
         panic!("{:?}", fixes.actions.len());
     };
-    assert!(matches!(action.steps.as_slice(), [Step::Lift(_)]));
-    assert!(action.plan.vms[0].possible_owners.is_empty());
+    assert!(matches!(fixes_of(action).as_slice(), [Fix::Lift(_)]));
+    assert!(action.then.plan.vms[0].possible_owners.is_empty());
     assert_eq!(tolerated_after(action), Some(1));
 }
 
@@ -262,9 +263,9 @@ fn returning_hosts_to_service_includes_required_moves() {
     let fixes = recommend(&plan, 1);
     let action = &fixes.actions[0];
     assert!(
-        matches!(action.steps.as_slice(), [Step::Return(_), Step::Move(_)]),
+        matches!(fixes_of(action).as_slice(), [Fix::Return(_), Fix::Move(_)]),
         "{:?}",
-        action.steps
+        fixes_of(action)
     );
     assert!(action.then.is_settled() && tolerated_after(action) >= Some(2));
 }
@@ -277,9 +278,9 @@ fn recommends_fixing_checks_marked_as_failed() {
     // N6 is omitted because its severity is only a warning.
     assert_eq!(failed_checks(&fixes.now.lacks), ["H1", "H2"]);
     let action = &fixes.actions[0];
-    assert!(matches!(action.steps.as_slice(), [Step::Settle { code: "H1", .. }]));
+    assert!(matches!(fixes_of(action).as_slice(), [Fix::Settle { code: "H1", .. }]));
     assert_eq!(failed_checks(&action.then.lacks), ["H2"]);
-    assert_eq!(action.plan.readiness.met, ["H1"]);
+    assert_eq!(action.then.plan.readiness.met, ["H1"]);
 }
 
 #[test]
@@ -301,7 +302,7 @@ fn stretched_storage_needs_its_own_witness() {
     plan.policy.witness = Some(Witness::None);
     let fixes = recommend(&plan, 0);
     let action = &fixes.actions[0];
-    assert!(matches!(action.steps.as_slice(), [Step::DataWitnessElsewhere]));
+    assert!(matches!(fixes_of(action).as_slice(), [Fix::DataWitnessElsewhere]));
     assert!(action.then.survives(1));
 }
 
@@ -316,8 +317,8 @@ fn moving_to_a_replica_host_reverses_replication() {
     }
     let fixes = recommend(&plan, 0);
     let action = &fixes.actions[0];
-    assert!(matches!(action.steps.as_slice(), [Step::Move(_)]));
-    let moved_vm = &action.plan.vms[1];
+    assert!(matches!(fixes_of(action).as_slice(), [Fix::Move(_)]));
+    let moved_vm = &action.then.plan.vms[1];
     assert_eq!(
         (&moved_vm.current_hosts[0], &moved_vm.copies_on[0]),
         (&"h2".to_owned(), &"h1".to_owned())
@@ -338,11 +339,15 @@ fn check_actions(plan: &Plan) -> Result<(), TestCaseError> {
     };
     let before = tolerated_failures(plan);
     for action in &fixes.actions {
-        let after = tolerated_failures(&action.plan);
-        prop_assert!(after >= before, "{:?}: {after:?} after {before:?}", action.steps);
+        let after = tolerated_failures(&action.then.plan);
+        prop_assert!(after >= before, "{:?}: {after:?} after {before:?}", fixes_of(action));
         let promised = tolerated_after(action).map(|tolerated| tolerated.min(target));
-        prop_assert!(after >= Some(promised), "{:?}: {after:?}, not {promised:?}", action.steps);
-        let reassessed = assess(&action.plan, EFFORT.to_decide(&action.plan));
+        prop_assert!(
+            after >= Some(promised),
+            "{:?}: {after:?}, not {promised:?}",
+            fixes_of(action)
+        );
+        let reassessed = assess(&action.then.plan, EFFORT.to_decide(&action.then.plan));
         prop_assert_eq!(reassessed.answers.as_ref(), Some(&action.then.answers));
     }
     // A cluster without running VMs meets any target if it survives the failure of all its hosts.

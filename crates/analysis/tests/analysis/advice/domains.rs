@@ -1,6 +1,6 @@
 //! Hosts to buy, with fault domains and quorum.
 
-use headroom_analysis::advice::fixes::Step;
+use headroom_analysis::advice::fixes::Fix;
 use headroom_analysis::advice::{purchases, recommend_actions};
 use headroom_model::model::{
     Disk, FailureUnit, Plan, PlatformId, Pool, StorageKind, VmGroup, Witness, WitnessPlace,
@@ -10,6 +10,7 @@ use headroom_model::units::{DiskSpace, Memory};
 use headroom_solver::placement::Answer;
 use headroom_text::report::advice::advice;
 
+use test_support::advice::fixes_of;
 use test_support::sites::{lightly_loaded, sites};
 use test_support::wording;
 
@@ -89,8 +90,10 @@ fn adds_a_fault_domain_if_existing_ones_cannot_suffice() {
     assert_eq!((below, above), (Some(0), Some(1)));
     assert_eq!(domains.last(), Some(&(new_domain(&domains), 1)));
     let actions = recommend_actions(&plan, Effort::THOROUGH).unwrap().actions;
-    assert!(actions[0].steps.is_empty() && actions[0].condition().unwrap().gives_up());
-    assert!(matches!(actions[1].steps.as_slice(), [Step::Buy(_)]));
+    assert!(
+        actions[0].fixes().all(Fix::is_condition) && actions[0].condition().unwrap().gives_up()
+    );
+    assert!(matches!(fixes_of(&actions[1]).as_slice(), [Fix::Buy(_)]));
     assert!(actions[1].then.is_settled());
 }
 
@@ -116,7 +119,7 @@ fn relocates_single_site_storage_instead_of_buying_hosts() {
     let result = purchases(&plan, 1, Effort::THOROUGH).unwrap();
     assert!(result.needs_no_purchase());
     let first = &recommend_actions(&plan, Effort::THOROUGH).unwrap().actions[0];
-    assert!(matches!(first.steps.as_slice(), [Step::StorageElsewhere(_)]));
+    assert!(matches!(fixes_of(first).as_slice(), [Fix::StorageElsewhere(_)]));
     assert!(first.then.survives(1));
 }
 
@@ -168,10 +171,10 @@ fn next_actions_include_every_purchase_option() {
     let buying =
         Vec::from_iter(next.actions.iter().filter(|action| action.upgrade_size().is_none()));
     // The verdict's choice keeps the racks equal.
-    assert_eq!((buying.len(), buying[0].plan.host_count()), (3, 6));
+    assert_eq!((buying.len(), buying[0].then.plan.host_count()), (3, 6));
     for ((action, option), hosts) in buying.into_iter().skip(1).zip(options).zip([2, 1]) {
-        let [Step::Buy(bought)] = action.steps.as_slice() else {
-            panic!("{:?}", action.steps);
+        let [Fix::Buy(bought)] = &fixes_of(action)[..] else {
+            panic!("{:?}", fixes_of(action));
         };
         let expected_domains = &option.hosts.above.as_ref().unwrap().tried.domains;
         assert_eq!((bought[0].hosts(), &bought[0].domains), (hosts, expected_domains));

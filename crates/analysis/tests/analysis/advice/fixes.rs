@@ -1,6 +1,6 @@
 //! Each failed or unconfirmed check gets its own first action.
 
-use headroom_analysis::advice::fixes::{Fix, RecommendedActions, Step, recommend_actions};
+use headroom_analysis::advice::fixes::{Fix, RecommendedActions, recommend_actions};
 use headroom_analysis::advice::growth::growth;
 use headroom_analysis::advice::power_off::hosts_to_power_off;
 use headroom_assess::assess::checks::SummaryStatus;
@@ -11,6 +11,7 @@ use headroom_model::model::{
 use headroom_model::settings::Effort;
 use headroom_model::units::{CpuRatio, Memory, Percent};
 use headroom_text::report::advice::advice;
+use test_support::advice::fixes_of;
 use test_support::simple::simple_plan;
 use test_support::wording;
 
@@ -35,14 +36,14 @@ fn ha_is_enabled_before_anything_else() {
     let mut plan = lightly_loaded();
     plan.policy.ha_enabled = Some(false);
     let next = assert_fixable(&plan, SummaryStatus::NotSafe, &["HA"]);
-    assert_eq!(next.actions[0].fixes, [Fix::EnableHa]);
+    assert_eq!(fixes_of(&next.actions[0]), [Fix::EnableHa]);
     assert!(hosts_to_power_off(&plan, Effort::QUICK).unwrap().hosts.is_empty());
 
     // A fix contains all steps that are needed.
     let mut plan = simple_plan(&[16; 3], &[(12, 0), (6, 1), (6, 2)]);
     plan.policy.ha_enabled = Some(false);
     for action in assert_fixable(&plan, SummaryStatus::NotSafe, &["HA"]).actions {
-        assert!(action.fixes[0] == Fix::EnableHa && action.steps.len() + action.fixes.len() > 1);
+        assert!(action.parts[0].fix == Fix::EnableHa && action.parts.len() > 1);
     }
 }
 
@@ -57,7 +58,7 @@ fn the_host_of_a_vm_that_is_down_is_named() {
     let (host, vm) = (plan.hosts[2].name.clone(), plan.vms[2].name.clone());
     let next = assert_fixable(&plan, SummaryStatus::NotSafe, &[&host, &vm]);
     let (hosts, vms) = (vec![host], vec![vm]);
-    assert_eq!(next.actions[0].fixes[0], Fix::RestoreHosts { hosts, vms });
+    assert_eq!(fixes_of(&next.actions[0])[0], Fix::RestoreHosts { hosts, vms });
 }
 
 #[test]
@@ -72,7 +73,7 @@ fn advises_waiting_for_a_storage_rebuild() {
     plan.vms.push(VmGroup::new("vm", Memory::from_gib(8), 2));
     let next = assert_fixable(&plan, SummaryStatus::Unconfirmed, &["lost"]);
     let wait = [Fix::AwaitRebuild(vec!["lost".to_owned()])];
-    assert!(next.actions.iter().any(|action| action.fixes == wait));
+    assert!(next.actions.iter().any(|action| fixes_of(action) == wait));
 }
 
 #[test]
@@ -82,7 +83,7 @@ fn requests_input_that_the_import_could_not_read() {
     let note = ImportNote::new(CheckKind::Rules, NoteResult::Unread, "Two rules were not read.");
     plan.import_notes.push(note);
     let next = assert_fixable(&plan, SummaryStatus::Unconfirmed, &[]);
-    assert_eq!(next.actions[0].fixes, [Fix::SupplyInput(CheckKind::Rules)]);
+    assert_eq!(fixes_of(&next.actions[0]), [Fix::SupplyInput(CheckKind::Rules)]);
 }
 
 #[test]
@@ -92,15 +93,15 @@ fn a_high_cpu_ratio_is_lowered_or_accepted() {
     plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("h1", Memory::from_gib(256), 4) });
     plan.vms.push(VmGroup { count: 48, ..VmGroup::new("vm1", Memory::from_gib(2), 2) });
     let next = assert_fixable(&plan, SummaryStatus::Unconfirmed, &["peak CPU load"]);
-    assert!(next.actions.iter().all(|action| action.plan.hosts == plan.hosts));
+    assert!(next.actions.iter().all(|action| action.then.plan.hosts == plan.hosts));
     let accept = [Fix::AcceptCpuRatio(CpuRatio::new(13))];
-    assert!(next.actions.iter().any(|action| action.fixes == accept));
+    assert!(next.actions.iter().any(|action| fixes_of(action) == accept));
 
     // At an entered 8:1, 96 vCPUs need three hosts of 32, and one may fail.
     let mut entered = plan.clone();
     entered.policy.vcpu_target = Some(CpuRatio::new(8));
     let analysis = headroom::analyze(&entered);
-    assert_eq!(analysis.fixes(&mut |_| {}).unwrap().actions[0].plan.host_count(), 4);
+    assert_eq!(analysis.fixes(&mut |_| {}).unwrap().actions[0].then.plan.host_count(), 4);
 
     // From 24 VMs, growth passes 8:1 with the 33rd, long before memory is full.
     (plan.vms[0].count, plan.growth_per_month) = (24, Some(Percent::new(10)));
@@ -119,12 +120,12 @@ fn restart_fixes_are_listed_cheapest_first() {
     plan.policy.quorum = Some(QuorumRule::NotNeeded);
     plan.policy.witness = None;
     let next = assert_fixable(&plan, SummaryStatus::NotSafe, &["static"]);
-    let kinds = next.actions.iter().map(|action| match (&action.fixes[..], &action.steps[..]) {
-        ([Fix::SetScheduler(_)], []) => "scheduler",
-        ([Fix::InstallPreferences(_)], []) => "preferences",
-        ([], [Step::Move(_)]) => "moves",
-        ([], [Step::Buy(_)]) => "hosts",
-        ([Fix::AddMemory(_)], []) => "memory",
+    let kinds = next.actions.iter().map(|action| match &fixes_of(action)[..] {
+        [Fix::SetScheduler(_)] => "scheduler",
+        [Fix::InstallPreferences(_)] => "preferences",
+        [Fix::Move(_)] => "moves",
+        [Fix::Buy(_)] => "hosts",
+        [Fix::AddMemory(_)] => "memory",
         _ => "other",
     });
     // The moves leave a host empty, which is the last of the free fixes.
@@ -161,7 +162,7 @@ fn a_large_vm_gets_a_priority_before_anything_moves() {
     plan.vms[1].name = plan.vms[0].name.clone();
     let result = recommend_actions(&plan, Effort::QUICK).unwrap();
     assert_eq!(result.now.summary.status, SummaryStatus::Unconfirmed);
-    assert_eq!(result.actions[0].fixes, [Fix::RaisePriority(vec!["v0#1".to_owned()])]);
+    assert_eq!(fixes_of(&result.actions[0]), [Fix::RaisePriority(vec!["v0#1".to_owned()])]);
     assert!(result.actions[0].then.summary.status.recovers());
 }
 
@@ -177,8 +178,10 @@ fn a_placement_and_a_scheduler_mode_together_come_before_a_purchase() {
         vm.anti_affinity = (index < 8).then(|| format!("pair{}", index / 2));
     }
     let first = &recommend_actions(&plan, Effort::THOROUGH).unwrap().actions[0];
-    assert!(matches!(first.steps[..], [Step::Move(_)]));
-    assert!(matches!(first.fixes[..], [Fix::SetScheduler(_)]));
+    assert!(matches!(
+        fixes_of(first)[..],
+        [Fix::Move(_), Fix::SetScheduler(_)] | [Fix::SetScheduler(_), Fix::Move(_)]
+    ));
     assert_eq!(first.then.summary.status, SummaryStatus::Safe);
 }
 
@@ -189,8 +192,8 @@ fn memory_is_not_added_to_a_size_of_host_that_needs_none() {
     let next = recommend_actions(&plan, Effort::QUICK).unwrap();
     let mut actions = next.actions.iter();
     let upgrade =
-        actions.find(|action| matches!(action.fixes[..], [Fix::AddMemoryTo { .. }])).unwrap();
-    let sizes = Vec::from_iter(upgrade.plan.hosts.iter().map(|host| host.memory));
+        actions.find(|action| matches!(fixes_of(action)[..], [Fix::AddMemoryTo { .. }])).unwrap();
+    let sizes = Vec::from_iter(upgrade.then.plan.hosts.iter().map(|host| host.memory));
     assert_eq!(sizes, [256, 96, 96].map(Memory::from_gib));
     assert!(upgrade.then.summary.status.recovers());
 }

@@ -144,9 +144,9 @@ fn a_free_change_raises_all_vms_of_the_largest_size() {
         gain.vms,
         action_sentences(&gain.action)
     );
-    let raised = gain.action.plan.vms.iter().filter(|vm| vm.priority == Priority::High);
+    let raised = gain.action.then.plan.vms.iter().filter(|vm| vm.priority == Priority::High);
     assert_eq!(Vec::from_iter(raised.map(|vm| &vm.name[..2])), ["db"; 5]);
-    assert!(follow_headroom(&gain.action.plan, "after the change"));
+    assert!(follow_headroom(&gain.action.then.plan, "after the change"));
 }
 
 #[test]
@@ -162,11 +162,11 @@ fn no_advice_switches_to_a_mode_that_ignores_memory() {
         };
         let analysis = analyze(&plan);
         let gain = analysis.headroom_gain().map(|gain| &gain.action);
-        assert!(gain.is_none_or(|action| action.fixes.is_empty()), "seed {seed}");
+        assert!(gain.is_none_or(|action| action.only_moves_vms()), "seed {seed}");
         if analysis.target_answers().unwrap().summary().status < SummaryStatus::Safe {
             let fixes = &analysis.fixes(&mut |_| {}).unwrap().actions;
             assert!(
-                !fixes.iter().flat_map(|action| &action.fixes).any(ignores_memory),
+                !fixes.iter().flat_map(|action| action.fixes()).any(ignores_memory),
                 "seed {seed}"
             );
         }

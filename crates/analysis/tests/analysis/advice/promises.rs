@@ -31,10 +31,10 @@ fn collect_promises(analysis: &Analysis) -> Vec<Promise> {
         promises.push(Promise { topic, plan, summary });
     };
     for action in &analysis.next_actions(&mut |_| {}).unwrap().actions {
-        add("next", &action.plan, &action.then.summary);
+        add("next", &action.then.plan, &action.then.summary);
     }
     for (purchases, topic) in analysis.hosts_to_buy().iter().zip(["hosts", "one more failure"]) {
-        if let Some(outcome) = &purchases.outcome {
+        if let Some((outcome, _)) = &purchases.outcome {
             add(topic, &outcome.plan, &outcome.summary);
         }
     }

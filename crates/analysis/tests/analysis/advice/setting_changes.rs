@@ -1,8 +1,6 @@
 //! A problem in the plan's settings gets an action that fixes it, instead of a purchase.
 
-use headroom_analysis::advice::fixes::{
-    Action, Deficiency, RecommendedActions, SettingChange, Step,
-};
+use headroom_analysis::advice::fixes::{Action, Deficiency, Fix, RecommendedActions};
 use headroom_analysis::advice::recommend_actions;
 use headroom_model::model::{
     FailureUnit, HostState, Plan, PlatformId, Protection, QuorumRule, Service, SharedDisk,
@@ -12,6 +10,7 @@ use headroom_model::settings::Effort;
 use headroom_model::units::{BitRate, DiskSpace, Percent};
 use headroom_text::report;
 
+use test_support::advice::fixes_of;
 use test_support::simple::simple_plan;
 use test_support::wording;
 
@@ -28,24 +27,24 @@ fn next_actions(plan: &Plan) -> RecommendedActions {
 /// Asserts that the first action is just this change and resolves everything, that no action buys
 /// hosts, and that the headline contains `values`. Returns the fixed plan.
 #[track_caller]
-fn assert_fixed_by(plan: &Plan, change: &SettingChange, values: &[&str]) -> Plan {
+fn assert_fixed_by(plan: &Plan, change: &Fix, values: &[&str]) -> Plan {
     let next = next_actions(plan);
     assert!(!next.now.is_settled());
     let first = &next.actions[0];
-    let [Step::Mend(actual)] = first.steps.as_slice() else {
-        panic!("{:?}", first.steps);
+    let [actual] = &fixes_of(first)[..] else {
+        panic!("{:?}", fixes_of(first));
     };
     assert_eq!(actual, change);
     assert!(first.then.is_settled(), "{:?}", first.then.lacks);
     assert!(next.actions.iter().all(|action| !buys_hosts(action)));
     let text = report::advice::recommendations(&next);
     wording::check(&text.headline, values);
-    first.plan.clone()
+    first.then.plan.clone()
 }
 
 fn buys_hosts(action: &Action) -> bool {
-    let mut steps = action.steps.iter();
-    steps.any(|step| matches!(step, Step::Buy(_)))
+    let mut steps = action.fixes();
+    steps.any(|step| matches!(step, Fix::Buy(_)))
 }
 
 /// Disk-only quorum tolerates two host failures, but depends on the disk. Host votes tolerate one,
@@ -55,7 +54,7 @@ fn replaces_disk_only_quorum_with_host_votes() {
     let _wording = wording::snapshot!();
     let mut plan = lightly_loaded();
     plan.policy.quorum = Some(QuorumRule::DiskOnly);
-    let fixed = assert_fixed_by(&plan, &SettingChange::HostsVote, &[]);
+    let fixed = assert_fixed_by(&plan, &Fix::HostsVote, &[]);
     assert_eq!(fixed.policy.quorum, None);
 }
 
@@ -65,7 +64,7 @@ fn advises_faster_links_for_hyperconverged_storage() {
     let mut plan = lightly_loaded();
     plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
     plan.network.link_speed = Some(BitRate::from_gigabits(1));
-    let speed = SettingChange::LinkSpeed(BitRate::from_gigabits(10));
+    let speed = Fix::LinkSpeed(BitRate::from_gigabits(10));
     assert_fixed_by(&plan, &speed, &["10 Gbit/s"]);
 }
 
@@ -88,13 +87,13 @@ fn advises_a_shared_disk_type_that_supports_failover() {
     for vm in &mut plan.vms[..2] {
         vm.anti_affinity = Some("finance".to_owned());
     }
-    let disk = SettingChange::SharedDisk(SharedDisk::VhdSet, vec![0]);
+    let disk = Fix::SharedDisk(SharedDisk::VhdSet, vec![0]);
     let fixed = assert_fixed_by(&plan, &disk, &["Finance", "VHD"]);
     assert_eq!(fixed.services[0].shared_disk, Some(SharedDisk::VhdSet));
     // A physical node cannot access a virtual disk file on the hosts.
     plan.services[0].elsewhere = Some(1);
     plan.services[0].physical = Some(1);
-    let disk = SettingChange::SharedDisk(SharedDisk::Iscsi, vec![0]);
+    let disk = Fix::SharedDisk(SharedDisk::Iscsi, vec![0]);
     assert_fixed_by(&plan, &disk, &["Finance", "iSCSI"]);
 }
 
@@ -107,10 +106,10 @@ fn advises_anti_affinity_for_nodes_separated_by_chance() {
     assert!(next.now.is_settled());
     let first = &next.actions[0];
     assert!(matches!(
-        first.steps.as_slice(),
-        [Step::Mend(SettingChange::KeepApart(services))] if *services == [0]
+        fixes_of(first).as_slice(),
+        [Fix::KeepApart(services)] if *services == [0]
     ));
-    let rules = first.plan.vms.iter().map(|vm| vm.anti_affinity.as_deref());
+    let rules = first.then.plan.vms.iter().map(|vm| vm.anti_affinity.as_deref());
     let rules: Vec<Option<&str>> = rules.collect();
     assert_eq!(rules, [Some("Finance"), Some("Finance"), None]);
     let text = report::advice::recommendations(&next).headline;
@@ -134,8 +133,8 @@ fn advises_no_unsatisfiable_anti_affinity_rule() {
             plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
         }
         let steps = next_actions(&plan).actions;
-        let mut steps = steps.iter().flat_map(|action| &action.steps);
-        assert!(!steps.any(|step| matches!(step, Step::Mend(SettingChange::KeepApart(_)))));
+        let mut steps = steps.iter().flat_map(|action| action.fixes());
+        assert!(!steps.any(|step| matches!(step, Fix::KeepApart(_))));
     }
 }
 
@@ -153,7 +152,7 @@ fn healthy_service_does_not_hide_a_rule_violation() {
     let next = next_actions(&plan);
     assert!(matches!(next.now.lacks.as_slice(), [Deficiency::Danger { code: "S1", .. }]));
     let first = &next.actions[0];
-    assert!(matches!(first.steps.as_slice(), [Step::Move(_)]));
+    assert!(matches!(fixes_of(first).as_slice(), [Fix::Move(_)]));
     assert!(first.then.is_settled());
 }
 
@@ -167,7 +166,7 @@ fn reduces_unsafe_patch_concurrency() {
     plan.operations.hosts_at_once = Some(2);
     let next = next_actions(&plan);
     assert_eq!(next.now.lacks, [Deficiency::Night]);
-    let fixed = assert_fixed_by(&plan, &SettingChange::PatchSafely, &[]);
+    let fixed = assert_fixed_by(&plan, &Fix::PatchSafely, &[]);
     assert_eq!(fixed.operations.hosts_at_once, None);
 }
 
@@ -180,14 +179,14 @@ fn restoring_an_offline_host_reduces_the_purchase() {
     plan.hosts[3].state = HostState::Offline;
     let next = next_actions(&plan);
     let bought = next.actions.iter().filter(|action| buys_hosts(action)).map(|action| {
-        let steps = action.steps.iter();
+        let steps = action.fixes();
         let bought = steps.filter_map(|step| match step {
-            Step::Buy(purchases) => {
+            Fix::Buy(purchases) => {
                 Some(purchases.iter().map(|purchase| purchase.hosts()).sum::<u64>())
             }
             _ => None,
         });
-        let returns = matches!(action.steps[0], Step::Return(_));
+        let returns = matches!(fixes_of(action)[0], Fix::Return(_));
         (returns, bought.sum::<u64>())
     });
     assert_eq!(bought.collect::<Vec<_>>(), [(true, 2), (false, 3)]);
@@ -209,9 +208,9 @@ fn advises_hosts_and_a_third_site_witness_together() {
     let next = next_actions(&plan);
     let with_hosts = next.actions.iter().find(|action| buys_hosts(action)).unwrap();
     for action in [&next.actions[0], with_hosts] {
-        assert!(action.then.is_settled(), "{:?}", action.steps);
-        assert_eq!(action.plan.policy.witness_place, Some(WitnessPlace::Elsewhere));
-        assert_eq!(action.plan.sites().len(), 2);
+        assert!(action.then.is_settled(), "{:?}", fixes_of(action));
+        assert_eq!(action.then.plan.policy.witness_place, Some(WitnessPlace::Elsewhere));
+        assert_eq!(action.then.plan.sites().len(), 2);
     }
 }
 
@@ -226,8 +225,8 @@ fn growth_schedules_a_host_purchase() {
     let next = next_actions(&plan);
     assert!(next.now.is_settled());
     let first = &next.actions[0];
-    let [Step::BuyLater { month, bought }] = first.steps.as_slice() else {
-        panic!("{:?}", first.steps);
+    let [Fix::BuyLater { month, bought }] = &fixes_of(first)[..] else {
+        panic!("{:?}", fixes_of(first));
     };
     assert_eq!((*month, bought[0].count), (4, 1));
     let text = report::advice::recommendations(&next).headline;
@@ -274,10 +273,10 @@ fn adds_drives_when_hyperconverged_storage_is_full() {
     assert_eq!(full.now.lacks, [Deficiency::DiskSpace]);
     let first = &full.actions[0];
     // Each host stores the three disks and one more, which is 6 TB and 75% of eight drives.
-    assert!(first.then.is_settled() && first.plan.storage.drives == Some(8));
+    assert!(first.then.is_settled() && first.then.plan.storage.drives == Some(8));
     let text = report::advice::recommendations(&full).headline;
     wording::check_line(&text, &["4"]);
-    let mut plan = first.plan.clone();
+    let mut plan = first.then.plan.clone();
     plan.growth_per_month = Some(Percent::new(10));
     let text = report::advice::recommendations(&next_actions(&plan)).headline;
     wording::check_line(&text, &["4"]);
@@ -309,9 +308,9 @@ fn service_pairs(plan: &mut Plan, service_pairs: &[[usize; 2]]) {
 /// For each advised anti-affinity step, the indices of the services that it covers.
 fn advised_rules(plan: &Plan) -> Vec<Vec<usize>> {
     let next = next_actions(plan);
-    let steps = next.actions.iter().flat_map(|action| &action.steps);
+    let steps = next.actions.iter().flat_map(|action| action.fixes());
     let rules = steps.filter_map(|step| match step {
-        Step::Mend(SettingChange::KeepApart(services)) => Some(services.clone()),
+        Fix::KeepApart(services) => Some(services.clone()),
         _ => None,
     });
     rules.collect()
@@ -356,7 +355,7 @@ fn buys_hosts_to_pass_the_site_readiness_check() {
     assert!(next.actions[0].then.is_settled());
     let text = report::advice::recommendations(&next).headline;
     wording::check_line(&text, &["2", "64 GiB", "16", "north", "south"]);
-    let hosts = &next.actions[0].plan.hosts;
+    let hosts = &next.actions[0].then.plan.hosts;
     assert!(hosts.iter().all(|host| host.site.is_some() && host.fault_domain.is_none()));
 }
 
@@ -367,6 +366,6 @@ fn moves_vms_to_pass_the_site_readiness_check() {
     let next = next_actions(&in_two_sites(4, &[(40, 0), (30, 1), (30, 3)]));
     assert!(next.now.survives(1) && !next.now.is_settled());
     let first = &next.actions[0];
-    assert!(matches!(first.steps.as_slice(), [Step::Move(_)]));
+    assert!(matches!(fixes_of(first).as_slice(), [Fix::Move(_)]));
     assert!(first.then.is_settled());
 }

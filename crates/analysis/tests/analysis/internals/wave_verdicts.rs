@@ -26,13 +26,14 @@ fn incremental_update_matches_full_assessment() {
                 Ok(expected.summary),
                 "seed {seed}"
             );
-            // An incremental update retains the `changes` of the earlier wave, which is how it
+            // An incremental update retains the name of the earlier wave's plan, which is how it
             // is detected here.
-            let cached = verdicts.previous.take();
+            let mut cached = verdicts.previous.take();
             if let Some(cached) =
-                cached.as_ref().filter(|cached| cached.answers.placement == wave.placement)
+                cached.as_mut().filter(|cached| cached.answers.placement == wave.placement)
             {
-                updates += usize::from(cached.changes != expected.changes);
+                updates += usize::from(cached.plan.name != expected.plan.name);
+                cached.plan.name.push('+');
                 assert_eq!(cached.answers.levels, expected.answers.levels, "seed {seed}");
                 assert_eq!(cached.answers.restart, expected.answers.restart, "seed {seed}");
             }

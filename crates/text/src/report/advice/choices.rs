@@ -52,7 +52,8 @@ impl ChoiceText {
         let (text, summary) = (FixText::new(action), &action.then.summary);
         let effect = ordered_steps(action).into_iter().find_map(|(source, step)| match source {
             // The other effects reassure, or have a shorter form.
-            Source::Step(_) | Source::Fix(Fix::ShareDisks(_) | Fix::ReplaceTwoNode) => step.effect,
+            Source::Fix(Fix::ShareDisks(_) | Fix::ReplaceTwoNode) => step.effect,
+            Source::Fix(fix) if fix.changes_layout() => step.effect,
             _ => None,
         });
         let hint = match action.condition() {
@@ -190,7 +191,7 @@ fn cautions(overview: Overview, actions: &[&Action]) -> Vec<String> {
 
 fn without_fix(overview: Overview) -> Vec<String> {
     let advice = overview.analysis().fixes(&mut |_| {});
-    let limit = advice.and_then(|advice| advice.now.limits.first());
+    let limit = advice.and_then(|advice| advice.now.limit());
     if let Some(limit) = limit.filter(|_| overview.answers().cluster.exceeded_limit().is_some()) {
         return vec![limit.action.to_string()];
     }

@@ -1,6 +1,6 @@
 //! The main drawback of a fix, in one line.
 
-use headroom_analysis::advice::fixes::{Action, Deficiency, Fix, PlacementChange, Step};
+use headroom_analysis::advice::fixes::{Action, Deficiency, Fix, PlacementChange};
 use headroom_analysis::capacity::load::Loads;
 use headroom_assess::assess::Answers;
 use headroom_assess::assess::checks::CheckState;
@@ -37,13 +37,13 @@ pub(super) fn line(action: &Action, before: &Answers, effect: Option<String>) ->
 
 /// The memory that upgraded hosts then have, if they are equal.
 fn new_size(action: &Action) -> Option<String> {
-    let (added, names) = action.fixes.iter().find_map(Fix::added_memory)?;
+    let (added, names) = action.fixes().find_map(Fix::added_memory)?;
     let cluster = &action.then.answers.cluster;
     let is_upgraded =
         |host: &HostIndex| names.is_none_or(|names| names.contains(&cluster.host_name(*host)));
     let hosts = Vec::from_iter(cluster.hosts_in_service().filter(is_upgraded));
     // A platform reports a little less than is installed, so the size before the upgrade is rounded.
-    let memory = |host: &HostIndex| action.plan.hosts[cluster.host(*host).group].memory;
+    let memory = |host: &HostIndex| action.then.plan.hosts[cluster.host(*host).group].memory;
     let mut sizes = hosts.iter().map(|host| nominal(memory(host).minus(added)).plus(added));
     let size = sizes.next().filter(|size| sizes.all(|other| other == *size))?;
     let labels = list(hosts.iter().map(|host| cluster.host_label(*host)), MAX_NAMES);
@@ -55,17 +55,14 @@ fn new_size(action: &Action) -> Option<String> {
 }
 
 fn worst(action: &Action, before: &Answers) -> Option<String> {
-    let copies = action.steps.iter().any(|step| matches!(step, Step::Protect(_)));
+    let copies = action.fixes().any(|fix| matches!(fix, Fix::Protect(_)));
     let license = if action.has_optional_setting() {
         "DRS needs a license. Without DRS, this also passes, but fewer VMs fit."
     } else {
         "DRS needs a license."
     };
-    let moved = action.steps.iter().find_map(|step| match step {
-        Step::Move(moved) => Some(moved),
-        _ => None,
-    });
-    let reduces_vcpus = action.fixes.iter().any(|fix| matches!(fix, Fix::ReduceVcpus { .. }));
+    let moved = action.placements().next();
+    let reduces_vcpus = action.fixes().any(|fix| matches!(fix, Fix::ReduceVcpus { .. }));
     let down = action.condition().filter(|condition| condition.gives_up());
     let drawbacks = [
         down.map(|down| format!("{}.", condition::staying_down(&down))),
@@ -74,10 +71,10 @@ fn worst(action: &Action, before: &Answers) -> Option<String> {
         (copies && !action.weakens_protection() && !action.adds_disk_space())
             .then(|| "The new protection can need more disk space.".to_owned()),
         moved.and_then(|moved| uneven_load(action, moved)),
-        placement(action, moved.map(|moved| &**moved)),
+        placement(action, moved),
         upgrade(action, before),
         witness(action),
-        action.fixes.contains(&Fix::AutomateDrs).then(|| license.to_owned()),
+        action.includes(&Fix::AutomateDrs).then(|| license.to_owned()),
     ];
     let mut drawbacks = drawbacks.into_iter().flatten();
     let first = drawbacks.next()?;
@@ -123,7 +120,7 @@ pub(super) fn uneven_load(action: &Action, moved: &PlacementChange) -> Option<St
 /// Warns that a result depends on where each VM runs.
 fn placement(action: &Action, moved: Option<&PlacementChange>) -> Option<String> {
     let is_planned = moved.is_some_and(|moved| moved.moves.is_none());
-    let has_preferences = action.fixes.iter().any(|fix| matches!(fix, Fix::InstallPreferences(_)));
+    let has_preferences = action.fixes().any(|fix| matches!(fix, Fix::InstallPreferences(_)));
     let text = match action.needs_placement() {
         _ if has_preferences => {
             "You must set the preferred hosts again whenever you add or move a VM."
@@ -138,7 +135,7 @@ fn placement(action: &Action, moved: Option<&PlacementChange>) -> Option<String>
 /// Says whether VMs must stop while a host is switched off for its new memory.
 #[allow(clippy::disallowed_methods, reason = "it asks only whether the VMs fit without one host")]
 fn upgrade(action: &Action, before: &Answers) -> Option<String> {
-    action.fixes.iter().find_map(Fix::added_memory)?;
+    action.fixes().find_map(Fix::added_memory)?;
     let text = if before.tolerated() > Some(0) {
         "Drain one host at a time. Only VMs that cannot move elsewhere must stop."
     } else {
@@ -150,7 +147,7 @@ fn upgrade(action: &Action, before: &Answers) -> Option<String> {
 /// Names the witness that a cluster needs with its new hosts.
 fn witness(action: &Action) -> Option<String> {
     action.purchases().next()?;
-    let hosts = action.plan.host_count();
+    let hosts = action.then.plan.host_count();
     let is_tie = |lack: &Deficiency| matches!(lack, Deficiency::Danger { code: TIE_CHECK, .. });
     if action.then.summary.state(CheckKind::Quorum) == CheckState::Assumed {
         Some(format!("With {hosts} hosts, the cluster needs a witness for quorum."))

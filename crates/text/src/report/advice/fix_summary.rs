@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use headroom_analysis::advice::RecommendedActions;
 use headroom_analysis::advice::fixes::grounds::{Cause, Grounds};
-use headroom_analysis::advice::fixes::{Action, Deficiency, Fix, Step};
+use headroom_analysis::advice::fixes::{Action, Deficiency, Fix};
 use headroom_analysis::advice::transition::AddedHardware;
 use headroom_analysis::capacity::memory_sum::MemorySum;
 use headroom_assess::assess::Answers;
@@ -48,7 +48,7 @@ pub fn headroom_sentence(action: &Action) -> Option<String> {
     if action.completes_inventory() {
         return None;
     }
-    let size = probe_vm(&action.plan, &EffectivePolicy::from_plan(&action.plan)).memory;
+    let size = probe_vm(&action.then.plan, &EffectivePolicy::from_plan(&action.then.plan)).memory;
     let headroom = action.headroom()?;
     let is_by_host = headroom == 0 && matches!(action.then.answers.one_more(), OneMore::OnHost(_));
     Some(match headroom {
@@ -56,7 +56,7 @@ pub fn headroom_sentence(action: &Action) -> Option<String> {
             format!("Another VM of {size} then fits only on a host that you choose.")
         }
         0 => format!("After that, no further VM of {size} fits."),
-        _ if action.fixes.contains(&Fix::MeasureCpu) => format!(
+        _ if action.includes(&Fix::MeasureCpu) => format!(
             "There is then memory for {} of {size}, but the CPU may allow fewer.",
             counted(headroom.into(), "more VM", "more VMs")
         ),
@@ -69,10 +69,7 @@ pub fn headroom_sentence(action: &Action) -> Option<String> {
 
 /// States the total migration time of a fix, if it has any.
 pub fn duration_sentence(action: &Action) -> Option<String> {
-    let times = action.steps.iter().filter_map(|step| match step {
-        Step::Move(moved) => Some(moved.moves.as_ref()?.total),
-        _ => None,
-    });
+    let times = action.placements().filter_map(|moved| Some(moved.moves.as_ref()?.total));
     let total: Duration = times.sum();
     (!total.is_zero()).then(|| format!("About {} of migration.", rounded_time(total)))
 }
@@ -81,7 +78,7 @@ pub fn duration_sentence(action: &Action) -> Option<String> {
 /// partial fixes and general advice.
 pub fn limitation_notes(advice: &RecommendedActions) -> Vec<String> {
     let current = &advice.now;
-    let limits = current.limits.iter().take(1);
+    let limits = current.limit().into_iter();
     let mut notes: Vec<String> =
         limits.map(|problem| format!("{} {}", problem.cause, problem.action)).collect();
     notes.extend(purchase_note(advice));

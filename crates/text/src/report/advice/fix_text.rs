@@ -3,12 +3,12 @@
 //! Invariant: a step that protects comes before a step that adds load or risk, and each side effect
 //! belongs to one step.
 
-use headroom_analysis::advice::fixes::{Action, Binding, Fix, SettingChange, Step};
+use headroom_analysis::advice::fixes::{Action, Binding, Fix, Stage};
 use serde::{Deserialize, Serialize};
 
 use super::super::proposal::{balancer_instruction, has_automated_drs};
 use super::side_effects::{self, uses_pacemaker};
-use super::steps::{Source, fix_in_plan, step as step_instruction};
+use super::steps::{Source, instruction};
 use super::titles;
 
 /// A longer instruction is too long for a title.
@@ -151,7 +151,6 @@ pub(in crate::report) fn ordered_steps(action: &Action) -> Vec<(Source<'_>, FixS
         Vec::from_iter(order(action).into_iter().map(|source| (source, word(action, source))));
     let is_trigger = |source: &Source| match source {
         Source::Fix(fix) => side_effects::fix_triggers_scheduler(fix),
-        Source::Step(step) => side_effects::step_triggers_scheduler(step),
         Source::Balancer(_) => false,
     };
     let [dry_run, reaction] = side_effects::for_action(action);
@@ -167,30 +166,29 @@ pub(in crate::report) fn ordered_steps(action: &Action) -> Vec<(Source<'_>, FixS
 /// The balancer stops first. A witness precedes HA, which fences a host that has lost quorum. Restart
 /// settings precede the moves, except on Pacemaker, which applies them to running VMs at once.
 fn order(action: &Action) -> Vec<Source<'_>> {
-    let keeps_quorum = |step: &&Step| {
-        matches!(
-            step,
-            Step::Witness { .. } | Step::ThirdPlace | Step::Mend(SettingChange::HostsVote)
-        )
-    };
-    let (quorum, others) =
-        action.steps.split_at(action.steps.iter().take_while(keeps_quorum).count());
-    let is_early = |fix: &&Fix| match fix {
-        Fix::SetScheduler(_) | Fix::RaisePriority(_) => !uses_pacemaker(&action.plan),
-        Fix::AddMonitors(_) => !action.steps.iter().any(|step| matches!(step, Step::Buy(_))),
-        _ => !fix.comes_last(),
-    };
-    let (early, late): (Vec<&Fix>, Vec<&Fix>) =
-        action.fixes.iter().filter(|fix| !fix.edits_only_plan()).partition(is_early);
-    let balancer = balancer_instruction(&action.plan).filter(|_| action.moves_vms());
-    let mut sources = Vec::from_iter(quorum.iter().map(Source::Step));
-    sources.extend(early.into_iter().map(Source::Fix));
-    sources.extend(others.iter().map(Source::Step));
-    sources.extend(late.into_iter().map(Source::Fix));
+    let (mut quorum, mut early, mut layout, mut late) = (vec![], vec![], vec![], vec![]);
+    for fix in action.fixes().filter(|fix| !fix.edits_only_plan()) {
+        let phase = match fix {
+            Fix::Witness { .. } | Fix::ThirdPlace | Fix::HostsVote if layout.is_empty() => {
+                &mut quorum
+            }
+            Fix::SetScheduler(_) | Fix::RaisePriority(_) if !uses_pacemaker(&action.then.plan) => {
+                &mut early
+            }
+            Fix::AddMonitors(_) if action.purchases().next().is_some() => &mut late,
+            _ => match fix.stage() {
+                Stage::Preparation => &mut early,
+                Stage::Layout => &mut layout,
+                Stage::Restarts => &mut late,
+            },
+        };
+        phase.push(Source::Fix(fix));
+    }
+    let mut sources = [quorum, early, layout, late].concat();
+    let balancer = balancer_instruction(&action.then.plan).filter(|_| action.moves_vms());
     // DRS follows a new rule at once, so the hosts must be ready for the VMs.
-    let first_move =
-        sources.iter().position(|source| matches!(source, Source::Step(Step::Move(_))));
-    let position = first_move.filter(|_| has_automated_drs(&action.plan)).unwrap_or(0);
+    let first_move = sources.iter().position(|source| matches!(source, Source::Fix(Fix::Move(_))));
+    let position = first_move.filter(|_| has_automated_drs(&action.then.plan)).unwrap_or(0);
     sources.splice(position..position, balancer.map(Source::Balancer));
     sources
 }
@@ -198,7 +196,7 @@ fn order(action: &Action) -> Vec<Source<'_>> {
 /// The parts that change only the plan. The VMs that may stay down share the first.
 fn merged_conditions(action: &Action) -> Vec<Fix> {
     let (mut vms, mut others) = (Vec::new(), Vec::new());
-    for fix in action.fixes.iter().filter(|fix| fix.edits_only_plan()) {
+    for fix in action.fixes().filter(|fix| fix.edits_only_plan()) {
         match fix {
             Fix::LeaveDown { vms: names, .. } | Fix::LeaveBoundDown { vms: names, .. } => {
                 vms.extend_from_slice(names);
@@ -213,12 +211,10 @@ fn merged_conditions(action: &Action) -> Vec<Fix> {
 fn word(action: &Action, source: Source) -> FixStep {
     let (instruction, effect) = match source {
         Source::Balancer(instruction) => (instruction.to_owned(), None),
-        Source::Fix(fix) => {
-            (fix_in_plan(&action.plan, fix), side_effects::for_fix(&action.plan, fix))
-        }
-        Source::Step(step) => {
-            (step_instruction(action, step), side_effects::for_step(action, step))
-        }
+        Source::Fix(fix) => (
+            instruction(fix, &action.then.plan, &action.then.answers),
+            side_effects::for_fix(action, fix),
+        ),
     };
     FixStep { precaution: None, instruction, effect }
 }

@@ -5,8 +5,7 @@
 //! exceeded platform limits. The first action is the best one and determines the headline.
 
 use headroom_analysis::advice::RecommendedActions;
-use headroom_analysis::advice::fixes::step::Cost;
-use headroom_analysis::advice::fixes::{Action, Condition, Deficiency, PlanEvaluation, Step};
+use headroom_analysis::advice::fixes::{Action, Condition, Cost, Deficiency, PlanEvaluation};
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::base::words::counted;
 
@@ -18,7 +17,7 @@ use super::fix_summary::{
 use super::fix_text::FixText;
 use super::move_steps::action_move_details;
 use super::outcome::{status_cell, verdict_line};
-use super::steps::fix;
+use super::steps::instruction;
 use crate::report::advice::method_note;
 
 /// The next step for a standalone host.
@@ -44,7 +43,7 @@ pub fn numbered_fixes(recommendations: &RecommendedActions) -> Vec<(usize, Block
     {
         blocks.push((
             0,
-            Block::Note(if current.is_settled() && current.limits.is_empty() {
+            Block::Note(if current.is_settled() && current.limit().is_none() {
                 match current.summary.status {
                     SummaryStatus::Tight => "No action is needed to tolerate the target failures.",
                     _ => "No action is needed.",
@@ -133,7 +132,7 @@ fn describe_actions(recommendations: &RecommendedActions, is_final: bool) -> Tex
                 }
                 _ => "Optional: ",
             };
-            if current.is_settled() && current.limits.is_empty() && best.then.is_settled() {
+            if current.is_settled() && current.limit().is_none() && best.then.is_settled() {
                 let state = if prefix.is_empty() {
                     "No action is needed yet."
                 } else {
@@ -197,12 +196,7 @@ fn describe_actions(recommendations: &RecommendedActions, is_final: bool) -> Tex
 fn notes(recommendations: &RecommendedActions) -> Vec<String> {
     let current = &recommendations.now;
     let mut notes = Vec::new();
-    if recommendations
-        .actions
-        .iter()
-        .flat_map(|action| &action.steps)
-        .any(|step| matches!(step, Step::Move(_)))
-    {
+    if recommendations.actions.iter().any(|action| action.moves_vms()) {
         notes.push("Automatic load balancing may undo the moves.".to_owned());
     }
     if recommendations.actions.iter().all(|action| action.is_optional(current)) {
@@ -221,7 +215,7 @@ fn notes(recommendations: &RecommendedActions) -> Vec<String> {
                 .to_owned(),
         );
     }
-    let unlisted = Vec::from_iter(recommendations.open_confirmations().into_iter().map(fix));
+    let unlisted = confirmations(recommendations);
     if !unlisted.is_empty() {
         notes.push(format!("Some checks are unconfirmed. {}", unlisted.join(" ")));
     }
@@ -234,13 +228,13 @@ fn headline_without_fix(recommendations: &RecommendedActions) -> String {
     let current = &recommendations.now;
     let headline = &current.summary.headline;
     if current.is_settled() {
-        return match current.limits.first() {
+        return match current.limit() {
             None => format!("No action is needed. {headline}"),
             Some(limit) => format!("{headline} {} {}", limit.cause, limit.action),
         };
     }
     let exceeds_limit =
-        current.answers.cluster.exceeded_limit().is_some() && !current.limits.is_empty();
+        current.answers.cluster.exceeded_limit().is_some() && current.limit().is_some();
     let mut parts = vec![verdict_line(&current.summary)];
     match (&recommendations.partial, current.summary.status) {
         _ if recommendations.may_lack_inventory() => parts.push(COMPLETE_INVENTORY.to_owned()),
@@ -250,9 +244,7 @@ fn headline_without_fix(recommendations: &RecommendedActions) -> String {
             partial.then.summary.headline
         )),
         (None, SummaryStatus::NotSafe) if exceeds_limit => {
-            parts.extend(
-                current.limits.first().map(|limit| format!("{} {}", limit.cause, limit.action)),
-            );
+            parts.extend(current.limit().map(|limit| format!("{} {}", limit.cause, limit.action)));
         }
         (None, SummaryStatus::NotSafe | SummaryStatus::Unconfirmed) => {
             parts.push("No fix was found.".to_owned())
@@ -354,4 +346,10 @@ fn open_issues(evaluation: &PlanEvaluation) -> String {
 /// Whether an action raises the status for free.
 fn is_free_gain(action: &Action, current: &PlanEvaluation) -> bool {
     action.is_free() && action.then.summary.status > current.summary.status
+}
+
+/// The instructions for the unconfirmed checks that no action covers.
+pub fn confirmations(advice: &RecommendedActions) -> Vec<String> {
+    let open = advice.open_confirmations().into_iter();
+    open.map(|fix| instruction(fix, &advice.now.plan, &advice.now.answers)).collect()
 }

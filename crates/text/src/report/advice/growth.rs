@@ -17,7 +17,7 @@ use super::super::caveats::{limit_clause, location_requirement};
 use super::super::headroom::tolerance_condition;
 use super::super::words;
 use super::hosts::why_too_few;
-use super::outcome::describe;
+use super::outcome::status_after_change;
 use crate::chart::Drawing;
 use crate::chart::runway::{MonthCapacity, runway};
 use crate::report::advice::method_note;
@@ -65,7 +65,10 @@ pub fn growth(
     let mut rest = vec![Block::Table(table)];
     rest.extend(scenarios);
     rest.extend(growth.verified.iter().map(|(month, outcome)| {
-        Block::Note(format!("Month {month} was assessed with all checks. {}", describe(outcome)))
+        Block::Note(format!(
+            "Month {month} was assessed with all checks. {}",
+            status_after_change(&outcome.summary)
+        ))
     }));
     rest.push(method_note(note));
     TextSection {

@@ -196,7 +196,12 @@ fn describe_purchase(failure_model: FailureModel, purchase: &Purchases) -> Strin
 
         return [sentence]
             .into_iter()
-            .chain(purchase.outcome.as_ref().map(describe))
+            .chain(
+                purchase
+                    .outcome
+                    .as_ref()
+                    .map(|(after, moves_vms)| describe(&after.summary, *moves_vms)),
+            )
             .chain(purchase.broken_check.as_ref().map(regression_warning))
             .chain(witness_assumption)
             .collect::<Vec<_>>()

@@ -47,7 +47,7 @@ pub use fix_text::{
     FixStep, FixText, free_steps_title, sentences as action_sentences, title as action_title,
 };
 pub(super) use fixes::{ADD_A_HOST, COMPLETE_INVENTORY};
-pub use fixes::{numbered_fixes, recommendations};
+pub use fixes::{confirmations, numbered_fixes, recommendations};
 pub(super) use fixes::{status_after, with_status as action_with_status};
 pub use frontier::frontier;
 pub use growth::growth;
@@ -56,8 +56,8 @@ pub use hosts::{describe_needed, hosts, needed};
 pub use platforms::platforms;
 pub(super) use steps::Source;
 pub(super) use steps::describe_purchase;
-pub use steps::fix as fix_sentence;
 pub(super) use steps::raised_vms;
+pub(super) use steps::staying_down;
 
 /// Topics that have their own options, and that [`all`] therefore omits.
 pub const STANDALONE_TOPICS: [&str; 5] = ["rules", "platforms", "night", "outage", "year"];

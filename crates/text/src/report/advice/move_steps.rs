@@ -1,6 +1,6 @@
 //! The sentences and the table for the moves of a recommended action.
 
-use headroom_analysis::advice::fixes::{Action, PlacementChange, Step};
+use headroom_analysis::advice::fixes::{Action, PlacementChange};
 use headroom_analysis::advice::moves::{Advice, Move, MoveMethod, Moves};
 use headroom_model::base::sorting::sort_by;
 use headroom_model::base::words::{counted, list, vms};
@@ -85,10 +85,7 @@ fn named_moves(cluster: &Cluster, steps: &[&Move]) -> String {
 
 /// The moves of an action in order, if its sentence does not name them.
 pub(super) fn action_move_details(action: &Action) -> Option<Details> {
-    let per_step = action.steps.iter().filter_map(|step| {
-        let Step::Move(relocation) = step else {
-            return None;
-        };
+    let per_step = action.placements().filter_map(|relocation| {
         let moves = relocation.moves.as_ref()?;
         (moves.steps.len() + moves.stuck.len() > MAX_INLINE_MOVES)
             .then(|| move_details(&relocation.cluster, moves))

@@ -1,6 +1,5 @@
 //! The verdict for a proposed plan, as a cell or a sentence.
 
-use headroom_analysis::advice::judge::Outcome;
 use headroom_assess::assess::checks::{Check, Summary};
 use headroom_model::settings::choices::Choice;
 
@@ -21,9 +20,8 @@ pub(super) fn status_after_change(summary: &Summary) -> String {
 }
 
 /// States the status of a proposed plan, and whether VMs must move to reach it.
-pub(super) fn describe(outcome: &Outcome) -> String {
-    let summary = &outcome.summary;
-    if outcome.moves_vms {
+pub(super) fn describe(summary: &Summary, moves_vms: bool) -> String {
+    if moves_vms {
         with_reason(format!("After VMs are moved, the status is {}.", summary.label), summary)
     } else {
         status_after_change(summary)

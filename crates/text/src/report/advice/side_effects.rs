@@ -1,9 +1,7 @@
 //! Describes the immediate side effects of a recommended action on running VMs, or how to test for
 //! them.
 
-use headroom_analysis::advice::fixes::{
-    Action, Fix, HostPurchase, PlacementChange, SettingChange, Step,
-};
+use headroom_analysis::advice::fixes::{Action, Fix, HostPurchase, PlacementChange};
 use headroom_analysis::advice::moves::MoveMethod;
 use headroom_analysis::what_if::prerequisites::resets_quorum_device;
 use headroom_assess::assess::blocking_rules::VmRule;
@@ -33,18 +31,14 @@ pub(super) fn fix_triggers_scheduler(fix: &Fix) -> bool {
             | Fix::EnableHa
             | Fix::ProtectVms
             | Fix::RestoreHosts { .. }
+            | Fix::Return(_)
+            | Fix::Lift(_)
+            | Fix::KeepApart(_)
     )
 }
 
-/// The same for a step.
-pub(super) fn step_triggers_scheduler(step: &Step) -> bool {
-    matches!(step, Step::Return(_) | Step::Lift(_) | Step::Mend(SettingChange::KeepApart(_)))
-}
-
 fn triggers_scheduler(action: &Action) -> bool {
-    uses_pacemaker(&action.plan)
-        && (action.fixes.iter().any(fix_triggers_scheduler)
-            || action.steps.iter().any(step_triggers_scheduler))
+    uses_pacemaker(&action.then.plan) && action.fixes().any(fix_triggers_scheduler)
 }
 
 /// Returns [a check to run before the action, Pacemaker's reaction after it].
@@ -70,7 +64,7 @@ pub(super) fn for_action(action: &Action) -> [Option<String>; 2] {
 fn dry_run_instructions(action: &Action) -> String {
     const SIMULATE: &str = "crm_simulate --xml-file copy.xml --run";
     const CONDITION: &str = "Continue only if it lists no Stop, Move or Restart of a VM.";
-    let strategy = action.fixes.iter().find_map(|fix| match fix {
+    let strategy = action.fixes().find_map(|fix| match fix {
         Fix::SetScheduler(mode) => mode.word().key.strip_prefix("pacemaker-"),
         _ => None,
     });
@@ -86,28 +80,44 @@ fn dry_run_instructions(action: &Action) -> String {
 }
 
 /// The side effect of a fix, if there is one to mention.
-pub(super) fn for_fix(plan: &Plan, fix: &Fix) -> Option<String> {
-    let text = match (fix, plan.platform) {
-        (Fix::RestoreHosts { .. }, _) => return failback_warning(plan),
-        (Fix::AddMemoryTo { hosts, .. }, _) if hosts.len() == 1 => {
+pub(super) fn for_fix(action: &Action, fix: &Fix) -> Option<String> {
+    let plan = &action.then.plan;
+    let text = match fix {
+        Fix::RestoreHosts { .. } | Fix::Return(_) => return failback_warning(plan),
+        Fix::AddMemoryTo { hosts, .. } if hosts.len() == 1 => {
             "If a VM fits on no other host, it must stop during the upgrade."
         }
-        (Fix::AddMemory(_) | Fix::AddMemoryTo { .. }, _) => {
+        Fix::AddMemory(_) | Fix::AddMemoryTo { .. } => {
             "Upgrade the hosts one at a time. If a VM fits on no other host, it must stop meanwhile."
         }
-        (Fix::ReduceVcpus { .. }, _) => FEWER_VCPUS,
-        (Fix::LeaveDown { .. } | Fix::LeaveBoundDown { .. }, _) => "Leave HA on.",
-        (Fix::AutomateDrs, _) => {
+        Fix::ReduceVcpus { .. } => FEWER_VCPUS,
+        Fix::LeaveDown { .. } | Fix::LeaveBoundDown { .. } => "Leave HA on.",
+        Fix::AutomateDrs => {
             "DRS then migrates running VMs by itself, and frees capacity after a failover. Your vSphere license must include it."
         }
-        (Fix::ShareDisks(_), _) => "Removing a device requires a shutdown of its VM.",
-        (Fix::ReplaceTwoNode, _) => "This can require stopping the cluster and its VMs.",
-        (Fix::SetScheduler(_), PlatformId::Proxmox) => {
+        Fix::ShareDisks(_) => "Removing a device requires a shutdown of its VM.",
+        Fix::ReplaceTwoNode => "This can require stopping the cluster and its VMs.",
+        Fix::SetScheduler(_) if plan.platform == PlatformId::Proxmox => {
             "The setting itself moves no guest, unless automatic rebalancing is on."
         }
-        (Fix::ProtectVms, PlatformId::Proxmox) => {
+        Fix::ProtectVms if plan.platform == PlatformId::Proxmox => {
             "HA starts a stopped guest unless you add it with --state stopped."
         }
+        Fix::Move(relocation) => return for_moves(action, relocation),
+        Fix::Buy(_) | Fix::BuyLater { .. } if assumes_witness(action) => PURCHASE_NEEDS_WITNESS,
+        Fix::Buy(bought) | Fix::BuyLater { bought, .. } => {
+            return quorum_device_warning(action, bought);
+        }
+        Fix::KeepApart(_) if !uses_pacemaker(plan) => {
+            "The platform may migrate those that share a host at once."
+        }
+        Fix::SharedDisk(..) => "The application is down while its disk is replaced.",
+        Fix::Lift(VmRule::AntiAffinity(_)) => {
+            "This removes redundancy, because its VMs may then fail together."
+        }
+        Fix::Protect(_) if action.weakens_protection() => "This gives up a copy of the data.",
+        Fix::Protect(_) => "This copies data, and can need more disk space.",
+        Fix::KeepCopiesApart(_) => "This copies data between the hosts.",
         _ => return None,
     };
     Some(
@@ -134,43 +144,16 @@ fn ceph_caution(upgraded: &Plan, fix: &Fix) -> Option<String> {
 /// Whether a status that the action promises depends on a witness that the plan does not name.
 fn assumes_witness(action: &Action) -> bool {
     let mut summaries = action.beyond_target().into_iter().chain([&action.then.summary]);
-    !action.plan.assumes_two_node()
+    !action.then.plan.assumes_two_node()
         && summaries.any(|summary| summary.state(CheckKind::Quorum) == CheckState::Assumed)
-}
-
-/// The side effect of a step, if there is one to mention.
-pub(super) fn for_step(action: &Action, step: &Step) -> Option<String> {
-    let text = match step {
-        Step::Move(relocation) => return for_moves(action, relocation),
-        Step::Buy(_) | Step::BuyLater { .. } if assumes_witness(action) => PURCHASE_NEEDS_WITNESS,
-        Step::Buy(bought) | Step::BuyLater { bought, .. } => {
-            return quorum_device_warning(action, bought);
-        }
-        Step::Return(_) => return failback_warning(&action.plan),
-        Step::Mend(SettingChange::KeepApart(_)) if !uses_pacemaker(&action.plan) => {
-            "The platform may migrate those that share a host at once."
-        }
-        Step::Mend(SettingChange::SharedDisk(..)) => {
-            "The application is down while its disk is replaced."
-        }
-        Step::Lift(VmRule::AntiAffinity(_)) => {
-            "This removes redundancy, because its VMs may then fail together."
-        }
-        Step::Protect(_) if action.weakens_protection() => "This gives up a copy of the data.",
-        Step::Protect(_) => "This copies data, and can need more disk space.",
-        Step::KeepCopiesApart(_) => "This copies data between the hosts.",
-        _ => return None,
-    };
-    Some(text.to_owned())
 }
 
 /// Warns that new hosts cannot simply join a cluster that already has a quorum device.
 fn quorum_device_warning(action: &Action, bought: &[HostPurchase]) -> Option<String> {
-    let hosts = action.plan.host_count();
+    let hosts = action.then.plan.host_count();
     let earlier_hosts = hosts.saturating_sub(bought.iter().map(HostPurchase::hosts).sum());
-    let is_new = action.steps.iter().any(|step| matches!(step, Step::Witness { .. }))
-        || action.fixes.contains(&Fix::ReplaceTwoNode);
-    (!is_new && resets_quorum_device(&action.plan, earlier_hosts, false)).then(|| {
+    let is_new = action.fixes().any(|fix| matches!(fix, Fix::Witness { .. } | Fix::ReplaceTwoNode));
+    (!is_new && resets_quorum_device(&action.then.plan, earlier_hosts, false)).then(|| {
         format!("{REMOVE_QUORUM_DEVICE}. {}", after_device_removal(!hosts.is_multiple_of(2)))
     })
 }
@@ -185,7 +168,8 @@ fn failback_warning(plan: &Plan) -> Option<String> {
 
 /// Warns about moves that interrupt a VM, may time out, or are blocked by resource stickiness.
 fn for_moves(action: &Action, relocation: &PlacementChange) -> Option<String> {
-    let (plan, cluster, moves) = (&action.plan, &relocation.cluster, relocation.moves.as_ref()?);
+    let (plan, cluster, moves) =
+        (&action.then.plan, &relocation.cluster, relocation.moves.as_ref()?);
     let overruns = timeout::overruns(plan, &action.then.answers.migration);
     let (mut interrupted, mut may_time_out) = (Vec::new(), Vec::new());
     for step in moves.steps.iter().chain(&moves.stuck) {

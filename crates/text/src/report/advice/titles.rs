@@ -1,6 +1,6 @@
 //! The title of a fix that has several steps, or one with a long instruction.
 
-use headroom_analysis::advice::fixes::{Action, Fix, HostPurchase, SettingChange, Step};
+use headroom_analysis::advice::fixes::{Action, Cost, Fix, HostPurchase};
 use headroom_model::base::words::{capitalized, counted, list, vms};
 use headroom_model::model::AccessKind;
 use headroom_model::settings::choices::Choice;
@@ -19,18 +19,18 @@ const MAX_PHRASES: usize = 3;
 /// could hide a purchase or a risk. Alternatives differ in the last.
 pub(super) fn title<'a>(action: &Action, sources: impl Iterator<Item = Source<'a>>) -> String {
     let is_purchase = |source: &Source| match source {
-        Source::Fix(fix) => fix.added_memory().is_some(),
-        Source::Step(step) => matches!(step, Step::Buy(_)),
+        Source::Fix(fix) => fix.cost() == Cost::Purchase,
         Source::Balancer(_) => false,
     };
     let (purchases, others): (Vec<_>, Vec<_>) = sources.partition(is_purchase);
     let (mut phrases, sources) = (Vec::new(), purchases.into_iter().chain(others));
     for source in sources {
         let phrase = match source {
-            Source::Balancer(_) if has_automated_drs(&action.plan) => "add DRS rules".to_owned(),
+            Source::Balancer(_) if has_automated_drs(&action.then.plan) => {
+                "add DRS rules".to_owned()
+            }
             Source::Balancer(_) => "turn off the balancer".to_owned(),
             Source::Fix(fix) => fix_phrase(fix),
-            Source::Step(step) => step_phrase(step),
         };
         if !phrases.contains(&phrase) {
             phrases.push(phrase);
@@ -44,9 +44,16 @@ pub(super) fn title<'a>(action: &Action, sources: impl Iterator<Item = Source<'a
 }
 
 pub(super) fn fix_phrase(fix: &Fix) -> String {
+    let hosts = |bought: &[HostPurchase]| {
+        let hosts = counted(bought.iter().map(HostPurchase::hosts).sum(), "host", "hosts");
+        match bought {
+            [only] => format!("{hosts} of {}", nominal(only.like.memory)),
+            _ => hosts,
+        }
+    };
     let phrase = match fix {
         Fix::EnableHa | Fix::ProtectVms | Fix::EnableHostMonitoring => "enable HA",
-        Fix::RestoreHosts { .. } => "return hosts to service",
+        Fix::RestoreHosts { .. } | Fix::Return(_) => "return hosts to service",
         Fix::AwaitRebuild(_) | Fix::RepairVolumes(_) => "let the storage rebuild",
         Fix::CorrectFinding(_) => "correct the import's findings",
         Fix::SetScheduler(mode) => {
@@ -63,7 +70,7 @@ pub(super) fn fix_phrase(fix: &Fix) -> String {
             return format!("raise the restart priority of {}", vms(names.len() as u64));
         }
         Fix::AddMemory(memory) => return format!("add {memory} to each host"),
-        Fix::AddMemoryTo { hosts, memory, .. } => {
+        Fix::AddMemoryTo { hosts, memory } => {
             return match &hosts[..] {
                 [host] => format!("add {memory} to {}", excerpt(host)),
                 [first, second] => {
@@ -102,47 +109,35 @@ pub(super) fn fix_phrase(fix: &Fix) -> String {
         }
         Fix::SupplyInput(_) => "import what is missing",
         Fix::Inspect { .. } => "check the import's findings",
-        _ => "correct the plan",
-    };
-    phrase.to_owned()
-}
-
-fn step_phrase(step: &Step) -> String {
-    let hosts = |bought: &[HostPurchase]| {
-        let hosts = counted(bought.iter().map(HostPurchase::hosts).sum(), "host", "hosts");
-        match bought {
-            [only] => format!("{hosts} of {}", nominal(only.like.memory)),
-            _ => hosts,
+        Fix::RemoveOvercommit | Fix::ConfirmDatastores | Fix::ConfirmVersion(_) => {
+            "correct the plan"
         }
-    };
-    let phrase = match step {
-        Step::Witness { .. } => "add a witness",
-        Step::ThirdPlace | Step::DataWitnessElsewhere => "put the witness in another location",
-        Step::Return(_) => "return hosts to service",
-        Step::Move(moved) => match moved_vms(moved) {
+        Fix::Witness { .. } => "add a witness",
+        Fix::ThirdPlace | Fix::DataWitnessElsewhere => "put the witness in another location",
+        Fix::Move(moved) => match moved_vms(moved) {
             Some(number) => return format!("move {}", vms(number)),
             None => "place the VMs as proposed",
         },
-        Step::Protect(protection) => {
+        Fix::Protect(protection) => {
             return format!("change the data protection to {}", protection.word().phrase);
         }
-        Step::KeepCopiesApart(_) => "separate the copies of the data",
-        Step::StorageElsewhere(_) => "move the storage to another location",
-        Step::Settle { code, .. } => return format!("meet readiness check {code}"),
-        Step::Mend(SettingChange::HostsVote) => "change the quorum mode",
-        Step::Mend(SettingChange::LinkSpeed(_)) => "upgrade the storage network",
-        Step::Mend(SettingChange::SharedDisk(..)) => "change the shared disks",
-        Step::Mend(SettingChange::KeepApart(_)) => "add anti-affinity rules",
-        Step::Mend(SettingChange::PatchSafely) => "patch fewer hosts simultaneously",
-        Step::BuyLater { month, bought } => {
+        Fix::KeepCopiesApart(_) => "separate the copies of the data",
+        Fix::StorageElsewhere(_) => "move the storage to another location",
+        Fix::Settle { code, .. } => return format!("meet readiness check {code}"),
+        Fix::HostsVote => "change the quorum mode",
+        Fix::LinkSpeed(_) => "upgrade the storage network",
+        Fix::SharedDisk(..) => "change the shared disks",
+        Fix::KeepApart(_) => "add anti-affinity rules",
+        Fix::PatchSafely => "patch fewer hosts simultaneously",
+        Fix::BuyLater { month, bought } => {
             return format!("buy {} before month {month}", hosts(bought));
         }
-        Step::Buy(bought) => return format!("buy {}", hosts(bought)),
-        Step::Enlarge { month: Some(month), .. } | Step::AddDrives { month: Some(month), .. } => {
+        Fix::Buy(bought) => return format!("buy {}", hosts(bought)),
+        Fix::Enlarge { month: Some(month), .. } | Fix::AddDrives { month: Some(month), .. } => {
             return format!("add disk space before month {month}");
         }
-        Step::Enlarge { .. } | Step::AddDrives { .. } => "add disk space",
-        Step::Lift(lifted) => return format!("remove {}", rule(lifted)),
+        Fix::Enlarge { .. } | Fix::AddDrives { .. } => "add disk space",
+        Fix::Lift(lifted) => return format!("remove {}", rule(lifted)),
     };
     phrase.to_owned()
 }

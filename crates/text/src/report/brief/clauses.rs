@@ -49,7 +49,7 @@ pub fn larger_headroom(overview: Overview, advice: Option<AdviceName>) -> Option
     };
     let caution = match larger.change().zip(advice) {
         Some((change, advice))
-            if change.steps.is_empty() && FixText::new(change).has_side_effects() =>
+            if !change.moves_vms() && FixText::new(change).has_side_effects() =>
         {
             format!(" See {} for the side effects.", advice.phrase())
         }
@@ -77,11 +77,11 @@ fn hosts_clause(overview: Overview, larger: LargerHeadroom, advice: Option<Advic
 }
 
 fn change_clause(change: &Action, advice: Option<AdviceName>) -> String {
-    match (change.fixes.as_slice(), change.steps.is_empty()) {
-        ([Fix::SetScheduler(mode)], true) => scheduler_clause(*mode),
-        ([Fix::AutomateDrs], true) => "DRS is fully automated".to_owned(),
-        ([Fix::RaisePriority(names)], true) => {
-            format!("you give {} a high restart priority", raised_vms(&change.plan, names))
+    match change.fixes().next().filter(|_| change.parts.len() == 1) {
+        Some(Fix::SetScheduler(mode)) => scheduler_clause(*mode),
+        Some(Fix::AutomateDrs) => "DRS is fully automated".to_owned(),
+        Some(Fix::RaisePriority(names)) => {
+            format!("you give {} a high restart priority", raised_vms(&change.then.plan, names))
         }
         _ => match advice {
             Some(advice) => format!("you make the moves that {} lists", advice.phrase()),

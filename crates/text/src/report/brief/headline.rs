@@ -1,6 +1,6 @@
 //! The headline, and the lines on the checks that it does not explain.
 
-use headroom_analysis::advice::fixes::{Condition, Fix, Step, Tie};
+use headroom_analysis::advice::fixes::{Condition, Fix, Tie};
 use headroom_analysis::analysis::overview::{Overview, SecondPlan};
 use headroom_assess::assess::Basis;
 use headroom_assess::assess::checks::{Check, CheckState, RestartEffect, Summary};
@@ -59,19 +59,18 @@ pub fn leading_plan(overview: Overview<'_>) -> Option<SecondPlan<'_>> {
     let second = overview.second_plan()?;
     let fix = second.fix();
     let leads = overview.answers().basis == Basis::Planned
-        && fix.fixes.iter().all(|part| matches!(part, Fix::SetScheduler(_)))
-        && fix.steps.iter().all(|step| matches!(step, Step::Move(_)));
+        && fix.fixes().all(|fix| matches!(fix, Fix::SetScheduler(_) | Fix::Move(_)));
     leads.then_some(second)
 }
 
 /// The [`leading_plan`], if it only gives hosts to the VMs.
 pub fn placed_plan(overview: Overview<'_>) -> Option<SecondPlan<'_>> {
-    leading_plan(overview).filter(|second| second.fix().fixes.is_empty())
+    leading_plan(overview).filter(|second| second.fix().only_moves_vms())
 }
 
 fn leading_condition(second: SecondPlan) -> String {
     let mut clauses = Vec::new();
-    for part in &second.fix().fixes {
+    for part in second.fix().fixes() {
         if let Fix::SetScheduler(mode) = part {
             clauses.push(scheduler_clause(*mode));
         }
@@ -82,7 +81,7 @@ fn leading_condition(second: SecondPlan) -> String {
 
 /// Introduces a finding that the condition of the headline removes.
 fn without_condition(second: SecondPlan) -> &'static str {
-    match (second.fix().moves_vms(), second.fix().fixes.is_empty()) {
+    match (second.fix().moves_vms(), second.fix().only_moves_vms()) {
         (true, true) => "Without the proposed placement",
         (true, false) => "Without that setting and placement",
         (false, _) => "Without that setting",
@@ -104,7 +103,7 @@ fn is_caused_by_tie(overview: Overview, check: &Check) -> bool {
         return false;
     };
     let fix = second.fix();
-    let is_only_cause = fix.steps.is_empty() && fix.fixes.iter().all(Fix::is_condition);
+    let is_only_cause = fix.fixes().all(Fix::is_condition);
     // A doubt about local disks is beside the point if a rule keeps the same VMs down.
     let is_rule = |condition: &Condition| {
         let mut ties = condition.ties().iter();

@@ -37,19 +37,18 @@ pub(super) fn fix_text(overview: Overview) -> Option<FixText> {
 
 /// Whether it only asks to verify findings, which are already on the screen.
 fn is_inspection(fix: &Action) -> bool {
-    fix.steps.is_empty()
-        && !fix.fixes.is_empty()
-        && fix.fixes.iter().all(|fix| matches!(fix, Fix::Inspect { .. } | Fix::ConfirmLabels(_)))
+    !fix.parts.is_empty()
+        && fix.fixes().all(|fix| matches!(fix, Fix::Inspect { .. } | Fix::ConfirmLabels(_)))
 }
 
 /// Asks to verify the findings, and tells how to record the result.
 fn inspection_step(fix: &Action, advice: Option<AdviceName>) -> String {
     if let Some(Fix::ConfirmLabels(names)) =
-        fix.fixes.iter().find(|fix| matches!(fix, Fix::ConfirmLabels(_)))
+        fix.fixes().find(|fix| matches!(fix, Fix::ConfirmLabels(_)))
     {
         return label_step(names, advice);
     }
-    let options = fix.fixes.iter().filter_map(|fix| match fix {
+    let options = fix.fixes().filter_map(|fix| match fix {
         Fix::Inspect { check, .. } => {
             Some(format!("--set \"importNotes[{}].result=read\"", check.word().key))
         }

@@ -127,7 +127,8 @@ pub fn hosts_by_size(fix: &Action) -> Vec<Vec<Cell>> {
     let mut sizes = vec![[Vec::new(), Vec::new()]; cluster.hosts.len()];
     for vm in &cluster.vms {
         if let Some(host) = vm.unit.and_then(|unit| placement.host_of(unit)) {
-            sizes[host][usize::from(!vm.restarts)].push(fix.plan.vms[vm.group].memory.assigned());
+            sizes[host][usize::from(!vm.restarts)]
+                .push(fix.then.plan.vms[vm.group].memory.assigned());
         }
     }
     let mut rows: Vec<(Vec<String>, String)> = Vec::new();

@@ -13,7 +13,7 @@ use headroom_model::settings::processors::first_vendor_mismatch;
 use headroom_model::units::Memory;
 
 use crate::report::advice::fix_summary::purchase_grounds;
-use crate::report::advice::{FixText, describe_purchase};
+use crate::report::advice::{FixText, describe_purchase, staying_down};
 use crate::report::brief::{Brief, hosts_by_size};
 use crate::report::quorum::PURCHASE_NEEDS_WITNESS;
 use crate::report::sizing::margins::exceeded_limits;
@@ -61,8 +61,11 @@ fn hardware(purchase: &SmallestPurchase, follows_steps: bool) -> String {
     let options = Vec::from_iter(memory.into_iter().chain(hosts)).join(", or ");
     let options = if follows_steps { format!("Then {options}") } else { capitalized(&options) };
     let advised = purchase.advised_upgrade().into_iter().map(|(_, needs)| needs);
-    let accepted = advised.chain([host_needs]).flat_map(|needs| &needs.fixes);
-    let accepted = accepted.filter(|fix| fix.is_condition()).take(1).map(Fix::instruction);
+    let mut accepted = advised.chain([host_needs]).flat_map(|needs| &needs.fixes);
+    let accepted = accepted.find_map(|fix| match fix {
+        Fix::LeaveDown { vms, .. } => Some(staying_down(vms)),
+        _ => None,
+    });
     Vec::from_iter([format!("{options}.")].into_iter().chain(accepted)).join(" ")
 }
 
@@ -84,8 +87,7 @@ fn needs_clause(needs: &Needs) -> String {
         Fix::InstallPreferences(_) => Some("restart preferences".to_owned()),
         _ => None,
     }));
-    let has_others = needs.other_steps
-        || named.len() < needs.fixes.iter().filter(|fix| !fix.is_condition()).count();
+    let has_others = named.len() < needs.fixes.iter().filter(|fix| !fix.is_condition()).count();
     let others = has_others.then(|| "further changes that cost nothing".to_owned());
     let moves = needs.moves.then(|| "a planned placement".to_owned());
     let all = list(moves.into_iter().chain(named).chain(others), usize::MAX);
