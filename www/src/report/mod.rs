@@ -16,7 +16,6 @@
 pub mod board;
 pub mod board_view;
 mod deciding_failure;
-pub mod figure;
 pub mod fixes;
 pub mod grouped;
 mod host_numbers;

@@ -7,12 +7,11 @@ use headroom_model::base::words::list;
 use headroom_model::units::count;
 use headroom_solver::cluster::{Cluster, Placement};
 use headroom_text::report::brief::{
-    AdviceName, alternative_moves, placement_title, spread_cautions, spread_method,
+    AdviceName, Figure, alternative_moves, placement_title, spread_cautions, spread_method,
 };
 use serde::{Deserialize, Serialize};
 
 use super::board::{Board, Layout};
-use super::figure::Figure;
 
 /// The most hosts that a line of [`PlacementAnswer::lines`] names.
 const MAX_NAMES: usize = 8;
@@ -33,7 +32,7 @@ impl PlacementAnswer {
     pub fn new(overview: Overview) -> PlacementAnswer {
         let (answers, fix) =
             (overview.answers(), overview.second_plan().map(|second| second.fix()));
-        let passing = overview.second_plan().map_or(overview, |second| second.overview());
+        let passing = overview.passing();
         let after = fix.map_or(answers, |fix| &fix.then.answers);
         let proposed = match fix {
             Some(fix) => fix.moves_vms().then(|| after.assumed_placement().clone()),

@@ -4,7 +4,8 @@ use headroom_analysis::analysis::overview::{self, Overview};
 use headroom_assess::assess::Basis;
 use headroom_model::model::Plan;
 use headroom_text::report::advice::{action_title, condition, free_steps_title};
-use headroom_text::report::brief::{leading_plan, placed_plan};
+
+use headroom_text::report::brief::second_plan_label;
 use headroom_text::report::{HeadroomText, headroom_answer};
 use serde::{Deserialize, Serialize};
 
@@ -57,18 +58,13 @@ impl SecondPlan {
         let second = now.second_plan()?;
         let (after, recovery) = (second.overview(), Recovery::new(second));
         let is_spread = now.answers().basis == Basis::Planned && second.fix().moves_vms();
-        let label = match (&recovery.fix, &recovery.condition) {
-            (None, _) => "Under the condition",
-            (_, Some(_)) => "With fix and condition",
-            _ if placed_plan(now).is_some() => "Placed as proposed",
-            _ => "After the fix",
-        };
         let proposal = recovery.fix.as_ref().and_then(|_| second.fix().stored_plan(now.plan()));
         Some(SecondPlan {
             proposal: proposal.map(Shared::new),
             plan: Shared::new(after.plan().clone()),
-            labels: [if is_spread { "Spread evenly" } else { "Now" }, label].map(str::to_owned),
-            leads: leading_plan(now).is_some(),
+            labels: [if is_spread { "Spread evenly" } else { "Now" }, second_plan_label(now)?]
+                .map(str::to_owned),
+            leads: now.leading_plan().is_some(),
             can_apply: recovery.condition.is_none() && !second.fix().has_unknowns(),
             recovery,
             more_vms: after.headroom().map_or(0, |headroom| headroom.vms),

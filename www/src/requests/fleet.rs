@@ -18,7 +18,7 @@ use headroom_output::export::ordered_moves;
 use headroom_output::report::fleet::row;
 use headroom_text::report::FailureModel;
 use headroom_text::report::blocks::Table;
-use headroom_text::report::brief::{Headline, leading_plan};
+use headroom_text::report::brief::Headline;
 use headroom_text::report::fleet::{Fleet, FleetCluster};
 use headroom_text::report::fleet_line::FleetLine;
 use serde::{Deserialize, Serialize};
@@ -213,7 +213,7 @@ impl WorkerRequest for RateCluster {
         Rating {
             headline: match overview {
                 // A table has no placement for the headline to refer to.
-                Some(overview) if leading_plan(overview).is_none() => {
+                Some(overview) if overview.leading_plan().is_none() => {
                     Headline::new(overview).text()
                 }
                 _ => row.verdict.clone(),

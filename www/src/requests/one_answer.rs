@@ -78,7 +78,9 @@ impl Routes<'_> {
         let percent = overview.memory().percent().expect("a remaining host");
         assert_eq!(now["status"], self.summary["status"]);
         assert_eq!(now["headroom"]["vms"].as_u64().unwrap_or(0), u64::from(web.more_vms));
-        assert!(now["memory"]["fullPercent"] == percent && web.loads[0].percent == percent);
+        assert!(
+            now["memory"]["fullPercent"] == percent && web.brief.memory.loads[0].percent == percent
+        );
         assert_eq!(
             (self.fleet.memory_percent, &cells[4].text),
             (Some(percent), &format!("{percent}%"))
@@ -92,8 +94,8 @@ impl Routes<'_> {
             assert!(cells[2].text.ends_with(&format!(" {}", after["failuresTolerated"])));
         }
         let larger = &if after.is_null() { now } else { after }["headroom"]["larger"]["vms"];
-        assert_eq!(larger.is_null(), web.larger_headroom.is_none());
-        if let Some(text) = &web.larger_headroom {
+        assert_eq!(larger.is_null(), web.brief.headroom.larger.is_none());
+        if let Some(text) = &web.brief.headroom.larger {
             let (_, counts) = text.split_once("you can add ").expect("a count");
             let digits = |word: &str| word.replace([',', '.'], "").parse().ok() == larger.as_u64();
             assert!(counts.split(' ').any(digits), "{text}");
@@ -213,7 +215,7 @@ impl Routes<'_> {
         assert!(self.texts[1].contains(&summary.headline));
         assert!(
             self.texts[0].contains(&self.web.1.brief.headline.text())
-                && self.texts[0].contains(&self.web.1.brief.memory)
+                && self.texts[0].contains(&self.web.1.brief.memory_text())
         );
         self.what_follows_the_free_fix();
         self.what_the_overview_has();
@@ -484,7 +486,7 @@ fn large_clusters_with_higher_targets_have_one_answer_too() {
         );
         assert_eq!(routes.summary["headroom"]["vms"], routes.web.1.more_vms);
         assert_eq!(routes.fleet.verified_headroom.map_or(0, |(vms, _)| vms), routes.web.1.more_vms);
-        if let Some(headroom) = &routes.web.1.brief.headroom {
+        if let Some(headroom) = &routes.web.1.brief.headroom.line {
             assert!(routes.texts[0].contains(headroom), "{headroom}");
             // The report states the lack of a headroom in a full sentence.
             let has_none = routes.web.1.brief.failures.is_some();

@@ -120,7 +120,7 @@ pub fn overview_status(model: &Model) -> Html {
         return Html::default();
     };
     let age = if is_earlier { Some("pending") } else { age_class(model) };
-    let text = answers.overview.as_ref().map(|overview| &overview.short_status);
+    let text = answers.overview.as_ref().map(|overview| &overview.brief.short_status);
     html! {
         <div class={classes!("top-status", age)} aria-hidden="true">
             { status_pill(answers.verdict.status, text.unwrap_or(&answers.verdict.summary.label), age) }

@@ -7,9 +7,7 @@ use headroom_analysis::analysis::{PlacementGoal, Unchanged};
 use headroom_assess::assess::Answers;
 use headroom_assess::assess::checks::Summary;
 use headroom_text::report::blocks::{Cell, Table};
-use headroom_text::report::brief::{
-    AdviceName, Brief, memory_sentences, spread_cautions, spread_method,
-};
+use headroom_text::report::brief::{AdviceName, Brief, spread_cautions, spread_method};
 use headroom_text::report::migration::times::times_with_ranges;
 use headroom_text::report::proposal::ProposalText;
 use headroom_text::report::sizing::onto::placement_table;
@@ -75,7 +73,7 @@ fn sections(outline: &mut Outline, overview: Overview, brief: &Brief) {
     };
     outline.heading("Failover capacity");
     tolerance(outline, analysis);
-    outline.paragraphs(1, [memory_sentences(overview, true)]);
+    outline.paragraphs(1, [brief.memory.text(false)]);
     outline.paragraphs(1, brief.domains.iter().map(|(_, text)| text));
     failover_capacity(outline, answers, &report::verdict(answers, &answers.levels));
 
@@ -83,7 +81,7 @@ fn sections(outline: &mut Outline, overview: Overview, brief: &Brief) {
     let (text, probe) = (headroom_answer(analysis), report::probe(plan, analysis.policy()));
     let sentences = [
         Some(text.text()),
-        brief.larger_headroom.clone().filter(|_| overview.headroom().is_some()),
+        brief.headroom.larger.clone().filter(|_| overview.headroom().is_some()),
         overview.headroom().map(|headroom| headroom_evidence(headroom).join(" ")),
         best_case_sentence(answers, probe, overview.headroom()),
         report::headroom(answers, probe).limit,

@@ -7,9 +7,7 @@ use headroom_model::model::Plan;
 use headroom_text::report;
 use headroom_text::report::advice::ChoicesText;
 use headroom_text::report::blocks::Cell;
-use headroom_text::report::brief::{
-    AdviceName, Brief, FailureLoad, is_platform_assumed, placed_plan,
-};
+use headroom_text::report::brief::{AdviceName, Brief, FailureLoad, is_platform_assumed};
 
 use super::choices;
 use super::load::load_bar;
@@ -44,7 +42,7 @@ pub(super) fn verdict(outline: &mut Outline, overview: Overview, brief: &Brief) 
         .iter()
         .map(|(check, text)| vec![Cell::from(check.label()), text.clone().into()]);
     add_rows(outline, 1, concerns.collect());
-    add_rows(outline, 1, brief.loads.iter().map(load_row).collect());
+    add_rows(outline, 1, brief.headline_loads().iter().map(load_row).collect());
 }
 
 /// Adds the overview.
@@ -52,7 +50,7 @@ pub(super) fn add(outline: &mut Outline, overview: Overview) {
     let answers = overview.answers();
     let brief = Brief::new(overview, AdviceName::Option).beside_choices(overview);
     verdict(outline, overview, &brief);
-    if placed_plan(overview).is_none() || overview.has_choices() {
+    if overview.placed_plan().is_none() || overview.has_choices() {
         next_step(outline, overview, &brief);
     }
     if answers.cluster.vms.is_empty() {
@@ -76,10 +74,11 @@ pub(super) fn add(outline: &mut Outline, overview: Overview) {
 
 /// A row for each paragraph. The first of each answer has its label.
 fn answer_rows(brief: &Brief) -> Vec<Vec<Cell>> {
+    let (memory, headroom) = (brief.memory_text(), &brief.headroom);
     let mut answers = vec![
         ("Failures", Vec::from_iter(&brief.failures)),
-        ("Memory", vec![&brief.memory]),
-        ("Headroom", brief.headroom.iter().chain(&brief.larger_headroom).collect()),
+        ("Memory", vec![&memory]),
+        ("Headroom", headroom.line.iter().chain(&headroom.larger).collect()),
     ];
     answers.extend(brief.domains.iter().map(|(label, text)| (label.as_str(), vec![text])));
     answers.push(("Migration", Vec::from_iter(&brief.migration)));
@@ -98,8 +97,8 @@ pub(super) fn next_step(outline: &mut Outline, overview: Overview, brief: &Brief
     if let Some(text) = ChoicesText::new(overview) {
         choices::add(outline, &text);
     }
-    if let Some((label, text)) = &brief.next_step {
-        outline.labeled(format!("{label}:").into(), text);
+    if let Some(step) = &brief.next_step {
+        outline.labeled(format!("{}:", step.label).into(), &step.text);
         outline.paragraphs(1, brief.fix_lines());
     }
     if overview.answers().fits_only_by_consumed_memory() {

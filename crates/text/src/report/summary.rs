@@ -14,7 +14,7 @@ use headroom_solver::placement::Answer;
 use super::advice::ChoicesText;
 use super::advice::FixText;
 use super::blocks::{Block, Cell, Row, Table};
-use super::brief::{AdviceName, Brief, memory_sentences, next_step};
+use super::brief::{AdviceName, Brief};
 use super::proposal::moves_with_status;
 use super::tolerance::ToleranceText;
 use super::{best_case_sentence, headroom_answer, headroom_evidence};
@@ -94,16 +94,15 @@ fn verdict_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
     if let Some(overview) = overview.filter(|_| !answers.cluster.vms.is_empty()) {
         let brief = Brief::new(overview, AdviceName::Section).beside_choices(overview);
         blocks.extend(ChoicesText::new(overview).iter().flat_map(ChoicesText::blocks));
-        let step = brief.next_step.as_ref().and_then(|_| next_step(overview, None));
-        let step = step.map(|(label, text)| format!("{label}: {text}"));
+        let step = brief.next_step.map(|step| format!("{}: {}", step.label, step.above_advice));
         blocks.extend(notes(step));
         let fix = overview.second_plan().map(|second| second.fix()).or(overview.free_steps());
         let fix = fix.filter(|_| brief.fix.is_some());
         blocks.extend(notes(fix.into_iter().flat_map(|fix| FixText::new(fix).lines())));
         blocks.extend(brief.comparison.map(Block::Table));
-        blocks.extend(notes([memory_sentences(overview, true)]));
-        if brief.larger_headroom.is_some() || overview.second_plan().is_some() {
-            blocks.extend(notes(brief.headroom.into_iter().chain(brief.larger_headroom)));
+        blocks.extend(notes([brief.memory.text(false)]));
+        if brief.headroom.larger.is_some() || overview.second_plan().is_some() {
+            blocks.extend(notes(brief.headroom.line.into_iter().chain(brief.headroom.larger)));
         }
         blocks.extend(notes(brief.domains.into_iter().map(|(_, text)| text)));
     }

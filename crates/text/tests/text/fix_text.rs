@@ -100,7 +100,7 @@ fn the_headline_names_the_rule_although_the_fix_has_steps() {
 fn the_headline_names_a_vm_that_fits_on_no_host() {
     let plan = simple_plan(&[256; 4], &[(8, 0), (260, 0), (8, 1), (8, 2)]);
     assert_eq!(brief(&plan).headline.text(), "v1 (260 GiB) fits on no host.");
-    assert!(brief(&plan).next_step.unwrap().1.contains("whether v1 can be smaller"));
+    assert!(brief(&plan).next_step.unwrap().text.contains("whether v1 can be smaller"));
 }
 
 #[test]

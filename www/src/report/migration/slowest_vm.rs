@@ -4,13 +4,13 @@ use headroom_analysis::analysis::migration_answer::MigrationAnswer;
 use headroom_migration::ranges::{LiveSampler, MigrationRanges};
 use headroom_migration::{Environment, VmTimes};
 use headroom_model::model::{Plan, Power, VmGroup};
+use headroom_text::report::brief::Figure;
 use headroom_text::report::migration::answer::{exceptions, limit, sized_name, title};
 use headroom_text::report::migration::memory_share::MemoryShare;
 use headroom_text::report::migration::{range_ends, rounded_time};
 use serde::{Deserialize, Serialize};
 
 use super::QUICK;
-use crate::report::figure::Figure;
 
 /// How long the slowest VM takes to move, and is down.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]

@@ -92,7 +92,7 @@ fn Headroom(props: &HeadroomProps) -> Html {
         return html! {
             <>
                 <p class="hero">{ &text.number }{ " " }<span>{ if vms == 1 { "more VM" } else { "more VMs" } }</span></p>
-                <p class="soft">{ text.text() }{ " " }{ for overview.larger_headroom.iter() }</p>
+                <p class="soft">{ text.text() }{ " " }{ for overview.brief.headroom.larger.iter() }</p>
             </>
         };
     }

@@ -87,12 +87,7 @@ fn body(shown: Shown<'_>, overview: &Overview) -> Html {
         }
     };
     let calculation = shown.has_vms().then(|| calculation(shown, overview, findings(true)));
-    // With a second plan, the other loads belong to that plan.
-    let loads = overview
-        .loads
-        .get(..1)
-        .filter(|_| overview.second_plan.is_some())
-        .unwrap_or(&overview.loads);
+    let loads = own_loads(overview);
     html! {
         <>
             <ul class="verdict-lines">
@@ -120,6 +115,12 @@ fn body(shown: Shown<'_>, overview: &Overview) -> Html {
     }
 }
 
+/// The loads of the plan as it is. With a second plan, all but the first belong to that plan.
+fn own_loads(overview: &Overview) -> &[FailureLoad] {
+    let loads = &overview.brief.memory.loads;
+    loads.get(..1).filter(|_| overview.second_plan.is_some()).unwrap_or(loads)
+}
+
 /// The memory at the target, and why one failure more than the headline's is too many.
 fn load_figures(loads: &[FailureLoad]) -> Html {
     let figure = |load: &FailureLoad| {
@@ -136,18 +137,16 @@ fn load_figures(loads: &[FailureLoad]) -> Html {
 
 /// The memory sum, and what limits each figure.
 fn calculation(shown: Shown<'_>, overview: &Overview, findings: Html) -> Html {
-    // With a second plan, the other loads belong to that plan.
-    let has_second = overview.second_plan.is_some();
-    let loads = overview.loads.get(..1).filter(|_| has_second).unwrap_or(&overview.loads);
+    let (brief, has_second) = (&overview.brief, overview.second_plan.is_some());
     html! {
         <div class="calculation">
-            <div class="memory-sum"><p>{ keep_units(&overview.memory) }</p>{ bars(loads) }</div>
+            <div class="memory-sum"><p>{ keep_units(&brief.memory.text(true)) }</p>{ bars(own_loads(overview)) }</div>
             <ul>
                 { findings }
-                if let Some(text) = &overview.headroom_line { <li class="headroom-line">{ text }</li> }
+                if let Some(text) = &overview.headroom_card.calculation { <li class="headroom-line">{ text }</li> }
                 if has_second {
                     <li>{ larger_headroom(shown, overview) }</li>
-                    { for overview.loads.iter().filter_map(obstacle_line) }
+                    { for brief.memory.loads.iter().filter_map(obstacle_line) }
                 }
                 <li>{ &overview.failure.basis }</li>
                 <li>{ &overview.placement.method }</li>

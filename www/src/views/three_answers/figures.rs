@@ -1,10 +1,10 @@
 //! The three large figures: headroom, migration and placement.
 
+use headroom_text::report::brief::Figure;
 use yew::prelude::*;
 
 use super::shown::{Shown, keep_units};
 use crate::kit::link_field::LinkField;
-use crate::report::figure::Figure;
 use crate::report::migration::slowest_vm::DowntimeAnswer;
 use crate::report::overview::Overview;
 use crate::routes::MORE_HEADROOM;
@@ -36,19 +36,20 @@ fn headroom(shown: Shown<'_>, overview: &Overview) -> Html {
             { shown.link("add", "Add VMs") }
         </>
     };
-    card(shown, "Headroom", &overview.headroom_figure, rest)
+    card(shown, "Headroom", &overview.headroom_card.figure, rest)
 }
 
 /// The larger headroom arrives later, so it keeps its place whatever the result is. A report has no
 /// link to the side effects, and prints them.
 pub fn larger_headroom(shown: Shown<'_>, overview: &Overview) -> Html {
-    let has_effects = !overview.side_effects.is_empty();
+    let headroom = &overview.brief.headroom;
+    let has_effects = !headroom.side_effects.is_empty();
     html! {
-        if let Some(text) = &overview.larger_headroom {
+        if let Some(text) = &headroom.larger {
             <p key="found" class="larger-headroom">
                 <b title={text.clone()}>{ text }</b>{ " " }
                 { shown.link(MORE_HEADROOM, if has_effects { "Steps and side effects" } else { "Show how" }) }
-                if shown.is_report() { <span class="soft">{ overview.side_effects.join(" ") }</span> }
+                if shown.is_report() { <span class="soft">{ headroom.side_effects.join(" ") }</span> }
             </p>
         } else if overview.awaits_larger {
             <p key="awaited" class="larger-headroom state soft">{ "Calculating whether more can fit…" }</p>

@@ -14,8 +14,9 @@ pub fn next_step(shown: Shown<'_>, overview: &Overview) -> Html {
     let brief = &overview.brief;
     // Without steps of its own, it stands beside the button that leads to the advice.
     let is_above_advice = shown.is_report() || brief.fix.is_none();
-    let next_step = if is_above_advice { &overview.step_above_advice } else { &brief.next_step };
-    let Some((label, text)) = next_step else { return Html::default() };
+    let Some(next) = &brief.next_step else { return Html::default() };
+    let (label, text) =
+        (&next.label, if is_above_advice { &next.above_advice } else { &next.text });
     let fix = brief.fix.as_ref().filter(|fix| !shown.is_report() && !fix.steps.is_empty());
     // The steps replace their title, and the comparison has the conditions.
     let rest =

@@ -1,9 +1,10 @@
 //! The answers after the free fix, or under a condition.
 
+use headroom_assess::assess::Basis;
 use headroom_model::base::problem::Problem;
 
 use super::Overview;
-use crate::advice::fixes::{Action, Condition};
+use crate::advice::fixes::{Action, Condition, Fix};
 
 /// The plan that reaches Safe or Tight by a free fix, or else under a condition.
 #[derive(Clone, Copy)]
@@ -45,6 +46,30 @@ impl<'a> Overview<'a> {
         };
         let overview = Overview { is_exact: self.is_exact, ..after.overview()? };
         Some(SecondPlan { overview, fix, condition })
+    }
+
+    /// The answers of the second plan if there is one, and otherwise these.
+    pub fn passing(self) -> Overview<'a> {
+        self.second_plan().map_or(self, SecondPlan::overview)
+    }
+
+    /// The second plan of a typed plan, if it only chooses a placement or a scheduler. The headline
+    /// then describes that plan.
+    pub fn leading_plan(self) -> Option<SecondPlan<'a>> {
+        let second = self.second_plan()?;
+        let leads = self.answers.basis == Basis::Planned
+            && second.fix.fixes().all(|fix| matches!(fix, Fix::SetScheduler(_) | Fix::Move(_)));
+        leads.then_some(second)
+    }
+
+    /// The [leading plan](Self::leading_plan), if it only gives hosts to the VMs.
+    pub fn placed_plan(self) -> Option<SecondPlan<'a>> {
+        self.leading_plan().filter(|second| second.fix.only_moves_vms())
+    }
+
+    /// The answers that the headline describes.
+    pub fn leading(self) -> Overview<'a> {
+        self.leading_plan().map_or(self, SecondPlan::overview)
     }
 
     /// Without a second plan, the free steps that repair some checks, such as turning on HA.

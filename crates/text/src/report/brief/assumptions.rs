@@ -392,7 +392,7 @@ pub fn is_platform_assumed(plan: &Plan) -> bool {
 
 /// Whether the hosts that can fail, now or after the fix, are fewer without the assumed witness.
 fn count_assumes_witness(overview: Overview) -> bool {
-    let shown = overview.second_plan().map_or(overview, |second| second.overview());
+    let shown = overview.passing();
     let without = shown.answers().ground.quorum.without_assumed_witness();
     without.is_some_and(|quorum| {
         shown.failures().count().is_some_and(|count| quorum.after(count) == Health::Lost)

@@ -17,7 +17,7 @@ const MAX_NAMED_HOSTS: usize = 4;
 
 /// The larger headroom with its condition, in the second plan if there is one. Without `advice`,
 /// the caller supplies the steps and their side effects.
-pub fn larger_headroom(overview: Overview, advice: Option<AdviceName>) -> Option<String> {
+pub(super) fn larger_headroom(overview: Overview, advice: Option<AdviceName>) -> Option<String> {
     let (start, overview) = match overview.second_plan() {
         Some(second) if overview.has_choices() => ("After the first fix, if", second.overview()),
         Some(second) => ("After the fix, if", second.overview()),

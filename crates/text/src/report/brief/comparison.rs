@@ -6,16 +6,26 @@ use headroom_assess::assess::checks::{SummaryStatus, words};
 use headroom_model::base::words::capitalized;
 use headroom_model::units::count;
 
-use super::headline::placed_plan;
 use crate::report::FailureModel;
 use crate::report::advice::{condition, free_steps_title};
 use crate::report::blocks::Table;
 use crate::report::headroom::keeping_target;
 
+/// The name of the second plan in a few words.
+pub fn second_plan_label(now: Overview) -> Option<&'static str> {
+    let second = now.second_plan()?;
+    Some(match second.condition() {
+        Some(_) if free_steps_title(second.fix()).is_none() => "Under the condition",
+        Some(_) => "With fix and condition",
+        None if now.placed_plan().is_some() => "Placed as proposed",
+        None => "After the fix",
+    })
+}
+
 pub(super) fn table(now: Overview, second: SecondPlan) -> Option<Table> {
     let (after, headroom) = (second.overview(), second.overview().headroom()?);
     let heading = match second.condition() {
-        _ if placed_plan(now).is_some() => "Placed as proposed".to_owned(),
+        _ if now.placed_plan().is_some() => "Placed as proposed".to_owned(),
         Some(condition) if free_steps_title(second.fix()).is_none() => {
             condition::column_title(condition)
         }

@@ -2,13 +2,13 @@
 
 use headroom_analysis::advice::fixes::{Condition, Fix, Tie};
 use headroom_analysis::analysis::overview::{Overview, SecondPlan};
-use headroom_assess::assess::Basis;
 use headroom_assess::assess::checks::{Check, CheckState, RestartEffect, Summary};
 use headroom_model::base::words::list;
 use headroom_model::model::CheckKind;
 use serde::{Deserialize, Serialize};
 
 use super::clauses::scheduler_clause;
+use crate::report::FailureModel;
 use crate::report::advice::condition;
 use crate::report::cpu_capacity::with_shortage;
 
@@ -25,7 +25,7 @@ pub struct Headline {
 impl Headline {
     /// A typed plan may lead with its second plan, and tied VMs are named as the cause.
     pub fn new(overview: Overview) -> Headline {
-        if let Some(second) = leading_plan(overview)
+        if let Some(second) = overview.leading_plan()
             && let Some(success) = second.overview().summary().success()
         {
             let ending = success.ending_with(&leading_condition(second));
@@ -54,18 +54,16 @@ impl Headline {
     }
 }
 
-/// The second plan of a typed plan, if it only chooses a placement or a scheduler.
-pub fn leading_plan(overview: Overview<'_>) -> Option<SecondPlan<'_>> {
-    let second = overview.second_plan()?;
-    let fix = second.fix();
-    let leads = overview.answers().basis == Basis::Planned
-        && fix.fixes().all(|fix| matches!(fix, Fix::SetScheduler(_) | Fix::Move(_)));
-    leads.then_some(second)
-}
-
-/// The [`leading_plan`], if it only gives hosts to the VMs.
-pub fn placed_plan(overview: Overview<'_>) -> Option<SecondPlan<'_>> {
-    leading_plan(overview).filter(|second| second.fix().only_moves_vms())
+/// The status in a few words, with the count of failures.
+pub(super) fn short_status(overview: Overview, label: &str) -> String {
+    let model = FailureModel::from_cluster(&overview.answers().cluster);
+    match overview.status().recovers().then(|| overview.failures().count()).flatten() {
+        Some(count) if model.has_domain_failures() => {
+            format!("{label}: {}", model.counted(count.into()))
+        }
+        Some(count) => format!("{label}: N+{count}"),
+        None => label.to_owned(),
+    }
 }
 
 fn leading_condition(second: SecondPlan) -> String {
@@ -123,7 +121,7 @@ pub(super) fn concerns(
     let soft_rule = summary
         .check(CheckKind::Rules)
         .filter(|_| summary.status.recovers() && overview.answers().breaks_soft_rule_now());
-    let headlined = summary.leading_concern().filter(|_| leading_plan(overview).is_none());
+    let headlined = summary.leading_concern().filter(|_| overview.leading_plan().is_none());
     let mut lines: Vec<(Check, String)> = Vec::new();
     for check in summary.concerns().chain(soft_rule) {
         let text = match headlined {
@@ -137,7 +135,7 @@ pub(super) fn concerns(
             _ => &check.finding,
         };
         let mut text = with_shortage(overview, check, text);
-        if let Some(second) = leading_plan(overview).filter(|_| !text.is_empty()) {
+        if let Some(second) = overview.leading_plan().filter(|_| !text.is_empty()) {
             text = format!("{}: {text}", without_condition(second));
         }
         if !text.is_empty() && lines.iter().all(|(_, other)| *other != text) {

@@ -38,8 +38,8 @@ pub struct FailureLoad {
 
 /// The load at the target, at the tolerated count, and with one failure more. If the cluster has a
 /// second plan, that decides the numbers of failures.
-pub fn drawn_loads(overview: Overview) -> Vec<FailureLoad> {
-    let passing = overview.second_plan().map_or(overview, |second| second.overview());
+pub(crate) fn drawn_loads(overview: Overview) -> Vec<FailureLoad> {
+    let passing = overview.passing();
     if !passing.status().recovers() {
         return Vec::from_iter(FailureLoad::new(overview, overview.target(), false, None));
     }
@@ -113,21 +113,48 @@ fn obstacle(check: &Check) -> String {
     }
 }
 
-/// The memory that the VMs need, and what the target failures leave.
-pub fn memory_sentences(overview: Overview, has_percent: bool) -> String {
-    let (sum, policy) = (overview.memory(), EffectivePolicy::from_plan(overview.plan()));
-    let [needed, remaining] = memory_amounts(&sum);
-    let mut sentences = vec![
-        format!("The VMs need {needed}{}.", demand_notes(overview, &policy, &sum)),
-        capacity_sentence(overview, &policy, &sum, &remaining),
-    ];
-    sentences.extend(match (shortfall(&sum), sum.percent()) {
-        (Some(shortfall), _) => Some(format!("That is {shortfall}.")),
-        (None, Some(percent)) if has_percent => {
-            Some(format!("That memory would be {percent}% full."))
+/// The memory that the VMs need, and what failures leave.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct MemoryBrief {
+    /// The memory use after some numbers of failures, starting with the target.
+    pub loads: Vec<FailureLoad>,
+    /// The sentences on the sum for the target.
+    sum: String,
+    /// The sentence that the first load can replace.
+    share: Option<String>,
+    notes: Vec<String>,
+}
+
+impl MemoryBrief {
+    pub(super) fn new(overview: Overview) -> MemoryBrief {
+        let (sum, policy) = (overview.memory(), EffectivePolicy::from_plan(overview.plan()));
+        let [needed, remaining] = memory_amounts(&sum);
+        let short = shortfall(&sum).map(|shortfall| format!(" That is {shortfall}."));
+        let share = sum.percent().filter(|_| short.is_none());
+        MemoryBrief {
+            loads: drawn_loads(overview),
+            sum: format!(
+                "The VMs need {needed}{}. {}{}",
+                demand_notes(overview, &policy, &sum),
+                capacity_sentence(overview, &policy, &sum, &remaining),
+                short.unwrap_or_default()
+            ),
+            share: share.map(|percent| format!("That memory would be {percent}% full.")),
+            notes: notes(overview, &policy, &sum),
         }
-        _ => None,
-    });
+    }
+
+    /// The sentences. An output that `shows_loads` needs no percentage in them.
+    pub fn text(&self, shows_loads: bool) -> String {
+        let share = self.share.iter().filter(|_| !shows_loads);
+        let sentences = [&self.sum].into_iter().chain(share).chain(&self.notes);
+        Vec::from_iter(sentences.map(String::as_str)).join(" ")
+    }
+}
+
+/// The sentences on what the sum counts and leaves out.
+fn notes(overview: Overview, policy: &EffectivePolicy, sum: &MemorySum) -> Vec<String> {
+    let mut sentences = Vec::new();
     if policy.memory_basis.value == MemoryBasis::Consumed {
         sentences.extend(match measured_vms(overview.plan()) {
             (measured, all) if measured == all => None,
@@ -142,9 +169,9 @@ pub fn memory_sentences(overview: Overview, has_percent: bool) -> String {
     sentences.extend(consumed.map(|percent| {
         format!("Counting only consumed memory, the hosts would be {percent}% full.")
     }));
-    sentences.extend(stopped_vms(overview.plan(), &policy));
+    sentences.extend(stopped_vms(overview.plan(), policy));
     sentences.extend(absent_hosts(overview));
-    sentences.join(" ")
+    sentences
 }
 
 /// The need and the remainder. With a shortfall, they are rounded so that it is their difference.

@@ -5,7 +5,9 @@
 mod assumptions;
 mod clauses;
 mod comparison;
+mod figure;
 mod headline;
+mod headroom;
 mod manager;
 mod memory;
 mod next_step;
@@ -15,13 +17,15 @@ mod spread;
 use serde::{Deserialize, Serialize};
 
 pub use assumptions::{AssumedValue, Assumption, Assumptions, is_platform_assumed};
-pub use clauses::larger_headroom;
 pub(super) use comparison::at_least;
+pub use comparison::second_plan_label;
+pub use figure::Figure;
+pub use headline::Headline;
 pub(super) use headline::follows_from_capacity;
-pub use headline::{Headline, leading_plan, placed_plan};
-pub(crate) use memory::memory_amounts;
-pub use memory::{FailureLoad, drawn_loads, measured_vms, memory_sentences};
-pub use next_step::next_step;
+pub use headroom::{HeadroomBrief, HeadroomCard};
+pub use memory::{FailureLoad, MemoryBrief, measured_vms};
+pub(crate) use memory::{drawn_loads, memory_amounts};
+pub use next_step::NextStep;
 pub use placement::{alternative_moves, hosts_by_size, placement_title};
 pub use spread::{spread_cautions, spread_method};
 
@@ -30,7 +34,7 @@ use headroom_assess::assess::checks::{Check, SummaryStatus};
 
 use super::advice::FixText;
 use super::blocks::Table;
-use super::{headroom_answer, migration};
+use super::migration;
 
 /// How an output refers to the advice.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -55,26 +59,24 @@ impl AdviceName {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Brief {
+    /// The status in a few words, with the count of failures.
+    pub short_status: String,
     /// The result in one sentence, which follows the status.
     pub headline: Headline,
     /// The checks that need attention, each with what the headline does not say about it.
     pub concerns: Vec<(Check, String)>,
-    /// The label and the text of what to do next.
-    pub next_step: Option<(String, String)>,
+    /// What to do next.
+    pub next_step: Option<NextStep>,
     /// The steps and the conditions of the fix that `next_step` names.
     pub fix: Option<FixText>,
     /// The figures now and in the second plan.
     pub comparison: Option<Table>,
-    /// The memory use after some numbers of failures, if the cluster recovers.
-    pub loads: Vec<FailureLoad>,
-    /// The memory that the VMs need, and what remains after the target failures.
-    pub memory: String,
+    /// The memory that the VMs need, and what failures leave.
+    pub memory: MemoryBrief,
     /// How many hosts can fail. `None` if the headline or the comparison has that.
     pub failures: Option<String>,
-    /// How many VMs can be added. If the comparison has that number, only an unexpected limit.
-    pub headroom: Option<String>,
-    /// The higher number of VMs that fit under a condition.
-    pub larger_headroom: Option<String>,
+    /// How many VMs can be added.
+    pub headroom: HeadroomBrief,
     /// The label and the result for the loss of a rack, and of a site.
     pub domains: Vec<(String, String)>,
     /// The paragraphs on migration times.
@@ -83,9 +85,20 @@ pub struct Brief {
     pub placement: String,
     /// What the answers rest on.
     pub assumptions: Assumptions,
+    recovers: bool,
 }
 
 impl Brief {
+    /// The loads that stand below the headline. A cluster that does not recover has none.
+    pub fn headline_loads(&self) -> &[FailureLoad] {
+        if self.recovers { &self.memory.loads } else { &[] }
+    }
+
+    /// The memory sum, without what [`Brief::headline_loads`] show.
+    pub fn memory_text(&self) -> String {
+        self.memory.text(!self.headline_loads().is_empty())
+    }
+
     /// The lines that follow the text of `next_step`.
     pub fn fix_lines(&self) -> Vec<String> {
         self.fix.as_ref().map(FixText::lines).unwrap_or_default()
@@ -98,7 +111,7 @@ impl Brief {
             return self;
         }
         (self.next_step, self.fix, self.comparison) = (None, None, None);
-        self.headroom = None;
+        self.headroom.line = None;
         self.failures.take_if(|_| overview.target() == 1);
         if !overview.second_plan().is_some_and(|second| second.fix().moves_vms()) {
             self.placement.clear();
@@ -108,40 +121,33 @@ impl Brief {
 
     /// Words all answers of an overview.
     pub fn new(overview: Overview, advice: AdviceName) -> Brief {
-        Brief {
-            larger_headroom: clauses::larger_headroom(overview, Some(advice)),
-            ..Brief::without_larger_headroom(overview, advice)
-        }
+        let mut brief = Brief::without_larger_headroom(overview, advice);
+        brief.headroom.add_larger(overview, Some(advice));
+        brief
     }
 
     /// The same without the search for a larger headroom.
     pub fn without_larger_headroom(overview: Overview, advice: AdviceName) -> Brief {
         let (summary, second) = (overview.summary(), overview.second_plan());
-        let passing = second.map_or(overview, |second| second.overview());
-        let loads = if summary.status.recovers() { drawn_loads(overview) } else { Vec::new() };
         let is_unanswered = summary.status <= SummaryStatus::Unconfirmed && second.is_none();
         // A cluster that misses a target of one tolerates no failure.
         let is_count_implied = overview.target() == 1;
         Brief {
+            short_status: headline::short_status(overview, &summary.label),
             headline: Headline::new(overview),
             concerns: headline::concerns(overview, &summary, advice == AdviceName::Section),
-            next_step: next_step(overview, Some(advice)),
+            next_step: NextStep::new(overview, advice),
             fix: next_step::fix_text(overview),
             comparison: second.and_then(|second| comparison::table(overview, second)),
-            memory: memory_sentences(overview, loads.is_empty()),
-            loads,
+            memory: MemoryBrief::new(overview),
             failures: (is_unanswered && !is_count_implied)
                 .then(|| comparison::failure_sentence(overview)),
-            headroom: match second {
-                Some(_) => passing.headroom().and_then(super::headroom_limit::unexpected_limit),
-                None if is_unanswered => None,
-                None => Some(headroom_answer(overview.analysis()).text()),
-            },
-            larger_headroom: None,
-            domains: memory::domain_lines(passing, second.is_some()),
+            headroom: HeadroomBrief::new(overview),
+            domains: memory::domain_lines(overview.passing(), second.is_some()),
             migration: migration::answer::brief_lines(overview.plan(), overview.migration()),
             placement: placement::sentence(overview, advice),
             assumptions: Assumptions::new(overview, &summary),
+            recovers: summary.status.recovers(),
         }
     }
 }

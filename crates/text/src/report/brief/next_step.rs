@@ -7,6 +7,7 @@ use headroom_model::base::form_text::reading_option;
 use headroom_model::base::sorting::set_of;
 use headroom_model::model::{ImportNote, Plan, Witness};
 use headroom_model::settings::choices::Choice;
+use serde::{Deserialize, Serialize};
 
 use super::AdviceName;
 use crate::report::advice::fix_summary::purchase_caution;
@@ -14,8 +15,26 @@ use crate::report::advice::{ADD_A_HOST, COMPLETE_INVENTORY, FixText, condition};
 
 const NEXT_STEP: &str = "Next step";
 
-/// The label and the text. Without `advice`, the text does not refer to it.
-pub fn next_step(overview: Overview, advice: Option<AdviceName>) -> Option<(String, String)> {
+/// What to do next.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct NextStep {
+    /// For example, `Free fix`.
+    pub label: String,
+    /// The step, which may refer to the advice.
+    pub text: String,
+    /// The step for an output in which the advice follows.
+    pub above_advice: String,
+}
+
+impl NextStep {
+    pub(super) fn new(overview: Overview, advice: AdviceName) -> Option<NextStep> {
+        let (label, text) = label_and_text(overview, Some(advice))?;
+        Some(NextStep { label, text, above_advice: label_and_text(overview, None)?.1 })
+    }
+}
+
+/// Without `advice`, the text does not refer to it.
+fn label_and_text(overview: Overview, advice: Option<AdviceName>) -> Option<(String, String)> {
     let (label, text) = match overview.second_plan() {
         Some(second) if is_inspection(second.fix()) => {
             (NEXT_STEP, inspection_step(second.fix(), advice))
@@ -26,7 +45,7 @@ pub fn next_step(overview: Overview, advice: Option<AdviceName>) -> Option<(Stri
     Some((label.to_owned(), text))
 }
 
-/// The steps and the conditions of the fix, unless [`next_step`] has them all. Tests to run first
+/// The steps and the conditions of the fix, unless the next step has them all. Tests to run first
 /// are left to the advice.
 pub(super) fn fix_text(overview: Overview) -> Option<FixText> {
     let fix = overview.second_plan().map(SecondPlan::fix).or_else(|| overview.free_steps())?;

@@ -39,7 +39,7 @@ pub fn spread_cautions(overview: Overview) -> Vec<String> {
 
 /// The plan or its second plan, if that recovers with an even spread.
 pub(super) fn passing_spread(overview: Overview<'_>) -> Option<(Overview<'_>, Spread)> {
-    let passing = overview.second_plan().map_or(overview, |second| second.overview());
+    let passing = overview.passing();
     Some((passing, passing.answers().spread().filter(|_| passing.status().recovers())?))
 }
 

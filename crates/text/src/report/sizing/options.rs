@@ -89,7 +89,7 @@ impl OptionFigures {
         ];
         let rows = LABELS.into_iter().zip(texts);
         let rows = rows.filter_map(|(label, text)| Some((label.to_owned(), text?)));
-        let passing = overview.second_plan().map_or(overview, |second| second.overview());
+        let passing = overview.passing();
         OptionFigures {
             reason: reason(fit, overview),
             headroom_note: LargerSpace::new(fit, passing).map(|larger| larger.note()),

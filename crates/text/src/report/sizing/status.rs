@@ -11,7 +11,7 @@ use headroom_model::model::CheckKind;
 use super::margins::exceeded_limits;
 use super::space;
 use crate::report::advice::{condition, free_steps_title};
-use crate::report::brief::{Headline, leading_plan};
+use crate::report::brief::Headline;
 
 /// The sentences below a status.
 pub(super) fn reason(fit: &Fit, overview: Overview) -> String {
@@ -26,7 +26,7 @@ pub(super) fn reason(fit: &Fit, overview: Overview) -> String {
             None => vec![Some(recovery(overview)), margin],
         }
     } else {
-        let free_fix = overview.second_plan().filter(|_| leading_plan(overview).is_none());
+        let free_fix = overview.second_plan().filter(|_| overview.leading_plan().is_none());
         let free_fix = free_fix.and_then(|second| free_steps_title(second.fix()));
         let mut sentences = causes(overview);
         sentences.push(free_fix.map(|title| format!("{title}, which costs nothing.")));

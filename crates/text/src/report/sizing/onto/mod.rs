@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use super::space::{self, LargerSpace};
 use crate::report::advice::{condition, free_steps_title};
 use crate::report::blocks::Table;
-use crate::report::brief::{AdviceName, Brief, at_least, hosts_by_size, next_step, placed_plan};
+use crate::report::brief::{AdviceName, Brief, at_least, hosts_by_size};
 use crate::report::cpu_capacity::with_shortage;
 use crate::report::headroom_answer;
 use crate::report::headroom_limit::unexpected_limit;
@@ -92,7 +92,11 @@ impl FitBrief {
         FitBrief {
             status: overview.status(),
             label: overview.answers().uncounted_summary().label,
-            headline: if lacks_memory(overview) { brief.memory } else { brief.headline.text() },
+            headline: if lacks_memory(overview) {
+                brief.memory_text()
+            } else {
+                brief.headline.text()
+            },
             failures: now_and_then(overview, failure_figure),
             headroom: now_and_then(overview, headroom_figure),
             lines,
@@ -103,9 +107,9 @@ impl FitBrief {
     /// Like [`Self::new`], without what the table cells and the [`placement_table`] contain.
     pub fn beside_table(fit: &Fit, overview: Overview, advice: AdviceName) -> FitBrief {
         let brief = Brief::new(overview, advice);
-        let passing = overview.second_plan().map_or(overview, |second| second.overview());
+        let passing = overview.passing();
         let limit = passing.headroom().and_then(unexpected_limit);
-        let limit = Vec::from_iter(limit.into_iter().chain(brief.larger_headroom.clone()));
+        let limit = Vec::from_iter(limit.into_iter().chain(brief.headroom.larger.clone()));
         let mut result = FitBrief::from_brief(fit, overview, brief);
         if let Some(line) = result.lines.iter_mut().find(|line| line.kind == LineKind::Headroom) {
             *line = Line::new(LineKind::Headroom, "Headroom limit", limit.join(" "));
@@ -149,9 +153,10 @@ fn problem_lines(fit: &Fit, overview: Overview, brief: &Brief) -> Vec<Line> {
     };
     match sentences::purchase(fit, overview) {
         Some(purchase) => lines.push(Line::new(LineKind::Step, "Next step", purchase)),
-        None if placed_plan(overview).is_some() => {}
-        None => lines.extend(next_step(overview, None).map(|(label, text)| {
-            Line::new(LineKind::Step, &label, [vec![text], brief.fix_lines()].concat().join(" "))
+        None if overview.placed_plan().is_some() => {}
+        None => lines.extend(brief.next_step.as_ref().map(|step| {
+            let sentences = [vec![step.above_advice.clone()], brief.fix_lines()].concat();
+            Line::new(LineKind::Step, &step.label, sentences.join(" "))
         })),
     }
     lines
@@ -166,10 +171,10 @@ fn answer_lines<'a>(
     if overview.plan().vms.is_empty() {
         return Vec::new();
     }
-    let passing = overview.second_plan().map_or(overview, |second| second.overview());
+    let passing = overview.passing();
     let recovers = passing.status().recovers();
     let mut lines = vec![
-        (Finding, "Memory", (!lacks_memory(overview)).then(|| brief.memory.clone())),
+        (Finding, "Memory", (!lacks_memory(overview)).then(|| brief.memory_text())),
         (Headroom, "Headroom", recovers.then(|| headroom_line(fit, overview, passing, brief))),
     ];
     lines.extend(
@@ -194,7 +199,7 @@ fn headroom_line(fit: &Fit, overview: Overview, passing: Overview, brief: &Brief
         format!("{}, {failed} can fail.", capitalized(&clause))
     }));
     sentences.push(headroom_answer(passing.analysis()).text());
-    sentences.extend(brief.larger_headroom.clone());
+    sentences.extend(brief.headroom.larger.clone());
     sentences.extend(LargerSpace::new(fit, passing).map(|larger| larger.sentences()));
     sentences.join(" ")
 }
@@ -203,7 +208,7 @@ fn headroom_line(fit: &Fit, overview: Overview, passing: Overview, brief: &Brief
 pub(super) fn second_plan_clause(overview: Overview) -> Option<String> {
     let second = overview.second_plan()?;
     Some(match (second.condition().map(condition::clause), free_steps_title(second.fix())) {
-        _ if placed_plan(overview).is_some() => "with the proposed placement".to_owned(),
+        _ if overview.placed_plan().is_some() => "with the proposed placement".to_owned(),
         (Some(clause), None) => clause,
         (Some(clause), Some(_)) => format!("after the fix, {clause}"),
         (None, _) => "after the fix".to_owned(),
