@@ -60,10 +60,8 @@ struct Object<'a>(&'a [(&'static str, Entry<'a>)], usize);
 impl Serialize for Document<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let plan = &*super::noted_facts::to_write(self.0);
-        let version = newest_field(plan).map_or(1, |(_, version)| version);
-        let released_notes = plan.extras().released_notes();
-        let is_released = released_notes.is_some();
-        let notes = released_notes.unwrap_or_else(|| plan.findings().cloned().collect());
+        let version = newest_field(plan, false).map_or(1, |(_, version)| version);
+        let notes = Vec::from_iter(plan.findings().cloned());
         let date = plan.inventory_date.map(|date| date.to_string()).unwrap_or_default();
         let mut entries = vec![
             ("format", Entry::Text(FORMAT)),
@@ -93,19 +91,12 @@ impl Serialize for Document<'_> {
             entries.extend(texts.map(|texts| (path, Entry::Value(Kind::Names, texts))));
         }
         let defaults = Plan::plain();
-        entries.extend(Plan::fields().filter_map(|field| match field.path {
-            path if is_released && Extras::has_released_note(path) => None,
-            path @ "network.streamLimitGigabitsPerSecond" if is_released => {
-                let limit = plan.extras().released_stream_limit()?;
-                Some((path, Entry::Value(field.kind, Value::Number(limit.bits_per_second()))))
-            }
-            _ => entry(field, plan, &defaults),
-        }));
+        entries.extend(setting_entries(plan, &defaults));
         let pacemaker = plan.pacemaker.as_deref().map(Entry::Pacemaker);
         entries.extend(pacemaker.map(|entry| ("pacemaker", entry)));
         let reserves = plan.extras().assumed_reserves();
         let assumed = assumed_entries(plan, &reserves);
-        if !is_released && !assumed.is_empty() {
+        if !assumed.is_empty() {
             entries.push(("assumed", Entry::Object(&assumed)));
         }
         Object(&entries, 0).serialize(serializer)
@@ -154,8 +145,8 @@ fn hosts<S: Serializer>(plan: &Plan, serializer: S) -> Result<S::Ok, S::Error> {
 }
 
 /// The path of the field that needs the newest file version, and that version. `None` if version 1
-/// is enough.
-pub(super) fn newest_field(plan: &Plan) -> Option<(&'static str, u32)> {
+/// is enough. `allows_notes` accepts the settings that files before version 7 store as notes.
+pub(super) fn newest_field(plan: &Plan, allows_notes: bool) -> Option<(&'static str, u32)> {
     /// The path and required version of each field in use that may need a version above 1.
     fn field_versions<T: HasSettings>(owners: &[T]) -> impl Iterator<Item = (&'static str, u32)> {
         let defaults = T::plain();
@@ -176,14 +167,15 @@ pub(super) fn newest_field(plan: &Plan) -> Option<(&'static str, u32)> {
         })
     }
     let versions = std::iter::once(("platform", plan.platform_facts().since));
-    let released_notes = plan.extras().released_notes();
-    let is_released = released_notes.is_some();
+    let is_released = allows_notes && plan.extras().released_notes().is_some();
+    let has_assumed = !assumed_entries(plan, &plan.extras().assumed_reserves()).is_empty();
     let settings = field_versions(std::slice::from_ref(plan));
     let settings = settings.filter(|(path, _)| !(is_released && Extras::has_released_note(path)));
     let lists = TEXT_LISTS.into_iter().filter(|path| plan.extras().values(path).is_some());
     let versions = versions.chain(lists.map(|path| (path, 7)));
-    let versions = versions.chain(settings).chain((!is_released).then_some(("assumed", 7)));
-    let notes = released_notes.unwrap_or_default();
+    let versions =
+        versions.chain(settings).chain((has_assumed && !is_released).then_some(("assumed", 7)));
+    let notes = Vec::from_iter(plan.findings().cloned());
     let versions = versions.chain(field_versions(&plan.hosts)).chain(field_versions(&plan.vms));
     let versions =
         versions.chain(field_versions(&plan.pools)).chain(field_versions(&plan.services));

@@ -153,7 +153,7 @@ fn read(text: &str, version: u32) -> Result<Plan, Problem> {
         })?;
     let replacement = document.replacement_of_note().map(|path| (path, 7));
     let mut plan = into_plan::build_plan(document)?;
-    let fields = from_plan::newest_field(&plan).into_iter().chain(replacement);
+    let fields = from_plan::newest_field(&plan, true).into_iter().chain(replacement);
     noted_facts::read(&mut plan);
     match fields.max_by_key(|(_, needed)| *needed) {
         Some((path, needed)) if needed > version => Err(Problem::error(

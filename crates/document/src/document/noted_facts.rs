@@ -3,7 +3,7 @@
 //! These are the VMs with a local snapshot, and the hosts with older software. A plan has a field
 //! for each, and keeps the note as a finding.
 //!
-//! Invariant: a written file has such a fact either in its notes or in its fields, never in both.
+//! Invariant: the notes of a written file contradict none of its fields.
 
 use std::borrow::Cow;
 
@@ -23,22 +23,16 @@ pub(super) fn read(plan: &mut Plan) {
     }
 }
 
-/// The plan without the fields that its notes imply, and without the notes that its fields contradict.
+/// The plan without the notes that its fields contradict.
 pub(super) fn to_write(plan: &Plan) -> Cow<'_, Plan> {
     let (mut written, snapshots) = (Cow::Borrowed(plan), noted_snapshots(plan));
-    if snapshots.contains(&true) {
-        if plan.vms.iter().map(|vm| vm.limited_by.local_snapshot).eq(snapshots) {
-            written.to_mut().vms.iter_mut().for_each(|vm| vm.limited_by.local_snapshot = false);
-        } else {
-            remove_notes(written.to_mut(), code::LOCAL_SNAPSHOT);
-        }
+    if snapshots.contains(&true)
+        && plan.vms.iter().map(|vm| vm.limited_by.local_snapshot).ne(snapshots)
+    {
+        remove_notes(written.to_mut(), code::LOCAL_SNAPSHOT);
     }
-    if noted_ages(plan).next().is_some() {
-        if plan.extras().software_ages().eq(noted_ages(plan)) {
-            written.to_mut().edit_extras().set_software_ages([]);
-        } else {
-            remove_notes(written.to_mut(), code::OLDER_SOFTWARE);
-        }
+    if noted_ages(plan).next().is_some() && plan.extras().software_ages().ne(noted_ages(plan)) {
+        remove_notes(written.to_mut(), code::OLDER_SOFTWARE);
     }
     written
 }

@@ -217,12 +217,6 @@ impl<'a> Extras<'a> {
         (!has_entered_limit).then_some(notes)
     }
 
-    /// The connection limit that accompanies [`Extras::released_notes`].
-    pub fn released_stream_limit(self) -> Option<BitRate> {
-        let assumed = (self.number(INSECURE_MIGRATION) == Some(1)).then_some(INSECURE_STREAM);
-        self.plan.network.stream_limit.or(assumed)
-    }
-
     /// Whether plan files before version 7 store the setting with this path as a note.
     pub fn has_released_note(path: &str) -> bool {
         RELEASED_FLAGS.iter().any(|flag| flag.0 == path)

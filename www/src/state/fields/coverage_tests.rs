@@ -244,8 +244,6 @@ fn every_field_of_a_document_can_be_edited() {
         exercise_readiness(&plan, &mut edited);
     }
     edited.retain(|field| !FORMAT_FIELDS.contains(&field.as_str()));
-    // Where an earlier version can hold a setting, it does so as a note.
-    edited.remove("importNotes");
     let missing: Vec<&String> = schema_paths.difference(&edited).collect();
     assert!(missing.is_empty(), "no input edits {missing:?}");
     let unknown: Vec<&String> = edited.difference(&schema_paths).collect();

@@ -453,9 +453,11 @@ fn noted_facts() -> Value {
 }
 
 #[test]
-fn facts_in_released_notes_become_fields_and_keep_their_version() {
+fn facts_in_released_notes_become_fields() {
     let mut plan = document::from_value(noted_facts()).unwrap();
-    assert_eq!(document::to_value(&plan), noted_facts());
+    let written = document::to_value(&plan);
+    assert_eq!(written["importNotes"], noted_facts()["importNotes"]);
+    assert_eq!(document::from_value(written).as_ref(), Ok(&plan));
 
     plan.edit_findings(Vec::clear);
     let written = document::to_value(&plan);
@@ -467,6 +469,34 @@ fn facts_in_released_notes_become_fields_and_keep_their_version() {
     let hidden = document::to_value(&headroom_document::link::anonymized(&plan));
     assert_eq!(hidden["softwareAges"], ages(["host3", "host2"]));
     assert_eq!(document::from_value(written), Ok(plan));
+}
+
+#[test]
+fn settings_in_released_notes_become_fields() {
+    let rewritten = |code: u32, network: Value| {
+        let plan = document::from_value(json!({
+            "format": "headroom-plan", "version": 3, "platform": "proxmox-ve", "network": network,
+            "importNotes": [{"check": "capacity", "result": "read", "code": code}],
+        }));
+        let mut written = document::to_value(&plan.unwrap());
+        assert_eq!(schema_errors(&written), Vec::<String>::new(), "{code}");
+        written.as_object_mut().unwrap().retain(|key, _| key != "format" && key != "platform");
+        written
+    };
+    let limit = |gigabits: u32| json!({"streamLimitGigabitsPerSecond": gigabits});
+    assert_eq!(rewritten(3450, limit(11)), json!({"version": 7, "network": {"insecure": true}}));
+    assert_eq!(
+        rewritten(3450, limit(5))["network"],
+        json!({"insecure": true, "streamLimitGigabitsPerSecond": 5})
+    );
+    assert_eq!(rewritten(3450, json!({})), json!({"version": 1}));
+    assert_eq!(rewritten(3460, json!({})), json!({"version": 7, "policy": {"autoBalance": true}}));
+    let link = json!({"linkGigabitsPerSecond": 10});
+    assert_eq!(
+        rewritten(3451, link.clone()),
+        json!({"version": 7, "network": link, "assumed": link})
+    );
+    assert_eq!(rewritten(3451, json!({})), json!({"version": 1}));
 }
 
 #[test]
