@@ -152,7 +152,7 @@ fn set_cpu_peak(plans: &mut [&mut Opened], peak: Megahertz) -> Result<(), Messag
 
 /// The codes of the findings that affect a check.
 fn open_findings(plan: &Plan) -> BTreeSet<u32> {
-    let open = plan.findings().filter(|note| note.result != NoteResult::Read);
+    let open = plan.import_notes.iter().filter(|note| note.result != NoteResult::Read);
     open.filter_map(|note| note.code).collect()
 }
 

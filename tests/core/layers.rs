@@ -377,18 +377,6 @@ fn importer_uses_no_items_of_its_crate_root() {
     expect_none("Import an item from its own module", &violations);
 }
 
-#[test]
-fn only_the_lower_crates_see_the_reserved_notes() {
-    const LOWER: [&str; 3] = ["crates/model/src", "crates/document/src", "crates/import/src"];
-    let others = CORE.into_iter().chain(PROGRAMS).filter(|sources| !LOWER.contains(sources));
-    let mut sources = files(&Vec::from_iter(others), &[".rs"]);
-    sources.retain(|(path, text)| {
-        !path.ends_with("tests.rs") && production_code(text).contains(".import_notes")
-    });
-    let paths = Vec::from_iter(sources.into_iter().map(|(path, _)| path));
-    expect_none("Use Plan::findings or Plan::extras instead of import_notes", &paths);
-}
-
 /// The plan of an action has stand-ins for its unknowns.
 #[test]
 fn no_front_end_reads_the_trial_plan_of_a_fix() {

@@ -91,12 +91,10 @@ fn severities_in_source() -> Severities {
     // Settings only name the code of a bound. Validation creates the problem.
     let mut sources = sources();
     sources.retain(|(path, _)| !path.starts_with("crates/model/src/settings/"));
-    // The model is below the catalog, so it repeats the codes of the notes that hold settings.
-    let notes = include_str!("../../crates/model/src/model/extras.rs");
-    for code in constants.values() {
-        if notes.contains(&format!(": u32 = {code};"))
-            || notes.contains(&format!(", {code}, CheckKind"))
-        {
+    // Older plan files store some settings as the notes of these warnings.
+    let notes = include_str!("../../crates/document/src/document/notes.rs");
+    for (name, code) in &constants {
+        if notes.contains(&format!("take(plan, code::{name})")) {
             direct.entry(*code).or_default().insert(Severity::Warning);
         }
     }

@@ -41,7 +41,7 @@ fn a_check_that_only_an_unknown_settled_stays_unconfirmed() {
             };
             let stored = document::decode(&file.text).unwrap();
             assert_eq!(stored.policy.vcpu_target, plan.policy.vcpu_target, "seed {seed}");
-            assert!(stored.findings().eq(plan.findings()), "seed {seed}");
+            assert_eq!(stored.import_notes, plan.import_notes, "seed {seed}");
             if !action.has_unknowns() {
                 assert_eq!(file.text, document::encode(&action.then.plan), "seed {seed}");
             }

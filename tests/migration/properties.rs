@@ -164,7 +164,6 @@ prop_compose! {
         MigrationNetwork {
             link_speed, links, mtu, share, concurrent, vlan, streams, stream_limit, bandwidth_cap,
             compression_ratio, compression_speed, delta_ratio, method, slows_guest,
-            vm_ports: None, shortest_pause: None, typical_pause: None, longest_pause: None,
             transport: rdma.then_some(Transport::Rdma),
             downtime_limit: limit.map(|limit| Duration::from_millis(limit.into())),
             setup: fixed_times[0],
@@ -172,9 +171,7 @@ prop_compose! {
             changeover: fixed_times[2],
             guest_tick: fixed_times[3],
             empty_page,
-            site_round_trip: None,
-            site_speed: None,
-            ports: Vec::new(),
+            ..MigrationNetwork::default()
         }
     }
 }

@@ -118,7 +118,7 @@ pub fn skip_idle(imported: &mut ImportedClusters) {
         entry.opened.as_ref().is_ok_and(|Opened { plan, .. }| {
             plan.vm_count() == 0
                 && plan.hosts.iter().all(|host| host.state != HostState::InService)
-                && !plan.findings().any(ImportNote::reports_missing_vms)
+                && !plan.import_notes.iter().any(ImportNote::reports_missing_vms)
         })
     };
     if imported.clusters.iter().all(is_idle) {

@@ -5,9 +5,7 @@ use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::words::counted;
 use headroom_model::edit::typed::{Size, host_groups, vm_groups};
-use headroom_model::model::{
-    CheckKind, HostGroup, ImportNote, NoteResult, Plan, PlanPart, fresh_name,
-};
+use headroom_model::model::{HostGroup, ImportNote, Plan, PlanPart, fresh_name};
 use headroom_model::update::{Stated, VmSource};
 
 use super::clusters::{Input, Selection};
@@ -103,11 +101,7 @@ fn add_vms(plan: &mut Plan, sizes: &[Size], stated: Option<&Stated>) -> Result<(
     plan.vms = vm_groups(sizes, &[]);
     let vms = Vec::from_iter(&plan.vms);
     if let Some(text) = stated.and_then(|stated| stated.vm_totals.shortfall(&vms, VmSource::Plan)) {
-        let text = format!("{}{text}", PlanPart::Vms.note_prefix());
-        let note = ImportNote::new(CheckKind::Inventory, NoteResult::Unread, text);
-        plan.edit_findings(|notes| {
-            notes.push(ImportNote { code: Some(code::INCOMPLETE.into()), ..note })
-        });
+        plan.import_notes.push(ImportNote::unread_part(PlanPart::Vms, code::INCOMPLETE, text));
         plan.deduplicate_notes();
     }
     Ok(())

@@ -103,25 +103,23 @@ fn add_doubt(plan: &mut Plan, text: &str) {
     if has_doubt(plan) {
         return;
     }
-    plan.edit_findings(|notes| {
-        notes.push(ImportNote {
-            result: NoteResult::Unread,
-            code: Some(code::DOUBTFUL_UPDATE.into()),
-            text: Some(text.to_owned()),
-            ..ImportNote::default()
-        })
+    plan.import_notes.push(ImportNote {
+        result: NoteResult::Unread,
+        code: Some(code::DOUBTFUL_UPDATE.into()),
+        text: Some(text.to_owned()),
+        ..ImportNote::default()
     });
 }
 
 /// Removes the finding of [`mark_doubt`], which concerns only one command.
 pub fn without_doubt(plan: &Plan) -> Plan {
     let mut plan = plan.clone();
-    plan.edit_findings(|notes| notes.retain(|note| !is_doubt(note)));
+    plan.import_notes.retain(|note| !is_doubt(note));
     plan
 }
 
 fn has_doubt(plan: &Plan) -> bool {
-    plan.findings().any(is_doubt)
+    plan.import_notes.iter().any(is_doubt)
 }
 
 fn is_doubt(note: &ImportNote) -> bool {

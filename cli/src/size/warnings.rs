@@ -24,8 +24,8 @@ pub fn concerns(problem: &Problem, source: &Plan, result: &Plan, keeps_running: 
         return false;
     }
     let is_finding = |note: &ImportNote| note.code == Some(problem.code.0.into());
-    if source.findings().any(is_finding) {
-        return result.findings().any(is_finding);
+    if source.import_notes.iter().any(is_finding) {
+        return result.import_notes.iter().any(is_finding);
     }
     // On vSphere, this code reports settings such as vSAN's policy and port groups.
     let is_about_vsphere = problem.code.0 == code::LOST_MEANING

@@ -10,7 +10,6 @@ use headroom_model::base::form_text::{is_special_in_option, reading_option};
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::words::alternatives;
 use headroom_model::model::Plan;
-use headroom_model::model::extras::READ_AS;
 use headroom_model::units::excerpt;
 
 use crate::decode::sheet::Row;
@@ -49,7 +48,7 @@ impl Reading {
 
     /// The readings that a plan remembers.
     pub fn of_plan(plan: &Plan) -> impl Iterator<Item = Reading> {
-        let texts = plan.extras().values(READ_AS).unwrap_or_default();
+        let texts = &plan.read_as;
         let labels = [
             (&plan.policy.required_labels, Meaning::Rule),
             (&plan.policy.ignored_labels, Meaning::Ignore),
@@ -451,15 +450,8 @@ impl Questions {
     pub(crate) fn store(&self, plan: &mut Plan) {
         let text =
             |question: &Question| Some(format!("{}={}", question.key, question.answer?.key()));
-        plan.edit_extras().set_values(
-            READ_AS,
-            &Vec::from_iter(
-                self.0
-                    .iter()
-                    .filter(|question| question.subject != Subject::Label)
-                    .filter_map(text),
-            ),
-        );
+        let questions = self.0.iter().filter(|question| question.subject != Subject::Label);
+        plan.read_as = questions.filter_map(text).collect();
     }
 }
 

@@ -1,9 +1,9 @@
 //! Finds the transports that a cluster could use instead of its own.
 
 use headroom_model::model::{ClusterManager, Plan};
+use headroom_model::settings::EffectiveNetwork;
 use headroom_model::settings::transport::TransportOption::{Parallel, Rdma, Smb, Tunnel};
 use headroom_model::settings::transport::{PARALLEL_STREAMS, TransportOption};
-use headroom_model::settings::{EffectiveNetwork, smb};
 use headroom_model::units::Percent;
 
 /// The options that the cluster could select instead. There are none after a measurement, which
@@ -29,9 +29,9 @@ pub(super) fn alternatives(plan: &Plan) -> Vec<TransportOption> {
         }
         _ if *option == current => false,
         // SMB uses RDMA by itself if the adapters support it.
-        Smb => smb::has_rdma(plan) != Some(true),
+        Smb => plan.network.smb_direct != Some(true),
         // Few KVM clusters can use RDMA, and parallel connections are faster there.
-        Rdma => plan.platform.is_windows() && smb::has_rdma(plan) != Some(false),
+        Rdma => plan.platform.is_windows() && plan.network.smb_direct != Some(false),
         _ => !must_use_smb,
     };
     // Of equally fast options, the first is advised.

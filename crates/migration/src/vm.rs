@@ -206,7 +206,7 @@ impl VmInputs {
 pub(super) fn network_plan(plan: &Plan) -> Plan {
     let mut copy = Plan::empty("", plan.platform);
     copy.platform_version = plan.platform_version;
-    copy.edit_extras().inherit(plan.extras(), "network.");
+    copy.assumed.clone_from(&plan.assumed);
     copy.network.clone_from(&plan.network);
     copy.policy.manager = plan.policy.manager;
     copy

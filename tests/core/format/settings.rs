@@ -11,7 +11,6 @@ use std::collections::BTreeSet;
 
 use headroom_document::document;
 use headroom_model::base::problem::Severity;
-use headroom_model::model::extras::AUTO_BALANCE;
 use headroom_model::model::{
     Assumable, MigrationMethod, MigrationNetwork, Operations, Plan, PlatformId, VmGroup, Workload,
     WorkloadProfile, WritePattern,
@@ -117,7 +116,7 @@ fn changed_fields(before: &Plan, after: &Plan) -> BTreeSet<String> {
     // Only version 7 has a field for every setting, and this value needs that version.
     let [before, after] = [before, after].map(|plan| {
         let mut plan = plan.clone();
-        plan.edit_extras().set_number(AUTO_BALANCE, Some(0));
+        plan.policy.auto_balance = Some(false);
         document::to_value(&plan)
     });
     collect_differences(&before, &after, "", &mut paths);
@@ -162,7 +161,7 @@ proptest! {
         prop_assume!(!plan.vms.is_empty());
         // An entered link speed is no assumption.
         let mut plan = plan;
-        plan.edit_extras().confirm(Assumable::LinkSpeed);
+        plan.confirm(Assumable::LinkSpeed);
         // Clear the fields that the form covers. Submitting the original form must restore them.
         let mut cleared = plan.clone();
         for field in headroom_model::settings::NETWORK.iter().filter(|field| field.path.contains(".smb") || field.path.contains(".tcp")) {

@@ -1,29 +1,21 @@
 //! Arbitrary plans for property tests.
 //!
 //! The values include unrealistic ones, because plan files and links must preserve any plan. They
-//! cover every field and variant except `pacemaker`, `platform_version` and `host_labels`. Amounts
+//! cover every setting and variant except `storage.spaceByDatastore`. Amounts
 //! stay below 2^40 of their smallest unit, and disk space below 2^50 bytes.
 
-use std::time::Duration;
+use std::fmt::Debug;
 
-use headroom_model::model::extras::{
-    AUTO_BALANCE, CONTROL_PLANE_NODES, CONTROL_PLANE_NODES_ELSEWHERE, INSECURE_MIGRATION,
-    MEMORY_REQUEST,
-};
 use headroom_model::model::{
-    AccessLimits, AfterFailure, Assumable, CheckKind, ClusterManager, Costs, Disk,
-    DynamicMemoryCount, FailoverPolicy, FailureOrder, FailureUnit, HostGroup, HostState,
-    ImportNote, MemoryBasis, MigrationMethod, MigrationNetwork, NoteResult, Operations,
-    PlacementRule, Plan, PlatformId, Pool, PortRole, Ports, Power, Priority, ProbeVm, Protection,
-    QuorumRule, Readiness, Resiliency, RuleKind, Scheduler, SearchBudget, Service, SharedDisk,
-    SharedStorage, Shed, StorageKind, Takeover, Team, Transport, VmGroup, VmMemory, VmOverhead,
-    Witness, WitnessPlace, Workload, WorkloadProfile, WritePattern,
+    AccessLimits, Assumable, CheckKind, Disk, FailureUnit, HostGroup, HostState, ImportNote,
+    NoteResult, PlacementRule, Plan, PlanPart, PlatformId, Pool, PortRole, Ports, Power, Priority,
+    ProbeVm, Readiness, RuleKind, Service, SharedDisk, Takeover, Team, VmGroup, VmMemory,
+    VmOverhead, WitnessPlace, Workload, WorkloadProfile, WritePattern,
 };
+use headroom_model::settings::HasSettings;
 use headroom_model::settings::choices::Choice;
-use headroom_model::settings::smb::{
-    SMB_DIRECT, SMB_LIMIT, SMB_LINK_SPEED, SMB_LINKS, TCP_LINK_SPEED,
-};
-use headroom_model::units::{BitRate, ByteRate, CpuRatio, DiskSpace, Megahertz, Memory, Percent};
+use headroom_model::settings::value::{Kind, Value};
+use headroom_model::units::{BitRate, ByteRate, DiskSpace, Megahertz, Memory};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -31,84 +23,78 @@ use proptest::sample::select;
 
 /// Any plan with a few hosts and VMs.
 pub fn plans() -> impl Strategy<Value = Plan> {
-    let (flag, rate) = (|| option::of(any::<bool>()), || option::weighted(0.3, 0u64..1 << 40));
-    let smb = (option::weighted(0.3, 0u64..9), rate(), rate(), option::of(0u64..2), rate());
-    let extras = (flag(), flag(), any::<u8>(), smb);
-    (plans_without_extras(), option::of(extras)).prop_map(|(mut plan, extras)| {
-        let Some((insecure, balances, assumed, smb)) = extras else { return plan };
-        let reserve = plan.hosts.first().and_then(|host| host.reserve);
-        let mut extras = plan.edit_extras();
-        extras.set_number(INSECURE_MIGRATION, insecure.map(u64::from));
-        extras.set_number(AUTO_BALANCE, balances.map(u64::from));
-        extras.set_number(CONTROL_PLANE_NODES, smb.0);
-        extras.set_number(CONTROL_PLANE_NODES_ELSEWHERE, smb.3.filter(|_| assumed < 64));
-        extras.set_number(MEMORY_REQUEST, smb.0.map(|tenths| 1_000 * (tenths + 1)));
-        let paths = [SMB_LINKS, SMB_LINK_SPEED, TCP_LINK_SPEED, SMB_DIRECT, SMB_LIMIT];
-        for (path, number) in paths.into_iter().zip(<[Option<u64>; 5]>::from(smb)) {
-            extras.set_number(path, number);
-        }
-        for (bit, field) in Assumable::ALL.into_iter().enumerate() {
-            match (field, reserve) {
-                _ if assumed >> bit & 1 == 0 => {}
-                (Assumable::HostReserve, Some(reserve)) => extras.assume_reserve(reserve),
-                _ => extras.assume(field),
+    (
+        settings().boxed(),
+        vec(host_groups(), 0..5).boxed(),
+        vec(vm_groups(), 0..8).boxed(),
+        (vec(pools(), 0..3), vec(services(), 0..3), vec(rules(), 0..3), vec(import_notes(), 0..3)),
+        option::of(any::<u8>()),
+    )
+        .prop_map(|(settings, hosts, vms, (pools, services, rules, import_notes), assumed)| {
+            let mut plan = Plan { hosts, vms, pools, services, rules, import_notes, ..settings };
+            let reserve = plan.hosts.first().and_then(|host| host.reserve);
+            for (bit, field) in Assumable::ALL.into_iter().enumerate() {
+                match (field, reserve) {
+                    _ if assumed.unwrap_or(0) >> bit & 1 == 0 => {}
+                    (Assumable::HostReserve, Some(reserve)) => plan.assume_reserve(reserve),
+                    _ => plan.assume(field),
+                }
+            }
+            plan
+        })
+}
+
+prop_compose! {
+    /// A plan without hosts and VMs.
+    fn settings()(
+        mut plan in with_amounts((names(), platforms()).prop_map(|(name, id)| Plan::empty(&name, id))),
+        (probe, second_probe) in (option::of(probes()), option::of(probes())),
+        (readiness, currency) in (readiness(), option::of("[A-Z]{0,3}")),
+        (required_labels, ignored_labels) in (vec("site|net|fpga", 0..2), vec("site|net|fpga", 0..2)),
+        (witness_place, storage_place) in (option::of(witness_places()), option::of(witness_places())),
+        (storage_name, degraded_volumes) in (option::of(names()), vec(names(), 0..2)),
+        ports in vec(ports(), 0..3),
+        uses_formula in proptest::bool::weighted(0.25),
+    ) -> Plan {
+        let policy = &mut plan.policy;
+        (policy.required_labels, policy.ignored_labels) = (required_labels, ignored_labels);
+        policy.vm_overhead = uses_formula.then_some(VmOverhead::Formula).or(policy.vm_overhead);
+        (policy.witness_place, plan.storage.place) = (witness_place, storage_place);
+        (plan.storage.name, plan.storage.degraded_volumes) = (storage_name, degraded_volumes);
+        (plan.network.ports, plan.costs.currency) = (ports, currency);
+        Plan { probe, second_probe, readiness, ..plan }
+    }
+}
+
+/// Enters any value for each amount, flag and choice in the owner's table of settings.
+fn with_amounts<T: HasSettings + Debug>(
+    owners: impl Strategy<Value = T>,
+) -> impl Strategy<Value = T> {
+    let amounts = Vec::from_iter(T::fields().map(|field| amounts(field.kind)));
+    (owners, amounts).prop_map(|(mut owner, amounts)| {
+        for (field, amount) in T::fields().zip(amounts) {
+            if let Some(amount) = amount {
+                assert!(field.enter(&mut owner, Some(Value::Number(amount))), "{}", field.path);
             }
         }
-        plan
+        owner
     })
 }
 
-fn plans_without_extras() -> impl Strategy<Value = Plan> {
-    (
-        names(),
-        platforms(),
-        vec(host_groups(), 0..5).boxed(),
-        vec(vm_groups(), 0..8).boxed(),
-        policies().boxed(),
-        networks().boxed(),
-        (storages().boxed(), vec(pools(), 0..3), vec(services(), 0..3), operations().boxed()),
-        (option::of(probes()), option::of(probes())),
-        (option::of(percents()), readiness(), costs()),
-        (vec(rules(), 0..3), vec(import_notes(), 0..3)),
-    )
-        .prop_map(
-            |(
-                name,
-                platform,
-                hosts,
-                vms,
-                policy,
-                network,
-                (storage, pools, services, operations),
-                probes,
-                (growth, readiness, costs),
-                (rules, import_notes),
-            )| Plan {
-                name,
-                platform,
-                hosts,
-                vms,
-                policy,
-                network,
-                storage,
-                pools,
-                services,
-                operations,
-                probe: probes.0,
-                second_probe: probes.1,
-                growth_per_month: growth,
-                readiness,
-                costs,
-                rules,
-                import_notes,
-                pacemaker: None,
-                platform_version: None,
-                inventory_date: None,
-                edited_hosts: Vec::new(),
-                edited_vms: Vec::new(),
-                host_labels: Default::default(),
-            },
-        )
+/// Any amount of this kind, or none. Texts and lists have none.
+fn amounts(kind: Kind) -> BoxedStrategy<Option<u64>> {
+    let amounts = match kind {
+        Kind::Whole | Kind::Time => prop_oneof![3 => 0..=u64::from(u32::MAX), 1 => 0u64..9].boxed(),
+        Kind::YesNo | Kind::Choice(_) => (0..kind.options().len() as u64).boxed(),
+        Kind::Memory => memories().prop_map(Memory::kib).boxed(),
+        Kind::Share | Kind::Ratio | Kind::Clock => (0u64..1_000_000).boxed(),
+        Kind::BitRate | Kind::ByteRate => (0u64..1 << 40).boxed(),
+        Kind::Disk | Kind::Drive => disk_space().prop_map(DiskSpace::bytes).boxed(),
+        Kind::Text | Kind::Names | Kind::Places | Kind::Disks | Kind::Ports => {
+            return Just(None).boxed();
+        }
+    };
+    option::of(amounts).boxed()
 }
 
 prop_compose! {
@@ -128,31 +114,12 @@ prop_compose! {
         result in select(NoteResult::ALL),
         code in optional_u32(),
         text in option::of(names()),
+        part in option::of(select(vec![PlanPart::Hosts, PlanPart::Vms])),
         (vms, hosts, rules) in (vec(names(), 0..2), vec(names(), 0..2), vec(names(), 0..2)),
     ) -> ImportNote {
-        ImportNote { check, result, code, text, vms, hosts, rules }
+        let part = part.filter(|_| text.is_some());
+        ImportNote { check, result, code, part, text, vms, hosts, rules }
     }
-}
-
-fn costs() -> impl Strategy<Value = Costs> {
-    let amounts = || option::of(any::<u32>());
-    (
-        option::of("[A-Z]{0,3}"),
-        (amounts(), amounts(), amounts(), amounts(), amounts()),
-        (amounts(), amounts(), amounts(), amounts()),
-    )
-        .prop_map(|(currency, first, others)| Costs {
-            currency,
-            outage_hour: first.0,
-            years_of_use: first.1,
-            processors: first.2,
-            core_year: first.3,
-            standard: first.4,
-            datacenter: others.0,
-            windows_vms: others.1,
-            host_watts: others.2,
-            megawatt_hour: others.3,
-        })
 }
 
 /// Answers to the readiness checks, including invalid codes.
@@ -181,10 +148,6 @@ pub fn memories() -> impl Strategy<Value = Memory> {
 
 fn megahertz() -> impl Strategy<Value = Megahertz> {
     (0u64..1_000_000).prop_map(Megahertz::new)
-}
-
-fn percents() -> impl Strategy<Value = Percent> {
-    (0u64..1_000_000).prop_map(Percent::from_hundredths)
 }
 
 fn disk_space() -> impl Strategy<Value = DiskSpace> {
@@ -293,88 +256,8 @@ prop_compose! {
     }
 }
 
-prop_compose! {
-    pub fn policies()(
-        tolerate in option::of(any::<u32>()),
-        [vcpus_per_core, vcpu_target] in
-            proptest::array::uniform2(option::of((0u64..1_000_000).prop_map(CpuRatio::from_thousandths))),
-        memory_reserve in option::of(percents()),
-        memory_overcommit in option::of(percents()),
-        dynamic_memory in option::of(select(vec![
-            DynamicMemoryCount::Assigned,
-            DynamicMemoryCount::Startup,
-            DynamicMemoryCount::Maximum,
-        ])),
-        vm_overhead in option::of(prop_oneof![
-            Just(VmOverhead::Formula),
-            memories().prop_map(VmOverhead::Fixed),
-        ]),
-        (count_stopped, required_labels, ignored_labels) in
-            (option::of(any::<bool>()), vec("site|net|fpga", 0..2), vec("site|net|fpga", 0..2)),
-        anti_affinity_is_hard in option::of(any::<bool>()),
-        (vms_per_host, reserved_cores, cpu_target, cpu_load_vm_sum) in
-            (option::of(any::<u32>()), optional_u32(), option::of(percents()), option::of(megahertz())),
-        (failure_order, after_failure, failure_unit) in
-            (option::of(failure_orders()), option::of(after_failures()), option::of(failure_units())),
-        (shed, search_budget) in (option::of(sheds()), option::of(search_budgets())),
-        (target, processor_compatibility, ha_enabled, two_node) in
-            (option::of(percents()), any::<Option<bool>>(), any::<Option<bool>>(), any::<Option<bool>>()),
-        (scheduler, memory_basis, manager, cpu_load, cpu_load_vcpus, cpu_load_is_peak) in (
-            option::of(select(Scheduler::ALL)), option::of(select(MemoryBasis::ALL)),
-            option::of(select(ClusterManager::ALL)), option::of(megahertz()), optional_u32(), any::<Option<bool>>(),
-        ),
-        (quorum, witness, witness_place) in
-            (option::of(quorum_rules()), option::of(witnesses()), option::of(witness_places())),
-    ) -> FailoverPolicy {
-        FailoverPolicy {
-            tolerate, vcpus_per_core, memory_reserve, memory_overcommit, dynamic_memory,
-            vm_overhead, count_stopped, anti_affinity_is_hard, vms_per_host, failure_order,
-            after_failure, failure_unit, shed, search_budget, quorum, witness,
-            witness_place, target, processor_compatibility, ha_enabled, scheduler, memory_basis, two_node,
-            manager, cpu_load, cpu_load_vcpus, cpu_load_is_peak, cpu_load_vm_sum, cpu_target, reserved_cores,
-            vcpu_target, required_labels, ignored_labels,
-        }
-    }
-}
-
-fn failure_orders() -> impl Strategy<Value = FailureOrder> {
-    select(vec![FailureOrder::AtOnce, FailureOrder::OneAfterAnother])
-}
-
-fn after_failures() -> impl Strategy<Value = AfterFailure> {
-    select(vec![AfterFailure::RestartOnly, AfterFailure::Rearrange])
-}
-
 fn failure_units() -> impl Strategy<Value = FailureUnit> {
     select(vec![FailureUnit::Host, FailureUnit::FaultDomain, FailureUnit::Site])
-}
-
-fn sheds() -> impl Strategy<Value = Shed> {
-    select(vec![Shed::Nothing, Shed::Low, Shed::LowAndMedium])
-}
-
-fn search_budgets() -> impl Strategy<Value = SearchBudget> {
-    select(vec![SearchBudget::Short, SearchBudget::Usual, SearchBudget::Long])
-}
-
-fn quorum_rules() -> impl Strategy<Value = QuorumRule> {
-    select(vec![
-        QuorumRule::NotNeeded,
-        QuorumRule::Majority,
-        QuorumRule::Dynamic,
-        QuorumRule::DynamicWithPool,
-        QuorumRule::DiskOnly,
-    ])
-}
-
-fn witnesses() -> impl Strategy<Value = Witness> {
-    select(vec![
-        Witness::None,
-        Witness::Disk,
-        Witness::FileShare,
-        Witness::Cloud,
-        Witness::QuorumDevice,
-    ])
 }
 
 fn witness_places() -> impl Strategy<Value = WitnessPlace> {
@@ -387,46 +270,6 @@ fn labels() -> impl Strategy<Value = Vec<String>> {
 
 fn optional_u32() -> impl Strategy<Value = Option<u32>> {
     option::of(any::<u32>())
-}
-
-prop_compose! {
-    pub fn networks()(
-        link_speed in option::of((0u64..1 << 40).prop_map(BitRate::from_bits_per_second)),
-        links in option::of(any::<u32>()),
-        mtu in option::of(any::<u32>()),
-        share in option::of(percents()),
-        (concurrent, streams) in (optional_u32(), optional_u32()),
-        (vm_ports, limit) in (optional_u32(), optional_u32()),
-        (vlan, slows_guest) in (option::of(any::<bool>()), option::of(any::<bool>())),
-        transport in option::of(select(Transport::ALL)),
-        method in option::of(select(MigrationMethod::ALL)),
-        (setup, resume) in (optional_u32(), optional_u32()),
-        (changeover, guest_tick, empty_page, pauses) in
-            (optional_u32(), optional_u32(), optional_u32(), vec(optional_u32(), 3)),
-        stream_limit in option::of((0u64..1 << 40).prop_map(BitRate::from_bits_per_second)),
-        (bandwidth_cap, compression_speed) in (option::of(byte_rates()), option::of(byte_rates())),
-        (compression_ratio, delta_ratio) in (option::of(percents()), option::of(percents())),
-        (round_trip, site_speed, ports) in
-            (optional_u32(), option::of((0u64..1 << 40).prop_map(BitRate::from_bits_per_second)), vec(ports(), 0..3)),
-    ) -> MigrationNetwork {
-        MigrationNetwork {
-            link_speed, links, mtu, share, concurrent, vm_ports, vlan, transport, streams, stream_limit,
-            bandwidth_cap, compression_ratio, compression_speed, delta_ratio, method,
-            downtime_limit: limit.map(|limit| Duration::from_millis(limit.into())),
-            slows_guest,
-            setup: setup.map(|setup| Duration::from_millis(setup.into())),
-            resume: resume.map(|resume| Duration::from_millis(resume.into())),
-            changeover: changeover.map(|time| Duration::from_millis(time.into())),
-            shortest_pause: pauses[0].map(|time| Duration::from_millis(time.into())),
-            typical_pause: pauses[1].map(|time| Duration::from_millis(time.into())),
-            longest_pause: pauses[2].map(|time| Duration::from_millis(time.into())),
-            guest_tick: guest_tick.map(|tick| Duration::from_millis(tick.into())),
-            empty_page,
-            site_round_trip: round_trip.map(|time| Duration::from_millis(time.into())),
-            site_speed,
-            ports,
-        }
-    }
 }
 
 prop_compose! {
@@ -472,64 +315,12 @@ prop_compose! {
 
 prop_compose! {
     pub fn pools()(
-        storage in storages(),
+        pool in with_amounts(Just(Pool::default())),
+        place in option::of(witness_places()),
         name in names(),
         hosts in vec(names(), 0..3),
     ) -> Pool {
-        Pool { name, hosts, ..storage.first_pool() }
-    }
-}
-
-prop_compose! {
-    pub fn storages()(
-        name in option::of(names()),
-        (write, read, written) in
-            (option::of(byte_rates()), option::of(byte_rates()), option::of(byte_rates())),
-        (drive_letter_per_vm, replication_seconds, data_reduction, count_provisioned) in
-            (option::of(any::<bool>()), option::of(any::<u32>()), option::of(percents()), any::<Option<bool>>()),
-        kind in option::of(select(StorageKind::ALL)),
-        protection in option::of(select(Protection::ALL)),
-        drives in option::of(any::<u32>()),
-        (drive_size, raw, cache, usable) in (
-            option::of(disk_space()),
-            option::of(disk_space()),
-            option::of(disk_space()),
-            option::of(disk_space()),
-        ),
-        fill in option::of(percents()),
-        replica_scope in option::of(failure_units()),
-        place in option::of(witness_places()),
-        (space, space_hosts, degraded_volumes) in (option::of(disk_space()), optional_u32(), vec(names(), 0..2)),
-    ) -> SharedStorage {
-        SharedStorage {
-            name, write, read, drive_letter_per_vm, kind, protection, drives, drive_size, raw, cache,
-            usable, fill, apart: replica_scope, place, written, replication_seconds, data_reduction, count_provisioned,
-            space, space_hosts, degraded_volumes,
-        }
-    }
-}
-
-prop_compose! {
-    pub fn operations()(
-        (patches_per_year, patch_minutes, parallel_hosts) in
-            (option::of(any::<u32>()), option::of(any::<u32>()), option::of(any::<u32>())),
-        (host_mtbf_hours, repair_hours, parallel_starts) in
-            (option::of(any::<u32>()), option::of(any::<u32>()), option::of(any::<u32>())),
-        (boot_storage_share, boot_read, storage_read) in
-            (option::of(percents()), option::of(memories()), option::of(byte_rates())),
-        cross_subnet in option::of(any::<bool>()),
-        application_seconds in option::of(any::<u32>()),
-        (resiliency, resiliency_seconds) in (option::of(select(Resiliency::ALL)), optional_u32()),
-        (guest_patches_per_year, guest_patch_minutes, guest_mtbf_hours, load_balancer_seconds) in
-            (optional_u32(), optional_u32(), optional_u32(), optional_u32()),
-        (detection_seconds, window_minutes, heartbeat_seconds) in (optional_u32(), optional_u32(), optional_u32()),
-    ) -> Operations {
-        Operations {
-            patches_per_year, patch_minutes, hosts_at_once: parallel_hosts, host_mtbf_hours, repair_hours,
-            starts_at_once: parallel_starts, boot_storage_share, boot_read, storage_read, cross_subnet,
-            application_seconds, resiliency, resiliency_seconds, guest_patches_per_year,
-            guest_patch_minutes, guest_mtbf_hours, load_balancer_seconds, detection_seconds, window_minutes, heartbeat_seconds,
-        }
+        Pool { name, hosts, place, ..pool }
     }
 }
 

@@ -107,15 +107,10 @@ impl Generator {
         let (platform, has_domains) = (self.pick(&platforms), self.random.chance(30));
         let hosts = (0..self.pick(&[2, 3, 3, 4, 4, 5])).map(|index| self.host(index, has_domains));
         let mut plan = Plan {
-            name: "Generated".to_owned(),
-            platform,
             hosts: hosts.collect(),
-            vms: Vec::new(),
             policy: self.policy(platform, has_domains),
             network: self.network(),
             storage: self.storage(platform, has_domains),
-            pools: Vec::new(),
-            services: Vec::new(),
             operations: self.operations(),
             probe: self.probe(),
             second_probe: self.probe(),
@@ -130,13 +125,8 @@ impl Generator {
             rules: (0..self.pick(&[0, 0, 1, 2]))
                 .map(|index| self.rule(index, has_domains))
                 .collect(),
-            pacemaker: None,
-            platform_version: None,
-            inventory_date: None,
-            edited_hosts: Vec::new(),
-            edited_vms: Vec::new(),
-            host_labels: Default::default(),
             import_notes: (0..self.pick(&[0, 0, 0, 0, 1, 2])).map(|_| self.note()).collect(),
+            ..Plan::empty("Generated", platform)
         };
         let hosts = (0..plan.host_count() as u32).filter_map(|index| plan.host_name(index));
         let hosts: Vec<String> = hosts.collect();
@@ -275,9 +265,6 @@ impl Generator {
         let results =
             [NoteResult::Read, NoteResult::NotExported, NoteResult::Unread, NoteResult::Failed];
         ImportNote {
-            rules: Vec::new(),
-            vms: Vec::new(),
-            hosts: Vec::new(),
             check: self.pick(&[
                 CheckKind::Rules,
                 CheckKind::Inventory,
@@ -288,6 +275,7 @@ impl Generator {
             // `RULE_NOT_TAKEN`.
             code: self.maybe(50, &[3418]),
             text: self.maybe(70, &["The export is incomplete.".to_owned()]),
+            ..ImportNote::default()
         }
     }
 
@@ -331,17 +319,8 @@ impl Generator {
             ha_enabled: self.maybe(25, &[true, true, false]),
             scheduler: self.maybe(if schedulers.len() > 1 { 60 } else { 10 }, schedulers),
             memory_basis: self.maybe(15, &[MemoryBasis::Configured, MemoryBasis::Consumed]),
-            manager: None,
-            cpu_load: None,
-            cpu_load_vcpus: None,
-            cpu_load_is_peak: None,
-            cpu_load_vm_sum: None,
-            cpu_target: None,
-            reserved_cores: None,
-            required_labels: Vec::new(),
-            ignored_labels: Vec::new(),
-            vcpu_target: None,
             two_node: self.maybe(8, &[true, false]),
+            ..FailoverPolicy::default()
         }
     }
 
@@ -370,11 +349,7 @@ impl Generator {
             place: self.maybe_location(has_domains),
             written: self.maybe_rate(),
             replication_seconds: self.maybe_number(&[900]),
-            data_reduction: None,
-            count_provisioned: None,
-            space: None,
-            space_hosts: None,
-            degraded_volumes: Vec::new(),
+            ..SharedStorage::default()
         }
     }
 
@@ -444,13 +419,11 @@ impl Generator {
             setup: self.maybe_duration(),
             resume: self.maybe_duration(),
             changeover: self.maybe_duration(),
-            shortest_pause: None,
-            typical_pause: None,
-            longest_pause: None,
             guest_tick: self.maybe_duration(),
             empty_page: self.maybe_number(&[9]),
             site_round_trip: self.maybe_duration(),
             site_speed: self.maybe_speed(),
+            ..MigrationNetwork::default()
         }
     }
 

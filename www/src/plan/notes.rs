@@ -23,7 +23,7 @@ const NO_EFFECT: &str = "No import note affects the status";
 
 /// The Import notes tab.
 pub fn notes(page: Page<'_>) -> Html {
-    let notes = &Vec::from_iter(page.model.plan().findings().cloned());
+    let notes = &page.model.plan().import_notes;
     let stored = page.model.import_warnings().map_or(&[][..], |warnings| &warnings[..]);
     let warnings = &Vec::from_iter(stored.iter().map(|text| Warning::decode(text)));
     let mut open_notes: Vec<(usize, &ImportNote)> = notes.iter().enumerate().collect();
@@ -159,7 +159,7 @@ fn note(page: Page<'_>, index: usize, note: &ImportNote, warnings: &[Warning]) -
         _ if note.limits_to_dram() => (Status::Unknown, "The VMs must fit in DRAM".to_owned()),
         _ => (Status::Unknown, format!("The {check} check cannot be confirmed")),
     };
-    let finding = note.text.as_deref().unwrap_or(match note.result {
+    let finding = note.full_text_or(match note.result {
         NoteResult::Failed => "The imported inventory shows a fault.",
         NoteResult::NotExported => "The export lacks information that this check needs.",
         _ => "Part of the export could not be used.",

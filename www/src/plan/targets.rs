@@ -25,7 +25,7 @@ pub fn resolution_link(plan: &Plan, check: &Check) -> Option<Link> {
         CheckState::Unconfirmed => false,
         _ => return None,
     };
-    let mut notes = plan.findings();
+    let mut notes = plan.import_notes.iter();
     if notes.any(|note| note.check == check.kind && note.result != NoteResult::Read) {
         return Some(("Review the import notes", NOTES));
     }
@@ -80,9 +80,7 @@ pub fn assumption_target(plan: &Plan, path: &str) -> Option<Target> {
             Some(Target::Field(Field::Vm(position.unwrap_or(0), "vms[].ids")))
         }
         "hosts[].reserveMib" => host(&|host| host.reserve.is_none(), "hosts[].reserveMib"),
-        "hosts[].clockMhz" => {
-            host(&|host| plan.extras().is_clock_assumed(host), "hosts[].clockMhz")
-        }
+        "hosts[].clockMhz" => host(&|host| plan.is_clock_assumed(host), "hosts[].clockMhz"),
         "network.linkGigabitsPerSecond"
             if plan.network.link_speed.is_none() && !plan.network.ports.is_empty() =>
         {

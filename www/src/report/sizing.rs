@@ -131,6 +131,6 @@ pub fn labeled(rows: Vec<(&str, String)>) -> Labeled {
 fn named_by_platform(plan: &Plan) -> Shared<Plan> {
     let name = format!("{} on {}", plan.name, plan.platform_facts().name);
     let mut plan = Plan { name, ..plan.clone() };
-    plan.set_sizing_options(&[]);
+    plan.sizing_options.clear();
     Shared::new(plan)
 }

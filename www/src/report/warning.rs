@@ -30,7 +30,7 @@ impl<'a> Warning<'a> {
 
     /// Whether the import made this note from the same problem.
     pub fn is_source_of(self, note: &ImportNote) -> bool {
-        self.code.is_some() && (self.code, Some(self.cause)) == (note.code, note.finding())
+        self.code.is_some() && (self.code, Some(self.cause)) == (note.code, note.text.as_deref())
     }
 }
 

@@ -35,10 +35,10 @@ fn hidden_option(option: &str, clusters: &[HiddenCluster]) -> String {
 
 /// Gives the anonymized copy of a plan the plan's sizing options, with the names of the copy.
 pub fn with_hidden_options(plan: &Plan, mut hidden: Plan) -> Plan {
-    if !plan.sizing_options().is_empty() {
+    if !plan.sizing_options.is_empty() {
         let cluster = [(1, [plan.clone(), hidden.clone()].map(Shared::new))];
-        let options = plan.sizing_options().iter().map(|option| hidden_option(option, &cluster));
-        hidden.set_sizing_options(&Vec::from_iter(options));
+        let options = plan.sizing_options.iter().map(|option| hidden_option(option, &cluster));
+        hidden.sizing_options = Vec::from_iter(options);
     }
     hidden
 }

@@ -4,7 +4,6 @@ use headroom_analysis::sizing::{
     ColumnHosts, Columns, HostDetails, HostModel, Request, Target, Totals, typed_hosts,
 };
 use headroom_document::link;
-use headroom_model::model::extras::CONTROL_PLANE_NODES;
 use headroom_model::model::{Plan, PlatformId, Protection, VmGroup};
 use headroom_model::units::{CpuRatio, DiskSpace, Megahertz, Memory, Percent};
 use serde::{Deserialize, Serialize};
@@ -151,12 +150,13 @@ impl SizeCluster {
             (plan.hosts, plan.storage) = (own.hosts.clone(), own.storage.clone());
             (plan.network, plan.operations) = (own.network.clone(), own.operations);
             (plan.policy, plan.costs) = (own.policy.clone(), own.costs.clone());
-            plan.edit_extras().inherit(own.extras(), "network.");
-            plan.edit_extras().inherit(own.extras(), CONTROL_PLANE_NODES);
+            plan.assumed = own.current_assumptions();
             // The measurements describe other VMs.
             let policy = &mut plan.policy;
             (policy.cpu_load_vcpus, policy.cpu_load_vm_sum) = (None, None);
             (policy.cpu_load_is_peak, policy.memory_basis) = (None, None);
+            policy.memory_request = None;
+            plan.storage.space_by_datastore.clear();
         }
         let disk = self
             .number(NumericInput::TotalDisk)

@@ -146,6 +146,7 @@ impl Edit {
             Edit::Replace(changed) | Edit::Describe(changed) => plan.clone_from(changed),
             Edit::Patch(patch) | Edit::Keystroke(patch) => patch.apply(plan),
         }
+        plan.drop_ended_assumptions();
         Ok(())
     }
 }

@@ -178,7 +178,7 @@ impl ClusterEntry {
     pub fn findings(&self) -> impl Iterator<Item = &ImportNote> {
         let summary = self.row().and_then(|row| row.summary.as_ref());
         let summary = summary.filter(|summary| summary.status != SummaryStatus::NotApplicable);
-        let notes = self.plan.iter().flat_map(|plan| plan.findings());
+        let notes = self.plan.iter().flat_map(|plan| &plan.import_notes);
         notes.filter(move |note| {
             note.result != NoteResult::Read
                 && summary.is_some_and(|summary| !summary.state(note.check).is_acceptable())

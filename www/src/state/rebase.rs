@@ -12,7 +12,9 @@ use headroom_model::base::Lookup;
 use headroom_model::edit::typed::is_typed;
 use headroom_model::edit::{move_to, references};
 use headroom_model::model::bounds::{MAX_HOSTS, MAX_VMS};
-use headroom_model::model::{HostGroup, HostState, Plan, PlatformId, VmGroup, member_name};
+use headroom_model::model::{
+    Assumed, HostGroup, HostState, Plan, PlatformId, VmGroup, member_name,
+};
 use headroom_model::update::groups::{rejoin, split};
 
 use super::json_merge::apply_diff;
@@ -30,12 +32,13 @@ pub enum RebaseError {
 
 /// Returns `edited` with the changes from `before` to `after`.
 pub fn rebase(before: &Plan, after: &Plan, edited: &Plan) -> Result<Plan, RebaseError> {
-    let plan = if (&before.hosts, &before.vms) == (&edited.hosts, &edited.vms) {
+    let mut plan = if (&before.hosts, &before.vms) == (&edited.hosts, &edited.vms) {
         let settings = merge_settings([before, after, edited])?;
         Plan { hosts: after.hosts.clone(), vms: after.vms.clone(), ..settings }
     } else {
         merge_members(before, after, edited)?
     };
+    plan.drop_ended_assumptions();
     if plan == *edited { Err(RebaseError::NoEffect) } else { Ok(plan) }
 }
 
@@ -79,15 +82,20 @@ fn shorten_host_lists(merged: &mut Plan, edited: &Plan) {
 
 /// Merges everything but the hosts and VMs.
 fn merge_settings(plans: [&Plan; 3]) -> Result<Plan, RebaseError> {
-    let [.., edited] = plans;
+    let [before, after, edited] = plans;
     let mut merged = merge_fields(plans.map(|plan| Plan {
         hosts: Vec::new(),
         vms: Vec::new(),
         import_notes: Vec::new(),
+        assumed: Assumed::default(),
         ..plan.clone()
     }))?;
     // Notes have no names, so they are merged as sets.
-    merged.merge_notes(plans);
+    let [old, new, own] = plans.map(|plan| &plan.import_notes);
+    let kept = own.iter().filter(|note| new.contains(note) || !old.contains(note));
+    let added = new.iter().filter(|note| !old.contains(note) && !own.contains(note));
+    merged.import_notes = kept.chain(added).cloned().collect();
+    merged.assumed = edited.assumed.rebased(&before.assumed, &after.assumed);
     if merged.policy.scheduler.is_some_and(|mode| !merged.schedulers().contains(&mode)) {
         merged.policy.scheduler = edited.policy.scheduler;
     }

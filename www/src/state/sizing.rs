@@ -7,7 +7,7 @@ use crate::percent::{format_option, parse_option};
 
 /// Whether the plan was made to size a cluster, and has no hosts of its own.
 pub fn is_only_sizing(plan: &Plan) -> bool {
-    plan.hosts.is_empty() && !plan.sizing_options().is_empty()
+    plan.hosts.is_empty() && !plan.sizing_options.is_empty()
 }
 
 /// The host failures that a plan must survive. `None` if its target counts racks or sites.
@@ -21,10 +21,10 @@ pub(super) fn drop_copied_targets(before: &Plan, plan: &mut Plan) {
     let Some(old) = host_target(before).filter(|old| host_target(plan) != Some(*old)) else {
         return;
     };
-    let options = plan.sizing_options().iter().map(|option| {
+    let options = plan.sizing_options.iter().map(|option| {
         let mut inputs = parse_option(option);
         inputs.retain(|(name, value)| name != "failures" || value.parse() != Ok(old));
         format_option(&inputs)
     });
-    plan.set_sizing_options(&Vec::from_iter(options));
+    plan.sizing_options = Vec::from_iter(options);
 }

@@ -93,7 +93,7 @@ pub fn report(page: Page<'_>) -> Html {
 /// The best fix, or the user's proposal with its result.
 fn advice(page: Page<'_>, answers: &ReportAnswers) -> Html {
     let result = page.model.proposal().map(|_| comparison(page, answers));
-    let has_options = !page.model.plan().sizing_options().is_empty();
+    let has_options = !page.model.plan().sizing_options.is_empty();
     let scope = has_options.then(|| html! { <p>{ "This is for today's VMs, without growth. The replacement options follow." }</p> });
     advice_card(html! { <>{ for scope }{ next_step(page, answers) }{ for result }</> })
 }

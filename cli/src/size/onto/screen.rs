@@ -77,7 +77,7 @@ pub fn outline(today: Option<&Columns>, choices: &[Choice], links: Option<&Shari
     let assumptions = briefs.iter().flatten().take(1).flat_map(|brief| &brief.assumptions);
     outline.paragraphs(0, assumptions.filter(is_common));
     let analyses = choices.iter().flat_map(|choice| choice.analysis);
-    let mut notes = analyses.flat_map(|analysis| analysis.plan().findings());
+    let mut notes = analyses.flat_map(|analysis| analysis.plan().import_notes.iter());
     outline.paragraphs(0, notes.any(ImportNote::is_about_new_storage).then_some(STORAGE_HINT));
     outline.paragraphs(0, [FOOTER]);
     outline

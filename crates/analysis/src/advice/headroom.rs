@@ -105,7 +105,8 @@ impl VerifiedHeadroom {
             checks_disk_space: answers.checks_disk_space(),
             disk_budget: cluster.disk_budget,
             shares_disk_space: plan
-                .findings()
+                .import_notes
+                .iter()
                 .any(|note| note.code == Some(code::SHARED_DATASTORE.into())),
             cause,
         })

@@ -31,9 +31,8 @@ pub(crate) fn scale_measured_space(before: &Plan, plan: &mut Plan) {
     let scaled = space.mul_div(old_raw * new_data, old_data * new_raw);
     plan.storage.space = Some(DiskSpace::from_gigabytes(scaled.bytes() / GB));
     plan.storage.space_hosts = before.storage.space_hosts;
-    plan.edit_findings(|notes| {
-        notes
-            .retain(|note| !note.is_about_new_storage() || before.findings().any(|old| old == note))
+    plan.import_notes.retain(|note| {
+        !note.is_about_new_storage() || before.import_notes.iter().any(|old| old == note)
     });
 }
 

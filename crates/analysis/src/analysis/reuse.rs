@@ -28,7 +28,7 @@ pub struct Reusable {
 fn comparable(plan: &Plan) -> Plan {
     let mut plan = plan.clone();
     plan.set_link_speed(Some(BitRate::from_gigabits(1)));
-    plan.set_sizing_options(&[]);
+    plan.sizing_options.clear();
     plan
 }
 

@@ -109,7 +109,7 @@ impl Analysis<'_> {
     pub fn headroom_when_settled(&self) -> Option<u32> {
         let is_about_vms =
             |note: &ImportNote| note.result != NoteResult::Read && !note.vms.is_empty();
-        let is_pending = self.plan.findings().any(is_about_vms)
+        let is_pending = self.plan.import_notes.iter().any(is_about_vms)
             && self.target_answers()?.summary().status == SummaryStatus::Unconfirmed
             && self
                 .after_fix()

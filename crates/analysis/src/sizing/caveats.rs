@@ -76,7 +76,7 @@ impl Warnings {
 /// The warnings about these sources. `kept_unit` is what the result's target counts.
 pub(super) fn warnings(sources: &[Plan], gaps: &[ImportNote], kept_unit: FailureUnit) -> Warnings {
     const MAX_NOTES: usize = 3;
-    let notes = gaps.iter().filter_map(|note| note.text.clone()).take(MAX_NOTES);
+    let notes = gaps.iter().filter_map(ImportNote::full_text).take(MAX_NOTES);
     let unit = sources.iter().filter_map(|source| source.policy.failure_unit).max();
     let domains = unit.filter(|unit| *unit > kept_unit).map(|unit| {
         let noun = if unit == FailureUnit::Site { "site" } else { "fault domain" };
@@ -126,7 +126,7 @@ pub(super) fn unchecked<'a>(
 
 /// The note that each row of a list is assumed to be one VM. It stays with those VMs.
 pub(super) fn assumed_counts(sources: &[Plan]) -> Option<&ImportNote> {
-    sources.iter().flat_map(Plan::findings).find(|note| note.assumes_single_vms())
+    sources.iter().flat_map(|plan| &plan.import_notes).find(|note| note.assumes_single_vms())
 }
 
 /// What a sizing of new hosts changes or ignores.
@@ -189,7 +189,7 @@ pub(super) fn vm_changes(
             "The new hosts are in one location, so anti-affinity rules separate VMs only by host.",
         ),
         note_if_any(
-            &|plan| plan.findings().any(lacks_rules),
+            &|plan| plan.import_notes.iter().any(lacks_rules),
             "placement rules unknown",
             "The export contains no placement rules. Large anti-affinity rules may need more hosts.",
         ),

@@ -6,7 +6,6 @@
 
 use headroom_model::base::problem::Problem;
 use headroom_model::model::Plan;
-use headroom_model::model::extras::CONTROL_PLANE_NODES;
 use headroom_model::settings::Effort;
 
 use crate::advice::recommendation::Assessed;
@@ -21,7 +20,7 @@ pub(super) fn for_counting(plan: &Plan) -> Option<Plan> {
     let needed = needed_nodes(plan)?;
     let nodes = if plan.control_plane_nodes().is_some() { needed } else { 0 };
     let mut counted = plan.clone();
-    counted.edit_extras().set_number(CONTROL_PLANE_NODES, Some(nodes.into()));
+    counted.policy.control_plane_nodes = Some(nodes);
     Some(counted)
 }
 
@@ -35,8 +34,7 @@ pub(super) fn restore(
         return Ok(sized);
     }
     let mut plan = sized.plan().clone();
-    plan.edit_extras()
-        .set_number(CONTROL_PLANE_NODES, template.control_plane_nodes().map(u64::from));
+    plan.policy.control_plane_nodes = template.control_plane_nodes();
     Assessed::new(&plan, &[], effort)
 }
 

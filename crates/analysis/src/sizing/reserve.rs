@@ -27,7 +27,7 @@ pub(super) fn follow_present(plan: &mut Plan, workload: &Workload) -> bool {
             && let Some(reserve) = new_host_reserve(sources, plan, &plan.hosts[position])
         {
             plan.hosts[position].reserve = Some(reserve);
-            plan.edit_extras().assume_reserve(reserve);
+            plan.assume_reserve(reserve);
             is_changed = true;
         }
     }

@@ -105,7 +105,7 @@ fn present_disks(plan: &Plan) -> Option<DiskSpace> {
 
 fn shares_datastores(plan: &Plan) -> bool {
     plan.shared_datastores().is_some()
-        || plan.findings().any(|note| note.code == Some(code::SHARED_DATASTORE.into()))
+        || plan.import_notes.iter().any(|note| note.code == Some(code::SHARED_DATASTORE.into()))
 }
 
 /// Rounds up to the unit of a plan file.

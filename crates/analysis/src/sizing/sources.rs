@@ -7,7 +7,7 @@ use headroom_model::model::{CheckKind, PlacementRule, Plan, PlanPart, RuleKind};
 /// A plan whose VMs leave its hosts.
 pub(super) fn without_host_findings(source: &Plan) -> Plan {
     let mut plan = source.clone();
-    plan.edit_findings(|notes| notes.retain(|note| note.part() != Some(PlanPart::Hosts)));
+    plan.import_notes.retain(|note| note.part != Some(PlanPart::Hosts));
     plan
 }
 
@@ -31,12 +31,10 @@ pub(super) fn stores_on_hosts(plan: &Plan) -> bool {
 fn drop_access_findings(plan: &mut Plan) {
     let limited = plan.vms.iter().filter(|vm| vm.is_bound_by_access());
     let limited = BTreeSet::from_iter(limited.map(|vm| vm.name.clone()));
-    plan.edit_findings(|notes| {
-        notes.retain(|note| {
-            note.check != CheckKind::Rules
-                || note.vms.is_empty()
-                || !note.vms.iter().all(|vm| limited.contains(vm))
-        })
+    plan.import_notes.retain(|note| {
+        note.check != CheckKind::Rules
+            || note.vms.is_empty()
+            || !note.vms.iter().all(|vm| limited.contains(vm))
     });
 }
 

@@ -9,7 +9,6 @@
 use headroom_model::base::problem::Problem;
 use headroom_model::base::words::counted;
 use headroom_model::model::bounds::MAX_HOSTS;
-use headroom_model::model::extras::CONTROL_PLANE_NODES;
 use headroom_model::model::{Plan, Protection, VmGroup};
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::settings::choices::Choice;
@@ -36,7 +35,7 @@ impl Skeleton {
         let mut plan = Plan::empty("", full.platform);
         (plan.hosts, plan.policy, plan.storage) =
             (full.hosts.clone(), full.policy.clone(), full.storage.clone());
-        plan.edit_extras().inherit(full.extras(), CONTROL_PLANE_NODES);
+        plan.assumed.clone_from(&full.assumed);
         plan.vms.push(VmGroup {
             disk: counted_space(full, &full.vms),
             ..VmGroup::new("vm", Memory::from_mib(64), 1)

@@ -124,6 +124,6 @@ fn final_plan(trial: &Trial, gaps: &[ImportNote]) -> Plan {
     if plan.storage_kind().is_on_hosts() && specified_raw(&plan).is_none() {
         plan.storage.raw = needed_raw(&plan, 1);
     }
-    plan.edit_findings(|notes| *notes = gaps.to_vec());
+    plan.import_notes = gaps.to_vec();
     plan
 }

@@ -10,7 +10,6 @@ use headroom_assess::assess::blocking_rules::one_per_host_rules;
 use headroom_model::base::problem::Problem;
 use headroom_model::base::words::counted;
 use headroom_model::model::bounds::MAX_VMS;
-use headroom_model::model::extras::CONTROL_PLANE_NODES;
 use headroom_model::model::{
     FailoverPolicy, FailureUnit, HostGroup, ImportNote, Plan, Priority, RuleKind, SharedStorage,
     VmGroup,
@@ -135,7 +134,7 @@ pub(super) fn extract_onto(
         return Err(no_vms());
     }
     let mut gaps: Vec<ImportNote> = Vec::new();
-    for note in sources.iter().flat_map(Plan::findings) {
+    for note in sources.iter().flat_map(|plan| &plan.import_notes) {
         if caveats::is_gap(note) && !gaps.contains(note) {
             gaps.push(note.clone());
         }
@@ -251,6 +250,7 @@ fn base_plan(source: &Plan, request: &Request) -> Plan {
         usable: None,
         space: None,
         space_hosts: None,
+        space_by_datastore: Vec::new(),
         degraded_volumes: Vec::new(),
         apart: None,
         place: None,
@@ -258,8 +258,7 @@ fn base_plan(source: &Plan, request: &Request) -> Plan {
         drive_letter_per_vm: None,
         ..storage.clone()
     };
-    plan.edit_extras().inherit(source.extras(), "network.");
-    plan.edit_extras().inherit(source.extras(), CONTROL_PLANE_NODES);
+    plan.assumed = source.current_assumptions();
     plan
 }
 
@@ -315,6 +314,8 @@ pub(super) fn demand_policy(source: &FailoverPolicy, request: &Request) -> Failo
         ha_enabled: source.ha_enabled.map(|_| true),
         search_budget: source.search_budget,
         scheduler: source.scheduler,
+        control_plane_nodes: source.control_plane_nodes,
+        control_plane_nodes_elsewhere: source.control_plane_nodes_elsewhere,
         ..FailoverPolicy::default()
     }
 }

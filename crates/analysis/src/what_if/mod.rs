@@ -545,9 +545,7 @@ fn from_known_placement(
     let failed = edited.departing_hosts(Departure::Fail);
     if !failed.is_empty() {
         // The steps start the VMs that wait for a restart.
-        start.edit_findings(|notes| {
-            notes.retain(|note| note.code != Some(code::AWAITS_RESTART.into()))
-        });
+        start.import_notes.retain(|note| note.code != Some(code::AWAITS_RESTART.into()));
     }
     let simulate = || restarts::simulate(&mut start, &failed, &baseline.answers.cluster, effort);
     let restarts = (!failed.is_empty()).then(simulate).transpose()?;

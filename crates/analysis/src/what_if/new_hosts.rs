@@ -69,7 +69,7 @@ pub(super) fn equip(original: &Plan, edited: &EditedPlan) -> Option<(EditedPlan,
     let policy = EffectivePolicy::from_plan(&edited.plan);
     // Pacemaker follows its own constraints, which a change of the possible owners would not alter.
     let can_change_owners = edited.plan.pacemaker_configuration().is_none();
-    let mut findings = Vec::from_iter(equipped.plan.findings().cloned());
+    let mut findings = equipped.plan.import_notes.clone();
     let vms = &mut equipped.plan.vms;
     for vm in vms.iter_mut().filter(|vm| is_counted(&policy, vm) && !stays_with_host(vm)) {
         if loses_host(&vm.storage_hosts) && !vm.is_held_by_image() {
@@ -83,7 +83,7 @@ pub(super) fn equip(original: &Plan, edited: &EditedPlan) -> Option<(EditedPlan,
             names.owners.extend(vm.member_names());
         }
     }
-    equipped.plan.edit_findings(|notes| *notes = findings);
+    equipped.plan.import_notes = findings;
     let mut needs = names.into_needs();
     needs.extend(provide_space(&mut equipped, added.len() as u64).map(Need::Space));
     (!needs.is_empty()).then_some((equipped, needs))

@@ -177,11 +177,11 @@ impl WhatIf {
             all.push(Prerequisite::ShutDownController);
         }
         all.extend(unless_empty(self.left_behind.clone(), Prerequisite::RelocateStopped));
-        let templates = self.original.findings().filter(|note| {
+        let templates = self.original.import_notes.iter().filter(|note| {
             note.code == Some(code::HOST_HAS_TEMPLATES.into())
                 && note.hosts.iter().any(|host| self.request.emptied_for_good.contains(host))
         });
-        let sentences = templates.map(|note| note.text.clone().unwrap_or_default());
+        let sentences = templates.map(|note| note.full_text_or(""));
         all.extend(unless_empty(sentences.collect(), Prerequisite::RelocateTemplates));
         all
     }

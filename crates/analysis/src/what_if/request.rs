@@ -130,7 +130,7 @@ fn group_warning(plan: &Plan, change: &Change) -> Option<Problem> {
 
 fn left_out_vms(edited: &EditedPlan) -> Vec<String> {
     let failed = edited.departing_hosts(Departure::Fail);
-    let notes = edited.plan.findings().filter(|note| {
+    let notes = edited.plan.import_notes.iter().filter(|note| {
         note.code == Some(code::DOWN_WITH_HOST.into())
             && note.hosts.iter().any(|host| failed.contains(&host))
     });

@@ -244,7 +244,8 @@ impl<'a> ChangeSearch<'a> {
         let notes = self
             .edited
             .plan
-            .findings()
+            .import_notes
+            .iter()
             .filter(|note| note.code == Some(code::AWAITS_RESTART.into()));
         for vm in notes.flat_map(|note| &note.vms).filter(|_| !self.request.failed.is_empty()) {
             let is_off = |host| {

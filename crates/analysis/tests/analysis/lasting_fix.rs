@@ -5,10 +5,7 @@ use headroom_analysis::advice::fixes::{Action, Fix};
 use headroom_analysis::advice::moves::Moves;
 use headroom_analysis::analysis::{Analysis, PlacementGoal};
 use headroom_analysis::what_if::Change;
-use headroom_model::base::code;
-use headroom_model::model::{
-    CheckKind, ImportNote, NoteResult, Plan, PlatformId, Priority, VmGroup,
-};
+use headroom_model::model::{Plan, PlatformId, Priority, VmGroup};
 use headroom_model::units::Memory;
 use headroom_output::what_if::serializable;
 use headroom_text::report::advice::{FixText, action_title};
@@ -66,10 +63,7 @@ fn a_what_if_is_a_plain_yes_only_up_to_the_headroom() {
 fn moves_name_the_setting_of_an_active_balancer() {
     let mut plan = simple_plan(&[64; 3], &[(44, 0), (24, 1), (24, 2)]);
     assert!(action_title(analyze(&plan).free_fix().unwrap()).starts_with("Move"));
-    plan.import_notes.push(ImportNote {
-        code: Some(code::BALANCER_IS_ON.into()),
-        ..ImportNote::new(CheckKind::Restart, NoteResult::Read, "The balancer is on.")
-    });
+    plan.policy.auto_balance = Some(true);
     let analysis = analyze(&plan);
     let proposal = ProposalText::new(&analysis, PlacementGoal::Fewest).unwrap().text();
     for text in [FixText::new(analysis.free_fix().unwrap()).paragraph(), proposal] {

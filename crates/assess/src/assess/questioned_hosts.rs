@@ -8,7 +8,7 @@ use headroom_model::model::{HostGroup, Plan, Power};
 
 /// The plan without those hosts and their notes. `None` if it has none, or if one runs a VM.
 pub(super) fn remove(plan: &Plan) -> Option<Plan> {
-    let notes = plan.findings().filter(|note| note.questions_hosts());
+    let notes = plan.import_notes.iter().filter(|note| note.questions_hosts());
     let names = Vec::from_iter(notes.flat_map(|note| &note.hosts));
     if names.is_empty() {
         return None;
@@ -18,7 +18,7 @@ pub(super) fn remove(plan: &Plan) -> Option<Plan> {
         return None;
     }
     let mut without = plan.clone();
-    without.edit_findings(|notes| notes.retain(|note| !note.questions_hosts()));
+    without.import_notes.retain(|note| !note.questions_hosts());
     for name in names {
         let has_name = |group: &&HostGroup| group.member(name).is_some();
         remove_host(&mut without, &plan.hosts.iter().find(has_name)?.name);

@@ -5,14 +5,12 @@ use std::sync::Arc;
 
 use headroom_model::base::sorting::inserted;
 use headroom_model::model::DynamicMemoryCount;
-use headroom_model::model::extras::MEMORY_REQUEST;
 use headroom_model::model::platform::MoveTool;
 use headroom_model::model::{
     FailureUnit, PlacementRule, Plan, PlatformId, Power, RuleKind, Scheduler, SearchBudget,
     VmGroup, VmMemory,
 };
 use headroom_model::settings::EffectivePolicy;
-use headroom_model::settings::extra;
 use headroom_model::units::{Memory, Percent};
 use headroom_solver::cluster::sizing::{memory_breakdown, restart_memory, vm_overhead};
 use headroom_solver::cluster::{Cluster, HostIndex, PlanRules, Vm, VmIndex};
@@ -195,7 +193,9 @@ impl Simulator {
             has_start_order: plan.platform != PlatformId::Proxmox
                 && plan.schedulers() != [Scheduler::Any],
             admits_by_reservation,
-            request_share: extra::get(plan, MEMORY_REQUEST)
+            request_share: plan
+                .policy
+                .memory_request
                 .filter(|share| plan.is_kubevirt() && *share < Percent::HUNDRED),
             orders_by_priority: matches!(tool, MoveTool::PowerShell | MoveTool::PowerCli),
             preempts: is_pacemaker || tool == MoveTool::PowerShell,

@@ -36,8 +36,6 @@ pub use rule::PlacementRule;
 pub use service::Service;
 pub use storage::{AccessLimits, Disk, Pool, Storage};
 
-use headroom_model::model::extras::{AUTO_BALANCE, INSECURE_MIGRATION};
-
 use super::number::{DiskMib, Gigabytes, Megabytes, Mhz, Mib, PercentNumber, Ratio, Whole};
 
 /// The value of the `format` field in every plan file.
@@ -145,18 +143,6 @@ pub struct Document {
     /// The values in this file that are assumed, and were neither entered nor read.
     #[cfg_attr(feature = "schema", schemars(extend("since7" = true)))]
     pub assumed: Option<Assumed>,
-}
-
-impl Document {
-    /// The path of a field in use that earlier versions store as an import note.
-    pub fn replacement_of_note(&self) -> Option<&'static str> {
-        let fields = [
-            self.policy.auto_balance.map(|_| AUTO_BALANCE),
-            self.network.insecure.map(|_| INSECURE_MIGRATION),
-            self.assumed.as_ref().map(|_| "assumed"),
-        ];
-        fields.into_iter().flatten().next()
-    }
 }
 
 /// The hosts that have the same older software version.

@@ -7,11 +7,10 @@
 //! twice. `since` is the file version that introduced a field or an option, and `plain()` is a
 //! value with nothing specified.
 
-use headroom_model::model::extras::{READ_AS, SIZING_OPTIONS};
 use headroom_model::model::pacemaker::Configuration;
 use headroom_model::model::{
-    Assumable, Disk, Extras, HostGroup, ImportNote, PlacementRule, Plan, Pool, PortRole, Ports,
-    Service, VmGroup,
+    Assumable, Disk, HostGroup, ImportNote, PlacementRule, Plan, Pool, PortRole, Ports, Service,
+    SoftwareAge, VmGroup,
 };
 use headroom_model::settings::HasSettings;
 use headroom_model::settings::choices::Choice;
@@ -23,9 +22,6 @@ use serde::{Serialize, Serializer};
 
 use super::fields::FORMAT;
 use super::number::serialize_scaled;
-
-/// The lists of version 7 that are no settings.
-const TEXT_LISTS: [&str; 2] = [READ_AS, SIZING_OPTIONS];
 
 /// The plan as a document of the oldest version that has all its fields.
 pub(super) struct Document<'a>(pub &'a Plan);
@@ -43,7 +39,7 @@ enum Entry<'a> {
     Services(&'a [Service]),
     Rules(&'a [PlacementRule]),
     ImportNotes(&'a [ImportNote]),
-    SoftwareAges(Extras<'a>),
+    SoftwareAges(&'a [SoftwareAge]),
     Pacemaker(&'a Configuration),
     Roles(&'a [PortRole]),
     Amounts(&'a [Memory]),
@@ -59,9 +55,12 @@ struct Object<'a>(&'a [(&'static str, Entry<'a>)], usize);
 
 impl Serialize for Document<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let plan = &*super::noted_facts::to_write(self.0);
-        let version = newest_field(plan, false).map_or(1, |(_, version)| version);
-        let notes = Vec::from_iter(plan.findings().cloned());
+        let (plan, notes) = (self.0, super::notes::to_write(self.0));
+        let reserves = plan.assumed_reserves();
+        let assumed = assumed_entries(plan, &reserves);
+        let marks = (!assumed.is_empty()).then(|| assumed_version(plan));
+        let versions = newest_field(plan, &notes).into_iter().chain(marks);
+        let version = versions.map(|(_, version)| version).max().unwrap_or(1);
         let date = plan.inventory_date.map(|date| date.to_string()).unwrap_or_default();
         let mut entries = vec![
             ("format", Entry::Text(FORMAT)),
@@ -79,23 +78,17 @@ impl Serialize for Document<'_> {
             ("services", Entry::Services(&plan.services)),
             ("rules", Entry::Rules(&plan.rules)),
             ("importNotes", Entry::ImportNotes(&notes)),
-            ("softwareAges", Entry::SoftwareAges(plan.extras())),
+            ("softwareAges", Entry::SoftwareAges(&plan.software_ages)),
         ];
         entries.retain(|(_, entry)| !entry.is_empty());
         entries.extend(
-            edited(plan)
-                .map(|(path, names)| (path, Entry::Value(Kind::Names, Value::Names(names)))),
+            lists(plan)
+                .map(|(path, texts, _)| (path, Entry::Value(Kind::Names, Value::Names(texts)))),
         );
-        for path in TEXT_LISTS {
-            let texts = plan.extras().values(path).map(Value::Names);
-            entries.extend(texts.map(|texts| (path, Entry::Value(Kind::Names, texts))));
-        }
         let defaults = Plan::plain();
         entries.extend(setting_entries(plan, &defaults));
         let pacemaker = plan.pacemaker.as_deref().map(Entry::Pacemaker);
         entries.extend(pacemaker.map(|entry| ("pacemaker", entry)));
-        let reserves = plan.extras().assumed_reserves();
-        let assumed = assumed_entries(plan, &reserves);
         if !assumed.is_empty() {
             entries.push(("assumed", Entry::Object(&assumed)));
         }
@@ -103,17 +96,26 @@ impl Serialize for Document<'_> {
     }
 }
 
-/// The lists of edited hosts and VMs that are not empty.
-fn edited(plan: &Plan) -> impl Iterator<Item = (&'static str, &[String])> {
-    let lists = [("editedHosts", &plan.edited_hosts[..]), ("editedVms", &plan.edited_vms)];
-    lists.into_iter().filter(|(_, names)| !names.is_empty())
+/// The lists that are no settings and are not empty, with the version that introduced them.
+fn lists(plan: &Plan) -> impl Iterator<Item = (&'static str, &[String], u32)> {
+    let lists = [
+        ("editedHosts", &plan.edited_hosts[..], 10),
+        ("editedVms", &plan.edited_vms, 10),
+        ("readAs", &plan.read_as, 7),
+        ("sizingOptions", &plan.sizing_options, 7),
+    ];
+    lists.into_iter().filter(|(_, texts, _)| !texts.is_empty())
+}
+
+/// The path and the version of the newest member that `assumed` needs.
+pub(super) fn assumed_version(plan: &Plan) -> (&'static str, u32) {
+    if plan.is_assumed(Assumable::VmsPerHost) { ("assumed.vmsPerHost", 9) } else { ("assumed", 7) }
 }
 
 /// The members of `assumed`. Each has the name of its field, without the section.
 fn assumed_entries<'a>(plan: &'a Plan, reserves: &'a [Memory]) -> Entries<'a> {
-    let is_assumed = |path| {
-        Assumable::from_path(path).is_some_and(|assumable| plan.extras().is_assumed(assumable))
-    };
+    let is_assumed =
+        |path| Assumable::from_path(path).is_some_and(|assumable| plan.is_assumed(assumable));
     let mut entries = Vec::new();
     if is_assumed("platform") {
         entries.push(("platform", Entry::Text(plan.platform_key())));
@@ -137,7 +139,7 @@ pub(super) fn last_segment(path: &str) -> &str {
 fn hosts<S: Serializer>(plan: &Plan, serializer: S) -> Result<S::Ok, S::Error> {
     let mut defaults = HostGroup::plain();
     let mut with_default = plan.hosts.iter().filter(|host| host.clock == defaults.clock);
-    if with_default.any(|host| !plan.extras().is_clock_assumed(host)) {
+    if with_default.any(|host| !plan.is_clock_assumed(host)) {
         defaults.clock = Megahertz::new(u64::MAX);
     }
     let hosts = plan.hosts.iter().map(|host| setting_entries(host, &defaults));
@@ -145,8 +147,8 @@ fn hosts<S: Serializer>(plan: &Plan, serializer: S) -> Result<S::Ok, S::Error> {
 }
 
 /// The path of the field that needs the newest file version, and that version. `None` if version 1
-/// is enough. `allows_notes` accepts the settings that files before version 7 store as notes.
-pub(super) fn newest_field(plan: &Plan, allows_notes: bool) -> Option<(&'static str, u32)> {
+/// is enough. `notes` are the import notes of the file. See also [`assumed_version`].
+pub(super) fn newest_field(plan: &Plan, notes: &[ImportNote]) -> Option<(&'static str, u32)> {
     /// The path and required version of each field in use that may need a version above 1.
     fn field_versions<T: HasSettings>(owners: &[T]) -> impl Iterator<Item = (&'static str, u32)> {
         let defaults = T::plain();
@@ -166,25 +168,16 @@ pub(super) fn newest_field(plan: &Plan, allows_notes: bool) -> Option<(&'static 
             versions.max().map(|version| (field.path, version))
         })
     }
-    let versions = std::iter::once(("platform", plan.platform_facts().since));
-    let is_released = allows_notes && plan.extras().released_notes().is_some();
-    let has_assumed = !assumed_entries(plan, &plan.extras().assumed_reserves()).is_empty();
-    let settings = field_versions(std::slice::from_ref(plan));
-    let settings = settings.filter(|(path, _)| !(is_released && Extras::has_released_note(path)));
-    let lists = TEXT_LISTS.into_iter().filter(|path| plan.extras().values(path).is_some());
-    let versions = versions.chain(lists.map(|path| (path, 7)));
-    let versions =
-        versions.chain(settings).chain((has_assumed && !is_released).then_some(("assumed", 7)));
-    let notes = Vec::from_iter(plan.findings().cloned());
-    let versions = versions.chain(field_versions(&plan.hosts)).chain(field_versions(&plan.vms));
-    let versions =
-        versions.chain(field_versions(&plan.pools)).chain(field_versions(&plan.services));
-    let versions = versions
+    let versions = std::iter::once(("platform", plan.platform_facts().since))
+        .chain(lists(plan).map(|(path, _, since)| (path, since)))
+        .chain(field_versions(std::slice::from_ref(plan)))
+        .chain(field_versions(&plan.hosts))
+        .chain(field_versions(&plan.vms))
+        .chain(field_versions(&plan.pools))
+        .chain(field_versions(&plan.services))
         .chain(field_versions(&plan.rules))
-        .chain(field_versions(&notes))
-        .chain(plan.extras().software_ages().map(|_| ("softwareAges", 8)))
-        .chain(plan.extras().is_assumed(Assumable::VmsPerHost).then_some(("assumed.vmsPerHost", 9)))
-        .chain(edited(plan).map(|(path, _)| (path, 10)))
+        .chain(field_versions(notes))
+        .chain(plan.software_ages.first().map(|_| ("softwareAges", 8)))
         .chain(plan.inventory_date.map(|_| ("inventoryDate", 10)))
         .chain(
             plan.effective_version()
@@ -246,9 +239,9 @@ fn disk(disk: &Disk) -> Group<'_> {
 }
 
 /// The JSON object for the hosts with one older software version.
-fn software_age((age, hosts): (u32, &[String])) -> Group<'_> {
-    let hosts = Entry::Value(Kind::Names, Value::Names(hosts));
-    let age = Entry::Value(Kind::Whole, Value::Number(age.into()));
+fn software_age(age: &SoftwareAge) -> Group<'_> {
+    let hosts = Entry::Value(Kind::Names, Value::Names(&age.hosts));
+    let age = Entry::Value(Kind::Whole, Value::Number(age.newer_versions.into()));
     Group(vec![("hosts", hosts), ("newerVersions", age)], 0)
 }
 
@@ -309,7 +302,7 @@ impl Entry<'_> {
             Entry::Services(services) => services.is_empty(),
             Entry::Rules(rules) => rules.is_empty(),
             Entry::ImportNotes(notes) => notes.is_empty(),
-            Entry::SoftwareAges(extras) => extras.software_ages().next().is_none(),
+            Entry::SoftwareAges(ages) => ages.is_empty(),
             _ => false,
         }
     }
@@ -350,9 +343,7 @@ impl Serialize for Entry<'_> {
             Entry::Services(services) => groups(services, serializer),
             Entry::Rules(rules) => groups(rules, serializer),
             Entry::ImportNotes(notes) => groups(notes, serializer),
-            Entry::SoftwareAges(extras) => {
-                serializer.collect_seq(extras.software_ages().map(software_age))
-            }
+            Entry::SoftwareAges(ages) => serializer.collect_seq(ages.iter().map(software_age)),
             Entry::Pacemaker(configuration) => {
                 super::pacemaker::Pacemaker::from(configuration.clone()).serialize(serializer)
             }

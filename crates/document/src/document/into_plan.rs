@@ -5,10 +5,9 @@
 
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
-use headroom_model::model::extras::{AUTO_BALANCE, INSECURE_MIGRATION, READ_AS};
 use headroom_model::model::{
     Assumable, Disk, HostGroup, ImportNote, InventoryDate, PlacementRule, Plan, PlatformId,
-    PlatformVersion, Pool, Ports, Service, VmGroup, VmOverhead,
+    PlatformVersion, Pool, Ports, Service, SoftwareAge, VmGroup, VmOverhead,
 };
 use headroom_model::settings::HasSettings;
 use headroom_model::settings::choices::Choice;
@@ -21,7 +20,7 @@ use serde_json::Value as Json;
 use super::fields;
 use super::number::to_base_units;
 
-/// Converts a parsed plan file of any version into a plan.
+/// Converts a parsed plan file of any version into a plan. Its notes and its assumed values follow.
 pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem> {
     let mut plan = Plan::empty(&document.name, platform(&document.platform)?);
     if let Some(key) = &document.platform_version {
@@ -30,6 +29,14 @@ pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem
     plan.inventory_date = document.inventory_date.as_deref().map(inventory_date).transpose()?;
     plan.edited_hosts = std::mem::take(&mut document.edited_hosts);
     plan.edited_vms = std::mem::take(&mut document.edited_vms);
+    plan.read_as = std::mem::take(&mut document.read_as);
+    plan.sizing_options = std::mem::take(&mut document.sizing_options);
+    for age in std::mem::take(&mut document.software_ages) {
+        if !age.hosts.is_empty() {
+            plan.software_ages
+                .push(SoftwareAge { newer_versions: age.newer_versions.0, hosts: age.hosts });
+        }
+    }
     let has_clocks = document.hosts.iter().all(|host| !host.clock_mhz.is_omitted);
     let hosts = std::mem::take(&mut document.hosts).into_iter();
     plan.hosts = hosts.map(|host| apply_settings(host, HostGroup::plain())).collect();
@@ -57,24 +64,12 @@ pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem
         ));
     }
     plan.policy.vm_overhead = by_formula.then_some(VmOverhead::Formula);
-    let (assumed, notes) = (document.assumed.take(), std::mem::take(&mut plan.import_notes));
-    let readings = std::mem::take(&mut document.read_as);
-    let options = std::mem::take(&mut document.sizing_options);
-    let ages = std::mem::take(&mut document.software_ages);
     let mut plan = apply_settings(document, plan);
     // A distribution implies its cluster manager.
     let manager = plan.platform_version.and_then(PlatformVersion::manager);
     plan.policy.manager = plan.policy.manager.or(manager);
-    add_notes(&mut plan, notes);
-    plan.edit_extras().set_values(READ_AS, &readings);
-    plan.set_sizing_options(&options);
-    plan.edit_extras()
-        .set_software_ages(ages.iter().map(|age| (age.newer_versions.0, &age.hosts[..])));
     if has_clocks {
-        plan.edit_extras().confirm_clock();
-    }
-    if let Some(assumed) = assumed {
-        mark_assumed(&mut plan, &assumed);
+        plan.confirm_clock();
     }
     Ok(plan)
 }
@@ -90,21 +85,8 @@ fn inventory_date(text: &str) -> Result<InventoryDate, Problem> {
     })
 }
 
-/// Adds the import notes. A setting that one of them holds applies unless the file has its field.
-fn add_notes(plan: &mut Plan, notes: Vec<ImportNote>) {
-    let mut released = Plan { import_notes: notes, network: plan.network.clone(), ..Plan::plain() };
-    for path in [AUTO_BALANCE, INSECURE_MIGRATION] {
-        if plan.extras().number(path).is_some() {
-            released.edit_extras().set_number(path, None);
-        }
-    }
-    released.edit_extras().convert_released_notes();
-    plan.network = released.network;
-    plan.import_notes.splice(0..0, released.import_notes);
-}
-
 /// Marks the fields that still have their assumed value.
-fn mark_assumed(plan: &mut Plan, assumed: &fields::Assumed) {
+pub(super) fn mark_assumed(plan: &mut Plan, assumed: &fields::Assumed) {
     // Earlier releases wrote the key of the base platform for a cluster manager.
     let base = plan.foreign_manager().map(|_| plan.platform.facts().key);
     if assumed
@@ -112,11 +94,11 @@ fn mark_assumed(plan: &mut Plan, assumed: &fields::Assumed) {
         .as_deref()
         .is_some_and(|key| key == plan.platform_key() || Some(key) == base)
     {
-        plan.edit_extras().assume(Assumable::Platform);
+        plan.assume(Assumable::Platform);
     }
     for reserve in assumed.reserve_mib.iter().map(|kib| Memory::from_kib(kib.0)) {
         if plan.hosts.iter().any(|host| host.reserve == Some(reserve)) {
-            plan.edit_extras().assume_reserve(reserve);
+            plan.assume_reserve(reserve);
         }
     }
     let (json, mut values) = (serde_json::to_value(assumed).unwrap_or_default(), Plan::plain());
@@ -125,8 +107,8 @@ fn mark_assumed(plan: &mut Plan, assumed: &fields::Assumed) {
         apply_field(field, &json[super::from_plan::last_segment(field.path)], &mut values);
         match assumable.value(&values) {
             None => {}
-            value if value == assumable.value(plan) => plan.edit_extras().assume(assumable),
-            Some(_) => plan.edit_extras().confirm(assumable),
+            value if value == assumable.value(plan) => plan.assume(assumable),
+            Some(_) => plan.confirm(assumable),
         }
     }
 }

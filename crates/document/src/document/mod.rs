@@ -20,7 +20,7 @@ mod fields;
 mod from_plan;
 mod header;
 mod into_plan;
-mod noted_facts;
+mod notes;
 mod number;
 mod pacemaker;
 #[cfg(feature = "schema")]
@@ -144,18 +144,21 @@ fn read(text: &str, version: u32) -> Result<Plan, Problem> {
     check_string_lengths(text)?;
     // `detect_version` has already rejected any text after the document.
     let mut deserializer = serde_json::Deserializer::from_str(text);
-    let document: fields::Document =
-        serde_path_to_error::deserialize(&mut deserializer).map_err(|error| {
-            match duplicate_keys::find_duplicate_key(text) {
-                Some(key) => duplicate_field(&excerpt(&key)),
-                None => field_error(error.path(), error.inner()),
-            }
+    let mut document: fields::Document = serde_path_to_error::deserialize(&mut deserializer)
+        .map_err(|error| match duplicate_keys::find_duplicate_key(text) {
+            Some(key) => duplicate_field(&excerpt(&key)),
+            None => field_error(error.path(), error.inner()),
         })?;
-    let replacement = document.replacement_of_note().map(|path| (path, 7));
+    let assumed = document.assumed.take();
     let mut plan = into_plan::build_plan(document)?;
-    let fields = from_plan::newest_field(&plan, true).into_iter().chain(replacement);
-    noted_facts::read(&mut plan);
-    match fields.max_by_key(|(_, needed)| *needed) {
+    // The fields that notes stand for need no newer version.
+    let newest = from_plan::newest_field(&plan, &plan.import_notes);
+    notes::read(&mut plan);
+    let marks = assumed.map(|assumed| {
+        into_plan::mark_assumed(&mut plan, &assumed);
+        from_plan::assumed_version(&plan)
+    });
+    match newest.into_iter().chain(marks).max_by_key(|(_, needed)| *needed) {
         Some((path, needed)) if needed > version => Err(Problem::error(
             code::UNREADABLE_DOCUMENT,
             Place::Text,

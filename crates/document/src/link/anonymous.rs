@@ -15,7 +15,6 @@ use headroom_model::base::Interner;
 use headroom_model::base::sorting::{inserted, sort_by_key};
 use headroom_model::edit::{private, references};
 use headroom_model::model::bounds::{MAX_HOSTS, MAX_VMS};
-use headroom_model::model::extras::READ_AS;
 use headroom_model::model::pacemaker::{CPU_ATTRIBUTE, Configuration, MEMORY_ATTRIBUTES};
 use headroom_model::model::{HostGroup, NameKey, Plan, PlatformId, host_key, member_name};
 use headroom_model::settings::host::hosts_for_renaming;
@@ -48,9 +47,8 @@ pub fn anonymized_with_prefix(plan: &Plan, vm_prefix: &str) -> Plan {
     let plan = singles.as_ref().unwrap_or(plan);
     let mut result = plan.clone();
     result.name.clear();
-    result.edit_extras().set_values(READ_AS, &[]);
-    let options = plan.sizing_options().iter().filter(|option| !has_names(option));
-    result.set_sizing_options(&Vec::from_iter(options.cloned()));
+    result.read_as.clear();
+    result.sizing_options.retain(|option| !has_names(option));
     result.hosts = hosts_for_renaming(plan);
     let hosts = rename_hosts(&mut result);
     rename_vms(&mut result, vm_prefix);
@@ -102,11 +100,12 @@ pub fn anonymized_with_prefix(plan: &Plan, vm_prefix: &str) -> Plan {
     }
     let vms = plan.vms.iter().zip(&result.vms);
     let vms = NameMap(vms.map(|(old, new)| (old.name.clone(), new.name.clone())).collect());
-    for note in result.findings_mut() {
+    for note in &mut result.import_notes {
         vms.rename(note.vms.iter_mut());
         rules.rename(note.rules.iter_mut());
+        hosts.rename(note.hosts.iter_mut());
     }
-    hosts.rename(result.import_notes.iter_mut().flat_map(|note| &mut note.hosts));
+    hosts.rename(result.software_ages.iter_mut().flat_map(|age| &mut age.hosts));
     remove_free_text(&mut result);
     result
 }
@@ -130,7 +129,7 @@ fn rename_attributes(configuration: &mut Configuration) {
 pub(super) fn remove_free_text(plan: &mut Plan) {
     references::number_objects(plan);
     for note in &mut plan.import_notes {
-        note.text = None;
+        note.clear_text();
     }
     private::remove(plan);
     (plan.edited_hosts, plan.edited_vms) = Default::default();

@@ -2,7 +2,6 @@
 
 use headroom_model::base::Lookup;
 use headroom_model::edit::references::{self, rename};
-use headroom_model::model::extras::READ_AS;
 use headroom_model::model::{CheckKind, Numbering, Plan, VmGroup};
 use headroom_model::update::groups;
 
@@ -139,16 +138,16 @@ fn restore_hidden_values(plan: &mut Plan, sent: &Plan, own: &Plan) {
             host.reserve = own.reserve;
         }
     }
-    let mut options = plan.sizing_options().iter().chain(own.sizing_options());
+    let mut options = plan.sizing_options.iter().chain(&own.sizing_options);
     if options.any(|option| super::anonymous::has_names(option)) {
-        plan.set_sizing_options(own.sizing_options());
+        plan.sizing_options.clone_from(&own.sizing_options);
     }
-    if plan.extras().values(READ_AS).is_none() {
-        plan.edit_extras().set_values(READ_AS, own.extras().values(READ_AS).unwrap_or_default());
+    if plan.read_as.is_empty() {
+        plan.read_as.clone_from(&own.read_as);
     }
-    for (sent, own) in sent.findings().zip(own.findings()) {
-        if let Some(note) = plan.findings_mut().find(|note| *note == sent) {
-            note.text.clone_from(&own.text);
+    for (sent, own) in sent.import_notes.iter().zip(&own.import_notes) {
+        if let Some(note) = plan.import_notes.iter_mut().find(|note| *note == sent) {
+            (note.part, note.text) = (own.part, own.text.clone());
         }
     }
     rename(

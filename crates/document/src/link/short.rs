@@ -76,10 +76,10 @@ pub fn without_names(plan: &Plan) -> Plan {
         pools,
         services: Vec::new(),
         pacemaker: None,
+        read_as: Vec::new(),
+        sizing_options: Vec::new(),
         ..plan.clone()
     };
-    reduced.edit_extras().set_values(headroom_model::model::extras::READ_AS, &[]);
-    reduced.set_sizing_options(&[]);
     let mut labels = NameGenerator::new("label");
     reduced.rename_labels(
         |text| labels.rename(text.to_owned()),

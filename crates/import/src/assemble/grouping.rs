@@ -189,7 +189,7 @@ pub(crate) fn anonymize(plan: &mut Plan) {
     references::number_objects(plan);
     references::clear_subjects(plan);
     for note in &mut plan.import_notes {
-        note.text = None;
+        note.clear_text();
     }
 }
 

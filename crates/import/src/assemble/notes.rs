@@ -67,9 +67,11 @@ pub(crate) fn add_assumed_counts(
 ) {
     let mut tables = selection.vms.iter().map(|(record, _)| record.table_number);
     if tables.any(|number| inventory.tables_without_counts.contains(&number)) {
-        let text = format!("{}Each row is read as one VM.", PlanPart::Vms.note_prefix());
-        let note = ImportNote::new(CheckKind::Inventory, NoteResult::Read, text);
-        plan.import_notes.push(ImportNote { code: Some(code::ASSUMED_COUNTS.into()), ..note });
+        plan.import_notes.push(ImportNote {
+            code: Some(code::ASSUMED_COUNTS.into()),
+            part: Some(PlanPart::Vms),
+            ..ImportNote::new(CheckKind::Inventory, NoteResult::Read, "Each row is read as one VM.")
+        });
     }
 }
 
@@ -84,11 +86,9 @@ pub(crate) fn add(plan: &mut Plan, problems: &Problems, only_half: Option<PlanPa
             }
             continue;
         };
-        let half = reported.part.or(only_half);
-        // An inventory note can concern either half, so an update needs the prefix.
-        let prefix = half.filter(|_| check == CheckKind::Inventory).map(PlanPart::note_prefix);
-        let text = format!("{}{}", prefix.unwrap_or_default(), reported.problem.cause);
-        let mut note = ImportNote::new(check, result, text);
+        let mut note = ImportNote::new(check, result, reported.problem.cause.clone());
+        // An inventory note can concern either half, and an update must know which.
+        note.part = reported.part.or(only_half).filter(|_| check == CheckKind::Inventory);
         note.code = Some(reported.problem.code.0.into());
         if let Some(part) = reported.part {
             part.set_subjects(&mut note, reported.names);

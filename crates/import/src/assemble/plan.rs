@@ -108,7 +108,7 @@ pub(crate) fn assemble(
         stated.guess(&mut plan, guess);
     }
     if stated.fields.contains("hosts[].clockMhz") {
-        plan.edit_extras().confirm_clock();
+        plan.confirm_clock();
     }
     if problems.has(code::HA_IS_OFF) || problems.has(code::RESTART_DISABLED) {
         // Every VM then counts as highly available, whatever its row contains.

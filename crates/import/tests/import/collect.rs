@@ -226,7 +226,7 @@ fn drain(plan: &Plan, host: &str) -> String {
 /// The findings that still affect a check after a drain of this host, as their texts.
 fn findings_after_drain(plan: &Plan, host: &str) -> Vec<String> {
     let result = what_if(plan, &[Change::Drain { host: host.into() }], Effort::QUICK).unwrap();
-    let open = result.plan.findings().filter(|note| note.result != NoteResult::Read);
+    let open = result.plan.import_notes.iter().filter(|note| note.result != NoteResult::Read);
     open.filter_map(|note| note.text.clone()).collect()
 }
 

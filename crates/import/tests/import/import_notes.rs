@@ -29,7 +29,8 @@ pub fn with_file_names(files: &[String]) -> Vec<(&str, &str)> {
 /// The results of the plan's import notes for one check, except for those about an assumed
 /// platform or count.
 pub fn note_results(plan: &Plan, check: CheckKind) -> Vec<NoteResult> {
-    let notes = plan.findings().filter(|note| note.check == check && !note.is_platform_guess());
+    let notes =
+        plan.import_notes.iter().filter(|note| note.check == check && !note.is_platform_guess());
     notes.filter(|note| !note.assumes_single_vms()).map(|note| note.result).collect()
 }
 

@@ -147,7 +147,7 @@ fn figures(clusters: &[Opened]) -> Vec<String> {
         let answers = analysis
             .overview()
             .map(|overview| (overview.status(), overview.headroom().map(|headroom| headroom.vms)));
-        let doubts = Vec::from_iter(plan.findings().map(|note| note.code));
+        let doubts = Vec::from_iter(plan.import_notes.iter().map(|note| note.code));
         format!("{answers:?} {doubts:?} {hosts:?} {vms:?}")
     }));
     lines.sort();

@@ -67,7 +67,7 @@ fn only_known_states_and_listed_hosts_show_single_vms() {
             let opened = open(&text);
             assert_eq!(has_problem(&opened, code::LEFTOVER_COLUMN), !are_single, "{text}");
             assert_eq!(
-                opened.plan.findings().any(ImportNote::assumes_single_vms),
+                opened.plan.import_notes.iter().any(ImportNote::assumes_single_vms),
                 !are_single,
                 "{text}"
             );
@@ -81,7 +81,7 @@ fn an_update_with_counts_ends_the_assumption_of_single_vms() {
     for (text, remains) in [(HOSTS, true), ("VM,Count,vCPU,RAM (GB)\nweb,6,2,8\ndb,1,4,16", false)]
     {
         let updated = detect_and_open_text(text, Some(&plan)).unwrap().plan;
-        assert_eq!(updated.findings().any(ImportNote::assumes_single_vms), remains);
+        assert_eq!(updated.import_notes.iter().any(ImportNote::assumes_single_vms), remains);
     }
 }
 

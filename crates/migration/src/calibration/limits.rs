@@ -55,7 +55,7 @@ fn raise_assumed_limits(plan: &mut Plan, rate: ByteRate) {
             if speed > before.link_speed.value && is_short(plan) {
                 // The log shows only that the link is at least this fast.
                 plan.network.link_speed = Some(speed);
-                plan.edit_extras().assume(Assumable::LinkSpeed);
+                plan.assume(Assumable::LinkSpeed);
             }
         }
     }

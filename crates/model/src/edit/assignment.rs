@@ -113,11 +113,11 @@ impl Assignment {
 
     /// Sets the field, and returns the number of entries that were changed.
     pub fn apply(&self, plan: &mut Plan) -> Result<usize, String> {
-        let earlier: Vec<NoteResult> = plan.findings().map(|note| note.result).collect();
+        let earlier: Vec<NoteResult> = plan.import_notes.iter().map(|note| note.result).collect();
         let changed = self.replay(plan)?;
         if self.path == "importNotes[].result" {
             for (index, earlier) in earlier.into_iter().enumerate() {
-                let result = plan.findings().nth(index).map(|note| note.result);
+                let result = plan.import_notes.get(index).map(|note| note.result);
                 if earlier != NoteResult::Read && result == Some(NoteResult::Read) {
                     resolve_note(plan, index);
                 }
@@ -154,7 +154,7 @@ impl Assignment {
             + self.apply_to(&mut plan.pools)?
             + self.apply_to(&mut plan.services)?
             + self.apply_to(&mut plan.rules)?
-            + plan.edit_findings(|notes| self.apply_to(notes))?
+            + self.apply_to(&mut plan.import_notes)?
             + self.apply_to(std::slice::from_mut(plan))?)
     }
 

@@ -42,7 +42,7 @@ impl BuiltStorage {
             }
         }
         if was_blank {
-            plan.edit_extras().assume(Assumable::Protection);
+            plan.assume(Assumable::Protection);
         }
         // Two locations are assumed to have a witness, which a larger cluster never had.
         if self.data_locations > 2

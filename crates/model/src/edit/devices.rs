@@ -45,7 +45,7 @@ pub fn disconnect_devices(plan: &mut Plan, groups: &[usize]) {
     let vms = edit_groups(plan, groups, |vm| vm.limited_by.connected_devices.clear());
     end_findings(plan, &vms, is_about_ports, "are connected to a port of their host");
     if plan.vms.iter().all(|vm| vm.limited_by.connected_devices.is_empty()) {
-        plan.edit_findings(|notes| notes.retain(|note| !is_about_ports(note)));
+        plan.import_notes.retain(|note| !is_about_ports(note));
     }
 }
 
@@ -54,14 +54,14 @@ pub fn share_mounts(plan: &mut Plan, groups: &[usize]) {
     let vms = edit_groups(plan, groups, |vm| vm.limited_by.bind_mount = false);
     end_findings(plan, &vms, is_about_mounts, "have a bind mount without shared=1");
     if plan.vms.iter().all(|vm| !vm.limited_by.bind_mount) {
-        plan.edit_findings(|notes| notes.retain(|note| !is_about_mounts(note)));
+        plan.import_notes.retain(|note| !is_about_mounts(note));
     }
 }
 
 /// Copies the TPM certificates of each host to all others, which serves every VM.
 pub fn copy_certificates(plan: &mut Plan) {
     plan.vms.iter_mut().for_each(|vm| vm.limited_by.needs_certificates = false);
-    plan.edit_findings(|notes| notes.retain(|note| !is_about_certificates(note)));
+    plan.import_notes.retain(|note| !is_about_certificates(note));
 }
 
 fn is_about_ports(note: &ImportNote) -> bool {
@@ -93,18 +93,16 @@ fn end_findings(
     predicate: &str,
 ) {
     let vms: Interner<&String> = vms.iter().collect();
-    plan.edit_findings(|notes| {
-        notes.retain_mut(|note| {
-            let named = note.vms.len();
-            if !is_selected(note) || named == 0 {
-                return true;
-            }
-            note.vms.retain(|vm| !vms.contains(&vm));
-            if note.vms.len() < named && note.text.is_some() {
-                let names = list(note.vms.iter().map(|vm| excerpt(vm)), MAX_NAMES);
-                note.text = Some(format!("These VMs {predicate}: {names}."));
-            }
-            !note.vms.is_empty()
-        })
+    plan.import_notes.retain_mut(|note| {
+        let named = note.vms.len();
+        if !is_selected(note) || named == 0 {
+            return true;
+        }
+        note.vms.retain(|vm| !vms.contains(&vm));
+        if note.vms.len() < named && note.text.is_some() {
+            let names = list(note.vms.iter().map(|vm| excerpt(vm)), MAX_NAMES);
+            note.text = Some(format!("These VMs {predicate}: {names}."));
+        }
+        !note.vms.is_empty()
     });
 }

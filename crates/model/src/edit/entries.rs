@@ -17,7 +17,7 @@ pub fn record_entries(before: &Plan, plan: &mut Plan) {
     fn vm(vm: &VmGroup) -> Row<'_> {
         (&vm.name, vm.count, (vm.memory.assigned(), vm.vcpus))
     }
-    let is_imported = before.findings().any(|note| note.check == CheckKind::Inventory);
+    let is_imported = before.import_notes.iter().any(|note| note.check == CheckKind::Inventory);
     let is_within_limit = |plan: &Plan| plan.vm_count().max(plan.host_count()) <= MAX_VMS;
     if !is_imported || !is_within_limit(before) || !is_within_limit(plan) {
         return;

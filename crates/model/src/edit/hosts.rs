@@ -63,7 +63,7 @@ fn mark_derived_reserve(plan: &mut Plan, host: &HostGroup) {
     if let Some(reserve) = host.reserve
         && plan.hosts.iter().all(|other| other.reserve != host.reserve)
     {
-        plan.edit_extras().assume_reserve(reserve);
+        plan.assume_reserve(reserve);
     }
 }
 
@@ -72,12 +72,12 @@ pub fn confirm_host_field(plan: &mut Plan, path: &str, positions: &[usize]) {
     if path == Assumable::HostReserve.path() {
         let hosts = positions.iter().filter_map(|position| plan.hosts.get(*position));
         for reserve in Vec::from_iter(hosts.filter_map(|host| host.reserve)) {
-            plan.edit_extras().confirm_reserve(reserve);
+            plan.confirm_reserve(reserve);
         }
     } else if path == "hosts[].clockMhz" {
         let mut others = plan.hosts.iter().enumerate().filter(|(at, _)| !positions.contains(at));
         if others.all(|(_, host)| host.clock != HostGroup::DEFAULT_CLOCK) {
-            plan.edit_extras().confirm_clock();
+            plan.confirm_clock();
         }
     }
 }
@@ -97,6 +97,7 @@ pub fn remove_host(plan: &mut Plan, name: &String) {
     plan.hosts.retain(|host| host.name != *name);
     storage.restore(plan);
     plan.import_notes.retain_mut(|note| !remove_subject(&mut note.hosts, name));
+    plan.software_ages.retain_mut(|age| !remove_subject(&mut age.hosts, name));
     if had_monitors && !plan.specifies_monitors() {
         for host in &mut plan.hosts {
             host.ceph_monitor = Some(false);

@@ -4,7 +4,7 @@ use crate::model::{CheckKind, NoteResult, Plan};
 
 /// Marks the finding at this position as dealt with. VMs that it reports as tied to their host can then run anywhere, as after its fix.
 pub fn resolve_note(plan: &mut Plan, index: usize) {
-    let Some(note) = plan.findings_mut().nth(index) else {
+    let Some(note) = plan.import_notes.get_mut(index) else {
         return;
     };
     note.result = NoteResult::Read;
@@ -15,7 +15,8 @@ pub fn resolve_note(plan: &mut Plan, index: usize) {
     }
     let is_about_access = note.is_about_local_storage() || note.check == CheckKind::Rules;
     let open = plan
-        .findings()
+        .import_notes
+        .iter()
         .filter(|other| other.check == CheckKind::Rules && other.result != NoteResult::Read);
     let still_open = Vec::from_iter(open.flat_map(|other| other.vms.clone()));
     for vm in plan.vms.iter_mut().filter(|vm| is_about_access && note.vms.contains(&vm.name)) {

@@ -52,8 +52,8 @@ pub fn number_objects(plan: &mut Plan) {
 
 /// Makes every import note concern the cluster, because its hosts and VMs lose their identity.
 pub fn clear_subjects(plan: &mut Plan) {
-    plan.edit_extras().set_software_ages([]);
-    for note in plan.findings_mut() {
+    plan.software_ages.clear();
+    for note in &mut plan.import_notes {
         note.vms.clear();
         note.hosts.clear();
         note.rules.clear();
@@ -89,6 +89,7 @@ pub fn rename_hosts(plan: &mut Plan, new_names: &Lookup<String, String>) {
     rename(plan.vms.iter_mut().flat_map(hosts), new_names);
     rename(plan.pools.iter_mut().flat_map(|pool| &mut pool.hosts), new_names);
     rename(plan.import_notes.iter_mut().flat_map(|note| &mut note.hosts), new_names);
+    rename(plan.software_ages.iter_mut().flat_map(|age| &mut age.hosts), new_names);
     rename(locations(plan), new_names);
     if let Some(configuration) = &mut plan.pacemaker {
         configuration

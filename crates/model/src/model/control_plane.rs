@@ -1,6 +1,5 @@
 //! The hosts of a KubeVirt cluster that run etcd. Without a majority of them, no VM restarts.
 
-use super::extras::{CONTROL_PLANE_NODES, CONTROL_PLANE_NODES_ELSEWHERE};
 use super::platform::Fact;
 use super::{Assumable, Plan, QuorumRule};
 
@@ -37,14 +36,12 @@ impl ControlPlane {
 impl Plan {
     /// The entered number of control-plane nodes, if KubeVirt manages the cluster.
     pub fn control_plane_nodes(&self) -> Option<u32> {
-        let nodes = self.is_kubevirt().then(|| self.extras().number(CONTROL_PLANE_NODES))??;
-        u32::try_from(nodes).ok()
+        self.policy.control_plane_nodes.filter(|_| self.is_kubevirt())
     }
 
     /// The number of KubeVirt's control-plane nodes that are not hosts.
     pub fn control_plane_nodes_elsewhere(&self) -> u32 {
-        let nodes = self.is_kubevirt().then(|| self.extras().number(CONTROL_PLANE_NODES_ELSEWHERE));
-        nodes.flatten().and_then(|nodes| u32::try_from(nodes).ok()).unwrap_or(0)
+        self.policy.control_plane_nodes_elsewhere.filter(|_| self.is_kubevirt()).unwrap_or(0)
     }
 
     /// The hosts that run the control plane, if the plan describes it. By default, they complete
@@ -59,7 +56,7 @@ impl Plan {
     pub(crate) fn specified_quorum(&self) -> Option<QuorumRule> {
         match self.described_control_plane() {
             Some(0) => Some(QuorumRule::NotNeeded),
-            Some(_) if self.extras().is_assumed(Assumable::Quorum) => None,
+            Some(_) if self.is_assumed(Assumable::Quorum) => None,
             _ => self.policy.quorum,
         }
     }

@@ -61,6 +61,15 @@ pub enum HostState {
     Offline,
 }
 
+/// The hosts that have the same software, which is older than that of others.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SoftwareAge {
+    /// The number of newer versions in the cluster.
+    pub newer_versions: u32,
+    /// The names of the hosts. There is at least one.
+    pub hosts: Vec<String>,
+}
+
 impl HostGroup {
     /// The clock that is assumed unless one is given.
     pub const DEFAULT_CLOCK: Megahertz = Megahertz::new(2_500);

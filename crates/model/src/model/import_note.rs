@@ -54,6 +54,8 @@ pub struct ImportNote {
     pub result: NoteResult,
     /// The number of the problem that the import reported, such as 3418.
     pub code: Option<u32>,
+    /// The part of the plan that an inventory note with a text concerns. `None`: both parts.
+    pub part: Option<PlanPart>,
     /// The finding in complete sentences. Links without names omit it.
     pub text: Option<String>,
     /// The VMs that the finding concerns. It ends when the last of them is removed.
@@ -65,7 +67,7 @@ pub struct ImportNote {
 }
 
 /// The hosts or the VMs of a plan, which can be imported separately.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum PlanPart {
     /// The hosts.
     Hosts,
@@ -74,7 +76,7 @@ pub enum PlanPart {
 }
 
 impl PlanPart {
-    /// The start of an inventory note about this part as a whole, as plan file 3 stores it.
+    /// The start of [`ImportNote::full_text`] for this part. Plan files store it, so it must not change.
     pub fn note_prefix(self) -> &'static str {
         match self {
             PlanPart::Hosts => "Host list: ",
@@ -108,18 +110,19 @@ pub enum NoteResult {
 }
 
 impl ImportNote {
-    /// The part of the plan that an inventory note concerns, or `None` if it concerns both.
-    pub fn part(&self) -> Option<PlanPart> {
-        let text = self.text.as_deref()?;
-        [PlanPart::Hosts, PlanPart::Vms]
-            .into_iter()
-            .find(|part| text.starts_with(part.note_prefix()))
+    /// The text after the name of its part, as in "VM list: Each row is read as one VM."
+    pub fn full_text(&self) -> Option<String> {
+        Some([self.part.map_or("", PlanPart::note_prefix), self.text.as_deref()?].concat())
     }
 
-    /// The text without the prefix for its part.
-    pub fn finding(&self) -> Option<&str> {
-        let prefix = self.part().map_or("", PlanPart::note_prefix);
-        self.text.as_deref()?.strip_prefix(prefix)
+    /// The same, or `fallback` for a note without a text.
+    pub fn full_text_or(&self, fallback: &str) -> String {
+        self.full_text().unwrap_or_else(|| fallback.to_owned())
+    }
+
+    /// Removes the text, which may contain names.
+    pub fn clear_text(&mut self) {
+        (self.part, self.text) = (None, None);
     }
 
     /// Whether the note only reports data that its kind of export never has.
@@ -140,7 +143,7 @@ impl ImportNote {
     pub(super) fn is_similar_to(&self, other: &ImportNote) -> bool {
         self.vms.is_empty()
             && self.hosts.is_empty()
-            && (self.check, self.result, self.part()) == (other.check, other.result, other.part())
+            && (self.check, self.result, self.part) == (other.check, other.result, other.part)
     }
 
     /// Whether the note records that the import guessed the platform.
@@ -204,7 +207,7 @@ impl ImportNote {
     pub fn reports_missing_vms(&self) -> bool {
         self.code == Some(INCOMPLETE)
             && self.result != NoteResult::Read
-            && self.part() != Some(PlanPart::Hosts)
+            && self.part != Some(PlanPart::Hosts)
     }
 
     /// Whether the note asks if its hosts belong to the cluster, and is not resolved.
@@ -222,6 +225,12 @@ impl ImportNote {
     /// Creates a note with a text and no problem code.
     pub fn new(check: CheckKind, result: NoteResult, text: impl Into<String>) -> ImportNote {
         ImportNote { text: Some(text.into()), check, result, ..ImportNote::default() }
+    }
+
+    /// Creates an inventory note that the hosts or the VMs could not be read completely.
+    pub fn unread_part(part: PlanPart, code: u16, text: impl Into<String>) -> ImportNote {
+        let note = ImportNote::new(CheckKind::Inventory, NoteResult::Unread, text);
+        ImportNote { part: Some(part), code: Some(code.into()), ..note }
     }
 
     /// Creates a note that the input has everything that `check` needs.

@@ -4,12 +4,12 @@
 //! default is an `Option`, where `None` selects the default.
 
 mod access;
+mod assumed;
 pub mod bounds;
 mod control_plane;
 mod costs;
 mod cpu_load;
 mod disk_space;
-pub mod extras;
 mod host;
 mod host_labels;
 mod import_note;
@@ -34,12 +34,11 @@ mod storage;
 mod vm;
 
 pub use access::{AccessKind, AccessLimits};
+pub use assumed::{Assumable, Assumed};
 pub use control_plane::ControlPlane;
 pub use costs::Costs;
 pub use disk_space::DiskBudget;
-pub(crate) use extras::INSECURE_STREAM;
-pub use extras::{Assumable, Extras, ExtrasEditor};
-pub use host::{HostGroup, HostState};
+pub use host::{HostGroup, HostState, SoftwareAge};
 pub use import_note::{CheckKind, ImportNote, NoteResult, PlanPart};
 pub use inventory_date::InventoryDate;
 pub use label_style::HostLabels;

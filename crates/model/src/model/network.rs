@@ -25,12 +25,24 @@ pub struct MigrationNetwork {
     pub vlan: Option<bool>,
     /// The migration transport.
     pub transport: Option<Transport>,
+    /// Whether Proxmox VE sends memory without its SSH tunnel.
+    pub insecure: Option<bool>,
     /// The number of connections per migration. Each uses one link.
     pub streams: Option<u32>,
     /// The maximum throughput of one connection.
     pub stream_limit: Option<BitRate>,
     /// The bandwidth limit of one migration while its VM is running.
     pub bandwidth_cap: Option<ByteRate>,
+    /// The number of adapters that Hyper-V uses with SMB.
+    pub smb_links: Option<u32>,
+    /// The speed of those adapters, if it differs from `link_speed`.
+    pub smb_link_speed: Option<BitRate>,
+    /// The same for the link that Hyper-V's other transports use.
+    pub tcp_link_speed: Option<BitRate>,
+    /// Whether the SMB adapters support RDMA.
+    pub smb_direct: Option<bool>,
+    /// The bandwidth limit for all SMB live migrations of a host. Zero means that there is none.
+    pub smb_limit: Option<ByteRate>,
     /// The compression ratio of pages. At 200%, they shrink to half their size.
     pub compression_ratio: Option<Percent>,
     /// The compression throughput of one connection.

@@ -6,14 +6,15 @@ use serde::{Deserialize, Serialize};
 
 use super::platform::Fact;
 use super::{
-    ClusterManager, Costs, FailoverPolicy, HostGroup, ImportNote, InventoryDate, MigrationNetwork,
-    Operations, PlacementRule, Platform, PlatformId, PlatformVersion, Pool, QuorumRule, Readiness,
-    Service, SharedStorage, StorageKind, VmGroup, member_name,
+    Assumable, Assumed, ClusterManager, Costs, FailoverPolicy, HostGroup, ImportNote,
+    InventoryDate, MigrationNetwork, Operations, PlacementRule, Platform, PlatformId,
+    PlatformVersion, Pool, QuorumRule, Readiness, Service, SharedStorage, SoftwareAge, StorageKind,
+    VmGroup, member_name,
 };
-use crate::units::{Memory, Percent};
+use crate::units::{BitRate, Memory, Percent};
 
 /// A cluster with its hosts, VMs and availability requirements.
-#[derive(Debug, Clone, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Plan {
     /// The plan's display name.
     pub name: String,
@@ -48,9 +49,16 @@ pub struct Plan {
     pub costs: Costs,
     /// Named affinity and anti-affinity rules.
     pub rules: Vec<PlacementRule>,
-    /// Findings of the import that affect the verdict, and reserved notes for settings that have no
-    /// field. [`Plan::findings`] omits those.
+    /// Findings of the import that affect the verdict.
     pub import_notes: Vec<ImportNote>,
+    /// Which of the values are assumed.
+    pub assumed: Assumed,
+    /// The hosts with older software than others. No VM migrates live to an older version.
+    pub software_ages: Vec<SoftwareAge>,
+    /// The meanings that the user gave to columns and sheets, each as `NAME=MEANING`.
+    pub read_as: Vec<String>,
+    /// The saved options of the web app's sizing. No answer for this plan depends on them.
+    pub sizing_options: Vec<String>,
     /// The additional configuration that affects failover in an imported Pacemaker cluster.
     pub pacemaker: Option<Box<super::pacemaker::Configuration>>,
     /// The version of the platform; `None`: not known, or implied by `platform`.
@@ -63,62 +71,6 @@ pub struct Plan {
     pub edited_vms: Vec<String>,
     /// How results name hosts in their text. It is never stored.
     pub host_labels: super::HostLabels,
-}
-
-/// Reserved notes are compared by their meaning.
-impl PartialEq for Plan {
-    fn eq(&self, other: &Plan) -> bool {
-        let Plan {
-            name,
-            platform,
-            hosts,
-            vms,
-            policy,
-            network,
-            storage,
-            pools,
-            services,
-            operations,
-            probe,
-            second_probe,
-            growth_per_month,
-            readiness,
-            costs,
-            rules,
-            import_notes,
-            pacemaker,
-            platform_version,
-            inventory_date,
-            edited_hosts,
-            edited_vms,
-            host_labels,
-        } = self;
-        (name, platform, platform_version, host_labels)
-            == (&other.name, &other.platform, &other.platform_version, &other.host_labels)
-            && (inventory_date, edited_hosts, edited_vms)
-                == (&other.inventory_date, &other.edited_hosts, &other.edited_vms)
-            && (policy, network, storage, operations)
-                == (&other.policy, &other.network, &other.storage, &other.operations)
-            && (probe, second_probe, growth_per_month, readiness, costs)
-                == (
-                    &other.probe,
-                    &other.second_probe,
-                    &other.growth_per_month,
-                    &other.readiness,
-                    &other.costs,
-                )
-            && (hosts, vms, pools, services, rules, pacemaker)
-                == (
-                    &other.hosts,
-                    &other.vms,
-                    &other.pools,
-                    &other.services,
-                    &other.rules,
-                    &other.pacemaker,
-                )
-            && (*import_notes == other.import_notes
-                || self.findings().eq(other.findings()) && self.extras() == other.extras())
-    }
 }
 
 /// The size of a VM that may be added.
@@ -157,6 +109,10 @@ impl Plan {
             costs: Costs::default(),
             rules: Vec::new(),
             import_notes: Vec::new(),
+            assumed: Assumed::default(),
+            software_ages: Vec::new(),
+            read_as: Vec::new(),
+            sizing_options: Vec::new(),
             pacemaker: None,
             platform_version: None,
             inventory_date: None,
@@ -260,6 +216,43 @@ impl Plan {
         }
         let index = self.pools.iter().position(|pool| pool.name == name);
         index.map(|index| index + 1)
+    }
+
+    /// Whether the plan has the findings of an import.
+    pub fn is_imported(&self) -> bool {
+        !self.import_notes.is_empty()
+    }
+
+    /// Whether Proxmox VE sends memory without its SSH tunnel.
+    pub fn has_insecure_migration(&self) -> bool {
+        self.platform == PlatformId::Proxmox && self.network.insecure == Some(true)
+    }
+
+    /// Selects Proxmox VE's migration type. A change of type ends a measured connection limit.
+    pub fn set_insecure_migration(&mut self, is_insecure: bool) {
+        if is_insecure != (self.network.insecure == Some(true)) {
+            self.network.stream_limit = None;
+        }
+        self.network.insecure = is_insecure.then_some(true);
+    }
+
+    /// Whether the cluster moves VMs by itself to balance their load.
+    pub fn balances_automatically(&self) -> bool {
+        self.policy.auto_balance == Some(true)
+    }
+
+    /// Whether an import has guessed the plan's link speed.
+    pub fn has_guessed_link(&self) -> bool {
+        self.is_assumed(Assumable::LinkSpeed)
+    }
+
+    /// Enters or clears the link speed, which ends any guess. An entered speed is that of every transport.
+    pub fn set_link_speed(&mut self, speed: Option<BitRate>) {
+        self.confirm(Assumable::LinkSpeed);
+        self.network.link_speed = speed;
+        if speed.is_some() {
+            (self.network.smb_link_speed, self.network.tcp_link_speed) = (None, None);
+        }
     }
 
     /// Whether the name identifies the cluster, unlike those that new plans get.

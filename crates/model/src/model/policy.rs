@@ -76,6 +76,14 @@ pub struct FailoverPolicy {
     pub required_labels: Vec<String>,
     /// The names of those that do not.
     pub ignored_labels: Vec<String>,
+    /// Whether the cluster moves VMs by itself to balance their load.
+    pub auto_balance: Option<bool>,
+    /// The number of hosts that run KubeVirt's control plane.
+    pub control_plane_nodes: Option<u32>,
+    /// The number of its nodes that are not hosts.
+    pub control_plane_nodes_elsewhere: Option<u32>,
+    /// The share of their memory that KubeVirt's VMs request.
+    pub memory_request: Option<Percent>,
 }
 
 /// The software that places, moves and restarts the VMs of a KVM cluster.

@@ -55,7 +55,7 @@ impl Plan {
         self.platform = platform;
         self.platform_version = self.effective_version();
         self.import_notes.retain(|note| !note.is_platform_guess());
-        self.edit_extras().confirm(Assumable::Platform);
+        self.confirm(Assumable::Platform);
         let offered = self.schedulers();
         self.policy.scheduler.take_if(|scheduler| !offered.contains(scheduler));
     }

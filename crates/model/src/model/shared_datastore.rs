@@ -5,9 +5,6 @@
 use super::Plan;
 use crate::units::DiskSpace;
 
-/// The path of the setting.
-pub const SPACE_BY_DATASTORE: &str = "storage.spaceByDatastore";
-
 /// The last part of an entry for a datastore that only some hosts of the cluster mount.
 const SOME_HOSTS: &str = ":some";
 
@@ -39,13 +36,13 @@ impl SharedDatastore {
 impl Plan {
     /// The datastores that other clusters mount too. `None` if the plan lists none, or if an entry is invalid.
     pub fn shared_datastores(&self) -> Option<Vec<SharedDatastore>> {
-        let entries = self.extras().values(SPACE_BY_DATASTORE)?;
+        let entries =
+            Some(&self.storage.space_by_datastore).filter(|entries| !entries.is_empty())?;
         entries.iter().map(|entry| SharedDatastore::parse(entry)).collect()
     }
 
     /// Replaces that list.
     pub fn set_shared_datastores(&mut self, datastores: &[SharedDatastore]) {
-        let entries = Vec::from_iter(datastores.iter().map(SharedDatastore::entry));
-        self.edit_extras().set_values(SPACE_BY_DATASTORE, &entries);
+        self.storage.space_by_datastore = datastores.iter().map(SharedDatastore::entry).collect();
     }
 }

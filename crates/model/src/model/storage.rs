@@ -51,6 +51,8 @@ pub struct SharedStorage {
     pub space: Option<DiskSpace>,
     /// The number of hosts whose drives provide `space`; `None`: it does not depend on the hosts.
     pub space_hosts: Option<u32>,
+    /// The space used on datastores that other clusters mount. `Plan::shared_datastores` reads it.
+    pub space_by_datastore: Vec<String>,
     /// The names of the volumes that lack a part of their redundancy.
     pub degraded_volumes: Vec<String>,
 }

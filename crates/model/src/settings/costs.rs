@@ -94,6 +94,7 @@ pub static COSTS: &[Field<Plan>] = &[
         .min(1, code::ZERO_OPERATIONS_VALUE)
         .since(2),
     optional!(Plan, costs.core_year: "costs.coreYear", "Hypervisor per core and year")
+        .platform_specific()
         .placeholder("not specified")
         .help("License and support.")
         .since(2),

@@ -45,6 +45,8 @@ pub struct Field<Owner: 'static> {
     pub holder: MemoryOwner,
     /// Whether a plan file always contains it, even with its initial value.
     pub is_required: bool,
+    /// Whether it describes one platform, so that a move to another clears it. Only for rows of a plan.
+    pub is_platform_specific: bool,
     /// The plan file version that introduced it.
     pub since: u32,
     /// The minimum, and the problem code for a lower value.
@@ -172,6 +174,7 @@ impl<Owner> Field<Owner> {
             answers: [NO_YES[0].phrase, NO_YES[1].phrase],
             holder: MemoryOwner::Vm,
             is_required: false,
+            is_platform_specific: false,
             since: 1,
             least: None,
             most: None,
@@ -251,6 +254,11 @@ impl<Owner> Field<Owner> {
         self
     }
 
+    pub(super) const fn platform_specific(mut self) -> Self {
+        self.is_platform_specific = true;
+        self
+    }
+
     pub(super) const fn since(mut self, version: u32) -> Self {
         self.since = version;
         self
@@ -298,7 +306,7 @@ impl<Owner> Field<Owner> {
             |effective_fn| effective_fn(owner, plan),
         );
         if let (Origin::Pinned, Value::Number(amount)) = (setting.origin, setting.value)
-            && plan.extras().is_path_assumed(self.path, amount)
+            && plan.is_path_assumed(self.path, amount)
         {
             setting.origin = Origin::Default { source: RECORDED_ASSUMPTION, verified: false };
         }

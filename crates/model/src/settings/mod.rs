@@ -3,7 +3,6 @@
 pub mod choices;
 pub mod costs;
 mod effort;
-pub mod extra;
 pub mod fields;
 pub mod growth;
 pub mod host;

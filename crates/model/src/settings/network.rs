@@ -4,17 +4,13 @@
 
 use std::time::Duration;
 
-use super::extra::{self, extra};
 use super::fields::{Field, always, optional, set_optional, setting};
-use super::smb::{self, SMB_DIRECT, SMB_LIMIT, SMB_LINK_SPEED, SMB_LINKS, TCP_LINK_SPEED};
+use super::smb;
 use super::value::Value;
 use super::{Origin, Setting};
 use crate::base::code;
-use crate::model::extras::INSECURE_MIGRATION;
 use crate::model::platform::{Fact, MoveTool, Platform, StopRule, Streams};
-use crate::model::{
-    ClusterManager, INSECURE_STREAM, MigrationMethod, Plan, PlatformId, PortRole, Transport,
-};
+use crate::model::{ClusterManager, MigrationMethod, Plan, PlatformId, PortRole, Transport};
 use crate::units::{BitRate, ByteRate, Percent};
 
 const LINK_SPEED: Fact<BitRate> =
@@ -36,7 +32,7 @@ const FAST_STREAM: Fact<Option<BitRate>> = Fact::unverified(
     "assumption: the median of 5.4, 8.5, 13.6 and 33 Gbit/s per connection in QEMU and Cloud Hypervisor from 25 GbE, and interpolated down to 10 GbE",
 );
 const UNENCRYPTED_STREAM: Fact<Option<BitRate>> = Fact::unverified(
-    Some(INSECURE_STREAM),
+    Some(BitRate::from_gigabits(11)),
     "assumption: without the SSH tunnel, a connection reaches QEMU's median on fast networks",
 );
 const QEMU_RDMA_STREAM: Fact<Option<BitRate>> = Fact::unverified(
@@ -398,7 +394,7 @@ fn set_insecure(plan: &mut Plan, value: Option<Value<'_>>) -> bool {
     let is_valid = set_optional(&mut is_insecure, value);
     if is_valid {
         plan.set_insecure_migration(is_insecure == Some(true));
-        extra::set(plan, INSECURE_MIGRATION, is_insecure);
+        plan.network.insecure = is_insecure;
     }
     is_valid
 }
@@ -437,6 +433,7 @@ pub static NETWORK: &[Field<Plan>] = &[
         .min(1, code::ZERO_BANDWIDTH)
         .max(10_000, code::MIGRATION_SHARE_TOO_LARGE),
     setting!(network.concurrent: "network.concurrent", "Concurrent migrations")
+        .platform_specific()
         .report_label("Concurrent migrations per host")
         .min(1, code::ZERO_BANDWIDTH),
     setting!(network.vm_ports: "network.vmPorts", "VM network ports per host")
@@ -447,23 +444,29 @@ pub static NETWORK: &[Field<Plan>] = &[
         .section(NETWORK_SECTION)
         .help("Adds 4 bytes to each frame."),
     setting!(network.transport: "network.transport", "Transport")
+        .platform_specific()
         .report_label("Migration transport")
         .section(NETWORK_SECTION)
         .help("RDMA is not limited by the CPU. An encrypted tunnel is slower than plain TCP."),
-    extra!(bool: INSECURE_MIGRATION, "Insecure migration (unencrypted)")
-        .default(|plan, _| Setting::new(extra::get(plan, INSECURE_MIGRATION), SECURE).into_value())
-        .set_by(set_insecure)
-        .report_label("Insecure migration (unencrypted)")
-        .section(NETWORK_SECTION)
-        .in_main_form()
-        .help("Proxmox VE then sends memory without its SSH tunnel."),
+    optional!(Plan, network.insecure: "network.insecure",
+        "Insecure migration (unencrypted)")
+    .platform_specific()
+    .default(|plan, _| Setting::new(plan.network.insecure, SECURE).into_value())
+    .set_by(set_insecure)
+    .report_label("Insecure migration (unencrypted)")
+    .section(NETWORK_SECTION)
+    .in_main_form()
+    .help("Proxmox VE then sends memory without its SSH tunnel.")
+    .since(7),
     setting!(network.streams: "network.streams", "Connections per migration")
+        .platform_specific()
         .report_label("Connections per migration")
         .section(NETWORK_SECTION)
         .help("Each connection uses one link.")
         .min(1, code::ZERO_BANDWIDTH),
     setting!(network.stream_limit: "network.streamLimitGigabitsPerSecond",
         "Limit per connection")
+    .platform_specific()
     .report_label("Limit per connection")
     .section(NETWORK_SECTION)
     .help("The throughput of one connection, which the CPU usually limits.")
@@ -471,49 +474,67 @@ pub static NETWORK: &[Field<Plan>] = &[
     .min(1, code::ZERO_BANDWIDTH),
     setting!(network.bandwidth_cap: "network.bandwidthCapMegabytesPerSecond",
         "Bandwidth cap per migration")
+    .platform_specific()
     .report_label("Bandwidth cap per migration")
     .section(NETWORK_SECTION)
     .help("The configured limit. It applies while the VM is running.")
     .none_labels("not limited", "none")
     .min(1, code::ZERO_BANDWIDTH),
-    extra!(u32: SMB_LINKS, "SMB adapters")
+    optional!(Plan, network.smb_links: "network.smbLinks", "SMB adapters")
+        .platform_specific()
         .section(SMB_SECTION)
         .placeholder("unknown")
         .help("The number of links if SMB is selected, unless Links has a value.")
-        .min(1, code::ZERO_BANDWIDTH),
-    extra!(BitRate: SMB_LINK_SPEED, "Link speed with SMB")
-        .section(SMB_SECTION)
-        .placeholder("link speed")
-        .min(1, code::ZERO_BANDWIDTH),
-    extra!(BitRate: TCP_LINK_SPEED, "Link speed without SMB")
-        .section(SMB_SECTION)
-        .placeholder("link speed")
-        .min(1, code::ZERO_BANDWIDTH),
-    extra!(bool: SMB_DIRECT, "RDMA adapters")
+        .min(1, code::ZERO_BANDWIDTH)
+        .since(7),
+    optional!(Plan, network.smb_link_speed: "network.smbLinkGigabitsPerSecond",
+        "Link speed with SMB")
+    .platform_specific()
+    .section(SMB_SECTION)
+    .placeholder("link speed")
+    .min(1, code::ZERO_BANDWIDTH)
+    .since(7),
+    optional!(Plan, network.tcp_link_speed: "network.tcpLinkGigabitsPerSecond",
+        "Link speed without SMB")
+    .platform_specific()
+    .section(SMB_SECTION)
+    .placeholder("link speed")
+    .min(1, code::ZERO_BANDWIDTH)
+    .since(7),
+    optional!(Plan, network.smb_direct: "network.smbDirect", "RDMA adapters")
+        .platform_specific()
         .section(SMB_SECTION)
         .placeholder("unknown")
-        .help("Whether SMB can use SMB Direct."),
-    extra!(ByteRate: SMB_LIMIT, "SMB bandwidth limit")
-        .section(SMB_SECTION)
-        .placeholder("unknown")
-        .help("The limit for all SMB live migrations of a host. Enter 0 if there is none."),
+        .help("Whether SMB can use SMB Direct.")
+        .since(7),
+    optional!(Plan, network.smb_limit: "network.smbLimitMegabytesPerSecond",
+        "SMB bandwidth limit")
+    .platform_specific()
+    .section(SMB_SECTION)
+    .placeholder("unknown")
+    .help("The limit for all SMB live migrations of a host. Enter 0 if there is none.")
+    .since(7),
     setting!(network.compression_ratio: "network.compressionRatioPercent", "Compression ratio")
+        .platform_specific()
         .report_label("Compression ratio")
         .section(COMPRESSION_SECTION)
         .help("At 200%, pages shrink to half their size.")
         .min(10_000, code::RATIO_TOO_SMALL),
     setting!(network.compression_speed: "network.compressionMegabytesPerSecond",
         "Compression speed per connection")
+    .platform_specific()
     .report_label("Compression speed per connection")
     .section(COMPRESSION_SECTION)
     .help("The memory that one CPU core compresses per second.")
     .min(1, code::ZERO_BANDWIDTH),
     setting!(network.delta_ratio: "network.deltaRatioPercent", "Delta ratio (XBZRLE)")
+        .platform_specific()
         .report_label("Delta ratio (XBZRLE)")
         .section(COMPRESSION_SECTION)
         .help("At 400%, a changed page shrinks to a quarter of its size. QEMU only.")
         .min(10_000, code::RATIO_TOO_SMALL),
     setting!(network.method: "network.method", "Migration method")
+        .platform_specific()
         .report_label("Migration method")
         .section(CONVERGENCE_SECTION)
         .help(
@@ -522,6 +543,7 @@ pub static NETWORK: &[Field<Plan>] = &[
         ),
     setting!(network.downtime_limit: "network.downtimeLimitMilliseconds",
         "Downtime limit in ms")
+    .platform_specific()
     .report_label("Downtime limit")
     .section(CONVERGENCE_SECTION)
     .in_main_form()
@@ -529,10 +551,12 @@ pub static NETWORK: &[Field<Plan>] = &[
     .null_meaning("the platform has no downtime limit")
     .min(1, code::ZERO_DOWNTIME_LIMIT),
     setting!(network.slows_guest: "network.slowsGuest", "Throttle busy guests")
+        .platform_specific()
         .report_label("Throttle busy guests")
         .section(CONVERGENCE_SECTION)
         .help("QEMU calls this auto-converge."),
     setting!(network.setup: "network.setupMilliseconds", "Setup time in ms")
+        .platform_specific()
         .report_label("Migration setup time")
         .section(SWITCHOVER_SECTION)
         .help(
@@ -541,6 +565,7 @@ pub static NETWORK: &[Field<Plan>] = &[
         )
         .since(2),
     setting!(network.resume: "network.resumeMilliseconds", "Resume time in ms")
+        .platform_specific()
         .report_label("Resume time after migration")
         .section(SWITCHOVER_SECTION)
         .help("The time from the end of the copy until the VM runs. It is part of the downtime.")
@@ -553,16 +578,19 @@ pub static NETWORK: &[Field<Plan>] = &[
     .since(2),
     optional!(Plan, network.shortest_pause: "network.shortestPauseMilliseconds",
         "Shortest logged pause in ms")
+    .platform_specific()
     .section(SWITCHOVER_SECTION)
     .placeholder("calculated")
     .since(5),
     optional!(Plan, network.typical_pause: "network.typicalPauseMilliseconds",
         "Typical logged pause in ms")
+    .platform_specific()
     .section(SWITCHOVER_SECTION)
     .placeholder("calculated")
     .since(5),
     optional!(Plan, network.longest_pause: "network.longestPauseMilliseconds",
         "Longest logged pause in ms")
+    .platform_specific()
     .section(SWITCHOVER_SECTION)
     .placeholder("calculated")
     .since(5),
@@ -572,6 +600,7 @@ pub static NETWORK: &[Field<Plan>] = &[
         .help("Affects only throttled guests. Enter 0 for guests that are always busy.")
         .since(2),
     setting!(network.empty_page: "network.emptyPageNanoseconds", "Zero page scan time in ns")
+        .platform_specific()
         .report_label("Zero page scan time")
         .unit("ns")
         .section(COMPRESSION_SECTION)

@@ -147,6 +147,7 @@ pub static OPERATIONS: &[Field<Plan>] = &[
         .unit("h"),
     setting!(operations.starts_at_once: "operations.startsAtOnce",
         "Concurrent VM starts per host")
+    .platform_specific()
     .report_label("Concurrent VM starts per host")
     .section(RESTARTS_SECTION)
     .min(1, code::ZERO_OPERATIONS_VALUE),
@@ -171,6 +172,7 @@ pub static OPERATIONS: &[Field<Plan>] = &[
     .report_label("Guest cluster failover time")
     .unit("s"),
     setting!(operations.resiliency: "operations.resiliencyLevel", "When a host stops responding")
+        .platform_specific()
         .section(DETECTION_SECTION)
         .help(
             "The cluster's ResiliencyLevel, in Windows Server 2016 and later. Sources disagree \
@@ -179,6 +181,7 @@ pub static OPERATIONS: &[Field<Plan>] = &[
         .since(2),
     setting!(operations.resiliency_seconds: "operations.resiliencySeconds",
         "Resiliency period in seconds")
+    .platform_specific()
     .report_label("Resiliency period")
     .section(DETECTION_SECTION)
     .unit("s")
@@ -210,6 +213,7 @@ pub static OPERATIONS: &[Field<Plan>] = &[
     .since(2),
     setting!(operations.detection_seconds: "operations.detectionSeconds",
         "Measured detection time in seconds")
+    .platform_specific()
     .report_label("Failure detection time")
     .none_labels("platform timers", "from the platform's timers")
     .null_meaning("from the platform's timers")
@@ -229,6 +233,7 @@ pub static OPERATIONS: &[Field<Plan>] = &[
         Plan, operations.heartbeat_seconds: "operations.heartbeatSeconds",
         "Heartbeat timeout in seconds"
     )
+    .platform_specific()
     .placeholder("platform default")
     .help(
         "Within one subnet. On Hyper-V, this is SameSubnetDelay times \

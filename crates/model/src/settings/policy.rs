@@ -1,13 +1,9 @@
 //! The fields and effective settings of the failover policy.
 
 use super::Setting;
-use super::extra::{self, extra};
 use super::fields::{Field, always, optional, setting, unlisted};
 use super::value::{AsValue, Kind, Value};
 use crate::base::code;
-use crate::model::extras::{
-    AUTO_BALANCE, CONTROL_PLANE_NODES, CONTROL_PLANE_NODES_ELSEWHERE, MEMORY_REQUEST,
-};
 use crate::model::platform::Fact;
 use crate::model::{
     AfterFailure, ControlPlane, DynamicMemoryCount, FailureOrder, FailureUnit, MemoryBasis, Plan,
@@ -185,6 +181,7 @@ pub static POLICY: &[Field<Plan>] = &[
              restarted.",
         ),
     setting!(policy.after_failure: "policy.afterFailure", "After a failure")
+        .platform_specific()
         .help("Moving running, highly available VMs can free capacity for restarts."),
     setting!(policy.failure_unit: "policy.failureUnit", "Failure unit")
         .report_label("Failure unit")
@@ -199,7 +196,7 @@ pub static POLICY: &[Field<Plan>] = &[
         "A longer search decides more cases. Short has a quarter of the normal steps, and \
                Long has 16 times as many.",
     ),
-    setting!(policy.quorum: "policy.quorum", "Quorum").help(
+    setting!(policy.quorum: "policy.quorum", "Quorum").platform_specific().help(
         "Dynamic quorum reassigns votes after each failure. With Majority, the votes are \
                fixed.",
     ),
@@ -267,6 +264,7 @@ pub static POLICY: &[Field<Plan>] = &[
         .max(10_000, code::INVALID_POLICY_VALUE)
         .since(4),
     optional!(Plan, policy.reserved_cores: "policy.reservedCores", "Reserved cores per host")
+        .platform_specific()
         .placeholder("none")
         .help("Cores for the hypervisor and storage services. They are not available to VMs.")
         .since(4),
@@ -294,6 +292,7 @@ pub static POLICY: &[Field<Plan>] = &[
         .help("The software that moves and restarts VMs. It applies only to KVM.")
         .since(3),
     optional!(Plan, policy.scheduler: "policy.scheduler", "Scheduler")
+        .platform_specific()
         .placeholder("platform default")
         .help("How the platform chooses a host for each VM that restarts.")
         .since(3),
@@ -304,19 +303,23 @@ pub static POLICY: &[Field<Plan>] = &[
         )
         .since(3),
     optional!(Plan, policy.two_node: "policy.twoNode", "Corosync two_node")
+        .platform_specific()
         .placeholder("platform default")
         .help(
             "With this option, one of two votes is a quorum. Two Pacemaker nodes usually have it.",
         )
         .since(3),
-    extra!(bool: AUTO_BALANCE, "Automatic balancing")
-        .default(|plan, _| Setting::new(extra::get(plan, AUTO_BALANCE), NO_BALANCER).into_value())
+    optional!(Plan, policy.auto_balance: "policy.autoBalance", "Automatic balancing")
+        .platform_specific()
+        .default(|plan, _| Setting::new(plan.policy.auto_balance, NO_BALANCER).into_value())
         .report_label("Automatic balancing")
-        .help("Hyper-V's VM load balancing, or Proxmox VE's rebalancing. It can undo moves."),
-    extra!(u32: CONTROL_PLANE_NODES, "Control-plane nodes")
+        .help("Hyper-V's VM load balancing, or Proxmox VE's rebalancing. It can undo moves.")
+        .since(7),
+    optional!(Plan, policy.control_plane_nodes: "policy.controlPlaneNodes", "Control-plane nodes")
+        .platform_specific()
         .default(|plan, _| {
             let default = plan.control_plane().map(|control_plane| control_plane.nodes);
-            let entered = extra::get::<u32>(plan, CONTROL_PLANE_NODES).map(Some);
+            let entered = plan.policy.control_plane_nodes.map(Some);
             Setting::new(entered, ControlPlane::DEFAULT_NODES.with(default)).into_value()
         })
         .none_labels("none", "none")
@@ -325,20 +328,24 @@ pub static POLICY: &[Field<Plan>] = &[
             "How many of these hosts run etcd for KubeVirt. Enter 0 if it runs on other machines.",
         )
         .since(8),
-    extra!(u32: CONTROL_PLANE_NODES_ELSEWHERE, "Control-plane nodes without VMs")
-        .placeholder("none")
-        .help("Dedicated control-plane and witness nodes. They vote, but are not hosts.")
-        .max(1_000, code::INVALID_POLICY_VALUE)
-        .since(9),
-    extra!(Percent: MEMORY_REQUEST, "Memory that VMs request")
-        .placeholder("100")
-        .help(
-            "The share of their memory that the VMs' pods request. With less than 100%, KubeVirt \
+    optional!(Plan, policy.control_plane_nodes_elsewhere: "policy.controlPlaneNodesElsewhere",
+        "Control-plane nodes without VMs")
+    .platform_specific()
+    .placeholder("none")
+    .help("Dedicated control-plane and witness nodes. They vote, but are not hosts.")
+    .max(1_000, code::INVALID_POLICY_VALUE)
+    .since(9),
+    optional!(Plan, policy.memory_request: "policy.memoryRequestPercent",
+        "Memory that VMs request")
+    .platform_specific()
+    .placeholder("100")
+    .help(
+        "The share of their memory that the VMs' pods request. With less than 100%, KubeVirt \
              can overcommit a host.",
-        )
-        .min(1, code::INVALID_POLICY_VALUE)
-        .max(10_000, code::INVALID_POLICY_VALUE)
-        .since(9),
+    )
+    .min(1, code::INVALID_POLICY_VALUE)
+    .max(10_000, code::INVALID_POLICY_VALUE)
+    .since(9),
 ];
 
 const NO_BALANCER: Fact<bool> = Fact::unverified(false, "assumption: VMs stay where they are put");

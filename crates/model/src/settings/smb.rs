@@ -3,30 +3,15 @@
 //! TCP uses the first network in the cluster's order, and SMB Multichannel all of the best adapters.
 //! The plan's link is that of the transport that the inventory had, and these settings have the other.
 
-use super::extra;
 use crate::model::platform::Fact;
 use crate::model::{Plan, Transport};
 use crate::units::{BitRate, ByteRate, Percent};
-
-pub use crate::model::extras::{SMB_LINK_SPEED, TCP_LINK_SPEED};
-
-/// The path of the number of adapters that SMB uses.
-pub const SMB_LINKS: &str = "network.smbLinks";
-/// The path of the setting that those adapters support RDMA.
-pub const SMB_DIRECT: &str = "network.smbDirect";
-/// The path of the SMB bandwidth limit. Zero means that there is none.
-pub const SMB_LIMIT: &str = "network.smbLimitMegabytesPerSecond";
 
 const ADAPTERS_SOURCE: &str = "the adapters of this transport";
 pub(super) const LIMIT_SOURCE: &str = "the SMB bandwidth limit for live migration";
 
 fn is_selected(plan: &Plan) -> bool {
     matches!(plan.network.transport, Some(Transport::Smb | Transport::Rdma))
-}
-
-/// Whether the adapters support RDMA, if that is known.
-pub fn has_rdma(plan: &Plan) -> Option<bool> {
-    extra::get(plan, SMB_DIRECT)
 }
 
 /// The bandwidth limit that applies if SMB is selected.
@@ -36,7 +21,7 @@ pub fn limit(plan: &Plan) -> Option<ByteRate> {
 
 /// The same, or zero if the hosts are known to have none.
 pub(crate) fn known_limit(plan: &Plan) -> Option<ByteRate> {
-    extra::get(plan, SMB_LIMIT).filter(|_| plan.platform.is_windows())
+    plan.network.smb_limit.filter(|_| plan.platform.is_windows())
 }
 
 /// The share of the links that a limit leaves. All migrations of a host divide it.
@@ -59,8 +44,9 @@ pub(super) fn links(plan: &Plan) -> (Option<Fact<u32>>, Option<Fact<BitRate>>) {
     if !plan.platform.is_windows() {
         return (None, None);
     }
-    let count = extra::get(plan, SMB_LINKS).filter(|_| is_selected(plan));
-    let speed = extra::get(plan, if is_selected(plan) { SMB_LINK_SPEED } else { TCP_LINK_SPEED });
+    let network = &plan.network;
+    let count = network.smb_links.filter(|_| is_selected(plan));
+    let speed = if is_selected(plan) { network.smb_link_speed } else { network.tcp_link_speed };
     (
         count.map(|count| Fact::verified(count, ADAPTERS_SOURCE)),
         speed.map(|speed| Fact::verified(speed, ADAPTERS_SOURCE)),

@@ -1,7 +1,6 @@
 //! The fields and effective settings of the storage.
 
 use super::Setting;
-use super::extra::extra;
 use super::fields::{Field, always, optional, setting, unlisted};
 use super::local_disks::replication_seconds;
 use super::policy::{specified, unknown_location_error};
@@ -9,7 +8,6 @@ use super::pool::EffectivePool;
 use crate::base::code;
 use crate::model::Plan;
 use crate::model::platform::Fact;
-use crate::model::shared_datastore::SPACE_BY_DATASTORE;
 use crate::units::ByteRate;
 
 const SHARED_VOLUMES: Fact<bool> =
@@ -161,9 +159,12 @@ pub static STORAGE: &[Field<Plan>] = &[
         .help("For storage on the hosts. The space then follows the number of hosts.")
         .min(1, code::INVALID_STORAGE_VALUE)
         .since(5),
-    extra!(Vec<String>: SPACE_BY_DATASTORE, "Space on datastores that other clusters mount")
-        .placeholder("none")
-        .help("An import fills this in. A merge needs no new space for these disks."),
+    always!(Plan, storage.space_by_datastore: "storage.spaceByDatastore",
+        "Space on datastores that other clusters mount")
+    .platform_specific()
+    .placeholder("none")
+    .help("An import fills this in. A merge needs no new space for these disks.")
+    .since(7),
     always!(Plan, storage.degraded_volumes: "storage.degradedVolumes", "Degraded volumes")
         .placeholder("none")
         .since(5),

@@ -1,7 +1,7 @@
 //! The transports that an administrator can select for live migration.
 
 use crate::model::{Plan, PlatformId, Transport, VmGroup};
-use crate::settings::{EffectiveNetwork, smb};
+use crate::settings::EffectiveNetwork;
 use crate::units::Percent;
 
 /// The connections of [`TransportOption::Parallel`]. KubeVirt uses as many.
@@ -117,7 +117,7 @@ impl TransportOption {
 
     /// Whether it needs adapters that the cluster is not known to have.
     pub fn may_need_adapters(self, plan: &Plan) -> bool {
-        self == Rdma && smb::has_rdma(plan) != Some(true)
+        self == Rdma && plan.network.smb_direct != Some(true)
     }
 
     /// Selects this option in a plan. A throughput of another option does not carry over.

@@ -10,7 +10,7 @@ use super::stated::Stated;
 use crate::base::sorting::{inserted, set_of, sort_by_key};
 use crate::base::words::{counted, list};
 use crate::base::{Interner, Lookup};
-use crate::model::{Extras, HostGroup, ImportNote, NoteResult, Plan, RuleKind, VmGroup};
+use crate::model::{HostGroup, ImportNote, NoteResult, Plan, RuleKind, VmGroup};
 use crate::settings::HasSettings;
 use crate::settings::choices::Choice;
 use crate::settings::fields::Field;
@@ -167,7 +167,7 @@ fn quoted_list<'a>(names: impl IntoIterator<Item = &'a String>) -> String {
 struct Changes<'a> {
     stated: &'a Stated,
     /// The assumptions of the earlier plan.
-    assumed: Option<Extras<'a>>,
+    assumed: Option<&'a Plan>,
     /// The hosts and VMs whose size the user has entered.
     edited: Interner<(Subject, &'a str)>,
     names: Lookup<(ChangeKind, Subject, String), Vec<String>>,
@@ -175,12 +175,8 @@ struct Changes<'a> {
 
 /// The differences between two plans of single hosts and VMs.
 pub(super) fn between(before: &Plan, after: &Plan, stated: &Stated) -> Vec<Change> {
-    let mut changes = Changes {
-        stated,
-        assumed: Some(before.extras()),
-        edited: edited(before),
-        names: Lookup::default(),
-    };
+    let mut changes =
+        Changes { stated, assumed: Some(before), edited: edited(before), names: Lookup::default() };
     let pairs = Pairs::new(before, after);
     changes.add_cluster(before, after);
     changes.add_rows(
@@ -202,9 +198,8 @@ pub(super) fn between(before: &Plan, after: &Plan, stated: &Stated) -> Vec<Chang
         |_| "Service".to_owned(),
     );
     changes.add_rules(before, after, &pairs);
-    let [old, new] = [before, after].map(|plan| Vec::from_iter(plan.findings().cloned()));
-    changes.add_findings(ChangeKind::Added, &new, &old);
-    changes.add_findings(ChangeKind::Removed, &old, &new);
+    changes.add_findings(ChangeKind::Added, &after.import_notes, &before.import_notes);
+    changes.add_findings(ChangeKind::Removed, &before.import_notes, &after.import_notes);
     changes.into_list()
 }
 
@@ -265,8 +260,8 @@ impl Changes<'_> {
     }
 
     fn was_assumed<T>(&self, field: &Field<T>, old: &T) -> bool {
-        matches!((self.assumed, field.entered(old)), (Some(extras), Some(Value::Number(amount)))
-            if extras.is_path_assumed(field.path, amount))
+        matches!((self.assumed, field.entered(old)), (Some(plan), Some(Value::Number(amount)))
+            if plan.is_path_assumed(field.path, amount))
     }
 
     fn add_cluster(&mut self, before: &Plan, after: &Plan) {
@@ -411,10 +406,11 @@ impl Changes<'_> {
     fn add_findings(&mut self, kind: ChangeKind, notes: &[ImportNote], others: &[ImportNote]) {
         for note in notes.iter().filter(|note| note.result != NoteResult::Read) {
             if !others.iter().any(|other| {
-                (other.check, other.result, &other.text) == (note.check, note.result, &note.text)
+                (other.check, other.result, other.part, &other.text)
+                    == (note.check, note.result, note.part, &note.text)
             }) {
-                let text = note.text.as_deref().unwrap_or(note.check.word().label);
-                self.add(kind, Subject::Finding, "Finding", text.to_owned());
+                let text = note.full_text_or(note.check.word().label);
+                self.add(kind, Subject::Finding, "Finding", text);
             }
         }
     }

@@ -3,7 +3,6 @@
 use super::fields::Fields;
 use super::stated::Stated;
 use crate::edit::conversion;
-use crate::model::extras::READ_AS;
 use crate::model::{
     Assumable, CheckKind, ImportNote, Plan, PlatformId, SharedStorage, StorageKind, Transport,
 };
@@ -32,24 +31,19 @@ pub(super) fn update(plan: &mut Plan, input: &Plan, stated: &Stated) {
         names.iter().for_each(|name| plan.answer_label(name, is_required));
     }
     if stated.is_collected {
-        plan.edit_extras().set_software_ages(input.extras().software_ages());
+        plan.software_ages.clone_from(&input.software_ages);
     }
     Fields::new(stated, &excluded).copy(input, plan);
 }
 
 /// Adds the meanings that the input has given to columns and sheets. The others stay for later inputs.
 fn update_readings(plan: &mut Plan, input: &Plan) {
-    let Some(new) = input.extras().values(READ_AS) else { return };
     let name = |reading: &String| reading.rsplit_once('=').map(|(name, _)| name.to_lowercase());
-    let mut readings = plan.extras().values(READ_AS).unwrap_or_default().to_vec();
-    for reading in new {
-        match readings.iter_mut().find(|old| name(old) == name(reading)) {
+    for reading in &input.read_as {
+        match plan.read_as.iter_mut().find(|old| name(old) == name(reading)) {
             Some(old) => old.clone_from(reading),
-            None => readings.push(reading.clone()),
+            None => plan.read_as.push(reading.clone()),
         }
-    }
-    if plan.extras().values(READ_AS) != Some(&readings[..]) {
-        plan.edit_extras().set_values(READ_AS, &readings);
     }
 }
 
@@ -76,7 +70,7 @@ fn update_transport(plan: &mut Plan, input: &Plan) -> Option<&'static str> {
         (Some(Transport::Smb | Transport::Rdma), Transport::Tcp) => {
             // Neither the SMB limit nor the number of SMB adapters applies to other transports.
             plan.network.share = None;
-            plan.network.links.take_if(|_| smb::has_rdma(input).is_some());
+            plan.network.links.take_if(|_| input.network.smb_direct.is_some());
             None
         }
         _ => None,
@@ -102,7 +96,7 @@ fn update_platform(plan: &mut Plan, input: &Plan, stated: &Stated) {
         conversion::convert(&before, plan);
     } else if guess.is_none()
         && (plan.platform != input.platform
-            || plan.extras().is_assumed(Assumable::Platform)
+            || plan.is_assumed(Assumable::Platform)
             || plan.import_notes.iter().any(ImportNote::is_platform_guess))
     {
         plan.set_platform(input.platform);
@@ -115,7 +109,7 @@ fn update_platform(plan: &mut Plan, input: &Plan, stated: &Stated) {
 /// Clears the fields that belong to a value that the input replaces.
 fn clear_outdated(plan: &mut Plan, input: &Plan, stated: &Stated) {
     // Earlier releases assumed that KubeVirt needs no quorum.
-    if input.is_kubevirt() && stated.has_hosts && plan.extras().is_assumed(Assumable::Quorum) {
+    if input.is_kubevirt() && stated.has_hosts && plan.is_assumed(Assumable::Quorum) {
         plan.policy.quorum = None;
     }
     let policy = &mut plan.policy;

@@ -51,7 +51,7 @@ impl Guess {
         match self {
             _ if !is_filled => {}
             Guess::Reserve { amount, .. } => assume_reserve(plan, *amount),
-            _ => plan.edit_extras().assume(self.field()),
+            _ => plan.assume(self.field()),
         }
         is_filled
     }
@@ -61,9 +61,9 @@ impl Guess {
         let is_assumed = match self {
             Guess::Reserve { host, .. } => {
                 let host = find_host(plan, host).map(|host| host.clone());
-                host.is_some_and(|host| plan.extras().is_reserve_assumed(&host))
+                host.is_some_and(|host| plan.is_reserve_assumed(&host))
             }
-            _ => plan.extras().is_assumed(self.field()),
+            _ => plan.is_assumed(self.field()),
         };
         if is_assumed {
             self.withdraw(plan);
@@ -102,7 +102,7 @@ impl Guess {
 /// Marks a reserve that one host has just got, unless that would also mark another host's entry.
 fn assume_reserve(plan: &mut Plan, amount: Memory) {
     if plan.hosts.iter().filter(|host| host.reserve == Some(amount)).count() == 1 {
-        plan.edit_extras().assume_reserve(amount);
+        plan.assume_reserve(amount);
     }
 }
 
@@ -110,20 +110,20 @@ fn assume_reserve(plan: &mut Plan, amount: Memory) {
 pub(super) fn confirm_read_values(plan: &mut Plan, input: &Plan, has_hosts: bool) {
     for field in Assumable::ALL.into_iter().filter(|field| *field != Assumable::Platform) {
         if field.value(input).is_some_and(|value| field.value(plan) == Some(value)) {
-            plan.edit_extras().confirm(field);
+            plan.confirm(field);
         }
     }
     if !has_hosts {
         return;
     }
     for reserve in input.hosts.iter().filter_map(|host| host.reserve) {
-        if !input.extras().is_path_assumed(Assumable::HostReserve.path(), reserve.kib()) {
-            plan.edit_extras().confirm_reserve(reserve);
+        if !input.is_path_assumed(Assumable::HostReserve.path(), reserve.kib()) {
+            plan.confirm_reserve(reserve);
         }
     }
     let mut defaults = input.hosts.iter().filter(|host| host.clock == HostGroup::DEFAULT_CLOCK);
-    if defaults.any(|host| !input.extras().is_clock_assumed(host)) {
-        plan.edit_extras().confirm_clock();
+    if defaults.any(|host| !input.is_clock_assumed(host)) {
+        plan.confirm_clock();
     }
 }
 

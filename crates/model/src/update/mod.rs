@@ -133,7 +133,7 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
         guess.fill(&mut plan);
         guess.fill(&mut singles);
     }
-    plan.edit_extras().drop_ended();
+    plan.drop_ended_assumptions();
     adapt_imported_space(before, &singles, &mut plan);
     plan.inventory_date = age::updated_date(before, input, stated);
     plan.edited_hosts.retain(|_| !stated.has_hosts || stated.is_incomplete);
@@ -299,7 +299,7 @@ impl Update {
         let is_guess = self.plan.import_notes.iter().any(ImportNote::is_platform_guess);
         let has_sizes =
             || self.plan.hosts.iter().all(|host| host.memory.kib() > 0 && host.cores > 0);
-        let mut findings = self.resolved.iter().filter_map(ImportNote::finding);
+        let mut findings = self.resolved.iter().filter_map(|note| note.text.as_deref());
         has_code(code::ASSUMED_PLATFORM) && !is_guess
             || has_code(code::UNKNOWN_SIZE) && has_sizes()
             || findings.any(|finding| warning.contains(finding))

@@ -16,9 +16,9 @@ pub(super) fn update(
     stated: &Stated,
     adds_vms: bool,
 ) -> Vec<ImportNote> {
-    let earlier = Vec::from_iter(plan.findings().cloned());
+    let earlier = plan.import_notes.clone();
     let (mut incoming, mut resolved, mut closed_gaps) = (Vec::new(), Vec::new(), Vec::new());
-    for note in input.findings() {
+    for note in &input.import_notes {
         if is_superseded(note) {
             continue;
         }
@@ -39,15 +39,14 @@ pub(super) fn update(
     if plan.vms.iter().all(|vm| vm.current_host(0).is_some()) {
         incoming.retain(|note| !note.assumes_single_vms() || earlier.contains(note));
     }
-    plan.edit_findings(|notes| {
-        notes.retain(|old| {
-            !old.is_about_host_usage() && still_holds(old, &incoming, &closed_gaps, stated)
-        });
-        notes.extend(incoming);
-        if has_vms && !notes.iter().any(ImportNote::reports_missing_vms) {
-            notes.retain(|note| !note.is_about_host_usage());
-        }
+    let notes = &mut plan.import_notes;
+    notes.retain(|old| {
+        !old.is_about_host_usage() && still_holds(old, &incoming, &closed_gaps, stated)
     });
+    notes.extend(incoming);
+    if has_vms && !notes.iter().any(ImportNote::reports_missing_vms) {
+        notes.retain(|note| !note.is_about_host_usage());
+    }
     plan.deduplicate_notes();
     resolved
 }
@@ -64,19 +63,21 @@ pub(super) fn outdated_parts(
     let is_complete = !plan.vms.is_empty() && plan.hosts.iter().any(|host| host.memory.kib() > 0);
     if stated.has_empty_table && is_complete && !stated.has_hosts {
         let text = "The last update listed no hosts of this cluster, so they may be out of date.";
-        notes.push(unread(PlanPart::Hosts, code::NO_ROWS, text));
+        notes.push(ImportNote::unread_part(PlanPart::Hosts, code::NO_ROWS, text));
     }
     if stated.has_empty_table && is_complete && !stated.has_vms {
         let text = "The last update listed no VMs of this cluster, so they may be out of date.";
-        notes.push(unread(PlanPart::Vms, code::NO_ROWS, text));
+        notes.push(ImportNote::unread_part(PlanPart::Vms, code::NO_ROWS, text));
     }
-    notes.extend(shortfall.map(|text| unread(PlanPart::Vms, code::INCOMPLETE, text)));
+    notes.extend(
+        shortfall.map(|text| ImportNote::unread_part(PlanPart::Vms, code::INCOMPLETE, text)),
+    );
     if !unlisted_hosts.is_empty() {
         // Only a later table of VMs can place them again.
-        notes.push(unread(
+        notes.push(ImportNote::unread_part(
             PlanPart::Vms,
             code::UNLISTED_HOST,
-            &unlisted_hosts_sentence(unlisted_hosts),
+            unlisted_hosts_sentence(unlisted_hosts),
         ));
     }
     notes
@@ -112,14 +113,6 @@ pub(super) fn has_open_finding(plan: &Plan, input: &Plan) -> bool {
 
 pub(super) fn unlisted_hosts_sentence(hosts: &[String]) -> String {
     format!("VMs run on hosts that the plan does not have: {}.", name_list(hosts))
-}
-
-fn unread(part: PlanPart, code: u16, text: &str) -> ImportNote {
-    let text = format!("{}{text}", part.note_prefix());
-    ImportNote {
-        code: Some(code.into()),
-        ..ImportNote::new(CheckKind::Inventory, NoteResult::Unread, text)
-    }
 }
 
 /// Whether the plan already knows better than a note of the input.
@@ -174,8 +167,7 @@ pub(super) fn resolves(old: &ImportNote, new: &ImportNote) -> bool {
     }
     // The text names only the first few subjects, so it changes when their number does.
     let is_identical = (&old.text, &old.vms, &old.hosts) == (&new.text, &new.vms, &new.hosts);
-    is_identical
-        || adds_place(old, new)
+    old.part == new.part && (is_identical || adds_place(old, new))
         || has_shrunk(&old.vms, &new.vms)
         || has_shrunk(&old.hosts, &new.hosts)
 }
@@ -196,7 +188,7 @@ fn is_decided(note: &ImportNote, stated: &Stated) -> bool {
     if note.check != CheckKind::Inventory {
         return stated.checks.contains(&note.check) && !note.is_about_new_storage();
     }
-    match note.part() {
+    match note.part {
         _ if is_about_last_input(note) => true,
         _ if stated.is_incomplete => false,
         Some(PlanPart::Hosts) => stated.has_hosts,
@@ -207,7 +199,7 @@ fn is_decided(note: &ImportNote, stated: &Stated) -> bool {
 
 /// Whether `new` is a later state of the same finding.
 fn replaces(new: &ImportNote, old: &ImportNote) -> bool {
-    let is_same_kind = (new.check, new.code, new.part()) == (old.check, old.code, old.part());
+    let is_same_kind = (new.check, new.code, new.part) == (old.check, old.code, old.part);
     let is_same_finding = is_same_kind && (new.code.is_some() || has_same_subject(new, old));
     is_same_finding && (old.result == new.result || old.result == NoteResult::Read)
 }

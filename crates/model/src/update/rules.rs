@@ -75,7 +75,7 @@ pub(super) fn convert_to_named_rule(plan: &mut Plan, position: usize, kind: Rule
 }
 
 pub(super) fn imported(plan: &Plan) -> impl Iterator<Item = &String> {
-    plan.findings().flat_map(|note| &note.rules)
+    plan.import_notes.iter().flat_map(|note| &note.rules)
 }
 
 /// Records which rules of the updated plan came from the cluster.

@@ -240,16 +240,15 @@ impl Input {
 
 /// Copies the plan's settings without its hosts and VMs, which may be expensive to clone.
 fn without_groups(plan: &Plan) -> Plan {
-    let mut settings = Plan {
+    Plan {
+        assumed: plan.assumed.clone(),
         policy: plan.policy.clone(),
         network: plan.network.clone(),
         storage: plan.storage.clone(),
         pools: plan.pools.clone(),
         operations: plan.operations,
         ..Plan::empty("", plan.platform)
-    };
-    settings.edit_extras().inherit(plan.extras(), "");
-    settings
+    }
 }
 
 /// The VM groups at these positions.

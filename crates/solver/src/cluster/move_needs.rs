@@ -17,8 +17,9 @@ pub(super) struct MoveNeeds {
 
 impl MoveNeeds {
     pub(super) fn new(plan: &Plan) -> MoveNeeds {
-        let ages = plan.extras().software_ages();
-        let ages = ages.flat_map(|(age, hosts)| hosts.iter().map(move |host| (host.clone(), age)));
+        let ages = plan.software_ages.iter();
+        let ages =
+            ages.flat_map(|age| age.hosts.iter().map(|host| (host.clone(), age.newer_versions)));
         let limited = plan.vms.iter().enumerate().filter(|(_, vm)| vm.limited_by.needs_steps());
         let limits = limited.map(|(group, vm)| (group, vm.limited_by.clone()));
         MoveNeeds { limits: Arc::new(limits.collect()), ages: Arc::new(ages.collect()) }

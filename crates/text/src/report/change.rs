@@ -396,7 +396,7 @@ impl SummaryBuilder<'_> {
             }
         }
         // Changed import notes reach the title only if no host or setting has added an action.
-        if !current.findings().eq(proposed.findings()) && self.actions.is_empty() {
+        if current.import_notes != proposed.import_notes && self.actions.is_empty() {
             self.add_action("resolve findings of the import".to_owned());
         }
     }

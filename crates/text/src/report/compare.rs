@@ -225,12 +225,12 @@ fn changed_settings(before: &Plan, after: &Plan) -> Vec<Vec<String>> {
 
 /// The import notes that only one of the plans has.
 fn changed_notes(before: &Plan, after: &Plan) -> Vec<Vec<String>> {
-    let [before, after] = &[before, after].map(|plan| Vec::from_iter(plan.findings().cloned()));
+    let (before, after) = (&before.import_notes, &after.import_notes);
     let notes = before.iter().chain(after);
     notes
         .filter(|note| before.contains(note) != after.contains(note))
         .map(|note| {
-            let finding = note.text.as_deref().unwrap_or(note.result.word().label);
+            let finding = note.full_text_or(note.result.word().label);
             let presence = |notes: &[ImportNote]| {
                 if notes.contains(note) { "present" } else { "not listed" }
             };

@@ -89,7 +89,7 @@ pub(super) fn assumed_clock(plan: &Plan, answers: &Answers) -> Option<String> {
     }
     let default = HostGroup::DEFAULT_CLOCK;
     let hosts = Vec::from_iter(hosts_in_service(plan, &answers.cluster));
-    let scope = match hosts.iter().filter(|host| plan.extras().is_clock_assumed(host)).count() {
+    let scope = match hosts.iter().filter(|host| plan.is_clock_assumed(host)).count() {
         0 => return None,
         all if all == hosts.len() => String::new(),
         some => format!(" of {}", counted(some as u64, "host", "hosts")),

@@ -110,10 +110,7 @@ fn a_witness_comes_before_ha_and_the_balancer_stops_before_the_moves() {
     assert_eq!(first_fix(&plan).title, "Add a witness and enable HA");
 
     let mut plan = simple_plan(&[64; 3], &[(44, 0), (24, 1), (24, 2)]);
-    plan.import_notes.push(ImportNote {
-        code: Some(code::BALANCER_IS_ON.into()),
-        ..ImportNote::new(CheckKind::Restart, NoteResult::Read, "The balancer is on.")
-    });
+    plan.policy.auto_balance = Some(true);
     let lines = first_fix(&plan).lines();
     assert!(lines[0].starts_with("Step 1: Turn off VM load balancing"), "{lines:?}");
     assert!(lines[1].starts_with("Step 2: Move v"), "{lines:?}");

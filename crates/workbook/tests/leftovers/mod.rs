@@ -31,7 +31,8 @@ fn import(sheets: &[(&str, &str)], form: &str) -> Option<Opened> {
 fn is_confirmed(opened: &Opened) -> bool {
     opened
         .plan
-        .findings()
+        .import_notes
+        .iter()
         .all(|note| (note.check, note.result) != (CheckKind::Inventory, NoteResult::Unread))
 }
 
@@ -147,8 +148,9 @@ fn a_sheet_with_sizes_needs_a_reading() {
         assert!(
             opened
                 .plan
-                .findings()
-                .any(|note| note.finding().is_some_and(|text| text.contains("Linux")))
+                .import_notes
+                .iter()
+                .any(|note| note.text.as_deref().is_some_and(|text| text.contains("Linux")))
         );
         let ignored = import(&sheets, "read-as-Linux=ignore").unwrap();
         assert!(is_confirmed(&ignored) && ignored.plan.vm_count() == 2, "{sheet}");
@@ -213,7 +215,7 @@ fn a_sheet_that_may_have_rules_is_a_question() {
         [("Hosts", HOSTS), ("VMs", VMS), ("Firewall rules", "Port,Allowed from\n22,office")];
     let has_finding = |form| {
         let plan = import(&sheets, form).unwrap().plan;
-        plan.findings().any(|note| note.result == NoteResult::Unread)
+        plan.import_notes.iter().any(|note| note.result == NoteResult::Unread)
     };
     assert!(has_finding("") && !has_finding("read-as-Firewall+rules+(rules)=ignore"));
 }

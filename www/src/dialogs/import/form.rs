@@ -108,7 +108,7 @@ pub fn finding(note: &ImportNote) -> Html {
             <span class={classes!("status", check_class(state))} title={state.label()}>
                 { check_icon(state) }{ note.check.word().label }<span class="hidden">{ format!(": {}. ", state.label()) }</span>
             </span>
-            <span>{ note.text.as_deref().unwrap_or(note.result.word().label) }</span>
+            <span>{ note.full_text_or(note.result.word().label) }</span>
         </li>
     }
 }

@@ -176,7 +176,7 @@ impl ImportPreview {
             if !group.reasons.contains(&reason) {
                 group.reasons.push(reason);
             }
-            self.findings.retain(|note| note.finding() != Some(&problem.cause));
+            self.findings.retain(|note| note.text.as_deref() != Some(&problem.cause));
         }
     }
 
@@ -185,7 +185,7 @@ impl ImportPreview {
         let Ok(opened @ Opened { plan, problems, .. }) = opened else {
             return;
         };
-        let findings = plan.findings();
+        let findings = plan.import_notes.iter();
         let findings = findings.filter(|note| note.result != NoteResult::Read);
         self.findings = findings.cloned().collect();
         self.can_import = self.errors.is_empty();

@@ -110,7 +110,7 @@ pub fn overview_table(clusters: &FleetState) -> Table {
 }
 
 fn is_platform_guessed(plan: &Plan) -> bool {
-    plan.findings().any(|note| note.is_platform_guess())
+    plan.import_notes.iter().any(|note| note.is_platform_guess())
 }
 
 fn checks_of(entry: &ClusterEntry) -> &[Check] {

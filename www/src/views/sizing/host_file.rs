@@ -62,7 +62,7 @@ pub fn HostFile(props: &HostFileProps) -> Html {
 fn encode(result: OpenResult, on_done: Callback<Outcome>) {
     let plan = match result.outcome {
         Ok(mut plan) => {
-            plan.set_sizing_options(&[]);
+            plan.sizing_options.clear();
             Rc::new(plan)
         }
         Err(error) => return on_done.emit(Err(format!("{} {}", error.cause, error.action))),

@@ -63,8 +63,8 @@ impl Inventory {
 
 fn without_options(plan: &Rc<Plan>) -> Shared<Plan> {
     let mut plan = plan.clone();
-    if !plan.sizing_options().is_empty() {
-        Rc::make_mut(&mut plan).set_sizing_options(&[]);
+    if !plan.sizing_options.is_empty() {
+        Rc::make_mut(&mut plan).sizing_options.clear();
     }
     Shared(plan)
 }

@@ -19,7 +19,7 @@ const MAX_NAMES: usize = 3;
 
 /// Renders the options of the plan and of the address as a section of the cluster's report.
 pub fn replacement(page: Page<'_>) -> Html {
-    let mut options = page.model.plan().sizing_options().to_vec();
+    let mut options = page.model.plan().sizing_options.clone();
     options.extend(options_in(&page.model.view_state.params));
     html! { <Replacement inventory={Inventory::new(page.model)} {options} dispatch={page.dispatch.clone()} /> }
 }
@@ -36,11 +36,11 @@ fn Replacement(props: &ReplacementProps) -> Html {
     let (columns, jobs) = use_results(saved_columns(&props.options, &props.inventory, true));
     let remove = props.dispatch.reform(|position: usize| {
         Action::derive(move |model| {
-            let mut saved = model.plan().sizing_options().to_vec();
+            let mut saved = model.plan().sizing_options.clone();
             let Some(in_address) = position.checked_sub(saved.len()) else {
                 saved.remove(position);
                 let patch = Patch::new(move |plan: &mut headroom_model::model::Plan| {
-                    plan.set_sizing_options(&saved)
+                    plan.sizing_options.clone_from(&saved)
                 });
                 return vec![Action::Edit(Edit::Patch(patch))];
             };

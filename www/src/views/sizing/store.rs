@@ -42,7 +42,7 @@ impl Store {
     /// Its options, without those of the address.
     pub fn saved(self, model: &Model) -> Vec<String> {
         match (self, &model.clusters) {
-            (Store::Plan, _) => model.plan().sizing_options().to_vec(),
+            (Store::Plan, _) => model.plan().sizing_options.clone(),
             (Store::Fleet, Some(fleet)) => options_in(&fleet.report_settings),
             _ => Vec::new(),
         }
@@ -181,7 +181,7 @@ fn write(plan: &mut Plan, kept: Vec<String>, options: &[SizingInputs]) -> Vec<St
     }
     let mut texts = joined(kept, options, has_only_rows.then_some(&plan.vms));
     let long = texts.extract_if(.., |text| text.len() > DOCUMENT_TEXT_BYTES).collect();
-    plan.set_sizing_options(&texts);
+    plan.sizing_options = texts;
     long
 }
 

@@ -111,7 +111,7 @@ impl ClusterDescription {
             drive_size: plan.storage.drive_size.map(terabytes).unwrap_or_default(),
             vms: vm_rows::from_groups(&plan.vms),
         };
-        if vm_rows::are_whole_plan(plan) && !plan.sizing_options().is_empty() {
+        if vm_rows::are_whole_plan(plan) && !plan.sizing_options.is_empty() {
             let vms = if form.vms.is_empty() { vm_rows::presets([""; 3]) } else { form.vms };
             let hosts = vec![["", "256", "32"].map(str::to_owned)];
             return Some(ClusterDescription { hosts, vms, ..form });

@@ -33,7 +33,7 @@ pub(super) fn grounds(baseline: Baseline, action: &Action) -> Grounds {
     }
     let is_overloaded = load_and_capacity(plan, cluster)
         .is_some_and(|(load, capacity)| load > allowed_load(plan, capacity));
-    let assumes_clock = plan.hosts.iter().any(|host| plan.extras().is_clock_assumed(host));
+    let assumes_clock = plan.hosts.iter().any(|host| plan.is_clock_assumed(host));
     let cpu = if is_overloaded && assumes_clock { Cause::CpuAtAssumedClock } else { Cause::Cpu };
     let fails = |check| summary.state(check) == CheckState::Fail;
     let totals = [

@@ -2,7 +2,6 @@
 
 use headroom_assess::assess::Answers;
 use headroom_model::model::Plan;
-use headroom_model::model::extras::{CONTROL_PLANE_NODES, CONTROL_PLANE_NODES_ELSEWHERE};
 
 use super::purpose::Fix;
 
@@ -18,7 +17,7 @@ pub(super) fn add_witness_node(plan: &mut Plan) -> Option<Fix> {
     if plan.control_plane_nodes().is_some() {
         run_on_hosts(plan, 2);
     }
-    plan.edit_extras().set_number(CONTROL_PLANE_NODES_ELSEWHERE, Some(1));
+    plan.policy.control_plane_nodes_elsewhere = Some(1);
     Some(Fix::AddWitnessNode)
 }
 
@@ -36,7 +35,7 @@ pub(super) fn enlarge_control_plane(plan: &mut Plan, answers: &Answers) -> Optio
 
 /// Runs the control plane on this many hosts, for which it promotes the first workers.
 fn run_on_hosts(plan: &mut Plan, nodes: u32) {
-    plan.edit_extras().set_number(CONTROL_PLANE_NODES, Some(nodes.into()));
+    plan.policy.control_plane_nodes = Some(nodes);
     let (workers, others): (Vec<_>, Vec<_>) =
         plan.hosts.iter_mut().partition(|host| host.votes == Some(0));
     let mut candidates: u32 = others.iter().map(|host| host.count).sum();

@@ -94,8 +94,7 @@ impl<'a> Draft<'a> {
         let parts_of = |vms: &[String]| -> BTreeSet<usize> {
             vms.iter().filter_map(|vm| by_vm.get(vm)).flatten().copied().collect()
         };
-        let [old, new] =
-            [&*self.recorded, &self.plan].map(|plan| Vec::from_iter(plan.findings().cloned()));
+        let [old, new] = [&*self.recorded, &self.plan].map(|plan| plan.import_notes.clone());
         for (note, changes) in record::by_entry(&old, &new) {
             let mut owners = parts_of(&note.vms);
             if owners.is_empty() {

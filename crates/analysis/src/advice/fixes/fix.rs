@@ -42,7 +42,8 @@ use super::tied_vms::{expects_restart, may_need_device};
 /// states suggest that.
 pub(crate) fn may_lack_inventory(plan: &Plan, summary: &Summary) -> bool {
     let mut doubts = plan
-        .findings()
+        .import_notes
+        .iter()
         .filter(|note| note.check == CheckKind::Inventory && note.result != NoteResult::Read);
     let lacks_only_details =
         doubts.clone().count() > 0 && doubts.all(|note| subject(note) != CheckKind::Inventory);
@@ -255,7 +256,7 @@ fn inspection(note: &ImportNote) -> Option<Fix> {
     } else if note.code == Some(code::UNKNOWN_REACH.into()) {
         Some(Fix::ConfirmDatastores)
     } else if note.needs_inspection() && is_unread(note) {
-        Some(Fix::Inspect { check: note.check, finding: note.text.clone().unwrap_or_default() })
+        Some(Fix::Inspect { check: note.check, finding: note.full_text_or("") })
     } else {
         None
     }
@@ -355,13 +356,16 @@ fn await_rebuild(plan: &mut Plan, current: &PlanEvaluation) -> Option<Fix> {
 fn resolve_notes(draft: &mut Draft, fix_for: &dyn Fn(&ImportNote) -> Option<Fix>) {
     let fix_for = |note: &ImportNote| fix_for(note).filter(|_| note.result != NoteResult::Read);
     let next = |plan: &Plan| {
-        let fixes = plan.findings().filter_map(|note| Some((subject(note), fix_for(note)?)));
+        let fixes =
+            plan.import_notes.iter().filter_map(|note| Some((subject(note), fix_for(note)?)));
         fixes.min_by_key(|(kind, _)| *kind)
     };
     while let Some((_, fix)) = next(draft.plan()) {
         let code = (fix.role() == Role::Unknown).then_some(code::ASSUMED_HARMLESS.into());
         draft.edit(|plan| {
-            for note in plan.findings_mut().filter(|note| fix_for(note).as_ref() == Some(&fix)) {
+            for note in
+                plan.import_notes.iter_mut().filter(|note| fix_for(note).as_ref() == Some(&fix))
+            {
                 *note = ImportNote { code, ..ImportNote::read(note.check) };
             }
             Some(fix)

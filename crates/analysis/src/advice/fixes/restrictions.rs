@@ -50,7 +50,7 @@ pub(super) fn release_bound_vms(plan: &mut Plan, goal: Goal) -> Vec<Fix> {
     let unbound: BTreeSet<String> = inserted(
         plan.vms.iter().filter(|vm| vm.restarts() && !needs_its_host(vm)).map(|vm| vm.name.clone()),
     );
-    for note in plan.findings_mut() {
+    for note in &mut plan.import_notes {
         let is_about_disks =
             note.is_about_local_storage() && !note.vms.iter().any(|vm| unbound.contains(vm));
         let is_about_networks = note.check == CheckKind::Rules

@@ -95,7 +95,7 @@ pub(super) fn settle_findings(plan: &mut Plan, fixes: &[Fix]) {
     let limited = plan.vms.iter().filter(|vm| !vm.limited_by.networks.is_empty());
     let limited: BTreeSet<String> = inserted(limited.map(|vm| vm.name.clone()));
     let lacks_network = |name: &String| limited.contains(name);
-    for note in plan.findings_mut() {
+    for note in &mut plan.import_notes {
         let is_settled = match note.vms.as_slice() {
             [] => note.is_about_local_storage() && has_bound_vm,
             vms => {

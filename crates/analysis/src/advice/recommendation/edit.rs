@@ -298,12 +298,12 @@ fn assume(plan: &mut Plan, path: &str) -> Result<(), Problem> {
         let cause = format!("“{}” cannot be marked as assumed.", excerpt(path));
         invalid(cause, "Use a key such as storage.kind or storage.protection.")
     })?;
-    plan.edit_extras().assume(field);
+    plan.assume(field);
     // Otherwise, the storage check of an import doubts an assumed protection.
     if field == Assumable::Protection && plan.is_imported() && !plan.accepts_assumed_protection() {
         let code = Some(code::ASSUMED_HARMLESS.into());
         let note = ImportNote { code, ..ImportNote::read(CheckKind::Storage) };
-        plan.edit_findings(|notes| notes.push(note));
+        plan.import_notes.push(note);
     }
     Ok(())
 }

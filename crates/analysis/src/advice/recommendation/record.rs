@@ -19,7 +19,7 @@ pub(crate) fn settings(before: &Plan, after: &Plan) -> Vec<Change> {
     assert_eq!(before.vms.len(), after.vms.len());
     let mut changes = setting_changes(from_ref(before), from_ref(after));
     changes.extend(setting_changes(&before.pools, &after.pools));
-    let [old, new] = [before, after].map(|plan| Vec::from_iter(plan.findings().cloned()));
+    let [old, new] = [before, after].map(|plan| plan.import_notes.clone());
     changes.extend(setting_changes(&old, &new));
     changes.extend(setting_changes(&before.services, &after.services));
     changes.extend(before.rules.iter().flat_map(|rule| rule_changes(rule, after)));

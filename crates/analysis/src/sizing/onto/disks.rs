@@ -78,7 +78,7 @@ impl Reach {
         );
         let note = ImportNote::new(CheckKind::Storage, NoteResult::Unread, text);
         let note = ImportNote { code: Some(code::UNKNOWN_REACH.into()), ..note };
-        plan.edit_findings(|notes| notes.push(note));
+        plan.import_notes.push(note);
         sentences
     }
 }
@@ -105,5 +105,5 @@ fn shares_nothing(plan: &Plan) -> bool {
         && plan.is_imported()
         && plan.storage.space.is_some()
         && plan.shared_datastores().is_none()
-        && !plan.findings().any(|note| note.code == Some(code::SHARED_DATASTORE.into()))
+        && !plan.import_notes.iter().any(|note| note.code == Some(code::SHARED_DATASTORE.into()))
 }

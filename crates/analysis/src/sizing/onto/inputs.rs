@@ -92,7 +92,7 @@ impl<'a> Inputs<'a> {
 }
 
 fn is_typed(owner: &Plan) -> bool {
-    owner.vms.is_empty() && owner.extras().is_assumed(Assumable::Platform)
+    owner.vms.is_empty() && owner.is_assumed(Assumable::Platform)
 }
 
 fn check_hosts(hosts: &[HostGroup], target: Target) -> Result<(), Problem> {

@@ -57,7 +57,7 @@ pub(super) fn build(
     changes
         .extend(goal.platform_vm.iter().map(|vm| format!("The platform adds the VM {}.", vm.name)));
     plan.vms.extend(goal.platform_vm);
-    plan.edit_findings(|notes| *notes = findings(inputs, workload, request));
+    plan.import_notes = findings(inputs, workload, request);
     set_hosts(&mut plan, inputs);
     keep_location_target(&mut plan, &workload.first_source, inputs);
     options::apply(&mut plan, request);
@@ -124,7 +124,7 @@ fn treatments(plan: &Plan, workload: &Workload) -> Vec<&'static str> {
     let any_source = |is_true: &dyn Fn(&Plan) -> bool| workload.sources().any(is_true);
     let is_placed = |source: &Plan| source.vms.iter().any(|vm| !vm.current_hosts.is_empty());
     let has_own_setup = |source: &Plan| {
-        let mut open = source.findings().filter(|note| note.result == NoteResult::Unread);
+        let mut open = source.import_notes.iter().filter(|note| note.result == NoteResult::Unread);
         open.any(|note| !is_gap(note))
             || source.hosts.iter().any(|host| host.failover_only || host.votes.is_some())
             || dropped_setup(source, plan).is_some()
@@ -170,8 +170,7 @@ fn follow_present_hosts(plan: &mut Plan, workload: &Workload) -> Vec<String> {
     const RESERVE: &str =
         "The memory that each new host keeps for itself is estimated from today's hosts.";
     let mut sentences = Vec::from_iter(follow_present(plan, workload).then(|| RESERVE.to_owned()));
-    if workload.needs_clock() && plan.hosts.iter().all(|host| plan.extras().is_clock_assumed(host))
-    {
+    if workload.needs_clock() && plan.hosts.iter().all(|host| plan.is_clock_assumed(host)) {
         let clock = workload.slowest_clock().unwrap_or(HostGroup::DEFAULT_CLOCK);
         plan.hosts.iter_mut().for_each(|host| host.clock = clock);
         sentences.push(format!(
@@ -201,9 +200,9 @@ fn owner_has_drives(owner: &Plan) -> bool {
 fn findings(inputs: &Inputs, workload: &Workload, request: &Request) -> Vec<ImportNote> {
     let mut notes = workload.gaps.clone();
     for owner in inputs.owners.iter().filter(|owner| owner.vm_count() == 0) {
-        notes.extend(owner.findings().filter(|note| is_gap(note)).cloned());
+        notes.extend(owner.import_notes.iter().filter(|note| is_gap(note)).cloned());
     }
-    let all_notes = inputs.owners.iter().flat_map(|owner| owner.findings());
+    let all_notes = inputs.owners.iter().flat_map(|owner| owner.import_notes.iter());
     let mut tiering = all_notes.filter(|note| note.limits_to_dram()).cloned();
     if let Some(mut note) = tiering.next() {
         if inputs.owners.len() > 1 {
@@ -213,13 +212,13 @@ fn findings(inputs: &Inputs, workload: &Workload, request: &Request) -> Vec<Impo
         notes.push(note);
     }
     let shows_rules = |source: &Plan| {
-        let about_rules = source.findings().filter(|note| note.check == CheckKind::Rules);
+        let about_rules = source.import_notes.iter().filter(|note| note.check == CheckKind::Rules);
         about_rules.map(|note| note.result).max() == Some(NoteResult::Read)
     };
     notes
         .extend(inputs.sources.iter().all(shows_rules).then(|| ImportNote::read(CheckKind::Rules)));
     if !options::names_platform(request) {
-        let of_platform = inputs.platform_source().findings();
+        let of_platform = inputs.platform_source().import_notes.iter();
         notes.extend(of_platform.filter(|note| note.is_platform_guess()).cloned());
     }
     notes
@@ -239,10 +238,9 @@ fn set_hosts(plan: &mut Plan, inputs: &Inputs) {
             plan.hosts.push(host);
         }
     }
-    let assumes_clock =
-        |owner: &&Plan| owner.hosts.iter().any(|host| owner.extras().is_clock_assumed(host));
+    let assumes_clock = |owner: &&Plan| owner.hosts.iter().any(|host| owner.is_clock_assumed(host));
     if !inputs.owners.iter().any(assumes_clock) {
-        plan.edit_extras().confirm_clock();
+        plan.confirm_clock();
     }
     let smallest_raw = inputs.owners.iter().map(|owner| owner.storage.raw).min().flatten();
     plan.storage.raw = smallest_raw.filter(|_| plan.storage_kind().is_on_hosts());
@@ -314,9 +312,7 @@ fn add_storage_finding(plan: &mut Plan, raw: Option<DiskSpace>) {
         "The storage on the hosts needs a replacement.".to_owned()
     };
     let note = ImportNote::new(CheckKind::Storage, NoteResult::NotExported, text);
-    plan.edit_findings(|notes| {
-        notes.push(ImportNote { code: Some(code::NEW_STORAGE.into()), ..note })
-    });
+    plan.import_notes.push(ImportNote { code: Some(code::NEW_STORAGE.into()), ..note });
 }
 
 /// Adds the platform's witness if quorum survives the failures only with one.

@@ -209,9 +209,10 @@ pub fn size_onto(plans: &[Plan], target: Target, request: &Request) -> Result<On
         let (mut fit, _) = budget::separate(limit, || fit(&inputs, &workload, request, key));
         let platform = version.map_or(platform.facts(), PlatformVersion::facts);
         let notes = fit.as_ref().map_or(Vec::new(), |fit| unchecked(workload.sources(), &fit.plan));
-        let unchecked = notes.iter().filter_map(|note| note.text.clone()).collect();
+        let unchecked =
+            notes.iter().filter_map(headroom_model::model::ImportNote::full_text).collect();
         if let Ok(fit) = &mut fit {
-            fit.plan.edit_findings(|findings| findings.extend(notes));
+            fit.plan.import_notes.extend(notes);
         }
         options.push(OntoOption { platform, key, fit, unchecked });
     }

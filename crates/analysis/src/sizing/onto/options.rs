@@ -36,7 +36,7 @@ pub(super) fn names_platform(request: &Request) -> bool {
 
 /// Sets the values that the request specifies, apart from the storage type and its protection.
 pub(super) fn apply(plan: &mut Plan, request: &Request) {
-    plan.set_sizing_options(&[]);
+    plan.sizing_options.clear();
     let (details, demand) = (details(request), demand_policy(&plan.policy, request));
     let has_drives = details.drives.is_some() && plan.storage_kind().is_on_hosts();
     let policy = &mut plan.policy;
@@ -61,12 +61,12 @@ pub(super) fn apply(plan: &mut Plan, request: &Request) {
         (storage.drives, storage.drive_size) = (details.drives, details.drive_size);
         if details.drive_size.is_some() {
             (storage.raw, storage.space, storage.space_hosts) = (None, None, None);
-            plan.edit_findings(|notes| notes.retain(|note| !note.is_about_new_storage()));
+            plan.import_notes.retain(|note| !note.is_about_new_storage());
         }
     }
     if details.clock == Some(HostGroup::DEFAULT_CLOCK) {
         plan.hosts.iter_mut().for_each(|host| host.clock = HostGroup::DEFAULT_CLOCK);
-        plan.edit_extras().confirm_clock();
+        plan.confirm_clock();
     }
     for host in &mut plan.hosts {
         host.reserve = request.host_reserve.or(host.reserve);

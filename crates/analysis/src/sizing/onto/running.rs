@@ -74,7 +74,7 @@ pub(super) fn add_workload(
     if let Some(load) = load {
         plan.set_cpu_load(load, workload.plan.policy.cpu_load_is_peak == Some(true));
     }
-    plan.edit_findings(|notes| notes.extend(workload.gaps.iter().cloned()));
+    plan.import_notes.extend(workload.gaps.iter().cloned());
     plan.deduplicate_notes();
     if let Some(protection) = request.protection {
         change_protection(&mut plan, protection);

@@ -267,7 +267,7 @@ impl Check {
         let worst = relevant_notes.clone().filter_map(from_note).fold(self, Check::worst_of);
         // A note about input that was read can still state an assumption.
         let assumptions = relevant_notes.filter(|note| note.result == NoteResult::Read);
-        assumptions.filter_map(ImportNote::finding).fold(worst, Check::and)
+        assumptions.filter_map(|note| note.text.as_deref()).fold(worst, Check::and)
     }
 }
 
@@ -289,7 +289,7 @@ pub(super) fn from_note(note: &ImportNote) -> Option<Check> {
             format!("The imported inventory shows that the {subject} check fails."),
         ),
     };
-    let text = note.finding().map(str::trim);
+    let text = note.text.as_deref().map(str::trim);
     let text = text.filter(|text| !text.is_empty()).unwrap_or(&fallback_text);
     let check = Check::new(note.check, state, text);
     Some(match note.result {

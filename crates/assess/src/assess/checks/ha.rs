@@ -90,7 +90,7 @@ pub(super) fn check(plan: &Plan, cluster: &Cluster, gaps: &HaGaps) -> Check {
         .and("If the applications fail over by themselves, add them as services.");
     }
     // The import's finding names the datastore or network, under its own check.
-    let has_finding = plan.findings().any(|note| {
+    let has_finding = plan.import_notes.iter().any(|note| {
         matches!(note.check, CheckKind::Storage | CheckKind::Rules)
             && note.result >= NoteResult::Unread
     });

@@ -52,7 +52,7 @@ pub(super) fn check(answers: &Answers) -> Check {
 
 /// The plan's notes. Those about stopped VMs take effect if the plan counts such VMs.
 pub(super) fn effective_notes(plan: &Plan) -> Vec<ImportNote> {
-    let mut notes = Vec::from_iter(plan.findings().cloned());
+    let mut notes = plan.import_notes.clone();
     // The capacity check evaluates memory tiering itself, and assumed counts affect no check.
     notes.retain(|note| !note.limits_to_dram() && !note.assumes_single_vms());
     for note in &mut notes {
@@ -61,7 +61,7 @@ pub(super) fn effective_notes(plan: &Plan) -> Vec<ImportNote> {
         }
     }
     let usage = notes.extract_if(.., |note| note.is_about_host_usage()).last();
-    if let Some(used) = usage.as_ref().and_then(ImportNote::finding) {
+    if let Some(used) = usage.as_ref().and_then(|note| note.text.as_deref()) {
         add_host_usage(&mut notes, plan, used);
     }
     if plan.balances_automatically() {
@@ -95,7 +95,7 @@ fn add_host_usage(notes: &mut Vec<ImportNote>, plan: &Plan, used: &str) {
 
 /// The name of the platform, if the import guessed it.
 pub(super) fn guessed_platform(plan: &Plan) -> Option<&'static str> {
-    let is_guessed = plan.findings().any(ImportNote::is_platform_guess);
+    let is_guessed = plan.import_notes.iter().any(ImportNote::is_platform_guess);
     is_guessed.then(|| plan.platform.facts().name)
 }
 

@@ -55,7 +55,7 @@ fn check_rules(answers: &Answers, levels: &[Level]) -> Check {
 /// (vSphere Availability 6.7, "vSphere HA and DRS Affinity Rules").
 pub(super) fn may_enforce_affinity(plan: &Plan) -> bool {
     matches!(plan.platform, PlatformId::Vsphere7 | PlatformId::Vsphere8 | PlatformId::Vsphere9)
-        && was_read(plan.findings(), CheckKind::Rules)
+        && was_read(plan.import_notes.iter(), CheckKind::Rules)
 }
 
 /// A soft rule that is broken now, or after a failure within the target.

@@ -23,9 +23,9 @@ impl Answers {
 
     /// The checks that fail even if no host does, apart from the faults of single VMs.
     pub fn failed_checks_now(&self, plan: &Plan, effort: Effort) -> Vec<Check> {
-        let mut checks = if plan.findings().any(is_fault_of_vms) {
+        let mut checks = if plan.import_notes.iter().any(is_fault_of_vms) {
             let (mut plan, mut answers) = (plan.clone(), self.clone());
-            plan.edit_findings(|notes| notes.retain(|note| !is_fault_of_vms(note)));
+            plan.import_notes.retain(|note| !is_fault_of_vms(note));
             answers.findings.notes.retain(|note| !is_fault_of_vms(note));
             answers.summary_for(&plan, 0, effort).checks
         } else {

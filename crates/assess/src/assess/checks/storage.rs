@@ -269,7 +269,7 @@ fn is_witness_guessed(plan: &Plan, pool: &Pool) -> bool {
 fn is_protection_guessed(plan: &Plan, pool: &Pool) -> bool {
     let specified = match plan.pool_index(&pool.storage.name) {
         Some(index @ 1..) => plan.pools[index - 1].protection,
-        _ => plan.storage.protection.filter(|_| !plan.extras().is_assumed(Assumable::Protection)),
+        _ => plan.storage.protection.filter(|_| !plan.is_assumed(Assumable::Protection)),
     };
     specified.is_none() && !pool.is_external() && pool.storage.kind != StorageKind::Replicated
 }

@@ -32,7 +32,7 @@ impl Dram {
 /// The DRAM for all VMs together, and for the largest on the smallest host with tiering. `None`
 /// without tiering.
 fn measure(plan: &Plan, cluster: &Cluster) -> Option<(Dram, Dram)> {
-    let note = plan.findings().find(|note| note.limits_to_dram())?;
+    let note = plan.import_notes.iter().find(|note| note.limits_to_dram())?;
     let policy = EffectivePolicy::from_plan(plan);
     let has_tiering = |host: &HostGroup| {
         note.hosts.is_empty() || note.hosts.iter().any(|name| host.member(name).is_some())

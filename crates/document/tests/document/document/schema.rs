@@ -459,7 +459,7 @@ fn facts_in_released_notes_become_fields() {
     assert_eq!(written["importNotes"], noted_facts()["importNotes"]);
     assert_eq!(document::from_value(written).as_ref(), Ok(&plan));
 
-    plan.edit_findings(Vec::clear);
+    plan.import_notes.clear();
     let written = document::to_value(&plan);
     assert_eq!(schema_errors(&written), Vec::<String>::new());
     assert_eq!(written["version"], 8);
@@ -503,9 +503,9 @@ fn settings_in_released_notes_become_fields() {
 fn an_outdated_note_does_not_replace_a_field() {
     let mut plan = document::from_value(noted_facts()).unwrap();
     plan.vms[1].limited_by.local_snapshot = false;
-    plan.edit_findings(|notes| notes.reverse());
+    plan.import_notes.reverse();
     let reopened = document::decode(&document::encode(&plan)).unwrap();
-    assert_eq!((&reopened.vms, reopened.extras()), (&plan.vms, plan.extras()));
+    assert_eq!((reopened.vms, reopened.software_ages), (plan.vms, plan.software_ages));
 }
 
 #[test]

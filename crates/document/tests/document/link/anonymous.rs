@@ -37,19 +37,19 @@ fn sizing_options_are_stored_and_hidden_with_their_plan() {
     plan.vms.push(VmGroup::new("secret", Memory::from_gib(1), 1));
     let without_options = plan.clone();
     let options = ["count=4;memory=768;years=3", "exclude=secret;years=3"].map(str::to_owned);
-    plan.set_sizing_options(&options);
+    plan.sizing_options = options.to_vec();
 
     assert!(document::encode(&plan).contains(r#""version": 7"#));
     assert_eq!(document::decode(&document::encode(&plan)).as_ref(), Ok(&plan));
     assert_eq!(link::decode(&link::encode(&plan)).as_ref(), Ok(&plan));
     let hidden = link::anonymized(&plan);
-    assert_eq!(hidden.sizing_options(), &options[..1]);
+    assert_eq!(hidden.sizing_options, &options[..1]);
     assert_eq!(
-        headroom_document::link::restore_names(&hidden, &plan).unwrap().sizing_options(),
+        headroom_document::link::restore_names(&hidden, &plan).unwrap().sizing_options,
         options
     );
 
-    plan.set_sizing_options(&[]);
+    plan.sizing_options.clear();
     assert_eq!(document::encode(&plan), document::encode(&without_options));
 }
 

@@ -363,11 +363,6 @@ impl CollectedCluster {
         self.plan.import_notes.push(ImportNote::new(check, result, text));
     }
 
-    /// Records that the cluster balances its VMs automatically.
-    pub(crate) fn note_balancer(&mut self) {
-        self.plan.edit_extras().set_number(headroom_model::model::extras::AUTO_BALANCE, Some(1));
-    }
-
     /// Records a finding for a host, VM or rule. All names with the same finding share one note.
     pub(crate) fn flag(&mut self, finding: Finding, name: &str) {
         let names = self.findings.entry(finding).or_default();

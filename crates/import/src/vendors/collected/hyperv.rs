@@ -56,7 +56,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
     cluster.plan.policy.ha_enabled = Some(true);
 
     if settings.is_true("autoBalancer") {
-        cluster.note_balancer();
+        cluster.plan.policy.auto_balance = Some(true);
     }
     let mut networks = Networks::default();
     for node in inventory.list("nodes") {

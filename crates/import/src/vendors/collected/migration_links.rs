@@ -5,10 +5,6 @@
 
 use headroom_model::base::problem::Problem;
 use headroom_model::model::Transport;
-use headroom_model::settings::extra;
-use headroom_model::settings::smb::{
-    SMB_DIRECT, SMB_LIMIT, SMB_LINK_SPEED, SMB_LINKS, TCP_LINK_SPEED,
-};
 use headroom_model::units::{BitRate, ByteRate};
 use headroom_model::update::Guess;
 use serde_json::Value;
@@ -65,23 +61,28 @@ pub(super) fn read_hyper_v(cluster: &mut CollectedCluster, hosts: &[Value]) {
         .map(|uses_smb| by_host(uses_smb).into_iter().reduce(|a, b| Some(a?.least(b?))).flatten());
     let plan = &mut cluster.plan;
     if let Some((tcp, smb)) = tcp_links.zip(smb_links) {
-        cluster.stated_fields.extend([SMB_LINKS, SMB_LINK_SPEED, TCP_LINK_SPEED]);
-        let (path, other) = if uses_smb { (TCP_LINK_SPEED, tcp) } else { (SMB_LINK_SPEED, smb) };
-        extra::set(plan, path, (tcp.speed != smb.speed).then_some(other.speed));
-        extra::set(plan, SMB_DIRECT, Some(smb.has_rdma));
+        cluster.stated_fields.extend([
+            "network.smbLinks",
+            "network.smbLinkGigabitsPerSecond",
+            "network.tcpLinkGigabitsPerSecond",
+        ]);
+        let differs = tcp.speed != smb.speed;
+        plan.network.tcp_link_speed = (differs && uses_smb).then_some(tcp.speed);
+        plan.network.smb_link_speed = (differs && !uses_smb).then_some(smb.speed);
+        plan.network.smb_direct = Some(smb.has_rdma);
         if uses_smb {
             plan.network.links = Some(smb.count);
             plan.network.transport =
                 Some(if smb.has_rdma { Transport::Rdma } else { Transport::Smb });
         } else {
-            extra::set(plan, SMB_LINKS, Some(smb.count));
+            plan.network.smb_links = Some(smb.count);
         }
     }
     // A limit of zero means that the host has none.
     let limits: Vec<u64> = hosts.iter().filter_map(|host| host.number("smbLimit")).collect();
     let lowest = limits.iter().copied().filter(|bytes| *bytes > 0).min();
     let limit = lowest.or(limits.first().copied().filter(|_| limits.len() == hosts.len()));
-    extra::set(plan, SMB_LIMIT, limit.map(ByteRate::from_bytes_per_second));
+    plan.network.smb_limit = limit.map(ByteRate::from_bytes_per_second);
 }
 
 /// SMB Multichannel uses all of the best adapters. TCP uses the first network of the cluster's order.

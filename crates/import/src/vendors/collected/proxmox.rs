@@ -359,7 +359,7 @@ fn set_scheduler(cluster: &mut CollectedCluster, crs: &Value) {
     if crs.is_true("ha-auto-rebalance")
         || split_list(crs.as_str().unwrap_or_default()).any(|item| item == "ha-auto-rebalance=1")
     {
-        cluster.note_balancer();
+        cluster.plan.policy.auto_balance = Some(true);
     }
     let in_string =
         crs.as_str().and_then(|text| split_list(text).find_map(|item| item.strip_prefix("ha=")));

@@ -150,6 +150,7 @@ fn copy_settings(from: &Plan, plan: &mut Plan) {
         policy.cpu_load_is_peak = imported.cpu_load_is_peak;
     }
     policy.witness = imported.witness.or(policy.witness);
+    policy.auto_balance = imported.auto_balance.or(policy.auto_balance);
     policy.quorum = imported.quorum.or(policy.quorum);
     policy.vm_overhead = imported.vm_overhead.or(policy.vm_overhead);
     policy.vcpus_per_core = imported.vcpus_per_core.or(policy.vcpus_per_core);
@@ -165,6 +166,7 @@ fn copy_settings(from: &Plan, plan: &mut Plan) {
         }
     }
     plan.storage.degraded_volumes.clone_from(&from.storage.degraded_volumes);
+    plan.software_ages.extend_from_slice(&from.software_ages);
     copy_timing(from, plan);
 }
 
@@ -174,6 +176,12 @@ fn copy_timing(from: &Plan, plan: &mut Plan) {
     network.link_speed = imported.link_speed.into_iter().chain(network.link_speed).min();
     network.links = imported.links.or(network.links);
     network.bandwidth_cap = imported.bandwidth_cap.or(network.bandwidth_cap);
+    network.insecure = imported.insecure.or(network.insecure);
+    network.smb_links = imported.smb_links.or(network.smb_links);
+    network.smb_link_speed = imported.smb_link_speed.or(network.smb_link_speed);
+    network.tcp_link_speed = imported.tcp_link_speed.or(network.tcp_link_speed);
+    network.smb_direct = imported.smb_direct.or(network.smb_direct);
+    network.smb_limit = imported.smb_limit.or(network.smb_limit);
     network.streams = imported.streams.or(network.streams);
     network.stream_limit = imported.stream_limit.or(network.stream_limit);
     network.compression_ratio = imported.compression_ratio.or(network.compression_ratio);

@@ -14,7 +14,7 @@ use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
 use headroom_model::model::{
     AccessKind, CheckKind, HostGroup, HostState, ImportNote, NoteResult, PlacementRule, PlatformId,
-    PlatformVersion, Power, Priority, StorageKind, VmGroup,
+    PlatformVersion, Power, Priority, SoftwareAge, StorageKind, VmGroup,
 };
 use headroom_model::settings::processors::vendor;
 use headroom_model::units::{DiskSpace, Memory};
@@ -163,9 +163,10 @@ fn note_older_hosts(cluster: &mut CollectedCluster, hosts: &[Value]) {
         });
         by_version.entry(version).or_default().extend(cluster.host_names([host.text("uuid")]));
     }
-    let older = Vec::from_iter(by_version.into_values().rev().skip(1));
-    cluster.plan.edit_extras().set_software_ages((1..).zip(older.iter().map(Vec::as_slice)));
-    for names in older {
+    for (newer_versions, names) in (1..).zip(by_version.into_values().rev().skip(1)) {
+        if !names.is_empty() {
+            cluster.plan.software_ages.push(SoftwareAge { newer_versions, hosts: names.clone() });
+        }
         let listed = list_names(&Vec::from_iter(names.iter().map(String::as_str)));
         let text =
             format!("No VM migrates to these hosts from those with newer software: {listed}.");

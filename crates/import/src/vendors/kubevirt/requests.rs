@@ -7,10 +7,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use headroom_model::model::extras::MEMORY_REQUEST;
 use headroom_model::model::platform::kubevirt_overhead;
 use headroom_model::model::{CheckKind, HostGroup, ImportNote, NoteResult, VmMemory};
-use headroom_model::settings::extra;
 use headroom_model::units::{Megahertz, Memory, Percent};
 
 use super::{INVALID_QUANTITY, instances, parse_quantity};
@@ -97,7 +95,7 @@ fn record_request_share(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
         let percent = requested.kib().saturating_mul(100).div_ceil(all.kib().max(1));
         let share = (percent < 100).then(|| Percent::new(percent));
         let origin = Origin { file: cluster.to_owned(), ..Origin::default() };
-        inventory.add_fact(origin, move |plan| extra::set(plan, MEMORY_REQUEST, share));
+        inventory.add_fact(origin, move |plan| plan.policy.memory_request = share);
     }
 }
 

@@ -10,7 +10,6 @@ use std::collections::BTreeSet;
 
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
-use headroom_model::model::extras::{CONTROL_PLANE_NODES, CONTROL_PLANE_NODES_ELSEWHERE};
 use headroom_model::model::{CheckKind, HostState, NoteResult};
 
 use super::SCHEDULABLE;
@@ -109,12 +108,12 @@ pub(super) fn apply(inventory: &mut Inventory, origin: &Origin, rows: &[Entry<'_
     }
     // A default would replace the vote of a witness that is down.
     let on_hosts =
-        Some(on_hosts as u64).filter(|_| shows_all_voters).or((!down.is_empty()).then_some(2));
-    let elsewhere = Some(up.len() as u64).filter(|nodes| *nodes > 0);
+        Some(on_hosts as u32).filter(|_| shows_all_voters).or((!down.is_empty()).then_some(2));
+    let elsewhere = Some(up.len() as u32).filter(|nodes| *nodes > 0);
     inventory.add_fact(origin.clone(), move |plan| {
         if plan.is_kubevirt() {
-            plan.edit_extras().set_number(CONTROL_PLANE_NODES, on_hosts);
-            plan.edit_extras().set_number(CONTROL_PLANE_NODES_ELSEWHERE, elsewhere);
+            plan.policy.control_plane_nodes = on_hosts;
+            plan.policy.control_plane_nodes_elsewhere = elsewhere;
         }
     });
     if !down.is_empty() {

@@ -6,7 +6,6 @@ use std::collections::BTreeSet;
 use headroom_analysis::analysis::Analysis;
 use headroom_model::base::random::Xorshift;
 use headroom_model::edit::typed::{Size, TypedCluster};
-use headroom_model::model::extras::CONTROL_PLANE_NODES;
 use headroom_model::model::{Plan, member_name};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
@@ -142,7 +141,7 @@ fn a_typed_cluster_has_the_answers_of_the_collected_one() {
         for (nodes, target) in [(0, 1), (3, 1), (3, 2), (5, 2)] {
             let [typed, collected] = [typed.clone(), collected.clone()].map(|mut plan| {
                 plan.policy.tolerate = Some(target);
-                plan.edit_extras().set_number(CONTROL_PLANE_NODES, Some(nodes));
+                plan.policy.control_plane_nodes = Some(nodes);
                 json!(OverviewReport::new("", &Analysis::new(&plan, Effort::INTERACTIVE)))
             });
             for answer in [

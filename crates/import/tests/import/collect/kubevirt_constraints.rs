@@ -105,7 +105,8 @@ impl Cluster {
         let rules = |plan: &Plan| {
             let owners = Vec::from_iter(plan.vms.iter().map(|vm| vm.possible_owners.clone()));
             let is_open = plan
-                .findings()
+                .import_notes
+                .iter()
                 .any(|note| (note.check, note.result) == (CheckKind::Rules, NoteResult::Unread));
             (owners, is_open, Vec::from_iter(plan.hosts.iter().map(|host| host.state)))
         };
@@ -338,7 +339,7 @@ fn an_update_follows_the_constraints_and_keeps_a_resolved_note() {
         assert_safe(&updated(&plan, &link(&healthy)));
     }
     let mut resolved = open(&link(&unfenced));
-    resolved.findings_mut().for_each(|note| note.result = NoteResult::Read);
+    resolved.import_notes.iter_mut().for_each(|note| note.result = NoteResult::Read);
     assert_safe(&updated(&resolved, &link(&unfenced)));
     let earlier = healthy.link("kubevirt-update", &earlier_script(), ["", ""]);
     assert_unconfirmed(

@@ -298,7 +298,7 @@ fn kube_scheduler_accepts_a_node_exactly_when_the_vm_may_restart_there() {
         let may_restart =
             plan.hosts.iter().any(|host| host.name == other && host.state == HostState::InService)
                 && (owners.is_empty() || owners.contains(&other))
-                && !plan.findings().any(|note| {
+                && !plan.import_notes.iter().any(|note| {
                     note.text.as_ref().is_some_and(|text| text.contains("no node meets"))
                 });
         assert_eq!(may_restart.to_string(), parts[1], "{line}");

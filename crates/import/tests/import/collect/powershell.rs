@@ -311,7 +311,7 @@ fn a_tpm_moves_once_its_certificates_are_copied() {
     assert!(!needs_copy(&open(&links["tpm-shared"])));
     assert!(!needs_copy(&super::updated(&plan, &links["tpm-shared"])));
 
-    let note = plan.findings().position(|note| note.needs_inspection()).unwrap();
+    let note = plan.import_notes.iter().position(|note| note.needs_inspection()).unwrap();
     headroom_model::edit::resolve_note(&mut plan, note);
     assert_safe(&plan);
     assert!(!needs_copy(&plan));

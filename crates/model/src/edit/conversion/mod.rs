@@ -1,7 +1,8 @@
 //! Moves a plan to another platform or storage type.
 //!
-//! The hardware, the VMs, their rules and the user's targets stay. Each part of a plan is destructured
-//! in full, so that a new field needs a decision here.
+//! The hardware, the VMs, their rules and the user's targets stay. A setting of the whole plan is cleared if
+//! its row is `platform_specific`. Hosts and VMs are destructured in full, so that a new field of
+//! theirs needs a decision here.
 //!
 //! Invariant: naming a platform or a storage type that was unknown, or another version, drops nothing.
 
@@ -25,7 +26,7 @@ pub fn convert(before: &Plan, plan: &mut Plan) {
         return;
     }
     if changes_platform(before, plan)
-        && before.extras().is_assumed(Assumable::Platform)
+        && before.is_assumed(Assumable::Platform)
         && plan.unsupported_storage().is_none()
     {
         return;
@@ -74,13 +75,13 @@ pub fn edit_field<T>(plan: &mut Plan, path: &str, edit: impl FnOnce(&mut Plan) -
     // `confirm_host_field` ends the assumptions about single hosts.
     if let Some(field) = Assumable::from_path(path).filter(|field| *field != Assumable::HostReserve)
     {
-        plan.edit_extras().confirm(field);
+        plan.confirm(field);
     }
     if let Some(before) = before {
         convert(&before, plan);
     }
     space::settle(plan);
-    plan.edit_extras().drop_ended();
+    plan.drop_ended_assumptions();
     result
 }
 

@@ -2,47 +2,24 @@
 
 use crate::base::{Interner, code};
 use crate::model::{
-    AccessLimits, CheckKind, ClusterManager, FailoverPolicy, HostGroup, ImportNote,
-    MigrationNetwork, Operations, Plan, Platform, PlatformId, Power, VmGroup, Witness,
+    AccessLimits, CheckKind, ClusterManager, FailoverPolicy, HostGroup, ImportNote, Plan, Platform,
+    PlatformId, Power, VmGroup, Witness,
 };
-
-/// The paths of the extra settings that also apply on another platform.
-const PORTABLE_EXTRAS: &[&str] =
-    &[crate::model::extras::READ_AS, crate::model::extras::SIZING_OPTIONS];
+use crate::settings::HasSettings;
 
 /// Converts a plan that already has its new platform. The storage and the reserves follow later.
 pub(super) fn convert(plan: &mut Plan, is_imported: bool) {
-    plan.edit_extras().retain_settings(|path| PORTABLE_EXTRAS.contains(&path));
-    plan.edit_extras().set_software_ages([]);
+    let blank = Plan::plain();
+    for field in Plan::fields().filter(|field| field.is_platform_specific) {
+        field.enter(plan, field.entered(&blank));
+    }
     let facts = plan.platform_facts();
-    let Plan {
-        hosts,
-        vms,
-        policy,
-        network,
-        operations,
-        costs,
-        pacemaker,
-        import_notes: _,
-        name: _,
-        platform: _,
-        platform_version: _,
-        storage: _,
-        pools: _,
-        services: _,
-        rules: _,
-        probe: _,
-        second_probe: _,
-        growth_per_month: _,
-        readiness: _,
-        inventory_date: _,
-        edited_hosts: _,
-        edited_vms: _,
-        host_labels: _,
-    } = plan;
-    hosts.iter_mut().for_each(convert_host);
+    convert_policy(&mut plan.policy, facts, is_imported);
+    plan.pacemaker = None;
+    plan.software_ages.clear();
+    plan.hosts.iter_mut().for_each(convert_host);
     let mut released = Interner::default();
-    for vm in vms.iter_mut() {
+    for vm in &mut plan.vms {
         // Only these limits have a finding.
         let has_finding = vm.is_bound_by_access() || !vm.limited_by.images.is_empty();
         if release(vm) && has_finding {
@@ -50,13 +27,7 @@ pub(super) fn convert(plan: &mut Plan, is_imported: bool) {
         }
         convert_vm(vm);
     }
-    convert_policy(policy, facts, is_imported);
-    convert_network(network);
-    convert_operations(operations);
-    (costs.core_year, *pacemaker) = (None, None);
-    let vms = std::mem::take(vms);
-    plan.edit_findings(|notes| notes.retain(|note| still_applies(note, &vms, &released)));
-    plan.vms = vms;
+    plan.import_notes.retain(|note| still_applies(note, &plan.vms, &released));
 }
 
 fn convert_host(host: &mut HostGroup) {
@@ -155,121 +126,21 @@ fn convert_vm(vm: &mut VmGroup) {
     *limited_by = AccessLimits { datastores, devices, avoided_hosts, ..AccessLimits::default() };
 }
 
+/// Clears the settings that some platforms share, unless the new one is among them.
 fn convert_policy(policy: &mut FailoverPolicy, facts: &Platform, is_imported: bool) {
-    let FailoverPolicy {
-        after_failure,
-        quorum,
-        scheduler,
-        two_node,
-        manager,
-        reserved_cores,
-        witness,
-        ha_enabled,
-        memory_overcommit,
-        memory_basis,
-        vm_overhead,
-        processor_compatibility,
-        tolerate: _,
-        vcpus_per_core: _,
-        memory_reserve: _,
-        dynamic_memory: _,
-        count_stopped: _,
-        anti_affinity_is_hard: _,
-        vms_per_host: _,
-        failure_order: _,
-        failure_unit: _,
-        shed: _,
-        search_budget: _,
-        witness_place: _,
-        target: _,
-        cpu_load: _,
-        cpu_load_vcpus: _,
-        cpu_load_is_peak: _,
-        cpu_load_vm_sum: _,
-        cpu_target: _,
-        vcpu_target: _,
-        required_labels: _,
-        ignored_labels: _,
-    } = policy;
-    (*after_failure, *scheduler) = (None, None);
-    manager.take_if(|manager| {
+    policy.manager.take_if(|manager| {
         facts.id != PlatformId::KvmPacemaker || *manager == ClusterManager::Pacemaker
     });
-    (*quorum, *two_node, *reserved_cores) = (None, None, None);
-    witness.take_if(|witness| *witness != Witness::None && !facts.witnesses.contains(witness));
-    ha_enabled.take_if(|is_enabled| !*is_enabled);
+    policy
+        .witness
+        .take_if(|witness| *witness != Witness::None && !facts.witnesses.contains(witness));
+    policy.ha_enabled.take_if(|is_enabled| !*is_enabled);
     if !facts.id.overcommits_memory() {
-        (*memory_overcommit, *memory_basis) = (None, None);
+        (policy.memory_overcommit, policy.memory_basis) = (None, None);
     }
     if is_imported {
-        (*vm_overhead, *processor_compatibility) = (None, None);
+        (policy.vm_overhead, policy.processor_compatibility) = (None, None);
     }
-}
-
-/// Keeps the links, and drops the settings and measurements of the migration itself.
-fn convert_network(network: &mut MigrationNetwork) {
-    let MigrationNetwork {
-        concurrent,
-        transport,
-        streams,
-        stream_limit,
-        bandwidth_cap,
-        compression_ratio,
-        compression_speed,
-        delta_ratio,
-        method,
-        downtime_limit,
-        slows_guest,
-        setup,
-        resume,
-        shortest_pause,
-        typical_pause,
-        longest_pause,
-        empty_page,
-        link_speed: _,
-        links: _,
-        mtu: _,
-        share: _,
-        vm_ports: _,
-        vlan: _,
-        changeover: _,
-        guest_tick: _,
-        site_round_trip: _,
-        site_speed: _,
-        ports: _,
-    } = network;
-    (*concurrent, *transport, *streams, *stream_limit) = (None, None, None, None);
-    (*compression_ratio, *compression_speed, *delta_ratio) = (None, None, None);
-    (*method, *bandwidth_cap, *downtime_limit, *slows_guest) = (None, None, None, None);
-    (*setup, *resume, *empty_page) = (None, None, None);
-    (*shortest_pause, *typical_pause, *longest_pause) = (None, None, None);
-}
-
-fn convert_operations(operations: &mut Operations) {
-    let Operations {
-        starts_at_once,
-        resiliency,
-        resiliency_seconds,
-        detection_seconds,
-        heartbeat_seconds,
-        patches_per_year: _,
-        patch_minutes: _,
-        hosts_at_once: _,
-        host_mtbf_hours: _,
-        repair_hours: _,
-        boot_storage_share: _,
-        boot_read: _,
-        storage_read: _,
-        cross_subnet: _,
-        application_seconds: _,
-        guest_patches_per_year: _,
-        guest_patch_minutes: _,
-        guest_mtbf_hours: _,
-        load_balancer_seconds: _,
-        window_minutes: _,
-    } = operations;
-    (*starts_at_once, *resiliency, *resiliency_seconds) = (None, None, None);
-    (*detection_seconds, *heartbeat_seconds) = (None, None);
 }
 
 /// Whether a finding concerns the hardware, the VMs or their rules, and not the former platform.

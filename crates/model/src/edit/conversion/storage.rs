@@ -1,6 +1,6 @@
 //! Drops the settings that belong to the former storage type. The drives stay.
 
-use crate::model::{Assumable, Plan, Platform, Pool, SharedStorage, StorageKind};
+use crate::model::{Assumable, Plan, Platform, Pool, StorageKind};
 
 /// The storage type that a platform includes, if any.
 pub(in crate::edit) fn own_storage(facts: &Platform) -> Option<StorageKind> {
@@ -17,7 +17,7 @@ pub(super) fn replace_unsupported(plan: &mut Plan) {
         |kind: Option<StorageKind>| kind.is_some_and(|kind| !facts.has_storage(kind));
     if is_unsupported(plan.storage.kind) {
         plan.storage.kind = own;
-        plan.edit_extras().assume(Assumable::StorageKind);
+        plan.assume(Assumable::StorageKind);
     }
     for pool in plan.pools.iter_mut().filter(|pool| is_unsupported(pool.kind)) {
         pool.kind = own;
@@ -48,33 +48,12 @@ pub(super) fn is_vsan(kind: StorageKind) -> bool {
 
 /// Converts a plan whose first pool has another type. The measured space follows later.
 pub(super) fn convert(before: &Plan, plan: &mut Plan) {
-    let SharedStorage {
-        protection,
-        fill,
-        data_reduction,
-        replication_seconds,
-        write,
-        read,
-        drive_letter_per_vm,
-        usable,
-        place,
-        degraded_volumes,
-        name: _,
-        kind: _,
-        drives: _,
-        drive_size: _,
-        raw: _,
-        cache: _,
-        apart: _,
-        written: _,
-        count_provisioned: _,
-        space: _,
-        space_hosts: _,
-    } = &mut plan.storage;
-    (*protection, *fill, *data_reduction, *replication_seconds) = (None, None, None, None);
-    (*write, *read, *drive_letter_per_vm, *usable, *place) = (None, None, None, None, None);
-    degraded_volumes.clear();
-    plan.set_shared_datastores(&[]);
+    let storage = &mut plan.storage;
+    (storage.protection, storage.fill, storage.data_reduction) = (None, None, None);
+    (storage.write, storage.read, storage.usable, storage.place) = (None, None, None, None);
+    (storage.drive_letter_per_vm, storage.replication_seconds) = (None, None);
+    storage.degraded_volumes.clear();
+    storage.space_by_datastore.clear();
     for pool in &mut plan.pools {
         // A pool on the drives of the first one changes with it.
         let shares_drives = before.storage_kind().is_on_hosts() && !pool.has_drives();

@@ -49,7 +49,7 @@ impl TypedCluster {
         plan.vms = vm_groups(&self.vms, &plan.vms);
         match base {
             Some(base) => self.keep_placement(base, &mut plan),
-            None if self.platform.is_none() => plan.edit_extras().assume(Assumable::Platform),
+            None if self.platform.is_none() => plan.assume(Assumable::Platform),
             None => {}
         }
         let kind = storage_on(plan.platform, self.storage);
@@ -57,7 +57,7 @@ impl TypedCluster {
             conversion::edit_field(&mut plan, "storage.kind", |plan| plan.storage.kind = kind);
         }
         if kind.is_some() && kind != self.storage {
-            plan.edit_extras().assume(Assumable::StorageKind);
+            plan.assume(Assumable::StorageKind);
         }
         plan
     }

@@ -196,7 +196,9 @@ pub fn instruction(fix: &Fix, plan: &Plan, answers: &Answers) -> String {
                 .to_owned()
         }
         Fix::ReplaceTwoNode => "Replace the two_node option with a quorum device.".to_owned(),
-        Fix::Witness { .. } if plan.findings().any(ImportNote::is_about_failed_witness) => {
+        Fix::Witness { .. }
+            if plan.import_notes.iter().any(ImportNote::is_about_failed_witness) =>
+        {
             "Repair the cluster's witness.".to_owned()
         }
         Fix::Witness { kind, is_elsewhere } => {

@@ -5,7 +5,6 @@ use headroom_analysis::sizing::storage_name;
 use headroom_assess::assess::checks::cpu::UNLIMITED_VCPUS_PER_CORE;
 use headroom_assess::assess::checks::{CheckState, StorageGuess, Summary, storage_assumptions};
 use headroom_assess::assess::{Answers, Basis};
-use headroom_model::model::extras::INSECURE_MIGRATION;
 use headroom_model::model::{
     Assumable, CheckKind, HostGroup, ImportNote, Plan, StorageKind, Witness, WitnessPlace,
 };
@@ -140,7 +139,7 @@ impl Assumptions {
     }
 
     fn add_platform(&mut self, plan: &Plan, summary: &Summary) {
-        let is_guessed = plan.findings().any(ImportNote::is_platform_guess);
+        let is_guessed = plan.import_notes.iter().any(ImportNote::is_platform_guess);
         if is_platform_assumed(plan) {
             let is_in_headline = is_guessed && summary.success().is_some();
             let name = plan.platform_facts().name;
@@ -151,7 +150,7 @@ impl Assumptions {
     }
 
     fn add_counts(&mut self, plan: &Plan) {
-        if plan.findings().any(ImportNote::assumes_single_vms) {
+        if plan.import_notes.iter().any(ImportNote::assumes_single_vms) {
             let limit =
                 if plan.vms.iter().any(|vm| vm.count > 1) { " without a count" } else { "" };
             self.add(
@@ -168,7 +167,7 @@ impl Assumptions {
         let (kind, has_space) = (plan.storage_kind(), answers.checks_disk_space());
         let is_assumed = summary.state(CheckKind::Storage) == CheckState::Assumed;
         match plan.platform_facts().implied_storage {
-            _ if plan.extras().is_assumed(Assumable::StorageKind) => {
+            _ if plan.is_assumed(Assumable::StorageKind) => {
                 let spans_sites = kind == StorageKind::External
                     && plan.storage.place == Some(WitnessPlace::Elsewhere);
                 let reach = if spans_sites { " that survives the loss of a site" } else { "" };
@@ -228,13 +227,13 @@ impl Assumptions {
         for (path, phrase) in manager::quorum(plan, answers) {
             self.add_setting(plan, path, &phrase);
         }
-        if plan.extras().is_assumed(Assumable::Quorum)
+        if plan.is_assumed(Assumable::Quorum)
             && plan.control_plane_nodes().is_none()
             && plan.control_plane_nodes_elsewhere() == 0
         {
             self.add_setting(plan, Assumable::Quorum.path(), "no need for quorum");
         }
-        if plan.extras().is_assumed(Assumable::VcpusPerCore) {
+        if plan.is_assumed(Assumable::VcpusPerCore) {
             self.add_setting(plan, Assumable::VcpusPerCore.path(), "a core for each vCPU");
         }
         if is_assumed(CheckKind::Ha) {
@@ -265,7 +264,7 @@ impl Assumptions {
         if plan.policy.vcpu_target == Some(CpuRatio::new(UNLIMITED_VCPUS_PER_CORE)) {
             self.add_setting(plan, "policy.vcpusPerCoreTarget", "enough CPU");
         }
-        for note in plan.findings().filter(|note| note.is_assumed_harmless()) {
+        for note in plan.import_notes.iter().filter(|note| note.is_assumed_harmless()) {
             let (path, phrase) = match note.check {
                 CheckKind::Inventory => ("vms", "a complete inventory"),
                 CheckKind::Rules => ("rules", "no further placement rules"),
@@ -313,7 +312,7 @@ impl Assumptions {
         }
         if option == TransportOption::Insecure {
             let sentence = "Migration is unencrypted (insecure mode).".to_owned();
-            self.add_sentence(INSECURE_MIGRATION, AssumedValue::Flag(true), sentence);
+            self.add_sentence("network.insecure", AssumedValue::Flag(true), sentence);
         } else {
             let name = transport(plan, option);
             let value = key(plan.network.transport.unwrap_or_default());
@@ -386,8 +385,8 @@ impl Assumptions {
 
 /// Whether the overview names the platform as an assumption.
 pub fn is_platform_assumed(plan: &Plan) -> bool {
-    plan.findings().any(ImportNote::is_platform_guess)
-        || plan.extras().is_assumed(Assumable::Platform)
+    plan.import_notes.iter().any(ImportNote::is_platform_guess)
+        || plan.is_assumed(Assumable::Platform)
 }
 
 /// Whether the hosts that can fail, now or after the fix, are fewer without the assumed witness.

@@ -2,7 +2,6 @@
 
 use headroom_assess::assess::Answers;
 use headroom_model::base::words::{counted, list};
-use headroom_model::model::extras::{CONTROL_PLANE_NODES, CONTROL_PLANE_NODES_ELSEWHERE};
 use headroom_model::model::{ASSUMED_OTHER_PODS, Assumable, Plan};
 use headroom_model::units::count;
 
@@ -14,7 +13,7 @@ pub(super) fn quorum(plan: &Plan, answers: &Answers) -> Vec<Item> {
     if plan.is_kubevirt() {
         return control_plane_hosts(plan, answers).into_iter().chain(other_nodes(plan)).collect();
     }
-    let is_assumed = plan.policy.quorum.is_none() || plan.extras().is_assumed(Assumable::Quorum);
+    let is_assumed = plan.policy.quorum.is_none() || plan.is_assumed(Assumable::Quorum);
     let phrase = "a cluster manager that keeps running without a quorum of hosts";
     let applies = plan.foreign_manager().is_some() && is_assumed;
     Vec::from_iter(applies.then(|| (Assumable::Quorum.path(), phrase.to_owned())))
@@ -31,14 +30,14 @@ fn control_plane_hosts(plan: &Plan, answers: &Answers) -> Option<Item> {
     if control_plane.is_assumed {
         let phrase = if nodes.len() < control_plane.nodes as usize {
             format!(
-                "a control plane on these hosts (set {CONTROL_PLANE_NODES} to 0 if it runs elsewhere)"
+                "a control plane on these hosts (set policy.controlPlaneNodes to 0 if it runs elsewhere)"
             )
         } else if workers.is_empty() {
             number
         } else {
             format!("{number} ({names})")
         };
-        return Some((CONTROL_PLANE_NODES, phrase));
+        return Some(("policy.controlPlaneNodes", phrase));
     }
     let is_open = workers.iter().any(|host| plan.hosts[cluster.host(*host).group].votes != Some(0));
     is_open.then(|| ("hosts[].votes", format!("the control plane's hosts ({names})")))
@@ -52,7 +51,7 @@ fn other_nodes(plan: &Plan) -> Option<Item> {
         1 => "a separate control-plane node that stays up".to_owned(),
         nodes => format!("{} separate control-plane nodes that stay up", count(nodes.into())),
     };
-    Some((CONTROL_PLANE_NODES_ELSEWHERE, phrase))
+    Some(("policy.controlPlaneNodesElsewhere", phrase))
 }
 
 /// The words for the assumption that HA is on.
@@ -69,7 +68,7 @@ pub(super) fn pod_limit(plan: &Plan) -> Option<Item> {
     let others = ASSUMED_OTHER_PODS.value;
     let phrase = match plan.policy.vms_per_host {
         _ if !plan.is_kubevirt() => return None,
-        Some(limit) if plan.extras().is_assumed(Assumable::VmsPerHost) => format!(
+        Some(limit) if plan.is_assumed(Assumable::VmsPerHost) => format!(
             "up to {others} pods on each node that are not VMs (so its pod limit allows {} VMs)",
             count(limit.into())
         ),

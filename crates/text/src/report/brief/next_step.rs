@@ -159,5 +159,5 @@ fn partial_steps(overview: Overview, advice: Option<AdviceName>) -> String {
 
 fn has_failed_witness(plan: &Plan) -> bool {
     plan.policy.witness == Some(Witness::None)
-        && plan.findings().any(ImportNote::is_about_failed_witness)
+        && plan.import_notes.iter().any(ImportNote::is_about_failed_witness)
 }
