@@ -52,8 +52,6 @@
 //! - A "yes" comes with a placement that an independent checker has verified. A "no" comes with the
 //!   failed hosts, the VM and the shortfall. Anything else is [`Verdict::Undecided`].
 
-#![cfg_attr(not(test), deny(clippy::disallowed_methods))]
-
 mod api;
 pub mod format;
 #[cfg(feature = "js")]

@@ -1,7 +1,7 @@
 //! Times complete assessments of heterogeneous plans.
 
-use headroom_assess::assess::assess;
 use headroom_bench::clusters::Demanding;
+use headroom_bench::operations::assess_fully;
 use headroom_model::settings::Effort;
 
 use crate::measure::{milliseconds, timed};
@@ -15,8 +15,10 @@ pub fn run() {
     );
     for demanding in Demanding::ALL {
         let plan = demanding.plan();
-        let (assessment, time) = timed(|| assess(&plan, Effort::THOROUGH));
-        let tolerated = assessment.answers.and_then(|answers| answers.tolerated());
+        let (results, time) = timed(|| assess_fully(&plan, Effort::THOROUGH));
+        let tolerated = results.and_then(|(answers, levels, _)| {
+            answers.capacity_only().with_levels(&levels).tolerated()
+        });
         table.row(&[
             demanding.name().to_owned(),
             plan.host_count().to_string(),

@@ -1,6 +1,5 @@
 //! Exposes each benchmark operation to JavaScript, where `tests/web/bench.mjs` times it.
 
-use headroom_assess::assess::assess;
 use headroom_document::{document, link};
 use headroom_model::model::PlatformId;
 use headroom_model::settings::Effort;
@@ -8,7 +7,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 use crate::clusters::plan_by_name;
 use crate::operations::{
-    AssessedPlan, answer_label, sweep_migration_ranges, sweep_migrations, verdict_label,
+    AssessedPlan, answer_label, assess_fully, sweep_migration_ranges, sweep_migrations,
+    verdict_label,
 };
 
 /// An assessed benchmark plan and its encoded link.
@@ -105,6 +105,6 @@ impl Bench {
     /// Edits one VM and reassesses the plan.
     pub fn edit(&mut self) -> bool {
         self.0.edit();
-        assess(&self.0.plan, Effort::INTERACTIVE).answers.is_some()
+        assess_fully(&self.0.plan, Effort::INTERACTIVE).is_some()
     }
 }

@@ -3,7 +3,7 @@
 use headroom_analysis::advice::fixes::{RecommendedActions, recommend_actions};
 use headroom_analysis::readiness::readiness;
 use headroom_analysis::rules::{RuleComparison, compare};
-use headroom_assess::assess::{Answers, assess};
+use headroom_assess::assess::{Answers, BestCase, CapacityLevels, assess};
 use headroom_migration::precopy::outcome;
 use headroom_migration::ranges::LiveSampler;
 use headroom_migration::{Environment, VmInputs};
@@ -21,13 +21,24 @@ pub struct AssessedPlan {
     pub plan: Plan,
     /// The results with interactive effort.
     pub answers: Answers,
+    levels: CapacityLevels,
+    /// The best case with interactive effort.
+    pub best_case: BestCase,
+}
+
+/// The whole assessment: the status, the levels beyond the target, and the best case.
+pub fn assess_fully(plan: &Plan, effort: Effort) -> Option<(Answers, CapacityLevels, BestCase)> {
+    let answers = assess(plan, effort).ok()?;
+    let levels = CapacityLevels::search(plan, &answers, effort);
+    let best_case = BestCase::search(plan, &answers, effort);
+    Some((answers, levels, best_case))
 }
 
 impl AssessedPlan {
     /// Assesses a plan. Returns `None` if it has errors.
     pub fn new(plan: Plan) -> Option<AssessedPlan> {
-        let answers = assess(&plan, Effort::INTERACTIVE).answers?;
-        Some(AssessedPlan { plan, answers })
+        let (answers, levels, best_case) = assess_fully(&plan, Effort::INTERACTIVE)?;
+        Some(AssessedPlan { plan, answers, levels, best_case })
     }
 
     /// Validates the plan, and checks whether the current placement survives any single failure.
@@ -59,14 +70,14 @@ impl AssessedPlan {
         headroom_solver::placement::headroom::headroom(
             &self.answers.cluster,
             1,
-            &self.answers.planned,
+            &self.best_case.planned,
             effort,
         )
     }
 
     /// Compares each vendor rule with the proved result.
     pub fn compare_rules(&self) -> Vec<RuleComparison> {
-        compare(&self.plan, &self.answers)
+        compare(&self.plan, self.answers.capacity_only().with_levels(&self.levels))
     }
 
     /// Runs the readiness checks and counts the findings.

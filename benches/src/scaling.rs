@@ -7,8 +7,8 @@ pub use cold::assess_once;
 use std::time::Duration;
 
 use headroom_analysis::outage::service::services;
-use headroom_assess::assess;
 use headroom_bench::clusters::{Hardware, cluster, in_two_sites};
+use headroom_bench::operations::assess_fully;
 use headroom_bench::operations::{AssessedPlan, answer_label, verdict_label};
 use headroom_migration::ranges::RangeSampler;
 use headroom_model::settings::Effort;
@@ -95,7 +95,7 @@ impl Row {
         let cold = cold::cold_start_time(&assessed.plan)?;
         let (_, edit) = timed(|| {
             assessed.edit();
-            assess::assess(&assessed.plan, Effort::INTERACTIVE)
+            assess_fully(&assessed.plan, Effort::INTERACTIVE)
         });
         Some(Row {
             verdicts: format!("{}/{}", given.map_or("-", verdict_label), answer_label(&planned)),
@@ -168,6 +168,6 @@ fn print_breakdown() {
         cluster.advice();
     });
     time_step("the whole assessment", &|cluster| {
-        assess::assess(&cluster.plan, Effort::INTERACTIVE);
+        assess_fully(&cluster.plan, Effort::INTERACTIVE);
     });
 }

@@ -137,7 +137,7 @@ fn find_fix<'a>(
     number: u32,
     input: &InputArguments,
 ) -> Result<&'a Action, String> {
-    let fixes = analysis.fixes(&mut |_| {});
+    let fixes = analysis.next_actions(&mut |_| {});
     let fix = fixes.and_then(|fixes| fixes.actions.get(number as usize - 1));
     fix.map(|fix| &**fix).ok_or_else(|| {
         let command = input.command("assess --advice");

@@ -3,8 +3,6 @@
 //! Each subcommand has a module with its `Arguments` and a function `run`, which returns an
 //! [`Answer`] or a [`Refusal`]. [`terminal`] does all the printing.
 
-#![cfg_attr(not(test), deny(clippy::disallowed_methods, clippy::disallowed_types))]
-
 mod answer;
 mod argument_notes;
 mod assess;

@@ -60,7 +60,7 @@ fn each_choice_for_a_short_memory_sum_is_practical_and_keeps_its_promise() {
             check(overview.second_plan().is_some_and(|second| second.gives_up()), "no choices");
             continue;
         };
-        let (choices, advice) = (overview.choices(), analysis.fixes(&mut |_| {}).unwrap());
+        let (choices, advice) = (overview.choices(), analysis.next_actions(&mut |_| {}).unwrap());
         check((1..=3).contains(&choices.len()), "count");
         for ((choice, row), listed) in choices.iter().zip(&text.rows).zip(&advice.actions) {
             rows += 1;
@@ -283,7 +283,7 @@ fn nothing_is_bought_while_the_inventory_may_be_incomplete() {
     plan.import_notes
         .push(ImportNote { result: NoteResult::Unread, ..ImportNote::read(CheckKind::Inventory) });
     let analysis = analyze(&plan);
-    let advice = analysis.fixes(&mut |_| {}).unwrap();
+    let advice = analysis.next_actions(&mut |_| {}).unwrap();
     assert!(!analysis.overview().unwrap().has_choices());
     assert!(!advice.actions.iter().chain(&advice.partial).any(|action| action.buys_hardware()));
     let headline = headroom_text::report::advice::recommendations(advice).headline;

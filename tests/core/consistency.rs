@@ -20,7 +20,6 @@ use headroom_analysis::outage::availability::{Method, year};
 use headroom_analysis::outage::service::services;
 use headroom_analysis::outage::timelines;
 use headroom_analysis::rules;
-use headroom_assess::assess::{Answers, assess};
 use headroom_assess::migration::schedule::plan_rolling_update;
 use headroom_document::document;
 use headroom_model::model::{
@@ -40,6 +39,7 @@ use headroom_text::report::fleet::FleetCluster;
 use headroom_text::report::restarts;
 use serde_json::Value;
 
+use test_support::full::{FullAssessment, assess_fully};
 use test_support::sentences::edge_case_plan;
 use test_support::sites::{in_site, lightly_loaded, sites};
 
@@ -81,21 +81,21 @@ fn extracts_tolerances_from_current_wording() {
     // Three 16 GiB hosts with a 6 GiB VM each tolerate one failure, which exceeds the target of 0.
     let mut plan = test_support::simple::simple_plan(&[16; 3], &[(6, 0), (6, 1), (6, 2)]);
     plan.policy.tolerate = Some(0);
-    let answers = assess(&plan, EFFORT).answers.unwrap();
-    let takeaway = headroom_text::report::levels::takeaway(&answers, &answers.levels);
+    let answers = assess_fully(&plan, EFFORT).answers.unwrap();
+    let takeaway = headroom_text::report::levels::takeaway(answers.capacity_only());
     assert_eq!(stated_tolerances(&takeaway), [(1, false)]);
 }
 
 /// Describes each output that contradicts the assessed number of tolerated failures. Checks the
 /// CLI's text, the comparison, the headline, the JSON report and the exports in `kinds`.
 fn inconsistencies(name: &str, plan: &Plan, kinds: &[(&str, &str)]) -> Vec<String> {
-    let assessment = assess(plan, EFFORT);
+    let assessment = assess_fully(plan, EFFORT);
     let Some(answers) = &assessment.answers else {
         return Vec::new();
     };
     let tolerated = answers.tolerated();
     let options = Options::default();
-    let analysis = Analysis::from_assessment(plan, &assessment, options.effort.steps(plan));
+    let analysis = Analysis::new(plan, EFFORT);
     let cli_text = text::from_analysis(&analysis, &options, true);
     let comparison = compare([("One", plan), ("Other", plan)], EFFORT);
     let mut violations = Vec::new();
@@ -124,8 +124,9 @@ fn inconsistencies(name: &str, plan: &Plan, kinds: &[(&str, &str)]) -> Vec<Strin
 
 /// Returns a message if `tolerated` differs from the highest survived level, or if a level's
 /// verdict does not follow from its capacity, quorum and storage results.
-fn json_inconsistency(name: &str, answers: &Answers) -> Option<String> {
-    let capacity = FailoverCapacity::from_answers(answers, &Options::default(), EFFORT);
+fn json_inconsistency(name: &str, answers: &FullAssessment) -> Option<String> {
+    let capacity =
+        FailoverCapacity::by_capacity(answers.capacity_only(), &Options::default(), EFFORT);
     let json = serde_json::to_value(capacity).unwrap();
     let levels = json["levels"].as_array().unwrap();
     let survived = levels.iter().take_while(|level| level["verdict"] == "survives");
@@ -220,7 +221,7 @@ fn quorum_or_storage_failures() -> Vec<(String, Plan)> {
 /// Describes each result that assumes the cluster keeps running although it loses quorum or
 /// storage.
 fn false_promises(plan: &Plan) -> Vec<String> {
-    let assessment = assess(plan, EFFORT);
+    let assessment = assess_fully(plan, EFFORT);
     let Some(answers) = &assessment.answers else {
         return Vec::new();
     };
@@ -297,8 +298,8 @@ fn false_promises(plan: &Plan) -> Vec<String> {
     }
 
     // The fleet row.
-    let row = FleetCluster::from_assessment("", plan, &assessment);
-    let has_capacity = !matches!(answers.planned, Answer::Impossible(_));
+    let row = FleetCluster::new("", &Analysis::new(plan, EFFORT));
+    let has_capacity = !matches!(answers.best_case.planned, Answer::Impossible(_));
     // The row counts the failures with which every check passes, so quorum and storage bound it.
     let recovers =
         |failures| answers.summary_for(plan, failures, Effort::thorough(plan)).status.recovers();
@@ -330,7 +331,8 @@ fn false_promises(plan: &Plan) -> Vec<String> {
     };
     let stops_on_host_failures = stops_at_target && cluster.failure_unit == FailureUnit::Host;
     check(
-        !(stops_on_host_failures && rules::compare(plan, answers).iter().any(is_confirmed_pass)),
+        !(stops_on_host_failures
+            && rules::compare(plan, answers.capacity_only()).iter().any(is_confirmed_pass)),
         "a vendor rule's false pass is rated correct",
     );
     for topic in ["hosts", "growth", "frontier"] {
@@ -357,7 +359,8 @@ fn no_result_ignores_quorum_or_storage_failure() {
     assert!(violations.is_empty(), "{violations:#?}");
     // The search for fixes starts from the same result as the assessment.
     for (name, plan) in quorum_or_storage_failures() {
-        let baseline = recommend_actions(&plan, EFFORT).unwrap().now.answers.tolerated();
-        assert_eq!(baseline, assess(&plan, EFFORT).answers.unwrap().tolerated(), "{name}");
+        let baseline =
+            recommend_actions(&plan, EFFORT).unwrap().now.answers.capacity_only().tolerated();
+        assert_eq!(baseline, assess_fully(&plan, EFFORT).answers.unwrap().tolerated(), "{name}");
     }
 }

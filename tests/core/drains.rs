@@ -29,7 +29,7 @@ fn a_drain_has_the_moves_and_the_time_of_its_wave() {
     for seed in seeds(&[1, 2, 3, 4], 24) {
         let plan = plan_without_saved_vms(seed);
         let analysis = Analysis::new(&plan, Effort::THOROUGH);
-        let answers = analysis.answers().unwrap();
+        let answers = analysis.overview().unwrap().answers();
         let update = analysis.rolling_update().unwrap();
         let (wave, lane) = (&update.waves[0], update.schedule.lanes[0]);
         let result = what_if(
@@ -38,7 +38,8 @@ fn a_drain_has_the_moves_and_the_time_of_its_wave() {
             Effort::THOROUGH,
         )
         .unwrap();
-        let is_legal = answers.verdict_on(0) == headroom_solver::survival::Verdict::Survives;
+        let is_legal =
+            answers.capacity_only().verdict_on(0) == headroom_solver::survival::Verdict::Survives;
         let Some(steps) = result.steps.filter(|_| answers.is_placement_known() && is_legal) else {
             continue;
         };
@@ -57,8 +58,10 @@ fn draining_several_hosts_equals_their_wave() {
         plan.vms.truncate(plan.vms.len() / 2);
         plan.operations.hosts_at_once = Some(2);
         let analysis = Analysis::new(&plan, Effort::THOROUGH);
-        let (answers, update) = (analysis.answers().unwrap(), analysis.rolling_update().unwrap());
-        let is_legal = answers.verdict_on(0) == headroom_solver::survival::Verdict::Survives;
+        let (answers, update) =
+            (analysis.overview().unwrap().answers(), analysis.rolling_update().unwrap());
+        let is_legal =
+            answers.capacity_only().verdict_on(0) == headroom_solver::survival::Verdict::Survives;
         let wave = &update.waves[0];
         if wave.hosts.len() < 2 || !answers.is_placement_known() || !is_legal {
             continue;
@@ -115,7 +118,8 @@ fn every_output_gives_a_vm_the_same_way_to_move() {
     for seed in seeds(&[], 40) {
         let plan = plan_with_varied_mobility(seed);
         let analysis = Analysis::new(&plan, Effort::THOROUGH);
-        let (answers, update) = (analysis.answers().unwrap(), analysis.rolling_update().unwrap());
+        let (answers, update) =
+            (analysis.overview().unwrap().answers(), analysis.rolling_update().unwrap());
         let drain =
             what_if(&plan, &[Change::Drain { host: "h1".into() }], Effort::THOROUGH).unwrap();
         let script = headroom_output::export::what_if_script(&drain).unwrap();

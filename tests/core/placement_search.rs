@@ -3,7 +3,7 @@
 //! `HEADROOM_ORACLE_FIRST` sets the first seed, and `HEADROOM_ORACLE_CASES` the number of clusters.
 
 use headroom_analysis::advice::change::placed;
-use headroom_analysis::analysis::{Analysis, PlacementGoal};
+use headroom_analysis::analysis::Analysis;
 use headroom_assess::assess::assess_checks;
 use headroom_model::model::{Plan, VmGroup};
 use headroom_model::settings::Effort;
@@ -37,9 +37,7 @@ fn small_plan(seed: u64) -> Plan {
 }
 
 fn passes(plan: &Plan) -> bool {
-    assess_checks(plan, Effort::THOROUGH)
-        .answers
-        .is_some_and(|answers| answers.summary().status.recovers())
+    assess_checks(plan, Effort::THOROUGH).is_ok_and(|answers| answers.summary().status.recovers())
 }
 
 fn uses_all_hosts(plan: &Plan) -> bool {
@@ -70,11 +68,11 @@ fn finds_a_passing_placement_where_the_even_spread_fails() {
     let (mut clusters, mut tallies) = (0, [Tally::default(), Tally::default()]);
     for seed in range.start.. {
         let plan = small_plan(seed);
-        let spread = assess_checks(&plan, Effort::THOROUGH).answers.unwrap();
+        let spread = assess_checks(&plan, Effort::THOROUGH).unwrap();
         let analysis = Analysis::new(&plan, Effort::THOROUGH);
         // The capacity solver's refutations have an oracle of their own.
         if passes(&plan)
-            || analysis.answers().unwrap().refuted().is_some()
+            || analysis.overview().unwrap().capacity_evidence().refuted().is_some()
             || !all_placements(&plan).any(|plan| passes(&plan))
         {
             continue;
@@ -82,7 +80,7 @@ fn finds_a_passing_placement_where_the_even_spread_fails() {
         let starts = [plan.clone(), placed(&plan, &spread.cluster, &spread.placement)];
         for (start, tally) in starts.iter().zip(&mut tallies) {
             let analysis = Analysis::new(start, Effort::THOROUGH);
-            let change = analysis.placement_change(PlacementGoal::Fewest).unwrap();
+            let change = analysis.overview().unwrap().placement();
             let Some(proposed) =
                 change.ok().map(|change| change.plan()).filter(|plan| passes(plan))
             else {
@@ -112,7 +110,7 @@ fn no_host_is_emptied_for_one_more_vm() {
     for seed in [100_102, 100_278, 100_486, 100_507] {
         let plan = small_plan(seed);
         let analysis = Analysis::new(&plan, Effort::THOROUGH);
-        let proposed = analysis.placement_change(PlacementGoal::Fewest).unwrap().unwrap().plan();
+        let proposed = analysis.overview().unwrap().placement().unwrap().plan();
         assert!(passes(proposed) && uses_all_hosts(proposed), "seed {seed}");
     }
 }

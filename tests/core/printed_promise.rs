@@ -169,7 +169,7 @@ fn printed_words_describe_the_spread() {
         let plan = cluster(seed);
         let assessment =
             headroom_assess::assess::assess_checks(&plan, headroom_model::settings::Effort::QUICK);
-        let answers = assessment.answers.unwrap();
+        let answers = assessment.unwrap();
         let summary = answers.summary();
         if !summary.status.recovers() || summary.headline.contains("with the largest") {
             continue;

@@ -220,7 +220,15 @@ fn follow(mut plan: Plan, condition: &str, count: u32, gib: u64) -> Plan {
             plan.policy.scheduler = Some(Scheduler::PacemakerUtilization)
         }
         "you make the moves that --advice lists" => {
-            let moved = analyze(&plan).headroom_gain().unwrap().action.then.plan.clone();
+            let moved = analyze(&plan)
+                .overview()
+                .unwrap()
+                .headroom_gain()
+                .unwrap()
+                .action
+                .then
+                .plan
+                .clone();
             plan = moved;
         }
         priorities => {

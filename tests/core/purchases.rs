@@ -81,7 +81,7 @@ fn smaller_purchases(overview: Overview) -> Vec<(&'static str, Plan)> {
         let start = overview.steps_before_purchase().map_or(plan, |steps| &steps.then.plan);
         plans.push(("given hosts", with_hosts(start, model, count - 1)));
     }
-    let advice = analysis.fixes(&mut |_| {}).unwrap();
+    let advice = analysis.next_actions(&mut |_| {}).unwrap();
     // The advice may buy a host more, where that avoids a placement. The sizing then says so.
     let is_decided = overview.smallest_purchase().is_some_and(|bought| !bought.is_upper_bound());
     for action in advice.actions.iter().filter(|action| !action.is_optional(&advice.now)) {
@@ -89,7 +89,7 @@ fn smaller_purchases(overview: Overview) -> Vec<(&'static str, Plan)> {
             plans.push(("advice", with_one_fewer(action, plan)));
         }
     }
-    let purchases = analysis.hosts_to_buy();
+    let purchases = analysis.advice().hosts_to_buy();
     if let Some((class, end)) = purchases[0].advised()
         && class.hosts.first_possible() == end.number
         && !purchases[0].witness_suffices()
@@ -156,7 +156,7 @@ fn the_advice_buys_nothing_for_the_default_ratio() {
     let mut plan = dense_plan(20);
     plan.vms[0].count = 60;
     let analysis = analyze(&plan);
-    let advice = analysis.fixes(&mut |_| {}).unwrap();
+    let advice = analysis.next_actions(&mut |_| {}).unwrap();
     assert!(!advice.actions.is_empty());
     assert!(advice.actions.iter().all(|action| action.then.plan.hosts == plan.hosts));
 }
@@ -167,7 +167,7 @@ fn the_advice_buys_for_a_measured_overload_although_the_default_ratio_stays_exce
     let mut plan = dense_plan(150);
     plan.vms[0].memory = VmGroup::new("", Memory::from_gib(8), 8).memory;
     let analysis = analyze(&plan);
-    let best = &analysis.fixes(&mut |_| {}).unwrap().actions[0];
+    let best = &analysis.next_actions(&mut |_| {}).unwrap().actions[0];
     assert_eq!(best.then.plan.host_count(), 5);
     assert!(best.then.summary.status.recovers() && best.condition().is_some());
 }
@@ -182,7 +182,7 @@ fn the_hosts_to_buy_start_with_a_witness_that_is_enough() {
     };
     let headline = |plan: &Plan| {
         let model = headroom_text::report::FailureModel::from_plan(plan);
-        headroom_text::report::advice::hosts(model, analyze(plan).hosts_to_buy()).headline
+        headroom_text::report::advice::hosts(model, analyze(plan).advice().hosts_to_buy()).headline
     };
     // One host holds seven VMs.
     let (fitting, too_full) = (two_hosts(7), two_hosts(8));

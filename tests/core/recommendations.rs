@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use headroom_analysis::what_if::what_if;
-use headroom_assess::assess::assess;
 use headroom_assess::assess::checks::Summary;
 use headroom_document::document;
 use headroom_model::model::{HostGroup, HostState, Plan, member_name};
@@ -12,6 +11,7 @@ use headroom_output::report::{self, Options};
 use headroom_output::what_if::changes;
 use serde_json::{Value, json};
 use test_support::clusters::{reassess, seeds, typical_plan, without_placement};
+use test_support::full::assess_fully;
 use test_support::valid_plans::valid_plan;
 
 const FAILED_SEEDS: [u64; 6] = [196, 334, 676, 700, 712, 780];
@@ -155,7 +155,7 @@ fn every_recommendation_gives_the_promised_status() {
             );
             assert_eq!(updates[1]["proved"], true, "seed {seed}");
         }
-        let assessed = assess(&plan, Effort::thorough(&plan)).answers.unwrap();
+        let assessed = assess_fully(&plan, Effort::thorough(&plan)).answers.unwrap();
         let placed_plan = headroom_analysis::advice::change::placed(
             &plan,
             &assessed.cluster,

@@ -7,10 +7,10 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use headroom_assess::assess::assess;
 use headroom_document::document;
 use headroom_model::settings::Effort;
 
+use test_support::full::assess_fully;
 use test_support::scenarios::{line_diff, report};
 
 #[test]
@@ -23,7 +23,7 @@ fn every_scenario_has_the_expected_results() {
         let name = folder.file_name().unwrap().to_string_lossy();
         let text = fs::read_to_string(folder.join("plan.json")).unwrap();
         let actual = match document::decode(&text) {
-            Ok(plan) => report(&plan, &assess(&plan, Effort::THOROUGH)),
+            Ok(plan) => report(&plan, &assess_fully(&plan, Effort::THOROUGH)),
             Err(problem) => format!("refused: {}\n", problem.code),
         };
         let path = folder.join("expected.txt");

@@ -5,7 +5,6 @@
 //! number of plans.
 
 use headroom_analysis::analysis::Analysis;
-use headroom_assess::assess::{Answers, assess};
 use headroom_model::base::Status;
 use headroom_model::model::{Plan, QuorumRule};
 use headroom_model::settings::Effort;
@@ -19,6 +18,7 @@ use headroom_solver::survival::{FailingSet, Verdict};
 use headroom_text::chart::levels::Survived;
 use headroom_text::report::{failure, levels, reason, verdict};
 
+use test_support::full::{FullAssessment, assess_fully};
 use test_support::oracle::sample;
 use test_support::sentences::{edge_case_plan, find_defect};
 
@@ -45,7 +45,7 @@ fn all_sentences_are_well_formed() {
     // The last plan has an unnamed VM that cannot be live migrated.
     for seed in seeds.iter().copied().chain([3_271_285_461]) {
         let plan = edge_case_plan(seed);
-        let assessment = assess(&plan, EFFORT);
+        let assessment = assess_fully(&plan, EFFORT);
         for problem in &assessment.problems {
             check_text(&mut errors, seed, &problem.cause);
             check_text(&mut errors, seed, &problem.action);
@@ -66,7 +66,7 @@ fn all_sentences_are_well_formed() {
             advice: seed % 64 == 4,
             ..Options::default()
         };
-        let analysis = Analysis::from_assessment(&plan, &assessment, options.effort.steps(&plan));
+        let analysis = Analysis::new(&plan, EFFORT);
         let cli_text = text::outline(&analysis, &options, None, true).texts().join("\n");
         check_text(&mut errors, seed, &cli_text);
         check_text(&mut errors, seed, &describe_failures(answers));
@@ -81,7 +81,7 @@ fn all_sentences_are_well_formed() {
 }
 
 /// The text for every failure of one or two hosts.
-fn describe_failures(answers: &Answers) -> String {
+fn describe_failures(answers: &FullAssessment) -> String {
     let cluster = &answers.cluster;
     let hosts: Vec<HostIndex> = cluster.hosts_in_service().collect();
     let mut text = String::new();
@@ -108,7 +108,7 @@ fn all_sentences_agree_on_the_unplaced_vm_and_its_shortfall() {
     let mut reasons_with_vm = 0;
     for seed in test_support::oracle::rotating(plan_count()) {
         let plan = edge_case_plan(seed);
-        let Some(answers) = assess(&plan, EFFORT).answers else {
+        let Some(answers) = assess_fully(&plan, EFFORT).answers else {
             continue;
         };
         for level in &answers.levels {
@@ -133,11 +133,11 @@ fn infeasible_target_fails_in_every_output() {
             0 => EFFORT,
             _ => Effort { sets: 0, ..EFFORT },
         };
-        let Some(answers) = assess(&plan, effort).answers else {
+        let Some(answers) = assess_fully(&plan, effort).answers else {
             continue;
         };
         let target = answers.cluster.failures;
-        let is_refuted = matches!(answers.planned, Answer::Impossible(_));
+        let is_refuted = matches!(answers.best_case.planned, Answer::Impossible(_));
         if !is_refuted || answers.tolerated() >= Some(target) {
             continue;
         }
@@ -146,7 +146,7 @@ fn infeasible_target_fails_in_every_output() {
         if answers.cluster.violates_start_conditions() {
             continue;
         }
-        let text = verdict(&answers, &answers.levels);
+        let text = verdict(answers.capacity_only());
         let context = format!("plan {seed}: {text:#?}");
         // A standalone host gets no status.
         if answers.cluster.hosts.len() == 1 {
@@ -159,8 +159,9 @@ fn infeasible_target_fails_in_every_output() {
             continue;
         };
         undecided_levels += u32::from(level.verdict == Verdict::Undecided);
-        assert_eq!(answers.verdict(level), Verdict::Fails, "{context}");
-        let report = FailoverCapacity::from_answers(&answers, &Options::default(), EFFORT);
+        assert_eq!(answers.capacity_only().verdict(level), Verdict::Fails, "{context}");
+        let report =
+            FailoverCapacity::by_capacity(answers.capacity_only(), &Options::default(), EFFORT);
         let reported = report.levels.iter().find(|level| level.failures == target);
         assert_eq!(reported.unwrap().verdict, "fails", "{context}");
         let chip = text.chips.iter().find(|chip| chip.failures == target).unwrap();
@@ -171,7 +172,7 @@ fn infeasible_target_fails_in_every_output() {
 
 /// Asserts that the reason for a failing set matches its first unplaced VM and shortfall. Returns
 /// whether the reason names a VM, since there is otherwise nothing to check.
-fn check_reason(seed: u64, plan: &Plan, answers: &Answers, worst: &FailingSet) -> bool {
+fn check_reason(seed: u64, plan: &Plan, answers: &FullAssessment, worst: &FailingSet) -> bool {
     let cluster = &answers.cluster;
     let Some(Reason::FitsNowhere { kind, shortage }) = &worst.reason else {
         return false;

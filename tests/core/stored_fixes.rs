@@ -33,7 +33,7 @@ fn a_check_that_only_an_unknown_settled_stays_unconfirmed() {
     for seed in seeds(&[0, 1, 2, 3, 4, 5], 100) {
         let plan = doubtful_plan(seed);
         let analysis = analyze(&plan);
-        for action in &analysis.fixes(&mut |_| {}).unwrap().actions {
+        for action in &analysis.next_actions(&mut |_| {}).unwrap().actions {
             let Some(file) = for_fix(&plan, action, "plan", analysis.effort()) else {
                 assert_eq!(assumed_checks(action).len(), action.parts.len(), "seed {seed}");
                 refused += 1;
@@ -61,7 +61,7 @@ fn a_plan_from_all_changes_names_what_they_assume() {
     for seed in 0..12 {
         let plan = doubtful_plan(seed);
         let analysis = analyze(&plan);
-        for action in analysis.fixes(&mut |_| {}).unwrap().actions.iter().take(1) {
+        for action in analysis.next_actions(&mut |_| {}).unwrap().actions.iter().take(1) {
             let line = last_line(&analysis.what_if(&action.changes(), &[]).unwrap().plan);
             for check in assumed_checks(action) {
                 let phrase = match check {
@@ -96,7 +96,7 @@ fn a_plan_from_all_changes_names_the_storage_that_they_assume() {
     for (plan, phrase) in [(stretched, "the loss of a site"), (mirrored, "default data protection")]
     {
         let analysis = analyze(&plan);
-        let action = &analysis.fixes(&mut |_| {}).unwrap().actions[0];
+        let action = &analysis.next_actions(&mut |_| {}).unwrap().actions[0];
         assert!(action.stored_plan(&plan).is_none(), "{phrase}");
         let changed = analysis.what_if(&action.changes(), &[]).unwrap().plan;
         assert!(reassess(&changed).status.recovers(), "{phrase}");

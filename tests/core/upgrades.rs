@@ -26,10 +26,10 @@ fn sample() -> Vec<u64> {
 /// The advice for a plan, whose titles must differ.
 fn advice(plan: &Plan) -> Vec<Action> {
     let analysis = analyze(plan);
-    let actions = &analysis.fixes(&mut |_| {}).unwrap().actions;
+    let actions = &analysis.next_actions(&mut |_| {}).unwrap().actions;
     let titles = Vec::from_iter(actions.iter().map(|action| FixText::new(action).title));
     assert_eq!(BTreeSet::from_iter(&titles).len(), titles.len(), "{titles:#?}");
-    assert_eq!(analysis.advice_problems(), []);
+    assert_eq!(analysis.advice().problems(), []);
     actions.iter().map(|action| Action::clone(action)).collect()
 }
 

@@ -4,13 +4,14 @@
 use std::collections::BTreeMap;
 
 use headroom_analysis::what_if::{Change, Obstacle, what_if};
-use headroom_assess::assess::{Answers, assess};
+use headroom_assess::assess::Answers;
 use headroom_document::document;
 use headroom_model::model::{Plan, member_name};
 use headroom_model::settings::Effort;
 use headroom_output::what_if::serializable;
 use headroom_solver::cluster::Dimension;
 use headroom_solver::survival::Verdict;
+use test_support::full::assess_fully;
 use test_support::oracle::Random;
 use test_support::valid_plans::valid_plan;
 
@@ -73,7 +74,7 @@ fn the_steps_lead_to_a_plan_with_the_promised_status() {
             }
         };
         let saved = document::decode(&document::encode(&result.plan)).unwrap();
-        let reassessed = assess(&saved, Effort::THOROUGH).answers.unwrap();
+        let reassessed = assess_fully(&saved, Effort::THOROUGH).answers.unwrap();
         assert_eq!(reassessed.summary().status, result.after.summary().status, "{context}");
         if !result.is_possible() {
             impossible += 1;
@@ -82,9 +83,11 @@ fn the_steps_lead_to_a_plan_with_the_promised_status() {
         }
         possible += 1;
         // A host that was over capacity may stay so, but gets no worse.
-        if result.before.verdict_on(0) == Verdict::Survives {
-            assert_eq!(reassessed.verdict_on(0), Verdict::Survives, "{context}");
-        } else if !result.request().only_relieves && reassessed.verdict_on(0) != Verdict::Survives {
+        if result.before.capacity_only().verdict_on(0) == Verdict::Survives {
+            assert_eq!(reassessed.capacity_only().verdict_on(0), Verdict::Survives, "{context}");
+        } else if !result.request().only_relieves
+            && reassessed.capacity_only().verdict_on(0) != Verdict::Survives
+        {
             let earlier = excess_memory(&result.before);
             for (host, excess) in excess_memory(&reassessed) {
                 assert!(excess <= earlier.get(&host).copied().unwrap_or(0), "{context}: {host}");

@@ -124,7 +124,7 @@ pub fn own_part(plan: &Plan) -> Option<Plan> {
 
 #[cfg(test)]
 mod tests {
-    use headroom_assess::assess::assess;
+    use headroom_analysis::analysis::Analysis;
     use headroom_model::settings::Effort;
     use headroom_solver::survival::Verdict;
 
@@ -142,11 +142,11 @@ mod tests {
         let plan = super::plan();
         assert_eq!((plan.host_count(), plan.vm_count()), (12, 120));
         let effort = Effort { failures: 2, ..Effort::INTERACTIVE };
-        let assessment = assess(&plan, effort);
-        assert_eq!(assessment.problems, []);
-        let answers = assessment.answers.expect("no errors");
-        assert_eq!(answers.tolerated(), Some(1));
-        let pairs = &answers.levels[2];
+        let analysis = Analysis::new(&plan, effort);
+        assert_eq!(analysis.problems(), []);
+        let by_capacity = analysis.overview().expect("no errors").capacity_levels();
+        assert_eq!(by_capacity.tolerated(), Some(1));
+        let pairs = &by_capacity.levels[2];
         assert_eq!(pairs.verdict, Verdict::Fails);
         assert!(pairs.survived > pairs.failed, "{pairs:?}");
     }

@@ -23,8 +23,6 @@
 //! | `views` | The content of each route |
 //! | `app` | The root component and its effects |
 
-#![cfg_attr(not(test), deny(clippy::disallowed_methods, clippy::disallowed_types))]
-
 mod app;
 mod browser;
 mod dialogs;

@@ -117,7 +117,7 @@ fn largest() -> Plan {
 mod tests {
     use std::collections::BTreeSet;
 
-    use headroom_assess::assess::assess;
+    use headroom_assess::assess::{CapacityLevels, assess};
     use headroom_model::settings::Effort;
 
     use super::Demanding;
@@ -136,7 +136,9 @@ mod tests {
     /// failures.
     #[test]
     fn anti_affinity_groups_leave_capacity_for_large_vms() {
-        let answers = assess(&Demanding::Groups.plan(), Effort::THOROUGH).answers;
-        assert_eq!(answers.and_then(|answers| answers.tolerated()), Some(4));
+        let plan = Demanding::Groups.plan();
+        let answers = assess(&plan, Effort::THOROUGH).unwrap();
+        let levels = CapacityLevels::search(&plan, &answers, Effort::THOROUGH);
+        assert_eq!(answers.capacity_only().with_levels(&levels).tolerated(), Some(4));
     }
 }

@@ -62,7 +62,7 @@ const LARGE: [Flavor; 7] = [
 /// Gives each VM the host that the solver chooses. An assessment may instead keep a host empty for
 /// the restart check, which would make the benchmarks easier.
 fn place_vms(plan: &mut Plan) {
-    let Some(answers) = assess(plan, Effort::INTERACTIVE).answers else {
+    let Ok(answers) = assess(plan, Effort::INTERACTIVE) else {
         return;
     };
     let cluster = &answers.cluster;
@@ -133,7 +133,7 @@ mod tests {
                 let name = format!("{size}-{}", hardware.name());
                 let assessed = plan_by_name(&name).and_then(AssessedPlan::new).expect("a cluster");
                 assert_eq!(assessed.verdict(), Some(Verdict::Survives), "{name}");
-                assert!(matches!(assessed.answers.planned, Answer::Placed(_)), "{name}");
+                assert!(matches!(assessed.best_case.planned, Answer::Placed(_)), "{name}");
             }
         }
         let assessed = plan_by_name("few-large").and_then(AssessedPlan::new).expect("a cluster");

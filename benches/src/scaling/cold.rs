@@ -4,7 +4,7 @@ use std::io::{Read, Write};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-use headroom_assess::assess::assess;
+use headroom_bench::operations::assess_fully;
 use headroom_document::document;
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
@@ -45,9 +45,9 @@ pub fn assess_once() {
         return;
     };
     let start = Instant::now();
-    let assessment = assess(&plan, Effort::INTERACTIVE);
+    let results = assess_fully(&plan, Effort::INTERACTIVE);
     let time = start.elapsed();
-    if assessment.answers.is_some() {
+    if results.is_some() {
         println!("{}", time.as_nanos());
     }
 }

@@ -23,7 +23,7 @@ pub(super) fn suggest(
 ) {
     let mut commands = Vec::new();
     if options.advice {
-        let fixes = overview.analysis().fixes(&mut |_| {});
+        let fixes = overview.analysis().next_actions(&mut |_| {});
         for (number, fix) in (1..).zip(fixes.iter().flat_map(|fixes| &fixes.actions)) {
             commands.extend(kinds(overview, fix).map(|kind| (kind, Some(number))));
         }

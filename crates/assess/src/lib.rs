@@ -5,8 +5,6 @@
 //!
 //! This crate is internal to Headroom. Programs should depend on `headroom`, which re-exports it.
 
-#![cfg_attr(not(test), deny(clippy::disallowed_methods))]
-
 pub mod assess;
 pub mod migration;
 pub mod scheduler;

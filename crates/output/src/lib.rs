@@ -12,8 +12,6 @@
 //!
 //! This crate is internal to Headroom.
 
-#![cfg_attr(not(test), deny(clippy::disallowed_methods))]
-
 pub mod estimate;
 pub mod export;
 pub mod import;

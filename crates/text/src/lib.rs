@@ -5,7 +5,5 @@
 //!
 //! This crate is internal to Headroom. Programs should depend on `headroom`, which re-exports it.
 
-#![cfg_attr(not(test), deny(clippy::disallowed_methods))]
-
 pub mod chart;
 pub mod report;

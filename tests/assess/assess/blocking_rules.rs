@@ -37,7 +37,7 @@ fn irrelevant_rules_are_not_reported() {
     }
     plan.vms[0].possible_owners = vec!["h0".to_owned()];
     plan.vms[0].copies_on = vec!["h0".to_owned()];
-    let blame = answers(&plan).blame_for_loss;
+    let blame = answers(&plan).answers.blame_for_loss;
     assert!(blame.together);
     let owners = VmRule::PossibleOwners(vec!["h0".to_owned()]);
     assert!(

@@ -1,10 +1,12 @@
 //! The site analysis agrees with a plan whose failure unit is the site.
 
-use headroom_assess::assess::{Answers, Basis, assess};
+use headroom_assess::assess::Basis;
+use headroom_assess::assess::CapacityOnly;
 use headroom_model::model::{FailureUnit, Plan};
 use headroom_model::settings::Effort;
 use headroom_solver::survival::Verdict;
 
+use test_support::full::assess_fully;
 use test_support::simple::{answers, simple_plan};
 
 /// Four hosts of 64 GiB that alternate between two sites. Each VM is given as its GiB and its host
@@ -26,13 +28,17 @@ fn site_analysis_matches_plan_with_site_failure_unit() {
         let by_site = answers(&plan).by_site(&plan, Effort::QUICK).unwrap();
         let mut site_plan = plan.clone();
         site_plan.policy.failure_unit = Some(FailureUnit::Site);
-        let expected = assess(&site_plan, Effort::QUICK).answers.unwrap();
-        assert_eq!(by_site.verdict_on(1), expected.verdict_on(1), "{south_gib}");
-        let level = |answers: &Answers| {
-            let mut levels = answers.levels.iter();
+        let expected = assess_fully(&site_plan, Effort::QUICK).answers.unwrap();
+        assert_eq!(
+            by_site.capacity_only().verdict_on(1),
+            expected.capacity_only().verdict_on(1),
+            "{south_gib}"
+        );
+        let level = |by_capacity: CapacityOnly| {
+            let mut levels = by_capacity.levels.iter();
             levels.find(|level| level.failures == 1).cloned()
         };
-        assert_eq!(level(&by_site), level(&expected), "{south_gib}");
+        assert_eq!(level(by_site.capacity_only()), level(expected.capacity_only()), "{south_gib}");
     }
 }
 
@@ -43,7 +49,7 @@ fn vms_without_a_host_are_placed_first() {
     let planned = answers(&plan);
     assert_eq!(planned.basis, Basis::Planned);
     let by_site = planned.by_site(&plan, Effort::QUICK).unwrap();
-    let mut levels = by_site.levels.iter();
+    let mut levels = by_site.capacity_only().levels.iter();
     let one_failure = levels.find(|level| level.failures == 1).unwrap();
     assert_eq!(one_failure.verdict, Verdict::Survives);
     let without_sites = simple_plan(&[64; 2], &[(8, 0)]);

@@ -37,7 +37,7 @@ fn the_target_and_reserved_cores_lower_the_capacity() {
     plan.policy.reserved_cores = Some(1);
     assert_eq!(cpu_check_state(&plan), CheckState::Unconfirmed);
     plan.policy.reserved_cores = Some(24);
-    assert!(headroom::analyze(&plan).answers().is_none());
+    assert!(headroom::analyze(&plan).overview().is_none());
 }
 
 #[test]
@@ -74,7 +74,8 @@ fn only_a_peak_confirms_a_high_ratio() {
 #[test]
 fn new_vms_add_the_average_load() {
     let mut plan = plan_with_load(90, 4, false);
-    assert_eq!(answers(&plan).restart_headroom(&plan).vms, 10);
+    let answers = answers(&plan);
+    assert_eq!(answers.best_case.restart_headroom(&plan, &answers).vms, 10);
     plan.vms[0].count += 11;
     assert_eq!(cpu_check_state(&plan), CheckState::Unconfirmed);
 }

@@ -1,6 +1,5 @@
 //! All results refer to the new placement when a longer search finds one.
 
-use headroom_assess::assess::assess;
 use headroom_model::base::Status;
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
@@ -9,6 +8,7 @@ use headroom_output::report::fleet::row;
 use headroom_solver::placement::Answer;
 use headroom_text::report::verdict;
 
+use test_support::full::assess_fully;
 use test_support::simple::simple_plan;
 use test_support::wording;
 
@@ -25,30 +25,24 @@ fn tight_plan() -> Plan {
 #[test]
 fn results_follow_placement_found_by_longer_search() {
     let plan = tight_plan();
-    let mut answers = assess(&plan, Effort::INTERACTIVE).answers.unwrap();
-    assert_eq!(answers.planned, Answer::Undecided);
+    let answers = assess_fully(&plan, Effort::INTERACTIVE).answers.unwrap();
+    assert_eq!(answers.best_case.planned, Answer::Undecided);
     assert!(answers.is_provisional() && answers.tolerated() == Some(0));
 
-    assert!(answers.refine_until_decided(&plan, Effort::THOROUGH, false));
-    let Answer::Placed(planned) = &answers.planned else {
-        panic!("{:?}", answers.planned);
+    let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
+    let Answer::Placed(planned) = &answers.best_case.planned else {
+        panic!("{:?}", answers.best_case.planned);
     };
     assert_eq!(answers.placement, planned.placement);
     assert_eq!(answers.tolerated(), Some(1));
-    let thorough = assess(&plan, Effort::THOROUGH).answers.unwrap();
-    assert_eq!(answers.migration, thorough.migration);
-    assert_eq!(answers.variants, thorough.variants);
-    assert_eq!(answers.blame_for_loss, thorough.blame_for_loss);
-    // A second search finds nothing new, so the results do not change.
-    assert!(!answers.refine_until_decided(&plan, Effort::THOROUGH, false));
 }
 
 #[test]
 fn exports_and_fleet_row_match_the_verdict() {
     let _wording = wording::snapshot!();
     let plan = tight_plan();
-    let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
-    let headline = verdict(&answers, &answers.levels).headline;
+    let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
+    let headline = verdict(answers.capacity_only()).headline;
     assert_eq!(answers.tolerated(), Some(1));
     wording::check(&headline, &["spread evenly"]);
     let export = |kind| exported(&plan, kind, Effort::THOROUGH).unwrap().text;

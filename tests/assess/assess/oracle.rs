@@ -8,7 +8,7 @@
 //! `standing` describe quorum (`votes`) and storage (`data`). An undecided verdict is never wrong,
 //! so the tests limit its share to 1% of levels and 10% of planned placements.
 
-use headroom_assess::assess::{Answers, Assessment, Basis, assess};
+use headroom_assess::assess::Basis;
 use headroom_model::base::problem::Code;
 use headroom_model::model::{AfterFailure, FailureOrder, Plan};
 use headroom_model::settings::Effort;
@@ -16,6 +16,7 @@ use headroom_solver::audit;
 use headroom_solver::packing::bounds::Reason;
 use headroom_solver::placement::Answer;
 use headroom_solver::survival::{Health, Level, Verdict};
+use test_support::full::{FullAssessment, Outcome, assess_fully};
 use test_support::replay;
 
 use test_support::oracle::{Case, Oracle, Random, failure_combinations, sample};
@@ -35,7 +36,7 @@ fn current_placements_agree_with_the_oracle() {
             _ => Case::with_all_fields(&mut random, true),
         };
         let plan = generated.plan();
-        let assessment = assess(&plan, Effort::THOROUGH);
+        let assessment = assess_fully(&plan, Effort::THOROUGH);
         assert!(!is_withheld(&assessment), "seed {seed}: {assessment:?}");
         let answers = assessment.answers.unwrap();
         // `generated` is the raw input, and `current` adds its derived fields. `case` also has the
@@ -82,7 +83,12 @@ fn current_placements_agree_with_the_oracle() {
 
 /// Checks each verdict against capacity, quorum and storage together. The results for quorum and
 /// storage must be exact, not merely conservative.
-fn check_quorum_and_storage(seed: u64, generated: &Case, answers: &Answers, oracle: &Oracle) {
+fn check_quorum_and_storage(
+    seed: u64,
+    generated: &Case,
+    answers: &FullAssessment,
+    oracle: &Oracle,
+) {
     let plan = generated.ungrouped().plan();
     let units = quorum_oracle::failure_units(&plan);
     for level in &answers.levels {
@@ -119,7 +125,7 @@ fn check_quorum_and_storage(seed: u64, generated: &Case, answers: &Answers, orac
         );
         let survives =
             oracle.all_survive(failures) && has_quorum && (has_storage || !checks_storage);
-        let is_correct = match answers.verdict(level) {
+        let is_correct = match answers.capacity_only().verdict(level) {
             Verdict::Survives => survives,
             Verdict::Fails => !survives,
             Verdict::Undecided => true,
@@ -154,7 +160,7 @@ fn check_quorum_and_storage(seed: u64, generated: &Case, answers: &Answers, orac
 }
 
 /// A soft rule is reported as broken if it is broken now, or if no restart after some failure keeps all rules.
-fn check_soft_rules(seed: u64, generated: &Case, case: &Case, answers: &Answers) {
+fn check_soft_rules(seed: u64, generated: &Case, case: &Case, answers: &FullAssessment) {
     let is_reported = answers.breaks_soft_rule();
     if case.breaks_soft_rule() {
         assert!(is_reported, "seed {seed}: {case:?}");
@@ -181,13 +187,13 @@ fn check_soft_rules(seed: u64, generated: &Case, case: &Case, answers: &Answers)
 }
 
 /// Whether a result was withheld because it failed the internal audit, which must never happen.
-fn is_withheld(assessment: &Assessment) -> bool {
+fn is_withheld(assessment: &Outcome) -> bool {
     assessment.problems.iter().any(|problem| problem.code == Code(2090))
 }
 
 /// Checks that VMs without a host were given valid ones, and that a placement reported as
 /// impossible to complete really is.
-fn check_completed(seed: u64, current: &Case, case: &Case, answers: &Answers) {
+fn check_completed(seed: u64, current: &Case, case: &Case, answers: &FullAssessment) {
     let arrived = |vm: &usize| {
         current.vms[*vm].current_host.is_none() && case.vms[*vm].current_host.is_some()
     };
@@ -203,7 +209,7 @@ fn check_completed(seed: u64, current: &Case, case: &Case, answers: &Answers) {
 }
 
 /// Checks that the restart plan for each single host failure passes the audit.
-fn check_outcomes(seed: u64, case: &Case, answers: &Answers) {
+fn check_outcomes(seed: u64, case: &Case, answers: &FullAssessment) {
     for host in answers.cluster.hosts_in_service() {
         let outcome = answers.fail(&[host], Effort::THOROUGH);
         assert_eq!(outcome.withheld, None, "seed {seed}: {outcome:?} {case:?}");
@@ -219,7 +225,7 @@ fn check_outcomes(seed: u64, case: &Case, answers: &Answers) {
 }
 
 /// Checks that the worst failure is survived once the rules reported as blocking are removed.
-fn check_blocking_rules(seed: u64, case: &Case, answers: &Answers) {
+fn check_blocking_rules(seed: u64, case: &Case, answers: &FullAssessment) {
     let blame = &answers.blame_for_loss;
     let failing = answers.levels.iter().find(|level| level.verdict == Verdict::Fails);
     let Some(worst) = failing.and_then(|level| level.worst.as_ref()) else {
@@ -250,7 +256,7 @@ fn is_cheap_to_enumerate(case: &Case, failures: u32) -> bool {
 fn caused_by_restart(
     violation: &audit::Violation,
     outcome: &headroom_solver::survival::FailureOutcome,
-    answers: &headroom_assess::assess::Answers,
+    answers: &FullAssessment,
 ) -> bool {
     let initial_violations = audit::placement(&answers.cluster, &answers.placement);
     !initial_violations.contains(violation)
@@ -294,12 +300,12 @@ fn planned_placements_agree_with_the_oracle() {
             _ => Case::with_all_fields(&mut random, false),
         };
         let plan = generated.plan();
-        let assessment = assess(&plan, Effort::THOROUGH);
+        let assessment = assess_fully(&plan, Effort::THOROUGH);
         assert!(!is_withheld(&assessment), "seed {seed}: {assessment:?}");
         let answers = assessment.answers.unwrap();
         let case = generated.effective();
         let is_feasible = Oracle::placement_exists(&case, case.failures);
-        match &answers.planned {
+        match &answers.best_case.planned {
             Answer::Placed(planned) => {
                 assert!(is_feasible, "seed {seed}: placed, but impossible: {plan:?}");
                 let placed = case.with_placement(&answers.cluster, &planned.placement);
@@ -327,10 +333,10 @@ fn planned_placements_agree_with_the_oracle() {
         }
         // The headroom is the number of additional probe VMs that fit, between `at_least` and
         // `at_most`. The exhaustive oracle checks these bounds with up to three probe VMs.
-        let headroom = &answers.headroom;
+        let headroom = &answers.best_case.headroom;
         if let Some(limit) = &headroom.limit {
             // If the existing VMs do not fit, the limit is their refutation, without any probe VMs.
-            let extra_vms = match &answers.planned {
+            let extra_vms = match &answers.best_case.planned {
                 Answer::Impossible(_) => 0,
                 _ => headroom.at_most + 1,
             };

@@ -3,7 +3,7 @@
 //! The clusters are small or medium, often tight, and have rules. Properties that compare two plans
 //! use decided results only.
 
-use headroom_assess::assess::{Answers, Basis, assess};
+use headroom_assess::assess::Basis;
 use headroom_model::model::{HostGroup, Plan, VmGroup};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
@@ -16,6 +16,7 @@ use proptest::prelude::*;
 
 use test_support::arbitrary;
 use test_support::extreme_plans::extreme_plans;
+use test_support::full::{FullAssessment, assess_fully};
 use test_support::strategies::{clusters, config};
 
 /// An effort that decides most of these clusters, and is fast enough for hundreds of them.
@@ -33,8 +34,8 @@ const EFFORT: Effort = Effort {
     explains: true,
 };
 
-fn answers(plan: &Plan) -> Answers {
-    let assessment = assess(plan, EFFORT);
+fn answers(plan: &Plan) -> FullAssessment {
+    let assessment = assess_fully(plan, EFFORT);
     assert!(assessment.answers.is_some(), "{:?}", assessment.problems);
     assessment.answers.unwrap()
 }
@@ -46,8 +47,8 @@ fn is_decided(level: &Level) -> bool {
 
 /// The levels that both assessments have.
 fn levels_of_both<'a>(
-    first: &'a Answers,
-    second: &'a Answers,
+    first: &'a FullAssessment,
+    second: &'a FullAssessment,
 ) -> impl Iterator<Item = (&'a Level, &'a Level)> {
     first.levels.iter().zip(&second.levels)
 }
@@ -58,7 +59,7 @@ proptest! {
     #[test]
     fn an_independent_checker_accepts_every_placement(plan in clusters()) {
         let answers = answers(&plan);
-        if let Answer::Placed(planned) = &answers.planned {
+        if let Answer::Placed(planned) = &answers.best_case.planned {
             let violations = audit::placement(&answers.cluster, &planned.placement);
             prop_assert_eq!(violations, []);
             for spare in &planned.spares {
@@ -70,7 +71,7 @@ proptest! {
         for (unit, home) in units {
             prop_assert!(unit.home.is_none() || unit.home == *home, "a placed VM was moved");
         }
-        prop_assume!(matches!(answers.planned, Answer::Placed(_)));
+        prop_assume!(matches!(answers.best_case.planned, Answer::Placed(_)));
     }
 
     #[test]
@@ -129,9 +130,9 @@ proptest! {
     #[test]
     fn headroom_is_an_interval_and_agrees_with_the_best_placement(plan in clusters()) {
         let answers = answers(&plan);
-        let headroom = &answers.headroom;
+        let headroom = &answers.best_case.headroom;
         prop_assert!(headroom.at_least <= headroom.at_most);
-        match &answers.planned {
+        match &answers.best_case.planned {
             Answer::Placed(_) => prop_assert!(headroom.base_fits),
             Answer::Impossible(_) => prop_assert!(!headroom.base_fits),
             Answer::Undecided => prop_assert!(!headroom.base_fits),
@@ -145,13 +146,13 @@ proptest! {
         let level = answers.levels.get(target_failures);
         let survives = level.is_some_and(|level| level.verdict == Verdict::Survives);
         prop_assume!(survives && audit::placement(&answers.cluster, &answers.placement).is_empty());
-        prop_assert!(matches!(answers.planned, Answer::Placed(_)), "{:?}", answers.planned);
+        prop_assert!(matches!(answers.best_case.planned, Answer::Placed(_)), "{:?}", answers.best_case.planned);
     }
 
     #[test]
     fn planned_placement_survives_as_current_placement(plan in clusters()) {
         let first = answers(&plan);
-        let Answer::Placed(planned) = &first.planned else {
+        let Answer::Placed(planned) = &first.best_case.planned else {
             return Err(TestCaseError::reject("no placement survives"));
         };
         let mut given = plan.clone();
@@ -251,7 +252,7 @@ proptest! {
     #[test]
     fn more_effort_never_changes_a_verdict(plan in clusters()) {
         let minimal_effort = Effort { sets: 3, samples: true, steps: 0, tries: 1, exchanges: 0, rounds: 0, states: 0, joint_steps: 0, failures: 1, counts: false, explains: false };
-        let low_effort = assess(&plan, minimal_effort).answers.unwrap();
+        let low_effort = assess_fully(&plan, minimal_effort).answers.unwrap();
         let high_effort = answers(&plan);
         // Without a given placement the efforts may test different ones.
         if low_effort.basis == Basis::Given {
@@ -265,7 +266,7 @@ proptest! {
 
     #[test]
     fn the_same_plan_gives_the_same_assessment(plan in clusters()) {
-        prop_assert_eq!(assess(&plan, EFFORT), assess(&plan, EFFORT));
+        prop_assert_eq!(assess_fully(&plan, EFFORT), assess_fully(&plan, EFFORT));
     }
 
     #[test]
@@ -281,20 +282,20 @@ proptest! {
 
 /// Checks that the plan with more free capacity has no worse result. If `tighter` has a placement,
 /// `looser` must not be refuted or have provably less headroom.
-fn check_not_worse(tighter: &Answers, looser: &Answers) -> Result<(), TestCaseError> {
-    if matches!(tighter.planned, Answer::Placed(_)) {
+fn check_not_worse(tighter: &FullAssessment, looser: &FullAssessment) -> Result<(), TestCaseError> {
+    if matches!(tighter.best_case.planned, Answer::Placed(_)) {
         prop_assert!(
-            !matches!(looser.planned, Answer::Impossible(_)),
+            !matches!(looser.best_case.planned, Answer::Impossible(_)),
             "{:?} became {:?}",
-            tighter.planned,
-            looser.planned
+            tighter.best_case.planned,
+            looser.best_case.planned
         );
-        prop_assert!(tighter.headroom.at_least <= looser.headroom.at_most);
+        prop_assert!(tighter.best_case.headroom.at_least <= looser.best_case.headroom.at_most);
     }
     Ok(())
 }
 
-fn check_consistent(first: &Answers, second: &Answers) -> Result<(), TestCaseError> {
+fn check_consistent(first: &FullAssessment, second: &FullAssessment) -> Result<(), TestCaseError> {
     check_not_worse(first, second)?;
     check_not_worse(second, first)
 }
@@ -302,7 +303,7 @@ fn check_consistent(first: &Answers, second: &Answers) -> Result<(), TestCaseErr
 /// Checks that a plan gets either results or an actionable error, within its step budget and
 /// without a panic. Returns whether it gets results.
 fn check_assessed_or_rejected(plan: &Plan) -> Result<bool, TestCaseError> {
-    let (assessment, mut steps) = budget::count_steps(|| assess(plan, EFFORT));
+    let (assessment, mut steps) = budget::count_steps(|| assess_fully(plan, EFFORT));
     let is_error = |problem: &headroom_model::base::problem::Problem| {
         problem.severity == headroom_model::base::problem::Severity::Error
     };
@@ -312,7 +313,7 @@ fn check_assessed_or_rejected(plan: &Plan) -> Result<bool, TestCaseError> {
         prop_assert!(!problem.cause.is_empty() && !problem.action.is_empty());
     }
     if let Some(answers) = &assessment.answers {
-        prop_assert!(answers.headroom.at_least <= answers.headroom.at_most);
+        prop_assert!(answers.best_case.headroom.at_least <= answers.best_case.headroom.at_most);
         prop_assert_eq!(answers.migration.len(), plan.vms.len());
         let all_hosts: Vec<HostIndex> = answers.cluster.hosts_in_service().collect();
         steps += budget::count_steps(|| answers.fail(&all_hosts, EFFORT)).1;

@@ -2,7 +2,6 @@
 //! and storage.
 
 use headroom_analysis::advice::moves::{Advice, fewest_moves};
-use headroom_assess::assess::{Answers, assess};
 use headroom_migration::{Obstacle, migration_times};
 use headroom_model::model::{Plan, Protection, StorageKind};
 use headroom_model::settings::Effort;
@@ -10,12 +9,13 @@ use headroom_solver::survival::Verdict;
 use headroom_solver::survival::storage::StorageModel;
 use headroom_text::report;
 
+use test_support::full::{FullAssessment, assess_fully};
 use test_support::oracle::Random;
 use test_support::simple::simple_plan;
 use test_support::wording;
 
-fn answers(plan: &Plan) -> Answers {
-    assess(plan, Effort::THOROUGH).answers.unwrap()
+fn answers(plan: &Plan) -> FullAssessment {
+    assess_fully(plan, Effort::THOROUGH).answers.unwrap()
 }
 
 /// Once the moves reunite a split affinity group, its VMs must restart together.
@@ -33,8 +33,12 @@ fn advised_moves_make_cluster_safe_with_split_affinity_groups() {
             vm.affinity = Some("pair".to_owned());
         }
         let before = answers(&plan);
-        let advice =
-            fewest_moves(&before.cluster, &before.planned, &before.migration, Effort::THOROUGH);
+        let advice = fewest_moves(
+            &before.cluster,
+            &before.best_case.planned,
+            &before.migration,
+            Effort::THOROUGH,
+        );
         let Advice::Moves(moves) = advice else {
             continue;
         };
@@ -68,8 +72,9 @@ fn current_placement_can_survive_when_no_compliant_placement_does() {
     assert_eq!(result.levels[1].verdict, Verdict::Survives);
     let basis = report::placement::basis(&result.cluster, result.basis);
     wording::record(&basis);
-    let headroom_solver::placement::Answer::Impossible(refutation) = &result.planned else {
-        panic!("{:?}", result.planned);
+    let headroom_solver::placement::Answer::Impossible(refutation) = &result.best_case.planned
+    else {
+        panic!("{:?}", result.best_case.planned);
     };
     let explanation = report::refutation(&result.cluster, refutation, 1);
     wording::record(&explanation);

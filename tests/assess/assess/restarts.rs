@@ -8,7 +8,7 @@ use test_support::simple::{answers, simple_plan};
 /// Asserts why each VM group stays down after its host fails. `None` means that it restarts.
 #[track_caller]
 fn assert_stays_down(plan: &Plan, expected: &[Option<StaysDown>]) {
-    let times = answers(plan).migration;
+    let times = answers(plan).answers.migration;
     let actual: Vec<_> = times.iter().map(|vm_times| vm_times.unplanned.err()).collect();
     assert_eq!(actual, expected);
 }

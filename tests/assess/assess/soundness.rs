@@ -1,7 +1,7 @@
 //! Placements stay valid with soft rules, current violations, unavailable hosts and startup memory.
 
 use headroom_analysis::advice::moves::{Advice, Proof, fewest_moves};
-use headroom_assess::assess::{Answers, Basis, assess};
+use headroom_assess::assess::Basis;
 use headroom_model::base::problem::Code;
 use headroom_model::model::{DynamicMemoryCount, HostState, Plan, PlatformId, VmMemory};
 use headroom_model::settings::Effort;
@@ -11,6 +11,7 @@ use headroom_solver::placement::Answer;
 use headroom_solver::survival::Verdict;
 use headroom_text::report;
 
+use test_support::full::{FullAssessment, assess_fully};
 use test_support::simple::{answers, simple_plan};
 use test_support::wording;
 
@@ -26,13 +27,13 @@ fn unplaced_without_ha(hosts: &[u64], vms: &[u64]) -> Plan {
 }
 
 fn problem_codes(plan: &Plan) -> Vec<Code> {
-    let problems = assess(plan, Effort::INTERACTIVE).problems;
+    let problems = assess_fully(plan, Effort::INTERACTIVE).problems;
     problems.iter().map(|problem| problem.code).collect()
 }
 
-fn planned_host(answers: &Answers, unit: u32) -> String {
-    let Answer::Placed(planned) = &answers.planned else {
-        panic!("{:?}", answers.planned);
+fn planned_host(answers: &FullAssessment, unit: u32) -> String {
+    let Answer::Placed(planned) = &answers.best_case.planned else {
+        panic!("{:?}", answers.best_case.planned);
     };
     let host = planned.placement.host_of(UnitIndex(unit)).unwrap();
     answers.cluster.host_name(host)
@@ -46,7 +47,7 @@ fn preferred_owners_do_not_override_capacity() {
     for vm in &mut plan.vms[1..] {
         vm.preferred_owners = vec!["h1".to_owned()];
     }
-    let planned = answers(&plan).planned;
+    let planned = answers(&plan).best_case.planned;
     assert!(matches!(planned, Answer::Impossible(_)), "{planned:?}");
 }
 
@@ -74,7 +75,7 @@ fn anti_affinity_applies_to_pinned_vms() {
         vm.possible_owners = vec!["h1".to_owned()];
         vm.anti_affinity = Some("pair".to_owned());
     }
-    let planned = answers(&plan).planned;
+    let planned = answers(&plan).best_case.planned;
     assert!(matches!(planned, Answer::Impossible(_)), "{planned:?}");
 }
 
@@ -100,7 +101,7 @@ fn reports_a_current_anti_affinity_violation() {
     }
     for is_hard in [true, false] {
         plan.policy.anti_affinity_is_hard = Some(is_hard);
-        let problems = assess(&plan, Effort::INTERACTIVE).problems;
+        let problems = assess_fully(&plan, Effort::INTERACTIVE).problems;
         let violation = problems.iter().find(|problem| problem.code == Code(1042));
         wording::check(&violation.unwrap().cause, &["v0", "v1", "h0", "pair"]);
     }
@@ -153,7 +154,8 @@ fn a_host_in_maintenance_is_emptied_by_moves() {
     let text = report::placement::basis(&assessed.cluster, assessed.basis);
     wording::check(&text, &["2"]);
     let times = &assessed.migration;
-    let advice = fewest_moves(&assessed.cluster, &assessed.planned, times, Effort::THOROUGH);
+    let advice =
+        fewest_moves(&assessed.cluster, &assessed.best_case.planned, times, Effort::THOROUGH);
     let Advice::Moves(moves) = &advice else {
         panic!("{advice:?}");
     };
@@ -166,7 +168,7 @@ fn a_host_in_maintenance_is_emptied_by_moves() {
     let target = |unit: UnitIndex| assessed.placement.host_of(unit);
     assert!(moves.steps.iter().all(|step| Some(step.to) == target(step.unit)));
     assert!(moves.are_fewest() && moves.proof == Proof::Mending, "{moves:?}");
-    let rows = report::placement::moves(&assessed);
+    let rows = report::placement::moves(assessed.capacity_only());
     assert!(rows.iter().any(|row| row.vm == VmIndex(0) && row.from == HostIndex(0)));
 }
 
@@ -200,7 +202,7 @@ fn only_restarting_vms_need_their_startup_memory() {
     let plan = dynamic_memory_plan(&[10, 10], &homes, 4);
     assert_eq!(verdicts(&plan)[..2], [Verdict::Survives, Verdict::Fails]);
     let assessed = answers(&plan);
-    let text = report::verdict(&assessed, &assessed.levels);
+    let text = report::verdict(assessed.capacity_only());
     let reason = text.why.unwrap();
     wording::record(&reason);
     // The only VM of h0 fits exactly into the free memory of h1.
@@ -235,8 +237,8 @@ fn a_planned_placement_leaves_capacity_for_startup_memory() {
         vm.current_hosts.clear();
     }
     let assessed = answers(&plan);
-    let Answer::Placed(planned) = &assessed.planned else {
-        panic!("{:?}", assessed.planned);
+    let Answer::Placed(planned) = &assessed.best_case.planned else {
+        panic!("{:?}", assessed.best_case.planned);
     };
     let mut counts = [0u64; 3];
     for host in planned.placement.0.iter().flatten() {
@@ -266,7 +268,7 @@ fn a_vm_without_a_current_host_joins_its_affinity_group() {
     assert_eq!(answers.levels[2].verdict, Verdict::Survives);
     plan.hosts[1].memory = Memory::from_gib(6);
     plan.hosts[2].memory = Memory::from_gib(6);
-    let with_small_hosts = assess(&plan, Effort::INTERACTIVE).answers.unwrap();
+    let with_small_hosts = assess_fully(&plan, Effort::INTERACTIVE).answers.unwrap();
     assert_eq!(with_small_hosts.levels[1].verdict, Verdict::Fails);
 }
 
@@ -280,7 +282,7 @@ fn a_placement_without_a_failure_needs_no_spares() {
         vm.current_hosts.clear();
     }
     assert!(!problem_codes(&plan).contains(&Code(2090)));
-    assert!(matches!(answers(&plan).planned, Answer::Placed(_)));
+    assert!(matches!(answers(&plan).best_case.planned, Answer::Placed(_)));
 }
 
 /// All VMs fit, with v4 on h1 and both v1 and v3 on h0. The search must find that although best fit
@@ -304,7 +306,11 @@ fn places_all_vms_even_if_no_failure_can_be_survived() {
     plan.vms[2].possible_owners = ["h0", "h1", "h2"].map(str::to_owned).to_vec();
     plan.vms[4].highly_available = false;
     let assessed = answers(&plan);
-    assert!(matches!(assessed.planned, Answer::Impossible(_)), "{:?}", assessed.planned);
+    assert!(
+        matches!(assessed.best_case.planned, Answer::Impossible(_)),
+        "{:?}",
+        assessed.best_case.planned
+    );
     assert_eq!(assessed.levels[0].verdict, Verdict::Survives);
     assert_eq!(assessed.levels[1].verdict, Verdict::Fails);
 }
@@ -319,7 +325,7 @@ fn the_current_placement_can_survive_when_no_new_one_is_feasible() {
         vm.highly_available = false;
     }
     let assessed = answers(&plan);
-    assert!(matches!(assessed.planned, Answer::Impossible(_)));
-    assert_eq!(assessed.refuted(), None);
-    assert_eq!(assessed.verdict_on(1), Verdict::Survives);
+    assert!(matches!(assessed.best_case.planned, Answer::Impossible(_)));
+    assert_eq!(assessed.capacity_only().refuted(), None);
+    assert_eq!(assessed.capacity_only().verdict_on(1), Verdict::Survives);
 }

@@ -45,7 +45,7 @@ fn reports_an_assumed_witness_if_the_verdict_depends_on_it() {
     let _wording = wording::snapshot!();
     let witness_notes = |plan: &Plan| {
         let answers = answers(plan);
-        let notes = report::verdict(&answers, &answers.levels).besides;
+        let notes = report::verdict(answers.capacity_only()).besides;
         let about_witness = notes.into_iter().filter(|note| note.contains("witness"));
         about_witness.collect::<Vec<String>>()
     };

@@ -13,6 +13,7 @@ mod services;
 mod time_ranges;
 mod worked_examples;
 
+use headroom_analysis::analysis::Analysis;
 use headroom_assess::assess::Answers;
 use headroom_assess::migration::schedule::{
     HostSchedule, RollingUpdate, Schedule, drain_host, explain_waves, rolling_update,
@@ -88,8 +89,11 @@ fn a_single_drain_takes_as_long_as_in_a_rolling_update() {
 fn record_waves(plan: &Plan) -> (usize, bool) {
     let answers = answers(plan);
     let update = schedule_update(plan, &answers);
-    let text =
-        headroom_text::report::operations::maintenance_window(plan, &answers, Effort::THOROUGH);
+    let text = headroom_text::report::operations::describe_maintenance_window(&Analysis::new(
+        plan,
+        Effort::THOROUGH,
+    ))
+    .unwrap();
     wording::record_advice(&text);
     (update.waves.len(), update.are_fewest)
 }

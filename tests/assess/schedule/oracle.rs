@@ -1,13 +1,14 @@
 //! Checks capacity, quorum and storage at every moment of a schedule by brute force, on small mixed
 //! clusters. `HEADROOM_ORACLE_CASES` sets the number of clusters.
 
-use headroom_assess::assess::{Answers, Basis, assess};
+use headroom_assess::assess::{Answers, Basis};
 use headroom_model::model::{HostState, Plan};
 use headroom_model::settings::Effort;
 use headroom_solver::survival::Health;
 
 use crate::schedule::quorum::wave_claims;
 use crate::schedule::schedule_update;
+use test_support::full::assess_fully;
 use test_support::oracle::sample;
 use test_support::oracle::{Case, Oracle, Random, failure_combinations};
 use test_support::replay::rolling_update::{Moment, WaveClaim, moments};
@@ -75,7 +76,7 @@ fn an_update_is_as_safe_as_claimed_at_every_moment() {
         let mut random = Random::new(seed ^ 0x0009_1647);
         let generated = Case::with_all_fields(&mut random, true).ungrouped();
         let plan = generated.plan();
-        let Some(answers) = assess(&plan, Effort::INTERACTIVE).answers else {
+        let Some(answers) = assess_fully(&plan, Effort::INTERACTIVE).answers else {
             continue;
         };
         if answers.basis == Basis::Planned || answers.placement.0.contains(&None) {

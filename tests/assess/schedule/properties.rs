@@ -180,7 +180,7 @@ proptest! {
     /// Covers arbitrary plans, including zero and extreme values.
     #[test]
     fn scheduling_terminates_for_any_plan(plan in extreme_plans()) {
-        let answers = headroom_assess::assess::assess(&plan, Effort::INTERACTIVE).answers.unwrap();
+        let answers = test_support::full::assess_fully(&plan, Effort::INTERACTIVE).answers.unwrap();
         let update = schedule_update(&plan, &answers);
         let flaws = find_flaws(&plan, &answers, &update.schedule, true);
         prop_assert!(flaws.is_empty(), "{:?}", flaws);

@@ -42,7 +42,7 @@ fn checked_update(plan: &Plan) -> (Answers, RollingUpdate) {
     let (cluster, placement) = (&answers.cluster, &answers.placement);
     let rejected = false_claims(cluster, placement, &update.schedule, &wave_claims(&update));
     assert!(rejected.is_empty(), "{rejected:?}");
-    (answers, update)
+    (answers.answers, update)
 }
 
 /// Asserts the update's wave size, and the number of failures that it tolerates throughout.

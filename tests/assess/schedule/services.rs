@@ -1,5 +1,6 @@
 //! A wave stops no service that another order of hosts keeps running.
 
+use headroom_analysis::analysis::Analysis;
 use headroom_assess::migration::schedule::{MoveKind, service_outages};
 use headroom_model::model::{Plan, QuorumRule, Service, Takeover};
 use headroom_model::settings::Effort;
@@ -85,7 +86,8 @@ fn an_unavoidable_outage_is_reported() {
     let _wording = wording::snapshot!();
     let plan = bound_service(4, &[1, 1], Takeover::GuestCluster);
     assert_eq!(interruptions(&plan).1, [HostIndex(1)]);
-    let text = operations::maintenance_window(&plan, &answers(&plan), Effort::INTERACTIVE);
+    let text = operations::describe_maintenance_window(&Analysis::new(&plan, Effort::INTERACTIVE))
+        .unwrap();
     wording::check(&text.headline, &["AD"]);
     wording::record_advice(&text);
 }

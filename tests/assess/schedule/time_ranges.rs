@@ -279,7 +279,7 @@ proptest! {
     /// Covers arbitrary plans, including zero and extreme values.
     #[test]
     fn the_likely_time_is_within_its_range(plan in extreme_plans()) {
-        let answers = headroom_assess::assess::assess(&plan, Effort::INTERACTIVE).answers.unwrap();
+        let answers = test_support::full::assess_fully(&plan, Effort::INTERACTIVE).answers.unwrap();
         let update = schedule_update(&plan, &answers);
         let (estimates, _) = update_ranges(&plan);
         prop_assert!(all_ranges(&estimates).all(contains_likely));

@@ -57,7 +57,7 @@ fn checked_update(plan: &Plan) -> (Answers, RollingUpdate) {
     let update = schedule_update(plan, &answers);
     let flaws = find_flaws(plan, &answers, &update.schedule, true);
     assert!(flaws.is_empty(), "{flaws:?}");
-    (answers, update)
+    (answers.answers, update)
 }
 
 /// Three hosts with one 4 GiB VM each are patched in turn, for ten minutes each. Every move takes

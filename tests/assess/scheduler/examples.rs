@@ -1,11 +1,11 @@
 //! Small clusters whose restarts can be followed by hand.
 
-use headroom_assess::assess::assess;
 use headroom_assess::assess::checks::{Check, CheckState};
 use headroom_assess::scheduler::{Evidence, RestartState};
 use headroom_model::model::{CheckKind, FailureOrder, Plan, PlatformId, Priority, Scheduler};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
+use test_support::full::assess_fully;
 use test_support::start_order::with_ids;
 
 use super::{Case, plan};
@@ -15,7 +15,7 @@ use super::{Case, plan};
 const SMALL_FIRST: [&[u64]; 3] = [&[8], &[16, 48], &[24]];
 
 fn restart_check(plan: &Plan) -> Check {
-    let answers = assess(plan, Effort::INTERACTIVE).answers.unwrap();
+    let answers = assess_fully(plan, Effort::INTERACTIVE).answers.unwrap();
     answers.summary().check(CheckKind::Restart).unwrap().clone()
 }
 
@@ -161,7 +161,7 @@ fn failures_in_sequence_start_from_the_earlier_restarts() {
 #[test]
 fn a_scheduler_of_another_platform_is_an_error() {
     let mut plan = plan(PlatformId::Proxmox, Some(Scheduler::Xapi), &SMALL_FIRST);
-    let assessment = assess(&plan, Effort::INTERACTIVE);
+    let assessment = assess_fully(&plan, Effort::INTERACTIVE);
     assert!(assessment.answers.is_none());
     let problem = assessment.problems[0].to_string();
     let parts = ["E1065", "xapi", "proxmox-static"];

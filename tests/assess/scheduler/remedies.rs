@@ -1,6 +1,6 @@
 //! Restart preferences, proposed placements, and the headroom that keeps the check passing.
 
-use headroom_assess::assess::{RestartLimit, assess};
+use headroom_assess::assess::RestartLimit;
 use headroom_assess::scheduler::{
     Preferences, RestartState, restart_preferences, with_preferences,
 };
@@ -8,6 +8,7 @@ use headroom_model::model::{Plan, PlatformId, ProbeVm, Scheduler};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
 use headroom_solver::survival::{PlacementState, Verdict, survives};
+use test_support::full::assess_fully;
 use test_support::pacemaker::{Mix, random_plan};
 
 use super::{Case, plan};
@@ -73,7 +74,7 @@ fn a_proposed_placement_passes_the_check_more_often_than_the_solvers() {
         for vm in &mut plan.vms {
             vm.current_hosts.clear();
         }
-        let answers = assess(&plan, Effort::INTERACTIVE).answers.unwrap();
+        let answers = assess_fully(&plan, Effort::INTERACTIVE).answers.unwrap();
         let cluster = &answers.cluster;
         let passes = answers.restart.state == RestartState::Pass;
         if let headroom_solver::placement::Answer::Placed(planned) =
@@ -81,7 +82,7 @@ fn a_proposed_placement_passes_the_check_more_often_than_the_solvers() {
         {
             let passed_before = answers.simulator.passes(cluster, &planned.placement);
             assert!(passes || !passed_before, "seed {seed}");
-            assert_eq!(answers.verdict_on(1), Verdict::Survives, "seed {seed}");
+            assert_eq!(answers.capacity_only().verdict_on(1), Verdict::Survives, "seed {seed}");
             failing += u32::from(!passed_before);
             passing += u32::from(passes && !passed_before);
         }
@@ -97,9 +98,9 @@ fn fewer_vms_fit_with_the_check_passing() {
             plan(PlatformId::KvmPacemaker, Some(Scheduler::Any), &[&[largest, 8, 8], &[24], &[24]]);
         let memory = Memory::from_gib(gib);
         plan.probe = Some(ProbeVm { memory, vcpus });
-        let answers = assess(&plan, Effort::QUICK).answers.unwrap();
-        let verified = answers.restart_headroom(&plan);
-        (answers.headroom.at_least, verified.vms, verified.limit)
+        let answers = assess_fully(&plan, Effort::QUICK).answers.unwrap();
+        let verified = answers.best_case.restart_headroom(&plan, &answers);
+        (answers.best_case.headroom.at_least, verified.vms, verified.limit)
     };
     // Wherever two more run, the small VMs of h1 can leave less than 32 GiB free on both other hosts.
     assert_eq!(headroom(32, 8, 1), (4, 1, Some(RestartLimit::Restart)));

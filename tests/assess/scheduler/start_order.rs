@@ -10,6 +10,7 @@ use headroom_assess::scheduler::{Prediction, RestartState};
 use headroom_model::model::{HostGroup, Plan, PlatformId, Scheduler, VmGroup, VmOverhead};
 use headroom_model::units::Memory;
 use headroom_solver::cluster::{HostIndex, Placement};
+use test_support::advice::{free_fix, second_plan};
 use test_support::clusters::seeds;
 use test_support::oracle::Random;
 use test_support::start_order::{in_order, shuffled};
@@ -57,17 +58,19 @@ fn ordinary_cluster(seed: u64) -> Plan {
 }
 
 fn status(analysis: &Analysis) -> SummaryStatus {
-    analysis.summary().unwrap().status
+    analysis.overview().unwrap().summary().status
 }
 
 /// The placements that an analysis presents as passing, including the one with its headroom added.
 fn promises(plan: &Plan, analysis: &Analysis) -> Vec<Plan> {
-    let answers = analysis.target_answers().unwrap();
+    let answers = analysis.overview().unwrap().answers();
     if answers.restart.state != RestartState::Pass || answers.placement.0.contains(&None) {
         return Vec::new();
     }
     let mut plans = vec![placed(plan, &answers.cluster, &answers.placement)];
-    if let Some(headroom) = analysis.headroom().filter(|headroom| headroom.vms > 0) {
+    if let Some(headroom) =
+        analysis.overview().unwrap().headroom().filter(|headroom| headroom.vms > 0)
+    {
         let larger =
             with_probes(&placed(plan, &answers.cluster, answers.assumed_placement()), headroom.vms);
         let case = Case::new(&larger);
@@ -81,8 +84,8 @@ fn promises(plan: &Plan, analysis: &Analysis) -> Vec<Plan> {
 fn all_promises(plan: &Plan) -> Vec<Plan> {
     let analysis = analyze(plan);
     let mut plans = promises(plan, &analysis);
-    if let Some((fix, second)) = analysis.free_fix().zip(analysis.second_plan()) {
-        plans.extend(promises(&fix.then.plan, second));
+    if let Some((fix, second)) = free_fix(&analysis).zip(second_plan(&analysis)) {
+        plans.extend(promises(&fix.then.plan, second.overview().analysis()));
     }
     plans
 }
@@ -220,9 +223,11 @@ fn a_result_that_depends_on_the_order_is_unconfirmed_and_the_scheduler_fixes_it(
     let plan = two_large_vms();
     let analysis = analyze(&plan);
     assert_eq!(status(&analysis), SummaryStatus::Unconfirmed);
-    assert!(analysis.summary().unwrap().headline.contains("by 4 GiB in some start orders"));
+    assert!(
+        analysis.overview().unwrap().summary().headline.contains("by 4 GiB in some start orders")
+    );
     assert_eq!(
-        analysis.free_fix().unwrap().then.plan.policy.scheduler,
+        free_fix(&analysis).unwrap().then.plan.policy.scheduler,
         Some(Scheduler::ProxmoxStatic)
     );
 }

@@ -13,6 +13,7 @@ use headroom_model::units::Memory;
 use headroom_text::report::advice::action_sentences;
 use headroom_text::report::headroom_answer;
 use serde_json::json;
+use test_support::advice::second_plan;
 use test_support::clusters::reassess;
 
 use super::site::Collector::{Govc, HyperV, PowerCli, Proxmox, Xapi};
@@ -95,13 +96,11 @@ fn one_local_image_delays_the_headroom_until_it_is_ejected() {
         let plan = site.collect(collector);
         assert_eq!(reassess(&plan).status, SummaryStatus::Unconfirmed);
         let analysis = headroom::analyze(&plan);
-        assert_eq!(headroom(analysis.second_plan().unwrap().plan()), settled);
-        assert!(
-            settled.starts_with(&format!(
-                "You can add {} ",
-                analysis.headroom_when_settled().unwrap()
-            ))
-        );
+        assert_eq!(headroom(second_plan(&analysis).unwrap().overview().plan()), settled);
+        assert!(settled.starts_with(&format!(
+            "You can add {} ",
+            analysis.overview().unwrap().headroom_when_settled().unwrap()
+        )));
         assert_eq!(fixes(&plan)[0], format!("Eject the ISO image on {storage} from app2."));
     }
 }

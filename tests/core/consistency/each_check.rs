@@ -45,7 +45,7 @@ fn every_output_has_the_same_verdict_and_tolerates_no_failure() {
     for case in failing_checks() {
         let (plan, kind) = (&case.plan, case.kind);
         let analysis = Analysis::new(plan, EFFORT);
-        let summary = analysis.answers().unwrap().summary();
+        let summary = analysis.overview().unwrap().answers().summary();
         assert_eq!(
             Vec::from_iter(summary.concerns().map(|check| (check.kind, check.state))),
             [(kind, CheckState::Fail)]
@@ -57,7 +57,7 @@ fn every_output_has_the_same_verdict_and_tolerates_no_failure() {
             [0, 0],
             "{kind:?}"
         );
-        let row = FleetCluster::from_assessment("", plan, analysis.assessment());
+        let row = FleetCluster::new("", &analysis);
         assert_eq!((row.survives, &row.verdict), (Some(0), &summary.headline));
         let terminal = one_line(&text::from_analysis(&analysis, &options(), true));
         let markdown = exported(plan, "report", EFFORT).unwrap().text;
@@ -77,8 +77,10 @@ fn every_output_has_the_same_worst_failure_and_restarts() {
     for case in failing_checks() {
         let (plan, kind) = (&case.plan, case.kind);
         let analysis = Analysis::new(plan, EFFORT);
-        let (cluster, worst) =
-            (&analysis.answers().unwrap().cluster, analysis.worst_failure_result().unwrap());
+        let (cluster, worst) = (
+            &analysis.overview().unwrap().answers().cluster,
+            analysis.overview().unwrap().worst_failure(),
+        );
         let host = worst.expected.failed[0];
         assert_eq!(cluster.host_name(host), case.worst, "{kind:?}");
         let restarts = worst
@@ -164,7 +166,7 @@ fn a_host_bound_vm_does_not_keep_the_others_from_restarting() {
     let mut plan = simple_plan(&[64; 3], &[(24, 0), (4, 1), (4, 1)]);
     plan.vms[2].host_bound = true;
     let analysis = Analysis::new(&plan, EFFORT);
-    let worst = analysis.worst_failure_result().unwrap();
+    let worst = analysis.overview().unwrap().worst_failure();
     assert_eq!((worst.blocker, worst.verdict), (None, Verdict::Fails));
     assert_eq!((worst.down.len(), worst.expected.restarted().count()), (1, 1));
 }
@@ -174,10 +176,10 @@ fn the_ranking_agrees_with_the_verdict_and_the_outages_on_random_plans() {
     let mut compared = 0;
     for (name, plan) in super::edge_case_plans(400) {
         let analysis = Analysis::new(&plan, EFFORT);
-        let (Some(answers), Some(worst)) = (analysis.answers(), analysis.worst_failure_result())
-        else {
+        let Some(overview) = analysis.overview() else {
             continue;
         };
+        let (answers, worst) = (overview.answers(), overview.worst_failure());
         let hosts = &worst.expected.failed;
         if hosts.is_empty() {
             continue;
@@ -202,8 +204,8 @@ fn worst_failure_assumes_even_spread_if_placement_is_unknown() {
     let mut plan = simple_plan(&[30; 3], &[12, 12, 12, 4, 4, 4, 4, 2, 2, 2, 2].map(|gib| (gib, 0)));
     plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
     let analysis = Analysis::new(&plan, EFFORT);
-    let headline = analysis.answers().unwrap().summary().headline;
-    let worst = analysis.worst_failure_result().unwrap();
+    let headline = analysis.overview().unwrap().answers().summary().headline;
+    let worst = analysis.overview().unwrap().worst_failure();
     assert_eq!((worst.verdict, worst.down.len()), (Verdict::Undecided, 1), "{headline}");
     let host = format!("h{}", worst.expected.failed[0].0);
     assert!(headline.contains(&format!("If {host} fails")), "{headline}");

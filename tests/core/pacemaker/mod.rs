@@ -17,7 +17,7 @@ use std::path::Path;
 
 use generate::{GeneratedCib, generate, location, utilization};
 use headroom_analysis::advice::fixes::{Action, Fix};
-use headroom_assess::assess::{Answers, assess};
+use headroom_assess::assess::Answers;
 use headroom_assess::scheduler::RestartState;
 use headroom_document::link;
 use headroom_model::model::Plan;
@@ -25,6 +25,7 @@ use headroom_model::settings::Effort;
 use headroom_model::settings::choices::Choice;
 use headroom_text::report::advice::action_sentences;
 use simulator::SimulatedCluster;
+use test_support::full::assess_fully;
 use test_support::inventories::open_with_form;
 
 /// Statistics and errors across all clusters.
@@ -232,13 +233,13 @@ fn check_cluster(directory: &Path, results: &mut Results) {
     let plan = link::decode(&link::encode(&imported)).unwrap();
     assert_eq!(plan, imported);
     results.count("clusters", true);
-    let Some(answers) = assess(&plan, Effort::THOROUGH).answers else {
+    let Some(answers) = assess_fully(&plan, Effort::THOROUGH).answers else {
         results.count("clusters refused for contradicting rules", true);
         return results
             .require(pacemaker.hosts.len() < generated.vms.len(), "a working cluster is refused");
     };
     let summary = answers.summary();
-    let anonymous = assess(&link::anonymized(&plan), Effort::THOROUGH).answers.unwrap();
+    let anonymous = assess_fully(&link::anonymized(&plan), Effort::THOROUGH).answers.unwrap();
     results.require(anonymous.restart == answers.restart, "names change the restart check");
     if pacemaker.hosts.len() < generated.vms.len() || generated.has_fencing_gap {
         results.count("clusters with a stopped VM or a fencing gap", true);

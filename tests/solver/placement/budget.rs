@@ -1,11 +1,11 @@
 //! Placements that need a long search, because they have more sizes or VMs than the default
 //! handles.
 
-use headroom_assess::assess::assess;
 use headroom_model::model::{HostGroup, Plan, PlatformId, SearchBudget, VmGroup, VmOverhead};
 use headroom_model::settings::Effort;
 use headroom_model::units::{CpuRatio, Memory};
 use headroom_solver::placement::Answer;
+use test_support::full::assess_fully;
 
 /// The placement results with the default and the long search budget.
 fn solve_with_both_budgets(mut plan: Plan) -> [Answer; 2] {
@@ -14,8 +14,8 @@ fn solve_with_both_budgets(mut plan: Plan) -> [Answer; 2] {
     plan.policy.tolerate = Some(1);
     [SearchBudget::Usual, SearchBudget::Long].map(|budget| {
         plan.policy.search_budget = Some(budget);
-        let assessment = assess(&plan, Effort::thorough(&plan));
-        assessment.answers.unwrap().planned
+        let assessment = assess_fully(&plan, Effort::thorough(&plan));
+        assessment.answers.unwrap().best_case.planned
     })
 }
 

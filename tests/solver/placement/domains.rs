@@ -1,6 +1,5 @@
 //! Members of an anti-affinity group stay in different fault domains.
 
-use headroom_assess::assess::assess;
 use headroom_model::base::Status;
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
@@ -8,6 +7,7 @@ use headroom_model::units::Memory;
 use headroom_solver::placement::Answer;
 use headroom_text::report::placement;
 
+use test_support::full::assess_fully;
 use test_support::simple::simple_plan;
 use test_support::wording;
 
@@ -27,9 +27,9 @@ fn plan_with_pair() -> Plan {
 /// The distinct fault domains or sites of the pair in the proposed placement. Empty if there is no
 /// placement.
 fn sites_of_pair(plan: &Plan) -> Vec<String> {
-    let answers = assess(plan, Effort::THOROUGH).answers.unwrap();
+    let answers = assess_fully(plan, Effort::THOROUGH).answers.unwrap();
     let mut sites = Vec::new();
-    if let Answer::Placed(planned) = &answers.planned {
+    if let Answer::Placed(planned) = &answers.best_case.planned {
         let members = answers.cluster.unit_indices().take(2);
         for host in members.filter_map(|unit| planned.placement.host_of(unit)) {
             let host = &plan.hosts[host.0 as usize];
@@ -76,8 +76,8 @@ fn reports_group_that_loses_its_spread() {
     plan.vms[2].possible_owners = vec!["h2".to_owned()];
     plan.policy.tolerate = Some(0);
     assert_eq!(sites_of_pair(&plan), ["a"]);
-    let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
-    let text = placement::placement(&answers);
+    let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
+    let text = placement::placement(answers.capacity_only());
     assert_eq!(text.status, Status::Tight);
     wording::record(&text.sentence);
 }

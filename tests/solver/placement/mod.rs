@@ -11,13 +11,14 @@ mod site_anti_affinity;
 mod tight_fit;
 
 use headroom_analysis::proof::{Formula, derivation};
-use headroom_assess::assess::assess;
 use headroom_model::model::{AfterFailure, PlatformId, VmMemory};
+use headroom_model::settings::EffectivePolicy;
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
 use headroom_solver::placement::Answer;
 use headroom_text::report;
 
+use test_support::full::assess_fully;
 use test_support::simple::simple_plan;
 use test_support::wording;
 
@@ -29,11 +30,11 @@ fn headroom_limit_describes_first_vm_that_does_not_fit() {
         let vms: Vec<(u64, usize)> = (0..vm_count).map(|host| (6, host)).collect();
         let mut plan = simple_plan(&[10, 10, 10], &vms);
         plan.policy.tolerate = Some(0);
-        let assessment = assess(&plan, Effort::INTERACTIVE);
-        let probe = report::probe(&plan, &assessment.policy);
+        let assessment = assess_fully(&plan, Effort::INTERACTIVE);
+        let probe = report::probe(&plan, &EffectivePolicy::from_plan(&plan));
         let result = assessment.answers.unwrap();
-        assert_eq!(result.headroom.at_most, 3 - vm_count as u32);
-        let text = report::headroom(&result, probe);
+        assert_eq!(result.best_case.headroom.at_most, 3 - vm_count as u32);
+        let text = report::headroom(&result, &result.best_case, probe);
         wording::check(&text.limit.unwrap(), &["4", "3"]);
     }
 }
@@ -47,9 +48,9 @@ fn refutation_names_failed_host_in_both_restart_modes() {
     plan.platform = PlatformId::KvmPacemaker;
     for mode in [AfterFailure::RestartOnly, AfterFailure::Rearrange] {
         plan.policy.after_failure = Some(mode);
-        let result = assess(&plan, Effort::THOROUGH).answers.unwrap();
-        let Answer::Impossible(refutation) = &result.planned else {
-            panic!("{:?}", result.planned);
+        let result = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
+        let Answer::Impossible(refutation) = &result.best_case.planned else {
+            panic!("{:?}", result.best_case.planned);
         };
         assert_eq!(refutation.failed.len(), 1, "{refutation:?}");
         let formula = Formula::new(&result.cluster, &refutation.failed);

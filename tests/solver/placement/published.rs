@@ -4,11 +4,11 @@
 //! The cases here are small enough to decide by counting. The corpus's `placement` set has large
 //! ones.
 
-use headroom_assess::assess::assess;
 use headroom_model::settings::Effort;
 use headroom_solver::audit;
 use headroom_solver::placement::Answer;
 use headroom_solver::survival::Verdict;
+use test_support::full::assess_fully;
 use test_support::published::{Case, cases, plan};
 use test_support::replay;
 
@@ -19,8 +19,8 @@ fn verdicts_are_never_wrong() {
     for (name, case) in &cases {
         let expected = expected_verdict(case);
         let plan = plan(case);
-        let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
-        match &answers.planned {
+        let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
+        match &answers.best_case.planned {
             Answer::Placed(planned) => {
                 assert_ne!(expected, "infeasible", "{name}: placed, but impossible");
                 assert_eq!(audit::placement(&answers.cluster, &planned.placement), []);

@@ -40,11 +40,11 @@ fn anti_affinity_chain_fits_two_hosts_but_triangle_does_not() {
     let mut plan = simple_plan(&[64; 3], &[(4, 0), (4, 1), (4, 0)]);
     add_rule(&mut plan, AntiAffinity, true, &[0, 1]);
     add_rule(&mut plan, AntiAffinity, true, &[1, 2]);
-    assert_eq!(answers(&plan).verdict_on(1), Verdict::Survives);
+    assert_eq!(answers(&plan).capacity_only().verdict_on(1), Verdict::Survives);
     plan.vms[2].current_hosts = vec!["h2".to_owned()];
     add_rule(&mut plan, AntiAffinity, true, &[0, 2]);
     let triangle = answers(&plan);
-    assert_eq!(triangle.verdict_on(1), Verdict::Fails);
+    assert_eq!(triangle.capacity_only().verdict_on(1), Verdict::Fails);
     let blamed = &triangle.blame_for_loss.rules;
     assert!(blamed.len() == 2 && blamed.iter().all(|rule| matches!(rule, VmRule::AntiAffinity(_))));
 }
@@ -69,10 +69,13 @@ fn restart_breaks_only_the_soft_rule() {
 fn hard_affinity_rules_that_share_a_vm_merge() {
     let mut plan = simple_plan(&[16, 10, 10], &[(4, 0); 3]);
     add_rule(&mut plan, Affinity, true, &[0, 1]);
-    assert_eq!(answers(&plan).verdict_on(1), Verdict::Survives);
+    assert_eq!(answers(&plan).capacity_only().verdict_on(1), Verdict::Survives);
     add_rule(&mut plan, Affinity, true, &[1, 2]);
     let merged = answers(&plan);
-    assert_eq!((merged.cluster.units.len(), merged.verdict_on(1)), (1, Verdict::Fails));
+    assert_eq!(
+        (merged.cluster.units.len(), merged.capacity_only().verdict_on(1)),
+        (1, Verdict::Fails)
+    );
 }
 
 #[test]

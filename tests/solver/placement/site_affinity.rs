@@ -1,6 +1,5 @@
 //! Affinity within a site, on clusters small enough to solve by hand.
 
-use headroom_assess::assess::assess;
 use headroom_assess::assess::blocking_rules::VmRule;
 use headroom_model::base::problem::Code;
 use headroom_model::model::{FailureUnit, HostGroup, PlacementRule, Plan, RuleKind};
@@ -9,6 +8,7 @@ use headroom_solver::cluster::{HostIndex, UnitIndex};
 use headroom_solver::placement::Answer;
 use headroom_solver::survival::Verdict;
 
+use test_support::full::assess_fully;
 use test_support::simple::{answers, simple_plan};
 use test_support::wording;
 
@@ -28,7 +28,7 @@ fn affinity_plan(gib: u64, hosts: [usize; 2]) -> Plan {
 }
 
 fn codes(plan: &Plan) -> Vec<Code> {
-    let problems = assess(plan, Effort::INTERACTIVE).problems;
+    let problems = assess_fully(plan, Effort::INTERACTIVE).problems;
     problems.iter().map(|problem| problem.code).collect()
 }
 
@@ -39,7 +39,7 @@ fn group_restarts_within_its_site() {
     let tight = answers(&affinity_plan(10, [0, 1]));
     assert_eq!(tight.levels[1].verdict, Verdict::Fails);
     assert_eq!(tight.blame_for_loss.rules, [VmRule::Affinity("pair".to_owned())]);
-    assert!(matches!(tight.planned, Answer::Impossible(_)));
+    assert!(matches!(tight.best_case.planned, Answer::Impossible(_)));
     // Each host in site b fits both.
     assert_eq!(answers(&affinity_plan(10, [2, 3])).levels[1].verdict, Verdict::Survives);
     // Without current hosts, the group goes to the site with the most memory.
@@ -148,7 +148,7 @@ fn reports_member_outside_the_majority_site() {
     let mut third = plan.vms[0].clone();
     third.name = "v2".to_owned();
     plan.vms.push(third);
-    let problems = assess(&plan, Effort::INTERACTIVE).problems;
+    let problems = assess_fully(&plan, Effort::INTERACTIVE).problems;
     let warning = problems.iter().find(|problem| problem.code == Code(1023));
     wording::check(&warning.unwrap().cause, &["v1", "h0", "pair"]);
     plan.vms[1].affinity_by = FailureUnit::FaultDomain;

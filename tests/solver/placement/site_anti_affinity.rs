@@ -1,7 +1,6 @@
 //! Anti-affinity across sites, on clusters small enough to solve by hand.
 
 use headroom_analysis::advice::moves::{Advice, fewest_moves};
-use headroom_assess::assess::assess;
 use headroom_model::base::problem::Code;
 use headroom_model::model::{FailureUnit, Plan};
 use headroom_model::settings::Effort;
@@ -9,6 +8,7 @@ use headroom_solver::packing::bounds::Reason;
 use headroom_solver::placement::Answer;
 use headroom_solver::survival::{self, Verdict};
 use headroom_text::report;
+use test_support::full::assess_fully;
 use test_support::replay::{self, Check};
 use test_support::wording;
 
@@ -35,8 +35,8 @@ const TWO_SITES: [(u64, &str); 4] = [(16, "a"), (16, "a"), (16, "b"), (16, "b")]
 
 /// The sites of the first `members` VMs in the proposed placement. Empty if there is no placement.
 fn planned_sites(plan: &Plan, members: usize) -> Vec<String> {
-    let answers = assess(plan, Effort::THOROUGH).answers.unwrap();
-    let Answer::Placed(planned) = &answers.planned else {
+    let answers = assess_fully(plan, Effort::THOROUGH).answers.unwrap();
+    let Answer::Placed(planned) = &answers.best_case.planned else {
         return Vec::new();
     };
     let members = answers.cluster.unit_indices().take(members);
@@ -55,11 +55,15 @@ fn one_move_separates_pair_in_same_site() {
     let mut planned = planned_sites(&plan, 2);
     planned.sort();
     assert_eq!(planned, ["a", "b"]);
-    let problems = assess(&plan, Effort::INTERACTIVE).problems;
+    let problems = assess_fully(&plan, Effort::INTERACTIVE).problems;
     let warning = problems.iter().find(|problem| problem.code == Code(1042));
     wording::check(&warning.unwrap().cause, &["v0", "v1", "pair"]);
-    let advice =
-        fewest_moves(&result.cluster, &result.planned, &result.migration, Effort::THOROUGH);
+    let advice = fewest_moves(
+        &result.cluster,
+        &result.best_case.planned,
+        &result.migration,
+        Effort::THOROUGH,
+    );
     let Advice::Moves(moves) = advice else {
         panic!("{advice:?}");
     };
@@ -73,8 +77,8 @@ fn three_members_do_not_fit_two_sites() {
     let _wording = wording::snapshot!();
     let plan = anti_affinity_plan(&TWO_SITES, &[(4, 0), (4, 2), (4, 1)], 3);
     let result = answers(&plan);
-    let Answer::Impossible(refutation) = &result.planned else {
-        panic!("{:?}", result.planned);
+    let Answer::Impossible(refutation) = &result.best_case.planned else {
+        panic!("{:?}", result.best_case.planned);
     };
     assert!(refutation.is_without_failure());
     assert!(
@@ -99,7 +103,7 @@ fn member_stays_down_when_its_site_fails() {
         let down: Vec<u32> = outcome.left_over.iter().map(|unit| unit.0).collect();
         assert_eq!(down, [member]);
     }
-    assert!(matches!(result.planned, Answer::Impossible(_)));
+    assert!(matches!(result.best_case.planned, Answer::Impossible(_)));
     plan.policy.anti_affinity_is_hard = Some(false);
     let result = answers(&plan);
     assert_eq!(result.levels[1].verdict, Verdict::Survives);
@@ -128,7 +132,7 @@ fn smaller_failure_set_can_be_harder_to_survive() {
 #[test]
 fn reports_mixed_or_missing_rule_scope() {
     let codes = |plan: &Plan| -> Vec<Code> {
-        let problems = assess(plan, Effort::INTERACTIVE).problems;
+        let problems = assess_fully(plan, Effort::INTERACTIVE).problems;
         problems.iter().map(|problem| problem.code).collect()
     };
     let mut plan = anti_affinity_plan(&TWO_SITES, &[(4, 0), (4, 2)], 2);
@@ -149,8 +153,8 @@ fn oversized_soft_group_is_spread_evenly() {
             vm.anti_affinity = Some("web".to_owned());
             vm.current_hosts.clear();
         }
-        let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
-        let Answer::Placed(planned) = &answers.planned else {
+        let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
+        let Answer::Placed(planned) = &answers.best_case.planned else {
             panic!("{members} VMs on {hosts} hosts");
         };
         let mut vms_per_host = vec![0; hosts];
@@ -171,9 +175,9 @@ fn soft_anti_affinity_outranks_preferred_host() {
         vm.preferred_owners = vec!["h0".to_owned()];
         vm.anti_affinity = Some("controllers".to_owned());
     }
-    let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
-    let Answer::Placed(planned) = &answers.planned else {
-        panic!("{:?}", answers.planned);
+    let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
+    let Answer::Placed(planned) = &answers.best_case.planned else {
+        panic!("{:?}", answers.best_case.planned);
     };
     let units = answers.cluster.unit_indices();
     let hosts: Vec<_> = units.map(|unit| planned.placement.host_of(unit)).collect();

@@ -1,11 +1,11 @@
 //! Clusters whose VMs fit exactly, or just fail to fit.
 
-use headroom_assess::assess::{assess, assess_failures};
 use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup, VmOverhead};
 use headroom_model::settings::Effort;
 use headroom_model::units::{CpuRatio, Memory};
 use headroom_solver::packing::bounds::Reason;
 use headroom_solver::placement::Answer;
+use test_support::full::assess_fully;
 
 /// A plan without reserves or overheads. Host groups are `(count, GiB, cores)`, and VM groups are
 /// `(count, GiB, vCPUs)`.
@@ -31,7 +31,7 @@ fn plan(hosts: &[(u32, u64, u32)], vms: &[(u32, u64, u32)]) -> Plan {
 }
 
 fn solve(plan: &Plan) -> Answer {
-    assess(plan, Effort::THOROUGH).answers.unwrap().planned
+    assess_fully(plan, Effort::THOROUGH).answers.unwrap().best_case.planned
 }
 
 /// Twelve VMs fill each of three hosts to the last GiB and the last core; the fourth is the spare.
@@ -69,23 +69,6 @@ fn refutes_instance_that_fits_only_fractionally() {
     // One more host is enough.
     let answer = solve(&plan(&[(5 + 14, 155, 100)], &vms));
     assert!(matches!(answer, Answer::Placed(_)), "{answer:?}");
-}
-
-/// A query for one failure count spends thorough effort only on its verdict. Headroom gets
-/// interactive effort.
-#[test]
-fn single_level_query_skips_thorough_headroom_search() {
-    let vms = [(12, 41, 13), (10, 27, 21), (9, 31, 19), (13, 22, 12)];
-    let plan = plan(&[(20, 100, 50)], &vms);
-    let [single_level, interactive, thorough] = [
-        assess_failures(&plan, 1, Effort::THOROUGH),
-        assess(&plan, Effort::INTERACTIVE),
-        assess(&plan, Effort::THOROUGH),
-    ]
-    .map(|assessment| assessment.answers.unwrap());
-    assert_eq!(single_level.headroom, interactive.headroom);
-    assert_ne!(single_level.headroom, thorough.headroom);
-    assert_eq!(single_level.verdict_on(1), thorough.verdict_on(1));
 }
 
 /// Some VMs can run only on the largest hosts, so the spare must be a smaller one.

@@ -113,7 +113,7 @@ fn unsupported_storage_counts_as_unavailable() {
     assert_eq!(answers(&plan).tolerated(), Some(2));
     plan.platform = PlatformId::Vsphere8;
     let answers = answers(&plan);
-    let text = verdict(&answers, &answers.levels);
+    let text = verdict(answers.capacity_only());
     assert_eq!((answers.tolerated(), text.status), (None, Status::Broken));
     wording::record(&text.headline);
 }

@@ -73,7 +73,7 @@ fn two_node_is_assumed_only_for_a_pacemaker_pair_without_quorum_settings() {
 fn two_node_is_suggested_only_for_two_pacemaker_hosts() {
     let suggests = |plan: &Plan| {
         let answers = answers(plan);
-        let text = headroom_text::report::verdict(&answers, &answers.levels);
+        let text = headroom_text::report::verdict(answers.capacity_only());
         format!("{text:?}").contains("two_node")
     };
     let mut pair = lightly_loaded(PlatformId::KvmPacemaker, 2);

@@ -27,7 +27,7 @@ fn assert_tolerance(
     status: Status,
 ) -> String {
     let answers = answers(plan);
-    let text = verdict(&answers, &answers.levels);
+    let text = verdict(answers.capacity_only());
     assert_eq!(answers.ground.quorum.tolerated_failures(), quorum_tolerated, "{}", text.headline);
     assert_eq!(answers.tolerated(), tolerated, "{}", text.headline);
     assert_eq!(text.status, status, "{}", text.headline);
@@ -62,10 +62,10 @@ fn quorum_applies_to_vms_without_ha() {
 fn recommends_third_location_for_witness_of_two_sites() {
     let _wording = wording::snapshot!();
     let plan = sites(PlatformId::Proxmox, &[2, 2]);
-    let text = verdict(&answers(&plan), &answers(&plan).levels);
+    let text = verdict(answers(&plan).capacity_only());
     wording::record(&format!("{text:#?}"));
     let without_sites = lightly_loaded(PlatformId::Proxmox, 4);
-    let text = verdict(&answers(&without_sites), &answers(&without_sites).levels);
+    let text = verdict(answers(&without_sites).capacity_only());
     wording::record(&format!("{text:#?}"));
 }
 
@@ -76,7 +76,7 @@ fn recommends_more_hosts_for_odd_host_count() {
     let _wording = wording::snapshot!();
     let mut plan = lightly_loaded(PlatformId::Proxmox, 3);
     plan.policy.tolerate = Some(2);
-    let advice = |plan: &Plan| verdict(&answers(plan), &answers(plan).levels).next.unwrap();
+    let advice = |plan: &Plan| verdict(answers(plan).capacity_only()).next.unwrap();
     wording::check(&advice(&plan), &["5", "2"]);
     let mut with_offline = lightly_loaded(PlatformId::Proxmox, 5);
     for host in &mut with_offline.hosts[3..] {
@@ -141,18 +141,18 @@ fn two_hosts_without_witness_tolerate_no_failure() {
         let answers = answers(&plan);
         let level = &answers.levels[1];
         assert_eq!(level.verdict, Verdict::Survives);
-        assert_eq!(answers.verdict(level), Verdict::Fails);
+        assert_eq!(answers.capacity_only().verdict(level), Verdict::Fails);
         let expected_votes = match rule {
             QuorumRule::Majority => ["1", "2"],
             _ => ["0", "1"],
         };
-        wording::check(&levels::sentence(&answers, level), &expected_votes);
+        wording::check(&levels::sentence(answers.capacity_only(), level), &expected_votes);
         let outcome = answers.fail(&[HostIndex(0)], Effort::INTERACTIVE);
         assert_eq!(outcome.standing.votes, Health::Lost);
         let text = failure(&answers.cluster, &answers.placement, &outcome);
         assert_eq!(text.status, Status::Broken);
         wording::record(&text.sentence);
-        assert_eq!(placement::placement(&answers).status, Status::Broken);
+        assert_eq!(placement::placement(answers.capacity_only()).status, Status::Broken);
     }
 }
 
@@ -169,8 +169,7 @@ fn all_outputs_agree_on_lost_quorum() {
         schedule: true,
         ..Options::default()
     };
-    let (assessed_plan, assessment) = report::assessment(&plan, &options);
-    let json = report::to_json(&report::from_assessment(&assessed_plan, &assessment, &options));
+    let json = report::to_json(&report::assess(&plan, &options));
     let json: Value = serde_json::from_str(&json).unwrap();
     let capacity = &json["answers"]["failoverCapacity"];
     assert_eq!(capacity["tolerated"], 0);
@@ -199,9 +198,9 @@ fn site_failure_is_undecided_without_witness_location() {
     plan.policy.witness = Some(Witness::QuorumDevice);
     wording::check(&assert_tolerance(&plan, Some(0), Some(0), Status::Unknown), &["witness"]);
     let result = answers(&plan);
-    let text = verdict(&result, &result.levels);
+    let text = verdict(result.capacity_only());
     wording::check(text.next.as_deref().unwrap(), &["3", "5"]);
-    assert_eq!(result.verdict(&result.levels[1]), Verdict::Undecided);
+    assert_eq!(result.capacity_only().verdict(&result.levels[1]), Verdict::Undecided);
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
     assert_tolerance(&plan, Some(1), Some(1), Status::Ok);
     plan.policy.witness_place = in_site(0);
@@ -245,7 +244,7 @@ fn witness_is_lost_with_offline_site() {
     let result = answers(&plan);
     assert!(!matches!(result.tolerated(), Some(1..)));
     assert_eq!(result.ground.quorum.after(0), Health::Lost);
-    let headline = crate::survival::explanation(&verdict(&result, &result.levels));
+    let headline = crate::survival::explanation(&verdict(result.capacity_only()));
     wording::check(&headline, &["2", "5", "3"]);
     // In the other site, the device still votes, so four of five votes remain.
     plan.policy.witness_place = in_site(1);
@@ -285,7 +284,7 @@ fn disk_witness_is_assumed_to_be_in_a_site() {
     plan.policy.witness = Some(Witness::Disk);
     wording::check(&assert_tolerance(&plan, Some(0), Some(0), Status::Broken), &["4", "9", "5"]);
     let result = answers(&plan);
-    let text = verdict(&result, &result.levels);
+    let text = verdict(result.capacity_only());
     let advice = text.next.unwrap();
     wording::check(&advice, &["5", "9"]);
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
@@ -305,7 +304,7 @@ fn disk_only_quorum_assumes_disk_is_in_a_site() {
     plan.policy.quorum = Some(QuorumRule::DiskOnly);
     assert_tolerance(&plan, Some(0), Some(0), Status::Broken);
     let result = answers(&plan);
-    let advice = verdict(&result, &result.levels).next.unwrap();
+    let advice = verdict(result.capacity_only()).next.unwrap();
     wording::record(&advice);
 }
 

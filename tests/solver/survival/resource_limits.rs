@@ -13,7 +13,7 @@ use test_support::wording;
 
 fn single_failure_verdict(plan: &Plan) -> Verdict {
     let answers = answers(plan);
-    answers.verdict(&answers.levels[1])
+    answers.capacity_only().verdict(&answers.levels[1])
 }
 
 fn codes(plan: &Plan) -> Vec<Code> {
@@ -42,7 +42,7 @@ fn vm_needs_a_logical_processor_per_vcpu() {
     }
     let mut plan = large_and_small_host(PlatformId::Vsphere8, 17);
     let result = answers(&plan);
-    let reason = verdict(&result, &result.levels).why.unwrap();
+    let reason = verdict(result.capacity_only()).why.unwrap();
     wording::check(&reason, &["h0", "16", "v0", "17"]);
     // A specified thread count overrides the assumption.
     plan.hosts[1].threads = Some(17);
@@ -103,6 +103,6 @@ fn only_ha_vms_are_shed() {
 fn failure_target_for_vendor_rules_is_capped_by_cluster_size() {
     let mut plan = simple_plan(&[40; 3], &[(30, 0)]);
     plan.policy.tolerate = Some(u32::MAX);
-    let cluster: Cluster = answers(&plan).cluster;
+    let cluster: Cluster = answers(&plan).answers.cluster;
     assert_eq!(headroom_analysis::rules::target_host_failures(&cluster), 4);
 }

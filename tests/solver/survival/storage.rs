@@ -131,7 +131,7 @@ fn storage_limits_tolerance_despite_free_capacity() {
     plan.policy.tolerate = Some(2);
     let result = answers(&plan);
     assert_eq!(result.tolerated(), Some(1));
-    let text = verdict(&result, &result.levels);
+    let text = verdict(result.capacity_only());
     wording::check(&crate::survival::explanation(&text), &["2", "1"]);
     wording::check(text.next.as_deref().unwrap(), &["2"]);
     // Between sequential failures, the missing copies are rebuilt.
@@ -151,7 +151,7 @@ fn a_san_fails_with_its_site() {
     plan.storage.kind = Some(StorageKind::External);
     let headline = |plan: &Plan| {
         let answers = answers(plan);
-        crate::survival::explanation(&verdict(&answers, &answers.levels))
+        crate::survival::explanation(&verdict(answers.capacity_only()))
     };
     wording::check(&headline(&plan), &["only if", "location"]);
     plan.storage.place = Some(WitnessPlace::FaultDomain("site0".to_owned()));
@@ -225,7 +225,7 @@ fn storage_capacity_limits_headroom() {
     // 8 TB raw with two copies at 80% fill gives 3.2 TB, or 2.4 TB after a failure. 1 TB is used.
     // The remaining 1.4 TB are enough for two more VMs of 500 GB.
     let answers = answers(&plan);
-    assert_eq!((answers.headroom.at_least, answers.headroom.at_most), (2, 2));
+    assert_eq!((answers.best_case.headroom.at_least, answers.best_case.headroom.at_most), (2, 2));
     for vm in &mut plan.vms {
         vm.disk = Some(DiskSpace::from_gigabytes(2_000));
     }
@@ -345,7 +345,7 @@ fn overfull_pool_counts_as_unavailable() {
     assert!(warns(&plan));
     let full = answers(&plan);
     assert_eq!(full.tolerated(), None);
-    let text = verdict(&full, &full.levels);
+    let text = verdict(full.capacity_only());
     wording::check(&crate::survival::explanation(&text), &["2.5 TB", "2 TB"]);
     wording::record(text.next.as_deref().unwrap());
     // A SAN has the usable capacity that the plan specifies.

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use headroom_analysis::outage::timelines;
-use headroom_assess::assess::{Answers, assess};
 use headroom_model::model::{
     AfterFailure, FailureUnit, Plan, Power, Priority, QuorumRule, Shed, VmMemory, Witness,
 };
@@ -16,6 +15,7 @@ use headroom_text::report::failure::failure;
 use headroom_text::report::{placement, restarts};
 use serde_json::Value;
 
+use test_support::full::{FullAssessment, assess_fully};
 use test_support::sentences;
 use test_support::simple::{answers, simple_plan};
 use test_support::wording;
@@ -23,7 +23,7 @@ use test_support::wording;
 const EFFORT: Effort = Effort::INTERACTIVE;
 
 /// The sentence that describes the failure of a host.
-fn failure_text(solved: &Answers, host: u32) -> String {
+fn failure_text(solved: &FullAssessment, host: u32) -> String {
     let outcome = solved.fail(&[HostIndex(host)], EFFORT);
     failure(&solved.cluster, &solved.placement, &outcome).sentence
 }
@@ -173,7 +173,7 @@ fn all_outputs_report_same_restarts() {
             vm.power = Power::Running;
         }
         plan.policy.failure_unit = None;
-        let Some(solved) = assess(&plan, EFFORT).answers else {
+        let Some(solved) = assess_fully(&plan, EFFORT).answers else {
             continue;
         };
         let json = json(&plan);

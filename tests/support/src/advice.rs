@@ -1,6 +1,8 @@
-//! Settings shared by the tests of advice and of its wording.
+//! Settings and queries shared by the tests of advice and of its wording.
 
 use headroom_analysis::advice::fixes::{Action, Fix};
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::analysis::overview::SecondPlan;
 use headroom_model::model::{Plan, ProbeVm};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
@@ -26,4 +28,25 @@ pub fn set_two_probe_sizes(plan: &mut Plan) {
 /// The fixes of an action, to compare or match as a slice.
 pub fn fixes_of(action: &Action) -> Vec<Fix> {
     action.fixes().cloned().collect()
+}
+
+/// The second plan of a plan without errors.
+pub fn second_plan<'a>(analysis: &'a Analysis) -> Option<SecondPlan<'a>> {
+    analysis.overview().unwrap().second_plan()
+}
+
+/// The fix of a second plan that has no condition.
+pub fn free_fix<'a>(analysis: &'a Analysis) -> Option<&'a Action> {
+    second_plan(analysis).filter(|second| second.condition().is_none()).map(SecondPlan::fix)
+}
+
+/// The second plan, if it has a condition.
+pub fn conditional_plan<'a>(analysis: &'a Analysis) -> Option<SecondPlan<'a>> {
+    second_plan(analysis).filter(|second| second.condition().is_some())
+}
+
+/// The free fix, or a condition that gives nothing up, with the analysis after it.
+pub fn after_fix<'a>(analysis: &'a Analysis) -> Option<(&'a Action, &'a Analysis<'a>)> {
+    let second = second_plan(analysis).filter(|second| second.fix().is_free())?;
+    Some((second.fix(), second.overview().analysis()))
 }

@@ -1,6 +1,5 @@
 //! Seeded clusters of ordinary sizes, for the tests that follow advice and compare answers.
 
-use headroom_assess::assess::assess;
 use headroom_assess::assess::checks::Summary;
 use headroom_document::document;
 use headroom_model::model::{
@@ -9,6 +8,7 @@ use headroom_model::model::{
 use headroom_model::settings::Effort;
 use headroom_model::units::{Memory, Percent};
 
+use crate::full::assess_fully;
 use crate::oracle::{Random, is_full};
 
 const PLATFORMS: [&str; 6] =
@@ -66,7 +66,7 @@ pub fn without_placement(mut plan: Plan) -> Plan {
 /// Saves and reopens a plan, and assesses it from scratch.
 pub fn reassess(plan: &Plan) -> Summary {
     let saved = document::decode(&document::encode(plan)).unwrap();
-    assess(&saved, Effort::thorough(&saved)).answers.unwrap().summary()
+    assess_fully(&saved, Effort::thorough(&saved)).answers.unwrap().summary()
 }
 
 /// A typical plan with some of these: a larger host, an uneven or unknown placement, IDs, priorities,

@@ -12,6 +12,7 @@ pub mod dropped_rows;
 pub mod extreme_plans;
 pub mod failing_checks;
 pub mod fleet_steps;
+pub mod full;
 pub mod inventories;
 pub mod json_schema;
 pub mod oracle;

@@ -1,7 +1,7 @@
 //! Helpers to evaluate vendor rules and read their values.
 
+use crate::full::assess_fully;
 use headroom_analysis::rules::{Agreement, RuleComparison, RuleOptions, RuleVerdict, compare_with};
-use headroom_assess::assess::assess;
 use headroom_document::document;
 use headroom_model::model::{Plan, VmMemory};
 use headroom_model::settings::Effort;
@@ -27,8 +27,8 @@ pub fn evaluate_rule(plan: &Plan, key: &str) -> RuleOutput {
 
 /// Evaluates the rule with this key.
 pub fn evaluate_rule_with(plan: &Plan, key: &str, options: RuleOptions) -> RuleOutput {
-    let answers = assess(plan, Effort::THOROUGH).answers.unwrap();
-    let comparisons = compare_with(plan, &answers, options);
+    let answers = assess_fully(plan, Effort::THOROUGH).answers.unwrap();
+    let comparisons = compare_with(plan, answers.capacity_only(), options);
     let comparison: &RuleComparison =
         comparisons.iter().find(|comparison| comparison.rule.key == key).unwrap();
     let tables = calculation_tables(&answers.cluster, comparison);

@@ -1,8 +1,8 @@
 //! Small plans without reserves or overhead, so that amounts count exactly as entered.
 
-use headroom_assess::assess::{Answers, assess};
 use std::time::Duration;
 
+use crate::full::{FullAssessment, assess_fully};
 use headroom_model::model::{
     HostGroup, Plan, PlatformId, Resiliency, VmGroup, VmMemory, VmOverhead,
 };
@@ -50,8 +50,8 @@ pub fn with_fixed_timings(mut plan: Plan) -> Plan {
 
 /// Assesses a plan with interactive effort. Panics if the plan has errors.
 #[track_caller]
-pub fn answers(plan: &Plan) -> Answers {
-    let assessment = assess(plan, Effort::INTERACTIVE);
+pub fn answers(plan: &Plan) -> FullAssessment {
+    let assessment = assess_fully(plan, Effort::INTERACTIVE);
     assert!(assessment.answers.is_some(), "{:?}", assessment.problems);
     assessment.answers.unwrap()
 }

@@ -36,7 +36,7 @@ pub(crate) mod worst_failure;
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::capacity::load::Loads;
-use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::assess::{Basis, CapacityOnly};
 use headroom_model::base::problem::{Problem, Severity};
 use headroom_model::model::{MemoryBasis, ProbeVm};
 use headroom_model::settings::choices::Choice;
@@ -131,9 +131,9 @@ pub struct ReportAnswers {
 }
 
 impl Report {
-    /// The report of an analysis, with its answers at the target or with further levels.
-    pub fn new(analysis: &Analysis, answers: Option<&Answers>) -> Report {
-        let mut report = Report::for_target(analysis, answers);
+    /// The report of an analysis. Without `levels`, its capacity results end at the target.
+    pub fn new(analysis: &Analysis, levels: Option<CapacityOnly>) -> Report {
+        let mut report = Report::for_target(analysis, levels);
         if let (Some(answers), Some(summary)) =
             (&mut report.answers, analysis.overview().map(Overview::summary))
         {
@@ -148,10 +148,10 @@ impl Report {
     /// The same with all answers of the overview.
     pub fn with_overview(
         analysis: &Analysis,
-        answers: Option<&Answers>,
+        levels: Option<CapacityOnly>,
         with_larger: bool,
     ) -> Report {
-        let mut report = Report::new(analysis, answers);
+        let mut report = Report::new(analysis, levels);
         if let Some(answers) = &mut report.answers {
             answers.overview = overview::Overview::new(analysis, with_larger).map(Shared::new);
         }
@@ -169,13 +169,12 @@ impl Report {
     }
 
     /// Like [`Report::new`], but the headline states the target instead of counting the tolerated failures.
-    pub fn for_target(analysis: &Analysis, answers: Option<&Answers>) -> Report {
+    pub fn for_target(analysis: &Analysis, levels: Option<CapacityOnly>) -> Report {
         Report {
             problems: analysis.problems().iter().map(ProblemText::from).collect(),
-            answers: analysis
-                .overview()
-                .zip(answers)
-                .map(|(overview, answers)| ReportAnswers::new(overview, answers)),
+            answers: analysis.overview().map(|overview| {
+                ReportAnswers::new(overview, levels.unwrap_or(overview.answers().capacity_only()))
+            }),
             is_provisional: false,
             is_streamed: false,
         }
@@ -188,19 +187,19 @@ impl ReportAnswers {
         self.overview.as_ref()?.second_plan.as_ref()
     }
 
-    fn new(overview: Overview, answers: &Answers) -> ReportAnswers {
+    fn new(overview: Overview, by_capacity: CapacityOnly) -> ReportAnswers {
         let (plan, policy) = (overview.plan(), overview.analysis().policy());
-        let levels = &answers.levels;
+        let CapacityOnly { answers, levels, best_case, .. } = by_capacity;
         let cluster = &answers.cluster;
         let worst = answers.capacity_in(levels).1.and_then(|level| level.worst.as_ref());
         let worst_reason = worst.and_then(|worst| worst.reason.as_ref());
         let probe_vm = probe(plan, policy);
-        let refutation = match &answers.planned {
+        let refutation = match &best_case.planned {
             Answer::Impossible(refutation) => refutation_proof(cluster, refutation, usize::MAX),
             _ => Vec::new(),
         };
 
-        let verdict = verdict(answers, levels);
+        let verdict = verdict(by_capacity);
 
         let other_basis = answers.memory_comparison().map(|comparison| match comparison.basis {
             MemoryBasis::Configured => MemoryBasis::Consumed,

@@ -1,6 +1,6 @@
 //! View data that compares the current placement with a proposed one, and lists the fewest moves.
 //!
-//! The proposal is `Analysis::placement_change`, as in the CLI and the exports.
+//! The proposal is `Overview::placement_for`, as in the CLI and the exports.
 //!
 //! `Answers::placement` is the placement that the verdict assessed. It is the current one, except
 //! with `Basis::Planned`, which means that the plan has none.
@@ -250,7 +250,8 @@ mod tests {
                 let comparison = PlacementReport::new(&Analysis::for_plan(&plan), method).unwrap();
                 let proposal = comparison.proposal.unwrap();
                 let moved_plan = proposal.moved_plan.unwrap();
-                let expected = Analysis::for_plan(&moved_plan).answers().unwrap().summary().status;
+                let expected =
+                    Analysis::for_plan(&moved_plan).overview().unwrap().answers().summary().status;
                 assert!(!comparison.has_choice);
                 assert_eq!(proposal.summary.status, expected);
                 assert_eq!(expected == SummaryStatus::NotSafe, !ha_enabled);

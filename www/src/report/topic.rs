@@ -6,7 +6,6 @@ use headroom_text::report::operations::compare_methods;
 use headroom_text::report::pairs::{MAX_HOSTS, Matrix};
 
 /// Returns `None` if the topic is unknown or the plan has errors.
-#[allow(clippy::disallowed_methods, reason = "the levels are evidence, and give no count")]
 pub fn describe_web_topic(analysis: &Analysis, topic: &str) -> Option<TextSection> {
     if topic == "methods" {
         return compare_methods(analysis, false);
@@ -23,6 +22,6 @@ pub fn describe_web_topic(analysis: &Analysis, topic: &str) -> Option<TextSectio
         ));
     }
 
-    let matrix = Matrix::from_answers(analysis.answers_with_levels()?, &|_| true);
+    let matrix = Matrix::new(analysis.overview()?.capacity_levels(), &|_| true);
     Some(TextSection { headline: String::new(), blocks: vec![Block::Picture(matrix.drawing())] })
 }

@@ -138,7 +138,6 @@ impl WorstFailure {
     }
 
     /// Sets `outcome` and `notes`, and returns the loads to draw with the cause if no VM can restart.
-    #[allow(clippy::disallowed_methods, reason = "it reads only the checks")]
     fn explain<'a>(
         &mut self,
         failures: &Failures<'a>,
@@ -282,7 +281,6 @@ fn arrival(loads: &Loads) -> Arrival {
 
 /// Explains why a failure is a problem even though its VMs fit. For the worst failure, any failed
 /// check counts as a cause.
-#[allow(clippy::disallowed_methods, reason = "it reads only the checks")]
 fn other_cause_note(
     failures: &Failures,
     outcome: &FailureOutcome,

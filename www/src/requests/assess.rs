@@ -1,5 +1,6 @@
 //! The worker requests for the verdict and the overview's answers.
 
+use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::variants;
 use headroom_model::model::Plan;
 use headroom_text::report::tolerance::ToleranceText;
@@ -42,16 +43,15 @@ fn first_report(cache: &mut WorkerCache, with_larger: bool) -> Report {
     let plan = cache.provisional().plan();
     let (size, is_streamed) = (size(plan), is_streamed(plan));
     let analysis = if size <= MAX_SIZE_TO_ANSWER { cache.analysis() } else { cache.provisional() };
-    let answers = analysis.overview().map(|overview| overview.answers());
     let report = if size <= MAX_SIZE_TO_ANSWER {
-        Report::with_overview(analysis, answers, with_larger)
+        Report::with_overview(analysis, None, with_larger)
     } else if size <= MAX_SIZE_TO_COUNT {
-        Report::new(analysis, answers)
+        Report::new(analysis, None)
     } else {
-        Report::for_target(analysis, answers)
+        Report::for_target(analysis, None)
     };
     Report {
-        is_provisional: is_streamed && answers.is_some(),
+        is_provisional: is_streamed && report.answers.is_some(),
         is_streamed: is_streamed || report.awaits_larger_headroom(),
         ..report
     }
@@ -73,26 +73,24 @@ pub struct StreamAnswers;
 impl WorkerRequest for StreamAnswers {
     type Response = Option<Box<Report>>;
 
-    #[allow(clippy::disallowed_methods, reason = "the levels are evidence, and give no count")]
     fn handle(
         self,
         cache: &mut WorkerCache,
         emit: &mut dyn FnMut(Self::Response),
     ) -> Self::Response {
         let analysis = cache.analysis();
-        let report = |answers, with_larger| Report {
+        let report = |levels, with_larger| Report {
             is_streamed: true,
-            ..Report::with_overview(analysis, answers, with_larger)
+            ..Report::with_overview(analysis, levels, with_larger)
         };
-        let answers = analysis.overview().map(|overview| overview.answers());
         // A small plan has its other answers already.
-        let first = report(answers, size(analysis.plan()) <= MAX_SIZE_TO_ANSWER);
+        let first = report(None, size(analysis.plan()) <= MAX_SIZE_TO_ANSWER);
         let awaits_larger = first.awaits_larger_headroom();
         emit(Some(Box::new(first)));
         if variants::may_apply(analysis.plan()) {
-            emit(Some(Box::new(report(analysis.answers_with_levels(), true))));
+            emit(Some(Box::new(report(analysis.overview().map(Overview::capacity_levels), true))));
         } else if awaits_larger {
-            emit(Some(Box::new(report(answers, true))));
+            emit(Some(Box::new(report(None, true))));
         }
         None
     }

@@ -5,6 +5,7 @@ use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::analysis::reuse::Reusable;
 use headroom_model::model::{HostLabels, Plan, PlatformId};
+use headroom_model::settings::Effort;
 
 use super::decode;
 use super::tables::ImportCache;
@@ -55,15 +56,19 @@ impl WorkerCache {
     /// The analysis of the plan. It keeps its results until the plan changes.
     pub fn analysis(&mut self) -> &Analysis<'static> {
         let analysis = self.analysis.take().unwrap_or_else(|| {
-            Analysis::for_owned_plan(self.plan()).reusing(std::mem::take(&mut self.reusable[1]))
+            let plan = self.plan();
+            let effort = Effort::thorough(&plan);
+            Analysis::owning(plan, effort).reusing(std::mem::take(&mut self.reusable[1]))
         });
         self.analysis.insert(analysis)
     }
 
-    /// The analysis that the main worker gives while the user types.
+    /// The analysis that the main worker gives while the user types. It may be undecided where the
+    /// final one is not.
     pub fn provisional(&mut self) -> &Analysis<'static> {
         let analysis = self.provisional.take().unwrap_or_else(|| {
-            Analysis::provisional(self.plan()).reusing(std::mem::take(&mut self.reusable[0]))
+            Analysis::owning(self.plan(), Effort::INTERACTIVE)
+                .reusing(std::mem::take(&mut self.reusable[0]))
         });
         self.provisional.insert(analysis)
     }

@@ -127,7 +127,7 @@ impl WorkerRequest for CheckReadiness {
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let analysis = cache.analysis();
-        let (plan, answers) = (analysis.plan(), analysis.overview()?.answers());
+        let plan = analysis.overview()?.plan();
         let mut findings = analysis.readiness().to_vec();
         findings.retain(|finding| finding.check.code != REPEATS_VERDICT);
         sort_by_key(&mut findings, |finding| (finding.level as u8, finding.check.severity));
@@ -135,7 +135,7 @@ impl WorkerRequest for CheckReadiness {
         Some(Checklist {
             items: findings.iter().map(|finding| checklist_item(plan, finding)).collect(),
             unknown_codes: unknown.map(|code| code.to_string()).collect(),
-            services: services::services(plan, answers).map(Shared::new),
+            services: services::describe_services(analysis).map(Shared::new),
         })
     }
 }

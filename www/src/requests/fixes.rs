@@ -24,7 +24,7 @@ impl WorkerRequest for FindFixes {
     fn handle(self, cache: &mut WorkerCache, emit: &mut dyn FnMut(Fixes)) -> Fixes {
         let analysis = cache.analysis();
         let plan = analysis.plan();
-        let advice = analysis.fixes(&mut |so_far| {
+        let advice = analysis.next_actions(&mut |so_far| {
             let best = so_far.actions.first();
             if best.is_some_and(|best| best.then.improves_on(&so_far.now)) {
                 emit(Fixes::new(plan, so_far, 1));
@@ -90,7 +90,7 @@ impl WorkerRequest for AssessProposal {
                 verified_headroom(analysis.overview().and_then(|overview| overview.headroom()))
                     .number
             }),
-            report: Report::new(analysis, analysis.overview().map(|overview| overview.answers())),
+            report: Report::new(analysis, None),
         }
     }
 }
@@ -199,7 +199,7 @@ mod tests {
         for plan in seeds(&[5, 11], 40).into_iter().map(doubtful_plan) {
             let analysis = Analysis::for_plan(&plan);
             let export = |fix| Some(for_fix(&plan, fix, "plan", analysis.effort())?.text);
-            let actions = &analysis.fixes(&mut |_| {}).expect("no errors").actions;
+            let actions = &analysis.next_actions(&mut |_| {}).expect("no errors").actions;
             for (option, action) in run_sync(FindFixes, &plan).options.iter().zip(actions) {
                 assert_eq!(option.plan.as_deref().map(document::encode), export(action));
             }

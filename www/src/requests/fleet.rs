@@ -244,12 +244,7 @@ impl WorkerRequest for DescribeCluster {
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let analysis = cache.analysis();
-        Report::with_overview(
-            analysis,
-            analysis.overview().map(|overview| overview.answers()),
-            true,
-        )
-        .answers
+        Report::with_overview(analysis, None, true).answers
     }
 }
 
@@ -284,7 +279,7 @@ impl WorkerRequest for FindNextStep {
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let analysis = cache.analysis();
-        let advice = analysis.fixes(&mut |_| {})?;
+        let advice = analysis.next_actions(&mut |_| {})?;
         let (current, action) = (analysis.plan(), advice.actions.first()?);
         let mut fixes = Fixes::new(current, advice, MAX_FIXES).with_choices(analysis);
         let best = fixes.options.first()?.clone();

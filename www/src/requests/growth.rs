@@ -26,14 +26,14 @@ impl WorkerRequest for FindMoreHeadroom {
     /// `None` if the plan has errors.
     type Response = Option<MoreHeadroom>;
 
-    #[allow(clippy::disallowed_methods, reason = "the best case is labeled as such")]
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let analysis = cache.analysis();
-        let answers = analysis.answers_with_best_case()?;
-        let limit = answers.headroom.limit.as_ref();
+        let overview = analysis.overview()?;
+        let (answers, best_case) = (overview.answers(), overview.best_case());
+        let limit = best_case.headroom.limit.as_ref();
         Some(MoreHeadroom {
             ways: ways_to_raise_headroom(analysis),
-            best_case: headroom(answers, probe(analysis.plan(), analysis.policy())),
+            best_case: headroom(answers, best_case, probe(analysis.plan(), analysis.policy())),
             proof: limit.map_or_else(Vec::new, |limit| {
                 refutation_proof(&answers.cluster, limit, usize::MAX)
             }),

@@ -260,7 +260,7 @@ impl Routes<'_> {
             exact.count.starts_with(&format!("{count} host"))
                 && self.texts[1].contains(&exact.sentence)
         );
-        if self.analysis.headroom().is_some() && count > 0 {
+        if self.analysis.overview().expect("a valid plan").headroom().is_some() && count > 0 {
             assert!(
                 headline.starts_with(&format!("Any {count} of"))
                     || headline.starts_with("At least"),
@@ -273,7 +273,7 @@ impl Routes<'_> {
         let (vms, web) = (self.web.1.more_vms, self.web.1.headroom.clone());
         assert_eq!(self.summary["headroom"]["vms"], vms);
         assert_eq!(self.fleet.verified_headroom.map_or(0, |(vms, _)| vms), vms);
-        let Some(headroom) = self.analysis.headroom() else {
+        let Some(headroom) = self.analysis.overview().expect("a valid plan").headroom() else {
             return;
         };
         self.assert_printed(&web.text());
@@ -286,10 +286,10 @@ impl Routes<'_> {
                 || self.summary["status"] == "tight",
             "Safe without headroom"
         );
-        if let Some(ratings) = self.analysis.starts() {
+        if let Some(ratings) = self.analysis.advice().starts() {
             assert_eq!(ratings.hosts.iter().any(|host| host.stars > 0), has_host, "best host");
         }
-        if let Some(gain) = self.analysis.headroom_gain() {
+        if let Some(gain) = self.analysis.overview().expect("a valid plan").headroom_gain() {
             assert_eq!(streamed(&gain.action.then.plan).1.more_vms, gain.vms);
         }
         let (memory_mib, vcpus) = ((headroom.size.memory.kib() / 1024) as u32, headroom.size.vcpus);
@@ -407,7 +407,7 @@ impl Routes<'_> {
     }
 
     fn what_happens_if_a_host_fails(&self) {
-        let answers = self.analysis.answers().expect("a valid plan");
+        let answers = self.analysis.overview().expect("a valid plan").answers();
         let result =
             what_if(self.plan, &[Change::Fail { host: "h0".to_owned() }], Effort::THOROUGH)
                 .expect("a result");
@@ -417,7 +417,7 @@ impl Routes<'_> {
             run_sync(request, self.plan).expect("a result").headline.text(),
             headline(&result)
         );
-        if answers.tolerated().is_none() {
+        if !answers.runs_without_failure() {
             return;
         }
         let expected = answers.failure(&[HostIndex(0)], Effort::THOROUGH).expected;

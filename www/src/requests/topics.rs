@@ -1,6 +1,5 @@
 //! Worker requests for results that are calculated on demand.
 
-use headroom_assess::assess::Answers;
 use headroom_model::base::explain::Explanation;
 use headroom_model::model::Plan;
 use headroom_text::report::advice::{describe, effect};
@@ -31,20 +30,8 @@ pub struct Explain(pub String);
 impl WorkerRequest for Explain {
     type Response = Vec<Explanation>;
 
-    #[allow(
-        clippy::disallowed_methods,
-        reason = "derivations show the levels and the labeled best case"
-    )]
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
-        let analysis = cache.analysis();
-        let assessment = if self.0 == "headroom" {
-            analysis.full_assessment()
-        } else {
-            analysis.target_assessment()
-        };
-        let levels =
-            |answers: &Answers| analysis.answers_with_levels().unwrap_or(answers).levels.clone();
-        for_key(analysis.plan(), assessment, levels, &self.0)
+        for_key(cache.analysis(), &self.0)
     }
 }
 

@@ -283,7 +283,8 @@ impl WorkerRequest for AssessUpdate {
         };
         if effect.summaries[1].as_ref().is_ok_and(|summary| !summary.status.recovers()) {
             emit(effect.clone());
-            let fixes = analyses[1].fixes(&mut |_| {}).map(|advice| Fixes::new(&self.1, advice, 1));
+            let fixes =
+                analyses[1].next_actions(&mut |_| {}).map(|advice| Fixes::new(&self.1, advice, 1));
             effect.fix = fixes.and_then(|fixes| Some(fixes.options.first()?.change.title.clone()));
         }
         effect

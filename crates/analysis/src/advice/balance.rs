@@ -86,7 +86,7 @@ pub struct Level {
 /// # Ok::<(), &str>(())
 /// ```
 pub fn balance(plan: &Plan, effort: Effort) -> Option<Balance> {
-    budget::shared(effort, || search(plan, &assess_current(plan, effort).answers?, effort))
+    budget::shared(effort, || search(plan, &assess_current(plan, effort).ok()?, effort))
 }
 
 /// Like [`balance`], for a plan that is already assessed.
@@ -172,7 +172,7 @@ fn balance_to(
         above: count_above(free),
         left: count_above(free),
         moves: None,
-        survives: answers.tolerated_by(&answers.placement, effort.to_decide(plan)),
+        survives: answers.capacity_only().tolerated_by(&answers.placement, effort.to_decide(plan)),
         plan: None,
         summary: answers.summary(),
     };
@@ -206,7 +206,7 @@ fn balance_to(
     Level {
         left: still_above,
         moves: Some(moves),
-        survives: answers.tolerated_by(&target, effort.to_decide(plan)),
+        survives: answers.capacity_only().tolerated_by(&target, effort.to_decide(plan)),
         plan: Some(change.plan().clone()),
         summary: change.after().clone(),
         ..unchanged

@@ -92,7 +92,7 @@ fn released_from_images(plan: &Plan, answers: &Answers, effort: Effort) -> Optio
     }
     let mut released = placed(plan, &answers.cluster, &answers.placement);
     released.vms.iter_mut().for_each(VmGroup::release_from_image);
-    let assessed = assess_current(&released, effort).answers?;
+    let assessed = assess_current(&released, effort).ok()?;
     (assessed.placement == answers.placement).then_some((released, assessed))
 }
 

@@ -56,7 +56,7 @@ impl Growth {
     /// Finds the last month whose new VMs could be recommended, and why the next one's could not.
     fn verify(&mut self, plan: &Plan, effort: Effort) {
         let Some(last_month) = self.months.below.as_ref().map(|bound| bound.number) else { return };
-        let Some(answers) = assess_current(plan, effort).answers else { return };
+        let Some(answers) = assess_current(plan, effort).ok() else { return };
         let summary = answers.summary();
         if summary.status == SummaryStatus::NotSafe {
             self.limiting_check = summary.concerns().next().cloned();

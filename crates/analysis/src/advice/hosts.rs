@@ -299,7 +299,7 @@ impl Purchases {
     fn find_broken_check(&self, plan: &Plan, effort: Effort) -> Option<Check> {
         let after = &self.outcome.as_ref()?.0.summary;
         after.concerns().next()?;
-        let before = assess_current(&tolerating(plan, self.failures), effort).answers?.summary();
+        let before = assess_current(&tolerating(plan, self.failures), effort).ok()?.summary();
         let mut concerns = after.concerns();
         concerns.find(|check| before.state(check.kind) == CheckState::Pass).cloned()
     }

@@ -12,7 +12,9 @@ mod constraints;
 mod order;
 mod services;
 
+use headroom_assess::assess::CapacityLevels;
 use headroom_assess::assess::checks::Check;
+use headroom_assess::assess::checks::Summary;
 use headroom_assess::assess::{Answers, Basis};
 use headroom_model::model::{HostGroup, HostState, Plan, QuorumRule, StorageKind, member_name};
 use headroom_model::settings::costs::idle_watts;
@@ -44,8 +46,8 @@ pub struct PowerOffAdvice {
     pub hosts: Vec<String>,
     /// Powering off `below` hosts is proved possible, and powering off `above` hosts is ruled out.
     pub found: Bracket,
-    /// The plan with the hosts off, and its assessment. `None` if all must stay on.
-    pub then: Option<(Plan, Answers)>,
+    /// The plan with the hosts off, and its results. `None` if all must stay on.
+    pub then: Option<PoweredOff>,
     /// The state of quorum and storage after the failures, if the hosts in `tried` were off.
     pub too_many: ClusterHealth,
     /// The names of the smallest set of hosts that was ruled out.
@@ -57,6 +59,17 @@ pub struct PowerOffAdvice {
     /// The moves among those changes in order, with the cluster that they refer to. `None` if all
     /// hosts stay on or there is no current placement.
     pub moves: Option<(Cluster, Moves)>,
+}
+
+/// A plan in which the advised hosts are off.
+#[derive(Debug, Clone)]
+pub struct PoweredOff {
+    /// The changed plan.
+    pub plan: Plan,
+    /// Its assessment.
+    pub answers: Answers,
+    /// Its verdict, whose headline states whether more failures than the target may be tolerated.
+    pub summary: Summary,
 }
 
 /// Finds the hosts that can be powered off overnight. Returns `None` if the plan has errors.
@@ -76,7 +89,7 @@ pub struct PowerOffAdvice {
 /// # Ok::<(), &str>(())
 /// ```
 pub fn hosts_to_power_off(plan: &Plan, effort: Effort) -> Option<PowerOffAdvice> {
-    budget::shared(effort, || search(plan, &assess_current(plan, effort).answers?, effort))
+    budget::shared(effort, || search(plan, &assess_current(plan, effort).ok()?, effort))
         .map(|(advice, _)| advice)
 }
 
@@ -254,9 +267,11 @@ impl PowerOffSearch<'_> {
         if let Some(Verified { result, moves }) = verified {
             advice.changes = result.changes().to_vec();
             advice.moves = moves.map(|moves| (self.current.cluster.clone(), moves));
-            let mut answers = result.answers().clone();
-            answers.add_levels(result.plan(), self.effort.to_decide(result.plan()));
-            advice.then = Some((result.plan().clone(), answers));
+            let (plan, answers) = (result.plan(), result.answers());
+            let levels = CapacityLevels::search(plan, answers, self.effort.to_decide(plan));
+            let summary = answers.capacity_only().with_levels(&levels).uncounted_summary();
+            advice.then =
+                Some(PoweredOff { plan: plan.clone(), answers: answers.clone(), summary });
         }
         advice
     }

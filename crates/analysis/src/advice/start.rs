@@ -82,7 +82,7 @@ pub struct HostRating {
 /// # Ok::<(), &str>(())
 /// ```
 pub fn rate_hosts(plan: &Plan, effort: Effort) -> Option<HostRatings> {
-    budget::shared(effort, || search(plan, &assess_current(plan, effort).answers?, effort))
+    budget::shared(effort, || search(plan, &assess_current(plan, effort).ok()?, effort))
 }
 
 /// Like [`rate_hosts`], for a plan that is already assessed.

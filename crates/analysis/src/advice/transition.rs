@@ -2,7 +2,7 @@
 //!
 //! VMs are matched by position, so the proposed plan may split groups and append VMs.
 
-use headroom_assess::assess::decide;
+use headroom_assess::assess::assess;
 use headroom_model::edit::names::{members, single_hosts};
 use headroom_model::model::{HostState, Plan};
 use headroom_model::settings::Effort;
@@ -18,7 +18,7 @@ use crate::advice::moves::moves_towards;
 /// Checks the change from `current` to `proposed`, and orders its moves. Returns `None` if a plan has errors.
 pub fn check_proposal(current: &Plan, proposed: &Plan) -> Option<Checked> {
     let effort = Effort::thorough(current);
-    let answers = assess_current(current, effort).answers?;
+    let answers = assess_current(current, effort).ok()?;
     let checked = Baseline::new(current, &answers, effort).check_plan(proposed).ok()?;
     Some(checked.with_route(plan_moves(current, proposed)))
 }
@@ -30,7 +30,7 @@ pub fn plan_moves(current: &Plan, proposed: &Plan) -> Option<Route> {
 
 /// Checks a fix of `plan`, and orders its moves. They follow the changes that precede them in the fix.
 pub fn check_fix(plan: &Plan, fix: &Action, effort: Effort) -> Option<Advised> {
-    let answers = assess_current(plan, effort).answers?;
+    let answers = assess_current(plan, effort).ok()?;
     let checked = Baseline::new(plan, &answers, effort).check(fix.changes()).ok()?;
     let mut earlier = fix.changes();
     earlier.truncate(earlier.iter().rposition(is_move).unwrap_or(0));
@@ -53,7 +53,7 @@ fn is_move(change: &Change) -> bool {
 
 /// Orders the moves from `start` to the hosts of `proposed`. Returns `None` if a host is unknown.
 pub(crate) fn route(start: Plan, proposed: &Plan) -> Option<Route> {
-    let answers = decide(&start, Effort::INTERACTIVE).answers?;
+    let answers = assess(&start, Effort::INTERACTIVE).ok()?;
     let cluster = &answers.cluster;
     let mut target = Placement::given(cluster);
     for (vm, (group, member)) in cluster.vms.iter().zip(members(proposed)) {

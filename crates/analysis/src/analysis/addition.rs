@@ -14,5 +14,5 @@ pub fn search_fixes(
     if result.is_possible() && result.after.summary().status > SummaryStatus::Unconfirmed {
         return None;
     }
-    Analysis::for_plan(&result.plan).fixes(on_progress).cloned()
+    Analysis::for_plan(&result.plan).next_actions(on_progress).cloned()
 }

@@ -104,7 +104,7 @@ pub struct FullestDrain {
 
 impl FullestDrain {
     pub(super) fn new(analysis: &Analysis) -> Option<FullestDrain> {
-        let (plan, answers) = (analysis.plan(), analysis.target_answers()?);
+        let (plan, answers) = (analysis.plan(), analysis.answers()?);
         let (cluster, placement) = (&answers.cluster, &answers.placement);
         let mut memory = vec![0i64; cluster.hosts.len()];
         for unit in cluster.unit_indices() {

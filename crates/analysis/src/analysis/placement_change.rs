@@ -52,8 +52,11 @@ pub enum Unchanged {
 
 impl Analysis<'_> {
     /// Where the VMs should run. `None` if the plan has errors.
-    pub fn placement_change(&self, goal: PlacementGoal) -> Option<Result<&Advised, &Unchanged>> {
-        let baseline = Baseline::new(self.plan(), self.target_answers()?, self.effort);
+    pub(super) fn placement_change(
+        &self,
+        goal: PlacementGoal,
+    ) -> Option<Result<&Advised, &Unchanged>> {
+        let baseline = Baseline::new(self.plan(), self.answers()?, self.effort);
         let fewest = self
             .cached("fewest_moves", &self.results.fewest_moves, || self.required_change(baseline));
         if goal == PlacementGoal::Fewest || !matches!(fewest, Err(Unchanged::NotNeeded)) {
@@ -75,7 +78,7 @@ impl Analysis<'_> {
             return moves_of_fix(baseline, fix);
         }
         let Baseline { plan, answers, effort } = baseline;
-        match (answers.basis, &answers.planned) {
+        match (answers.basis, &answers.best_case.planned) {
             (Basis::Planned, Answer::Placed(planned)) => {
                 return advise(baseline, &planned.placement, None);
             }
@@ -85,7 +88,7 @@ impl Analysis<'_> {
             _ => {}
         }
         let search = |failures| self.results.shared.relocation(plan, failures, effort);
-        let found = match answers.planned {
+        let found = match answers.best_case.planned {
             Answer::Impossible(_) if answers.cluster.apart.is_empty() => {
                 Err(NoRelocation::Impossible)
             }
@@ -94,7 +97,7 @@ impl Analysis<'_> {
         let must_move = answers.is_placement_known()
             && (answers.basis != Basis::Given
                 || answers.cluster.breaks_rules()
-                || answers.tolerated().is_none());
+                || !answers.runs_without_failure());
         // A VM on an unavailable, forbidden or overloaded host must leave, whatever fails later.
         match found.or_else(|cause| must_move.then(|| search(0).ok()).flatten().ok_or(cause)) {
             Ok(found) => advise(baseline, &found.placement, found.moves),
@@ -176,13 +179,14 @@ fn rebalance(analysis: &Analysis, baseline: Baseline) -> Option<Advised> {
 fn keeps_answers(analysis: &Analysis, change: &Advised) -> bool {
     let (plan, after) = (change.plan(), change.answers());
     let keeps_headroom = || {
-        let vms = analysis.headroom().map_or(0, |headroom| headroom.vms);
+        let headroom = analysis.overview().and_then(|overview| overview.headroom());
+        let vms = headroom.map_or(0, |headroom| headroom.vms);
         vms == 0 || after.additions_up_to(plan, vms) == vms
     };
     change.after().status >= change.before().status
         && keeps_headroom()
         && FailureCount::new(plan, after).count()
-            >= analysis.failure_count().and_then(FailureCount::count)
+            >= analysis.answers().and_then(|answers| analysis.count_failures(answers).count())
 }
 
 fn advise(

@@ -46,7 +46,7 @@ impl Analysis<'_> {
 
     fn own_results(&self) -> Option<Reusable> {
         Some(Reusable {
-            checked: self.decided_answers()?.checked_placement(),
+            checked: self.results.assessed.get()?.as_ref().ok()?.checked_placement(),
             plan: comparable(self.plan()),
             effort: self.effort,
             failure_count: self.results.failure_count.get().cloned(),

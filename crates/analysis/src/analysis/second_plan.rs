@@ -2,15 +2,14 @@
 //!
 //! Invariant: those answers are an ordinary [`Analysis`] of the changed plan. They never change the status.
 
-use headroom_assess::assess::checks::{Summary, SummaryStatus};
-use headroom_model::base::problem::Problem;
+use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::model::{ImportNote, NoteResult};
 
 use super::Analysis;
-use crate::advice::fixes::{self, Action, Condition, Fix, Hardware, Recovery, Stage};
+use crate::advice::fixes::{self, Action, Condition, Hardware, Recovery, Stage};
 
 /// The second plan of a cluster that recovers only under a condition.
-pub struct ConditionalPlan {
+pub(super) struct ConditionalPlan {
     condition: Condition,
     action: Action,
     analysis: Analysis<'static>,
@@ -18,55 +17,46 @@ pub struct ConditionalPlan {
 
 impl ConditionalPlan {
     /// What the answers depend on.
-    pub fn condition(&self) -> &Condition {
+    pub(super) fn condition(&self) -> &Condition {
         &self.condition
     }
 
     /// The condition together with its free steps. It is the first fix of the advice.
-    pub fn action(&self) -> &Action {
+    pub(super) fn action(&self) -> &Action {
         &self.action
     }
 
-    /// Whether the cluster needs a change besides the condition.
-    pub fn has_free_steps(&self) -> bool {
-        !self.action.fixes().all(Fix::is_condition)
-    }
-
     /// The answers under the condition.
-    pub fn analysis(&self) -> &Analysis<'static> {
+    pub(super) fn analysis(&self) -> &Analysis<'static> {
         &self.analysis
     }
 }
 
 impl Analysis<'_> {
-    /// The verdict. If the cluster recovers, the headline states how many failures it tolerates.
-    pub fn summary(&self) -> Option<Summary> {
-        Some(self.overview()?.summary())
-    }
-
     pub(super) fn recovery(&self) -> &Recovery {
         let search =
-            || Recovery::search(self.plan(), self.decided(), &self.results.shared, self.effort);
-        self.results.recovery.get_or_init(search)
+            |answers| Recovery::search(self.plan(), answers, &self.results.shared, self.effort);
+        self.results.recovery.get_or_init(|| self.answers().map(search).unwrap_or_default())
     }
 
     pub(super) fn hardware(&self) -> Option<&Hardware> {
-        let search = || Hardware::search(self.plan(), self.decided(), self.recovery(), self.effort);
+        let search =
+            || Hardware::search(self.plan(), self.answers()?, self.recovery(), self.effort);
         self.results.hardware.get_or_init(search).as_ref()
     }
 
     /// The free action that reaches Safe or Tight without a condition.
-    pub fn free_fix(&self) -> Option<&Action> {
+    pub(super) fn free_fix(&self) -> Option<&Action> {
         self.recovery().action.as_ref().filter(|action| action.condition().is_none())
     }
 
     /// The analysis of the plan after [`Analysis::free_fix`].
-    pub fn second_plan(&self) -> Option<&Analysis<'static>> {
+    pub(super) fn second_plan(&self) -> Option<&Analysis<'static>> {
         self.results.second_plan.get_or_init(|| self.analyze_after(self.free_fix()?)).as_ref()
     }
 
     /// The condition under which a cluster without a free fix reaches Safe or Tight.
-    pub fn conditional_plan(&self) -> Option<&ConditionalPlan> {
+    pub(super) fn conditional_plan(&self) -> Option<&ConditionalPlan> {
         let analyze = || {
             let action = self.recovery().action.as_ref()?;
             let (condition, analysis) = (action.condition()?, self.analyze_after(action)?);
@@ -76,44 +66,34 @@ impl Analysis<'_> {
     }
 
     /// The free fix, or a condition that gives nothing up, with the analysis after it.
-    pub fn after_fix(&self) -> Option<(&Action, &Analysis<'static>)> {
+    fn after_fix(&self) -> Option<(&Action, &Analysis<'static>)> {
         let action = self.recovery().action.as_ref().filter(|action| action.is_free())?;
         let conditional = self.conditional_plan().map(ConditionalPlan::analysis);
         Some((action, conditional.or(self.second_plan())?))
     }
 
-    /// If there is no second plan, the free steps that repair some checks.
-    pub fn free_steps(&self) -> Option<&Action> {
-        self.recovery().free_steps.as_ref()
-    }
-
-    /// The warnings about fixes that the search for the second plan could not apply.
-    pub fn fix_problems(&self) -> &[Problem] {
-        &self.recovery().problems
-    }
-
     /// Whether VMs or hosts may be missing, which rules out a second plan.
-    pub fn may_lack_inventory(&self) -> bool {
-        let answers = self.target_answers();
+    pub(super) fn may_lack_inventory(&self) -> bool {
+        let answers = self.answers();
         answers.is_some_and(|answers| fixes::may_lack_inventory(self.plan(), &answers.summary()))
     }
 
     fn analyze_after(&self, action: &Action) -> Option<Analysis<'static>> {
         let after = Analysis::owning(action.then.plan.clone(), self.effort)
             .reusing(self.results.earlier.clone());
-        let recovers = after.target_answers()?.summary().status.recovers();
+        let recovers = after.answers()?.summary().status.recovers();
         (recovers && !self.may_lack_inventory()).then_some(after)
     }
 
     /// The second plan's headroom, if only the findings about a few VMs withhold the plan's own.
-    pub fn headroom_when_settled(&self) -> Option<u32> {
+    pub(super) fn headroom_when_settled(&self) -> Option<u32> {
         let is_about_vms =
             |note: &ImportNote| note.result != NoteResult::Read && !note.vms.is_empty();
         let is_pending = self.plan.import_notes.iter().any(is_about_vms)
-            && self.target_answers()?.summary().status == SummaryStatus::Unconfirmed
+            && self.answers()?.summary().status == SummaryStatus::Unconfirmed
             && self
                 .after_fix()
                 .is_some_and(|(fix, _)| fix.fixes().all(|fix| fix.stage() == Stage::Preparation));
-        Some(self.after_fix().filter(|_| is_pending)?.1.headroom()?.vms)
+        Some(self.after_fix().filter(|_| is_pending)?.1.overview()?.headroom()?.vms)
     }
 }

@@ -98,7 +98,7 @@ pub struct PriorityRecovery {
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
 /// # use headroom_assess::assess::assess;
 /// # use headroom::settings::Effort;
-/// let answers = assess(&plan, Effort::THOROUGH).answers.ok_or("the plan has errors")?;
+/// let answers = assess(&plan, Effort::THOROUGH).map_err(|_| "the plan has errors")?;
 /// let timelines = timelines(&plan, &answers, Effort::THOROUGH);
 /// assert_eq!(timelines.len(), 3);
 /// assert!(worst(&timelines).is_some());

@@ -15,7 +15,7 @@ pub use derivation::derivation;
 pub use formula::Formula;
 pub use instance::PackingInstance;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::CapacityOnly;
 use headroom_solver::placement::{Answer, Refutation, all_batches, first_refuted};
 
 /// The refutation (proof of infeasibility) of the plan's failure target. If the target is not
@@ -31,16 +31,16 @@ use headroom_solver::placement::{Answer, Refutation, all_batches, first_refuted}
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
 /// # use headroom_assess::assess::assess;
 /// # use headroom::settings::Effort;
-/// let answers = assess(&plan, Effort::THOROUGH).answers.ok_or("the plan has errors")?;
-/// let refuted = refutation(&answers).ok_or("a placement survives")?;
+/// let answers = assess(&plan, Effort::THOROUGH).map_err(|_| "the plan has errors")?;
+/// let refuted = refutation(answers.capacity_only()).ok_or("a placement survives")?;
 /// assert_eq!(refuted.failed.len(), 1);
 /// # Ok::<(), &str>(())
 /// ```
-pub fn refutation(answers: &Answers) -> Option<Refutation> {
-    match &answers.planned {
+pub fn refutation(by_capacity: CapacityOnly) -> Option<Refutation> {
+    match &by_capacity.best_case.planned {
         Answer::Impossible(refutation) => Some(refutation.clone()),
         _ => {
-            let merged = answers.cluster.with_merged_affinity();
+            let merged = by_capacity.answers.cluster.with_merged_affinity();
             let batches = all_batches(&merged);
             let refuted = first_refuted(&merged, &batches, merged.failures + 1);
             refuted.map(|(_, refutation)| refutation)

@@ -206,7 +206,7 @@ fn partition_shortage(answers: &Answers) -> Option<String> {
         is_total_short || short_dimension == Some(Dimension::GpuParts)
     };
     let target = answers.cluster.failures.max(1);
-    let levels = answers.levels.iter();
+    let levels = answers.capacity_only().levels.iter();
     let levels = levels.filter(|level| level.failures <= target);
     let mut worst_sets = levels.filter_map(|level| level.worst.as_ref());
     let set = worst_sets.find(|set| is_short_of_partitions(set))?;

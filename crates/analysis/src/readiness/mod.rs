@@ -154,7 +154,7 @@ impl Level {
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
 /// # use headroom_assess::assess::assess;
 /// # use headroom::settings::Effort;
-/// let answers = assess(&plan, Effort::THOROUGH).answers.ok_or("the plan has errors")?;
+/// let answers = assess(&plan, Effort::THOROUGH).map_err(|_| "the plan has errors")?;
 /// let findings = readiness(&plan, &answers);
 /// // The plan does not specify the network ports.
 /// assert!(findings.iter().any(|finding| finding.state == State::NotTold));

@@ -182,7 +182,7 @@ fn check_survival(_: &Plan, answers: &Answers) -> Option<Evaluation> {
             decided(place, false, format!("does not always survive {failures}"))
         }
         SummaryStatus::Unconfirmed => unanswered(place, format!("unconfirmed for {failures}")),
-        _ if answers.verdict_on(target) != Verdict::Survives => {
+        _ if answers.capacity_only().verdict_on(target) != Verdict::Survives => {
             decided(place, false, format!("does not survive {failures}"))
         }
         _ if target == 0 => decided(place, true, "no failures to tolerate"),

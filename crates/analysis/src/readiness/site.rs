@@ -163,7 +163,7 @@ fn check_site_survival(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
     let sites = units.filter(|unit| unit.name.is_some()).count();
     let evidence = counted(sites as u64, "site", "sites");
     let place = Place::Field("policy.failureUnit");
-    match by_site.verdict_on(1) {
+    match by_site.capacity_only().verdict_on(1) {
         // `ground.data` is the storage model.
         Verdict::Survives if by_site.ground.data.is_none() => unanswered(
             Place::Field("storage.kind"),

@@ -4,6 +4,7 @@
 //! against the restart order is not too strict if an order is found that strands a VM.
 
 use headroom_assess::assess::Answers;
+use headroom_assess::assess::CapacityOnly;
 use headroom_assess::scheduler::Prediction;
 use headroom_model::model::{Plan, Scheduler};
 use headroom_model::settings::Effort;
@@ -71,19 +72,24 @@ impl RuleComparison {
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
 /// # use headroom_assess::assess::assess;
 /// # use headroom::settings::Effort;
-/// let answers = assess(&plan, Effort::THOROUGH).answers.ok_or("the plan has errors")?;
+/// let answers = assess(&plan, Effort::THOROUGH).map_err(|_| "the plan has errors")?;
 /// // Every wrong rule has an explanation.
-/// for compared in compare(&plan, &answers) {
+/// for compared in compare(&plan, answers.capacity_only()) {
 ///     assert_eq!(compared.is_wrong(), compared.why.is_some(), "{}", compared.rule.name);
 /// }
 /// # Ok::<(), &str>(())
 /// ```
-pub fn compare(plan: &Plan, answers: &Answers) -> Vec<RuleComparison> {
-    compare_with(plan, answers, RuleOptions::default())
+pub fn compare(plan: &Plan, by_capacity: CapacityOnly) -> Vec<RuleComparison> {
+    compare_with(plan, by_capacity, RuleOptions::default())
 }
 
 /// Like [`compare`], with custom rule options.
-pub fn compare_with(plan: &Plan, answers: &Answers, options: RuleOptions) -> Vec<RuleComparison> {
+pub fn compare_with(
+    plan: &Plan,
+    by_capacity: CapacityOnly,
+    options: RuleOptions,
+) -> Vec<RuleComparison> {
+    let answers = by_capacity.answers;
     let view = RuleView::new(plan, &answers.cluster, &answers.placement, options);
     let target = target_host_failures(&answers.cluster);
     let (platform_rules, other_rules): (Vec<&Rule>, Vec<&Rule>) =
@@ -95,7 +101,7 @@ pub fn compare_with(plan: &Plan, answers: &Answers, options: RuleOptions) -> Vec
         .collect();
     let claims =
         rule_answers.iter().filter_map(|(_, answer)| max_accepted_failures(answer, target));
-    let proved = ProvedLimits::new(answers, claims.max());
+    let proved = ProvedLimits::new(by_capacity, claims.max());
     let mut rejections = RejectionCache { answers, entries: Vec::new() };
     rule_answers
         .into_iter()
@@ -146,29 +152,30 @@ struct ProvedLimits {
 
 impl ProvedLimits {
     /// The proved results, as far as needed to judge rules that accept at most `claimed` hosts.
-    fn new(answers: &Answers, claimed: Option<u32>) -> ProvedLimits {
+    fn new(by_capacity: CapacityOnly, claimed: Option<u32>) -> ProvedLimits {
+        let answers = by_capacity.answers;
         let cluster = &answers.cluster;
         let units = cluster.failure_units.len() as u32;
         let target = cluster.failures.min(units);
         // A level is the result for one failure count. Evaluate the target's if the assessment
         // omitted it.
-        let target_level = answers
+        let target_level = by_capacity
             .levels
             .iter()
             .all(|level| level.failures != target)
             .then(|| survival::level(&answers.placement_state(), target, Effort::INTERACTIVE));
-        let levels = || answers.levels.iter().chain(&target_level);
+        let levels = || by_capacity.levels.iter().chain(&target_level);
         // Rules check only capacity. The proved verdict includes quorum and storage.
-        let fails = |level: &&Level| answers.verdict(level) == Verdict::Fails;
+        let fails = |level: &&Level| by_capacity.verdict(level) == Verdict::Fails;
         let failing = levels().filter(fails).min_by_key(|level| level.failures);
-        let survives = |level: &&Level| answers.verdict(level) == Verdict::Survives;
+        let survives = |level: &&Level| by_capacity.verdict(level) == Verdict::Survives;
         let survived = levels().filter(survives).map(|level| level.failures).max();
         let survived_hosts = survived.map(|max_survived| {
             if max_survived == units { u32::MAX } else { max_failed_hosts(cluster, max_survived) }
         });
         let refuted = failing.and_then(|level| refuted_by_level(answers, level)).or_else(|| {
             let has_unproved_claim = claimed > survived_hosts;
-            refuted_for_all_placements(answers, survived)
+            refuted_for_all_placements(by_capacity, survived)
                 .filter(|_| has_unproved_claim || survived < Some(target))
         });
         let (refuted, discrepancy) = refuted.unzip();
@@ -209,11 +216,11 @@ fn refuted_by_level(answers: &Answers, level: &Level) -> Option<(u32, Discrepanc
 
 /// The smallest number of failed hosts that no placement survives, and the reason.
 fn refuted_for_all_placements(
-    answers: &Answers,
+    by_capacity: CapacityOnly,
     survived: Option<u32>,
 ) -> Option<(u32, Discrepancy)> {
-    let cluster = &answers.cluster;
-    let (failures, refutation) = match (&answers.planned, answers.refuted()) {
+    let cluster = &by_capacity.answers.cluster;
+    let (failures, refutation) = match (&by_capacity.best_case.planned, by_capacity.refuted()) {
         (Answer::Impossible(refutation), Some(min_refuted)) if survived < Some(min_refuted) => {
             (min_refuted, refutation.clone())
         }

@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use headroom_assess::assess::blocking_rules::VmRule;
 use headroom_assess::assess::checks::cpu::{SnapshotMargin, load_and_capacity, vcpus_and_cores};
 use headroom_assess::assess::checks::{CheckState, Summary};
+use headroom_assess::assess::failure_count::FailureCount;
 use headroom_assess::assess::{Answers, Basis};
 use headroom_model::base::problem::Problem;
 use headroom_model::base::sorting::sort_by_key;
@@ -140,6 +141,23 @@ impl Design {
     /// Each cluster's plan, with the results of its checks.
     pub fn assessed_clusters(&self) -> impl Iterator<Item = (&Plan, &Answers)> {
         self.clusters.iter().zip(&self.answers)
+    }
+
+    /// The verdict that the overview gives for the weakest cluster.
+    pub fn verdict(&self) -> Summary {
+        if !self.summary.status.recovers() {
+            return self.summary.clone();
+        }
+        let counted = self.assessed_clusters().map(|(plan, answers)| {
+            (answers.summary().status, FailureCount::new(plan, answers), answers)
+        });
+        match counted.min_by_key(|(status, counted, _)| (*status, counted.count())) {
+            Some((status, counted, answers)) if status.recovers() => {
+                answers.summary_counting(&counted)
+            }
+            Some((.., answers)) => answers.summary(),
+            None => self.summary.clone(),
+        }
     }
 
     /// The total number of hosts.

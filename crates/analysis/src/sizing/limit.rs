@@ -139,7 +139,7 @@ impl Limit {
 /// placement search.
 fn capacity_shortage(answers: &Answers, best: &Answer, check: &Check) -> (Resource, String) {
     let cluster = &answers.cluster;
-    if answers.capacity_in(&answers.levels).0 == Verdict::Survives {
+    if answers.capacity().0 == Verdict::Survives {
         return (Resource::PlatformLimit, check.reason());
     }
     let Answer::Impossible(refutation) = best else {

@@ -123,9 +123,7 @@ impl Trial {
         let is_undecided = |check: &Check| {
             check.state == CheckState::Unconfirmed
                 && match check.kind {
-                    CheckKind::Capacity => {
-                        answers.capacity_in(&answers.levels).0 == Verdict::Undecided
-                    }
+                    CheckKind::Capacity => answers.capacity().0 == Verdict::Undecided,
                     CheckKind::Restart => matches!(
                         answers.restart.evidence,
                         Evidence::OverBudget | Evidence::NotModeled

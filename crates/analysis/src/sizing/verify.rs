@@ -87,7 +87,7 @@ fn exhausted_in_either(
 
 /// The resource that rules out one more VM of ordinary size.
 fn exhausted_resource(answers: &Answers) -> Option<Resource> {
-    let (cluster, headroom) = (&answers.cluster, &answers.headroom);
+    let (cluster, headroom) = (&answers.cluster, &answers.best_case.headroom);
     if !answers.is_full() && (!headroom.base_fits || headroom.at_most > 0) {
         return None;
     }

@@ -14,8 +14,8 @@ use headroom_solver::cluster::{Cluster, HostIndex, Placement, UnitIndex, VmIndex
 use super::proposal::Proposal;
 use crate::advice::drains;
 use crate::advice::moves::{Move, MoveMethod, MoveTime, Moves, Proof, move_times};
+use crate::advice::recommendation::assess_current;
 use crate::advice::recommendation::edit::{Departure, EditedPlan};
-use crate::advice::recommendation::{answers_or_error, assess_current};
 use crate::advice::relocation::existing_part;
 
 /// The drain of the hosts that leave, as the maintenance window schedules it.
@@ -37,7 +37,7 @@ impl ScheduledDrain {
             return None;
         }
 
-        let answers = answers_or_error(assess_current(&edited.plan, effort)).ok()?;
+        let answers = assess_current(&edited.plan, effort).ok()?;
         let hosts = names.iter().map(|name| edited.plan.host_index(name).map(HostIndex));
         let hosts = Vec::from_iter(hosts.collect::<Option<BTreeSet<HostIndex>>>()?);
         if hosts.iter().any(|host| !answers.cluster.host(*host).in_service)
@@ -157,7 +157,7 @@ fn step_time(step: &Step) -> MoveTime {
 /// The VMs that Pacemaker reboots when these hosts are emptied by single moves.
 pub(super) fn reboots(plan: &Plan, hosts: &[String], effort: Effort) -> Option<Vec<VmIndex>> {
     plan.pacemaker_configuration()?;
-    let answers = answers_or_error(assess_current(plan, effort)).ok()?;
+    let answers = assess_current(plan, effort).ok()?;
     let (scheduler, mut vms) = (answers.simulator.for_drains()?, BTreeSet::new());
     for host in hosts {
         vms.extend(

@@ -36,13 +36,13 @@ use crate::advice::fixes::restart::Method;
 use crate::advice::moves::passages::Passages;
 use crate::advice::moves::{Move, Moves};
 pub use crate::advice::recommendation::Change;
-use crate::advice::recommendation::answers_or_error;
 use crate::advice::recommendation::assess_current;
 use crate::advice::recommendation::edit::{Departure, EditedPlan};
+use crate::advice::recommendation::first_error;
 use headroom_assess::assess::FailureResult;
 use headroom_assess::assess::checks::{Check, CheckState, Summary, SummaryStatus};
 use headroom_assess::assess::tolerance::Tolerance;
-use headroom_assess::assess::{Answers, Basis, decide_target};
+use headroom_assess::assess::{Answers, Basis, assess_target};
 use headroom_assess::migration::schedule::ShutdownReason;
 use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
@@ -282,8 +282,8 @@ impl WhatIf {
     /// Whether the changes are possible, but the VMs' hosts keep the cluster from being safe.
     fn needs_remedy(&self) -> bool {
         let [before, after] = &self.own_summaries();
-        let is_misplaced =
-            self.before.cluster.breaks_rules() || self.before.verdict_on(0) == Verdict::Fails;
+        let is_misplaced = self.before.cluster.breaks_rules()
+            || self.before.capacity_only().verdict_on(0) == Verdict::Fails;
         let is_expected = self.request.new_vms > 0
             || is_misplaced && !self.request.leaving.is_empty()
             || self.request.resizes_or_removes && !self.request.only_relieves
@@ -318,7 +318,7 @@ impl WhatIf {
     fn check_reboot(&mut self, drained: &[&String], effort: Effort) -> Result<(), Problem> {
         let mut rebooting = self.plan.clone();
         set_state(&mut rebooting, drained, HostState::Offline);
-        let answers = answers_or_error(assess_current(&rebooting, effort))?;
+        let answers = assess_current(&rebooting, effort).map_err(first_error)?;
         // A shortage of space is the same with the hosts off, but a reported fault of the cluster is not.
         let is_lost = answers.ground.after(0).overall() == Health::Lost;
         let lost = answers.failed_checks_now(&rebooting, effort).into_iter().filter(|_| is_lost);
@@ -429,10 +429,7 @@ impl WhatIf {
 ///
 /// Fails if a change names an unknown host or VM, or if the plan has errors before or after the changes.
 pub fn what_if(plan: &Plan, changes: &[Change], effort: Effort) -> Result<WhatIf, Problem> {
-    let mut result = from_plan(plan, changes, effort)?;
-    result.before.add_levels(plan, effort.to_decide(plan));
-    result.after.add_levels(&result.plan, effort.to_decide(&result.plan));
-    Ok(result)
+    from_plan(plan, changes, effort)
 }
 
 /// The status by which results are compared. A standalone host is no safer than a cluster that fails.
@@ -445,7 +442,7 @@ pub fn safety(summary: &Summary) -> SummaryStatus {
 
 /// Like [`what_if`], but the levels of the results end at the target.
 fn from_plan(plan: &Plan, changes: &[Change], effort: Effort) -> Result<WhatIf, Problem> {
-    let before = answers_or_error(assess_current(plan, effort))?;
+    let before = assess_current(plan, effort).map_err(first_error)?;
     from_baseline(Baseline::new(plan, &before, effort), changes, &[])
 }
 
@@ -461,7 +458,8 @@ pub(crate) fn from_baseline(
     if lacks_capacity && basis == Some(MemoryBasis::Configured) {
         let (mut plan, effort) = (baseline.plan.clone(), baseline.effort);
         plan.policy.memory_basis = Some(MemoryBasis::Consumed);
-        let other = answers_or_error(assess_current(&plan, effort))
+        let other = assess_current(&plan, effort)
+            .map_err(first_error)
             .and_then(|before| apply(Baseline::new(&plan, &before, effort), changes, names));
         result.is_possible_by_consumed_memory = other.is_ok_and(|other| other.is_possible());
     }
@@ -619,7 +617,7 @@ fn new_vm_hosts(answers: &Answers, first_new_group: usize) -> Vec<(String, Strin
 
 /// Assesses an intermediate plan, whose verdict is not needed.
 fn assess_briefly(plan: &Plan, effort: Effort) -> Result<Answers, Problem> {
-    answers_or_error(decide_target(plan, 0, effort.at_most(Effort::BRIEF), &[]))
+    assess_target(plan, 0, effort.at_most(Effort::BRIEF), &[]).map_err(first_error)
 }
 
 /// The obstacle that prevents the placed VMs from running, if any.
@@ -634,7 +632,7 @@ fn find_obstacle(baseline: Baseline, change: &Checked, request: &Request) -> Opt
     if request.only_relieves {
         return after.failed_checks_now(plan, effort).into_iter().find(is_new).map(Obstacle::Check);
     }
-    let baseline_verdict = match after.verdict_on(0) {
+    let baseline_verdict = match after.capacity_only().verdict_on(0) {
         Verdict::Fails if overload::is_unchanged(&baseline.answers.cluster, &after.cluster) => {
             after.ground.after(0).and(Verdict::Survives)
         }

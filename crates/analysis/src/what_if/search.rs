@@ -103,7 +103,7 @@ impl<'a> ChangeSearch<'a> {
             return Ok(best);
         }
         if !best.is_possible()
-            || best.after.verdict_on(0) != Verdict::Survives
+            || best.after.capacity_only().verdict_on(0) != Verdict::Survives
                 && best.after.cluster.hosts.len() > best.before.cluster.hosts.len()
         {
             best = self.make_all_fit(best)?;
@@ -196,7 +196,7 @@ impl<'a> ChangeSearch<'a> {
     fn make_all_fit(&self, mut direct: WhatIf) -> Result<WhatIf, Problem> {
         // Quorum and storage (`ground`) are intact, so capacity is what is missing.
         let lacks_capacity = !direct.is_possible()
-            && direct.after.verdict_on(0) != Verdict::Survives
+            && direct.after.capacity_only().verdict_on(0) != Verdict::Survives
             && direct.after.ground.after(0).and(Verdict::Survives) == Verdict::Survives;
         match self.with_moves(0) {
             Ok(proposal) => return self.evaluate(Some(proposal), None),

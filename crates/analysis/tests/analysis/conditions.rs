@@ -2,6 +2,7 @@
 
 use headroom::analyze;
 use headroom_analysis::advice::fixes::Fix;
+use headroom_analysis::analysis::overview::SecondPlan;
 use headroom_assess::assess::checks::{CheckState, SummaryStatus};
 use headroom_model::base::code;
 use headroom_model::model::{
@@ -11,7 +12,7 @@ use headroom_model::model::{
 use headroom_model::units::{CpuRatio, DiskSpace, Megahertz, Memory};
 use headroom_text::report::advice::condition::{cause, clause};
 use headroom_text::report::advice::{action_title, free_steps_title};
-use test_support::advice::fixes_of;
+use test_support::advice::{after_fix, conditional_plan, fixes_of, free_fix, second_plan};
 use test_support::simple::simple_plan;
 
 /// vSphere hosts of 128 GiB, each with three VMs of 8 GiB. The first VMs are on different hosts.
@@ -28,7 +29,12 @@ fn separate(plan: &mut Plan, members: usize) {
 }
 
 fn condition_of(plan: &Plan) -> Option<String> {
-    analyze(plan).conditional_plan().map(|second| clause(second.condition()))
+    conditional_plan(&analyze(plan)).map(|second| clause(second.condition().unwrap()))
+}
+
+/// Whether the cluster needs a change besides the condition.
+fn has_free_steps(second: SecondPlan) -> bool {
+    !second.fix().fixes().all(Fix::is_condition)
 }
 
 fn overload_cpu(plan: &mut Plan) {
@@ -43,18 +49,20 @@ fn a_rule_with_one_vm_per_host_keeps_the_status_and_gets_figures() {
     let mut plan = roomy(2);
     separate(&mut plan, 2);
     let analysis = analyze(&plan);
-    assert_eq!(analysis.summary().unwrap().status, SummaryStatus::NotSafe);
-    assert!(analysis.free_fix().is_none() && analysis.after_fix().is_none());
+    assert_eq!(analysis.overview().unwrap().summary().status, SummaryStatus::NotSafe);
+    assert!(free_fix(&analysis).is_none() && after_fix(&analysis).is_none());
 
-    let second = analysis.conditional_plan().unwrap();
-    assert_eq!(clause(second.condition()), "if v0 or v1 may stay down with its host");
-    assert!(cause(second.condition()).unwrap().starts_with("The rule “quorum” keeps 2 VMs"));
-    assert!(second.condition().gives_up() && !second.has_free_steps());
+    let second = conditional_plan(&analysis).unwrap();
+    assert_eq!(clause(second.condition().unwrap()), "if v0 or v1 may stay down with its host");
+    assert!(
+        cause(second.condition().unwrap()).unwrap().starts_with("The rule “quorum” keeps 2 VMs")
+    );
+    assert!(second.condition().unwrap().gives_up() && !has_free_steps(second));
     // The remaining host runs five VMs.
-    assert_eq!(second.analysis().headroom().unwrap().vms, 128 / 8 - 5);
+    assert_eq!(second.overview().headroom().unwrap().vms, 128 / 8 - 5);
     assert_eq!(
-        analysis.fixes(&mut |_| {}).unwrap().actions[0].changes(),
-        second.action().changes()
+        analysis.next_actions(&mut |_| {}).unwrap().actions[0].changes(),
+        second.fix().changes()
     );
 }
 
@@ -74,9 +82,12 @@ fn a_condition_includes_assumptions_and_free_steps() {
     plan.policy.ha_enabled = Some(false);
     plan.import_notes.push(ImportNote::new(CheckKind::Rules, NoteResult::NotExported, "No rules."));
     let analysis = analyze(&plan);
-    let second = analysis.conditional_plan().unwrap();
-    assert!(clause(second.condition()).ends_with("host and there are no further placement rules"));
-    assert_eq!(free_steps_title(second.action()).unwrap(), "Enable HA for the cluster");
+    let second = conditional_plan(&analysis).unwrap();
+    assert!(
+        clause(second.condition().unwrap())
+            .ends_with("host and there are no further placement rules")
+    );
+    assert_eq!(free_steps_title(second.fix()).unwrap(), "Enable HA for the cluster");
 }
 
 #[test]
@@ -87,10 +98,10 @@ fn a_device_is_kept_while_an_image_is_ejected() {
         vm.bind_by_access();
     }
     let analysis = analyze(&plan);
-    let second = analysis.conditional_plan().unwrap();
-    assert_eq!(second.condition().tied_vms(), ["v0"]);
-    assert_eq!(free_steps_title(second.action()).unwrap(), "Eject the ISO image on local from v1");
-    let actions = &analysis.fixes(&mut |_| {}).unwrap().actions;
+    let second = conditional_plan(&analysis).unwrap();
+    assert_eq!(second.condition().unwrap().tied_vms(), ["v0"]);
+    assert_eq!(free_steps_title(second.fix()).unwrap(), "Eject the ISO image on local from v1");
+    let actions = &analysis.next_actions(&mut |_| {}).unwrap().actions;
     assert!(actions.len() > 1 && actions.iter().all(|action| action.gives_up()));
 }
 
@@ -103,7 +114,7 @@ fn the_finding_about_a_device_needs_no_step_if_its_vm_may_stay_down() {
         vms: vec!["v0".to_owned()],
         ..ImportNote::new(CheckKind::Storage, NoteResult::Failed, "v0 uses a device.")
     });
-    assert!(!analyze(&plan).conditional_plan().unwrap().has_free_steps());
+    assert!(!has_free_steps(conditional_plan(&analyze(&plan)).unwrap()));
 }
 
 #[test]
@@ -111,7 +122,7 @@ fn a_list_without_vcpus_is_answered_by_memory() {
     let hosts = "Host,Memory (GiB),Cores\na,64,8\nb,64,8\nc,64,8\n";
     let vms = "VM,Memory (GiB),Host\nmail,8,a\nwiki,8,b\n";
     let plan = headroom::read_plan([hosts, vms].join("\n")).unwrap().plan;
-    assert_eq!(analyze(&plan).summary().unwrap().status, SummaryStatus::Unconfirmed);
+    assert_eq!(analyze(&plan).overview().unwrap().summary().status, SummaryStatus::Unconfirmed);
     assert_eq!(condition_of(&plan).unwrap(), "if the CPU suffices");
 }
 
@@ -135,7 +146,10 @@ fn only_the_default_cpu_ratio_is_assumed_away() {
     plan.vms = simple_plan(&[], &[(4, 0), (4, 1)].repeat(5)).vms;
     plan.vms.iter_mut().for_each(|vm| vm.vcpus = 16);
     assert_eq!(condition_of(&plan).unwrap(), "if the CPU suffices");
-    assert_eq!(analyze(&plan).after_fix().unwrap().1.headroom().unwrap().vms, 128 / 4 - 10);
+    assert_eq!(
+        after_fix(&analyze(&plan)).unwrap().1.overview().unwrap().headroom().unwrap().vms,
+        128 / 4 - 10
+    );
 
     let mut with_target = plan.clone();
     with_target.policy.vcpu_target = Some(CpuRatio::new(4));
@@ -162,8 +176,11 @@ fn turning_on_ha_is_named_whatever_else_is_wrong() {
         plan.policy.ha_enabled = Some(false);
         add_fault(&mut plan);
         let analysis = analyze(&plan);
-        assert!(analysis.second_plan().is_none() && analysis.conditional_plan().is_none());
-        assert_eq!(action_title(analysis.free_steps().unwrap()), "Enable HA for the cluster");
+        assert!(second_plan(&analysis).is_none());
+        assert_eq!(
+            action_title(analysis.overview().unwrap().free_steps().unwrap()),
+            "Enable HA for the cluster"
+        );
     }
 }
 
@@ -179,7 +196,7 @@ fn the_free_steps_of_an_overloaded_cluster_are_all_needed() {
     );
     plan.vms[0].bind_by_access();
     let analysis = analyze(&plan);
-    let title = action_title(analysis.free_steps().unwrap());
+    let title = action_title(analysis.overview().unwrap().free_steps().unwrap());
     assert!(title.contains("dmz") && !title.contains("backup"), "{title}");
 }
 
@@ -187,7 +204,10 @@ fn the_free_steps_of_an_overloaded_cluster_are_all_needed() {
 fn a_witness_is_named_although_memory_is_short() {
     let mut plan = simple_plan(&[64; 2], &[(40, 0), (40, 1)]);
     plan.platform = PlatformId::Proxmox;
-    assert!(matches!(fixes_of(analyze(&plan).free_steps().unwrap())[..], [Fix::Witness { .. }]));
+    assert!(matches!(
+        fixes_of(analyze(&plan).overview().unwrap().free_steps().unwrap())[..],
+        [Fix::Witness { .. }]
+    ));
 }
 
 #[test]
@@ -196,7 +216,7 @@ fn a_measured_overload_is_fixed_by_hosts_and_not_by_a_ratio() {
     plan.vms.iter_mut().for_each(|vm| vm.vcpus = 8);
     overload_cpu(&mut plan);
     let analysis = analyze(&plan);
-    let best = &analysis.fixes(&mut |_| {}).unwrap().actions[0];
+    let best = &analysis.next_actions(&mut |_| {}).unwrap().actions[0];
     assert!(matches!(best.fixes().find(|fix| fix.changes_layout()), Some(Fix::Buy(_))));
     assert!(!best.fixes().any(|fix| matches!(fix, Fix::LimitCpuByLoad(_))));
     assert_eq!(best.then.plan.policy.vcpus_per_core, None);
@@ -214,8 +234,8 @@ fn dropping_a_copy_of_data_is_not_free() {
         vm.disk_used = vm.disk;
     }
     let analysis = analyze(&plan);
-    assert!(analysis.free_fix().is_none() && analysis.free_steps().is_none());
-    let actions = &analysis.fixes(&mut |_| {}).unwrap().actions;
+    assert!(free_fix(&analysis).is_none() && analysis.overview().unwrap().free_steps().is_none());
+    let actions = &analysis.next_actions(&mut |_| {}).unwrap().actions;
     assert!(actions.last().unwrap().weakens_protection());
 }
 
@@ -224,7 +244,7 @@ fn a_change_to_a_vm_without_a_name_leaves_the_others_alone() {
     let mut plan = roomy(3);
     (plan.vms[0].name, plan.vms[0].host_bound) = (String::new(), true);
     assert_eq!(condition_of(&plan).unwrap(), "if Unnamed VM may stay down with its host");
-    assert!(!analyze(&plan).conditional_plan().unwrap().has_free_steps());
+    assert!(!has_free_steps(conditional_plan(&analyze(&plan)).unwrap()));
 }
 
 #[test]
@@ -232,7 +252,7 @@ fn a_fix_that_cannot_be_applied_is_reported() {
     let mut plan = simple_plan(&[64; 3], &[(40, 0), (40, 1)]);
     (plan.hosts[2].state, plan.hosts[2].cores) = (HostState::Maintenance, 0);
     let analysis = analyze(&plan);
-    for problems in [analysis.fix_problems(), analysis.advice_problems()] {
+    for problems in [analysis.overview().unwrap().fix_problems(), analysis.advice().problems()] {
         assert_eq!(problems[0].code.0, code::FIX_NOT_APPLIED);
         assert!(problems[0].cause.contains("cores of host “h2”"), "{problems:?}");
     }

@@ -10,7 +10,7 @@ use headroom_model::units::Memory;
 use headroom_output::what_if::serializable;
 use headroom_text::report::advice::{FixText, action_title};
 use headroom_text::report::proposal::ProposalText;
-use test_support::advice::fixes_of;
+use test_support::advice::{after_fix, fixes_of, free_fix};
 use test_support::clusters::seeds;
 use test_support::oracle::Random;
 use test_support::ordinary::{Shape, ordinary_plan};
@@ -28,12 +28,12 @@ fn with_database(small_vms: u32) -> Plan {
 fn moves_yield_to_a_setting_and_remain_the_placement_answer() {
     let plan = with_database(100);
     let analysis = analyze(&plan);
-    let fix = analysis.free_fix().unwrap();
+    let fix = free_fix(&analysis).unwrap();
     assert_eq!(fixes_of(fix), [Fix::AutomateDrs]);
     assert_eq!(fix.headroom(), Some((5 * 256 - 128) / 8 - 100));
-    let moved = analysis.placement_change(PlacementGoal::Fewest).unwrap().unwrap();
+    let moved = analysis.overview().unwrap().placement().unwrap();
     assert!(moved.after().status.recovers());
-    let actions = &analysis.fixes(&mut |_| {}).unwrap().actions;
+    let actions = &analysis.next_actions(&mut |_| {}).unwrap().actions;
     assert!(actions[0].changes() == fix.changes() && actions[1].moves_vms());
 }
 
@@ -41,7 +41,7 @@ fn moves_yield_to_a_setting_and_remain_the_placement_answer() {
 fn a_passing_cluster_is_offered_drs() {
     let plan = with_database(76);
     let analysis = analyze(&plan);
-    let gain = analysis.headroom_gain().unwrap();
+    let gain = analysis.overview().unwrap().headroom_gain().unwrap();
     assert_eq!(fixes_of(&gain.action), [Fix::AutomateDrs]);
     assert_eq!(gain.vms, (5 * 256 - 128) / 8 - 76);
 }
@@ -50,7 +50,7 @@ fn a_passing_cluster_is_offered_drs() {
 fn a_what_if_is_a_plain_yes_only_up_to_the_headroom() {
     let plan = with_database(76);
     let analysis = analyze(&plan);
-    let headroom = analysis.headroom().unwrap().vms;
+    let headroom = analysis.overview().unwrap().headroom().unwrap().vms;
     for (count, answer) in [(headroom, "yes"), (30, "yes-if"), (80, "no")] {
         let change = Change::AddVms { count, memory_mib: 8192, vcpus: 1 };
         let result = analysis.what_if(&[change], &[]).unwrap();
@@ -62,11 +62,11 @@ fn a_what_if_is_a_plain_yes_only_up_to_the_headroom() {
 #[test]
 fn moves_name_the_setting_of_an_active_balancer() {
     let mut plan = simple_plan(&[64; 3], &[(44, 0), (24, 1), (24, 2)]);
-    assert!(action_title(analyze(&plan).free_fix().unwrap()).starts_with("Move"));
+    assert!(action_title(free_fix(&analyze(&plan)).unwrap()).starts_with("Move"));
     plan.policy.auto_balance = Some(true);
     let analysis = analyze(&plan);
     let proposal = ProposalText::new(&analysis, PlacementGoal::Fewest).unwrap().text();
-    for text in [FixText::new(analysis.free_fix().unwrap()).paragraph(), proposal] {
+    for text in [FixText::new(free_fix(&analysis).unwrap()).paragraph(), proposal] {
         assert!(text.contains("AutoBalancerMode 0"), "{text}");
     }
 }
@@ -76,7 +76,7 @@ fn many_priorities_are_described_completely() {
     let mut plan =
         simple_plan(&[512; 2], &[&[(4, 0), (8, 0), (64, 0)][..], &[(32, 1); 10]].concat());
     plan.policy.ha_enabled = Some(false);
-    let mut action = analyze(&plan).free_fix().unwrap().clone();
+    let mut action = free_fix(&analyze(&plan)).unwrap().clone();
     action.then.assessed.plan.vms[2].priority = Priority::Low;
     let mut names = Vec::new();
     for position in [0].into_iter().chain(3..13) {
@@ -110,7 +110,7 @@ fn with_large_vms(seed: u64) -> Plan {
 }
 
 fn assert_same_moves(analysis: &Analysis, fix: &Action, seed: u64) {
-    let change = analysis.placement_change(PlacementGoal::Fewest).unwrap();
+    let change = analysis.overview().unwrap().placement();
     let change = change.unwrap_or_else(|cause| panic!("seed {seed}: {cause:?}"));
     assert_eq!(change.answers().placement, fix.then.answers.placement, "seed {seed}");
     let targets =
@@ -131,19 +131,19 @@ fn no_listed_setting_outlasts_the_free_fix_and_its_moves_are_the_only_ones() {
     for seed in seeds(&[610], 200) {
         let plan = with_large_vms(seed);
         let analysis = analyze(&plan);
-        assert_eq!(analysis.fix_problems(), [], "seed {seed}");
-        let Some((fix, after)) = analysis.after_fix() else {
+        assert_eq!(analysis.overview().unwrap().fix_problems(), [], "seed {seed}");
+        let Some((fix, after)) = after_fix(&analysis) else {
             continue;
         };
         fixed += 1;
-        let headroom = after.headroom().unwrap().vms;
+        let headroom = after.overview().unwrap().headroom().unwrap().vms;
         assert_eq!(fix.headroom(), Some(headroom), "seed {seed}");
         if !fix.moves_vms() {
             continue;
         }
         by_moves += 1;
         assert_same_moves(&analysis, fix, seed);
-        for action in &analysis.fixes(&mut |_| {}).unwrap().actions {
+        for action in &analysis.next_actions(&mut |_| {}).unwrap().actions {
             if let [Fix::AutomateDrs | Fix::SetScheduler(_) | Fix::RaisePriority(_)] =
                 fixes_of(action)[..]
             {

@@ -176,7 +176,7 @@ fn leaving_out_any_step_gives_a_worse_result() {
         if analysis.overview().unwrap().status().recovers() {
             continue;
         }
-        let actions = &analysis.fixes(&mut |_| {}).unwrap().actions;
+        let actions = &analysis.next_actions(&mut |_| {}).unwrap().actions;
         for action in actions.iter().filter(|action| action.then.summary.status.recovers()) {
             let (full, text) = (result_without(&plan, action, None), FixText::new(action));
             let stated = figures(analyze(&action.then.plan).overview().unwrap());

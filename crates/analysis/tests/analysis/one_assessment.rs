@@ -3,10 +3,13 @@
 use headroom::analyze;
 use headroom_analysis::analysis::{Analysis, PlacementGoal};
 use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
 use headroom_output::report::Options;
 use headroom_output::text;
 use headroom_solver::packing::budget;
+use test_support::advice::second_plan;
 use test_support::clusters::{seeds, varied_plan};
+use test_support::full::assess_fully;
 use test_support::oracle::Random;
 use test_support::ordinary::{Shape, benchmark_plans, ordinary_plan};
 
@@ -60,9 +63,9 @@ fn overviews_of_ordinary_plans_stay_within_their_step_limits() {
         let analysis = analyze(&plan);
         let (steps, larger_steps) = split_steps(&analysis);
         larger.extend((larger_steps > 0).then(|| (larger_steps, name.clone())));
-        let group = match analysis.headroom() {
+        let group = match analysis.overview().unwrap().headroom() {
             Some(_) => &mut recovering,
-            None if fails_only_by_order(analysis.target_answers().unwrap()) => &mut by_order,
+            None if fails_only_by_order(analysis.overview().unwrap().answers()) => &mut by_order,
             None => &mut others,
         };
         group.push((steps, name));
@@ -98,7 +101,7 @@ fn a_large_pacemaker_cluster_with_many_rules_stays_within_its_step_limit() {
     }
     let analysis = analyze(&plan);
     let steps = overview_steps(&analysis);
-    let vms = analysis.second_plan().unwrap().headroom().unwrap().vms;
+    let vms = second_plan(&analysis).unwrap().overview().headroom().unwrap().vms;
     println!("{steps} steps for {vms} VMs");
     assert!(steps <= 100_000_000 && vms >= 13);
 }
@@ -108,19 +111,18 @@ fn extras_change_neither_the_summary_nor_the_placement() {
     for seed in seeds(&[], 400) {
         let plan = varied_plan(seed);
         let analysis = analyze(&plan);
-        let (decided, full) = (analysis.target_answers().unwrap(), analysis.answers().unwrap());
+        let overview = analysis.overview().unwrap();
+        let (answers, evidence) = (overview.answers(), overview.capacity_evidence());
+        assert_eq!(answers.summary(), answers.summary_in(evidence.levels), "seed {seed}");
+        let separate = assess_fully(&plan, analysis.effort()).answers.unwrap();
         assert_eq!(
-            (decided.summary(), &decided.placement),
-            (full.summary(), &full.placement),
+            (answers, evidence.levels, evidence.variants, evidence.best_case),
+            (&separate.answers, &separate.levels[..], &separate.variants[..], &separate.best_case),
             "seed {seed}"
         );
-        assert_eq!(
-            analysis.assessment(),
-            &headroom_assess::assess::assess(&plan, analysis.effort()),
-            "seed {seed}"
-        );
+        let decided_levels = answers.capacity_only().levels.len();
         assert!(
-            decided.levels.len() <= decided.target() as usize + 1 && full.levels.len() > 3,
+            decided_levels <= answers.target() as usize + 1 && evidence.levels.len() > 3,
             "seed {seed}"
         );
     }
@@ -144,7 +146,7 @@ fn the_exact_count_does_not_depend_on_the_levels_that_were_computed_before() {
     let shape = Shape { platform: "vsphere-8", hosts: 40, vms: 600, is_typed: false, percent: 70 };
     let plan = ordinary_plan(shape, &mut Random::new(1));
     let (fresh, with_levels) = (analyze(&plan), analyze(&plan));
-    let levels = &with_levels.answers().unwrap().levels;
+    let levels = with_levels.overview().unwrap().capacity_levels().levels;
     let count = fresh.overview().unwrap().tolerance().count().unwrap();
     let next = levels.iter().find(|level| level.failures == count + 1).unwrap();
     assert!(next.tested == next.survived && next.tested < next.sets, "{next:?}");
@@ -159,8 +161,8 @@ fn the_brief_count_is_exact_or_a_lower_bound_beyond_the_next_failure() {
             if seed % 2 == 0 { varied_plan(seed) } else { mid_sized_plan(seed, 30 + seed % 40) };
         let analysis = analyze(&plan);
         let (brief, exact) =
-            (analysis.failure_count().unwrap(), analysis.overview().unwrap().tolerance());
-        let target = analysis.target_answers().unwrap().target();
+            (analysis.overview().unwrap().failures(), analysis.overview().unwrap().tolerance());
+        let target = analysis.overview().unwrap().answers().target();
         if brief.count() != exact.count() {
             assert!(brief.is_lower_bound() && brief.count() < exact.count(), "seed {seed}");
             assert!(brief.count() > Some(target), "seed {seed}");
@@ -176,20 +178,27 @@ fn balancing_keeps_the_headroom_and_undoes_no_repair() {
     for seed in seeds(&[], 240) {
         let original = if seed % 2 == 0 { varied_plan(seed) } else { mid_sized_plan(seed, 85) };
         let first = analyze(&original);
-        let Some(answers) = first.target_answers().filter(|answers| answers.is_placement_known())
+        let Some(answers) = first
+            .overview()
+            .map(|overview| overview.answers())
+            .filter(|answers| answers.is_placement_known())
         else {
             continue;
         };
-        let repair = first.placement_change(PlacementGoal::Fewest).unwrap().ok();
+        let repair = first.overview().unwrap().placement().ok();
         repairs += u32::from(repair.is_some());
         let repaired = analyze(repair.map_or(&original, |repair| repair.plan()));
-        let (Some(headroom), Ok(change)) =
-            (repaired.headroom(), repaired.placement_change(PlacementGoal::Rebalance).unwrap())
-        else {
+        let (Some(headroom), Ok(change)) = (
+            repaired.overview().unwrap().headroom(),
+            repaired.overview().unwrap().placement_for(PlacementGoal::Rebalance),
+        ) else {
             continue;
         };
         balanced += 1;
-        assert!(analyze(change.plan()).headroom().unwrap().vms >= headroom.vms, "seed {seed}");
+        assert!(
+            analyze(change.plan()).overview().unwrap().headroom().unwrap().vms >= headroom.vms,
+            "seed {seed}"
+        );
         let undone = change
             .route()
             .unwrap()
@@ -210,7 +219,7 @@ fn a_proposal_takes_no_more_moves_than_a_known_repair() {
     for seed in seeds(&[], 80) {
         let original = mid_sized_plan(seed, 84);
         let first = analyze(&original);
-        let Some(Ok(passing)) = first.placement_change(PlacementGoal::Fewest) else {
+        let Ok(passing) = first.overview().unwrap().placement() else {
             continue;
         };
         if !passing.after().status.recovers() || original.vms.len() < 10 {
@@ -223,7 +232,7 @@ fn a_proposal_takes_no_more_moves_than_a_known_repair() {
                 vec![plan.hosts[random.below(plan.hosts.len() as u64) as usize].name.clone()];
         }
         let analysis = analyze(&plan);
-        if let Some(Ok(change)) = analysis.placement_change(PlacementGoal::Fewest) {
+        if let Ok(change) = analysis.overview().unwrap().placement() {
             repaired += 1;
             let moves = change.route().unwrap().moves.steps.len();
             longer.extend((moves > SCATTERED).then_some((seed, moves)));
@@ -242,7 +251,7 @@ fn a_cluster_with_very_many_failure_sets_leaves_the_larger_headroom_to_the_advic
     plan.vms.push(VmGroup { count: 100, ..VmGroup::new("web", Memory::from_gib(16), 2) });
     plan.vms.push(VmGroup::new("db", Memory::from_gib(160), 8));
     let analysis = analyze(&plan);
-    assert!(analysis.headroom().unwrap().is_far_below_spare());
+    assert!(analysis.overview().unwrap().headroom().unwrap().is_far_below_spare());
     assert_eq!(split_steps(&analysis).1, 0);
 }
 
@@ -306,21 +315,21 @@ fn a_new_link_speed_reuses_the_count_and_the_headroom_and_changes_no_answer() {
     let plans = benchmark_plans(1).into_iter().filter(|(_, plan)| plan.host_count() <= 5);
     let mut saved = 0;
     for (name, mut plan) in plans {
-        let earlier = Analysis::for_owned_plan(plan.clone());
+        let earlier = Analysis::owning(plan.clone(), Effort::thorough(&plan));
         overview_steps(&earlier);
         plan.set_link_speed(Some(headroom_model::units::BitRate::from_gigabits(1)));
-        let reused = Analysis::for_owned_plan(plan.clone()).reusing(earlier.reusable());
+        let reused = Analysis::for_plan(&plan).reusing(earlier.reusable());
         let now = reused.overview().unwrap();
         now.status();
         assert_eq!(steps(|| (now.failures().count(), now.headroom())), 0, "{name}");
-        let fresh = Analysis::for_owned_plan(plan.clone());
+        let fresh = Analysis::for_plan(&plan);
         saved += u32::from(overview_steps(&reused) < overview_steps(&fresh));
         let [reused, fresh] =
             [&reused, &fresh].map(|analysis| text::from_analysis(analysis, &options, false));
         assert_eq!(reused, fresh, "{name}");
 
         plan.vms[0].count += 1;
-        let other = Analysis::for_owned_plan(plan.clone()).reusing(earlier.reusable());
+        let other = Analysis::for_plan(&plan).reusing(earlier.reusable());
         assert_eq!(overview_steps(&other), overview_steps(&analyze(&plan)), "{name}");
     }
     assert!(saved >= 10, "{saved}");

@@ -16,7 +16,6 @@ use std::panic::catch_unwind;
 use std::path::PathBuf;
 
 use headroom_analysis::proof::{Formula, derivation, refutation};
-use headroom_assess::assess::assess;
 use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
@@ -26,6 +25,7 @@ use headroom_solver::packing::bounds::Reason;
 use headroom_solver::packing::prices::BoundReason;
 use headroom_solver::placement::{Answer, Refutation};
 
+use test_support::full::assess_fully;
 use test_support::oracle::{Case, Random, sample};
 use test_support::published;
 
@@ -80,8 +80,8 @@ struct VerifiedProof {
 /// Exports the plan's infeasibility proof and asserts that VeriPB accepts it. Returns `None` if the
 /// plan is not refuted, or only by exhaustive search, which has no exportable proof.
 fn verified_proof(plan: &Plan, name: &str, dir: &TempDir) -> Option<VerifiedProof> {
-    let answers = assess(plan, Effort::THOROUGH).answers?;
-    let Answer::Impossible(refutation) = answers.planned else {
+    let answers = assess_fully(plan, Effort::THOROUGH).answers?;
+    let Answer::Impossible(refutation) = answers.best_case.planned.clone() else {
         return None;
     };
     let cluster = answers.cluster.with_merged_affinity();
@@ -133,8 +133,8 @@ fn with_larger_hosts(plan: &Plan, failed: &[HostIndex]) -> Option<String> {
         host.memory = Memory::from_kib(host.memory.kib() * 64);
         host.cores *= 64;
     }
-    let answers = assess(&larger, Effort::QUICK).answers?;
-    let is_placed = matches!(answers.planned, Answer::Placed(_));
+    let answers = assess_fully(&larger, Effort::QUICK).answers?;
+    let is_placed = matches!(answers.best_case.planned, Answer::Placed(_));
     is_placed.then(|| Formula::new(&answers.cluster.with_merged_affinity(), failed).text())
 }
 
@@ -239,10 +239,10 @@ fn formula_of_a_feasible_plan_is_satisfiable() {
     for seed in seeds {
         let mut random = Random::new(seed ^ 0x0b5);
         let plan = Case::with_all_fields(&mut random, false).plan();
-        let Some(answers) = assess(&plan, Effort::THOROUGH).answers else {
+        let Some(answers) = assess_fully(&plan, Effort::THOROUGH).answers else {
             continue;
         };
-        if !matches!(answers.planned, Answer::Placed(_)) {
+        if !matches!(answers.best_case.planned, Answer::Placed(_)) {
             continue;
         }
         let cluster = answers.cluster.with_merged_affinity();
@@ -324,8 +324,8 @@ fn small_proof_matches_the_documentation() {
     let vm = VmGroup { count: 3, ..VmGroup::new("vm", Memory::from_gib(6), 1) };
     let plan =
         Plan { hosts: vec![host], vms: vec![vm], ..Plan::empty("Small", PlatformId::KvmPacemaker) };
-    let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
-    let infeasibility = refutation(&answers).unwrap();
+    let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
+    let infeasibility = refutation(answers.capacity_only()).unwrap();
     assert!(matches!(infeasibility.reason, Reason::Prices(_)), "{infeasibility:?}");
     let export = |kind| exported(&plan, kind, Effort::THOROUGH).unwrap();
     let (formula, proof) = (export("formula"), export("proof"));

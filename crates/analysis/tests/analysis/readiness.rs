@@ -3,8 +3,8 @@
 //!
 //! `docs/reference/readiness.md` lists the checks by code.
 
+use headroom_analysis::analysis::Analysis;
 use headroom_analysis::readiness::{State, readiness};
-use headroom_assess::assess::assess;
 use headroom_document::{document, link};
 use headroom_migration::Outcome;
 use headroom_model::model::{
@@ -13,7 +13,7 @@ use headroom_model::model::{
 use headroom_model::settings::Effort;
 use headroom_model::units::{BitRate, Memory};
 use headroom_output::export::markdown;
-use headroom_text::report::summary::summary;
+use headroom_text::report::summary::sections;
 
 use test_support::simple::{answers, simple_plan};
 
@@ -126,7 +126,7 @@ fn evaluates_hardware_and_host_checks() {
         plan.hosts.iter_mut().for_each(|host| host.reserve = None);
     };
     assert_state("N5", &plan, no_default_reserve, Some(State::NotTold));
-    let outcomes = answers(&plan).migration;
+    let outcomes = answers(&plan).answers.migration;
     assert!(outcomes.iter().all(|times| matches!(times.live, Some(Outcome::Converged(_)))));
 }
 
@@ -347,6 +347,6 @@ fn accepted_risk_is_saved_printed_and_shared() {
     let reloaded = document::decode(&document::encode(&plan)).unwrap();
     assert_eq!(state(&reloaded, "H2"), accepted);
     let effort = Effort::INTERACTIVE;
-    let printed = markdown("", &summary(&reloaded, &assess(&reloaded, effort), effort));
+    let printed = markdown("", &sections(&Analysis::new(&reloaded, effort)));
     assert!(printed.contains(&format!("accepted: {reason}")), "{printed}");
 }

@@ -2,7 +2,7 @@
 
 use headroom::analyze;
 use headroom_analysis::advice::fixes::Fix;
-use headroom_analysis::analysis::{Analysis, PlacementGoal};
+use headroom_analysis::analysis::Analysis;
 use headroom_assess::assess::addition::with_probes;
 use headroom_assess::assess::checks::{CheckState, SummaryStatus};
 use headroom_model::model::{
@@ -13,7 +13,7 @@ use headroom_output::text;
 use headroom_solver::cluster::{HostIndex, VmIndex};
 use headroom_text::report::advice::action_sentences;
 use serde_json::Value;
-use test_support::advice::fixes_of;
+use test_support::advice::{after_fix, fixes_of, free_fix, second_plan};
 use test_support::clusters::{seeds, varied_plan};
 use test_support::oracle::Random;
 use test_support::ordinary::{Shape, ordinary_plan};
@@ -25,7 +25,7 @@ fn json_summary(plan: &Plan) -> Value {
 }
 
 fn status(analysis: &Analysis) -> SummaryStatus {
-    analysis.summary().unwrap().status
+    analysis.overview().unwrap().summary().status
 }
 
 fn overview(plan: &Plan) -> String {
@@ -58,11 +58,11 @@ fn applying_the_free_fix_gives_exactly_the_second_answers() {
         }
         let analysis = analyze(&plan);
         if status(&analysis) > SummaryStatus::Unconfirmed {
-            assert!(analysis.second_plan().is_none(), "seed {seed}");
+            assert!(second_plan(&analysis).is_none(), "seed {seed}");
             continue;
         }
-        let advice = analysis.fixes(&mut |_| {}).unwrap();
-        let Some((fix, _)) = analysis.after_fix() else {
+        let advice = analysis.next_actions(&mut |_| {}).unwrap();
+        let Some((fix, _)) = after_fix(&analysis) else {
             let is_free = |action: &&std::rc::Rc<_>| {
                 headroom_analysis::advice::fixes::Action::is_free(action)
             };
@@ -94,10 +94,7 @@ fn has_room(plan: &Plan) -> bool {
     let mut larger = with_probes(plan, 1);
     larger.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
     let analysis = analyze(&larger);
-    analysis
-        .placement_change(PlacementGoal::Fewest)
-        .unwrap()
-        .is_ok_and(|change| change.after().status.recovers())
+    analysis.overview().unwrap().placement().is_ok_and(|change| change.after().status.recovers())
 }
 
 #[test]
@@ -122,10 +119,12 @@ fn ordinary_clusters_get_a_count_and_a_headroom() {
             add_side_fault(&mut plan, random.below(3));
         }
         let now = analyze(&plan);
-        let answered = now.after_fix().map_or(&now, |(_, after)| after);
-        let has_count = answered.failure_count().unwrap().count() >= Some(1);
+        let answered = after_fix(&now).map_or(&now, |(_, after)| after);
+        let has_count = answered.overview().unwrap().failures().count() >= Some(1);
         if !has_count
             || answered
+                .overview()
+                .unwrap()
                 .headroom()
                 .is_none_or(|headroom| headroom.vms == 0 && headroom.first_host().is_none())
         {
@@ -165,7 +164,7 @@ fn a_gap_in_the_export_is_a_condition_and_missing_vms_give_no_second_plan() {
         NoteResult::Unread,
         "A row was skipped.",
     ));
-    assert!(analyze(&plan).after_fix().is_none());
+    assert!(after_fix(&analyze(&plan)).is_none());
 }
 
 #[test]
@@ -174,7 +173,7 @@ fn the_free_fix_covers_a_failed_and_an_unconfirmed_check() {
     add_side_fault(&mut plan, 2);
     let analysis = analyze(&plan);
     assert_eq!(status(&analysis), SummaryStatus::NotSafe);
-    let (fix, after) = analysis.after_fix().unwrap();
+    let (fix, after) = after_fix(&analysis).unwrap();
     assert!(
         matches!(
             Vec::from_iter(fix.fixes().filter(|fix| fix.changes_layout()))[..],
@@ -194,19 +193,19 @@ fn an_overloaded_host_does_not_hide_a_missing_network() {
         vm.limited_by.add(AccessKind::Network, "DMZ");
     }
     let analysis = analyze(&plan);
-    assert_eq!(analysis.summary().unwrap().state(CheckKind::Rules), CheckState::Fail);
-    let steps = action_sentences(analysis.free_fix().unwrap()).join(" ");
+    assert_eq!(analysis.overview().unwrap().summary().state(CheckKind::Rules), CheckState::Fail);
+    let steps = action_sentences(free_fix(&analysis).unwrap()).join(" ");
     assert!(steps.starts_with("Add port group DMZ to h2 and h3. Move v"), "{steps}");
 }
 
 #[test]
 fn drs_is_a_free_fix_on_vsphere_only() {
     let mut plan = simple_plan(&[64; 3], &[(44, 0), (24, 1), (24, 2)]);
-    assert!(analyze(&plan).free_fix().unwrap().only_moves_vms());
+    assert!(free_fix(&analyze(&plan)).unwrap().only_moves_vms());
     plan.platform = PlatformId::Vsphere8;
     let analysis = analyze(&plan);
     assert_eq!(status(&analysis), SummaryStatus::NotSafe);
-    assert_eq!(fixes_of(analysis.free_fix().unwrap()), [Fix::AutomateDrs]);
+    assert_eq!(fixes_of(free_fix(&analysis).unwrap()), [Fix::AutomateDrs]);
 }
 
 #[test]
@@ -223,7 +222,7 @@ fn hyper_v_stops_a_low_priority_vm_to_start_another() {
         overview(&plan).contains("stops running VMs of a lower priority, such as v1, to start v0.")
     );
     let analysis = analyze(&plan);
-    let result = analysis.target_answers().unwrap().failure(&[HostIndex(0)], analysis.effort());
+    let result = analysis.overview().unwrap().answers().failure(&[HostIndex(0)], analysis.effort());
     assert_eq!(result.down, [VmIndex(1)]);
     assert_eq!(Vec::from_iter(result.expected.restarted()), [(VmIndex(0), HostIndex(1))]);
 }

@@ -150,7 +150,7 @@ impl<'a> Addition<'a> {
         set_homes(&mut cluster, &placement);
         let tested =
             TestedPlacement { basis: Basis::Given, placement, reason, audit_violation: None };
-        let mut after = Answers::untested(&self.plan, simulator, cluster, tested, &problems);
+        let mut after = Answers::untested(&self.plan, simulator, cluster, tested, problems);
         after.findings.relocate(&self.plan, &after.cluster);
         after
     }
@@ -229,7 +229,7 @@ impl<'a> Addition<'a> {
     /// The results with this many more VMs, if those without a current host are spread evenly again.
     fn after_spreading(&mut self, count: u32) -> Option<Answers> {
         self.plan.vms.last_mut()?.count = count;
-        self.with_budget(|addition| assess_checks(&addition.plan, addition.effort).answers)
+        self.with_budget(|addition| assess_checks(&addition.plan, addition.effort).ok())
     }
 
     /// The limit that this many VMs exceed if they are typed in, which gives a new spread. A test that
@@ -265,7 +265,8 @@ impl<'a> Addition<'a> {
                 .capacity_in(&before.levels)
                 .1
                 .is_some_and(|level| level.sets <= self.effort.sets);
-        let is_refuted = before.headroom.base_fits && before.headroom.at_most == 0;
+        let is_refuted =
+            before.best_case.headroom.base_fits && before.best_case.headroom.at_most == 0;
         if is_refuted || check.kind == CheckKind::Capacity && tests_all_failures {
             OneMore::Nowhere
         } else {

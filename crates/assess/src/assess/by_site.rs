@@ -6,7 +6,7 @@ use headroom_solver::cluster::{Cluster, Placement};
 use headroom_solver::placement::Answer;
 use headroom_solver::survival::{self, PlacementState, QuorumAndStorage, Verdict};
 
-use super::{Answers, Basis, decide};
+use super::{Answers, Basis, assess};
 
 impl Answers {
     /// Returns the results for the failure of any one site, or `None` if there are fewer than two
@@ -16,13 +16,13 @@ impl Answers {
     /// survive, the plan is assessed again with sites as the failure unit.
     pub fn by_site(&self, plan: &Plan, effort: Effort) -> Option<Answers> {
         let tested = self.with_site_failures(plan, effort)?;
-        if self.basis == Basis::Given || tested.verdict_on(1) == Verdict::Survives {
+        if self.basis == Basis::Given || tested.capacity_only().verdict_on(1) == Verdict::Survives {
             return Some(tested);
         }
         let mut site_plan = plan.clone();
         site_plan.policy.failure_unit = Some(FailureUnit::Site);
         site_plan.policy.tolerate = Some(1);
-        decide(&site_plan, effort).answers
+        assess(&site_plan, effort).ok()
     }
 
     /// The results of site failures for the tested placement, whether current or proposed.
@@ -38,12 +38,12 @@ impl Answers {
         let mut answers = Answers {
             levels: vec![survival::level(&state, 1, effort)],
             ground: QuorumAndStorage::from_cluster(&cluster),
-            // The planned placement applies only to the plan's original target.
-            planned: Answer::Undecided,
             cluster,
             ..self.clone()
         };
-        answers.evaluate_checks(plan, effort);
+        // The planned placement applies only to the plan's original target.
+        answers.best_case.planned = Answer::Undecided;
+        answers.evaluate_checks(plan, &[], effort);
         Some(answers)
     }
 }

@@ -16,36 +16,43 @@ use headroom_solver::validate;
 use super::checks::Check;
 use super::proposal::prefer_passing;
 use super::{
-    Answers, Assessment, Basis, blocking_rules, questioned_hosts, restarts, soft_affinity,
-    tested_placement,
+    Answers, Basis, blocking_rules, questioned_hosts, restarts, soft_affinity, tested_placement,
 };
 use crate::migration::timeout;
 use crate::scheduler::{CheckedPlacement, Simulator};
 
-/// Decides the status. The levels end at the target, and the best-case headroom has only its upper bound.
-pub fn decide(plan: &Plan, effort: Effort) -> Assessment {
-    decide_knowing(plan, effort, &[])
+/// Decides the status of a plan, within the limits of `effort`.
+///
+/// # Errors
+///
+/// Returns all problems, errors first, if the plan has errors or no host is in service.
+pub fn assess(plan: &Plan, effort: Effort) -> Result<Answers, Vec<Problem>> {
+    assess_knowing(plan, effort, &[])
 }
 
-/// Like [`decide`], but reuses restart checks of the same cluster, scheduler and target.
-pub fn decide_knowing(plan: &Plan, effort: Effort, checked: &[CheckedPlacement]) -> Assessment {
+/// Like [`assess`], but reuses restart checks of the same cluster, scheduler and target.
+pub fn assess_knowing(
+    plan: &Plan,
+    effort: Effort,
+    checked: &[CheckedPlacement],
+) -> Result<Answers, Vec<Problem>> {
     Decision::new(plan, effort, None, checked).run()
 }
 
-/// Like [`decide_knowing`], with a level for this number of failures only.
-pub fn decide_target(
+/// Like [`assess_knowing`], with a level for this number of failures only.
+pub fn assess_target(
     plan: &Plan,
     failures: u32,
     effort: Effort,
     checked: &[CheckedPlacement],
-) -> Assessment {
+) -> Result<Answers, Vec<Problem>> {
     Decision::new(plan, effort, Some(failures), checked).run()
 }
 
 impl Answers {
     /// Lets a job accept the hosts that may not belong to the cluster, if no check depends on them.
     pub(super) fn test_without_questioned_hosts(&mut self, plan: &Plan, effort: Effort) {
-        let without = questioned_hosts::remove(plan).and_then(|plan| decide(&plan, effort).answers);
+        let without = questioned_hosts::remove(plan).and_then(|plan| assess(&plan, effort).ok());
         let is_known = |check: &Check| {
             !check.is_serious
                 && check.can_be_accepted()
@@ -85,26 +92,29 @@ impl<'a> Decision<'a> {
         }
     }
 
-    fn run(mut self) -> Assessment {
+    fn run(mut self) -> Result<Answers, Vec<Problem>> {
         let validated = validate::check(self.plan);
         self.problems = validated.problems;
         let limit = budget::verdict_limit(self.full_effort);
-        let answers =
-            validated.cluster.map(|cluster| budget::within(limit, || self.answers(cluster)));
-        Assessment { problems: self.problems, policy: validated.policy, answers }
+        let Some(cluster) = validated.cluster else {
+            return Err(self.problems);
+        };
+        let answers = budget::within(limit, || self.answers(cluster));
+        Ok(Answers { warnings: self.problems, ..answers })
     }
 
     fn answers(&mut self, cluster: Cluster) -> Answers {
         let (plan, simulator) = (self.plan, Simulator::new(self.plan, &cluster));
         let mut answers = self.test_capacity(simulator, cluster, self.short_effort);
-        let is_provisional = answers.planned == Answer::Undecided && answers.basis != Basis::Given;
-        let is_undecided =
-            is_provisional || answers.capacity_in(&answers.levels).0 == Verdict::Undecided;
+        let is_provisional =
+            answers.best_case.planned == Answer::Undecided && answers.basis != Basis::Given;
+        let is_undecided = is_provisional || answers.capacity().0 == Verdict::Undecided;
         if is_undecided && self.short_effort != self.full_effort {
             answers = self.test_capacity(answers.simulator, answers.cluster, self.full_effort);
         }
         let (cluster, effort) = (&answers.cluster, self.short_effort);
-        answers.headroom = placement::headroom(cluster, cluster.failures, &answers.planned, effort);
+        answers.best_case.headroom =
+            placement::headroom(cluster, cluster.failures, &answers.best_case.planned, effort);
         answers.derive_results(plan, &self.checked, effort);
         answers.test_without_questioned_hosts(plan, self.full_effort);
         self.problems.extend(timeout::warnings(plan, &answers.migration));
@@ -132,24 +142,27 @@ impl<'a> Decision<'a> {
         self.problems.extend(
             violation.map(|violation| audit::withheld("A completed placement", &violation)),
         );
-        let mut answers = Answers::untested(self.plan, simulator, cluster, tested, &self.problems);
-        answers.planned = planned;
+        let mut answers =
+            Answers::untested(self.plan, simulator, cluster, tested, self.problems.clone());
+        answers.best_case.planned = planned;
 
         let state = answers.placement_state();
         let mut levels = self.levels(&state, effort);
         // The next attempt may choose another placement, unless the plan specifies it.
-        let is_final = answers.basis == Basis::Given || answers.planned != Answer::Undecided;
+        let is_final =
+            answers.basis == Basis::Given || answers.best_case.planned != Answer::Undecided;
         if is_final && !is_last_attempt && needs_more_effort(&levels) {
             levels = self.levels(&state, self.full_effort);
         }
         let may_adopt = answers.basis == Basis::Given || is_last_attempt;
-        let adopts =
-            may_adopt && answers.planned == Answer::Undecided && meets_target(&state, &levels);
+        let adopts = may_adopt
+            && answers.best_case.planned == Answer::Undecided
+            && meets_target(&state, &levels);
         drop(state);
         if adopts {
             // The search found no placement, but the tested one meets the target.
             let placement = answers.placement.clone();
-            answers.planned =
+            answers.best_case.planned =
                 Answer::Placed(Planned { placement, spares: Vec::new(), by_theorem: false });
         }
         answers.levels = levels;
@@ -184,12 +197,7 @@ fn meets_target(state: &PlacementState, levels: &[Level]) -> bool {
 
 impl Answers {
     /// Derives the checks and the migration times from the placement and its levels.
-    pub(super) fn derive_results(
-        &mut self,
-        plan: &Plan,
-        checked: &[CheckedPlacement],
-        effort: Effort,
-    ) {
+    fn derive_results(&mut self, plan: &Plan, checked: &[CheckedPlacement], effort: Effort) {
         let (cluster, placement, levels) = (&self.cluster, &self.placement, &self.levels);
         self.blame_for_loss = blocking_rules::for_restart(plan, cluster, placement, levels, effort);
         self.findings.access_gaps =
@@ -202,8 +210,9 @@ impl Answers {
             self.findings.conflict = Some((conflict.failed, conflict.rules));
             self.findings.access_gaps = conflict.gaps;
         }
-        self.blame_for_placement = blocking_rules::for_placement(plan, &self.planned, effort);
-        self.evaluate_checks_with(plan, checked, effort);
+        self.best_case.blocking_rules =
+            blocking_rules::for_placement(plan, &self.best_case.planned, effort);
+        self.evaluate_checks(plan, checked, effort);
         self.check_one_more(plan, effort);
         self.migration = restarts::downtimes(plan, self);
     }

@@ -11,7 +11,7 @@ use headroom_solver::placement::Answer;
 use headroom_solver::survival::{self, Level, PlacementState, Verdict};
 
 use super::checks::{Check, Summary, SummaryStatus};
-use super::{Answers, Basis};
+use super::{Answers, Basis, BestCase};
 use crate::scheduler::{AscendingCheck, CheckedPlacement, RestartCheck, RestartState, even_spread};
 
 /// The steps for all numbers of failures beyond the target plus one.
@@ -59,16 +59,18 @@ impl Answers {
         if !summary.status.recovers() {
             return summary;
         }
-        let counted = FailureCount::new(plan, self);
+        self.summary_counting(&FailureCount::new(plan, self))
+    }
+
+    /// The same for a cluster that recovers, and whose failures are already counted.
+    pub fn summary_counting(&self, counted: &FailureCount) -> Summary {
         let count = counted.count.unwrap_or(self.target());
         self.summary_with_count(count, counted.is_lower_bound && count > self.target())
     }
 
     /// The summary whose headline states the target as a minimum, for a plan whose failures are not counted.
     pub fn uncounted_summary(&self) -> Summary {
-        let may_tolerate_more = (self.target() as usize + 1) < self.cluster.failure_units.len()
-            && self.verdict_on(self.target() + 1) != Verdict::Fails;
-        self.summary_with_count(self.target(), may_tolerate_more)
+        self.capacity_only().uncounted_summary()
     }
 }
 
@@ -112,7 +114,7 @@ impl<'a> Ascent<'a> {
             plan: plan.clone(),
             retargeted: Answers {
                 placement: placement.clone(),
-                planned: Answer::Undecided,
+                best_case: BestCase { planned: Answer::Undecided, ..answers.best_case.clone() },
                 ..answers.clone()
             },
             effort: Effort::thorough(plan),
@@ -152,7 +154,7 @@ impl<'a> Ascent<'a> {
             }
             count += 1;
         }
-        let runs = !answers.cluster.vms.is_empty() && answers.tolerated().is_some();
+        let runs = !answers.cluster.vms.is_empty() && answers.runs_without_failure();
         FailureCount {
             count: (runs || count > 0).then_some(count),
             is_lower_bound: matches!(end, Some(End::Undecided)),

@@ -1,8 +1,8 @@
-//! Assesses a plan: validation, placement, failure analysis, headroom and checks.
+//! Assesses a plan: validation, placement, failure analysis and checks.
 //!
-//! [`decide`] finds the status and the placement, and `extras` adds the results that cannot change
-//! them. [`assess`] does both. All are pure functions, so the same plan and effort give the same
-//! assessment everywhere.
+//! [`assess`] finds the status and the placement. [`CapacityLevels`] and [`BestCase`] are longer
+//! searches that start from its result, and cannot change it. All are pure functions, so the same
+//! plan and effort give the same results everywhere.
 //!
 //! The *tested placement* is the one that the results describe. It is the plan's current placement
 //! or, without one, the *planned placement* that the solver finds. A partial placement is completed
@@ -13,20 +13,21 @@
 //! Invariant: a computed placement that fails the independent audit is withheld and never tested.
 
 pub mod addition;
+mod best_case;
 pub mod blocking_rules;
 mod by_site;
+mod capacity_only;
 pub mod checks;
 mod completion;
 mod decide;
 pub mod exhausted_rules;
-mod extras;
 mod failure;
 pub mod failure_count;
+mod levels;
 pub mod memory_target;
 pub mod memory_totals;
 mod proposal;
 mod questioned_hosts;
-mod refinement;
 pub mod restart_headroom;
 mod restarts;
 mod soft_affinity;
@@ -37,14 +38,13 @@ use headroom_migration::VmTimes;
 use headroom_model::base::problem::Problem;
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::model::Plan;
-use headroom_model::settings::{EffectivePolicy, Effort};
+use headroom_model::settings::Effort;
 use headroom_solver::audit::{self, Violation};
 use headroom_solver::cluster::{Cluster, FailureUnit, HostIndex, Placement, UnitIndex};
 use headroom_solver::packing::bounds::Reason;
-use headroom_solver::placement::{Answer, Headroom, Refutation};
+use headroom_solver::placement::{Answer, Refutation};
 
 use crate::assess::blocking_rules::BlockingRules;
-use crate::assess::variants::Variant;
 use crate::scheduler::{self, CheckedPlacement, Prediction, RestartCheck, Simulator};
 pub use headroom_solver::survival::FailureOutcome;
 use headroom_solver::survival::{
@@ -52,27 +52,23 @@ use headroom_solver::survival::{
 };
 use headroom_solver::validate;
 
+pub use best_case::BestCase;
+pub use capacity_only::CapacityOnly;
 use completion::complete_placement;
-pub use decide::{decide, decide_knowing, decide_target};
+pub use decide::{assess, assess_knowing, assess_target};
 pub use failure::{FailureRank, FailureResult, Failures, RankedFailure, RestartBlocker};
-pub use refinement::Refined;
+pub use levels::CapacityLevels;
 pub use restart_headroom::{RestartHeadroom, RestartLimit};
 pub use restarts::downtimes_ignoring_capacity;
 
-/// All results for a plan.
-#[derive(Debug, Clone, PartialEq)]
-pub struct Assessment {
-    /// The errors and warnings, errors first.
-    pub problems: Vec<Problem>,
-    /// The effective policy.
-    pub policy: EffectivePolicy,
-    /// The results. `None` if any problem is an error.
-    pub answers: Option<Answers>,
-}
-
-/// The results for a valid plan: failure tolerance, headroom and migration times.
+/// The checks of a valid plan for its target, with the cluster and the placement that they describe.
+///
+/// [`Answers::summary`] has the status. Figures that count fewer checks are in
+/// [`Answers::capacity_only`].
 #[derive(Debug, Clone, PartialEq)]
 pub struct Answers {
+    /// The warnings about the plan.
+    pub warnings: Vec<Problem>,
     /// The solver's integer model of the plan.
     pub cluster: Cluster,
     /// Where the tested placement comes from.
@@ -82,20 +78,14 @@ pub struct Answers {
     /// The proof that the unplaced units cannot all be placed. `None` if all units have a host, or
     /// if there is no proof.
     pub homeless_reason: Option<Reason>,
-    /// The capacity results of the tested placement, by ascending number of failures.
-    pub levels: Vec<Level>,
+    /// The capacity results of the tested placement, by ascending number of failures up to the target.
+    levels: Vec<Level>,
     /// The models of quorum and storage, which must survive in addition to capacity.
     pub ground: QuorumAndStorage,
-    /// The best placement for the failures to tolerate.
-    pub planned: Answer,
+    /// The best case, as far as the status needed it. [`BestCase::search`] completes it.
+    pub best_case: BestCase,
     /// The rules without which the worst failure would be survived.
     pub blame_for_loss: BlockingRules,
-    /// The rules without which some placement would survive.
-    pub blame_for_placement: BlockingRules,
-    /// The results under alternative ways of counting demand.
-    pub variants: Vec<Variant>,
-    /// The number of probe VMs that can be added while the target is met.
-    pub headroom: Headroom,
     /// The migration times and downtimes for each VM group of the plan.
     pub migration: Vec<VmTimes>,
     /// Predicts the restarts of the platform's scheduler.
@@ -117,35 +107,15 @@ pub enum Basis {
     Planned,
 }
 
-/// Computes all results for a plan, within the limits of `effort`.
-pub fn assess(plan: &Plan, effort: Effort) -> Assessment {
-    let mut assessment = decide(plan, effort);
-    assessment.add_levels(plan, effort);
-    assessment.add_best_case(plan, effort);
-    assessment
-}
-
-/// Assesses a plan for this number of failures only. The effort is spent on whether they are
-/// survived. Other results, including headroom, are only quick estimates.
-pub fn assess_failures(plan: &Plan, failures: u32, effort: Effort) -> Assessment {
-    decide_for_failures(plan, failures, effort)
-}
-
-/// [`decide_target`] with quick estimates of the extras.
-pub fn decide_for_failures(plan: &Plan, failures: u32, effort: Effort) -> Assessment {
-    let mut assessment = decide_target(plan, failures, effort, &[]);
-    if let Some(answers) = &mut assessment.answers {
-        answers.variants = variants::variants(plan, answers, effort.at_most(Effort::INTERACTIVE));
-    }
-    assessment.add_best_case(plan, effort.at_most(Effort::INTERACTIVE));
-    assessment
-}
-
 /// Runs only the checks, for the current placement or else an even spread.
 ///
 /// It searches for no other placement and no headroom, and estimates no times. A cluster that recovers here also
 /// does in [`assess`], but may be Tight there instead of Safe.
-pub fn assess_checks(plan: &Plan, effort: Effort) -> Assessment {
+///
+/// # Errors
+///
+/// Fails as [`assess`] does.
+pub fn assess_checks(plan: &Plan, effort: Effort) -> Result<Answers, Vec<Problem>> {
     assess_checks_knowing(plan, effort, &[])
 }
 
@@ -154,31 +124,25 @@ pub fn assess_checks_knowing(
     plan: &Plan,
     effort: Effort,
     checked_placements: &[CheckedPlacement],
-) -> Assessment {
-    let checked = validate::check(plan);
-    let answers = checked.cluster.map(|cluster| {
-        let is_unplaced =
-            cluster.units.iter().all(|unit| unit.home.is_none() && unit.leaves.is_none());
-        let tested = match is_unplaced.then(|| scheduler::even_spread(&cluster)).flatten() {
-            Some(placement) => TestedPlacement {
-                basis: Basis::Planned,
-                placement,
-                reason: None,
-                audit_violation: None,
-            },
-            None => tested_placement(&cluster, &Answer::Undecided),
-        };
-        let mut answers = Answers::untested(
-            plan,
-            Simulator::new(plan, &cluster),
-            cluster,
-            tested,
-            &checked.problems,
-        );
-        answers.run_checks(plan, checked_placements, effort);
-        answers
-    });
-    Assessment { problems: checked.problems, policy: checked.policy, answers }
+) -> Result<Answers, Vec<Problem>> {
+    let validate::Checked { cluster, problems, .. } = validate::check(plan);
+    let Some(cluster) = cluster else {
+        return Err(problems);
+    };
+    let is_unplaced = cluster.units.iter().all(|unit| unit.home.is_none() && unit.leaves.is_none());
+    let tested = match is_unplaced.then(|| scheduler::even_spread(&cluster)).flatten() {
+        Some(placement) => TestedPlacement {
+            basis: Basis::Planned,
+            placement,
+            reason: None,
+            audit_violation: None,
+        },
+        None => tested_placement(&cluster, &Answer::Undecided),
+    };
+    let simulator = Simulator::new(plan, &cluster);
+    let mut answers = Answers::untested(plan, simulator, cluster, tested, problems);
+    answers.run_checks(plan, checked_placements, effort);
+    Ok(answers)
 }
 
 /// The placement to test, and how it was obtained.
@@ -259,31 +223,22 @@ impl Answers {
         simulator: Simulator,
         cluster: Cluster,
         tested: TestedPlacement,
-        problems: &[Problem],
+        warnings: Vec<Problem>,
     ) -> Answers {
         Answers {
-            headroom: Headroom {
-                at_least: 0,
-                at_most: u32::MAX,
-                limit: None,
-                base_fits: false,
-                is_by_disks: false,
-                platform_limit: None,
-            },
             ground: QuorumAndStorage::from_cluster(&cluster),
             basis: tested.basis,
             placement: tested.placement,
             homeless_reason: tested.reason,
             levels: Vec::new(),
-            planned: Answer::Undecided,
+            best_case: BestCase::undecided(),
             cluster,
             blame_for_loss: BlockingRules::default(),
-            blame_for_placement: BlockingRules::default(),
-            variants: Vec::new(),
             migration: Vec::new(),
             simulator,
             restart: RestartCheck::PENDING,
-            findings: checks::Findings::new(plan, problems),
+            findings: checks::Findings::new(plan, &warnings),
+            warnings,
         }
     }
 
@@ -291,16 +246,31 @@ impl Answers {
     fn run_checks(&mut self, plan: &Plan, checked: &[CheckedPlacement], effort: Effort) {
         let effort = Effort { counts: false, ..effort.to_decide(plan) };
         self.levels = vec![survival::level(&self.placement_state(), self.target(), effort)];
-        self.evaluate_checks_with(plan, checked, effort);
+        self.evaluate_checks(plan, checked, effort);
     }
 
-    /// Updates a result of [`assess_checks`] after a change that [`Cluster::relocate`] can follow.
-    pub fn relocate(&mut self, plan: &Plan, placement: &Placement, effort: Effort) {
+    /// The result of [`assess_checks`] for a plan that differs by what [`Cluster::relocate`] can
+    /// follow. It reuses the memory of this one.
+    #[must_use]
+    pub fn relocated(mut self, plan: &Plan, placement: &Placement, effort: Effort) -> Answers {
         self.cluster.relocate(plan, placement);
         self.placement.clone_from(placement);
         self.ground = QuorumAndStorage::from_cluster(&self.cluster);
         self.findings.relocate(plan, &self.cluster);
         self.run_checks(plan, &[], effort);
+        self
+    }
+
+    /// Whether a longer search could replace the tested placement, because the plan has no current
+    /// one.
+    pub fn is_provisional(&self) -> bool {
+        let given = Placement::given(&self.cluster);
+        self.best_case.planned == Answer::Undecided && given.0.iter().all(Option::is_none)
+    }
+
+    /// Whether all VMs run as long as no host fails.
+    pub fn runs_without_failure(&self) -> bool {
+        self.capacity_only().tolerated().is_some()
     }
 
     /// The tested placement with its restart check.
@@ -316,7 +286,7 @@ impl Answers {
 
     /// Whether the tested placement has the capacity, restarts every VM and obeys the hard rules.
     pub fn placement_passes(&self) -> bool {
-        self.capacity_in(&self.levels).0 == Verdict::Survives
+        self.capacity().0 == Verdict::Survives
             && self.restart.state == scheduler::RestartState::Pass
             && !self.cluster.breaks_rules()
     }
@@ -343,67 +313,6 @@ impl Answers {
         let mut state = PlacementState::new(&self.cluster, &self.placement);
         state.homeless_reason = self.homeless_reason.clone();
         state
-    }
-
-    /// The largest number of failures that capacity, quorum and storage all survive, if there is
-    /// one.
-    pub fn tolerated(&self) -> Option<u32> {
-        self.tolerated_in(&self.levels)
-    }
-
-    /// Like [`Answers::tolerated`], but for `levels`, which may come from a longer search.
-    pub fn tolerated_in(&self, levels: &[Level]) -> Option<u32> {
-        let survived = |level: &&Level| self.verdict(level) == Verdict::Survives;
-        let survived = levels.iter().take_while(survived);
-        survived.map(|level| level.failures).last()
-    }
-
-    /// The failures that another placement of the same VMs tolerates.
-    pub fn tolerated_by(&self, placement: &Placement, effort: Effort) -> Option<u32> {
-        let state = PlacementState::new(&self.cluster, placement);
-        // Only levels that survive matter, and neither samples nor counts can show that.
-        let effort = Effort { samples: false, counts: false, failures: 0, ..effort };
-        self.tolerated_in(&survival::levels(&state, effort))
-    }
-
-    /// Whether capacity, quorum and storage all survive the failures of a level.
-    pub fn verdict(&self, level: &Level) -> Verdict {
-        let capacity = self.capacity_verdict(level);
-        self.ground.after(level.failures).and(capacity)
-    }
-
-    /// Whether this number of failures is survived. Without a level for it, failure is inferred if
-    /// a smaller number already fails.
-    pub fn verdict_on(&self, failures: u32) -> Verdict {
-        let mut levels = self.levels.iter();
-        match levels.rfind(|level| level.failures <= failures) {
-            Some(level) if level.failures == failures => self.verdict(level),
-            Some(level) if self.verdict(level) == Verdict::Fails => Verdict::Fails,
-            _ => Verdict::Undecided,
-        }
-    }
-
-    /// The smallest number of failures that no placement, including the tested one, can survive.
-    ///
-    /// Returns `None` if there is no such proof. It also does if the current placement breaks a
-    /// rule, because it may then survive where no compliant placement does.
-    pub fn refuted(&self) -> Option<u32> {
-        let min_failures = match &self.planned {
-            Answer::Impossible(refutation) if refutation.is_without_failure() => 0,
-            Answer::Impossible(_) => self.target(),
-            Answer::Placed(_) | Answer::Undecided => return None,
-        };
-        (!self.cluster.violates_start_conditions()).then_some(min_failures)
-    }
-
-    /// The capacity verdict of a level. If no placement survives it, the tested one fails too, even
-    /// if none of its failure sets was decided.
-    pub fn capacity_verdict(&self, level: &Level) -> Verdict {
-        let is_refuted = self.refuted().is_some_and(|min_failures| level.failures >= min_failures);
-        match level.verdict {
-            Verdict::Undecided if is_refuted => Verdict::Fails,
-            verdict => verdict,
-        }
     }
 
     /// The outcome when exactly these hosts fail simultaneously.

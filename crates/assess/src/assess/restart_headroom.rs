@@ -12,11 +12,11 @@ use headroom_model::settings::{EffectivePolicy, Effort};
 use headroom_solver::bisect::last_passing;
 use headroom_solver::cluster::{Dimension, HostIndex, probe_vm};
 
-use super::Answers;
 use super::addition::{Addition, HeadroomLimit};
 use super::checks::cpu::{average_ratio_limit, vcpus_and_cores, vcpus_by_load};
 use super::checks::tiering::dram_margin;
 use super::memory_target::memory_margin;
+use super::{Answers, BestCase};
 use crate::scheduler::RestartState;
 
 /// The maximum number of VMs to add.
@@ -51,17 +51,17 @@ pub enum RestartLimit {
     CpuLoad,
 }
 
-impl Answers {
-    /// How many more VMs fit with the restart check and the CPU check still passing.
-    pub fn restart_headroom(&self, plan: &Plan) -> RestartHeadroom {
+impl BestCase {
+    /// How many of the VMs that fit by capacity can be added with the restart check and the CPU check still passing.
+    pub fn restart_headroom(&self, plan: &Plan, answers: &Answers) -> RestartHeadroom {
         let max_vms = self.headroom.at_least;
-        let (vms, limit) = match self.restart.state {
-            RestartState::Pass => self.count_additions(plan, max_vms),
+        let (vms, limit) = match answers.restart.state {
+            RestartState::Pass => answers.count_additions(plan, max_vms),
             _ => (0, None),
         };
-        let [by_load, by_ratio] = self.max_by_cpu(plan);
+        let [by_load, by_ratio] = answers.max_by_cpu(plan);
         let limit = match limit {
-            _ if self.restart.state != RestartState::Pass => RestartLimit::Restart,
+            _ if answers.restart.state != RestartState::Pass => RestartLimit::Restart,
             _ if u64::from(vms) == by_load => RestartLimit::CpuLoad,
             _ if u64::from(vms) == by_ratio => RestartLimit::Cpu,
             Some(HeadroomLimit::Check(check) | HeadroomLimit::OverBudget(check))
@@ -73,7 +73,9 @@ impl Answers {
         };
         RestartHeadroom { vms, limit: (vms < max_vms).then_some(limit) }
     }
+}
 
+impl Answers {
     /// How many VMs, up to `max_vms`, can be added one at a time to the host with the most free
     /// memory, and what one more exceeds.
     pub fn count_additions(&self, plan: &Plan, max_vms: u32) -> (u32, Option<HeadroomLimit>) {
@@ -157,7 +159,7 @@ impl Answers {
 
 /// The VMs that fit by the sum of memory after the largest failure, by storage and by the platform's limits.
 fn max_by_capacity(answers: &Answers) -> u32 {
-    let (cluster, best_case) = (&answers.cluster, &answers.headroom);
+    let (cluster, best_case) = (&answers.cluster, &answers.best_case.headroom);
     if best_case.is_by_disks || best_case.platform_limit.is_some() || best_case.at_most == 0 {
         return best_case.at_most;
     }

@@ -17,7 +17,7 @@ use headroom_solver::survival::{self, Level, Verdict};
 
 use super::checks::{Summary, SummaryStatus};
 use super::failure_count::{Ascent, counted_placement};
-use super::{Answers, Basis, decide_target};
+use super::{Answers, Basis, assess_target};
 use crate::scheduler::CheckedPlacement;
 
 /// The list ends after this many unconfirmed numbers of failures.
@@ -66,7 +66,7 @@ impl Tolerance {
         }
         let rows = counter.into_rows();
         let tolerated = rows.iter().take_while(|row| row.summary.status.recovers()).last();
-        let runs = !answers.cluster.vms.is_empty() && answers.tolerated().is_some();
+        let runs = !answers.cluster.vms.is_empty() && answers.runs_without_failure();
         Tolerance { count: tolerated.map(|row| row.to).or(runs.then_some(0)), rows }
     }
 
@@ -214,14 +214,14 @@ impl Answers {
         // The proposed placement depends on the target.
         if self.basis == Basis::Planned
             && failures > 0
-            && let Some(answers) = decide_target(&plan, failures, effort, checked).answers
+            && let Some(answers) = assess_target(&plan, failures, effort, checked).ok()
         {
             return Some(answers);
         }
         let mut other = self.clone();
         other.cluster.failures = failures;
-        other.planned = Answer::Undecided;
-        other.headroom.base_fits = false;
+        other.best_case.planned = Answer::Undecided;
+        other.best_case.headroom.base_fits = false;
         other.findings = self.findings.retargeted(&plan, &other.cluster);
         let target = other.target();
         let is_final = |level: &Level| {
@@ -234,10 +234,11 @@ impl Answers {
             }];
         }
         // Only the solver can show that no placement at all has the capacity.
-        if other.capacity_in(&other.levels).0 == Verdict::Undecided {
-            other.planned = placement::plan(&other.cluster, failures, effort.to_decide(&plan));
+        if other.capacity().0 == Verdict::Undecided {
+            other.best_case.planned =
+                placement::plan(&other.cluster, failures, effort.to_decide(&plan));
         }
-        other.evaluate_checks_with(&plan, checked, effort);
+        other.evaluate_checks(&plan, checked, effort);
         other.test_without_questioned_hosts(&plan, effort);
         if failures > 0 && other.summary().status == SummaryStatus::Safe {
             other.check_one_more(&plan, effort);

@@ -45,8 +45,13 @@ pub fn may_apply(plan: &Plan) -> bool {
 }
 
 /// Assesses the variants that apply to a plan, up to its target number of failures but for at least
-/// one.
-pub(super) fn variants(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<Variant> {
+/// one. `main_result` is the number of failures that capacity, quorum and storage tolerate.
+pub(super) fn variants(
+    plan: &Plan,
+    answers: &Answers,
+    main_result: Option<u32>,
+    effort: Effort,
+) -> Vec<Variant> {
     let failures = answers.cluster.failures.max(1);
     let assess_variant = |count: MemoryAccounting, modified_plan: Plan, max_released: Memory| {
         let cluster = with_startup_reserve(validate::cluster(&modified_plan)?, max_released);
@@ -58,7 +63,7 @@ pub(super) fn variants(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<Va
             // is a lower bound. The startup reserve is sufficient but not necessary, so this
             // variant refutes nothing.
             MemoryAccounting::GivingBack => {
-                Variant { count, tolerated: tolerated.max(answers.tolerated()), is_refuted: false }
+                Variant { count, tolerated: tolerated.max(main_result), is_refuted: false }
             }
         })
     };
@@ -70,7 +75,7 @@ pub(super) fn variants(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<Va
         EffectivePolicy::from_plan(plan).dynamic_memory.value == DynamicMemoryCount::Assigned;
     let any_vm_releases = counts_assigned && plan.vms.iter().any(releases_startup_memory);
     // Releasing memory cannot help if the next failure loses quorum or storage.
-    let first_unproved = answers.tolerated().map_or(0, |max_failures| max_failures + 1);
+    let first_unproved = main_result.map_or(0, |max_failures| max_failures + 1);
     let is_capacity_limited = answers.ground.after(first_unproved).overall() == Health::Kept;
     let with_release = (any_vm_releases && is_capacity_limited).then(|| {
         let (modified_plan, max_released) = with_startup_memory_released(plan);

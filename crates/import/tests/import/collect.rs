@@ -21,11 +21,11 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use headroom_analysis::what_if::{Change, what_if};
-use headroom_assess::assess::assess;
 use headroom_assess::assess::checks::{CheckState, Summary, SummaryStatus};
 use headroom_import::detect_and_open_text;
 use headroom_model::model::{CheckKind, NoteResult, Plan, VmGroup};
 use headroom_model::settings::Effort;
+use test_support::full::assess_fully;
 
 const README: &str = include_str!("../../../../docs/collect/README.md");
 
@@ -181,7 +181,7 @@ fn open(text: &str) -> Plan {
 
 #[track_caller]
 fn summary(plan: &Plan) -> Summary {
-    let assessment = assess(plan, Effort::INTERACTIVE);
+    let assessment = assess_fully(plan, Effort::INTERACTIVE);
     let answers = assessment.answers.as_ref();
     answers.unwrap_or_else(|| panic!("{:#?}", assessment.problems)).summary()
 }

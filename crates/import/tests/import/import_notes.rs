@@ -1,12 +1,12 @@
 //! Tests that import findings are stored in the plan of the affected cluster, and in no other plan.
 
-use headroom_assess::assess::assess;
 use headroom_assess::assess::checks::{Summary, SummaryStatus};
 use headroom_document::{document, link};
 use headroom_import::{ImportedClusters, Opened, Options, detect_and_open_text};
 use headroom_model::model::{CheckKind, NoteResult, Plan, StorageKind};
 use headroom_model::settings::Effort;
 use headroom_output::import::{open, open_each};
+use test_support::full::assess_fully;
 use test_support::inventories::{codes, form_for_cluster, open_with_form, sources};
 use test_support::samples::platforms::vendors::RVTOOLS;
 
@@ -35,7 +35,7 @@ pub fn note_results(plan: &Plan, check: CheckKind) -> Vec<NoteResult> {
 }
 
 pub fn summary(plan: &Plan) -> Summary {
-    assess(plan, Effort::INTERACTIVE).answers.unwrap().summary()
+    assess_fully(plan, Effort::INTERACTIVE).answers.unwrap().summary()
 }
 
 /// Imports the edited RVTools sample. Returns the clusters North and South, and the problems that

@@ -1,12 +1,12 @@
 //! Several files that describe one cluster. All inputs are model-written.
 
-use headroom_assess::assess::assess;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_import::{Opened, Options, detect_and_open_text};
 use headroom_model::model::{CheckKind, NoteResult, Plan};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
 use headroom_output::import::preview;
+use test_support::full::assess_fully;
 use test_support::inventories::{open_with_form, sources};
 use test_support::samples::collected::COLLECTED;
 
@@ -48,7 +48,7 @@ fn cib(node: (u32, u32), vm: (u32, u32)) -> String {
 }
 
 fn status(plan: &Plan) -> SummaryStatus {
-    assess(plan, Effort::INTERACTIVE).answers.unwrap().summary().status
+    assess_fully(plan, Effort::INTERACTIVE).answers.unwrap().summary().status
 }
 
 fn clusters_in_preview(files: &[(&str, &str)]) -> usize {

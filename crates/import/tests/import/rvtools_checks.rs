@@ -243,8 +243,9 @@ own,True,900000,50,450000,e1";
             &plan,
             headroom_model::settings::Effort::THOROUGH
         )
-        .answers()
+        .overview()
         .unwrap()
+        .best_case()
         .headroom
         .at_most,
         3

@@ -1,6 +1,5 @@
 //! Tests of hosts that VMs refer to but that no table lists, and of offline hosts.
 
-use headroom_assess::assess::assess;
 use headroom_import::{Choice, Options, Preview, detect_and_open_text, without_example_data};
 use headroom_model::base::problem::{Place, Severity};
 use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup};
@@ -8,6 +7,7 @@ use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
 use headroom_output::import::{open, preview};
 
+use test_support::full::assess_fully;
 use test_support::inventories::{codes, open_with_form, plan_lines, sources};
 use test_support::wording;
 
@@ -48,7 +48,7 @@ fn referenced_hosts_have_no_size_and_block_assessment() {
     assert_eq!(codes(&opened), ["E3423"]);
     let cause = &opened.problems.iter().find(|problem| problem.code.0 == 3423).unwrap().cause;
     wording::check(cause, &["2", "north1", "north2.example.org"]);
-    let assessment = assess(&opened.plan, Effort::INTERACTIVE);
+    let assessment = assess_fully(&opened.plan, Effort::INTERACTIVE);
     assert!(assessment.answers.is_none());
     for (place, code, name) in [
         (Place::Host(0, "hosts[].memoryMib"), 1008, "north1"),
@@ -78,7 +78,7 @@ fn one_entered_size_applies_to_all_unlisted_hosts() {
         "{}",
         plan_lines(&entered.plan)
     );
-    assert!(assess(&entered.plan, Effort::INTERACTIVE).answers.is_some());
+    assert!(assess_fully(&entered.plan, Effort::INTERACTIVE).answers.is_some());
     let invalid = Options::from_form("form=1&cluster=0&host-memory=much&host-cores=48");
     let invalid = open(&sources, &invalid, None).unwrap();
     assert_eq!(codes(&invalid), ["E3601", "E3423"]);
@@ -181,7 +181,7 @@ fn keeps_offline_nodes_with_or_without_size() {
     assert!(text.contains("p4 0 GiB 0 cores 2.5 GHz offline\np5 0 GiB"), "{text}");
     let problem = opened.problems.iter().find(|problem| problem.code.0 == 3426).unwrap();
     wording::check(&problem.cause, &["2", "p4", "p5"]);
-    assert!(assess(&opened.plan, Effort::INTERACTIVE).answers.is_some());
+    assert!(assess_fully(&opened.plan, Effort::INTERACTIVE).answers.is_some());
     let with_sizes = proxmox_resources(r#","maxcpu":8,"maxmem":34359738368"#);
     let text = plan_lines(&detect_and_open_text(&with_sizes, None).unwrap().plan);
     assert!(text.contains("p4 32 GiB 8 cores 8 threads 2.5 GHz offline"), "{text}");

@@ -29,11 +29,11 @@ pub use markdown::markdown;
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::PlacementGoal;
 use headroom_analysis::analysis::chosen_failure::TABLE_EFFORT;
+use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::proof::{self, Formula};
-use headroom_assess::assess::Answers;
 use headroom_assess::migration::timeout;
 use headroom_model::model::Plan;
-use headroom_model::settings::{EffectivePolicy, Effort};
+use headroom_model::settings::Effort;
 use headroom_solver::packing::bounds::Reason;
 use headroom_text::chart::Drawing;
 use headroom_text::chart::curves::curves;
@@ -126,7 +126,6 @@ pub fn exported(plan: &Plan, kind: &str, effort: Effort) -> Option<Exported> {
 }
 
 /// The same as [`exported`], from an existing analysis.
-#[allow(clippy::disallowed_methods, reason = "proofs and levels are about capacity alone")]
 pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
     let plan = analysis.plan();
     let file = |suffix: &str, media_type: &'static str, text: String| Exported {
@@ -150,11 +149,8 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
         let text = markdown(&title(plan), &sections);
         return Some(file("-report.md", "text/markdown;charset=utf-8", text));
     }
-    let answers = match kind {
-        "formula" | "proof" => analysis.full_answers()?,
-        "levels" | "pairs" => analysis.answers_with_levels()?,
-        _ => analysis.overview()?.answers(),
-    };
+    let overview = analysis.overview()?;
+    let answers = overview.answers();
     const CSV: &str = "text/csv;charset=utf-8";
     const TEXT: &str = "text/plain;charset=utf-8";
     Some(match kind {
@@ -165,7 +161,7 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
             file("-restarts.csv", CSV, restarts_csv(&rows))
         }
         "formula" | "proof" => {
-            let refutation = proof::refutation(answers)?;
+            let refutation = proof::refutation(overview.capacity_evidence())?;
             let merged = answers.cluster.with_merged_affinity();
             let formula = Formula::new(&merged, &refutation.failed);
             // A formula is only useful with a proof that can be checked.
@@ -189,13 +185,13 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
             file(&suffix, TEXT, text)
         }
         "levels" => {
-            let mut drawing = levels::drawing(answers, &answers.levels);
+            let mut drawing = levels::drawing(overview.capacity_levels());
             drawing.caption =
                 format!("{} {}", ToleranceText::new(analysis)?.text(), drawing.caption);
             file(&chart_suffix, "image/svg+xml", svg(&drawing, &title(plan)))
         }
         _ => {
-            let drawing = standalone_chart(kind, plan, analysis.policy(), answers)?;
+            let drawing = standalone_chart(kind, overview)?;
             file(&chart_suffix, "image/svg+xml", svg(&drawing, &title(plan)))
         }
     })
@@ -222,35 +218,39 @@ pub fn why_none(plan: &Plan, kind: &str, effort: Effort) -> String {
 }
 
 /// The same as [`why_none`], from an existing analysis.
-#[allow(clippy::disallowed_methods, reason = "proofs and levels are about capacity alone")]
 pub fn explain_missing(analysis: &Analysis, kind: &str) -> String {
     if let Some(reason) = unsupported(analysis.plan(), kind) {
         return reason.to_owned();
     }
-    let is_proof = matches!(kind, "formula" | "proof");
-    let Some(answers) = (if is_proof {
-        analysis.full_answers()
-    } else {
-        analysis.overview().map(|overview| overview.answers())
-    }) else {
+    let Some(overview) = analysis.overview() else {
         return "The plan has errors. Assess it to list them.".to_owned();
     };
-    let explanation = match (kind, proof::refutation(answers).map(|explanation| explanation.reason))
-    {
-        ("formula" | "proof", None) => {
-            "No number of failures was proved infeasible, so there is nothing to prove."
-        }
-        (
-            "formula" | "proof",
-            Some(Reason::NoPlacement { .. } | Reason::Exhausted { .. } | Reason::NoRestart { .. }),
-        ) => "The result came from trying every placement, which leaves no proof for a checker.",
-        ("formula" | "proof", Some(_)) => "The proof would be too long to check.",
-        ("placement" | "moves" | "fewest-moves", _) => {
-            "No placement was found that survives the target failures."
-        }
-        ("outage", _) => "No VM restarts after the worst failure.",
-        _ => "The plan has no results of this kind.",
+    let by_capacity = match kind {
+        "formula" | "proof" => overview.capacity_evidence(),
+        _ => overview.answers().capacity_only(),
     };
+    let explanation =
+        match (kind, proof::refutation(by_capacity).map(|explanation| explanation.reason)) {
+            ("formula" | "proof", None) => {
+                "No number of failures was proved infeasible, so there is nothing to prove."
+            }
+            (
+                "formula" | "proof",
+                Some(
+                    Reason::NoPlacement { .. }
+                    | Reason::Exhausted { .. }
+                    | Reason::NoRestart { .. },
+                ),
+            ) => {
+                "The result came from trying every placement, which leaves no proof for a checker."
+            }
+            ("formula" | "proof", Some(_)) => "The proof would be too long to check.",
+            ("placement" | "moves" | "fewest-moves", _) => {
+                "No placement was found that survives the target failures."
+            }
+            ("outage", _) => "No VM restarts after the worst failure.",
+            _ => "The plan has no results of this kind.",
+        };
     format!("The “{kind}” export is not available. {explanation}")
 }
 
@@ -271,18 +271,16 @@ fn update_schedule_csv(analysis: &Analysis) -> Option<String> {
 }
 
 /// Draws a chart that is not in [`TOPIC_CHARTS`].
-fn standalone_chart(
-    kind: &str,
-    plan: &Plan,
-    policy: &EffectivePolicy,
-    answers: &Answers,
-) -> Option<Drawing> {
+fn standalone_chart(kind: &str, overview: Overview) -> Option<Drawing> {
+    let (plan, policy, answers) =
+        (overview.plan(), overview.analysis().policy(), overview.answers());
     match kind {
         "hosts" => Some(hosts(plan, policy, answers, answers.assumed_placement(), None).drawing),
 
         "pairs" => {
             let is_small = plan.host_count() <= pairs::MAX_HOSTS;
-            is_small.then(|| pairs::Matrix::from_answers(answers, &|_| true).drawing())
+            let by_capacity = overview.capacity_levels();
+            is_small.then(|| pairs::Matrix::new(by_capacity, &|_| true).drawing())
         }
         "times" => migration::downtime_chart(plan, &answers.migration),
         _ => {

@@ -18,8 +18,7 @@ const HEADERS: [&str; 7] =
 /// The proposed placement, or else the current one. `None` if it lacks the capacity for the target.
 pub(super) fn proposed(analysis: &Analysis) -> Option<String> {
     let (plan, answers) = (analysis.plan(), analysis.overview()?.answers());
-    let has_capacity =
-        |answers: &Answers| answers.capacity_in(&answers.levels).0 == Verdict::Survives;
+    let has_capacity = |answers: &Answers| answers.capacity().0 == Verdict::Survives;
     match analysis.overview()?.placement_for(PlacementGoal::Rebalance) {
         Ok(change) => {
             let is_optional = analysis.overview()?.placement().is_err();

@@ -249,7 +249,7 @@ impl Advice {
     }
 
     pub(super) fn new(analysis: &Analysis) -> Advice {
-        let fixes = analysis.fixes(&mut |_| {});
+        let fixes = analysis.next_actions(&mut |_| {});
         let actions = fixes.iter().flat_map(|fixes| &fixes.actions);
         let actions = actions.map(|action| RecommendedAction {
             steps: action_sentences(action),
@@ -258,8 +258,8 @@ impl Advice {
             changes: ClusterChange::list(&action.changes()),
             optional: fixes.is_some_and(|fixes| action.is_optional(&fixes.now)),
         });
-        let power_off = analysis.hosts_off().and_then(|power_off| {
-            let summary = power_off.then.as_ref()?.1.uncounted_summary();
+        let power_off = analysis.advice().hosts_off().and_then(|(power_off, _)| {
+            let summary = power_off.then.as_ref()?.summary.clone();
             Some(RecommendedAction {
                 steps: vec![describe(analysis, "off")?.headline],
                 status: summary.status.key(),
@@ -271,9 +271,9 @@ impl Advice {
         Advice {
             power_off,
             actions: actions.collect(),
-            hosts_to_buy: analysis.hosts_to_buy().iter().map(HostsToBuy::new).collect(),
-            frontier: analysis.frontier().map(Frontier::new),
-            growth: analysis.growth().map(Growth::new),
+            hosts_to_buy: analysis.advice().hosts_to_buy().iter().map(HostsToBuy::new).collect(),
+            frontier: analysis.advice().frontier().map(Frontier::new),
+            growth: analysis.advice().growth().map(Growth::new),
             answers: describe_all(analysis).into_iter().map(Answered::new).collect(),
         }
     }
@@ -348,7 +348,7 @@ fn vm_size(size: ProbeVm) -> VmSize {
 impl HostsToBuy {
     /// The hosts to buy for a plan that has no host in service.
     pub(super) fn needed(analysis: &Analysis) -> Vec<HostsToBuy> {
-        analysis.hosts_needed().iter().map(HostsToBuy::new).collect()
+        analysis.advice().hosts_needed().iter().map(HostsToBuy::new).collect()
     }
 
     fn new(purchases: &advice::Purchases) -> HostsToBuy {

@@ -2,7 +2,7 @@
 
 use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::variants::MemoryAccounting;
-use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::assess::{Answers, Basis, BestCase, CapacityLevels, CapacityOnly};
 use headroom_assess::scheduler::{Prediction, PredictionKind};
 use headroom_model::settings::Effort;
 use headroom_solver::cluster::{Cluster, FailureUnit, Placement, UnitIndex, VmIndex};
@@ -207,14 +207,22 @@ pub struct AfterFailure {
 }
 
 impl FailoverCapacity {
-    /// Builds the failover capacity section of the report.
+    /// Builds the failover capacity section of the report. A refutation in `best_case` decides the
+    /// levels that their own search left open.
     pub(super) fn new(
-        answers: &Answers,
         overview: Overview,
+        best_case: &BestCase,
         options: &Options,
-        effort: Effort,
     ) -> FailoverCapacity {
-        let mut section = FailoverCapacity::from_answers(answers, options, effort);
+        let (answers, effort) = (overview.answers(), overview.analysis().effort());
+        let only_target =
+            options.failures.map(|_| CapacityLevels::at_target(overview.plan(), answers, effort));
+        let by_capacity = match &only_target {
+            Some(levels) => answers.capacity_only().with_levels(levels),
+            None => overview.capacity_levels(),
+        };
+        let mut section =
+            FailoverCapacity::by_capacity(by_capacity.with_best_case(best_case), options, effort);
         let mut failures = overview.failures();
         if failures.is_lower_bound() && failures.count() < section.tolerated {
             failures = overview.with_exact_count().failures();
@@ -225,9 +233,12 @@ impl FailoverCapacity {
     }
 
     /// The same section, but `tolerated` counts only capacity, quorum and storage.
-    #[allow(clippy::disallowed_methods, reason = "released fields count capacity alone")]
-    pub fn from_answers(answers: &Answers, options: &Options, effort: Effort) -> FailoverCapacity {
-        let cluster = &answers.cluster;
+    pub fn by_capacity(
+        by_capacity: CapacityOnly,
+        options: &Options,
+        effort: Effort,
+    ) -> FailoverCapacity {
+        let (answers, cluster) = (by_capacity.answers, &by_capacity.answers.cluster);
         let (basis, placed_by_headroom) = match answers.basis {
             Basis::Given => ("given", 0),
             Basis::Completed(placed) => ("completed", placed),
@@ -241,9 +252,9 @@ impl FailoverCapacity {
                 let unplaced = units_down(cluster, &answers.placement, &[], &[]);
                 Reason::new(cluster, reason, &unplaced)
             }),
-            tolerated: answers.tolerated(),
-            levels: answers.levels.iter().map(|level| Level::new(answers, level)).collect(),
-            counted_otherwise: answers
+            tolerated: by_capacity.tolerated(),
+            levels: by_capacity.levels.iter().map(|level| Level::new(by_capacity, level)).collect(),
+            counted_otherwise: by_capacity
                 .variants
                 .iter()
                 .map(|variant| CountedOtherwise {
@@ -296,11 +307,12 @@ impl Quorum {
 }
 
 impl Level {
-    fn new(answers: &Answers, level: &survival::Level) -> Level {
+    fn new(by_capacity: CapacityOnly, level: &survival::Level) -> Level {
+        let answers = by_capacity.answers;
         Level {
             failures: level.failures,
-            verdict: verdict_key(answers.verdict(level)),
-            room: verdict_key(answers.capacity_verdict(level)),
+            verdict: verdict_key(by_capacity.verdict(level)),
+            room: verdict_key(by_capacity.capacity_verdict(level)),
             votes: health_key(answers.ground.after(level.failures).votes),
             data: storage_key(&answers.ground, answers.ground.after(level.failures)),
             sets: Number::count(level.sets),

@@ -1,11 +1,8 @@
 //! Builds each cluster's row of a fleet comparison, from the same results as its report.
 
 use headroom_analysis::analysis::Analysis;
-use headroom_assess::assess::Answers;
-use headroom_assess::assess::checks::CheckState;
-use headroom_model::model::{CheckKind, Plan};
+use headroom_model::model::Plan;
 use headroom_model::update::Update;
-use headroom_solver::survival::Verdict;
 use headroom_text::report::fleet::FleetCluster;
 use serde::{Deserialize, Serialize};
 
@@ -68,13 +65,4 @@ impl UpdateLine {
             text: format!("The cluster is new.{}", sentences.unwrap_or_default()),
         }
     }
-}
-
-/// Whether a longer search could change the summary of these answers. Only outside programs use it.
-pub fn needs_longer_search(answers: &Answers) -> bool {
-    let restart = answers.uncounted_summary().check(CheckKind::Restart).cloned();
-    answers.is_provisional()
-        || answers.capacity_in(&answers.levels).0 == Verdict::Undecided
-        || restart.is_some_and(|check| check.state == CheckState::Unconfirmed && check.is_serious)
-        || (answers.headroom.at_least == 0 && answers.headroom.at_most > 0)
 }

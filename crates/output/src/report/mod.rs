@@ -52,7 +52,7 @@ mod storage;
 mod summary;
 
 use headroom_analysis::analysis::Analysis;
-use headroom_assess::assess::Assessment;
+use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_assess::scheduler::RestartState;
 use headroom_model::model::Plan;
@@ -160,31 +160,12 @@ pub fn assess(plan: &Plan, options: &Options) -> Report {
 
 /// The analysis of a plan with the effort and the failure target of `options`.
 pub fn analysis(plan: &Plan, options: &Options) -> Analysis<'static> {
-    let analysis = Analysis::owning(options.apply_to(plan), options.effort.steps(plan));
-    match options.failures {
-        Some(failures) => analysis.only_for_failures(failures),
-        None => analysis,
-    }
-}
-
-/// Assesses a plan for a report. Also returns the assessed plan, whose failure target `options` may
-/// override.
-#[allow(clippy::disallowed_methods, reason = "released fields count capacity alone")]
-pub fn assessment(plan: &Plan, options: &Options) -> (Plan, Assessment) {
-    let analysis = analysis(plan, options);
-    (analysis.plan().clone(), analysis.full_assessment().clone())
-}
-
-/// Builds a report from an existing assessment of `plan`.
-pub fn from_assessment(plan: &Plan, assessment: &Assessment, options: &Options) -> Report {
-    let effort = options.effort.steps(plan);
-    from_analysis(&Analysis::from_assessment(plan, assessment, effort), options)
+    Analysis::owning(options.apply_to(plan), options.effort.steps(plan))
 }
 
 /// The report of an analysis. `options` selects the sections; the analysis has its own effort.
-#[allow(clippy::disallowed_methods, reason = "released fields count capacity alone")]
 pub fn from_analysis(analysis: &Analysis, options: &Options) -> Report {
-    let (plan, assessment) = (analysis.plan(), analysis.full_assessment());
+    let (plan, overview) = (analysis.plan(), analysis.overview());
     Report {
         format: FORMAT,
         version: VERSION,
@@ -197,65 +178,57 @@ pub fn from_analysis(analysis: &Analysis, options: &Options) -> Report {
         pools: plan.pools.iter().map(|pool| PoolSettings::new(pool, plan)).collect(),
         operations: Operations::new(plan, plan),
         hosts: HostMemory::from_plan(plan),
-        problems: problems(&assessment.problems, Some(plan)),
-        answers: sections(analysis, options),
-        hosts_needed: match assessment.answers {
+        problems: problems(&analysis.problems_with_best_case(), Some(plan)),
+        answers: overview.map(|overview| sections(overview.with_exact_count(), options)),
+        hosts_needed: match overview {
             Some(_) => Vec::new(),
             None => HostsToBuy::needed(analysis),
         },
     }
 }
 
-/// Builds the result sections, or returns `None` if the plan could not be assessed.
-#[allow(clippy::disallowed_methods, reason = "released fields count capacity alone")]
-fn sections(analysis: &Analysis, options: &Options) -> Option<Sections> {
-    let (plan, effort) = (analysis.plan(), analysis.effort());
-    let (answers, overview) = (analysis.full_answers()?, analysis.overview()?.with_exact_count());
-    Some(Sections {
+/// Builds the result sections.
+fn sections(overview: Overview, options: &Options) -> Sections {
+    let (plan, analysis, answers) = (overview.plan(), overview.analysis(), overview.answers());
+    // The exact count of failures reuses the levels, so they come first.
+    let failover_capacity = FailoverCapacity::new(overview, overview.best_case(), options);
+    Sections {
         summary: Summary {
             headroom: Some(SummaryHeadroom::new(overview)),
             after_fix: summary::AfterFix::new(overview),
             ..Summary::with_tolerance(plan, answers, overview.tolerance())
         },
-        failover_capacity: FailoverCapacity::new(answers, overview, options, effort),
+        failover_capacity,
         migration: Migration::from_answers(plan, answers),
-        placement: placement_section(analysis)?,
+        placement: placement_section(overview),
         checked_moves: options.moves.then(|| CheckedMoves::new(overview)),
-        moves: options
-            .moves
-            .then(|| analysis.moves())
-            .flatten()
-            .map(|moves| Moves::new(&answers.cluster, moves)),
+        moves: options.moves.then(|| Moves::new(&answers.cluster, overview.moves_by_capacity())),
         advice: options.advice.then(|| Advice::new(analysis)),
         readiness: options.advice.then(|| Readiness::new(analysis)),
-        rules: options.rules.then(|| Rules::new(analysis, answers)),
+        rules: options.rules.then(|| Rules::new(overview)),
         patch_night: options.schedule.then(|| PatchNight::new(analysis)).flatten(),
         outages: options.outage.then(|| Outages::new(plan, answers, analysis.timelines())),
         year: options.year.then(|| analysis.year()).flatten().map(Year::new),
-    })
+    }
 }
 
 /// The proposed placement and the best-case headroom.
-#[allow(clippy::disallowed_methods, reason = "released fields count capacity alone")]
-fn placement_section(analysis: &Analysis) -> Option<Placement> {
-    let (plan, answers) = (analysis.plan(), analysis.answers_with_best_case()?);
+fn placement_section(overview: Overview) -> Placement {
+    let (answers, best_case) = (overview.answers(), overview.best_case());
     let mut placement = Placement::new(
-        plan,
-        analysis.policy(),
+        overview.plan(),
+        overview.analysis().policy(),
         &answers.cluster,
-        &answers.planned,
-        &answers.headroom,
+        &best_case.planned,
+        &best_case.headroom,
     );
-    if answers.restart.state == RestartState::Pass
-        && analysis.overview()?.status() != SummaryStatus::NotSafe
-    {
-        placement.headroom.with_restart_check = analysis
-            .overview()?
-            .headroom()
-            .map(|headroom| headroom.vms.min(answers.headroom.at_least))
-            .or_else(|| analysis.restart_headroom().map(|headroom| headroom.vms));
+    if answers.restart.state == RestartState::Pass && overview.status() != SummaryStatus::NotSafe {
+        placement.headroom.with_restart_check = Some(match overview.headroom() {
+            Some(headroom) => headroom.vms.min(best_case.headroom.at_least),
+            None => overview.best_case_with_restart_check().vms,
+        });
     }
-    Some(placement)
+    placement
 }
 
 /// Renders the report as indented JSON, with fields in a fixed order.

@@ -1,11 +1,7 @@
 //! The JSON form of the moves that make a cluster safe.
 
-use headroom_analysis::advice::moves::{
-    Advice, Move, MoveMethod, Moves as Found, Proof, fewest_moves,
-};
+use headroom_analysis::advice::moves::{Advice, Move, MoveMethod, Moves as Found, Proof};
 use headroom_analysis::analysis::overview::{Overview, ProposedMove};
-use headroom_assess::assess::Answers;
-use headroom_model::settings::Effort;
 use headroom_solver::cluster::Cluster;
 use serde::Serialize;
 
@@ -75,13 +71,6 @@ pub enum MovesProof {
 }
 
 impl Moves {
-    /// Searches for the fewest moves that make the cluster safe, and builds their report section.
-    pub fn from_answers(answers: &Answers, effort: Effort) -> Moves {
-        let cluster = &answers.cluster;
-        let advice = fewest_moves(cluster, &answers.planned, &answers.migration, effort);
-        Moves::new(cluster, &advice)
-    }
-
     pub(super) fn new(cluster: &Cluster, advice: &Advice) -> Moves {
         let empty = Moves {
             verdict: "none",

@@ -54,15 +54,12 @@ pub fn failover_capacity(plan: &Plan, options: &Options) -> Part<FailoverCapacit
     capacity_part(&super::analysis(plan, options), options)
 }
 
-#[allow(clippy::disallowed_methods, reason = "released fields count capacity alone")]
 fn capacity_part(analysis: &Analysis, options: &Options) -> Part<FailoverCapacity> {
     Part {
         problems: problems(analysis.problems(), Some(analysis.plan())),
-        answer: analysis.answers_with_levels().zip(analysis.overview()).map(
-            |(answers, overview)| {
-                FailoverCapacity::new(answers, overview, options, analysis.effort())
-            },
-        ),
+        answer: analysis.overview().map(|overview| {
+            FailoverCapacity::new(overview, &overview.answers().best_case, options)
+        }),
     }
 }
 
@@ -83,6 +80,6 @@ pub fn placement(plan: &Plan, options: &Options) -> Part<Placement> {
     let analysis = super::analysis(plan, options);
     Part {
         problems: problems(analysis.problems(), Some(analysis.plan())),
-        answer: super::placement_section(&analysis),
+        answer: analysis.overview().map(super::placement_section),
     }
 }

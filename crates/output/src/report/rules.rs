@@ -2,11 +2,10 @@
 
 #![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
-use headroom_analysis::analysis::Analysis;
+use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::rules::{Agreement, RuleComparison, RuleVerdict, target_host_failures};
 use headroom_assess::assess::Answers;
 use headroom_model::model::Plan;
-use headroom_model::settings::Effort;
 use headroom_text::report::blocks::{Row, Table};
 use headroom_text::report::rules::{calculation_tables, headline, why};
 use serde::Serialize;
@@ -70,16 +69,13 @@ pub struct FigureTable {
 
 impl Rules {
     /// Evaluates every vendor rule with its documented defaults.
-    pub fn from_answers(plan: &Plan, answers: &Answers) -> Rules {
-        Rules::new(&Analysis::from_answers(plan, answers, Effort::QUICK), answers)
-    }
-
-    pub(super) fn new(analysis: &Analysis, answers: &Answers) -> Rules {
-        let (plan, comparisons) = (analysis.plan(), analysis.vendor_rules());
+    pub(super) fn new(overview: Overview) -> Rules {
+        let (plan, answers) = (overview.plan(), overview.answers());
+        let comparisons = overview.analysis().vendor_rules();
         Rules {
             failures: answers.cluster.failures,
             hosts: target_host_failures(&answers.cluster),
-            headline: headline(answers, comparisons),
+            headline: headline(overview.capacity_levels(), comparisons),
             rules: comparisons
                 .iter()
                 .map(|comparison| RuleResult::new(plan, answers, comparison))

@@ -219,7 +219,7 @@ impl SummaryHeadroom {
             vcpus: size.vcpus,
             limited_by: headroom.and_then(limit_key),
             disk_space_checked: overview.answers().checks_disk_space(),
-            vms_when_settled: analysis.headroom_when_settled(),
+            vms_when_settled: overview.headroom_when_settled(),
             on_chosen_hosts: ChosenHeadroom::new(overview),
             memory_full_percent: headroom
                 .and_then(|headroom| headroom.memory_percent)
@@ -306,7 +306,6 @@ impl FailuresVerdict {
 }
 
 impl Summary {
-    #[allow(clippy::disallowed_methods, reason = "the caller passes the overview's count")]
     pub(crate) fn with_tolerance(
         plan: &headroom_model::model::Plan,
         answers: &Answers,
@@ -323,7 +322,6 @@ impl Summary {
     }
 
     /// The verdict alone. Counting failures needs the plan, so only the target counts here.
-    #[allow(clippy::disallowed_methods, reason = "the released headline states the target")]
     pub fn new(answers: &Answers) -> Summary {
         let summary = answers.summary();
         Summary {
@@ -344,7 +342,7 @@ impl Summary {
 impl MemoryResults {
     fn new(answers: &Answers) -> Option<MemoryResults> {
         let comparison = answers.memory_comparison()?;
-        let selected = answers.capacity_in(&answers.levels).0;
+        let selected = answers.capacity().0;
         let [selected, other] = [selected, comparison.other].map(|verdict| match verdict {
             Verdict::Survives => CheckState::Pass.key(),
             Verdict::Fails => CheckState::Fail.key(),

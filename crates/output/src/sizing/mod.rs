@@ -128,8 +128,7 @@ pub fn serializable(sizing: &sizing::Sizing) -> Sizing<impl Serialize> {
             host_clock_mhz: option.details.clock.map(|clock| Number::count(clock.mhz())),
             host_drives: option.details.drives,
             host_drive_gigabytes: option.details.drive_size.map(parts::gigabytes),
-            summary: design
-                .map(|design| parts::summary(&headroom_text::report::sizing::verdict(design))),
+            summary: design.map(|design| parts::summary(&design.verdict())),
             undecided: design.is_some_and(|design| design.is_undecided),
             bare_minimum_hosts: design.and_then(|design| Some(design.bare_minimum? as u32)),
             cpu_load_percent: design.and_then(|design| design.cpu_load).map(Number::percent),

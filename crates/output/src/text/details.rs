@@ -4,8 +4,8 @@
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::analysis::{PlacementGoal, Unchanged};
-use headroom_assess::assess::Answers;
 use headroom_assess::assess::checks::Summary;
+use headroom_assess::assess::{Answers, CapacityOnly};
 use headroom_text::report::blocks::{Cell, Table};
 use headroom_text::report::brief::{AdviceName, Brief, spread_cautions, spread_method};
 use headroom_text::report::migration::times::times_with_ranges;
@@ -13,7 +13,7 @@ use headroom_text::report::proposal::ProposalText;
 use headroom_text::report::sizing::onto::placement_table;
 use headroom_text::report::tolerance::ToleranceText;
 use headroom_text::report::{
-    self, MAX_PROOF_ROWS, VerdictText, levels, migration, placement, restart_proof, summary,
+    self, MAX_PROOF_ROWS, levels, migration, placement, restart_proof, summary,
 };
 use headroom_text::report::{best_case_sentence, headroom_answer, headroom_evidence};
 
@@ -22,7 +22,7 @@ use super::{load, overview};
 
 /// Adds everything that follows the status.
 pub(super) fn add(outline: &mut Outline, overview: Overview, summary: &Summary) {
-    let (analysis, answers) = (overview.analysis(), overview.answers());
+    let answers = overview.answers();
     let brief = Brief::new(overview, AdviceName::Option);
     checks(outline, answers, summary);
     outline.blank();
@@ -31,7 +31,7 @@ pub(super) fn add(outline: &mut Outline, overview: Overview, summary: &Summary) 
     overview::comparison(outline, &beside);
     if !answers.cluster.vms.is_empty() {
         sections(outline, overview, &brief);
-        load::host_load(outline, analysis, answers);
+        load::host_load(outline, overview);
     }
 }
 
@@ -62,20 +62,14 @@ fn checks(outline: &mut Outline, answers: &Answers, summary: &Summary) {
 }
 
 /// Adds the sections on failover capacity, headroom, placement and migration.
-#[allow(
-    clippy::disallowed_methods,
-    reason = "the details add the evidence and the labeled best case"
-)]
 fn sections(outline: &mut Outline, overview: Overview, brief: &Brief) {
-    let analysis = overview.analysis();
-    let (plan, Some(answers)) = (analysis.plan(), analysis.full_answers()) else {
-        return;
-    };
+    let (plan, analysis, answers) = (overview.plan(), overview.analysis(), overview.answers());
+    let by_capacity = overview.capacity_evidence();
     outline.heading("Failover capacity");
     tolerance(outline, analysis);
     outline.paragraphs(1, [brief.memory.text(false)]);
     outline.paragraphs(1, brief.domains.iter().map(|(_, text)| text));
-    failover_capacity(outline, answers, &report::verdict(answers, &answers.levels));
+    failover_capacity(outline, by_capacity);
 
     outline.heading("Headroom");
     let (text, probe) = (headroom_answer(analysis), report::probe(plan, analysis.policy()));
@@ -83,14 +77,14 @@ fn sections(outline: &mut Outline, overview: Overview, brief: &Brief) {
         Some(text.text()),
         brief.headroom.larger.clone().filter(|_| overview.headroom().is_some()),
         overview.headroom().map(|headroom| headroom_evidence(headroom).join(" ")),
-        best_case_sentence(answers, probe, overview.headroom()),
-        report::headroom(answers, probe).limit,
+        best_case_sentence(answers, by_capacity.best_case, probe, overview.headroom()),
+        report::headroom(answers, by_capacity.best_case, probe).limit,
     ];
     outline.paragraphs(1, sentences.into_iter().flatten());
-    outline.blocks(1, &summary::proof_of_limit(answers));
+    outline.blocks(1, &summary::proof_of_limit(overview));
     outline.paragraphs(1, report::hosts::reserve_sentences(plan));
 
-    proposed_placement(outline, analysis, answers);
+    proposed_placement(outline, overview, by_capacity);
 
     outline.heading("Migration");
     outline.paragraphs(1, [migration::takeaway(plan, &answers.migration)]);
@@ -110,7 +104,8 @@ fn tolerance(outline: &mut Outline, analysis: &Analysis) {
 }
 
 /// Adds the result for each number of failures, with its worst case and proof.
-fn failover_capacity(outline: &mut Outline, answers: &Answers, verdict: &VerdictText) {
+fn failover_capacity(outline: &mut Outline, by_capacity: CapacityOnly) {
+    let (answers, verdict) = (by_capacity.answers, report::verdict(by_capacity));
     let cluster = &answers.cluster;
 
     outline.paragraphs(1, verdict.next.iter().chain(&verdict.besides));
@@ -121,8 +116,8 @@ fn failover_capacity(outline: &mut Outline, answers: &Answers, verdict: &Verdict
     let is_trivial = |failures: u32| {
         failures > answers.target() && failures as usize >= cluster.failure_units.len()
     };
-    for level in answers.levels.iter().filter(|level| !is_trivial(level.failures)) {
-        let sentence = levels::sentence(answers, level);
+    for level in by_capacity.levels.iter().filter(|level| !is_trivial(level.failures)) {
+        let sentence = levels::sentence(by_capacity, level);
         outline.paragraphs(1, [format!("k = {}: {sentence}", level.failures)]);
         let Some(worst) = &level.worst else { continue };
         let worst_set = levels::worst_set(answers, worst);
@@ -135,23 +130,24 @@ fn failover_capacity(outline: &mut Outline, answers: &Answers, verdict: &Verdict
     }
 }
 
-fn proposed_placement(outline: &mut Outline, analysis: &Analysis, answers: &Answers) {
+fn proposed_placement(outline: &mut Outline, overview: Overview, by_capacity: CapacityOnly) {
+    let analysis = overview.analysis();
     outline.heading("Placement");
     outline
         .paragraphs(1, ProposalText::new(analysis, PlacementGoal::Fewest).map(|text| text.text()));
-    outline.paragraphs(1, analysis.overview().map(spread_method));
-    outline.paragraphs(1, analysis.overview().into_iter().flat_map(spread_cautions));
-    if let Some(counts) = analysis.overview().and_then(placement_table) {
+    outline.paragraphs(1, [spread_method(overview)]);
+    outline.paragraphs(1, spread_cautions(overview));
+    if let Some(counts) = placement_table(overview) {
         outline.table(1, &Table { caption: "VMs per host after the fix".to_owned(), ..counts });
     }
-    if answers.refuted().is_some() {
-        outline.paragraphs(1, [headroom_text::report::placement::placement(answers).sentence]);
+    if by_capacity.refuted().is_some() {
+        outline.paragraphs(1, [placement::placement(by_capacity).sentence]);
     }
-    outline.blocks(1, &summary::proof_of_no_placement(answers));
-    let shown = match analysis.overview().map(Overview::placement) {
-        Some(Ok(change)) => Some(("Proposed placement", change.answers())),
-        Some(Err(Unchanged::NotNeeded)) => Some(("Current placement", answers)),
-        _ => None,
+    outline.blocks(1, &summary::proof_of_no_placement(overview));
+    let shown = match overview.placement() {
+        Ok(change) => Some(("Proposed placement", change.answers())),
+        Err(Unchanged::NotNeeded) => Some(("Current placement", overview.answers())),
+        Err(_) => None,
     };
     if let Some((caption, Answers { cluster, placement, .. })) = shown {
         let rows = cluster.unit_indices().filter_map(|unit| {

@@ -1,7 +1,6 @@
 //! Bars for the memory load of hosts.
 
-use headroom_analysis::analysis::Analysis;
-use headroom_assess::assess::Answers;
+use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::checks::words;
 use headroom_model::base::Status;
 use headroom_model::base::sorting::sort_by_key;
@@ -18,10 +17,9 @@ const BAR_WIDTH: u64 = 24;
 const HIGH_LOAD: u64 = 90;
 
 /// Adds a bar for each host after the worst failure, unless the cluster stops.
-pub(super) fn host_load(outline: &mut Outline, analysis: &Analysis, answers: &Answers) {
-    let Some(result) = analysis.worst_failure_result() else {
-        return;
-    };
+pub(super) fn host_load(outline: &mut Outline, overview: Overview) {
+    let (analysis, answers) = (overview.analysis(), overview.answers());
+    let result = overview.worst_failure();
     let outcome = &result.expected;
     if outcome.stops() || outcome.verdict == Verdict::Undecided {
         return;

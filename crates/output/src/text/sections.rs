@@ -86,12 +86,12 @@ fn all_advice(outline: &mut Outline, analysis: &Analysis) {
         return;
     }
 
-    if let Some(fixes) = analysis.fixes(&mut |_| {}) {
+    if let Some(fixes) = analysis.next_actions(&mut |_| {}) {
         outline.heading("Next steps");
         for (depth, block) in advice::numbered_fixes(fixes) {
             outline.blocks(1 + depth, &[block]);
         }
-        let problems = analysis.advice_problems().iter();
+        let problems = analysis.advice().problems().iter();
         outline
             .paragraphs(1, problems.map(|problem| format!("{} {}", problem.cause, problem.action)));
     }

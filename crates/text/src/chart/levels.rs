@@ -1,6 +1,6 @@
 //! Chart of survived failures: one bar for each number of failures.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::CapacityOnly;
 use headroom_solver::survival::Health;
 use headroom_solver::survival::{Level, Verdict};
 use serde::{Deserialize, Serialize};
@@ -10,8 +10,8 @@ use super::drawing::{BAR_HEIGHT, Row, Tone, scale_to_axis};
 
 /// The bar for one number of failures. From the left, it shows the shares of survived, undecided
 /// and failed scenarios.
-pub fn level(answers: &Answers, level: &Level) -> Row {
-    let (survived, undecided, failed) = widths(answers, level);
+pub fn level(by_capacity: CapacityOnly, level: &Level) -> Row {
+    let (survived, undecided, failed) = widths(by_capacity, level);
     let mut row = empty(level.failures);
     row.marks.clear();
     row.bar(Tone::Good, 0.0, survived, String::new());
@@ -28,11 +28,11 @@ pub fn empty(failures: u32) -> Row {
 }
 
 /// The widths of the (survived, undecided, failed) segments.
-fn widths(answers: &Answers, level: &Level) -> (f64, f64, f64) {
-    match answers.ground.after(level.failures).overall() {
+fn widths(by_capacity: CapacityOnly, level: &Level) -> (f64, f64, f64) {
+    match by_capacity.answers.ground.after(level.failures).overall() {
         // Capacity does not help without quorum or storage.
         Health::Lost => return (0.0, 0.0, AXIS_LENGTH),
-        Health::IfElsewhere if answers.capacity_verdict(level) != Verdict::Fails => {
+        Health::IfElsewhere if by_capacity.capacity_verdict(level) != Verdict::Fails => {
             return (0.0, AXIS_LENGTH, 0.0);
         }
         _ => {}
@@ -65,15 +65,17 @@ pub enum Survived {
 
 impl Survived {
     /// Classifies a level by capacity, quorum and storage.
-    pub fn from_level(answers: &Answers, level: &Level) -> Survived {
-        let quorum = &answers.ground.quorum;
-        match answers.verdict(level) {
+    pub fn from_level(by_capacity: CapacityOnly, level: &Level) -> Survived {
+        let quorum = &by_capacity.answers.ground.quorum;
+        match by_capacity.verdict(level) {
             Verdict::Survives => Survived::All,
             Verdict::Undecided => Survived::Unknown,
             Verdict::Fails if level.failed == level.sets || level.sets == 1 => Survived::None,
             Verdict::Fails if quorum.is_lost_in_every_case(level.failures) => Survived::None,
             // Quorum or storage is unavailable even before any failure.
-            Verdict::Fails if answers.ground.after(0).overall() == Health::Lost => Survived::None,
+            Verdict::Fails if by_capacity.answers.ground.after(0).overall() == Health::Lost => {
+                Survived::None
+            }
             Verdict::Fails => Survived::Some,
         }
     }

@@ -2,62 +2,54 @@
 //!
 //! The derivations of demand, capacity and times are next to the code that computes them.
 
+use headroom_analysis::analysis::Analysis;
+use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::outage;
-use headroom_assess::assess::{Answers, Assessment, Basis};
+use headroom_assess::assess::CapacityOnly;
+use headroom_assess::assess::{Answers, Basis};
 use headroom_model::base::explain::{DEFAULT, Explanation, Input};
 use headroom_model::model::Plan;
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::units::{Memory, count};
 use headroom_solver::cluster::sizing::explain_host_memory;
 use headroom_solver::cluster::{Cluster, Dimension};
-use headroom_solver::survival::{FailingSet, Level};
+use headroom_solver::survival::FailingSet;
 
 use super::FailureModel;
 use super::headroom::{headroom, probe, vm_size};
 use super::levels::capacity_share;
 use super::words::{amount, exact_memory, hosts, unit_name};
 
-/// The derivations for a key: `capacity`, `headroom`, `room` (host capacity), or `vm` with a group index. `levels`
-/// is called only if needed.
-pub fn for_key(
-    plan: &Plan,
-    assessment: &Assessment,
-    levels: impl FnOnce(&Answers) -> Vec<Level>,
-    key: &str,
-) -> Vec<Explanation> {
-    let policy = &assessment.policy;
-    match (key, &assessment.answers) {
-        ("capacity", Some(answers)) => explain_capacity(answers, &levels(answers), policy),
-        ("headroom", Some(answers)) => vec![more_vms(plan, answers, policy)],
+/// The derivations for a key: `capacity`, `headroom`, `room` (host capacity), or `vm` with a group index.
+pub fn for_key(analysis: &Analysis, key: &str) -> Vec<Explanation> {
+    let (plan, policy) = (analysis.plan(), analysis.policy());
+    match (key, analysis.overview()) {
+        ("capacity", Some(overview)) => explain_capacity(overview.capacity_levels(), policy),
+        ("headroom", Some(overview)) => vec![more_vms(overview)],
         ("room", _) => {
             let explain_host = |host| explain_host_memory(plan, policy, host);
             plan.hosts.iter().map(explain_host).collect()
         }
-        _ => match key.strip_prefix("vm ").and_then(|index| index.parse().ok()) {
-            Some(group) => explain_downtimes(plan, assessment, group),
+        (_, overview) => match key.strip_prefix("vm ").and_then(|index| index.parse().ok()) {
+            Some(group) => explain_downtimes(plan, overview.map(Overview::answers), group),
             None => Vec::new(),
         },
     }
 }
 
-fn explain_capacity(
-    answers: &Answers,
-    levels: &[Level],
-    policy: &EffectivePolicy,
-) -> Vec<Explanation> {
-    let mut explanations = vec![failover_capacity(answers, levels, policy)];
-    let worst = levels.iter().find_map(|level| level.worst.as_ref());
+fn explain_capacity(by_capacity: CapacityOnly, policy: &EffectivePolicy) -> Vec<Explanation> {
+    let mut explanations = vec![failover_capacity(by_capacity, policy)];
+    let worst = by_capacity.levels.iter().find_map(|level| level.worst.as_ref());
     let worst = worst.filter(|worst| !worst.hosts.is_empty());
-    explanations.extend(worst.map(|worst| restart_shortage(answers, worst)));
+    explanations.extend(worst.map(|worst| restart_shortage(by_capacity.answers, worst)));
     explanations
 }
 
 /// Derives the downtimes of the VMs in a group.
-fn explain_downtimes(plan: &Plan, assessment: &Assessment, group: usize) -> Vec<Explanation> {
+fn explain_downtimes(plan: &Plan, answers: Option<&Answers>, group: usize) -> Vec<Explanation> {
     let mut explanations = Vec::new();
     explanations.extend(headroom_migration::explain::quick(plan, group));
     explanations.extend(headroom_migration::explain::live(plan, group));
-    let answers = assessment.answers.as_ref();
     let group_times = answers.and_then(|answers| answers.migration.get(group));
     if group_times.is_none_or(|times| times.unplanned.is_ok()) {
         explanations.extend(outage::explain::unplanned(plan, group));
@@ -66,12 +58,8 @@ fn explain_downtimes(plan: &Plan, assessment: &Assessment, group: usize) -> Vec<
 }
 
 /// Derives the number of failures that the cluster tolerates.
-#[allow(clippy::disallowed_methods, reason = "its title says that only three checks count")]
-pub fn failover_capacity(
-    answers: &Answers,
-    levels: &[Level],
-    policy: &EffectivePolicy,
-) -> Explanation {
+pub fn failover_capacity(by_capacity: CapacityOnly, policy: &EffectivePolicy) -> Explanation {
+    let answers = by_capacity.answers;
     let mut inputs = vec![
         Input::new(
             "hosts in service",
@@ -108,7 +96,7 @@ pub fn failover_capacity(
         policy.witness.origin,
     ));
     inputs.extend(capacity_inputs(&answers.cluster, policy));
-    inputs.extend(levels.iter().map(|level| {
+    inputs.extend(by_capacity.levels.iter().map(|level| {
         Input::new(
             &format!("k = {}", level.failures),
             format!(
@@ -121,7 +109,7 @@ pub fn failover_capacity(
     }));
     Explanation {
         title: "Failover by capacity, quorum and storage".to_owned(),
-        result: match answers.tolerated_in(levels) {
+        result: match by_capacity.tolerated() {
             Some(tolerated) => {
                 FailureModel::from_cluster(&answers.cluster).counted(tolerated.into())
             }
@@ -138,9 +126,11 @@ pub fn failover_capacity(
 }
 
 /// Derives the best-case headroom.
-pub fn more_vms(plan: &Plan, answers: &Answers, policy: &EffectivePolicy) -> Explanation {
+pub fn more_vms(overview: Overview) -> Explanation {
+    let (plan, policy) = (overview.plan(), overview.analysis().policy());
+    let (answers, best_case) = (overview.answers(), overview.best_case());
     let probe = probe(plan, policy);
-    let text = headroom(answers, probe);
+    let text = headroom(answers, best_case, probe);
     let kind = answers.cluster.kind(answers.cluster.probe);
     let mut inputs = vec![
         Input::new(
@@ -157,10 +147,10 @@ pub fn more_vms(plan: &Plan, answers: &Answers, policy: &EffectivePolicy) -> Exp
             policy.vm_overhead.origin,
         ),
         policy.tolerate.input("failures to tolerate"),
-        Input::new("lower bound", count(answers.headroom.at_least.into()), "placement search"),
+        Input::new("lower bound", count(best_case.headroom.at_least.into()), "placement search"),
         Input::new(
             "upper bound",
-            count(answers.headroom.at_most.into()),
+            count(best_case.headroom.at_most.into()),
             "counting and capacity bounds",
         ),
     ];

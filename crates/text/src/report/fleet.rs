@@ -9,15 +9,13 @@ use std::collections::BTreeMap;
 
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::{Overview, SecondPlan};
-use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::{Summary, SummaryStatus};
 use headroom_model::base::Status;
 use headroom_model::base::problem::Severity;
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::base::words::{counted, list};
+use headroom_model::model::InventoryDate;
 use headroom_model::model::ProbeVm;
-use headroom_model::model::{InventoryDate, Plan};
-use headroom_model::settings::Effort;
 use headroom_model::settings::processors::is_in_service;
 use headroom_model::units::{Memory, count};
 use headroom_solver::cluster::sizing::running_memory;
@@ -106,14 +104,6 @@ impl AfterFix {
 }
 
 impl FleetCluster {
-    /// The row of a cluster whose plan was assessed.
-    pub fn from_assessment(name: &str, plan: &Plan, assessment: &Assessment) -> FleetCluster {
-        FleetCluster::new(
-            name,
-            &Analysis::from_assessment(plan, assessment, Effort::thorough(plan)),
-        )
-    }
-
     /// The row of an analysis.
     pub fn new(name: &str, analysis: &Analysis) -> FleetCluster {
         let (plan, overview) =

@@ -2,7 +2,7 @@
 
 use headroom_analysis::advice::headroom::VerifiedHeadroom;
 use headroom_assess::assess::checks::SummaryStatus;
-use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::assess::{Answers, Basis, BestCase};
 use headroom_model::base::words::{counted, verb, vms};
 use headroom_model::model::{CheckKind, FailureUnit, Plan, ProbeVm};
 use headroom_model::settings::EffectivePolicy;
@@ -125,9 +125,9 @@ pub fn keeping_target(verified: &VerifiedHeadroom) -> String {
 }
 
 /// The best case: how many more VMs of this size fit, with a caveat if quorum or storage misses the target.
-pub fn headroom(answers: &Answers, probe: ProbeVm) -> HeadroomText {
-    let text = capacity_headroom(answers, probe);
-    if let Answer::Impossible(_) = answers.planned {
+pub fn headroom(answers: &Answers, best_case: &BestCase, probe: ProbeVm) -> HeadroomText {
+    let text = capacity_headroom(answers, best_case, probe);
+    if let Answer::Impossible(_) = best_case.planned {
         return text;
     }
     HeadroomText {
@@ -137,7 +137,7 @@ pub fn headroom(answers: &Answers, probe: ProbeVm) -> HeadroomText {
             Health::IfElsewhere => "?".to_owned(),
             Health::Lost => "–".to_owned(),
         },
-        sentence: if answers.headroom.base_fits && answers.headroom.at_most > 0 {
+        sentence: if best_case.headroom.base_fits && best_case.headroom.at_most > 0 {
             with_caveat(text.sentence, &answers.cluster, answers.cluster.failures)
         } else {
             text.sentence
@@ -147,14 +147,14 @@ pub fn headroom(answers: &Answers, probe: ProbeVm) -> HeadroomText {
 }
 
 /// The headroom by capacity alone, without the caveat for quorum and storage.
-fn capacity_headroom(answers: &Answers, probe: ProbeVm) -> HeadroomText {
-    let headroom = &answers.headroom;
+fn capacity_headroom(answers: &Answers, best_case: &BestCase, probe: ProbeVm) -> HeadroomText {
+    let headroom = &best_case.headroom;
     let tolerate = answers.cluster.failures;
     let has_gpus = answers.cluster.dimensions.contains(&Dimension::GpuParts);
     // The added VMs have no GPU.
     let size = vm_size(probe) + if has_gpus { " without a GPU" } else { "" };
     let condition = tolerance_condition(FailureModel::from_cluster(&answers.cluster), tolerate);
-    if let Answer::Impossible(proof) = &answers.planned {
+    if let Answer::Impossible(proof) = &best_case.planned {
         return HeadroomText {
             number: "0".to_owned(),
             exact: true,
@@ -271,10 +271,13 @@ pub fn headroom_evidence(verified: &VerifiedHeadroom) -> Vec<String> {
 /// The best case, if it differs from the verified headroom.
 pub fn best_case_sentence(
     answers: &Answers,
+    best_case: &BestCase,
     probe: ProbeVm,
     verified: Option<&VerifiedHeadroom>,
 ) -> Option<String> {
-    let differs = verified.is_none_or(|verified| verified.vms < answers.headroom.at_least)
+    let differs = verified.is_none_or(|verified| verified.vms < best_case.headroom.at_least)
         && answers.uncounted_summary().status != SummaryStatus::NotApplicable;
-    differs.then(|| format!("Best case, by capacity alone: {}", headroom(answers, probe).sentence))
+    differs.then(|| {
+        format!("Best case, by capacity alone: {}", headroom(answers, best_case, probe).sentence)
+    })
 }

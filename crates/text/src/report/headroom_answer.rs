@@ -6,7 +6,6 @@ use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::edit::typed::has_unnamed_hosts;
-use headroom_model::settings::EffectivePolicy;
 use headroom_model::units::count;
 
 use super::advice::FixText;
@@ -16,14 +15,15 @@ use super::moves::moves;
 use super::words::host_counts;
 
 /// Describes the headroom and its limit.
-#[allow(clippy::disallowed_methods, reason = "a cluster that is not rated has only a best case")]
 pub fn headroom_answer(analysis: &Analysis) -> HeadroomText {
-    let status = analysis.overview().map(Overview::status);
-    if status == Some(SummaryStatus::NotApplicable)
-        && let Some(answers) = analysis.answers_with_best_case()
+    if let Some(overview) = analysis.overview()
+        && overview.status() == SummaryStatus::NotApplicable
     {
-        let size = probe(analysis.plan(), &EffectivePolicy::from_plan(analysis.plan()));
-        return HeadroomText { limit: None, ..headroom(answers, size) };
+        let size = probe(analysis.plan(), analysis.policy());
+        return HeadroomText {
+            limit: None,
+            ..headroom(overview.answers(), overview.best_case(), size)
+        };
     }
     verified_headroom(analysis.overview().and_then(Overview::headroom))
 }

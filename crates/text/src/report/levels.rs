@@ -10,6 +10,7 @@
 //! down, and `reason` is the proof, if there is one.
 
 use headroom_assess::assess::Answers;
+use headroom_assess::assess::CapacityOnly;
 use headroom_assess::assess::checks::words::{any_of, failures_clause, order_suffix, shortfall};
 use headroom_model::base::words::{capitalized, verb, vms};
 use headroom_model::units::count;
@@ -42,27 +43,32 @@ pub struct Chip {
 }
 
 /// The chip of a level.
-pub fn chip(answers: &Answers, level: &Level) -> Chip {
-    let survived = Survived::from_level(answers, level);
-    let depends_on_capacity = answers.ground.after(level.failures).overall() == Health::Kept;
+pub fn chip(by_capacity: CapacityOnly, level: &Level) -> Chip {
+    let survived = Survived::from_level(by_capacity, level);
+    let depends_on_capacity =
+        by_capacity.answers.ground.after(level.failures).overall() == Health::Kept;
     let show_counts = survived == Survived::Some && depends_on_capacity && level.failures > 0;
     Chip {
         failures: level.failures,
         survived,
         counts: if show_counts { short_share(level, "/") } else { String::new() },
-        label: sentence(answers, level),
+        label: sentence(by_capacity, level),
     }
 }
 
 /// The share of survived sets, such as `63/66` or `≥ 40/1,225`, or else the state of quorum or
 /// storage.
-pub fn share(answers: &Answers, level: &Level) -> String {
-    share_with(answers, level, capacity_share)
+pub fn share(by_capacity: CapacityOnly, level: &Level) -> String {
+    share_with(by_capacity, level, capacity_share)
 }
 
-fn share_with(answers: &Answers, level: &Level, format_share: fn(&Level) -> String) -> String {
-    let capacity = answers.capacity_verdict(level);
-    let health = answers.ground.after(level.failures);
+fn share_with(
+    by_capacity: CapacityOnly,
+    level: &Level,
+    format_share: fn(&Level) -> String,
+) -> String {
+    let capacity = by_capacity.capacity_verdict(level);
+    let health = by_capacity.answers.ground.after(level.failures);
     let component = match health.cause() {
         Some(Cause::Data) => "storage",
         _ => "quorum",
@@ -107,12 +113,13 @@ fn lower_bound_prefix(level: &Level) -> &'static str {
 }
 
 /// The result of a level for capacity, quorum and storage.
-pub fn sentence(answers: &Answers, level: &Level) -> String {
-    let capacity = capacity_sentence(answers, level);
+pub fn sentence(by_capacity: CapacityOnly, level: &Level) -> String {
+    let answers = by_capacity.answers;
+    let capacity = capacity_sentence(by_capacity, level);
     let health = answers.ground.after(level.failures);
     let is_storage = health.cause() == Some(Cause::Data);
     let clause = failures_clause(&answers.cluster, level.failures);
-    match (health.overall(), answers.capacity_verdict(level)) {
+    match (health.overall(), by_capacity.capacity_verdict(level)) {
         (Health::Kept, _) | (_, Verdict::Fails) => capacity,
         (Health::IfElsewhere, _) => {
             let caveat = location_caveat(&answers.ground, health, level.failures);
@@ -151,9 +158,10 @@ pub fn sentence(answers: &Answers, level: &Level) -> String {
     }
 }
 
-fn capacity_sentence(answers: &Answers, level: &Level) -> String {
+fn capacity_sentence(by_capacity: CapacityOnly, level: &Level) -> String {
+    let answers = by_capacity.answers;
     if level.failures == 0 {
-        return no_failure_sentence(answers, level);
+        return no_failure_sentence(by_capacity, level);
     }
     if let Some(problem) = before_any_failure(level) {
         return format!(
@@ -162,9 +170,9 @@ fn capacity_sentence(answers: &Answers, level: &Level) -> String {
         );
     }
     let failure_model = FailureModel::from_cluster(&answers.cluster);
-    match answers.capacity_verdict(level) {
+    match by_capacity.capacity_verdict(level) {
         // The tests decided nothing, but this number of failures is refuted.
-        Verdict::Fails if level.verdict == Verdict::Undecided => infeasible_sentence(answers),
+        Verdict::Fails if level.verdict == Verdict::Undecided => infeasible_sentence(by_capacity),
         Verdict::Survives if !answers.cluster.must_restart_any() => NOTHING_RESTARTS.to_owned(),
         Verdict::Survives => {
             let (cluster, failures) = (&answers.cluster, level.failures);
@@ -187,12 +195,12 @@ fn capacity_sentence(answers: &Answers, level: &Level) -> String {
 pub(super) const NOTHING_RESTARTS: &str = "No VM needs to restart.";
 
 /// States which number of failures no placement tolerates.
-pub(super) fn infeasible_sentence(answers: &Answers) -> String {
-    match answers.refuted() {
+pub(super) fn infeasible_sentence(by_capacity: CapacityOnly) -> String {
+    match by_capacity.refuted() {
         None | Some(0) => "No placement fits all VMs.".to_owned(),
         Some(failures) => format!(
             "No placement tolerates {}.",
-            FailureModel::from_cluster(&answers.cluster).events(failures)
+            FailureModel::from_cluster(&by_capacity.answers.cluster).events(failures)
         ),
     }
 }
@@ -262,13 +270,13 @@ fn undecided_sentence(failure_model: FailureModel, level: &Level) -> String {
     }
 }
 
-fn no_failure_sentence(answers: &Answers, level: &Level) -> String {
+fn no_failure_sentence(by_capacity: CapacityOnly, level: &Level) -> String {
     match (&level.worst, level.verdict) {
         (_, Verdict::Survives) => "All VMs fit if no host fails.".to_owned(),
-        (_, Verdict::Undecided) if answers.refuted() == Some(0) => {
+        (_, Verdict::Undecided) if by_capacity.refuted() == Some(0) => {
             "No placement fits all VMs.".to_owned()
         }
-        (Some(worst), _) => existing_problem_sentence(answers, worst),
+        (Some(worst), _) => existing_problem_sentence(by_capacity.answers, worst),
         (None, _) => "The search could not decide whether all VMs fit.".to_owned(),
     }
 }
@@ -352,46 +360,48 @@ pub fn worst_set(answers: &Answers, worst: &FailingSet) -> String {
 }
 
 /// The chart of all levels.
-pub fn drawing(answers: &Answers, levels: &[Level]) -> Drawing {
+pub fn drawing(by_capacity: CapacityOnly) -> Drawing {
     let row = |level: &Level| {
         let worst = level.worst.as_ref().filter(|worst| !worst.hosts.is_empty());
-        let worst = worst.map(|worst| format!("worst: {}", hosts(&answers.cluster, &worst.hosts)));
+        let worst = worst
+            .map(|worst| format!("worst: {}", hosts(&by_capacity.answers.cluster, &worst.hosts)));
         let mut row = Row {
-            figure: share_with(answers, level, |level| short_share(level, " of ")),
+            figure: share_with(by_capacity, level, |level| short_share(level, " of ")),
             note: worst.unwrap_or_default(),
-            ..chart::levels::level(answers, level)
+            ..chart::levels::level(by_capacity, level)
         };
-        row.bar(Tone::Together, 0.0, AXIS_LENGTH, sentence(answers, level));
+        row.bar(Tone::Together, 0.0, AXIS_LENGTH, sentence(by_capacity, level));
         row
     };
     Drawing {
         title: "Failures survived".to_owned(),
-        caption: takeaway(answers, levels),
-        rows: levels.iter().map(row).collect(),
+        caption: takeaway(by_capacity),
+        rows: by_capacity.levels.iter().map(row).collect(),
         legend: legend([(Tone::Good, "survived"), (Tone::Open, "undecided"), (Tone::Bad, "fails")]),
     }
 }
 
 /// The summary for capacity, quorum and storage, ignoring the other checks.
-#[allow(clippy::disallowed_methods, reason = "it describes the levels of capacity")]
-pub fn takeaway(answers: &Answers, levels: &[Level]) -> String {
-    let failure_model = FailureModel::from_cluster(&answers.cluster);
-    let tolerated = answers.tolerated_in(levels);
+pub fn takeaway(by_capacity: CapacityOnly) -> String {
+    let failure_model = FailureModel::from_cluster(&by_capacity.answers.cluster);
+    let tolerated = by_capacity.tolerated();
     let first_not_survived =
-        levels.iter().find(|level| answers.verdict(level) != Verdict::Survives);
+        by_capacity.levels.iter().find(|level| by_capacity.verdict(level) != Verdict::Survives);
     // `None` is less than any `Some`, so this is false without a refutation.
-    let is_refuted = answers.refuted() > tolerated;
+    let is_refuted = by_capacity.refuted() > tolerated;
     match (tolerated, first_not_survived) {
         (_, Some(level)) if level.verdict == Verdict::Undecided && is_refuted => {
-            infeasible_sentence(answers)
+            infeasible_sentence(by_capacity)
         }
-        (None | Some(0), Some(level)) => sentence(answers, level),
+        (None | Some(0), Some(level)) => sentence(by_capacity, level),
         (Some(max_failures), Some(level)) => format!(
             "{} {}",
             tolerance_sentence(failure_model, max_failures),
-            sentence(answers, level)
+            sentence(by_capacity, level)
         ),
-        (Some(_), None) if !answers.cluster.must_restart_any() => NOTHING_RESTARTS.to_owned(),
+        (Some(_), None) if !by_capacity.answers.cluster.must_restart_any() => {
+            NOTHING_RESTARTS.to_owned()
+        }
         (Some(max_failures), None) => tolerance_sentence(failure_model, max_failures),
         (None, None) => "No failures have been tested yet.".to_owned(),
     }

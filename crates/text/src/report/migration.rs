@@ -30,7 +30,6 @@ use headroom_migration::ranges::Range;
 use headroom_migration::{Environment, Outcome, VmInputs, VmTimes};
 use headroom_model::base::words::vms;
 use headroom_model::model::{Plan, Workload, WorkloadProfile};
-use headroom_model::settings::Effort;
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::local_disks::disk_data;
 use headroom_model::units::{BitRate, count, duration};
@@ -121,11 +120,7 @@ pub fn typical_workload(plan: &Plan) -> Workload {
 }
 
 /// Describes the drain of the host with the most VM memory.
-pub fn fullest_drain(plan: &Plan, answers: &Answers, effort: Effort) -> String {
-    describe_fullest_drain(&Analysis::from_answers(plan, answers, effort))
-}
-
-pub(super) fn describe_fullest_drain(analysis: &Analysis) -> String {
+pub fn describe_fullest_drain(analysis: &Analysis) -> String {
     let (Some(Answers { cluster, .. }), Some(FullestDrain { host, drain, ranges, .. })) =
         (analysis.overview().map(|overview| overview.answers()), analysis.fullest_drain())
     else {

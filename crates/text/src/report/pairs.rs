@@ -6,6 +6,7 @@ use std::ops::Range;
 
 use headroom_analysis::analysis::chosen_failure::TABLE_EFFORT;
 use headroom_assess::assess::Answers;
+use headroom_assess::assess::CapacityOnly;
 use headroom_assess::assess::checks::words::memory_rounded_up;
 use headroom_model::base::Status;
 use headroom_model::base::sorting::sort_by_key;
@@ -55,11 +56,12 @@ pub struct PairOutcome {
 impl Matrix {
     /// Computes the matrix for the tested placement. Only rows whose 0-based index satisfies
     /// `includes_row` are filled.
-    pub fn from_answers(answers: &Answers, includes_row: &dyn Fn(usize) -> bool) -> Matrix {
+    pub fn new(by_capacity: CapacityOnly, includes_row: &dyn Fn(usize) -> bool) -> Matrix {
+        let answers = by_capacity.answers;
         let (cluster, state) = (&answers.cluster, answers.placement_state());
-        let mut levels = answers.levels.iter().filter(|level| level.failures > 0);
+        let mut levels = by_capacity.levels.iter().filter(|level| level.failures > 0);
         if let Some(level) = levels.find(|level| before_any_failure(level).is_some()) {
-            return Matrix { already: Some(sentence(answers, level)), ..Matrix::default() };
+            return Matrix { already: Some(sentence(by_capacity, level)), ..Matrix::default() };
         }
         if answers.failures().ha_blocker().is_some() {
             return Matrix {

@@ -1,5 +1,6 @@
 //! Text for the proposed placement and the moves that lead to it.
 
+use headroom_assess::assess::CapacityOnly;
 use headroom_assess::assess::checks::{CheckState, SummaryStatus};
 use headroom_assess::assess::{Answers, Basis};
 use headroom_model::base::Status;
@@ -63,15 +64,15 @@ pub(super) fn goal(cluster: &Cluster, failures: u32) -> String {
 }
 
 /// Describes the solver's placement, by capacity alone. See [`super::proposal`] for the checked one.
-pub fn placement(answers: &Answers) -> PlacementText {
-    let cluster = &answers.cluster;
+pub fn placement(by_capacity: CapacityOnly) -> PlacementText {
+    let cluster = &by_capacity.answers.cluster;
     let target = cluster.failures;
     let goal = if target > 0 && !cluster.must_restart_any() {
         "fits all VMs, none of which needs to restart after a failure".to_owned()
     } else {
         goal(cluster, target)
     };
-    match &answers.planned {
+    match &by_capacity.best_case.planned {
         Answer::Placed(planned) => {
             let names: Vec<String> =
                 planned.spares.iter().map(|host| cluster.host_label(*host)).collect();
@@ -79,14 +80,18 @@ pub fn placement(answers: &Answers) -> PlacementText {
             let shared_domain_note = reduced_spread_note(cluster, &planned.placement);
             let sentence = with_caveat(format!("The proposed placement {goal}."), cluster, target);
             PlacementText {
-                status: status(answers, &planned.placement, shared_domain_note.is_some()),
+                status: status(
+                    by_capacity.answers,
+                    &planned.placement,
+                    shared_domain_note.is_some(),
+                ),
                 sentence: [sentence]
                     .into_iter()
                     .chain(shared_domain_note)
                     .collect::<Vec<_>>()
                     .join(" "),
                 spares,
-                moves: moves_sentence(answers),
+                moves: moves_sentence(by_capacity),
             }
         }
         Answer::Impossible(proof) => PlacementText {
@@ -153,20 +158,21 @@ fn spares_sentence(by_theorem: bool, names: &[String]) -> String {
 }
 
 /// Whether the current placement is incomplete, violates a rule or misses the target.
-#[allow(clippy::disallowed_methods, reason = "it shows no count")]
-fn needs_moves(answers: &Answers) -> bool {
+fn needs_moves(by_capacity: CapacityOnly) -> bool {
+    let answers = by_capacity.answers;
     let is_legal = answers.placement_state().is_legal() && answers.cluster.apart.is_empty();
-    let survives = answers.tolerated() >= Some(answers.cluster.failures);
+    let survives = by_capacity.tolerated() >= Some(answers.cluster.failures);
     !(is_legal && survives && answers.basis == Basis::Given)
 }
 
 /// States how many VMs the proposal moves, and whether that is necessary. `None` if the plan has no
 /// current placement.
-fn moves_sentence(answers: &Answers) -> Option<String> {
+fn moves_sentence(by_capacity: CapacityOnly) -> Option<String> {
+    let answers = by_capacity.answers;
     if answers.basis == Basis::Planned {
         return None;
     }
-    let moves = moves(answers);
+    let moves = moves(by_capacity);
     if moves.is_empty() {
         return Some("Every VM with a known host stays where it runs.".to_owned());
     }
@@ -180,9 +186,8 @@ fn moves_sentence(answers: &Answers) -> Option<String> {
         count(move_count),
         counted(answers.cluster.vms.len() as u64, "VM", "VMs"),
     );
-    let keeps_spares =
-        matches!(&answers.planned, Answer::Placed(planned) if !planned.spares.is_empty());
-    Some(if needs_moves(answers) {
+    let keeps_spares = matches!(&by_capacity.best_case.planned, Answer::Placed(planned) if !planned.spares.is_empty());
+    Some(if needs_moves(by_capacity) {
         format!("It moves {share} ({}). Fewer moves may be enough.", memory(moved_kib))
     } else {
         format!(
@@ -195,9 +200,9 @@ fn moves_sentence(answers: &Answers) -> Option<String> {
 }
 
 /// The VMs that have to move from where they run now to the proposed placement.
-pub fn moves(answers: &Answers) -> Vec<Move> {
-    match &answers.planned {
-        Answer::Placed(planned) => moves_to(&answers.cluster, &planned.placement),
+pub fn moves(by_capacity: CapacityOnly) -> Vec<Move> {
+    match &by_capacity.best_case.planned {
+        Answer::Placed(planned) => moves_to(&by_capacity.answers.cluster, &planned.placement),
         Answer::Impossible(_) | Answer::Undecided => Vec::new(),
     }
 }
@@ -217,8 +222,7 @@ pub(super) fn moves_to(cluster: &Cluster, placement: &Placement) -> Vec<Move> {
 pub fn table(answers: &Answers, placement: &Placement, effort: Effort) -> Vec<PlacementRow> {
     let cluster = &answers.cluster;
     let mut restarts: Vec<Option<HostIndex>> = vec![None; cluster.vms.len()];
-    let evaluate = headroom_assess::assess::Failures::new(answers, &answers.levels, placement)
-        .evaluator(effort);
+    let evaluate = answers.failures_of(placement).evaluator(effort);
     for host in cluster.hosts_in_service() {
         let result = evaluate(&headroom_solver::cluster::FailureUnit::host(host));
         for (vm, target) in result.expected.restarted() {

@@ -84,7 +84,7 @@ impl ProposalText {
     fn unchanged(answers: &Answers, cause: &Unchanged) -> ProposalText {
         let summary = answers.uncounted_summary();
         let status = format!("The status stays {}.", summary.label);
-        let is_refuted = matches!(answers.planned, Answer::Impossible(_));
+        let is_refuted = matches!(answers.best_case.planned, Answer::Impossible(_));
         let (title, explanation) = match cause {
             Unchanged::NotNeeded if summary.concerns().next().is_none() => {
                 ("No VM needs to move", status)

@@ -2,12 +2,10 @@
 
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::readiness::{Finding, Level, Severity, State, unknown_codes};
-use headroom_assess::assess::Answers;
 use headroom_model::base::Status;
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::base::words::{counted, list};
 use headroom_model::model::Plan;
-use headroom_model::settings::Effort;
 use headroom_model::units::count;
 
 use super::blocks::{Block, Cell, Details, Row, Table, TextSection};
@@ -15,12 +13,7 @@ use super::services::describe_services;
 use crate::report::input::InputPlace;
 
 /// Describes the results of all readiness checks.
-pub fn readiness(plan: &Plan, answers: &Answers) -> TextSection {
-    describe(&Analysis::from_answers(plan, answers, Effort::QUICK))
-}
-
-/// Like [`readiness`], for an existing analysis.
-pub(super) fn describe(analysis: &Analysis) -> TextSection {
+pub fn describe(analysis: &Analysis) -> TextSection {
     let (plan, findings) = (analysis.plan(), by_severity(analysis));
     let count_where = |predicate: fn(&State) -> bool| {
         findings.iter().filter(|finding| predicate(&finding.state)).count() as u64

@@ -1,6 +1,6 @@
 //! The rows of the restart table: where each VM restarts after each failure.
 
-use headroom_assess::assess::{Answers, FailureResult, Failures};
+use headroom_assess::assess::{Answers, FailureResult};
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::settings::Effort;
 use headroom_solver::cluster::{FailureUnit, HostIndex, Placement, VmIndex};
@@ -26,7 +26,7 @@ pub struct RestartRow {
 /// The affected VMs for each host in service, and for each fault domain if those fail. VMs are in priority order.
 pub fn table(answers: &Answers, placement: &Placement, effort: Effort) -> Vec<RestartRow> {
     let scenarios = answers.cluster.single_failures();
-    let evaluate = Failures::new(answers, &answers.levels, placement).evaluator(effort);
+    let evaluate = answers.failures_of(placement).evaluator(effort);
     let rows =
         scenarios.flat_map(|failed| scenario_rows(answers, placement, &failed, evaluate(&failed)));
     rows.collect()

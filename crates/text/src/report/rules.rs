@@ -15,6 +15,7 @@ use headroom_analysis::rules::{
     target_host_failures,
 };
 use headroom_assess::assess::Answers;
+use headroom_assess::assess::CapacityOnly;
 use headroom_assess::assess::checks::describe_effect;
 use headroom_assess::assess::checks::words::failed_clause;
 use headroom_model::base::Status;
@@ -41,7 +42,8 @@ pub const METHOD: [&str; 3] = [
 ];
 
 /// The comparison, with each rule's calculation in its row details.
-pub fn rules(answers: &Answers, compared: &[RuleComparison]) -> TextSection {
+pub fn rules(by_capacity: CapacityOnly, compared: &[RuleComparison]) -> TextSection {
+    let answers = by_capacity.answers;
     let chart = matrix::chart(answers, compared).map(Block::Picture);
     let mut blocks: Vec<Block> = chart.into_iter().collect();
     blocks.push(Block::Table(comparison(answers, compared)));
@@ -50,7 +52,7 @@ pub fn rules(answers: &Answers, compared: &[RuleComparison]) -> TextSection {
         summary: "How the rules are compared".to_owned(),
         blocks: METHOD.map(|note| Block::Note(note.to_owned())).into(),
     }));
-    TextSection { headline: headline(answers, compared), blocks }
+    TextSection { headline: headline(by_capacity, compared), blocks }
 }
 
 /// A note on how rules are evaluated if fault domains fail. `None` if each failure affects a single
@@ -69,7 +71,7 @@ pub fn domains(cluster: &Cluster) -> Option<String> {
 }
 
 /// The proved result, and how many rules agree with it.
-pub fn headline(answers: &Answers, compared: &[RuleComparison]) -> String {
+pub fn headline(by_capacity: CapacityOnly, compared: &[RuleComparison]) -> String {
     let Some(first) = compared.first() else {
         return String::new();
     };
@@ -78,7 +80,7 @@ pub fn headline(answers: &Answers, compared: &[RuleComparison]) -> String {
         matching.map(|result| result.rule.name.to_owned()).collect()
     };
     let correct_count = names_with(Agreement::Right).len() as u64;
-    let mut sentences = vec![proved_sentence(answers, first.proved)];
+    let mut sentences = vec![proved_sentence(by_capacity.answers, first.proved)];
     sentences.push(match (correct_count, first.proved) {
         (0, Verdict::Undecided) => "No rule can be confirmed.".to_owned(),
         (0, _) => "No rule is correct.".to_owned(),
@@ -97,18 +99,18 @@ pub fn headline(answers: &Answers, compared: &[RuleComparison]) -> String {
             ));
         }
     }
-    sentences.extend(uncovered_risk(answers).map(str::to_owned));
+    sentences.extend(uncovered_risk(by_capacity).map(str::to_owned));
     sentences.join(" ")
 }
 
 /// Warns about a risk other than capacity, which the rules do not check.
-#[allow(clippy::disallowed_methods, reason = "vendors' rules are compared by capacity alone")]
-fn uncovered_risk(answers: &Answers) -> Option<&'static str> {
+fn uncovered_risk(by_capacity: CapacityOnly) -> Option<&'static str> {
+    let answers = by_capacity.answers;
     match answers.ground.after(answers.cluster.failures).cause() {
         Some(Cause::Votes) => Some("The rules check only capacity, but quorum is at risk here."),
         Some(Cause::Data) => Some("The rules check only capacity, but storage is at risk here."),
-        None => (answers.failures_tolerated(&answers.levels, &answers.uncounted_summary())
-            < answers.tolerated())
+        None => (by_capacity.tolerated_given(&answers.uncounted_summary())
+            < by_capacity.tolerated())
         .then_some("That covers capacity, quorum and storage, but another check fails."),
     }
 }

@@ -8,7 +8,6 @@ use headroom_analysis::outage::service::{
 use headroom_assess::assess::Answers;
 use headroom_model::base::Status;
 use headroom_model::model::{Plan, Service, SharedDisk, Takeover, VmGroup};
-use headroom_model::settings::Effort;
 use headroom_model::settings::service::{groups, restarts_from_copy};
 use headroom_model::units::count;
 use headroom_solver::cluster::{Vm, VmIndex};
@@ -23,11 +22,7 @@ use super::protection::{
 use crate::report::words::hosts;
 
 /// A row for each service. `None` if the plan has no services.
-pub fn services(plan: &Plan, answers: &Answers) -> Option<Table> {
-    describe_services(&Analysis::from_answers(plan, answers, Effort::QUICK))
-}
-
-pub(super) fn describe_services(analysis: &Analysis) -> Option<Table> {
+pub fn describe_services(analysis: &Analysis) -> Option<Table> {
     let (plan, answers) = (analysis.plan(), analysis.overview()?.answers());
     let has_price = |service: &Service| service.outage_hour.is_some();
     let is_priced = plan.services.iter().any(has_price);
@@ -102,7 +97,7 @@ fn stays_down_note(
         let Vm { group, member, .. } = &cluster.vms[*vm];
         members[*group].binary_search(member).is_ok()
     };
-    let levels = answers.levels.iter();
+    let levels = answers.capacity_only().levels.iter();
     let levels = levels.filter(|level| level.failures <= cluster.failures);
     let mut worst_sets = levels.filter_map(|level| level.worst.as_ref());
     let set = worst_sets.find(|set| {

@@ -3,11 +3,10 @@
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::chosen_failure::TABLE_EFFORT;
 use headroom_analysis::analysis::overview::Overview;
-use headroom_assess::assess::{Answers, Assessment};
+use headroom_assess::assess::CapacityOnly;
 use headroom_model::base::Status;
-use headroom_model::base::problem::Severity;
+use headroom_model::base::problem::{Problem, Severity};
 use headroom_model::model::Plan;
-use headroom_model::settings::Effort;
 use headroom_model::units::count;
 use headroom_solver::placement::Answer;
 
@@ -44,35 +43,23 @@ pub struct Section {
 
 /// The sections of the full report. For a plan without results, they cover its problems and
 /// assumptions and, if it has no hosts, the hosts that it needs.
-pub fn summary(plan: &Plan, assessment: &Assessment, effort: Effort) -> Vec<Section> {
-    sections(&Analysis::from_assessment(plan, assessment, effort))
-}
-
-/// Like [`summary`], for an existing analysis.
-#[allow(
-    clippy::disallowed_methods,
-    reason = "the report adds the evidence and the labeled best case"
-)]
 pub fn sections(analysis: &Analysis) -> Vec<Section> {
-    let (plan, assessment, effort) = (analysis.plan(), analysis.full_assessment(), TABLE_EFFORT);
     let mut sections = Vec::new();
-    if let Some(answers) = &assessment.answers {
-        sections.push(section("Verdict", verdict_blocks(analysis, answers)));
-        sections.push(section("Failures", failure_blocks(analysis, answers)));
-        sections.push(section("Headroom", headroom_blocks(analysis, answers)));
-        sections.push(section("Hosts", host_table(plan, assessment, answers, effort)));
-        sections.push(section("Placement", placement_blocks(analysis, answers)));
-        sections.push(section("Migration", migration_blocks(analysis, answers)));
+    if let Some(overview) = analysis.overview() {
+        let by_capacity = overview.capacity_evidence();
+        sections.push(section("Verdict", verdict_blocks(overview.with_exact_count(), by_capacity)));
+        sections.push(section("Failures", failure_blocks(analysis, by_capacity)));
+        sections.push(section("Headroom", headroom_blocks(overview)));
+        sections.push(section("Hosts", host_table(overview)));
+        sections.push(section("Placement", placement_blocks(overview)));
+        sections.push(section("Migration", migration_blocks(overview)));
         sections.push(section("Validate", readiness::risks(analysis)));
-    }
-    if assessment.answers.is_none()
-        && let Some(needed) = describe_needed(analysis)
-    {
+    } else if let Some(needed) = describe_needed(analysis) {
         let blocks = notes([needed.headline]).into_iter().chain(needed.blocks);
         sections.push(section("Hosts needed", blocks.collect()));
     }
-    sections.push(section("Problems", problems(assessment)));
-    sections.push(section("Assumptions", assumptions(plan)));
+    sections.push(section("Problems", problems(&analysis.problems_with_best_case())));
+    sections.push(section("Assumptions", assumptions(analysis.plan())));
     sections
 }
 
@@ -84,14 +71,12 @@ fn notes(sentences: impl IntoIterator<Item = String>) -> Vec<Block> {
     sentences.into_iter().map(Block::Note).collect()
 }
 
-fn verdict_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
-    let text = verdict(answers, &answers.levels);
-    let basis = placement::basis(&answers.cluster, answers.basis);
-    let overview = analysis.overview().map(Overview::with_exact_count);
-    let summary = overview.map_or_else(|| text.summary.clone(), Overview::summary);
+fn verdict_blocks(overview: Overview, by_capacity: CapacityOnly) -> Vec<Block> {
+    let (answers, text) = (overview.answers(), verdict(by_capacity));
+    let (basis, summary) = (placement::basis(&answers.cluster, answers.basis), overview.summary());
     let mut blocks = notes([format!("{}: {}", summary.label, summary.headline)]);
-    blocks.extend(notes(super::inventory_sentence([analysis.plan().inventory_date].into_iter())));
-    if let Some(overview) = overview.filter(|_| !answers.cluster.vms.is_empty()) {
+    blocks.extend(notes(super::inventory_sentence([overview.plan().inventory_date].into_iter())));
+    if !answers.cluster.vms.is_empty() {
         let brief = Brief::new(overview, AdviceName::Section).beside_choices(overview);
         blocks.extend(ChoicesText::new(overview).iter().flat_map(ChoicesText::blocks));
         let step = brief.next_step.map(|step| format!("{}: {}", step.label, step.above_advice));
@@ -110,7 +95,7 @@ fn verdict_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
     let has_proof = text.why.is_some();
     let sentences = text.why.into_iter().chain(text.next).chain(text.besides);
     blocks.extend(notes(sentences.chain([text.label, basis])));
-    let mut worst = answers.levels.iter().filter_map(|level| level.worst.as_ref());
+    let mut worst = by_capacity.levels.iter().filter_map(|level| level.worst.as_ref());
     let reason = worst.next().and_then(|worst| worst.reason.as_ref()).filter(|_| has_proof);
     blocks.extend(
         reason.map_or_else(Vec::new, |reason| {
@@ -120,9 +105,10 @@ fn verdict_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
     blocks
 }
 
-fn failure_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
+fn failure_blocks(analysis: &Analysis, by_capacity: CapacityOnly) -> Vec<Block> {
+    let answers = by_capacity.answers;
     let row = |level: &headroom_solver::survival::Level| {
-        let survived = Survived::from_level(answers, level);
+        let survived = Survived::from_level(by_capacity, level);
         let tone = match survived {
             Survived::All => Status::Ok,
             Survived::Some => Status::Tight,
@@ -134,14 +120,14 @@ fn failure_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
         Row::from(vec![
             count(level.failures.into()).into(),
             Cell::with_status(survived.label(), tone),
-            levels::sentence(answers, level).into(),
+            levels::sentence(by_capacity, level).into(),
             worst.unwrap_or_default().into(),
         ])
     };
     let table = Table::new(
         "Scenarios by capacity, quorum and storage alone",
         ["Failures", "Scenarios", "Result", "Worst case"],
-        answers.levels.iter().map(row),
+        by_capacity.levels.iter().map(row),
     );
     let mut blocks = Vec::new();
     if let Some(tolerance) = ToleranceText::new(analysis) {
@@ -153,26 +139,30 @@ fn failure_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
     blocks
 }
 
-fn headroom_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
+fn headroom_blocks(overview: Overview) -> Vec<Block> {
+    let (analysis, answers, best_case) =
+        (overview.analysis(), overview.answers(), overview.best_case());
     let (plan, text) = (analysis.plan(), headroom_answer(analysis));
     let probe_size = probe(plan, analysis.policy());
-    let verified = analysis.overview().and_then(Overview::headroom);
+    let verified = overview.headroom();
     let sentences = [
         Some(text.text()),
         verified.map(|headroom| headroom_evidence(headroom).join(" ")),
-        best_case_sentence(answers, probe_size, verified),
+        best_case_sentence(answers, best_case, probe_size, verified),
     ];
     let reserve_note = super::hosts::reserve_sentences(plan);
     let vcpus = super::hosts::vcpus_per_core(plan, &answers.cluster);
-    let sentences = sentences.into_iter().flatten().chain(headroom(answers, probe_size).limit);
+    let sentences =
+        sentences.into_iter().flatten().chain(headroom(answers, best_case, probe_size).limit);
     let mut blocks = notes(sentences.chain(reserve_note).chain(vcpus));
-    blocks.extend(proof_of_limit(answers));
+    blocks.extend(proof_of_limit(overview));
     blocks
 }
 
 /// The proof that no more VMs fit. If the existing VMs do not fit, see [`proof_of_no_placement`].
-pub fn proof_of_limit(answers: &Answers) -> Vec<Block> {
-    match (&answers.planned, &answers.headroom.limit) {
+pub fn proof_of_limit(overview: Overview) -> Vec<Block> {
+    let (answers, best_case) = (overview.answers(), overview.best_case());
+    match (&best_case.planned, &best_case.headroom.limit) {
         (Answer::Placed(_), Some(limit)) => {
             refutation_proof(&answers.cluster, limit, MAX_PROOF_ROWS)
         }
@@ -181,8 +171,9 @@ pub fn proof_of_limit(answers: &Answers) -> Vec<Block> {
 }
 
 /// The proof that no placement meets the target, as tables.
-pub fn proof_of_no_placement(answers: &Answers) -> Vec<Block> {
-    match &answers.planned {
+pub fn proof_of_no_placement(overview: Overview) -> Vec<Block> {
+    let (answers, best_case) = (overview.answers(), overview.best_case());
+    match &best_case.planned {
         Answer::Impossible(refutation) => {
             refutation_proof(&answers.cluster, refutation, MAX_PROOF_ROWS)
         }
@@ -191,17 +182,13 @@ pub fn proof_of_no_placement(answers: &Answers) -> Vec<Block> {
 }
 
 /// A row for each host, with its memory and the effect of its failure.
-fn host_table(
-    plan: &Plan,
-    assessment: &Assessment,
-    answers: &Answers,
-    effort: Effort,
-) -> Vec<Block> {
+fn host_table(overview: Overview) -> Vec<Block> {
+    let (plan, policy, answers) =
+        (overview.plan(), overview.analysis().policy(), overview.answers());
     let cluster = &answers.cluster;
-    let chart =
-        chart::hosts::hosts(plan, &assessment.policy, answers, answers.assumed_placement(), None);
+    let chart = chart::hosts::hosts(plan, policy, answers, answers.assumed_placement(), None);
     let failures = answers.failures();
-    let evaluate = failures.evaluator(effort);
+    let evaluate = failures.evaluator(TABLE_EFFORT);
     let row = |bar: &chart::hosts::HostBar| {
         let (state, failure_effect) = match bar.state {
             BarState::Maintenance => ("not in service", String::new()),
@@ -232,19 +219,19 @@ fn host_table(
     blocks
 }
 
-fn placement_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
-    let Some(text) = moves_with_status(analysis) else {
+fn placement_blocks(overview: Overview) -> Vec<Block> {
+    let Some(text) = moves_with_status(overview.analysis()) else {
         return Vec::new();
     };
     let mut blocks = notes([text.headline.clone()]);
     blocks.extend(text.table());
     blocks.extend(notes(text.notes));
-    blocks.extend(proof_of_no_placement(answers));
+    blocks.extend(proof_of_no_placement(overview));
     blocks
 }
 
-fn migration_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
-    let (plan, times) = (analysis.plan(), &answers.migration);
+fn migration_blocks(overview: Overview) -> Vec<Block> {
+    let (plan, times) = (overview.plan(), &overview.answers().migration);
     // One more row shows whether any is left out. A row can cover several VM groups.
     let mut table = times_with_ranges(plan, times, MAX_ROWS + 1);
     let is_truncated = table.rows.len() > MAX_ROWS;
@@ -255,15 +242,15 @@ fn migration_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
     }
     blocks
         .extend(notes(is_truncated.then(|| "VMs that migrate faster are not listed.".to_owned())));
-    blocks.extend(notes([migration::describe_fullest_drain(analysis)]));
+    blocks.extend(notes([migration::describe_fullest_drain(overview.analysis())]));
     blocks
 }
 
-fn problems(assessment: &Assessment) -> Vec<Block> {
-    if assessment.problems.is_empty() {
+fn problems(problems: &[Problem]) -> Vec<Block> {
+    if problems.is_empty() {
         return notes(["The input has no errors or warnings.".to_owned()]);
     }
-    let rows = assessment.problems.iter().map(|problem| {
+    let rows = problems.iter().map(|problem| {
         let (label, tone) = match problem.severity {
             Severity::Error => ("error", Status::Broken),
             Severity::Warning => ("warning", Status::Tight),

@@ -1,5 +1,6 @@
 //! The text of the verdict: the summary, followed by its evidence and by secondary results.
 
+use headroom_assess::assess::CapacityOnly;
 use headroom_assess::assess::checks::{CheckState, Summary, SummaryStatus, WITH_PROPOSED};
 use headroom_assess::assess::variants::{MemoryAccounting, Variant};
 use headroom_assess::assess::{Answers, Basis};
@@ -42,14 +43,13 @@ pub struct VerdictText {
     pub chips: Vec<Chip>,
 }
 
-/// Describes the verdict on the tested placement. `levels` has the results computed so far, one for
-/// each number of failures.
-#[allow(clippy::disallowed_methods, reason = "the released headline states the target")]
-pub fn verdict(answers: &Answers, levels: &[Level]) -> VerdictText {
-    let summary = answers.summary_in(levels);
-    let (capacity, level) = answers.capacity_in(levels);
+/// Describes the verdict on the tested placement. It has a chip for each of the levels.
+pub fn verdict(by_capacity: CapacityOnly) -> VerdictText {
+    let answers = by_capacity.answers;
+    let summary = answers.summary_in(by_capacity.levels);
+    let (capacity, level) = answers.capacity_in(by_capacity.levels);
     let is_applicable = summary.status != SummaryStatus::NotApplicable;
-    let variants = answers.variants.iter().map(|variant| describe_variant(answers, *variant));
+    let variants = by_capacity.variants.iter().map(|variant| describe_variant(answers, *variant));
     VerdictText {
         status: summary.status.tone(),
         headline: summary.headline.clone(),
@@ -57,11 +57,11 @@ pub fn verdict(answers: &Answers, levels: &[Level]) -> VerdictText {
         detail: detail(&summary),
         why: level
             .filter(|_| is_applicable && capacity == Verdict::Fails)
-            .and_then(|level| failure_explanation(answers, level)),
+            .and_then(|level| failure_explanation(by_capacity, level)),
         label: FailureModel::from_cluster(&answers.cluster).label(),
-        next: next_step(answers, capacity).filter(|_| is_applicable),
+        next: next_step(by_capacity, capacity).filter(|_| is_applicable),
         besides: variants.chain(quorum::lost_witness(&answers.cluster)).collect(),
-        chips: levels.iter().map(|level| chip(answers, level)).collect(),
+        chips: by_capacity.levels.iter().map(|level| chip(by_capacity, level)).collect(),
         summary,
     }
 }
@@ -133,7 +133,8 @@ pub const WITH_PLANNED: &str = WITH_PROPOSED;
 
 /// Explains why the level's worst failure is not survived. `None` if there is no proof, or if a
 /// host is overloaded before any failure.
-fn failure_explanation(answers: &Answers, level: &Level) -> Option<String> {
+fn failure_explanation(by_capacity: CapacityOnly, level: &Level) -> Option<String> {
+    let answers = by_capacity.answers;
     let worst = level.worst.as_ref()?;
     let certificate = worst.reason.as_ref()?;
     let is_host_overloaded = worst
@@ -145,7 +146,7 @@ fn failure_explanation(answers: &Answers, level: &Level) -> Option<String> {
     }
     let down = down(answers, worst);
     let explanation = reason(&answers.cluster, certificate, &worst.hosts, &down);
-    let is_first_failure = answers
+    let is_first_failure = by_capacity
         .levels
         .iter()
         .find(|level| level.verdict == Verdict::Fails)
@@ -162,7 +163,8 @@ fn failure_explanation(answers: &Answers, level: &Level) -> Option<String> {
 
 /// Suggests a fix for quorum or storage if capacity is sufficient. Otherwise states whether another
 /// placement would meet the target.
-fn next_step(answers: &Answers, capacity: Verdict) -> Option<String> {
+fn next_step(by_capacity: CapacityOnly, capacity: Verdict) -> Option<String> {
+    let answers = by_capacity.answers;
     let cluster = &answers.cluster;
     let target = cluster.failures;
     if capacity == Verdict::Survives {
@@ -170,7 +172,7 @@ fn next_step(answers: &Answers, capacity: Verdict) -> Option<String> {
         return (!is_healthy).then(|| remedy(answers)).filter(|remedy| !remedy.is_empty());
     }
     let goal = super::placement::goal(cluster, target);
-    match &answers.planned {
+    match &by_capacity.best_case.planned {
         Answer::Placed(_) if answers.basis == Basis::Planned => None,
         Answer::Placed(_) => {
             let suggestion = format!("By capacity, a different placement {goal}. See Placement.");
@@ -180,7 +182,7 @@ fn next_step(answers: &Answers, capacity: Verdict) -> Option<String> {
             let explanation = refutation(cluster, proof, target);
             let result_without = format!("there is a placement that {goal}");
             let is_healthy = answers.ground.after(target).overall() == Health::Kept;
-            let blame_note = blame(&answers.blame_for_placement, &result_without);
+            let blame_note = blame(&by_capacity.best_case.blocking_rules, &result_without);
             Some(match blame_note.filter(|_| is_healthy) {
                 Some(blame_note) => format!("{explanation} {blame_note}"),
                 None => explanation,

@@ -32,7 +32,7 @@ fn assert_contains_all(text: &str, parts: &[&str]) {
 /// The fix that the verdict suggests.
 fn remedy(plan: &Plan) -> String {
     let results = answers(plan);
-    verdict(&results, &results.levels).next.unwrap_or_default()
+    verdict(results.capacity_only()).next.unwrap_or_default()
 }
 
 /// Adds hyperconverged storage, with four 4 TB drives in each host.
@@ -83,12 +83,12 @@ fn cluster_without_rebuild_space_is_tight() {
     let mut plan = with_host_storage(lightly_loaded(PlatformId::Proxmox, 4), StorageKind::Ceph);
     let size = (1..20).find(|terabytes| {
         plan.vms[0].disk = Some(DiskSpace::from_gigabytes(terabytes * 1_000));
-        let data = answers(&plan).ground.data.unwrap();
+        let data = answers(&plan).answers.ground.data.unwrap();
         data.data_fits(0) && !data.data_fits(1)
     });
     assert!(size.is_some());
     let results = answers(&plan);
-    let text = verdict(&results, &results.levels);
+    let text = verdict(results.capacity_only());
     assert_eq!(text.status, Status::Tight);
     let storage = text.summary.check(headroom_model::model::CheckKind::Storage).unwrap();
     assert_contains_all(&storage.reason(), &["too little free space to rebuild"]);
@@ -163,7 +163,7 @@ fn combines_host_purchase_with_storage_fixes() {
     assert!(actions.iter().any(|steps| steps.starts_with(&expected)), "{actions:?}");
     let results = answers(&plan);
     assert_contains_all(
-        &verdict(&results, &results.levels).headline,
+        &verdict(results.capacity_only()).headline,
         &["Disks can become unavailable if 1 fault domain fails."],
     );
 }
@@ -332,7 +332,7 @@ fn lost_quorum_is_not_reported_as_insufficient_capacity() {
         host.state = HostState::Offline;
     }
     let results = answers(&plan);
-    let secondary_results = verdict(&results, &results.levels).besides.concat();
+    let secondary_results = verdict(results.capacity_only()).besides.concat();
     for text in [secondary_results, advice_text(&plan, "moves"), advice_text(&plan, "balance")] {
         assert_contains_all(&text.to_lowercase(), &["the cluster has no quorum"]);
         assert!(!text.contains("not all VMs fit"), "{text}");

@@ -28,7 +28,7 @@ fn brief(plan: &Plan) -> Brief {
 }
 
 fn first_fix(plan: &Plan) -> FixText {
-    FixText::new(&analyze(plan).fixes(&mut |_| {}).unwrap().actions[0])
+    FixText::new(&analyze(plan).next_actions(&mut |_| {}).unwrap().actions[0])
 }
 
 fn second_headroom(plan: &Plan) -> u32 {
@@ -137,7 +137,7 @@ fn a_mode_that_needs_a_version_names_it() {
     }
     let conditions_of_dynamic = |plan: &Plan| {
         let analysis = analyze(plan);
-        let actions = analysis.fixes(&mut |_| {}).unwrap().actions.iter();
+        let actions = analysis.next_actions(&mut |_| {}).unwrap().actions.iter();
         let dynamic = actions.filter(|action| FixText::new(action).paragraph().contains("dynamic"));
         Vec::from_iter(dynamic.map(|action| action.condition().as_ref().map(condition::clause)))
     };

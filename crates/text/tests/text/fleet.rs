@@ -1,6 +1,6 @@
 //! Tests the fleet table and its comparison with an earlier export.
 
-use headroom_assess::assess::assess;
+use headroom_analysis::analysis::Analysis;
 use headroom_model::model::{HostState, Plan};
 use headroom_model::settings::Effort;
 use headroom_output::report::fleet::row;
@@ -9,7 +9,7 @@ use headroom_text::report::fleet::{Fleet, FleetCluster};
 use test_support::simple::simple_plan;
 
 fn cluster(name: &str, plan: &Plan) -> FleetCluster {
-    FleetCluster::from_assessment(name, plan, &assess(plan, Effort::THOROUGH))
+    FleetCluster::new(name, &Analysis::new(plan, Effort::THOROUGH))
 }
 
 #[test]

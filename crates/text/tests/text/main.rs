@@ -20,27 +20,29 @@ mod reason;
 mod services;
 mod verdict;
 
-use headroom_assess::assess::{Answers, assess};
 use headroom_model::base::Status;
 use headroom_model::base::words::list;
 use headroom_model::model::{
     FailureOrder, FailureUnit, Plan, PlatformId, ProbeVm, Witness, WitnessPlace,
 };
+use headroom_model::settings::EffectivePolicy;
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
 use headroom_solver::cluster::HostIndex;
 use headroom_solver::placement::{Answer, Headroom};
 use headroom_text::chart::drawing::{Mark, Shape, Tone};
 use headroom_text::chart::hosts::hosts;
+use headroom_text::report::HeadroomText;
 use headroom_text::report::explain::more_vms;
 use headroom_text::report::failure::failure;
 use headroom_text::report::levels::{sentence, share, takeaway};
 use headroom_text::report::{headroom, placement, probe, quorum, verdict, words};
 
+use test_support::full::{FullAssessment, assess_fully};
 use test_support::simple::simple_plan;
 
-fn answers(plan: &Plan) -> Answers {
-    assess(plan, Effort::THOROUGH).answers.unwrap()
+fn answers(plan: &Plan) -> FullAssessment {
+    assess_fully(plan, Effort::THOROUGH).answers.unwrap()
 }
 
 /// Asserts the verdict's status and its `[headline, detail, why, next]` texts. An empty string
@@ -48,7 +50,7 @@ fn answers(plan: &Plan) -> Answers {
 #[track_caller]
 fn check_verdict(plan: &Plan, status: Status, expected: [&str; 4]) {
     let answers = answers(plan);
-    let text = verdict(&answers, &answers.levels);
+    let text = verdict(answers.capacity_only());
     let [headline, detail, why, next] = expected;
     assert_eq!(text.headline, headline);
     // The reasons of other checks follow, and have their own tests.
@@ -110,7 +112,7 @@ fn lightly_loaded(platform: PlatformId, witness: Option<Witness>, tolerate: u32)
 fn reports_quorum_when_it_tolerates_fewer_failures_than_capacity() {
     let text = |plan: &Plan| {
         let answers = answers(plan);
-        verdict(&answers, &answers.levels)
+        verdict(answers.capacity_only())
     };
     let proxmox = text(&lightly_loaded(PlatformId::Proxmox, None, 1));
     assert_eq!(proxmox.headline, "Any 1 of 4 hosts can fail.");
@@ -136,7 +138,7 @@ fn dynamic_quorum_reassigns_votes_between_consecutive_failures() {
     plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
     let answers = answers(&plan);
     assert_eq!(answers.ground.quorum.tolerated_failures(), Some(2));
-    assert_eq!(verdict(&answers, &answers.levels).status, Status::Ok);
+    assert_eq!(verdict(answers.capacity_only()).status, Status::Ok);
     assert_eq!(
         quorum::sentence(&answers),
         "The cluster has 3 votes (4 hosts) and needs 2. Votes are reassigned \
@@ -152,7 +154,7 @@ fn failed_fault_domain_removes_the_votes_of_all_its_hosts() {
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
     // The tolerated numbers of (simultaneous, consecutive) failures.
     let survived = |plan: &Plan| {
-        let quorum = answers(plan).ground.quorum;
+        let quorum = answers(plan).answers.ground.quorum;
         let tolerated = quorum.tolerated_simultaneous().zip(quorum.tolerated_sequential());
         tolerated.expect("there is a majority before any failure")
     };
@@ -171,9 +173,9 @@ fn failed_fault_domain_removes_the_votes_of_all_its_hosts() {
 #[test]
 fn inconclusive_search_is_reported_as_undecided() {
     let mut answers = answers(&simple_plan(&[10; 4], &[(6, 0), (6, 1), (6, 2), (6, 3)]));
-    answers.planned = Answer::Undecided;
+    answers.best_case.planned = Answer::Undecided;
     assert_eq!(
-        verdict(&answers, &answers.levels).next.unwrap(),
+        verdict(answers.capacity_only()).next.unwrap(),
         "The search could not decide whether any placement tolerates 1 host \
          failure."
     );
@@ -215,7 +217,7 @@ fn headline_mentions_the_assumed_even_spread() {
     let mut plan = simple_plan(&[16, 16, 16], &[(6, 0), (6, 1), (6, 2)]);
     plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
     let answers = answers(&plan);
-    let text = verdict(&answers, &answers.levels);
+    let text = verdict(answers.capacity_only());
     assert_eq!(text.headline, "Any 1 of 3 hosts can fail if the VMs are spread evenly.");
     assert_eq!(text.short_headline.as_deref(), Some("Any 1 of 3 hosts can fail."));
 }
@@ -240,13 +242,18 @@ fn failure_text_reports_which_vms_restart() {
     );
 }
 
+fn best_case_text(plan: &Plan, policy: &EffectivePolicy) -> HeadroomText {
+    let answers = answers(plan);
+    headroom(&answers, &answers.best_case, probe(plan, policy))
+}
+
 #[test]
 fn headroom_reports_vm_count_and_limiting_resource() {
     let mut plan = simple_plan(&[16, 16, 16], &[(6, 0), (6, 1), (6, 2)]);
     plan.probe = Some(ProbeVm { memory: Memory::from_gib(4), vcpus: 2 });
     let answers = answers(&plan);
-    let policy = assess(&plan, Effort::THOROUGH).policy;
-    let text = headroom(&answers, probe(&plan, &policy));
+    let policy = EffectivePolicy::from_plan(&plan);
+    let text = headroom(&answers, &answers.best_case, probe(&plan, &policy));
     assert_eq!(text.number, "3");
     assert_eq!(
         text.sentence,
@@ -258,15 +265,15 @@ fn headroom_reports_vm_count_and_limiting_resource() {
         "4 more VMs would not fit. If h0 fails, the VMs need 34 GiB of memory, \
          with 32 GiB available (2 GiB short)."
     );
-    assert_eq!(more_vms(&plan, &answers, &policy).result, text.sentence);
+    assert_eq!(more_vms(::headroom::analyze(&plan).overview().unwrap()).result, text.sentence);
 }
 
 /// The cluster has enough capacity, but the VMs overload their current host.
 #[test]
 fn headroom_mentions_required_rebalancing() {
     let plan = simple_plan(&[16, 16, 16], &[(6, 0), (6, 0), (6, 0)]);
-    let policy = assess(&plan, Effort::THOROUGH).policy;
-    let text = headroom(&answers(&plan), probe(&plan, &policy));
+    let policy = EffectivePolicy::from_plan(&plan);
+    let text = best_case_text(&plan, &policy);
     assert_eq!(
         text.sentence,
         "1 more VM of 6 GiB and 1 vCPU fits while tolerating 1 host failure, if \
@@ -277,7 +284,7 @@ fn headroom_mentions_required_rebalancing() {
     let mut plan = simple_plan(&[12; 3], &[(7, 0), (5, 1)]);
     plan.probe = Some(ProbeVm { memory: Memory::from_gib(6), vcpus: 2 });
     assert_eq!(answers(&plan).tolerated(), Some(1));
-    let sentence = |plan: &Plan| headroom(&answers(plan), probe(plan, &policy)).sentence;
+    let sentence = |plan: &Plan| best_case_text(plan, &policy).sentence;
     let prefix = "2 more VMs of 6 GiB and 2 vCPUs fit while tolerating 1 host failure";
     assert_eq!(sentence(&plan), format!("{prefix}, if VMs are rebalanced."));
     for vm in &mut plan.vms {
@@ -290,7 +297,7 @@ fn headroom_mentions_required_rebalancing() {
 fn undecided_headroom_reports_both_bounds() {
     let plan = simple_plan(&[16, 16, 16], &[(6, 0), (6, 1), (6, 2)]);
     let mut answers = answers(&plan);
-    answers.headroom = Headroom {
+    answers.best_case.headroom = Headroom {
         at_least: 438,
         at_most: 440,
         limit: None,
@@ -298,8 +305,8 @@ fn undecided_headroom_reports_both_bounds() {
         platform_limit: None,
         base_fits: true,
     };
-    let policy = assess(&plan, Effort::THOROUGH).policy;
-    let text = headroom(&answers, probe(&plan, &policy));
+    let policy = EffectivePolicy::from_plan(&plan);
+    let text = headroom(&answers, &answers.best_case, probe(&plan, &policy));
     assert_eq!(
         text.sentence,
         "Between 438 and 440 more VMs of 6 GiB and 1 vCPU fit while tolerating 1 \
@@ -318,7 +325,9 @@ fn levels_count_survived_scenarios() {
     let actual: Vec<(String, String)> = answers
         .levels
         .iter()
-        .map(|level| (share(&answers, level), sentence(&answers, level)))
+        .map(|level| {
+            (share(answers.capacity_only(), level), sentence(answers.capacity_only(), level))
+        })
         .collect();
     let expected = [
         ("1/1", "All VMs fit if no host fails."),
@@ -330,7 +339,7 @@ fn levels_count_survived_scenarios() {
         assert_eq!((share.as_str(), sentence.as_str()), expected);
     }
     assert_eq!(
-        takeaway(&answers, &answers.levels),
+        takeaway(answers.capacity_only()),
         "Capacity, quorum and storage tolerate 1 host failure. If 2 hosts fail, \
          there are always VMs that do not fit."
     );
@@ -340,7 +349,7 @@ fn levels_count_survived_scenarios() {
 fn counts_single_points_of_failure() {
     let check = |vms: &[(u64, usize)], expected: &str| {
         let answers = answers(&simple_plan(&[16, 16, 16], vms));
-        assert_eq!(takeaway(&answers, &answers.levels), expected);
+        assert_eq!(takeaway(answers.capacity_only()), expected);
     };
     check(&[(10, 0), (8, 1), (8, 2)], "If 1 host fails, some VMs do not fit in 1 of 3 scenarios.");
     check(&[(10, 0), (10, 1), (10, 2)], "If 1 host fails, there are always VMs that do not fit.");
@@ -349,7 +358,7 @@ fn counts_single_points_of_failure() {
 #[test]
 fn proposed_placement_reports_its_moves() {
     let answers = answers(&simple_plan(&[16, 16, 16], &[(10, 0), (6, 0), (4, 1)]));
-    let text = placement::placement(&answers);
+    let text = placement::placement(answers.capacity_only());
     assert_eq!(text.sentence, "The proposed placement tolerates 1 host failure.");
     assert_eq!(text.spares, None);
     assert_eq!(
@@ -360,17 +369,18 @@ fn proposed_placement_reports_its_moves() {
              (10 GiB)."
         )
     );
-    assert_eq!(placement::moves(&answers).len(), 2);
+    assert_eq!(placement::moves(answers.capacity_only()).len(), 2);
 }
 
 #[test]
 fn bars_add_up_before_and_after_a_failure() {
     let plan = simple_plan(&[16, 16, 16], &[(6, 0), (4, 0), (6, 1), (6, 2)]);
-    let assessment = assess(&plan, Effort::THOROUGH);
+    let assessment = assess_fully(&plan, Effort::THOROUGH);
     let answers = assessment.answers.unwrap();
     let outcome = answers.fail(&[HostIndex(0)], Effort::THOROUGH);
     for (outcome, expected) in [(None, [10, 6, 6]), (Some(&outcome), [10, 12, 10])] {
-        let chart = hosts(&plan, &assessment.policy, &answers, &answers.placement, outcome);
+        let chart =
+            hosts(&plan, &EffectivePolicy::from_plan(&plan), &answers, &answers.placement, outcome);
         // The first row has the axis labels. One row for each host follows.
         let rows = chart.drawing.rows.iter().skip(1);
         for ((bar, row), expected) in chart.bars.iter().zip(rows).zip(expected) {

@@ -9,7 +9,7 @@ use test_support::simple::{answers, simple_plan};
 
 fn moves_text(plan: &Plan) -> MovesText {
     let results = answers(plan);
-    let (cluster, planned) = (&results.cluster, &results.planned);
+    let (cluster, planned) = (&results.cluster, &results.best_case.planned);
     let advice = fewest_moves(cluster, planned, &results.migration, Effort::THOROUGH);
     moves(cluster, &advice)
 }

@@ -128,7 +128,7 @@ fn named_vm_matches_the_reported_reason() {
         plan.vms.push(vm);
     }
     let answers = test_support::simple::answers(&plan);
-    let text = headroom_text::report::verdict(&answers, &answers.levels);
+    let text = headroom_text::report::verdict(answers.capacity_only());
     let (scenario, _) = worst_case(&plan, 1);
     assert!(scenario.contains("The closest fit for v0, "), "{scenario}");
     assert!(scenario.ends_with("is 4 GiB of memory short"), "{scenario}");
@@ -143,7 +143,7 @@ fn affinity_group_takes_a_plural_verb() {
         vm.affinity = Some("together".to_owned());
     }
     let answers = test_support::simple::answers(&plan);
-    let text = headroom_text::report::verdict(&answers, &answers.levels);
+    let text = headroom_text::report::verdict(answers.capacity_only());
     let explanation = text.next.unwrap();
     assert!(explanation.contains("v0, v1 and v2 need 72 GiB of memory."), "{explanation}");
 }

@@ -1,12 +1,13 @@
 //! Tests the text about services, which must state each unconfirmed condition that it relies on.
 
+use headroom_analysis::analysis::Analysis;
 use headroom_model::model::{
     Plan, PlatformId, Priority, Service, SharedDisk, StorageKind, Takeover, Witness, WitnessPlace,
 };
 use headroom_model::settings::Effort;
 use headroom_output::export::markdown;
 use headroom_text::report::advice::advice;
-use headroom_text::report::summary::{Section, summary};
+use headroom_text::report::summary::{Section, sections};
 
 use test_support::simple::simple_plan;
 
@@ -139,8 +140,7 @@ fn restart_from_a_replica_loses_recent_changes() {
     plan.vms[1].copies_on = vec!["h0".to_owned()];
     assert_mentions(&plan, "loses any changes that were not yet replicated", true);
     assert_mentions(&plan, "| since the last replication |", true);
-    let assessment = headroom_assess::assess::assess(&plan, EFFORT);
-    let report = markdown("", &summary(&plan, &assessment, EFFORT));
+    let report = markdown("", &sections(&Analysis::new(&plan, EFFORT)));
     assert!(report.contains("Changes since the last replication are lost."), "{report}");
     plan.services[0].keeps_data = Some(false);
     assert_mentions(&plan, "loses any changes that were not yet replicated", false);
@@ -178,8 +178,7 @@ fn assumed_witness_is_stated_as_a_condition() {
 #[test]
 fn report_has_the_scorecard_and_lists_unanswered_checks() {
     let plan = simple_plan(&[64; 3], &[(8, 0)]);
-    let assessment = headroom_assess::assess::assess(&plan, EFFORT);
-    let report = markdown("", &summary(&plan, &assessment, EFFORT));
+    let report = markdown("", &sections(&Analysis::new(&plan, EFFORT)));
     assert!(report.contains("Results by area"), "{report}");
     assert!(report.contains("unanswered: H1, H2, "), "{report}");
 }

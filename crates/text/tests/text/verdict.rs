@@ -22,8 +22,8 @@ fn cluster_without_headroom_is_tight_for_any_target() {
     for target in [0, 3] {
         plan.policy.tolerate = Some(target);
         let answers = answers(&plan);
-        assert_eq!(answers.headroom.at_most, 0);
-        assert_eq!(verdict(&answers, &answers.levels).status, Status::Tight, "{target}");
+        assert_eq!(answers.best_case.headroom.at_most, 0);
+        assert_eq!(verdict(answers.capacity_only()).status, Status::Tight, "{target}");
     }
 }
 
@@ -36,10 +36,10 @@ fn cluster_without_protected_vms_is_not_safe() {
     plan.policy.quorum = Some(QuorumRule::NotNeeded);
     plan.policy.tolerate = Some(5);
     let results = answers(&plan);
-    let text = verdict(&results, &results.levels);
+    let text = verdict(results.capacity_only());
     assert_eq!(text.headline, "No VM is protected by HA, so none restarts after a host failure.");
     assert_eq!(text.status, Status::Broken);
-    let placement = placement::placement(&results).sentence;
+    let placement = placement::placement(results.capacity_only()).sentence;
     assert_eq!(
         placement,
         "The proposed placement fits all VMs, none of which needs to restart \
@@ -62,7 +62,7 @@ fn names_vms_that_stay_down_by_policy() {
     plan.policy.shed = Some(Shed::Low);
     plan.vms[1].priority = Priority::Low;
     let results = answers(&plan);
-    let text = verdict(&results, &results.levels);
+    let text = verdict(results.capacity_only());
     assert_eq!(text.status, Status::Tight);
     let reason = text.summary.check(CheckKind::Capacity).unwrap().reason();
     assert!(reason.contains("The policy allows v1 to stay down"), "{reason}");
@@ -80,7 +80,7 @@ fn suggests_only_supported_witness_types() {
         plan.hosts[0].site = Some("A".to_owned());
         plan.hosts[1].site = Some("B".to_owned());
         let results = answers(&plan);
-        verdict(&results, &results.levels).next.unwrap()
+        verdict(results.capacity_only()).next.unwrap()
     };
     assert_eq!(
         suggested_fix(PlatformId::HyperV2012R2),
@@ -101,7 +101,7 @@ fn names_the_unplaced_vm() {
     plan.vms[1].current_hosts.clear();
     plan.vms[1].possible_owners = vec!["h0".to_owned()];
     let answers = answers(&plan);
-    let text = verdict(&answers, &answers.levels);
+    let text = verdict(answers.capacity_only());
     assert!(text.detail.starts_with("large needs 10 GiB"), "{}", text.detail);
 }
 
@@ -112,17 +112,21 @@ fn a_site_failure_without_storage_is_unconfirmed() {
     plan.platform = PlatformId::Vsphere8;
 
     let results = answers(&plan);
-    let text = verdict(&results, &results.levels);
+    let text = verdict(results.capacity_only());
     assert_eq!(text.summary.state(CheckKind::Storage), CheckState::Assumed);
     plan.policy.failure_unit = Some(FailureUnit::Site);
     plan.hosts[0].site = Some("A".to_owned());
     plan.hosts[1].site = Some("B".to_owned());
     let results = answers(&plan);
-    let text = verdict(&results, &results.levels);
+    let text = verdict(results.capacity_only());
     assert_eq!(text.headline, text.summary.check(CheckKind::Storage).unwrap().finding);
     assert_eq!(text.summary.state(CheckKind::Storage), CheckState::Unconfirmed);
-    let levels =
-        FailoverCapacity::from_answers(&results, &Options::default(), Effort::INTERACTIVE).levels;
+    let levels = FailoverCapacity::by_capacity(
+        results.capacity_only(),
+        &Options::default(),
+        Effort::INTERACTIVE,
+    )
+    .levels;
     assert_eq!((levels[1].verdict, levels[1].data), ("survives", "not-told"));
 }
 
@@ -131,7 +135,7 @@ fn ha_check_names_unprotected_vms() {
     let mut plan = simple_plan(&[10, 10], &[(2, 0), (3, 1)]);
     plan.vms[1].highly_available = false;
     let results = answers(&plan);
-    let text = verdict(&results, &results.levels);
+    let text = verdict(results.capacity_only());
     let reason = text.summary.check(CheckKind::Ha).unwrap().reason();
     assert!(reason.contains("will not restart v1"), "{reason}");
 }
@@ -148,11 +152,11 @@ fn level_reports_both_capacity_and_quorum_problems() {
     let expected = "If 2 hosts fail, some VMs do not fit in 1 of 6 scenarios. The \
      cluster may also lose quorum.";
     let pairs = &results.levels[2];
-    assert_eq!(levels::sentence(&results, pairs), expected);
-    assert_eq!(levels::share(&results, pairs), "quorum lost");
-    assert_eq!(levels::chip(&results, pairs).counts, "");
+    assert_eq!(levels::sentence(results.capacity_only(), pairs), expected);
+    assert_eq!(levels::share(results.capacity_only(), pairs), "quorum lost");
+    assert_eq!(levels::chip(results.capacity_only(), pairs).counts, "");
     assert_eq!(
-        levels::takeaway(&results, &results.levels),
+        levels::takeaway(results.capacity_only()),
         format!("Capacity, quorum and storage tolerate 1 host failure. {expected}")
     );
 }
@@ -166,7 +170,7 @@ fn headline_mentions_consecutive_failure_order() {
     plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
     let results = answers(&plan);
     assert_eq!(
-        verdict(&results, &results.levels).headline,
+        verdict(results.capacity_only()).headline,
         "Any 2 of 3 hosts can fail one after another."
     );
 }

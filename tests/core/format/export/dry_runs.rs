@@ -352,8 +352,10 @@ fn a_wave_of_two_nodes_drains_to_the_nodes_that_pacemaker_chooses() {
         let mut plan = collect(&lab);
         plan.operations.hosts_at_once = Some(2);
         let analysis = headroom_analysis::analysis::Analysis::new(&plan, Effort::THOROUGH);
-        let (cluster, wave) =
-            (&analysis.answers().unwrap().cluster, &analysis.rolling_update().unwrap().waves[0]);
+        let (cluster, wave) = (
+            &analysis.overview().unwrap().answers().cluster,
+            &analysis.rolling_update().unwrap().waves[0],
+        );
         assert!(wave.hosts.len() == 2 && !wave.drain.needs_planned_targets);
         let standby = wave.hosts.iter().map(|host| {
             format!("crm_attribute -t nodes -N {} -n standby -v on && ", cluster.host_name(*host))

@@ -53,7 +53,7 @@ fn import(inventory: &str) -> Plan {
 }
 
 fn restart_check(plan: &Plan) -> RestartState {
-    let answers = headroom_assess::assess::assess(plan, Effort::INTERACTIVE).answers;
+    let answers = test_support::full::assess_fully(plan, Effort::INTERACTIVE).answers;
     answers.unwrap().restart.state
 }
 
@@ -159,7 +159,7 @@ fn run_random_clusters(clusters: u32, mix: Mix) -> Option<Tally> {
         }
         let mut plan = with_resource_ids(random_plan(seed, mix));
         plan.policy.scheduler = Some(strategies[tally.clusters as usize % 4]);
-        let answers = headroom_assess::assess::assess(&plan, Effort::INTERACTIVE).answers;
+        let answers = test_support::full::assess_fully(&plan, Effort::INTERACTIVE).answers;
         if answers.and_then(|answers| answers.tolerated()).unwrap_or(0) == 0 {
             continue;
         }

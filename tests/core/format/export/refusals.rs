@@ -1,7 +1,6 @@
 //! Moves that are predicted to fail or to time out: warnings, schedules and scripts.
 
 use headroom_analysis::analysis::Analysis;
-use headroom_assess::assess::assess;
 use headroom_model::base::code::MIGRATION_MAY_TIME_OUT;
 use headroom_model::base::problem::Place;
 use headroom_model::model::PlatformId::{Ganeti, KvmPacemaker, NutanixAhv, Proxmox, XcpNg};
@@ -11,13 +10,14 @@ use headroom_model::units::{BitRate, ByteRate};
 use headroom_output::export::commands::Mode;
 use headroom_output::export::moves_between;
 use headroom_text::report::advice::describe;
+use test_support::full::assess_fully;
 use test_support::small_cluster::three_hosts;
 
 use super::lab::{Lab, export_text, one_move_plan, script, slow_plan, three_moves};
 
 /// The positions of the VM groups that have a timeout warning.
 fn vms_with_timeout_warning(plan: &Plan) -> Vec<usize> {
-    let problems = assess(plan, Effort::QUICK).problems.into_iter();
+    let problems = assess_fully(plan, Effort::QUICK).problems.into_iter();
     let warnings = problems.filter(|problem| problem.code.0 == MIGRATION_MAY_TIME_OUT);
     let position = |place| match place {
         Place::Vm(position, _) => position,

@@ -206,6 +206,22 @@ fn options_are_read_strictly() {
     }
 }
 
+#[test]
+fn the_option_failures_reports_only_that_level() {
+    let plan = test_support::simple::simple_plan(
+        &[16; 8],
+        &[(12, 0), (12, 1), (12, 2), (12, 3), (12, 4), (12, 5)],
+    );
+    for (failures, level, verdict) in [(1, 1, "survives"), (7, 7, "fails"), (20, 8, "fails")] {
+        let options = Options { failures: Some(failures), ..Options::default() };
+        let capacity = report::assess(&plan, &options).answers.unwrap().failover_capacity;
+        let levels =
+            Vec::from_iter(capacity.levels.iter().map(|level| (level.failures, level.verdict)));
+        assert_eq!(levels, [(level, verdict)]);
+        assert!(capacity.tolerated <= Some(failures));
+    }
+}
+
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 

@@ -44,7 +44,7 @@ fn no_other_host_may_fail_or_be_patched_without_a_host_to_rebuild_on() {
     assert_eq!(answers.tolerated(), Some(0));
     assert!(!answers.ground.is_available_without(&[HostIndex(0)]));
     assert_eq!(answers.ground.after_host_failure(HostIndex(2)).data, Health::Kept);
-    let advice = verdict(&answers, &answers.levels).next.unwrap();
+    let advice = verdict(answers.capacity_only()).next.unwrap();
     assert!(advice.contains("h2"), "{advice}");
 }
 
@@ -54,7 +54,7 @@ fn a_rebuild_needs_space_and_is_named_in_the_verdict() {
     for state in [HostState::Offline, HostState::Maintenance] {
         plan.hosts[4].state = state;
         let answers = answers(&plan);
-        let text = crate::survival::explanation(&verdict(&answers, &answers.levels));
+        let text = crate::survival::explanation(&verdict(answers.capacity_only()));
         assert!(text.contains("h4"), "{text}");
     }
     // The absent host is the largest, but the next failure takes one of the others.

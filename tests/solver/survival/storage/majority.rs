@@ -54,7 +54,7 @@ fn witness_breaks_tie_between_two_locations() {
     assert_eq!(first_pool(&plan).survives(&[], 1), Health::IfElsewhere);
     let result = answers(&plan);
     wording::check(
-        &crate::survival::explanation(&verdict(&result, &result.levels)),
+        &crate::survival::explanation(&verdict(result.capacity_only())),
         &["only if", "witness"],
     );
     plan.policy.witness_place = Some(WitnessPlace::FaultDomain("site0".to_owned()));
@@ -96,7 +96,7 @@ fn quorum_device_does_not_count_as_ceph_monitor() {
     plan.policy.tolerate = Some(1);
     let remedy = |plan: &Plan| {
         let answers = answers(plan);
-        verdict(&answers, &answers.levels).next
+        verdict(answers.capacity_only()).next
     };
     plan.storage.protection = Some(Protection::TwoCopies);
     wording::record(&remedy(&plan).unwrap());

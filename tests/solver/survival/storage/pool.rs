@@ -82,7 +82,7 @@ fn weakest_pool_in_use_limits_tolerance() {
     plan.vms[1].disks = vec![disk("", 40), disk("Archive", 100)];
     let result = answers(&plan);
     assert_eq!(result.tolerated(), Some(1));
-    let text = verdict(&result, &result.levels);
+    let text = verdict(result.capacity_only());
     wording::check(&crate::survival::explanation(&text), &["2", "1", "Archive"]);
     wording::check(text.next.as_deref().unwrap(), &["Archive", "2"]);
     // A pool that only stopped VMs use does not count.
@@ -114,7 +114,7 @@ fn additional_san_pool_fails_with_its_site() {
     plan.vms[0].disks = vec![disk("vSAN", 40), disk("SAN", 100)];
     let headline = |plan: &Plan| {
         let answers = answers(plan);
-        crate::survival::explanation(&verdict(&answers, &answers.levels))
+        crate::survival::explanation(&verdict(answers.capacity_only()))
     };
     wording::check(&headline(&plan), &["only if", "SAN"]);
     plan.pools[0].place = Some(WitnessPlace::FaultDomain("site0".to_owned()));

@@ -5,7 +5,8 @@ mod storage;
 
 use std::fmt::Write;
 
-use headroom_assess::assess::{Answers, Assessment, Basis};
+use crate::full::{FullAssessment, Outcome};
+use headroom_assess::assess::Basis;
 use headroom_model::base::problem::{Place, Problem, Severity};
 use headroom_model::model::Plan;
 use headroom_model::units::{count, duration};
@@ -15,7 +16,7 @@ use headroom_solver::placement::{Answer, Refutation};
 use headroom_solver::survival::{FailingSet, Level, Verdict};
 
 /// Renders the problems, followed by the results if the plan has no errors.
-pub fn report(plan: &Plan, assessment: &Assessment) -> String {
+pub fn report(plan: &Plan, assessment: &Outcome) -> String {
     let mut lines: Vec<String> = assessment.problems.iter().map(problem).collect();
     match &assessment.answers {
         Some(answers) => lines.extend(answer_lines(plan, answers)),
@@ -42,7 +43,7 @@ fn problem(problem: &Problem) -> String {
     format!("{severity} {}: {place}", problem.code)
 }
 
-fn answer_lines(plan: &Plan, answers: &Answers) -> Vec<String> {
+fn answer_lines(plan: &Plan, answers: &FullAssessment) -> Vec<String> {
     let cluster = &answers.cluster;
     let mut lines = vec![match answers.basis {
         Basis::Given => "basis: given".to_owned(),
@@ -53,9 +54,9 @@ fn answer_lines(plan: &Plan, answers: &Answers) -> Vec<String> {
     lines.push(format!(
         "best placement for k {}: {}",
         cluster.failures,
-        best_placement(cluster, &answers.planned)
+        best_placement(cluster, &answers.best_case.planned)
     ));
-    let headroom = &answers.headroom;
+    let headroom = &answers.best_case.headroom;
     lines.push(format!(
         "headroom: {}..{}{}{}",
         headroom.at_least,
@@ -197,7 +198,7 @@ fn best_placement(cluster: &Cluster, answer: &Answer) -> String {
 }
 
 /// The quick migration downtime of each VM group, if the plan specifies the storage write rate.
-fn quick_migration_lines(plan: &Plan, answers: &Answers) -> Vec<String> {
+fn quick_migration_lines(plan: &Plan, answers: &FullAssessment) -> Vec<String> {
     if plan.storage.write.is_none() {
         return Vec::new();
     }

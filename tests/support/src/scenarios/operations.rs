@@ -2,7 +2,6 @@
 
 use headroom_analysis::outage::availability::{Method, chance, year};
 use headroom_analysis::outage::{PriorityRecovery, timelines};
-use headroom_assess::assess::Answers;
 use headroom_assess::migration::schedule::{
     MoveKind, QuorumOrStorageRisk, Step, Wave, WaveObstacle, explain_waves, rolling_update,
     time_ranges,
@@ -15,10 +14,11 @@ use headroom_solver::survival::Cause;
 use headroom_text::report::migration::between;
 
 use super::{host_names, refutation};
+use crate::full::FullAssessment;
 
 /// Renders each section only if the plan specifies its main setting: the patch duration for the
 /// rolling update, concurrent VM starts for outages, and the host MTBF for yearly availability.
-pub fn lines(plan: &Plan, answers: &Answers) -> Vec<String> {
+pub fn lines(plan: &Plan, answers: &FullAssessment) -> Vec<String> {
     let operations = &plan.operations;
     let mut lines = Vec::new();
     if operations.patch_minutes.is_some() {
@@ -33,7 +33,7 @@ pub fn lines(plan: &Plan, answers: &Answers) -> Vec<String> {
     lines
 }
 
-fn rolling_update_lines(plan: &Plan, answers: &Answers) -> Vec<String> {
+fn rolling_update_lines(plan: &Plan, answers: &FullAssessment) -> Vec<String> {
     let cluster = &answers.cluster;
     // If the plan does not limit the hosts per wave, this schedules the parallel option.
     let update = rolling_update(
@@ -64,7 +64,7 @@ fn rolling_update_lines(plan: &Plan, answers: &Answers) -> Vec<String> {
     lines
 }
 
-fn wave(answers: &Answers, wave: &Wave) -> String {
+fn wave(answers: &FullAssessment, wave: &Wave) -> String {
     let cluster = &answers.cluster;
     let status = match &wave.doubt {
         None => "proved".to_owned(),
@@ -88,7 +88,7 @@ fn wave(answers: &Answers, wave: &Wave) -> String {
     format!("wave {hosts}: {tolerates} may fail meanwhile; {status}")
 }
 
-fn step(answers: &Answers, step: &Step) -> String {
+fn step(answers: &FullAssessment, step: &Step) -> String {
     let cluster = &answers.cluster;
     let kind = match step.way {
         MoveKind::Live => "live".to_owned(),
@@ -108,7 +108,7 @@ fn step(answers: &Answers, step: &Step) -> String {
 }
 
 /// The first, median and last restart time of each priority class, for each failure.
-fn outage_lines(plan: &Plan, answers: &Answers) -> Vec<String> {
+fn outage_lines(plan: &Plan, answers: &FullAssessment) -> Vec<String> {
     let mut lines = Vec::new();
     for outage in timelines(plan, answers, Effort::THOROUGH) {
         let failed = outage.failed_name(&answers.cluster);
@@ -131,7 +131,7 @@ fn outage_lines(plan: &Plan, answers: &Answers) -> Vec<String> {
 }
 
 /// The planned and unplanned downtime per year for each availability method.
-fn availability_lines(plan: &Plan, answers: &Answers) -> Vec<String> {
+fn availability_lines(plan: &Plan, answers: &FullAssessment) -> Vec<String> {
     let outages = timelines(plan, answers, Effort::THOROUGH);
     let year = year(plan, answers, &outages);
     let name = |method: Method| format!("{method:?}").to_lowercase();

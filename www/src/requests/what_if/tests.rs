@@ -60,7 +60,6 @@ fn addition_procedure_matches_the_status_and_hosts_of_its_plan() {
                 &procedure.plan,
                 headroom_model::settings::Effort::THOROUGH,
             )
-            .answers
             .expect("a valid plan");
             assert_eq!(checked.summary().status, procedure.after.status);
             assert_eq!(

@@ -257,8 +257,7 @@ impl Action {
 
     /// Whether the action may be listed: no check fails afterwards, none gets worse, and it does no harm.
     pub(super) fn is_fix_for(&self, baseline: Baseline) -> bool {
-        let is_undecided =
-            |answers: &Answers| answers.capacity_in(&answers.levels).0 == Verdict::Undecided;
+        let is_undecided = |answers: &Answers| answers.capacity().0 == Verdict::Undecided;
         self.then.summary.status != SummaryStatus::NotSafe
             && (is_undecided(baseline.answers) || !is_undecided(&self.then.answers))
             && self.rejection(baseline).is_none()
@@ -336,7 +335,7 @@ impl Action {
         };
         let result = |action: &Action| {
             let after = &action.then;
-            (after.answers.tolerated(), after.lacks.len(), after.concern_counts())
+            (after.answers.capacity_only().tolerated(), after.lacks.len(), after.concern_counts())
         };
         self.parts.len() > other.parts.len()
             && other.fixes().all(has_fix)

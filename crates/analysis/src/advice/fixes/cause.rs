@@ -107,7 +107,7 @@ fn smaller_purchase(
     if relaxed.vm_count() == 0 || fits && with_free_fix(relaxed, effort).is_some() {
         return Some(Remainder::Nothing);
     }
-    let answers = assess_current(relaxed, effort).answers?;
+    let answers = assess_current(relaxed, effort).ok()?;
     let current = PlanEvaluation::new(relaxed.clone(), answers, Vec::new(), effort);
     let baseline = Baseline::new(relaxed, &current.answers, effort);
     let search = PurchaseSearch {

@@ -4,7 +4,7 @@
 
 use std::sync::OnceLock;
 
-use headroom_assess::assess::Assessment;
+use headroom_assess::assess::Answers;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_assess::assess::checks::cpu::lacks_cores;
 use headroom_model::base::problem::Problem;
@@ -55,17 +55,16 @@ impl Hardware {
     /// `None` if the cluster recovers, or may lack a part of its inventory.
     pub(crate) fn search(
         plan: &Plan,
-        assessment: &Assessment,
+        answers: &Answers,
         recovery: &Recovery,
         effort: Effort,
     ) -> Option<Hardware> {
-        let answers = assessment.answers.as_ref()?;
         let summary = answers.summary();
         if summary.status > SummaryStatus::Unconfirmed || may_lack_inventory(plan, &summary) {
             return None;
         }
         let search = || {
-            let problems = assessment.problems.clone();
+            let problems = answers.warnings.clone();
             let current = PlanEvaluation::new(plan.clone(), answers.clone(), problems, effort);
             Hardware::for_plan(plan, current, recovery.action.as_ref(), effort)
         };

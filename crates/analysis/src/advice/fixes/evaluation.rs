@@ -85,13 +85,13 @@ impl PlanEvaluation {
 
     /// Whether the cluster survives any `failures` failures.
     pub fn survives(&self, failures: u32) -> bool {
-        self.answers.verdict_on(failures) == Verdict::Survives
+        self.answers.capacity_only().verdict_on(failures) == Verdict::Survives
     }
 
     /// Ranks the progress toward surviving `failures`. The rank is 0 if not all VMs fit, and
     /// otherwise 1 plus the number of those failures that are tolerated.
     pub(super) fn survival_rank(&self, failures: u32) -> u32 {
-        let tolerated = self.answers.tolerated();
+        let tolerated = self.answers.capacity_only().tolerated();
         tolerated.map_or(0, |tolerated| tolerated.min(failures).saturating_add(1))
     }
 
@@ -152,7 +152,7 @@ impl PlanEvaluation {
         let has_fewer_deficiencies =
             self.lacks.len() < other.lacks.len() && self.lacks.iter().all(existed_before);
         let target = other.answers.cluster.failures;
-        let is_decided = other.answers.verdict_on(target) != Verdict::Undecided;
+        let is_decided = other.answers.capacity_only().verdict_on(target) != Verdict::Undecided;
         let passes_more = self.concern_counts() < other.concern_counts();
         after > before || after == before && (has_fewer_deficiencies || passes_more) && is_decided
     }

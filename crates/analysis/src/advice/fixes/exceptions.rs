@@ -41,7 +41,7 @@ pub(super) fn blocking_rules(baseline: Baseline) -> Vec<VmRule> {
     let mut rules =
         Vec::from_iter(exhausted.into_iter().map(|(name, _)| VmRule::AntiAffinity(name)));
     if rules.is_empty() {
-        let blame = &answers.blame_for_placement;
+        let blame = &answers.best_case.blocking_rules;
         rules.extend(blame.rules.iter().take(if blame.together { usize::MAX } else { 1 }).cloned());
     }
     rules

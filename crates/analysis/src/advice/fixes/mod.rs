@@ -78,7 +78,7 @@ mod witness;
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-use headroom_assess::assess::Assessment;
+use headroom_assess::assess::Answers;
 use headroom_assess::assess::checks::CheckState;
 use headroom_assess::assess::checks::cpu::exceeds_default_ratio;
 use headroom_model::base::sorting::sort_by_key;
@@ -131,8 +131,8 @@ pub struct RecommendedActions {
 /// plan.hosts.push(HostGroup { count: 2, ..HostGroup::new("node", Memory::from_gib(64), 16) });
 /// plan.vms.push(VmGroup { count: 4, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
 /// let advice = recommend_actions(&plan, Effort::THOROUGH).ok_or("the plan has errors")?;
-/// assert_eq!(advice.now.answers.tolerated(), Some(0));
-/// assert_eq!(advice.actions[0].then.answers.tolerated(), Some(1));
+/// assert!(!advice.now.survives(1));
+/// assert!(advice.actions[0].then.survives(1));
 /// # Ok::<(), &str>(())
 /// ```
 pub fn recommend_actions(plan: &Plan, effort: Effort) -> Option<RecommendedActions> {
@@ -146,18 +146,17 @@ pub fn recommend_with_progress(
     effort: Effort,
     on_progress: &mut dyn FnMut(&RecommendedActions),
 ) -> Option<RecommendedActions> {
-    let (assessment, shared) = (assess_current(plan, effort), SharedSearches::default());
-    let recovery = Recovery::search(plan, &assessment, &shared, effort);
-    let hardware = Hardware::search(plan, &assessment, &recovery, effort);
+    let (answers, shared) = (assess_current(plan, effort).ok()?, SharedSearches::default());
+    let recovery = Recovery::search(plan, &answers, &shared, effort);
+    let hardware = Hardware::search(plan, &answers, &recovery, effort);
     let (known, unapplied) = ((&recovery, hardware.as_ref()), UnappliedFixes::default());
-    from_assessment(plan, assessment, &shared, known, &unapplied, effort, on_progress)
-        .map(|actions| actions.with_all_levels(plan, effort))
+    from_assessment(plan, &answers, &shared, known, &unapplied, effort, on_progress)
 }
 
 /// Like [`recommend_with_progress`], for a plan that is already assessed.
 pub(crate) fn from_assessment(
     plan: &Plan,
-    assessment: Assessment,
+    answers: &Answers,
     shared: &SharedSearches,
     (recovery, hardware): (&Recovery, Option<&Hardware>),
     unapplied: &UnappliedFixes,
@@ -166,8 +165,8 @@ pub(crate) fn from_assessment(
 ) -> Option<RecommendedActions> {
     let current = Rc::new(PlanEvaluation::new(
         plan.clone(),
-        assessment.answers?,
-        assessment.problems,
+        answers.clone(),
+        answers.warnings.clone(),
         effort,
     ));
     let mut released = plan.clone();
@@ -242,25 +241,6 @@ impl RecommendedActions {
         };
         self.now.summary.state(CheckKind::Inventory) == CheckState::Fail
             || self.confirmations.iter().any(asks)
-    }
-
-    /// A copy whose results have the levels beyond the target, as the released functions return them.
-    pub(crate) fn with_all_levels(&self, plan: &Plan, effort: Effort) -> RecommendedActions {
-        let effort = effort.to_decide(plan);
-        let complete = |action: &Rc<Action>| {
-            let mut action = Action::clone(action);
-            let after = &mut action.then.assessed;
-            after.answers.add_levels(&after.plan, effort);
-            Rc::new(action)
-        };
-        let mut now = PlanEvaluation::clone(&self.now);
-        now.assessed.answers.add_levels(plan, effort);
-        RecommendedActions {
-            now: Rc::new(now),
-            actions: self.actions.iter().map(complete).collect(),
-            partial: self.partial.as_ref().map(complete),
-            confirmations: self.confirmations.clone(),
-        }
     }
 
     /// Drops redundant candidates, and returns the best of the others in order.

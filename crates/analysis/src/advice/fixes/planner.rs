@@ -474,7 +474,9 @@ impl<'a> ActionPlanner<'a> {
     /// action also gets the Ceph monitors for that failure.
     fn with_next_failure(&self, mut action: Action) -> Action {
         let next = self.current.answers.cluster.failures.saturating_add(1);
-        if !action.then.survives(next) || self.current.answers.verdict_on(next) != Verdict::Fails {
+        if !action.then.survives(next)
+            || self.current.answers.capacity_only().verdict_on(next) != Verdict::Fails
+        {
             return action;
         }
         let verdict =

@@ -8,7 +8,7 @@
 
 use std::cmp::Reverse;
 
-use headroom_assess::assess::Assessment;
+use headroom_assess::assess::Answers;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::base::problem::Problem;
 use headroom_model::model::Plan;
@@ -42,38 +42,35 @@ impl Recovery {
     /// Searches with a budget of its own. The result is empty for any other status.
     pub(crate) fn search(
         plan: &Plan,
-        assessment: &Assessment,
+        answers: &Answers,
         shared: &SharedSearches,
         effort: Effort,
     ) -> Recovery {
-        Recovery::search_for(plan, assessment, shared, effort, true)
+        Recovery::search_for(plan, answers, shared, effort, true)
     }
 
     /// The same search, which ends with the first action that recovers, whatever its headroom.
     /// No VM may stay down because of its anti-affinity rule.
-    pub(super) fn first(plan: &Plan, assessment: &Assessment, effort: Effort) -> Recovery {
-        Recovery::search_for(plan, assessment, &SharedSearches::default(), effort, false)
+    pub(super) fn first(plan: &Plan, answers: &Answers, effort: Effort) -> Recovery {
+        Recovery::search_for(plan, answers, &SharedSearches::default(), effort, false)
     }
 
     fn search_for(
         plan: &Plan,
-        assessment: &Assessment,
+        answers: &Answers,
         shared: &SharedSearches,
         effort: Effort,
         seeks_best: bool,
     ) -> Recovery {
-        let answers = assessment.answers.as_ref();
-        let Some(answers) =
-            answers.filter(|answers| answers.summary().status <= SummaryStatus::Unconfirmed)
-        else {
+        if answers.summary().status > SummaryStatus::Unconfirmed {
             return Recovery::default();
-        };
+        }
         let unapplied = UnappliedFixes::default();
         let search = || {
             let current = PlanEvaluation::new(
                 plan.clone(),
                 answers.clone(),
-                assessment.problems.clone(),
+                answers.warnings.clone(),
                 effort,
             );
             let baseline = Baseline::new(plan, &current.answers, effort);

@@ -245,7 +245,7 @@ pub(super) fn can_automate_drs(baseline: Baseline) -> bool {
     let Baseline { plan, answers, .. } = baseline;
     plan.platform.is_same_product(PlatformId::Vsphere8)
         && answers.cluster.after_failure != AfterFailure::Rearrange
-        && !matches!(answers.planned, Answer::Impossible(_))
+        && !matches!(answers.best_case.planned, Answer::Impossible(_))
 }
 
 /// The action that lets DRS rearrange the VMs after a failover.

@@ -70,7 +70,7 @@ pub(super) fn actions(
     let target = current.answers.cluster.failures;
     // Aim for an extra failure only if the cluster is proved not to survive it already.
     let fails_with_one_more =
-        current.answers.verdict_on(target.saturating_add(1)) == Verdict::Fails;
+        current.answers.capacity_only().verdict_on(target.saturating_add(1)) == Verdict::Fails;
     let aims_higher = current.survives(target)
         && fails_with_one_more
         && current.summary.concerns().next().is_none();
@@ -272,7 +272,7 @@ impl StepSearch<'_> {
     /// Tries to drop the rules that block a placement, as a last resort.
     fn try_dropping_rules(&mut self) {
         let answers = &self.current.answers;
-        for blame in [&answers.blame_for_loss, &answers.blame_for_placement] {
+        for blame in [&answers.blame_for_loss, &answers.best_case.blocking_rules] {
             let removals: Vec<Fix> = blame.rules.iter().cloned().map(Fix::Lift).collect();
             // Drop the rules one at a time, unless only dropping all of them helps.
             let size = if blame.together { removals.len() } else { 1 };

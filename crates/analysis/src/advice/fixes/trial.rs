@@ -225,11 +225,11 @@ pub(super) fn passes_as_it_is(plan: &Plan, effort: Effort) -> bool {
 /// The free fix with which a plan passes, or `Some(None)` if it needs none. Only a VM that needs its
 /// own host may stay down.
 pub(super) fn with_free_fix(plan: &Plan, effort: Effort) -> Option<Option<Action>> {
-    let assessment = assess_current(plan, effort);
-    if passes(plan, assessment.answers.as_ref()?) {
+    let answers = assess_current(plan, effort).ok()?;
+    if passes(plan, &answers) {
         return Some(None);
     }
-    let found = Recovery::first(plan, &assessment, effort);
+    let found = Recovery::first(plan, &answers, effort);
     found
         .action
         .or(found.free_steps)

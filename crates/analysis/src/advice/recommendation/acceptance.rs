@@ -71,11 +71,11 @@ pub fn worsened<'a>(before: &Summary, after: &'a Summary) -> Option<&'a Check> {
 
 /// Whether a cluster misses its target by more. New VMs must not add a failing scenario either.
 fn tolerates_less(before: &Answers, after: &Answers, adds_vms: bool) -> bool {
-    for (old, new) in before.levels.iter().zip(&after.levels) {
+    for (old, new) in before.capacity_only().levels.iter().zip(after.capacity_only().levels) {
         if old.failures != new.failures || old.failures > before.cluster.failures {
             break;
         }
-        match (before.verdict(old), after.verdict(new)) {
+        match (before.capacity_only().verdict(old), after.capacity_only().verdict(new)) {
             (Verdict::Survives, Verdict::Survives) => {}
             (Verdict::Survives, _) => return true,
             _ => return adds_vms && new.failed > old.failed,

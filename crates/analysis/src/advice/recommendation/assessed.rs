@@ -2,7 +2,7 @@
 
 use headroom_assess::assess::checks::Summary;
 use headroom_assess::assess::{
-    Answers, Assessment, assess_checks, assess_checks_knowing, decide, decide_knowing,
+    Answers, assess, assess_checks, assess_checks_knowing, assess_knowing,
 };
 use headroom_assess::scheduler::CheckedPlacement;
 use headroom_model::base::code;
@@ -35,7 +35,7 @@ impl Assessed {
         changes: &[Change],
         effort: Effort,
     ) -> Result<Assessed, Problem> {
-        Assessed::with(&|plan| decide(plan, effort), plan, changes)
+        Assessed::with(&|plan| assess(plan, effort), plan, changes)
     }
 
     /// A faster variant, which runs only the checks. Its Safe may really be Tight.
@@ -60,20 +60,20 @@ impl Assessed {
     /// The full verdict for a plan that specifies the placement and the scheduler of this result.
     pub(crate) fn completed(&self, plan: &Plan, effort: Effort) -> Result<Assessed, Problem> {
         Assessed::with(
-            &|plan| decide_knowing(plan, effort, &[self.answers.checked_placement()]),
+            &|plan| assess_knowing(plan, effort, &[self.answers.checked_placement()]),
             plan,
             &[],
         )
     }
 
     pub(super) fn with(
-        assess: &dyn Fn(&Plan) -> Assessment,
+        assess: &dyn Fn(&Plan) -> Result<Answers, Vec<Problem>>,
         plan: &Plan,
         changes: &[Change],
     ) -> Result<Assessed, Problem> {
         let plan = EditedPlan::new(plan.clone(), changes)?.finish();
-        let assessment = budget::trial(|| assess(&plan));
-        let (problems, answers) = (assessment.problems.clone(), answers_or_error(assessment)?);
+        let answers = budget::trial(|| assess(&plan)).map_err(first_error)?;
+        let problems = answers.warnings.clone();
         Ok(Assessed { summary: answers.summary(), plan, answers, problems })
     }
 
@@ -91,16 +91,14 @@ impl Assessed {
 }
 
 /// Assesses the user's own plan with the verdict's budget, so that advice and verdict agree on its status.
-pub(crate) fn assess_current(plan: &Plan, effort: Effort) -> Assessment {
-    budget::separate(budget::verdict_limit(effort), || decide(plan, effort)).0
+pub(crate) fn assess_current(plan: &Plan, effort: Effort) -> Result<Answers, Vec<Problem>> {
+    budget::separate(budget::verdict_limit(effort), || assess(plan, effort)).0
 }
 
-/// The answers, or the first error.
-pub(crate) fn answers_or_error(assessment: Assessment) -> Result<Answers, Problem> {
-    assessment.answers.ok_or_else(|| {
-        assessment.problems.into_iter().next().unwrap_or_else(|| {
-            let cause = "The plan cannot be assessed.".to_owned();
-            Problem::error(code::INVALID_CHANGE, Place::Text, cause, "Check the changes.")
-        })
+/// The first of the problems that prevent an assessment.
+pub(crate) fn first_error(problems: Vec<Problem>) -> Problem {
+    problems.into_iter().next().unwrap_or_else(|| {
+        let cause = "The plan cannot be assessed.".to_owned();
+        Problem::error(code::INVALID_CHANGE, Place::Text, cause, "Check the changes.")
     })
 }

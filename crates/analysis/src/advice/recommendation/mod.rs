@@ -15,7 +15,7 @@ pub mod wave_verdicts;
 pub use acceptance::{Rejection, worsened};
 
 pub use assessed::Assessed;
-pub(crate) use assessed::{answers_or_error, assess_current};
+pub(crate) use assessed::{assess_current, first_error};
 pub use change::Change;
 pub(crate) use checked::Baseline;
 pub use checked::{Advised, Checked, Route};

@@ -109,7 +109,8 @@ impl<'a> WaveVerdicts<'a> {
             }
         }
         plan.policy.tolerate = Some(failures);
-        budget::trial(|| result.answers.relocate(&result.plan, placement, self.effort));
+        let (plan, previous) = (&result.plan, result.answers);
+        result.answers = budget::trial(|| previous.relocated(plan, placement, self.effort));
         result.summary = result.answers.summary();
         Some(result)
     }

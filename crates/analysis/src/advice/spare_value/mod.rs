@@ -19,7 +19,7 @@ mod protection;
 
 use std::time::Duration;
 
-use headroom_assess::assess::{Answers, decide};
+use headroom_assess::assess::{Answers, assess};
 use headroom_model::model::{HostGroup, Plan, PlatformId, Power};
 use headroom_model::settings::costs::{host_watts, outage_hour};
 use headroom_model::settings::ranges::{Case, Range, UncertainInput};
@@ -213,7 +213,7 @@ fn price_level(
     let hosts = purchase.hosts.above.as_ref()?.number;
     let sized = tolerating(&with_hosts(hostless, template, hosts), failures);
     let effort = effort.at_most(Effort::INTERACTIVE);
-    let answers = decide(&sized, effort).answers?;
+    let answers = assess(&sized, effort).ok()?;
     let downtime = yearly_downtime(&sized, &answers, (hosts, failures), effort)?;
     // Only Windows licenses depend on the VMs of each host.
     let peak_vms = match plan.costs.standard.or(plan.costs.datacenter) {

@@ -41,7 +41,7 @@ impl<'a> Overview<'a> {
         let hardware = analysis.hardware().into_iter();
         choices.extend(hardware.flat_map(|found| found.choices(self.plan(), analysis.effort)));
         if choices.is_empty()
-            && let Some(advice) = analysis.fixes(&mut |_| {})
+            && let Some(advice) = analysis.next_actions(&mut |_| {})
         {
             let actions = advice.actions.iter().map(|action| &**action);
             choices.extend(actions.filter(|action| !action.is_optional(&advice.now)));

@@ -1,5 +1,6 @@
 //! The headroom after a free change, for a cluster whose own is far below its spare memory.
 
+use headroom_model::settings::Effort;
 use headroom_solver::cluster::HostIndex;
 
 use super::Overview;
@@ -84,20 +85,24 @@ impl<'a> Overview<'a> {
 
     /// Whether the searches would delay the other answers. The advice still runs them.
     fn is_too_large_to_search(self, headroom: &VerifiedHeadroom) -> bool {
-        let (vms, (_, level)) =
-            (self.plan().vm_count(), self.answers.capacity_in(&self.answers.levels));
+        let (vms, (_, level)) = (self.plan().vm_count(), self.answers.capacity());
         level.is_some_and(|level| level.sets.saturating_mul(vms) > MAX_SEARCH_SIZE)
             || headroom.is_over_budget && vms > MAX_VMS_OVER_BUDGET
     }
 
     /// A free change that raises the headroom by any amount, for the advice.
     pub fn headroom_gain(self) -> Option<&'a HeadroomGain> {
-        self.analysis.headroom_gain()
+        let baseline = Baseline::new(self.plan(), self.answers, Effort::thorough(self.plan()));
+        let headroom = self.headroom()?;
+        let find = || more_vms::find(baseline, headroom, &|| self.chosen_hosts().is_none());
+        self.analysis.results.headroom_gain.get_or_init(find).as_ref()
     }
 
     /// The hosts on which any higher number of VMs can be added, for the advice.
     pub fn chosen_hosts(self) -> Option<&'a ChosenHosts> {
-        self.analysis.chosen_hosts()
+        let vms = self.headroom()?.vms;
+        let find = || ChosenHosts::new(self.plan(), self.answers, vms);
+        self.analysis.results.chosen_hosts.get_or_init(find).as_ref()
     }
 }
 

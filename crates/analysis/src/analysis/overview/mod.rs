@@ -3,6 +3,7 @@
 //! Invariant: it only reads the caches of its [`Analysis`], so each answer is computed on first use,
 //! and once.
 
+mod capacity;
 mod choices;
 mod disk_limit;
 mod domains;
@@ -17,10 +18,11 @@ pub use moves::ProposedMove;
 pub use purchase::{Needs, SmallestPurchase};
 pub use second_plan::SecondPlan;
 
-use headroom_assess::assess::Answers;
 use headroom_assess::assess::checks::{Check, Summary, SummaryStatus};
 use headroom_assess::assess::tolerance::Tolerance;
+use headroom_assess::assess::{Answers, FailureResult};
 use headroom_model::model::{MemoryBasis, Plan, Scheduler};
+use headroom_model::settings::Effort;
 
 use super::Analysis;
 use super::migration_answer::MigrationAnswer;
@@ -85,7 +87,7 @@ impl Analysis<'_> {
     /// The answers that the CLI and the web app show. `None` if the plan has errors, or no host is
     /// in service.
     pub fn overview(&self) -> Option<Overview<'_>> {
-        Some(Overview { analysis: self, answers: self.target_answers()?, is_exact: false })
+        Some(Overview { analysis: self, answers: self.answers()?, is_exact: false })
     }
 }
 
@@ -157,13 +159,22 @@ impl<'a> Overview<'a> {
     /// How many typical VMs can be added, each to the host with the most free memory. `None` unless
     /// the cluster is Safe or Tight.
     pub fn headroom(self) -> Option<&'a VerifiedHeadroom> {
-        self.analysis.headroom()
+        let compute = || VerifiedHeadroom::new(self.plan(), self.answers);
+        self.analysis.results.headroom.get_or_init(compute).as_ref()
     }
 
     /// The slowest live migration, and the longest outage of a guest that cannot migrate live.
     pub fn migration(self) -> &'a MigrationAnswer {
         let compute = || MigrationAnswer::new(self.plan(), &self.answers.migration);
         self.analysis.results.migration.get_or_init(compute)
+    }
+
+    /// The result of the worst failure within the target. See [`headroom_assess::assess::Failures::worst`].
+    pub fn worst_failure(self) -> &'a FailureResult {
+        let (analysis, failures) = (self.analysis, self.answers.failures());
+        let effort = analysis.effort.at_most(Effort::QUICK);
+        let compute = || failures.evaluate_hosts(&failures.worst(), effort);
+        analysis.cached("worst_failure", &analysis.results.worst_failure, compute)
     }
 
     /// The assessment behind the answers, which has the names of hosts and VMs.

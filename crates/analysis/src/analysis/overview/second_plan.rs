@@ -75,12 +75,17 @@ impl<'a> Overview<'a> {
     /// Without a second plan, the free steps that repair some checks, such as turning on HA.
     pub fn free_steps(self) -> Option<&'a Action> {
         let unconfirmed_fix = self.analysis.free_fix().filter(|_| self.second_plan().is_none());
-        self.analysis.free_steps().or(unconfirmed_fix)
+        self.analysis.recovery().free_steps.as_ref().or(unconfirmed_fix)
+    }
+
+    /// The second plan's headroom, if only the findings about a few VMs withhold the plan's own.
+    pub fn headroom_when_settled(self) -> Option<u32> {
+        self.analysis.headroom_when_settled()
     }
 
     /// The warnings about fixes that could not be applied to the plan.
     pub fn fix_problems(self) -> &'a [Problem] {
-        self.analysis.fix_problems()
+        &self.analysis.recovery().problems
     }
 
     /// Whether hosts or VMs may be missing from the inventory.

@@ -5,7 +5,6 @@
 
 use headroom_analysis::advice::fixes::{Action, Deficiency, Fix, RecommendedActions};
 use headroom_analysis::advice::{purchases, recommend_actions};
-use headroom_assess::assess::assess;
 use headroom_model::model::{
     FailureUnit, HostGroup, HostState, Plan, PlatformId, Protection, Service, StorageKind,
     Takeover, VmGroup, Witness, WitnessPlace,
@@ -17,6 +16,7 @@ use proptest::prelude::*;
 use crate::advice::{EFFORT, property_case_count};
 use test_support::advice::fixes_of;
 use test_support::extreme_plans::extreme_plans;
+use test_support::full::assess_fully;
 use test_support::simple::simple_plan;
 use test_support::sites::{in_site, sites};
 use test_support::strategies::{clusters, config_with_cases};
@@ -26,7 +26,7 @@ use test_support::wording;
 #[track_caller]
 fn recommend(plan: &Plan, expected_tolerated: u32) -> RecommendedActions {
     let fixes = recommend_actions(plan, Effort::THOROUGH).unwrap();
-    assert_eq!(fixes.now.answers.tolerated(), Some(expected_tolerated));
+    assert_eq!(fixes.now.answers.capacity_only().tolerated(), Some(expected_tolerated));
     fixes
 }
 
@@ -42,7 +42,7 @@ fn failed_checks(deficiencies: &[Deficiency]) -> Vec<&str> {
 
 /// The number of failures that the plan tolerates once `action` is applied.
 fn tolerated_after(action: &Action) -> Option<u32> {
-    action.then.answers.tolerated()
+    action.then.answers.capacity_only().tolerated()
 }
 
 #[test]
@@ -334,7 +334,7 @@ fn check_actions(plan: &Plan) -> Result<(), TestCaseError> {
     let fixes = recommend_actions(plan, EFFORT).unwrap();
     let target = fixes.now.answers.cluster.failures;
     let tolerated_failures = |plan: &Plan| {
-        let answers = assess(plan, Effort::THOROUGH.to_decide(plan)).answers;
+        let answers = assess_fully(plan, Effort::THOROUGH.to_decide(plan)).answers;
         answers.map(|answers| answers.tolerated().map(|tolerated| tolerated.min(target)))
     };
     let before = tolerated_failures(plan);
@@ -347,8 +347,10 @@ fn check_actions(plan: &Plan) -> Result<(), TestCaseError> {
             "{:?}: {after:?}, not {promised:?}",
             fixes_of(action)
         );
-        let reassessed = assess(&action.then.plan, EFFORT.to_decide(&action.then.plan));
-        prop_assert_eq!(reassessed.answers.as_ref(), Some(&action.then.answers));
+        let effort = EFFORT.to_decide(&action.then.plan);
+        let mut reassessed = assess_fully(&action.then.plan, effort).answers.unwrap().answers;
+        reassessed.add_next_level(effort);
+        prop_assert_eq!(&reassessed, &action.then.answers);
     }
     // A cluster without running VMs meets any target if it survives the failure of all its hosts.
     let reachable = fixes.now.answers.target();

@@ -32,7 +32,7 @@ fn every_analysis_stays_within_its_budget() {
             let effort = scaled(Effort::thorough(&plan));
             let analysis = Analysis::new(&plan, effort);
             let ((), outside) = budget::separate(u64::MAX, || {
-                analysis.assessment();
+                analysis.overview().map(|overview| overview.capacity_evidence());
                 for (topic, _) in topics(&plan) {
                     describe(&analysis, topic);
                 }

@@ -1,7 +1,6 @@
 //! Moves when no placement survives, and moves that keep VMs in their site.
 
 use headroom_analysis::advice::moves::{Advice, Moves, fewest_moves};
-use headroom_assess::assess::Answers;
 use headroom_model::base::Status;
 use headroom_model::model::{HostState, Plan};
 use headroom_model::settings::Effort;
@@ -10,12 +9,13 @@ use headroom_text::report::advice::advice;
 use headroom_text::report::moves::moves as describe_moves;
 
 use crate::advice::EFFORT;
+use test_support::full::FullAssessment;
 use test_support::simple::{answers, simple_plan};
 use test_support::wording;
 
-fn moves(plan: &Plan) -> (Answers, Moves) {
+fn moves(plan: &Plan) -> (FullAssessment, Moves) {
     let answers = answers(plan);
-    let (planned, times) = (&answers.planned, &answers.migration);
+    let (planned, times) = (&answers.best_case.planned, &answers.migration);
     match fewest_moves(&answers.cluster, planned, times, Effort::THOROUGH) {
         Advice::Moves(moves) => (answers, moves),
         other => panic!("{other:?}"),

@@ -101,7 +101,7 @@ fn a_high_cpu_ratio_is_lowered_or_accepted() {
     let mut entered = plan.clone();
     entered.policy.vcpu_target = Some(CpuRatio::new(8));
     let analysis = headroom::analyze(&entered);
-    assert_eq!(analysis.fixes(&mut |_| {}).unwrap().actions[0].then.plan.host_count(), 4);
+    assert_eq!(analysis.next_actions(&mut |_| {}).unwrap().actions[0].then.plan.host_count(), 4);
 
     // From 24 VMs, growth passes 8:1 with the 33rd, long before memory is full.
     (plan.vms[0].count, plan.growth_per_month) = (24, Some(Percent::new(10)));
@@ -148,7 +148,7 @@ fn hosts_stay_on_for_the_nodes_of_a_service_without_a_rule() {
         ..Service::default()
     });
     assert_eq!(hosts_off(&plan), 3);
-    let (consolidated, _) = hosts_to_power_off(&plan, Effort::QUICK).unwrap().then.unwrap();
+    let consolidated = hosts_to_power_off(&plan, Effort::QUICK).unwrap().then.unwrap().plan;
     let hosts = (1..4).map(|member| consolidated.vms[0].current_host(member));
     assert_eq!(hosts.collect::<std::collections::BTreeSet<_>>().len(), 3);
     assert!(consolidated.rules.is_empty());

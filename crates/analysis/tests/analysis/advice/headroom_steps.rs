@@ -17,10 +17,10 @@ use test_support::ordinary::{Shape, ordinary_plan};
 
 /// The plan with one more VM on a host.
 fn with_vm_on(plan: &Plan, analysis: &Analysis, host: HostIndex) -> Plan {
-    let (size, mut plan) = (analysis.headroom().unwrap().size, plan.clone());
+    let (size, mut plan) = (analysis.overview().unwrap().headroom().unwrap().size, plan.clone());
     let number = 1 + plan.vms.iter().filter(|vm| vm.name.starts_with("new-vm")).count();
     plan.vms.push(VmGroup {
-        current_hosts: vec![analysis.target_answers().unwrap().cluster.host_name(host)],
+        current_hosts: vec![analysis.overview().unwrap().answers().cluster.host_name(host)],
         ..VmGroup::new(&format!("new-vm{number}"), size.memory, size.vcpus)
     });
     plan
@@ -29,7 +29,7 @@ fn with_vm_on(plan: &Plan, analysis: &Analysis, host: HostIndex) -> Plan {
 /// The host with the most free memory, by name among equals.
 fn emptiest_host(plan: &Plan) -> HostIndex {
     let analysis = analyze(plan);
-    let answers = analysis.target_answers().unwrap();
+    let answers = analysis.overview().unwrap().answers();
     let free = answers.placement_state().before.obeyed;
     let key = |host: &HostIndex| {
         (-free.on_host(*host)[Dimension::Memory], answers.cluster.host_name(*host))
@@ -39,17 +39,17 @@ fn emptiest_host(plan: &Plan) -> HostIndex {
 
 fn passes(plan: &Plan) -> bool {
     let analysis = analyze(plan);
-    let answers = analysis.target_answers().unwrap();
+    let answers = analysis.overview().unwrap().answers();
     answers.summary().status.recovers() && exceeded_target(plan, &answers.cluster).is_none()
 }
 
 /// Returns whether the plan has a headroom.
 fn follow_headroom(plan: &Plan, label: &str) -> bool {
     let analysis = analyze(plan);
-    let Some(headroom) = analysis.headroom() else {
+    let Some(headroom) = analysis.overview().unwrap().headroom() else {
         return false;
     };
-    let answers = analysis.target_answers().unwrap();
+    let answers = analysis.overview().unwrap().answers();
     let start = placed(plan, &answers.cluster, answers.assumed_placement());
     let mut current = start.clone();
     for step in 1..=headroom.vms + 1 {
@@ -78,7 +78,7 @@ fn follow_headroom(plan: &Plan, label: &str) -> bool {
     if headroom.needs_same_spread() {
         assert!(passes(&with_vm_on(&start, &analysis, emptiest_host(&start))), "{label}");
     }
-    if let Some(chosen) = analysis.chosen_hosts() {
+    if let Some(chosen) = analysis.overview().unwrap().chosen_hosts() {
         assert!(chosen.vms() > headroom.vms, "{label}");
         let hosts = chosen.hosts().iter().flat_map(|(host, vms)| vec![*host; *vms as usize]);
         let filled = hosts.fold(start, |plan, host| with_vm_on(&plan, &analysis, host));
@@ -137,7 +137,10 @@ fn cluster_with_large_vms(platform: PlatformId) -> Plan {
 fn a_free_change_raises_all_vms_of_the_largest_size() {
     let plan = cluster_with_large_vms(PlatformId::HyperV2022);
     let analysis = analyze(&plan);
-    let (before, gain) = (analysis.headroom().unwrap().vms, analysis.headroom_gain().unwrap());
+    let (before, gain) = (
+        analysis.overview().unwrap().headroom().unwrap().vms,
+        analysis.overview().unwrap().headroom_gain().unwrap(),
+    );
     assert!(
         gain.vms >= before + 8,
         "{before} to {}: {:?}",
@@ -161,10 +164,10 @@ fn no_advice_switches_to_a_mode_that_ignores_memory() {
             _ => (PlatformId::Proxmox, Some(Scheduler::ProxmoxStatic)),
         };
         let analysis = analyze(&plan);
-        let gain = analysis.headroom_gain().map(|gain| &gain.action);
+        let gain = analysis.overview().unwrap().headroom_gain().map(|gain| &gain.action);
         assert!(gain.is_none_or(|action| action.only_moves_vms()), "seed {seed}");
-        if analysis.target_answers().unwrap().summary().status < SummaryStatus::Safe {
-            let fixes = &analysis.fixes(&mut |_| {}).unwrap().actions;
+        if analysis.overview().unwrap().answers().summary().status < SummaryStatus::Safe {
+            let fixes = &analysis.next_actions(&mut |_| {}).unwrap().actions;
             assert!(
                 !fixes.iter().flat_map(|action| action.fixes()).any(ignores_memory),
                 "seed {seed}"

@@ -7,7 +7,6 @@
 use headroom_analysis::advice::moves::{
     Advice, MoveMethod, Moves, Proof, fewest_moves, moves_towards,
 };
-use headroom_assess::assess::{Answers, assess};
 use headroom_model::base::Status;
 use headroom_model::model::{
     HostGroup, HostState, PlacementRule, Plan, PlatformId, RuleKind, VmGroup, VmOverhead,
@@ -19,17 +18,18 @@ use headroom_solver::cluster::{HostIndex, Placement};
 use headroom_text::report;
 use headroom_text::report::moves::MovesText;
 
+use test_support::full::{FullAssessment, assess_fully};
 use test_support::oracle::{Case, Oracle, Random};
 use test_support::wording;
 
-fn answers(plan: &Plan) -> Answers {
-    assess(plan, Effort::THOROUGH).answers.unwrap()
+fn answers(plan: &Plan) -> FullAssessment {
+    assess_fully(plan, Effort::THOROUGH).answers.unwrap()
 }
 
 fn advice(plan: &Plan) -> Advice {
     let answers = answers(plan);
     let times = &answers.migration;
-    fewest_moves(&answers.cluster, &answers.planned, times, Effort::THOROUGH)
+    fewest_moves(&answers.cluster, &answers.best_case.planned, times, Effort::THOROUGH)
 }
 
 fn moves(plan: &Plan) -> Moves {
@@ -90,7 +90,7 @@ fn moves_keep_soft_affinity_where_they_can() {
             ..PlacementRule::default()
         });
     }
-    let cluster = answers(&plan).cluster;
+    let cluster = answers(&plan).answers.cluster;
     let final_placement = moves(&plan).leads_to(&cluster);
     assert_eq!(cluster.soft_affinity.len(), 2);
     assert!(cluster.soft_affinity.iter().all(|rule| rule.is_satisfied(&cluster, &final_placement)));
@@ -340,7 +340,12 @@ fn min_move_count(case: &Case, failures: u32, max_moves: usize) -> Option<usize>
 
 /// Replays the moves and checks that each is legal. The final placement must be safe unless some
 /// moves are stuck.
-fn replay(case: &Case, answers: &Answers, moves: &Moves, failures: u32) -> Result<(), String> {
+fn replay(
+    case: &Case,
+    answers: &FullAssessment,
+    moves: &Moves,
+    failures: u32,
+) -> Result<(), String> {
     let mut vm_hosts = initial_hosts(case);
     for step in &moves.steps {
         let unit = answers.cluster.unit(step.unit);
@@ -390,7 +395,8 @@ fn moves_match_exhaustive_search() {
             |minimum: usize| minimum.max(usize::from(!split_groups.is_empty()));
         let minimum = min_move_count(&case, failures, MAX_MOVES).map(allow_for_split_groups);
         let times = &answers.migration;
-        let advice = fewest_moves(&answers.cluster, &answers.planned, times, Effort::THOROUGH);
+        let advice =
+            fewest_moves(&answers.cluster, &answers.best_case.planned, times, Effort::THOROUGH);
         match &advice {
             Advice::Safe => {
                 let expected = Some(usize::from(!split_groups.is_empty()));
@@ -446,7 +452,7 @@ fn moves_match_exhaustive_search() {
 }
 
 /// Plans the moves that take VM `i` to `hosts[i]`.
-fn moves_to_hosts(plan: &Plan, hosts: &[u32]) -> (Answers, Moves) {
+fn moves_to_hosts(plan: &Plan, hosts: &[u32]) -> (FullAssessment, Moves) {
     let answers = answers(plan);
     let target = Placement(hosts.iter().map(|host| Some(HostIndex(*host))).collect());
     let moves = moves_towards(&answers.cluster, &target, &answers.migration).unwrap();

@@ -3,17 +3,17 @@
 use headroom_analysis::advice::change::placed;
 use headroom_analysis::advice::moves::Advice;
 use headroom_analysis::analysis::Analysis;
-use headroom_assess::assess::assess;
 use headroom_assess::assess::checks::{CheckState, Summary, SummaryStatus};
 use headroom_model::model::Plan;
 use headroom_solver::survival::Health;
 use headroom_text::report::advice::describe;
 use test_support::advice::EFFORT;
+use test_support::full::assess_fully;
 use test_support::oracle::cases;
 use test_support::valid_plans::valid_plan;
 
 fn verdict(plan: &Plan) -> Summary {
-    assess(plan, EFFORT).answers.unwrap().summary()
+    assess_fully(plan, EFFORT).answers.unwrap().summary()
 }
 
 /// One proposed plan, and the verdict that was promised for it.
@@ -33,26 +33,32 @@ fn collect_promises(analysis: &Analysis) -> Vec<Promise> {
     for action in &analysis.next_actions(&mut |_| {}).unwrap().actions {
         add("next", &action.then.plan, &action.then.summary);
     }
-    for (purchases, topic) in analysis.hosts_to_buy().iter().zip(["hosts", "one more failure"]) {
+    for (purchases, topic) in
+        analysis.advice().hosts_to_buy().iter().zip(["hosts", "one more failure"])
+    {
         if let Some((outcome, _)) = &purchases.outcome {
             add(topic, &outcome.plan, &outcome.summary);
         }
     }
-    if let Some((_, outcome)) = analysis.growth().and_then(|growth| growth.verified.as_ref()) {
+    if let Some((_, outcome)) =
+        analysis.advice().growth().and_then(|growth| growth.verified.as_ref())
+    {
         add("growth", &outcome.plan, &outcome.summary);
     }
-    if let Some(Advice::Moves(moves)) = analysis.moves() {
-        let cluster = &analysis.answers().unwrap().cluster;
+    let overview = analysis.overview().unwrap();
+    if let Advice::Moves(moves) = overview.moves_by_capacity() {
+        let cluster = &overview.answers().cluster;
         let plan = placed(analysis.plan(), cluster, &moves.leads_to(cluster));
-        add("moves", &plan, analysis.summary_after_moves().unwrap());
+        // These moves promise no status, but must break no check.
+        add("moves", &plan, &verdict(&plan));
     }
-    for level in analysis.balance().iter().flat_map(|balance| &balance.levels) {
+    for level in analysis.advice().balance().iter().flat_map(|balance| &balance.levels) {
         add("balance", level.plan.as_ref().unwrap_or(analysis.plan()), &level.summary);
     }
-    if let Some((plan, answers)) = &analysis.hosts_off().unwrap().then {
-        add("off", plan, &answers.summary());
+    if let Some(off) = &analysis.advice().hosts_off().unwrap().0.then {
+        add("off", &off.plan, &off.summary);
     }
-    let starts = analysis.starts().into_iter().flat_map(|starts| &starts.hosts);
+    let starts = analysis.advice().starts().into_iter().flat_map(|starts| &starts.hosts);
     for start in starts.filter(|start| start.stars > 0) {
         add("start", &start.plan, &start.then.summary());
     }
@@ -103,7 +109,7 @@ fn a_proved_wave_keeps_quorum_and_storage() {
     for seed in cases(96) {
         let plan = valid_plan(seed);
         let analysis = Analysis::new(&plan, EFFORT);
-        let quorum_and_storage = &analysis.answers().unwrap().ground;
+        let quorum_and_storage = &analysis.overview().unwrap().answers().ground;
         for wave in &analysis.rolling_update().unwrap().waves {
             if let Some(failures) = wave.tolerates {
                 proved_waves += 1;

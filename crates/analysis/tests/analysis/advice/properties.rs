@@ -33,7 +33,7 @@ proptest! {
 
     #[test]
     fn every_valid_plan_gets_advice_on_every_topic(plan in extreme_plans()) {
-        let answers = headroom_assess::assess::assess(&plan, EFFORT).answers.unwrap();
+        let answers = test_support::full::assess_fully(&plan, EFFORT).answers.unwrap();
         for (topic, _) in topics(&plan) {
             let applies = match topic {
                 "balance" => answers.basis == Basis::Given,

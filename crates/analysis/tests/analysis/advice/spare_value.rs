@@ -4,7 +4,6 @@ use headroom_analysis::advice::spare_value::{
     cluster_cost, compare_costs, protection, simulates_all_failures,
 };
 use headroom_analysis::outage::service::services;
-use headroom_assess::assess::assess;
 use headroom_model::model::{Costs, Plan, PlatformId, Service, Takeover};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
@@ -12,6 +11,7 @@ use headroom_solver::validate::check;
 use headroom_text::report;
 use headroom_text::report::advice::advice;
 
+use test_support::full::assess_fully;
 use test_support::simple::simple_plan;
 use test_support::wording;
 
@@ -114,7 +114,7 @@ fn each_protection_costs_its_share_of_the_hosts() {
         vms: (0..4).map(|index| format!("v{index}")).collect(),
         ..Service::default()
     });
-    let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
+    let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
     let service_results = services(&plan, &answers, Effort::QUICK);
     let takeovers = [Takeover::HostCluster, Takeover::GuestCluster, Takeover::Nothing];
     let costs = takeovers.map(|takeover| {
@@ -126,7 +126,7 @@ fn each_protection_costs_its_share_of_the_hosts() {
     assert_eq!(costs, [2_667, 3_333, 2_000]);
     // The rows must be clear in plain text and Markdown, which have no colors.
     plan.services[0].outage_hour = Some(100);
-    let table = report::services::services(&plan, &answers).unwrap();
+    let table = report::services::describe_services(&headroom::analyze(&plan)).unwrap();
     for row in &table.rows {
         wording::record(&row.texts().join(" | "));
     }
@@ -139,7 +139,7 @@ fn total_host_cost_matches_the_spare_host_comparison() {
     let mut plan = priced_plan(Some(1_000));
     plan.vms = simple_plan(&[], &[(8, 0); 24]).vms;
     plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
-    let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
+    let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
     let total_cost = cluster_cost(&plan, &answers).unwrap();
     // Per host and year: hardware, hypervisor, electricity, and Windows (4,000 over five years).
     assert!((total_cost - 4.0 * (2_000.0 + 3_200.0 + 876.0 + 800.0)).abs() < 1e-6, "{total_cost}");
@@ -173,7 +173,7 @@ fn license_cost_is_independent_of_host_order() {
     plan.hosts[1].memory = Memory::from_gib(128);
     plan.hosts[3].memory = Memory::from_gib(32);
     let total_cost = |plan: &Plan| {
-        let answers = assess(plan, Effort::THOROUGH).answers.unwrap();
+        let answers = assess_fully(plan, Effort::THOROUGH).answers.unwrap();
         cluster_cost(plan, &answers).unwrap()
     };
     let before = total_cost(&plan);

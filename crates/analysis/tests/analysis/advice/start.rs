@@ -1,7 +1,6 @@
 //! Star ratings of the hosts on which a new VM could start.
 
 use headroom_analysis::advice::start::rate_hosts;
-use headroom_assess::assess::assess;
 use headroom_assess::assess::checks::CheckState;
 use headroom_model::model::{CheckKind, Plan, ProbeVm, StorageKind, WitnessPlace};
 use headroom_model::settings::Effort;
@@ -11,6 +10,7 @@ use headroom_text::report::advice::advice;
 use proptest::prelude::*;
 
 use crate::advice::property_case_count;
+use test_support::full::assess_fully;
 use test_support::simple::simple_plan;
 use test_support::wording;
 
@@ -92,12 +92,12 @@ proptest! {
         // The number of scenarios that leave a VM down, for zero failed hosts and for one.
         let failed_scenarios = |plan: &Plan| {
             let effort = Effort::THOROUGH.to_decide(plan);
-            let answers = assess(plan, effort).answers.unwrap();
+            let answers = assess_fully(plan, effort).answers.unwrap();
             [0, 1].map(|failures: usize| answers.levels.get(failures).map_or(u64::MAX, |level| level.failed))
         };
         let before = failed_scenarios(&plan);
         let restart_check = |plan: &Plan| {
-            let answers = assess(plan, Effort::THOROUGH.to_decide(plan)).answers.unwrap();
+            let answers = assess_fully(plan, Effort::THOROUGH.to_decide(plan)).answers.unwrap();
             answers.summary().state(CheckKind::Restart)
         };
         let restart_check_before = restart_check(&plan);

@@ -1,9 +1,9 @@
 //! Tests of `advice::recommendation::wave_verdicts`.
 
+use test_support::full::assess_fully;
 use test_support::valid_plans::valid_plan;
 
 use headroom_analysis::advice::recommendation::wave_verdicts::WaveVerdicts;
-use headroom_assess::assess::assess;
 use headroom_assess::migration::schedule::plan_rolling_update;
 use headroom_model::settings::Effort;
 
@@ -12,7 +12,7 @@ fn incremental_update_matches_full_assessment() {
     let (effort, mut updates) = (Effort::INTERACTIVE, 0);
     for seed in test_support::oracle::rotating(400) {
         let plan = valid_plan(seed);
-        let Some(answers) = assess(&plan, effort).answers else {
+        let Some(answers) = assess_fully(&plan, effort).answers else {
             continue;
         };
         let verdicts = WaveVerdicts::new(&plan, &answers, effort);
@@ -34,7 +34,11 @@ fn incremental_update_matches_full_assessment() {
             {
                 updates += usize::from(cached.plan.name != expected.plan.name);
                 cached.plan.name.push('+');
-                assert_eq!(cached.answers.levels, expected.answers.levels, "seed {seed}");
+                assert_eq!(
+                    cached.answers.capacity_only().levels,
+                    expected.answers.capacity_only().levels,
+                    "seed {seed}"
+                );
                 assert_eq!(cached.answers.restart, expected.answers.restart, "seed {seed}");
             }
             verdicts.previous.set(cached);

@@ -220,7 +220,7 @@ fn contains_likely(range: &Range) -> bool {
 fn all_ranges(plan: &Plan) -> Vec<Range> {
     let mut ranges =
         vec![Detection::from_plan(plan).range(), GuestFailover::from_plan(plan).total()];
-    let answers = headroom_assess::assess::assess(plan, Effort::INTERACTIVE).answers.unwrap();
+    let answers = test_support::full::assess_fully(plan, Effort::INTERACTIVE).answers.unwrap();
     let failures = timelines(plan, &answers, Effort::INTERACTIVE);
     for class in failures.iter().flat_map(|failure| failure.classes()) {
         ranges.extend([class.first, class.median, class.last]);

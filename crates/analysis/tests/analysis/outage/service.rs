@@ -3,7 +3,6 @@
 use headroom_analysis::outage::service::{
     Alternative, ServiceAnswer, ServiceDowntime, SiteFailureOutcome, services,
 };
-use headroom_assess::assess::assess;
 use headroom_model::model::{
     HostGroup, HostState, Plan, PlatformId, Power, Priority, Service, SharedDisk, Takeover,
     VmGroup, Witness, WitnessPlace,
@@ -11,6 +10,7 @@ use headroom_model::model::{
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
 use std::time::Duration;
+use test_support::full::assess_fully;
 
 /// Four hosts in two sites, and a service whose two VMs run on `vm_hosts`.
 fn service_plan(takeover: Takeover, vm_hosts: [&str; 2]) -> Plan {
@@ -37,7 +37,7 @@ fn service_plan(takeover: Takeover, vm_hosts: [&str; 2]) -> Plan {
 
 #[track_caller]
 fn assess_service(plan: &Plan) -> ServiceAnswer {
-    let answers = assess(plan, Effort::THOROUGH).answers;
+    let answers = assess_fully(plan, Effort::THOROUGH).answers;
     let results = answers.map(|answers| services(plan, &answers, Effort::THOROUGH));
     let [result] = results.as_deref().unwrap_or_default() else {
         panic!("expected exactly one service result");

@@ -182,7 +182,8 @@ fn site_failure_restarts_the_vms_of_all_its_hosts() {
         headroom_analysis::outage::availability::year(&plan, &answers, failures)
     };
     assert_eq!(year(&failures), year(&failures[..4]));
-    let text = headroom_text::report::operations::outage(&plan, &answers, &failures);
+    let text =
+        headroom_text::report::operations::describe_outage(&headroom::analyze(&plan)).unwrap();
     wording::check(&text.headline, &["east", "2"]);
 }
 
@@ -285,7 +286,7 @@ proptest! {
 
     #[test]
     fn arbitrary_plans_give_consistent_results(plan in extreme_plans()) {
-        let answers = headroom_assess::assess::assess(&plan, Effort::INTERACTIVE).answers.unwrap();
+        let answers = test_support::full::assess_fully(&plan, Effort::INTERACTIVE).answers.unwrap();
         let failures = timelines(&plan, &answers, Effort::INTERACTIVE);
         let host_failures = failures.iter().filter(|failure| failure.is_host_failure()).count();
         prop_assert_eq!(host_failures, answers.cluster.hosts_in_service().count());

@@ -1,9 +1,9 @@
 //! Check N1 and warning E2001 name the storage when it sets the host limit.
 
 use headroom_analysis::readiness::readiness;
-use headroom_assess::assess::assess;
 use headroom_model::model::{PlatformId, StorageKind};
 use headroom_model::settings::Effort;
+use test_support::full::assess_fully;
 use test_support::simple::simple_plan;
 
 /// The finding of N1 and the text of E2001 for 20 hosts.
@@ -11,7 +11,7 @@ fn messages(platform: PlatformId, storage: StorageKind) -> (String, Option<Strin
     let mut plan = simple_plan(&[64; 20], &[(8, 0)]);
     plan.platform = platform;
     plan.storage.kind = Some(storage);
-    let assessment = assess(&plan, Effort::INTERACTIVE);
+    let assessment = assess_fully(&plan, Effort::INTERACTIVE);
     let findings = readiness(&plan, &assessment.answers.unwrap());
     let finding = findings.into_iter().find(|finding| finding.check.code == "N1");
     let warning = assessment.problems.iter().find(|problem| problem.code.0 == 2001);

@@ -21,7 +21,6 @@ mod vsphere_percentage;
 mod vsphere_slots;
 
 use headroom_analysis::rules::{Agreement, RULES, RuleVerdict, compare, target_host_failures};
-use headroom_assess::assess::assess;
 use headroom_model::model::{
     FailureUnit, HostGroup, HostState, Plan, PlatformId, VmGroup, WitnessPlace,
 };
@@ -30,6 +29,7 @@ use headroom_model::units::Memory;
 use headroom_solver::validate::check;
 use headroom_text::report;
 
+use test_support::full::assess_fully;
 use test_support::rules::{all_reserved, evaluate_rule, read_plan_file, tolerating};
 use test_support::simple::simple_plan;
 use test_support::wording;
@@ -148,8 +148,9 @@ fn fault_domain_counts_as_its_number_of_hosts() {
     // Two racks contain all four hosts. Three racks map to more hosts than exist.
     let cluster = |failures| check(&tolerating(&plan, failures)).cluster.unwrap();
     assert_eq!([0, 1, 2, 3].map(|k| target_host_failures(&cluster(k))), [0, 2, 4, 5]);
-    let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
-    let text = report::rules::rules(&answers, &compare(&plan, &answers));
+    let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
+    let text =
+        report::rules::rules(answers.capacity_only(), &compare(&plan, answers.capacity_only()));
     wording::record_advice(&text);
 }
 

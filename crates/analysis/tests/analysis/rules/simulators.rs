@@ -2,17 +2,17 @@
 //! ones.
 
 use headroom_analysis::rules::{RuleVerdict, compare};
-use headroom_assess::assess::assess;
 use headroom_model::model::{Plan, PlatformId, Protection, StorageKind, VmMemory};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
 
+use test_support::full::assess_fully;
 use test_support::simple::simple_plan;
 
 /// Returns the verdicts of [ProxCenter, PegaProx], and whether one failure is proved survivable.
 fn simulate(plan: &Plan) -> ([RuleVerdict; 2], bool) {
-    let answers = assess(plan, Effort::THOROUGH).answers.unwrap();
-    let comparisons = compare(plan, &answers);
+    let answers = assess_fully(plan, Effort::THOROUGH).answers.unwrap();
+    let comparisons = compare(plan, answers.capacity_only());
     let verdicts = ["proxcenter", "pegaprox"].map(|key| {
         let comparison = comparisons.iter().find(|comparison| comparison.rule.key == key);
         comparison.unwrap().answer.says

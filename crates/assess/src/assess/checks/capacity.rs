@@ -410,7 +410,7 @@ fn too_few_processors(cluster: &Cluster, worst: &FailingSet) -> Option<u32> {
 
 /// The failed result if no placement at all can survive.
 fn refuted(answers: &Answers) -> Check {
-    let failures = answers.refuted().unwrap_or(answers.target());
+    let failures = answers.capacity_only().refuted().unwrap_or(answers.target());
     let clause = failures_clause(&answers.cluster, failures);
     let refutation = format!("The VMs do not fit if {clause}, whatever their placement.");
     match TotalShortfall::new(answers, answers.target()) {

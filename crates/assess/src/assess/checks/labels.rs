@@ -109,7 +109,7 @@ fn first_failure(limited: &Plan, answers: &Answers, effort: Effort) -> Option<St
     if let Some(misplaced) = misplaced_vm(&cluster).filter(|_| !answers.cluster.breaks_rules()) {
         return Some(misplaced);
     }
-    let passes = answers.capacity_in(&answers.levels).0 == Verdict::Survives;
+    let passes = answers.capacity().0 == Verdict::Survives;
     let is_unplaced = Placement::given(&cluster).0.iter().all(Option::is_none);
     let planned = match answers.basis {
         Basis::Given => Answer::Undecided,

@@ -57,7 +57,7 @@ pub(super) fn compare(plan: &Plan, answers: &Answers, effort: Effort) -> Option<
     }
     let basis = policy.memory_basis.value;
     // No VM consumes more than is configured, so one result often implies the other.
-    let other = match (basis, answers.capacity_in(&answers.levels).0) {
+    let other = match (basis, answers.capacity().0) {
         (MemoryBasis::Configured, Verdict::Survives) => Verdict::Survives,
         (MemoryBasis::Consumed, Verdict::Fails) => Verdict::Fails,
         (MemoryBasis::Configured, _) => capacity_by(MemoryBasis::Consumed, plan, answers, effort)?,
@@ -102,7 +102,6 @@ impl Answers {
     pub fn fits_only_by_consumed_memory(&self) -> bool {
         let fits_by_consumed =
             MemoryComparison { basis: MemoryBasis::Configured, other: Verdict::Survives };
-        self.memory_comparison() == Some(fits_by_consumed)
-            && self.capacity_in(&self.levels).0 != Verdict::Survives
+        self.memory_comparison() == Some(fits_by_consumed) && self.capacity().0 != Verdict::Survives
     }
 }

@@ -210,20 +210,6 @@ impl Answers {
         Summary::new(checks, success)
     }
 
-    /// Returns the first of the capacity, quorum and storage checks that does not pass at this
-    /// level. Returns `None` if all pass, or if every host fails.
-    pub fn obstacle_at(&self, level: &Level) -> Option<Check> {
-        let worst = level.worst.as_ref().filter(|worst| worst.reason.is_some());
-        let all_hosts_fail = level.failures as usize >= self.cluster.failure_units.len();
-        let checks = [
-            worst.map(|worst| capacity::describe_failure(self, worst, level.failures)),
-            Some(quorum::check(self, level.failures)),
-            storage::availability(self, level.failures),
-        ];
-        let mut checks = checks.into_iter().flatten().filter(|_| !all_hosts_fail);
-        checks.find(|check| !check.state.is_acceptable())
-    }
-
     /// The failed checks of quorum and storage, in that order, if these hosts are lost at once. A plan
     /// in which they are offline can pass, because it assumes that the cluster has adjusted to each.
     pub fn checks_lost_with(&self, hosts: &[HostIndex]) -> Vec<Check> {
@@ -255,33 +241,13 @@ impl Answers {
             && self.summary().status == SummaryStatus::Unconfirmed
     }
 
-    /// The failures that capacity, quorum and storage tolerate in these levels, reduced if a check fails.
-    /// Use [`Answers::summary_for`] to run all checks for a number of failures.
-    pub fn failures_tolerated(&self, levels: &[Level], summary: &Summary) -> Option<u32> {
-        let tolerated = self.tolerated_in(levels)?;
-        Some(match summary.status {
-            _ if self.findings.ha.blocker.is_some()
-                || summary.state(CheckKind::Ha) == CheckState::Fail =>
-            {
-                0
-            }
-            SummaryStatus::NotSafe => tolerated.min(self.target().saturating_sub(1)),
-            _ => tolerated,
-        })
-    }
-
     /// The capacity result by configured and by consumed memory, if the plan has both amounts.
     pub fn memory_comparison(&self) -> Option<MemoryComparison> {
         self.findings.memory
     }
 
-    /// Evaluates the checks that need the plan. Call it again after the placement changes.
-    pub fn evaluate_checks(&mut self, plan: &Plan, effort: Effort) {
-        self.evaluate_checks_with(plan, &[], effort);
-    }
-
-    /// Like [`Answers::evaluate_checks`], but reuses the restart checks that have already run.
-    pub(super) fn evaluate_checks_with(
+    /// Evaluates the checks that need the plan. It reuses the restart checks that have already run.
+    pub(super) fn evaluate_checks(
         &mut self,
         plan: &Plan,
         checked: &[CheckedPlacement],
@@ -362,6 +328,11 @@ impl Answers {
     }
 
     /// Whether the VMs fit after the target failures, with the level that decides it.
+    pub fn capacity(&self) -> (Verdict, Option<&Level>) {
+        self.capacity_in(&self.levels)
+    }
+
+    /// The same according to these levels.
     pub fn capacity_in<'a>(&self, levels: &'a [Level]) -> (Verdict, Option<&'a Level>) {
         let target = self.target();
         let levels_within_target = || levels.iter().filter(|level| level.failures <= target);
@@ -369,8 +340,8 @@ impl Answers {
         let target_level = levels_within_target().find(|level| level.failures == target);
         match (failing, target_level) {
             (Some(level), _) => (Verdict::Fails, Some(level)),
-            (None, Some(level)) => (self.capacity_verdict(level), Some(level)),
-            (None, None) if self.refuted().is_some() => (Verdict::Fails, None),
+            (None, Some(level)) => (self.capacity_only().capacity_verdict(level), Some(level)),
+            (None, None) if self.capacity_only().refuted().is_some() => (Verdict::Fails, None),
             (None, None) => (Verdict::Undecided, None),
         }
     }

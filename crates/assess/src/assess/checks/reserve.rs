@@ -34,7 +34,7 @@ pub(super) fn deciding_default(plan: &Plan, answers: &Answers, effort: Effort) -
 
 /// The hosts that lack memory after the worst failure, and how much they lack together.
 fn short_hosts(answers: &Answers) -> Option<(Vec<HostIndex>, i64)> {
-    let (Verdict::Fails, level) = answers.capacity_in(&answers.levels) else {
+    let (Verdict::Fails, level) = answers.capacity() else {
         return None;
     };
     let totals = MemoryTotals::new(&answers.cluster, &answers.placement, answers.target());

@@ -34,10 +34,7 @@ pub(super) fn check(
     checked: &[CheckedPlacement],
 ) -> Option<FailedSpread> {
     let (cluster, target) = (&answers.cluster, answers.target());
-    if answers.basis != Basis::Planned
-        || target == 0
-        || answers.capacity_in(&answers.levels).0 == Verdict::Fails
-    {
+    if answers.basis != Basis::Planned || target == 0 || answers.capacity().0 == Verdict::Fails {
         return None;
     }
     let placement = even_spread(cluster);

@@ -77,12 +77,17 @@ pub struct Failures<'a> {
 impl Answers {
     /// The failures of [`Answers::assumed_placement`], which the verdict describes.
     pub fn failures(&self) -> Failures<'_> {
-        Failures::new(self, &self.levels, self.assumed_placement())
+        self.failures_of(self.assumed_placement())
     }
 
     /// The failures of [`Answers::placement`], for results that are shown together with it.
     pub fn tested_failures(&self) -> Failures<'_> {
-        Failures::new(self, &self.levels, &self.placement)
+        self.failures_of(&self.placement)
+    }
+
+    /// The failures of any placement of the same VMs.
+    pub fn failures_of<'a>(&'a self, placement: &'a Placement) -> Failures<'a> {
+        Failures::new(self, &self.levels, placement)
     }
 
     /// Evaluates the simultaneous failure of these hosts.
@@ -93,7 +98,7 @@ impl Answers {
 
 impl<'a> Failures<'a> {
     /// Creates an evaluator for any placement. `levels` must be those of the tested placement.
-    pub fn new(answers: &'a Answers, levels: &'a [Level], placement: &'a Placement) -> Self {
+    fn new(answers: &'a Answers, levels: &'a [Level], placement: &'a Placement) -> Self {
         let (levels, restart) = match answers.spread_results() {
             _ if *placement == answers.placement => (levels, &answers.restart),
             Some((levels, restart)) if placement == answers.assumed_placement() => {

@@ -1,11 +1,11 @@
 //! Clusters with recorded results from Ganeti's checker `hcheck`.
 
-use headroom_assess::assess::assess;
 use headroom_import::{detect_and_open_each, ganeti};
 use headroom_model::settings::Effort;
 
 use super::{cluster_text, codes, open, shared_n1_failure};
 use test_support::corpus;
+use test_support::full::assess_fully;
 
 /// The cluster of Ganeti's test n1-failure. The instances on four full nodes have their DRBD
 /// secondaries on those same nodes, so the empty node does not help.
@@ -79,7 +79,7 @@ fn verdicts_agree_with_hcheck() {
         let imported = detect_and_open_each(text.as_bytes()).unwrap();
         let mut failed = 0;
         for cluster in imported.clusters {
-            let assessment = assess(&cluster.opened.unwrap().plan, Effort::THOROUGH);
+            let assessment = assess_fully(&cluster.opened.unwrap().plan, Effort::THOROUGH);
             let mut levels = assessment.answers.unwrap().levels.into_iter();
             let single_failure = levels.find(|level| level.failures == 1).unwrap();
             assert_eq!(

@@ -28,8 +28,8 @@ pub(in crate::export) fn unsupported_reason(plan: &Plan) -> Option<&'static str>
 /// The script, or `None` if the platform's tool cannot express preferences.
 pub(in crate::export) fn script(analysis: &Analysis) -> Option<String> {
     let (plan, answers) = (analysis.plan(), analysis.overview()?.answers());
-    let (mut preferences, schedulers) = analysis.preferences_with_schedulers()?;
-    let outcome = match analysis.check_preferences(&preferences)?.advise() {
+    let (mut preferences, schedulers) = analysis.advice().restart_preferences()?;
+    let outcome = match analysis.advice().check_preferences(&preferences)?.advise() {
         Ok(change) => status_lines(change.before(), change.after()).to_vec(),
         Err(reason) => {
             let summary = answers.uncounted_summary();

@@ -190,7 +190,7 @@ fn cautions(overview: Overview, actions: &[&Action]) -> Vec<String> {
 }
 
 fn without_fix(overview: Overview) -> Vec<String> {
-    let advice = overview.analysis().fixes(&mut |_| {});
+    let advice = overview.analysis().next_actions(&mut |_| {});
     let limit = advice.and_then(|advice| advice.now.limit());
     if let Some(limit) = limit.filter(|_| overview.answers().cluster.exceeded_limit().is_some()) {
         return vec![limit.action.to_string()];

@@ -133,10 +133,9 @@ fn placement(action: &Action, moved: Option<&PlacementChange>) -> Option<String>
 }
 
 /// Says whether VMs must stop while a host is switched off for its new memory.
-#[allow(clippy::disallowed_methods, reason = "it asks only whether the VMs fit without one host")]
 fn upgrade(action: &Action, before: &Answers) -> Option<String> {
     action.fixes().find_map(Fix::added_memory)?;
-    let text = if before.tolerated() > Some(0) {
+    let text = if before.capacity_only().tolerated() > Some(0) {
         "Drain one host at a time. Only VMs that cannot move elsewhere must stop."
     } else {
         "VMs that fit nowhere else must stop while their host is upgraded."

@@ -93,7 +93,7 @@ pub fn limitation_notes(advice: &RecommendedActions) -> Vec<String> {
             partial.then.summary.headline
         ));
     } else if !current.summary.status.recovers() {
-        notes.extend(verdict(&current.answers, &current.answers.levels).next);
+        notes.extend(verdict(current.answers.capacity_only()).next);
     }
     notes.extend(current.lacks.iter().filter_map(|deficiency| match deficiency {
         Deficiency::Danger { remedy, .. } => Some((*remedy).to_owned()),

@@ -203,7 +203,7 @@ fn notes(recommendations: &RecommendedActions) -> Vec<String> {
         let concerns = current.summary.concerns();
         notes.extend(concerns.map(|check| format!("{}: {}", check.label(), check.reason())));
         if !current.survives(current.answers.cluster.failures) {
-            notes.extend(verdict(&current.answers, &current.answers.levels).next);
+            notes.extend(verdict(current.answers.capacity_only()).next);
         }
     }
     notes.extend(purchase_note(recommendations));

@@ -35,7 +35,7 @@ pub fn needed(plan: &Plan, effort: Effort) -> Option<TextSection> {
 
 /// Describes the hosts that a plan needs if it has VMs but no host in service.
 pub fn describe_needed(analysis: &Analysis) -> Option<TextSection> {
-    let needed = analysis.hosts_needed();
+    let needed = analysis.advice().hosts_needed();
     (!needed.is_empty()).then(|| hosts(FailureModel::from_plan(analysis.plan()), needed))
 }
 

@@ -123,20 +123,21 @@ pub fn advice(plan: &Plan, topic: &str, effort: Effort) -> Option<TextSection> {
 }
 
 /// Describes one of the [`topics`]. `None` if the plan has errors, or there is no such topic.
-#[allow(clippy::disallowed_methods, reason = "vendors' rules are compared by capacity alone")]
 pub fn describe(analysis: &Analysis, topic: &str) -> Option<TextSection> {
     let plan = analysis.plan();
     match topic {
         "next" => describe_next(analysis, &mut |_| {}),
         "hosts" => {
-            let purchases = analysis.hosts_to_buy();
+            let purchases = analysis.advice().hosts_to_buy();
             (!purchases.is_empty()).then(|| hosts(FailureModel::from_plan(plan), purchases))
         }
         "runway" => describe_runway(analysis),
-        "rules" => Some(describe_rules(analysis.answers_with_levels()?, analysis.vendor_rules())),
+        "rules" => {
+            Some(describe_rules(analysis.overview()?.capacity_levels(), analysis.vendor_rules()))
+        }
         "platforms" => platforms(analysis, true),
         "frontier" => {
-            let combinations = analysis.frontier()?;
+            let combinations = analysis.advice().frontier()?;
             let mut points = combinations.points.iter();
             let promises_capacity = points.any(|point| point.first.max(point.at_most) > 0);
             add_capacity_caveat(
@@ -145,20 +146,23 @@ pub fn describe(analysis: &Analysis, topic: &str) -> Option<TextSection> {
                 promises_capacity,
             )
         }
-        "balance" => Some(balance::balance(analysis.balance()?)),
+        "balance" => Some(balance::balance(analysis.advice().balance()?)),
         "off" => {
-            let (power_off, obstacle) = analysis.hosts_off_with_obstacle()?;
+            let (power_off, obstacle) = analysis.advice().hosts_off()?;
             Some(power_off::power_off(plan, power_off, obstacle.as_ref()))
         }
-        "worth" => Some(spare_value::spare_value(plan, analysis.spare_cost_benefit()?)),
+        "worth" => Some(spare_value::spare_value(plan, analysis.advice().spare_cost_benefit()?)),
         "growth" => {
-            let forecast = analysis.growth()?;
-            let text =
-                growth(FailureModel::from_plan(plan), forecast, analysis.growth_alternatives());
+            let forecast = analysis.advice().growth()?;
+            let text = growth(
+                FailureModel::from_plan(plan),
+                forecast,
+                analysis.advice().growth_alternatives(),
+            );
             add_capacity_caveat(plan, text, forecast.months.below.is_some())
         }
         "moves" => moves_section(analysis),
-        "start" => Some(start::start(analysis.starts()?)),
+        "start" => Some(start::start(analysis.advice().starts()?)),
         "readiness" => analysis.overview().map(|_| readiness::describe(analysis)),
         "storage" => Some(storage::storage(&check(plan).cluster?)),
         "migration" => migrations::migrations(plan),
@@ -174,7 +178,7 @@ pub fn runway(plan: &Plan, effort: Effort) -> Option<TextSection> {
 
 /// The topic `runway` alone, for callers that must not link the code of the other topics.
 pub fn describe_runway(analysis: &Analysis) -> Option<TextSection> {
-    let (plan, forecast) = (analysis.plan(), analysis.growth()?);
+    let (plan, forecast) = (analysis.plan(), analysis.advice().growth()?);
     let text = TextSection::new(growth::headline(FailureModel::from_plan(plan), forecast), []);
     add_capacity_caveat(plan, text, forecast.months.below.is_some())
 }
@@ -196,7 +200,7 @@ pub fn describe_next(
     let mut progress = |partial: &RecommendedActions| {
         fixes::describe_partial(partial).into_iter().for_each(&mut *progress)
     };
-    Some(recommendations(analysis.fixes(&mut progress)?))
+    Some(recommendations(analysis.next_actions(&mut progress)?))
 }
 
 /// Adds the quorum and storage caveat to a headline that promises capacity.

@@ -1,6 +1,8 @@
 //! Describes which hosts can be powered off overnight, and the savings.
 
-use headroom_analysis::advice::power_off::{Obstacle, PowerOffAdvice, needs_storage_type};
+use headroom_analysis::advice::power_off::{
+    Obstacle, PowerOffAdvice, PoweredOff, needs_storage_type,
+};
 use headroom_analysis::rules::power_off::max_powered_off_for;
 use headroom_assess::assess::checks::CheckState;
 use headroom_model::base::words::{capitalized, counted, list};
@@ -45,7 +47,7 @@ pub fn power_off(
         let remedy = "Specify the storage type under “Shared storage”.".to_owned();
         return TextSection::new(headline, [remedy]);
     }
-    let Some((changed_plan, answers)) = &power_off.then else {
+    let Some(PoweredOff { plan: changed_plan, answers, summary }) = &power_off.then else {
         return TextSection::new(
             format!(
                 "No host was found that can be powered off {condition}. {}",
@@ -84,7 +86,7 @@ pub fn power_off(
         changed: Some(Box::new(changed_plan.clone())),
         ..Row::from(vec![
             Cell::from(list(&power_off.hosts, MAX_NAMED_HOSTS)),
-            verdict_line(&answers.uncounted_summary()).into(),
+            verdict_line(summary).into(),
             yearly_savings(plan, power_off).into(),
         ])
     };

@@ -22,13 +22,13 @@ use crate::report::blocks::TextSection;
 
 pub use headroom_analysis::analysis::other_failure_tolerance;
 pub use methods::compare_methods;
-pub use outage::{describe_outage, outage};
+pub use outage::describe_outage;
 pub use update::{
-    COLUMNS, RollingUpdateText, cluster_stop_rows, describe_maintenance_window, maintenance_window,
-    rolling_update, rows,
+    COLUMNS, RollingUpdateText, cluster_stop_rows, describe_maintenance_window, rolling_update,
+    rows,
 };
 pub use window::cpu_overload;
-pub use year::{describe_year, year};
+pub use year::describe_year;
 
 /// The key and the title of each topic.
 pub const TOPICS: [(&str, &str); 3] = [

@@ -18,9 +18,9 @@ use headroom_migration::{Detection, GuestFailover};
 use headroom_model::base::Status;
 use headroom_model::base::words::{capitalized, counted, list, verb, vms};
 use headroom_model::model::{FailureUnit, Plan};
+use headroom_model::settings::EffectiveOperations;
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::ranges::Range;
-use headroom_model::settings::{EffectiveOperations, Effort};
 use headroom_model::units::{count, duration};
 use headroom_solver::cluster::{Cluster, VmIndex};
 use headroom_solver::survival::{Health, QuorumAndStorage};
@@ -39,12 +39,6 @@ use crate::report::failure::{describe_shed, problem, tone};
 use crate::report::failure_model::FailureModel;
 use crate::report::predicted;
 use crate::report::words::vm_name;
-
-/// Describes the outage for the worst failure, and for each of the others.
-pub fn outage(plan: &Plan, answers: &Answers, timelines: &[Timeline]) -> TextSection {
-    let analysis = Analysis::from_answers(plan, answers, Effort::QUICK).with_timelines(timelines);
-    describe_outage(&analysis).unwrap_or_default()
-}
 
 /// Describes the outage after a host failure, until every VM responds again.
 pub fn describe_outage(analysis: &Analysis) -> Option<TextSection> {
@@ -132,7 +126,7 @@ fn prediction_blocks(answers: &Answers, timeline: &Timeline) -> Vec<Block> {
 
 /// Describes a problem that exists before any failure.
 fn existing_problem_note(answers: &Answers) -> Option<String> {
-    let violation = before_any_failure(answers.levels.first()?)?;
+    let violation = before_any_failure(answers.capacity_only().levels.first()?)?;
     let description = existing_problem_sentence(answers, violation);
     Some(format!(
         "{description} This problem exists before any failure, and is not reflected in these times."

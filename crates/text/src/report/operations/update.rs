@@ -11,7 +11,6 @@
 use std::collections::BTreeSet;
 
 use headroom_analysis::analysis::{Analysis, Maintenance};
-use headroom_assess::assess::Answers;
 use headroom_assess::migration::schedule::time_ranges::{self, ScheduleRanges};
 use headroom_assess::migration::schedule::{
     Lane, RollingUpdate, Schedule, ServiceOutage, ShutdownReason, StuckDrain, Wave, WaveObstacle,
@@ -21,7 +20,6 @@ use headroom_assess::migration::schedule::{MoveKind, QuickReason};
 use headroom_model::base::sorting::{inserted, set_of};
 use headroom_model::base::words::{are, counted, list, vms};
 use headroom_model::model::Plan;
-use headroom_model::settings::Effort;
 use headroom_model::settings::processors::{
     CpuCompatibility, cpu_compatibility, first_vendor_mismatch, processors,
 };
@@ -52,11 +50,7 @@ pub const COLUMNS: [&str; 9] =
     ["Wave", "VM", "From", "To", "How", "Starts", "Ends", "Downtime", "Sent"];
 
 /// Describes the drain of each host and the schedule that patches all hosts.
-pub fn maintenance_window(plan: &Plan, answers: &Answers, effort: Effort) -> TextSection {
-    describe_maintenance_window(&Analysis::from_answers(plan, answers, effort)).unwrap_or_default()
-}
-
-/// Like [`maintenance_window`], for an existing analysis. `None` if the plan has errors.
+/// `None` if the plan has errors.
 pub fn describe_maintenance_window(analysis: &Analysis) -> Option<TextSection> {
     let text = rolling_update(analysis)?;
     let sentences =

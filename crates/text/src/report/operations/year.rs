@@ -14,8 +14,8 @@ use headroom_analysis::outage::{Timeline, worst};
 use headroom_assess::assess::Answers;
 use headroom_model::base::words::counted;
 use headroom_model::model::Plan;
+use headroom_model::settings::EffectiveOperations;
 use headroom_model::settings::ranges::Range;
-use headroom_model::settings::{EffectiveOperations, Effort};
 use headroom_model::units::{fixed, seconds};
 use headroom_solver::survival::Health;
 
@@ -31,13 +31,7 @@ use crate::report::advice::method_note;
 use crate::report::failure::problem;
 
 /// Describes the planned and unplanned yearly downtime for each method, and the probability of more
-/// failures than the cluster tolerates.
-pub fn year(plan: &Plan, answers: &Answers, timelines: &[Timeline]) -> TextSection {
-    let analysis = Analysis::from_answers(plan, answers, Effort::QUICK).with_timelines(timelines);
-    describe_year(&analysis).unwrap_or_default()
-}
-
-/// Like [`year`], for an existing analysis. `None` if the plan has errors.
+/// failures than the cluster tolerates. `None` if the plan has errors.
 pub fn describe_year(analysis: &Analysis) -> Option<TextSection> {
     let (plan, answers, timelines) =
         (analysis.plan(), analysis.overview()?.answers(), analysis.timelines());

@@ -15,10 +15,7 @@ mod terms;
 pub use status::today_heading;
 pub use tables::{breakdown_table, needs_table, parameters_table};
 
-use headroom_analysis::analysis::Analysis;
-use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::sizing::{Constraint, Design, Item, Sizing, SizingOption};
-use headroom_assess::assess::checks::Summary;
 use headroom_assess::assess::checks::words::memory_rounded_up;
 use headroom_model::base::words::{counted, list, vms};
 use headroom_model::model::Plan;
@@ -142,29 +139,13 @@ pub fn title(option: &SizingOption) -> String {
     format!("{} on {}", option.platform_facts().name, host_description(option))
 }
 
-/// The verdict that the overview gives for the design's weakest cluster.
-pub fn verdict(design: &Design) -> Summary {
-    if !design.summary.status.recovers() {
-        return design.summary.clone();
-    }
-    let analyses: Vec<Analysis> = design
-        .assessed_clusters()
-        .map(|(plan, answers)| {
-            Analysis::from_answers(plan, answers, headroom_model::settings::Effort::thorough(plan))
-        })
-        .collect();
-    let overviews = analyses.iter().filter_map(Analysis::overview);
-    let weakest = overviews.min_by_key(|overview| (overview.status(), overview.failures().count()));
-    weakest.map_or_else(|| design.summary.clone(), Overview::summary)
-}
-
 /// Explains an option's verdict, host count and requirements, or why it has no result.
 pub fn explanation(option: &SizingOption) -> Vec<String> {
     let design = match &option.design {
         Ok(design) => design,
         Err(problem) => return vec![format!("{} {}", problem.cause, problem.action)],
     };
-    let summary = verdict(design);
+    let summary = design.verdict();
     let mut sentences =
         vec![format!("{} with the VMs spread evenly. {}", summary.label, summary.headline)];
     if design.is_undecided {

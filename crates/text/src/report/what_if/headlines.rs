@@ -352,12 +352,11 @@ fn reboot_exposure(result: &WhatIf) -> Option<String> {
 }
 
 /// States that the cluster misses its target while hosts are out of service. `start` ends with an article.
-#[allow(clippy::disallowed_methods, reason = "it only counts below the target")]
 fn exposure(result: &WhatIf, start: &str) -> String {
     let is_certain = result.checked().after().status != SummaryStatus::Unconfirmed;
     let after = &result.after;
     let model = FailureModel::from_cluster(&after.cluster);
-    let tolerated = after.failures_tolerated(&after.levels, result.checked().after());
+    let tolerated = after.capacity_only().tolerated_given(result.checked().after());
     match (tolerated, after.cluster.failures) {
         (Some(tolerated @ 1..), target) if tolerated < target => format!(
             "{start} cluster can safely lose {}, but {}not {}.",

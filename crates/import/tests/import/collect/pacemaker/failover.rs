@@ -2,7 +2,6 @@
 
 use headroom_analysis::outage::timelines;
 use headroom_assess::assess::checks::CheckState::{Fail, Pass, Unconfirmed};
-use headroom_assess::assess::{Answers, assess};
 use headroom_model::model::CheckKind::{Ha, Restart};
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
@@ -10,6 +9,7 @@ use headroom_model::units::Memory;
 use headroom_text::report::advice::action_sentences;
 
 use super::{open, replace_text, summary, vm};
+use test_support::full::{FullAssessment, assess_fully};
 
 const STARTED: &str =
     r#"<lrm_rsc_op id="a" operation="start" call-id="1" rc-code="0" op-status="0"/>"#;
@@ -62,8 +62,8 @@ fn cib_with_fencing(sizes: [u32; 3], options: &str, constraints: &str) -> String
     cib(sizes, options, &fence, &format!("<constraints>{constraints}</constraints>"))
 }
 
-fn answers(plan: &Plan) -> Answers {
-    assess(plan, Effort::THOROUGH).answers.unwrap()
+fn answers(plan: &Plan) -> FullAssessment {
+    assess_fully(plan, Effort::THOROUGH).answers.unwrap()
 }
 
 #[test]

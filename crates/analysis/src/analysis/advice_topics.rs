@@ -1,0 +1,122 @@
+//! The advice beyond the fixes: purchases, growth, balance, power and restart preferences.
+
+use headroom_assess::assess::Basis;
+use headroom_assess::scheduler::Preferences;
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Scheduler;
+
+use super::Analysis;
+use crate::advice::balance::{self, Balance};
+use crate::advice::growth::GrowthAlternatives;
+use crate::advice::power_off::{self, Obstacle, PowerOffAdvice};
+use crate::advice::recommendation::{Baseline, Checked, record};
+use crate::advice::start::{self, HostRatings};
+use crate::advice::{self, CostComparison, Frontier, Growth, Purchases, preferences};
+
+/// The advice for a plan, one search for each topic. Results are `None` or empty if the plan has errors.
+#[derive(Clone, Copy)]
+pub struct AdviceTopics<'a>(&'a Analysis<'a>);
+
+impl Analysis<'_> {
+    /// The advice beyond [`Analysis::next_actions`], such as the hosts to buy and the growth forecast.
+    pub fn advice(&self) -> AdviceTopics<'_> {
+        AdviceTopics(self)
+    }
+}
+
+impl<'a> AdviceTopics<'a> {
+    /// The warnings about actions that [`Analysis::next_actions`] could not apply.
+    pub fn problems(self) -> &'a [Problem] {
+        let analysis = self.0;
+        analysis.next_actions(&mut |_| {});
+        analysis.results.advice_problems.get().map_or(&[], Vec::as_slice)
+    }
+
+    /// The hosts to buy, for each number of failures.
+    pub fn hosts_to_buy(self) -> &'a [Purchases] {
+        let analysis = self.0;
+        let search = |failures| {
+            analysis.results.shared.purchases(analysis.plan(), failures, analysis.effort)
+        };
+        let compute =
+            || advice::hosts::hosts_to_buy_with(analysis.plan(), analysis.effort, &search);
+        analysis.cached::<Vec<_>>("hosts_to_buy", &analysis.results.hosts_to_buy, compute)
+    }
+
+    /// The hosts that a plan needs if it has VMs but no host in service.
+    pub fn hosts_needed(self) -> &'a [Purchases] {
+        let analysis = self.0;
+        let compute = || advice::hosts::hosts_needed(analysis.plan(), analysis.effort);
+        analysis.cached::<Vec<_>>("hosts_needed", &analysis.results.hosts_needed, compute)
+    }
+
+    /// How many VMs of two sizes fit together.
+    pub fn frontier(self) -> Option<&'a Frontier> {
+        let analysis = self.0;
+        let compute = || advice::frontier(analysis.plan(), analysis.effort);
+        analysis.cached("frontier", &analysis.results.frontier, compute).as_ref()
+    }
+
+    /// The month in which the cluster is full. `None` also if the plan specifies no growth.
+    pub fn growth(self) -> Option<&'a Growth> {
+        let analysis = self.0;
+        let compute = || analysis.results.shared.growth(analysis.plan(), analysis.effort);
+        analysis.cached("growth", &analysis.results.growth, compute).as_ref()
+    }
+
+    /// The growth forecast under other assumptions, such as one more host.
+    pub fn growth_alternatives(self) -> Option<&'a GrowthAlternatives> {
+        let analysis = self.0;
+        let compute = || {
+            advice::growth_alternatives(analysis.plan(), self.growth()?.failures, analysis.effort)
+        };
+        analysis.cached("growth_otherwise", &analysis.results.growth_alternatives, compute).as_ref()
+    }
+
+    /// Moves that even out the load of the hosts.
+    pub fn balance(self) -> Option<&'a Balance> {
+        let analysis = self.0;
+        let compute = || balance::search(analysis.plan(), analysis.answers()?, analysis.effort);
+        analysis.cached("balance", &analysis.results.balance, compute).as_ref()
+    }
+
+    /// The hosts that can be powered off, and the placement constraint that prevents more.
+    pub fn hosts_off(self) -> Option<&'a (PowerOffAdvice, Option<Obstacle>)> {
+        let analysis = self.0;
+        let compute = || power_off::search(analysis.plan(), analysis.answers()?, analysis.effort);
+        analysis.cached("hosts_off", &analysis.results.hosts_off, compute).as_ref()
+    }
+
+    /// The cost and benefit of tolerating each number of failures.
+    pub fn spare_cost_benefit(self) -> Option<&'a CostComparison> {
+        let analysis = self.0;
+        let compute = || advice::compare_costs(analysis.plan(), analysis.effort);
+        analysis.cached("spare_worth", &analysis.results.spare_cost_benefit, compute).as_ref()
+    }
+
+    /// The hosts on which a new VM can start, the best one first.
+    pub fn starts(self) -> Option<&'a HostRatings> {
+        let analysis = self.0;
+        let compute = || start::search(analysis.plan(), analysis.answers()?, analysis.effort);
+        analysis.cached("starts", &analysis.results.starts, compute).as_ref()
+    }
+
+    /// The fewest restart preferences with which the platform's scheduler succeeds after any single
+    /// host failure, and the schedulers that they are for. Each call searches again.
+    ///
+    /// If the plan specifies no scheduler, they suit each mode that decides by configured sizes, or
+    /// else the one that the verdict assumes.
+    pub fn restart_preferences(self) -> Option<(Preferences, Vec<Scheduler>)> {
+        preferences::find(Baseline::new(self.0.plan(), self.0.answers()?, self.0.effort))
+    }
+
+    /// Checks the installation of restart preferences, in the placement that they were made for.
+    pub fn check_preferences(self, preferences: &Preferences) -> Option<Checked> {
+        let (plan, answers) = (self.0.plan(), self.0.answers()?);
+        let mut changes = record::preferences(plan, &answers.cluster, preferences);
+        if !changes.is_empty() && answers.basis == Basis::Planned {
+            changes.splice(..0, record::moves_to(plan, &answers.cluster, &answers.placement));
+        }
+        Baseline::new(plan, answers, self.0.effort).check(changes).ok()
+    }
+}

@@ -1,0 +1,77 @@
+//! What capacity alone allows if any VM may move.
+
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_solver::audit;
+use headroom_solver::packing::bounds::Reason;
+use headroom_solver::packing::budget;
+use headroom_solver::placement::{self, Answer, Headroom};
+use headroom_solver::survival::Verdict;
+
+use super::blocking_rules::{self, BlockingRules};
+use super::{Answers, Basis, soft_affinity};
+
+/// The solver's best placement, and the headroom by capacity alone. The other checks may allow less.
+#[derive(Debug, Clone, PartialEq)]
+pub struct BestCase {
+    /// The best placement for the failures to tolerate.
+    pub planned: Answer,
+    /// The number of probe VMs that can be added while the target is met.
+    pub headroom: Headroom,
+    /// The rules without which some placement would survive.
+    pub blocking_rules: BlockingRules,
+    /// The warning that the audit withheld a placement, unless the assessment has it too.
+    pub warning: Option<Problem>,
+}
+
+impl BestCase {
+    /// The state before any search has run.
+    pub(super) fn undecided() -> BestCase {
+        BestCase {
+            planned: Answer::Undecided,
+            headroom: Headroom {
+                at_least: 0,
+                at_most: u32::MAX,
+                limit: None,
+                base_fits: false,
+                is_by_disks: false,
+                platform_limit: None,
+            },
+            blocking_rules: BlockingRules::default(),
+            warning: None,
+        }
+    }
+
+    /// Continues the short search that the status needed, and finds both bounds of the headroom.
+    pub fn search(plan: &Plan, answers: &Answers, effort: Effort) -> BestCase {
+        budget::within(budget::verdict_limit(effort), || {
+            let (cluster, mut best) = (&answers.cluster, answers.best_case.clone());
+            if may_find_better_placement(answers) {
+                let (planned, violation) =
+                    placement::plan_checked(cluster, cluster.failures, effort);
+                let warning = violation.map(|violation| audit::withheld("A placement", &violation));
+                best.warning = warning.filter(|warning| !answers.warnings.contains(warning));
+                if planned != Answer::Undecided {
+                    best.planned = soft_affinity::improve_placement(plan, cluster, planned, effort);
+                }
+            }
+            if best.blocking_rules.rules.is_empty() {
+                best.blocking_rules = blocking_rules::for_placement(plan, &best.planned, effort);
+            }
+            best.headroom = placement::headroom(cluster, cluster.failures, &best.planned, effort);
+            best
+        })
+    }
+}
+
+/// Whether a longer search may find a better placement than the current one, or a better proof.
+fn may_find_better_placement(answers: &Answers) -> bool {
+    let is_given = answers.basis == Basis::Given;
+    match &answers.best_case.planned {
+        Answer::Placed(planned) => is_given && planned.placement == answers.placement,
+        // The full search tries the proofs that name a failure first.
+        Answer::Impossible(proof) => matches!(proof.reason, Reason::NoPlacement { .. }),
+        Answer::Undecided => is_given && answers.capacity().0 == Verdict::Fails,
+    }
+}

@@ -1,0 +1,60 @@
+//! Runs the assessment of a plan together with both longer searches for its capacity.
+
+use std::ops::Deref;
+
+use headroom_assess::assess::variants::Variant;
+use headroom_assess::assess::{Answers, BestCase, CapacityLevels, CapacityOnly, assess};
+use headroom_model::base::problem::Problem;
+use headroom_model::model::Plan;
+use headroom_model::settings::Effort;
+use headroom_solver::survival::Level;
+
+/// All problems of a plan, and its results unless it has errors.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Outcome {
+    pub problems: Vec<Problem>,
+    pub answers: Option<FullAssessment>,
+}
+
+/// An assessment with the levels beyond its target, and with the complete best case.
+#[derive(Debug, Clone, PartialEq)]
+pub struct FullAssessment {
+    pub answers: Answers,
+    pub levels: Vec<Level>,
+    pub variants: Vec<Variant>,
+    pub best_case: BestCase,
+}
+
+pub fn assess_fully(plan: &Plan, effort: Effort) -> Outcome {
+    let answers = match assess(plan, effort) {
+        Ok(answers) => answers,
+        Err(problems) => return Outcome { problems, answers: None },
+    };
+    let CapacityLevels { levels, variants } = CapacityLevels::search(plan, &answers, effort);
+    let best_case = BestCase::search(plan, &answers, effort);
+    Outcome {
+        problems: answers.warnings.iter().chain(&best_case.warning).cloned().collect(),
+        answers: Some(FullAssessment { answers, levels, variants, best_case }),
+    }
+}
+
+impl FullAssessment {
+    /// The figures of the longer searches.
+    pub fn capacity_only(&self) -> CapacityOnly<'_> {
+        let FullAssessment { answers, levels, variants, best_case } = self;
+        CapacityOnly { answers, levels, variants, best_case }
+    }
+
+    /// The failures that capacity, quorum and storage survive.
+    pub fn tolerated(&self) -> Option<u32> {
+        self.capacity_only().tolerated()
+    }
+}
+
+impl Deref for FullAssessment {
+    type Target = Answers;
+
+    fn deref(&self) -> &Answers {
+        &self.answers
+    }
+}
