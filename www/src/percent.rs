@@ -25,17 +25,6 @@ pub fn unescape_cells<'a, const N: usize>(mut cells: impl Iterator<Item = &'a st
     std::array::from_fn(|_| unescape(cells.next().unwrap_or_default()))
 }
 
-/// Splits a stored option, `name=value;name=value`, into the calculator's parameters.
-pub fn parse_option(text: &str) -> Vec<(String, String)> {
-    let pairs = text.split(';').filter_map(|pair| pair.split_once('='));
-    pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
-}
-
-/// The inverse of [`parse_option`].
-pub fn format_option(params: &[(String, String)]) -> String {
-    Vec::from_iter(params.iter().map(|(name, value)| format!("{name}={value}"))).join(";")
-}
-
 #[cfg(test)]
 mod tests {
     use super::{escape, unescape};

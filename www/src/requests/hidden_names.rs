@@ -2,9 +2,9 @@
 
 use headroom_analysis::sizing::hidden_exclusions;
 use headroom_document::link::{self, anonymized_with_prefix};
-use headroom_model::model::Plan;
+use headroom_model::model::{Plan, SizingOption};
 
-use crate::percent::{escape, format_option, parse_option, unescape};
+use crate::percent::{escape, unescape};
 use crate::shared::Shared;
 
 /// The inputs of a view or a report, as names and values.
@@ -20,17 +20,18 @@ const FREE_TEXT: [&str; 3] = ["names", "title", "author"];
 pub fn hide_names(params: &mut Params, clusters: &[HiddenCluster]) {
     params.retain(|(name, _)| !FREE_TEXT.contains(&name.as_str()));
     for (_, option) in params.iter_mut().filter(|(name, _)| name == "option") {
-        *option = hidden_option(option, clusters);
+        *option = hidden_option(&SizingOption::parse(option), clusters).to_string();
     }
     translate_exclusions(params, clusters);
     hide_target_names(params);
 }
 
-fn hidden_option(option: &str, clusters: &[HiddenCluster]) -> String {
-    let mut inputs = parse_option(option);
+fn hidden_option(option: &SizingOption, clusters: &[HiddenCluster]) -> SizingOption {
+    let mut inputs =
+        Params::from_iter(option.iter().map(|(input, text)| (input.key(), text.to_owned())));
     translate_exclusions(&mut inputs, clusters);
     hide_target_names(&mut inputs);
-    format_option(&inputs)
+    SizingOption::from_pairs(inputs.iter().map(|(key, text)| (&**key, &**text)))
 }
 
 /// Gives the anonymized copy of a plan the plan's sizing options, with the names of the copy.

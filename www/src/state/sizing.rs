@@ -1,9 +1,7 @@
 //! What the rest of the app needs to know about a plan's sizing options.
 
-use headroom_model::model::{FailureUnit, Plan};
+use headroom_model::model::{FailureUnit, Plan, SizingInput};
 use headroom_model::settings::EffectivePolicy;
-
-use crate::percent::{format_option, parse_option};
 
 /// Whether the plan was made to size a cluster, and has no hosts of its own.
 pub fn is_only_sizing(plan: &Plan) -> bool {
@@ -21,10 +19,9 @@ pub(super) fn drop_copied_targets(before: &Plan, plan: &mut Plan) {
     let Some(old) = host_target(before).filter(|old| host_target(plan) != Some(*old)) else {
         return;
     };
-    let options = plan.sizing_options.iter().map(|option| {
-        let mut inputs = parse_option(option);
-        inputs.retain(|(name, value)| name != "failures" || value.parse() != Ok(old));
-        format_option(&inputs)
-    });
-    plan.sizing_options = Vec::from_iter(options);
+    for option in &mut plan.sizing_options {
+        if option.get(SizingInput::Failures).is_some_and(|text| text.parse() == Ok(old)) {
+            option.remove(SizingInput::Failures);
+        }
+    }
 }

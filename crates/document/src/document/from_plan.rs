@@ -85,6 +85,10 @@ impl Serialize for Document<'_> {
             lists(plan)
                 .map(|(path, texts, _)| (path, Entry::Value(Kind::Names, Value::Names(texts)))),
         );
+        let options = Vec::from_iter(plan.sizing_options.iter().map(ToString::to_string));
+        if !options.is_empty() {
+            entries.push(("sizingOptions", Entry::Value(Kind::Names, Value::Names(&options))));
+        }
         let defaults = Plan::plain();
         entries.extend(setting_entries(plan, &defaults));
         let pacemaker = plan.pacemaker.as_deref().map(Entry::Pacemaker);
@@ -102,7 +106,6 @@ fn lists(plan: &Plan) -> impl Iterator<Item = (&'static str, &[String], u32)> {
         ("editedHosts", &plan.edited_hosts[..], 10),
         ("editedVms", &plan.edited_vms, 10),
         ("readAs", &plan.read_as, 7),
-        ("sizingOptions", &plan.sizing_options, 7),
     ];
     lists.into_iter().filter(|(_, texts, _)| !texts.is_empty())
 }
@@ -170,6 +173,7 @@ pub(super) fn newest_field(plan: &Plan, notes: &[ImportNote]) -> Option<(&'stati
     }
     let versions = std::iter::once(("platform", plan.platform_facts().since))
         .chain(lists(plan).map(|(path, _, since)| (path, since)))
+        .chain(plan.sizing_options.first().map(|_| ("sizingOptions", 7)))
         .chain(field_versions(std::slice::from_ref(plan)))
         .chain(field_versions(&plan.hosts))
         .chain(field_versions(&plan.vms))

@@ -7,7 +7,7 @@ use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::model::{
     Assumable, Disk, HostGroup, ImportNote, InventoryDate, PlacementRule, Plan, PlatformId,
-    PlatformVersion, Pool, Ports, Service, SoftwareAge, VmGroup, VmOverhead,
+    PlatformVersion, Pool, Ports, Service, SizingOption, SoftwareAge, VmGroup, VmOverhead,
 };
 use headroom_model::settings::HasSettings;
 use headroom_model::settings::choices::Choice;
@@ -30,7 +30,7 @@ pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem
     plan.edited_hosts = std::mem::take(&mut document.edited_hosts);
     plan.edited_vms = std::mem::take(&mut document.edited_vms);
     plan.read_as = std::mem::take(&mut document.read_as);
-    plan.sizing_options = std::mem::take(&mut document.sizing_options);
+    plan.sizing_options = document.sizing_options.drain(..).map(SizingOption::from).collect();
     for age in std::mem::take(&mut document.software_ages) {
         if !age.hosts.is_empty() {
             plan.software_ages

@@ -36,11 +36,6 @@ pub fn without_contacts(plan: &Plan) -> Plan {
     result
 }
 
-/// Whether a saved sizing option excludes VMs by name, or has the hosts of a file.
-pub(super) fn has_names(option: &str) -> bool {
-    option.split(';').any(|input| input.starts_with("exclude=") || input.starts_with("hostfile="))
-}
-
 /// Like [`anonymized`], with a prefix that distinguishes the VMs of several clusters.
 pub fn anonymized_with_prefix(plan: &Plan, vm_prefix: &str) -> Plan {
     let singles = has_interleaved_vms(plan).then(|| groups::split(plan));
@@ -48,7 +43,7 @@ pub fn anonymized_with_prefix(plan: &Plan, vm_prefix: &str) -> Plan {
     let mut result = plan.clone();
     result.name.clear();
     result.read_as.clear();
-    result.sizing_options.retain(|option| !has_names(option));
+    result.sizing_options.retain(|option| !option.has_names());
     result.hosts = hosts_for_renaming(plan);
     let hosts = rename_hosts(&mut result);
     rename_vms(&mut result, vm_prefix);

@@ -139,7 +139,7 @@ fn restore_hidden_values(plan: &mut Plan, sent: &Plan, own: &Plan) {
         }
     }
     let mut options = plan.sizing_options.iter().chain(&own.sizing_options);
-    if options.any(|option| super::anonymous::has_names(option)) {
+    if options.any(|option| option.has_names()) {
         plan.sizing_options.clone_from(&own.sizing_options);
     }
     if plan.read_as.is_empty() {

@@ -30,6 +30,7 @@ mod rule;
 mod schedulers;
 mod service;
 pub mod shared_datastore;
+mod sizing_option;
 mod storage;
 mod vm;
 
@@ -59,5 +60,6 @@ pub use readiness::{Readiness, parse_accepted_risk};
 pub use rule::{PlacementRule, RuleKind};
 pub use schedulers::schedulers_of;
 pub use service::{Service, SharedDisk, Takeover};
+pub use sizing_option::{SizingInput, SizingOption};
 pub use storage::{Disk, Pool, Protection, SharedStorage, StorageKind};
 pub use vm::{Power, Priority, VmGroup, VmMemory, Workload, WorkloadProfile, WritePattern};

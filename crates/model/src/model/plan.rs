@@ -8,8 +8,8 @@ use super::platform::Fact;
 use super::{
     Assumable, Assumed, ClusterManager, Costs, FailoverPolicy, HostGroup, ImportNote,
     InventoryDate, MigrationNetwork, Operations, PlacementRule, Platform, PlatformId,
-    PlatformVersion, Pool, QuorumRule, Readiness, Service, SharedStorage, SoftwareAge, StorageKind,
-    VmGroup, member_name,
+    PlatformVersion, Pool, QuorumRule, Readiness, Service, SharedStorage, SizingOption,
+    SoftwareAge, StorageKind, VmGroup, member_name,
 };
 use crate::units::{BitRate, Memory, Percent};
 
@@ -58,7 +58,7 @@ pub struct Plan {
     /// The meanings that the user gave to columns and sheets, each as `NAME=MEANING`.
     pub read_as: Vec<String>,
     /// The saved options of the web app's sizing. No answer for this plan depends on them.
-    pub sizing_options: Vec<String>,
+    pub sizing_options: Vec<SizingOption>,
     /// The additional configuration that affects failover in an imported Pacemaker cluster.
     pub pacemaker: Option<Box<super::pacemaker::Configuration>>,
     /// The version of the platform; `None`: not known, or implied by `platform`.

@@ -6,6 +6,7 @@
 
 use headroom_analysis::sizing::{HYPERCONVERGED, STORAGE_KINDS};
 use headroom_model::base::words::{counted, vms};
+use headroom_model::model::SizingInput;
 use headroom_model::model::{Plan, Protection};
 use headroom_model::settings::choices::Choice;
 use yew::prelude::*;
@@ -14,7 +15,7 @@ use super::folded::{FoldedInput, Part, fold};
 use super::inventory::Inventory;
 use super::numbers::{SPECS, input_id};
 use super::option_inputs::{OptionInputs, select};
-use super::request::{DEFAULT_STORAGE, SizingInputs, VmSource, id, param};
+use super::request::{DEFAULT_STORAGE, SizingInputs, VmSource, id};
 use super::store;
 use crate::kit::inputs::{FormErrors, TextInput};
 use crate::kit::patches;
@@ -86,9 +87,8 @@ impl<'a> SizingForm<'a> {
     }
 
     /// Returns a callback that sets the optional input `name`.
-    fn setter(&self, name: &str) -> Callback<String> {
-        let name = name.to_owned();
-        self.edit(move |inputs, text| inputs.set(&name, text))
+    fn setter(&self, name: SizingInput) -> Callback<String> {
+        self.edit(move |inputs, text| inputs.set(name, text))
     }
 
     /// The inputs for those `numbers` that apply to some option.
@@ -99,7 +99,7 @@ impl<'a> SizingForm<'a> {
         let specs =
             numbers.iter().filter_map(|number| SPECS.iter().find(|spec| spec.number == *number));
         let inputs = specs.filter(|spec| is_used(spec.number)).map(|spec| {
-            let (id, name) = (input_id(spec.param), spec.param);
+            let (id, name) = (input_id(spec.input), spec.input);
             let input = TextInput::new(&id, spec.label, self.inputs.get(name), self.setter(name));
             FoldedInput::text(input.unit(spec.unit()).placeholder(spec.placeholder), &self.errors)
         });
@@ -107,7 +107,12 @@ impl<'a> SizingForm<'a> {
     }
 
     /// An optional input with a list. Each choice is a key and a label.
-    fn choice(&self, name: &str, label: &'static str, choices: &[(&str, &str)]) -> FoldedInput {
+    fn choice(
+        &self,
+        name: SizingInput,
+        label: &'static str,
+        choices: &[(&str, &str)],
+    ) -> FoldedInput {
         let (id, value) = (input_id(name), self.inputs.get(name));
         let chosen = choices.iter().find(|(key, _)| *key == value);
         let all = [("", "Default")].into_iter().chain(choices.iter().copied());
@@ -279,15 +284,16 @@ impl<'a> SizingForm<'a> {
         let protections =
             Vec::from_iter(Protection::ALL.iter().map(|kind| (kind.word().key, kind.word().label)));
         let mut drives = self.numbers(&[Drives, DriveSize, Reduction, StorageTarget]);
-        drives.push(self.choice(param::PROTECTION, "Data protection", &protections));
+        drives.push(self.choice(SizingInput::Protection, "Data protection", &protections));
         drives.push(self.choice(
-            param::DISK_SPACE,
+            SizingInput::DiskSpace,
             "Disk space",
             &[("used", "Used"), ("provisioned", "Provisioned")],
         ));
         core_prices.extend(self.numbers(&[LicenseYears]));
         let exclude = self.inputs.source.is_inventory().then(|| {
-            let (text, oninput) = (self.inputs.get(param::EXCLUDE), self.setter(param::EXCLUDE));
+            let (text, oninput) =
+                (self.inputs.get(SizingInput::Exclude), self.setter(SizingInput::Exclude));
             let input = TextInput::new("sizing-exclude", "Exclude VMs by name", text, oninput);
             FoldedInput::text(input.for_text().placeholder("Such as test-*, old-db"), &self.errors)
         });

@@ -1,5 +1,6 @@
 //! The optional numbers of the sizing calculator: their names, units and ranges.
 
+use headroom_model::model::SizingInput;
 use headroom_model::model::bounds::MAX_VMS;
 use headroom_model::settings::value::Kind;
 use headroom_model::units::{
@@ -12,8 +13,8 @@ use crate::requests::size::NumericInput;
 #[derive(Clone, Copy)]
 pub struct NumberSpec {
     pub number: NumericInput,
-    /// The name of its URL parameter.
-    pub param: &'static str,
+    /// Where an option stores its text.
+    pub input: SizingInput,
     pub label: &'static str,
     /// The text shown while the input is empty. An input without a placeholder is required.
     pub placeholder: &'static str,
@@ -27,49 +28,50 @@ const PRICE_RANGE: [f64; 2] = [0.0, 4e9];
 
 const fn spec(
     number: NumericInput,
-    [param, label, placeholder]: [&'static str; 3],
+    input: SizingInput,
+    [label, placeholder]: [&'static str; 2],
     kind: Kind,
     range: [f64; 2],
 ) -> NumberSpec {
-    NumberSpec { number, param, label, placeholder, kind, range }
+    NumberSpec { number, input, label, placeholder, kind, range }
 }
 
-/// The price per core. Each platform has its own URL parameter, named by [`core_price_param`].
-pub const CORE_PRICE: NumberSpec =
-    spec(NumericInput::CorePrice, ["coreprice", "", "None"], Kind::Whole, PRICE_RANGE);
+/// The price per core. Each platform also has an input of its own.
+pub const CORE_PRICE: NumberSpec = spec(
+    NumericInput::CorePrice,
+    SizingInput::TodayCorePrice,
+    ["", "None"],
+    Kind::Whole,
+    PRICE_RANGE,
+);
 
 /// The numbers that apply to all platforms.
 #[rustfmt::skip]
 pub const SPECS: [NumberSpec; 19] = [
-    spec(NumericInput::TotalVms, ["totalvms", "Number of VMs", ""], Kind::Whole, [1.0, MAX_VMS as f64]),
-    spec(NumericInput::TotalVcpus, ["totalvcpus", "Total vCPUs", ""], Kind::Whole, [1.0, 1e7]),
-    spec(NumericInput::TotalMemory, ["totalmemory", "Total memory", ""], Kind::Memory, [1.0, 1e8]),
-    spec(NumericInput::TotalDisk, ["totaldisk", "Total disk space", "Unknown"], Kind::Drive, [0.001, 1e6]),
-    spec(NumericInput::TotalLoad, ["totalload", "Total CPU load", "Unknown"], Kind::Clock, [0.1, 1e6]),
-    spec(NumericInput::Clock, ["clock", "Clock speed", "Default"], Kind::Clock, [0.1, 100.0]),
-    spec(NumericInput::Drives, ["drives", "Drives per host", "Optional"], Kind::Whole, [1.0, 1e3]),
-    spec(NumericInput::DriveSize, ["drivesize", "Drive size", "Optional"], Kind::Drive, [0.001, 500.0]),
-    spec(NumericInput::Reduction, ["reduction", "Data reduction", "Default"], Kind::Ratio, [1.0, 100.0]),
-    spec(NumericInput::StorageTarget, ["storagetarget", "Storage target", "Default"], Kind::Share, PERCENT_RANGE),
-    spec(NumericInput::Ratio, ["ratio", "Maximum vCPUs per core", "Default"], Kind::Ratio, [0.1, 1e3]),
-    spec(NumericInput::ReservedCores, ["reservedcores", "Reserved cores", "Default"], Kind::Whole, [0.0, 1e3]),
-    spec(NumericInput::CpuTarget, ["cputarget", "CPU load target", "Default"], Kind::Share, PERCENT_RANGE),
-    spec(NumericInput::MemoryTarget, ["memorytarget", "Memory target", "Default"], Kind::Share, PERCENT_RANGE),
-    spec(NumericInput::HostReserve, ["reserve", "Host reserve", "Default"], Kind::Memory, [0.0, 1e4]),
-    spec(NumericInput::MaxUtilization, ["max", "Host memory limit", "No limit"], Kind::Share, PERCENT_RANGE),
-    spec(NumericInput::MinHosts, ["minhosts", "Minimum hosts", "Default"], Kind::Whole, [1.0, 1e3]),
-    spec(NumericInput::HostPrice, ["hostprice", "Price per host", "None"], Kind::Whole, PRICE_RANGE),
-    spec(NumericInput::LicenseYears, ["licenseyears", "Years of licenses", "1"], Kind::Whole, [1.0, 30.0]),
+    spec(NumericInput::TotalVms, SizingInput::TotalVms, ["Number of VMs", ""], Kind::Whole, [1.0, MAX_VMS as f64]),
+    spec(NumericInput::TotalVcpus, SizingInput::TotalVcpus, ["Total vCPUs", ""], Kind::Whole, [1.0, 1e7]),
+    spec(NumericInput::TotalMemory, SizingInput::TotalMemory, ["Total memory", ""], Kind::Memory, [1.0, 1e8]),
+    spec(NumericInput::TotalDisk, SizingInput::TotalDisk, ["Total disk space", "Unknown"], Kind::Drive, [0.001, 1e6]),
+    spec(NumericInput::TotalLoad, SizingInput::TotalLoad, ["Total CPU load", "Unknown"], Kind::Clock, [0.1, 1e6]),
+    spec(NumericInput::Clock, SizingInput::Clock, ["Clock speed", "Default"], Kind::Clock, [0.1, 100.0]),
+    spec(NumericInput::Drives, SizingInput::Drives, ["Drives per host", "Optional"], Kind::Whole, [1.0, 1e3]),
+    spec(NumericInput::DriveSize, SizingInput::DriveSize, ["Drive size", "Optional"], Kind::Drive, [0.001, 500.0]),
+    spec(NumericInput::Reduction, SizingInput::Reduction, ["Data reduction", "Default"], Kind::Ratio, [1.0, 100.0]),
+    spec(NumericInput::StorageTarget, SizingInput::StorageTarget, ["Storage target", "Default"], Kind::Share, PERCENT_RANGE),
+    spec(NumericInput::Ratio, SizingInput::Ratio, ["Maximum vCPUs per core", "Default"], Kind::Ratio, [0.1, 1e3]),
+    spec(NumericInput::ReservedCores, SizingInput::ReservedCores, ["Reserved cores", "Default"], Kind::Whole, [0.0, 1e3]),
+    spec(NumericInput::CpuTarget, SizingInput::CpuTarget, ["CPU load target", "Default"], Kind::Share, PERCENT_RANGE),
+    spec(NumericInput::MemoryTarget, SizingInput::MemoryTarget, ["Memory target", "Default"], Kind::Share, PERCENT_RANGE),
+    spec(NumericInput::HostReserve, SizingInput::HostReserve, ["Host reserve", "Default"], Kind::Memory, [0.0, 1e4]),
+    spec(NumericInput::MaxUtilization, SizingInput::MaxUtilization, ["Host memory limit", "No limit"], Kind::Share, PERCENT_RANGE),
+    spec(NumericInput::MinHosts, SizingInput::MinHosts, ["Minimum hosts", "Default"], Kind::Whole, [1.0, 1e3]),
+    spec(NumericInput::HostPrice, SizingInput::HostPrice, ["Price per host", "None"], Kind::Whole, PRICE_RANGE),
+    spec(NumericInput::LicenseYears, SizingInput::LicenseYears, ["Years of licenses", "1"], Kind::Whole, [1.0, 30.0]),
 ];
 
-/// The URL parameter for a platform's core price.
-pub fn core_price_param(platform: &str) -> String {
-    format!("{}-{platform}", CORE_PRICE.param)
-}
-
-/// The element id of the input for a URL parameter.
-pub fn input_id(param: &str) -> String {
-    format!("sizing-{param}")
+/// The element id of an input.
+pub fn input_id(input: SizingInput) -> String {
+    format!("sizing-{}", input.key())
 }
 
 impl NumberSpec {

@@ -1,6 +1,7 @@
 //! The inputs in an option's column: its hosts, its platform and its host price. Also its core price.
 
 use headroom_model::base::words::counted;
+use headroom_model::model::SizingInput;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -8,8 +9,7 @@ use super::folded::FoldedInput;
 use super::host_file::HostFile;
 use super::host_source::HostSource;
 use super::inventory::Inventory;
-use super::numbers::core_price_param;
-use super::request::{SizingInputs, id, param, platform_choices};
+use super::request::{SizingInputs, id, platform_choices};
 use super::store;
 use crate::kit::inputs::{FormErrors, TextInput};
 use crate::requests::size::NumericInput;
@@ -31,7 +31,7 @@ impl OptionInputs<'_> {
             HostSource::New => self.size(counted),
             HostSource::Same | HostSource::Cluster(_) => Html::default(),
             HostSource::File => html! {
-                <HostFile has_file={!self.inputs.get(param::HOST_FILE).is_empty()} onchange={self.setter(param::HOST_FILE)} />
+                <HostFile has_file={!self.inputs.get(SizingInput::HostFile).is_empty()} onchange={self.setter(SizingInput::HostFile)} />
             },
         };
         html! { <>{ self.hosts() }<div>{ details }</div>{ self.platform() }</> }
@@ -41,15 +41,14 @@ impl OptionInputs<'_> {
     pub fn host_price(&self, column: &str) -> Option<Html> {
         self.inputs.uses(NumericInput::HostPrice).then(|| {
             let (id, label) = (self.id(id::HOST_PRICE), format!("Price per host, {}", column.to_lowercase()));
-            let input = TextInput::new(&id, &label, self.inputs.get(param::HOST_PRICE), self.setter(param::HOST_PRICE));
+            let input = TextInput::new(&id, &label, self.inputs.get(SizingInput::HostPrice), self.setter(SizingInput::HostPrice));
             html! { <>{ input.unit("per host").placeholder("Price").in_row(self.errors) }{ self.errors.message(&id) }</> }
         })
     }
 
     /// The input for the license price of the option with this name.
     pub fn core_price(&self, column: &str) -> FoldedInput {
-        let oninput =
-            self.edit(|inputs, text| inputs.set(&core_price_param(&inputs.platform), text));
+        let oninput = self.edit(SizingInputs::set_core_price);
         self.core_price_input(column, [self.inputs.core_price(), ""], oninput)
     }
 
@@ -57,10 +56,12 @@ impl OptionInputs<'_> {
     pub fn today_price(&self) -> FoldedInput {
         let oninput = self.dispatch.reform(|text: String| {
             store::edit(move |options, _| {
-                options.iter_mut().for_each(|option| option.set(param::TODAY_PRICE, text.clone()))
+                options
+                    .iter_mut()
+                    .for_each(|option| option.set(SizingInput::TodayCorePrice, text.clone()))
             })
         });
-        let texts = [self.inputs.get(param::TODAY_PRICE), self.inputs.core_price()];
+        let texts = [self.inputs.get(SizingInput::TodayCorePrice), self.inputs.core_price()];
         self.core_price_input("Today", texts, oninput)
     }
 
@@ -98,7 +99,7 @@ impl OptionInputs<'_> {
         })
     }
 
-    fn setter(&self, name: &'static str) -> Callback<String> {
+    fn setter(&self, name: SizingInput) -> Callback<String> {
         self.edit(move |inputs, text| inputs.set(name, text))
     }
 
@@ -138,8 +139,8 @@ impl OptionInputs<'_> {
         let count = TextInput::new(
             &ids[0],
             "Count",
-            self.inputs.get(param::COUNT),
-            self.setter(param::COUNT),
+            self.inputs.get(SizingInput::Count),
+            self.setter(SizingInput::Count),
         );
         let memory = TextInput::new(
             &ids[1],

@@ -1,6 +1,7 @@
 //! The saved options in a report, side by side. They are calculated again for the current VMs.
 
 use headroom_model::base::words::counted;
+use headroom_model::model::SizingOption;
 use yew::prelude::*;
 
 use super::columns::{Column, use_results};
@@ -27,7 +28,7 @@ pub fn replacement(page: Page<'_>) -> Html {
 #[derive(Properties, PartialEq)]
 struct ReplacementProps {
     inventory: Inventory,
-    options: Vec<String>,
+    options: Vec<SizingOption>,
     dispatch: Callback<Action>,
 }
 
@@ -63,9 +64,13 @@ pub fn remove_option(params: &mut Vec<(String, String)>, position: usize) {
 }
 
 /// A column for each saved option. See [`Column::for_options`].
-pub fn saved_columns(options: &[String], inventory: &Inventory, has_today: bool) -> Vec<Column> {
+pub fn saved_columns(
+    options: &[SizingOption],
+    inventory: &Inventory,
+    has_today: bool,
+) -> Vec<Column> {
     let options =
-        options.iter().filter_map(|text| SizingInputs::from_option(text, inventory).pop());
+        options.iter().filter_map(|option| SizingInputs::from_saved(option, inventory).pop());
     Column::for_options(&Vec::from_iter(options), inventory, has_today)
 }
 

@@ -3,26 +3,28 @@
 //! The URL contains each input as it was typed, so an invalid value in a link appears in its field
 //! with an error.
 //!
-//! `from_params` derives defaults from the `Inventory`, which is the open cluster and the *fleet*
-//! of imported clusters, and overrides them from the URL. It gives one option for each platform.
-//! `params` is its inverse, and `request` parses the texts into a worker request.
+//! `from_option` derives defaults from the `Inventory`, which is the open cluster and the *fleet*
+//! of imported clusters, and overrides them from a `SizingOption`. It gives one option for each platform.
+//! `to_option` is its inverse, and `request` parses the texts into a worker request.
 
 use std::collections::BTreeMap;
 
 use headroom_analysis::sizing::Request;
 use headroom_model::model::bounds::MAX_HOSTS;
 use headroom_model::model::platform::Platform;
-use headroom_model::model::{Plan, PlatformId, PlatformVersion, Protection, VmGroup};
+use headroom_model::model::{
+    Plan, PlatformId, PlatformVersion, Protection, SizingInput, SizingOption, VmGroup,
+};
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::{Percent, excerpt, parse_percent};
 
 use super::default_host::default_host;
 use super::host_source::{HostSource, TYPED};
 use super::inventory::Inventory;
-use super::numbers::{CORE_PRICE, SPECS, core_price_param, input_id};
+use super::numbers::{CORE_PRICE, SPECS, input_id};
 use super::vm_sizes;
 use crate::kit::inputs::{self, FormErrors};
-use crate::percent::{escape, escape_row, parse_option, unescape, unescape_cells};
+use crate::percent::{escape, escape_row, unescape, unescape_cells};
 use crate::requests::size::{Hosts, NumericInput, SizeCluster};
 use crate::shared::Shared;
 use crate::state::sizing::host_target;
@@ -52,31 +54,28 @@ pub mod id {
     }
 }
 
-/// The URL parameters of the optional inputs that are not numbers.
-pub mod param {
-    pub const EXCLUDE: &str = "exclude";
-    /// The link payload of the hosts from a file.
-    pub const HOST_FILE: &str = "hostfile";
-    /// The number of typed hosts. Without it, they are counted.
-    pub const COUNT: &str = "count";
-    pub const HOST_PRICE: &str = "hostprice";
-    /// The core price of today's cluster. Its default is the first option's price for that platform.
-    pub const TODAY_PRICE: &str = "coreprice-today";
-    pub const PROTECTION: &str = "protection";
-    pub const DISK_SPACE: &str = "space";
-}
-
 /// The key that selects the open cluster's storage on its own platform, and the platform's default
 /// storage elsewhere.
 pub const DEFAULT_STORAGE: &str = "default";
 
-/// The parameters that each option has for itself.
-const OWN_PARAMS: [&str; 7] =
-    ["onto", param::COUNT, "memory", "cores", "platforms", param::HOST_FILE, param::HOST_PRICE];
+/// Whether each option has this input for itself.
+fn is_own(input: SizingInput) -> bool {
+    use SizingInput::*;
+    matches!(
+        input,
+        Onto | Count
+            | Memory
+            | Cores
+            | Platforms
+            | HostFile
+            | HostPrice
+            | CorePrice(..)
+            | TodayCorePrice
+    )
+}
 
-/// The parameter with the texts of the rows, while the plan has their VMs.
-const TYPED_ROWS: &str = "typedrows";
-const TOTALS: [&str; 3] = ["totalvms", "totalvcpus", "totalmemory"];
+const TOTALS: [SizingInput; 3] =
+    [SizingInput::TotalVms, SizingInput::TotalVcpus, SizingInput::TotalMemory];
 
 const MAX_FAILURES: u32 = 32;
 const MAX_YEARS: u32 = 30;
@@ -153,8 +152,8 @@ pub struct SizingInputs {
     /// The yearly growth in percent.
     pub growth: String,
     pub years: String,
-    /// The optional inputs that are not empty, by URL parameter.
-    optional: BTreeMap<String, String>,
+    /// The optional inputs that are not empty.
+    optional: BTreeMap<SizingInput, String>,
     /// Whether the open cluster has hosts but no VMs.
     lacks_vms: bool,
     /// Errors in URL values that no input can display. The next edit drops those values.
@@ -209,43 +208,36 @@ impl SizingInputs {
     }
 
     /// Reads a saved option.
-    pub fn from_option(text: &str, inventory: &Inventory) -> Vec<SizingInputs> {
-        let params = parse_option(text);
-        let mut options = SizingInputs::from_params(&params, inventory);
-        // A truncated option would silently get defaults. Every option has `years`, as its last input.
-        for option in options.iter_mut().filter(|_| params.iter().all(|(name, _)| name != "years"))
-        {
+    pub fn from_saved(saved: &SizingOption, inventory: &Inventory) -> Vec<SizingInputs> {
+        let mut options = SizingInputs::from_option(saved, inventory);
+        // A truncated option would silently get defaults. The years are the last required input.
+        for option in options.iter_mut().filter(|_| saved.get(SizingInput::Years).is_none()) {
             option.url_errors.add(id::HOSTS, "This option is incomplete. Check its inputs.");
         }
         options
     }
 
-    /// Reads the URL parameters, as an option for each platform. Missing ones get their defaults.
+    /// Reads the URL parameters, as an option for each platform.
     pub fn from_params(params: &[(String, String)], inventory: &Inventory) -> Vec<SizingInputs> {
-        let param = |name: &str| {
-            let entry = params.iter().find(|(key, _)| key == name);
-            entry.map(|(_, value)| value.as_str())
-        };
+        let pairs = params.iter().map(|(key, text)| (&**key, &**text));
+        SizingInputs::from_option(&SizingOption::from_pairs(pairs), inventory)
+    }
+
+    /// Reads the inputs, as an option for each platform. Missing ones get their defaults.
+    fn from_option(option: &SizingOption, inventory: &Inventory) -> Vec<SizingInputs> {
+        let param = |input| option.get(input);
         let (mut inputs, mut platforms) =
-            SizingInputs::new(inventory, param("vms") == Some("fleet"));
+            SizingInputs::new(inventory, param(SizingInput::Vms) == Some("fleet"));
         for (name, text) in inputs.text_fields() {
             if let Some(value) = param(name) {
                 *text = unescape(value);
             }
         }
-        let text_params = [
-            param::COUNT,
-            param::EXCLUDE,
-            param::HOST_FILE,
-            param::PROTECTION,
-            param::DISK_SPACE,
-            param::TODAY_PRICE,
-        ];
-        let names = SPECS.iter().map(|spec| spec.param).chain(text_params).map(str::to_owned);
-        for name in names.chain(platform_choices().map(|(key, _)| core_price_param(key))) {
-            inputs.set(&name, unescape(param(&name).unwrap_or_default()));
+        // The optional inputs follow the years.
+        for (input, text) in option.iter().filter(|(input, _)| *input > SizingInput::Years) {
+            inputs.set(input, unescape(text));
         }
-        let onto = unescape(param("onto").unwrap_or_default());
+        let onto = unescape(param(SizingInput::Onto).unwrap_or_default());
         match HostSource::from_key(&onto) {
             Some(hosts) => inputs.hosts = hosts,
             None => inputs.url_errors.add(
@@ -256,17 +248,17 @@ impl SizingInputs {
                 ),
             ),
         }
-        if let Some(keys) = param("platforms") {
+        if let Some(keys) = param(SizingInput::Platforms) {
             platforms = read_platforms(keys);
         }
-        if let Some(rows) = param("rows") {
+        if let Some(rows) = param(SizingInput::Rows) {
             inputs.read_rows(rows);
         }
         // Without `vms`, totals take precedence over rows, and rows over the default source. `new`
         // has already selected the cluster or the fleet.
-        match param("vms") {
-            None if param("totalvms").is_some() => inputs.source = VmSource::Totals,
-            None if param("rows").is_none() => {}
+        match param(SizingInput::Vms) {
+            None if param(SizingInput::TotalVms).is_some() => inputs.source = VmSource::Totals,
+            None if param(SizingInput::Rows).is_none() => {}
             None | Some("rows") => inputs.source = VmSource::Rows,
             Some("totals") => inputs.source = VmSource::Totals,
             Some("fleet") if inventory.fleet.is_empty() => inputs.url_errors.add(
@@ -274,15 +266,16 @@ impl SizingInputs {
                 "This address needs an export with several clusters, but none is open. Import \
                  it, or enter the VMs here.",
             ),
-            Some("fleet") => inputs.read_clusters(param("clusters")),
+            Some("fleet") => inputs.read_clusters(param(SizingInput::Clusters)),
             Some("cluster") if inventory.cluster.is_some() || inputs.lacks_vms => {}
             Some("cluster") if inventory.typed_vms().is_some_and(|vms| !vms.is_empty()) => {
-                inputs.read_rows(param(TYPED_ROWS).unwrap_or_default());
+                inputs.read_rows(param(SizingInput::TypedRows).unwrap_or_default());
                 if inputs.typed_vms().as_deref() != inventory.typed_vms() {
                     inputs.rows = vm_rows::from_groups(inventory.typed_vms().unwrap_or_default());
                 }
             }
-            Some("cluster") if inventory.typed_vms().is_some() && param(TYPED_ROWS).is_some() => {}
+            Some("cluster")
+                if inventory.typed_vms().is_some() && param(SizingInput::TypedRows).is_some() => {}
             Some("cluster") => inputs.url_errors.add(
                 id::SOURCE,
                 "This address needs the VMs of a cluster, but none is open. Open the cluster, or \
@@ -320,18 +313,16 @@ impl SizingInputs {
     /// Whether another option has the same VMs, growth and margins.
     pub fn shares_inputs_with(&self, other: &SizingInputs) -> bool {
         let shared = |inputs: &SizingInputs| {
-            let mut params = inputs.params(None);
-            params.retain(|(name, _)| {
-                !OWN_PARAMS.contains(&name.as_str()) && !name.starts_with(CORE_PRICE.param)
-            });
-            params
+            let option = inputs.to_option(None);
+            let shared = option.iter().filter(|(input, _)| !is_own(*input));
+            Vec::from_iter(shared.map(|(input, text)| (input, text.to_owned())))
         };
         shared(self) == shared(other)
     }
 
     /// Whether the hosts are typed without a count, which the sizing then finds.
     pub fn is_sized(&self) -> bool {
-        self.hosts == HostSource::New && self.get(param::COUNT).trim().is_empty()
+        self.hosts == HostSource::New && self.get(SizingInput::Count).trim().is_empty()
     }
 
     /// Identifies the open cluster by its position, as the fleet's links and its report need.
@@ -342,18 +333,25 @@ impl SizingInputs {
     }
 
     /// The text of an optional input.
-    pub fn get(&self, name: &str) -> &str {
-        self.optional.get(name).map_or("", String::as_str)
+    pub fn get(&self, input: SizingInput) -> &str {
+        self.optional.get(&input).map_or("", String::as_str)
     }
 
     /// The text of the core price on its platform.
     pub fn core_price(&self) -> &str {
-        self.get(&core_price_param(&self.platform))
+        SizingInput::core_price(&self.platform).map_or("", |input| self.get(input))
+    }
+
+    /// Changes that price.
+    pub fn set_core_price(&mut self, text: String) {
+        if let Some(input) = SizingInput::core_price(&self.platform) {
+            self.set(input, text);
+        }
     }
 
     /// Changes an optional input.
-    pub fn set(&mut self, name: &str, text: String) {
-        self.optional.insert(name.to_owned(), text);
+    pub fn set(&mut self, input: SizingInput, text: String) {
+        self.optional.insert(input, text);
         self.optional.retain(|_, text| !text.is_empty());
     }
 
@@ -423,8 +421,8 @@ impl SizingInputs {
             url_errors: FormErrors::default(),
             ..self.clone()
         };
-        if let Some(price) = self.optional.get(param::TODAY_PRICE) {
-            today.set(&core_price_param(plan.platform_key()), price.clone());
+        if let Some(price) = self.optional.get(&SizingInput::TodayCorePrice) {
+            today.set_core_price(price.clone());
         }
         today
     }
@@ -451,7 +449,7 @@ impl SizingInputs {
 
     /// The name patterns of the VMs to exclude.
     pub fn exclusions(&self) -> Vec<String> {
-        let patterns = self.get(param::EXCLUDE).split(',').map(str::trim);
+        let patterns = self.get(SizingInput::Exclude).split(',').map(str::trim);
         patterns
             .filter(|pattern| self.source.is_inventory() && !pattern.is_empty())
             .map(str::to_owned)
@@ -500,27 +498,29 @@ impl SizingInputs {
         }
     }
 
-    /// The plain text inputs, each with its URL parameter.
-    fn text_fields(&mut self) -> [(&'static str, &mut String); 6] {
+    /// The plain text inputs.
+    fn text_fields(&mut self) -> [(SizingInput, &mut String); 6] {
         [
-            ("memory", &mut self.memory),
-            ("cores", &mut self.cores),
-            ("failures", &mut self.failures),
-            ("storage", &mut self.storage),
-            ("growth", &mut self.growth),
-            ("years", &mut self.years),
+            (SizingInput::Memory, &mut self.memory),
+            (SizingInput::Cores, &mut self.cores),
+            (SizingInput::Failures, &mut self.failures),
+            (SizingInput::Storage, &mut self.storage),
+            (SizingInput::Growth, &mut self.growth),
+            (SizingInput::Years, &mut self.years),
         ]
     }
 
-    /// The URL parameters. Defaults are included, because they would differ for a recipient's
+    /// The option to save. Defaults are included, because they would differ for a recipient's
     /// cluster. Rows that equal `plan_vms` refer to the plan, and so follow its later edits. So do
     /// the example's rows while the plan has no VMs.
-    pub fn params(&self, plan_vms: Option<&[VmGroup]>) -> Vec<(String, String)> {
+    pub fn to_option(&self, plan_vms: Option<&[VmGroup]>) -> SizingOption {
         let has_vms = |vms: &[VmGroup]| {
             self.typed_vms().as_deref() == Some(vms) || vms.is_empty() && self.is_example()
         };
         let is_in_plan = plan_vms.is_some_and(has_vms)
-            && ["totaldisk", "totalload"].iter().all(|name| self.get(name).is_empty());
+            && [SizingInput::TotalDisk, SizingInput::TotalLoad]
+                .iter()
+                .all(|input| self.get(*input).is_empty());
         let source = match self.source {
             _ if is_in_plan || self.awaits_vms() => "cluster",
             VmSource::Cluster => "cluster",
@@ -528,34 +528,41 @@ impl SizingInputs {
             VmSource::Rows => "rows",
             VmSource::Totals => "totals",
         };
-        let mut params = vec![("vms", source.to_owned())];
+        let mut option = SizingOption::default();
+        option.set(SizingInput::Vms, source.to_owned());
         if self.source == VmSource::Fleet {
             let numbers: Vec<String> = self.clusters.iter().map(usize::to_string).collect();
-            params.push(("clusters", numbers.join(",")));
+            option.set(SizingInput::Clusters, numbers.join(","));
         }
         if self.source == VmSource::Rows && !self.awaits_vms()
             || self.rows != initial_rows(self.lacks_vms)
         {
             let rows = self.rows.iter().map(escape_row);
-            params.push((
-                if is_in_plan { TYPED_ROWS } else { "rows" },
-                rows.collect::<Vec<_>>().join(","),
-            ));
+            let input = if is_in_plan { SizingInput::TypedRows } else { SizingInput::Rows };
+            option.set(input, rows.collect::<Vec<_>>().join(","));
         }
         // Releases that know no count reject these hosts, instead of counting them.
         let typed = (self.hosts == HostSource::New && !self.is_sized()).then(|| TYPED.to_owned());
-        params.extend(self.hosts.key().or(typed).map(|key| ("onto", key)));
-        params.push(("platforms", self.platform.clone()));
-        params.extend(self.clone().text_fields().map(|(name, text)| (name, escape(text))));
-        params.retain(|(name, text)| *name != "failures" || !text.is_empty());
-        let is_used = |name: &str| match name {
-            param::EXCLUDE => self.source.is_inventory(),
-            param::HOST_FILE => self.hosts == HostSource::File,
-            _ => true,
-        };
-        let optional = self.optional.iter().filter(|(name, _)| is_used(name));
-        params.extend(optional.map(|(name, text)| (name.as_str(), escape(text))));
-        params.into_iter().map(|(name, value)| (name.to_owned(), value)).collect()
+        if let Some(key) = self.hosts.key().or(typed) {
+            option.set(SizingInput::Onto, key);
+        }
+        option.set(SizingInput::Platforms, self.platform.clone());
+        for (input, text) in self.clone().text_fields() {
+            option.set(input, escape(text));
+        }
+        for (input, text) in &self.optional {
+            option.set(*input, escape(text));
+        }
+        for (input, is_used) in [
+            (SizingInput::Failures, !self.failures.is_empty()),
+            (SizingInput::Exclude, self.source.is_inventory()),
+            (SizingInput::HostFile, self.hosts == HostSource::File),
+        ] {
+            if !is_used {
+                option.remove(input);
+            }
+        }
+        option
     }
 
     /// Returns the request unless there is an error, and the errors for the option at this position.
@@ -605,15 +612,15 @@ impl SizingInputs {
         }
         let growth = errors.check(id::GROWTH, parse_optional_percent(&self.growth, 0, 1_000));
         let years = errors.check(id::YEARS, inputs::integer(&self.years, 0..=MAX_YEARS));
-        let protection = Protection::of_key(self.get(param::PROTECTION));
-        let count_provisioned = match self.get(param::DISK_SPACE) {
+        let protection = Protection::of_key(self.get(SizingInput::Protection));
+        let count_provisioned = match self.get(SizingInput::DiskSpace) {
             "used" => Some(false),
             "provisioned" => Some(true),
             _ => None,
         };
         for (name, is_known) in [
-            (param::PROTECTION, protection.is_some()),
-            (param::DISK_SPACE, count_provisioned.is_some()),
+            (SizingInput::Protection, protection.is_some()),
+            (SizingInput::DiskSpace, count_provisioned.is_some()),
         ] {
             if !is_known && !self.get(name).is_empty() {
                 errors.add(&input_id(name), invalid_message("value", self.get(name)));
@@ -642,7 +649,7 @@ impl SizingInputs {
                 let count = (!self.is_sized()).then(|| {
                     errors.check(
                         id::COUNT,
-                        inputs::integer(self.get(param::COUNT), 1..=MAX_HOSTS as u32),
+                        inputs::integer(self.get(SizingInput::Count), 1..=MAX_HOSTS as u32),
                     )
                 });
                 let memory = errors.check(id::MEMORY, inputs::host_memory(&self.memory));
@@ -662,7 +669,7 @@ impl SizingInputs {
                 let hosts = target.map(|(_, plan)| Hosts::Cluster(plan.clone()));
                 hosts.ok_or("The cluster with these hosts is not open. Select the hosts again.")
             }
-            HostSource::File => match self.get(param::HOST_FILE) {
+            HostSource::File => match self.get(SizingInput::HostFile) {
                 "" => Err("Choose a list of hosts, an export or a plan."),
                 payload => Ok(Hosts::Linked(payload.to_owned())),
             },
@@ -675,12 +682,13 @@ impl SizingInputs {
     fn parse_numbers(&self, errors: &mut FormErrors) -> Vec<(NumericInput, u64)> {
         let mut numbers = Vec::new();
         for spec in SPECS.iter().filter(|spec| self.uses(spec.number)) {
-            let text = self.get(spec.param).trim();
+            let text = self.get(spec.input).trim();
             // An input without a placeholder has no default.
             let is_required = spec.placeholder.is_empty()
-                || spec.number == NumericInput::Drives && !self.get("drivesize").trim().is_empty();
+                || spec.number == NumericInput::Drives
+                    && !self.get(SizingInput::DriveSize).trim().is_empty();
             if is_required || !text.is_empty() {
-                let value = errors.check(&input_id(spec.param), spec.parse(text));
+                let value = errors.check(&input_id(spec.input), spec.parse(text));
                 numbers.extend(value.map(|value| (spec.number, value)));
             }
         }
@@ -753,12 +761,12 @@ mod tests {
         inputs.memory = "1,5 TiB & #é".to_owned();
         inputs.hosts = HostSource::Cluster(2);
         inputs.growth = "10%".to_owned();
-        inputs.set("reduction", "1,5:1".to_owned());
+        inputs.set(SizingInput::Reduction, "1,5:1".to_owned());
         inputs.rows[1] = ["1,000", "a:b", ""].map(str::to_owned);
         for cluster in [None, Some(Shared::new(example::plan()))] {
             let inventory = Inventory { cluster, ..Inventory::default() };
             assert_eq!(
-                SizingInputs::from_params(&inputs.params(None), &inventory),
+                SizingInputs::from_option(&inputs.to_option(None), &inventory),
                 [inputs.clone()]
             );
         }
@@ -771,10 +779,10 @@ mod tests {
         let empty = Inventory { owner: Some(hosts), ..Inventory::default() };
         let inputs = parse_query("count=4", &empty);
         assert!(inputs.awaits_vms() && inputs.request(&empty, 0).0.is_none());
-        let saved = inputs.params(None);
-        assert_eq!(SizingInputs::from_params(&saved, &empty), [inputs]);
+        let saved = inputs.to_option(None);
+        assert_eq!(SizingInputs::from_option(&saved, &empty), [inputs]);
         let filled = Inventory { owner: Some(full.clone()), cluster: Some(full), ..empty };
-        assert_eq!(SizingInputs::from_params(&saved, &filled)[0].source, VmSource::Cluster);
+        assert_eq!(SizingInputs::from_option(&saved, &filled)[0].source, VmSource::Cluster);
     }
 
     #[test]

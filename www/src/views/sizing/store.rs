@@ -8,12 +8,11 @@
 use std::rc::Rc;
 
 use headroom_document::limits::DOCUMENT_TEXT_BYTES;
-use headroom_model::model::{Plan, PlatformId, VmGroup};
+use headroom_model::model::{Plan, PlatformId, SizingOption, VmGroup};
 
 use super::inventory::Inventory;
 use super::request::{SizingInputs, VmSource};
 use crate::browser::storage;
-use crate::percent::format_option;
 use crate::state::{Action, Edit, FleetAction, Model, Notice, Patch, ViewState, ViewSubject};
 use crate::views::start::vm_rows;
 
@@ -40,7 +39,7 @@ impl Store {
     }
 
     /// Its options, without those of the address.
-    pub fn saved(self, model: &Model) -> Vec<String> {
+    pub fn saved(self, model: &Model) -> Vec<SizingOption> {
         match (self, &model.clusters) {
             (Store::Plan, _) => model.plan().sizing_options.clone(),
             (Store::Fleet, Some(fleet)) => options_in(&fleet.report_settings),
@@ -50,8 +49,12 @@ impl Store {
 }
 
 /// The options among some parameters or settings.
-pub fn options_in(params: &[(String, String)]) -> Vec<String> {
-    params.iter().filter(|(name, _)| name == OPTION_KEY).map(|(_, text)| text.clone()).collect()
+pub fn options_in(params: &[(String, String)]) -> Vec<SizingOption> {
+    params
+        .iter()
+        .filter(|(name, _)| name == OPTION_KEY)
+        .map(|(_, text)| SizingOption::parse(text))
+        .collect()
 }
 
 /// The state that opens the sizing of the fleet.
@@ -63,8 +66,8 @@ pub fn fleet_view_state() -> ViewState {
 /// The options that the open sizing shows. There is at least one.
 pub fn shown_options(model: &Model, inventory: &Inventory) -> Vec<SizingInputs> {
     let params = &model.view_state.params;
-    let parse = |texts: Vec<String>| {
-        Vec::from_iter(texts.iter().flat_map(|text| SizingInputs::from_option(text, inventory)))
+    let parse = |saved: Vec<SizingOption>| {
+        Vec::from_iter(saved.iter().flat_map(|option| SizingInputs::from_saved(option, inventory)))
     };
     let (mut options, mut added) =
         (parse(Store::of_view(model).saved(model)), parse(options_in(params)));
@@ -136,14 +139,14 @@ fn save(model: &Model, inventory: &Inventory, mut options: Vec<SizingInputs>) ->
         shown
     };
     let kept = if store == shown { Vec::new() } else { store.saved(model) };
-    let as_param = |text: String| (OPTION_KEY.to_owned(), text);
+    let as_param = |option: SizingOption| (OPTION_KEY.to_owned(), option.to_string());
     let (mut actions, mut params) = (Vec::new(), Vec::new());
     if store == Store::Fleet {
-        let texts = joined(kept, &options, None);
+        let saved = joined(kept, &options, None);
         actions.push(Action::Fleet(FleetAction::EditReport(Patch::new(
             move |settings: &mut Vec<(String, String)>| {
                 settings.retain(|(name, _)| name != OPTION_KEY);
-                settings.extend(texts.iter().cloned().map(as_param));
+                settings.extend(saved.iter().cloned().map(as_param));
             },
         ))));
         params = fleet_view_state().params;
@@ -172,26 +175,27 @@ fn empty_plan(platform: &str) -> Plan {
 
 /// Puts the options into a plan, and their rows too if it has nothing else. Returns those with which
 /// a plan file would be too long to open.
-fn write(plan: &mut Plan, kept: Vec<String>, options: &[SizingInputs]) -> Vec<String> {
+fn write(plan: &mut Plan, kept: Vec<SizingOption>, options: &[SizingInputs]) -> Vec<SizingOption> {
     let has_only_rows = vm_rows::are_whole_plan(plan);
     if has_only_rows && !options.is_empty() {
         // The example's rows become VMs of the plan only once they are edited.
         let mut own = options.iter().filter(|option| !plan.vms.is_empty() || !option.is_example());
         plan.vms = own.find_map(SizingInputs::typed_vms).unwrap_or_default();
     }
-    let mut texts = joined(kept, options, has_only_rows.then_some(&plan.vms));
-    let long = texts.extract_if(.., |text| text.len() > DOCUMENT_TEXT_BYTES).collect();
-    plan.sizing_options = texts;
+    let mut saved = joined(kept, options, has_only_rows.then_some(&plan.vms));
+    let long =
+        saved.extract_if(.., |option| option.to_string().len() > DOCUMENT_TEXT_BYTES).collect();
+    plan.sizing_options = saved;
     long
 }
 
-/// The texts that are kept, followed by those of the options that they lack.
+/// The saved options that are kept, followed by those of `options` that they lack.
 fn joined(
-    kept: Vec<String>,
+    kept: Vec<SizingOption>,
     options: &[SizingInputs],
     plan_vms: Option<&[VmGroup]>,
-) -> Vec<String> {
-    let texts = options.iter().map(|option| format_option(&option.params(plan_vms)));
-    let added = Vec::from_iter(texts.filter(|text| !kept.contains(text)));
+) -> Vec<SizingOption> {
+    let saved = options.iter().map(|option| option.to_option(plan_vms));
+    let added = Vec::from_iter(saved.filter(|option| !kept.contains(option)));
     [kept, added].concat()
 }

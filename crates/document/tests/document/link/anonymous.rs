@@ -1,7 +1,7 @@
 //! Tests the anonymization of plans for shared links.
 
 use headroom_document::{document, link};
-use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup, member_name};
+use headroom_model::model::{HostGroup, Plan, PlatformId, SizingOption, VmGroup, member_name};
 use headroom_model::units::Memory;
 use proptest::prelude::*;
 use test_support::arbitrary;
@@ -36,7 +36,7 @@ fn sizing_options_are_stored_and_hidden_with_their_plan() {
     plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("pve1", Memory::from_gib(64), 8) });
     plan.vms.push(VmGroup::new("secret", Memory::from_gib(1), 1));
     let without_options = plan.clone();
-    let options = ["count=4;memory=768;years=3", "exclude=secret;years=3"].map(str::to_owned);
+    let options = ["count=4;memory=768;years=3", "exclude=secret;years=3"].map(SizingOption::parse);
     plan.sizing_options = options.to_vec();
 
     assert!(document::encode(&plan).contains(r#""version": 7"#));
