@@ -3,14 +3,14 @@
 /// The parts of a plan.
 pub mod model {
     pub use headroom_model::model::{
-        AccessKind, AccessLimits, AfterFailure, CheckKind, ClusterManager, Costs, Disk,
+        AccessKind, AccessLimits, AfterFailure, Assumable, Assumed, CheckKind, Costs, Disk,
         DynamicMemoryCount, FailoverPolicy, FailureOrder, FailureUnit, HostGroup, HostState,
         ImportNote, InventoryDate, MemoryBasis, MigrationMethod, MigrationNetwork, NoteResult,
-        Operations, PlacementRule, Plan, PlatformId, PlatformVersion, Pool, PortRole, Ports, Power,
-        Priority, ProbeVm, Protection, QuorumRule, Readiness, Resiliency, RuleKind, Scheduler,
-        SearchBudget, Service, SharedDisk, SharedStorage, Shed, StorageKind, Takeover, Team,
-        Transport, VmGroup, VmMemory, VmOverhead, Witness, WitnessPlace, Workload, WorkloadProfile,
-        WritePattern,
+        Operations, PlacementRule, Plan, PlanPart, PlatformId, PlatformVersion, Pool, PortRole,
+        Ports, Power, Priority, ProbeVm, Protection, QuorumRule, Readiness, Resiliency, RuleKind,
+        Scheduler, SearchBudget, Service, SharedDisk, SharedStorage, Shed, SizingInput,
+        SizingOption, SoftwareAge, StorageKind, Takeover, Team, Transport, VmGroup, VmMemory,
+        VmOverhead, Witness, WitnessPlace, Workload, WorkloadProfile, WritePattern,
     };
 }
 

@@ -128,10 +128,8 @@ impl Overrides {
     }
 
     fn set_platform_and_policy(&self, plan: &mut Plan) {
-        if let Some((key, _)) = self.platform {
-            // `kvm` keeps the manager that a KVM cluster has.
-            let keeps_manager =
-                plan.foreign_manager().is_some() && key == plan.platform.facts().key;
+        if let Some((key, platform)) = self.platform {
+            let keeps_manager = platform.meant_for(plan.platform) != platform;
             let key = if keeps_manager { plan.platform_key() } else { key };
             conversion::move_to_platform(plan, key);
         }
@@ -167,7 +165,7 @@ fn report_conversion(before: Option<Plan>, opened: &mut Opened) {
 pub fn reinstallation_hint(before: &Plan, plan: &Plan) -> Option<Problem> {
     let is_replaced = before.is_imported()
         && conversion::has_known_product(before)
-        && conversion::changes_product(before, plan);
+        && conversion::is_other_product(before.platform, plan.platform);
     let cause = "--platform keeps the present placement and host restrictions.".to_owned();
     let action = format!(
         "To plan a new installation on these hosts, use “headroom size” with --onto same --platform {}.",

@@ -1,7 +1,8 @@
 //! Reads the value of `--platform`, which is a key or an everyday name.
 
 use clap::builder::TypedValueParser;
-use headroom_model::model::{Platform, PlatformId, PlatformVersion};
+use headroom_model::model::platform::ALIASES;
+use headroom_model::model::{Platform, PlatformId};
 
 use crate::suggesting::suggesting;
 
@@ -43,7 +44,7 @@ const PRODUCTS: [Product; 8] = [
 pub fn parser() -> impl TypedValueParser<Value = Selected> {
     let mut names: Vec<&str> = PRODUCTS.iter().map(|product| product.names[0]).collect();
     names.extend(choices().map(|(key, _)| key));
-    names.extend(PlatformVersion::managers().flat_map(|manager| manager.keys().skip(1)));
+    names.extend(ALIASES.map(|(alias, _)| alias));
     suggesting(names, parse)
 }
 
@@ -55,9 +56,12 @@ pub fn parse(text: &str) -> Result<Selected, String> {
     }
     // A cluster manager has one model for all versions.
     let name = typed.trim_end_matches(|last: char| last.is_ascii_digit() || last == '.');
-    let mut managers = PlatformVersion::managers();
-    if let Some(manager) = managers.find(|manager| manager.keys().any(|key| compact(key) == name)) {
-        return Ok((manager.key(), manager.base()));
+    let alias =
+        ALIASES.iter().find(|(alias, _)| compact(alias) == name).map(|(_, key)| compact(key));
+    if let Some(selected) =
+        find_key(alias.as_deref().unwrap_or(name)).filter(|(_, id)| id.is_managed_kvm())
+    {
+        return Ok(selected);
     }
     for product in &PRODUCTS {
         for name in product.names {
@@ -84,9 +88,8 @@ impl Product {
     }
 
     fn keys(&self) -> Vec<&'static str> {
-        let is_manager = |key| PlatformVersion::managers().any(|manager| manager.key() == key);
-        let keys = choices().map(|(key, _)| key);
-        keys.filter(|key| key.starts_with(self.prefix) && !is_manager(*key)).collect()
+        let keys = choices().filter(|(_, facts)| !facts.id.is_managed_kvm()).map(|(key, _)| key);
+        keys.filter(|key| key.starts_with(self.prefix)).collect()
     }
 }
 

@@ -285,8 +285,8 @@ pub fn platform_differences(
 ) -> Result<Vec<String>, JsValue> {
     let platform = |key| {
         let key = values::text(key)?;
-        match headroom_model::model::PlatformVersion::from_key(&key) {
-            Some(version) => Ok(version.facts()),
+        match headroom_model::model::Platform::from_key(&key) {
+            Some(facts) => Ok(facts),
             None => document::platform(&key).map(|id| id.facts()).map_err(values::error),
         }
     };

@@ -77,7 +77,9 @@ fn follow<'a>(request: &EstimateRequest, text: &'a str) -> Option<(EstimateReque
     let (change, mut changed) = (before.rsplit(". ").next()?, *request);
     match change.split(" instead of ").next()?.trim_start_matches("With ") {
         "SMB Direct on RDMA adapters" => changed.transport = Some(TransportOption::Rdma),
-        "8 parallel connections (multifd)" => changed.transport = Some(TransportOption::Parallel),
+        change if change.starts_with("8 parallel connections (multifd") => {
+            changed.transport = Some(TransportOption::Parallel)
+        }
         "SMB" => changed.transport = Some(TransportOption::Smb),
         "plain TCP" => changed.transport = Some(TransportOption::Tcp),
         "compression" => changed.transport = Some(TransportOption::Compression),

@@ -1,6 +1,7 @@
 //! The estimate for one VM agrees with the assessment of a plan, and its ranges are physically
 //! possible.
 
+use headroom_document::document;
 use std::time::Duration;
 
 use headroom_migration::convergence::Change;
@@ -29,6 +30,7 @@ fn estimate_json(input: &Value) -> Value {
 fn an_estimate_has_the_times_of_the_same_vm_in_a_plan() {
     let workloads = WorkloadProfile::ALL.iter().cycle();
     for (index, (platform, workload)) in PlatformId::all().zip(workloads).enumerate() {
+        let (key, manager) = (document::platform_key(platform), document::manager_key(platform));
         let (platform, workload) = (platform.facts().key, workload.word().key);
         // Rotate through the other inputs, instead of testing every combination on every platform.
         let link = [1, 10, 25, 10, 40][index % 5];
@@ -51,7 +53,8 @@ fn an_estimate_has_the_times_of_the_same_vm_in_a_plan() {
         }
         vm["localDisks"] = has_local_disks.into();
         let plan = json!({
-            "format": "headroom-plan", "version": 3, "platform": platform, "vms": [vm],
+            "format": "headroom-plan", "version": 3, "platform": key, "vms": [vm],
+            "policy": {"manager": manager},
             "hosts": [{"name": "host1", "count": 3, "memoryMib": 262_144, "cores": 16}],
             "network": {"linkGigabitsPerSecond": link, "links": 2},
         });

@@ -486,7 +486,10 @@ fn recorded_ratios(platform: PlatformId) -> [[f64; 3]; 2] {
         Vsphere7 | Vsphere8 | Vsphere9 => [[0.84, 0.93, 0.98], [0.73, 0.92, 1.36]],
         XenServer8 | XcpNg => [[1.00, 1.04, 1.18], [0.57, 1.00, 1.00]],
         Proxmox => [[0.95, 0.99, 1.08], [0.69, 0.80, 0.81]],
-        KvmPacemaker | NutanixAhv => [[0.60, 0.92, 1.01], [0.96, 0.96, 1.00]],
+        KubeVirt => [[0.95, 0.98, 1.00], [0.96, 0.96, 1.07]],
+        KvmPacemaker | CloudStack | OpenStack | Ovirt | KvmOther | NutanixAhv => {
+            [[0.60, 0.92, 1.01], [0.96, 0.96, 1.00]]
+        }
         // The likely downtime is a few milliseconds, so the resume time dominates the samples.
         Ganeti => [[0.76, 0.8, 0.8], [0.085, 0.151, 0.348]],
     }

@@ -175,7 +175,7 @@ fn open_inputs(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
     {
         let mut empty =
             Opened { plan: Plan::empty("", platform), problems: Vec::new(), kind: Kind::Document };
-        if headroom_model::model::PlatformVersion::managers().any(|manager| manager.key() == key) {
+        if empty.plan.is_kubevirt() {
             empty.plan.set_platform_key(key);
         }
         overrides.apply(vec![&mut empty])?;

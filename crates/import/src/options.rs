@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use headroom_model::model::{Plan, PlatformId, PlatformVersion};
+use headroom_model::model::{Plan, Platform, PlatformId, PlatformVersion};
 
 use crate::cluster::Cluster;
 use crate::headers::meaning::Meaning;
@@ -51,8 +51,8 @@ pub struct Options {
     pub expects_vms: bool,
     /// Whether an inventory updates its plan even if it may be incomplete or describe another cluster.
     pub confirms_update: bool,
-    /// The cluster manager that was chosen with the KVM platform.
-    manager: Option<PlatformVersion>,
+    /// The distribution that was chosen with KubeVirt.
+    distribution: Option<PlatformVersion>,
     pub(crate) review: Option<SharedReview>,
     /// The fields that choose the kind of a table or the meaning of a column.
     mappings: BTreeMap<String, String>,
@@ -129,7 +129,7 @@ impl Default for Options {
             expand_ranges: false,
             expects_vms: false,
             confirms_update: false,
-            manager: None,
+            distribution: None,
             review: None,
             mappings: BTreeMap::new(),
             readings: Vec::new(),
@@ -205,18 +205,15 @@ impl Options {
 
     /// Chooses the platform with this key, without its version. An unknown key chooses none.
     pub fn set_platform_key(&mut self, key: &str) {
-        let version = PlatformVersion::from_key(key);
-        self.platform = version.map(PlatformVersion::base).or(PlatformId::from_key(key));
-        self.manager = version.filter(|version| version.manager().is_some());
-    }
-
-    pub(crate) fn chosen_manager(&self) -> Option<PlatformVersion> {
-        self.manager.filter(|manager| self.platform == Some(manager.base()))
+        self.platform = Platform::from_key(key).map(|facts| facts.id);
+        self.distribution =
+            PlatformVersion::from_key(key).filter(|version| version.facts().is_kubevirt());
     }
 
     /// The key of the chosen platform.
     pub(crate) fn platform_key(&self) -> Option<&'static str> {
-        self.chosen_manager().map(PlatformVersion::key).or(self.platform.map(|id| id.facts().key))
+        let distribution = self.distribution.filter(|own| self.platform == Some(own.base()));
+        distribution.map(PlatformVersion::key).or(self.platform.map(|id| id.facts().key))
     }
 
     /// Parses URL-encoded form fields. An empty string gives the defaults.

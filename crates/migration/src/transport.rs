@@ -1,6 +1,6 @@
 //! Finds the transports that a cluster could use instead of its own.
 
-use headroom_model::model::{ClusterManager, Plan};
+use headroom_model::model::{Plan, PlatformId};
 use headroom_model::settings::EffectiveNetwork;
 use headroom_model::settings::transport::TransportOption::{Parallel, Rdma, Smb, Tunnel};
 use headroom_model::settings::transport::{PARALLEL_STREAMS, TransportOption};
@@ -18,10 +18,10 @@ pub(super) fn alternatives(plan: &Plan) -> Vec<TransportOption> {
     let must_use_smb = plan.platform.is_windows()
         && matches!(current, Smb | Rdma)
         && (network.has_smb_limit() || network.share.value < Percent::HUNDRED);
-    // Only these managers have a setting for the connections.
+    // Only these platforms have a setting for the connections.
     let can_add_streams = matches!(
-        plan.foreign_manager(),
-        None | Some(ClusterManager::Ovirt | ClusterManager::OpenStack)
+        plan.platform,
+        PlatformId::KvmPacemaker | PlatformId::Ovirt | PlatformId::OpenStack
     );
     let is_usable = |option: &TransportOption| match option {
         Parallel => {
@@ -35,10 +35,5 @@ pub(super) fn alternatives(plan: &Plan) -> Vec<TransportOption> {
         _ => !must_use_smb,
     };
     // Of equally fast options, the first is advised.
-    TransportOption::offered_by(plan.platform_facts())
-        .iter()
-        .rev()
-        .copied()
-        .filter(is_usable)
-        .collect()
+    TransportOption::offered(plan.platform).iter().rev().copied().filter(is_usable).collect()
 }

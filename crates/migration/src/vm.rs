@@ -208,7 +208,6 @@ pub(super) fn network_plan(plan: &Plan) -> Plan {
     copy.platform_version = plan.platform_version;
     copy.assumed.clone_from(&plan.assumed);
     copy.network.clone_from(&plan.network);
-    copy.policy.manager = plan.policy.manager;
     copy
 }
 

@@ -8,7 +8,7 @@ use std::process::{Command, ExitCode};
 use std::{env, fs, io};
 
 use headroom_document::document;
-use headroom_model::model::{Plan, PlatformId};
+use headroom_model::model::Plan;
 use test_support::samples::{collected, inventories, platforms};
 use test_support::{clusters, failing_checks, ordinary, sites, valid_plans};
 
@@ -73,7 +73,7 @@ fn generated_plans() -> Vec<Plan> {
     let mut plans =
         Vec::from_iter(generators.iter().flat_map(|&(plan, count)| (0..count).map(plan)));
     plans.extend(failing_checks::failing_checks().map(|case| case.plan));
-    plans.extend(PlatformId::all().map(|platform| sites::sites(platform, &[2, 2])));
+    plans.extend(test_support::seeded_platforms().map(|platform| sites::sites(platform, &[2, 2])));
     plans
 }
 

@@ -2,7 +2,7 @@
 
 use headroom_model::model::bounds::{MAX_CPUS, MAX_HOST_MEMORY, MAX_VM_MEMORY};
 use headroom_model::model::{
-    FailureUnit, HostGroup, HostState, Plan, PlatformId, VmGroup, VmMemory, member_name,
+    FailureUnit, HostGroup, HostState, Plan, VmGroup, VmMemory, member_name,
 };
 use headroom_model::settings::HasSettings;
 use headroom_model::settings::choices::Choice;
@@ -118,9 +118,6 @@ fn repair_policy(plan: &mut Plan, vms_fit: bool) {
         (policy.memory_reserve, policy.memory_overcommit, policy.vm_overhead) = (None, None, None);
         (policy.vcpus_per_core, policy.ha_enabled) = (None, None);
         plan.import_notes.clear();
-    }
-    if plan.platform != PlatformId::KvmPacemaker {
-        plan.policy.manager = None;
     }
     plan.policy.scheduler = plan.policy.scheduler.filter(|mode| plan.schedulers().contains(mode));
 }

@@ -92,3 +92,8 @@ fn report_skip(reason: &str) {
     let caller = std::panic::Location::caller();
     let _ = writeln!(std::io::stderr(), "Skipped at {caller}: {reason}.");
 }
+
+/// The platforms from which seeded plans draw. Snapshots depend on this list.
+pub fn seeded_platforms() -> impl Iterator<Item = headroom_model::model::PlatformId> {
+    headroom_model::model::PlatformId::all().filter(|platform| !platform.is_managed_kvm())
+}

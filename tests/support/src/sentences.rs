@@ -19,7 +19,7 @@ use crate::oracle::Random;
 /// lowercase is always a wording defect.
 pub fn edge_case_plan(seed: u64) -> Plan {
     let mut random = Random::new(seed + 1);
-    let platforms: Vec<PlatformId> = PlatformId::all().collect();
+    let platforms: Vec<PlatformId> = crate::seeded_platforms().collect();
     let platform = platforms[random.below(platforms.len() as u64) as usize];
     let mut plan = Plan::empty("Plan", platform);
     for index in 0..1 + random.below(3) {

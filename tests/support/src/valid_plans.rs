@@ -103,7 +103,8 @@ impl Generator {
     fn plan(&mut self) -> Plan {
         // These platforms have several schedulers, and are five times as likely as each other one.
         let favored = [PlatformId::Proxmox, PlatformId::KvmPacemaker];
-        let platforms: Vec<PlatformId> = PlatformId::all().chain(favored.repeat(4)).collect();
+        let platforms: Vec<PlatformId> =
+            crate::seeded_platforms().chain(favored.repeat(4)).collect();
         let (platform, has_domains) = (self.pick(&platforms), self.random.chance(30));
         let hosts = (0..self.pick(&[2, 3, 3, 4, 4, 5])).map(|index| self.host(index, has_domains));
         let mut plan = Plan {

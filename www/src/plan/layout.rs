@@ -190,7 +190,7 @@ fn applies(field: Field, plan: &Plan) -> bool {
         "storage.name" | "vms[].disks" => !plan.pools.is_empty(),
         "storage.driveLetterPerVm" => facts.drive_letters.value.is_some(),
         "network.siteMilliseconds" | "network.siteGigabitsPerSecond" => plan.sites().len() > 1,
-        "policy.manager" => plan.platform == PlatformId::KvmPacemaker,
+        "policy.manager" => plan.platform.uses_libvirt(),
         "policy.scheduler" => plan.schedulers().len() > 1,
         "policy.memoryBasis" => plan.platform.overcommits_memory(),
         "policy.dynamicMemory" => plan.vms.iter().any(is_dynamic),

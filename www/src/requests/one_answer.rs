@@ -354,7 +354,7 @@ impl Routes<'_> {
     /// Each row of the other platforms has the overview of the plan that is saved for that platform.
     fn what_other_platforms_give(&self, section: &TextSection) {
         let Block::Table(table) = &section.blocks[0] else { panic!("no table") };
-        let others = PlatformId::all().flat_map(PlatformId::products).map(|(key, _)| key);
+        let others = PlatformId::compared().map(|id| id.facts().key);
         let others = others.filter(|key| *key != self.plan.platform_facts().key);
         let platforms = Vec::from_iter([self.plan.platform_key()].into_iter().chain(others));
         assert_eq!(table.rows.len(), platforms.len());

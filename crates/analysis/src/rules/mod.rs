@@ -203,14 +203,9 @@ impl Rule {
         RULES.into_iter().find(|rule| rule.key == key)
     }
 
-    /// Whether the platform uses this rule.
-    pub fn is_for_platform(&self, platform: PlatformId) -> bool {
-        self.platforms.contains(&platform)
-    }
-
-    /// Whether the plan's platform and cluster manager use this rule.
+    /// Whether the plan's platform uses this rule.
     pub fn applies_to(&self, plan: &Plan) -> bool {
-        self.is_for_platform(plan.platform) && plan.foreign_manager().is_none()
+        self.platforms.contains(&plan.platform)
     }
 
     /// Evaluates the rule.

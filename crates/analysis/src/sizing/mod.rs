@@ -175,9 +175,7 @@ pub fn size_with_progress(
         option.design.as_ref().ok().and_then(|design| design.cost).unwrap_or(u64::MAX)
     });
     let prices = price_assumption(request);
-    let has_kubevirt = options
-        .iter()
-        .any(|option| option.version.is_some_and(|version| version.facts().is_kubevirt()));
+    let has_kubevirt = options.iter().any(|option| option.platform == PlatformId::KubeVirt);
     let pods = (has_kubevirt && workload.plan.policy.vms_per_host.is_none()).then(|| {
         format!(
             "A node has its product's default limit of pods, of which {} are not VMs. For another limit, set policy.vmsPerHost.",
@@ -205,28 +203,27 @@ fn platforms(
     let versions = request.versions.iter().map(|version| (version.base(), Some(*version)));
     let mut selected: Vec<_> =
         request.platforms.iter().map(|platform| (*platform, None)).chain(versions).collect();
+    let own = (current.platform, current.effective_version().filter(|_| current.is_kubevirt()));
     if selected.is_empty() {
-        selected.push((current.platform, None));
+        selected.push(own);
     }
-    let kvm = PlatformVersion::KUBEVIRT.base();
     // KVM keeps the cluster's manager, unless both are compared.
-    let own = (kvm, current.foreign_manager().and(current.selected_version()));
-    if !request.replaces_manager && !selected.contains(&own) {
-        selected
-            .iter_mut()
-            .filter(|choice| **choice == (kvm, None))
-            .for_each(|choice| *choice = own);
+    if own.0.is_managed_kvm() && !request.replaces_manager && !selected.contains(&own) {
+        let kvm = selected.iter_mut().filter(|choice| choice.0 == PlatformId::KvmPacemaker);
+        kvm.for_each(|choice| *choice = own);
     }
-    let mut managers = selected.iter().filter(|(platform, _)| *platform == kvm);
+    let mut managers = selected.iter().filter(|(platform, _)| platform.uses_libvirt());
     let has_several = managers.next().is_some_and(|first| managers.any(|other| other != first));
-    if has_several && request.core_prices.iter().any(|(platform, _)| *platform == kvm) {
+    if has_several && request.core_prices.iter().any(|(platform, _)| platform.uses_libvirt()) {
         return Err(invalid(
             "The cluster managers of KVM, such as KubeVirt and Pacemaker, cannot have separate core prices.",
             "Size them one at a time.",
         ));
     }
     let mut priced = request.core_prices.iter().map(|(platform, _)| *platform);
-    match priced.find(|platform| selected.iter().all(|(candidate, _)| candidate != platform)) {
+    match priced
+        .find(|platform| selected.iter().all(|(sized, _)| platform.meant_for(*sized) != *sized))
+    {
         Some(unused) => Err(invalid(
             format!("There is a core price for {}, which is not being sized.", unused.facts().name),
             "Add that platform, or remove its price.",

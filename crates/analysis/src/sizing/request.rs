@@ -130,7 +130,8 @@ impl Request {
     }
 
     pub(super) fn core_price_on(&self, platform: PlatformId) -> Option<u32> {
-        let platform_price = self.core_prices.iter().rfind(|(candidate, _)| *candidate == platform);
+        let platform_price =
+            self.core_prices.iter().rfind(|(priced, _)| priced.meant_for(platform) == platform);
         platform_price.map(|(_, price)| *price).or(self.core_price)
     }
 }

@@ -1,6 +1,6 @@
 //! Gives new hosts a reserve that follows the present hosts with the same software.
 
-use headroom_model::edit::conversion::{changes_product, has_known_product};
+use headroom_model::edit::conversion::{has_known_product, is_other_product};
 use headroom_model::edit::reserve::new_host_reserve;
 use headroom_model::model::{Plan, PlatformId};
 
@@ -8,7 +8,7 @@ use super::workload::Workload;
 
 /// Whether hosts need another operating system to change between these platforms.
 pub(super) fn needs_reinstall(old: &Plan, new: &Plan) -> bool {
-    changes_product(old, new)
+    is_other_product(old.platform, new.platform)
         || (old.platform == PlatformId::AzureLocal) != (new.platform == PlatformId::AzureLocal)
 }
 

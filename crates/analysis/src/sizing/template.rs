@@ -428,7 +428,9 @@ fn on_platform(source: &Plan, key: &str) -> Plan {
     }
     // New hosts need no replacement for the storage on the old ones.
     let is_supported = |kind: StorageKind| plan.platform_facts().storages.contains(&kind);
-    if plan.platform != source.platform && !source.storage.kind.is_some_and(is_supported) {
+    let keeps_hypervisor = plan.platform == source.platform
+        || plan.platform.uses_libvirt() && source.platform.uses_libvirt();
+    if !keeps_hypervisor && !source.storage.kind.is_some_and(is_supported) {
         plan.storage = portable_storage(&plan.storage);
     }
     if !plan.platform.overcommits_memory() {

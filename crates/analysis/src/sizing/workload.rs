@@ -310,7 +310,6 @@ pub(super) fn demand_policy(source: &FailoverPolicy, request: &Request) -> Failo
         cpu_target: source.cpu_target,
         vcpu_target: source.vcpu_target,
         reserved_cores: source.reserved_cores,
-        manager: source.manager,
         ha_enabled: source.ha_enabled.map(|_| true),
         search_budget: source.search_budget,
         scheduler: source.scheduler,

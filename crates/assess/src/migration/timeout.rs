@@ -16,7 +16,7 @@ use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::sorting::inserted;
 use headroom_model::base::words::list;
-use headroom_model::model::{ClusterManager, Plan, PlatformId, Power, VmGroup};
+use headroom_model::model::{Plan, PlatformId, Power, VmGroup};
 use headroom_model::units::{duration, excerpt};
 use headroom_solver::cluster::Cluster;
 
@@ -42,7 +42,7 @@ pub struct Overrun {
 
 /// Whether the cluster manager stops and restarts a VM whose migration times out.
 pub fn restarts_vm(plan: &Plan) -> bool {
-    plan.platform == PlatformId::KvmPacemaker && plan.foreign_manager().is_none()
+    plan.platform == PlatformId::KvmPacemaker
 }
 
 /// The timeout that the plan specifies for a VM, or else the default of its cluster manager.
@@ -50,10 +50,10 @@ fn timeout(plan: &Plan, group: &VmGroup) -> Option<Duration> {
     if let Some(seconds) = group.migration_timeout_seconds {
         return Some(Duration::from_secs(seconds.into()));
     }
-    let (per_gib, min_gib) = match plan.foreign_manager()? {
-        ClusterManager::KubeVirt => KUBEVIRT_TIMEOUT,
-        ClusterManager::OpenStack => NOVA_TIMEOUT,
-        ClusterManager::CloudStack => return Some(CLOUDSTACK_TIMEOUT),
+    let (per_gib, min_gib) = match plan.platform {
+        PlatformId::KubeVirt => KUBEVIRT_TIMEOUT,
+        PlatformId::OpenStack => NOVA_TIMEOUT,
+        PlatformId::CloudStack => return Some(CLOUDSTACK_TIMEOUT),
         _ => return None,
     };
     Some(rising::for_size(per_gib, min_gib, group.memory.assigned()))

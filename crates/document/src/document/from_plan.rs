@@ -66,7 +66,7 @@ impl Serialize for Document<'_> {
             ("format", Entry::Text(FORMAT)),
             ("version", Entry::Value(Kind::Whole, Value::Number(version.into()))),
             ("name", Entry::Text(&plan.name)),
-            ("platform", Entry::Text(plan.platform_facts().key)),
+            ("platform", Entry::Text(super::platform_key(plan.platform))),
             (
                 "platformVersion",
                 Entry::Text(plan.effective_version().map_or("", |version| version.key())),
@@ -183,10 +183,7 @@ pub(super) fn newest_field(plan: &Plan, notes: &[ImportNote]) -> Option<(&'stati
         .chain(field_versions(notes))
         .chain(plan.software_ages.first().map(|_| ("softwareAges", 8)))
         .chain(plan.inventory_date.map(|_| ("inventoryDate", 10)))
-        .chain(
-            plan.effective_version()
-                .map(|version| ("platformVersion", if version.is_distribution() { 10 } else { 4 })),
-        )
+        .chain(plan.effective_version().map(|version| ("platformVersion", version.since())))
         .chain(plan.pacemaker.iter().map(|_| ("pacemaker", 4)));
     // Of equal versions, keep the first field. `max_by_key` would return the last.
     versions

@@ -6,8 +6,8 @@
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::model::{
-    Assumable, Disk, HostGroup, ImportNote, InventoryDate, PlacementRule, Plan, PlatformId,
-    PlatformVersion, Pool, Ports, Service, SizingOption, SoftwareAge, VmGroup, VmOverhead,
+    Assumable, Disk, HostGroup, ImportNote, InventoryDate, PlacementRule, Plan, Pool, Ports,
+    Service, SizingOption, SoftwareAge, VmGroup, VmOverhead,
 };
 use headroom_model::settings::HasSettings;
 use headroom_model::settings::choices::Choice;
@@ -17,14 +17,16 @@ use headroom_model::units::{BitRate, DiskSpace, Memory, excerpt};
 use serde::Serialize;
 use serde_json::Value as Json;
 
-use super::fields;
 use super::number::to_base_units;
+use super::{fields, platform};
 
 /// Converts a parsed plan file of any version into a plan. Its notes and its assumed values follow.
 pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem> {
-    let mut plan = Plan::empty(&document.name, platform(&document.platform)?);
+    let mut plan = Plan::empty(&document.name, platform::platform(&document.platform)?);
     if let Some(key) = &document.platform_version {
-        plan.platform_version = Some(platform_version(plan.platform, key)?);
+        // A distribution of KubeVirt needs no `policy.manager`.
+        let version = platform::version(&document.platform, key)?;
+        (plan.platform, plan.platform_version) = (version.base(), Some(version));
     }
     plan.inventory_date = document.inventory_date.as_deref().map(inventory_date).transpose()?;
     plan.edited_hosts = std::mem::take(&mut document.edited_hosts);
@@ -65,9 +67,6 @@ pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem
     }
     plan.policy.vm_overhead = by_formula.then_some(VmOverhead::Formula);
     let mut plan = apply_settings(document, plan);
-    // A distribution implies its cluster manager.
-    let manager = plan.platform_version.and_then(PlatformVersion::manager);
-    plan.policy.manager = plan.policy.manager.or(manager);
     if has_clocks {
         plan.confirm_clock();
     }
@@ -88,7 +87,7 @@ fn inventory_date(text: &str) -> Result<InventoryDate, Problem> {
 /// Marks the fields that still have their assumed value.
 pub(super) fn mark_assumed(plan: &mut Plan, assumed: &fields::Assumed) {
     // Earlier releases wrote the key of the base platform for a cluster manager.
-    let base = plan.foreign_manager().map(|_| plan.platform.facts().key);
+    let base = plan.platform.is_managed_kvm().then(|| platform::platform_key(plan.platform));
     if assumed
         .platform
         .as_deref()
@@ -111,40 +110,6 @@ pub(super) fn mark_assumed(plan: &mut Plan, assumed: &fields::Assumed) {
             Some(_) => plan.confirm(assumable),
         }
     }
-}
-
-/// The platform with this key.
-pub fn platform(key: &str) -> Result<PlatformId, Problem> {
-    PlatformId::from_key(key).ok_or_else(|| {
-        let valid_keys: Vec<&str> = PlatformId::all().map(|id| id.facts().key).collect();
-        let manager = PlatformVersion::from_key(key).and_then(PlatformVersion::manager);
-        let action = if let Some(manager) = manager {
-            let manager = manager.word().key;
-            format!("In a plan file, use “kvm-pacemaker”, and set policy.manager to “{manager}”.")
-        } else {
-            format!("Use one of: {}.", valid_keys.join(", "))
-        };
-        Problem::error(
-            code::UNKNOWN_PLATFORM,
-            Place::Field("platform"),
-            format!("The platform “{}” is unknown.", excerpt(key)),
-            &action,
-        )
-    })
-}
-
-fn platform_version(platform: PlatformId, key: &str) -> Result<PlatformVersion, Problem> {
-    let versions = || PlatformVersion::stored().filter(|version| version.base() == platform);
-    versions().find(|version| version.key() == key).ok_or_else(|| {
-        let valid_keys: Vec<&str> = versions().map(PlatformVersion::key).collect();
-        let action = match valid_keys.as_slice() {
-            [] => "Remove “platformVersion”.".to_owned(),
-            _ => format!("Remove it, or use one of: {}.", valid_keys.join(", ")),
-        };
-        let cause =
-            format!("The platform “{}” has no version “{}”.", platform.facts().key, excerpt(key));
-        Problem::error(code::UNKNOWN_PLATFORM, Place::Field("platformVersion"), cause, &action)
-    })
 }
 
 /// Checks that a VM group has exactly one of fixed and dynamic memory.

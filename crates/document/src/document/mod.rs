@@ -23,6 +23,7 @@ mod into_plan;
 mod notes;
 mod number;
 mod pacemaker;
+mod platform;
 #[cfg(feature = "schema")]
 mod schema;
 
@@ -35,7 +36,7 @@ use headroom_model::base::problem::{Place, Problem};
 use headroom_model::model::Plan;
 use headroom_model::settings;
 use headroom_model::units::excerpt;
-pub use into_plan::platform;
+pub use platform::{manager_key, platform, platform_key};
 #[cfg(feature = "schema")]
 pub use schema::add_integer_bounds;
 #[cfg(feature = "schema")]

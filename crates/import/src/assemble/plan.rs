@@ -90,8 +90,9 @@ pub(crate) fn assemble(
     set_vms(&mut plan, inventory, &selection, options, &mut problems);
     inventory.report_unlisted_vms(&selection.cluster_indexes, &mut problems);
     problems.attribute_to_part(vms_mark, PlanPart::Vms);
-    let is_converted =
-        options.platform.is_some_and(|chosen| is_other_product(plan.platform, chosen));
+    let is_converted = options
+        .platform
+        .is_some_and(|chosen| is_other_product(plan.platform.meant_for(chosen), chosen));
     findings::report_findings(&plan, &selection, is_converted, &mut problems);
     // An unrecognized table may contain the missing VMs.
     if let (true, Some(refusal)) = (plan.vms.is_empty(), &inventory.no_vms_error) {

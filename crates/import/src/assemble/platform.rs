@@ -6,9 +6,7 @@
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::edit::conversion::{self, is_other_product};
-use headroom_model::model::{
-    CheckKind, ClusterManager, ImportNote, Plan, PlatformId, PlatformVersion,
-};
+use headroom_model::model::{CheckKind, ImportNote, Plan, PlatformId, PlatformVersion};
 use headroom_model::update::Stated;
 
 use crate::assemble::selection::Selection;
@@ -33,8 +31,6 @@ pub(super) struct PlatformEvidence {
     fallback: PlatformId,
     /// The version that all hosts name.
     version: Option<PlatformVersion>,
-    /// The manager that the user names for a list that shows no product.
-    manager: Option<ClusterManager>,
 }
 
 impl PlatformEvidence {
@@ -57,20 +53,21 @@ impl PlatformEvidence {
         let named = common_platform(|host| host.named).or(inventory.named_platform);
         let named = named.filter(is_consistent);
         let chosen = options.platform.map(|chosen| {
-            named.or(from_format).filter(|own| is_other_product(*own, chosen)).unwrap_or(chosen)
+            let own = match from_format {
+                Some(from_format) => named.or(Some(from_format)),
+                // A list that only names KVM fits any cluster manager.
+                None => named.map(|named| named.meant_for(chosen)),
+            };
+            own.filter(|own| is_other_product(*own, chosen)).unwrap_or(chosen)
         });
         let mut versions = selection.hosts.iter().map(|(host, _)| host.platform.version);
         let version = versions.next().flatten().filter(|&first| {
             options.platform.is_none() && versions.all(|other| other == Some(first))
         });
-        let manager = options
-            .chosen_manager()
-            .filter(|_| from_format.is_none() && chosen == options.platform);
         let shows_manager = from_format == Some(PlatformId::KvmPacemaker)
             && inventory.mappings.iter().any(|table| shows_manager(table.format));
         PlatformEvidence {
             version,
-            manager: manager.and_then(PlatformVersion::manager),
             named: chosen.or(named).or(from_format.filter(|_| shows_manager)),
             from_format,
             likely,
@@ -87,7 +84,7 @@ impl PlatformEvidence {
     pub(super) fn base_plan(&self, problems: &mut Problems) -> Plan {
         let mut plan =
             Plan::empty("Imported list", self.named.or(self.likely).unwrap_or(self.fallback));
-        (plan.platform_version, plan.policy.manager) = (self.version, self.manager);
+        plan.platform_version = self.version;
         if self.named.is_none() {
             self.report_guess(&mut plan, problems);
         }
@@ -133,9 +130,11 @@ fn fallback(selection: &Selection<'_>) -> PlatformId {
 /// Moves an imported plan to the platform that the user chose, without the warnings that end there.
 pub(super) fn move_to_chosen(opened: &mut Opened, stated: &mut Stated, options: &Options) {
     let Opened { plan, problems, .. } = opened;
-    let is_other = options.platform != Some(plan.platform)
-        || options.chosen_manager().is_some_and(|manager| plan.selected_version() != Some(manager));
-    let Some(key) = options.platform_key().filter(|_| is_other) else { return };
+    let Some((chosen, key)) = options.platform.zip(options.platform_key()) else { return };
+    let is_other_distribution = chosen == PlatformId::KubeVirt && key != plan.platform_key();
+    if chosen.meant_for(plan.platform) == plan.platform && !is_other_distribution {
+        return;
+    }
     let before = plan.clone();
     plan.set_platform_key(key);
     conversion::convert(&before, plan);

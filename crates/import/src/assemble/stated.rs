@@ -62,7 +62,7 @@ const ACCESS: &str = "vms[].storageHosts vms[].localDisks vms[].limitedBy.networ
 /// The further fields that the collector of a platform states.
 fn collected_fields(platform: PlatformId) -> [&'static str; 2] {
     match platform {
-        PlatformId::KvmPacemaker => [
+        _ if platform.uses_libvirt() => [
             "",
             "hosts[].votes vms[].possibleOwners vms[].restartsToMove vms[].migrationTimeoutSeconds",
         ],

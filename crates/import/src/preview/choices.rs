@@ -156,7 +156,9 @@ pub(crate) fn target_inputs(options: &Options, imported: Option<&Plan>) -> Vec<I
         _ => "unchanged".to_owned(),
     };
     let mut platforms = vec![(String::new(), default_label)];
-    let products = PlatformId::all().flat_map(PlatformId::with_managers);
+    let products = PlatformId::all().flat_map(PlatformId::choices);
+    // An import takes a distribution of KubeVirt, but no other version.
+    let products = products.filter(|(key, facts)| *key == facts.key || facts.is_kubevirt());
     platforms
         .extend(products.map(|(key, facts)| (key.to_owned(), facts.choice_label().to_owned())));
     let selected = options.platform_key().unwrap_or_default();

@@ -3,8 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use headroom_model::base::code;
-use headroom_model::model::AccessKind;
-use headroom_model::model::{CheckKind, ClusterManager, ImportNote};
+use headroom_model::model::{AccessKind, CheckKind, ImportNote, PlatformId};
 
 use super::Vendor;
 use crate::cells::mapped_table::{Entry, MappedTable};
@@ -52,7 +51,7 @@ fn host_tags(entry: &Entry<'_>) -> BTreeSet<String> {
 
 /// Restricts each VM to the hosts that have all tags of its service offering.
 fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
-    super::set_manager(inventory, tables, FORMATS, ClusterManager::CloudStack);
+    super::set_platform(inventory, tables, FORMATS, PlatformId::CloudStack);
     let offerings = super::rows(tables, OFFERINGS);
     let offerings: BTreeMap<String, Entry<'_>> =
         offerings.map(|offering| (offering.text_or_empty(Id), offering)).collect();

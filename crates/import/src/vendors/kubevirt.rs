@@ -18,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::model::{
-    CheckKind, ClusterManager, HostState, ImportNote, InventoryDate, NoteResult, VmOverhead,
+    CheckKind, HostState, ImportNote, InventoryDate, NoteResult, PlatformId, VmOverhead,
 };
 use headroom_model::units;
 
@@ -138,7 +138,7 @@ pub(crate) fn add_bare_instances(inventory: &mut Inventory, tables: &[MappedTabl
 
 /// Applies the settings that depend on several tables.
 fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
-    super::set_manager(inventory, tables, FORMATS, ClusterManager::KubeVirt);
+    super::set_platform(inventory, tables, FORMATS, PlatformId::KubeVirt);
     let vm_ids: BTreeSet<String> = super::rows(tables, VMS).map(|entry| vm_id(&entry)).collect();
     inventory.edit_vms(instances(tables), |entry, record| {
         // Only an owner, such as a VirtualMachine or a replica set, starts an instance again.

@@ -1,6 +1,6 @@
 //! Notes that Ansible, Incus, NetBox and libvirt export no rules, and sets the manager for Incus.
 
-use headroom_model::model::{ClusterManager, PlatformId};
+use headroom_model::model::PlatformId;
 
 use super::Vendor;
 use crate::cells::mapped_table::MappedTable;
@@ -14,8 +14,8 @@ fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     for table in tables.iter().filter(|table| table.format == INCUS) {
         for origin in inventory.origins_of(table) {
             inventory.add_fact(origin, |plan| {
-                if plan.platform == PlatformId::KvmPacemaker {
-                    plan.policy.manager = Some(ClusterManager::Other);
+                if plan.platform.uses_libvirt() {
+                    plan.platform = PlatformId::KvmOther;
                 }
             });
         }

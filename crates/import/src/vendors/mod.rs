@@ -26,7 +26,7 @@ pub(crate) mod rvtools;
 mod vcenter;
 mod xen;
 
-use headroom_model::model::{CheckKind, ClusterManager, ImportNote, NoteResult, PlatformId};
+use headroom_model::model::{CheckKind, ImportNote, NoteResult, PlatformId};
 use headroom_model::update::Guess;
 
 use crate::cells::mapped_table::{Entry, MappedTable};
@@ -128,22 +128,22 @@ fn note_optional_ha(
     }
 }
 
-/// Records which management server restarts and moves the VMs of some formats. Except on
-/// KubeVirt, its hosts need no quorum.
-fn set_manager(
+/// Records the platform of the KVM hosts that some formats describe. Except on KubeVirt, they need
+/// no quorum.
+fn set_platform(
     inventory: &mut Inventory,
     tables: &[MappedTable<'_>],
     formats: &[Format],
-    manager: ClusterManager,
+    platform: PlatformId,
 ) {
     for table in tables.iter().filter(|table| has_format(table, formats)) {
         for origin in inventory.origins_of(table) {
             inventory.add_fact(origin.clone(), move |plan| {
-                if plan.platform == PlatformId::KvmPacemaker {
-                    plan.policy.manager = Some(manager);
+                if plan.platform.uses_libvirt() {
+                    plan.platform = platform;
                 }
             });
-            if manager != ClusterManager::KubeVirt {
+            if platform != PlatformId::KubeVirt {
                 inventory.add_guesses(origin, |_| vec![Guess::NoQuorum]);
             }
         }

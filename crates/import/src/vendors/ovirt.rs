@@ -1,6 +1,6 @@
 //! Applies oVirt's affinity groups, and protects its hosted engine.
 
-use headroom_model::model::{self, ClusterManager, RuleKind};
+use headroom_model::model::{self, PlatformId, RuleKind};
 
 use super::Vendor;
 use crate::cells::mapped_table::{Entry, MappedTable};
@@ -26,7 +26,7 @@ fn read_vm(entry: &Entry<'_>, record: &mut VmRecord) {
 }
 
 fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
-    super::set_manager(inventory, tables, FORMATS, ClusterManager::Ovirt);
+    super::set_platform(inventory, tables, FORMATS, PlatformId::Ovirt);
     let vm_indices = inventory.index_vms();
     let find_vm = |key: &String| vm_indices.get(key).copied();
     for entry in super::rows(tables, GROUPS) {

@@ -3,7 +3,7 @@
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_import::{Content, File, Opened, Options, csv};
 use headroom_model::model::{
-    CheckKind, ClusterManager, HostState, NoteResult, Priority, Protection, RuleKind,
+    CheckKind, HostState, NoteResult, PlatformId, Priority, Protection, RuleKind,
 };
 use headroom_model::settings::host::host_reserve;
 use headroom_model::units::Memory;
@@ -51,17 +51,17 @@ fn detects_cluster_manager() {
         r#""kind":"Node","fencing":true,"otherPodRequests":{"memory":0,"cpu":0}"#,
     );
     for (files, manager) in [
-        (&[&*collected][..], ClusterManager::KubeVirt),
-        (&OVIRT, ClusterManager::Ovirt),
-        (&OPENSTACK, ClusterManager::OpenStack),
-        (&CLOUDSTACK, ClusterManager::CloudStack),
+        (&[&*collected][..], PlatformId::KubeVirt),
+        (&OVIRT, PlatformId::Ovirt),
+        (&OPENSTACK, PlatformId::OpenStack),
+        (&CLOUDSTACK, PlatformId::CloudStack),
     ] {
         let plan = import(files, &[]).plan;
-        assert_eq!(plan.policy.manager, Some(manager));
+        assert_eq!(plan.platform, manager);
         assert_eq!(note_results(&plan, CheckKind::Rules), [NoteResult::Read]);
         assert!(plan.vms.iter().all(|vm| vm.id(0).is_some()));
         // OpenStack restarts VMs only with a service that its export does not show.
-        let is_open = manager == ClusterManager::OpenStack;
+        let is_open = manager == PlatformId::OpenStack;
         assert_eq!(summary(&plan).status == SummaryStatus::Unconfirmed, is_open);
         assert_eq!(summary(&with_ha(plan)).status, SummaryStatus::Safe);
     }

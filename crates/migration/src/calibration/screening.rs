@@ -36,7 +36,7 @@ pub fn screen(plan: &Plan, logged: &[LoggedMigration]) -> Screened {
     // The latest ones show the present network.
     usable.drain(..usable.len().saturating_sub(MAX_POINTS));
     let own = TransportOption::from_plan(plan);
-    let offered = TransportOption::offered_by(plan.platform_facts());
+    let offered = TransportOption::offered(plan.platform);
     let is_other = |entry: &LoggedMigration| {
         entry.transport.is_some_and(|logged| logged != own && offered.contains(&logged))
     };

@@ -6,7 +6,7 @@ use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::model::bounds::MAX_VM_MEMORY;
 use headroom_model::model::platform::PlatformVersion;
-use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup, WorkloadProfile};
+use headroom_model::model::{HostGroup, Plan, Platform, PlatformId, VmGroup, WorkloadProfile};
 use headroom_model::settings::EffectiveNetwork;
 use headroom_model::settings::transport::TransportOption;
 use headroom_model::units::{BitRate, ByteRate, DiskSpace, Memory};
@@ -100,8 +100,7 @@ impl EstimateRequest {
     /// Selects a platform or one of its versions by its key. Returns false if the key is unknown.
     pub fn set_platform_key(&mut self, key: &str) -> bool {
         self.platform_version = PlatformVersion::from_key(key);
-        self.platform =
-            self.platform_version.map(PlatformVersion::base).or(PlatformId::from_key(key));
+        self.platform = Platform::from_key(key).map(|facts| facts.id);
         self.platform.is_some()
     }
 
@@ -198,7 +197,7 @@ impl EstimateRequest {
             return Ok(());
         };
         let platform = self.plan().platform_facts();
-        let offered = TransportOption::offered_by(platform);
+        let offered = TransportOption::offered(platform.id);
         if offered.contains(&transport) || offered.is_empty() && transport == TransportOption::Tcp {
             return Ok(());
         }

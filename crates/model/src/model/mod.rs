@@ -16,7 +16,6 @@ mod import_note;
 mod inventory_date;
 mod label_style;
 pub mod labels;
-mod manager;
 mod names;
 mod network;
 mod note_list;
@@ -32,6 +31,7 @@ mod service;
 pub mod shared_datastore;
 mod sizing_option;
 mod storage;
+mod timers;
 mod vm;
 
 pub use access::{AccessKind, AccessLimits};
@@ -43,7 +43,6 @@ pub use host::{HostGroup, HostState, SoftwareAge};
 pub use import_note::{CheckKind, ImportNote, NoteResult, PlanPart};
 pub use inventory_date::InventoryDate;
 pub use label_style::HostLabels;
-pub use manager::ASSUMED_OTHER_PODS;
 pub use names::{
     NEW_HOST_PREFIX, NameKey, Numbering, fresh_name, host_key, member_index, member_name,
     normalized, short_name,
@@ -51,10 +50,10 @@ pub use names::{
 pub use network::{MigrationMethod, MigrationNetwork, PortRole, Ports, Team, Transport};
 pub use operations::{Operations, Resiliency};
 pub use plan::{Plan, ProbeVm};
-pub use platform::{Platform, PlatformId, PlatformVersion};
+pub use platform::{ASSUMED_OTHER_PODS, Platform, PlatformId, PlatformVersion};
 pub use policy::{
-    AfterFailure, ClusterManager, DynamicMemoryCount, FailoverPolicy, FailureOrder, FailureUnit,
-    MemoryBasis, QuorumRule, Scheduler, SearchBudget, Shed, VmOverhead, Witness, WitnessPlace,
+    AfterFailure, DynamicMemoryCount, FailoverPolicy, FailureOrder, FailureUnit, MemoryBasis,
+    QuorumRule, Scheduler, SearchBudget, Shed, VmOverhead, Witness, WitnessPlace,
 };
 pub use readiness::{Readiness, parse_accepted_risk};
 pub use rule::{PlacementRule, RuleKind};

@@ -6,10 +6,10 @@ use serde::{Deserialize, Serialize};
 
 use super::platform::Fact;
 use super::{
-    Assumable, Assumed, ClusterManager, Costs, FailoverPolicy, HostGroup, ImportNote,
-    InventoryDate, MigrationNetwork, Operations, PlacementRule, Platform, PlatformId,
-    PlatformVersion, Pool, QuorumRule, Readiness, Service, SharedStorage, SizingOption,
-    SoftwareAge, StorageKind, VmGroup, member_name,
+    Assumable, Assumed, Costs, FailoverPolicy, HostGroup, ImportNote, InventoryDate,
+    MigrationNetwork, Operations, PlacementRule, Platform, PlatformId, PlatformVersion, Pool,
+    QuorumRule, Readiness, Service, SharedStorage, SizingOption, SoftwareAge, StorageKind, VmGroup,
+    member_name,
 };
 use crate::units::{BitRate, Memory, Percent};
 
@@ -122,46 +122,32 @@ impl Plan {
         }
     }
 
-    /// The platform's version or distribution. It is ignored after a change of the platform or its manager.
+    /// The platform's version or distribution. It is ignored after a change of the platform.
     pub fn effective_version(&self) -> Option<PlatformVersion> {
-        self.platform_version.filter(|version| match version.manager() {
-            None => version.base() == self.platform,
-            manager => version.is_distribution() && manager == self.foreign_manager(),
-        })
-    }
-
-    /// The version that selects the plan's platform in a form or a request.
-    pub fn selected_version(&self) -> Option<PlatformVersion> {
-        self.effective_version().or_else(|| {
-            let manager = self.foreign_manager()?;
-            PlatformVersion::managers().find(|version| version.manager() == Some(manager))
-        })
+        self.platform_version.filter(|version| version.base() == self.platform)
     }
 
     /// The key that [`Plan::set_platform_key`] takes for this platform and version.
     pub fn platform_key(&self) -> &'static str {
-        self.selected_version().map_or(self.platform.facts().key, PlatformVersion::key)
+        self.effective_version().map_or(self.platform.facts().key, PlatformVersion::key)
     }
 
     /// Selects a platform or a version by its key. Returns false if the key is unknown.
-    ///
-    /// `kvm-pacemaker` keeps a cluster manager other than KubeVirt.
     pub fn set_platform_key(&mut self, key: &str) -> bool {
-        let version = PlatformVersion::from_key(key);
-        let Some(platform) = version.map(PlatformVersion::base).or(PlatformId::from_key(key))
-        else {
-            return false;
-        };
-        self.policy.manager.take_if(|manager| *manager == ClusterManager::KubeVirt);
-        self.policy.manager = version.and_then(PlatformVersion::manager).or(self.policy.manager);
-        self.platform_version = version;
-        self.set_platform(platform);
+        let Some(facts) = Platform::from_key(key) else { return false };
+        self.platform_version = PlatformVersion::from_key(key);
+        self.set_platform(facts.id);
         true
     }
 
     /// The facts about the plan's platform.
     pub fn platform_facts(&self) -> &'static Platform {
-        self.selected_version().map_or(self.platform.facts(), PlatformVersion::facts)
+        self.effective_version().map_or(self.platform.facts(), PlatformVersion::facts)
+    }
+
+    /// Whether the platform is KubeVirt.
+    pub fn is_kubevirt(&self) -> bool {
+        self.platform == PlatformId::KubeVirt
     }
 
     /// Returns the first storage type in the plan that its platform does not support.

@@ -14,7 +14,6 @@ mod version;
 use std::time::Duration;
 
 pub use details::Details;
-pub(super) use failover::OTHER_MANAGER;
 pub use failover::{Failover, Heartbeats, Isolation};
 pub use overhead::{ASSUMED_OTHER_PODS, kubevirt as kubevirt_overhead};
 pub use sizes::{RunningVcpus, Sizes};
@@ -82,7 +81,7 @@ pub enum MoveTool {
 pub struct Platform {
     /// The platform's identity.
     pub id: PlatformId,
-    /// Stable name in documents and links.
+    /// Its stable name in options and addresses.
     pub key: &'static str,
     /// The display name.
     pub name: &'static str,
@@ -349,7 +348,35 @@ pub enum SavedState {
     InUse,
 }
 
+/// Further names of platforms and versions, each with its key.
+pub const ALIASES: [(&str, &str); 2] =
+    [("openshift-virtualization", "openshift"), ("opennebula", "kvm-other")];
+
+/// The key that an alias stands for. Any other text stays as it is.
+pub fn canonical_key(key: &str) -> &str {
+    ALIASES.iter().find(|(alias, _)| *alias == key).map_or(key, |(_, key)| key)
+}
+
 impl Platform {
+    /// The facts of the platform or version with this key.
+    pub fn from_key(key: &str) -> Option<&'static Platform> {
+        let version = PlatformVersion::from_key(key).map(PlatformVersion::facts);
+        version.or(PlatformId::from_key(key).map(PlatformId::facts))
+    }
+
+    /// Whether these are the facts of KubeVirt or one of its distributions.
+    pub fn is_kubevirt(&self) -> bool {
+        self.id == PlatformId::KubeVirt
+    }
+
+    /// The name in a selection list.
+    pub fn choice_label(&self) -> &'static str {
+        match self.id {
+            PlatformId::KvmOther => "KVM with OpenNebula or another cluster manager",
+            _ => self.name,
+        }
+    }
+
     /// The default reserve of a host with this much memory, whose storage services use `storage`.
     pub fn reserve_of(&self, installed: Memory, storage: Memory) -> Memory {
         let reserve = match curve::interpolate(self.small_host_reserves(), installed) {
@@ -381,14 +408,33 @@ impl Platform {
 }
 
 impl PlatformId {
-    /// Whether two platforms are versions of the same product, judged by the prefix of their keys.
+    /// Whether two platforms are versions of the same product.
     pub fn is_same_product(self, other: PlatformId) -> bool {
-        let family = |id: PlatformId| {
-            let key = id.facts().key;
-            let key = if id == PlatformId::AzureLocal { "hyper-v" } else { key };
-            key.trim_end_matches(|c: char| !c.is_ascii_alphabetic()).get(..4).unwrap_or(key)
-        };
-        family(self) == family(other)
+        let vsphere = PlatformId::Vsphere6..=PlatformId::Vsphere9;
+        self == other
+            || self.is_windows() && other.is_windows()
+            || vsphere.contains(&self) && vsphere.contains(&other)
+    }
+
+    /// Whether the hosts run KVM with libvirt, under Pacemaker or any other cluster manager.
+    pub fn uses_libvirt(self) -> bool {
+        self == PlatformId::KvmPacemaker || self.is_managed_kvm()
+    }
+
+    /// Whether a management service, and not Pacemaker, moves and restarts the VMs of libvirt hosts.
+    pub fn is_managed_kvm(self) -> bool {
+        (PlatformId::KubeVirt..=PlatformId::KvmOther).contains(&self)
+    }
+
+    /// The platform that is meant if this one is named for a cluster that runs `current`. Users and
+    /// inventories also name `KvmPacemaker` for KVM in general, which leaves the cluster manager as it is.
+    pub fn meant_for(self, current: PlatformId) -> PlatformId {
+        if self == PlatformId::KvmPacemaker && current.uses_libvirt() { current } else { self }
+    }
+
+    /// The platforms of a comparison. It omits those that size hosts and VMs as KVM with Pacemaker does.
+    pub fn compared() -> impl Iterator<Item = PlatformId> {
+        PlatformId::all().filter(|id| !id.is_managed_kvm() || *id == PlatformId::KubeVirt)
     }
 
     /// Every platform, in the order of the selection list.
@@ -428,12 +474,13 @@ impl PlatformId {
     /// Ganeti checks for it.
     pub fn overcommits_memory(self) -> bool {
         (PlatformId::Vsphere6..=PlatformId::Vsphere9).contains(&self)
-            || matches!(self, PlatformId::Proxmox | PlatformId::KvmPacemaker)
+            || self == PlatformId::Proxmox
+            || self.uses_libvirt()
     }
 
-    /// The platform with this key in documents and links.
+    /// The platform with this key.
     pub fn from_key(key: &str) -> Option<PlatformId> {
-        table::PLATFORMS.iter().find(|platform| platform.key == key).map(|platform| platform.id)
+        PlatformId::all().find(|id| id.facts().key == canonical_key(key))
     }
 }
 

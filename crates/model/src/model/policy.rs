@@ -55,8 +55,6 @@ pub struct FailoverPolicy {
     pub memory_basis: Option<MemoryBasis>,
     /// Corosync's `two_node` option, with which one of two votes is a quorum.
     pub two_node: Option<bool>,
-    /// The software that manages a cluster of the platform `kvm-pacemaker`.
-    pub manager: Option<ClusterManager>,
     /// The measured CPU load of all hosts together.
     pub cpu_load: Option<Megahertz>,
     /// The vCPUs that ran during the measurement; `None`: those that run now.
@@ -84,24 +82,6 @@ pub struct FailoverPolicy {
     pub control_plane_nodes_elsewhere: Option<u32>,
     /// The share of their memory that KubeVirt's VMs request.
     pub memory_request: Option<Percent>,
-}
-
-/// The software that places, moves and restarts the VMs of a KVM cluster.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
-pub enum ClusterManager {
-    /// Pacemaker, or libvirt alone.
-    Pacemaker,
-    /// KubeVirt, including OpenShift Virtualization.
-    KubeVirt,
-    /// oVirt and its derivatives.
-    Ovirt,
-    /// OpenStack Nova.
-    OpenStack,
-    /// Apache CloudStack.
-    CloudStack,
-    /// Any other manager, such as OpenNebula.
-    Other,
 }
 
 /// The rule by which a platform chooses a host for each VM that restarts.

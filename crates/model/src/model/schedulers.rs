@@ -42,12 +42,9 @@ impl Plan {
             && self.pacemaker.is_none()
     }
 
-    /// The schedulers of the plan's platform and cluster manager, the default first.
+    /// The schedulers of the plan's platform, the default first.
     pub fn schedulers(&self) -> &'static [Scheduler] {
-        match self.foreign_manager() {
-            Some(_) => &[Scheduler::Any],
-            None => schedulers_of(self.platform),
-        }
+        schedulers_of(self.platform)
     }
 
     /// Names the platform. A scheduler that it lacks is reset to the default, and all other settings stay.

@@ -7,7 +7,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::{PlatformId, PlatformVersion};
+use super::{Platform, PlatformId, PlatformVersion};
 
 /// An input of the sizing form. Options are written in this order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -143,9 +143,10 @@ impl SizingInput {
 
     /// The core price of the platform or version with this key.
     pub fn core_price(platform: &str) -> Option<SizingInput> {
-        let version = PlatformVersion::from_key(platform);
-        let platform = version.map(PlatformVersion::base).or(PlatformId::from_key(platform))?;
-        Some(SizingInput::CorePrice(platform, version))
+        Some(SizingInput::CorePrice(
+            Platform::from_key(platform)?.id,
+            PlatformVersion::from_key(platform),
+        ))
     }
 
     /// Its key in files and addresses.

@@ -5,10 +5,10 @@
 
 use super::value::{AsValue, ChoiceOption, Kind, Value};
 use crate::model::{
-    AfterFailure, CheckKind, ClusterManager, DynamicMemoryCount, FailureOrder, FailureUnit,
-    HostState, MemoryBasis, MigrationMethod, NoteResult, PortRole, Power, Priority, Protection,
-    QuorumRule, Resiliency, RuleKind, Scheduler, SearchBudget, SharedDisk, Shed, StorageKind,
-    Takeover, Team, Transport, Witness, WorkloadProfile, WritePattern,
+    AfterFailure, CheckKind, DynamicMemoryCount, FailureOrder, FailureUnit, HostState, MemoryBasis,
+    MigrationMethod, NoteResult, PortRole, Power, Priority, Protection, QuorumRule, Resiliency,
+    RuleKind, Scheduler, SearchBudget, SharedDisk, Shed, StorageKind, Takeover, Team, Transport,
+    Witness, WorkloadProfile, WritePattern,
 };
 
 /// An enum of the model whose values have a key, a label and a phrase.
@@ -24,6 +24,23 @@ pub trait Choice: Copy + 'static {
         let mut all = Self::ALL.iter().copied();
         all.find(|value| value.word().key == key)
     }
+}
+
+/// The software that places, moves and restarts the VMs of a KVM cluster. See [`manager`](super::manager).
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ClusterManager {
+    /// Pacemaker, or libvirt alone.
+    Pacemaker,
+    /// KubeVirt.
+    KubeVirt,
+    /// oVirt.
+    Ovirt,
+    /// OpenStack Nova.
+    OpenStack,
+    /// Apache CloudStack.
+    CloudStack,
+    /// Any other manager.
+    Other,
 }
 
 /// Builds the key, label and phrase of an option. The plan file version defaults to 1.

@@ -8,6 +8,7 @@ pub mod growth;
 pub mod host;
 mod import_note;
 pub mod local_disks;
+pub mod manager;
 pub mod network;
 mod operations;
 mod policy;

@@ -10,7 +10,7 @@ use super::value::Value;
 use super::{Origin, Setting};
 use crate::base::code;
 use crate::model::platform::{Fact, MoveTool, Platform, StopRule, Streams};
-use crate::model::{ClusterManager, MigrationMethod, Plan, PlatformId, PortRole, Transport};
+use crate::model::{MigrationMethod, Plan, PlatformId, PortRole, Transport};
 use crate::units::{BitRate, ByteRate, Percent};
 
 const LINK_SPEED: Fact<BitRate> =
@@ -278,9 +278,7 @@ fn effective_streams(plan: &Plan, links: u32, link_speed: BitRate) -> Setting<u3
     // A measured limit covers all SMB connections of a link.
     let default = if is_multichannel && network.stream_limit.is_none() {
         SMB_STREAMS_PER_LINK.with(SMB_STREAMS_PER_LINK.value.saturating_mul(links))
-    } else if plan.foreign_manager() == Some(ClusterManager::KubeVirt)
-        && transport == Transport::Tcp
-    {
+    } else if plan.is_kubevirt() && transport == Transport::Tcp {
         KUBEVIRT_STREAMS
     } else {
         default_streams(plan.platform_facts(), transport, links, link_speed)

@@ -287,7 +287,7 @@ pub static POLICY: &[Field<Plan>] = &[
         .min(1, code::INVALID_POLICY_VALUE)
         .max(1_000_000, code::INVALID_POLICY_VALUE)
         .since(4),
-    optional!(Plan, policy.manager: "policy.manager", "KVM cluster manager")
+    Field::new("policy.manager", "KVM cluster manager", super::manager::ACCESSOR)
         .placeholder("Pacemaker")
         .help("The software that moves and restarts VMs. It applies only to KVM.")
         .since(3),

@@ -30,15 +30,12 @@ pub enum TransportOption {
 use TransportOption::{Compression, Insecure, Parallel, Rdma, Smb, Tcp, Tunnel};
 
 impl TransportOption {
-    /// Like [`TransportOption::offered`], but without any for KubeVirt, which chooses its own.
-    pub fn offered_by(facts: &crate::model::Platform) -> &'static [TransportOption] {
-        if facts.is_kubevirt() { &[] } else { TransportOption::offered(facts.id) }
-    }
-
     /// The options of a platform, with its default first. Empty if it offers no choice.
     pub fn offered(platform: PlatformId) -> &'static [TransportOption] {
         match platform {
-            PlatformId::KvmPacemaker => &[Tcp, Tunnel, Rdma, Parallel],
+            // KubeVirt chooses its own.
+            PlatformId::KubeVirt => &[],
+            _ if platform.uses_libvirt() => &[Tcp, Tunnel, Rdma, Parallel],
             PlatformId::Proxmox => &[Tcp, Insecure],
             _ if platform.is_windows() && platform.facts().compression.value > Percent::HUNDRED => {
                 &[Compression, Tcp, Smb, Rdma]
@@ -96,11 +93,7 @@ impl TransportOption {
         match network.transport.value {
             _ if plan.has_insecure_migration() => Insecure,
             Transport::Tcp if compresses && plan.platform.is_windows() => Compression,
-            Transport::Tcp
-                if network.streams.value > 1 && plan.platform == PlatformId::KvmPacemaker =>
-            {
-                Parallel
-            }
+            Transport::Tcp if network.streams.value > 1 && plan.platform.uses_libvirt() => Parallel,
             Transport::Tunnel if plan.platform != PlatformId::Proxmox => Tunnel,
             Transport::Tcp | Transport::Tunnel => Tcp,
             Transport::Smb => Smb,

@@ -79,14 +79,14 @@ fn update_transport(plan: &mut Plan, input: &Plan) -> Option<&'static str> {
 
 fn update_platform(plan: &mut Plan, input: &Plan, stated: &Stated) {
     let guess = input.import_notes.iter().find(|note| note.is_platform_guess());
-    let changes_manager = match (plan.foreign_manager(), input.foreign_manager()) {
-        (Some(old), Some(new)) => old != new,
-        (Some(_), None) => stated.is_collected,
-        (None, _) => input.is_kubevirt(),
-    };
-    if stated.has_product && (changes_manager || !plan.platform.is_same_product(input.platform)) {
+    // Only a collector shows that KVM runs under Pacemaker.
+    let platform =
+        if stated.is_collected { input.platform } else { input.platform.meant_for(plan.platform) };
+    // The input names the manager of a KVM cluster. KubeVirt shares too few settings with the others.
+    let names_manager =
+        plan.platform.meant_for(platform) == platform && platform != PlatformId::KubeVirt;
+    if stated.has_product && !names_manager && !plan.platform.is_same_product(platform) {
         let before = plan.clone();
-        plan.policy.manager = None;
         plan.set_platform_key(input.platform_key());
         plan.import_notes.extend(guess.cloned());
         // Only the input can show which storage the cluster has now.
@@ -95,11 +95,11 @@ fn update_platform(plan: &mut Plan, input: &Plan, stated: &Stated) {
         }
         conversion::convert(&before, plan);
     } else if guess.is_none()
-        && (plan.platform != input.platform
+        && (plan.platform != platform
             || plan.is_assumed(Assumable::Platform)
             || plan.import_notes.iter().any(ImportNote::is_platform_guess))
     {
-        plan.set_platform(input.platform);
+        plan.set_platform(platform);
     }
     if plan.platform == input.platform {
         plan.platform_version = input.platform_version.or(plan.platform_version);

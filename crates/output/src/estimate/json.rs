@@ -1,5 +1,6 @@
 //! The JSON form of a migration estimate.
 
+use headroom_document::document::{manager_key, platform_key};
 use headroom_migration::Outcome;
 use headroom_migration::estimate::{Estimate, LinkResult, RequiredLink, Scenario};
 use headroom_migration::ranges::UncertainInput;
@@ -227,8 +228,8 @@ impl EstimateReport {
                 transport: remedy.transport().map(|option| option.key()),
                 total_seconds: Number::seconds(remedy.total()),
             }),
-            platform: plan.platform_facts().key,
-            manager: plan.foreign_manager().map(|manager| manager.word().key),
+            platform: platform_key(plan.platform),
+            manager: manager_key(plan.platform),
             platform_version: plan.platform_version.map(|version| version.key()),
             basis: estimate.basis.key(),
             memory_mib: Number::mib(estimate.request.memory),

@@ -78,12 +78,12 @@ impl<'a> MoveBuilder<'a> {
     fn method(&self, group_index: usize, mode: Mode) -> Method {
         let (plan, group) = (self.plan, &self.plan.vms[group_index]);
         let tool = self.environment.platform.move_tool;
-        let has_foreign_manager = plan.foreign_manager().is_some();
-        if group.has_only_local_disks() && tool != MoveTool::Proxmox && !has_foreign_manager {
+        let is_managed_kvm = plan.platform.is_managed_kvm();
+        if group.has_only_local_disks() && tool != MoveTool::Proxmox && !is_managed_kvm {
             return Method::without_disks();
         }
         // A cluster manager on libvirt migrates only live.
-        let is_managed = has_foreign_manager
+        let is_managed = is_managed_kvm
             || (tool == MoveTool::Libvirt && group.migration_timeout_seconds.is_some());
         let overrun = self.overruns.iter().find(|overrun| overrun.group == group_index);
         match (Method::new(mode, tool), overrun) {

@@ -171,7 +171,7 @@ pub fn from_analysis(analysis: &Analysis, options: &Options) -> Report {
         version: VERSION,
         name: plan.name.clone(),
         inventory_date: plan.inventory_date.map(|date| date.to_string()),
-        platform: Platform::from_plan(plan),
+        platform: Platform::new(plan.platform_facts()),
         policy: Policy::new(plan, plan),
         network: Network::new(plan, plan),
         storage: Storage::new(plan, plan),

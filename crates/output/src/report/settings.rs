@@ -3,8 +3,9 @@
 #![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
 use headroom_assess::scheduler;
-use headroom_model::model::{ClusterManager, Plan, PlatformId, PlatformVersion, Pool};
-use headroom_model::settings::choices::Choice;
+use headroom_document::document::{manager_key, platform_key};
+use headroom_model::model::{Plan, PlatformId, Pool};
+use headroom_model::settings::choices::ClusterManager;
 use headroom_model::settings::fields::Field;
 use headroom_model::settings::pool::POOL;
 use headroom_model::settings::value::{AsValue, Kind, Value};
@@ -16,38 +17,15 @@ use super::number::Number;
 
 /// Hypervisor and version.
 #[derive(Debug, Clone, PartialEq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(with = "PlatformJson"))]
-#[serde(into = "PlatformJson")]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Platform {
     /// The key used in plan files.
     pub key: &'static str,
     /// The display name.
     pub name: &'static str,
-}
-
-// `Platform` cannot gain a field.
-#[derive(Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(inline))]
-struct PlatformJson {
-    /// The key used in plan files.
-    key: &'static str,
-    /// The display name.
-    name: &'static str,
     /// The `policy.manager` of KVM without Pacemaker, such as `kubevirt`. Its key is `kvm-pacemaker`. Other platforms omit it.
     #[serde(skip_serializing_if = "Option::is_none")]
-    manager: Option<&'static str>,
-}
-
-impl From<Platform> for PlatformJson {
-    fn from(Platform { key, name }: Platform) -> PlatformJson {
-        match PlatformVersion::managers().find(|managed| managed.facts().name == name) {
-            Some(managed) => {
-                let manager = managed.manager().map(|manager| manager.word().key);
-                PlatformJson { key: managed.facts().key, name, manager }
-            }
-            None => PlatformJson { key, name, manager: None },
-        }
-    }
+    pub manager: Option<&'static str>,
 }
 
 /// An effective value, with its origin.
@@ -140,9 +118,8 @@ parts! {
 }
 
 impl Platform {
-    pub(super) fn from_plan(plan: &Plan) -> Platform {
-        let facts = plan.platform_facts();
-        Platform { key: facts.key, name: facts.name }
+    pub(crate) fn new(facts: &headroom_model::model::Platform) -> Platform {
+        Platform { key: platform_key(facts.id), name: facts.name, manager: manager_key(facts.id) }
     }
 }
 

@@ -103,12 +103,12 @@ fn resource_keys() -> Vec<Option<&'static str>> {
 /// Converts a sizing to its serializable form.
 pub fn serializable(sizing: &sizing::Sizing) -> Sizing<impl Serialize> {
     let results = sizing.options.iter().map(|option| {
-        let sizing::SizingOption { platform, host, design, .. } = option;
+        let sizing::SizingOption { host, design, .. } = option;
         let problem = design.as_ref().err().map(std::slice::from_ref);
         let design = design.as_ref().ok();
         let plans = design.iter().flat_map(|design| &design.clusters);
         SizingResult {
-            platform: Platform { key: platform.facts().key, name: option.platform_facts().name },
+            platform: Platform::new(option.platform_facts()),
             host_memory_mib: Number::mib(host.memory),
             host_cores: host.cores,
             hosts: design.map(|design| design.hosts() as u32),
@@ -121,10 +121,7 @@ pub fn serializable(sizing: &sizing::Sizing) -> Sizing<impl Serialize> {
             licensed_cores: design.map(|design| Number::count(design.licensed_cores)),
             scheduler: design.and_then(|design| design.scheduler).map(|mode| mode.word().key),
             needs_witness: design.is_some_and(|design| design.needs_witness),
-            platform_version: option
-                .version
-                .filter(|version| version.manager().is_none() || version.is_distribution())
-                .map(|version| version.key()),
+            platform_version: option.version.map(|version| version.key()),
             host_clock_mhz: option.details.clock.map(|clock| Number::count(clock.mhz())),
             host_drives: option.details.drives,
             host_drive_gigabytes: option.details.drive_size.map(parts::gigabytes),

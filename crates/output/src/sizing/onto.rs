@@ -153,7 +153,11 @@ fn result<'a>(
     }
     let problem = option.fit.as_ref().err().map(std::slice::from_ref);
     OntoResult {
-        platform: Platform { key: option.key, name: option.platform.name },
+        platform: match Platform::new(option.platform) {
+            // This key also names the version.
+            platform @ Platform { manager: None, .. } => Platform { key: option.key, ..platform },
+            platform => platform,
+        },
         overview: analysis.map(|analysis| OverviewReport::new(&analysis.plan().name, analysis)),
         keeps_running: fit.is_some_and(Fit::keeps_running),
         purchase: overview.and_then(Overview::smallest_purchase).map(purchase),

@@ -3,7 +3,7 @@
 use headroom_analysis::sizing::{HostDetails, HostModel, Request, Totals};
 use headroom_document::document;
 use headroom_model::base::problem::{Place, Problem};
-use headroom_model::model::{PlatformId, PlatformVersion, Protection};
+use headroom_model::model::{Platform, PlatformId, Protection};
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::{CpuRatio, DiskSpace, Megahertz, Memory, Percent};
 use serde::Deserialize;
@@ -202,8 +202,7 @@ fn invalid_options(reason: &str) -> Problem {
 }
 
 fn parse_platform(key: &str) -> Result<PlatformId, Problem> {
-    PlatformVersion::from_key(key)
-        .map_or_else(|| document::platform(key), |version| Ok(version.base()))
+    Platform::from_key(key).map_or_else(|| document::platform(key), |facts| Ok(facts.id))
 }
 
 fn protection_keys() -> Vec<&'static str> {

@@ -15,8 +15,7 @@
 use headroom_model::base::explain::{DEFAULT, Explanation, Input};
 use headroom_model::model::platform::kubevirt_overhead;
 use headroom_model::model::{
-    ClusterManager, DynamicMemoryCount, HostGroup, MemoryBasis, Plan, Power, VmGroup, VmMemory,
-    VmOverhead,
+    DynamicMemoryCount, HostGroup, MemoryBasis, Plan, Power, VmGroup, VmMemory, VmOverhead,
 };
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::settings::host::host_reserve;
@@ -133,9 +132,7 @@ pub fn vm_overhead(plan: &Plan, policy: &EffectivePolicy, vm: &VmGroup) -> Memor
 fn overhead_of(plan: &Plan, policy: &EffectivePolicy, memory: Memory, vcpus: u32) -> Memory {
     match policy.vm_overhead.value {
         VmOverhead::Fixed(amount) => amount,
-        VmOverhead::Formula if plan.foreign_manager() == Some(ClusterManager::KubeVirt) => {
-            kubevirt_overhead(memory, vcpus)
-        }
+        VmOverhead::Formula if plan.is_kubevirt() => kubevirt_overhead(memory, vcpus),
         VmOverhead::Formula => plan.platform_facts().vm_overhead.value.for_vm(memory, vcpus),
     }
 }

@@ -200,9 +200,7 @@ pub(super) fn voters(plan: &Plan, policy: &EffectivePolicy) -> Voters {
 
 /// Whether Corosync's votequorum decides, so that `two_node` and per-node votes apply.
 pub(crate) fn uses_votequorum(plan: &Plan, policy: &EffectivePolicy) -> bool {
-    plan.platform_facts().uses_corosync
-        && plan.foreign_manager().is_none()
-        && policy.quorum.value == QuorumRule::Majority
+    plan.platform_facts().uses_corosync && policy.quorum.value == QuorumRule::Majority
 }
 
 /// The votes of each host; empty if every host has one.

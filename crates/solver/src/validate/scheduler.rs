@@ -4,7 +4,7 @@ use headroom_model::base::code;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::base::words::alternatives;
 use headroom_model::model::Plan;
-use headroom_model::settings::choices::Choice;
+use headroom_model::settings::choices::{Choice, ClusterManager};
 
 /// A scheduler of another platform.
 pub(super) fn check_e1065_scheduler(plan: &Plan, problems: &mut Vec<Problem>) {
@@ -14,7 +14,7 @@ pub(super) fn check_e1065_scheduler(plan: &Plan, problems: &mut Vec<Problem>) {
     else {
         return;
     };
-    let manager = plan.foreign_manager().map(|manager| manager.word().phrase);
+    let manager = ClusterManager::from_platform(plan.platform).map(|manager| manager.word().phrase);
     let keys = supported.iter().map(|scheduler| format!("“{}”", scheduler.word().key));
     problems.push(Problem::error(
         code::FOREIGN_SCHEDULER,

@@ -164,7 +164,7 @@ fn platform_comparison_applies_each_platforms_defaults() {
     let text = advice(&plan, "platforms", Effort::THOROUGH).unwrap();
     assert!(text.headline.contains("platforms other than Proxmox VE, "), "{}", text.headline);
     let table = tables(&text)[0];
-    assert_eq!(table.rows.len(), PlatformId::all().flat_map(PlatformId::products).count());
+    assert_eq!(table.rows.len(), PlatformId::compared().count());
     assert_eq!(table.rows[0].texts()[0], "Proxmox VE (current)");
     assert!(table.rows[0].details.is_none());
     let row = |name: &str| table.rows.iter().find(|row| row.texts()[0] == name).unwrap();

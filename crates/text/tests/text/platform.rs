@@ -44,7 +44,7 @@ const FAMILIES: [(&str, &str); 2] =
     [("Hyper-V, Windows Server ", "Hyper-V"), ("VMware vSphere ", "vSphere")];
 
 fn products() -> impl Iterator<Item = &'static Platform> {
-    PlatformId::all().flat_map(PlatformId::products).map(|(_, facts)| facts)
+    PlatformId::compared().map(PlatformId::facts)
 }
 
 /// A platform's family and, if it has several, its version.

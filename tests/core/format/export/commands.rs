@@ -1,6 +1,6 @@
 //! Checks the steps in generated move scripts, and that VM names cannot inject code.
 
-use headroom_model::model::{ClusterManager, Plan, PlatformId};
+use headroom_model::model::{Plan, PlatformId};
 use headroom_model::settings::Effort;
 use headroom_output::export::commands::{Mode, Script, VmMove, commands};
 use headroom_output::export::exported;
@@ -154,13 +154,13 @@ fn other_cluster_managers_get_manual_steps_and_longer_detection() {
     let mut plan = plan(PlatformId::KvmPacemaker);
     let pacemaker = plan.failover().detection();
     for manager in [
-        ClusterManager::KubeVirt,
-        ClusterManager::Ovirt,
-        ClusterManager::OpenStack,
-        ClusterManager::CloudStack,
-        ClusterManager::Other,
+        PlatformId::KubeVirt,
+        PlatformId::Ovirt,
+        PlatformId::OpenStack,
+        PlatformId::CloudStack,
+        PlatformId::KvmOther,
     ] {
-        plan.policy.manager = Some(manager);
+        plan.platform = manager;
         let text = export_text(&plan, "fewest-moves");
         assert!(text.contains("\n# 1. Move ") && text.ends_with("\nexit 1\n"), "{text}");
         assert!(!text.contains("virsh") && !text.contains("crm_"), "{text}");
@@ -168,6 +168,6 @@ fn other_cluster_managers_get_manual_steps_and_longer_detection() {
         let detection = headroom_migration::Detection::from_plan(&plan).total();
         assert!(detection > pacemaker.value && !plan.failover().detection().verified);
     }
-    plan.policy.manager = Some(ClusterManager::Pacemaker);
+    plan.platform = PlatformId::KvmPacemaker;
     assert!(export_text(&plan, "fewest-moves").contains("crm_simulate"));
 }

@@ -5,9 +5,7 @@ use std::collections::BTreeMap;
 
 use headroom_assess::scheduler::RestartState;
 use headroom_import::detect_and_open_text;
-use headroom_model::model::{
-    ClusterManager, HostGroup, Plan, PlatformId, Scheduler, VmGroup, VmOverhead,
-};
+use headroom_model::model::{HostGroup, Plan, PlatformId, Scheduler, VmGroup, VmOverhead};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
 use headroom_output::export::{exported, why_none};
@@ -325,7 +323,7 @@ pub fn add_hyper_v_cases(cases: &mut Cases) {
 fn explains_that_platform_has_no_preferences() {
     let _wording = wording::snapshot!();
     let mut kubevirt = order_sensitive_plan(PlatformId::KvmPacemaker, Scheduler::Any);
-    kubevirt.policy.manager = Some(ClusterManager::KubeVirt);
+    kubevirt.platform = PlatformId::KubeVirt;
     for plan in [kubevirt, order_sensitive_plan(PlatformId::Vsphere8, Scheduler::Any)] {
         assert_eq!(exported(&plan, EXPORT_KIND, Effort::QUICK), None);
         wording::record(&why_none(&plan, EXPORT_KIND, Effort::QUICK));

@@ -4,7 +4,7 @@ use headroom_analysis::analysis::Analysis;
 use headroom_model::base::code::MIGRATION_MAY_TIME_OUT;
 use headroom_model::base::problem::Place;
 use headroom_model::model::PlatformId::{Ganeti, KvmPacemaker, NutanixAhv, Proxmox, XcpNg};
-use headroom_model::model::{ClusterManager, MigrationMethod, Plan, Power, WorkloadProfile};
+use headroom_model::model::{MigrationMethod, Plan, PlatformId, Power, WorkloadProfile};
 use headroom_model::settings::Effort;
 use headroom_model::units::{BitRate, ByteRate};
 use headroom_output::export::commands::Mode;
@@ -57,7 +57,7 @@ fn the_upper_end_of_the_range_counts_only_where_a_timeout_restarts_the_vm() {
     let likely = headroom_migration::migration_times(&plan)[0].live.unwrap().times().unwrap().total;
     plan.vms[0].migration_timeout_seconds = Some(likely.as_secs() as u32 + 1);
     assert_eq!(vms_with_timeout_warning(&plan), [0]);
-    plan.policy.manager = Some(ClusterManager::OpenStack);
+    plan.platform = PlatformId::OpenStack;
     assert!(vms_with_timeout_warning(&plan).is_empty());
 }
 
@@ -66,10 +66,8 @@ fn manual_steps_flag_moves_that_exceed_the_default_timeout() {
     let mut plan = one_move_plan(KvmPacemaker, "web");
     plan.network.link_speed = Some(BitRate::from_bits_per_second(20_000_000));
     plan.vms[0].workload.dirty_rate = Some(ByteRate::from_bytes_per_second(0));
-    for (manager, is_refused) in
-        [(ClusterManager::KubeVirt, true), (ClusterManager::OpenStack, false)]
-    {
-        plan.policy.manager = Some(manager);
+    for (manager, is_refused) in [(PlatformId::KubeVirt, true), (PlatformId::OpenStack, false)] {
+        plan.platform = manager;
         let text = export_text(&plan, "moves");
         assert_eq!(text.contains("Do not start"), is_refused, "{text}");
         assert_eq!(vms_with_timeout_warning(&plan).len(), usize::from(is_refused));

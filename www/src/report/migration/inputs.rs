@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use headroom_migration::estimate::EstimateRequest;
 use headroom_model::model::bounds::MAX_VM_MEMORY;
-use headroom_model::model::{Plan, PlatformId, PlatformVersion, VmGroup, WorkloadProfile};
+use headroom_model::model::platform::canonical_key;
+use headroom_model::model::{Plan, PlatformId, VmGroup, WorkloadProfile};
 use headroom_model::settings::EffectiveNetwork;
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::transport::TransportOption;
@@ -149,8 +150,9 @@ impl InputTexts {
                 _ => "",
             };
             let text = param.map_or_else(|| default.to_owned(), |(_, text)| unescape(text));
-            let version = PlatformVersion::from_key(&text).filter(|_| input == Input::Platform);
-            texts = texts.with(input, version.map_or(text, |version| version.key().to_owned()));
+            let text =
+                if input == Input::Platform { canonical_key(&text).to_owned() } else { text };
+            texts = texts.with(input, text);
         }
         texts
     }
@@ -183,8 +185,7 @@ impl InputTexts {
                 Some(u8::try_from(parse_count(text).ok()?).ok().filter(|links| *links > 0)?.into())
             }
         };
-        let is_offered =
-            |option: &_| TransportOption::offered_by(plan.platform_facts()).contains(option);
+        let is_offered = |option: &_| TransportOption::offered(plan.platform).contains(option);
         let transport = TransportOption::from_key(self.get(Input::Transport)).filter(is_offered);
         let trial = NetworkTrial {
             speed: (gigabits(speed) != gigabits(network.link_speed.value)).then_some(speed),
@@ -243,7 +244,7 @@ impl ParsedInputs {
             Input::Transport => {
                 // The choice for an earlier platform stays in the address, and applies only where it is offered.
                 let option = TransportOption::from_key(text).ok_or_else(|| unknown("transport"))?;
-                request.transport = TransportOption::offered_by(request.plan().platform_facts())
+                request.transport = TransportOption::offered(request.plan().platform)
                     .contains(&option)
                     .then_some(option);
             }

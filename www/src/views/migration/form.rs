@@ -1,7 +1,6 @@
 //! The input card of the migration calculator.
 
-use headroom_model::model::platform::PlatformVersion;
-use headroom_model::model::{PlatformId, WorkloadProfile};
+use headroom_model::model::{Platform, WorkloadProfile};
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::transport::TransportOption;
 use headroom_model::units::excerpt;
@@ -202,10 +201,8 @@ impl FormProps {
     /// The choice of a transport, on a platform that has one.
     fn transport(&self) -> Html {
         let key = self.texts.get(Input::Platform);
-        let platform = PlatformVersion::from_key(key)
-            .map(PlatformVersion::facts)
-            .or(PlatformId::from_key(key).map(PlatformId::facts));
-        let offered = platform.map(TransportOption::offered_by).unwrap_or_default();
+        let platform = Platform::from_key(key);
+        let offered = platform.map(|facts| TransportOption::offered(facts.id)).unwrap_or_default();
         let chosen = offered.iter().find(|option| option.key() == self.texts.get(Input::Transport));
         let Some((platform, default)) = platform.zip(offered.first()) else {
             return self.message(Input::Transport);

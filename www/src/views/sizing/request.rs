@@ -11,10 +11,8 @@ use std::collections::BTreeMap;
 
 use headroom_analysis::sizing::Request;
 use headroom_model::model::bounds::MAX_HOSTS;
-use headroom_model::model::platform::Platform;
-use headroom_model::model::{
-    Plan, PlatformId, PlatformVersion, Protection, SizingInput, SizingOption, VmGroup,
-};
+use headroom_model::model::platform::{Platform, canonical_key};
+use headroom_model::model::{Plan, PlatformId, Protection, SizingInput, SizingOption, VmGroup};
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::{Percent, excerpt, parse_percent};
 
@@ -704,7 +702,7 @@ impl SizingInputs {
 fn read_platforms(keys: &str) -> Vec<String> {
     let mut platforms = Vec::new();
     for key in unescape(keys).split(',').filter(|key| !key.is_empty()) {
-        let key = PlatformVersion::from_key(key).map_or(key, |version| version.key()).to_owned();
+        let key = canonical_key(key).to_owned();
         if !platforms.contains(&key) {
             platforms.push(key);
         }

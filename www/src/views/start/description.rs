@@ -2,7 +2,9 @@
 
 use headroom_model::edit::typed::TypedCluster;
 use headroom_model::edit::{references, typed};
-use headroom_model::model::{Plan, PlatformId, PlatformVersion, Scheduler, StorageKind, VmGroup};
+use headroom_model::model::{
+    Plan, Platform, PlatformId, PlatformVersion, Scheduler, StorageKind, VmGroup,
+};
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::{DiskSpace, parse_disk_space};
 
@@ -97,7 +99,7 @@ impl ClusterDescription {
             |size: DiskSpace| (size.bytes() as f64 / TERABYTE.bytes() as f64).to_string();
         let form = ClusterDescription {
             platform: Some(plan.platform),
-            version: plan.selected_version(),
+            version: plan.effective_version(),
             scheduler: plan.policy.scheduler,
             hosts: plan
                 .hosts
@@ -129,7 +131,7 @@ impl ClusterDescription {
     /// Selects a platform or a version. An unknown key selects none.
     pub fn set_platform(&mut self, key: &str) {
         self.version = PlatformVersion::from_key(key);
-        self.platform = PlatformId::from_key(key).or(self.version.map(PlatformVersion::base));
+        self.platform = Platform::from_key(key).map(|facts| facts.id);
     }
 
     /// Selects a storage type by its key. The assumed one stays blank.

@@ -59,9 +59,7 @@ impl Fields<'_> {
 
     /// The scheduler, on a platform whose default ignores memory.
     fn scheduler(&self) -> Html {
-        let has_manager = self.content.version.is_some_and(|version| version.manager().is_some());
-        let platform = self.content.platform.filter(|_| !has_manager);
-        let modes = self.plan.map(Plan::schedulers).or(platform.map(schedulers_of));
+        let modes = self.plan.map(Plan::schedulers).or(self.content.platform.map(schedulers_of));
         let Some(modes) = modes.filter(|modes| modes.iter().any(|mode| mode.counts_vms())) else {
             return Html::default();
         };

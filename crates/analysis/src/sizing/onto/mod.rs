@@ -245,7 +245,7 @@ fn platforms(
     if options::names_platform(request) {
         super::platforms(request, present)
     } else {
-        Ok(vec![(present.platform, present.selected_version())])
+        Ok(vec![(present.platform, present.effective_version())])
     }
 }
 

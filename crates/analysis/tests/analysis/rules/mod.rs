@@ -110,8 +110,9 @@ fn greedy_rules_reject_a_feasible_cluster() {
 
 #[test]
 fn every_platform_has_a_rule_of_its_own() {
-    for platform in PlatformId::all() {
-        let rule_count = RULES.iter().filter(|rule| rule.is_for_platform(platform)).count();
+    for platform in PlatformId::all().filter(|id| !id.is_managed_kvm()) {
+        let rule_count =
+            RULES.iter().filter(|rule| rule.applies_to(&Plan::empty("", platform))).count();
         assert!(rule_count > 0, "{platform:?}");
     }
 }

@@ -198,7 +198,7 @@ impl<'a> DrainPlatform<'a> {
             MoveTool::ClusterExe | MoveTool::FirstPowerShell | MoveTool::Ganeti => false,
             _ => !stops_controller_first(self.plan),
         };
-        has_command && self.plan.foreign_manager().is_none()
+        has_command && !self.plan.platform.is_managed_kvm()
     }
 
     /// How many of these moves, from the first on, must be single so that the others finish within

@@ -1,8 +1,10 @@
 //! JSON Schema constraints that the field types cannot express.
 
-use headroom_model::model::{PlatformId, PlatformVersion};
+use headroom_model::model::PlatformVersion;
 use headroom_model::settings::choices::Choice;
 use serde_json::{Value, json};
+
+use super::super::platform::written_platforms;
 
 /// The `oneOf` alternatives that require a VM to have either fixed or dynamic memory.
 pub(super) fn memory_of_one_kind() -> Value {
@@ -28,24 +30,23 @@ pub(super) fn two_overheads() -> Value {
 
 /// The keys of all platforms.
 pub(super) fn platforms() -> Vec<&'static str> {
-    PlatformId::all().map(|id| id.facts().key).collect()
+    written_platforms().map(|facts| facts.key).collect()
 }
 
 /// The keys of all platform versions, and `null`.
 pub(super) fn platform_versions() -> Vec<Option<&'static str>> {
-    PlatformVersion::stored().map(|version| Some(version.key())).chain([None]).collect()
+    PlatformVersion::all().map(|version| Some(version.key())).chain([None]).collect()
 }
 
 /// The keys of the distributions of KubeVirt.
 pub(super) fn distributions() -> Vec<&'static str> {
-    let distributions = PlatformVersion::stored().filter(|version| version.is_distribution());
+    let distributions = PlatformVersion::all().filter(|version| version.since() == 10);
     distributions.map(PlatformVersion::key).collect()
 }
 
 /// The keys of the platforms that were added after version 1.
 pub(super) fn newer_platforms() -> Vec<&'static str> {
-    let platforms = PlatformId::all().map(PlatformId::facts);
-    platforms.filter(|facts| facts.since > 1).map(|facts| facts.key).collect()
+    written_platforms().filter(|facts| facts.since > 1).map(|facts| facts.key).collect()
 }
 
 /// The keywords of a choice that were added after version 1.

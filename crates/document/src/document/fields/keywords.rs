@@ -5,11 +5,16 @@
 
 use std::fmt;
 
-use headroom_model::model;
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::value::{AsValue, Kind};
 use serde::de::{DeserializeSeed, EnumAccess, Error, VariantAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
+
+/// The enums that have keywords.
+mod model {
+    pub use headroom_model::model::*;
+    pub use headroom_model::settings::choices::ClusterManager;
+}
 
 /// Defines types that contain one keyword of a model enum. Each entry is `SchemaName for ModelEnum`,
 /// optionally followed by the default variant.

@@ -22,16 +22,16 @@ use crate::settings::transport::TransportOption;
 /// Drops or converts whatever no longer applies to `plan`, which is `before` with another platform,
 /// storage type or data protection. [`warnings()`] describes the result.
 pub fn convert(before: &Plan, plan: &mut Plan) {
-    if changes_platform(before, plan) && !has_known_product(before) {
+    if before.platform != plan.platform && !has_known_product(before) {
         return;
     }
-    if changes_platform(before, plan)
+    if before.platform != plan.platform
         && before.is_assumed(Assumable::Platform)
         && plan.unsupported_storage().is_none()
     {
         return;
     }
-    let is_other_product = changes_product(before, plan);
+    let is_other_product = is_other_product(before.platform, plan.platform);
     if is_other_product {
         platform::convert(plan, before.is_imported());
         storage::replace_unsupported(plan);
@@ -56,9 +56,6 @@ pub fn convert(before: &Plan, plan: &mut Plan) {
 pub fn move_to_platform(plan: &mut Plan, key: &str) -> bool {
     let before = plan.clone();
     let is_known = plan.set_platform_key(key);
-    if key == PlatformId::KvmPacemaker.facts().key && plan.foreign_manager().is_some() {
-        plan.policy.manager = None;
-    }
     convert(&before, plan);
     is_known
 }
@@ -97,16 +94,6 @@ pub const RESETTING_PATHS: [&str; 3] = [STORAGE_PATHS[0], STORAGE_PATHS[1], TRAN
 pub fn is_other_product(old: PlatformId, new: PlatformId) -> bool {
     let uses_xapi = |platform| matches!(platform, PlatformId::XenServer8 | PlatformId::XcpNg);
     !(old.is_same_product(new) || uses_xapi(old) && uses_xapi(new))
-}
-
-/// The same for two plans, which may also differ in their cluster manager.
-pub fn changes_product(before: &Plan, plan: &Plan) -> bool {
-    is_other_product(before.platform, plan.platform)
-        || before.foreign_manager() != plan.foreign_manager()
-}
-
-fn changes_platform(before: &Plan, plan: &Plan) -> bool {
-    before.platform != plan.platform || changes_product(before, plan)
 }
 
 /// An import assumes vSphere only for an input that shows it, so that only the version is a guess.

@@ -2,8 +2,8 @@
 
 use crate::base::{Interner, code};
 use crate::model::{
-    AccessLimits, CheckKind, ClusterManager, FailoverPolicy, HostGroup, ImportNote, Plan, Platform,
-    PlatformId, Power, VmGroup, Witness,
+    AccessLimits, CheckKind, FailoverPolicy, HostGroup, ImportNote, Plan, Platform, Power, VmGroup,
+    Witness,
 };
 use crate::settings::HasSettings;
 
@@ -128,9 +128,6 @@ fn convert_vm(vm: &mut VmGroup) {
 
 /// Clears the settings that some platforms share, unless the new one is among them.
 fn convert_policy(policy: &mut FailoverPolicy, facts: &Platform, is_imported: bool) {
-    policy.manager.take_if(|manager| {
-        facts.id != PlatformId::KvmPacemaker || *manager == ClusterManager::Pacemaker
-    });
     policy
         .witness
         .take_if(|witness| *witness != Witness::None && !facts.witnesses.contains(witness));

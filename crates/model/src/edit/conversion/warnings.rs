@@ -21,7 +21,7 @@ const UNLISTED: [&str; 5] = [
 /// The warnings about a converted plan. There are none unless its platform or its storage has changed.
 pub fn warnings(before: &Plan, plan: &Plan) -> Vec<Problem> {
     let (old, new, facts) = (before.storage_kind(), plan.storage_kind(), plan.platform_facts());
-    let destination = if super::changes_platform(before, plan) {
+    let destination = if before.platform != plan.platform {
         facts.name
     } else if old != new {
         "the new storage"
@@ -34,7 +34,7 @@ pub fn warnings(before: &Plan, plan: &Plan) -> Vec<Problem> {
     };
     let mut problems = Vec::new();
     let is_replaced = if new.is_on_hosts() { !facts.has_storage(old) } else { old.is_on_hosts() };
-    if super::changes_platform(before, plan) && old != new && is_replaced {
+    if before.platform != plan.platform && old != new && is_replaced {
         let [old_name, new_name] = [old, new].map(|kind| match kind {
             StorageKind::Nutanix => "Nutanix AOS storage",
             _ => kind.word().label,

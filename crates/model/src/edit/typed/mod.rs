@@ -105,10 +105,8 @@ pub fn storage_choices(platform: PlatformId) -> Vec<StorageKind> {
     if let Some(implied) = facts.implied_storage {
         return vec![implied.value];
     }
-    let replicates = matches!(
-        platform,
-        PlatformId::Proxmox | PlatformId::KvmPacemaker | PlatformId::XcpNg | PlatformId::Ganeti
-    );
+    let replicates = platform.uses_libvirt()
+        || matches!(platform, PlatformId::Proxmox | PlatformId::XcpNg | PlatformId::Ganeti);
     let replicated = replicates.then_some(StorageKind::Replicated);
     [&[StorageKind::NotTold, StorageKind::External], facts.storages, replicated.as_slice()].concat()
 }

@@ -287,7 +287,7 @@ pub(super) const PACEMAKER: Failover = Failover {
 const UNMODELED_TIMERS: &str = "assumption: 5 min (range 1 to 15 min), because the timers of this cluster manager are not modeled";
 
 /// KVM with a manager other than Pacemaker.
-pub(in crate::model) const OTHER_MANAGER: Failover = Failover {
+pub(super) const OTHER_MANAGER: Failover = Failover {
     heartbeats: Fact::unverified(heartbeat_timeout(300), UNMODELED_TIMERS),
     decision: Fact::unverified(Duration::ZERO, UNMODELED_TIMERS),
     fencing: Fact::unverified(Duration::ZERO, UNMODELED_TIMERS),

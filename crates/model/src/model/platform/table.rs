@@ -49,6 +49,16 @@ pub enum PlatformId {
     Proxmox,
     /// KVM with Pacemaker and Corosync.
     KvmPacemaker,
+    /// KubeVirt, including OpenShift Virtualization and Harvester.
+    KubeVirt,
+    /// KVM with Apache CloudStack.
+    CloudStack,
+    /// KVM with OpenStack Nova.
+    OpenStack,
+    /// KVM with oVirt or one of its derivatives.
+    Ovirt,
+    /// KVM with any other cluster manager, such as OpenNebula.
+    KvmOther,
     /// Nutanix AHV.
     NutanixAhv,
     /// Ganeti.
@@ -56,7 +66,7 @@ pub enum PlatformId {
 }
 
 /// One row per platform, in the order of [`PlatformId`].
-pub(super) static PLATFORMS: [Platform; 19] = [
+pub(super) static PLATFORMS: [Platform; 24] = [
     row(PlatformId::HyperV2008, hyperv::WINDOWS_2008),
     row(PlatformId::HyperV2008R2, hyperv::WINDOWS_2008_R2),
     row(PlatformId::HyperV2012, hyperv::WINDOWS_2012),
@@ -74,6 +84,11 @@ pub(super) static PLATFORMS: [Platform; 19] = [
     row(PlatformId::XcpNg, xen::XCP_NG),
     row(PlatformId::Proxmox, kvm::PROXMOX),
     row(PlatformId::KvmPacemaker, kvm::KVM_PACEMAKER),
+    row(PlatformId::KubeVirt, kvm::KUBEVIRT),
+    row(PlatformId::CloudStack, kvm::MANAGED),
+    row(PlatformId::OpenStack, kvm::MANAGED),
+    row(PlatformId::Ovirt, kvm::MANAGED),
+    row(PlatformId::KvmOther, kvm::MANAGED),
     row(PlatformId::NutanixAhv, kvm::NUTANIX_AHV),
     row(PlatformId::Ganeti, kvm::GANETI),
 ];
@@ -83,7 +98,7 @@ pub(super) fn small_host_reserves(platform: &Platform) -> Curve {
     use PlatformId::*;
     match platform.id {
         Vsphere6 | Vsphere7 | Vsphere8 | Vsphere9 => vsphere::SMALL_HOSTS,
-        _ if platform.is_kubevirt() => kvm::SMALL_KUBEVIRT_HOSTS,
+        KubeVirt => kvm::SMALL_KUBEVIRT_HOSTS,
         _ => &[],
     }
 }
@@ -114,6 +129,11 @@ const fn names(id: PlatformId) -> [&'static str; 2] {
         PlatformId::XcpNg => ["xcp-ng", "XCP-ng 8"],
         PlatformId::Proxmox => ["proxmox-ve", "Proxmox VE"],
         PlatformId::KvmPacemaker => ["kvm-pacemaker", "KVM with Pacemaker"],
+        PlatformId::KubeVirt => ["kubevirt", "KubeVirt"],
+        PlatformId::CloudStack => ["cloudstack", "KVM with CloudStack"],
+        PlatformId::OpenStack => ["openstack", "KVM with OpenStack"],
+        PlatformId::Ovirt => ["ovirt", "KVM with oVirt"],
+        PlatformId::KvmOther => ["kvm-other", "KVM with another cluster manager"],
         PlatformId::NutanixAhv => ["nutanix-ahv", "Nutanix AHV"],
         PlatformId::Ganeti => ["ganeti", "Ganeti"],
     }

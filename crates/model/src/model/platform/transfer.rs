@@ -41,7 +41,7 @@ impl PlatformId {
         // The cmdlets were introduced in Windows Server 2012.
         let has_cmdlets = |id: PlatformId| id.is_windows() && id >= PlatformId::HyperV2012;
         match target {
-            _ if target == self => None,
+            _ if target == self || self == PlatformId::KubeVirt => None,
             PlatformId::Proxmox if is_vsphere => Some(PROXMOX_OVF_IMPORT),
             PlatformId::Proxmox => Some(PROXMOX_DISK_IMPORT),
             PlatformId::KvmPacemaker if is_vsphere => Some(VIRT_V2V),

@@ -4,32 +4,22 @@ use std::fmt;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-use super::table::versions::{MANAGERS, Managed, VERSIONS, Version};
-use super::{Platform, PlatformId};
-use crate::model::ClusterManager;
+use super::table::versions::{VERSIONS, Version};
+use super::{Platform, PlatformId, canonical_key};
 
-/// A version of a platform that has no [`PlatformId`] of its own.
+/// A version or distribution of a platform that has no [`PlatformId`] of its own.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PlatformVersion(u16);
 
 impl PlatformVersion {
-    /// Selects KubeVirt in a request.
-    pub const KUBEVIRT: PlatformVersion = PlatformVersion(u16::MAX);
-
-    /// What selects each cluster manager of KVM other than Pacemaker in a request. They are not among
-    /// [`PlatformVersion::all`], because a plan stores them as `policy.manager`.
-    pub fn managers() -> impl Iterator<Item = PlatformVersion> {
-        (0..=u16::MAX).rev().take(MANAGERS.len()).map(PlatformVersion)
-    }
-
     /// Every version. Those of one platform are ordered from old to new.
     pub fn all() -> impl Iterator<Item = PlatformVersion> {
         (0..).take(VERSIONS.len()).map(PlatformVersion)
     }
 
-    /// The version with this key. A key such as `kubevirt` or `ovirt` selects KVM with that manager.
+    /// The version with this key.
     pub fn from_key(key: &str) -> Option<PlatformVersion> {
-        Self::all().chain(Self::managers()).find(|version| version.keys().any(|own| own == key))
+        Self::all().find(|version| version.key() == canonical_key(key))
     }
 
     /// The version that covers a release number such as `5.1.2`. For Proxmox VE, pass that of pve-ha-manager.
@@ -40,32 +30,12 @@ impl PlatformVersion {
     }
 
     fn row(self) -> &'static Version {
-        self.managed().map_or_else(|| &VERSIONS[usize::from(self.0)], |managed| &managed.row)
+        &VERSIONS[usize::from(self.0)]
     }
 
-    fn managed(self) -> Option<&'static Managed> {
-        MANAGERS.get(usize::from(u16::MAX - self.0))
-    }
-
-    /// The cluster manager that it selects, if it is one of [`PlatformVersion::managers`].
-    pub fn manager(self) -> Option<ClusterManager> {
-        self.managed().map(|managed| managed.manager)
-    }
-
-    /// Whether it is one product with a cluster manager, as Harvester is with KubeVirt.
-    pub fn is_distribution(self) -> bool {
-        self.managed().is_some_and(|managed| managed.is_distribution)
-    }
-
-    /// The versions and distributions, which a plan stores as `platformVersion`.
-    pub fn stored() -> impl Iterator<Item = PlatformVersion> {
-        Self::all().chain(Self::managers().filter(|manager| manager.is_distribution()))
-    }
-
-    /// Its key, and the other keys that select it.
-    pub fn keys(self) -> impl Iterator<Item = &'static str> {
-        let aliases = self.managed().map_or(&[][..], |managed| managed.aliases);
-        std::iter::once(self.key()).chain(aliases.iter().copied())
+    /// The plan file version that introduced it.
+    pub fn since(self) -> u32 {
+        self.row().since
     }
 
     /// Its key in plan files and on the command line.
@@ -114,38 +84,9 @@ impl PlatformId {
         PlatformVersion::all().filter(move |version| version.base() == self)
     }
 
-    /// The keys and facts of this platform, its cluster managers and its versions, for a selection list.
+    /// The keys and facts of this platform and its versions, for a selection list.
     pub fn choices(self) -> impl Iterator<Item = (&'static str, &'static Platform)> {
-        self.with_managers().chain(self.versions().map(|version| (version.key(), version.facts())))
-    }
-
-    /// The same without versions.
-    pub fn with_managers(self) -> impl Iterator<Item = (&'static str, &'static Platform)> {
-        let managers = PlatformVersion::managers().filter(move |manager| manager.base() == self);
-        let managers = managers.map(|manager| (manager.key(), manager.facts()));
-        std::iter::once((self.facts().key, self.facts())).chain(managers)
-    }
-
-    /// The same for a comparison. It omits distributions, and the managers that size hosts and VMs as KVM does.
-    pub fn products(self) -> impl Iterator<Item = (&'static str, &'static Platform)> {
-        let kubevirt = PlatformVersion::KUBEVIRT.key();
-        self.with_managers().filter(move |(key, facts)| *key == facts.key || *key == kubevirt)
-    }
-}
-
-impl Platform {
-    /// Whether these are the facts of KubeVirt, which has the `id` and the `key` of KVM with Pacemaker.
-    pub fn is_kubevirt(&self) -> bool {
-        self.id == PlatformId::KvmPacemaker
-            && self.managed().is_some_and(|managed| managed.manager == ClusterManager::KubeVirt)
-    }
-
-    /// The name in a selection list.
-    pub fn choice_label(&self) -> &'static str {
-        self.managed().map_or(self.name, |managed| managed.label)
-    }
-
-    fn managed(&self) -> Option<&'static Managed> {
-        MANAGERS.iter().find(|managed| managed.row.facts.name == self.name)
+        let versions = self.versions().map(|version| (version.key(), version.facts()));
+        std::iter::once((self.facts().key, self.facts())).chain(versions)
     }
 }

@@ -18,8 +18,7 @@ use crate::export::vm_id::script_id;
 
 /// Explains why the plan's platform cannot have restart preferences, or returns `None` if it can.
 pub(in crate::export) fn unsupported_reason(plan: &Plan) -> Option<&'static str> {
-    let is_supported = plan.foreign_manager().is_none() && supports_preferences(plan.platform);
-    (!is_supported).then_some(
+    (!supports_preferences(plan.platform)).then_some(
         "Restart preferences are not available for this platform. They need Pacemaker, Proxmox VE, \
          or Hyper-V 2008 R2 or later. Move VMs or add capacity instead.",
     )

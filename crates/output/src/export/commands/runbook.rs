@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use headroom_model::model::platform::MoveTool;
-use headroom_model::model::{ClusterManager, Plan};
+use headroom_model::model::{Plan, PlatformId};
 
 use super::dialect::Dialect;
 use super::review;
@@ -37,9 +37,10 @@ impl Runbook {
 
     /// The script for the plan's platform, or a list of steps if its cluster manager has no script.
     pub(in crate::export) fn text_for(&self, plan: &Plan) -> String {
-        match plan.foreign_manager() {
-            Some(manager) => self.checklist(manager),
-            None => self.script(plan.platform_facts().move_tool),
+        if plan.platform.is_managed_kvm() {
+            self.checklist(plan.platform)
+        } else {
+            self.script(plan.platform_facts().move_tool)
         }
     }
 
@@ -134,17 +135,17 @@ impl Runbook {
     /// The steps as a plain list, for a cluster manager that no script supports.
     ///
     /// The list consists of shell comments, so that running it by mistake executes no name.
-    pub(in crate::export) fn checklist(&self, manager: ClusterManager) -> String {
+    pub(in crate::export) fn checklist(&self, platform: PlatformId) -> String {
         let dialect = Dialect(MoveTool::Libvirt);
         let mut text = dialect.header(self.notes.iter().map(String::as_str));
         if self.tasks.is_empty() {
             return text;
         }
-        let tool = match manager {
-            ClusterManager::KubeVirt => "KubeVirt, by creating a VirtualMachineInstanceMigration",
-            ClusterManager::Ovirt => "oVirt, in the Administration Portal or the REST API",
-            ClusterManager::OpenStack => "OpenStack, using \"openstack server migrate\"",
-            ClusterManager::CloudStack => "CloudStack, using migrateVirtualMachine",
+        let tool = match platform {
+            PlatformId::KubeVirt => "KubeVirt, by creating a VirtualMachineInstanceMigration",
+            PlatformId::Ovirt => "oVirt, in the Administration Portal or the REST API",
+            PlatformId::OpenStack => "OpenStack, using \"openstack server migrate\"",
+            PlatformId::CloudStack => "CloudStack, using migrateVirtualMachine",
             _ => "the cluster manager",
         };
         text += &dialect.comment(&format!("Make these moves with {tool}."));

@@ -63,15 +63,11 @@ struct PlatformResult {
 pub fn platforms(analysis: &Analysis, has_details: bool) -> Option<TextSection> {
     let plan = analysis.plan();
     let current = PlatformResult::new(analysis, has_details)?;
-    let others = PlatformId::all().flat_map(PlatformId::products);
-    let others = others.filter(|(_, facts)| {
-        facts.id != plan.platform
-            || facts.id == PlatformId::KvmPacemaker
-                && facts.name != plan.platform_facts().name
-                && !(facts.is_kubevirt() && plan.is_kubevirt())
-    });
-    let others: Vec<PlatformResult> = others
-        .filter_map(|(key, _)| PlatformResult::new(&analysis.moved_to(key), has_details))
+    let others: Vec<PlatformResult> = PlatformId::compared()
+        .filter(|platform| *platform != plan.platform)
+        .filter_map(|platform| {
+            PlatformResult::new(&analysis.moved_to(platform.facts().key), has_details)
+        })
         .collect();
     let rows = [&current].into_iter().chain(&others).map(|result| result.row(&current));
     let table = Table::new("This plan on each platform (now → after the fix)", COLUMNS, rows);
@@ -90,7 +86,7 @@ pub fn platforms(analysis: &Analysis, has_details: bool) -> Option<TextSection> 
 /// Lists the documented commands that move a VM to another platform.
 fn conversion_commands(current: &Platform) -> Vec<Block> {
     let rows = PlatformId::all().filter_map(|target| {
-        let conversion = current.id.transfer_command(target).filter(|_| !current.is_kubevirt())?;
+        let conversion = current.id.transfer_command(target)?;
         Some(
             [target.facts().name, conversion.command, conversion.source]
                 .map(str::to_owned)

@@ -305,9 +305,7 @@ impl Assumptions {
     /// Names a transport other than the platform's default.
     fn add_transport(&mut self, plan: &Plan) {
         let option = TransportOption::from_plan(plan);
-        let mut defaults = Plan::empty("", plan.platform);
-        defaults.policy.manager = plan.policy.manager;
-        if option == TransportOption::from_plan(&defaults) {
+        if option == TransportOption::from_plan(&Plan::empty("", plan.platform)) {
             return;
         }
         if option == TransportOption::Insecure {

@@ -2,7 +2,7 @@
 
 use headroom_assess::assess::Answers;
 use headroom_model::base::words::{counted, list};
-use headroom_model::model::{ASSUMED_OTHER_PODS, Assumable, Plan};
+use headroom_model::model::{ASSUMED_OTHER_PODS, Assumable, Plan, PlatformId};
 use headroom_model::units::count;
 
 /// The path of a setting, and the words for what is assumed about it.
@@ -15,7 +15,7 @@ pub(super) fn quorum(plan: &Plan, answers: &Answers) -> Vec<Item> {
     }
     let is_assumed = plan.policy.quorum.is_none() || plan.is_assumed(Assumable::Quorum);
     let phrase = "a cluster manager that keeps running without a quorum of hosts";
-    let applies = plan.foreign_manager().is_some() && is_assumed;
+    let applies = plan.platform.is_managed_kvm() && is_assumed;
     Vec::from_iter(applies.then(|| (Assumable::Quorum.path(), phrase.to_owned())))
 }
 
@@ -56,10 +56,10 @@ fn other_nodes(plan: &Plan) -> Option<Item> {
 
 /// The words for the assumption that HA is on.
 pub(super) fn restart_phrase(plan: &Plan) -> &'static str {
-    match plan.foreign_manager() {
-        None => "HA turned on",
-        Some(_) if plan.is_kubevirt() => "automatic fencing of failed nodes",
-        Some(_) => "automatic restart of VMs",
+    match plan.platform {
+        PlatformId::KubeVirt => "automatic fencing of failed nodes",
+        platform if platform.is_managed_kvm() => "automatic restart of VMs",
+        _ => "HA turned on",
     }
 }
 

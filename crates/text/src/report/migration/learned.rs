@@ -116,7 +116,7 @@ fn comparison_rows(
     }
     if let Some(rate) = learned.rate {
         let mut text = rate.to_string();
-        if !TransportOption::offered_by(plan.platform_facts()).is_empty() {
+        if !TransportOption::offered(plan.platform).is_empty() {
             text += &format!(", only for {}", transport(updated_plan));
         }
         let is_assumed =

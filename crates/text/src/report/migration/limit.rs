@@ -1,7 +1,7 @@
 //! States what limits a live migration, and what would shorten it.
 
 use headroom_migration::speedup::{MigrationLimit, MigrationRemedy, Speedups};
-use headroom_model::model::{ClusterManager, Plan, PlatformId};
+use headroom_model::model::{Plan, PlatformId};
 use headroom_model::settings::transport::PARALLEL_STREAMS;
 use headroom_model::settings::transport::TransportOption;
 use headroom_model::settings::{EffectiveNetwork, smb};
@@ -84,9 +84,9 @@ pub(in crate::report) fn transport(plan: &Plan, option: TransportOption) -> Stri
         TransportOption::Compression => "compression".to_owned(),
         TransportOption::Tcp => "plain TCP".to_owned(),
         TransportOption::Parallel => {
-            let since = match plan.foreign_manager() {
-                Some(ClusterManager::Ovirt) => ", from oVirt 4.5",
-                Some(ClusterManager::OpenStack) => ", from OpenStack 2026.1",
+            let since = match plan.platform {
+                PlatformId::Ovirt => ", from oVirt 4.5",
+                PlatformId::OpenStack => ", from OpenStack 2026.1",
                 _ => "",
             };
             format!("{PARALLEL_STREAMS} parallel connections (multifd{since})")

@@ -64,7 +64,7 @@ pub fn evacuates_vsan(plan: &Plan) -> bool {
 /// the VMs of another. `None` for a cluster manager that has no script.
 pub fn start_command(result: &WhatIf) -> Option<String> {
     let (plan, request) = (&result.plan, result.request());
-    if plan.foreign_manager().is_some() {
+    if plan.platform.is_managed_kvm() {
         return None;
     }
     let (tool, is_alone) = (plan.platform_facts().move_tool, request.emptied.len() == 1);
@@ -103,7 +103,7 @@ fn return_to_service(result: &WhatIf) -> Option<Instruction> {
     let commands = Vec::from_iter(drained.clone().map(|host| for_host(template, host)));
     let title = format!("Afterward, return {} to service", host_labels(result, drained));
     (!commands.is_empty()).then(|| Instruction {
-        command: result.plan.foreign_manager().is_none().then(|| commands.join("; ")),
+        command: (!result.plan.platform.is_managed_kvm()).then(|| commands.join("; ")),
         ..Instruction::new(title, "")
     })
 }

@@ -1,7 +1,6 @@
-//! The versions that refine a [`PlatformId`], which cannot gain variants. A new version is one row.
+//! The versions that refine a [`PlatformId`]. A new version is one row.
 
 use super::{PlatformId, kvm, row, xen};
-use crate::model::ClusterManager;
 use crate::model::platform::{Fact, Platform, sizes};
 
 /// A row of [`VERSIONS`].
@@ -10,6 +9,8 @@ pub(in crate::model::platform) struct Version {
     /// The first release number that this row describes. For Proxmox VE, it is the version of
     /// pve-ha-manager.
     pub first_release: &'static [u32],
+    /// The plan file version that introduced it.
+    pub since: u32,
     pub facts: Platform,
     /// Whether the HA manager counts guests outside HA, if that differs between versions.
     pub counts_unmanaged_guests: Option<bool>,
@@ -37,18 +38,21 @@ pub(in crate::model::platform) static VERSIONS: &[Version] = &[
     Version {
         key: "xenserver-9",
         first_release: &[9],
+        since: 4,
         facts: named_row(PlatformId::XenServer8, "XenServer 9", XENSERVER_9),
         counts_unmanaged_guests: None,
     },
     Version {
         key: "proxmox-ve-8",
         first_release: &[4],
+        since: 4,
         facts: named_row(PlatformId::Proxmox, "Proxmox VE 8", kvm::PROXMOX),
         counts_unmanaged_guests: Some(false),
     },
     Version {
         key: "proxmox-ve-9.0",
         first_release: &[5],
+        since: 4,
         facts: named_row(PlatformId::Proxmox, "Proxmox VE 9 (HA before 5.1.2)", kvm::PROXMOX),
         counts_unmanaged_guests: Some(false),
     },
@@ -56,67 +60,20 @@ pub(in crate::model::platform) static VERSIONS: &[Version] = &[
     Version {
         key: "proxmox-ve-9.2",
         first_release: &[5, 1, 2],
+        since: 4,
         facts: named_row(PlatformId::Proxmox, "Proxmox VE 9 (HA 5.1.2 or later)", kvm::PROXMOX),
         counts_unmanaged_guests: Some(true),
     },
+    distribution("openshift", "OpenShift Virtualization", kvm::OPENSHIFT_VMS_PER_HOST),
+    distribution("harvester", "Harvester", kvm::HARVESTER_VMS_PER_HOST),
 ];
 
-/// A cluster manager of KVM. It is selected like a version, but a plan stores it as `policy.manager`.
-pub(in crate::model::platform) struct Managed {
-    pub manager: ClusterManager,
-    /// The keys that select it beside that of its row.
-    pub aliases: &'static [&'static str],
-    /// Its name in a selection list.
-    pub label: &'static str,
-    /// Whether it is one product with this manager. A plan also stores it as `platformVersion`.
-    pub is_distribution: bool,
-    pub row: Version,
+/// A distribution of KubeVirt. They differ only in their limit of pods.
+const fn distribution(
+    key: &'static str,
+    name: &'static str,
+    vms_per_host: Fact<Option<u32>>,
+) -> Version {
+    let facts = named_row(PlatformId::KubeVirt, name, Platform { vms_per_host, ..kvm::KUBEVIRT });
+    Version { key, first_release: &[], since: 10, facts, counts_unmanaged_guests: None }
 }
-
-impl Managed {
-    const fn new(
-        manager: ClusterManager,
-        key: &'static str,
-        name: &'static str,
-        facts: Platform,
-    ) -> Managed {
-        let facts = named_row(PlatformId::KvmPacemaker, name, facts);
-        let row = Version { key, first_release: &[], facts, counts_unmanaged_guests: None };
-        Managed { manager, aliases: &[], label: name, is_distribution: false, row }
-    }
-
-    const fn kubevirt(
-        key: &'static str,
-        name: &'static str,
-        pod_limit: Fact<Option<u32>>,
-    ) -> Managed {
-        let facts = Platform { vms_per_host: pod_limit, ..kvm::KUBEVIRT };
-        Managed {
-            is_distribution: true,
-            ..Managed::new(ClusterManager::KubeVirt, key, name, facts)
-        }
-    }
-}
-
-/// The managers other than Pacemaker. KubeVirt is the first, and precedes its distributions.
-pub(in crate::model::platform) static MANAGERS: [Managed; 7] = [
-    Managed::new(ClusterManager::KubeVirt, "kubevirt", "KubeVirt", kvm::KUBEVIRT),
-    Managed {
-        aliases: &["openshift-virtualization"],
-        ..Managed::kubevirt("openshift", "OpenShift Virtualization", kvm::OPENSHIFT_VMS_PER_HOST)
-    },
-    Managed::kubevirt("harvester", "Harvester", kvm::HARVESTER_VMS_PER_HOST),
-    Managed::new(ClusterManager::CloudStack, "cloudstack", "KVM with CloudStack", kvm::MANAGED),
-    Managed::new(ClusterManager::OpenStack, "openstack", "KVM with OpenStack", kvm::MANAGED),
-    Managed::new(ClusterManager::Ovirt, "ovirt", "KVM with oVirt", kvm::MANAGED),
-    Managed {
-        aliases: &["opennebula"],
-        label: "KVM with OpenNebula or another cluster manager",
-        ..Managed::new(
-            ClusterManager::Other,
-            "kvm-other",
-            "KVM with another cluster manager",
-            kvm::MANAGED,
-        )
-    },
-];
