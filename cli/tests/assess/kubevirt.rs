@@ -213,6 +213,23 @@ fn every_command_takes_the_other_managers() {
 }
 
 #[test]
+fn each_kvm_platform_has_its_own_core_price() {
+    let costs = |prices: &str| {
+        let line = format!(
+            "size - --format json --host 256GiB,32 --platform kvm --platform ovirt {prices}"
+        );
+        let results = &result(&line, &typed(4, "--platform vmware"))["results"];
+        ["KVM with Pacemaker", "KVM with oVirt"].map(|name| {
+            let mut all = results.as_array().unwrap().iter();
+            let own = all.find(|own| own["platform"]["name"] == name).unwrap();
+            own["cost"].as_u64().unwrap() / own["licensedCores"].as_u64().unwrap()
+        })
+    };
+    assert_eq!(costs("--core-price ovirt=10 --core-price kvm=20"), [20, 10]);
+    assert_eq!(costs("--core-price kvm=20"), [20, 20]);
+}
+
+#[test]
 fn a_larger_control_plane_is_a_free_fix() {
     for entry in ["", "--set policy.controlPlaneNodes=3"] {
         let plan = typed(6, &format!("--platform kubevirt --tolerate 2 {entry}"));

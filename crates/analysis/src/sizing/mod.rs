@@ -212,14 +212,6 @@ fn platforms(
         let kvm = selected.iter_mut().filter(|choice| choice.0 == PlatformId::KvmPacemaker);
         kvm.for_each(|choice| *choice = own);
     }
-    let mut managers = selected.iter().filter(|(platform, _)| platform.uses_libvirt());
-    let has_several = managers.next().is_some_and(|first| managers.any(|other| other != first));
-    if has_several && request.core_prices.iter().any(|(platform, _)| platform.uses_libvirt()) {
-        return Err(invalid(
-            "The cluster managers of KVM, such as KubeVirt and Pacemaker, cannot have separate core prices.",
-            "Size them one at a time.",
-        ));
-    }
     let mut priced = request.core_prices.iter().map(|(platform, _)| *platform);
     match priced
         .find(|platform| selected.iter().all(|(sized, _)| platform.meant_for(*sized) != *sized))

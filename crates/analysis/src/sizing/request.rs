@@ -130,9 +130,11 @@ impl Request {
     }
 
     pub(super) fn core_price_on(&self, platform: PlatformId) -> Option<u32> {
-        let platform_price =
-            self.core_prices.iter().rfind(|(priced, _)| priced.meant_for(platform) == platform);
-        platform_price.map(|(_, price)| *price).or(self.core_price)
+        let price_of =
+            |named: PlatformId| self.core_prices.iter().rfind(|(priced, _)| *priced == named);
+        // The price for KVM covers each cluster manager that has none of its own.
+        let for_kvm = price_of(PlatformId::KvmPacemaker).filter(|_| platform.uses_libvirt());
+        price_of(platform).or(for_kvm).map(|(_, price)| *price).or(self.core_price)
     }
 }
 
