@@ -169,7 +169,7 @@ fn unencrypted_migration_is_a_setting_that_every_output_names() {
     let secure =
         saved(&[&TYPED[..], &["--platform", "proxmox-ve", "--link-speed", "25"]].concat(), "");
     let insecure = saved(&["-", "--set", "network.insecure=true"], &secure.to_string());
-    assert_eq!(insecure["version"], 3, "an earlier version can hold it");
+    assert_eq!(insecure["version"], 7);
     assert!(screen(&insecure).contains("unencrypted (insecure mode)"), "{}", screen(&insecure));
     assert_eq!(assumed(&insecure)["network.insecure"], true);
     let report = support::json(&run_assess(&["-", "--json"], &insecure.to_string()));

@@ -53,7 +53,9 @@ fn a_guess_fills_a_blank_and_replaces_no_entered_value() {
     assert_eq!(plan.storage.kind, Some(StorageKind::VsanOriginal));
     plan.network.link_speed = Some(BitRate::from_gigabits(1));
     plan.storage.kind = Some(StorageKind::VsanExpress);
-    assert_eq!(open_with(Some(&plan), &tables), plan);
+    let reopened = open_with(Some(&plan), &tables);
+    plan.drop_ended_assumptions();
+    assert_eq!(reopened, plan);
 }
 
 #[test]

@@ -132,5 +132,6 @@ fn named_by_platform(plan: &Plan) -> Shared<Plan> {
     let name = format!("{} on {}", plan.name, plan.platform_facts().name);
     let mut plan = Plan { name, ..plan.clone() };
     plan.sizing_options.clear();
+    plan.drop_ended_assumptions();
     Shared::new(plan)
 }

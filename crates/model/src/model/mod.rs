@@ -5,6 +5,7 @@
 
 mod access;
 mod assumed;
+mod assumptions;
 pub mod bounds;
 mod control_plane;
 mod costs;

@@ -51,7 +51,8 @@ pub struct Plan {
     pub rules: Vec<PlacementRule>,
     /// Findings of the import that affect the verdict.
     pub import_notes: Vec<ImportNote>,
-    /// Which of the values are assumed.
+    /// Which of the values are assumed. After you change such a value in place, the plan equals its
+    /// saved copy only once [`Plan::drop_ended_assumptions`] has run.
     pub assumed: Assumed,
     /// The hosts with older software than others. No VM migrates live to an older version.
     pub software_ages: Vec<SoftwareAge>,
