@@ -6,7 +6,6 @@ use std::sync::OnceLock;
 
 use headroom_assess::assess::Answers;
 use headroom_assess::assess::checks::SummaryStatus;
-use headroom_assess::assess::checks::cpu::lacks_cores;
 use headroom_model::base::problem::Problem;
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
@@ -22,7 +21,7 @@ use super::purchase::{NewHosts, PurchaseSearch, Upgrades};
 use super::purchase_order::{hosts_come_first, usual_size_comes_first};
 use super::purpose::Fix;
 use super::recovery::Recovery;
-use super::trial::{Trial, fits_by_sum, passes, passes_totals, restarts_all};
+use super::trial::{Trial, fits_by_sum, lacks_hardware, passes, passes_totals};
 use super::{cause, exceptions, upgrade, wide_vms};
 
 /// More memory and more hosts, as complete actions. Disk space may still be missing after them.
@@ -228,13 +227,4 @@ impl Hardware {
         let is_searched = self.is_forced && !action.is_upper_bound() && !has_smaller;
         !is_searched && by_sum().is_some_and(|least| Some(least.total()) < total)
     }
-}
-
-/// Whether more memory or cores can help after these repairs.
-fn lacks_hardware(start: &Action) -> bool {
-    let answers = &start.then.answers;
-    // If the scheduler picks a host without the VM's disks, only a rule fixes that reliably.
-    let is_misplaced = fits_by_sum(&answers.cluster)
-        && answers.restart.finding.iter().any(|finding| !finding.misplaced.is_empty());
-    !restarts_all(answers) && !is_misplaced || lacks_cores(&start.then.plan, &answers.cluster)
 }

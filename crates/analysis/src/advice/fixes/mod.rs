@@ -23,7 +23,6 @@
 //! | `search`, `disks`, `witness`, `setting_change` | The search for fixes of the layout |
 //! | `restart` | The search for fixes of the restart check |
 //! | `restrictions` | Missing networks, datastores and devices, and rules with one VM per host |
-//! | `hardware` | More hosts, with no other change |
 //! | `choices`, `purchase_order` | The purchases that the verdict offers, and their order |
 //! | `purchase`, `upgrade`, `trial` | Their searches, the upgrades to try, and the test of each |
 //! | `cause`, `exceptions`, [`grounds`] | What forces a purchase |
@@ -49,7 +48,6 @@ pub mod evaluation;
 mod exceptions;
 mod fix;
 pub mod grounds;
-mod hardware;
 mod host_purchase;
 mod lasting;
 mod layout;
@@ -102,6 +100,7 @@ pub use placement_change::PlacementChange;
 use planner::{ActionCandidates, KnownActions};
 pub use purpose::{Assumption, Binding, Cost, Fix, Stage};
 pub(crate) use recovery::Recovery;
+use trial::Trial;
 
 /// The most actions that are listed.
 const MAX_ACTIONS: usize = 8;
@@ -205,8 +204,9 @@ pub(crate) fn from_assessment(
         if known.leading.is_empty() { &mut known.others } else { &mut known.leading }
             .extend(others);
     }
+    let with_hosts = |start: &Action| purchase::plain_hosts(Trial { baseline, unapplied }, start);
     let candidates = budget::shared(effort, || {
-        planner::actions(baseline, &current, shared, known, unapplied, &mut progress)
+        planner::actions(baseline, &current, shared, known, &with_hosts, unapplied, &mut progress)
     });
     let mut result = to_result(&candidates);
     if let Some(best) = result.actions.first_mut()

@@ -31,7 +31,7 @@ use super::purpose::{Cost, Fix};
 use super::restart::Method;
 use super::search::Goal;
 use super::witness::TIE_CHECK;
-use super::{control_plane, hardware, restart, restrictions, search};
+use super::{control_plane, restart, restrictions, search};
 
 /// How often the search continues from the best action that leaves the cluster unsafe.
 const MAX_CONTINUATIONS: u32 = 2;
@@ -63,16 +63,22 @@ pub(super) struct KnownActions<'a> {
     pub(super) others: Vec<&'a Action>,
 }
 
+/// Extends an action by the fewest hosts with which it passes. The caller supplies that search,
+/// because it uses this one to find the free changes that a purchase needs.
+pub(super) type WithHosts<'a> = &'a dyn Fn(&Action) -> Option<Action>;
+
 /// Searches all actions for a plan. `progress` receives the result so far whenever it grows.
 pub(super) fn actions(
     baseline: Baseline,
     current: &PlanEvaluation,
     shared: &SharedSearches,
     known: KnownActions,
+    with_hosts: WithHosts,
     unapplied: &UnappliedFixes,
     progress: &mut dyn FnMut(&ActionCandidates),
 ) -> ActionCandidates {
     let mut planner = ActionPlanner::new(baseline, current, shared, Goal::All, unapplied, progress);
+    planner.with_hosts = with_hosts;
     planner.candidates.has_second_plan = known.second_plan.is_some();
     planner.candidates.leading = usize::from(known.second_plan.is_some()) + known.leading.len();
     let purchases = known.leading.into_iter().chain(known.others);
@@ -129,6 +135,7 @@ struct ActionPlanner<'a> {
     goal: Goal,
     /// The number of hosts in the known purchase, and whether it returns others to service.
     known_hosts: Option<(u64, bool)>,
+    with_hosts: WithHosts<'a>,
     /// The unchanged plan, if the actions are listed.
     origin: Option<Arc<Plan>>,
     seeks_room: bool,
@@ -154,6 +161,7 @@ impl<'a> ActionPlanner<'a> {
             effort: baseline.effort,
             goal,
             known_hosts: None,
+            with_hosts: &|_| None,
             origin: (goal == Goal::All).then(|| Arc::new(baseline.plan.clone())),
             seeks_room: true,
             candidates,
@@ -311,17 +319,15 @@ impl<'a> ActionPlanner<'a> {
 
     /// Offers an action with more hosts.
     fn add_hosts(&mut self, start: &Action) {
-        let effort = self.effort;
         let buys_hosts = |action: &Rc<Action>| {
             !action.is_optional(self.current)
                 && action.fixes().any(|fix| matches!(fix, Fix::Buy(_)))
                 && (!start.is_empty() || action.only_buys())
         };
         if (needs_restart_fix(&start.then) || !self.candidates.fixes.iter().any(buys_hosts))
-            && let Some(action) =
-                self.unapplied.check(hardware::add_hosts(&start.then.plan, &start.then, effort))
+            && let Some(action) = (self.with_hosts)(start)
         {
-            self.record(start.followed_by(action));
+            self.record(action);
         }
     }
 
@@ -437,19 +443,15 @@ impl<'a> ActionPlanner<'a> {
         if self.goal == Goal::Free && needs_restart_fix(&action.then) {
             return self.continue_from(&action);
         }
-        let (plan, after, effort) = (&action.then.plan, &action.then, self.effort);
         let cheapest = || {
-            let without_purchase = Method::ALL
-                .into_iter()
-                .find_map(|method| self.unapplied.check(method.fix(action.baseline(effort), None)));
-            without_purchase
-                .or_else(|| self.unapplied.check(hardware::add_hosts(plan, after, effort)))
+            let fix = |method: Method| method.fix(action.baseline(self.effort), None);
+            match Method::ALL.into_iter().find_map(|method| self.unapplied.check(fix(method))) {
+                Some(fix) => Some(action.followed_by(fix)),
+                None => (self.with_hosts)(&action),
+            }
         };
-        let fix = needs_restart_fix(after).then(cheapest).flatten();
-        self.record(match fix {
-            Some(fix) => action.followed_by(fix),
-            None => action,
-        });
+        let fixed = needs_restart_fix(&action.then).then(cheapest).flatten();
+        self.record(fixed.unwrap_or(action));
     }
 
     /// Keeps a free action if it repairs a check, and leaves fewer concerns than any so far.

@@ -18,14 +18,13 @@ use headroom_solver::validate;
 use super::super::host_classes::host_classes;
 use super::super::recommendation::Assessed;
 use super::action::Action;
-use super::hardware::purchases_of;
 use super::host_purchase::HostPurchase;
 use super::layout;
 use super::part::Part;
 use super::purpose::Fix;
 use super::trial::{
-    Allowed, Trial, fits_by_sum, has_spare_memory, leaves_room, passes_as_it_is, passes_totals,
-    with_free_fix,
+    Allowed, Trial, fits_by_sum, has_spare_memory, lacks_hardware, leaves_room, passes_as_it_is,
+    passes_totals, with_free_fix,
 };
 use super::upgrade::{self, Upgrade, is_same_size};
 
@@ -220,8 +219,8 @@ impl PurchaseSearch<'_> {
         is_upper_bound: &mut bool,
     ) -> Option<Action> {
         let plan = &self.start.then.plan;
-        let candidates = purchases_of(plan, model, MAX_HOSTS);
-        let candidates = Vec::from_iter(candidates.take_while(|bought| bought.hosts() <= limit));
+        let mut candidates = HostPurchase::candidates(plan, &model, MAX_HOSTS);
+        candidates.retain(|bought| bought.hosts() <= limit);
         let mut last = candidates.len().checked_sub(1)? as u32;
         let first = first_passing(0, last, |position| {
             let proposed = candidates[position as usize].added_to(plan);
@@ -240,7 +239,10 @@ impl PurchaseSearch<'_> {
             let fix = Fix::Buy(vec![candidates[position as usize].clone()]);
             let part = Part::new(fix.clone(), layout::changes(&fix, plan));
             let action = self.trial.passing(self.start, part, allowed);
-            let action = action.map(|action| self.trial.with_gainful_setting(action));
+            let action = action.map(|action| match allowed {
+                Allowed::Repairs => action,
+                _ => self.trial.with_gainful_setting(action),
+            });
             let action = action.filter(|action| !self.needs_room || leaves_room(action));
             action.map(|action| found = Some(action)).is_some()
         });
@@ -263,6 +265,13 @@ impl PurchaseSearch<'_> {
             passes_totals(&plan, result.answers()) && matches!(search(), Answer::Placed(_))
         })
     }
+}
+
+/// The start, followed by the fewest hosts that need no setting and no placement. `None` if
+/// hardware is not what it lacks.
+pub(super) fn plain_hosts(trial: Trial, start: &Action) -> Option<Action> {
+    let search = PurchaseSearch { trial, start, is_forced: false, needs_room: false };
+    Some(lacks_hardware(start).then(|| search.of_any_model(Allowed::Repairs))??.action)
 }
 
 /// Whether the CPU or the disk space allows no further VM, whatever the memory.

@@ -20,6 +20,7 @@ use headroom_solver::packing::budget;
 use headroom_solver::survival::{Health, Verdict};
 
 use super::super::growth::{grown, growth};
+use super::super::host_classes::most_common_host;
 use super::super::hosts::{ClassPurchase, Purchases, purchases_by_class};
 use super::super::moves::moves_towards;
 use super::super::recommendation::Baseline;
@@ -31,7 +32,6 @@ use super::disks::{
     add_disk_space, disk_space_steps, protection_with_drives, storage_survival_steps,
 };
 use super::draft::{Draft, plan_after};
-use super::hardware;
 use super::no_fix::UnappliedFixes;
 use super::witness::{
     can_tie, supported_witness, witness_for_more_hosts, witness_for_quorum, witness_for_sites,
@@ -42,6 +42,9 @@ use crate::outage::service::{has_anti_affinity, spread_nodes};
 
 /// Growth beyond this month is ignored, because hosts are not ordered two years ahead.
 const MAX_LEAD_MONTHS: u32 = 24;
+
+/// The most hosts for each domain that are tried if those that growth needs by capacity fail a check.
+const MAX_GROWTH_HOSTS: u32 = 3;
 
 /// The readiness check that the redundant VMs of a service run on separate hosts.
 const SEPARATION_CHECK: &str = "S1";
@@ -438,8 +441,10 @@ impl StepSearch<'_> {
         // The candidates are lazy, so this search runs only if more disk space is not enough.
         let by_capacity =
             std::iter::once_with(|| find_purchase_options(&grown, target, self.effort)).flatten();
+        let by_count = (most_common_host(self.plan).into_iter())
+            .flat_map(|model| HostPurchase::candidates(self.plan, &model, MAX_GROWTH_HOSTS));
         let purchases = by_capacity
-            .chain(hardware::purchases(self.plan).map(|bought| vec![bought]))
+            .chain(by_count.map(|bought| vec![bought]))
             .map(|bought| vec![Fix::BuyLater { month, bought }]);
         let candidates = [disk_space_steps(&grown, Some(month))].into_iter().chain(purchases);
         let covers_growth = |action: &Action| {

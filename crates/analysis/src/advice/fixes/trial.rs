@@ -261,7 +261,7 @@ pub(crate) fn passes(plan: &Plan, answers: &Answers) -> bool {
 }
 
 /// Whether the capacity and restart checks are acceptable.
-pub(super) fn restarts_all(answers: &Answers) -> bool {
+fn restarts_all(answers: &Answers) -> bool {
     let summary = answers.summary();
     [CheckKind::Capacity, CheckKind::Restart].map(|check| summary.state(check).is_acceptable())
         == [true; 2]
@@ -285,4 +285,13 @@ pub(crate) fn lacks_disk_space(answers: &Answers) -> bool {
     let mut pools = answers.ground.data.iter().flat_map(|storage| &storage.pools);
     answers.cluster.disk_shortfall().is_some()
         || pools.any(|pool| pool.max_capacity().is_some_and(|space| pool.storage.used > space))
+}
+
+/// Whether more memory or cores can help after these repairs.
+pub(super) fn lacks_hardware(start: &Action) -> bool {
+    let answers = &start.then.answers;
+    // If the scheduler picks a host without the VM's disks, only a rule fixes that reliably.
+    let is_misplaced = fits_by_sum(&answers.cluster)
+        && answers.restart.finding.iter().any(|finding| !finding.misplaced.is_empty());
+    !restarts_all(answers) && !is_misplaced || lacks_cores(&start.then.plan, &answers.cluster)
 }
