@@ -161,7 +161,8 @@ impl<Test: FnMut(u32, bool) -> Option<(Side, Trial)>> Bisection<Test> {
 
     /// Bisects with quick tests between two numbers, for the last one whose side `is_low`.
     fn probe_between(&mut self, low: i64, high: i64, is_low: fn(Side) -> bool) {
-        last_passing(0, (high - low) as usize, |offset| {
+        // The ends cross if a number below the undecided one has turned out to be above the threshold.
+        last_passing(0, (high - low).max(0) as usize, |offset| {
             is_low(self.probe(low + offset as i64, false))
         });
     }
