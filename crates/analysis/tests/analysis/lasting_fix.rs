@@ -115,7 +115,8 @@ fn assert_same_moves(analysis: &Analysis, fix: &Action, seed: u64) {
     assert_eq!(change.answers().placement, fix.then.answers.placement, "seed {seed}");
     let targets =
         |moves: &Moves| Vec::from_iter(moves.steps.iter().map(|step| (step.unit, step.to)));
-    let [Fix::Move(moved)] = &fixes_of(fix)[..] else {
+    let layout = Vec::from_iter(fix.fixes().filter(|fix| fix.changes_layout()));
+    let [Fix::Move(moved)] = layout[..] else {
         panic!("seed {seed}: {}", action_title(fix));
     };
     assert_eq!(

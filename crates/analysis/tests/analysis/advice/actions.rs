@@ -183,7 +183,9 @@ fn more_data_copies_can_require_more_hosts() {
     plan.storage.protection = Some(Protection::ThreeCopies);
     let fixes = recommend(&plan, 1);
     let action = &fixes.actions[0];
-    let [Fix::Buy(_), Fix::Protect(Protection::FourCopies)] = &fixes_of(action)[..] else {
+    let [Fix::Buy(_), Fix::Protect(Protection::FourCopies), Fix::AddMonitors(_)] =
+        &fixes_of(action)[..]
+    else {
         panic!("{:?}", fixes_of(action));
     };
     assert_eq!((action.then.plan.host_count(), tolerated_after(action)), (5, Some(2)));
