@@ -19,12 +19,12 @@ use super::super::recommendation::record;
 use super::super::recommendation::{Assessed, Baseline, Change, Rejection};
 use super::draft::Draft;
 use super::evaluation::{Deficiency, PlanEvaluation};
+use super::fix::{Cost, Fix, Role};
 use super::grounds::Grounds;
 use super::host_purchase::HostPurchase;
 use super::no_fix::NoFix;
 use super::part::{self, Part};
 use super::placement_change::PlacementChange;
-use super::purpose::{Cost, Fix, Role};
 use super::sacrifice::{self, Sacrifice};
 
 /// Fixes that belong together, and their assessed result. Its fields are public, so its changes are

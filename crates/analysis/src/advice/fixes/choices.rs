@@ -14,12 +14,12 @@ use headroom_solver::validate;
 
 use super::super::recommendation::Baseline;
 use super::action::Action;
+use super::direct::may_lack_inventory;
 use super::evaluation::PlanEvaluation;
-use super::fix::may_lack_inventory;
+use super::fix::Fix;
 use super::no_fix::UnappliedFixes;
 use super::purchase::{NewHosts, PurchaseSearch, Upgrades};
 use super::purchase_order::{hosts_come_first, usual_size_comes_first};
-use super::purpose::Fix;
 use super::recovery::Recovery;
 use super::trial::{Trial, fits_by_sum, lacks_hardware, passes, passes_totals};
 use super::{cause, exceptions, upgrade, wide_vms};

@@ -2,7 +2,7 @@
 //! stay down with their hosts.
 
 use super::action::Action;
-use super::purpose::{Assumption, Binding, Fix, Role};
+use super::fix::{Assumption, Binding, Fix, Role};
 
 /// The condition under which a cluster recovers. It has at least one assumption, tie or version.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 use headroom_assess::assess::Answers;
 use headroom_model::model::Plan;
 
-use super::purpose::Fix;
+use super::fix::Fix;
 
 /// Whether the cluster has two hosts, and a third vote would let one of them fail.
 pub(super) fn lacks_witness_node(plan: &Plan, answers: &Answers) -> bool {

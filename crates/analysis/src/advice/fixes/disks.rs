@@ -17,7 +17,7 @@ use headroom_solver::validate;
 
 use super::super::change::{add_drives, assumed_drives};
 use super::draft::plan_after;
-use super::purpose::Fix;
+use super::fix::Fix;
 
 /// Maximum drives per host: the bays of a 2U server.
 const MAX_DRIVES: u32 = 24;

@@ -7,9 +7,9 @@ use headroom_model::model::{Assumable, Plan};
 
 use super::super::recommendation::edit::{EditedPlan, assumption};
 use super::super::recommendation::{Change, record};
+use super::fix::Fix;
 use super::layout;
 use super::part::{self, Part};
-use super::purpose::Fix;
 
 /// The parts of an action that is not assessed yet.
 #[derive(Clone)]

@@ -3,7 +3,7 @@
 use headroom_assess::scheduler::Prediction;
 
 use super::action::Action;
-use super::purpose::Fix;
+use super::fix::Fix;
 
 impl Action {
     /// The VMs that the cluster manager moves, restarts or stops by itself once the action is

@@ -1,412 +1,459 @@
-//! Direct fixes for checks that no change of capacity, quorum or redundancy can make pass.
+//! The kinds of [`Fix`], with the cost, stage and role of each.
 //!
-//! Each function edits a draft as if the administrator had made the fix, and returns a `Fix` that
-//! describes it. Later fixes see the earlier edits, but `current` is not assessed again. For
-//! example, `share_disks` follows `enable_ha`, because it changes only protected (highly available)
-//! VMs.
+//! `Fix::traits` lists all kinds, so a new one does not compile until it is classified.
 
-use std::collections::BTreeSet;
+use std::sync::Arc;
 
-use headroom_assess::assess::Answers;
-use headroom_assess::assess::checks::cpu::{
-    MAX_VCPUS_PER_CORE, UNLIMITED_VCPUS_PER_CORE, uses_default_ratio, vcpus_and_cores,
-    vcpus_by_load,
-};
-use headroom_assess::assess::checks::{
-    CheckState, Summary, decisive_guess, impossible_overcommit, tiering,
-};
-use headroom_assess::scheduler::Evidence;
-use headroom_model::base::code;
-use headroom_model::base::sorting::inserted;
-use headroom_model::model::Scheduler;
+use headroom_assess::assess::blocking_rules::VmRule;
+use headroom_model::base::access_gap::AccessGap;
 use headroom_model::model::{
-    Assumable, CheckKind, FailureUnit, HostState, ImportNote, NoteResult, Plan, Power, Priority,
-    StorageKind, WitnessPlace,
+    CheckKind, FailureUnit, Plan, Protection, Scheduler, SharedDisk, Witness,
 };
-use headroom_model::units::CpuRatio;
-use headroom_solver::cluster::PlanRules;
-use headroom_solver::cluster::{Cluster, HostIndex, VmIndex};
+use headroom_model::units::{BitRate, CpuRatio, DiskSpace, Memory};
 
-use super::super::recommendation::Change;
-use super::PlanEvaluation;
-use super::control_plane::enlarge_control_plane;
-use super::disks::add_disk_space;
-use super::draft::Draft;
-use super::part::Part;
-use super::purpose::{Fix, Role};
-use super::restrictions::release_bound_vms;
-use super::search::Goal;
-use super::tied_vms::{expects_restart, may_need_device};
+use super::super::change::host_names_by_group;
+use super::super::relocation::Relocation;
+use super::host_purchase::HostPurchase;
+use super::placement_change::PlacementChange;
 
-/// Whether VMs or hosts may be missing. Neither missing vCPU counts nor a format without host
-/// states suggest that.
-pub(crate) fn may_lack_inventory(plan: &Plan, summary: &Summary) -> bool {
-    let mut doubts = plan
-        .import_notes
-        .iter()
-        .filter(|note| note.check == CheckKind::Inventory && note.result != NoteResult::Read);
-    let lacks_only_details =
-        doubts.clone().count() > 0 && doubts.all(|note| subject(note) != CheckKind::Inventory);
-    !summary.state(CheckKind::Inventory).is_acceptable() && !lacks_only_details
+/// One thing that an administrator does, accepts or finds out.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Fix {
+    // Work that prepares the hosts and VMs.
+    /// Enable HA for the cluster.
+    EnableHa,
+    /// Enable host monitoring, without which vSphere HA restarts nothing.
+    EnableHostMonitoring,
+    /// Enable HA for the VMs, none of which is protected.
+    ProtectVms,
+    /// Let vSphere DRS move VMs by itself, so that it frees capacity after a failover.
+    AutomateDrs,
+    /// Return hosts to service, because protected VMs are down without them.
+    RestoreHosts {
+        /// The names of the hosts.
+        hosts: Vec<String>,
+        /// The names of the VMs.
+        vms: Vec<String>,
+    },
+    /// Correct the failure that the import found for this check.
+    CorrectFinding(CheckKind),
+    /// Give the highly available VMs with these names disks and devices that every host has.
+    ShareDisks(Vec<String>),
+    /// Give the other hosts the storage, networks and devices of the VMs with these names.
+    ShareAccess(Vec<String>),
+    /// Give the other hosts one network or datastore, or remove an image or device.
+    ProvideAccess(AccessGap),
+    /// Replace Corosync's `two_node` option with a quorum device.
+    ReplaceTwoNode,
+    /// Run KubeVirt's control plane on this many hosts.
+    EnlargeControlPlane(u32),
+    /// Add a node that runs only etcd beside the two hosts of a KubeVirt cluster.
+    AddWitnessNode,
+    /// Run Ceph monitors on the hosts with these names.
+    AddMonitors(Vec<String>),
+    /// Wait until the copies on the hosts with these names have been rebuilt.
+    AwaitRebuild(Vec<String>),
+    /// Restore the redundancy of the volumes with these names.
+    RepairVolumes(Vec<String>),
+    /// Add this much space to the shared datastores.
+    AddDiskSpace(DiskSpace),
+    /// Add this much memory to each host in service.
+    AddMemory(Memory),
+    /// Add memory to some hosts. The others need none.
+    AddMemoryTo {
+        /// The names of the hosts.
+        hosts: Vec<String>,
+        /// The amount for each of them.
+        memory: Memory,
+    },
+    /// Give VMs only as many vCPUs as the hosts that remain after a failure can run.
+    ReduceVcpus {
+        /// The names of the VMs.
+        vms: Vec<String>,
+        /// The new number of vCPUs of each.
+        vcpus: u32,
+    },
+
+    // Work on the layout.
+    /// Add a witness.
+    Witness {
+        /// The kind of the witness.
+        kind: Witness,
+        /// Whether it must be in a third location, independent of the hosts.
+        is_elsewhere: bool,
+    },
+    /// Move the witness to a third location.
+    ThirdPlace,
+    /// Return the hosts with these names to service.
+    Return(Vec<String>),
+    /// Move VMs to other hosts.
+    Move(Arc<PlacementChange>),
+    /// Switch the storage to this protection scheme.
+    Protect(Protection),
+    /// Store the copies of the data in separate fault domains or sites.
+    KeepCopiesApart(FailureUnit),
+    /// Move these external pools to a third location. Pool 0 is `plan.storage`.
+    StorageElsewhere(Vec<usize>),
+    /// Move the witness of host-based storage to a third location.
+    DataWitnessElsewhere,
+    /// Meet the requirement of a readiness check.
+    Settle {
+        /// The code of the check.
+        code: &'static str,
+        /// How to make the check pass.
+        remedy: &'static str,
+    },
+    /// Replace disk-only quorum with the platform's default, in which the hosts vote.
+    HostsVote,
+    /// Connect the hosts that store the disks at this link speed.
+    LinkSpeed(BitRate),
+    /// Switch the services at these indices to this kind of shared disk.
+    SharedDisk(SharedDisk, Vec<usize>),
+    /// Add an anti-affinity rule for the VMs of each service at these indices.
+    KeepApart(Vec<usize>),
+    /// Patch only as many hosts simultaneously as is proved safe.
+    PatchSafely,
+    /// Buy hosts before growth fills the existing ones.
+    BuyLater {
+        /// The month in which not all VMs fit without them.
+        month: u32,
+        /// The hosts that are enough for that month.
+        bought: Vec<HostPurchase>,
+    },
+    /// Buy hosts now.
+    Buy(Vec<HostPurchase>),
+    /// Enlarge external storage.
+    Enlarge {
+        /// The month in which the disks stop fitting, or `None` if they already do not fit.
+        month: Option<u32>,
+        /// The index and new usable size of each pool. Pool 0 is `plan.storage`.
+        pools: Vec<(usize, DiskSpace)>,
+    },
+    /// Add drives to each host that stores data.
+    AddDrives {
+        /// The month in which the disks stop fitting, or `None` if they already do not fit.
+        month: Option<u32>,
+        /// The index of each pool, and the drives to add per host. Pool 0 is `plan.storage`. If it has
+        /// only a raw capacity, a drive is a quarter of that.
+        pools: Vec<(usize, u32)>,
+    },
+    /// Drop a placement rule.
+    Lift(VmRule),
+
+    // Work that steers the restarts.
+    /// Switch the platform's scheduler to this mode.
+    SetScheduler(Scheduler),
+    /// Give the VMs with these names a high restart priority.
+    RaisePriority(Vec<String>),
+    /// Install restart preferences for this number of VMs.
+    InstallPreferences(usize),
+    /// Add rules that limit this number of VMs to the hosts that have their disks.
+    RestrictToDisks(usize),
+    /// Make the soft placement rules with these names mandatory.
+    HardenRules(Vec<String>),
+
+    // Acceptances.
+    /// Accept that VMs which a rule keeps on one host each stay down with their hosts.
+    LeaveDown {
+        /// The name of the rule.
+        rule: String,
+        /// The names of the VMs.
+        vms: Vec<String>,
+    },
+    /// Accept that VMs which need their own hosts stay down with them.
+    LeaveBoundDown {
+        /// What they need.
+        binding: Binding,
+        /// The names of the VMs.
+        vms: Vec<String>,
+    },
+    /// Limit the vCPUs per core to the usual maximum.
+    LimitCpu(CpuRatio),
+    /// Accept the present vCPUs per core, by setting this limit.
+    AcceptCpuRatio(CpuRatio),
+    /// Remove the memory overcommitment from the plan, because the platform has none.
+    RemoveOvercommit,
+
+    // Unknowns.
+    /// Supply what the import could not read for this check. The resulting status assumes that it adds no constraint.
+    SupplyInput(CheckKind),
+    /// Verify a finding that a new import would repeat. The resulting status assumes that it adds no constraint.
+    Inspect {
+        /// The check that it leaves unconfirmed.
+        check: CheckKind,
+        /// The finding, or an empty string if a link omitted it.
+        finding: String,
+    },
+    /// Measure the peak CPU load. The resulting status assumes that it fits.
+    MeasureCpu,
+    /// Lower the CPU load or add capacity. The measured load fits at this vCPU-to-core ratio.
+    LimitCpuByLoad(CpuRatio),
+    /// Verify that the active memory fits in the DRAM of hosts with memory tiering.
+    ConfirmActiveMemory,
+    /// Specify whether these labels limit where VMs run. The resulting status assumes that they do not.
+    ConfirmLabels(Vec<String>),
+    /// Verify that the data has the assumed protection.
+    ConfirmProtection(Protection),
+    /// Specify that the disks are on storage that survives the failure of any site.
+    ConfirmSiteStorage,
+    /// Enter the capacity of the storage that replaces the imported one.
+    ConfirmDiskSpace,
+    /// Check that the hosts mount the datastores of the VMs that a merge has added.
+    ConfirmDatastores,
+    /// Verify that the cluster runs this release or a later one, which another part needs.
+    ConfirmVersion(&'static str),
 }
 
-/// Returns the hosts that protected VMs need, and enables HA.
-pub(super) fn restore_ha(draft: &mut Draft, current: &PlanEvaluation) {
-    draft.edit(|plan| restore_hosts(plan, &current.answers.cluster));
-    if current.summary.state(CheckKind::Ha) == CheckState::Fail {
-        enable_ha(draft);
-    }
+/// What binds a VM to its hosts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Binding {
+    /// A device that is passed through.
+    Device,
+    /// A disk that other hosts cannot reach.
+    Disk,
+    /// A list of permitted hosts.
+    Rule,
+    /// Anything else, or something that the plan does not name.
+    Other,
 }
 
-/// Adds the direct fixes for what keeps protected VMs from restarting.
-pub(super) fn remove_obstacles(draft: &mut Draft, current: &PlanEvaluation, goal: Goal) {
-    draft.edit_vms(|plan| release_bound_vms(plan, goal));
-    if goal == Goal::All {
-        draft.edit(add_disk_space);
-    }
-    if draft.plan().specifies_monitors() {
-        draft.parts.extend(add_monitors(draft.plan(), &current.answers, current.answers.target()));
-    }
-    draft.edit(|plan| enlarge_control_plane(plan, &current.answers));
-    if current.summary.state(CheckKind::Ha) == CheckState::Fail {
-        draft.edit(|plan| share_disks(plan, goal));
-    }
-    // A finding about a device can only be corrected by removing the device.
-    let plan = draft.plan();
-    let keeps_device = goal == Goal::Free
-        && plan.vms.iter().any(|vm| may_need_device(vm) && expects_restart(plan, vm));
-    let enables_ha = draft.fixes().any(|fix| *fix == Fix::EnableHa);
-    resolve_notes(draft, &|note| match subject(note) {
-        _ if note.result != NoteResult::Failed || note.limits_to_dram() => None,
-        _ if keeps_device && note.is_about_local_storage() => None,
-        CheckKind::Ha if enables_ha => Some(Fix::EnableHa),
-        kind => Some(Fix::CorrectFinding(kind)),
-    });
+/// A good case that the input cannot show.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Assumption {
+    /// The cluster has only the plan's placement rules.
+    NoFurtherRules,
+    /// The peak CPU load fits after the failures.
+    EnoughCpu,
+    /// The active memory fits in DRAM after the failures.
+    EnoughDram,
+    /// Nothing that the import could not read blocks a restart.
+    NoOtherObstacle,
+    /// All data has this protection.
+    Protection(Protection),
+    /// The storage survives the failure of any site.
+    SiteStorage,
+    /// The disks fit in new storage, or in that of the cluster that they join.
+    DisksFit,
 }
 
-/// The direct fixes for the unconfirmed checks. With `accepts_ratio`, the CPU limit is set to the
-/// present ratio.
-pub(super) fn for_unconfirmed<'a>(
-    plan: &'a Plan,
-    current: &PlanEvaluation,
-    accepts_ratio: bool,
-) -> Draft<'a> {
-    let is_unconfirmed = |kind| current.summary.state(kind) == CheckState::Unconfirmed;
-    let (mut draft, answers) = (Draft::new(plan), &current.answers);
-    if is_unconfirmed(CheckKind::Storage) {
-        confirm_storage(&mut draft, current);
-    }
-    if is_unconfirmed(CheckKind::Restart) && impossible_overcommit(plan).is_some() {
-        draft.edit(|plan| plan.policy.memory_overcommit.take().map(|_| Fix::RemoveOvercommit));
-    }
-    if is_unconfirmed(CheckKind::Quorum) && plan.policy.two_node == Some(true) {
-        draft.edit(|plan| {
-            plan.policy.two_node = Some(false);
-            plan.policy.witness = Some(answers.ground.quorum.recommended_witness());
-            Some(Fix::ReplaceTwoNode)
-        });
-    }
-    if is_unconfirmed(CheckKind::Ha) && plan.vms.iter().all(|vm| vm.is_bound()) {
-        draft.edit(protect_bound_vms);
-        draft.edit(|plan| share_disks(plan, Goal::All));
-    }
-    if is_unconfirmed(CheckKind::Restart) {
-        draft.edit(|plan| harden_rules(plan, answers));
-    }
-    if tiering::check(plan, &answers.cluster).is_some() {
-        resolve_notes(&mut draft, &|note| {
-            note.limits_to_dram().then_some(Fix::ConfirmActiveMemory)
-        });
-    }
-    if !answers.deciding_labels().is_empty() {
-        draft.edit(|plan| {
-            // Another label could decide once the first is ignored.
-            let names = Vec::from_iter(plan.open_labels().into_iter().map(str::to_owned));
-            plan.policy.ignored_labels.extend(names);
-            Some(Fix::ConfirmLabels(answers.deciding_labels().to_vec()))
-        });
-    }
-    resolve_notes(&mut draft, &inspection);
-    resolve_notes(&mut draft, &|note| {
-        (is_unread(note) && !note.limits_to_dram()).then(|| Fix::SupplyInput(subject(note)))
-    });
-    draft.edit(|plan| limit_cpu(plan, current, accepts_ratio));
-    draft
-}
-
-fn confirm_storage(draft: &mut Draft, current: &PlanEvaluation) {
-    let answers = &current.answers;
-    draft.edit(|plan| await_rebuild(plan, current));
-    draft.parts.extend(add_monitors(draft.plan(), answers, answers.target()));
-    draft.edit(|plan| {
-        let volumes = std::mem::take(&mut plan.storage.degraded_volumes);
-        (!volumes.is_empty()).then_some(Fix::RepairVolumes(volumes))
-    });
-    draft.assume(Assumable::Protection, |plan| {
-        plan.storage.protection = Some(decisive_guess(plan, answers)?);
-        plan.storage.protection.map(Fix::ConfirmProtection)
-    });
-    // `ground.data` is the storage model, which is absent if no storage type is specified.
-    if answers.ground.data.is_none() && answers.cluster.failure_unit == FailureUnit::Site {
-        draft.assume(Assumable::StorageKind, |plan| {
-            plan.storage.kind = Some(StorageKind::External);
-            plan.storage.place = Some(WitnessPlace::Elsewhere);
-            Some(Fix::ConfirmSiteStorage)
-        });
-    }
-}
-
-/// Lifts the default vCPU-to-core ratio if the cluster exceeds it. A measured load still applies,
-/// and so does a ratio that the plan specifies.
-pub(super) fn assume_enough_cpu(plan: &mut Plan, cluster: &Cluster) -> Option<Fix> {
-    let (vcpus, cores) = vcpus_and_cores(plan, cluster);
-    if !uses_default_ratio(plan) || vcpus <= cores * MAX_VCPUS_PER_CORE {
-        return None;
-    }
-    plan.policy.vcpu_target = Some(CpuRatio::new(UNLIMITED_VCPUS_PER_CORE));
-    Some(Fix::MeasureCpu)
-}
-
-/// Sets a limit of vCPUs per core, if the measured load requires one or the CPU check lacks one.
-fn limit_cpu(plan: &mut Plan, current: &PlanEvaluation, accepts_ratio: bool) -> Option<Fix> {
-    let (vcpus, cores) = vcpus_and_cores(plan, &current.answers.cluster);
-    let max_by_load = vcpus_by_load(plan, &current.answers.cluster);
-    let policy = &mut plan.policy;
-    if let Some(max_vcpus) = max_by_load.filter(|max_vcpus| vcpus > *max_vcpus && cores > 0) {
-        // This limit expresses the measured load, so that the search for more capacity can meet it.
-        // It is rounded down to hundredths, and is at least 0.01.
-        let limit = CpuRatio::from_thousandths((max_vcpus * 100 / cores).max(1) * 10);
-        if policy.vcpus_per_core.is_some_and(|existing| existing <= limit) {
-            return None;
-        }
-        policy.vcpus_per_core = Some(limit);
-        return Some(Fix::LimitCpuByLoad(limit));
-    }
-    if current.summary.state(CheckKind::Cpu) != CheckState::Unconfirmed
-        || policy.vcpus_per_core.is_some()
-    {
-        return None;
-    }
-    if accepts_ratio {
-        // One more than the average leaves space for VMs that do not divide evenly.
-        let ratio = CpuRatio::new(vcpus.div_ceil(cores.max(1)) + 1);
-        // Replace the target only if the plan has one.
-        policy.vcpu_target = policy.vcpu_target.and(Some(ratio));
-        policy.vcpus_per_core = Some(ratio);
-        return Some(Fix::AcceptCpuRatio(ratio));
-    }
-    let limit = policy.vcpu_target.unwrap_or(CpuRatio::new(MAX_VCPUS_PER_CORE));
-    policy.vcpus_per_core = Some(limit);
-    Some(Fix::LimitCpu(limit))
-}
-
-/// Adds Ceph monitors until a majority survives `target` failures. They go to separate failure units.
-pub(super) fn add_monitors(plan: &Plan, answers: &Answers, target: u32) -> Option<Part> {
-    let cluster = &answers.cluster;
-    let has_ceph = plan.storage_kinds().any(|kind| kind == StorageKind::Ceph);
-    let is_needed = if plan.specifies_monitors() {
-        answers.ground.data.as_ref()?.lacks_monitors(&[], target)
-    } else {
-        has_ceph && target > 1
-    };
-    let needed = 2 * target as usize + 1;
-    if !is_needed || cluster.failure_units.len() < needed {
-        return None;
-    }
-    let group = |host: &HostIndex| &plan.hosts[cluster.host(*host).group];
-    let has_monitor = |host: &HostIndex| group(host).ceph_monitor == Some(true);
-    let missing = needed.saturating_sub(cluster.hosts_in_service().filter(has_monitor).count());
-    let units = cluster.failure_units.iter().filter(|unit| !unit.hosts.iter().any(has_monitor));
-    let added = Vec::from_iter(units.filter_map(|unit| unit.hosts.first().copied()).take(missing));
-    let mut changes = Vec::new();
-    for host in &added {
-        let set = |name: String, value: &str| Change::Set {
-            key: format!("hosts[{name}].cephMonitor"),
-            value: value.to_owned(),
-        };
-        // The first host of a group can have the group's name. Naming the second splits the group.
-        let name = cluster.host_name(*host);
-        if group(host).count > 1 && group(host).name == name {
-            changes.push(set(cluster.host_name(HostIndex(host.0 + 1)), ""));
-        }
-        changes.push(set(name, "yes"));
-    }
-    let names = Vec::from_iter(added.iter().map(|host| cluster.host_label(*host)));
-    (!names.is_empty()).then(|| Part::new(Fix::AddMonitors(names), changes))
-}
-
-fn is_unread(note: &ImportNote) -> bool {
-    matches!(note.result, NoteResult::Unread | NoteResult::NotExported)
-}
-
-/// The check whose input a note is about.
-fn subject(note: &ImportNote) -> CheckKind {
-    match note.check {
-        _ if note.is_about_vcpus() => CheckKind::Cpu,
-        // Such a format lists every host, but not which of them are up.
-        CheckKind::Inventory if note.is_gap() => CheckKind::Quorum,
-        check => check,
-    }
-}
-
-/// The fix for a note that a new import would repeat.
-fn inspection(note: &ImportNote) -> Option<Fix> {
-    if note.is_about_new_storage() {
-        Some(Fix::ConfirmDiskSpace)
-    } else if note.code == Some(code::UNKNOWN_REACH.into()) {
-        Some(Fix::ConfirmDatastores)
-    } else if note.needs_inspection() && is_unread(note) {
-        Some(Fix::Inspect { check: note.check, finding: note.full_text_or("") })
-    } else {
-        None
-    }
-}
-
-/// Enables HA for the cluster. Also protects the VMs, but only if no running VM is protected.
-pub(super) fn enable_ha(draft: &mut Draft) {
-    draft.edit(|plan| {
-        *plan.policy.ha_enabled.as_mut().filter(|is_on| !**is_on)? = true;
-        Some(Fix::EnableHa)
-    });
-    for (code, fix) in [
-        (code::HOST_MONITORING_OFF, Fix::EnableHostMonitoring),
-        (code::RESTART_DISABLED, Fix::ProtectVms),
-    ] {
-        let open = (Some(code.into()), NoteResult::Failed);
-        resolve_notes(draft, &|note| ((note.code, note.result) == open).then(|| fix.clone()));
-    }
-    draft.edit(|plan| {
-        let mut running = plan.vms.iter().filter(|vm| vm.count > 0 && vm.power == Power::Running);
-        if !running.clone().any(|vm| vm.could_restart()) || running.any(|vm| vm.restarts()) {
-            return None;
-        }
-        for vm in plan.vms.iter_mut().filter(|vm| vm.could_restart()) {
-            (vm.highly_available, vm.priority) = (true, vm.priority.min(Priority::Low));
-        }
-        Some(Fix::ProtectVms)
-    });
-}
-
-/// Removes the host binding of highly available VMs that cannot restart elsewhere. The nodes of a
-/// service are bound by design, and stay so.
-fn share_disks(plan: &mut Plan, goal: Goal) -> Option<Fix> {
-    let mut names = Vec::new();
-    for group in 0..plan.vms.len() {
-        let vm = &plan.vms[group];
-        if expects_restart(plan, vm)
-            && !vm.restarts()
-            && (goal == Goal::All || !may_need_device(vm))
-        {
-            let vm = &mut plan.vms[group];
-            // Disks stay local only if they have replicas (`copies_on`).
-            (vm.host_bound, vm.local_disks) = (false, vm.local_disks && !vm.copies_on.is_empty());
-            names.extend(vm.member_names());
+impl Assumption {
+    /// The value in JSON.
+    pub fn key(self) -> &'static str {
+        match self {
+            Assumption::NoFurtherRules => "no-further-rules",
+            Assumption::EnoughCpu => "enough-cpu",
+            Assumption::EnoughDram => "enough-dram",
+            Assumption::NoOtherObstacle => "no-other-obstacle",
+            Assumption::Protection(_) => "data-protection",
+            Assumption::DisksFit => "disks-fit",
+            Assumption::SiteStorage => "site-storage",
         }
     }
-    (!names.is_empty()).then_some(Fix::ShareDisks(names))
 }
 
-/// For each protected VM that is down, returns a host group that may run it to service.
-fn restore_hosts(plan: &mut Plan, cluster: &Cluster) -> Option<Fix> {
-    let (mut groups, mut vms) = (BTreeSet::new(), Vec::new());
-    for (index, vm) in (0..).map(VmIndex).zip(&cluster.vms) {
-        // A VM is not down if it takes part in the placement (`unit`), or still runs on a host in
-        // maintenance (`leaves`).
-        if !vm.restarts || vm.is_stopped || vm.unit.is_some() || vm.leaves.is_some() {
-            continue;
-        }
-        let group = &plan.vms[vm.group];
-        let permitted = group
-            .possible_owners
-            .iter()
-            .chain(&group.copies_on)
-            .chain(&group.storage_hosts)
-            .map(String::as_str);
-        let mut names = group.current_host(vm.member).into_iter().chain(permitted);
-        let unavailable_group = |name: &str| {
-            let mut hosts = plan.hosts.iter();
-            hosts.position(|host| host.state != HostState::InService && host.member(name).is_some())
-        };
-        if let Some(host) = names.find_map(unavailable_group) {
-            groups.insert(host);
-            vms.push(cluster.vm_name(index));
-        }
-    }
-    for group in &groups {
-        plan.hosts[*group].state = HostState::InService;
-    }
-    let hosts = cluster.host_indices().filter(|host| groups.contains(&cluster.host(*host).group));
-    let hosts = hosts.map(|host| cluster.host_name(host)).collect();
-    (!vms.is_empty()).then_some(Fix::RestoreHosts { hosts, vms })
+/// What a part of an action asks of the administrator.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Role {
+    /// A change to the real cluster.
+    Work,
+    /// A decision that only the plan records, such as a VM that may stay down.
+    Acceptance,
+    /// Something to find out. Its changes stand in for the answer, and are never stored.
+    Unknown,
 }
 
-/// Records that the absent hosts store no data any more.
-fn await_rebuild(plan: &mut Plan, current: &PlanEvaluation) -> Option<Fix> {
-    let cluster = &current.answers.cluster;
-    let pools = current.answers.ground.data.as_ref()?.pools.iter();
-    let absent: BTreeSet<_> = inserted(pools.flat_map(|pool| pool.rebuilt_hosts()));
-    for host in &absent {
-        plan.hosts[cluster.host(*host).group].drives = Some(0);
-    }
-    let names = absent.iter().map(|host| cluster.host_name(*host));
-    (!absent.is_empty()).then(|| Fix::AwaitRebuild(names.collect()))
+/// The effort or expense of a fix, ordered from the lowest.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Cost {
+    /// Changing a setting, or using an existing machine.
+    Setting,
+    /// Moving VMs.
+    Moves,
+    /// Work on hosts, networks or storage.
+    Work,
+    /// Buying hardware in a later month.
+    Later,
+    /// Buying hardware now.
+    Purchase,
+    /// Giving up a rule or target of the plan.
+    Wish,
 }
 
-/// Marks each open import note that has a fix as read. For an unknown, the mark is an assumption.
-fn resolve_notes(draft: &mut Draft, fix_for: &dyn Fn(&ImportNote) -> Option<Fix>) {
-    let fix_for = |note: &ImportNote| fix_for(note).filter(|_| note.result != NoteResult::Read);
-    let next = |plan: &Plan| {
-        let fixes =
-            plan.import_notes.iter().filter_map(|note| Some((subject(note), fix_for(note)?)));
-        fixes.min_by_key(|(kind, _)| *kind)
-    };
-    while let Some((_, fix)) = next(draft.plan()) {
-        let code = (fix.role() == Role::Unknown).then_some(code::ASSUMED_HARMLESS.into());
-        draft.edit(|plan| {
-            for note in
-                plan.import_notes.iter_mut().filter(|note| fix_for(note).as_ref() == Some(&fix))
-            {
-                *note = ImportNote { code, ..ImportNote::read(note.check) };
+/// When a fix is made within its action, from the earliest.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Stage {
+    /// It gives a single check what that needs, such as HA, shared disks or memory.
+    Preparation,
+    /// It changes which hosts, votes, copies and rules the cluster has, or where its VMs run. Such
+    /// fixes build on each other, so their order matters.
+    Layout,
+    /// It steers the restarts within that layout.
+    Restarts,
+}
+
+/// How a fix takes part in an action.
+struct Traits {
+    cost: Cost,
+    stage: Stage,
+    needs_import: bool,
+}
+
+impl Fix {
+    /// The fix that leads to a new placement.
+    pub(super) fn moving(plan: &Plan, relocation: Relocation) -> Fix {
+        let Relocation { cluster, placement, moves } = relocation;
+        let places = host_names_by_group(plan, &cluster, &placement);
+        Fix::Move(Arc::new(PlacementChange { cluster, moves, places }))
+    }
+
+    fn traits(&self) -> Traits {
+        let setting =
+            Traits { cost: Cost::Setting, stage: Stage::Preparation, needs_import: false };
+        let layout = |cost| Traits { cost, stage: Stage::Layout, needs_import: false };
+        match self {
+            Fix::EnableHa
+            | Fix::AutomateDrs
+            | Fix::EnableHostMonitoring
+            | Fix::ProtectVms
+            | Fix::RestoreHosts { .. }
+            | Fix::AwaitRebuild(_)
+            | Fix::LimitCpu(_)
+            | Fix::LimitCpuByLoad(_)
+            | Fix::RemoveOvercommit
+            | Fix::ConfirmSiteStorage
+            | Fix::LeaveDown { .. }
+            | Fix::LeaveBoundDown { .. }
+            | Fix::AddMonitors(_)
+            | Fix::EnlargeControlPlane(_)
+            | Fix::AddWitnessNode
+            | Fix::RepairVolumes(_)
+            | Fix::ConfirmProtection(_)
+            | Fix::ConfirmVersion(_)
+            | Fix::ReplaceTwoNode => setting,
+            Fix::CorrectFinding(_)
+            | Fix::SupplyInput(_)
+            | Fix::ConfirmActiveMemory
+            | Fix::ConfirmLabels(_)
+            | Fix::MeasureCpu
+            | Fix::ConfirmDiskSpace
+            | Fix::ConfirmDatastores
+            | Fix::Inspect { .. } => Traits { needs_import: true, ..setting },
+            Fix::SetScheduler(_)
+            | Fix::InstallPreferences(_)
+            | Fix::RestrictToDisks(_)
+            | Fix::RaisePriority(_)
+            | Fix::HardenRules(_) => Traits { stage: Stage::Restarts, ..setting },
+            Fix::AcceptCpuRatio(_) | Fix::ReduceVcpus { .. } => {
+                Traits { cost: Cost::Wish, ..setting }
             }
-            Some(fix)
-        });
+            Fix::AddMemory(_) | Fix::AddMemoryTo { .. } => {
+                Traits { cost: Cost::Purchase, ..setting }
+            }
+            Fix::ShareDisks(_) | Fix::AddDiskSpace(_) => Traits { cost: Cost::Work, ..setting },
+            Fix::ShareAccess(_) | Fix::ProvideAccess(_) => {
+                Traits { cost: Cost::Work, needs_import: true, ..setting }
+            }
+            Fix::Witness { .. }
+            | Fix::ThirdPlace
+            | Fix::DataWitnessElsewhere
+            | Fix::Return(_)
+            | Fix::HostsVote
+            | Fix::KeepApart(_)
+            | Fix::PatchSafely => layout(Cost::Setting),
+            Fix::Move(_) => layout(Cost::Moves),
+            Fix::Protect(_)
+            | Fix::KeepCopiesApart(_)
+            | Fix::StorageElsewhere(_)
+            | Fix::LinkSpeed(_)
+            | Fix::SharedDisk(..)
+            | Fix::Enlarge { month: None, .. }
+            | Fix::AddDrives { month: None, .. }
+            | Fix::Settle { .. } => layout(Cost::Work),
+            Fix::BuyLater { .. } | Fix::Enlarge { .. } | Fix::AddDrives { .. } => {
+                layout(Cost::Later)
+            }
+            Fix::Buy(_) => layout(Cost::Purchase),
+            Fix::Lift(_) => layout(Cost::Wish),
+        }
     }
-}
 
-/// Turns on HA for all running VMs if none has it. They also need [`share_disks`].
-fn protect_bound_vms(plan: &mut Plan) -> Option<Fix> {
-    let mut running: Vec<_> =
-        plan.vms.iter_mut().filter(|vm| vm.count > 0 && vm.power == Power::Running).collect();
-    if running.is_empty()
-        || running.iter().any(|vm| vm.highly_available && vm.priority != Priority::NoAutoStart)
-    {
-        return None;
-    }
-    for vm in &mut running {
-        vm.highly_available = true;
-        vm.priority = vm.priority.min(Priority::Low);
-    }
-    Some(Fix::ProtectVms)
-}
-
-/// Makes soft rules mandatory if only their unknown scores keep Pacemaker's restarts from being confirmed.
-fn harden_rules(plan: &mut Plan, answers: &Answers) -> Option<Fix> {
-    if !plan.schedulers().contains(&Scheduler::PacemakerDefault)
-        || answers.restart.evidence != Evidence::NotModeled
-        || plan.pacemaker_configuration().is_some()
-    {
-        return None;
+    /// The effort or money that it costs.
+    pub fn cost(&self) -> Cost {
+        self.traits().cost
     }
 
-    let rules = PlanRules::from_plan(plan);
-    let soft: Vec<_> =
-        rules.all.iter().filter(|rule| !rule.is_hard && !rule.groups.is_empty()).collect();
-    let names: Vec<String> = soft.iter().map(|rule| rule.name.to_owned()).collect();
-    if soft.iter().any(|rule| rule.declared.is_none()) {
-        plan.policy.anti_affinity_is_hard = Some(true);
+    /// When it is made within its action.
+    pub fn stage(&self) -> Stage {
+        self.traits().stage
     }
-    for rule in plan.rules.iter_mut().filter(|rule| names.contains(&rule.name)) {
-        rule.hard = Some(true);
+
+    /// Whether its stage is [`Stage::Layout`].
+    pub fn changes_layout(&self) -> bool {
+        self.stage() == Stage::Layout
     }
-    (!names.is_empty()).then_some(Fix::HardenRules(names))
+
+    /// Whether it takes effect only after the inventory is imported again.
+    pub(super) fn needs_import(&self) -> bool {
+        self.traits().needs_import
+    }
+
+    /// The new placement, if it moves VMs.
+    pub fn placement(&self) -> Option<&PlacementChange> {
+        match self {
+            Fix::Move(moved) => Some(moved),
+            _ => None,
+        }
+    }
+
+    pub(super) fn role(&self) -> Role {
+        match self {
+            Fix::LeaveDown { .. }
+            | Fix::LeaveBoundDown { .. }
+            | Fix::LimitCpu(_)
+            | Fix::AcceptCpuRatio(_)
+            | Fix::RemoveOvercommit => Role::Acceptance,
+            Fix::LimitCpuByLoad(_)
+            | Fix::ConfirmVersion(_)
+            | Fix::CorrectFinding(CheckKind::Inventory) => Role::Unknown,
+            _ if self.assumption().is_some() => Role::Unknown,
+            _ => Role::Work,
+        }
+    }
+
+    /// The memory that it adds to a host, and the hosts unless all get it.
+    pub fn added_memory(&self) -> Option<(Memory, Option<&[String]>)> {
+        match self {
+            Fix::AddMemory(memory) => Some((*memory, None)),
+            Fix::AddMemoryTo { hosts, memory } => Some((*memory, Some(hosts))),
+            _ => None,
+        }
+    }
+
+    /// The VMs that it frees from their hosts, or lets stay down with them.
+    pub(super) fn vms(&self) -> &[String] {
+        match self {
+            Fix::ProvideAccess(gap) => gap.vms(),
+            Fix::ShareAccess(vms)
+            | Fix::ShareDisks(vms)
+            | Fix::LeaveDown { vms, .. }
+            | Fix::LeaveBoundDown { vms, .. } => vms,
+            _ => &[],
+        }
+    }
+
+    /// The good case that the result assumes, if the fix only supplies information.
+    pub(super) fn assumption(&self) -> Option<Assumption> {
+        match self {
+            Fix::SupplyInput(CheckKind::Rules) | Fix::ConfirmLabels(_) => {
+                Some(Assumption::NoFurtherRules)
+            }
+            Fix::SupplyInput(CheckKind::Cpu) | Fix::MeasureCpu => Some(Assumption::EnoughCpu),
+            Fix::SupplyInput(_) | Fix::Inspect { .. } => Some(Assumption::NoOtherObstacle),
+            Fix::ConfirmProtection(protection) => Some(Assumption::Protection(*protection)),
+            Fix::ConfirmActiveMemory => Some(Assumption::EnoughDram),
+            Fix::ConfirmDiskSpace | Fix::ConfirmDatastores => Some(Assumption::DisksFit),
+            Fix::ConfirmSiteStorage => Some(Assumption::SiteStorage),
+            _ => None,
+        }
+    }
 }

@@ -3,8 +3,8 @@
 use headroom_assess::assess::blocking_rules::VmRule;
 use headroom_model::units::Memory;
 
+use super::fix::Fix;
 use super::host_purchase::HostPurchase;
-use super::purpose::Fix;
 
 /// Why a cluster needs hardware.
 #[derive(Debug, Clone, Default, PartialEq)]

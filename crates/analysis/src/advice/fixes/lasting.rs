@@ -8,8 +8,8 @@ use headroom_assess::assess::Basis;
 use super::super::recommendation::Baseline;
 use super::action::Action;
 use super::evaluation::PlanEvaluation;
+use super::fix::Fix;
 use super::no_fix::UnappliedFixes;
-use super::purpose::Fix;
 use super::restart::{self, Method};
 
 /// The smallest gain in VMs that counts as much larger.

@@ -8,7 +8,7 @@ use headroom_model::model::{HostState, Plan, Witness, WitnessPlace};
 use super::super::change::add_drives;
 use super::super::protection::change_protection;
 use super::super::recommendation::{Change, record};
-use super::purpose::Fix;
+use super::fix::Fix;
 
 /// The changes that make this fix in a plan. A fix of another stage has none here, because it gets
 /// them from the edit that finds it.

@@ -16,10 +16,10 @@
 //! | File | Contents |
 //! |---|---|
 //! | [`evaluation`] | The assessment of a plan, and the comparison of two |
-//! | `purpose`, `placement_change`, `host_purchase` | The kinds of fixes, and their data |
+//! | `fix`, `placement_change`, `host_purchase` | The kinds of fixes, and their data |
 //! | `layout` | The changes of a fix to hosts, quorum, storage, rules or the placement |
 //! | `more_vms` | A free change that raises the headroom |
-//! | `fix`, `control_plane` | Direct fixes for single checks, such as enabling HA |
+//! | `direct`, `control_plane` | Direct fixes for single checks, such as enabling HA |
 //! | `search`, `disks`, `witness`, `setting_change` | The search for fixes of the layout |
 //! | `restart` | The search for fixes of the restart check |
 //! | `restrictions` | Missing networks, datastores and devices, and rules with one VM per host |
@@ -41,6 +41,7 @@ mod cause;
 mod choices;
 mod condition;
 mod control_plane;
+mod direct;
 mod disks;
 mod draft;
 mod effect;
@@ -59,7 +60,6 @@ mod placement_change;
 mod planner;
 mod purchase;
 mod purchase_order;
-mod purpose;
 mod recovery;
 pub(crate) mod restart;
 
@@ -89,8 +89,9 @@ use super::shared::SharedSearches;
 pub use action::Action;
 pub(crate) use choices::Hardware;
 pub use condition::{Condition, Tie};
+pub(crate) use direct::may_lack_inventory;
 pub use evaluation::{Deficiency, PlanEvaluation};
-pub(crate) use fix::may_lack_inventory;
+pub use fix::{Assumption, Binding, Cost, Fix, Stage};
 pub use host_purchase::HostPurchase;
 pub use lasting::is_much_larger;
 pub use more_vms::HeadroomGain;
@@ -98,7 +99,6 @@ use no_fix::UnappliedFixes;
 pub use part::Part;
 pub use placement_change::PlacementChange;
 use planner::{ActionCandidates, KnownActions};
-pub use purpose::{Assumption, Binding, Cost, Fix, Stage};
 pub(crate) use recovery::Recovery;
 use trial::Trial;
 
@@ -171,7 +171,7 @@ pub(crate) fn from_assessment(
     let mut released = plan.clone();
     restrictions::release_bound_vms(&mut released, search::Goal::All);
     let mut confirmations =
-        Vec::from_iter(fix::for_unconfirmed(&released, &current, false).fixes().cloned());
+        Vec::from_iter(direct::for_unconfirmed(&released, &current, false).fixes().cloned());
     if exceeds_default_ratio(plan, &current.answers.cluster) {
         // The assumed ratio needs a measurement, and not a limit that the cluster would fail.
         let limits = confirmations.iter_mut().filter(|fix| matches!(fix, Fix::LimitCpu(_)));

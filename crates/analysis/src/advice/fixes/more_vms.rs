@@ -18,8 +18,8 @@ use super::super::headroom::{ChosenHosts, VerifiedHeadroom};
 use super::super::recommendation::{Assessed, Baseline};
 use super::super::relocation::{Relocation, existing_part, relocate_requiring};
 use super::action::Action;
+use super::fix::Fix;
 use super::no_fix::{NoFix, UnappliedFixes};
-use super::purpose::Fix;
 use super::restart::{self, Method};
 use crate::advice::moves::MoveMethod;
 

@@ -15,8 +15,8 @@ use headroom_model::model::Plan;
 use super::super::recommendation::{Assessed, Baseline, Change};
 use super::action::Action;
 use super::evaluation::Deficiency;
+use super::fix::{Cost, Fix, Role};
 use super::part;
-use super::purpose::{Cost, Fix, Role};
 use super::tied_vms::{expects_restart, left_down};
 
 /// The action without the parts that its result does not need.

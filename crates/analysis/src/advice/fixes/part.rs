@@ -7,9 +7,9 @@ use headroom_assess::assess::Answers;
 
 use super::super::moves::moves_towards;
 use super::super::recommendation::Change;
+use super::fix::Fix;
 use super::host_purchase::HostPurchase;
 use super::placement_change::PlacementChange;
-use super::purpose::Fix;
 
 /// A fix, with the changes that stand for it.
 #[derive(Debug, Clone)]

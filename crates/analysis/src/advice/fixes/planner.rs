@@ -18,16 +18,16 @@ use headroom_solver::survival::Verdict;
 use super::super::recommendation::{Baseline, Rejection};
 use super::super::shared::SharedSearches;
 use super::action::Action;
-use super::draft::Draft;
-use super::evaluation::{Deficiency, PlanEvaluation};
-use super::fix::{
+use super::direct::{
     add_monitors, assume_enough_cpu, for_unconfirmed, may_lack_inventory, remove_obstacles,
     restore_ha,
 };
+use super::draft::Draft;
+use super::evaluation::{Deficiency, PlanEvaluation};
+use super::fix::{Cost, Fix};
 use super::more_vms;
 use super::needed::only_needed;
 use super::no_fix::{NoFix, UnappliedFixes};
-use super::purpose::{Cost, Fix};
 use super::restart::Method;
 use super::search::Goal;
 use super::witness::TIE_CHECK;

@@ -18,10 +18,10 @@ use headroom_solver::validate;
 use super::super::host_classes::host_classes;
 use super::super::recommendation::Assessed;
 use super::action::Action;
+use super::fix::Fix;
 use super::host_purchase::HostPurchase;
 use super::layout;
 use super::part::Part;
-use super::purpose::Fix;
 use super::trial::{
     Allowed, Trial, fits_by_sum, has_spare_memory, lacks_hardware, leaves_room, passes_as_it_is,
     passes_totals, with_free_fix,

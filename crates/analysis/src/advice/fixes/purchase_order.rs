@@ -7,7 +7,7 @@ use headroom_model::model::{Plan, PlatformId};
 use headroom_model::units::Memory;
 
 use super::action::Action;
-use super::purpose::Fix;
+use super::fix::Fix;
 
 /// A purchase leaves little room if fewer VMs than this fit afterward.
 const MIN_ROOM: u32 = 4;

@@ -20,10 +20,10 @@ use super::super::shared::SharedSearches;
 use super::action::Action;
 use super::draft::Draft;
 use super::evaluation::PlanEvaluation;
+use super::fix::Fix;
 use super::no_fix::UnappliedFixes;
-use super::purpose::Fix;
 use super::search::Goal;
-use super::{fix, lasting, more_vms, needed, planner, tied_vms};
+use super::{direct, lasting, more_vms, needed, planner, tied_vms};
 
 /// What a cluster that is Not safe or Unconfirmed can do without a purchase.
 #[derive(Default)]
@@ -75,12 +75,12 @@ impl Recovery {
             );
             let baseline = Baseline::new(plan, &current.answers, effort);
             let free = by_free_steps(baseline, &current, shared, &unapplied, seeks_best);
-            let found = if free.action.is_some() || fix::may_lack_inventory(plan, &current.summary)
-            {
-                free
-            } else {
-                after_concession(baseline, &current, &unapplied, seeks_best).unwrap_or(free)
-            };
+            let found =
+                if free.action.is_some() || direct::may_lack_inventory(plan, &current.summary) {
+                    free
+                } else {
+                    after_concession(baseline, &current, &unapplied, seeks_best).unwrap_or(free)
+                };
             let shorten = |action| needed::only_needed(baseline, action);
             let last_pass = || Recovery {
                 action: found.action.map(shorten),
@@ -153,7 +153,7 @@ fn after_concession(
     let mut tried = None;
     for shares_access in [true, false] {
         let mut draft = with_tied_vms_down(baseline, current, shares_access, true);
-        draft.edit(|plan| fix::assume_enough_cpu(plan, &current.answers.cluster));
+        draft.edit(|plan| direct::assume_enough_cpu(plan, &current.answers.cluster));
         let plan = draft.plan().clone();
         let is_excluded =
             !seeks_best && draft.fixes().any(|fix| matches!(fix, Fix::LeaveDown { .. }));
@@ -180,14 +180,14 @@ pub(super) fn with_tied_vms_down<'a>(
 ) -> Draft<'a> {
     let (mut draft, cluster) = (Draft::new(baseline.plan), &current.answers.cluster);
     if shares_access {
-        fix::restore_ha(&mut draft, current);
+        direct::restore_ha(&mut draft, current);
     } else {
-        fix::enable_ha(&mut draft);
+        direct::enable_ha(&mut draft);
     }
     // A VM that its rule keeps down anyway gains nothing from shared disks, so it keeps its own.
     let mut released = draft.clone();
     if shares_access {
-        fix::remove_obstacles(&mut released, current, Goal::Free);
+        direct::remove_obstacles(&mut released, current, Goal::Free);
     }
     released.edit_vms(|plan| tied_vms::leave_bound_down(plan, cluster));
     let mut ties = Vec::new();
@@ -199,7 +199,7 @@ pub(super) fn with_tied_vms_down<'a>(
         });
     }
     if shares_access {
-        fix::remove_obstacles(&mut draft, current, Goal::Free);
+        direct::remove_obstacles(&mut draft, current, Goal::Free);
     }
     draft.edit_vms(|plan| {
         let bound = tied_vms::leave_bound_down(plan, cluster);

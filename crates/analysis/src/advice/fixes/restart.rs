@@ -23,9 +23,9 @@ use super::super::relocation::{Relocation, relocate};
 use super::super::shared::SharedSearches;
 use super::action::Action;
 use super::draft::Draft;
+use super::fix::Fix;
 use super::no_fix::NoFix;
 use super::part::Part;
-use super::purpose::Fix;
 use crate::advice::preferences;
 
 /// The number of rounds that raise the priority of one stranded VM each.

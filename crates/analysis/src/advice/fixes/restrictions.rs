@@ -9,8 +9,8 @@ use headroom_model::model::{CheckKind, ImportNote, Plan, Power, VmGroup};
 use super::super::recommendation::Baseline;
 use super::action::Action;
 use super::draft::Draft;
+use super::fix::Fix;
 use super::no_fix::NoFix;
-use super::purpose::Fix;
 use super::search::Goal;
 use super::tied_vms::{leave_separated_down, may_need_device};
 

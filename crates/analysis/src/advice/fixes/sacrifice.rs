@@ -3,8 +3,8 @@
 use headroom_model::model::{AccessKind, Plan, Protection};
 
 use super::super::recommendation::Baseline;
+use super::fix::{Cost, Fix};
 use super::part::{self, Part};
-use super::purpose::{Cost, Fix};
 
 /// What keeps an action from being free, from the lesser.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

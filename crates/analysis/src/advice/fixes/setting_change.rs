@@ -4,7 +4,7 @@ use headroom_model::model::{HostState, Plan, Service, SharedDisk};
 use headroom_model::settings::service::{has_node_failover, has_unsupported_disk, supported_disks};
 
 use super::evaluation::Deficiency;
-use super::purpose::Fix;
+use super::fix::Fix;
 use crate::outage::service::has_anti_affinity;
 use crate::readiness::required_storage_speed;
 

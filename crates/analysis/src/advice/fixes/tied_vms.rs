@@ -13,8 +13,8 @@ use headroom_model::model::{CheckKind, FailureUnit, ImportNote, Plan, Power, Pri
 use headroom_model::units::Memory;
 use headroom_solver::cluster::Cluster;
 
+use super::fix::{Binding, Fix};
 use super::part::{self, Part};
-use super::purpose::{Binding, Fix};
 
 /// Bound VMs are few if there are at most this many for each host.
 const FEW_PER_HOST: u64 = 2;

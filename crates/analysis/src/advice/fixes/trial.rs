@@ -15,15 +15,17 @@ use headroom_solver::cluster::{Cluster, Dimension};
 
 use super::super::recommendation::{Assessed, Baseline, assess_current};
 use super::action::Action;
+use super::direct::{
+    add_monitors, assume_enough_cpu, for_unconfirmed, remove_obstacles, restore_ha,
+};
 use super::disks::disk_space_steps;
 use super::draft::Draft;
 use super::evaluation::PlanEvaluation;
-use super::fix::{add_monitors, assume_enough_cpu, for_unconfirmed, remove_obstacles, restore_ha};
+use super::fix::{Cost, Fix, Role};
 use super::lasting::much_larger;
 use super::needed::only_needed;
 use super::no_fix::UnappliedFixes;
 use super::part::{self, Part};
-use super::purpose::{Cost, Fix, Role};
 use super::recovery::{Recovery, with_tied_vms_down};
 use super::restart::{self, Method};
 use super::search::{Goal, quorum_and_storage_steps, return_to_service};

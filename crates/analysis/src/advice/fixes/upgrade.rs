@@ -17,9 +17,9 @@ use headroom_solver::cluster::{Dimension, HostIndex};
 
 use super::super::recommendation::edit::EditedPlan;
 use super::super::recommendation::{Baseline, Change, record};
+use super::fix::Fix;
 use super::no_fix::NoFix;
 use super::part::Part;
-use super::purpose::Fix;
 
 /// The amounts for one host, in GiB. It is assumed that its memory can grow by an eighth at least,
 /// and be doubled at most.

@@ -8,8 +8,8 @@ use headroom_solver::cluster::VmIndex;
 
 use super::super::recommendation::{Baseline, record};
 use super::action::Action;
+use super::fix::Fix;
 use super::part::Part;
-use super::purpose::Fix;
 use super::trial::{Allowed, Trial};
 
 /// At least one such VM.
