@@ -218,8 +218,9 @@ fn a_third_copy_is_free_only_if_it_fits_in_the_measured_space() {
             let expected = is_free.then_some(DiskSpace::from_gigabytes(60_000));
             assert_eq!((second.is_some(), space), (is_free, expected), "{kind:?}");
             let choices = analysis.overview().unwrap().choices();
-            let adds_space =
-                |action: &&Action| matches!(fixes_of(action)[..], [Fix::AddDiskSpace(_)]);
+            let adds_space = |action: &&Action| {
+                matches!(fixes_of(action)[..], [Fix::Protect(_), Fix::AddDiskSpace(_)])
+            };
             assert_eq!(choices.iter().any(adds_space), !is_free, "{kind:?}");
 
             let mut request = Request::default();
