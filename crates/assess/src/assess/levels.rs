@@ -67,11 +67,14 @@ fn all_levels(answers: &Answers, effort: Effort, recounts: bool) -> Vec<Level> {
 }
 
 impl Answers {
-    /// Adds the verdict of the level after the target, if the target is survived.
-    pub fn add_next_level(&mut self, effort: Effort) {
-        let (target, state) = (self.target(), self.placement_state());
+    /// The assessment by which advice is ranked. If the target is survived, it also has the verdict of
+    /// the next level.
+    #[must_use]
+    pub fn with_next_level(mut self, effort: Effort) -> Answers {
+        let target = self.target();
         let is_survived =
             |level: &Level| level.failures == target && level.verdict == Verdict::Survives;
+        let state = self.placement_state();
         if self.levels.last().is_some_and(is_survived)
             && (target as usize) < self.cluster.failure_units.len()
         {
@@ -79,5 +82,6 @@ impl Answers {
             drop(state);
             self.levels.push(level);
         }
+        self
     }
 }

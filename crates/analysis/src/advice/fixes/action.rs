@@ -71,9 +71,9 @@ impl Action {
     /// Checks the changes of these parts. It needs at least one.
     pub(super) fn new(baseline: Baseline, parts: Vec<Part>) -> Result<Action, NoFix> {
         parts.first().ok_or(NoFix::NotFound)?;
-        let Assessed { plan, answers, problems, .. } =
+        let Assessed { plan, answers, .. } =
             Assessed::new(baseline.plan, &part::changes(&parts), baseline.effort)?;
-        let then = PlanEvaluation::new(plan, answers, problems, baseline.effort);
+        let then = PlanEvaluation::new(plan, answers, baseline.effort);
         let sacrifice = sacrifice::greatest(baseline, &parts);
         Ok(Action { sacrifice, ..Action::from_result(parts, then) })
     }

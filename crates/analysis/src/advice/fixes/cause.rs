@@ -108,7 +108,7 @@ fn smaller_purchase(
         return Some(Remainder::Nothing);
     }
     let answers = assess_current(relaxed, effort).ok()?;
-    let current = PlanEvaluation::new(relaxed.clone(), answers, Vec::new(), effort);
+    let current = PlanEvaluation::new(relaxed.clone(), answers, effort);
     let baseline = Baseline::new(relaxed, &current.answers, effort);
     let search = PurchaseSearch {
         trial: Trial { baseline, unapplied: &UnappliedFixes::default() },

@@ -63,8 +63,7 @@ impl Hardware {
             return None;
         }
         let search = || {
-            let problems = answers.warnings.clone();
-            let current = PlanEvaluation::new(plan.clone(), answers.clone(), problems, effort);
+            let current = PlanEvaluation::new(plan.clone(), answers.clone(), effort);
             Hardware::for_plan(plan, current, recovery.action.as_ref(), effort)
         };
         Some(budget::separate(budget::limit(effort), search).0)

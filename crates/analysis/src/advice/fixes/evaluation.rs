@@ -56,14 +56,9 @@ pub enum Deficiency {
 }
 
 impl PlanEvaluation {
-    pub(super) fn new(
-        plan: Plan,
-        mut answers: Answers,
-        problems: Vec<Problem>,
-        effort: Effort,
-    ) -> PlanEvaluation {
+    pub(super) fn new(plan: Plan, answers: Answers, effort: Effort) -> PlanEvaluation {
         // The advice for a cluster that meets its target looks at one more failure.
-        answers.add_next_level(effort.to_decide(&plan));
+        let answers = answers.with_next_level(effort.to_decide(&plan));
         let cluster = &answers.cluster;
         // A readiness check already reports anti-affinity violations.
         let breaks_rules = cluster.breaks_rules() && !cluster.violates_anti_affinity();
@@ -75,12 +70,12 @@ impl PlanEvaluation {
         let lacks =
             deficiencies.into_iter().flatten().chain(readiness_errors(&plan, &answers)).collect();
         let summary = answers.uncounted_summary();
-        PlanEvaluation { assessed: Assessed { plan, answers, summary, problems }, lacks }
+        PlanEvaluation { assessed: Assessed { plan, answers, summary }, lacks }
     }
 
     /// The first platform limit that the plan exceeds. No recommended action fixes it.
     pub fn limit(&self) -> Option<&Problem> {
-        self.problems.iter().find(|problem| LIMIT_CODES.contains(&problem.code.0))
+        self.answers.warnings.iter().find(|problem| LIMIT_CODES.contains(&problem.code.0))
     }
 
     /// Whether the cluster survives any `failures` failures.

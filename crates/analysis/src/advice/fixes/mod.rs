@@ -162,12 +162,7 @@ pub(crate) fn from_assessment(
     effort: Effort,
     on_progress: &mut dyn FnMut(&RecommendedActions),
 ) -> Option<RecommendedActions> {
-    let current = Rc::new(PlanEvaluation::new(
-        plan.clone(),
-        answers.clone(),
-        answers.warnings.clone(),
-        effort,
-    ));
+    let current = Rc::new(PlanEvaluation::new(plan.clone(), answers.clone(), effort));
     let mut released = plan.clone();
     restrictions::release_bound_vms(&mut released, search::Goal::All);
     let mut confirmations =

@@ -67,12 +67,7 @@ impl Recovery {
         }
         let unapplied = UnappliedFixes::default();
         let search = || {
-            let current = PlanEvaluation::new(
-                plan.clone(),
-                answers.clone(),
-                answers.warnings.clone(),
-                effort,
-            );
+            let current = PlanEvaluation::new(plan.clone(), answers.clone(), effort);
             let baseline = Baseline::new(plan, &current.answers, effort);
             let free = by_free_steps(baseline, &current, shared, &unapplied, seeks_best);
             let found =

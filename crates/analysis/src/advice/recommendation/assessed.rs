@@ -23,8 +23,6 @@ pub struct Assessed {
     pub answers: Answers,
     /// Its verdict.
     pub summary: Summary,
-    /// Its warnings.
-    pub problems: Vec<Problem>,
 }
 
 impl Assessed {
@@ -73,8 +71,7 @@ impl Assessed {
     ) -> Result<Assessed, Problem> {
         let plan = EditedPlan::new(plan.clone(), changes)?.finish();
         let answers = budget::trial(|| assess(&plan)).map_err(first_error)?;
-        let problems = answers.warnings.clone();
-        Ok(Assessed { summary: answers.summary(), plan, answers, problems })
+        Ok(Assessed { summary: answers.summary(), plan, answers })
     }
 
     pub(crate) fn plan(&self) -> &Plan {

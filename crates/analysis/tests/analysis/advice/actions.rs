@@ -350,9 +350,8 @@ fn check_actions(plan: &Plan) -> Result<(), TestCaseError> {
             fixes_of(action)
         );
         let effort = EFFORT.to_decide(&action.then.plan);
-        let mut reassessed = assess_fully(&action.then.plan, effort).answers.unwrap().answers;
-        reassessed.add_next_level(effort);
-        prop_assert_eq!(&reassessed, &action.then.answers);
+        let reassessed = assess_fully(&action.then.plan, effort).answers.unwrap().answers;
+        prop_assert_eq!(&reassessed.with_next_level(effort), &action.then.answers);
     }
     // A cluster without running VMs meets any target if it survives the failure of all its hosts.
     let reachable = fixes.now.answers.target();
