@@ -16,8 +16,8 @@ pub fn run() {
     for demanding in Demanding::ALL {
         let plan = demanding.plan();
         let (results, time) = timed(|| assess_fully(&plan, Effort::THOROUGH));
-        let tolerated = results.and_then(|(answers, levels, _)| {
-            answers.capacity_only().with_levels(&levels).tolerated()
+        let tolerated = results.and_then(|(assessment, levels, _)| {
+            assessment.capacity_only().with_levels(&levels).tolerated()
         });
         table.row(&[
             demanding.name().to_owned(),

@@ -177,7 +177,7 @@ fn single_failures(text: &str) -> Option<Level> {
 /// Generates a cluster in Ganeti's text format. Each node keeps `free_percent` of its free memory.
 fn generate_text(hosts: u32, vms: u32, hardware: Hardware, free_percent: u64) -> Option<String> {
     let assessed = AssessedPlan::new(cluster(hosts, vms, hardware))?;
-    text::from_answers(&assessed.answers, free_percent)
+    text::from_assessment(&assessed.assessment, free_percent)
 }
 
 fn ratio(their_time: Duration, our_time: Duration) -> String {

@@ -3,7 +3,7 @@
 use headroom_analysis::advice::fixes::{RecommendedActions, recommend_actions};
 use headroom_analysis::readiness::readiness;
 use headroom_analysis::rules::{RuleComparison, compare};
-use headroom_assess::assess::{Answers, BestCase, CapacityLevels, assess};
+use headroom_assess::assess::{Assessment, BestCase, CapacityLevels, assess};
 use headroom_migration::precopy::outcome;
 use headroom_migration::ranges::LiveSampler;
 use headroom_migration::{Environment, VmInputs};
@@ -20,25 +20,25 @@ pub struct AssessedPlan {
     /// The plan.
     pub plan: Plan,
     /// The results with interactive effort.
-    pub answers: Answers,
+    pub assessment: Assessment,
     levels: CapacityLevels,
     /// The best case with interactive effort.
     pub best_case: BestCase,
 }
 
 /// The whole assessment: the status, the levels beyond the target, and the best case.
-pub fn assess_fully(plan: &Plan, effort: Effort) -> Option<(Answers, CapacityLevels, BestCase)> {
-    let answers = assess(plan, effort).ok()?;
-    let levels = CapacityLevels::search(plan, &answers, effort);
-    let best_case = BestCase::search(plan, &answers, effort);
-    Some((answers, levels, best_case))
+pub fn assess_fully(plan: &Plan, effort: Effort) -> Option<(Assessment, CapacityLevels, BestCase)> {
+    let assessment = assess(plan, effort).ok()?;
+    let levels = CapacityLevels::search(plan, &assessment, effort);
+    let best_case = BestCase::search(plan, &assessment, effort);
+    Some((assessment, levels, best_case))
 }
 
 impl AssessedPlan {
     /// Assesses a plan. Returns `None` if it has errors.
     pub fn new(plan: Plan) -> Option<AssessedPlan> {
-        let (answers, levels, best_case) = assess_fully(&plan, Effort::INTERACTIVE)?;
-        Some(AssessedPlan { plan, answers, levels, best_case })
+        let (assessment, levels, best_case) = assess_fully(&plan, Effort::INTERACTIVE)?;
+        Some(AssessedPlan { plan, assessment, levels, best_case })
     }
 
     /// Validates the plan, and checks whether the current placement survives any single failure.
@@ -52,23 +52,23 @@ impl AssessedPlan {
     /// Checks the current placement against every single failure, without validating the plan
     /// again.
     pub fn check_single_failures(&self) -> Level {
-        survival::level(&self.answers.placement_state(), 1, Effort::INTERACTIVE)
+        survival::level(&self.assessment.placement_state(), 1, Effort::INTERACTIVE)
     }
 
     /// Checks the current placement against every pair of failures.
     pub fn check_failure_pairs(&self) -> Level {
-        survival::level(&self.answers.placement_state(), 2, Effort::THOROUGH)
+        survival::level(&self.assessment.placement_state(), 2, Effort::THOROUGH)
     }
 
     /// Searches for a placement that survives any single failure.
     pub fn plan_placement(&self, effort: Effort) -> Answer {
-        placement::plan(&self.answers.cluster, 1, effort)
+        placement::plan(&self.assessment.cluster, 1, effort)
     }
 
     /// Calculates how many more probe VMs fit.
     pub fn headroom(&self, effort: Effort) -> Headroom {
         headroom_solver::placement::headroom::headroom(
-            &self.answers.cluster,
+            &self.assessment.cluster,
             1,
             &self.best_case.planned,
             effort,
@@ -77,12 +77,12 @@ impl AssessedPlan {
 
     /// Compares each vendor rule with the proved result.
     pub fn compare_rules(&self) -> Vec<RuleComparison> {
-        compare(&self.plan, self.answers.capacity_only().with_levels(&self.levels))
+        compare(&self.plan, self.assessment.capacity_only().with_levels(&self.levels))
     }
 
     /// Runs the readiness checks and counts the findings.
     pub fn check_readiness(&self) -> usize {
-        readiness(&self.plan, &self.answers).len()
+        readiness(&self.plan, &self.assessment).len()
     }
 
     /// Calculates the recommended actions, each with its verdict.

@@ -129,7 +129,7 @@ fn print_breakdown() {
         validate::check(&cluster.plan);
     });
     time_step("prepare the given placement", &|cluster| {
-        cluster.answers.placement_state();
+        cluster.assessment.placement_state();
     });
     time_step("its 64 failures", &|cluster| {
         cluster.check_single_failures();
@@ -162,7 +162,7 @@ fn print_breakdown() {
         cluster.check_readiness();
     });
     time_step_on(&stretched, "downtime of ten services", &|cluster| {
-        services(&cluster.plan, &cluster.answers, Effort::QUICK);
+        services(&cluster.plan, &cluster.assessment, Effort::QUICK);
     });
     time_step("advice, with every verdict", &|cluster| {
         cluster.advice();

@@ -155,5 +155,5 @@ fn changed_verdict(plan: &Plan, short: &Plan) -> Option<Message> {
 }
 
 fn summary(plan: &Plan) -> Option<Summary> {
-    Some(Analysis::for_plan(plan).overview()?.answers().uncounted_summary())
+    Some(Analysis::for_plan(plan).overview()?.assessment().uncounted_summary())
 }

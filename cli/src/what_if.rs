@@ -198,8 +198,8 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         } else if result.is_possible() {
             let accepted = &arguments.requirement.accept;
             let after = Requirement::new(&result.plan, &result.after, failures, accepted);
-            let reboot = result.rebooting().map(|(plan, answers)| {
-                Requirement::new(plan, answers, failures, accepted).during_reboot()
+            let reboot = result.rebooting().map(|(plan, assessment)| {
+                Requirement::new(plan, assessment, failures, accepted).during_reboot()
             });
             let states = [Some(after), reboot];
             unmet = states.iter().flatten().find_map(Requirement::unmet);

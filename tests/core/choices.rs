@@ -80,7 +80,7 @@ fn each_choice_for_a_short_memory_sum_is_practical_and_keeps_its_promise() {
                 check(row.drawback.is_some(), "silent placement");
                 // Real moves are the only cure for a host that is over capacity today.
                 let is_real =
-                    overview.answers().is_placement_known() && choice.purchases().count() > 0;
+                    overview.assessment().is_placement_known() && choice.purchases().count() > 0;
                 check(
                     is_real && !choices[0].needs_placement()
                         || choices

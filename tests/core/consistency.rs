@@ -5,7 +5,7 @@
 //! rolling updates, services, advice, vendor rules, restart tables and the fleet row, from which the monitoring exports
 //! are made.
 //!
-//! `answers.tolerated()` is the reference. It is an `Option`, and the comparisons rely on `None`
+//! `FullAssessment::tolerated` is the reference. It is an `Option`, and the comparisons rely on `None`
 //! being less than `Some(0)`. A *fatal* host or failure unit is one whose failure stops the
 //! cluster, and a *wave* is a set of hosts that a rolling update takes down together.
 
@@ -81,19 +81,19 @@ fn extracts_tolerances_from_current_wording() {
     // Three 16 GiB hosts with a 6 GiB VM each tolerate one failure, which exceeds the target of 0.
     let mut plan = test_support::simple::simple_plan(&[16; 3], &[(6, 0), (6, 1), (6, 2)]);
     plan.policy.tolerate = Some(0);
-    let answers = assess_fully(&plan, EFFORT).answers.unwrap();
-    let takeaway = headroom_text::report::levels::takeaway(answers.capacity_only());
+    let assessment = assess_fully(&plan, EFFORT).assessment.unwrap();
+    let takeaway = headroom_text::report::levels::takeaway(assessment.capacity_only());
     assert_eq!(stated_tolerances(&takeaway), [(1, false)]);
 }
 
 /// Describes each output that contradicts the assessed number of tolerated failures. Checks the
 /// CLI's text, the comparison, the headline, the JSON report and the exports in `kinds`.
 fn inconsistencies(name: &str, plan: &Plan, kinds: &[(&str, &str)]) -> Vec<String> {
-    let assessment = assess_fully(plan, EFFORT);
-    let Some(answers) = &assessment.answers else {
+    let outcome = assess_fully(plan, EFFORT);
+    let Some(assessment) = &outcome.assessment else {
         return Vec::new();
     };
-    let tolerated = answers.tolerated();
+    let tolerated = assessment.tolerated();
     let options = Options::default();
     let analysis = Analysis::new(plan, EFFORT);
     let cli_text = text::from_analysis(&analysis, &options, true);
@@ -112,21 +112,21 @@ fn inconsistencies(name: &str, plan: &Plan, kinds: &[(&str, &str)]) -> Vec<Strin
             format!("{name}: {output_name} states {stated}, the answer is {tolerated:?}")
         }));
     }
-    let headline = answers.summary().headline;
+    let headline = assessment.summary().headline;
     let promised =
         headline.strip_prefix("Any ").and_then(|rest| rest.split(' ').next()?.parse::<u32>().ok());
     if promised > tolerated {
         violations.push(format!("{name}: “{headline}”, the answer is {tolerated:?}"));
     }
-    violations.extend(json_inconsistency(name, answers));
+    violations.extend(json_inconsistency(name, assessment));
     violations
 }
 
 /// Returns a message if `tolerated` differs from the highest survived level, or if a level's
 /// verdict does not follow from its capacity, quorum and storage results.
-fn json_inconsistency(name: &str, answers: &FullAssessment) -> Option<String> {
+fn json_inconsistency(name: &str, assessment: &FullAssessment) -> Option<String> {
     let capacity =
-        FailoverCapacity::by_capacity(answers.capacity_only(), &Options::default(), EFFORT);
+        FailoverCapacity::by_capacity(assessment.capacity_only(), &Options::default(), EFFORT);
     let json = serde_json::to_value(capacity).unwrap();
     let levels = json["levels"].as_array().unwrap();
     let survived = levels.iter().take_while(|level| level["verdict"] == "survives");
@@ -221,11 +221,11 @@ fn quorum_or_storage_failures() -> Vec<(String, Plan)> {
 /// Describes each result that assumes the cluster keeps running although it loses quorum or
 /// storage.
 fn false_promises(plan: &Plan) -> Vec<String> {
-    let assessment = assess_fully(plan, EFFORT);
-    let Some(answers) = &assessment.answers else {
+    let outcome = assess_fully(plan, EFFORT);
+    let Some(assessment) = &outcome.assessment else {
         return Vec::new();
     };
-    let (cluster, quorum_and_storage) = (&answers.cluster, &answers.ground);
+    let (cluster, quorum_and_storage) = (&assessment.cluster, &assessment.ground);
     let stops_cluster =
         |host: &HostIndex| quorum_and_storage.after_host_failure(*host).overall() == Health::Lost;
     let has_fatal_host = cluster.hosts_in_service().any(|host| stops_cluster(&host));
@@ -239,7 +239,7 @@ fn false_promises(plan: &Plan) -> Vec<String> {
     };
 
     // Outages and yearly downtime.
-    let outages = timelines(plan, answers, EFFORT);
+    let outages = timelines(plan, assessment, EFFORT);
     let restarts_vms = |host: &HostIndex| {
         let is_for_host = |outage: &&_| -> bool {
             let outage: &headroom_analysis::outage::Timeline = outage;
@@ -257,7 +257,7 @@ fn false_promises(plan: &Plan) -> Vec<String> {
         !(has_fatal_host && advice_text("outage").contains("restart on other hosts after")),
         "the outage text promises restarts in a stopped cluster",
     );
-    let yearly_downtimes = year(plan, answers, &outages).methods;
+    let yearly_downtimes = year(plan, assessment, &outages).methods;
     let has_cluster_estimate =
         |(method, year): &(Method, Result<_, _>)| *method != Method::Alone && year.is_ok();
     check(
@@ -266,7 +266,7 @@ fn false_promises(plan: &Plan) -> Vec<String> {
     );
 
     // Rolling updates.
-    let update = plan_rolling_update(plan, cluster, &answers.placement, EFFORT);
+    let update = plan_rolling_update(plan, cluster, &assessment.placement, EFFORT);
     for wave in &update.waves {
         let stays_up = quorum_and_storage.is_available_without(&wave.hosts);
         check(stays_up || wave.tolerates.is_none(), "a patch stops the cluster");
@@ -284,8 +284,9 @@ fn false_promises(plan: &Plan) -> Vec<String> {
             takeover: Some(takeover),
             ..Service::default()
         }];
-        for times in
-            services(&with_service, answers, EFFORT).into_iter().flat_map(|service| service.times)
+        for times in services(&with_service, assessment, EFFORT)
+            .into_iter()
+            .flat_map(|service| service.times)
         {
             let mut hosts = cluster.hosts_in_service();
             let patch_stops = hosts.any(|host| !quorum_and_storage.is_available_without(&[host]));
@@ -299,14 +300,14 @@ fn false_promises(plan: &Plan) -> Vec<String> {
 
     // The fleet row.
     let row = FleetCluster::new("", &Analysis::new(plan, EFFORT));
-    let has_capacity = !matches!(answers.best_case.planned, Answer::Impossible(_));
+    let has_capacity = !matches!(assessment.best_case.planned, Answer::Impossible(_));
     // The row counts the failures with which every check passes, so quorum and storage bound it.
     let recovers =
-        |failures| answers.summary_for(plan, failures, Effort::thorough(plan)).status.recovers();
+        |failures| assessment.summary_for(plan, failures, Effort::thorough(plan)).status.recovers();
     let count = row.survives.unwrap_or(0);
     check(
         (1..=count).all(|failures| {
-            recovers(failures) && answers.ground.after(failures).overall() == Health::Kept
+            recovers(failures) && assessment.ground.after(failures).overall() == Health::Kept
         }) && (count as usize == cluster.failure_units.len() || !recovers(count + 1)),
         "the fleet row has a different number of failures",
     );
@@ -316,10 +317,10 @@ fn false_promises(plan: &Plan) -> Vec<String> {
     );
     // The restart table.
     let is_fatal = |unit: &&headroom_solver::cluster::FailureUnit| {
-        answers.fail_unit_in(&answers.placement, unit, EFFORT).stops()
+        assessment.fail_unit_in(&assessment.placement, unit, EFFORT).stops()
     };
     let fatal_units = cluster.failure_units.iter().filter(is_fatal).count();
-    let restart_rows = restarts::table(answers, &answers.placement, EFFORT);
+    let restart_rows = restarts::table(assessment, &assessment.placement, EFFORT);
     let stopped_rows = restart_rows.iter().filter(|row| row.what.ends_with("the cluster stops"));
     check(
         (stopped_rows.count() > 0) == (fatal_units > 0 && !cluster.units.is_empty()),
@@ -332,7 +333,7 @@ fn false_promises(plan: &Plan) -> Vec<String> {
     let stops_on_host_failures = stops_at_target && cluster.failure_unit == FailureUnit::Host;
     check(
         !(stops_on_host_failures
-            && rules::compare(plan, answers.capacity_only()).iter().any(is_confirmed_pass)),
+            && rules::compare(plan, assessment.capacity_only()).iter().any(is_confirmed_pass)),
         "a vendor rule's false pass is rated correct",
     );
     for topic in ["hosts", "growth", "frontier"] {
@@ -360,7 +361,7 @@ fn no_result_ignores_quorum_or_storage_failure() {
     // The search for fixes starts from the same result as the assessment.
     for (name, plan) in quorum_or_storage_failures() {
         let baseline =
-            recommend_actions(&plan, EFFORT).unwrap().now.answers.capacity_only().tolerated();
-        assert_eq!(baseline, assess_fully(&plan, EFFORT).answers.unwrap().tolerated(), "{name}");
+            recommend_actions(&plan, EFFORT).unwrap().now.assessment.capacity_only().tolerated();
+        assert_eq!(baseline, assess_fully(&plan, EFFORT).assessment.unwrap().tolerated(), "{name}");
     }
 }

@@ -56,7 +56,7 @@ fn a_rule_with_one_vm_per_host_needs_one_shutdown() {
 /// How a rolling update first moves the VM `dc1`.
 fn method_in_update(plan: &Plan) -> MoveKind {
     let analysis = Analysis::new(plan, Effort::THOROUGH);
-    let cluster = &analysis.overview().unwrap().answers().cluster;
+    let cluster = &analysis.overview().unwrap().assessment().cluster;
     let steps = &analysis.rolling_update().unwrap().schedule.steps;
     steps.iter().find(|step| cluster.vm_name(step.vm) == "dc1").unwrap().way
 }

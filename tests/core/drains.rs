@@ -29,21 +29,22 @@ fn a_drain_has_the_moves_and_the_time_of_its_wave() {
     for seed in seeds(&[1, 2, 3, 4], 24) {
         let plan = plan_without_saved_vms(seed);
         let analysis = Analysis::new(&plan, Effort::THOROUGH);
-        let answers = analysis.overview().unwrap().answers();
+        let assessment = analysis.overview().unwrap().assessment();
         let update = analysis.rolling_update().unwrap();
         let (wave, lane) = (&update.waves[0], update.schedule.lanes[0]);
         let result = what_if(
             &plan,
-            &[Change::Drain { host: answers.cluster.host_name(lane.host) }],
+            &[Change::Drain { host: assessment.cluster.host_name(lane.host) }],
             Effort::THOROUGH,
         )
         .unwrap();
-        let is_legal =
-            answers.capacity_only().verdict_on(0) == headroom_solver::survival::Verdict::Survives;
-        let Some(steps) = result.steps.filter(|_| answers.is_placement_known() && is_legal) else {
+        let is_legal = assessment.capacity_only().verdict_on(0)
+            == headroom_solver::survival::Verdict::Survives;
+        let Some(steps) = result.steps.filter(|_| assessment.is_placement_known() && is_legal)
+        else {
             continue;
         };
-        assert_eq!(steps.moves.leads_to(&steps.answers.cluster), wave.placement, "seed {seed}");
+        assert_eq!(steps.moves.leads_to(&steps.assessment.cluster), wave.placement, "seed {seed}");
         assert_eq!(steps.moves.total, lane.empty, "seed {seed}");
         compared += 1;
     }
@@ -58,21 +59,21 @@ fn draining_several_hosts_equals_their_wave() {
         plan.vms.truncate(plan.vms.len() / 2);
         plan.operations.hosts_at_once = Some(2);
         let analysis = Analysis::new(&plan, Effort::THOROUGH);
-        let (answers, update) =
-            (analysis.overview().unwrap().answers(), analysis.rolling_update().unwrap());
-        let is_legal =
-            answers.capacity_only().verdict_on(0) == headroom_solver::survival::Verdict::Survives;
+        let (assessment, update) =
+            (analysis.overview().unwrap().assessment(), analysis.rolling_update().unwrap());
+        let is_legal = assessment.capacity_only().verdict_on(0)
+            == headroom_solver::survival::Verdict::Survives;
         let wave = &update.waves[0];
-        if wave.hosts.len() < 2 || !answers.is_placement_known() || !is_legal {
+        if wave.hosts.len() < 2 || !assessment.is_placement_known() || !is_legal {
             continue;
         }
-        let names = wave.hosts.iter().map(|host| answers.cluster.host_name(*host));
+        let names = wave.hosts.iter().map(|host| assessment.cluster.host_name(*host));
         let drains = Vec::from_iter(names.map(|host| Change::Drain { host }));
         let Some(steps) = what_if(&plan, &drains, Effort::THOROUGH).unwrap().steps else {
             continue;
         };
         let lanes = update.schedule.lanes.iter().filter(|lane| lane.wave == 0);
-        assert_eq!(steps.moves.leads_to(&steps.answers.cluster), wave.placement, "seed {seed}");
+        assert_eq!(steps.moves.leads_to(&steps.assessment.cluster), wave.placement, "seed {seed}");
         assert_eq!(Some(steps.moves.total), lanes.map(|lane| lane.empty).max(), "seed {seed}");
         compared += 1;
     }
@@ -118,26 +119,32 @@ fn every_output_gives_a_vm_the_same_way_to_move() {
     for seed in seeds(&[], 40) {
         let plan = plan_with_varied_mobility(seed);
         let analysis = Analysis::new(&plan, Effort::THOROUGH);
-        let (answers, update) =
-            (analysis.overview().unwrap().answers(), analysis.rolling_update().unwrap());
+        let (assessment, update) =
+            (analysis.overview().unwrap().assessment(), analysis.rolling_update().unwrap());
         let drain =
             what_if(&plan, &[Change::Drain { host: "h1".into() }], Effort::THOROUGH).unwrap();
         let script = headroom_output::export::what_if_script(&drain).unwrap();
         let moves = drain.steps.iter().flat_map(|steps| {
             steps.moves.steps.iter().map(|step| {
-                (steps.answers.cluster.vm_name(steps.answers.cluster.unit(step.unit).vms[0]), step)
+                (
+                    steps
+                        .assessment
+                        .cluster
+                        .vm_name(steps.assessment.cluster.unit(step.unit).vms[0]),
+                    step,
+                )
             })
         });
         let moves = Vec::from_iter(moves);
         for (index, vm) in plan.vms.iter().enumerate() {
             let context = format!("seed {seed}, {}", vm.name);
             let in_window = update.schedule.steps.iter().find(|step| {
-                answers
+                assessment
                     .cluster
                     .unit(step.unit)
                     .vms
                     .iter()
-                    .any(|vm| answers.cluster.vms[*vm].group == index)
+                    .any(|vm| assessment.cluster.vms[*vm].group == index)
             });
             let in_drain = moves.iter().find(|(name, _)| *name == vm.name);
             let quoted = format!("'{}'", vm.name);
@@ -148,7 +155,7 @@ fn every_output_gives_a_vm_the_same_way_to_move() {
                 MoveKind::Live | MoveKind::Quick(QuickReason::LowPriority) => {
                     assert_eq!(in_drain.unwrap().1.time.way, MoveMethod::Live, "{context}");
                     assert!(is_live_in_script, "{context}: {in_script:?}");
-                    assert!(answers.migration[index].live.is_some(), "{context}");
+                    assert!(assessment.migration[index].live.is_some(), "{context}");
                 }
                 MoveKind::Quick(_) => {
                     assert_eq!(in_drain.unwrap().1.time.way, MoveMethod::Quick, "{context}");
@@ -156,7 +163,7 @@ fn every_output_gives_a_vm_the_same_way_to_move() {
                 }
                 _ => {
                     assert!(drain.shut_down.contains(&vm.name) && in_drain.is_none(), "{context}");
-                    assert!(answers.migration[index].live.is_none(), "{context}");
+                    assert!(assessment.migration[index].live.is_none(), "{context}");
                 }
             }
         }

@@ -69,7 +69,7 @@ fn a_service_boots_again_after_each_stop_of_the_cluster() {
         let analysis = Analysis::new(&plan, Effort::QUICK);
         let services = headroom_analysis::outage::service::services(
             &plan,
-            analysis.overview().unwrap().answers(),
+            analysis.overview().unwrap().assessment(),
             Effort::QUICK,
         );
         services[0].times.as_ref().unwrap().year.likely.as_secs()
@@ -116,7 +116,7 @@ fn a_few_large_vms_leave_many_failures_decided() {
             ],
         }),
     );
-    let summary = Analysis::new(&plan, Effort::THOROUGH).overview().unwrap().answers().summary();
+    let summary = Analysis::new(&plan, Effort::THOROUGH).overview().unwrap().assessment().summary();
     assert!(summary.status.recovers(), "{summary:?}");
 }
 
@@ -126,7 +126,7 @@ fn a_target_for_racks_is_not_met_without_racks() {
     for (unit, unmet) in [("host", 0), ("fault-domain", 1)] {
         let plan = plan("proxmox-ve", json!({ "vms": vms, "policy": { "failureUnit": unit } }));
         let summary =
-            Analysis::new(&plan, Effort::THOROUGH).overview().unwrap().answers().summary();
+            Analysis::new(&plan, Effort::THOROUGH).overview().unwrap().assessment().summary();
         assert_eq!(summary.serious_concerns().count(), unmet, "{unit}");
     }
 }

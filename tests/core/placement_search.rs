@@ -37,7 +37,8 @@ fn small_plan(seed: u64) -> Plan {
 }
 
 fn passes(plan: &Plan) -> bool {
-    assess_checks(plan, Effort::THOROUGH).is_ok_and(|answers| answers.summary().status.recovers())
+    assess_checks(plan, Effort::THOROUGH)
+        .is_ok_and(|assessment| assessment.summary().status.recovers())
 }
 
 fn uses_all_hosts(plan: &Plan) -> bool {

@@ -167,18 +167,18 @@ fn printed_words_describe_the_spread() {
     let mut exact = 0;
     for seed in 0..CLUSTERS {
         let plan = cluster(seed);
-        let assessment =
+        let outcome =
             headroom_assess::assess::assess_checks(&plan, headroom_model::settings::Effort::QUICK);
-        let answers = assessment.unwrap();
-        let summary = answers.summary();
+        let assessment = outcome.unwrap();
+        let summary = assessment.summary();
         if !summary.status.recovers() || summary.headline.contains("with the largest") {
             continue;
         }
         // Without “with the largest VMs placed first”, only the smallest size may be uneven, and only by one VM.
         let mut counts = std::collections::BTreeMap::new();
-        for vm in &answers.cluster.vms {
-            let (row, host) = (&plan.vms[vm.group], answers.placement.host_of(vm.unit.unwrap()));
-            let hosts = vec![0; answers.cluster.hosts.len()];
+        for vm in &assessment.cluster.vms {
+            let (row, host) = (&plan.vms[vm.group], assessment.placement.host_of(vm.unit.unwrap()));
+            let hosts = vec![0; assessment.cluster.hosts.len()];
             let size = (row.memory.assigned(), row.highly_available);
             counts.entry(size).or_insert(hosts)[host.unwrap().0 as usize] += 1;
         }

@@ -37,7 +37,7 @@ fn analyzes_and_renders_an_inventory() {
 fn a_cluster_without_ha_is_not_safe() {
     let mut plan = plan();
     plan.policy.ha_enabled = Some(false);
-    let summary = headroom::analyze(&plan).overview().unwrap().answers().summary();
+    let summary = headroom::analyze(&plan).overview().unwrap().assessment().summary();
     assert_eq!(summary.status, SummaryStatus::NotSafe);
     assert_eq!(summary.state(CheckKind::Quorum), CheckState::Pass);
 }

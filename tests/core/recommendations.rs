@@ -155,7 +155,7 @@ fn every_recommendation_gives_the_promised_status() {
             );
             assert_eq!(updates[1]["proved"], true, "seed {seed}");
         }
-        let assessed = assess_fully(&plan, Effort::thorough(&plan)).answers.unwrap();
+        let assessed = assess_fully(&plan, Effort::thorough(&plan)).assessment.unwrap();
         let placed_plan = headroom_analysis::advice::change::placed(
             &plan,
             &assessed.cluster,

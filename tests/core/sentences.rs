@@ -45,12 +45,12 @@ fn all_sentences_are_well_formed() {
     // The last plan has an unnamed VM that cannot be live migrated.
     for seed in seeds.iter().copied().chain([3_271_285_461]) {
         let plan = edge_case_plan(seed);
-        let assessment = assess_fully(&plan, EFFORT);
-        for problem in &assessment.problems {
+        let outcome = assess_fully(&plan, EFFORT);
+        for problem in &outcome.problems {
             check_text(&mut errors, seed, &problem.cause);
             check_text(&mut errors, seed, &problem.action);
         }
-        let Some(answers) = &assessment.answers else {
+        let Some(assessment) = &outcome.assessment else {
             continue;
         };
         assessed += 1;
@@ -69,7 +69,7 @@ fn all_sentences_are_well_formed() {
         let analysis = Analysis::new(&plan, EFFORT);
         let cli_text = text::outline(&analysis, &options, None, true).texts().join("\n");
         check_text(&mut errors, seed, &cli_text);
-        check_text(&mut errors, seed, &describe_failures(answers));
+        check_text(&mut errors, seed, &describe_failures(assessment));
         if seed % 16 == 5 {
             let report = exported(&plan, "report", EFFORT).unwrap();
             check_text(&mut errors, seed, &report.text);
@@ -81,16 +81,16 @@ fn all_sentences_are_well_formed() {
 }
 
 /// The text for every failure of one or two hosts.
-fn describe_failures(answers: &FullAssessment) -> String {
-    let cluster = &answers.cluster;
+fn describe_failures(assessment: &FullAssessment) -> String {
+    let cluster = &assessment.cluster;
     let hosts: Vec<HostIndex> = cluster.hosts_in_service().collect();
     let mut text = String::new();
     for (index, first) in hosts.iter().enumerate() {
         for second in &hosts[index..] {
             let mut failed = vec![*first, *second];
             failed.dedup();
-            let outcome = answers.fail(&failed, EFFORT);
-            let description = failure::failure(cluster, &answers.placement, &outcome);
+            let outcome = assessment.fail(&failed, EFFORT);
+            let description = failure::failure(cluster, &assessment.placement, &outcome);
             let details = [description.why, description.room_made, description.not_restarted];
             for sentence in
                 std::iter::once(description.sentence).chain(details.into_iter().flatten())
@@ -108,12 +108,12 @@ fn all_sentences_agree_on_the_unplaced_vm_and_its_shortfall() {
     let mut reasons_with_vm = 0;
     for seed in test_support::oracle::rotating(plan_count()) {
         let plan = edge_case_plan(seed);
-        let Some(answers) = assess_fully(&plan, EFFORT).answers else {
+        let Some(assessment) = assess_fully(&plan, EFFORT).assessment else {
             continue;
         };
-        for level in &answers.levels {
+        for level in &assessment.levels {
             let Some(worst) = &level.worst else { continue };
-            reasons_with_vm += u32::from(check_reason(seed, &plan, &answers, worst));
+            reasons_with_vm += u32::from(check_reason(seed, &plan, &assessment, worst));
         }
     }
     assert!(reasons_with_vm > 20, "{reasons_with_vm} reasons name a VM");
@@ -133,35 +133,35 @@ fn infeasible_target_fails_in_every_output() {
             0 => EFFORT,
             _ => Effort { sets: 0, ..EFFORT },
         };
-        let Some(answers) = assess_fully(&plan, effort).answers else {
+        let Some(assessment) = assess_fully(&plan, effort).assessment else {
             continue;
         };
-        let target = answers.cluster.failures;
-        let is_refuted = matches!(answers.best_case.planned, Answer::Impossible(_));
-        if !is_refuted || answers.tolerated() >= Some(target) {
+        let target = assessment.cluster.failures;
+        let is_refuted = matches!(assessment.best_case.planned, Answer::Impossible(_));
+        if !is_refuted || assessment.tolerated() >= Some(target) {
             continue;
         }
         // The current placement may survive precisely because it has VMs on hosts where they could
         // not start.
-        if answers.cluster.violates_start_conditions() {
+        if assessment.cluster.violates_start_conditions() {
             continue;
         }
-        let text = verdict(answers.capacity_only());
+        let text = verdict(assessment.capacity_only());
         let context = format!("plan {seed}: {text:#?}");
         // A standalone host gets no status.
-        if answers.cluster.hosts.len() == 1 {
+        if assessment.cluster.hosts.len() == 1 {
             assert_eq!(text.summary.label, "Standalone", "{context}");
             continue;
         }
         assert_eq!(text.status, Status::Broken, "{context}");
         assert!(!text.headline.starts_with("Undecided"), "{context}");
-        let Some(level) = answers.levels.iter().find(|level| level.failures == target) else {
+        let Some(level) = assessment.levels.iter().find(|level| level.failures == target) else {
             continue;
         };
         undecided_levels += u32::from(level.verdict == Verdict::Undecided);
-        assert_eq!(answers.capacity_only().verdict(level), Verdict::Fails, "{context}");
+        assert_eq!(assessment.capacity_only().verdict(level), Verdict::Fails, "{context}");
         let report =
-            FailoverCapacity::by_capacity(answers.capacity_only(), &Options::default(), EFFORT);
+            FailoverCapacity::by_capacity(assessment.capacity_only(), &Options::default(), EFFORT);
         let reported = report.levels.iter().find(|level| level.failures == target);
         assert_eq!(reported.unwrap().verdict, "fails", "{context}");
         let chip = text.chips.iter().find(|chip| chip.failures == target).unwrap();
@@ -172,8 +172,8 @@ fn infeasible_target_fails_in_every_output() {
 
 /// Asserts that the reason for a failing set matches its first unplaced VM and shortfall. Returns
 /// whether the reason names a VM, since there is otherwise nothing to check.
-fn check_reason(seed: u64, plan: &Plan, answers: &FullAssessment, worst: &FailingSet) -> bool {
-    let cluster = &answers.cluster;
+fn check_reason(seed: u64, plan: &Plan, assessment: &FullAssessment, worst: &FailingSet) -> bool {
+    let cluster = &assessment.cluster;
     let Some(Reason::FitsNowhere { kind, shortage }) = &worst.reason else {
         return false;
     };
@@ -182,9 +182,9 @@ fn check_reason(seed: u64, plan: &Plan, answers: &FullAssessment, worst: &Failin
     if cluster.unit_indices().all(|unit| cluster.unit(unit).kind != *kind) {
         return false;
     }
-    let down = levels::down(answers, worst);
+    let down = levels::down(assessment, worst);
     let reason_text = reason(cluster, worst.reason.as_ref().unwrap(), &worst.hosts, &down);
-    let context = format!("plan {seed}: {reason_text} {}", levels::worst_set(answers, worst));
+    let context = format!("plan {seed}: {reason_text} {}", levels::worst_set(assessment, worst));
     let first_unplaced = worst.left_over.first();
     assert!(first_unplaced.is_some(), "{context} of {plan:?}");
     let first_unplaced = first_unplaced.unwrap();
@@ -201,7 +201,7 @@ fn check_reason(seed: u64, plan: &Plan, answers: &FullAssessment, worst: &Failin
             text.trim_end_matches('.').strip_suffix(" short")?.rsplit_once(", is ")?;
         Some(amount.to_owned())
     };
-    let worst_set = levels::worst_set(answers, worst);
+    let worst_set = levels::worst_set(assessment, worst);
     if let (Some(in_reason), Some(in_set)) = (shortfall(&reason_text), shortfall(&worst_set)) {
         assert_eq!(in_reason, in_set, "{context}");
     }

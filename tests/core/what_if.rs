@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use headroom_analysis::what_if::{Change, Obstacle, what_if};
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_document::document;
 use headroom_model::model::{Plan, member_name};
 use headroom_model::settings::Effort;
@@ -29,8 +29,8 @@ fn host_by_vm(plan: &Plan) -> BTreeMap<String, String> {
 }
 
 /// The KiB by which the VMs of each host exceed its memory.
-fn excess_memory(answers: &Answers) -> BTreeMap<String, i64> {
-    let cluster = &answers.cluster;
+fn excess_memory(assessment: &Assessment) -> BTreeMap<String, i64> {
+    let cluster = &assessment.cluster;
     let excess = |host| {
         let units = cluster.unit_indices().filter(|unit| cluster.unit(*unit).home.unwrap() == host);
         let used: i64 =
@@ -74,7 +74,7 @@ fn the_steps_lead_to_a_plan_with_the_promised_status() {
             }
         };
         let saved = document::decode(&document::encode(&result.plan)).unwrap();
-        let reassessed = assess_fully(&saved, Effort::THOROUGH).answers.unwrap();
+        let reassessed = assess_fully(&saved, Effort::THOROUGH).assessment.unwrap();
         assert_eq!(reassessed.summary().status, result.after.summary().status, "{context}");
         if !result.is_possible() {
             impossible += 1;

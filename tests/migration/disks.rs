@@ -12,7 +12,7 @@ use headroom_migration::precopy::outcome;
 use headroom_migration::{StaysDown, migration_times};
 use headroom_model::model::{Plan, PlatformId, StorageKind, VmGroup};
 use headroom_model::units::{BitRate, ByteRate, DiskSpace, Memory};
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 
 use super::{QEMU, assert_near, migration, plan};
 
@@ -148,9 +148,9 @@ fn local_disks_restart_elsewhere_only_with_a_replica() {
     for vm in &mut plan.vms {
         vm.local_disks = true;
     }
-    let answers = answers(&plan);
-    let restarts = answers.cluster.vms.iter().map(|vm| vm.restarts);
+    let assessment = assessment(&plan);
+    let restarts = assessment.cluster.vms.iter().map(|vm| vm.restarts);
     assert_eq!(restarts.collect::<Vec<_>>(), [false, true]);
-    assert_eq!(answers.migration[0].unplanned, Err(StaysDown::NotRestarted));
-    assert!(answers.migration[1].unplanned.is_ok());
+    assert_eq!(assessment.migration[0].unplanned, Err(StaysDown::NotRestarted));
+    assert!(assessment.migration[1].unplanned.is_ok());
 }

@@ -137,8 +137,8 @@ mod tests {
     #[test]
     fn anti_affinity_groups_leave_capacity_for_large_vms() {
         let plan = Demanding::Groups.plan();
-        let answers = assess(&plan, Effort::THOROUGH).unwrap();
-        let levels = CapacityLevels::search(&plan, &answers, Effort::THOROUGH);
-        assert_eq!(answers.capacity_only().with_levels(&levels).tolerated(), Some(4));
+        let assessment = assess(&plan, Effort::THOROUGH).unwrap();
+        let levels = CapacityLevels::search(&plan, &assessment, Effort::THOROUGH);
+        assert_eq!(assessment.capacity_only().with_levels(&levels).tolerated(), Some(4));
     }
 }

@@ -62,18 +62,19 @@ const LARGE: [Flavor; 7] = [
 /// Gives each VM the host that the solver chooses. An assessment may instead keep a host empty for
 /// the restart check, which would make the benchmarks easier.
 fn place_vms(plan: &mut Plan) {
-    let Ok(answers) = assess(plan, Effort::INTERACTIVE) else {
+    let Ok(assessment) = assess(plan, Effort::INTERACTIVE) else {
         return;
     };
-    let cluster = &answers.cluster;
+    let cluster = &assessment.cluster;
     let placement = match placement::plan(cluster, cluster.failures, Effort::INTERACTIVE) {
         Answer::Placed(planned) => planned.placement,
-        _ => answers.placement.clone(),
+        _ => assessment.placement.clone(),
     };
     for (index, vm) in plan.vms.iter_mut().enumerate() {
-        let unit = answers.cluster.vms[index].unit;
+        let unit = assessment.cluster.vms[index].unit;
         let host = unit.and_then(|unit| placement.host_of(unit));
-        vm.current_hosts = host.map(|host| answers.cluster.host_name(host)).into_iter().collect();
+        vm.current_hosts =
+            host.map(|host| assessment.cluster.host_name(host)).into_iter().collect();
     }
 }
 

@@ -3,7 +3,7 @@
 //! The format has five sections, separated by empty lines: groups, nodes, instances, cluster tags
 //! and policies. See the text backend in Ganeti's `man/htools.rst`.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_solver::cluster::{Dimension, HostIndex};
 
 /// Disk space (in MiB), cores and spindles are set so high that they never limit a placement.
@@ -24,12 +24,12 @@ pub fn empty(nodes: usize, mib: u64) -> String {
 
 /// Writes a cluster with its placement. Each node is shrunk to keep `free_percent` of its free
 /// memory. Returns `None` if a VM is unplaced.
-pub fn from_answers(answers: &Answers, free_percent: u64) -> Option<String> {
-    let cluster = &answers.cluster;
+pub fn from_assessment(assessment: &Assessment, free_percent: u64) -> Option<String> {
+    let cluster = &assessment.cluster;
     let mut used = vec![0; cluster.hosts.len()];
     let mut instances = Vec::new();
     for (number, vm) in cluster.vms.iter().enumerate() {
-        let host = answers.placement.host_of(vm.unit?)?;
+        let host = assessment.placement.host_of(vm.unit?)?;
         let mib = (vm.claim.demand[Dimension::Memory] as u64).div_ceil(1024);
         used[host] += mib;
         let node = node_name(host);
@@ -89,12 +89,12 @@ mod tests {
     fn cluster_round_trips_through_the_importer() {
         let assessed =
             plan_by_name("8x100-generations").and_then(AssessedPlan::new).expect("a cluster");
-        let text = super::from_answers(&assessed.answers, 100).expect("all VMs have hosts");
+        let text = super::from_assessment(&assessed.assessment, 100).expect("all VMs have hosts");
         let opened = ganeti::open(&text).expect("Ganeti's format");
         let imported = AssessedPlan::new(opened.plan).expect("no errors");
-        assert_eq!(imported.answers.cluster.hosts.len(), 8);
-        assert_eq!(imported.answers.placement, assessed.answers.placement);
-        let level = survival::level(&imported.answers.placement_state(), 1, Effort::INTERACTIVE);
+        assert_eq!(imported.assessment.cluster.hosts.len(), 8);
+        assert_eq!(imported.assessment.placement, assessed.assessment.placement);
+        let level = survival::level(&imported.assessment.placement_state(), 1, Effort::INTERACTIVE);
         assert_eq!(level.verdict, Verdict::Survives);
     }
 

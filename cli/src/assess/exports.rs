@@ -35,7 +35,8 @@ pub(super) fn suggest(
         let kinds = kinds(overview, second.fix()).filter(|kind| *kind != MOVES);
         commands.extend(kinds.map(|kind| (kind, Some(1))));
     }
-    if options.moves && !overview.answers().is_placement_known() && overview.placement().is_ok() {
+    if options.moves && !overview.assessment().is_placement_known() && overview.placement().is_ok()
+    {
         commands.push((PLACEMENT, None));
     }
     for (kind, fix) in commands {
@@ -55,7 +56,7 @@ pub(super) fn suggest(
 /// The exports that carry out a fix. A script needs the current host of each VM, and a typed cluster
 /// has no real names to list.
 fn kinds(overview: Overview, fix: &Action) -> impl Iterator<Item = &'static str> {
-    let is_known = overview.answers().is_placement_known();
+    let is_known = overview.assessment().is_placement_known();
     let sets_preferences =
         |part| matches!(part, &Fix::InstallPreferences(_) | &Fix::RestrictToDisks(_));
     let has_preferences =

@@ -299,9 +299,9 @@ impl AssessedPlan {
         let (plan, overview) = (analysis.plan(), analysis.overview());
         let required = arguments
             .require
-            .zip(overview.map(headroom_analysis::analysis::overview::Overview::answers));
-        let requirement = required.map(|(failures, answers)| {
-            Requirement::new(plan, answers, failures, &arguments.requirement.accept)
+            .zip(overview.map(headroom_analysis::analysis::overview::Overview::assessment));
+        let requirement = required.map(|(failures, assessment)| {
+            Requirement::new(plan, assessment, failures, &arguments.requirement.accept)
         });
         let unmet = requirement.as_ref().and_then(Requirement::unmet);
         let caveat = requirement.as_ref().and_then(Requirement::caveat);
@@ -327,7 +327,7 @@ impl AssessedPlan {
     fn drop_repeated_platform_warning(&mut self) {
         let overview = self.analysis.overview();
         let has_answers =
-            overview.is_some_and(|overview| !overview.answers().cluster.vms.is_empty());
+            overview.is_some_and(|overview| !overview.assessment().cluster.vms.is_empty());
         if has_answers && is_platform_assumed(self.analysis.plan()) {
             self.messages.retain(|message| {
                 message.kind.as_ref().is_none_or(|(code, _)| *code != code::ASSUMED_PLATFORM)

@@ -1,7 +1,7 @@
 //! Evaluates `--require` and `--accept`.
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::{Check, CheckState, Summary, SummaryStatus};
 use headroom_model::model::{CheckKind, Plan};
 use headroom_model::settings::choices::Choice;
@@ -45,17 +45,17 @@ impl Requirement {
     /// Evaluates the checks for `failures`. A plan without a current placement gets one for that target.
     pub fn new(
         plan: &Plan,
-        answers: &Answers,
+        assessment: &Assessment,
         failures: u32,
         accepted: &[CheckKind],
     ) -> Requirement {
-        let summary = answers.summary_with_target(plan, failures);
+        let summary = assessment.summary_with_target(plan, failures);
         Requirement {
             failures,
-            target: answers.cluster.failures,
+            target: assessment.cluster.failures,
             accepted: accepted.to_vec(),
             is_standalone: summary.status == SummaryStatus::NotApplicable
-                && !answers.cluster.vms.is_empty(),
+                && !assessment.cluster.vms.is_empty(),
             period: "",
             summary,
         }

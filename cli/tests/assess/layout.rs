@@ -128,7 +128,7 @@ fn the_chart_shows_the_load_after_the_worst_failure() {
     let mut hosts: Vec<&str> = bars.filter_map(|line| line.split_whitespace().next()).collect();
     hosts.sort_unstable();
     assert_eq!(hosts, [&plan.hosts[1].name, &plan.hosts[2].name], "{text}");
-    let summary = headroom::analyze(&plan).overview().unwrap().answers().summary();
+    let summary = headroom::analyze(&plan).overview().unwrap().assessment().summary();
     let text = run_assess(&["-"], &document::encode(&plan)).stdout;
     assert_eq!(text.matches(&summary.headline).count(), 1, "{text}");
 }

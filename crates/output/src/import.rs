@@ -33,12 +33,12 @@ pub fn requirements(
     accepted: Option<&[CheckKind]>,
 ) -> Vec<Requirement> {
     let analysis = Analysis::for_plan(plan);
-    let Some(answers) = analysis.overview().map(|overview| overview.answers()) else {
+    let Some(assessment) = analysis.overview().map(|overview| overview.assessment()) else {
         return Vec::new();
     };
-    let required = required.map(|failures| answers.summary_with_target(plan, failures));
+    let required = required.map(|failures| assessment.summary_with_target(plan, failures));
     let mut results = Vec::new();
-    for summary in [answers.uncounted_summary()].into_iter().chain(required) {
+    for summary in [assessment.uncounted_summary()].into_iter().chain(required) {
         let meets_job = summary.unmet(accepted.unwrap_or_default()).next().is_none();
         results.extend([
             Requirement { is_met: summary.status != SummaryStatus::NotSafe, is_demanded: true },
@@ -140,8 +140,8 @@ fn finish_preview(draft: Draft) -> Preview {
 /// maintenance).
 pub fn add_slot_comparison(outcome: &mut TextSection, reported: &ReportedSlots) {
     let analysis = Analysis::for_plan(&reported.plan).with_brief_extras();
-    let (Some(answers), comparisons) =
-        (analysis.overview().map(|overview| overview.answers()), analysis.vendor_rules())
+    let (Some(assessment), comparisons) =
+        (analysis.overview().map(|overview| overview.assessment()), analysis.vendor_rules())
     else {
         return;
     };
@@ -158,7 +158,7 @@ pub fn add_slot_comparison(outcome: &mut TextSection, reported: &ReportedSlots) 
         ["Cluster", "vCenter", "Headroom, same rule"],
         [vec![reported.cluster.clone(), reported.figures.clone(), computed_level]],
     );
-    let tables = calculation_tables(&answers.cluster, slots);
+    let tables = calculation_tables(&assessment.cluster, slots);
     let details = tables.into_iter().map(Block::Table).collect();
     let blocks = [Block::Table(table), Block::details("Slot calculation for this plan", details)];
     let position = reported.position.min(outcome.blocks.len());

@@ -115,7 +115,7 @@ pub struct WhatIfStep {
 }
 
 fn steps(steps: &Steps) -> impl Iterator<Item = WhatIfStep> {
-    let cluster = &steps.answers.cluster;
+    let cluster = &steps.assessment.cluster;
     steps.moves.steps.iter().enumerate().map(|(position, step)| WhatIfStep {
         automatic: position >= steps.single_and_automatic().0.len(),
         action: match step.time.way {

@@ -17,11 +17,11 @@ use test_support::simple::simple_plan;
 #[test]
 fn finds_restart_plan_that_greedy_packing_misses() {
     let plan = simple_plan(&[9, 9, 9], &[(4, 0), (3, 0), (2, 0), (4, 1), (5, 2)]);
-    let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
-    assert_eq!(answers.basis, Basis::Given);
-    let outcome = answers.fail(&[headroom_solver::cluster::HostIndex(0)], Effort::THOROUGH);
+    let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
+    assert_eq!(assessment.basis, Basis::Given);
+    let outcome = assessment.fail(&[headroom_solver::cluster::HostIndex(0)], Effort::THOROUGH);
     assert_eq!(outcome.verdict, Verdict::Survives);
-    let violations = audit::outcome(&answers.cluster, &answers.placement, outcome.claimed());
+    let violations = audit::outcome(&assessment.cluster, &assessment.placement, outcome.claimed());
     assert_eq!(violations, []);
 }
 
@@ -29,13 +29,13 @@ fn finds_restart_plan_that_greedy_packing_misses() {
 #[test]
 fn fragmented_free_capacity_tolerates_no_failure() {
     let plan = simple_plan(&[10; 4], &[(6, 0), (6, 1), (6, 2), (6, 3)]);
-    let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
-    assert_eq!(answers.tolerated(), Some(0));
-    assert_eq!(answers.levels[1].failed, 4);
-    let Answer::Impossible(refutation) = &answers.best_case.planned else {
-        panic!("{:?}", answers.best_case.planned);
+    let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
+    assert_eq!(assessment.tolerated(), Some(0));
+    assert_eq!(assessment.levels[1].failed, 4);
+    let Answer::Impossible(refutation) = &assessment.best_case.planned else {
+        panic!("{:?}", assessment.best_case.planned);
     };
-    assert_eq!(replay::refutation(&answers.cluster, 0, refutation), Check::Holds);
+    assert_eq!(replay::refutation(&assessment.cluster, 0, refutation), Check::Holds);
 }
 
 /// Ganeti's test `shared-n1-failure` with one node offline. Nodes A to D have 4096 MiB each. C runs
@@ -51,11 +51,11 @@ fn plan_with_offline_node(node: usize) -> Plan {
 /// As with `hbal -O nodeA`, nodes B, C and D each have 1096 MiB free and take one instance.
 #[test]
 fn offline_node_is_drained() {
-    let answers = assess_fully(&plan_with_offline_node(0), Effort::THOROUGH).answers.unwrap();
-    assert_eq!(answers.basis, Basis::Completed(3));
+    let assessment = assess_fully(&plan_with_offline_node(0), Effort::THOROUGH).assessment.unwrap();
+    assert_eq!(assessment.basis, Basis::Completed(3));
     let mut instances = [0; 4];
-    for unit in answers.cluster.unit_indices() {
-        let host = answers.placement.host_of(unit).unwrap();
+    for unit in assessment.cluster.unit_indices() {
+        let host = assessment.placement.host_of(unit).unwrap();
         instances[host.0 as usize] += 1;
     }
     assert_eq!(instances, [0, 4, 2, 4]);
@@ -65,12 +65,12 @@ fn offline_node_is_drained() {
 /// instances gives 3000 + 1000, 4 × 1000 and 4 × 1000 MiB on the three nodes.
 #[test]
 fn draining_large_instance_requires_moving_others() {
-    let answers = assess_fully(&plan_with_offline_node(2), Effort::THOROUGH).answers.unwrap();
-    assert_eq!(answers.levels[0].verdict, Verdict::Fails);
-    let worst = answers.levels[0].worst.as_ref().unwrap();
+    let assessment = assess_fully(&plan_with_offline_node(2), Effort::THOROUGH).assessment.unwrap();
+    assert_eq!(assessment.levels[0].verdict, Verdict::Fails);
+    let worst = assessment.levels[0].worst.as_ref().unwrap();
     assert_eq!(worst.left_over.len(), 1);
-    assert_eq!(answers.cluster.unit_name(worst.left_over[0]), "c");
-    assert!(matches!(answers.best_case.planned, Answer::Placed(_)));
+    assert_eq!(assessment.cluster.unit_name(worst.left_over[0]), "c");
+    assert!(matches!(assessment.best_case.planned, Answer::Placed(_)));
 }
 
 /// v0 (10 GiB, on h0) and v1 must share a host, but v1 is on a host in maintenance. With 4 GiB, v1
@@ -83,11 +83,11 @@ fn drained_vm_joins_its_affinity_group_if_it_fits() {
         for vm in &mut plan.vms {
             vm.affinity = Some("together".to_owned());
         }
-        let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
+        let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
         let homes: Vec<Option<u32>> =
-            answers.placement.0.iter().map(|host| Some((*host)?.0)).collect();
+            assessment.placement.0.iter().map(|host| Some((*host)?.0)).collect();
         assert_eq!(homes, [Some(0), Some(host)], "{gib} GiB");
-        assert_eq!(answers.levels[0].verdict, Verdict::Survives);
-        assert!(answers.cluster.breaks_rules());
+        assert_eq!(assessment.levels[0].verdict, Verdict::Survives);
+        assert!(assessment.cluster.breaks_rules());
     }
 }

@@ -3,7 +3,7 @@
 use headroom_assess::assess::blocking_rules::{BlockingRules, VmRule};
 use headroom_model::model::HostState;
 
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 
 /// If h0 fails, v0 could restart only on h1. Both its possible owners and its anti-affinity rule
 /// forbid that.
@@ -16,7 +16,7 @@ fn rules_that_block_the_same_restart_are_reported_together() {
     }
     plan.vms[0].possible_owners = vec!["h0".to_owned()];
     assert_eq!(
-        answers(&plan).blame_for_loss,
+        assessment(&plan).blame_for_loss,
         BlockingRules {
             rules: vec![
                 VmRule::AntiAffinity("apart".to_owned()),
@@ -37,7 +37,7 @@ fn irrelevant_rules_are_not_reported() {
     }
     plan.vms[0].possible_owners = vec!["h0".to_owned()];
     plan.vms[0].copies_on = vec!["h0".to_owned()];
-    let blame = answers(&plan).answers.blame_for_loss;
+    let blame = assessment(&plan).assessment.blame_for_loss;
     assert!(blame.together);
     let owners = VmRule::PossibleOwners(vec!["h0".to_owned()]);
     assert!(
@@ -57,5 +57,5 @@ fn rule_is_not_reported_if_removing_it_does_not_help() {
     for vm in &mut plan.vms[..2] {
         vm.affinity = Some("together".to_owned());
     }
-    assert_eq!(answers(&plan).blame_for_loss, BlockingRules::default());
+    assert_eq!(assessment(&plan).blame_for_loss, BlockingRules::default());
 }

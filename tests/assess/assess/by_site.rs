@@ -7,7 +7,7 @@ use headroom_model::settings::Effort;
 use headroom_solver::survival::Verdict;
 
 use test_support::full::assess_fully;
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 
 /// Four hosts of 64 GiB that alternate between two sites. Each VM is given as its GiB and its host
 /// index.
@@ -25,10 +25,10 @@ fn site_analysis_matches_plan_with_site_failure_unit() {
     // second.
     for south_gib in [28, 60] {
         let plan = in_two_sites(&[(28, 0), (28, 2), (south_gib, 1), (south_gib, 3)]);
-        let by_site = answers(&plan).by_site(&plan, Effort::QUICK).unwrap();
+        let by_site = assessment(&plan).by_site(&plan, Effort::QUICK).unwrap();
         let mut site_plan = plan.clone();
         site_plan.policy.failure_unit = Some(FailureUnit::Site);
-        let expected = assess_fully(&site_plan, Effort::QUICK).answers.unwrap();
+        let expected = assess_fully(&site_plan, Effort::QUICK).assessment.unwrap();
         assert_eq!(
             by_site.capacity_only().verdict_on(1),
             expected.capacity_only().verdict_on(1),
@@ -46,12 +46,12 @@ fn site_analysis_matches_plan_with_site_failure_unit() {
 fn vms_without_a_host_are_placed_first() {
     let mut plan = in_two_sites(&[(60, 0), (60, 1)]);
     plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
-    let planned = answers(&plan);
+    let planned = assessment(&plan);
     assert_eq!(planned.basis, Basis::Planned);
     let by_site = planned.by_site(&plan, Effort::QUICK).unwrap();
     let mut levels = by_site.capacity_only().levels.iter();
     let one_failure = levels.find(|level| level.failures == 1).unwrap();
     assert_eq!(one_failure.verdict, Verdict::Survives);
     let without_sites = simple_plan(&[64; 2], &[(8, 0)]);
-    assert_eq!(answers(&without_sites).by_site(&without_sites, Effort::QUICK), None);
+    assert_eq!(assessment(&without_sites).by_site(&without_sites, Effort::QUICK), None);
 }

@@ -9,7 +9,7 @@ use headroom_model::model::{
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::host::host_reserve;
 use headroom_model::units::{CpuRatio, DiskSpace};
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 use test_support::valid_plans::valid_plan;
 
 /// Four hosts of 128 GiB, each with one VM of 8 GiB.
@@ -21,7 +21,7 @@ fn healthy_plan() -> Plan {
 fn summary_after(change: impl FnOnce(&mut Plan)) -> Summary {
     let mut plan = healthy_plan();
     change(&mut plan);
-    answers(&plan).summary()
+    assessment(&plan).summary()
 }
 
 /// Asserts that a summary has exactly one concern. Returns its kind, its state and whether it
@@ -97,7 +97,7 @@ fn static_memory_cannot_be_overcommitted_on_hyper_v() {
 fn the_witness_of_two_storage_hosts_is_an_assumption() {
     let mut plan = simple_plan(&[128; 2], &[(8, 0)]);
     plan.platform = PlatformId::NutanixAhv;
-    assert_eq!(answers(&plan).summary().state(CheckKind::Storage), CheckState::Assumed);
+    assert_eq!(assessment(&plan).summary().state(CheckKind::Storage), CheckState::Assumed);
 }
 
 #[test]
@@ -180,7 +180,7 @@ fn an_import_note_never_improves_a_failed_check() {
 
 #[test]
 fn a_standalone_host_and_an_empty_cluster_get_no_status() {
-    let standalone = answers(&simple_plan(&[64], &[(8, 0)])).summary();
+    let standalone = assessment(&simple_plan(&[64], &[(8, 0)])).summary();
     let empty = summary_after(|plan| plan.vms.clear());
     assert_eq!([standalone.status, empty.status], [SummaryStatus::NotApplicable; 2]);
     assert_eq!((standalone.serious_concerns().count(), empty.concerns().count()), (1, 0));
@@ -195,13 +195,13 @@ fn saving_sharing_and_reopening_a_plan_keeps_its_summary() {
     let mut statuses = std::collections::BTreeSet::new();
     for seed in test_support::oracle::rotating(250) {
         let plan = valid_plan(seed);
-        let summary = answers(&plan).summary();
+        let summary = assessment(&plan).summary();
         statuses.insert(summary.status);
         let saved = document::decode(&document::encode(&plan)).unwrap();
         let shared = link::decode(&link::encode(&saved)).unwrap();
-        assert_eq!(answers(&shared).summary(), summary, "seed {seed}");
+        assert_eq!(assessment(&shared).summary(), summary, "seed {seed}");
         let anonymous = link::decode(&link::encode(&link::anonymized(&plan))).unwrap();
-        assert_eq!(results(&answers(&anonymous).summary()), results(&summary), "seed {seed}");
+        assert_eq!(results(&assessment(&anonymous).summary()), results(&summary), "seed {seed}");
     }
     assert!(statuses.len() >= 4, "{statuses:?}");
 }

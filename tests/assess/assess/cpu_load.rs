@@ -5,7 +5,7 @@ use headroom_assess::assess::checks::CheckState;
 use headroom_model::model::{CheckKind, HostGroup, Plan, PlatformId, VmGroup};
 use headroom_model::settings::Effort;
 use headroom_model::units::{Megahertz, Memory};
-use test_support::simple::answers;
+use test_support::simple::assessment;
 
 /// Three hosts of 60 GHz with 30 VMs of `vcpus` each, and a total measured load of `gigahertz`.
 fn plan_with_load(gigahertz: u64, vcpus: u32, is_peak: bool) -> Plan {
@@ -17,13 +17,13 @@ fn plan_with_load(gigahertz: u64, vcpus: u32, is_peak: bool) -> Plan {
 }
 
 fn cpu_check_state(plan: &Plan) -> CheckState {
-    answers(plan).summary().state(CheckKind::Cpu)
+    assessment(plan).summary().state(CheckKind::Cpu)
 }
 
 #[test]
 fn the_load_must_fit_after_the_failure() {
     assert_eq!(cpu_check_state(&plan_with_load(120, 4, false)), CheckState::Pass);
-    let summary = answers(&plan_with_load(144, 4, false)).summary();
+    let summary = assessment(&plan_with_load(144, 4, false)).summary();
     let check = summary.concerns().next().unwrap();
     assert_eq!(check.state, CheckState::Unconfirmed);
     assert!(check.finding.contains("120%") && check.detail.contains("snapshot"));
@@ -60,7 +60,7 @@ fn a_ratio_target_replaces_the_default_and_limits_no_host() {
     plan.policy.vcpu_target = Some(headroom_model::units::CpuRatio::new(10));
     assert_eq!(cpu_check_state(&plan), CheckState::Pass);
     plan.vms[0].count += 1;
-    let summary = answers(&plan).summary();
+    let summary = assessment(&plan).summary();
     let concerns: Vec<_> = summary.concerns().map(|check| (check.kind, check.state)).collect();
     assert_eq!(concerns, [(CheckKind::Cpu, CheckState::Unconfirmed)]);
 }
@@ -74,8 +74,8 @@ fn only_a_peak_confirms_a_high_ratio() {
 #[test]
 fn new_vms_add_the_average_load() {
     let mut plan = plan_with_load(90, 4, false);
-    let answers = answers(&plan);
-    assert_eq!(answers.best_case.restart_headroom(&plan, &answers).vms, 10);
+    let assessment = assessment(&plan);
+    assert_eq!(assessment.best_case.restart_headroom(&plan, &assessment).vms, 10);
     plan.vms[0].count += 11;
     assert_eq!(cpu_check_state(&plan), CheckState::Unconfirmed);
 }

@@ -3,7 +3,7 @@
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::model::Plan;
 use test_support::oracle::{Random, rotating};
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 
 /// Four to six hosts, of which the first half is in group 0, and VMs on them.
 fn random_plan(random: &mut Random) -> Plan {
@@ -13,7 +13,7 @@ fn random_plan(random: &mut Random) -> Plan {
 }
 
 fn passes(plan: &Plan) -> bool {
-    matches!(answers(plan).summary().status, SummaryStatus::Safe | SummaryStatus::Tight)
+    matches!(assessment(plan).summary().status, SummaryStatus::Safe | SummaryStatus::Tight)
 }
 
 /// Checks each answer about the label of a plan, given the plan in which something else has its effect.
@@ -32,12 +32,12 @@ fn check_answers(plain: &Plan, labeled: &Plan, name: &str, equivalent: &Plan) ->
     }
     let decides = !passes(equivalent);
     assert_eq!(
-        !answers(labeled).deciding_labels().is_empty(),
+        !assessment(labeled).deciding_labels().is_empty(),
         decides,
         "{}",
-        answers(labeled).summary().headline
+        assessment(labeled).summary().headline
     );
-    assert_eq!(answers(labeled).summary().status == SummaryStatus::Unconfirmed, decides);
+    assert_eq!(assessment(labeled).summary().status == SummaryStatus::Unconfirmed, decides);
     decides
 }
 

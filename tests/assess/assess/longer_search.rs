@@ -25,25 +25,25 @@ fn tight_plan() -> Plan {
 #[test]
 fn results_follow_placement_found_by_longer_search() {
     let plan = tight_plan();
-    let answers = assess_fully(&plan, Effort::INTERACTIVE).answers.unwrap();
-    assert_eq!(answers.best_case.planned, Answer::Undecided);
-    assert!(answers.is_provisional() && answers.tolerated() == Some(0));
+    let assessment = assess_fully(&plan, Effort::INTERACTIVE).assessment.unwrap();
+    assert_eq!(assessment.best_case.planned, Answer::Undecided);
+    assert!(assessment.is_provisional() && assessment.tolerated() == Some(0));
 
-    let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
-    let Answer::Placed(planned) = &answers.best_case.planned else {
-        panic!("{:?}", answers.best_case.planned);
+    let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
+    let Answer::Placed(planned) = &assessment.best_case.planned else {
+        panic!("{:?}", assessment.best_case.planned);
     };
-    assert_eq!(answers.placement, planned.placement);
-    assert_eq!(answers.tolerated(), Some(1));
+    assert_eq!(assessment.placement, planned.placement);
+    assert_eq!(assessment.tolerated(), Some(1));
 }
 
 #[test]
 fn exports_and_fleet_row_match_the_verdict() {
     let _wording = wording::snapshot!();
     let plan = tight_plan();
-    let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
-    let headline = verdict(answers.capacity_only()).headline;
-    assert_eq!(answers.tolerated(), Some(1));
+    let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
+    let headline = verdict(assessment.capacity_only()).headline;
+    assert_eq!(assessment.tolerated(), Some(1));
     wording::check(&headline, &["spread evenly"]);
     let export = |kind| exported(&plan, kind, Effort::THOROUGH).unwrap().text;
     let report = export("report");

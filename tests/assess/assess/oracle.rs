@@ -36,29 +36,29 @@ fn current_placements_agree_with_the_oracle() {
             _ => Case::with_all_fields(&mut random, true),
         };
         let plan = generated.plan();
-        let assessment = assess_fully(&plan, Effort::THOROUGH);
-        assert!(!is_withheld(&assessment), "seed {seed}: {assessment:?}");
-        let answers = assessment.answers.unwrap();
+        let outcome = assess_fully(&plan, Effort::THOROUGH);
+        assert!(!is_withheld(&outcome), "seed {seed}: {outcome:?}");
+        let assessment = outcome.assessment.unwrap();
         // `generated` is the raw input, and `current` adds its derived fields. `case` also has the
         // hosts that the engine chose for VMs without one.
         let current = generated.effective().with_current_affinity();
-        let case = current.with_placement(&answers.cluster, &answers.placement);
-        if answers.basis != Basis::Given {
+        let case = current.with_placement(&assessment.cluster, &assessment.placement);
+        if assessment.basis != Basis::Given {
             completed += 1;
-            check_completed(seed, &current, &case, &answers);
+            check_completed(seed, &current, &case, &assessment);
         }
         if case.vms.iter().any(|vm| vm.is_active && vm.current_host.is_none()) {
             continue;
         }
         let oracle = Oracle::new(&case);
-        for level in &answers.levels {
+        for level in &assessment.levels {
             tested += 1;
             undecided += u64::from(level.verdict == Verdict::Undecided);
             compare_level(seed, &plan, level, &oracle);
             if rearranges_between_failures(&case)
                 && is_cheap_to_enumerate(&case, level.failures)
                 && !case.some_need_more_to_restart()
-                && audit::placement(&answers.cluster, &answers.placement).is_empty()
+                && audit::placement(&assessment.cluster, &assessment.placement).is_empty()
             {
                 // The order of failures makes no difference where survivors may be moved.
                 let sequential = oracle.first_failures_survived(level.failures);
@@ -70,10 +70,10 @@ fn current_placements_agree_with_the_oracle() {
                 );
             }
         }
-        check_quorum_and_storage(seed, &generated, &answers, &oracle);
-        check_blocking_rules(seed, &case, &answers);
-        check_soft_rules(seed, &generated, &case, &answers);
-        check_outcomes(seed, &case, &answers);
+        check_quorum_and_storage(seed, &generated, &assessment, &oracle);
+        check_blocking_rules(seed, &case, &assessment);
+        check_soft_rules(seed, &generated, &case, &assessment);
+        check_outcomes(seed, &case, &assessment);
     }
     assert!(undecided * 100 <= tested, "{undecided} of {tested} levels are undecided");
     // At least 5% of the cases must make the engine place VMs.
@@ -86,19 +86,19 @@ fn current_placements_agree_with_the_oracle() {
 fn check_quorum_and_storage(
     seed: u64,
     generated: &Case,
-    answers: &FullAssessment,
+    assessment: &FullAssessment,
     oracle: &Oracle,
 ) {
     let plan = generated.ungrouped().plan();
     let units = quorum_oracle::failure_units(&plan);
-    for level in &answers.levels {
+    for level in &assessment.levels {
         let failures = level.failures;
         // Skip the failure of all units, after which no cluster remains.
         if failures as usize >= units.len() {
             continue;
         }
         let failure_sets = failure_combinations(&units, failures);
-        let reported = answers.ground.after(failures);
+        let reported = assessment.ground.after(failures);
         // The oracle does not model a platform's default quorum settings.
         let has_quorum = match generated.quorum_and_storage.quorum {
             Some(_) => failure_sets
@@ -117,7 +117,7 @@ fn check_quorum_and_storage(
             quorum_oracle::describe_config(&plan)
         );
         let has_storage = expected == Health::Kept;
-        let checks_storage = answers.ground.data.is_some();
+        let checks_storage = assessment.ground.data.is_some();
         assert!(
             reported.data == expected || !checks_storage,
             "seed {seed}, k {failures}: data {reported:?}, not {expected:?}, of {}",
@@ -125,7 +125,7 @@ fn check_quorum_and_storage(
         );
         let survives =
             oracle.all_survive(failures) && has_quorum && (has_storage || !checks_storage);
-        let is_correct = match answers.capacity_only().verdict(level) {
+        let is_correct = match assessment.capacity_only().verdict(level) {
             Verdict::Survives => survives,
             Verdict::Fails => !survives,
             Verdict::Undecided => true,
@@ -133,15 +133,15 @@ fn check_quorum_and_storage(
         assert!(is_correct, "seed {seed}, k {failures}: {level:?} of {plan:?}");
     }
     // Check the failure of each single host too, unless it is the only one.
-    for host in answers.cluster.hosts_in_service().filter(|_| units.concat().len() > 1) {
-        let outcome = answers.fail(&[host], Effort::THOROUGH);
+    for host in assessment.cluster.hosts_in_service().filter(|_| units.concat().len() > 1) {
+        let outcome = assessment.fail(&[host], Effort::THOROUGH);
         let has_quorum = match generated.quorum_and_storage.quorum {
             Some(_) => quorum_oracle::keeps_quorum_without_host(&plan, host.position()),
             None => outcome.standing.votes == Health::Kept,
         };
         let has_storage = plan.storage.kind.is_none()
             || storage_oracle::survives_host_failure(&plan, host.position());
-        let keeps_running = has_quorum && (has_storage || answers.ground.data.is_none());
+        let keeps_running = has_quorum && (has_storage || assessment.ground.data.is_none());
         assert_eq!(
             outcome.standing.overall() == Health::Kept,
             keeps_running,
@@ -160,17 +160,17 @@ fn check_quorum_and_storage(
 }
 
 /// A soft rule is reported as broken if it is broken now, or if no restart after some failure keeps all rules.
-fn check_soft_rules(seed: u64, generated: &Case, case: &Case, answers: &FullAssessment) {
-    let is_reported = answers.breaks_soft_rule();
+fn check_soft_rules(seed: u64, generated: &Case, case: &Case, assessment: &FullAssessment) {
+    let is_reported = assessment.breaks_soft_rule();
     if case.breaks_soft_rule() {
         assert!(is_reported, "seed {seed}: {case:?}");
         return;
     }
-    let target = answers.target();
-    let survives = answers.capacity_in(&answers.levels).0 == Verdict::Survives;
+    let target = assessment.target();
+    let survives = assessment.capacity_in(&assessment.levels).0 == Verdict::Survives;
     // A VM that stays down is in no rule for Headroom, but would anchor the oracle's affinity group.
     let all_participate = case.vms.iter().all(|vm| vm.is_active);
-    let is_comparable = survives && all_participate && answers.basis == Basis::Given;
+    let is_comparable = survives && all_participate && assessment.basis == Basis::Given;
     let Some(strict) =
         generated.with_hard_rules().filter(|_| is_comparable && !generated.rules.is_empty())
     else {
@@ -182,42 +182,44 @@ fn check_soft_rules(seed: u64, generated: &Case, case: &Case, answers: &FullAsse
     // With rearrangement, a search may end undecided and fall back to the hard rules.
     // A placement that violates a hard rule may keep a soft rule that contradicts it.
     let is_exact =
-        case.after_failure == AfterFailure::RestartOnly && !answers.cluster.breaks_rules();
+        case.after_failure == AfterFailure::RestartOnly && !assessment.cluster.breaks_rules();
     assert!(!(is_exact && can_be_kept && is_reported), "seed {seed}: {generated:?}");
 }
 
 /// Whether a result was withheld because it failed the internal audit, which must never happen.
-fn is_withheld(assessment: &Outcome) -> bool {
-    assessment.problems.iter().any(|problem| problem.code == Code(2090))
+fn is_withheld(outcome: &Outcome) -> bool {
+    outcome.problems.iter().any(|problem| problem.code == Code(2090))
 }
 
 /// Checks that VMs without a host were given valid ones, and that a placement reported as
 /// impossible to complete really is.
-fn check_completed(seed: u64, current: &Case, case: &Case, answers: &FullAssessment) {
+fn check_completed(seed: u64, current: &Case, case: &Case, assessment: &FullAssessment) {
     let arrived = |vm: &usize| {
         current.vms[*vm].current_host.is_none() && case.vms[*vm].current_host.is_some()
     };
     let arrivals: Vec<usize> = (0..case.vms.len()).filter(arrived).collect();
     assert!(
-        answers.basis == Basis::Planned || Oracle::new(case).are_validly_placed(&arrivals),
+        assessment.basis == Basis::Planned || Oracle::new(case).are_validly_placed(&arrivals),
         "seed {seed}: {case:?}"
     );
     // The engine claims that the VMs without a host cannot all be placed.
-    if answers.homeless_reason.is_some() {
+    if assessment.homeless_reason.is_some() {
         assert!(!Oracle::new(current).can_be_completed(), "seed {seed}: {current:?}");
     }
 }
 
 /// Checks that the restart plan for each single host failure passes the audit.
-fn check_outcomes(seed: u64, case: &Case, answers: &FullAssessment) {
-    for host in answers.cluster.hosts_in_service() {
-        let outcome = answers.fail(&[host], Effort::THOROUGH);
+fn check_outcomes(seed: u64, case: &Case, assessment: &FullAssessment) {
+    for host in assessment.cluster.hosts_in_service() {
+        let outcome = assessment.fail(&[host], Effort::THOROUGH);
         assert_eq!(outcome.withheld, None, "seed {seed}: {outcome:?} {case:?}");
         if outcome.verdict == Verdict::Survives {
-            let cluster = &answers.cluster;
-            let violations = audit::outcome(cluster, &answers.placement, outcome.claimed());
+            let cluster = &assessment.cluster;
+            let violations = audit::outcome(cluster, &assessment.placement, outcome.claimed());
             assert!(
-                violations.iter().all(|violation| !caused_by_restart(violation, &outcome, answers)),
+                violations
+                    .iter()
+                    .all(|violation| !caused_by_restart(violation, &outcome, assessment)),
                 "seed {seed}: {violations:?}"
             );
         }
@@ -225,9 +227,9 @@ fn check_outcomes(seed: u64, case: &Case, answers: &FullAssessment) {
 }
 
 /// Checks that the worst failure is survived once the rules reported as blocking are removed.
-fn check_blocking_rules(seed: u64, case: &Case, answers: &FullAssessment) {
-    let blame = &answers.blame_for_loss;
-    let failing = answers.levels.iter().find(|level| level.verdict == Verdict::Fails);
+fn check_blocking_rules(seed: u64, case: &Case, assessment: &FullAssessment) {
+    let blame = &assessment.blame_for_loss;
+    let failing = assessment.levels.iter().find(|level| level.verdict == Verdict::Fails);
     let Some(worst) = failing.and_then(|level| level.worst.as_ref()) else {
         assert!(blame.rules.is_empty(), "seed {seed}: {blame:?}");
         return;
@@ -256,9 +258,9 @@ fn is_cheap_to_enumerate(case: &Case, failures: u32) -> bool {
 fn caused_by_restart(
     violation: &audit::Violation,
     outcome: &headroom_solver::survival::FailureOutcome,
-    answers: &FullAssessment,
+    assessment: &FullAssessment,
 ) -> bool {
-    let initial_violations = audit::placement(&answers.cluster, &answers.placement);
+    let initial_violations = audit::placement(&assessment.cluster, &assessment.placement);
     !initial_violations.contains(violation)
         && !matches!(violation, audit::Violation::Forbidden(unit, _)
             if outcome.restarts.iter().all(|(restarted, _)| restarted != unit))
@@ -300,26 +302,26 @@ fn planned_placements_agree_with_the_oracle() {
             _ => Case::with_all_fields(&mut random, false),
         };
         let plan = generated.plan();
-        let assessment = assess_fully(&plan, Effort::THOROUGH);
-        assert!(!is_withheld(&assessment), "seed {seed}: {assessment:?}");
-        let answers = assessment.answers.unwrap();
+        let outcome = assess_fully(&plan, Effort::THOROUGH);
+        assert!(!is_withheld(&outcome), "seed {seed}: {outcome:?}");
+        let assessment = outcome.assessment.unwrap();
         let case = generated.effective();
         let is_feasible = Oracle::placement_exists(&case, case.failures);
-        match &answers.best_case.planned {
+        match &assessment.best_case.planned {
             Answer::Placed(planned) => {
                 assert!(is_feasible, "seed {seed}: placed, but impossible: {plan:?}");
-                let placed = case.with_placement(&answers.cluster, &planned.placement);
+                let placed = case.with_placement(&assessment.cluster, &planned.placement);
                 assert!(
                     Oracle::new(&placed).all_survive(case.failures),
                     "seed {seed}: the placement does not survive: {plan:?} {planned:?}"
                 );
-                assert_eq!(audit::placement(&answers.cluster, &planned.placement), []);
-                if answers.placement == planned.placement {
-                    check_quorum_and_storage(seed, &generated, &answers, &Oracle::new(&placed));
+                assert_eq!(audit::placement(&assessment.cluster, &planned.placement), []);
+                if assessment.placement == planned.placement {
+                    check_quorum_and_storage(seed, &generated, &assessment, &Oracle::new(&placed));
                 }
             }
             Answer::Impossible(refutation) => {
-                let check = replay::refutation(&answers.cluster, 0, refutation);
+                let check = replay::refutation(&assessment.cluster, 0, refutation);
                 assert!(
                     check == replay::Check::Holds || is_proof_by_search(&refutation.reason),
                     "seed {seed}: {check:?} {refutation:?}"
@@ -333,14 +335,14 @@ fn planned_placements_agree_with_the_oracle() {
         }
         // The headroom is the number of additional probe VMs that fit, between `at_least` and
         // `at_most`. The exhaustive oracle checks these bounds with up to three probe VMs.
-        let headroom = &answers.best_case.headroom;
+        let headroom = &assessment.best_case.headroom;
         if let Some(limit) = &headroom.limit {
             // If the existing VMs do not fit, the limit is their refutation, without any probe VMs.
-            let extra_vms = match &answers.best_case.planned {
+            let extra_vms = match &assessment.best_case.planned {
                 Answer::Impossible(_) => 0,
                 _ => headroom.at_most + 1,
             };
-            let check = replay::refutation(&answers.cluster, extra_vms, limit);
+            let check = replay::refutation(&assessment.cluster, extra_vms, limit);
             assert!(
                 check == replay::Check::Holds || is_proof_by_search(&limit.reason),
                 "seed {seed}: {check:?} {headroom:?}"

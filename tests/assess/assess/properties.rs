@@ -34,10 +34,10 @@ const EFFORT: Effort = Effort {
     explains: true,
 };
 
-fn answers(plan: &Plan) -> FullAssessment {
-    let assessment = assess_fully(plan, EFFORT);
-    assert!(assessment.answers.is_some(), "{:?}", assessment.problems);
-    assessment.answers.unwrap()
+fn assessment(plan: &Plan) -> FullAssessment {
+    let outcome = assess_fully(plan, EFFORT);
+    assert!(outcome.assessment.is_some(), "{:?}", outcome.problems);
+    outcome.assessment.unwrap()
 }
 
 /// Whether every failure set of a level is decided.
@@ -58,31 +58,31 @@ proptest! {
 
     #[test]
     fn an_independent_checker_accepts_every_placement(plan in clusters()) {
-        let answers = answers(&plan);
-        if let Answer::Placed(planned) = &answers.best_case.planned {
-            let violations = audit::placement(&answers.cluster, &planned.placement);
+        let assessment = assessment(&plan);
+        if let Answer::Placed(planned) = &assessment.best_case.planned {
+            let violations = audit::placement(&assessment.cluster, &planned.placement);
             prop_assert_eq!(violations, []);
             for spare in &planned.spares {
                 let is_on_spare = |home: &Option<HostIndex>| *home == Some(*spare);
                 prop_assert!(!planned.placement.0.iter().any(is_on_spare), "a spare host runs a VM");
             }
         }
-        let units = answers.cluster.units.iter().zip(&answers.placement.0);
+        let units = assessment.cluster.units.iter().zip(&assessment.placement.0);
         for (unit, home) in units {
             prop_assert!(unit.home.is_none() || unit.home == *home, "a placed VM was moved");
         }
-        prop_assume!(matches!(answers.best_case.planned, Answer::Placed(_)));
+        prop_assume!(matches!(assessment.best_case.planned, Answer::Placed(_)));
     }
 
     #[test]
     fn an_independent_checker_accepts_every_restart_plan(plan in clusters()) {
-        let answers = answers(&plan);
-        let initial_violations = audit::placement(&answers.cluster, &answers.placement);
-        let hosts: Vec<HostIndex> = answers.cluster.hosts_in_service().collect();
+        let assessment = assessment(&plan);
+        let initial_violations = audit::placement(&assessment.cluster, &assessment.placement);
+        let hosts: Vec<HostIndex> = assessment.cluster.hosts_in_service().collect();
         let pairs = hosts.windows(2).map(<[HostIndex]>::to_vec);
         for failed in hosts.iter().map(|host| vec![*host]).chain(pairs) {
-            let outcome = answers.fail(&failed, EFFORT);
-            let violations = audit::outcome(&answers.cluster, &answers.placement, outcome.claimed());
+            let outcome = assessment.fail(&failed, EFFORT);
+            let violations = audit::outcome(&assessment.cluster, &assessment.placement, outcome.claimed());
             // Ignore violations that existed before the failure, and units that are reported as
             // unplaced.
             let is_new = |violation: &Violation| match violation {
@@ -100,8 +100,8 @@ proptest! {
 
     #[test]
     fn level_counts_are_consistent_with_verdicts(plan in clusters()) {
-        let answers = answers(&plan);
-        for (failures, level) in answers.levels.iter().enumerate() {
+        let assessment = assessment(&plan);
+        for (failures, level) in assessment.levels.iter().enumerate() {
             prop_assert_eq!(level.failures as usize, failures);
             prop_assert!(level.survived + level.failed <= level.tested);
             prop_assert!(level.tested <= level.sets);
@@ -116,8 +116,8 @@ proptest! {
 
     #[test]
     fn surviving_more_failures_means_surviving_fewer(plan in clusters()) {
-        let answers = answers(&plan);
-        for pair in answers.levels.windows(2) {
+        let assessment = assessment(&plan);
+        for pair in assessment.levels.windows(2) {
             if pair[1].verdict == Verdict::Survives {
                 prop_assert!(pair[0].verdict != Verdict::Fails);
             }
@@ -129,10 +129,10 @@ proptest! {
 
     #[test]
     fn headroom_is_an_interval_and_agrees_with_the_best_placement(plan in clusters()) {
-        let answers = answers(&plan);
-        let headroom = &answers.best_case.headroom;
+        let assessment = assessment(&plan);
+        let headroom = &assessment.best_case.headroom;
         prop_assert!(headroom.at_least <= headroom.at_most);
-        match &answers.best_case.planned {
+        match &assessment.best_case.planned {
             Answer::Placed(_) => prop_assert!(headroom.base_fits),
             Answer::Impossible(_) => prop_assert!(!headroom.base_fits),
             Answer::Undecided => prop_assert!(!headroom.base_fits),
@@ -141,17 +141,17 @@ proptest! {
 
     #[test]
     fn solver_finds_placement_if_current_one_survives(plan in clusters()) {
-        let answers = answers(&plan);
-        let target_failures = answers.cluster.failures as usize;
-        let level = answers.levels.get(target_failures);
+        let assessment = assessment(&plan);
+        let target_failures = assessment.cluster.failures as usize;
+        let level = assessment.levels.get(target_failures);
         let survives = level.is_some_and(|level| level.verdict == Verdict::Survives);
-        prop_assume!(survives && audit::placement(&answers.cluster, &answers.placement).is_empty());
-        prop_assert!(matches!(answers.best_case.planned, Answer::Placed(_)), "{:?}", answers.best_case.planned);
+        prop_assume!(survives && audit::placement(&assessment.cluster, &assessment.placement).is_empty());
+        prop_assert!(matches!(assessment.best_case.planned, Answer::Placed(_)), "{:?}", assessment.best_case.planned);
     }
 
     #[test]
     fn planned_placement_survives_as_current_placement(plan in clusters()) {
-        let first = answers(&plan);
+        let first = assessment(&plan);
         let Answer::Placed(planned) = &first.best_case.planned else {
             return Err(TestCaseError::reject("no placement survives"));
         };
@@ -163,7 +163,7 @@ proptest! {
                 .map(|host| first.cluster.host_name(host))
                 .collect();
         }
-        let reassessed = answers(&given);
+        let reassessed = assessment(&given);
         prop_assert_eq!(&reassessed.basis, &Basis::Given);
         let target_failures = first.cluster.failures as usize;
         // There is no level for more failures than hosts.
@@ -177,7 +177,7 @@ proptest! {
         let mut larger = plan.clone();
         let index = host_choice % larger.hosts.len();
         larger.hosts[index].memory = larger.hosts[index].memory.plus(Memory::from_gib(extra_gib));
-        let (before, after) = (answers(&plan), answers(&larger));
+        let (before, after) = (assessment(&plan), assessment(&larger));
         // Levels are comparable only for a specified placement, because a completed one may differ.
         if before.basis == Basis::Given {
             for (before, after) in levels_of_both(&before, &after) {
@@ -196,12 +196,12 @@ proptest! {
         let mut host = HostGroup::new("extra", Memory::from_gib(gib), 8);
         host.reserve = Some(Memory::ZERO);
         larger.hosts.push(host);
-        check_not_worse(&answers(&plan), &answers(&larger))?;
+        check_not_worse(&assessment(&plan), &assessment(&larger))?;
     }
 
     #[test]
     fn one_more_vm_never_helps(plan in clusters(), gib in 1u64..8, host_choice in any::<usize>()) {
-        let before = answers(&plan);
+        let before = assessment(&plan);
         let mut fuller = plan.clone();
         // Pin the probe VM, so that headroom is counted in the same size.
         let probe = before.cluster.kind(before.cluster.probe).running.demand.0;
@@ -219,7 +219,7 @@ proptest! {
             vm.current_hosts = vec![hosts[host_choice % hosts.len()].clone()];
         }
         fuller.vms.push(vm);
-        let after = answers(&fuller);
+        let after = assessment(&fuller);
         if before.basis == Basis::Given {
             for (before, after) in levels_of_both(&before, &after) {
                 prop_assert!(
@@ -234,7 +234,7 @@ proptest! {
     #[test]
     fn the_order_of_hosts_and_vms_does_not_matter(plan in clusters(), seed in any::<u64>()) {
         let shuffled = permuted(&plan, seed);
-        let (first, second) = (answers(&plan), answers(&shuffled));
+        let (first, second) = (assessment(&plan), assessment(&shuffled));
         prop_assert_eq!(first.basis, second.basis);
         if first.basis == Basis::Given {
             for (first, second) in levels_of_both(&first, &second) {
@@ -252,8 +252,8 @@ proptest! {
     #[test]
     fn more_effort_never_changes_a_verdict(plan in clusters()) {
         let minimal_effort = Effort { sets: 3, samples: true, steps: 0, tries: 1, exchanges: 0, rounds: 0, states: 0, joint_steps: 0, failures: 1, counts: false, explains: false };
-        let low_effort = assess_fully(&plan, minimal_effort).answers.unwrap();
-        let high_effort = answers(&plan);
+        let low_effort = assess_fully(&plan, minimal_effort).assessment.unwrap();
+        let high_effort = assessment(&plan);
         // Without a given placement the efforts may test different ones.
         if low_effort.basis == Basis::Given {
             for (low_effort, high_effort) in levels_of_both(&low_effort, &high_effort) {
@@ -303,20 +303,22 @@ fn check_consistent(first: &FullAssessment, second: &FullAssessment) -> Result<(
 /// Checks that a plan gets either results or an actionable error, within its step budget and
 /// without a panic. Returns whether it gets results.
 fn check_assessed_or_rejected(plan: &Plan) -> Result<bool, TestCaseError> {
-    let (assessment, mut steps) = budget::count_steps(|| assess_fully(plan, EFFORT));
+    let (outcome, mut steps) = budget::count_steps(|| assess_fully(plan, EFFORT));
     let is_error = |problem: &headroom_model::base::problem::Problem| {
         problem.severity == headroom_model::base::problem::Severity::Error
     };
-    let is_rejected = assessment.problems.iter().any(is_error);
-    prop_assert_eq!(assessment.answers.is_none(), is_rejected);
-    for problem in &assessment.problems {
+    let is_rejected = outcome.problems.iter().any(is_error);
+    prop_assert_eq!(outcome.assessment.is_none(), is_rejected);
+    for problem in &outcome.problems {
         prop_assert!(!problem.cause.is_empty() && !problem.action.is_empty());
     }
-    if let Some(answers) = &assessment.answers {
-        prop_assert!(answers.best_case.headroom.at_least <= answers.best_case.headroom.at_most);
-        prop_assert_eq!(answers.migration.len(), plan.vms.len());
-        let all_hosts: Vec<HostIndex> = answers.cluster.hosts_in_service().collect();
-        steps += budget::count_steps(|| answers.fail(&all_hosts, EFFORT)).1;
+    if let Some(assessment) = &outcome.assessment {
+        prop_assert!(
+            assessment.best_case.headroom.at_least <= assessment.best_case.headroom.at_most
+        );
+        prop_assert_eq!(assessment.migration.len(), plan.vms.len());
+        let all_hosts: Vec<HostIndex> = assessment.cluster.hosts_in_service().collect();
+        steps += budget::count_steps(|| assessment.fail(&all_hosts, EFFORT)).1;
     }
     prop_assert!(steps <= 4 * budget::verdict_limit(EFFORT), "{steps} steps");
     Ok(!is_rejected)

@@ -14,8 +14,8 @@ use test_support::oracle::Random;
 use test_support::simple::simple_plan;
 use test_support::wording;
 
-fn answers(plan: &Plan) -> FullAssessment {
-    assess_fully(plan, Effort::THOROUGH).answers.unwrap()
+fn assessment(plan: &Plan) -> FullAssessment {
+    assess_fully(plan, Effort::THOROUGH).assessment.unwrap()
 }
 
 /// Once the moves reunite a split affinity group, its VMs must restart together.
@@ -32,7 +32,7 @@ fn advised_moves_make_cluster_safe_with_split_affinity_groups() {
         for vm in plan.vms.iter_mut().take(2) {
             vm.affinity = Some("pair".to_owned());
         }
-        let before = answers(&plan);
+        let before = assessment(&plan);
         let advice = fewest_moves(
             &before.cluster,
             &before.best_case.planned,
@@ -51,7 +51,7 @@ fn advised_moves_make_cluster_safe_with_split_affinity_groups() {
             let host = vm.unit.and_then(|unit| final_placement.host_of(unit)).unwrap();
             plan.vms[vm.group].current_hosts = vec![before.cluster.host_name(host)];
         }
-        let after = answers(&plan);
+        let after = assessment(&plan);
         assert_eq!(after.levels[1].verdict, Verdict::Survives, "seed {seed}: {plan:?}");
         moved_count += 1;
         reunited_count +=
@@ -68,7 +68,7 @@ fn current_placement_can_survive_when_no_compliant_placement_does() {
     let _wording = wording::snapshot!();
     let mut plan = simple_plan(&[12, 12, 12], &[(5, 0), (5, 1), (5, 2)]);
     plan.vms[0].possible_owners = vec!["h1".to_owned()];
-    let result = answers(&plan);
+    let result = assessment(&plan);
     assert_eq!(result.levels[1].verdict, Verdict::Survives);
     let basis = report::placement::basis(&result.cluster, result.basis);
     wording::record(&basis);
@@ -89,7 +89,7 @@ fn host_storage_never_survives_failure_of_all_hosts() {
         plan.storage.drives = Some(4);
         plan.storage.protection = Some(Protection::TwoCopies);
         for is_sequential in [false, true] {
-            let pool = StorageModel::from_cluster(&answers(&plan).cluster).unwrap().pools[0]
+            let pool = StorageModel::from_cluster(&assessment(&plan).cluster).unwrap().pools[0]
                 .with_sequential_failures(is_sequential);
             let survived = pool.tolerated_failures().unwrap();
             assert!((survived as usize) < host_count, "{survived} of {host_count}");

@@ -3,12 +3,12 @@
 use headroom_migration::StaysDown;
 use headroom_model::model::{AfterFailure, HostState, Plan};
 
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 
 /// Asserts why each VM group stays down after its host fails. `None` means that it restarts.
 #[track_caller]
 fn assert_stays_down(plan: &Plan, expected: &[Option<StaysDown>]) {
-    let times = answers(plan).answers.migration;
+    let times = assessment(plan).assessment.migration;
     let actual: Vec<_> = times.iter().map(|vm_times| vm_times.unplanned.err()).collect();
     assert_eq!(actual, expected);
 }

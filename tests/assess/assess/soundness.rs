@@ -12,7 +12,7 @@ use headroom_solver::survival::Verdict;
 use headroom_text::report;
 
 use test_support::full::{FullAssessment, assess_fully};
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 use test_support::wording;
 
 /// A plan without a current placement, whose VMs are not highly available. Sizes are in GiB.
@@ -31,12 +31,12 @@ fn problem_codes(plan: &Plan) -> Vec<Code> {
     problems.iter().map(|problem| problem.code).collect()
 }
 
-fn planned_host(answers: &FullAssessment, unit: u32) -> String {
-    let Answer::Placed(planned) = &answers.best_case.planned else {
-        panic!("{:?}", answers.best_case.planned);
+fn planned_host(assessment: &FullAssessment, unit: u32) -> String {
+    let Answer::Placed(planned) = &assessment.best_case.planned else {
+        panic!("{:?}", assessment.best_case.planned);
     };
     let host = planned.placement.host_of(UnitIndex(unit)).unwrap();
-    answers.cluster.host_name(host)
+    assessment.cluster.host_name(host)
 }
 
 /// Two of the three VMs must share a 12 GiB host, but even the smallest two need 13 GiB. Their
@@ -47,7 +47,7 @@ fn preferred_owners_do_not_override_capacity() {
     for vm in &mut plan.vms[1..] {
         vm.preferred_owners = vec!["h1".to_owned()];
     }
-    let planned = answers(&plan).best_case.planned;
+    let planned = assessment(&plan).best_case.planned;
     assert!(matches!(planned, Answer::Impossible(_)), "{planned:?}");
 }
 
@@ -60,8 +60,8 @@ fn preferred_owners_do_not_override_hard_anti_affinity() {
         vm.preferred_owners = vec!["h1".to_owned()];
         vm.anti_affinity = Some("pair".to_owned());
     }
-    let answers = answers(&plan);
-    let hosts = [planned_host(&answers, 0), planned_host(&answers, 1)];
+    let assessment = assessment(&plan);
+    let hosts = [planned_host(&assessment, 0), planned_host(&assessment, 1)];
     assert!(hosts.contains(&"h1".to_owned()) && hosts[0] != hosts[1], "{hosts:?}");
 }
 
@@ -75,7 +75,7 @@ fn anti_affinity_applies_to_pinned_vms() {
         vm.possible_owners = vec!["h1".to_owned()];
         vm.anti_affinity = Some("pair".to_owned());
     }
-    let planned = answers(&plan).best_case.planned;
+    let planned = assessment(&plan).best_case.planned;
     assert!(matches!(planned, Answer::Impossible(_)), "{planned:?}");
 }
 
@@ -86,8 +86,8 @@ fn preferred_owners_apply_up_to_host_capacity() {
     for vm in &mut plan.vms[..3] {
         vm.preferred_owners = vec!["h0".to_owned()];
     }
-    let answers = answers(&plan);
-    let on_first_host = (0..3).filter(|unit| planned_host(&answers, *unit) == "h0");
+    let assessment = assessment(&plan);
+    let on_first_host = (0..3).filter(|unit| planned_host(&assessment, *unit) == "h0");
     assert_eq!(on_first_host.count(), 2);
 }
 
@@ -115,7 +115,7 @@ fn a_vm_bound_to_an_unavailable_host_stays_down() {
         let mut plan = simple_plan(&[16, 16, 16], &[(8, 0), (9, 1), (6, 2)]);
         plan.hosts[0].state = state;
         plan.vms[0].host_bound = true;
-        let assessed = answers(&plan);
+        let assessed = assessment(&plan);
         assert_eq!(assessed.cluster.vms[0].unit, None);
         assert_eq!(assessed.basis, Basis::Given);
         assert_eq!(assessed.levels[1].verdict, Verdict::Survives);
@@ -130,16 +130,16 @@ fn a_vm_bound_to_an_unavailable_host_stays_down() {
         let mut with_replica = plan.clone();
         with_replica.vms[0].copies_on = vec!["h0".to_owned()];
         for restricted in [with_owner, with_replica] {
-            let restricted_answers = answers(&restricted);
-            assert_eq!(restricted_answers.cluster.vms[0].unit, None);
-            assert_eq!(restricted_answers.levels[1].verdict, Verdict::Survives);
+            let restricted_assessment = assessment(&restricted);
+            assert_eq!(restricted_assessment.cluster.vms[0].unit, None);
+            assert_eq!(restricted_assessment.levels[1].verdict, Verdict::Survives);
             assert!(
                 problem_codes(&restricted).contains(&Code(1041))
                     && !problem_codes(&restricted).contains(&Code(1022))
             );
         }
         // An unrestricted v0 moves to another host, and the cluster no longer survives a failure.
-        assert_ne!(answers(&plan).levels[1].verdict, Verdict::Survives);
+        assert_ne!(assessment(&plan).levels[1].verdict, Verdict::Survives);
     }
 }
 
@@ -149,7 +149,7 @@ fn a_host_in_maintenance_is_emptied_by_moves() {
     let _wording = wording::snapshot!();
     let mut plan = simple_plan(&[16, 16, 16], &[(4, 0), (4, 0), (4, 1), (4, 2)]);
     plan.hosts[0].state = HostState::Maintenance;
-    let assessed = answers(&plan);
+    let assessed = assessment(&plan);
     assert_eq!(assessed.basis, Basis::Completed(2));
     let text = report::placement::basis(&assessed.cluster, assessed.basis);
     wording::check(&text, &["2"]);
@@ -189,7 +189,7 @@ fn dynamic_memory_plan(hosts: &[u64], homes: &[usize], startup_gib: u64) -> Plan
 }
 
 fn verdicts(plan: &Plan) -> Vec<Verdict> {
-    let levels = answers(plan).levels;
+    let levels = assessment(plan).levels;
     levels.iter().map(|level| level.verdict).collect()
 }
 
@@ -201,15 +201,18 @@ fn only_restarting_vms_need_their_startup_memory() {
     let homes = [0, 0, 0, 0, 0, 0, 1, 1, 1, 1, 1, 1];
     let plan = dynamic_memory_plan(&[10, 10], &homes, 4);
     assert_eq!(verdicts(&plan)[..2], [Verdict::Survives, Verdict::Fails]);
-    let assessed = answers(&plan);
+    let assessed = assessment(&plan);
     let text = report::verdict(assessed.capacity_only());
     let reason = text.why.unwrap();
     wording::record(&reason);
     // The only VM of h0 fits exactly into the free memory of h1.
     let plan = dynamic_memory_plan(&[10, 10], &[0, 1, 1, 1, 1, 1, 1], 4);
-    assert_eq!(answers(&plan).fail(&[HostIndex(0)], Effort::THOROUGH).verdict, Verdict::Survives);
+    assert_eq!(
+        assessment(&plan).fail(&[HostIndex(0)], Effort::THOROUGH).verdict,
+        Verdict::Survives
+    );
     let plan = dynamic_memory_plan(&[10, 10], &[0, 1, 1, 1, 1, 1, 1, 1], 4);
-    assert_eq!(answers(&plan).fail(&[HostIndex(0)], Effort::THOROUGH).verdict, Verdict::Fails);
+    assert_eq!(assessment(&plan).fail(&[HostIndex(0)], Effort::THOROUGH).verdict, Verdict::Fails);
 }
 
 /// If a VM's assigned memory exceeds its startup memory, a restart needs the larger amount by
@@ -236,7 +239,7 @@ fn a_planned_placement_leaves_capacity_for_startup_memory() {
     for vm in &mut plan.vms {
         vm.current_hosts.clear();
     }
-    let assessed = answers(&plan);
+    let assessed = assessment(&plan);
     let Answer::Placed(planned) = &assessed.best_case.planned else {
         panic!("{:?}", assessed.best_case.planned);
     };
@@ -260,15 +263,15 @@ fn a_vm_without_a_current_host_joins_its_affinity_group() {
     for vm in &mut plan.vms {
         vm.affinity = Some("pair".to_owned());
     }
-    let answers = answers(&plan);
-    assert_eq!(answers.basis, Basis::Given);
-    assert_eq!(answers.cluster.units.len(), 1);
+    let assessment = assessment(&plan);
+    assert_eq!(assessment.basis, Basis::Given);
+    assert_eq!(assessment.cluster.units.len(), 1);
     assert!(!problem_codes(&plan).contains(&Code(1018)));
     // The two need 7 GiB together wherever they restart.
-    assert_eq!(answers.levels[2].verdict, Verdict::Survives);
+    assert_eq!(assessment.levels[2].verdict, Verdict::Survives);
     plan.hosts[1].memory = Memory::from_gib(6);
     plan.hosts[2].memory = Memory::from_gib(6);
-    let with_small_hosts = assess_fully(&plan, Effort::INTERACTIVE).answers.unwrap();
+    let with_small_hosts = assess_fully(&plan, Effort::INTERACTIVE).assessment.unwrap();
     assert_eq!(with_small_hosts.levels[1].verdict, Verdict::Fails);
 }
 
@@ -282,7 +285,7 @@ fn a_placement_without_a_failure_needs_no_spares() {
         vm.current_hosts.clear();
     }
     assert!(!problem_codes(&plan).contains(&Code(2090)));
-    assert!(matches!(answers(&plan).best_case.planned, Answer::Placed(_)));
+    assert!(matches!(assessment(&plan).best_case.planned, Answer::Placed(_)));
 }
 
 /// All VMs fit, with v4 on h1 and both v1 and v3 on h0. The search must find that although best fit
@@ -305,7 +308,7 @@ fn places_all_vms_even_if_no_failure_can_be_survived() {
     plan.vms[2].anti_affinity = Some("other".to_owned());
     plan.vms[2].possible_owners = ["h0", "h1", "h2"].map(str::to_owned).to_vec();
     plan.vms[4].highly_available = false;
-    let assessed = answers(&plan);
+    let assessed = assessment(&plan);
     assert!(
         matches!(assessed.best_case.planned, Answer::Impossible(_)),
         "{:?}",
@@ -324,7 +327,7 @@ fn the_current_placement_can_survive_when_no_new_one_is_feasible() {
     for vm in &mut plan.vms {
         vm.highly_available = false;
     }
-    let assessed = answers(&plan);
+    let assessed = assessment(&plan);
     assert!(matches!(assessed.best_case.planned, Answer::Impossible(_)));
     assert_eq!(assessed.capacity_only().refuted(), None);
     assert_eq!(assessed.capacity_only().verdict_on(1), Verdict::Survives);

@@ -5,7 +5,7 @@ use headroom_model::model::{Plan, Power, QuorumRule, VmMemory, Witness};
 use headroom_model::units::Memory;
 use headroom_text::report;
 
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 use test_support::wording;
 
 /// Two hosts of 64 GiB, with VMs that run with 4 GiB and need 16 GiB to start.
@@ -30,9 +30,9 @@ fn dynamic_memory_plan(vms_per_host: u64) -> Plan {
 #[test]
 fn sequential_restarts_need_startup_memory_for_one_vm_at_a_time() {
     for (vms_per_host, expected) in [(5, 1), (6, 1), (7, 0), (8, 0)] {
-        let answers = answers(&dynamic_memory_plan(vms_per_host));
-        assert_eq!(answers.tolerated(), Some(0), "{vms_per_host}: all at once");
-        let variants = answers.variants.iter();
+        let assessment = assessment(&dynamic_memory_plan(vms_per_host));
+        assert_eq!(assessment.tolerated(), Some(0), "{vms_per_host}: all at once");
+        let variants = assessment.variants.iter();
         let actual: Vec<_> = variants.map(|variant| (variant.count, variant.tolerated)).collect();
         assert_eq!(actual, [(MemoryAccounting::GivingBack, Some(expected))], "{vms_per_host}");
     }
@@ -44,8 +44,8 @@ fn sequential_restarts_need_startup_memory_for_one_vm_at_a_time() {
 fn reports_an_assumed_witness_if_the_verdict_depends_on_it() {
     let _wording = wording::snapshot!();
     let witness_notes = |plan: &Plan| {
-        let answers = answers(plan);
-        let notes = report::verdict(answers.capacity_only()).besides;
+        let assessment = assessment(plan);
+        let notes = report::verdict(assessment.capacity_only()).besides;
         let about_witness = notes.into_iter().filter(|note| note.contains("witness"));
         about_witness.collect::<Vec<String>>()
     };
@@ -69,9 +69,9 @@ fn sequential_restarts_succeed_if_simultaneous_ones_do() {
     // With a quorum rule, two failures would stop the cluster, and the memory variant would be
     // omitted.
     plan.policy.quorum = Some(QuorumRule::NotNeeded);
-    let answers = answers(&plan);
-    assert_eq!(answers.tolerated(), Some(1));
-    assert_eq!(answers.variants[0].tolerated, Some(1));
+    let assessment = assessment(&plan);
+    assert_eq!(assessment.tolerated(), Some(1));
+    assert_eq!(assessment.variants[0].tolerated, Some(1));
 }
 
 /// Two hosts without a witness lose quorum when either fails, so released memory cannot help.
@@ -79,5 +79,5 @@ fn sequential_restarts_succeed_if_simultaneous_ones_do() {
 fn omits_the_released_memory_variant_if_quorum_is_lost() {
     let mut plan = dynamic_memory_plan(6);
     plan.policy.witness = Some(Witness::None);
-    assert!(answers(&plan).variants.is_empty());
+    assert!(assessment(&plan).variants.is_empty());
 }

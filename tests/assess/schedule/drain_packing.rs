@@ -5,18 +5,18 @@ use headroom_model::model::Plan;
 use headroom_solver::cluster::VmIndex;
 
 use super::drain;
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 
 /// Asserts that exactly the VMs with these indices cannot leave their host, and that drains shut
 /// down the same VMs.
 #[track_caller]
 fn assert_stuck(plan: &Plan, expected: &[u32]) {
-    let answers = answers(plan);
-    let stuck = vms_without_destination(&answers.cluster, &answers.placement);
+    let assessment = assessment(plan);
+    let stuck = vms_without_destination(&assessment.cluster, &assessment.placement);
     let expected: Vec<VmIndex> = expected.iter().copied().map(VmIndex).collect();
     assert_eq!(stuck, expected);
-    let hosts = answers.cluster.hosts_in_service();
-    let drains = hosts.map(|host| drain(plan, &answers, host.0).schedule.steps);
+    let hosts = assessment.cluster.hosts_in_service();
+    let drains = hosts.map(|host| drain(plan, &assessment, host.0).schedule.steps);
     let steps = drains.flatten();
     let down = steps.filter(|step| {
         matches!(
@@ -54,8 +54,8 @@ fn running_vms_do_not_move_between_cpu_vendors() {
     }
     plan.vms[3].restarts_to_move = true;
     assert_stuck(&plan, &[0]);
-    let answers = answers(&plan);
-    let update = super::schedule_update(&plan, &answers);
+    let assessment = assessment(&plan);
+    let update = super::schedule_update(&plan, &assessment);
     let shutdowns = update.waves.iter().flat_map(|wave| &wave.down);
     let shutdowns: Vec<_> = shutdowns.map(|(unit, reason)| (unit.0, *reason)).collect();
     assert_eq!(shutdowns, [(0, ShutdownReason::Unlike)]);
@@ -72,8 +72,8 @@ fn a_running_vm_needs_a_host_with_a_compatible_cpu() {
         for (host, processor) in plan.hosts.iter_mut().zip(processors) {
             host.processor = Some(processor.to_owned());
         }
-        let answers = answers(&plan);
-        let stuck = vms_without_destination(&answers.cluster, &answers.placement);
+        let assessment = assessment(&plan);
+        let stuck = vms_without_destination(&assessment.cluster, &assessment.placement);
         stuck.iter().map(|vm| vm.0).collect::<Vec<u32>>()
     };
     let generations = ["Intel Ice Lake", "Intel Cascade Lake", "intel cascade lake"];

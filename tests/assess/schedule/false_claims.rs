@@ -5,18 +5,18 @@ use test_support::replay::rolling_update::{FalseClaim, false_claims};
 
 use crate::schedule::quorum::wave_claims;
 use crate::schedule::schedule_update;
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 use test_support::sites::{in_site, lightly_loaded, sites};
 
 /// Claims that every wave tolerates one failure, and returns the claims that the checker rejects.
 fn check_with_one_failure_claimed(plan: &Plan) -> Vec<FalseClaim> {
-    let answers = answers(plan);
-    let update = schedule_update(plan, &answers);
+    let assessment = assessment(plan);
+    let update = schedule_update(plan, &assessment);
     let mut inflated = wave_claims(&update);
     for claim in &mut inflated {
         claim.tolerated_failures = Some(1);
     }
-    let (cluster, placement) = (&answers.cluster, &answers.placement);
+    let (cluster, placement) = (&assessment.cluster, &assessment.placement);
     false_claims(cluster, placement, &update.schedule, &inflated)
 }
 

@@ -14,7 +14,7 @@ mod time_ranges;
 mod worked_examples;
 
 use headroom_analysis::analysis::Analysis;
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::migration::schedule::{
     HostSchedule, RollingUpdate, Schedule, drain_host, explain_waves, rolling_update,
 };
@@ -25,29 +25,29 @@ use headroom_solver::cluster::HostIndex;
 use test_support::replay::schedule::{Flaw, Rules, schedule as check};
 use test_support::wording;
 
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 
 /// Schedules a rolling update of all hosts, with an explanation for each wave.
-pub(crate) fn schedule_update(plan: &Plan, answers: &Answers) -> RollingUpdate {
+pub(crate) fn schedule_update(plan: &Plan, assessment: &Assessment) -> RollingUpdate {
     // If the plan specifies no wave size, this yields the parallel option.
     let update = rolling_update(
         plan,
-        &answers.cluster,
-        &answers.placement,
+        &assessment.cluster,
+        &assessment.placement,
         plan.operations.hosts_at_once,
         &|_, _, _| None,
         Effort::INTERACTIVE,
     );
-    explain_waves(&answers.cluster, &answers.placement, update, Effort::INTERACTIVE)
+    explain_waves(&assessment.cluster, &assessment.placement, update, Effort::INTERACTIVE)
 }
 
 /// Schedules the drain of one host, with as many concurrent migrations as the rolling update uses.
-fn drain(plan: &Plan, answers: &Answers, host: u32) -> HostSchedule {
-    let concurrency = schedule_update(plan, answers).schedule.at_once;
+fn drain(plan: &Plan, assessment: &Assessment, host: u32) -> HostSchedule {
+    let concurrency = schedule_update(plan, assessment).schedule.at_once;
     drain_host(
         plan,
-        &answers.cluster,
-        &answers.placement,
+        &assessment.cluster,
+        &assessment.placement,
         (HostIndex(host), concurrency),
         Effort::INTERACTIVE,
     )
@@ -55,7 +55,12 @@ fn drain(plan: &Plan, answers: &Answers, host: u32) -> HostSchedule {
 
 /// Runs the independent checker on a schedule. With `all_return`, every VM must end on its original
 /// host.
-fn find_flaws(plan: &Plan, answers: &Answers, schedule: &Schedule, all_return: bool) -> Vec<Flaw> {
+fn find_flaws(
+    plan: &Plan,
+    assessment: &Assessment,
+    schedule: &Schedule,
+    all_return: bool,
+) -> Vec<Flaw> {
     let environment = Environment::from_plan(plan);
     let failover = plan.platform.failover();
     let rules = Rules {
@@ -66,7 +71,7 @@ fn find_flaws(plan: &Plan, answers: &Answers, schedule: &Schedule, all_return: b
         read: environment.storage.read.value,
         all_return,
     };
-    check(&answers.cluster, &answers.placement, schedule, &rules)
+    check(&assessment.cluster, &assessment.placement, schedule, &rules)
 }
 
 /// With one host per wave, each drain has the same concurrency and duration as a standalone drain.
@@ -75,10 +80,10 @@ fn a_single_drain_takes_as_long_as_in_a_rolling_update() {
     let mut plan = simple_plan(&[64, 64, 64], &[(2, 0), (4, 0), (24, 0), (8, 1), (3, 2), (1, 2)]);
     plan.platform = PlatformId::Proxmox;
     plan.operations.hosts_at_once = Some(1);
-    let answers = answers(&plan);
-    let update = schedule_update(&plan, &answers);
+    let assessment = assessment(&plan);
+    let update = schedule_update(&plan, &assessment);
     for lane in &update.schedule.lanes {
-        let single_drain = drain(&plan, &answers, lane.host.0);
+        let single_drain = drain(&plan, &assessment, lane.host.0);
         assert_eq!(single_drain.schedule.at_once, update.schedule.at_once);
         assert_eq!(single_drain.schedule.total, lane.empty - lane.start, "{lane:?}");
     }
@@ -87,8 +92,8 @@ fn a_single_drain_takes_as_long_as_in_a_rolling_update() {
 /// Records the update's text in the wording snapshot. Returns the number of waves and whether it is
 /// proved minimal.
 fn record_waves(plan: &Plan) -> (usize, bool) {
-    let answers = answers(plan);
-    let update = schedule_update(plan, &answers);
+    let assessment = assessment(plan);
+    let update = schedule_update(plan, &assessment);
     let text = headroom_text::report::operations::describe_maintenance_window(&Analysis::new(
         plan,
         Effort::THOROUGH,

@@ -1,7 +1,7 @@
 //! Checks capacity, quorum and storage at every moment of a schedule by brute force, on small mixed
 //! clusters. `HEADROOM_ORACLE_CASES` sets the number of clusters.
 
-use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::assess::{Assessment, Basis};
 use headroom_model::model::{HostState, Plan};
 use headroom_model::settings::Effort;
 use headroom_solver::survival::Health;
@@ -34,13 +34,13 @@ fn case_at(current: &Case, moment: &Moment) -> Case {
 fn find_flaw(
     plan: &Plan,
     current: &Case,
-    answers: &Answers,
+    assessment: &Assessment,
     claim: &WaveClaim,
     moment: &Moment,
 ) -> Option<String> {
     let offline: Vec<usize> = moment.down.iter().map(|host| host.position()).collect();
-    let has_vms = !answers.cluster.units.is_empty();
-    let checks_storage = answers.ground.data.is_some();
+    let has_vms = !assessment.cluster.units.is_empty();
+    let checks_storage = assessment.ground.data.is_some();
     let checks_quorum = has_vms && current.quorum_and_storage.quorum.is_some();
     if claim.keeps_quorum && checks_quorum && !quorum_oracle::keeps_quorum(plan, &offline, &[]) {
         return Some("no majority".to_owned());
@@ -76,22 +76,22 @@ fn an_update_is_as_safe_as_claimed_at_every_moment() {
         let mut random = Random::new(seed ^ 0x0009_1647);
         let generated = Case::with_all_fields(&mut random, true).ungrouped();
         let plan = generated.plan();
-        let Some(answers) = assess_fully(&plan, Effort::INTERACTIVE).answers else {
+        let Some(assessment) = assess_fully(&plan, Effort::INTERACTIVE).assessment else {
             continue;
         };
-        if answers.basis == Basis::Planned || answers.placement.0.contains(&None) {
+        if assessment.basis == Basis::Planned || assessment.placement.0.contains(&None) {
             continue;
         }
         let current = generated.effective().with_current_affinity();
-        let update = schedule_update(&plan, &answers);
+        let update = schedule_update(&plan, &assessment);
         updates += 1;
         for claim in wave_claims(&update) {
-            let (cluster, placement) = (&answers.cluster, &answers.placement);
+            let (cluster, placement) = (&assessment.cluster, &assessment.placement);
             let moments = moments(cluster, placement, &update.schedule, claim.wave);
             for moment in moments.iter().filter(|moment| !moment.down.is_empty()) {
                 tested += 1;
                 with_failure_claim += u64::from(claim.tolerated_failures > Some(0));
-                let flaw = find_flaw(&plan, &current, &answers, &claim, moment);
+                let flaw = find_flaw(&plan, &current, &assessment, &claim, moment);
                 assert!(
                     flaw.is_none(),
                     "seed {seed}: while {:?} are out, {claim:?}: {flaw:?}\n{}\n{:?}",

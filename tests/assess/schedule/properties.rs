@@ -11,7 +11,7 @@ use headroom_solver::packing::budget;
 use headroom_solver::survival::{self, PlacementState, Verdict};
 use proptest::prelude::*;
 
-use super::{answers, drain, find_flaws, schedule_update};
+use super::{assessment, drain, find_flaws, schedule_update};
 use test_support::arbitrary;
 use test_support::extreme_plans::extreme_plans;
 use test_support::strategies::{clusters, config};
@@ -49,11 +49,11 @@ proptest! {
         plan.platform = platform;
         plan.network.concurrent = Some(concurrent);
         plan.operations.hosts_at_once = wave_size;
-        let answers = answers(&plan);
-        let update = schedule_update(&plan, &answers);
-        let flaws = find_flaws(&plan, &answers, &update.schedule, true);
+        let assessment = assessment(&plan);
+        let update = schedule_update(&plan, &assessment);
+        let flaws = find_flaws(&plan, &assessment, &update.schedule, true);
         prop_assert!(flaws.is_empty(), "{:?}", flaws);
-        let hosts = answers.cluster.hosts_in_service().count();
+        let hosts = assessment.cluster.hosts_in_service().count();
         prop_assert_eq!(update.schedule.lanes.len(), hosts);
         for lane in &update.schedule.lanes {
             prop_assert!(lane.start <= lane.empty && lane.empty <= lane.patched);
@@ -66,12 +66,12 @@ proptest! {
     fn a_proved_wave_survives(plan in clusters(), wave_size in 1u32..4) {
         let mut plan = plan;
         plan.operations.hosts_at_once = Some(wave_size);
-        let answers = answers(&plan);
-        let mut waves = schedule_update(&plan, &answers).waves;
+        let assessment = assessment(&plan);
+        let mut waves = schedule_update(&plan, &assessment).waves;
         waves.retain(|wave| wave.is_proved() && wave.down.is_empty());
         prop_assume!(!waves.is_empty());
         for wave in &waves {
-            let (remaining, placement) = cluster_during(&answers.cluster, wave);
+            let (remaining, placement) = cluster_during(&assessment.cluster, wave);
             let units = remaining.failure_units.len() as u32;
             let violations = audit::placement(&remaining, &placement);
             let is_hard = |violation: &Violation| !matches!(violation, Violation::Together(..));
@@ -88,9 +88,9 @@ proptest! {
     fn the_failures_to_tolerate_are_survived_at_every_moment(plan in clusters(), wave_size in 1u32..3) {
         let mut plan = plan;
         plan.operations.hosts_at_once = Some(wave_size);
-        let answers = answers(&plan);
-        let update = schedule_update(&plan, &answers);
-        let mut current = answers.placement.clone();
+        let assessment = assessment(&plan);
+        let update = schedule_update(&plan, &assessment);
+        let mut current = assessment.placement.clone();
         let mut steps = update.schedule.steps.clone();
         steps.sort_by_key(|step| (step.end, step.vm));
         let mut is_checked = false;
@@ -106,10 +106,10 @@ proptest! {
             });
             let offline: Vec<_> = offline.map(|lane| lane.host).collect();
             let snapshot = Wave { hosts: offline, placement: current.clone(), ..wave.clone() };
-            let (remaining, placement) = cluster_during(&answers.cluster, &snapshot);
+            let (remaining, placement) = cluster_during(&assessment.cluster, &snapshot);
             let state = PlacementState::new(&remaining, &placement);
             // The proof does not cover a failure of all hosts outside the wave.
-            let other_hosts = answers.cluster.hosts_in_service().count() - wave.hosts.len();
+            let other_hosts = assessment.cluster.hosts_in_service().count() - wave.hosts.len();
             if remaining.failures as usize >= other_hosts {
                 continue;
             }
@@ -124,15 +124,15 @@ proptest! {
     #[test]
     fn a_drained_host_is_empty(mut plan in clusters(), concurrent in 1u32..5) {
         plan.network.concurrent = Some(concurrent);
-        let answers = answers(&plan);
-        for host in answers.cluster.hosts_in_service() {
-            let drained = drain(&plan, &answers, host.0);
-            let flaws = find_flaws(&plan, &answers, &drained.schedule, false);
+        let assessment = assessment(&plan);
+        for host in assessment.cluster.hosts_in_service() {
+            let drained = drain(&plan, &assessment, host.0);
+            let flaws = find_flaws(&plan, &assessment, &drained.schedule, false);
             prop_assert!(flaws.is_empty(), "{:?}", flaws);
-            for unit in answers.cluster.unit_indices() {
-                let was_here = answers.placement.host_of(unit) == Some(host);
+            for unit in assessment.cluster.unit_indices() {
+                let was_here = assessment.placement.host_of(unit) == Some(host);
                 let is_down = drained.wave.down.iter().any(|(other, _)| *other == unit);
-                let vms = &answers.cluster.unit(unit).vms;
+                let vms = &assessment.cluster.unit(unit).vms;
                 let departures = drained.schedule.steps.iter().filter(|step| {
                     vms.contains(&step.vm) && step.from == host
                 });
@@ -147,10 +147,10 @@ proptest! {
     fn no_concurrency_beats_the_bandwidth(mut plan in clusters(), concurrent in 1u32..9) {
         plan.platform = PlatformId::Vsphere8;
         plan.network.concurrent = Some(concurrent);
-        let answers = answers(&plan);
+        let assessment = assessment(&plan);
         let network = Environment::from_plan(&plan).network;
         let goodput = goodput::together(&network, concurrent.into()).bytes_per_second();
-        let update = schedule_update(&plan, &answers);
+        let update = schedule_update(&plan, &assessment);
         for lane in &update.schedule.lanes {
             let steps = update.schedule.steps.iter();
             let departures = steps.filter(|step| step.from == lane.host && step.wave == lane.wave);
@@ -166,10 +166,10 @@ proptest! {
     /// A live migration sends at least the VM's memory in use.
     #[test]
     fn every_byte_in_use_is_sent(plan in clusters()) {
-        let answers = answers(&plan);
-        let update = schedule_update(&plan, &answers);
+        let assessment = assessment(&plan);
+        let update = schedule_update(&plan, &assessment);
         for step in update.schedule.steps.iter().filter(|step| step.way == MoveKind::Live) {
-            let group = &plan.vms[answers.cluster.vms[step.vm.position()].group];
+            let group = &plan.vms[assessment.cluster.vms[step.vm.position()].group];
             let in_use = headroom_migration::VmInputs::from_group(group, plan.platform).in_use;
             prop_assert!(step.bytes as f64 >= in_use.bytes());
         }
@@ -180,9 +180,9 @@ proptest! {
     /// Covers arbitrary plans, including zero and extreme values.
     #[test]
     fn scheduling_terminates_for_any_plan(plan in extreme_plans()) {
-        let answers = test_support::full::assess_fully(&plan, Effort::INTERACTIVE).answers.unwrap();
-        let update = schedule_update(&plan, &answers);
-        let flaws = find_flaws(&plan, &answers, &update.schedule, true);
+        let assessment = test_support::full::assess_fully(&plan, Effort::INTERACTIVE).assessment.unwrap();
+        let update = schedule_update(&plan, &assessment);
+        let flaws = find_flaws(&plan, &assessment, &update.schedule, true);
         prop_assert!(flaws.is_empty(), "{:?}", flaws);
     }
 }
@@ -205,8 +205,8 @@ fn large_plan(platform: PlatformId) -> Plan {
 fn a_large_cluster_is_scheduled_in_few_steps() {
     for platform in [PlatformId::HyperV2022, PlatformId::Vsphere8] {
         let plan = large_plan(platform);
-        let answers = answers(&plan);
-        let (update, steps) = budget::count_steps(|| schedule_update(&plan, &answers));
+        let assessment = assessment(&plan);
+        let (update, steps) = budget::count_steps(|| schedule_update(&plan, &assessment));
         assert!(update.is_proved());
         assert!(update.schedule.steps.len() >= 16_000 - 2 * 200);
         assert!(steps <= 1_000_000, "{steps} steps");

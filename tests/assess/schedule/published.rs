@@ -9,7 +9,7 @@ use headroom_assess::migration::schedule::time_ranges;
 use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup, Workload, WorkloadProfile};
 use headroom_model::units::{BitRate, Memory};
 
-use super::{answers, drain};
+use super::{assessment, drain};
 
 /// Two hosts, the first of which has these VMs.
 fn two_host_plan(platform: PlatformId, vm_count: u32, vm_memory: Memory) -> Plan {
@@ -32,7 +32,7 @@ fn drain_seconds(vm_count: u32, vm_memory: Memory, gigabits: u64, concurrency: u
     let mut plan = two_host_plan(PlatformId::HyperV2012, vm_count, vm_memory);
     plan.network.link_speed = Some(BitRate::from_gigabits(gigabits));
     plan.network.concurrent = Some(concurrency);
-    let drained = drain(&plan, &answers(&plan), 0);
+    let drained = drain(&plan, &assessment(&plan), 0);
     assert_eq!(drained.schedule.steps.len(), vm_count as usize);
     drained.schedule.total.as_secs_f64()
 }
@@ -91,9 +91,9 @@ fn eighteen_vms_two_at_a_time() {
 /// Asserts that the measured seconds lie in the predicted range for draining the first host.
 #[track_caller]
 fn assert_in_range(plan: &Plan, measured: f64) {
-    let answers = answers(plan);
-    let drained = drain(plan, &answers, 0);
-    let (cluster, placement) = (&answers.cluster, &answers.placement);
+    let assessment = assessment(plan);
+    let drained = drain(plan, &assessment, 0);
+    let (cluster, placement) = (&assessment.cluster, &assessment.placement);
     let total = time_ranges::drains(plan, cluster, placement, &[drained])[0].total;
     let [low, high] = [total.low, total.high.unwrap()].map(|time| time.as_secs_f64());
     println!("{measured} s, {total:?}");
@@ -110,7 +110,11 @@ fn ten_xen_guests_send_their_free_memory() {
         plan.vms[0].memory_in_use = None;
         plan.vms[0].workload.profile = profile;
         plan.network.link_speed = Some(BitRate::from_gigabits(25));
-        assert_close(drain(&plan, &answers(&plan), 0).schedule.total.as_secs_f64(), measured, 0.1);
+        assert_close(
+            drain(&plan, &assessment(&plan), 0).schedule.total.as_secs_f64(),
+            measured,
+            0.1,
+        );
         assert_in_range(&plan, measured);
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! The expected values follow from the majority rule that more than n / 2 of n votes must remain.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::migration::schedule::{
     MoveKind, QuorumOrStorageRisk, RollingUpdate, Wave, WaveObstacle,
 };
@@ -12,7 +12,7 @@ use headroom_model::model::{
 use headroom_solver::survival::Cause;
 use test_support::replay::rolling_update::{WaveClaim, false_claims};
 
-use super::{answers, drain, schedule_update};
+use super::{assessment, drain, schedule_update};
 use test_support::simple::simple_plan;
 
 /// Large hosts and two small VMs, so that capacity never limits a wave.
@@ -36,13 +36,13 @@ pub(crate) fn wave_claims(update: &RollingUpdate) -> Vec<WaveClaim> {
 /// Assesses the plan, schedules its rolling update, and asserts that the checker accepts its
 /// claims.
 #[track_caller]
-fn checked_update(plan: &Plan) -> (Answers, RollingUpdate) {
-    let answers = answers(plan);
-    let update = schedule_update(plan, &answers);
-    let (cluster, placement) = (&answers.cluster, &answers.placement);
+fn checked_update(plan: &Plan) -> (Assessment, RollingUpdate) {
+    let assessment = assessment(plan);
+    let update = schedule_update(plan, &assessment);
+    let (cluster, placement) = (&assessment.cluster, &assessment.placement);
     let rejected = false_claims(cluster, placement, &update.schedule, &wave_claims(&update));
     assert!(rejected.is_empty(), "{rejected:?}");
-    (answers.answers, update)
+    (assessment.assessment, update)
 }
 
 /// Asserts the update's wave size, and the number of failures that it tolerates throughout.
@@ -131,8 +131,8 @@ fn reports_a_cluster_that_stops_while_one_host_is_patched() {
     let update = assert_waves(&plan, 1, None);
     let stops = Some(WaveObstacle::Ground(Cause::Votes, QuorumOrStorageRisk::Stops));
     assert!(update.waves.iter().all(|wave| wave.doubt == stops));
-    let answers = answers(&plan);
-    assert_eq!(drain(&plan, &answers, 0).wave.doubt, stops);
+    let assessment = assessment(&plan);
+    assert_eq!(drain(&plan, &assessment, 0).wave.doubt, stops);
 }
 
 #[test]

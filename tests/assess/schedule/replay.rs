@@ -16,7 +16,7 @@ use proptest::sample::select;
 use test_support::replay::rolling_update::false_claims;
 
 use super::quorum::wave_claims;
-use super::{answers, schedule_update};
+use super::{assessment, schedule_update};
 use test_support::simple::simple_plan;
 
 /// A random cluster in plain numbers, independent of the solver's types.
@@ -238,8 +238,8 @@ proptest! {
     #[test]
     fn every_claim_is_true_at_every_moment(case in cases()) {
         let plan = plan_of(&case);
-        let answers = answers(&plan);
-        let update = schedule_update(&plan, &answers);
+        let assessment = assessment(&plan);
+        let update = schedule_update(&plan, &assessment);
         prop_assume!(update.waves.iter().any(|wave| wave.tolerates.is_some() && wave.down.is_empty()));
         for (wave, patching, vm_hosts) in replay(&case, &update) {
             let wave = &update.waves[wave as usize];
@@ -289,9 +289,9 @@ proptest! {
             1 => Some(WitnessPlace::Elsewhere),
             site => Some(WitnessPlace::FaultDomain(format!("site{}", site - 2))),
         };
-        let answers = answers(&plan);
-        let update = schedule_update(&plan, &answers);
-        let (cluster, placement) = (&answers.cluster, &answers.placement);
+        let assessment = assessment(&plan);
+        let update = schedule_update(&plan, &assessment);
+        let (cluster, placement) = (&assessment.cluster, &assessment.placement);
         let rejected = false_claims(cluster, placement, &update.schedule, &wave_claims(&update));
         prop_assert!(rejected.is_empty(), "{rejected:?}");
     }
@@ -301,8 +301,8 @@ proptest! {
     fn no_wave_loses_quorum(case in cases(), wave_size in proptest::option::of(1u32..5)) {
         let mut plan = plan_of(&case);
         plan.operations.hosts_at_once = wave_size;
-        let answers = answers(&plan);
-        for wave in &schedule_update(&plan, &answers).waves {
+        let assessment = assessment(&plan);
+        for wave in &schedule_update(&plan, &assessment).waves {
             let patching = wave.hosts.len();
             let needs_quorum = case.rule != QuorumRule::NotNeeded;
             prop_assert!(patching == 1 || !needs_quorum || keeps_quorum(&case, patching, 0), "{:?}", wave.hosts);
@@ -314,16 +314,16 @@ proptest! {
     #[test]
     fn waves_are_no_worse_than_one_host_at_a_time(case in cases()) {
         let mut plan = plan_of(&case);
-        let answers = answers(&plan);
-        let chosen = schedule_update(&plan, &answers);
+        let assessment = assessment(&plan);
+        let chosen = schedule_update(&plan, &assessment);
         plan.operations.hosts_at_once = Some(1);
-        let serial = schedule_update(&plan, &answers);
+        let serial = schedule_update(&plan, &assessment);
         prop_assert!(shutdown_count(&chosen) <= shutdown_count(&serial));
         prop_assert!(chosen.waves.len() <= serial.waves.len());
         prop_assert!(chosen.tolerates() >= serial.tolerates());
         let mut hosts: Vec<HostIndex> = chosen.waves.iter().flat_map(|wave| wave.hosts.clone()).collect();
         hosts.sort();
-        let in_service: Vec<HostIndex> = answers.cluster.hosts_in_service().collect();
+        let in_service: Vec<HostIndex> = assessment.cluster.hosts_in_service().collect();
         prop_assert_eq!(hosts, in_service);
     }
 }

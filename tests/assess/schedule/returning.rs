@@ -7,7 +7,7 @@ use headroom_text::report::advice::advice;
 
 use super::schedule_update;
 use test_support::rules::read_plan_file;
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 use test_support::wording;
 
 /// Every host can be drained from the original placement. If the first host's VMs do not return,
@@ -16,11 +16,11 @@ use test_support::wording;
 fn a_nearly_full_pool_gets_stuck_unless_vms_return() {
     let _wording = wording::snapshot!();
     let plan = read_plan_file("examples/plans/nearly-full-pool.json");
-    let answers = answers(&plan);
-    let update = schedule_update(&plan, &answers);
+    let assessment = assessment(&plan);
+    let update = schedule_update(&plan, &assessment);
     let down = update.waves.iter().flat_map(|wave| &wave.down);
     assert_eq!(down.filter(|(_, reason)| *reason == ShutdownReason::NoRoom).count(), 0);
-    let (cluster, placement) = (&answers.cluster, &answers.placement);
+    let (cluster, placement) = (&assessment.cluster, &assessment.placement);
     let stuck = stuck_without_return(cluster, placement, &update, Effort::INTERACTIVE).unwrap();
     assert_eq!((stuck.host, stuck.patched), (HostIndex(1), 1));
     let text = advice(&plan, "night", Effort::INTERACTIVE).unwrap();
@@ -30,8 +30,8 @@ fn a_nearly_full_pool_gets_stuck_unless_vms_return() {
 #[test]
 fn a_pool_with_spare_capacity_never_gets_stuck() {
     let plan = simple_plan(&[64; 4], &[(16, 0), (16, 1), (16, 2), (16, 3)]);
-    let answers = answers(&plan);
-    let (cluster, placement) = (&answers.cluster, &answers.placement);
-    let update = schedule_update(&plan, &answers);
+    let assessment = assessment(&plan);
+    let (cluster, placement) = (&assessment.cluster, &assessment.placement);
+    let update = schedule_update(&plan, &assessment);
     assert_eq!(stuck_without_return(cluster, placement, &update, Effort::INTERACTIVE), None);
 }

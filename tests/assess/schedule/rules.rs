@@ -1,7 +1,7 @@
 //! Waves keep named placement rules.
 
 use headroom_model::model::{PlacementRule, RuleKind};
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 
 use super::schedule_update;
 
@@ -17,8 +17,8 @@ fn a_drained_pair_with_soft_affinity_stays_together() {
     for vm in &mut plan.vms[..2] {
         vm.rules.push("pair".to_owned());
     }
-    let answers = answers(&plan);
-    let (cluster, update) = (&answers.cluster, schedule_update(&plan, &answers));
+    let assessment = assessment(&plan);
+    let (cluster, update) = (&assessment.cluster, schedule_update(&plan, &assessment));
     assert!(update.waves.len() > 1);
     for wave in &update.waves {
         assert!(cluster.soft_affinity[0].is_satisfied(cluster, &wave.placement), "{wave:?}");

@@ -7,7 +7,7 @@ use headroom_model::settings::Effort;
 use headroom_solver::cluster::HostIndex;
 use headroom_text::report::operations;
 use test_support::oracle::Random;
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 use test_support::wording;
 
 use super::schedule_update;
@@ -29,13 +29,14 @@ fn bound_service(hosts: usize, homes: &[usize], takeover: Takeover) -> Plan {
 
 /// For each wave, how many VMs it shuts down or saves. Also, the hosts that are reported to stop a service.
 fn interruptions(plan: &Plan) -> (Vec<usize>, Vec<HostIndex>) {
-    let answers = answers(plan);
-    let update = schedule_update(plan, &answers);
+    let assessment = assessment(plan);
+    let update = schedule_update(plan, &assessment);
     let mut interrupted = vec![0; update.waves.len()];
     for step in &update.schedule.steps {
         interrupted[step.wave as usize] += usize::from(!step.back && step.way != MoveKind::Live);
     }
-    let outages = service_outages(plan, &answers.cluster, &answers.placement, &update.schedule);
+    let outages =
+        service_outages(plan, &assessment.cluster, &assessment.placement, &update.schedule);
     let hosts = outages.into_iter().flat_map(|outage| outage.hosts);
     (interrupted, hosts.collect())
 }

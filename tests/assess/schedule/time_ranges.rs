@@ -16,7 +16,7 @@ use headroom_model::settings::ranges::{Range, UncertainInput};
 use headroom_model::units::{BitRate, ByteRate, Memory, Percent};
 use proptest::prelude::*;
 
-use super::{answers, schedule_update};
+use super::{assessment, schedule_update};
 use test_support::arbitrary;
 use test_support::extreme_plans::extreme_plans;
 use test_support::simple::{simple_plan, with_fixed_timings};
@@ -46,9 +46,9 @@ fn specified_plan() -> Plan {
 
 /// The time ranges of the plan's rolling update, and the uncertain input that affects them most.
 fn update_ranges(plan: &Plan) -> (ScheduleRanges, Option<UncertainInput>) {
-    let answers = answers(plan);
-    let update = schedule_update(plan, &answers);
-    let (cluster, placement) = (&answers.cluster, &answers.placement);
+    let assessment = assessment(plan);
+    let update = schedule_update(plan, &assessment);
+    let (cluster, placement) = (&assessment.cluster, &assessment.placement);
     (
         time_ranges::update(plan, cluster, placement, &update),
         time_ranges::most_influential_input(plan, cluster, placement, &update),
@@ -56,9 +56,9 @@ fn update_ranges(plan: &Plan) -> (ScheduleRanges, Option<UncertainInput>) {
 }
 
 fn drain_ranges(plan: &Plan) -> Vec<ScheduleRanges> {
-    let answers = answers(plan);
-    let (cluster, placement) = (&answers.cluster, &answers.placement);
-    let concurrency = schedule_update(plan, &answers).schedule.at_once;
+    let assessment = assessment(plan);
+    let (cluster, placement) = (&assessment.cluster, &assessment.placement);
+    let concurrency = schedule_update(plan, &assessment).schedule.at_once;
     let drains = drain_each(plan, cluster, placement, concurrency, Effort::INTERACTIVE);
     time_ranges::drains(plan, cluster, placement, &drains)
 }
@@ -122,8 +122,8 @@ fn ranges_match_a_worked_example() {
 #[test]
 fn the_likely_time_is_the_same_in_every_result() {
     let plan = simple_plan(&[128; 3], &[(16, 0), (24, 0), (16, 1), (16, 2)]);
-    let answers = answers(&plan);
-    let update = schedule_update(&plan, &answers);
+    let assessment = assessment(&plan);
+    let update = schedule_update(&plan, &assessment);
     let (ranges, _) = update_ranges(&plan);
     let drains = drain_ranges(&plan);
     for (lane, emptying) in update.schedule.lanes.iter().zip(ranges.emptying) {
@@ -132,7 +132,7 @@ fn the_likely_time_is_the_same_in_every_result() {
         assert_eq!((emptying.likely, single_drain), (scheduled, scheduled));
     }
     let mut sampler = RangeSampler::from_plan(&plan);
-    for (group, times) in plan.vms.iter().zip(&answers.migration) {
+    for (group, times) in plan.vms.iter().zip(&assessment.migration) {
         let live = times.live.unwrap().times().unwrap().total;
         assert_eq!(sampler.downtime(group).live.unwrap().total.likely, live);
     }
@@ -147,9 +147,9 @@ fn a_drain_does_not_depend_on_the_vms_of_other_hosts() {
     let mut plan = simple_plan(&[128; 6], &vms);
     plan.operations.hosts_at_once = Some(2);
     let live = RangeSampler::from_plan(&plan).downtime(&plan.vms[0]).live.unwrap().total;
-    let answers = answers(&plan);
-    let (cluster, placement) = (&answers.cluster, &answers.placement);
-    let update = schedule_update(&plan, &answers);
+    let assessment = assessment(&plan);
+    let (cluster, placement) = (&assessment.cluster, &assessment.placement);
+    let update = schedule_update(&plan, &assessment);
     let concurrency = update.schedule.at_once;
     let drains = drain_each(&plan, cluster, placement, concurrency, Effort::INTERACTIVE);
     let per_host = time_ranges::drains(&plan, cluster, placement, &drains);
@@ -230,8 +230,8 @@ fn a_saved_vm_may_migrate_live_in_the_good_case() {
     plan.network.resume = Some(Duration::ZERO);
     plan.vms[0].workload.dirty_rate = Some(ByteRate::from_megabytes(125));
     plan.vms[0].workload.working_set = Some(Memory::from_gib(4));
-    let answers = answers(&plan);
-    let first_step = schedule_update(&plan, &answers).schedule.steps[0];
+    let assessment = assessment(&plan);
+    let first_step = schedule_update(&plan, &assessment).schedule.steps[0];
     assert_eq!(first_step.way, MoveKind::Quick(QuickReason::NeverEnds));
     let (estimates, _) = update_ranges(&plan);
     assert_eq!((estimates.fall_back.len(), estimates.live_at_best.len()), (0, 1));
@@ -279,8 +279,8 @@ proptest! {
     /// Covers arbitrary plans, including zero and extreme values.
     #[test]
     fn the_likely_time_is_within_its_range(plan in extreme_plans()) {
-        let answers = test_support::full::assess_fully(&plan, Effort::INTERACTIVE).answers.unwrap();
-        let update = schedule_update(&plan, &answers);
+        let assessment = test_support::full::assess_fully(&plan, Effort::INTERACTIVE).assessment.unwrap();
+        let update = schedule_update(&plan, &assessment);
         let (estimates, _) = update_ranges(&plan);
         prop_assert!(all_ranges(&estimates).all(contains_likely));
         prop_assert_eq!(estimates.total.likely, update.schedule.total);

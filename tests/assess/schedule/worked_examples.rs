@@ -13,7 +13,7 @@
 
 use std::time::Duration;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::migration::schedule::{
     MoveKind, QuickReason, RollingUpdate, Schedule, ShutdownReason, Step, WaveObstacle,
 };
@@ -23,7 +23,7 @@ use headroom_model::units::{BitRate, ByteRate, Memory, Percent};
 use headroom_solver::cluster::HostIndex;
 use test_support::replay::schedule::Flaw;
 
-use super::{answers, drain, find_flaws, schedule_update};
+use super::{assessment, drain, find_flaws, schedule_update};
 use test_support::simple::{simple_plan, with_fixed_timings};
 
 const GOODPUT: f64 = 117_685_305.0;
@@ -52,12 +52,12 @@ fn assert_seconds(actual: Duration, expected: f64) {
 
 /// Assesses the plan, schedules its rolling update, and asserts that the independent checker
 /// accepts it.
-fn checked_update(plan: &Plan) -> (Answers, RollingUpdate) {
-    let answers = answers(plan);
-    let update = schedule_update(plan, &answers);
-    let flaws = find_flaws(plan, &answers, &update.schedule, true);
+fn checked_update(plan: &Plan) -> (Assessment, RollingUpdate) {
+    let assessment = assessment(plan);
+    let update = schedule_update(plan, &assessment);
+    let flaws = find_flaws(plan, &assessment, &update.schedule, true);
     assert!(flaws.is_empty(), "{flaws:?}");
-    (answers.answers, update)
+    (assessment.assessment, update)
 }
 
 /// Three hosts with one 4 GiB VM each are patched in turn, for ten minutes each. Every move takes
@@ -78,7 +78,7 @@ fn the_total_is_the_sum_of_drain_patch_and_refill() {
     for step in &update.schedule.steps {
         assert_seconds(step.downtime, 1.0);
     }
-    let downtime = update.schedule.downtime_by_vm(&answers(&plan).cluster);
+    let downtime = update.schedule.downtime_by_vm(&assessment(&plan).cluster);
     assert_eq!(downtime, vec![Duration::from_secs(2); 3]);
 }
 
@@ -89,7 +89,7 @@ fn the_total_is_the_sum_of_drain_patch_and_refill() {
 fn concurrent_migrations_share_the_links() {
     let mut plan = idle_plan(PlatformId::HyperV2019, &[16, 16, 16], &[(4, 0), (4, 0)]);
     let drain_result = |plan: &Plan| {
-        let drained = drain(plan, &answers(plan), 0);
+        let drained = drain(plan, &assessment(plan), 0);
         (drained.schedule.at_once, drained.schedule.total)
     };
     let (limit, time) = drain_result(&plan);
@@ -151,7 +151,7 @@ fn prefers_live_migration_to_a_faster_save_and_restore() {
 fn the_platform_decides_whether_low_priority_vms_are_saved() {
     let mut plan = idle_plan(PlatformId::HyperV2019, &[16, 16, 16], &[(2, 0)]);
     plan.vms[0].priority = Priority::Low;
-    let first_step = |plan: &Plan| drain(plan, &answers(plan), 0).schedule.steps[0];
+    let first_step = |plan: &Plan| drain(plan, &assessment(plan), 0).schedule.steps[0];
     let step = first_step(&plan);
     assert_eq!(step.way, MoveKind::Quick(QuickReason::LowPriority));
     assert_seconds(step.downtime, 2.0 * 2.0 * GIB / 1e9 + 0.06);
@@ -168,7 +168,7 @@ fn a_stalled_migration_falls_back_to_save_or_shutdown() {
     let mut plan = idle_plan(PlatformId::KvmPacemaker, &[16, 16, 16], &[(4, 0)]);
     plan.vms[0].workload.dirty_rate = Some(ByteRate::from_megabytes(500));
     plan.vms[0].workload.working_set = Some(Memory::from_gib(4));
-    let step = drain(&plan, &answers(&plan), 0).schedule.steps[0];
+    let step = drain(&plan, &assessment(&plan), 0).schedule.steps[0];
     assert_eq!(step.way, MoveKind::Quick(QuickReason::NeverEnds));
     plan.storage.write = Some(ByteRate::from_bytes_per_second(0));
     let (_, update) = checked_update(&plan);
@@ -291,12 +291,12 @@ fn the_checker_detects_corrupted_schedules() {
     plan.vms[2].anti_affinity = Some("apart".to_owned());
     plan.vms[3].anti_affinity = Some("apart".to_owned());
     plan.policy.anti_affinity_is_hard = Some(true);
-    let answers = answers(&plan);
-    let valid = schedule_update(&plan, &answers).schedule;
+    let assessment = assessment(&plan);
+    let valid = schedule_update(&plan, &assessment).schedule;
     let assert_detected = |change: &dyn Fn(&mut Schedule), expected: &dyn Fn(&Flaw) -> bool| {
         let mut corrupted = valid.clone();
         change(&mut corrupted);
-        let flaws = find_flaws(&plan, &answers, &corrupted, true);
+        let flaws = find_flaws(&plan, &assessment, &corrupted, true);
         assert!(flaws.iter().any(expected), "{flaws:?}");
     };
     let edit_first = |schedule: &mut Schedule, change: &dyn Fn(&mut Step)| {
@@ -334,7 +334,7 @@ fn the_checker_detects_corrupted_schedules() {
     let mut small = plan.clone();
     small.hosts[1].memory = Memory::from_gib(8);
     small.hosts[2].memory = Memory::from_gib(8);
-    let small_answers = super::answers(&small);
+    let small_assessment = super::assessment(&small);
     let overload_h1 = |schedule: &Schedule| {
         let mut corrupted = schedule.clone();
         for step in &mut corrupted.steps {
@@ -344,7 +344,7 @@ fn the_checker_detects_corrupted_schedules() {
         }
         corrupted
     };
-    let flaws = find_flaws(&small, &small_answers, &overload_h1(&valid), true);
+    let flaws = find_flaws(&small, &small_assessment, &overload_h1(&valid), true);
     let is_overfull = |flaw: &Flaw| matches!(flaw, Flaw::Overfull(HostIndex(1), _));
     assert!(flaws.iter().any(is_overfull), "{flaws:?}");
 }
@@ -358,9 +358,9 @@ fn the_downtime_of_a_lone_vm_does_not_exceed_its_step() {
     plan.vms[0].workload.profile = WorkloadProfile::Idle;
     plan.network.downtime_limit = Some(Duration::from_millis(1669));
     plan.network.delta_ratio = Some(Percent::from_hundredths(421_449));
-    let answers = answers(&plan);
-    let update = schedule_update(&plan, &answers);
-    assert_eq!(find_flaws(&plan, &answers, &update.schedule, true), []);
+    let assessment = assessment(&plan);
+    let update = schedule_update(&plan, &assessment);
+    assert_eq!(find_flaws(&plan, &assessment, &update.schedule, true), []);
 }
 
 /// A container is shut down and started on the other host, so it is down for its boot time on each
@@ -369,10 +369,10 @@ fn the_downtime_of_a_lone_vm_does_not_exceed_its_step() {
 fn a_container_restarts_on_every_move() {
     let mut plan = idle_plan(PlatformId::Proxmox, &[16, 16, 16], &[(4, 0), (4, 1)]);
     plan.vms[0].restarts_to_move = true;
-    let (answers, update) = checked_update(&plan);
+    let (assessment, update) = checked_update(&plan);
     let is_restart = |step: &&Step| step.way == MoveKind::Quick(QuickReason::Restart);
     assert_eq!(update.schedule.steps.iter().filter(is_restart).count(), 2);
-    let downtime = update.schedule.downtime_by_vm(&answers.cluster);
+    let downtime = update.schedule.downtime_by_vm(&assessment.cluster);
     assert_seconds(downtime[0], 120.0);
     // The VM takes one second to resume on each move, and has little left to send.
     assert!((2.0..2.5).contains(&downtime[1].as_secs_f64()), "{downtime:?}");

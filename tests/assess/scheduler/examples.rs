@@ -15,8 +15,8 @@ use super::{Case, plan};
 const SMALL_FIRST: [&[u64]; 3] = [&[8], &[16, 48], &[24]];
 
 fn restart_check(plan: &Plan) -> Check {
-    let answers = assess_fully(plan, Effort::INTERACTIVE).answers.unwrap();
-    answers.summary().check(CheckKind::Restart).unwrap().clone()
+    let assessment = assess_fully(plan, Effort::INTERACTIVE).assessment.unwrap();
+    assessment.summary().check(CheckKind::Restart).unwrap().clone()
 }
 
 #[track_caller]
@@ -161,9 +161,9 @@ fn failures_in_sequence_start_from_the_earlier_restarts() {
 #[test]
 fn a_scheduler_of_another_platform_is_an_error() {
     let mut plan = plan(PlatformId::Proxmox, Some(Scheduler::Xapi), &SMALL_FIRST);
-    let assessment = assess_fully(&plan, Effort::INTERACTIVE);
-    assert!(assessment.answers.is_none());
-    let problem = assessment.problems[0].to_string();
+    let outcome = assess_fully(&plan, Effort::INTERACTIVE);
+    assert!(outcome.assessment.is_none());
+    let problem = outcome.problems[0].to_string();
     let parts = ["E1065", "xapi", "proxmox-static"];
     assert!(parts.iter().all(|part| problem.contains(part)), "{problem}");
     plan.set_platform(PlatformId::KvmPacemaker);

@@ -74,15 +74,15 @@ fn a_proposed_placement_passes_the_check_more_often_than_the_solvers() {
         for vm in &mut plan.vms {
             vm.current_hosts.clear();
         }
-        let answers = assess_fully(&plan, Effort::INTERACTIVE).answers.unwrap();
-        let cluster = &answers.cluster;
-        let passes = answers.restart.state == RestartState::Pass;
+        let assessment = assess_fully(&plan, Effort::INTERACTIVE).assessment.unwrap();
+        let cluster = &assessment.cluster;
+        let passes = assessment.restart.state == RestartState::Pass;
         if let headroom_solver::placement::Answer::Placed(planned) =
             headroom_solver::placement::plan(cluster, 1, Effort::INTERACTIVE)
         {
-            let passed_before = answers.simulator.passes(cluster, &planned.placement);
+            let passed_before = assessment.simulator.passes(cluster, &planned.placement);
             assert!(passes || !passed_before, "seed {seed}");
-            assert_eq!(answers.capacity_only().verdict_on(1), Verdict::Survives, "seed {seed}");
+            assert_eq!(assessment.capacity_only().verdict_on(1), Verdict::Survives, "seed {seed}");
             failing += u32::from(!passed_before);
             passing += u32::from(passes && !passed_before);
         }
@@ -98,9 +98,9 @@ fn fewer_vms_fit_with_the_check_passing() {
             plan(PlatformId::KvmPacemaker, Some(Scheduler::Any), &[&[largest, 8, 8], &[24], &[24]]);
         let memory = Memory::from_gib(gib);
         plan.probe = Some(ProbeVm { memory, vcpus });
-        let answers = assess_fully(&plan, Effort::QUICK).answers.unwrap();
-        let verified = answers.best_case.restart_headroom(&plan, &answers);
-        (answers.best_case.headroom.at_least, verified.vms, verified.limit)
+        let assessment = assess_fully(&plan, Effort::QUICK).assessment.unwrap();
+        let verified = assessment.best_case.restart_headroom(&plan, &assessment);
+        (assessment.best_case.headroom.at_least, verified.vms, verified.limit)
     };
     // Wherever two more run, the small VMs of h1 can leave less than 32 GiB free on both other hosts.
     assert_eq!(headroom(32, 8, 1), (4, 1, Some(RestartLimit::Restart)));

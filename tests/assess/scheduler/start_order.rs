@@ -63,16 +63,18 @@ fn status(analysis: &Analysis) -> SummaryStatus {
 
 /// The placements that an analysis presents as passing, including the one with its headroom added.
 fn promises(plan: &Plan, analysis: &Analysis) -> Vec<Plan> {
-    let answers = analysis.overview().unwrap().answers();
-    if answers.restart.state != RestartState::Pass || answers.placement.0.contains(&None) {
+    let assessment = analysis.overview().unwrap().assessment();
+    if assessment.restart.state != RestartState::Pass || assessment.placement.0.contains(&None) {
         return Vec::new();
     }
-    let mut plans = vec![placed(plan, &answers.cluster, &answers.placement)];
+    let mut plans = vec![placed(plan, &assessment.cluster, &assessment.placement)];
     if let Some(headroom) =
         analysis.overview().unwrap().headroom().filter(|headroom| headroom.vms > 0)
     {
-        let larger =
-            with_probes(&placed(plan, &answers.cluster, answers.assumed_placement()), headroom.vms);
+        let larger = with_probes(
+            &placed(plan, &assessment.cluster, assessment.assumed_placement()),
+            headroom.vms,
+        );
         let case = Case::new(&larger);
         let filling = Filling::new(&case.simulator, &case.cluster, Placement::given(&case.cluster));
         plans.push(placed(&larger, &case.cluster, &filling.placement(headroom.vms as usize)));

@@ -13,7 +13,7 @@ use headroom_text::report::advice::describe;
 use headroom_text::report::fleet::FleetCluster;
 use serde_json::Value;
 use test_support::failing_checks::failing_checks;
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 
 use super::EFFORT;
 
@@ -45,7 +45,7 @@ fn every_output_has_the_same_verdict_and_tolerates_no_failure() {
     for case in failing_checks() {
         let (plan, kind) = (&case.plan, case.kind);
         let analysis = Analysis::new(plan, EFFORT);
-        let summary = analysis.overview().unwrap().answers().summary();
+        let summary = analysis.overview().unwrap().assessment().summary();
         assert_eq!(
             Vec::from_iter(summary.concerns().map(|check| (check.kind, check.state))),
             [(kind, CheckState::Fail)]
@@ -78,7 +78,7 @@ fn every_output_has_the_same_worst_failure_and_restarts() {
         let (plan, kind) = (&case.plan, case.kind);
         let analysis = Analysis::new(plan, EFFORT);
         let (cluster, worst) = (
-            &analysis.overview().unwrap().answers().cluster,
+            &analysis.overview().unwrap().assessment().cluster,
             analysis.overview().unwrap().worst_failure(),
         );
         let host = worst.expected.failed[0];
@@ -155,7 +155,7 @@ fn the_headline_and_the_restart_check_state_what_the_platform_does() {
     ] {
         let mut plan = simple_plan(&[64; 3], &[(12, 0), (12, 0), (48, 1), (12, 2), (12, 2)]);
         (plan.platform, plan.policy.ha_enabled) = (platform, Some(is_ha_on));
-        let summary = answers(&plan).summary();
+        let summary = assessment(&plan).summary();
         assert_eq!(summary.headline, headline);
         assert_eq!(summary.check(CheckKind::Restart).unwrap().state_label(), restart);
     }
@@ -179,17 +179,17 @@ fn the_ranking_agrees_with_the_verdict_and_the_outages_on_random_plans() {
         let Some(overview) = analysis.overview() else {
             continue;
         };
-        let (answers, worst) = (overview.answers(), overview.worst_failure());
+        let (assessment, worst) = (overview.assessment(), overview.worst_failure());
         let hosts = &worst.expected.failed;
         if hosts.is_empty() {
             continue;
         }
-        assert_eq!(*hosts, answers.failures().ranked()[0].hosts, "{name}");
+        assert_eq!(*hosts, assessment.failures().ranked()[0].hosts, "{name}");
         assert!(
-            !answers.summary().status.recovers() || worst.verdict == Verdict::Survives,
+            !assessment.summary().status.recovers() || worst.verdict == Verdict::Survives,
             "{name}: {worst:?}"
         );
-        if answers.target() == 1 && worst.verdict != Verdict::Survives {
+        if assessment.target() == 1 && worst.verdict != Verdict::Survives {
             let outage = headroom_analysis::outage::worst(analysis.timelines()).unwrap();
             assert_eq!(outage.failed.hosts, *hosts, "{name}");
             compared += 1;
@@ -204,7 +204,7 @@ fn worst_failure_assumes_even_spread_if_placement_is_unknown() {
     let mut plan = simple_plan(&[30; 3], &[12, 12, 12, 4, 4, 4, 4, 2, 2, 2, 2].map(|gib| (gib, 0)));
     plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
     let analysis = Analysis::new(&plan, EFFORT);
-    let headline = analysis.overview().unwrap().answers().summary().headline;
+    let headline = analysis.overview().unwrap().assessment().summary().headline;
     let worst = analysis.overview().unwrap().worst_failure();
     assert_eq!((worst.verdict, worst.down.len()), (Verdict::Undecided, 1), "{headline}");
     let host = format!("h{}", worst.expected.failed[0].0);

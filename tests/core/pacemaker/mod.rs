@@ -17,7 +17,7 @@ use std::path::Path;
 
 use generate::{GeneratedCib, generate, location, utilization};
 use headroom_analysis::advice::fixes::{Action, Fix};
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::scheduler::RestartState;
 use headroom_document::link;
 use headroom_model::model::Plan;
@@ -83,15 +83,15 @@ fn recovers(
 /// Compares the predicted hosts and reboots after the failure of `node` with Pacemaker's, and
 /// counts the matches.
 fn compare_hosts(
-    answers: &Answers,
+    assessment: &Assessment,
     node: &str,
     before: &SimulatedCluster,
     after: &SimulatedCluster,
     results: &mut Results,
 ) {
-    let cluster = &answers.cluster;
+    let cluster = &assessment.cluster;
     let failed = cluster.host_indices().find(|host| cluster.host_name(*host) == node).unwrap();
-    let prediction = answers.simulator.predict(cluster, &answers.placement, &[failed]);
+    let prediction = assessment.simulator.predict(cluster, &assessment.placement, &[failed]);
     let mut predicted = before.hosts.clone();
     for (vm, host) in prediction.restarts.iter().chain(&prediction.displaced) {
         predicted.remove(&cluster.vm_name(*vm));
@@ -132,7 +132,7 @@ fn apply_action(
     generated: &GeneratedCib,
     pacemaker: &mut SimulatedCluster,
 ) -> Option<BTreeMap<String, u64>> {
-    let (mut nodes, cluster) = (generated.nodes.clone(), &action.then.answers.cluster);
+    let (mut nodes, cluster) = (generated.nodes.clone(), &action.then.assessment.cluster);
     for fix in action.fixes().filter(|fix| fix.changes_layout()) {
         match fix {
             Fix::Witness { .. } => {}
@@ -233,25 +233,25 @@ fn check_cluster(directory: &Path, results: &mut Results) {
     let plan = link::decode(&link::encode(&imported)).unwrap();
     assert_eq!(plan, imported);
     results.count("clusters", true);
-    let Some(answers) = assess_fully(&plan, Effort::THOROUGH).answers else {
+    let Some(assessment) = assess_fully(&plan, Effort::THOROUGH).assessment else {
         results.count("clusters refused for contradicting rules", true);
         return results
             .require(pacemaker.hosts.len() < generated.vms.len(), "a working cluster is refused");
     };
-    let summary = answers.summary();
-    let anonymous = assess_fully(&link::anonymized(&plan), Effort::THOROUGH).answers.unwrap();
-    results.require(anonymous.restart == answers.restart, "names change the restart check");
+    let summary = assessment.summary();
+    let anonymous = assess_fully(&link::anonymized(&plan), Effort::THOROUGH).assessment.unwrap();
+    results.require(anonymous.restart == assessment.restart, "names change the restart check");
     if pacemaker.hosts.len() < generated.vms.len() || generated.has_fencing_gap {
         results.count("clusters with a stopped VM or a fencing gap", true);
         return results.require(!summary.status.recovers(), "false pass of a broken cluster");
     }
     let does_recover = recovers(&pacemaker, &generated.vms, &generated.nodes, |node, after| {
-        compare_hosts(&answers, node, &pacemaker, after, results)
+        compare_hosts(&assessment, node, &pacemaker, after, results)
     });
     results.require(does_recover || !summary.status.recovers(), "false pass");
     let starts_healthy = is_healthy(&pacemaker, &generated.vms, &generated.nodes);
     results.require(
-        does_recover || !starts_healthy || answers.restart.state != RestartState::Pass,
+        does_recover || !starts_healthy || assessment.restart.state != RestartState::Pass,
         "false pass of the restart check",
     );
     results.count("recovering", does_recover);

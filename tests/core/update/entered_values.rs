@@ -16,7 +16,7 @@ fn open(text: &str) -> Plan {
 }
 
 fn summary(plan: &Plan) -> headroom_assess::assess::checks::Summary {
-    test_support::full::assess_fully(plan, Effort::THOROUGH).answers.unwrap().summary()
+    test_support::full::assess_fully(plan, Effort::THOROUGH).assessment.unwrap().summary()
 }
 
 /// The tables of an RVTools export with vSAN, whose hosts have NICs of this speed.

@@ -14,8 +14,8 @@ fn solve_with_both_budgets(mut plan: Plan) -> [Answer; 2] {
     plan.policy.tolerate = Some(1);
     [SearchBudget::Usual, SearchBudget::Long].map(|budget| {
         plan.policy.search_budget = Some(budget);
-        let assessment = assess_fully(&plan, Effort::thorough(&plan));
-        assessment.answers.unwrap().best_case.planned
+        let outcome = assess_fully(&plan, Effort::thorough(&plan));
+        outcome.assessment.unwrap().best_case.planned
     })
 }
 

@@ -27,10 +27,10 @@ fn plan_with_pair() -> Plan {
 /// The distinct fault domains or sites of the pair in the proposed placement. Empty if there is no
 /// placement.
 fn sites_of_pair(plan: &Plan) -> Vec<String> {
-    let answers = assess_fully(plan, Effort::THOROUGH).answers.unwrap();
+    let assessment = assess_fully(plan, Effort::THOROUGH).assessment.unwrap();
     let mut sites = Vec::new();
-    if let Answer::Placed(planned) = &answers.best_case.planned {
-        let members = answers.cluster.unit_indices().take(2);
+    if let Answer::Placed(planned) = &assessment.best_case.planned {
+        let members = assessment.cluster.unit_indices().take(2);
         for host in members.filter_map(|unit| planned.placement.host_of(unit)) {
             let host = &plan.hosts[host.0 as usize];
             sites.extend(host.fault_domain.clone().or(host.site.clone()));
@@ -76,8 +76,8 @@ fn reports_group_that_loses_its_spread() {
     plan.vms[2].possible_owners = vec!["h2".to_owned()];
     plan.policy.tolerate = Some(0);
     assert_eq!(sites_of_pair(&plan), ["a"]);
-    let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
-    let text = placement::placement(answers.capacity_only());
+    let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
+    let text = placement::placement(assessment.capacity_only());
     assert_eq!(text.status, Status::Tight);
     wording::record(&text.sentence);
 }

@@ -30,9 +30,9 @@ fn headroom_limit_describes_first_vm_that_does_not_fit() {
         let vms: Vec<(u64, usize)> = (0..vm_count).map(|host| (6, host)).collect();
         let mut plan = simple_plan(&[10, 10, 10], &vms);
         plan.policy.tolerate = Some(0);
-        let assessment = assess_fully(&plan, Effort::INTERACTIVE);
+        let outcome = assess_fully(&plan, Effort::INTERACTIVE);
         let probe = report::probe(&plan, &EffectivePolicy::from_plan(&plan));
-        let result = assessment.answers.unwrap();
+        let result = outcome.assessment.unwrap();
         assert_eq!(result.best_case.headroom.at_most, 3 - vm_count as u32);
         let text = report::headroom(&result, &result.best_case, probe);
         wording::check(&text.limit.unwrap(), &["4", "3"]);
@@ -48,7 +48,7 @@ fn refutation_names_failed_host_in_both_restart_modes() {
     plan.platform = PlatformId::KvmPacemaker;
     for mode in [AfterFailure::RestartOnly, AfterFailure::Rearrange] {
         plan.policy.after_failure = Some(mode);
-        let result = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
+        let result = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
         let Answer::Impossible(refutation) = &result.best_case.planned else {
             panic!("{:?}", result.best_case.planned);
         };

@@ -9,7 +9,7 @@ use headroom_output::report::{self, Options};
 use headroom_solver::cluster::PlatformLimit;
 use headroom_solver::validate::check;
 use test_support::oracle::{Random, cases};
-use test_support::simple::answers;
+use test_support::simple::assessment;
 
 fn probe_vm(gib: u64, vcpus: u32) -> ProbeVm {
     ProbeVm { memory: Memory::from_gib(gib), vcpus }
@@ -40,7 +40,7 @@ fn exceeds_a_limit(plan: &Plan) -> bool {
 /// The headroom and its limit, after checking that this many VMs exceed no limit and one more does.
 #[track_caller]
 fn verified_headroom(plan: &Plan) -> (u32, PlatformLimit) {
-    let headroom = answers(plan).best_case.headroom;
+    let headroom = assessment(plan).best_case.headroom;
     let with_extra_vms = |count| with_vms(plan, plan.probe.unwrap(), count);
     assert!(!exceeds_a_limit(&with_extra_vms(headroom.at_least)), "{plan:?}");
     assert!(exceeds_a_limit(&with_extra_vms(headroom.at_most + 1)), "{plan:?}");
@@ -75,8 +75,8 @@ fn the_number_and_size_of_vms_are_limited() {
 #[test]
 fn the_text_and_the_report_name_the_limit() {
     let plan = cluster(&[8; 3], 20, 4);
-    let answers = answers(&plan);
-    let text = headroom_text::report::headroom(&answers, &answers.best_case, probe_vm(1, 4));
+    let assessment = assessment(&plan);
+    let text = headroom_text::report::headroom(&assessment, &assessment.best_case, probe_vm(1, 4));
     assert!(text.limit.unwrap().contains("64 running vCPUs per host"));
     let report = report::assess(&plan, &Options::default());
     let report = serde_json::to_value(report).unwrap();

@@ -19,18 +19,18 @@ fn verdicts_are_never_wrong() {
     for (name, case) in &cases {
         let expected = expected_verdict(case);
         let plan = plan(case);
-        let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
-        match &answers.best_case.planned {
+        let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
+        match &assessment.best_case.planned {
             Answer::Placed(planned) => {
                 assert_ne!(expected, "infeasible", "{name}: placed, but impossible");
-                assert_eq!(audit::placement(&answers.cluster, &planned.placement), []);
-                let level = &answers.levels[case.failures as usize];
+                assert_eq!(audit::placement(&assessment.cluster, &planned.placement), []);
+                let level = &assessment.levels[case.failures as usize];
                 assert_eq!(level.verdict, Verdict::Survives, "{name}");
                 decided += 1;
             }
             Answer::Impossible(refutation) => {
                 assert_ne!(expected, "feasible", "{name}: refuted, but possible: {refutation:?}");
-                let check = replay::refutation(&answers.cluster, 0, refutation);
+                let check = replay::refutation(&assessment.cluster, 0, refutation);
                 println!("{name}: {check:?}");
                 assert!(!matches!(check, replay::Check::Wrong(_)), "{name}: {check:?}");
                 decided += 1;

@@ -9,7 +9,7 @@ use headroom_solver::cluster::HostIndex;
 use headroom_solver::survival::Verdict;
 use headroom_solver::validate::check;
 
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 use test_support::wording;
 
 /// Adds a host-scoped rule for the VMs with these indices. Rules are named `r0`, `r1` and so on.
@@ -24,7 +24,7 @@ fn add_rule(plan: &mut Plan, kind: RuleKind, hard: bool, vms: &[usize]) {
 /// Asserts the status and the state of the `rules` check, whose reason must name these values.
 #[track_caller]
 fn assert_rules_check(plan: &Plan, status: SummaryStatus, state: CheckState, values: &[&str]) {
-    let summary = answers(plan).summary();
+    let summary = assessment(plan).summary();
     let mut checks = summary.checks.iter();
     let rules = checks.find(|check| check.kind == CheckKind::Rules).unwrap();
     assert_eq!((summary.status, rules.state), (status, state), "{summary:?}");
@@ -40,10 +40,10 @@ fn anti_affinity_chain_fits_two_hosts_but_triangle_does_not() {
     let mut plan = simple_plan(&[64; 3], &[(4, 0), (4, 1), (4, 0)]);
     add_rule(&mut plan, AntiAffinity, true, &[0, 1]);
     add_rule(&mut plan, AntiAffinity, true, &[1, 2]);
-    assert_eq!(answers(&plan).capacity_only().verdict_on(1), Verdict::Survives);
+    assert_eq!(assessment(&plan).capacity_only().verdict_on(1), Verdict::Survives);
     plan.vms[2].current_hosts = vec!["h2".to_owned()];
     add_rule(&mut plan, AntiAffinity, true, &[0, 2]);
-    let triangle = answers(&plan);
+    let triangle = assessment(&plan);
     assert_eq!(triangle.capacity_only().verdict_on(1), Verdict::Fails);
     let blamed = &triangle.blame_for_loss.rules;
     assert!(blamed.len() == 2 && blamed.iter().all(|rule| matches!(rule, VmRule::AntiAffinity(_))));
@@ -56,7 +56,7 @@ fn restart_breaks_only_the_soft_rule() {
     add_rule(&mut plan, AntiAffinity, false, &[0, 1, 2]);
     add_rule(&mut plan, AntiAffinity, true, &[0, 1]);
     assert_rules_check(&plan, SummaryStatus::Tight, CheckState::Pass, &[]);
-    let outcome = answers(&plan).fail(&[HostIndex(0)], Effort::THOROUGH);
+    let outcome = assessment(&plan).fail(&[HostIndex(0)], Effort::THOROUGH);
     let hosts: Vec<HostIndex> = outcome.restarted().map(|(_, host)| host).collect();
     assert_eq!(hosts, [HostIndex(2)]);
     plan.vms[2].current_hosts = vec!["h0".to_owned()];
@@ -69,9 +69,9 @@ fn restart_breaks_only_the_soft_rule() {
 fn hard_affinity_rules_that_share_a_vm_merge() {
     let mut plan = simple_plan(&[16, 10, 10], &[(4, 0); 3]);
     add_rule(&mut plan, Affinity, true, &[0, 1]);
-    assert_eq!(answers(&plan).capacity_only().verdict_on(1), Verdict::Survives);
+    assert_eq!(assessment(&plan).capacity_only().verdict_on(1), Verdict::Survives);
     add_rule(&mut plan, Affinity, true, &[1, 2]);
-    let merged = answers(&plan);
+    let merged = assessment(&plan);
     assert_eq!(
         (merged.cluster.units.len(), merged.capacity_only().verdict_on(1)),
         (1, Verdict::Fails)
@@ -84,7 +84,7 @@ fn soft_affinity_is_kept_where_possible() {
     let mut plan = simple_plan(&[64; 3], &[(8, 0), (8, 0)]);
     add_rule(&mut plan, Affinity, false, &[0, 1]);
     assert_rules_check(&plan, SummaryStatus::Safe, CheckState::Pass, &[]);
-    let outcome = answers(&plan).fail(&[HostIndex(0)], Effort::THOROUGH);
+    let outcome = assessment(&plan).fail(&[HostIndex(0)], Effort::THOROUGH);
     assert_eq!(outcome.restarts[0].1, outcome.restarts[1].1);
 
     let mut small = simple_plan(&[64, 12, 12], &[(8, 0), (8, 0)]);

@@ -9,7 +9,7 @@ use headroom_solver::placement::Answer;
 use headroom_solver::survival::Verdict;
 
 use test_support::full::assess_fully;
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 use test_support::wording;
 
 /// Two 16 GiB hosts in site a and two 64 GiB hosts in site b. Two VMs of `gib` GiB run on `hosts`
@@ -35,17 +35,17 @@ fn codes(plan: &Plan) -> Vec<Code> {
 /// A 16 GiB host fits only one of two 10 GiB VMs. The other stays down, although site b is empty.
 #[test]
 fn group_restarts_within_its_site() {
-    assert_eq!(answers(&affinity_plan(8, [0, 1])).levels[1].verdict, Verdict::Survives);
-    let tight = answers(&affinity_plan(10, [0, 1]));
+    assert_eq!(assessment(&affinity_plan(8, [0, 1])).levels[1].verdict, Verdict::Survives);
+    let tight = assessment(&affinity_plan(10, [0, 1]));
     assert_eq!(tight.levels[1].verdict, Verdict::Fails);
     assert_eq!(tight.blame_for_loss.rules, [VmRule::Affinity("pair".to_owned())]);
     assert!(matches!(tight.best_case.planned, Answer::Impossible(_)));
     // Each host in site b fits both.
-    assert_eq!(answers(&affinity_plan(10, [2, 3])).levels[1].verdict, Verdict::Survives);
+    assert_eq!(assessment(&affinity_plan(10, [2, 3])).levels[1].verdict, Verdict::Survives);
     // Without current hosts, the group goes to the site with the most memory.
     let mut unplaced = affinity_plan(10, [0, 1]);
     unplaced.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
-    let result = answers(&unplaced);
+    let result = assessment(&unplaced);
     assert_eq!(result.levels[1].verdict, Verdict::Survives);
     let hosts = result.placement.0.iter().flatten();
     assert!(hosts.into_iter().all(|host| host.position() >= 2));
@@ -58,7 +58,7 @@ fn group_moves_together_when_its_site_fails() {
     let verdict = |gib, hosts, failure_unit: FailureUnit, failures: usize| {
         let mut plan = affinity_plan(gib, hosts);
         plan.policy.failure_unit = Some(failure_unit);
-        answers(&plan).levels[failures].verdict
+        assessment(&plan).levels[failures].verdict
     };
     let site = FailureUnit::Site;
     assert_eq!(verdict(8, [0, 1], site, 1), Verdict::Survives);
@@ -66,10 +66,10 @@ fn group_moves_together_when_its_site_fails() {
     // The VMs leave site a only when both of its hosts have failed.
     let mut plan = affinity_plan(8, [0, 1]);
     plan.policy.tolerate = Some(2);
-    assert_eq!(answers(&plan).levels[2].verdict, Verdict::Survives);
-    let host_failure = answers(&plan).fail(&[HostIndex(0)], Effort::INTERACTIVE);
+    assert_eq!(assessment(&plan).levels[2].verdict, Verdict::Survives);
+    let host_failure = assessment(&plan).fail(&[HostIndex(0)], Effort::INTERACTIVE);
     assert_eq!(host_failure.restarts, [(UnitIndex(0), HostIndex(1))]);
-    let site_failure = answers(&plan).fail(&[HostIndex(0), HostIndex(1)], Effort::INTERACTIVE);
+    let site_failure = assessment(&plan).fail(&[HostIndex(0), HostIndex(1)], Effort::INTERACTIVE);
     assert!(
         site_failure.restarts.iter().all(|(_, host)| host.0 >= 2)
             && site_failure.restarts.len() == 2
@@ -115,7 +115,7 @@ fn domain_affinity_conflicts_with_site_anti_affinity_only_if_each_domain_is_in_o
         plan.policy.anti_affinity_is_hard = Some(true);
         assert!(!codes(&plan).contains(&Code(1019)), "{sites:?}");
         // Both rules hold now. After a failure, the domain has one host left for both VMs.
-        let result = answers(&plan);
+        let result = assessment(&plan);
         assert!(!result.cluster.breaks_rules(), "{sites:?}");
         assert_eq!(result.levels[0].verdict, Verdict::Survives, "{sites:?}");
         assert_eq!(result.levels[1].verdict, Verdict::Fails, "{sites:?}");
@@ -137,7 +137,7 @@ fn soft_domain_affinity_is_kept_in_a_domain_across_sites() {
     }
     plan.rules.push(PlacementRule { name, kind: RuleKind::Affinity, hard: Some(false), by });
     assert!(!codes(&plan).contains(&Code(1074)));
-    assert!(!answers(&plan).breaks_soft_rule());
+    assert!(!assessment(&plan).breaks_soft_rule());
 }
 
 /// Two VMs run in site b and one in site a, which is the one that must move.

@@ -12,7 +12,7 @@ use test_support::full::assess_fully;
 use test_support::replay::{self, Check};
 use test_support::wording;
 
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 
 /// A plan with hosts as `(GiB, site)` and VMs as `(GiB, host index)`. The first `members` VMs must
 /// not share a site.
@@ -35,11 +35,11 @@ const TWO_SITES: [(u64, &str); 4] = [(16, "a"), (16, "a"), (16, "b"), (16, "b")]
 
 /// The sites of the first `members` VMs in the proposed placement. Empty if there is no placement.
 fn planned_sites(plan: &Plan, members: usize) -> Vec<String> {
-    let answers = assess_fully(plan, Effort::THOROUGH).answers.unwrap();
-    let Answer::Placed(planned) = &answers.best_case.planned else {
+    let assessment = assess_fully(plan, Effort::THOROUGH).assessment.unwrap();
+    let Answer::Placed(planned) = &assessment.best_case.planned else {
         return Vec::new();
     };
-    let members = answers.cluster.unit_indices().take(members);
+    let members = assessment.cluster.unit_indices().take(members);
     let hosts = members.filter_map(|unit| planned.placement.host_of(unit));
     hosts.filter_map(|host| plan.hosts[host.position()].site.clone()).collect()
 }
@@ -49,7 +49,7 @@ fn planned_sites(plan: &Plan, members: usize) -> Vec<String> {
 fn one_move_separates_pair_in_same_site() {
     let _wording = wording::snapshot!();
     let plan = anti_affinity_plan(&TWO_SITES, &[(4, 0), (4, 1)], 2);
-    let result = answers(&plan);
+    let result = assessment(&plan);
     let breaks_rules = result.cluster.breaks_rules();
     assert!(breaks_rules);
     let mut planned = planned_sites(&plan, 2);
@@ -76,7 +76,7 @@ fn one_move_separates_pair_in_same_site() {
 fn three_members_do_not_fit_two_sites() {
     let _wording = wording::snapshot!();
     let plan = anti_affinity_plan(&TWO_SITES, &[(4, 0), (4, 2), (4, 1)], 3);
-    let result = answers(&plan);
+    let result = assessment(&plan);
     let Answer::Impossible(refutation) = &result.best_case.planned else {
         panic!("{:?}", result.best_case.planned);
     };
@@ -95,7 +95,7 @@ fn three_members_do_not_fit_two_sites() {
 fn member_stays_down_when_its_site_fails() {
     let mut plan = anti_affinity_plan(&TWO_SITES, &[(4, 0), (4, 2), (4, 1)], 2);
     plan.policy.failure_unit = Some(FailureUnit::Site);
-    let result = answers(&plan);
+    let result = assessment(&plan);
     for (site, member) in [([0, 1], 0), ([2, 3], 1)] {
         let failed = site.map(headroom_solver::cluster::HostIndex);
         let outcome = result.fail(&failed, Effort::THOROUGH);
@@ -105,7 +105,7 @@ fn member_stays_down_when_its_site_fails() {
     }
     assert!(matches!(result.best_case.planned, Answer::Impossible(_)));
     plan.policy.anti_affinity_is_hard = Some(false);
-    let result = answers(&plan);
+    let result = assessment(&plan);
     assert_eq!(result.levels[1].verdict, Verdict::Survives);
     assert!(result.levels[1].breaks_soft_exclusion);
 }
@@ -116,7 +116,7 @@ fn member_stays_down_when_its_site_fails() {
 #[test]
 fn smaller_failure_set_can_be_harder_to_survive() {
     let hosts = [(8, "a"), (4, "b"), (8, "b"), (4, "c")];
-    let result = answers(&anti_affinity_plan(&hosts, &[(8, 0), (4, 1)], 2));
+    let result = assessment(&anti_affinity_plan(&hosts, &[(8, 0), (4, 1)], 2));
     let double_failure =
         result.fail(&[0, 1].map(headroom_solver::cluster::HostIndex), Effort::THOROUGH);
     assert_eq!(double_failure.verdict, Verdict::Survives);
@@ -153,8 +153,8 @@ fn oversized_soft_group_is_spread_evenly() {
             vm.anti_affinity = Some("web".to_owned());
             vm.current_hosts.clear();
         }
-        let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
-        let Answer::Placed(planned) = &answers.best_case.planned else {
+        let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
+        let Answer::Placed(planned) = &assessment.best_case.planned else {
             panic!("{members} VMs on {hosts} hosts");
         };
         let mut vms_per_host = vec![0; hosts];
@@ -162,7 +162,7 @@ fn oversized_soft_group_is_spread_evenly() {
             vms_per_host[host.position()] += 1;
         }
         assert!(vms_per_host.iter().all(|vms| *vms <= max_per_host), "{vms_per_host:?}");
-        assert!(answers.tolerated() >= Some(1));
+        assert!(assessment.tolerated() >= Some(1));
     }
 }
 
@@ -175,11 +175,11 @@ fn soft_anti_affinity_outranks_preferred_host() {
         vm.preferred_owners = vec!["h0".to_owned()];
         vm.anti_affinity = Some("controllers".to_owned());
     }
-    let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
-    let Answer::Placed(planned) = &answers.best_case.planned else {
-        panic!("{:?}", answers.best_case.planned);
+    let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
+    let Answer::Placed(planned) = &assessment.best_case.planned else {
+        panic!("{:?}", assessment.best_case.planned);
     };
-    let units = answers.cluster.unit_indices();
+    let units = assessment.cluster.unit_indices();
     let hosts: Vec<_> = units.map(|unit| planned.placement.host_of(unit)).collect();
     assert_ne!(hosts[0], hosts[1]);
 }

@@ -16,7 +16,7 @@ use headroom_text::report::advice::advice;
 use headroom_text::report::verdict;
 
 use test_support::advice::fixes_of;
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 use test_support::wording;
 
 /// A plan in which whole sites fail, with this number of hosts in each site.
@@ -35,8 +35,8 @@ fn site_outage_counts_votes_of_hosts_in_maintenance() {
     let mut plan = sites(&[3, 2]);
     plan.hosts[2].state = HostState::Maintenance;
     plan.policy.witness = Some(Witness::None);
-    let answers = answers(&plan);
-    let outages = timelines(&plan, &answers, Effort::THOROUGH);
+    let assessment = assessment(&plan);
+    let outages = timelines(&plan, &assessment, Effort::THOROUGH);
     let mut site_outages = outages.iter().filter(|outage| outage.failed.name.is_some());
     assert!(site_outages.next().is_some_and(|first| first.restarts.is_err()));
     assert!(site_outages.next().is_some_and(|second| second.restarts.is_ok()));
@@ -47,11 +47,11 @@ fn site_outage_counts_votes_of_hosts_in_maintenance() {
 fn quorum_applies_when_all_vms_are_stopped() {
     let mut plan = simple_plan(&[16; 4], &[(4, 0)]);
     plan.policy.witness = Some(Witness::None);
-    let tolerated = |plan: &Plan| answers(plan).tolerated();
+    let tolerated = |plan: &Plan| assessment(plan).tolerated();
     let running = tolerated(&plan);
     plan.vms[0].power = Power::Stopped;
     assert_eq!((running, tolerated(&plan)), (Some(1), Some(1)));
-    let times = &answers(&plan).migration[0];
+    let times = &assessment(&plan).migration[0];
     assert!(times.unplanned.is_err());
 }
 
@@ -79,12 +79,12 @@ fn replicas_in_another_site_survive_site_failure() {
     for vm in &mut plan.vms {
         vm.copies_on = vec!["h2".to_owned()];
     }
-    assert_eq!(answers(&plan).tolerated(), Some(1));
+    assert_eq!(assessment(&plan).tolerated(), Some(1));
     plan.vms[0].copies_on = vec!["h1".to_owned()];
-    assert_eq!(answers(&plan).tolerated(), Some(0));
+    assert_eq!(assessment(&plan).tolerated(), Some(0));
     // A host-bound VM does not restart, so it needs no copy in the other site.
     plan.vms[0].host_bound = true;
-    assert_eq!(answers(&plan).tolerated(), Some(1));
+    assert_eq!(assessment(&plan).tolerated(), Some(1));
 }
 
 /// Listing a VM's own host as a replica host does not add a copy.
@@ -96,7 +96,10 @@ fn the_copy_that_a_vm_runs_from_is_counted_once() {
         for vm in &mut plan.vms {
             vm.copies_on = copies.iter().map(|host| (*host).to_owned()).collect();
         }
-        QuorumAndStorage::from_cluster(&answers(&plan).cluster).data.unwrap().tolerated_failures()
+        QuorumAndStorage::from_cluster(&assessment(&plan).cluster)
+            .data
+            .unwrap()
+            .tolerated_failures()
     };
     assert_eq!(tolerated(&["h2", "h3"]), Some(2));
     assert_eq!(tolerated(&["h0", "h1"]), Some(1));
@@ -110,11 +113,11 @@ fn unsupported_storage_counts_as_unavailable() {
     let mut plan = simple_plan(&[64; 5], &[(8, 0), (8, 1)]);
     plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
     plan.policy.witness = Some(Witness::FileShare);
-    assert_eq!(answers(&plan).tolerated(), Some(2));
+    assert_eq!(assessment(&plan).tolerated(), Some(2));
     plan.platform = PlatformId::Vsphere8;
-    let answers = answers(&plan);
-    let text = verdict(answers.capacity_only());
-    assert_eq!((answers.tolerated(), text.status), (None, Status::Broken));
+    let assessment = assessment(&plan);
+    let text = verdict(assessment.capacity_only());
+    assert_eq!((assessment.tolerated(), text.status), (None, Status::Broken));
     wording::record(&text.headline);
 }
 
@@ -129,6 +132,6 @@ fn service_without_takeover_is_down_with_its_site() {
         takeover: Some(Takeover::Nothing),
         ..Service::default()
     });
-    let services = services(&plan, &answers(&plan), Effort::THOROUGH);
+    let services = services(&plan, &assessment(&plan), Effort::THOROUGH);
     assert_eq!(services[0].site, SiteFailureOutcome::Down);
 }

@@ -12,7 +12,7 @@ use test_support::oracle::{Random, cases, failure_combinations};
 use test_support::quorum_oracle::{
     describe_config, fails_with_unit, failure_units, is_initially_up, possible_locations,
 };
-use test_support::simple::answers;
+use test_support::simple::assessment;
 use test_support::sites::lightly_loaded;
 
 fn with_votes(votes: &[u32]) -> Plan {
@@ -41,7 +41,7 @@ fn corosync_codes(plan: &Plan) -> Vec<u16> {
 #[test]
 fn two_node_lets_either_of_two_hosts_fail() {
     let plan = two_node(PlatformId::KvmPacemaker, 2);
-    assert_eq!(answers(&plan).tolerated(), Some(1));
+    assert_eq!(assessment(&plan).tolerated(), Some(1));
     assert_eq!(corosync_codes(&plan), [0; 0]);
     let tally = quorum(&plan).tally(1).unwrap();
     assert_eq!((tally.left, tally.all, tally.needed()), (1, 2, 1));
@@ -63,7 +63,7 @@ fn two_node_is_assumed_only_for_a_pacemaker_pair_without_quorum_settings() {
         let mut plan = lightly_loaded(platform, 2);
         (plan.policy.two_node, plan.policy.witness) = (two_node, witness);
         assert_eq!(
-            answers(&plan).summary().state(headroom_model::model::CheckKind::Quorum),
+            assessment(&plan).summary().state(headroom_model::model::CheckKind::Quorum),
             expected
         );
     }
@@ -72,8 +72,8 @@ fn two_node_is_assumed_only_for_a_pacemaker_pair_without_quorum_settings() {
 #[test]
 fn two_node_is_suggested_only_for_two_pacemaker_hosts() {
     let suggests = |plan: &Plan| {
-        let answers = answers(plan);
-        let text = headroom_text::report::verdict(answers.capacity_only());
+        let assessment = assessment(plan);
+        let text = headroom_text::report::verdict(assessment.capacity_only());
         format!("{text:?}").contains("two_node")
     };
     let mut pair = lightly_loaded(PlatformId::KvmPacemaker, 2);

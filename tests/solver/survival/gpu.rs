@@ -4,7 +4,7 @@ use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
 use headroom_solver::survival::{Verdict, level};
 
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 
 /// Two hosts have two GPU partitions each, and three are in use. Either failure leaves one
 /// partition too few, unless the third host adds one.
@@ -18,7 +18,7 @@ fn gpu_partitions_limit_restarts() {
         host.gpu_parts = Some(2);
     }
     let single_failure_verdict =
-        |plan: &Plan| level(&answers(plan).placement_state(), 1, Effort::THOROUGH).verdict;
+        |plan: &Plan| level(&assessment(plan).placement_state(), 1, Effort::THOROUGH).verdict;
     assert_eq!(single_failure_verdict(&plan), Verdict::Fails);
     plan.hosts[2].gpu_parts = Some(1);
     assert_eq!(single_failure_verdict(&plan), Verdict::Survives);

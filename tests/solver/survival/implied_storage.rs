@@ -5,7 +5,7 @@ use headroom_model::model::{Plan, PlatformId, Pool, Protection, QuorumRule, Stor
 use headroom_model::settings::host::host_reserve;
 use headroom_model::units::Memory;
 use headroom_solver::validate::check;
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 use test_support::sites::lightly_loaded;
 
 const UNSPECIFIED: StorageKind = StorageKind::NotTold;
@@ -24,7 +24,7 @@ fn cluster(platform: PlatformId, hosts: &[u64]) -> Plan {
 }
 
 fn tolerated_by_quorum_and_storage(plan: &Plan) -> Option<u32> {
-    answers(plan).ground.tolerated_failures()
+    assessment(plan).ground.tolerated_failures()
 }
 
 fn reserve(plan: &Plan) -> Memory {

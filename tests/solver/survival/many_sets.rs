@@ -3,7 +3,7 @@
 use headroom_model::settings::Effort;
 use headroom_solver::survival::{Verdict, level};
 
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 
 /// Two clusters of 20 hosts with 16 GiB each. With one 12 GiB VM per host, three failures displace
 /// 36 GiB and leave 68 GiB free, but no single host fits a VM. With thirteen 1 GiB VMs per host,
@@ -15,8 +15,8 @@ fn counts_every_failing_set_among_thousands() {
     let small: Vec<(u64, usize)> = small.collect();
     // There are C(20, 3) = 1,140 sets of three hosts, and C(20, 4) = 4,845 of four.
     for (vms, failures, sets) in [(large, 3, 1_140), (small, 4, 4_845)] {
-        let answers = answers(&simple_plan(&[16; 20], &vms));
-        let level = level(&answers.placement_state(), failures, Effort::THOROUGH);
+        let assessment = assessment(&simple_plan(&[16; 20], &vms));
+        let level = level(&assessment.placement_state(), failures, Effort::THOROUGH);
         assert_eq!(level.verdict, Verdict::Fails);
         assert_eq!((level.sets, level.tested, level.failed), (sets, sets, sets));
         assert!(level.worst.is_some_and(|worst| worst.reason.is_some()));
@@ -32,7 +32,7 @@ fn brief_effort_counts_all_sets_only_up_to_the_target() {
     // All C(20, 2) = 190 pairs fail.
     for (tolerate, failed) in [(1, 1), (2, 190)] {
         plan.policy.tolerate = Some(tolerate);
-        let level = level(&answers(&plan).placement_state(), 2, Effort::BRIEF);
+        let level = level(&assessment(&plan).placement_state(), 2, Effort::BRIEF);
         assert_eq!((level.verdict, level.failed), (Verdict::Fails, failed));
     }
 }

@@ -13,7 +13,7 @@ use headroom_text::report::failure::failure;
 use headroom_text::report::{levels, placement, quorum, verdict};
 use serde_json::Value;
 
-use test_support::simple::answers;
+use test_support::simple::assessment;
 use test_support::sites::{in_site, lightly_loaded, sites};
 use test_support::wording;
 
@@ -26,10 +26,15 @@ fn assert_tolerance(
     tolerated: Option<u32>,
     status: Status,
 ) -> String {
-    let answers = answers(plan);
-    let text = verdict(answers.capacity_only());
-    assert_eq!(answers.ground.quorum.tolerated_failures(), quorum_tolerated, "{}", text.headline);
-    assert_eq!(answers.tolerated(), tolerated, "{}", text.headline);
+    let assessment = assessment(plan);
+    let text = verdict(assessment.capacity_only());
+    assert_eq!(
+        assessment.ground.quorum.tolerated_failures(),
+        quorum_tolerated,
+        "{}",
+        text.headline
+    );
+    assert_eq!(assessment.tolerated(), tolerated, "{}", text.headline);
     assert_eq!(text.status, status, "{}", text.headline);
     crate::survival::explanation(&text)
 }
@@ -45,13 +50,13 @@ fn quorum_applies_to_vms_without_ha() {
     // The HA check fails, because no VM is protected.
     let headline = assert_tolerance(&plan, Some(1), Some(1), Status::Broken);
     wording::record(&headline);
-    let answers = answers(&plan);
-    for level in &answers.levels {
+    let assessment = assessment(&plan);
+    for level in &assessment.levels {
         let expected = match level.failures {
             0 | 1 => Health::Kept,
             _ => Health::Lost,
         };
-        assert_eq!(answers.ground.quorum.after(level.failures), expected, "{level:?}");
+        assert_eq!(assessment.ground.quorum.after(level.failures), expected, "{level:?}");
     }
     plan.policy.tolerate = Some(2);
     assert_tolerance(&plan, Some(1), Some(1), Status::Broken);
@@ -62,10 +67,10 @@ fn quorum_applies_to_vms_without_ha() {
 fn recommends_third_location_for_witness_of_two_sites() {
     let _wording = wording::snapshot!();
     let plan = sites(PlatformId::Proxmox, &[2, 2]);
-    let text = verdict(answers(&plan).capacity_only());
+    let text = verdict(assessment(&plan).capacity_only());
     wording::record(&format!("{text:#?}"));
     let without_sites = lightly_loaded(PlatformId::Proxmox, 4);
-    let text = verdict(answers(&without_sites).capacity_only());
+    let text = verdict(assessment(&without_sites).capacity_only());
     wording::record(&format!("{text:#?}"));
 }
 
@@ -76,7 +81,7 @@ fn recommends_more_hosts_for_odd_host_count() {
     let _wording = wording::snapshot!();
     let mut plan = lightly_loaded(PlatformId::Proxmox, 3);
     plan.policy.tolerate = Some(2);
-    let advice = |plan: &Plan| verdict(answers(plan).capacity_only()).next.unwrap();
+    let advice = |plan: &Plan| verdict(assessment(plan).capacity_only()).next.unwrap();
     wording::check(&advice(&plan), &["5", "2"]);
     let mut with_offline = lightly_loaded(PlatformId::Proxmox, 5);
     for host in &mut with_offline.hosts[3..] {
@@ -104,7 +109,7 @@ fn host_in_maintenance_votes_but_offline_host_does_not() {
         host.state = HostState::Offline;
     }
     assert_tolerance(&five_hosts, Some(0), Some(0), Status::Broken);
-    wording::check(&quorum::sentence(&answers(&five_hosts)), &["5", "2", "3"]);
+    wording::check(&quorum::sentence(&assessment(&five_hosts)), &["5", "2", "3"]);
     // Dynamic quorum reassigns the votes among the three remaining hosts and the disk witness.
     five_hosts.platform = PlatformId::HyperV2022;
     assert_tolerance(&five_hosts, Some(1), Some(1), Status::Ok);
@@ -138,21 +143,21 @@ fn two_hosts_without_witness_tolerate_no_failure() {
         plan.policy.quorum = Some(rule);
         plan.policy.witness = Some(Witness::None);
         assert_tolerance(&plan, Some(0), Some(0), Status::Broken);
-        let answers = answers(&plan);
-        let level = &answers.levels[1];
+        let assessment = assessment(&plan);
+        let level = &assessment.levels[1];
         assert_eq!(level.verdict, Verdict::Survives);
-        assert_eq!(answers.capacity_only().verdict(level), Verdict::Fails);
+        assert_eq!(assessment.capacity_only().verdict(level), Verdict::Fails);
         let expected_votes = match rule {
             QuorumRule::Majority => ["1", "2"],
             _ => ["0", "1"],
         };
-        wording::check(&levels::sentence(answers.capacity_only(), level), &expected_votes);
-        let outcome = answers.fail(&[HostIndex(0)], Effort::INTERACTIVE);
+        wording::check(&levels::sentence(assessment.capacity_only(), level), &expected_votes);
+        let outcome = assessment.fail(&[HostIndex(0)], Effort::INTERACTIVE);
         assert_eq!(outcome.standing.votes, Health::Lost);
-        let text = failure(&answers.cluster, &answers.placement, &outcome);
+        let text = failure(&assessment.cluster, &assessment.placement, &outcome);
         assert_eq!(text.status, Status::Broken);
         wording::record(&text.sentence);
-        assert_eq!(placement::placement(answers.capacity_only()).status, Status::Broken);
+        assert_eq!(placement::placement(assessment.capacity_only()).status, Status::Broken);
     }
 }
 
@@ -197,7 +202,7 @@ fn site_failure_is_undecided_without_witness_location() {
     let mut plan = sites(PlatformId::Proxmox, &[2, 2]);
     plan.policy.witness = Some(Witness::QuorumDevice);
     wording::check(&assert_tolerance(&plan, Some(0), Some(0), Status::Unknown), &["witness"]);
-    let result = answers(&plan);
+    let result = assessment(&plan);
     let text = verdict(result.capacity_only());
     wording::check(text.next.as_deref().unwrap(), &["3", "5"]);
     assert_eq!(result.capacity_only().verdict(&result.levels[1]), Verdict::Undecided);
@@ -241,18 +246,18 @@ fn witness_is_lost_with_offline_site() {
     plan.policy.witness = Some(Witness::QuorumDevice);
     plan.policy.witness_place = in_site(0);
     plan.hosts[0].state = HostState::Offline;
-    let result = answers(&plan);
+    let result = assessment(&plan);
     assert!(!matches!(result.tolerated(), Some(1..)));
     assert_eq!(result.ground.quorum.after(0), Health::Lost);
     let headline = crate::survival::explanation(&verdict(result.capacity_only()));
     wording::check(&headline, &["2", "5", "3"]);
     // In the other site, the device still votes, so four of five votes remain.
     plan.policy.witness_place = in_site(1);
-    assert_eq!(answers(&plan).ground.quorum.after(0), Health::Kept);
+    assert_eq!(assessment(&plan).ground.quorum.after(0), Health::Kept);
     // If hosts fail individually, an offline host does not affect the witness.
     plan.policy.witness_place = in_site(0);
     plan.policy.failure_unit = Some(FailureUnit::Host);
-    assert_eq!(answers(&plan).ground.quorum.after(0), Health::Kept);
+    assert_eq!(assessment(&plan).ground.quorum.after(0), Health::Kept);
 }
 
 /// An offline host leaves the same votes as one that failed earlier in a sequence.
@@ -264,9 +269,9 @@ fn offline_and_failed_hosts_affect_witness_equally() {
         plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
         plan.policy.witness = Some(Witness::FileShare);
         plan.policy.witness_place = in_site(0);
-        let all_online = answers(&plan).ground.quorum.tolerated_failures();
+        let all_online = assessment(&plan).ground.quorum.tolerated_failures();
         plan.hosts[0].state = HostState::Offline;
-        let one_offline = answers(&plan).ground.quorum.tolerated_failures();
+        let one_offline = assessment(&plan).ground.quorum.tolerated_failures();
         let expected = match unit {
             // The file share keeps voting, so hosts can fail down to the last one.
             FailureUnit::Host => (Some(2), Some(1)),
@@ -283,7 +288,7 @@ fn disk_witness_is_assumed_to_be_in_a_site() {
     let mut plan = sites(PlatformId::HyperV2022, &[4, 4]);
     plan.policy.witness = Some(Witness::Disk);
     wording::check(&assert_tolerance(&plan, Some(0), Some(0), Status::Broken), &["4", "9", "5"]);
-    let result = answers(&plan);
+    let result = assessment(&plan);
     let text = verdict(result.capacity_only());
     let advice = text.next.unwrap();
     wording::check(&advice, &["5", "9"]);
@@ -303,7 +308,7 @@ fn disk_only_quorum_assumes_disk_is_in_a_site() {
     let mut plan = sites(PlatformId::AzureLocal, &[1, 1]);
     plan.policy.quorum = Some(QuorumRule::DiskOnly);
     assert_tolerance(&plan, Some(0), Some(0), Status::Broken);
-    let result = answers(&plan);
+    let result = assessment(&plan);
     let advice = verdict(result.capacity_only()).next.unwrap();
     wording::record(&advice);
 }
@@ -317,7 +322,7 @@ fn tolerance_depends_on_size_of_witness_site() {
         plan.policy.witness = Some(Witness::FileShare);
         plan.policy.quorum = Some(QuorumRule::Majority);
         plan.policy.witness_place = place;
-        answers(&plan).ground.quorum.tolerated_failures()
+        assessment(&plan).ground.quorum.tolerated_failures()
     };
     // Sites with three hosts and one host, plus a file share, have five votes and need three. The
     // large site's failure breaks quorum wherever the share is.
@@ -339,14 +344,14 @@ fn witness_location_affects_sequential_site_failures() {
     plan.policy.witness_place = in_site(0);
     plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
     // Dynamic: the share fails with its site, and one of the last two hosts has no vote.
-    assert_eq!(answers(&plan).ground.quorum.tolerated_failures(), Some(1));
+    assert_eq!(assessment(&plan).ground.quorum.tolerated_failures(), Some(1));
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
-    assert_eq!(answers(&plan).ground.quorum.tolerated_failures(), Some(2));
+    assert_eq!(assessment(&plan).ground.quorum.tolerated_failures(), Some(2));
     // Static: four votes, three needed.
     plan.policy.quorum = Some(QuorumRule::Majority);
-    assert_eq!(answers(&plan).ground.quorum.tolerated_failures(), Some(1));
+    assert_eq!(assessment(&plan).ground.quorum.tolerated_failures(), Some(1));
     plan.policy.witness_place = in_site(0);
-    assert_eq!(answers(&plan).ground.quorum.tolerated_failures(), Some(0));
+    assert_eq!(assessment(&plan).ground.quorum.tolerated_failures(), Some(0));
 }
 
 /// The vote of a host in maintenance is lost with its site.
@@ -355,8 +360,8 @@ fn site_failure_loses_votes_of_hosts_in_maintenance() {
     let mut plan = sites(PlatformId::Proxmox, &[2, 3]);
     plan.hosts[3].state = HostState::Maintenance;
     plan.hosts[4].state = HostState::Maintenance;
-    assert_eq!(answers(&plan).ground.quorum.tolerated_failures(), Some(0));
-    let outcome = answers(&plan).fail(&[HostIndex(2)], Effort::INTERACTIVE);
+    assert_eq!(assessment(&plan).ground.quorum.tolerated_failures(), Some(0));
+    let outcome = assessment(&plan).fail(&[HostIndex(2)], Effort::INTERACTIVE);
     assert_eq!(outcome.standing.votes, Health::Kept);
 }
 
@@ -367,9 +372,9 @@ fn disk_only_quorum_is_lost_with_the_disk() {
     plan.policy.witness = Some(Witness::Disk);
     plan.policy.quorum = Some(QuorumRule::DiskOnly);
     plan.policy.witness_place = in_site(2);
-    assert_eq!(answers(&plan).ground.quorum.tolerated_failures(), Some(0));
+    assert_eq!(assessment(&plan).ground.quorum.tolerated_failures(), Some(0));
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
-    assert_eq!(answers(&plan).ground.quorum.tolerated_failures(), Some(2));
+    assert_eq!(assessment(&plan).ground.quorum.tolerated_failures(), Some(2));
 }
 
 /// The pool needs three of five static votes, so it cannot lose two sites and the witness. The
@@ -382,7 +387,7 @@ fn pool_quorum_does_not_reassign_lost_witness_vote() {
     plan.policy.witness_place = in_site(0);
     let mut tolerated = |rule| {
         plan.policy.quorum = Some(rule);
-        answers(&plan).ground.quorum.tolerated_failures()
+        assessment(&plan).ground.quorum.tolerated_failures()
     };
     assert_eq!(tolerated(QuorumRule::Dynamic), Some(2));
     assert_eq!(tolerated(QuorumRule::DynamicWithPool), Some(1));

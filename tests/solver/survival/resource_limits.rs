@@ -8,12 +8,12 @@ use headroom_solver::survival::Verdict;
 use headroom_solver::validate::check;
 use headroom_text::report::verdict;
 
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 use test_support::wording;
 
 fn single_failure_verdict(plan: &Plan) -> Verdict {
-    let answers = answers(plan);
-    answers.capacity_only().verdict(&answers.levels[1])
+    let assessment = assessment(plan);
+    assessment.capacity_only().verdict(&assessment.levels[1])
 }
 
 fn codes(plan: &Plan) -> Vec<Code> {
@@ -41,7 +41,7 @@ fn vm_needs_a_logical_processor_per_vcpu() {
         assert_eq!(single_failure_verdict(&large_and_small_host(platform, 17)), Verdict::Fails);
     }
     let mut plan = large_and_small_host(PlatformId::Vsphere8, 17);
-    let result = answers(&plan);
+    let result = assessment(&plan);
     let reason = verdict(result.capacity_only()).why.unwrap();
     wording::check(&reason, &["h0", "16", "v0", "17"]);
     // A specified thread count overrides the assumption.
@@ -95,7 +95,7 @@ fn only_ha_vms_are_shed() {
     assert_eq!(single_failure_verdict(&plan), Verdict::Survives);
     plan.vms[1].highly_available = false;
     assert_eq!(single_failure_verdict(&plan), Verdict::Fails);
-    assert!(!answers(&plan).cluster.sheds());
+    assert!(!assessment(&plan).cluster.sheds());
 }
 
 /// A huge failure target must not cause a huge amount of work.
@@ -103,6 +103,6 @@ fn only_ha_vms_are_shed() {
 fn failure_target_for_vendor_rules_is_capped_by_cluster_size() {
     let mut plan = simple_plan(&[40; 3], &[(30, 0)]);
     plan.policy.tolerate = Some(u32::MAX);
-    let cluster: Cluster = answers(&plan).answers.cluster;
+    let cluster: Cluster = assessment(&plan).assessment.cluster;
     assert_eq!(headroom_analysis::rules::target_host_failures(&cluster), 4);
 }

@@ -3,7 +3,7 @@
 use headroom_model::settings::Effort;
 use headroom_solver::survival::{Verdict, level};
 use test_support::oracle::{Case, Oracle, Random, cases};
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 
 /// Too little effort to enumerate the failures.
 const ONE_SET: Effort = Effort { sets: 1, ..Effort::INTERACTIVE };
@@ -16,8 +16,8 @@ fn a_few_rules_do_not_prevent_the_proof() {
     for vm in &mut plan.vms[1..4] {
         vm.anti_affinity = Some("dc".to_owned());
     }
-    let answers = answers(&plan);
-    let verdict = |failures| level(&answers.placement_state(), failures, ONE_SET).verdict;
+    let assessment = assessment(&plan);
+    let verdict = |failures| level(&assessment.placement_state(), failures, ONE_SET).verdict;
     assert_eq!(verdict(6), Verdict::Survives);
     assert_ne!(verdict(7), Verdict::Survives);
 }
@@ -38,8 +38,8 @@ fn the_oracle_confirms_every_proof() {
                     Some((0..7).filter(|host| *host == index || random.chance(70)).collect());
             }
         }
-        let answers = answers(&case.plan());
-        if level(&answers.placement_state(), 2, ONE_SET).verdict == Verdict::Survives {
+        let assessment = assessment(&case.plan());
+        if level(&assessment.placement_state(), 2, ONE_SET).verdict == Verdict::Survives {
             assert!(Oracle::new(&case).all_survive(2), "seed {seed}");
             proofs += 1;
         }

@@ -25,7 +25,7 @@ use headroom_solver::validate::check;
 use headroom_text::report::verdict;
 
 use test_support::oracle::Random;
-use test_support::simple::answers;
+use test_support::simple::assessment;
 use test_support::sites::{lightly_loaded, sites};
 use test_support::wording;
 
@@ -129,17 +129,17 @@ fn storage_limits_tolerance_despite_free_capacity() {
     let mut plan = storage_plan(StorageKind::VsanOriginal, Protection::TwoCopies, 5, (4, TB));
     plan.platform = PlatformId::Vsphere8;
     plan.policy.tolerate = Some(2);
-    let result = answers(&plan);
+    let result = assessment(&plan);
     assert_eq!(result.tolerated(), Some(1));
     let text = verdict(result.capacity_only());
     wording::check(&crate::survival::explanation(&text), &["2", "1"]);
     wording::check(text.next.as_deref().unwrap(), &["2"]);
     // Between sequential failures, the missing copies are rebuilt.
     plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
-    assert_eq!(answers(&plan).tolerated(), Some(3));
+    assert_eq!(assessment(&plan).tolerated(), Some(3));
     plan.storage.protection = Some(Protection::ThreeCopies);
     plan.policy.failure_order = None;
-    assert_eq!(answers(&plan).tolerated(), Some(2));
+    assert_eq!(assessment(&plan).tolerated(), Some(2));
 }
 
 /// A SAN in one of two sites takes all VMs down with it.
@@ -147,17 +147,17 @@ fn storage_limits_tolerance_despite_free_capacity() {
 fn a_san_fails_with_its_site() {
     let _wording = wording::snapshot!();
     let mut plan = sites(PlatformId::Vsphere8, &[2, 2]);
-    assert_eq!(answers(&plan).tolerated(), Some(1));
+    assert_eq!(assessment(&plan).tolerated(), Some(1));
     plan.storage.kind = Some(StorageKind::External);
     let headline = |plan: &Plan| {
-        let answers = answers(plan);
-        crate::survival::explanation(&verdict(answers.capacity_only()))
+        let assessment = assessment(plan);
+        crate::survival::explanation(&verdict(assessment.capacity_only()))
     };
     wording::check(&headline(&plan), &["only if", "location"]);
     plan.storage.place = Some(WitnessPlace::FaultDomain("site0".to_owned()));
     wording::check(&headline(&plan), &["unavailable", "1"]);
     plan.storage.place = Some(WitnessPlace::Elsewhere);
-    assert_eq!(answers(&plan).tolerated(), Some(1));
+    assert_eq!(assessment(&plan).tolerated(), Some(1));
 }
 
 /// Covers storage in an offline site, and storage on a host that fails.
@@ -168,12 +168,12 @@ fn external_storage_fails_with_its_location() {
     plan.storage.place = Some(WitnessPlace::FaultDomain("site0".to_owned()));
     plan.hosts[0].state = HostState::Offline;
     assert_eq!(first_pool(&plan).tolerated_failures(), None);
-    assert_eq!(answers(&plan).tolerated(), None);
+    assert_eq!(assessment(&plan).tolerated(), None);
     // If hosts fail individually, neither a failed nor an offline host takes the storage down.
     plan.policy.failure_unit = Some(FailureUnit::Host);
-    assert!(answers(&plan).tolerated() >= Some(0));
+    assert!(assessment(&plan).tolerated() >= Some(0));
     plan.hosts[0].state = HostState::InService;
-    assert!(answers(&plan).tolerated() >= Some(0));
+    assert!(assessment(&plan).tolerated() >= Some(0));
     let mut plan = sites(PlatformId::Vsphere8, &[1, 1, 1]);
     plan.storage.kind = Some(StorageKind::External);
     plan.storage.place = Some(WitnessPlace::FaultDomain("h1".to_owned()));
@@ -192,7 +192,7 @@ fn storage_is_lost_when_all_hosts_with_drives_fail() {
     plan.storage.kind = Some(StorageKind::VsanOriginal);
     plan.hosts[2].drives = Some(0);
     assert_eq!(first_pool(&plan).tolerated_failures(), Some(0));
-    assert_eq!(answers(&plan).tolerated(), Some(0));
+    assert_eq!(assessment(&plan).tolerated(), Some(0));
     plan.policy.failure_unit = Some(FailureUnit::Host);
     assert_eq!(first_pool(&plan).tolerated_failures(), Some(1));
     // While one of the two is patched, the other must not fail.
@@ -224,8 +224,11 @@ fn storage_capacity_limits_headroom() {
     }
     // 8 TB raw with two copies at 80% fill gives 3.2 TB, or 2.4 TB after a failure. 1 TB is used.
     // The remaining 1.4 TB are enough for two more VMs of 500 GB.
-    let answers = answers(&plan);
-    assert_eq!((answers.best_case.headroom.at_least, answers.best_case.headroom.at_most), (2, 2));
+    let assessment = assessment(&plan);
+    assert_eq!(
+        (assessment.best_case.headroom.at_least, assessment.best_case.headroom.at_most),
+        (2, 2)
+    );
     for vm in &mut plan.vms {
         vm.disk = Some(DiskSpace::from_gigabytes(2_000));
     }
@@ -338,12 +341,12 @@ fn overfull_pool_counts_as_unavailable() {
     plan.vms[0].disk = Some(DiskSpace::from_gigabytes(3 * TB));
     let warns = |plan: &Plan| check(plan).problems.iter().any(|problem| problem.code.0 == 1047);
     assert!(warns(&plan));
-    assert_eq!(answers(&plan).tolerated(), Some(1));
+    assert_eq!(assessment(&plan).tolerated(), Some(1));
     plan.vms[0].disk_used = Some(DiskSpace::from_gigabytes(2 * TB));
-    assert_eq!(answers(&plan).tolerated(), Some(1));
+    assert_eq!(assessment(&plan).tolerated(), Some(1));
     plan.vms[0].disk_used = Some(DiskSpace::from_gigabytes(2 * TB + 500));
     assert!(warns(&plan));
-    let full = answers(&plan);
+    let full = assessment(&plan);
     assert_eq!(full.tolerated(), None);
     let text = verdict(full.capacity_only());
     wording::check(&crate::survival::explanation(&text), &["2.5 TB", "2 TB"]);
@@ -352,9 +355,9 @@ fn overfull_pool_counts_as_unavailable() {
     plan.storage = Default::default();
     plan.storage.kind = Some(StorageKind::External);
     plan.storage.usable = Some(DiskSpace::from_gigabytes(2 * TB));
-    assert_eq!(answers(&plan).tolerated(), None);
+    assert_eq!(assessment(&plan).tolerated(), None);
     plan.storage.usable = Some(DiskSpace::from_gigabytes(3 * TB));
-    assert!(answers(&plan).tolerated() >= Some(1));
+    assert!(assessment(&plan).tolerated() >= Some(1));
 }
 
 /// Copies are spread across a two-host rack and a one-host rack. If the single host fails first,

@@ -17,7 +17,7 @@ use serde_json::Value;
 
 use test_support::full::{FullAssessment, assess_fully};
 use test_support::sentences;
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 use test_support::wording;
 
 const EFFORT: Effort = Effort::INTERACTIVE;
@@ -61,7 +61,7 @@ fn one_member_of_affinity_group_may_be_shed() {
     for vm in &mut plan.vms[..2] {
         vm.affinity = Some("together".to_owned());
     }
-    let solved = answers(&plan);
+    let solved = assessment(&plan);
     wording::check(&failure_text(&solved, 0), &["2", "h0", "h1", "v0"]);
     let json = restart_plans(&plan);
     assert_eq!(vm_names(&json[0]["restarts"]), ["v1"]);
@@ -79,12 +79,12 @@ fn vm_is_shut_down_only_for_higher_priority() {
     let _wording = wording::snapshot!();
     let mut plan = simple_plan(&[10, 10], &[(2, 0), (2, 1), (2, 0), (2, 1), (2, 0), (2, 1)]);
     plan.policy.shed = Some(Shed::LowAndMedium);
-    let solved = answers(&plan);
+    let solved = assessment(&plan);
     wording::check(&failure_text(&solved, 0), &["2", "3", "h0", "h1", "v4"]);
     // A 6 GiB VM that must restart leaves capacity for only two others.
     plan.vms[0].priority = Priority::High;
     plan.vms[0].memory = VmMemory::Static(Memory::from_gib(6));
-    let solved = answers(&plan);
+    let solved = assessment(&plan);
     wording::check(&failure_text(&solved, 0), &["3", "h0", "h1", "v2", "v4", "v5"]);
 }
 
@@ -97,7 +97,7 @@ fn a_vm_that_is_not_started_automatically_is_not_shut_down() {
         plan.policy.shed = Some(shed);
         plan.vms[0].priority = Priority::NoAutoStart;
         plan.vms[1].priority = Priority::High;
-        let solved = answers(&plan);
+        let solved = assessment(&plan);
         assert_eq!(solved.tolerated(), Some(0), "{shed:?}");
         let outcome = solved.fail(&[HostIndex(1)], EFFORT);
         assert_eq!(outcome.verdict, Verdict::Fails);
@@ -120,7 +120,7 @@ fn host_failure_does_not_imply_site_failure() {
     for (host, site) in plan.hosts.iter_mut().zip(["A", "B"]) {
         host.fault_domain = Some(site.to_owned());
     }
-    let solved = answers(&plan);
+    let solved = assessment(&plan);
     wording::check(&failure_text(&solved, 0), &["h0", "h1"]);
     let json = restart_plans(&plan);
     assert_eq!((&json[0]["verdict"], &json[0]["votes"]), (&"survives".into(), &"kept".into()));
@@ -139,7 +139,7 @@ fn nothing_restarts_without_quorum() {
     let mut plan = simple_plan(&[16, 16], &[(4, 0), (4, 1)]);
     plan.policy.quorum = Some(QuorumRule::Majority);
     plan.policy.witness = Some(Witness::None);
-    let solved = answers(&plan);
+    let solved = assessment(&plan);
     let json = restart_plans(&plan);
     assert_eq!(json[0]["verdict"], "fails");
     assert!(vm_names(&json[0]["restarts"]).is_empty(), "{json}");
@@ -173,7 +173,7 @@ fn all_outputs_report_same_restarts() {
             vm.power = Power::Running;
         }
         plan.policy.failure_unit = None;
-        let Some(solved) = assess_fully(&plan, EFFORT).answers else {
+        let Some(solved) = assess_fully(&plan, EFFORT).assessment else {
             continue;
         };
         let json = json(&plan);
@@ -228,9 +228,9 @@ fn all_outputs_report_same_restarts() {
 #[test]
 fn text_omits_count_for_single_vm() {
     let _wording = wording::snapshot!();
-    let solved = answers(&simple_plan(&[16, 16], &[(10, 0), (8, 1)]));
+    let solved = assessment(&simple_plan(&[16, 16], &[(10, 0), (8, 1)]));
     wording::check(&failure_text(&solved, 0), &["h0", "10 GiB"]);
-    let solved = answers(&simple_plan(&[16, 16], &[(10, 0), (2, 0), (8, 1)]));
+    let solved = assessment(&simple_plan(&[16, 16], &[(10, 0), (2, 0), (8, 1)]));
     wording::check(&failure_text(&solved, 0), &["2", "h0", "10 GiB"]);
 }
 
@@ -242,7 +242,7 @@ fn stopped_vm_reserves_capacity_but_does_not_restart() {
     let mut plan = simple_plan(&[16, 16], &[(4, 0), (6, 0), (4, 1)]);
     plan.policy.count_stopped = Some(true);
     plan.vms[1].power = Power::Stopped;
-    let solved = answers(&plan);
+    let solved = assessment(&plan);
     wording::check(&failure_text(&solved, 0), &["h0", "h1"]);
     let outcome = solved.fail(&[HostIndex(0)], EFFORT);
     let restarted: Vec<u32> = outcome.restarted().map(|(vm, _)| vm.0).collect();
@@ -250,10 +250,10 @@ fn stopped_vm_reserves_capacity_but_does_not_restart() {
     assert_eq!(outcome.vms(VmOutcome::HasRoom(HostIndex(1))).count(), 1);
     assert_eq!(vm_names(&restart_plans(&plan)[0]["restarts"]), ["v0"]);
     plan.vms[1].memory = VmMemory::Static(Memory::from_gib(10));
-    wording::check(&failure_text(&answers(&plan), 0), &["2", "h0", "4 GiB"]);
+    wording::check(&failure_text(&assessment(&plan), 0), &["2", "h0", "4 GiB"]);
     plan.vms.remove(0);
     plan.vms[0].memory = VmMemory::Static(Memory::from_gib(14));
-    wording::check(&failure_text(&answers(&plan), 0), &["h0", "14 GiB"]);
+    wording::check(&failure_text(&assessment(&plan), 0), &["h0", "14 GiB"]);
 }
 
 /// When h1 fails, v2 (10 GiB) fits only if v1 and v3 (4 GiB each) move onto one host. v0 (2 GiB)
@@ -263,13 +263,13 @@ fn rule_violator_may_stay_on_its_host() {
     let mut plan = simple_plan(&[12; 3], &[(2, 0), (4, 0), (10, 1), (4, 2)]);
     plan.policy.after_failure = Some(AfterFailure::Rearrange);
     plan.vms[0].possible_owners = vec!["h1".to_owned()];
-    let outcome = answers(&plan).fail(&[HostIndex(1)], EFFORT);
+    let outcome = assessment(&plan).fail(&[HostIndex(1)], EFFORT);
     assert_eq!(outcome.withheld, None);
     assert_eq!(outcome.verdict, Verdict::Survives, "{outcome:?}");
     let moved: Vec<u32> = outcome.moved().map(|(vm, _)| vm.0).collect();
     assert!(moved == [1] || moved == [3], "{moved:?}");
     // If v1 has 9 GiB, no rearrangement fits, wherever v0 goes.
     plan.vms[1].memory = VmMemory::Static(Memory::from_gib(9));
-    let outcome = answers(&plan).fail(&[HostIndex(1)], EFFORT);
+    let outcome = assessment(&plan).fail(&[HostIndex(1)], EFFORT);
     assert_eq!(outcome.verdict, Verdict::Fails, "{outcome:?}");
 }

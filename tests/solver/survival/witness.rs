@@ -11,7 +11,7 @@ use headroom_solver::cluster::HostIndex;
 use headroom_solver::survival::Health;
 use headroom_text::report::{quorum, restarts};
 
-use test_support::simple::answers;
+use test_support::simple::assessment;
 use test_support::sites::{in_site, lightly_loaded, sites};
 use test_support::wording;
 
@@ -27,7 +27,7 @@ fn with_witness_on(host: &str) -> Plan {
 
 #[test]
 fn witness_host_failure_costs_two_votes() {
-    let result = answers(&with_witness_on("h1"));
+    let result = assessment(&with_witness_on("h1"));
     let quorum = &result.ground.quorum;
     // The failure of h1 costs two of five votes, or three together with another host.
     assert_eq!(quorum.tolerated_failures(), Some(1));
@@ -44,7 +44,7 @@ fn witness_host_is_patched_alone() {
     let wave_size_and_tolerance = |location: WitnessPlace| {
         let mut plan = with_witness_on("h1");
         plan.policy.witness_place = Some(location);
-        let result = answers(&plan);
+        let result = assessment(&plan);
         let effort = Effort::INTERACTIVE;
         let update = plan_rolling_update(&plan, &result.cluster, &result.placement, effort);
         let mut waves = update.waves.iter();
@@ -65,7 +65,7 @@ fn survivor_restarts_nothing_without_quorum() {
     let mut plan = with_witness_on("h1");
     plan.policy.quorum = None;
     plan.hosts.truncate(2);
-    let result = answers(&plan);
+    let result = assessment(&plan);
     let outages = timelines(&plan, &result, Effort::INTERACTIVE);
     let stops: Vec<bool> =
         outages.iter().map(|outage| outage.restarts == Err(NeverStarts::NoMajority)).collect();
@@ -89,7 +89,7 @@ fn witness_fails_with_its_site_but_not_with_the_sites_only_host() {
     plan.policy.quorum = Some(QuorumRule::Majority);
     plan.policy.witness = Some(Witness::FileShare);
     plan.policy.witness_place = in_site(0);
-    let result = answers(&plan);
+    let result = assessment(&plan);
     let (effort, site) = (Effort::INTERACTIVE, &result.cluster.failure_units[0]);
     assert!(!result.fail(&[HostIndex(0)], effort).stops());
     assert!(result.fail_unit_in(&result.placement, site, effort).stops());
@@ -97,7 +97,7 @@ fn witness_fails_with_its_site_but_not_with_the_sites_only_host() {
     // A site whose host is only drained still has power. If all its hosts are offline, it may not.
     for (state, has_quorum) in [(HostState::Maintenance, true), (HostState::Offline, false)] {
         plan.hosts[0].state = state;
-        let result = answers(&plan);
+        let result = assessment(&plan);
         assert_eq!(result.ground.is_available_without(&[]), has_quorum);
         wording::record(&quorum::sentence(&result));
     }

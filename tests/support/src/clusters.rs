@@ -66,7 +66,7 @@ pub fn without_placement(mut plan: Plan) -> Plan {
 /// Saves and reopens a plan, and assesses it from scratch.
 pub fn reassess(plan: &Plan) -> Summary {
     let saved = document::decode(&document::encode(plan)).unwrap();
-    assess_fully(&saved, Effort::thorough(&saved)).answers.unwrap().summary()
+    assess_fully(&saved, Effort::thorough(&saved)).assessment.unwrap().summary()
 }
 
 /// A typical plan with some of these: a larger host, an uneven or unknown placement, IDs, priorities,

@@ -3,7 +3,7 @@
 use std::ops::Deref;
 
 use headroom_assess::assess::variants::Variant;
-use headroom_assess::assess::{Answers, BestCase, CapacityLevels, CapacityOnly, assess};
+use headroom_assess::assess::{Assessment, BestCase, CapacityLevels, CapacityOnly, assess};
 use headroom_model::base::problem::Problem;
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
@@ -13,36 +13,36 @@ use headroom_solver::survival::Level;
 #[derive(Debug, Clone, PartialEq)]
 pub struct Outcome {
     pub problems: Vec<Problem>,
-    pub answers: Option<FullAssessment>,
+    pub assessment: Option<FullAssessment>,
 }
 
 /// An assessment with the levels beyond its target, and with the complete best case.
 #[derive(Debug, Clone, PartialEq)]
 pub struct FullAssessment {
-    pub answers: Answers,
+    pub assessment: Assessment,
     pub levels: Vec<Level>,
     pub variants: Vec<Variant>,
     pub best_case: BestCase,
 }
 
 pub fn assess_fully(plan: &Plan, effort: Effort) -> Outcome {
-    let answers = match assess(plan, effort) {
-        Ok(answers) => answers,
-        Err(problems) => return Outcome { problems, answers: None },
+    let assessment = match assess(plan, effort) {
+        Ok(assessment) => assessment,
+        Err(problems) => return Outcome { problems, assessment: None },
     };
-    let CapacityLevels { levels, variants } = CapacityLevels::search(plan, &answers, effort);
-    let best_case = BestCase::search(plan, &answers, effort);
+    let CapacityLevels { levels, variants } = CapacityLevels::search(plan, &assessment, effort);
+    let best_case = BestCase::search(plan, &assessment, effort);
     Outcome {
-        problems: answers.warnings.iter().chain(&best_case.warning).cloned().collect(),
-        answers: Some(FullAssessment { answers, levels, variants, best_case }),
+        problems: assessment.warnings.iter().chain(&best_case.warning).cloned().collect(),
+        assessment: Some(FullAssessment { assessment, levels, variants, best_case }),
     }
 }
 
 impl FullAssessment {
     /// The figures of the longer searches.
     pub fn capacity_only(&self) -> CapacityOnly<'_> {
-        let FullAssessment { answers, levels, variants, best_case } = self;
-        CapacityOnly { answers, levels, variants, best_case }
+        let FullAssessment { assessment, levels, variants, best_case } = self;
+        CapacityOnly { assessment, levels, variants, best_case }
     }
 
     /// The failures that capacity, quorum and storage survive.
@@ -52,9 +52,9 @@ impl FullAssessment {
 }
 
 impl Deref for FullAssessment {
-    type Target = Answers;
+    type Target = Assessment;
 
-    fn deref(&self) -> &Answers {
-        &self.answers
+    fn deref(&self) -> &Assessment {
+        &self.assessment
     }
 }

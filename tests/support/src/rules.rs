@@ -27,17 +27,17 @@ pub fn evaluate_rule(plan: &Plan, key: &str) -> RuleOutput {
 
 /// Evaluates the rule with this key.
 pub fn evaluate_rule_with(plan: &Plan, key: &str, options: RuleOptions) -> RuleOutput {
-    let answers = assess_fully(plan, Effort::THOROUGH).answers.unwrap();
-    let comparisons = compare_with(plan, answers.capacity_only(), options);
+    let assessment = assess_fully(plan, Effort::THOROUGH).assessment.unwrap();
+    let comparisons = compare_with(plan, assessment.capacity_only(), options);
     let comparison: &RuleComparison =
         comparisons.iter().find(|comparison| comparison.rule.key == key).unwrap();
-    let tables = calculation_tables(&answers.cluster, comparison);
+    let tables = calculation_tables(&assessment.cluster, comparison);
     let rows = tables.iter().flat_map(|table| &table.rows);
     RuleOutput {
         verdict: comparison.answer.says,
         max_failures: comparison.answer.largest,
         agreement: comparison.agreement,
-        explanation: why(&answers, comparison),
+        explanation: why(&assessment, comparison),
         lines: rows
             .map(|row| row.texts().join(" | ").trim_end_matches([' ', '|']).to_owned())
             .collect(),

@@ -50,8 +50,8 @@ pub fn with_fixed_timings(mut plan: Plan) -> Plan {
 
 /// Assesses a plan with interactive effort. Panics if the plan has errors.
 #[track_caller]
-pub fn answers(plan: &Plan) -> FullAssessment {
-    let assessment = assess_fully(plan, Effort::INTERACTIVE);
-    assert!(assessment.answers.is_some(), "{:?}", assessment.problems);
-    assessment.answers.unwrap()
+pub fn assessment(plan: &Plan) -> FullAssessment {
+    let outcome = assess_fully(plan, Effort::INTERACTIVE);
+    assert!(outcome.assessment.is_some(), "{:?}", outcome.problems);
+    outcome.assessment.unwrap()
 }

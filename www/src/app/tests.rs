@@ -195,11 +195,11 @@ fn applying_a_row_gives_the_result_that_it_states() {
             let applied = model.clone().reduce(action);
             let proposed = &applied.proposal().expect("a proposal").plan;
             let effort = Effort::THOROUGH.to_decide(proposed);
-            let answers = assess(proposed, effort).expect("no errors");
+            let assessment = assess(proposed, effort).expect("no errors");
             let row_text = row.texts().join(" | ").to_lowercase();
-            let summary = answers.uncounted_summary();
+            let summary = assessment.uncounted_summary();
             let verdict = format!("{}: {}", summary.label, summary.headline).to_lowercase();
-            let tolerated = answers.capacity_only().tolerated().expect("a result");
+            let tolerated = assessment.capacity_only().tolerated().expect("a result");
             // A row states the verdict after the change, or the number of tolerated failures.
             let phrases =
                 [verdict, format!("any {tolerated} "), format!("quorum tolerates {tolerated} ")];

@@ -15,7 +15,7 @@ const MAX_SETS: usize = 5_000;
 /// Empty if no failure decides it.
 pub fn deciding_hosts(overview: Overview) -> Vec<HostIndex> {
     let (failures, summary) =
-        (overview.answers().failures(), overview.answers().uncounted_summary());
+        (overview.assessment().failures(), overview.assessment().uncounted_summary());
     if summary.status == SummaryStatus::NotApplicable || failures.cluster().vms.is_empty() {
         return Vec::new();
     }
@@ -65,7 +65,7 @@ fn reported_hosts(failures: &Failures, check: &Check) -> Option<Vec<HostIndex>> 
 /// The first failure within the target that is worst for quorum or storage, if any endangers it.
 fn stopping_hosts(failures: &Failures, kind: CheckKind) -> Option<Vec<HostIndex>> {
     let units = &failures.cluster().failure_units;
-    let sets = Sets::new(units, units.len().min(failures.answers.target() as usize));
+    let sets = Sets::new(units, units.len().min(failures.assessment.target() as usize));
     let mut worst = (Health::Kept, None);
     for hosts in [Vec::new()].into_iter().chain(sets.take(MAX_SETS)) {
         let health = failures.health(&hosts);

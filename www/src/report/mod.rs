@@ -173,7 +173,10 @@ impl Report {
         Report {
             problems: analysis.problems().iter().map(ProblemText::from).collect(),
             answers: analysis.overview().map(|overview| {
-                ReportAnswers::new(overview, levels.unwrap_or(overview.answers().capacity_only()))
+                ReportAnswers::new(
+                    overview,
+                    levels.unwrap_or(overview.assessment().capacity_only()),
+                )
             }),
             is_provisional: false,
             is_streamed: false,
@@ -189,9 +192,9 @@ impl ReportAnswers {
 
     fn new(overview: Overview, by_capacity: CapacityOnly) -> ReportAnswers {
         let (plan, policy) = (overview.plan(), overview.analysis().policy());
-        let CapacityOnly { answers, levels, best_case, .. } = by_capacity;
-        let cluster = &answers.cluster;
-        let worst = answers.capacity_in(levels).1.and_then(|level| level.worst.as_ref());
+        let CapacityOnly { assessment, levels, best_case, .. } = by_capacity;
+        let cluster = &assessment.cluster;
+        let worst = assessment.capacity_in(levels).1.and_then(|level| level.worst.as_ref());
         let worst_reason = worst.and_then(|worst| worst.reason.as_ref());
         let probe_vm = probe(plan, policy);
         let refutation = match &best_case.planned {
@@ -201,7 +204,7 @@ impl ReportAnswers {
 
         let verdict = verdict(by_capacity);
 
-        let other_basis = answers.memory_comparison().map(|comparison| match comparison.basis {
+        let other_basis = assessment.memory_comparison().map(|comparison| match comparison.basis {
             MemoryBasis::Configured => MemoryBasis::Consumed,
             MemoryBasis::Consumed => MemoryBasis::Configured,
         });
@@ -218,16 +221,16 @@ impl ReportAnswers {
             downtime: migration::slowest_vm::DowntimeAnswer::new(
                 plan,
                 overview.migration(),
-                &answers.migration,
+                &assessment.migration,
             ),
             probe_vm,
             refutation,
-            basis: basis(cluster, answers.basis),
-            is_spread_assumed: answers.basis == Basis::Planned,
+            basis: basis(cluster, assessment.basis),
+            is_spread_assumed: assessment.basis == Basis::Planned,
             hosts: Shared::new(hosts::load_table(
                 plan,
                 cluster,
-                &Loads::without_failure(cluster, answers.assumed_placement()),
+                &Loads::without_failure(cluster, assessment.assumed_placement()),
             )),
         }
     }

@@ -2,7 +2,7 @@
 //!
 //! The proposal is `Overview::placement_for`, as in the CLI and the exports.
 //!
-//! `Answers::placement` is the placement that the verdict assessed. It is the current one, except
+//! `Assessment::placement` is the placement that the verdict assessed. It is the current one, except
 //! with `Basis::Planned`, which means that the plan has none.
 
 use super::board::{Board, Layout};
@@ -87,7 +87,7 @@ impl Recommendation {
         let text = ProposalText::new(analysis, PlacementGoal::Fewest)?;
         let change = analysis.overview()?.placement().ok();
         let after = change
-            .map_or(analysis.overview()?.answers(), |change| change.answers())
+            .map_or(analysis.overview()?.assessment(), |change| change.assessment())
             .uncounted_summary();
         Some(Recommendation {
             title: text.title,
@@ -104,8 +104,8 @@ impl Recommendation {
 impl PlacementReport {
     /// Compares the current placement with the one that is proposed for `goal`.
     pub fn new(analysis: &Analysis, goal: PlacementGoal) -> Option<PlacementReport> {
-        let answers = analysis.overview()?.answers();
-        let has_current = answers.basis != Basis::Planned;
+        let assessment = analysis.overview()?.assessment();
+        let has_current = assessment.basis != Basis::Planned;
         let fewest = analysis.overview()?.placement();
         let needs_no_move = matches!(fewest, Err(Unchanged::NotNeeded));
         let has_choice =
@@ -113,28 +113,28 @@ impl PlacementReport {
         let method = if has_choice { goal } else { PlacementGoal::Fewest };
         let change = analysis.overview()?.placement_for(method).ok();
         let shown = change.map_or_else(
-            || answers.assumed_placement().clone(),
-            |change| change.placement_in(&answers.cluster),
+            || assessment.assumed_placement().clone(),
+            |change| change.placement_in(&assessment.cluster),
         );
 
         let summary = analysis.overview()?.summary();
         let proposal = (change.is_some() || needs_no_move).then(|| ProposedPlacement {
             method,
             summary: match change {
-                Some(change) => change.answers().counted_summary(change.plan()),
+                Some(change) => change.assessment().counted_summary(change.plan()),
                 None => summary.clone(),
             },
             layout: Shared::new(Layout::new(&shown)),
             moved_plan: change.map(|change| Shared::new(change.plan().clone())),
         });
-        let rows = placement::table(answers, &shown, TABLE_EFFORT);
+        let rows = placement::table(assessment, &shown, TABLE_EFFORT);
         Some(PlacementReport {
             recommendation: Recommendation::new(analysis)?,
             moves: fewest.ok().and_then(|change| MoveList::new(analysis, change)),
-            board: Shared::new(Board::new(analysis.plan(), &answers.cluster)),
-            current: Shared::new(Layout::new(answers.assumed_placement())),
+            board: Shared::new(Board::new(analysis.plan(), &assessment.cluster)),
+            current: Shared::new(Layout::new(assessment.assumed_placement())),
             summary,
-            is_known: answers.is_placement_known(),
+            is_known: assessment.is_placement_known(),
             vms: Shared::new(vm_table(rows, has_current, proposal.is_some())),
             proposal,
             has_choice,
@@ -177,12 +177,12 @@ fn vm_table(rows: Vec<PlacementRow>, has_current: bool, has_proposal: bool) -> T
 
 impl MoveList {
     fn new(analysis: &Analysis, change: &Advised) -> Option<MoveList> {
-        let Route { plan, answers, moves, .. } = change.route()?;
+        let Route { plan, assessment, moves, .. } = change.route()?;
         let (text, steps) = (moves_with_status(analysis)?, &moves.steps);
         let mut sampler = RangeSampler::from_plan(plan);
         let estimates = steps
             .iter()
-            .map(|step| time_ranges::estimate(plan, &answers.cluster, &mut sampler, step));
+            .map(|step| time_ranges::estimate(plan, &assessment.cluster, &mut sampler, step));
         let estimates: Vec<Option<MigrationRanges>> = estimates.collect();
         let rows = text.rows.into_iter().zip(&estimates).map(|(row, estimate)| {
             let times = estimate
@@ -250,8 +250,12 @@ mod tests {
                 let comparison = PlacementReport::new(&Analysis::for_plan(&plan), method).unwrap();
                 let proposal = comparison.proposal.unwrap();
                 let moved_plan = proposal.moved_plan.unwrap();
-                let expected =
-                    Analysis::for_plan(&moved_plan).overview().unwrap().answers().summary().status;
+                let expected = Analysis::for_plan(&moved_plan)
+                    .overview()
+                    .unwrap()
+                    .assessment()
+                    .summary()
+                    .status;
                 assert!(!comparison.has_choice);
                 assert_eq!(proposal.summary.status, expected);
                 assert_eq!(expected == SummaryStatus::NotSafe, !ha_enabled);

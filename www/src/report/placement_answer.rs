@@ -30,15 +30,15 @@ pub struct PlacementAnswer {
 
 impl PlacementAnswer {
     pub fn new(overview: Overview) -> PlacementAnswer {
-        let (answers, fix) =
-            (overview.answers(), overview.second_plan().map(|second| second.fix()));
+        let (assessment, fix) =
+            (overview.assessment(), overview.second_plan().map(|second| second.fix()));
         let passing = overview.passing();
-        let after = fix.map_or(answers, |fix| &fix.then.answers);
+        let after = fix.map_or(assessment, |fix| &fix.then.assessment);
         let proposed = match fix {
             Some(fix) => fix.moves_vms().then(|| after.assumed_placement().clone()),
             None => (overview.placement().ok())
-                .map(|change| change.placement_in(&answers.cluster))
-                .filter(|placement| placement != answers.assumed_placement()),
+                .map(|change| change.placement_in(&assessment.cluster))
+                .filter(|placement| placement != assessment.assumed_placement()),
         };
         let per_host =
             vms_per_host(&after.cluster, proposed.as_ref().unwrap_or(after.assumed_placement()));
@@ -56,7 +56,7 @@ impl PlacementAnswer {
         let board = Board::new(passing.plan(), &after.cluster);
         let by_host = board.blocks_by_host(&Layout::new(&proposed));
         answer.notes.extend(spares(&board, &by_host));
-        if !answers.is_placement_known() {
+        if !assessment.is_placement_known() {
             answer.lines = lines(&board, &by_host);
         }
         answer
@@ -65,11 +65,12 @@ impl PlacementAnswer {
 
 /// The number of moves or, if the current hosts are unknown, the VMs per host.
 fn figure(overview: Overview, is_proposed: bool, per_host: Option<String>) -> Figure {
-    let (answers, fix) = (overview.answers(), overview.second_plan().map(|second| second.fix()));
+    let (assessment, fix) =
+        (overview.assessment(), overview.second_plan().map(|second| second.fix()));
     let passes = fix.is_some() || overview.status().recovers();
     let line = match fix {
         Some(_) if is_proposed => "This is part of the fix.".to_owned(),
-        _ if answers.basis == Basis::Planned && passes && !is_proposed => {
+        _ if assessment.basis == Basis::Planned && passes && !is_proposed => {
             "The answers assume that the hosts are about equally full. Your real placement may be less safe.".to_owned()
         }
         _ => format!("{}.", placement_title(overview)),
@@ -79,7 +80,7 @@ fn figure(overview: Overview, is_proposed: bool, per_host: Option<String>) -> Fi
         |fix| fix.placements().flat_map(|moved| &moved.moves).map(|moves| moves.steps.len()).sum(),
     );
     match (moves, per_host) {
-        (0, Some(range)) if is_proposed || answers.basis == Basis::Planned => {
+        (0, Some(range)) if is_proposed || assessment.basis == Basis::Planned => {
             Figure::new(&range, if range == "1" { "VM per host" } else { "VMs per host" }, line)
         }
         (1, _) => Figure::new("1", "move", line),

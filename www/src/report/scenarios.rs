@@ -71,7 +71,7 @@ impl FailureScenarios {
         };
         FailureScenarios {
             size: FailureModel::from_cluster(cluster).counted(size.into()),
-            is_beyond_target: size > failures.answers.target(),
+            is_beyond_target: size > failures.assessment.target(),
             total: Sets::new(&cluster.failure_units, size as usize).total(),
             list: failures.ranked().iter().map(scenario).collect(),
         }

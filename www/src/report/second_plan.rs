@@ -57,7 +57,7 @@ impl SecondPlan {
     pub fn new(now: Overview) -> Option<SecondPlan> {
         let second = now.second_plan()?;
         let (after, recovery) = (second.overview(), Recovery::new(second));
-        let is_spread = now.answers().basis == Basis::Planned && second.fix().moves_vms();
+        let is_spread = now.assessment().basis == Basis::Planned && second.fix().moves_vms();
         let proposal = recovery.fix.as_ref().and_then(|_| second.fix().stored_plan(now.plan()));
         Some(SecondPlan {
             proposal: proposal.map(Shared::new),

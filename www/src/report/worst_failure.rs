@@ -86,7 +86,7 @@ impl WorstFailure {
 
     /// The verdict's board, with every host. Without a choice, it has the failure that decides the status.
     pub fn for_verdict(overview: Overview, chosen: Option<&[u32]>) -> WorstFailure {
-        let failures = overview.answers().failures();
+        let failures = overview.assessment().failures();
         let failed = match chosen {
             Some(numbers) => hosts_from_numbers(failures.cluster(), numbers),
             None => deciding_hosts(overview),
@@ -157,7 +157,7 @@ impl WorstFailure {
             } else {
                 CheckKind::Storage
             };
-            let summary = failures.answers.summary_in(failures.levels);
+            let summary = failures.assessment.summary_in(failures.levels);
             let check = summary.check(kind).filter(|check| {
                 check.state == CheckState::Fail
                     && !self.is_beyond_target
@@ -212,7 +212,7 @@ impl WorstFailure {
         let lost =
             cluster.vms.iter().filter(|vm| vm.home.is_some_and(|home| failed.contains(&home)));
         let has_order = result.predicted.is_some() && lost.count() != 1;
-        if has_order && failures.answers.simulator.assumes_start_order() {
+        if has_order && failures.assessment.simulator.assumes_start_order() {
             self.basis = format!("{} {UNKNOWN_ORDER}", self.basis);
         }
         let all_recover = ranked.iter().all(|scenario| scenario.finding().tone == Status::Ok);
@@ -249,7 +249,7 @@ impl WorstFailure {
         let explain = |result: &FailureResult, lead: String| {
             let prediction =
                 result.predicted.as_ref().filter(|prediction| !prediction.succeeds())?;
-            Some(ChartNote { lead, text: predicted(failures.answers, prediction)?.sentence })
+            Some(ChartNote { lead, text: predicted(failures.assessment, prediction)?.sentence })
         };
         let lead = "The VMs would fit in another arrangement.";
         let shown_note =
@@ -290,7 +290,7 @@ fn other_cause_note(
         return Some(ChartNote::new("There is a problem before any failure.", problem));
     }
     let is_uncertain = outcome.standing.overall() == Health::IfElsewhere;
-    let summary = failures.answers.summary_in(failures.levels);
+    let summary = failures.assessment.summary_in(failures.levels);
     let check = summary.checks.iter().find(|check| match check.state {
         CheckState::Fail => is_worst,
         CheckState::Unconfirmed => {

@@ -76,7 +76,7 @@ impl WorkerCache {
     /// The provisional analysis if it has decided the placement and its failures, and otherwise the final one.
     pub fn decided(&mut self) -> &Analysis<'static> {
         let is_open = |overview: Overview| {
-            overview.answers().is_provisional() || overview.answers().is_over_budget()
+            overview.assessment().is_provisional() || overview.assessment().is_over_budget()
         };
         if self.analysis.is_some() || self.provisional().overview().is_some_and(is_open) {
             return self.analysis();

@@ -27,7 +27,7 @@ impl WorkerRequest for DrawFailure {
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let analysis = cache.analysis();
         let draw = |analysis: &Analysis| {
-            let failures = analysis.overview()?.answers().failures();
+            let failures = analysis.overview()?.assessment().failures();
             Some(WorstFailure::new(
                 analysis.plan(),
                 &failures,
@@ -35,18 +35,18 @@ impl WorkerRequest for DrawFailure {
                 self.max_hosts as usize,
             ))
         };
-        let answers = analysis.overview()?.answers();
+        let assessment = analysis.overview()?.assessment();
         match self.layout.as_ref().map(|layout| layout.placement()) {
-            Some(placement) if placement != *answers.assumed_placement() => {
+            Some(placement) if placement != *assessment.assumed_placement() => {
                 // A layout may be older than the plan.
-                let is_valid = placement.0.len() == answers.cluster.units.len()
+                let is_valid = placement.0.len() == assessment.cluster.units.len()
                     && placement
                         .0
                         .iter()
                         .flatten()
-                        .all(|host| host.position() < answers.cluster.hosts.len());
+                        .all(|host| host.position() < assessment.cluster.hosts.len());
                 let plan =
-                    is_valid.then(|| placed(analysis.plan(), &answers.cluster, &placement))?;
+                    is_valid.then(|| placed(analysis.plan(), &assessment.cluster, &placement))?;
                 draw(&Analysis::for_plan(&plan))
             }
             _ => draw(analysis),
@@ -75,12 +75,12 @@ impl WorkerRequest for DrawPlacement {
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let analysis = cache.analysis();
-        let answers = analysis.overview()?.answers();
+        let assessment = analysis.overview()?.assessment();
         let board = Shared::new(Board {
             columns: Vec::new(),
-            ..Board::new(analysis.plan(), &answers.cluster)
+            ..Board::new(analysis.plan(), &assessment.cluster)
         });
-        Some(BoardView::from_layout(board, &Layout::new(answers.assumed_placement()), |_| false))
+        Some(BoardView::from_layout(board, &Layout::new(assessment.assumed_placement()), |_| false))
     }
 }
 
@@ -92,6 +92,6 @@ impl WorkerRequest for ListFailures {
     type Response = Option<FailureScenarios>;
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
-        Some(FailureScenarios::new(&cache.decided().overview()?.answers().failures()))
+        Some(FailureScenarios::new(&cache.decided().overview()?.assessment().failures()))
     }
 }

@@ -202,7 +202,7 @@ impl WorkerRequest for RateCluster {
         let plan = cache.plan();
         let analysis = Analysis::for_plan(&plan).with_brief_extras();
         let overview = analysis.overview();
-        let cluster = overview.map(|overview| &overview.answers().cluster);
+        let cluster = overview.map(|overview| &overview.assessment().cluster);
         let cells = FleetLine::new(&plan.name, &analysis, false).cells();
         let [mut failures, more_vms] = [2, 3].map(|column| cells[column].text.clone());
         let counts_hosts = plan.policy.failure_unit.is_none_or(|unit| unit == FailureUnit::Host);

@@ -29,13 +29,13 @@ impl WorkerRequest for FindMoreHeadroom {
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let analysis = cache.analysis();
         let overview = analysis.overview()?;
-        let (answers, best_case) = (overview.answers(), overview.best_case());
+        let (assessment, best_case) = (overview.assessment(), overview.best_case());
         let limit = best_case.headroom.limit.as_ref();
         Some(MoreHeadroom {
             ways: ways_to_raise_headroom(analysis),
-            best_case: headroom(answers, best_case, probe(analysis.plan(), analysis.policy())),
+            best_case: headroom(assessment, best_case, probe(analysis.plan(), analysis.policy())),
             proof: limit.map_or_else(Vec::new, |limit| {
-                refutation_proof(&answers.cluster, limit, usize::MAX)
+                refutation_proof(&assessment.cluster, limit, usize::MAX)
             }),
         })
     }

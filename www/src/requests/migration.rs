@@ -28,7 +28,7 @@ impl WorkerRequest for EstimateVm {
             &self.texts,
             analysis
                 .overview()
-                .map(|overview| (analysis.plan(), &overview.answers().migration[..])),
+                .map(|overview| (analysis.plan(), &overview.assessment().migration[..])),
         )
     }
 }
@@ -43,7 +43,7 @@ impl WorkerRequest for AllVmTimes {
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let analysis = cache.analysis();
-        all_vms::describe(analysis.plan(), &analysis.overview()?.answers().migration)
+        all_vms::describe(analysis.plan(), &analysis.overview()?.assessment().migration)
     }
 }
 

@@ -407,7 +407,7 @@ impl Routes<'_> {
     }
 
     fn what_happens_if_a_host_fails(&self) {
-        let answers = self.analysis.overview().expect("a valid plan").answers();
+        let assessment = self.analysis.overview().expect("a valid plan").assessment();
         let result =
             what_if(self.plan, &[Change::Fail { host: "h0".to_owned() }], Effort::THOROUGH)
                 .expect("a result");
@@ -417,15 +417,16 @@ impl Routes<'_> {
             run_sync(request, self.plan).expect("a result").headline.text(),
             headline(&result)
         );
-        if !answers.runs_without_failure() {
+        if !assessment.runs_without_failure() {
             return;
         }
-        let expected = answers.failure(&[HostIndex(0)], Effort::THOROUGH).expected;
+        let expected = assessment.failure(&[HostIndex(0)], Effort::THOROUGH).expected;
         for (vm, host) in expected.restarted() {
             assert!(
-                result
-                    .restarted
-                    .contains(&(answers.cluster.vm_name(vm), answers.cluster.host_name(host))),
+                result.restarted.contains(&(
+                    assessment.cluster.vm_name(vm),
+                    assessment.cluster.host_name(host)
+                )),
                 "restart hosts"
             );
         }

@@ -32,7 +32,7 @@ impl WorkerRequest for PlaceVms {
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let analysis = cache.decided();
-        let cluster = &analysis.overview()?.answers().cluster;
+        let cluster = &analysis.overview()?.assessment().cluster;
         Some(Shared::new(placed(analysis.plan(), cluster, &self.0.placement())))
     }
 }
@@ -46,7 +46,7 @@ impl WorkerRequest for ProposedLayout {
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let (proposed, analysis) = (self.0?, cache.decided());
-        let (plan, cluster) = (analysis.plan(), &analysis.overview()?.answers().cluster);
+        let (plan, cluster) = (analysis.plan(), &analysis.overview()?.assessment().cluster);
         let hosts = cluster.units.iter().map(|unit| {
             let vm = &cluster.vms[*unit.vms.first()?];
             let name = proposed.vms.get(vm.group)?.current_host(vm.member)?;

@@ -345,8 +345,9 @@ mod tests {
             );
         }
         let (current, proposed) = open_fragment(&shared_fragment(&plans[0], &plans[1], false));
-        let status =
-            |plan: &Plan| assess(plan, Effort::QUICK).ok().map(|answers| answers.summary().status);
+        let status = |plan: &Plan| {
+            assess(plan, Effort::QUICK).ok().map(|assessment| assessment.summary().status)
+        };
         assert_ne!(status(&plans[0]), status(&plans[1]));
         assert_eq!([&current, &proposed].map(status), plans.each_ref().map(status));
         let change = ChangeSummary::between(&current, &proposed);

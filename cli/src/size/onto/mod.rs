@@ -202,12 +202,12 @@ fn requirement(arguments: &Arguments, choice: &Choice) -> Option<Message> {
     let Some(overview) = choice.analysis.and_then(Analysis::overview) else {
         return Some(Message::requirement(false, "not met. This platform has no result."));
     };
-    if overview.answers().cluster.units.is_empty() {
+    if overview.assessment().cluster.units.is_empty() {
         return Some(no_vms());
     }
     let required = Requirement::new(
         overview.plan(),
-        overview.answers(),
+        overview.assessment(),
         failures,
         &arguments.requirement.accept,
     );

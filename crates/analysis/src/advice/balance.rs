@@ -10,7 +10,7 @@
 use std::cmp::Reverse;
 
 use headroom_assess::assess::checks::Summary;
-use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::assess::{Assessment, Basis};
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
@@ -90,12 +90,12 @@ pub fn balance(plan: &Plan, effort: Effort) -> Option<Balance> {
 }
 
 /// Like [`balance`], for a plan that is already assessed.
-pub(crate) fn search(plan: &Plan, answers: &Answers, effort: Effort) -> Option<Balance> {
-    if answers.basis != Basis::Given {
+pub(crate) fn search(plan: &Plan, assessment: &Assessment, effort: Effort) -> Option<Balance> {
+    if assessment.basis != Basis::Given {
         return None;
     }
-    let cluster = &answers.cluster;
-    let free = answers.placement_state().before.obeyed;
+    let cluster = &assessment.cluster;
+    let free = assessment.placement_state().before.obeyed;
     let load = |host: &HostIndex| (*host, load_percent(&free, *host));
     let hosts = || free.open_hosts().collect::<Vec<HostIndex>>().into_iter();
     let fullest =
@@ -115,7 +115,7 @@ pub(crate) fn search(plan: &Plan, answers: &Answers, effort: Effort) -> Option<B
         emptiest: hosts().map(|host| load(&host)).min_by_key(|(host, load)| (*load, *host))?,
         levels: LEVELS
             .iter()
-            .map(|percent| balance_to(plan, answers, &free, *percent, effort))
+            .map(|percent| balance_to(plan, assessment, &free, *percent, effort))
             .collect(),
         cluster: cluster.clone(),
     })
@@ -157,12 +157,12 @@ fn fullest_dimension(free: &FreeCapacity, host: HostIndex) -> Dimension {
 /// Balances the hosts to one threshold, and verifies that the result is no less safe.
 fn balance_to(
     plan: &Plan,
-    answers: &Answers,
+    assessment: &Assessment,
     free: &FreeCapacity,
     max_percent: u32,
     effort: Effort,
 ) -> Level {
-    let cluster = &answers.cluster;
+    let cluster = &assessment.cluster;
     let count_above = |free: &FreeCapacity| {
         let hosts = free.open_hosts();
         hosts.filter(|host| load_percent(free, *host) > max_percent).count() as u32
@@ -172,9 +172,11 @@ fn balance_to(
         above: count_above(free),
         left: count_above(free),
         moves: None,
-        survives: answers.capacity_only().tolerated_by(&answers.placement, effort.to_decide(plan)),
+        survives: assessment
+            .capacity_only()
+            .tolerated_by(&assessment.placement, effort.to_decide(plan)),
         plan: None,
-        summary: answers.summary(),
+        summary: assessment.summary(),
     };
     if unchanged.above == 0 {
         return unchanged;
@@ -183,7 +185,7 @@ fn balance_to(
     // above the threshold.
     let attempts = [false, true].map(|lightest_first| {
         let mut free_after = free.clone();
-        let target = rebalance(&mut free_after, &answers.placement, max_percent, lightest_first);
+        let target = rebalance(&mut free_after, &assessment.placement, max_percent, lightest_first);
         (count_above(&free_after), free_after, target)
     });
     let Some((still_above, _, target)) =
@@ -194,11 +196,11 @@ fn balance_to(
     if still_above == unchanged.above {
         return unchanged;
     }
-    let checked = Baseline::new(plan, answers, effort).check(moves_to(plan, cluster, &target));
+    let checked = Baseline::new(plan, assessment, effort).check(moves_to(plan, cluster, &target));
     let Ok(Ok(change)) = checked.map(Checked::advise) else {
         return unchanged;
     };
-    let moves = moves_towards(cluster, &target, &answers.migration);
+    let moves = moves_towards(cluster, &target, &assessment.migration);
     let moves = moves.filter(|moves| moves.stuck.is_empty() && !moves.steps.is_empty());
     let Some(moves) = moves else {
         return unchanged;
@@ -206,7 +208,7 @@ fn balance_to(
     Level {
         left: still_above,
         moves: Some(moves),
-        survives: answers.capacity_only().tolerated_by(&target, effort.to_decide(plan)),
+        survives: assessment.capacity_only().tolerated_by(&target, effort.to_decide(plan)),
         plan: Some(change.plan().clone()),
         summary: change.after().clone(),
         ..unchanged

@@ -6,7 +6,7 @@
 //!
 //! Invariant: new hosts are appended to the plan, which is how `split_added` finds them.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::edit::BuiltStorage;
 use headroom_model::edit::{admit_hosts, mean_disks, move_to};
 use headroom_model::model::{
@@ -381,8 +381,9 @@ pub(super) fn class_of(group: &HostGroup) -> HostGroup {
 }
 
 /// The hosts in service that run VMs before a change, and none after it.
-pub fn emptied_hosts(before: &Answers, after: &Answers) -> Vec<HostIndex> {
-    let is_used = |answers: &Answers, host| answers.assumed_placement().0.contains(&Some(host));
+pub fn emptied_hosts(before: &Assessment, after: &Assessment) -> Vec<HostIndex> {
+    let is_used =
+        |assessment: &Assessment, host| assessment.assumed_placement().0.contains(&Some(host));
     after
         .cluster
         .hosts_in_service()

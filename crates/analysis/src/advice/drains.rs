@@ -2,7 +2,7 @@
 //!
 //! Invariant: a wave that cannot be assessed does not pass.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::migration::schedule::{
     DrainPlatform, HostSchedule, RollingUpdate, UnitMove, WaveCheck, WaveConcern, parallel_update,
     platform_update,
@@ -23,11 +23,11 @@ use super::relocation::relocate;
 /// Schedules a rolling update with at most `max_hosts` hosts per wave.
 pub(crate) fn schedule(
     plan: &Plan,
-    answers: &Answers,
+    assessment: &Assessment,
     max_hosts: Option<u32>,
     effort: Effort,
 ) -> RollingUpdate {
-    with_platform(plan, answers, effort, |platform, check| {
+    with_platform(plan, assessment, effort, |platform, check| {
         platform_update(platform, max_hosts, check)
     })
 }
@@ -35,22 +35,24 @@ pub(crate) fn schedule(
 /// A faster update than `serial` that meets the target too.
 pub(crate) fn parallel(
     plan: &Plan,
-    answers: &Answers,
+    assessment: &Assessment,
     serial: &RollingUpdate,
     effort: Effort,
 ) -> Option<RollingUpdate> {
-    with_platform(plan, answers, effort, |platform, check| parallel_update(platform, serial, check))
+    with_platform(plan, assessment, effort, |platform, check| {
+        parallel_update(platform, serial, check)
+    })
 }
 
 /// The drain of some hosts at once, in ascending order, with the concurrency of the rolling update.
 /// Unlike that unattended update, it saves no VM that can migrate live.
 pub(crate) fn drain(
     plan: &Plan,
-    answers: &Answers,
+    assessment: &Assessment,
     hosts: &[HostIndex],
     effort: Effort,
 ) -> HostSchedule {
-    with_platform(plan, answers, effort, |platform, check| {
+    with_platform(plan, assessment, effort, |platform, check| {
         platform.prefer_live();
         let max_hosts = EffectiveOperations::from_plan(plan).hosts_at_once.value;
         if hosts.len() > 1 && max_hosts.is_none_or(|max| max as usize >= hosts.len()) {
@@ -64,36 +66,40 @@ pub(crate) fn drain(
 
 fn with_platform<T>(
     plan: &Plan,
-    answers: &Answers,
+    assessment: &Assessment,
     effort: Effort,
     run: impl FnOnce(&mut DrainPlatform, WaveCheck) -> T,
 ) -> T {
-    let released = released_from_images(plan, answers, effort);
-    let (plan, answers) = match &released {
-        Some((plan, answers)) => (plan, answers),
-        None => (plan, answers),
+    let released = released_from_images(plan, assessment, effort);
+    let (plan, assessment) = match &released {
+        Some((plan, assessment)) => (plan, assessment),
+        None => (plan, assessment),
     };
-    let make_space = |host| moves_with_others(plan, answers, host, effort);
+    let make_space = |host| moves_with_others(plan, assessment, host, effort);
     let mut platform = DrainPlatform::new(
         plan,
-        &answers.cluster,
-        &answers.placement,
-        answers.simulator.for_drains(),
+        &assessment.cluster,
+        &assessment.placement,
+        assessment.simulator.for_drains(),
         &make_space,
         effort,
     );
-    run(&mut platform, &checker(plan, answers, effort))
+    run(&mut platform, &checker(plan, assessment, effort))
 }
 
 /// The same cluster in which no VM is held by an ISO image, which a drain ejects. `None` if none is.
-fn released_from_images(plan: &Plan, answers: &Answers, effort: Effort) -> Option<(Plan, Answers)> {
+fn released_from_images(
+    plan: &Plan,
+    assessment: &Assessment,
+    effort: Effort,
+) -> Option<(Plan, Assessment)> {
     if !plan.vms.iter().any(VmGroup::is_held_by_image) {
         return None;
     }
-    let mut released = placed(plan, &answers.cluster, &answers.placement);
+    let mut released = placed(plan, &assessment.cluster, &assessment.placement);
     released.vms.iter_mut().for_each(VmGroup::release_from_image);
     let assessed = assess_current(&released, effort).ok()?;
-    (assessed.placement == answers.placement).then_some((released, assessed))
+    (assessed.placement == assessment.placement).then_some((released, assessed))
 }
 
 /// Whether the other hosts together have enough memory for all VMs.
@@ -110,18 +116,18 @@ fn has_memory_without(cluster: &Cluster, host: HostIndex) -> bool {
 /// Ordered moves that empty a host, including live migrations between other hosts.
 fn moves_with_others(
     plan: &Plan,
-    answers: &Answers,
+    assessment: &Assessment,
     host: HostIndex,
     effort: Effort,
 ) -> Option<Vec<UnitMove>> {
-    let cluster = &answers.cluster;
+    let cluster = &assessment.cluster;
     if !has_memory_without(cluster, host) {
         return None;
     }
-    let homes: Vec<HostIndex> = answers.placement.0.iter().copied().collect::<Option<_>>()?;
+    let homes: Vec<HostIndex> = assessment.placement.0.iter().copied().collect::<Option<_>>()?;
     let change = Change::Drain { host: cluster.host_name(host) };
     let drained =
-        EditedPlan::new(placed(plan, cluster, &answers.placement), &[change]).ok()?.finish();
+        EditedPlan::new(placed(plan, cluster, &assessment.placement), &[change]).ok()?.finish();
     let found = budget::shared(effort, || relocate(&drained, None, 0, effort)).ok()?;
     let mut moves = Vec::new();
     for step in found.moves.filter(|moves| moves.stuck.is_empty())?.steps {
@@ -142,17 +148,18 @@ fn moves_with_others(
 /// are the hosts that are down, the placement, and the number of failures to tolerate.
 pub(crate) fn checker<'a>(
     plan: &'a Plan,
-    answers: &'a Answers,
+    assessment: &'a Assessment,
     effort: Effort,
 ) -> impl Fn(&[HostIndex], &Placement, u32) -> Option<WaveConcern> {
-    let verdicts = WaveVerdicts::new(plan, answers, effort);
+    let verdicts = WaveVerdicts::new(plan, assessment, effort);
     move |hosts, placement, failures| {
         let summary = match verdicts.summary(hosts, placement, failures) {
             Ok(summary) => summary,
             Err(problem) => return Some(WaveConcern::new(problem.cause, false)),
         };
         let is_restart_only = summary.concerns().all(|check| check.kind == CheckKind::Restart);
-        let spread_concern = answers.spread_concern().filter(|_| failures == answers.target());
+        let spread_concern =
+            assessment.spread_concern().filter(|_| failures == assessment.target());
         let check = summary.concerns().next().or(spread_concern)?;
         Some(WaveConcern::new(check.finding.clone(), is_restart_only && spread_concern.is_none()))
     }

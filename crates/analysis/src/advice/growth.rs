@@ -56,13 +56,13 @@ impl Growth {
     /// Finds the last month whose new VMs could be recommended, and why the next one's could not.
     fn verify(&mut self, plan: &Plan, effort: Effort) {
         let Some(last_month) = self.months.below.as_ref().map(|bound| bound.number) else { return };
-        let Some(answers) = assess_current(plan, effort).ok() else { return };
-        let summary = answers.summary();
+        let Some(assessment) = assess_current(plan, effort).ok() else { return };
+        let summary = assessment.summary();
         if summary.status == SummaryStatus::NotSafe {
             self.limiting_check = summary.concerns().next().cloned();
             return;
         }
-        let baseline = Baseline::new(plan, &answers, effort);
+        let baseline = Baseline::new(plan, &assessment, effort);
         let vms_in_all_months = self.vms_in(last_month) * u64::from(last_month);
         let stride = vms_in_all_months.div_ceil(MAX_CHECKED_VMS).max(1) as u32;
         let Ok((month, rejection)) = last_accepted_month(baseline, last_month, stride) else {
@@ -132,7 +132,7 @@ fn narrow_down(
 fn rejection_in(baseline: Baseline, months: u32) -> Result<Option<Rejection>, Problem> {
     let changes = [Change::Grow { months }];
     let grown = Assessed::quick(baseline.plan, &changes, baseline.effort)?;
-    Ok(baseline.rejection(&changes, grown.plan(), grown.answers()))
+    Ok(baseline.rejection(&changes, grown.plan(), grown.assessment()))
 }
 
 /// Forecasts how long the hosts suffice. Returns `None` if the plan has errors or no growth rate.

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::addition::HeadroomLimit;
 use headroom_assess::assess::checks::cpu::{vcpus_and_cores, vcpus_by_load};
 use headroom_assess::assess::checks::{Check, OneMore};
@@ -51,21 +51,21 @@ pub struct VerifiedHeadroom {
 
 impl VerifiedHeadroom {
     /// Computes the headroom of a cluster. Returns `None` unless every check currently passes.
-    pub fn new(plan: &Plan, answers: &Answers) -> Option<VerifiedHeadroom> {
-        if !answers.summary().status.recovers() {
+    pub fn new(plan: &Plan, assessment: &Assessment) -> Option<VerifiedHeadroom> {
+        if !assessment.summary().status.recovers() {
             return None;
         }
-        let (vms, cause) = answers.count_additions(plan, u32::MAX);
-        let cluster = &answers.cluster;
+        let (vms, cause) = assessment.count_additions(plan, u32::MAX);
+        let cluster = &assessment.cluster;
         let (sum, each_kib) = (
-            MemorySum::new(answers),
+            MemorySum::new(assessment),
             cluster.kind(cluster.probe).running.demand[Dimension::Memory].max(1),
         );
         // The plan's own margins hold on any host.
         let is_by_host = matches!(&cause, Some(HeadroomLimit::Check(check) | HeadroomLimit::OverBudget(check))
             if matches!(check.kind, CheckKind::Capacity | CheckKind::Restart));
-        let one_more =
-            (vms == 0 && is_by_host && answers.max_additions(plan) > 0).then(|| answers.one_more());
+        let one_more = (vms == 0 && is_by_host && assessment.max_additions(plan) > 0)
+            .then(|| assessment.one_more());
         let size = probe_vm(plan, &EffectivePolicy::from_plan(plan));
         let (vcpus, cores) = vcpus_and_cores(plan, cluster);
         let vcpus = vcpus + (u64::from(vms) + 1) * u64::from(size.vcpus);
@@ -78,9 +78,9 @@ impl VerifiedHeadroom {
                 plan.policy.vcpu_target.filter(exceeds_ratio),
                 plan.policy.cpu_target.filter(exceeds_load),
             ),
-            scheduler: answers.simulator.effective.scheduler,
-            is_default_scheduler: !answers.simulator.effective.is_stated,
-            target: answers.target(),
+            scheduler: assessment.simulator.effective.scheduler,
+            is_default_scheduler: !assessment.simulator.effective.is_stated,
+            target: assessment.target(),
             failure_unit: cluster.failure_unit,
             first_host: match one_more {
                 Some(OneMore::OnHost(host)) => Some(cluster.host_label(host)),
@@ -102,7 +102,7 @@ impl VerifiedHeadroom {
                 .vms
                 .iter()
                 .all(|vm| vm.claim.demand[Dimension::Memory] == each_kib),
-            checks_disk_space: answers.checks_disk_space(),
+            checks_disk_space: assessment.checks_disk_space(),
             disk_budget: cluster.disk_budget,
             shares_disk_space: plan
                 .import_notes
@@ -191,9 +191,9 @@ pub struct ChosenHosts {
 }
 
 impl ChosenHosts {
-    pub(crate) fn new(plan: &Plan, answers: &Answers, headroom: u32) -> Option<ChosenHosts> {
+    pub(crate) fn new(plan: &Plan, assessment: &Assessment, headroom: u32) -> Option<ChosenHosts> {
         let mut counts = BTreeMap::new();
-        for host in answers.choose_hosts(plan, headroom)? {
+        for host in assessment.choose_hosts(plan, headroom)? {
             *counts.entry(host).or_default() += 1;
         }
         Some(ChosenHosts { hosts: counts.into_iter().collect() })

@@ -15,7 +15,7 @@ mod services;
 use headroom_assess::assess::CapacityLevels;
 use headroom_assess::assess::checks::Check;
 use headroom_assess::assess::checks::Summary;
-use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::assess::{Assessment, Basis};
 use headroom_model::model::{HostGroup, HostState, Plan, QuorumRule, StorageKind, member_name};
 use headroom_model::settings::costs::idle_watts;
 use headroom_model::settings::{EffectivePolicy, Effort};
@@ -67,7 +67,7 @@ pub struct PoweredOff {
     /// The changed plan.
     pub plan: Plan,
     /// Its assessment.
-    pub answers: Answers,
+    pub assessment: Assessment,
     /// Its verdict, whose headline states whether more failures than the target may be tolerated.
     pub summary: Summary,
 }
@@ -103,7 +103,7 @@ pub fn needs_storage_type(plan: &Plan) -> bool {
 /// [`PowerOffAdvice::tried`], if one does.
 pub(crate) fn search(
     plan: &Plan,
-    current: &Answers,
+    current: &Assessment,
     effort: Effort,
 ) -> Option<(PowerOffAdvice, Option<Obstacle>)> {
     let with_rules = services::with_rules(plan);
@@ -138,7 +138,7 @@ struct PowerOffSearch<'a> {
     /// The user's plan.
     original: &'a Plan,
     /// The assessment of `original`.
-    current: &'a Answers,
+    current: &'a Assessment,
     /// The plan with a rule for each redundant service. The remaining fields refer to it.
     plan: &'a Plan,
     cluster: &'a Cluster,
@@ -267,11 +267,11 @@ impl PowerOffSearch<'_> {
         if let Some(Verified { result, moves }) = verified {
             advice.changes = result.changes().to_vec();
             advice.moves = moves.map(|moves| (self.current.cluster.clone(), moves));
-            let (plan, answers) = (result.plan(), result.answers());
-            let levels = CapacityLevels::search(plan, answers, self.effort.to_decide(plan));
-            let summary = answers.capacity_only().with_levels(&levels).uncounted_summary();
+            let (plan, assessment) = (result.plan(), result.assessment());
+            let levels = CapacityLevels::search(plan, assessment, self.effort.to_decide(plan));
+            let summary = assessment.capacity_only().with_levels(&levels).uncounted_summary();
             advice.then =
-                Some(PoweredOff { plan: plan.clone(), answers: answers.clone(), summary });
+                Some(PoweredOff { plan: plan.clone(), assessment: assessment.clone(), summary });
         }
         advice
     }
@@ -300,7 +300,7 @@ impl PowerOffSearch<'_> {
 /// has errors.
 fn assess_power_off(
     plan: &Plan,
-    current: &Answers,
+    current: &Assessment,
     hosts: &[String],
     (reduced, placement): (&Cluster, &Placement),
     effort: Effort,

@@ -31,8 +31,8 @@ pub(crate) fn possible_modes(plan: &Plan) -> Vec<Scheduler> {
 /// Finds preferences that work under all of these scheduler modes, by iterating to a fixed
 /// point.
 fn for_modes(baseline: Baseline, modes: &[Scheduler]) -> Option<Preferences> {
-    let Baseline { plan, answers, effort } = baseline;
-    let (cluster, placement) = (&answers.cluster, &answers.placement);
+    let Baseline { plan, assessment, effort } = baseline;
+    let (cluster, placement) = (&assessment.cluster, &assessment.placement);
     if modes.len() == 1 {
         return Some(restart_preferences(plan, cluster, placement, effort));
     }

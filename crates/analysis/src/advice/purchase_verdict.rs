@@ -15,19 +15,19 @@ use super::recommendation::{Assessed, Baseline};
 /// if that improves the verdict.
 pub(super) fn assess(plan: &Plan, trial: &Trial, effort: Effort) -> Option<(Assessed, bool)> {
     let unmoved = Assessed::new(&tolerating(plan, trial.cluster.failures), &[], effort).ok()?;
-    let moved = after_moves(Baseline::new(&unmoved.plan, &unmoved.answers, effort), trial);
+    let moved = after_moves(Baseline::new(&unmoved.plan, &unmoved.assessment, effort), trial);
     Some(moved.map_or((unmoved, false), |moved| (moved, true)))
 }
 
 fn after_moves(baseline: Baseline, trial: &Trial) -> Option<Assessed> {
-    let Baseline { plan, answers, effort } = baseline;
+    let Baseline { plan, assessment, effort } = baseline;
     let Answer::Placed(planned) = &trial.answer else {
         return None;
     };
-    if answers.basis == Basis::Planned || answers.placement_passes() {
+    if assessment.basis == Basis::Planned || assessment.placement_passes() {
         return None;
     }
-    let found = Search::new(&answers.simulator, &answers.cluster, effort.to_decide(plan))
+    let found = Search::new(&assessment.simulator, &assessment.cluster, effort.to_decide(plan))
         .place(Some(&planned.placement), Some(&planned.placement));
     let placement = found.as_ref().map_or(&planned.placement, |found| &found.placement);
     let moved = baseline.check(moves_to(plan, &trial.cluster, placement)).ok()?;

@@ -6,7 +6,7 @@
 
 use std::borrow::Cow;
 
-use headroom_assess::assess::{Answers, downtimes_ignoring_capacity, tested_placement};
+use headroom_assess::assess::{Assessment, downtimes_ignoring_capacity, tested_placement};
 use headroom_assess::scheduler::Simulator;
 use headroom_assess::scheduler::search::Search;
 use headroom_migration::VmTimes;
@@ -49,7 +49,7 @@ pub(crate) enum NoRelocation {
 /// The moves then refer to its cluster.
 pub(crate) fn relocate(
     plan: &Plan,
-    existing: Option<&Answers>,
+    existing: Option<&Assessment>,
     failures: u32,
     effort: Effort,
 ) -> Result<Relocation, NoRelocation> {
@@ -59,7 +59,7 @@ pub(crate) fn relocate(
 /// Like [`relocate`], but the search accepts only placements that meet a further requirement.
 pub(crate) fn relocate_requiring(
     plan: &Plan,
-    existing: Option<&Answers>,
+    existing: Option<&Assessment>,
     failures: u32,
     effort: Effort,
     requirement: &dyn Fn(&Cluster, &Placement) -> bool,
@@ -123,7 +123,7 @@ pub(crate) fn is_stable(simulator: &Simulator, cluster: &Cluster, placement: &Pl
 
 /// Orders the moves of the existing VMs to a placement of `cluster`, which also has new ones.
 pub(crate) fn moves_of_existing(
-    existing: &Answers,
+    existing: &Assessment,
     cluster: &Cluster,
     placement: &Placement,
 ) -> Option<Moves> {

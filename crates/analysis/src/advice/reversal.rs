@@ -1,6 +1,6 @@
 //! Finds the moves that the cluster manager would refuse or reverse.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_solver::cluster::{Cluster, VmIndex};
 
 use super::moves::{Move, MoveMethod};
@@ -12,7 +12,7 @@ pub fn failing_back(cluster: &Cluster, moves: &[Move]) -> Vec<VmIndex> {
 
 /// The moved VMs that Pacemaker would not leave on their hosts in `after`. The VMs of a host that
 /// leaves service are excluded, because the script holds them with constraints.
-pub fn displaced_again(cluster: &Cluster, moves: &[Move], after: &Answers) -> Vec<VmIndex> {
+pub fn displaced_again(cluster: &Cluster, moves: &[Move], after: &Assessment) -> Vec<VmIndex> {
     let Some(effect) = after.simulator.immediate_effect(&after.cluster, &after.placement) else {
         return Vec::new();
     };

@@ -9,7 +9,7 @@
 use std::cmp::Reverse;
 
 use headroom_assess::assess::addition::with_probes;
-use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::assess::{Assessment, Basis};
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::edit::move_to;
 use headroom_model::model::{Plan, ProbeVm};
@@ -58,7 +58,7 @@ pub struct HostRating {
     /// The plan with the VM there.
     pub plan: Plan,
     /// The assessment of that plan.
-    pub then: Answers,
+    pub then: Assessment,
 }
 
 /// Rates the hosts on which a new VM can start. Returns `None` if the plan has errors or no current
@@ -86,7 +86,7 @@ pub fn rate_hosts(plan: &Plan, effort: Effort) -> Option<HostRatings> {
 }
 
 /// Like [`rate_hosts`], for a plan that is already assessed.
-pub(crate) fn search(plan: &Plan, current: &Answers, effort: Effort) -> Option<HostRatings> {
+pub(crate) fn search(plan: &Plan, current: &Assessment, effort: Effort) -> Option<HostRatings> {
     let baseline = Baseline::new(plan, current, effort);
     if current.basis == Basis::Planned {
         return None;
@@ -126,7 +126,7 @@ pub(crate) fn search(plan: &Plan, current: &Answers, effort: Effort) -> Option<H
             stars_to_fill: to_stars(max_share - host_share + 1, max_share - min_share + 1),
             left: Memory::from_kib(u64::try_from(memory_left(host)).unwrap_or(0)),
             plan: checked.plan().clone(),
-            then: checked.answers().clone(),
+            then: checked.assessment().clone(),
         };
         hosts.push((index, rating));
         if hosts.iter().filter(|(_, rating)| rating.stars > 0).count() == MAX_SHOWN {

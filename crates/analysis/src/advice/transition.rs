@@ -18,8 +18,8 @@ use crate::advice::moves::moves_towards;
 /// Checks the change from `current` to `proposed`, and orders its moves. Returns `None` if a plan has errors.
 pub fn check_proposal(current: &Plan, proposed: &Plan) -> Option<Checked> {
     let effort = Effort::thorough(current);
-    let answers = assess_current(current, effort).ok()?;
-    let checked = Baseline::new(current, &answers, effort).check_plan(proposed).ok()?;
+    let assessment = assess_current(current, effort).ok()?;
+    let checked = Baseline::new(current, &assessment, effort).check_plan(proposed).ok()?;
     Some(checked.with_route(plan_moves(current, proposed)))
 }
 
@@ -30,8 +30,8 @@ pub fn plan_moves(current: &Plan, proposed: &Plan) -> Option<Route> {
 
 /// Checks a fix of `plan`, and orders its moves. They follow the changes that precede them in the fix.
 pub fn check_fix(plan: &Plan, fix: &Action, effort: Effort) -> Option<Advised> {
-    let answers = assess_current(plan, effort).ok()?;
-    let checked = Baseline::new(plan, &answers, effort).check(fix.changes()).ok()?;
+    let assessment = assess_current(plan, effort).ok()?;
+    let checked = Baseline::new(plan, &assessment, effort).check(fix.changes()).ok()?;
     let mut earlier = fix.changes();
     earlier.truncate(earlier.iter().rposition(is_move).unwrap_or(0));
     earlier.retain(|change| !is_move(change));
@@ -40,7 +40,7 @@ pub fn check_fix(plan: &Plan, fix: &Action, effort: Effort) -> Option<Advised> {
     if let (Some(route), Some(Fix::Move(moved))) =
         (&mut route, fix.fixes().rfind(|fix| fix.changes_layout()))
         && let Some(moves) = &moved.moves
-        && Placement::given(&moved.cluster) == Placement::given(&route.answers.cluster)
+        && Placement::given(&moved.cluster) == Placement::given(&route.assessment.cluster)
     {
         route.moves.clone_from(moves);
     }
@@ -53,8 +53,8 @@ fn is_move(change: &Change) -> bool {
 
 /// Orders the moves from `start` to the hosts of `proposed`. Returns `None` if a host is unknown.
 pub(crate) fn route(start: Plan, proposed: &Plan) -> Option<Route> {
-    let answers = assess(&start, Effort::INTERACTIVE).ok()?;
-    let cluster = &answers.cluster;
+    let assessment = assess(&start, Effort::INTERACTIVE).ok()?;
+    let cluster = &assessment.cluster;
     let mut target = Placement::given(cluster);
     for (vm, (group, member)) in cluster.vms.iter().zip(members(proposed)) {
         let host = group.current_host(member);
@@ -62,8 +62,8 @@ pub(crate) fn route(start: Plan, proposed: &Plan) -> Option<Route> {
             target.0[unit] = Some(HostIndex(host));
         }
     }
-    let moves = moves_towards(cluster, &target, &answers.migration)?;
-    Some(Route::new(start, answers, moves))
+    let moves = moves_towards(cluster, &target, &assessment.migration)?;
+    Some(Route::new(start, assessment, moves))
 }
 
 /// The cluster while the VMs move. New hosts have joined it, and no host has left it yet.

@@ -76,14 +76,15 @@ impl<'a> AdviceTopics<'a> {
     /// Moves that even out the load of the hosts.
     pub fn balance(self) -> Option<&'a Balance> {
         let analysis = self.0;
-        let compute = || balance::search(analysis.plan(), analysis.answers()?, analysis.effort);
+        let compute = || balance::search(analysis.plan(), analysis.assessment()?, analysis.effort);
         analysis.cached("balance", &analysis.results.balance, compute).as_ref()
     }
 
     /// The hosts that can be powered off, and the placement constraint that prevents more.
     pub fn hosts_off(self) -> Option<&'a (PowerOffAdvice, Option<Obstacle>)> {
         let analysis = self.0;
-        let compute = || power_off::search(analysis.plan(), analysis.answers()?, analysis.effort);
+        let compute =
+            || power_off::search(analysis.plan(), analysis.assessment()?, analysis.effort);
         analysis.cached("hosts_off", &analysis.results.hosts_off, compute).as_ref()
     }
 
@@ -97,7 +98,7 @@ impl<'a> AdviceTopics<'a> {
     /// The hosts on which a new VM can start, the best one first.
     pub fn starts(self) -> Option<&'a HostRatings> {
         let analysis = self.0;
-        let compute = || start::search(analysis.plan(), analysis.answers()?, analysis.effort);
+        let compute = || start::search(analysis.plan(), analysis.assessment()?, analysis.effort);
         analysis.cached("starts", &analysis.results.starts, compute).as_ref()
     }
 
@@ -107,16 +108,16 @@ impl<'a> AdviceTopics<'a> {
     /// If the plan specifies no scheduler, they suit each mode that decides by configured sizes, or
     /// else the one that the verdict assumes.
     pub fn restart_preferences(self) -> Option<(Preferences, Vec<Scheduler>)> {
-        preferences::find(Baseline::new(self.0.plan(), self.0.answers()?, self.0.effort))
+        preferences::find(Baseline::new(self.0.plan(), self.0.assessment()?, self.0.effort))
     }
 
     /// Checks the installation of restart preferences, in the placement that they were made for.
     pub fn check_preferences(self, preferences: &Preferences) -> Option<Checked> {
-        let (plan, answers) = (self.0.plan(), self.0.answers()?);
-        let mut changes = record::preferences(plan, &answers.cluster, preferences);
-        if !changes.is_empty() && answers.basis == Basis::Planned {
-            changes.splice(..0, record::moves_to(plan, &answers.cluster, &answers.placement));
+        let (plan, assessment) = (self.0.plan(), self.0.assessment()?);
+        let mut changes = record::preferences(plan, &assessment.cluster, preferences);
+        if !changes.is_empty() && assessment.basis == Basis::Planned {
+            changes.splice(..0, record::moves_to(plan, &assessment.cluster, &assessment.placement));
         }
-        Baseline::new(plan, answers, self.0.effort).check(changes).ok()
+        Baseline::new(plan, assessment, self.0.effort).check(changes).ok()
     }
 }

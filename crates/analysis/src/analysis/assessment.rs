@@ -5,7 +5,7 @@
 
 use std::cmp::Reverse;
 
-use headroom_assess::assess::{Answers, BestCase, CapacityLevels, assess_knowing};
+use headroom_assess::assess::{Assessment, BestCase, CapacityLevels, assess_knowing};
 use headroom_model::base::problem::Problem;
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::settings::{EffectivePolicy, Effort};
@@ -31,7 +31,7 @@ impl<'a> Analysis<'a> {
     /// The errors and warnings of the import and of the plan, errors first.
     pub fn problems(&self) -> &[Problem] {
         let own = match self.assessed() {
-            Ok(answers) => &answers.warnings,
+            Ok(assessment) => &assessment.warnings,
             Err(problems) => problems,
         };
         if self.import_problems.is_empty() {
@@ -46,7 +46,8 @@ impl<'a> Analysis<'a> {
 
     /// The same with the warning of the search for the best case, for a report that shows its result.
     pub fn problems_with_best_case(&self) -> Vec<Problem> {
-        let warning = self.answers().and_then(|answers| self.best_case(answers).warning.as_ref());
+        let warning =
+            self.assessment().and_then(|assessment| self.best_case(assessment).warning.as_ref());
         self.problems().iter().chain(warning).cloned().collect()
     }
 
@@ -55,18 +56,18 @@ impl<'a> Analysis<'a> {
         self.results.policy.get_or_init(|| EffectivePolicy::from_plan(self.plan()))
     }
 
-    pub(super) fn assessed(&self) -> &Result<Answers, Vec<Problem>> {
+    pub(super) fn assessed(&self) -> &Result<Assessment, Vec<Problem>> {
         let assess = || assess_knowing(self.plan(), self.effort, &self.results.checked);
         self.results.assessed.get_or_init(|| self.with_verdict_budget("assessment", assess))
     }
 
     /// `None` if the plan has errors.
-    pub(super) fn answers(&self) -> Option<&Answers> {
+    pub(super) fn assessment(&self) -> Option<&Assessment> {
         self.assessed().as_ref().ok()
     }
 
-    pub(super) fn levels(&self, answers: &Answers) -> &CapacityLevels {
-        let search = || CapacityLevels::search(self.plan(), answers, self.capacity_effort);
+    pub(super) fn levels(&self, assessment: &Assessment) -> &CapacityLevels {
+        let search = || CapacityLevels::search(self.plan(), assessment, self.capacity_effort);
         self.results.levels.get_or_init(|| self.with_verdict_budget("levels", search))
     }
 
@@ -76,8 +77,8 @@ impl<'a> Analysis<'a> {
         self.results.levels.get().filter(|_| is_thorough).map_or(&[], |known| &known.levels)
     }
 
-    pub(super) fn best_case(&self, answers: &Answers) -> &BestCase {
-        let search = || BestCase::search(self.plan(), answers, self.capacity_effort);
+    pub(super) fn best_case(&self, assessment: &Assessment) -> &BestCase {
+        let search = || BestCase::search(self.plan(), assessment, self.capacity_effort);
         self.results.best_case.get_or_init(|| self.with_verdict_budget("best_case", search))
     }
 

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::migration::schedule::time_ranges::{self, ScheduleRanges};
 use headroom_assess::migration::schedule::{
     HostSchedule, RollingUpdate, ServiceOutage, drain_each_with, explain_waves, service_outages,
@@ -45,17 +45,17 @@ pub struct Maintenance {
 impl Maintenance {
     pub(super) fn new(
         analysis: &Analysis,
-        answers: &Answers,
+        assessment: &Assessment,
         update: &RollingUpdate,
     ) -> Maintenance {
         let (plan, effort) = (analysis.plan(), analysis.effort());
-        let (cluster, placement) = (&answers.cluster, &answers.placement);
+        let (cluster, placement) = (&assessment.cluster, &assessment.placement);
         // Per-host drains are derived from an update with one host per wave.
         let serial_update = (update.hosts_at_once > 1).then(|| {
             explain_waves(
                 cluster,
                 placement,
-                drains::schedule(plan, answers, Some(1), effort),
+                drains::schedule(plan, assessment, Some(1), effort),
                 effort,
             )
         });
@@ -71,7 +71,7 @@ impl Maintenance {
             // A wave tolerates the failure only if all other checks pass too.
             let mut unit_plan = plan.clone();
             unit_plan.policy.failure_unit = Some(*unit);
-            let check = drains::checker(&unit_plan, answers, effort);
+            let check = drains::checker(&unit_plan, assessment, effort);
             for (wave, is_tolerated) in update.waves.iter().zip(tolerated) {
                 *is_tolerated = *is_tolerated && check(&wave.hosts, &wave.placement, 1).is_none();
             }
@@ -79,7 +79,7 @@ impl Maintenance {
         let ranges = time_ranges::update(plan, cluster, placement, update);
         Maintenance {
             window: WindowFit::new(plan, update, &ranges.total),
-            parallel: drains::parallel(plan, answers, update, effort),
+            parallel: drains::parallel(plan, assessment, update, effort),
             preparation: waves::preparation(analysis, update),
             ranges,
             main_uncertainty: time_ranges::most_influential_input(plan, cluster, placement, update),
@@ -104,8 +104,8 @@ pub struct FullestDrain {
 
 impl FullestDrain {
     pub(super) fn new(analysis: &Analysis) -> Option<FullestDrain> {
-        let (plan, answers) = (analysis.plan(), analysis.answers()?);
-        let (cluster, placement) = (&answers.cluster, &answers.placement);
+        let (plan, assessment) = (analysis.plan(), analysis.assessment()?);
+        let (cluster, placement) = (&assessment.cluster, &assessment.placement);
         let mut memory = vec![0i64; cluster.hosts.len()];
         for unit in cluster.unit_indices() {
             if let Some(host) = placement.host_of(unit) {
@@ -116,7 +116,7 @@ impl FullestDrain {
             .hosts_in_service()
             .max_by_key(|host| (memory[*host], Reverse(*host)))
             .filter(|host| memory[*host] > 0)?;
-        let drain = drains::drain(plan, answers, &[host], analysis.effort());
+        let drain = drains::drain(plan, assessment, &[host], analysis.effort());
         let ranges =
             time_ranges::drains(plan, cluster, placement, std::slice::from_ref(&drain)).pop();
         Some(FullestDrain { host, drain, ranges })

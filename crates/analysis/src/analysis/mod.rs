@@ -28,7 +28,9 @@ pub use waves::WindowFit;
 
 use headroom_assess::assess::failure_count::FailureCount;
 use headroom_assess::assess::tolerance::Tolerance;
-use headroom_assess::assess::{Answers, BestCase, CapacityLevels, FailureResult, RestartHeadroom};
+use headroom_assess::assess::{
+    Assessment, BestCase, CapacityLevels, FailureResult, RestartHeadroom,
+};
 use headroom_assess::migration::schedule::{self, RollingUpdate, StuckDrain};
 use headroom_model::base::problem::Problem;
 use headroom_model::model::Plan;
@@ -88,7 +90,7 @@ struct Results {
     /// The results of an earlier plan, and the restart checks among them that hold for this one.
     earlier: Vec<reuse::Reusable>,
     checked: Vec<headroom_assess::scheduler::CheckedPlacement>,
-    assessed: OnceLock<Result<Answers, Vec<Problem>>>,
+    assessed: OnceLock<Result<Assessment, Vec<Problem>>>,
     problems: OnceLock<Vec<Problem>>,
     policy: OnceLock<EffectivePolicy>,
     levels: OnceLock<CapacityLevels>,
@@ -120,7 +122,7 @@ struct Results {
     stuck: OnceLock<Option<StuckDrain>>,
     fullest_drain: OnceLock<Option<FullestDrain>>,
     timelines: OnceLock<Vec<Timeline>>,
-    site_timelines: OnceLock<Option<(Answers, Vec<Timeline>)>>,
+    site_timelines: OnceLock<Option<(Assessment, Vec<Timeline>)>>,
     year: OnceLock<Year>,
     services: OnceLock<Vec<ServiceAnswer>>,
     readiness: OnceLock<Vec<Finding>>,
@@ -202,12 +204,12 @@ impl<'a> Analysis<'a> {
         cell.get_or_init(|| self.run_with_budget(name, budget::limit(self.effort), compute))
     }
 
-    fn count_failures(&self, answers: &Answers) -> &FailureCount {
-        self.results.failure_count.get_or_init(|| FailureCount::new(&self.plan, answers))
+    fn count_failures(&self, assessment: &Assessment) -> &FailureCount {
+        self.results.failure_count.get_or_init(|| FailureCount::new(&self.plan, assessment))
     }
 
-    fn count_exactly(&self, answers: &Answers) -> &Tolerance {
-        let compute = || Tolerance::reusing(&self.plan, answers, self.known_levels());
+    fn count_exactly(&self, assessment: &Assessment) -> &Tolerance {
+        let compute = || Tolerance::reusing(&self.plan, assessment, self.known_levels());
         self.results.tolerance.get_or_init(compute)
     }
 
@@ -225,11 +227,11 @@ impl<'a> Analysis<'a> {
     /// The schedule that patches all hosts, in waves. A wave counts as tolerating a failure only if
     /// all checks pass.
     pub fn rolling_update(&self) -> Option<&RollingUpdate> {
-        let (answers, update) = (self.answers()?, self.unexplained_update()?);
+        let (assessment, update) = (self.assessment()?, self.unexplained_update()?);
         let compute = || {
             schedule::explain_waves(
-                &answers.cluster,
-                &answers.placement,
+                &assessment.cluster,
+                &assessment.placement,
                 update.clone(),
                 self.effort,
             )
@@ -239,23 +241,23 @@ impl<'a> Analysis<'a> {
 
     /// The rolling update, without the search for why a wave lacks capacity.
     fn unexplained_update(&self) -> Option<&RollingUpdate> {
-        let (answers, max_wave_hosts) =
-            (self.answers()?, EffectiveOperations::from_plan(&self.plan).hosts_at_once.value);
-        let compute = || drains::schedule(&self.plan, answers, max_wave_hosts, self.effort);
+        let (assessment, max_wave_hosts) =
+            (self.assessment()?, EffectiveOperations::from_plan(&self.plan).hosts_at_once.value);
+        let compute = || drains::schedule(&self.plan, assessment, max_wave_hosts, self.effort);
         Some(self.cached("waves", &self.results.unexplained_update, compute))
     }
 
     /// The time ranges of the rolling update, and the drain of each host.
     pub fn maintenance(&self) -> Option<&Maintenance> {
-        let (answers, update) = (self.answers()?, self.rolling_update()?);
-        let compute = || Maintenance::new(self, answers, update);
+        let (assessment, update) = (self.assessment()?, self.rolling_update()?);
+        let compute = || Maintenance::new(self, assessment, update);
         Some(self.cached("maintenance", &self.results.maintenance, compute))
     }
 
     /// The point at which the rolling update would get stuck if VMs did not return to their hosts.
     pub fn stuck_without_return(&self) -> Option<&StuckDrain> {
-        let (Answers { cluster, placement, .. }, update) =
-            (self.answers()?, self.rolling_update()?);
+        let (Assessment { cluster, placement, .. }, update) =
+            (self.assessment()?, self.rolling_update()?);
         let compute = || schedule::stuck_without_return(cluster, placement, update, self.effort);
         self.cached("stuck", &self.results.stuck, compute).as_ref()
     }
@@ -268,38 +270,38 @@ impl<'a> Analysis<'a> {
 
     /// The outage after the failure of each host and of each fault domain.
     pub fn timelines(&self) -> &[Timeline] {
-        let compute = |answers| outage::timelines(&self.plan, answers, self.effort);
-        let compute = || self.answers().map(compute).unwrap_or_default();
+        let compute = |assessment| outage::timelines(&self.plan, assessment, self.effort);
+        let compute = || self.assessment().map(compute).unwrap_or_default();
         self.cached::<Vec<_>>("timelines", &self.results.timelines, compute)
     }
 
-    /// The outage after the failure of each site, with the answers for site failures. `None` also if
+    /// The outage after the failure of each site, with the assessment for site failures. `None` also if
     /// there are fewer than two sites.
-    pub fn site_timelines(&self) -> Option<&(Answers, Vec<Timeline>)> {
-        let compute = || outage::site_timelines(&self.plan, self.answers()?, Effort::QUICK);
+    pub fn site_timelines(&self) -> Option<&(Assessment, Vec<Timeline>)> {
+        let compute = || outage::site_timelines(&self.plan, self.assessment()?, Effort::QUICK);
         self.cached("site_timelines", &self.results.site_timelines, compute).as_ref()
     }
 
     /// Planned and unplanned downtime in a year.
     pub fn year(&self) -> Option<&Year> {
-        let answers = self.answers()?;
-        let tolerated = self.count_exactly(answers).count();
+        let assessment = self.assessment()?;
+        let tolerated = self.count_exactly(assessment).count();
         let compute =
-            || availability::year_tolerating(&self.plan, answers, self.timelines(), tolerated);
+            || availability::year_tolerating(&self.plan, assessment, self.timelines(), tolerated);
         Some(self.cached("year", &self.results.year, compute))
     }
 
     /// The downtime of each service of the plan, in the plan's order.
     pub fn services(&self) -> &[ServiceAnswer] {
-        let compute = |answers| service::services(&self.plan, answers, Effort::QUICK);
-        let compute = || self.answers().map(compute).unwrap_or_default();
+        let compute = |assessment| service::services(&self.plan, assessment, Effort::QUICK);
+        let compute = || self.assessment().map(compute).unwrap_or_default();
         self.cached::<Vec<_>>("services", &self.results.services, compute)
     }
 
     /// The result of each readiness check.
     pub fn readiness(&self) -> &[Finding] {
-        let compute = |answers| readiness::readiness(&self.plan, answers);
-        let compute = || self.answers().map(compute).unwrap_or_default();
+        let compute = |assessment| readiness::readiness(&self.plan, assessment);
+        let compute = || self.assessment().map(compute).unwrap_or_default();
         self.cached::<Vec<_>>("readiness", &self.results.readiness, compute)
     }
 
@@ -325,7 +327,7 @@ impl<'a> Analysis<'a> {
         let compute = || {
             advice::fixes::from_assessment(
                 &self.plan,
-                self.answers()?,
+                self.assessment()?,
                 &self.results.shared,
                 (recovery, hardware),
                 &unapplied,

@@ -56,7 +56,7 @@ impl Analysis<'_> {
         &self,
         goal: PlacementGoal,
     ) -> Option<Result<&Advised, &Unchanged>> {
-        let baseline = Baseline::new(self.plan(), self.answers()?, self.effort);
+        let baseline = Baseline::new(self.plan(), self.assessment()?, self.effort);
         let fewest = self
             .cached("fewest_moves", &self.results.fewest_moves, || self.required_change(baseline));
         if goal == PlacementGoal::Fewest || !matches!(fewest, Err(Unchanged::NotNeeded)) {
@@ -72,32 +72,32 @@ impl Analysis<'_> {
 
     /// The moves of the fix if it has any, so that every output lists the same.
     fn required_change(&self, baseline: Baseline) -> Result<Advised, Unchanged> {
-        if baseline.answers.summary().concerns().next().is_some()
+        if baseline.assessment.summary().concerns().next().is_some()
             && let Some(fix) = self.recovery().moving_action()
         {
             return moves_of_fix(baseline, fix);
         }
-        let Baseline { plan, answers, effort } = baseline;
-        match (answers.basis, &answers.best_case.planned) {
+        let Baseline { plan, assessment, effort } = baseline;
+        match (assessment.basis, &assessment.best_case.planned) {
             (Basis::Planned, Answer::Placed(planned)) => {
                 return advise(baseline, &planned.placement, None);
             }
             (Basis::Planned, Answer::Impossible(_)) => return Err(Unchanged::Impossible),
             (Basis::Planned, Answer::Undecided) => return Err(Unchanged::NotFound),
-            (Basis::Given, _) if answers.placement_passes() => return Err(Unchanged::NotNeeded),
+            (Basis::Given, _) if assessment.placement_passes() => return Err(Unchanged::NotNeeded),
             _ => {}
         }
         let search = |failures| self.results.shared.relocation(plan, failures, effort);
-        let found = match answers.best_case.planned {
-            Answer::Impossible(_) if answers.cluster.apart.is_empty() => {
+        let found = match assessment.best_case.planned {
+            Answer::Impossible(_) if assessment.cluster.apart.is_empty() => {
                 Err(NoRelocation::Impossible)
             }
-            _ => search(answers.cluster.failures),
+            _ => search(assessment.cluster.failures),
         };
-        let must_move = answers.is_placement_known()
-            && (answers.basis != Basis::Given
-                || answers.cluster.breaks_rules()
-                || !answers.runs_without_failure());
+        let must_move = assessment.is_placement_known()
+            && (assessment.basis != Basis::Given
+                || assessment.cluster.breaks_rules()
+                || !assessment.runs_without_failure());
         // A VM on an unavailable, forbidden or overloaded host must leave, whatever fails later.
         match found.or_else(|cause| must_move.then(|| search(0).ok()).flatten().ok_or(cause)) {
             Ok(found) => advise(baseline, &found.placement, found.moves),
@@ -109,7 +109,7 @@ impl Analysis<'_> {
 
 /// The moves of a fix, checked without its other steps.
 fn moves_of_fix(baseline: Baseline, fix: &Action) -> Result<Advised, Unchanged> {
-    let (cluster, after) = (&baseline.answers.cluster, &fix.then.answers);
+    let (cluster, after) = (&baseline.assessment.cluster, &fix.then.assessment);
     let placement = existing_part(cluster, &after.cluster, &after.placement);
     if !is_permitted(baseline, &placement) {
         return Err(Unchanged::NeedsFix);
@@ -129,7 +129,7 @@ fn moves_of_fix(baseline: Baseline, fix: &Action) -> Result<Advised, Unchanged> 
 
 /// Whether each VM that moves may already leave its host, and run on the new one.
 fn is_permitted(baseline: Baseline, placement: &Placement) -> bool {
-    let cluster = &baseline.answers.cluster;
+    let cluster = &baseline.assessment.cluster;
     let is_bound = |vm: &VmIndex| baseline.plan.vms[cluster.vms[*vm].group].is_bound();
     cluster.unit_indices().all(|index| {
         let unit = cluster.unit(index);
@@ -145,25 +145,27 @@ fn is_permitted(baseline: Baseline, placement: &Placement) -> bool {
 
 /// Evens out the load, as far as that makes no answer worse.
 fn rebalance(analysis: &Analysis, baseline: Baseline) -> Option<Advised> {
-    let Baseline { plan, answers, effort } = baseline;
-    let (cluster, times) = (&answers.cluster, move_times(&answers.cluster, &answers.migration));
-    let overruns = timeout::overruns(plan, &answers.migration);
+    let Baseline { plan, assessment, effort } = baseline;
+    let (cluster, times) =
+        (&assessment.cluster, move_times(&assessment.cluster, &assessment.migration));
+    let overruns = timeout::overruns(plan, &assessment.migration);
     let moves_live = |unit: UnitIndex| {
         let mut groups = cluster.unit(unit).vms.iter().map(|vm| cluster.vms[*vm].group);
         times[unit].way == MoveMethod::Live
             && groups.all(|group| overruns.iter().all(|overrun| overrun.group != group))
     };
-    let stays = |placement: &Placement| is_stable(&answers.simulator, cluster, placement);
-    let moves =
-        Search::new(&answers.simulator, cluster, effort).requiring(&stays).rebalance(&moves_live);
+    let stays = |placement: &Placement| is_stable(&assessment.simulator, cluster, placement);
+    let moves = Search::new(&assessment.simulator, cluster, effort)
+        .requiring(&stays)
+        .rebalance(&moves_live);
     // The first moves even out the most, so fewer of them may do no harm where all do.
     let mut count = moves.len();
     for _ in 0..MAX_BALANCING_ATTEMPTS {
-        let mut placement = answers.placement.clone();
+        let mut placement = assessment.placement.clone();
         for (unit, host) in moves.get(..count).filter(|moves| !moves.is_empty())? {
             placement.0[*unit] = Some(*host);
         }
-        let route = moves_towards(cluster, &placement, &answers.migration);
+        let route = moves_towards(cluster, &placement, &assessment.migration);
         if let Ok(change) = advise(baseline, &placement, route)
             && change.route().is_some()
             && keeps_answers(analysis, &change)
@@ -177,7 +179,7 @@ fn rebalance(analysis: &Analysis, baseline: Baseline) -> Option<Advised> {
 
 /// Whether the status, the headroom and the count of failures are at least as good after a change.
 fn keeps_answers(analysis: &Analysis, change: &Advised) -> bool {
-    let (plan, after) = (change.plan(), change.answers());
+    let (plan, after) = (change.plan(), change.assessment());
     let keeps_headroom = || {
         let headroom = analysis.overview().and_then(|overview| overview.headroom());
         let vms = headroom.map_or(0, |headroom| headroom.vms);
@@ -186,7 +188,9 @@ fn keeps_answers(analysis: &Analysis, change: &Advised) -> bool {
     change.after().status >= change.before().status
         && keeps_headroom()
         && FailureCount::new(plan, after).count()
-            >= analysis.answers().and_then(|answers| analysis.count_failures(answers).count())
+            >= analysis
+                .assessment()
+                .and_then(|assessment| analysis.count_failures(assessment).count())
 }
 
 fn advise(
@@ -194,14 +198,14 @@ fn advise(
     placement: &Placement,
     moves: Option<Moves>,
 ) -> Result<Advised, Unchanged> {
-    let Baseline { plan, answers, .. } = baseline;
-    let cluster = &answers.cluster;
+    let Baseline { plan, assessment, .. } = baseline;
+    let cluster = &assessment.cluster;
     let checked = baseline
         .check(moves_to(plan, cluster, placement))
         .map_err(|error| Unchanged::Invalid(Box::new(not_applied(&error))))?;
     let route = match moves {
-        Some(moves) => Some(Route::new(plan.clone(), answers.clone(), moves)),
-        None if answers.basis == Basis::Planned => None,
+        Some(moves) => Some(Route::new(plan.clone(), assessment.clone(), moves)),
+        None if assessment.basis == Basis::Planned => None,
         // A VM without a known host counts as being on its proposed one.
         None => transition::route(
             placed(plan, cluster, &provisional_hosts(cluster, placement)),

@@ -34,14 +34,15 @@ impl ConditionalPlan {
 
 impl Analysis<'_> {
     pub(super) fn recovery(&self) -> &Recovery {
-        let search =
-            |answers| Recovery::search(self.plan(), answers, &self.results.shared, self.effort);
-        self.results.recovery.get_or_init(|| self.answers().map(search).unwrap_or_default())
+        let search = |assessment| {
+            Recovery::search(self.plan(), assessment, &self.results.shared, self.effort)
+        };
+        self.results.recovery.get_or_init(|| self.assessment().map(search).unwrap_or_default())
     }
 
     pub(super) fn hardware(&self) -> Option<&Hardware> {
         let search =
-            || Hardware::search(self.plan(), self.answers()?, self.recovery(), self.effort);
+            || Hardware::search(self.plan(), self.assessment()?, self.recovery(), self.effort);
         self.results.hardware.get_or_init(search).as_ref()
     }
 
@@ -74,14 +75,15 @@ impl Analysis<'_> {
 
     /// Whether VMs or hosts may be missing, which rules out a second plan.
     pub(super) fn may_lack_inventory(&self) -> bool {
-        let answers = self.answers();
-        answers.is_some_and(|answers| fixes::may_lack_inventory(self.plan(), &answers.summary()))
+        let assessment = self.assessment();
+        assessment
+            .is_some_and(|assessment| fixes::may_lack_inventory(self.plan(), &assessment.summary()))
     }
 
     fn analyze_after(&self, action: &Action) -> Option<Analysis<'static>> {
         let after = Analysis::owning(action.then.plan.clone(), self.effort)
             .reusing(self.results.earlier.clone());
-        let recovers = after.answers()?.summary().status.recovers();
+        let recovers = after.assessment()?.summary().status.recovers();
         (recovers && !self.may_lack_inventory()).then_some(after)
     }
 
@@ -90,7 +92,7 @@ impl Analysis<'_> {
         let is_about_vms =
             |note: &ImportNote| note.result != NoteResult::Read && !note.vms.is_empty();
         let is_pending = self.plan.import_notes.iter().any(is_about_vms)
-            && self.answers()?.summary().status == SummaryStatus::Unconfirmed
+            && self.assessment()?.summary().status == SummaryStatus::Unconfirmed
             && self
                 .after_fix()
                 .is_some_and(|(fix, _)| fix.fixes().all(|fix| fix.stage() == Stage::Preparation));

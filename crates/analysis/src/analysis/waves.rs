@@ -63,11 +63,11 @@ pub(super) fn preparation(analysis: &Analysis, update: &RollingUpdate) -> Option
             .flat_map(|wave| &wave.down)
             .any(|(_, reason)| *reason == ShutdownReason::NoRoom)
     };
-    if !lacks_capacity(update) || !analysis.answers()?.is_placement_known() {
+    if !lacks_capacity(update) || !analysis.assessment()?.is_placement_known() {
         return None;
     }
     let moves = &analysis.overview()?.placement().ok()?.route()?.moves;
-    let cluster = &analysis.answers()?.cluster;
+    let cluster = &analysis.assessment()?.cluster;
     let is_live =
         moves.stuck.is_empty() && moves.steps.iter().all(|step| step.time.way == MoveMethod::Live);
     let prepared = rolling_update(

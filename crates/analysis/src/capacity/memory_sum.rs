@@ -1,6 +1,6 @@
 //! The memory that all running VMs need after a failure, and the memory that remains.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::addition::existing_hosts;
 use headroom_assess::assess::memory_totals::MemoryTotals;
 use headroom_model::model::{MemoryBasis, Plan};
@@ -21,24 +21,29 @@ pub struct MemorySum {
 
 impl MemorySum {
     /// The sum for the plan's target.
-    pub fn new(answers: &Answers) -> MemorySum {
-        MemorySum::after_failures(answers, answers.target())
+    pub fn new(assessment: &Assessment) -> MemorySum {
+        MemorySum::after_failures(assessment, assessment.target())
     }
 
     /// The sum for any number of failures.
-    pub fn after_failures(answers: &Answers, failures: u32) -> MemorySum {
+    pub fn after_failures(assessment: &Assessment, failures: u32) -> MemorySum {
         MemorySum {
-            totals: MemoryTotals::new(&answers.cluster, answers.assumed_placement(), failures),
+            totals: MemoryTotals::new(
+                &assessment.cluster,
+                assessment.assumed_placement(),
+                failures,
+            ),
         }
     }
 
     /// The sum for the plan's target, if the VMs counted with their consumed memory.
-    pub(crate) fn by_consumed_memory(plan: &Plan, answers: &Answers) -> Option<MemorySum> {
+    pub(crate) fn by_consumed_memory(plan: &Plan, assessment: &Assessment) -> Option<MemorySum> {
         let mut plan = plan.clone();
         plan.policy.memory_basis = Some(MemoryBasis::Consumed);
         let cluster = validate::cluster(&plan)?;
-        let placement = existing_hosts(&answers.cluster, answers.assumed_placement(), &cluster);
-        Some(MemorySum { totals: MemoryTotals::new(&cluster, &placement, answers.target()) })
+        let placement =
+            existing_hosts(&assessment.cluster, assessment.assumed_placement(), &cluster);
+        Some(MemorySum { totals: MemoryTotals::new(&cluster, &placement, assessment.target()) })
     }
 
     /// What the VMs that restart or keep running need, with the hypervisor's overhead.

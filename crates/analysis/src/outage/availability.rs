@@ -19,7 +19,7 @@ use super::binomial_tail::exceedance_probability;
 pub use super::binomial_tail::{chance, mean_excess_share};
 use super::interruptions::{Event, Interruption, VmAverages, format_likely};
 pub use super::interruptions::{Method, NoEstimate};
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::tolerance::Tolerance;
 use headroom_model::base::explain::{Explanation, Input};
 use headroom_model::model::Plan;
@@ -87,27 +87,27 @@ pub struct Year {
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
 /// # use headroom_assess::assess::assess;
 /// # use headroom::settings::Effort;
-/// let answers = assess(&plan, Effort::THOROUGH).map_err(|_| "the plan has errors")?;
-/// let timelines = timelines(&plan, &answers, Effort::THOROUGH);
-/// let year = year(&plan, &answers, &timelines);
+/// let assessment = assess(&plan, Effort::THOROUGH).map_err(|_| "the plan has errors")?;
+/// let timelines = timelines(&plan, &assessment, Effort::THOROUGH);
+/// let year = year(&plan, &assessment, &timelines);
 /// // Three hosts, of which one may be down at any time.
 /// assert_eq!((year.units, year.tolerated), (3, Some(1)));
 /// # Ok::<(), &str>(())
 /// ```
-pub fn year(plan: &Plan, answers: &Answers, timelines: &[Timeline]) -> Year {
-    year_tolerating(plan, answers, timelines, Tolerance::new(plan, answers).count())
+pub fn year(plan: &Plan, assessment: &Assessment, timelines: &[Timeline]) -> Year {
+    year_tolerating(plan, assessment, timelines, Tolerance::new(plan, assessment).count())
 }
 
 /// Like [`year`], if the number of tolerated failures is already known.
 pub(crate) fn year_tolerating(
     plan: &Plan,
-    answers: &Answers,
+    assessment: &Assessment,
     timelines: &[Timeline],
     tolerated: Option<u32>,
 ) -> Year {
-    let means = VmAverages::new(plan, answers, timelines);
+    let means = VmAverages::new(plan, assessment, timelines);
     let methods = [Method::Alone, Method::Quick, Method::Live, Method::Guests];
-    let units = answers.cluster.failure_units.len() as u32;
+    let units = assessment.cluster.failure_units.len() as u32;
 
     let operations = means.operations;
     let probability_in = |case: &Case| match tolerated {

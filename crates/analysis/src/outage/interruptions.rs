@@ -16,7 +16,7 @@
 
 use std::time::Duration;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::migration::schedule::vms_without_destination;
 use headroom_migration::{GuestFailover, boot, ranges};
 use headroom_model::base::explain::Input;
@@ -144,7 +144,7 @@ impl RangeMean {
 }
 
 impl VmAverages {
-    pub fn new(plan: &Plan, answers: &Answers, timelines: &[Timeline]) -> VmAverages {
+    pub fn new(plan: &Plan, assessment: &Assessment, timelines: &[Timeline]) -> VmAverages {
         let mut sampler = ranges::RangeSampler::from_plan(plan);
         let (mut boots, mut quick, mut live) =
             (RangeMean::default(), RangeMean::default(), RangeMean::default());
@@ -181,7 +181,7 @@ impl VmAverages {
             operations: EffectiveOperations::from_plan(plan),
             boot: boots.value(),
             are_all_bound: bound_count == running_count,
-            unmovable_share: ratio(count_unmovable(plan, answers), running_count),
+            unmovable_share: ratio(count_unmovable(plan, assessment), running_count),
             // VMs that are shut down to free capacity also count, so the ratio can exceed 1.
             awaiting_repair_share: ratio(waiting, running_count).min(1.0),
             quick: quick.value().filter(|_| all_quick),
@@ -470,9 +470,9 @@ fn ratio(count: u64, total: u64) -> f64 {
 }
 
 /// Counts the running VMs that cannot move to another host when theirs is drained.
-fn count_unmovable(plan: &Plan, answers: &Answers) -> u64 {
-    let cluster = &answers.cluster;
-    let without_capacity = vms_without_destination(cluster, &answers.placement);
+fn count_unmovable(plan: &Plan, assessment: &Assessment) -> u64 {
+    let cluster = &assessment.cluster;
+    let without_capacity = vms_without_destination(cluster, &assessment.placement);
     let indices = (0..).map(VmIndex).zip(&cluster.vms);
     let unmovable = indices.filter(|(index, vm)| {
         let group = &plan.vms[vm.group];

@@ -26,7 +26,7 @@ use std::time::Duration;
 pub use downtime::{OPERATOR_RESPONSE, ServiceDowntime, hang_detection, load_balancer_detection};
 pub use spread::spread_nodes;
 
-use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::assess::{Assessment, Basis};
 use headroom_assess::migration::schedule::vms_without_destination;
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::model::{Plan, Takeover};
@@ -135,29 +135,29 @@ impl FailureScenarios {
 }
 
 /// Evaluates every service, in the order of the plan.
-pub fn services(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<ServiceAnswer> {
+pub fn services(plan: &Plan, assessment: &Assessment, effort: Effort) -> Vec<ServiceAnswer> {
     if plan.services.is_empty() {
         return Vec::new();
     }
     let services = plan.services.iter();
     let placed_services: Vec<PlacedService> =
-        services.map(|service| PlacedService::new(plan, answers, service)).collect();
-    let quorum_and_storage = &answers.ground;
+        services.map(|service| PlacedService::new(plan, assessment, service)).collect();
+    let quorum_and_storage = &assessment.ground;
     let is_relevant = |host: &HostIndex| {
         placed_services.iter().any(|placed| placed.nodes_on(&[*host]) > 0)
             || quorum_and_storage.after_host_failure(*host).overall() == Health::Lost
             || !quorum_and_storage.is_available_without(&[*host])
     };
-    let hosts = answers.cluster.hosts_in_service().filter(is_relevant);
+    let hosts = assessment.cluster.hosts_in_service().filter(is_relevant);
     let scenarios = FailureScenarios {
         hosts: simulate_failures(
             plan,
-            answers.tested_failures(),
+            assessment.tested_failures(),
             hosts.map(FailureUnit::host),
             effort,
         ),
-        sites: site_timelines(plan, answers, effort).map_or_else(Vec::new, |(_, sites)| sites),
-        unmovable: vms_without_destination(&answers.cluster, &answers.placement),
+        sites: site_timelines(plan, assessment, effort).map_or_else(Vec::new, |(_, sites)| sites),
+        unmovable: vms_without_destination(&assessment.cluster, &assessment.placement),
         replicas: placed_services
             .iter()
             .filter(|placed| placed.replica_seconds.is_some())
@@ -169,10 +169,10 @@ pub fn services(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<ServiceAn
 
 /// Finds redundant services that have too many nodes on one host, fault domain or site. Returns the
 /// index of each service and the name of that location.
-pub fn single_points_of_failure(plan: &Plan, answers: &Answers) -> Vec<(usize, String)> {
+pub fn single_points_of_failure(plan: &Plan, assessment: &Assessment) -> Vec<(usize, String)> {
     let services = plan.services.iter().enumerate();
     let exposed = services.filter_map(|(index, service)| {
-        let placed = PlacedService::new(plan, answers, service);
+        let placed = PlacedService::new(plan, assessment, service);
         Some((index, placed.single_point_of_failure_name()?))
     });
     exposed.collect()
@@ -192,7 +192,7 @@ impl PlacedService<'_> {
             has_wrong_disk: self.has_unsupported_disk,
             goes_on_after: self.failures_tolerated(),
             stops_with: self.single_point_of_failure_name(),
-            is_placed: self.answers.basis == Basis::Given || self.has_anti_affinity,
+            is_placed: self.assessment.basis == Basis::Given || self.has_anti_affinity,
             times: spare.map(|spare| model.downtime(takeover, spare)),
             others: self.alternatives(&model),
             needs_third_place: scenarios.third_site_dependency(),

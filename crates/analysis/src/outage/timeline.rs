@@ -13,7 +13,7 @@
 
 use std::time::Duration;
 
-use headroom_assess::assess::{Answers, FailureResult, Failures};
+use headroom_assess::assess::{Assessment, FailureResult, Failures};
 use headroom_assess::scheduler::Prediction;
 use headroom_migration::{Detection, START_UP, boot, range};
 use headroom_model::base::sorting::sort_by_key;
@@ -98,27 +98,27 @@ pub struct PriorityRecovery {
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
 /// # use headroom_assess::assess::assess;
 /// # use headroom::settings::Effort;
-/// let answers = assess(&plan, Effort::THOROUGH).map_err(|_| "the plan has errors")?;
-/// let timelines = timelines(&plan, &answers, Effort::THOROUGH);
+/// let assessment = assess(&plan, Effort::THOROUGH).map_err(|_| "the plan has errors")?;
+/// let timelines = timelines(&plan, &assessment, Effort::THOROUGH);
 /// assert_eq!(timelines.len(), 3);
 /// assert!(worst(&timelines).is_some());
 /// # Ok::<(), &str>(())
 /// ```
-pub fn timelines(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<Timeline> {
-    let hosts = answers.cluster.hosts_in_service().map(FailureUnit::host);
-    let units = answers.cluster.failure_units.iter();
+pub fn timelines(plan: &Plan, assessment: &Assessment, effort: Effort) -> Vec<Timeline> {
+    let hosts = assessment.cluster.hosts_in_service().map(FailureUnit::host);
+    let units = assessment.cluster.failure_units.iter();
     let domains = units.filter(|unit| unit.name.is_some()).cloned();
-    simulate_failures(plan, answers.failures(), hosts.chain(domains), effort)
+    simulate_failures(plan, assessment.failures(), hosts.chain(domains), effort)
 }
 
-/// Simulates the failure of each site, and also returns the answers for site failures. `None` if
+/// Simulates the failure of each site, and also returns the assessment for site failures. `None` if
 /// there are fewer than two sites.
 pub fn site_timelines(
     plan: &Plan,
-    answers: &Answers,
+    assessment: &Assessment,
     effort: Effort,
-) -> Option<(Answers, Vec<Timeline>)> {
-    let by_site = answers.with_site_failures(plan, effort)?;
+) -> Option<(Assessment, Vec<Timeline>)> {
+    let by_site = assessment.with_site_failures(plan, effort)?;
     let sites = by_site.cluster.failure_units.iter();
     let named = sites.filter(|site| site.name.is_some()).cloned();
     let timelines = simulate_failures(plan, by_site.tested_failures(), named, effort);
@@ -132,14 +132,14 @@ pub(super) fn simulate_failures(
     failed: impl Iterator<Item = FailureUnit>,
     effort: Effort,
 ) -> Vec<Timeline> {
-    let answers = failures.answers;
+    let assessment = failures.assessment;
     let cases = [Case::good(), Case::LIKELY, Case::bad()];
     let evaluate = failures.evaluator(effort);
     let inputs = RestartInputs {
         solo_outages: by_boot_time(plan, |group| range(plan, group)),
-        cases: cases.map(|case| (case, boot_resources(plan, answers, &case))),
+        cases: cases.map(|case| (case, boot_resources(plan, assessment, &case))),
     };
-    failed.map(|failed| timeline(plan, answers, &inputs, evaluate(&failed), failed)).collect()
+    failed.map(|failed| timeline(plan, assessment, &inputs, evaluate(&failed), failed)).collect()
 }
 
 /// The failure with the highest [`FailureResult::rank`]. Among equals, the one with the slowest recovery.
@@ -162,10 +162,10 @@ struct RestartInputs {
     cases: [(Case, BootResources); 3],
 }
 
-fn boot_resources(plan: &Plan, answers: &Answers, case: &Case) -> BootResources {
+fn boot_resources(plan: &Plan, assessment: &Assessment, case: &Case) -> BootResources {
     let operations = EffectiveOperations::from_plan(plan);
     let share = operations.boot_storage_share.value.factor();
-    let hosts = answers.cluster.hosts.iter();
+    let hosts = assessment.cluster.hosts.iter();
     let read = operations.boot_read;
     BootResources {
         at_once: operations.starts_at_once.value,
@@ -183,12 +183,12 @@ fn boot_resources(plan: &Plan, answers: &Answers, case: &Case) -> BootResources 
 /// Builds the timeline of one evaluated failure.
 fn timeline(
     plan: &Plan,
-    answers: &Answers,
+    assessment: &Assessment,
     inputs: &RestartInputs,
     result: FailureResult,
     failed: FailureUnit,
 ) -> Timeline {
-    let cluster = &answers.cluster;
+    let cluster = &assessment.cluster;
     let (outcome, predicted) = (&result.expected, result.predicted.clone());
     let detection = detection(plan, cluster, &failed);
     let waits = predicted.as_ref().map_or(&[][..], |prediction| &prediction.waits);
@@ -212,7 +212,7 @@ fn timeline(
         },
         not_restarted: running_vms_with(VmOutcome::NotRestarted),
         restarts: match outcome.standing.cause().filter(|_| outcome.stops()) {
-            None => simulate_restarts(plan, answers, inputs, &restarting, &detection, waits),
+            None => simulate_restarts(plan, assessment, inputs, &restarting, &detection, waits),
             Some(Cause::Votes) => Err(NeverStarts::NoMajority),
             Some(Cause::Data) => Err(NeverStarts::NoData),
         },
@@ -266,13 +266,13 @@ fn apply_start_order(
 /// Simulates the boot storm in all three cases, and returns the VMs in order of recovery.
 fn simulate_restarts(
     plan: &Plan,
-    answers: &Answers,
+    assessment: &Assessment,
     inputs: &RestartInputs,
     restarting: &[(VmIndex, HostIndex)],
     detection: &Detection,
     waits: &[(VmIndex, VmIndex)],
 ) -> Result<Vec<Restarted>, NeverStarts> {
-    let cluster = &answers.cluster;
+    let cluster = &assessment.cluster;
     let [good, likely, bad] = &inputs.cases;
     let simulate = |(case, resources): &(Case, BootResources)| {
         simulate_boots(plan, cluster, restarting, case, resources)

@@ -31,8 +31,8 @@ use headroom_solver::placement::{Answer, Refutation, all_batches, first_refuted}
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
 /// # use headroom_assess::assess::assess;
 /// # use headroom::settings::Effort;
-/// let answers = assess(&plan, Effort::THOROUGH).map_err(|_| "the plan has errors")?;
-/// let refuted = refutation(answers.capacity_only()).ok_or("a placement survives")?;
+/// let assessment = assess(&plan, Effort::THOROUGH).map_err(|_| "the plan has errors")?;
+/// let refuted = refutation(assessment.capacity_only()).ok_or("a placement survives")?;
 /// assert_eq!(refuted.failed.len(), 1);
 /// # Ok::<(), &str>(())
 /// ```
@@ -40,7 +40,7 @@ pub fn refutation(by_capacity: CapacityOnly) -> Option<Refutation> {
     match &by_capacity.best_case.planned {
         Answer::Impossible(refutation) => Some(refutation.clone()),
         _ => {
-            let merged = by_capacity.answers.cluster.with_merged_affinity();
+            let merged = by_capacity.assessment.cluster.with_merged_affinity();
             let batches = all_batches(&merged);
             let refuted = first_refuted(&merged, &batches, merged.failures + 1);
             refuted.map(|(_, refutation)| refutation)

@@ -5,7 +5,7 @@
 //! apply, `decided(place, passes, evidence)` if the plan settles it, and otherwise `unanswered`.
 //! The place is the plan field to correct or fill in.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::base::problem::Place;
 use headroom_model::base::words::{counted, list};
 use headroom_model::model::{HostGroup, Plan, VmGroup};
@@ -95,7 +95,7 @@ pub(super) fn cpu_mismatch_field(plan: &Plan) -> Place {
 }
 
 /// Checks that the CPUs are compatible. Incompatible CPUs limit live migration, but not restarts.
-fn check_cpu_compatibility(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+fn check_cpu_compatibility(plan: &Plan, _: &Assessment) -> Option<Evaluation> {
     let place = |index| Place::Host(index, "hosts[].processor");
     let names = list(processors(plan), 3);
     let compatibility = cpu_compatibility(plan);
@@ -117,10 +117,10 @@ fn check_cpu_compatibility(plan: &Plan, _: &Answers) -> Option<Evaluation> {
 }
 
 /// Compares each VM with the smallest host that may run it.
-fn check_numa_fit(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
+fn check_numa_fit(plan: &Plan, assessment: &Assessment) -> Option<Evaluation> {
     // No server has more sockets, so a VM that fits an eighth of the host always fits.
     const MAX_SOCKETS: u64 = 8;
-    let cluster = &answers.cluster;
+    let cluster = &assessment.cluster;
     let smallest_host_memory = |vm: &Vm| -> Option<Memory> {
         let allowed = vm.claim.allowed.map(|set| &cluster.allowed_sets[set]);
         let hosts = cluster.hosts_in_service();
@@ -162,13 +162,13 @@ fn check_numa_fit(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
 }
 
 /// Whether the capacity check finds a free GPU partition for every restart.
-fn check_gpu_partitions(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
+fn check_gpu_partitions(plan: &Plan, assessment: &Assessment) -> Option<Evaluation> {
     let needs_gpu = |vm: &VmGroup| vm.gpu_parts > 0;
     let Some(first) = plan.vms.iter().position(needs_gpu) else {
         let place = Place::Vm(0, "vms[].gpuParts");
         return unanswered(place, "no VM has a GPU partition");
     };
-    let issues = [partition_shortage(answers), uneven_partitions(plan)];
+    let issues = [partition_shortage(assessment), uneven_partitions(plan)];
     let issues: Vec<String> = issues.into_iter().flatten().collect();
     decided(
         Place::Vm(first, "vms[].gpuParts"),
@@ -198,20 +198,20 @@ fn uneven_partitions(plan: &Plan) -> Option<String> {
 }
 
 /// The failure after which a VM stays down for lack of a GPU partition.
-fn partition_shortage(answers: &Answers) -> Option<String> {
+fn partition_shortage(assessment: &Assessment) -> Option<String> {
     // Either the surviving hosts have too few partitions in total, or a single VM finds none.
     let is_short_of_partitions = |set: &FailingSet| {
         let is_total_short = matches!(&set.reason, Some(Reason::Sum { dimension, .. }) if *dimension == Dimension::GpuParts);
         let short_dimension = set.shortage.as_ref().map(|shortage| shortage.dimension);
         is_total_short || short_dimension == Some(Dimension::GpuParts)
     };
-    let target = answers.cluster.failures.max(1);
-    let levels = answers.capacity_only().levels.iter();
+    let target = assessment.cluster.failures.max(1);
+    let levels = assessment.capacity_only().levels.iter();
     let levels = levels.filter(|level| level.failures <= target);
     let mut worst_sets = levels.filter_map(|level| level.worst.as_ref());
     let set = worst_sets.find(|set| is_short_of_partitions(set))?;
     let hosts = set.hosts.iter();
-    let hosts = hosts.map(|host| answers.cluster.host_label(*host));
+    let hosts = hosts.map(|host| assessment.cluster.host_label(*host));
     Some(if set.hosts.is_empty() {
         "too few partitions even without a failure".to_owned()
     } else {

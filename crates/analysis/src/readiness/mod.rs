@@ -18,7 +18,7 @@ mod paths;
 mod service;
 mod site;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::base::problem::Place;
 use headroom_model::base::sorting::sort_by;
 use headroom_model::model::{Plan, PlatformId};
@@ -86,7 +86,7 @@ pub struct Check {
 }
 
 /// Evaluates a check. Returns `None` if it does not apply to the plan.
-pub type Evaluator = fn(&Plan, &Answers) -> Option<Evaluation>;
+pub type Evaluator = fn(&Plan, &Assessment) -> Option<Evaluation>;
 
 /// The result of evaluating a check from the plan.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -154,18 +154,22 @@ impl Level {
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
 /// # use headroom_assess::assess::assess;
 /// # use headroom::settings::Effort;
-/// let answers = assess(&plan, Effort::THOROUGH).map_err(|_| "the plan has errors")?;
-/// let findings = readiness(&plan, &answers);
+/// let assessment = assess(&plan, Effort::THOROUGH).map_err(|_| "the plan has errors")?;
+/// let findings = readiness(&plan, &assessment);
 /// // The plan does not specify the network ports.
 /// assert!(findings.iter().any(|finding| finding.state == State::NotTold));
 /// # Ok::<(), &str>(())
 /// ```
-pub fn readiness(plan: &Plan, answers: &Answers) -> Vec<Finding> {
-    findings(plan, answers, Severity::Advice)
+pub fn readiness(plan: &Plan, assessment: &Assessment) -> Vec<Finding> {
+    findings(plan, assessment, Severity::Advice)
 }
 
 /// The findings of at least this severity.
-pub(crate) fn findings(plan: &Plan, answers: &Answers, min_severity: Severity) -> Vec<Finding> {
+pub(crate) fn findings(
+    plan: &Plan,
+    assessment: &Assessment,
+    min_severity: Severity,
+) -> Vec<Finding> {
     let all_checks = Level::ALL.into_iter().flat_map(|level| {
         let checks = level.checks().iter();
         checks.map(move |check| (level, *check))
@@ -173,7 +177,7 @@ pub(crate) fn findings(plan: &Plan, answers: &Answers, min_severity: Severity) -
     let selected = all_checks.filter(|(_, check)| check.severity <= min_severity);
     let findings = selected.filter_map(|(level, check)| {
         let evaluation = match check.look {
-            Some(evaluate) => Some(evaluate(plan, answers)?),
+            Some(evaluate) => Some(evaluate(plan, assessment)?),
             None => None,
         };
         let state =

@@ -7,7 +7,7 @@
 
 use std::collections::BTreeMap;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_assess::assess::checks::words::vm_name;
 use headroom_assess::migration::schedule::vms_without_destination;
@@ -128,9 +128,9 @@ pub(super) const CHECKS: &[Check] = &[
 
 /// Applies only to Windows. Since 2008 R2, volumes are assumed to be shared unless the plan
 /// specifies otherwise.
-fn check_drive_letters(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
+fn check_drive_letters(plan: &Plan, assessment: &Assessment) -> Option<Evaluation> {
     let letters = plan.platform_facts().drive_letters.value?;
-    let vms = answers.cluster.vms.len() as u64;
+    let vms = assessment.cluster.vms.len() as u64;
     let is_enough = vms <= letters.into();
     let place = Place::Field("storage.driveLetterPerVm");
     let evidence = format!("{} and {letters} drive letters", counted(vms, "VM", "VMs"));
@@ -145,7 +145,7 @@ fn check_drive_letters(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
 }
 
 /// Applies to clusters with a quorum. Only Windows has disk-only quorum.
-fn check_disk_only_quorum(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+fn check_disk_only_quorum(plan: &Plan, _: &Assessment) -> Option<Evaluation> {
     let quorum = EffectivePolicy::from_plan(plan).quorum;
     let (place, label) = (Place::Field("policy.quorum"), quorum.value.word().label);
     match quorum.value {
@@ -157,7 +157,7 @@ fn check_disk_only_quorum(plan: &Plan, _: &Answers) -> Option<Evaluation> {
     }
 }
 
-fn check_host_count(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+fn check_host_count(plan: &Plan, _: &Assessment) -> Option<Evaluation> {
     // Clusters of this size are reported on platforms without a documented limit.
     const MAX_REPORTED_HOSTS: u64 = 50;
     let place = Place::Host(0, "hosts[].count");
@@ -173,16 +173,16 @@ fn check_host_count(plan: &Plan, _: &Answers) -> Option<Evaluation> {
     }
 }
 
-fn check_survival(_: &Plan, answers: &Answers) -> Option<Evaluation> {
-    let target = answers.cluster.failures;
+fn check_survival(_: &Plan, assessment: &Assessment) -> Option<Evaluation> {
+    let target = assessment.cluster.failures;
     let failures = counted(target.into(), "failure", "failures");
     let place = Place::Field("policy.tolerate");
-    match answers.summary().status {
+    match assessment.summary().status {
         SummaryStatus::NotSafe => {
             decided(place, false, format!("does not always survive {failures}"))
         }
         SummaryStatus::Unconfirmed => unanswered(place, format!("unconfirmed for {failures}")),
-        _ if answers.capacity_only().verdict_on(target) != Verdict::Survives => {
+        _ if assessment.capacity_only().verdict_on(target) != Verdict::Survives => {
             decided(place, false, format!("does not survive {failures}"))
         }
         _ if target == 0 => decided(place, true, "no failures to tolerate"),
@@ -192,14 +192,14 @@ fn check_survival(_: &Plan, answers: &Answers) -> Option<Evaluation> {
 
 /// Applies to majority quorums. A voting witness that is unsupported or runs on this cluster always
 /// fails the check. Otherwise the witness matters only if the hosts' votes can tie.
-fn check_witness(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
+fn check_witness(plan: &Plan, assessment: &Assessment) -> Option<Evaluation> {
     let policy = EffectivePolicy::from_plan(plan);
     if matches!(policy.quorum.value, QuorumRule::NotNeeded | QuorumRule::DiskOnly)
         || plan.is_kubevirt()
     {
         return None;
     }
-    let voters = &answers.cluster.voters;
+    let voters = &assessment.cluster.voters;
     let hosts = voters.voting_hosts();
     let witness = policy.witness.value;
     let evidence = format!(
@@ -278,13 +278,13 @@ impl Blocker {
 }
 
 /// The VMs that cannot be live migrated, by reason.
-fn blocked_vms(plan: &Plan, answers: &Answers) -> BTreeMap<Blocker, Vec<VmIndex>> {
-    let cluster = &answers.cluster;
-    let without_capacity = vms_without_destination(cluster, &answers.placement);
+fn blocked_vms(plan: &Plan, assessment: &Assessment) -> BTreeMap<Blocker, Vec<VmIndex>> {
+    let cluster = &assessment.cluster;
+    let without_capacity = vms_without_destination(cluster, &assessment.placement);
     // Reasons in the VM itself, which take precedence over the lack of a destination.
     let blocker = |vm: &Vm| {
         let mobility = Mobility::in_drain(&plan.vms[vm.group], plan.platform);
-        match mobility.kind(answers.migration.get(vm.group)?) {
+        match mobility.kind(assessment.migration.get(vm.group)?) {
             MoveKind::Live | MoveKind::Stopped => None,
             MoveKind::Quick(QuickReason::Restart) => Some(Blocker::RestartsToMove),
             MoveKind::Quick(QuickReason::LowPriority) => Some(Blocker::QuickMigrated),
@@ -296,7 +296,7 @@ fn blocked_vms(plan: &Plan, answers: &Answers) -> BTreeMap<Blocker, Vec<VmIndex>
         }
     };
     let destination_blocker = |vm: &Vm| {
-        let home = vm.unit.and_then(|unit| answers.placement.host_of(unit));
+        let home = vm.unit.and_then(|unit| assessment.placement.host_of(unit));
         if home.is_some_and(|home| cluster.has_no_compatible_peer(home)) {
             Blocker::IncompatibleCpu
         } else {
@@ -314,12 +314,12 @@ fn blocked_vms(plan: &Plan, answers: &Answers) -> BTreeMap<Blocker, Vec<VmIndex>
     blocked
 }
 
-fn check_live_migration(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
+fn check_live_migration(plan: &Plan, assessment: &Assessment) -> Option<Evaluation> {
     if !plan.platform_facts().live_migration.value {
         let evidence = "the platform has no live migration";
         return decided(Place::Field("platform"), false, evidence);
     }
-    let (cluster, blocked) = (&answers.cluster, blocked_vms(plan, answers));
+    let (cluster, blocked) = (&assessment.cluster, blocked_vms(plan, assessment));
     let evidence = blocked.iter().map(|(reason, vms)| {
         let names = vms.iter().map(|vm| vm_name(cluster, *vm));
         format!("{}: {}", list(names, 3), reason.description())
@@ -348,7 +348,7 @@ fn check_live_migration(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
 }
 
 /// Reports a host without a reserve, or else the one with the lowest relative to its default.
-fn check_host_reserve(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+fn check_host_reserve(plan: &Plan, _: &Assessment) -> Option<Evaluation> {
     let compare_reserve = |host: &HostGroup| {
         let default_host = HostGroup { reserve: None, ..host.clone() };
         let (reserve, default_reserve) =

@@ -10,7 +10,7 @@
 
 use std::collections::BTreeSet;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::base::problem::Place;
 use headroom_model::base::words::{counted, list};
 use headroom_model::model::{
@@ -187,7 +187,7 @@ fn is_redundant(plan: &Plan, role: PortRole) -> bool {
 
 /// Checks that each role has two ports. Even then it stays unanswered, because only an
 /// administrator knows whether they connect to two switches.
-fn check_port_redundancy(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+fn check_port_redundancy(plan: &Plan, _: &Assessment) -> Option<Evaluation> {
     if plan.network.ports.is_empty() {
         return unanswered(PORTS, NO_PORTS);
     }
@@ -210,7 +210,7 @@ fn check_port_redundancy(plan: &Plan, _: &Answers) -> Option<Evaluation> {
 
 /// Heartbeat and management traffic is light. Other traffic on shared ports needs reservations, which a plan cannot
 /// specify.
-fn check_traffic_separation(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+fn check_traffic_separation(plan: &Plan, _: &Assessment) -> Option<Evaluation> {
     let is_heavy = |role: &PortRole| !matches!(role, PortRole::Management | PortRole::Heartbeat);
     let mut ports = plan.network.ports.iter();
     let shared = ports.find(|ports| {
@@ -231,7 +231,7 @@ fn check_traffic_separation(plan: &Plan, _: &Answers) -> Option<Evaluation> {
     }
 }
 
-fn check_link_speed(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+fn check_link_speed(plan: &Plan, _: &Assessment) -> Option<Evaluation> {
     const SPEED: Place = Place::Field("network.linkGigabitsPerSecond");
     match specified_link_speed(plan) {
         None => {
@@ -244,7 +244,7 @@ fn check_link_speed(plan: &Plan, _: &Answers) -> Option<Evaluation> {
 
 /// Applies to plans that may use external storage. Hyperconverged storage needs no MPIO, and Storage Spaces Direct
 /// forbids it.
-fn check_multipath(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+fn check_multipath(plan: &Plan, _: &Assessment) -> Option<Evaluation> {
     let is_external = |service: &Service| {
         let disk = service.shared_disk.unwrap_or_default();
         matches!(disk, SharedDisk::Iscsi | SharedDisk::FibreChannel)
@@ -302,7 +302,7 @@ pub fn required_storage_speed(plan: &Plan) -> BitRate {
     BitRate::from_gigabits(if is_large_s2d_cluster(plan) { 25 } else { 10 })
 }
 
-fn check_storage_network(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+fn check_storage_network(plan: &Plan, _: &Assessment) -> Option<Evaluation> {
     if !writes_synchronously(plan) {
         return None;
     }
@@ -350,12 +350,12 @@ fn max_vms_per_host(cluster: &Cluster) -> u64 {
     on_host.into_iter().max().unwrap_or_default().max(mean)
 }
 
-fn check_vm_ports(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
+fn check_vm_ports(plan: &Plan, assessment: &Assessment) -> Option<Evaluation> {
     let place = Place::Field("network.vmPorts");
     let Some(ports) = GuestPorts::from_plan(plan) else {
         return unanswered(place, "port count not specified");
     };
-    let vm_count = max_vms_per_host(&answers.cluster);
+    let vm_count = max_vms_per_host(&assessment.cluster);
     let evidence = format!(
         "{} on a host with {}, enough for {}",
         counted(vm_count, "VM", "VMs"),
@@ -371,7 +371,7 @@ fn check_vm_ports(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
 }
 
 /// Only an administrator knows whether guests team their NICs.
-fn check_sr_iov_teaming(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+fn check_sr_iov_teaming(plan: &Plan, _: &Assessment) -> Option<Evaluation> {
     let ports = plan.network.ports_for(PortRole::Guests);
     let ports = ports.filter(|ports| ports.has_sr_iov);
     match ports.map(|ports| ports.count).reduce(u32::saturating_add) {
@@ -407,7 +407,7 @@ fn teaming_problem(plan: &Plan, ports: &Ports) -> Option<String> {
 }
 
 /// Applies only to Windows, which has several teaming modes.
-fn check_teaming(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+fn check_teaming(plan: &Plan, _: &Assessment) -> Option<Evaluation> {
     if !plan.platform.is_windows() {
         return None;
     }

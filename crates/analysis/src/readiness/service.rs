@@ -10,7 +10,7 @@
 
 use std::collections::BTreeSet;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::base::problem::Place;
 use headroom_model::base::words::{counted, list};
 use headroom_model::model::{Plan, Power, RuleKind, Service, SharedDisk, Takeover};
@@ -105,7 +105,7 @@ pub(super) const CHECKS: &[Check] = &[
 ];
 
 /// Applies only to guest clusters.
-fn check_guest_witness(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+fn check_guest_witness(plan: &Plan, _: &Assessment) -> Option<Evaluation> {
     let clustered = services_where(plan, |service| takeover(service) == Takeover::GuestCluster);
     let even_clusters = |specified: Option<bool>| {
         services_where(plan, |service| {
@@ -134,7 +134,7 @@ fn check_guest_witness(plan: &Plan, _: &Answers) -> Option<Evaluation> {
 }
 
 /// Applies only to guest clusters that have nodes outside this cluster.
-fn check_physical_nodes(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+fn check_physical_nodes(plan: &Plan, _: &Assessment) -> Option<Evaluation> {
     let with_external_nodes = |predicate: fn(&Service) -> bool| {
         services_where(plan, |service| {
             let external_nodes = EffectiveService::from_service(service).elsewhere.value;
@@ -181,7 +181,7 @@ fn takeover(service: &Service) -> Takeover {
     EffectiveService::from_service(service).takeover.value
 }
 
-fn check_shared_disks(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+fn check_shared_disks(plan: &Plan, _: &Assessment) -> Option<Evaluation> {
     let is_clustered = |service: &Service| takeover(service) == Takeover::GuestCluster;
     let clustered = services_where(plan, is_clustered);
     let unsupported = services_where(plan, |service| has_unsupported_disk(plan, service));
@@ -205,7 +205,7 @@ fn check_shared_disks(plan: &Plan, _: &Answers) -> Option<Evaluation> {
     }
 }
 
-fn check_monitoring(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+fn check_monitoring(plan: &Plan, _: &Assessment) -> Option<Evaluation> {
     let unmonitored = services_where(plan, |service| service.is_monitored == Some(false));
     let unspecified = services_where(plan, |service| service.is_monitored.is_none());
     let place_of = |services: &[usize]| first_service_field(plan, services, "services[].monitored");
@@ -237,7 +237,7 @@ fn nodes(plan: &Plan, service: &Service) -> impl Iterator<Item = (usize, u32)> {
 }
 
 /// Reports only the first type of violation that any service has.
-fn check_load_balancing(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+fn check_load_balancing(plan: &Plan, _: &Assessment) -> Option<Evaluation> {
     let is_balanced = |service: &Service| takeover(service) == Takeover::LoadBalancer;
     let has_disk = |service: &Service| {
         let disk = service.shared_disk.unwrap_or_default();
@@ -324,8 +324,8 @@ fn is_placed(plan: &Plan, service: &Service) -> bool {
 
 /// Fails if a service depends on one host, or if a rule is currently violated. Otherwise it passes
 /// if every redundant service has a rule. Without such services, any rule for several VMs suffices.
-fn check_anti_affinity(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
-    let exposed = single_points_of_failure(plan, answers);
+fn check_anti_affinity(plan: &Plan, assessment: &Assessment) -> Option<Evaluation> {
+    let exposed = single_points_of_failure(plan, assessment);
     if let Some((service, host)) = exposed.first() {
         let service = &plan.services[*service];
         let evidence = format!("too many VMs of {} run on {host}", service.name);
@@ -335,7 +335,7 @@ fn check_anti_affinity(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
     rules.retain(|rule| rule.kind == RuleKind::AntiAffinity);
     let first = rules.iter().find_map(|rule| Some(Place::Vm(*rule.groups.first()?, rule.field())));
     let place = first.unwrap_or(Place::Vm(0, "vms[].antiAffinity"));
-    if answers.cluster.violates_anti_affinity() {
+    if assessment.cluster.violates_anti_affinity() {
         return decided(place, false, "some VMs of a rule currently run together");
     }
     // A service that needs every node has no redundancy. Another check reports that.

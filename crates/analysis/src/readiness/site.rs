@@ -8,7 +8,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::base::problem::Place;
 use headroom_model::base::words::counted;
 use headroom_model::model::{FailureUnit, Plan, QuorumRule, Service, StorageKind, WitnessPlace};
@@ -92,7 +92,7 @@ pub(super) const CHECKS: &[Check] = &[
 ];
 
 /// The possible data loss is known if the plan specifies every replication interval.
-fn check_replication(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+fn check_replication(plan: &Plan, _: &Assessment) -> Option<Evaluation> {
     let has_replica = |service: &Service| service.replica_seconds.is_some();
     let mut services = plan.services.iter().enumerate();
     if let Some((index, problem)) =
@@ -157,8 +157,8 @@ fn check_replication_link(plan: &Plan, evidence: &str) -> Option<Evaluation> {
 }
 
 /// Applies only to clusters in several sites.
-fn check_site_survival(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
-    let by_site = answers.by_site(plan, Effort::QUICK)?;
+fn check_site_survival(plan: &Plan, assessment: &Assessment) -> Option<Evaluation> {
+    let by_site = assessment.by_site(plan, Effort::QUICK)?;
     let units = by_site.cluster.failure_units.iter();
     let sites = units.filter(|unit| unit.name.is_some()).count();
     let evidence = counted(sites as u64, "site", "sites");
@@ -185,7 +185,7 @@ fn check_site_survival(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
 
 /// Applies only to clusters in several sites. More than two sites need no witness, unless their
 /// votes can split into equal halves.
-fn check_witness_site(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+fn check_witness_site(plan: &Plan, _: &Assessment) -> Option<Evaluation> {
     let sites = plan.sites().len() as u64;
     if sites < 2 {
         return None;
@@ -282,7 +282,7 @@ fn check_site_link(plan: &Plan) -> Option<Evaluation> {
 
 /// Applies to clusters in several sites. The plan decides it only if it separates copies by site, or has all disks
 /// at one site.
-fn check_mirroring(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+fn check_mirroring(plan: &Plan, _: &Assessment) -> Option<Evaluation> {
     if plan.sites().len() < 2 {
         return None;
     }

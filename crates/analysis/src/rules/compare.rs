@@ -3,7 +3,7 @@
 //! Invariant: a rule is called wrong only if it contradicts a proved result. A rule that guards
 //! against the restart order is not too strict if an order is found that strands a VM.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::CapacityOnly;
 use headroom_assess::scheduler::Prediction;
 use headroom_model::model::{Plan, Scheduler};
@@ -72,9 +72,9 @@ impl RuleComparison {
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
 /// # use headroom_assess::assess::assess;
 /// # use headroom::settings::Effort;
-/// let answers = assess(&plan, Effort::THOROUGH).map_err(|_| "the plan has errors")?;
+/// let assessment = assess(&plan, Effort::THOROUGH).map_err(|_| "the plan has errors")?;
 /// // Every wrong rule has an explanation.
-/// for compared in compare(&plan, answers.capacity_only()) {
+/// for compared in compare(&plan, assessment.capacity_only()) {
 ///     assert_eq!(compared.is_wrong(), compared.why.is_some(), "{}", compared.rule.name);
 /// }
 /// # Ok::<(), &str>(())
@@ -89,9 +89,9 @@ pub fn compare_with(
     by_capacity: CapacityOnly,
     options: RuleOptions,
 ) -> Vec<RuleComparison> {
-    let answers = by_capacity.answers;
-    let view = RuleView::new(plan, &answers.cluster, &answers.placement, options);
-    let target = target_host_failures(&answers.cluster);
+    let assessment = by_capacity.assessment;
+    let view = RuleView::new(plan, &assessment.cluster, &assessment.placement, options);
+    let target = target_host_failures(&assessment.cluster);
     let (platform_rules, other_rules): (Vec<&Rule>, Vec<&Rule>) =
         RULES.into_iter().partition(|rule| rule.applies_to(plan));
     let rule_answers: Vec<(&Rule, RuleAnswer)> = platform_rules
@@ -102,14 +102,14 @@ pub fn compare_with(
     let claims =
         rule_answers.iter().filter_map(|(_, answer)| max_accepted_failures(answer, target));
     let proved = ProvedLimits::new(by_capacity, claims.max());
-    let mut rejections = RejectionCache { answers, entries: Vec::new() };
+    let mut rejections = RejectionCache { assessment, entries: Vec::new() };
     rule_answers
         .into_iter()
         .map(|(rule, answer)| {
             let mut agreement = judge(&answer, proved.proof, target);
             let may_guard_order =
                 agreement == Agreement::NoThoughYes && ORDER_AWARE_RULES.contains(&rule.key);
-            let stranding_order = may_guard_order.then(|| stranding_order(answers)).flatten();
+            let stranding_order = may_guard_order.then(|| stranding_order(assessment)).flatten();
             if stranding_order.is_some() {
                 agreement = Agreement::Right;
             }
@@ -135,9 +135,10 @@ pub fn compare_with(
 const ORDER_AWARE_RULES: [&str; 2] = ["scvmm", "xapi"];
 
 /// An order of restarts that leaves a VM down after a failure that the plan must tolerate.
-fn stranding_order(answers: &Answers) -> Option<Prediction> {
-    let (cluster, any_order) = (&answers.cluster, answers.simulator.with_scheduler(Scheduler::Any));
-    let check = any_order.check_up_to(cluster, &answers.placement, cluster.failures);
+fn stranding_order(assessment: &Assessment) -> Option<Prediction> {
+    let (cluster, any_order) =
+        (&assessment.cluster, assessment.simulator.with_scheduler(Scheduler::Any));
+    let check = any_order.check_up_to(cluster, &assessment.placement, cluster.failures);
     check.finding.filter(|order| !order.stranded.is_empty())
 }
 
@@ -153,17 +154,16 @@ struct ProvedLimits {
 impl ProvedLimits {
     /// The proved results, as far as needed to judge rules that accept at most `claimed` hosts.
     fn new(by_capacity: CapacityOnly, claimed: Option<u32>) -> ProvedLimits {
-        let answers = by_capacity.answers;
-        let cluster = &answers.cluster;
+        let assessment = by_capacity.assessment;
+        let cluster = &assessment.cluster;
         let units = cluster.failure_units.len() as u32;
         let target = cluster.failures.min(units);
         // A level is the result for one failure count. Evaluate the target's if the assessment
         // omitted it.
-        let target_level = by_capacity
-            .levels
-            .iter()
-            .all(|level| level.failures != target)
-            .then(|| survival::level(&answers.placement_state(), target, Effort::INTERACTIVE));
+        let target_level =
+            by_capacity.levels.iter().all(|level| level.failures != target).then(|| {
+                survival::level(&assessment.placement_state(), target, Effort::INTERACTIVE)
+            });
         let levels = || by_capacity.levels.iter().chain(&target_level);
         // Rules check only capacity. The proved verdict includes quorum and storage.
         let fails = |level: &&Level| by_capacity.verdict(level) == Verdict::Fails;
@@ -173,7 +173,7 @@ impl ProvedLimits {
         let survived_hosts = survived.map(|max_survived| {
             if max_survived == units { u32::MAX } else { max_failed_hosts(cluster, max_survived) }
         });
-        let refuted = failing.and_then(|level| refuted_by_level(answers, level)).or_else(|| {
+        let refuted = failing.and_then(|level| refuted_by_level(assessment, level)).or_else(|| {
             let has_unproved_claim = claimed > survived_hosts;
             refuted_for_all_placements(by_capacity, survived)
                 .filter(|_| has_unproved_claim || survived < Some(target))
@@ -198,10 +198,10 @@ impl ProvedLimits {
 
 /// The number of hosts in a failing level, and the reason. For a simultaneous failure, it is the size of the worst
 /// set.
-fn refuted_by_level(answers: &Answers, level: &Level) -> Option<(u32, Discrepancy)> {
-    let cluster = &answers.cluster;
+fn refuted_by_level(assessment: &Assessment, level: &Level) -> Option<(u32, Discrepancy)> {
+    let cluster = &assessment.cluster;
     if level.verdict != Verdict::Fails {
-        let health = answers.ground.after(level.failures);
+        let health = assessment.ground.after(level.failures);
         let cause = health.cause().filter(|_| health.overall() == Health::Lost)?;
         let hosts = max_failed_hosts(cluster, level.failures);
         return Some((hosts, Discrepancy::Stops(level.failures, cause)));
@@ -219,7 +219,7 @@ fn refuted_for_all_placements(
     by_capacity: CapacityOnly,
     survived: Option<u32>,
 ) -> Option<(u32, Discrepancy)> {
-    let cluster = &by_capacity.answers.cluster;
+    let cluster = &by_capacity.assessment.cluster;
     let (failures, refutation) = match (&by_capacity.best_case.planned, by_capacity.refuted()) {
         (Answer::Impossible(refutation), Some(min_refuted)) if survived < Some(min_refuted) => {
             (min_refuted, refutation.clone())
@@ -235,14 +235,14 @@ fn refuted_for_all_placements(
 
 /// Caches failure outcomes, because several rules name the same hosts.
 struct RejectionCache<'a> {
-    answers: &'a Answers,
+    assessment: &'a Assessment,
     entries: Vec<(Vec<HostIndex>, Discrepancy)>,
 }
 
 impl RejectionCache<'_> {
     /// Whether every failure unit is a single host.
     fn hosts_fail_individually(&self) -> bool {
-        let units = &self.answers.cluster.failure_units;
+        let units = &self.assessment.cluster.failure_units;
         units.iter().all(|unit| unit.hosts.len() == 1)
     }
 
@@ -256,7 +256,7 @@ impl RejectionCache<'_> {
         let discrepancy = match hosts {
             [] => Discrepancy::AllTested,
             hosts => {
-                let outcome = self.answers.fail(hosts, Effort::INTERACTIVE);
+                let outcome = self.assessment.fail(hosts, Effort::INTERACTIVE);
                 match outcome.overall() {
                     Verdict::Survives => Discrepancy::Restarts(outcome),
                     // The target can exclude this set only if hosts fail by fault domain.

@@ -135,7 +135,7 @@ struct SizedCluster<'a> {
 
 impl SizedCluster<'_> {
     fn new(assessed: &Assessed) -> Option<SizedCluster<'_>> {
-        let spares = u64::from(assessed.answers().target());
+        let spares = u64::from(assessed.assessment().target());
         Some(SizedCluster {
             assessed,
             host: assessed.plan().hosts.first()?,
@@ -170,7 +170,7 @@ impl SizedCluster<'_> {
             (Item::Margin, on_survivors(physical.plus(overcommit).minus(per_host.usable))),
             (
                 Item::VmOverhead,
-                demand(&self.assessed.answers().cluster, Dimension::Memory).saturating_sub(vms),
+                demand(&self.assessed.assessment().cluster, Dimension::Memory).saturating_sub(vms),
             ),
             (Item::PlatformVms, bridge),
             (Item::Vms, vms - bridge),
@@ -198,7 +198,7 @@ impl SizedCluster<'_> {
 
     fn vcpus(&self) -> Option<Column> {
         let ratio = self.assessed.plan().policy.vcpu_target?.thousandths();
-        let vcpus = demand(&self.assessed.answers().cluster, Dimension::Vcpus) / 1000;
+        let vcpus = demand(&self.assessed.assessment().cluster, Dimension::Vcpus) / 1000;
         Some(self.cpu(
             |cores| cores * ratio / 1000,
             vcpus,
@@ -208,7 +208,7 @@ impl SizedCluster<'_> {
 
     fn cpu_load(&self) -> Option<Column> {
         let plan = &self.assessed.plan();
-        let (load, capacity) = load_and_capacity(plan, &self.assessed.answers().cluster)?;
+        let (load, capacity) = load_and_capacity(plan, &self.assessed.assessment().cluster)?;
         let mut column = self.cpu(
             |cores| self.host.clock.times(cores).mhz(),
             load.mhz(),
@@ -219,10 +219,10 @@ impl SizedCluster<'_> {
     }
 
     fn storage(&self) -> Option<Column> {
-        let (plan, answers) = (&self.assessed.plan(), &self.assessed.answers());
-        let (raw, pool) = (specified_raw(plan)?, answers.ground.data.as_ref()?.pools.first()?);
+        let (plan, assessment) = (&self.assessed.plan(), &self.assessed.assessment());
+        let (raw, pool) = (specified_raw(plan)?, assessment.ground.data.as_ref()?.pools.first()?);
         // Only a host whose copies can be rebuilt needs spare space.
-        let (spares, usable) = (0..=answers.target())
+        let (spares, usable) = (0..=assessment.target())
             .rev()
             .find_map(|failed| Some((u64::from(failed), pool.usable(failed)?)))?;
         let survivors = plan.host_count() - spares;

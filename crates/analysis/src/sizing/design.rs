@@ -6,7 +6,7 @@ use headroom_assess::assess::blocking_rules::VmRule;
 use headroom_assess::assess::checks::cpu::{SnapshotMargin, load_and_capacity, vcpus_and_cores};
 use headroom_assess::assess::checks::{CheckState, Summary};
 use headroom_assess::assess::failure_count::FailureCount;
-use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::assess::{Assessment, Basis};
 use headroom_model::base::problem::Problem;
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::base::words::{counted, list};
@@ -81,7 +81,7 @@ pub struct Design {
     pub notes: Vec<String>,
     present_san: Option<DiskSpace>,
     /// The results for each of `clusters`.
-    answers: Vec<Answers>,
+    assessments: Vec<Assessment>,
     minimum_needs_placement: bool,
 }
 
@@ -139,8 +139,8 @@ impl Design {
     }
 
     /// Each cluster's plan, with the results of its checks.
-    pub fn assessed_clusters(&self) -> impl Iterator<Item = (&Plan, &Answers)> {
-        self.clusters.iter().zip(&self.answers)
+    pub fn assessed_clusters(&self) -> impl Iterator<Item = (&Plan, &Assessment)> {
+        self.clusters.iter().zip(&self.assessments)
     }
 
     /// The verdict that the overview gives for the weakest cluster.
@@ -148,14 +148,14 @@ impl Design {
         if !self.summary.status.recovers() {
             return self.summary.clone();
         }
-        let counted = self.assessed_clusters().map(|(plan, answers)| {
-            (answers.summary().status, FailureCount::new(plan, answers), answers)
+        let counted = self.assessed_clusters().map(|(plan, assessment)| {
+            (assessment.summary().status, FailureCount::new(plan, assessment), assessment)
         });
         match counted.min_by_key(|(status, counted, _)| (*status, counted.count())) {
-            Some((status, counted, answers)) if status.recovers() => {
-                answers.summary_counting(&counted)
+            Some((status, counted, assessment)) if status.recovers() => {
+                assessment.summary_counting(&counted)
             }
-            Some((.., answers)) => answers.summary(),
+            Some((.., assessment)) => assessment.summary(),
             None => self.summary.clone(),
         }
     }
@@ -188,12 +188,13 @@ impl Design {
             size_clusters(&plan, &goal, effort).ok()
         });
         let bare_minimum = bare.as_deref().and_then(confirmed_hosts).map(|bare| bare.min(hosts));
-        let is_placed = |size: &ClusterSize| size.trial.checked.answers().basis != Basis::Planned;
+        let is_placed =
+            |size: &ClusterSize| size.trial.checked.assessment().basis != Basis::Planned;
         let all_clusters = || verdicts.iter();
         let worst =
             all_clusters().min_by_key(|cluster| cluster.summary().status).ok_or_else(no_vms)?;
         let loads = all_clusters()
-            .filter_map(|cluster| load_and_capacity(cluster.plan(), &cluster.answers().cluster));
+            .filter_map(|cluster| load_and_capacity(cluster.plan(), &cluster.assessment().cluster));
         let (needs, limit) =
             (merged_needs(&results), results.first().ok_or_else(no_vms)?.limit.clone());
         let licensed_cores = licensed_cores(
@@ -212,7 +213,7 @@ impl Design {
             breakdown: breakdown(&verdicts),
             utilization: all_clusters().map(utilization).max().unwrap_or_default(),
             memory_percent: all_clusters()
-                .filter_map(|cluster| MemorySum::new(cluster.answers()).percent())
+                .filter_map(|cluster| MemorySum::new(cluster.assessment()).percent())
                 .max()
                 .unwrap_or(0),
             vcpus_per_core: all_clusters().map(vcpu_ratio).fold(vcpu_ratio(worst), Ord::max),
@@ -221,7 +222,7 @@ impl Design {
                 .max(),
             cpu_margin: all_clusters()
                 .filter_map(|cluster| {
-                    SnapshotMargin::new(cluster.plan(), &cluster.answers().cluster)
+                    SnapshotMargin::new(cluster.plan(), &cluster.assessment().cluster)
                 })
                 .min(),
             storage: storage(&template.plan, &verdicts),
@@ -238,7 +239,7 @@ impl Design {
             parameters: template.parameters,
             notes: template.notes.into_iter().chain(without_rules).collect(),
             clusters: verdicts.iter().map(|cluster| cluster.plan().clone()).collect(),
-            answers: verdicts.into_iter().map(|cluster| cluster.answers).collect(),
+            assessments: verdicts.into_iter().map(|cluster| cluster.assessment).collect(),
         })
     }
 }
@@ -286,7 +287,7 @@ fn storage(template: &Plan, clusters: &[Assessed]) -> StorageDesign {
     let pools = clusters
         .iter()
         .filter(|_| is_on_hosts)
-        .flat_map(|cluster| &cluster.answers().ground.data)
+        .flat_map(|cluster| &cluster.assessment().ground.data)
         .flat_map(|data| &data.pools);
     let spaces =
         clusters.iter().filter_map(|cluster| counted_space(cluster.plan(), &cluster.plan().vms));
@@ -312,19 +313,19 @@ fn storage(template: &Plan, clusters: &[Assessed]) -> StorageDesign {
 }
 
 fn needs_witness(verdict: &Assessed) -> bool {
-    let mut pools = verdict.answers().cluster.storage.iter();
+    let mut pools = verdict.assessment().cluster.storage.iter();
     pools.any(|pool| pool.witness.is_some())
         || verdict.summary().state(CheckKind::Quorum) == CheckState::Assumed
 }
 
 fn vcpu_ratio(verdict: &Assessed) -> CpuRatio {
-    let (vcpus, cores) = vcpus_and_cores(verdict.plan(), &verdict.answers().cluster);
+    let (vcpus, cores) = vcpus_and_cores(verdict.plan(), &verdict.assessment().cluster);
     CpuRatio::from_thousandths((vcpus * 1000).div_ceil(cores.max(1)))
 }
 
 /// The share of the surviving hosts' memory that they and the VMs use.
 fn utilization(verdict: &Assessed) -> Percent {
-    let (plan, cluster) = (verdict.plan(), &verdict.answers().cluster);
+    let (plan, cluster) = (verdict.plan(), &verdict.assessment().cluster);
     let survivors = plan.host_count().saturating_sub(cluster.failures.into()).max(1);
     plan.hosts.first().map_or(Percent::default(), |host| {
         let reserves = host_reserve(plan, host).value.times(survivors);

@@ -1,6 +1,6 @@
 //! Explains why a host count does not pass, and names the resource that is short.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::Check;
 use headroom_assess::assess::checks::words::{failures_clause, memory_rounded_up};
 use headroom_model::base::words::counted;
@@ -100,8 +100,8 @@ impl Limit {
     }
 
     /// The limit of a plan whose checks do not all pass.
-    pub(super) fn new(plan: &Plan, answers: &Answers) -> Limit {
-        let summary = answers.summary();
+    pub(super) fn new(plan: &Plan, assessment: &Assessment) -> Limit {
+        let summary = assessment.summary();
         // A restart cannot be judged before everything else passes.
         let concern = summary.concerns().min_by_key(|check| check.kind == CheckKind::Restart);
         let hosts = plan.host_count() as u32;
@@ -117,9 +117,9 @@ impl Limit {
         };
         match check.kind {
             CheckKind::Capacity => {
-                let cluster = &answers.cluster;
+                let cluster = &assessment.cluster;
                 let (best, _) = plan_checked(cluster, cluster.failures, Effort::INTERACTIVE);
-                let (resource, reason) = capacity_shortage(answers, &best, check);
+                let (resource, reason) = capacity_shortage(assessment, &best, check);
                 let is_proved =
                     resource == Resource::PlatformLimit || matches!(best, Answer::Impossible(_));
                 limit(resource, reason, is_proved)
@@ -137,9 +137,9 @@ impl Limit {
 
 /// The resource and the reason behind a failed capacity check. `best` is the result of the
 /// placement search.
-fn capacity_shortage(answers: &Answers, best: &Answer, check: &Check) -> (Resource, String) {
-    let cluster = &answers.cluster;
-    if answers.capacity().0 == Verdict::Survives {
+fn capacity_shortage(assessment: &Assessment, best: &Answer, check: &Check) -> (Resource, String) {
+    let cluster = &assessment.cluster;
+    if assessment.capacity().0 == Verdict::Survives {
         return (Resource::PlatformLimit, check.reason());
     }
     let Answer::Impossible(refutation) = best else {

@@ -55,17 +55,17 @@ impl Trial {
         let mut plan = plan.clone();
         plan.hosts.iter_mut().for_each(|group| group.count = hosts);
         let even = Trial::with_best_scheduler(plan.clone(), goal, effort, None)?;
-        let answers = even.checked.answers();
-        if goal.has_margin || answers.placement_passes() || even.has_too_many_scenarios() {
+        let assessment = even.checked.assessment();
+        if goal.has_margin || assessment.placement_passes() || even.has_too_many_scenarios() {
             return Ok(even);
         }
-        let cluster = &answers.cluster;
+        let cluster = &assessment.cluster;
         let Answer::Placed(planned) =
             budget::trial(|| placement::plan(cluster, cluster.failures, effort))
         else {
             return Ok(even);
         };
-        let found = Search::new(&answers.simulator, cluster, effort.to_decide(&plan))
+        let found = Search::new(&assessment.simulator, cluster, effort.to_decide(&plan))
             .place(Some(&planned.placement), None);
         // The search has checked its placement, with the scheduler of the even spread.
         let known =
@@ -119,20 +119,20 @@ impl Trial {
     ) -> Result<Trial, Problem> {
         let known = known.filter(|(scheduler, _)| *scheduler == plan.policy.scheduler);
         let checked = Assessed::quick_knowing(plan, effort, known.map(|(_, checked)| checked))?;
-        let answers = checked.answers();
+        let assessment = checked.assessment();
         let is_undecided = |check: &Check| {
             check.state == CheckState::Unconfirmed
                 && match check.kind {
-                    CheckKind::Capacity => answers.capacity().0 == Verdict::Undecided,
+                    CheckKind::Capacity => assessment.capacity().0 == Verdict::Undecided,
                     CheckKind::Restart => matches!(
-                        answers.restart.evidence,
+                        assessment.restart.evidence,
                         Evidence::OverBudget | Evidence::NotModeled
                     ),
                     _ => false,
                 }
         };
         let storage_fault =
-            answers.ground.data.iter().flat_map(|data| &data.pools).find_map(|pool| {
+            assessment.ground.data.iter().flat_map(|data| &data.pools).find_map(|pool| {
                 let protection =
                     plan.storage.protection.unwrap_or(pool.storage.protection).word().phrase;
                 if !is_complete(plan, pool) {
@@ -140,7 +140,7 @@ impl Trial {
                         "Data protection with {protection} is not possible on that many hosts."
                     ));
                 }
-                (goal.has_margin && !pool.data_fits(answers.target()))
+                (goal.has_margin && !pool.data_fits(assessment.target()))
                     .then(|| format!("The drives would be too full to rebuild {protection}."))
             });
         let outcome = if storage_fault.is_some() || !checked.summary().concerns().all(is_undecided)
@@ -156,13 +156,13 @@ impl Trial {
 
     /// Whether a simulation could not cover every failure. More hosts only add failures to simulate.
     pub fn has_too_many_scenarios(&self) -> bool {
-        self.checked.answers().restart.evidence == Evidence::OverBudget
+        self.checked.assessment().restart.evidence == Evidence::OverBudget
             && self.checked.plan().schedulers() != [Scheduler::Any]
     }
 
     /// Why the trial does not pass.
     pub fn limit(&self) -> Limit {
-        let mut limit = Limit::new(self.checked.plan(), self.checked.answers());
+        let mut limit = Limit::new(self.checked.plan(), self.checked.assessment());
         if let Some(fault) = &self.storage_fault {
             (limit.resource, limit.reason, limit.is_proved) =
                 (Resource::Storage, fault.clone(), true);

@@ -3,7 +3,7 @@
 //! Invariant: at most one host is added for headroom, and only if the larger cluster passes its own
 //! trial.
 
-use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::assess::{Assessment, Basis};
 use headroom_model::base::problem::Problem;
 use headroom_model::model::{ImportNote, Plan};
 use headroom_model::settings::Effort;
@@ -57,7 +57,8 @@ pub(super) fn verify(
     plan.policy.scheduler = template.plan.policy.scheduler;
     let larger = Trial::new(&plan, hosts + 1, &template.goal, effort)?;
     let enlarged = assess_fully(&larger)?;
-    if larger.outcome != TrialOutcome::Passes || exhausted_resource(enlarged.answers()).is_some() {
+    if larger.outcome != TrialOutcome::Passes || exhausted_resource(enlarged.assessment()).is_some()
+    {
         return Ok(initial);
     }
     size.trial = larger;
@@ -73,22 +74,22 @@ fn exhausted_in_either(
     placed: &Assessed,
     effort: Effort,
 ) -> Result<Option<Resource>, Problem> {
-    if let Some(resource) = exhausted_resource(placed.answers()) {
+    if let Some(resource) = exhausted_resource(placed.assessment()) {
         return Ok(Some(resource));
     }
     // An even spread is tested in the same way, with or without the hosts in the plan.
-    if trial.checked.answers().basis == Basis::Planned {
+    if trial.checked.assessment().basis == Basis::Planned {
         return Ok(None);
     }
     let mut unplaced = placed.plan().clone();
     unplaced.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
-    Ok(exhausted_resource(trial.checked.completed(&unplaced, effort)?.answers()))
+    Ok(exhausted_resource(trial.checked.completed(&unplaced, effort)?.assessment()))
 }
 
 /// The resource that rules out one more VM of ordinary size.
-fn exhausted_resource(answers: &Answers) -> Option<Resource> {
-    let (cluster, headroom) = (&answers.cluster, &answers.best_case.headroom);
-    if !answers.is_full() && (!headroom.base_fits || headroom.at_most > 0) {
+fn exhausted_resource(assessment: &Assessment) -> Option<Resource> {
+    let (cluster, headroom) = (&assessment.cluster, &assessment.best_case.headroom);
+    if !assessment.is_full() && (!headroom.base_fits || headroom.at_most > 0) {
         return None;
     }
     if headroom.is_by_disks {
@@ -104,19 +105,19 @@ fn exhausted_resource(answers: &Answers) -> Option<Resource> {
 
 /// The plan of a trial with its placement, the raw capacity that it relies on, and the inventory's gaps.
 fn final_plan(trial: &Trial, gaps: &[ImportNote]) -> Plan {
-    let (mut plan, answers) = (trial.checked.plan().clone(), trial.checked.answers());
+    let (mut plan, assessment) = (trial.checked.plan().clone(), trial.checked.assessment());
     // The protection of a new cluster is a choice, not a guess.
     if let Some(storage) =
-        answers.cluster.storage.first().filter(|storage| storage.kind.is_on_hosts())
+        assessment.cluster.storage.first().filter(|storage| storage.kind.is_on_hosts())
     {
         plan.storage.protection = Some(storage.protection);
     }
     plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
-    for vm in &answers.cluster.vms {
-        let host = vm.unit.and_then(|unit| answers.placement.host_of(unit));
+    for vm in &assessment.cluster.vms {
+        let host = vm.unit.and_then(|unit| assessment.placement.host_of(unit));
         plan.vms[vm.group]
             .current_hosts
-            .push(host.map(|host| answers.cluster.host_name(host)).unwrap_or_default());
+            .push(host.map(|host| assessment.cluster.host_name(host)).unwrap_or_default());
     }
     for vm in plan.vms.iter_mut().filter(|vm| vm.current_hosts.iter().all(String::is_empty)) {
         vm.current_hosts.clear();

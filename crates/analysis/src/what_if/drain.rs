@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::migration::schedule::{
     HostSchedule, MoveKind, Schedule, ShutdownReason, Step,
 };
@@ -21,7 +21,7 @@ use crate::advice::relocation::existing_part;
 /// The drain of the hosts that leave, as the maintenance window schedules it.
 pub(super) struct ScheduledDrain {
     /// The assessment before the drain.
-    answers: Answers,
+    assessment: Assessment,
     drain: HostSchedule,
 }
 
@@ -37,21 +37,21 @@ impl ScheduledDrain {
             return None;
         }
 
-        let answers = assess_current(&edited.plan, effort).ok()?;
+        let assessment = assess_current(&edited.plan, effort).ok()?;
         let hosts = names.iter().map(|name| edited.plan.host_index(name).map(HostIndex));
         let hosts = Vec::from_iter(hosts.collect::<Option<BTreeSet<HostIndex>>>()?);
-        if hosts.iter().any(|host| !answers.cluster.host(*host).in_service)
-            || answers.placement != Placement::given(&answers.cluster)
+        if hosts.iter().any(|host| !assessment.cluster.host(*host).in_service)
+            || assessment.placement != Placement::given(&assessment.cluster)
         {
             return None;
         }
 
-        let drain = drains::drain(&edited.plan, &answers, &hosts, effort);
+        let drain = drains::drain(&edited.plan, &assessment, &hosts, effort);
         let leaves_vm = drain.schedule.steps.iter().any(|step| {
             matches!(step.way, MoveKind::ShutDown(_))
-                && retired.contains(&&answers.cluster.host_name(step.from))
+                && retired.contains(&&assessment.cluster.host_name(step.from))
         });
-        (!leaves_vm).then_some(ScheduledDrain { answers, drain })
+        (!leaves_vm).then_some(ScheduledDrain { assessment, drain })
     }
 
     /// The VMs that the cluster manager reboots.
@@ -62,7 +62,7 @@ impl ScheduledDrain {
     /// Stops the VMs that could run on another host but cannot migrate there, and returns their
     /// names with the reasons.
     pub(super) fn stop_immovable_vms(&self, plan: &mut Plan) -> Vec<(String, ShutdownReason)> {
-        let cluster = &self.answers.cluster;
+        let cluster = &self.assessment.cluster;
         let mut vms = BTreeMap::<VmIndex, ShutdownReason>::new();
         for step in &self.drain.schedule.steps {
             if let MoveKind::ShutDown(
@@ -84,17 +84,17 @@ impl ScheduledDrain {
 
     /// The moves in `cluster`, which has the hosts in maintenance. `None` if some VM has no target.
     pub(super) fn proposal(&self, cluster: &Cluster) -> Option<Proposal> {
-        let (answers, drain) = (&self.answers, &self.drain);
-        let own_times = move_times(&answers.cluster, &answers.migration);
+        let (assessment, drain) = (&self.assessment, &self.drain);
+        let own_times = move_times(&assessment.cluster, &assessment.migration);
         let is_moved = |unit: &UnitIndex| {
-            answers.cluster.unit(*unit).vms.iter().all(|vm| cluster.vms[*vm].unit.is_some())
+            assessment.cluster.unit(*unit).vms.iter().all(|vm| cluster.vms[*vm].unit.is_some())
         };
-        let placement = existing_part(cluster, &answers.cluster, &drain.wave.placement);
-        let mut hosts = answers.placement.clone();
+        let placement = existing_part(cluster, &assessment.cluster, &drain.wave.placement);
+        let mut hosts = assessment.placement.clone();
         let mut steps = Vec::new();
         let mut single_moves = drain.wave.drain.single_moves.clone();
         single_moves.retain(|(unit, _)| is_moved(unit));
-        let targets = answers
+        let targets = assessment
             .cluster
             .unit_indices()
             .filter(is_moved)
@@ -107,7 +107,7 @@ impl ScheduledDrain {
                     time.total = own_times[unit].total;
                 }
                 steps.push(Move {
-                    unit: cluster.vms[*answers.cluster.unit(unit).vms.first()?].unit?,
+                    unit: cluster.vms[*assessment.cluster.unit(unit).vms.first()?].unit?,
                     from,
                     to,
                     time,
@@ -157,14 +157,14 @@ fn step_time(step: &Step) -> MoveTime {
 /// The VMs that Pacemaker reboots when these hosts are emptied by single moves.
 pub(super) fn reboots(plan: &Plan, hosts: &[String], effort: Effort) -> Option<Vec<VmIndex>> {
     plan.pacemaker_configuration()?;
-    let answers = assess_current(plan, effort).ok()?;
-    let (scheduler, mut vms) = (answers.simulator.for_drains()?, BTreeSet::new());
+    let assessment = assess_current(plan, effort).ok()?;
+    let (scheduler, mut vms) = (assessment.simulator.for_drains()?, BTreeSet::new());
     for host in hosts {
         vms.extend(
             scheduler
                 .predict(
-                    &answers.cluster,
-                    &answers.placement,
+                    &assessment.cluster,
+                    &assessment.placement,
                     &[HostIndex(plan.host_index(host)?)],
                 )?
                 .rebooted,

@@ -1,6 +1,6 @@
 //! Makes the moves of a recovery last, although the moved VMs prefer their nodes.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::edit::names::split_member;
 use headroom_model::model::Plan;
 use headroom_solver::cluster::{HostIndex, VmIndex};
@@ -12,7 +12,7 @@ use crate::advice::reversal::displaced_again;
 /// The plan of `result` with a ban for each moved VM that Pacemaker would move back, and those VMs
 /// with the nodes that they are banned from. `None` if every VM stays.
 pub(super) fn ban_returns(
-    start: &Answers,
+    start: &Assessment,
     moves: &Moves,
     result: &WhatIf,
 ) -> Option<(Plan, Vec<(VmIndex, HostIndex)>)> {

@@ -20,7 +20,7 @@ pub fn predict_locations(plan: &Plan, result: &WhatIf, failed: &[HostIndex]) -> 
     let (cluster, placement) = (&result.before.cluster, result.before.assumed_placement());
     let has_failed = |host: HostIndex| failed.contains(&host);
     let after_restarts = match &result.steps {
-        Some(steps) => Some(&steps.answers.cluster),
+        Some(steps) => Some(&steps.assessment.cluster),
         None => result.is_possible().then_some(&result.after.cluster),
     };
     // If full recovery is impossible, the result lists restarts only by VM name. Names may repeat,

@@ -42,7 +42,7 @@ use crate::advice::recommendation::first_error;
 use headroom_assess::assess::FailureResult;
 use headroom_assess::assess::checks::{Check, CheckState, Summary, SummaryStatus};
 use headroom_assess::assess::tolerance::Tolerance;
-use headroom_assess::assess::{Answers, Basis, assess_target};
+use headroom_assess::assess::{Assessment, Basis, assess_target};
 use headroom_assess::migration::schedule::ShutdownReason;
 use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
@@ -68,11 +68,11 @@ pub struct WhatIf {
     /// The reason that the changes cannot be made, or `None` if they can.
     pub obstacle: Option<Obstacle>,
     /// The assessment of the unchanged plan.
-    pub before: Answers,
+    pub before: Assessment,
     /// The changed plan.
     pub plan: Plan,
     /// Its assessment.
-    pub after: Answers,
+    pub after: Assessment,
     /// The verdict while the drained hosts reboot, if any are drained.
     pub during_reboot: Option<Summary>,
     /// The check that fails as soon as the drained hosts reboot, without any further failure.
@@ -89,7 +89,7 @@ pub struct WhatIf {
     pub steps: Option<Steps>,
     checked: Checked,
     original: Plan,
-    rebooting: Option<Box<(Plan, Answers)>>,
+    rebooting: Option<Box<(Plan, Assessment)>>,
     rebooted: Vec<VmIndex>,
     down: Vec<String>,
     /// Those of `shut_down` that another host may run, with the reason why they cannot migrate.
@@ -140,7 +140,7 @@ pub struct Steps {
     /// The plan before the steps.
     pub plan: Plan,
     /// Its assessment, whose cluster the moves refer to.
-    pub answers: Answers,
+    pub assessment: Assessment,
     /// The steps in their order.
     pub moves: Moves,
     /// Whether they move VMs that the changes do not concern.
@@ -194,7 +194,7 @@ impl WhatIf {
 
     /// The verdicts before and after, without the VMs that are tied to their hosts either way.
     pub fn own_summaries(&self) -> [Summary; 2] {
-        let own = |answers: &Answers| answers.summary_without_tied_vms(&self.before);
+        let own = |assessment: &Assessment| assessment.summary_without_tied_vms(&self.before);
         match own(&self.after).and_then(|after| Some([own(&self.before)?, after])) {
             Some(summaries) => summaries,
             None => [self.checked.before(), self.checked.after()].map(Summary::clone),
@@ -253,7 +253,7 @@ impl WhatIf {
         let Some(fix) = self.remedy().filter(|fix| fix.moves_vms()) else {
             return self.added.clone();
         };
-        let mut hosts = new_vm_hosts(&fix.then.answers, 0);
+        let mut hosts = new_vm_hosts(&fix.then.assessment, 0);
         hosts.split_off(hosts.len().saturating_sub(self.added.len()))
     }
 
@@ -318,25 +318,25 @@ impl WhatIf {
     fn check_reboot(&mut self, drained: &[&String], effort: Effort) -> Result<(), Problem> {
         let mut rebooting = self.plan.clone();
         set_state(&mut rebooting, drained, HostState::Offline);
-        let answers = assess_current(&rebooting, effort).map_err(first_error)?;
+        let assessment = assess_current(&rebooting, effort).map_err(first_error)?;
         // A shortage of space is the same with the hosts off, but a reported fault of the cluster is not.
-        let is_lost = answers.ground.after(0).overall() == Health::Lost;
-        let lost = answers.failed_checks_now(&rebooting, effort).into_iter().filter(|_| is_lost);
-        let reported = answers.open_notes().filter(|(note, check)| {
+        let is_lost = assessment.ground.after(0).overall() == Health::Lost;
+        let lost = assessment.failed_checks_now(&rebooting, effort).into_iter().filter(|_| is_lost);
+        let reported = assessment.open_notes().filter(|(note, check)| {
             check.state == CheckState::Fail && note.vms.is_empty() && !note.is_about_local_storage()
         });
         self.reboot_obstacle = lost
             .chain(reported.map(|(_, check)| check))
             .find(|check| matches!(check.kind, CheckKind::Quorum | CheckKind::Storage))
             .or_else(|| self.storage_lost_without(drained));
-        self.during_reboot = Some(answers.counted_summary(&rebooting));
-        self.rebooting = Some(Box::new((rebooting, answers)));
+        self.during_reboot = Some(assessment.counted_summary(&rebooting));
+        self.rebooting = Some(Box::new((rebooting, assessment)));
         Ok(())
     }
 
     /// The changed plan while the drained hosts reboot, and its assessment. `None` without a drain.
-    pub fn rebooting(&self) -> Option<(&Plan, &Answers)> {
-        self.rebooting.as_deref().map(|(plan, answers)| (plan, answers))
+    pub fn rebooting(&self) -> Option<(&Plan, &Assessment)> {
+        self.rebooting.as_deref().map(|(plan, assessment)| (plan, assessment))
     }
 
     /// The storage check, if it fails while several hosts are off together. No rebuild fits in between.
@@ -362,7 +362,7 @@ impl WhatIf {
 
     /// The result of changes that leave no host in service.
     fn all_vms_lost(baseline: Baseline, request: &Request) -> Result<WhatIf, Problem> {
-        let cluster = &baseline.answers.cluster;
+        let cluster = &baseline.assessment.cluster;
         let vms = cluster.units.iter().flat_map(|unit| &unit.vms);
         Ok(WhatIf {
             obstacle: Some(Obstacle::LostVms(vms.map(|vm| cluster.vm_name(*vm)).collect())),
@@ -375,9 +375,9 @@ impl WhatIf {
         let checked = baseline.check_plan(plan)?;
         Ok(WhatIf {
             obstacle: find_obstacle(baseline, &checked, request),
-            before: baseline.answers.clone(),
+            before: baseline.assessment.clone(),
             plan: plan.clone(),
-            after: checked.answers().clone(),
+            after: checked.assessment().clone(),
             during_reboot: None,
             rebooting: None,
             reboot_obstacle: None,
@@ -402,9 +402,9 @@ impl WhatIf {
     }
 
     fn with_steps(self, steps: Option<Steps>) -> WhatIf {
-        let route = steps.clone().map(|Steps { plan, answers, moves, passages, .. }| Route {
+        let route = steps.clone().map(|Steps { plan, assessment, moves, passages, .. }| Route {
             plan,
-            answers,
+            assessment,
             moves,
             passages,
         });
@@ -454,7 +454,7 @@ pub(crate) fn from_baseline(
 ) -> Result<WhatIf, Problem> {
     let mut result = apply(baseline, changes, names)?;
     let lacks_capacity = matches!(&result.obstacle, Some(Obstacle::Check(check)) if check.kind == CheckKind::Capacity);
-    let basis = baseline.answers.memory_comparison().map(|comparison| comparison.basis);
+    let basis = baseline.assessment.memory_comparison().map(|comparison| comparison.basis);
     if lacks_capacity && basis == Some(MemoryBasis::Configured) {
         let (mut plan, effort) = (baseline.plan.clone(), baseline.effort);
         plan.policy.memory_basis = Some(MemoryBasis::Consumed);
@@ -467,7 +467,7 @@ pub(crate) fn from_baseline(
 }
 
 fn apply(baseline: Baseline, changes: &[Change], names: &[&str]) -> Result<WhatIf, Problem> {
-    let Baseline { plan, answers: before, effort } = baseline;
+    let Baseline { plan, assessment: before, effort } = baseline;
     let requested = EditedPlan::new(plan.clone(), changes)?.with_names(names)?;
     let (request, exact_plan) = (Request::new(plan, changes, &requested), exact_plan(&requested));
 
@@ -517,15 +517,15 @@ fn apply(baseline: Baseline, changes: &[Change], names: &[&str]) -> Result<WhatI
 
 /// Whether the changes only add VMs of the typical size, and more than the headroom.
 fn exceeds_headroom(baseline: Baseline, changes: &[Change]) -> bool {
-    let Baseline { plan, answers, .. } = baseline;
+    let Baseline { plan, assessment, .. } = baseline;
     let probe = headroom_solver::cluster::probe_vm(
         plan,
         &headroom_model::settings::EffectivePolicy::from_plan(plan),
     );
     matches!(*changes, [Change::AddVms { count, memory_mib, vcpus }]
         if (u64::from(memory_mib), vcpus) == (probe.memory.kib().div_ceil(1024), probe.vcpus)
-            && answers.summary().status.recovers()
-            && answers.additions_up_to(plan, count) < count)
+            && assessment.summary().status.recovers()
+            && assessment.additions_up_to(plan, count) < count)
 }
 
 /// Applies the changes in stages: failures, then drains, then other moves and new VMs.
@@ -545,7 +545,7 @@ fn from_known_placement(
         // The steps start the VMs that wait for a restart.
         start.import_notes.retain(|note| note.code != Some(code::AWAITS_RESTART.into()));
     }
-    let simulate = || restarts::simulate(&mut start, &failed, &baseline.answers.cluster, effort);
+    let simulate = || restarts::simulate(&mut start, &failed, &baseline.assessment.cluster, effort);
     let restarts = (!failed.is_empty()).then(simulate).transpose()?;
     // The second call leaves the failed hosts offline, and puts the others in maintenance.
     set_state(&mut start, &failed, HostState::Offline);
@@ -604,8 +604,8 @@ fn exact_plan(requested: &EditedPlan) -> Option<Plan> {
 }
 
 /// The name and the assumed host of each VM in the groups from `first_new_group` on.
-fn new_vm_hosts(answers: &Answers, first_new_group: usize) -> Vec<(String, String)> {
-    let (cluster, placement) = (&answers.cluster, answers.assumed_placement());
+fn new_vm_hosts(assessment: &Assessment, first_new_group: usize) -> Vec<(String, String)> {
+    let (cluster, placement) = (&assessment.cluster, assessment.assumed_placement());
     let vms = (0..).map(VmIndex).zip(&cluster.vms);
     vms.filter(|(_, vm)| vm.group >= first_new_group)
         .filter_map(|(index, vm)| {
@@ -616,24 +616,24 @@ fn new_vm_hosts(answers: &Answers, first_new_group: usize) -> Vec<(String, Strin
 }
 
 /// Assesses an intermediate plan, whose verdict is not needed.
-fn assess_briefly(plan: &Plan, effort: Effort) -> Result<Answers, Problem> {
+fn assess_briefly(plan: &Plan, effort: Effort) -> Result<Assessment, Problem> {
     assess_target(plan, 0, effort.at_most(Effort::BRIEF), &[]).map_err(first_error)
 }
 
 /// The obstacle that prevents the placed VMs from running, if any.
 fn find_obstacle(baseline: Baseline, change: &Checked, request: &Request) -> Option<Obstacle> {
-    let (plan, after, effort) = (change.plan(), change.answers(), baseline.effort);
-    if let Some(check) = storage_minimum::violation(baseline.answers, after) {
+    let (plan, after, effort) = (change.plan(), change.assessment(), baseline.effort);
+    if let Some(check) = storage_minimum::violation(baseline.assessment, after) {
         return Some(Obstacle::Check(check));
     }
     let already_failing =
-        LazyCell::new(|| baseline.answers.failed_checks_now(baseline.plan, effort));
+        LazyCell::new(|| baseline.assessment.failed_checks_now(baseline.plan, effort));
     let is_new = |check: &Check| already_failing.iter().all(|earlier| earlier.kind != check.kind);
     if request.only_relieves {
         return after.failed_checks_now(plan, effort).into_iter().find(is_new).map(Obstacle::Check);
     }
     let baseline_verdict = match after.capacity_only().verdict_on(0) {
-        Verdict::Fails if overload::is_unchanged(&baseline.answers.cluster, &after.cluster) => {
+        Verdict::Fails if overload::is_unchanged(&baseline.assessment.cluster, &after.cluster) => {
             after.ground.after(0).and(Verdict::Survives)
         }
         verdict => verdict,

@@ -128,8 +128,8 @@ impl WhatIf {
     }
 
     fn for_moves(&self, steps: &Steps) -> Vec<Prerequisite> {
-        let cluster = &steps.answers.cluster;
-        let overruns = timeout::overruns(&steps.plan, &steps.answers.migration);
+        let cluster = &steps.assessment.cluster;
+        let overruns = timeout::overruns(&steps.plan, &steps.assessment.migration);
         let may_time_out = |step: &Move| {
             let mut groups = cluster.unit(step.unit).vms.iter().map(|vm| cluster.vms[*vm].group);
             step.time.way == MoveMethod::Live
@@ -245,7 +245,7 @@ fn vm_names(cluster: &Cluster, vms: &[VmIndex]) -> Vec<String> {
 pub(super) fn moved_vms(steps: &Steps, is_selected: impl Fn(&Move) -> bool) -> Vec<String> {
     let selected = steps.moves.steps.iter().filter(|step| is_selected(step));
     let units: BTreeSet<_> = inserted(selected.map(|step| step.unit));
-    let cluster = &steps.answers.cluster;
+    let cluster = &steps.assessment.cluster;
     let vms = units.into_iter().flat_map(|unit| &cluster.unit(unit).vms);
     vms.map(|vm| cluster.vm_name(*vm)).collect()
 }

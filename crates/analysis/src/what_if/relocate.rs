@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use headroom_assess::assess::{Answers, tested_placement};
+use headroom_assess::assess::{Assessment, tested_placement};
 use headroom_model::base::sorting::inserted;
 use headroom_model::edit::move_to;
 use headroom_model::edit::names::{members, vm_labels};
@@ -13,9 +13,9 @@ use headroom_solver::placement::Answer;
 use crate::advice::relocation::provisional_hosts;
 
 /// The plan with a provisional host for each VM that has none, so that moves have a start.
-pub(super) fn with_provisional_hosts(plan: &Plan, answers: &Answers) -> Plan {
-    let cluster = &answers.cluster;
-    let hosts = provisional_hosts(cluster, answers.assumed_placement()).0;
+pub(super) fn with_provisional_hosts(plan: &Plan, assessment: &Assessment) -> Plan {
+    let cluster = &assessment.cluster;
+    let hosts = provisional_hosts(cluster, assessment.assumed_placement()).0;
     let mut completed = plan.clone();
     let mut hosts_by_group = vec![Vec::new(); plan.vms.len()];
 

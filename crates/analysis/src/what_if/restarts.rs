@@ -55,9 +55,9 @@ fn simulate_together(
     failed: &[&String],
     effort: Effort,
 ) -> Result<Restarts, Problem> {
-    let answers = assess_briefly(plan, effort)?;
+    let assessment = assess_briefly(plan, effort)?;
     let indices = host_indices(plan, failed);
-    let (cluster, failure) = (&answers.cluster, answers.failure(&indices, effort));
+    let (cluster, failure) = (&assessment.cluster, assessment.failure(&indices, effort));
     let mut hosts = Vec::new();
     let current_hosts = |vm: &VmGroup| {
         (0..vm.count).map(|member| vm.current_host(member).unwrap_or_default().to_owned()).collect()
@@ -72,7 +72,7 @@ fn simulate_together(
     for (group, hosts) in plan.vms.iter_mut().zip(hosts_by_group) {
         move_to(group, &hosts);
     }
-    let stop = answers.checks_lost_with(&indices).into_iter().next();
+    let stop = assessment.checks_lost_with(&indices).into_iter().next();
     Ok(Restarts { stop: stop.filter(|_| failure.best_case.stops()), failure, hosts })
 }
 

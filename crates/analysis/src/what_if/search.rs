@@ -5,7 +5,7 @@
 
 use std::cell::OnceCell;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::addition::existing_hosts;
 use headroom_assess::scheduler::filling::Filling;
 use headroom_assess::scheduler::search::Search;
@@ -38,9 +38,9 @@ pub(super) struct ChangeSearch<'a> {
     /// The plan before the first move, without the new VMs.
     start: Plan,
     /// The assessment of `start`.
-    answers: Answers,
+    assessment: Assessment,
     /// The same with the new VMs, which have no host. `None` if there are none.
-    extended: Option<(Plan, Answers)>,
+    extended: Option<(Plan, Assessment)>,
     filled: OnceCell<Option<Placement>>,
 }
 
@@ -55,11 +55,11 @@ impl<'a> ChangeSearch<'a> {
         if !edited.new_vms.is_empty() {
             let mut plan = start.clone();
             plan.vms.extend(edited.new_vms.iter().cloned());
-            let answers = assess_briefly(&plan, baseline.effort)?;
-            extended = Some((plan, answers));
+            let assessment = assess_briefly(&plan, baseline.effort)?;
+            extended = Some((plan, assessment));
         }
         Ok(ChangeSearch {
-            answers: assess_briefly(&start, baseline.effort)?,
+            assessment: assess_briefly(&start, baseline.effort)?,
             baseline,
             request,
             edited,
@@ -70,10 +70,10 @@ impl<'a> ChangeSearch<'a> {
     }
 
     /// The plan with all VMs to place, and its assessment.
-    fn with_new_vms(&self) -> (&Plan, &Answers) {
+    fn with_new_vms(&self) -> (&Plan, &Assessment) {
         match &self.extended {
-            Some((plan, answers)) => (plan, answers),
-            None => (&self.start, &self.answers),
+            Some((plan, assessment)) => (plan, assessment),
+            None => (&self.start, &self.assessment),
         }
     }
 
@@ -111,7 +111,7 @@ impl<'a> ChangeSearch<'a> {
         if !best.needs_remedy() {
             return Ok(best);
         }
-        let moved = self.with_moves(self.answers.cluster.failures).ok();
+        let moved = self.with_moves(self.assessment.cluster.failures).ok();
         let moved = moved.map(|proposal| self.evaluate(Some(proposal), None)).transpose()?;
         match moved.filter(WhatIf::is_possible) {
             Some(moved)
@@ -131,19 +131,19 @@ impl<'a> ChangeSearch<'a> {
 
     /// The result of the scheduled drain, after which any new VMs are added. `None` if that fails.
     fn after_drain(&self, drain: &ScheduledDrain) -> Result<Option<WhatIf>, Problem> {
-        let Some(mut proposal) = drain.proposal(&self.answers.cluster) else {
+        let Some(mut proposal) = drain.proposal(&self.assessment.cluster) else {
             return Ok(None);
         };
         if let Some((_, extended)) = &self.extended {
-            let drained = placed(&self.start, &self.answers.cluster, &proposal.placement);
+            let drained = placed(&self.start, &self.assessment.cluster, &proposal.placement);
             let next = ChangeSearch::new(self.baseline, self.request, self.edited, drained)?;
             let Some(added) = next.direct_proposal().filter(|added| added.moves.steps.is_empty())
             else {
                 return Ok(None);
             };
-            let (_, next_answers) = next.with_new_vms();
+            let (_, next_assessment) = next.with_new_vms();
             proposal.placement =
-                existing_part(&extended.cluster, &next_answers.cluster, &added.placement);
+                existing_part(&extended.cluster, &next_assessment.cluster, &added.placement);
         }
         let result = self.evaluate(Some(proposal), None)?;
         // After a retirement the VMs stay where they are, so the platform's choice must pass.
@@ -158,11 +158,15 @@ impl<'a> ChangeSearch<'a> {
 
     /// The placement with each new VM on the host with the most free memory, if every step passes.
     /// `existing` has the hosts of the other VMs.
-    fn fill_emptiest_hosts(&self, answers: &Answers, existing: &Placement) -> Option<Placement> {
+    fn fill_emptiest_hosts(
+        &self,
+        assessment: &Assessment,
+        existing: &Placement,
+    ) -> Option<Placement> {
         let (plan, effort) = (self.with_new_vms().0, self.baseline.effort);
-        let start = existing_hosts(&self.answers.cluster, existing, &answers.cluster);
+        let start = existing_hosts(&self.assessment.cluster, existing, &assessment.cluster);
         let count = start.0.iter().filter(|host| host.is_none()).count();
-        let filling = Filling::new(&answers.simulator, &answers.cluster, start);
+        let filling = Filling::new(&assessment.simulator, &assessment.cluster, start);
         let passing = budget::separate(budget::limit(effort), || {
             filling.passing_count(effort.to_decide(plan))
         });
@@ -173,23 +177,23 @@ impl<'a> ChangeSearch<'a> {
     fn on_emptiest_hosts(&self) -> Option<&Placement> {
         let fill = || {
             let stays = self.edited.targets.is_empty() && self.edited.departures.is_empty();
-            let (_, answers) = self.extended.as_ref().filter(|_| stays)?;
-            self.fill_emptiest_hosts(answers, &self.answers.placement)
+            let (_, assessment) = self.extended.as_ref().filter(|_| stays)?;
+            self.fill_emptiest_hosts(assessment, &self.assessment.placement)
         };
         self.filled.get_or_init(fill).as_ref()
     }
 
     /// Whether the new VMs pass only on the hosts that they have in this placement.
     fn needs_chosen_hosts(&self, placement: &Placement) -> bool {
-        let Some((_, answers)) = &self.extended else {
+        let Some((_, assessment)) = &self.extended else {
             return false;
         };
-        let existing = existing_part(&self.answers.cluster, &answers.cluster, placement);
+        let existing = existing_part(&self.assessment.cluster, &assessment.cluster, placement);
         let stays = self.edited.targets.is_empty() && self.edited.departures.is_empty();
-        if stays && existing == self.answers.placement {
+        if stays && existing == self.assessment.placement {
             return self.on_emptiest_hosts().is_none();
         }
-        self.fill_emptiest_hosts(answers, &existing).is_none()
+        self.fill_emptiest_hosts(assessment, &existing).is_none()
     }
 
     /// Moves other VMs so that all run, or else corrects the obstacle.
@@ -213,17 +217,17 @@ impl<'a> ChangeSearch<'a> {
 
     /// Places only the VMs that are new, are requested to move, or must leave their hosts.
     fn direct_proposal(&self) -> Option<Proposal> {
-        let (plan, answers) = self.with_new_vms();
-        let (cluster, effort) = (&answers.cluster, self.baseline.effort.to_decide(plan));
+        let (plan, assessment) = self.with_new_vms();
+        let (cluster, effort) = (&assessment.cluster, self.baseline.effort.to_decide(plan));
         let mut found = self.on_emptiest_hosts().cloned();
         let has_unplaced = cluster.units.iter().any(|unit| unit.home.is_none());
         if found.is_none() && self.edited.targets.is_empty() && has_unplaced {
-            let search = Search::new(&answers.simulator, cluster, effort);
+            let search = Search::new(&assessment.simulator, cluster, effort);
             found = budget::shared(effort, || search.complete()).map(|found| found.placement);
         }
         let placement =
             found.or_else(|| requested_placement(plan, cluster, &self.edited.targets))?;
-        let moves = moves_of_existing(&self.answers, cluster, &placement)?;
+        let moves = moves_of_existing(&self.assessment, cluster, &placement)?;
         (moves.stuck.is_empty() && !placement.0.contains(&None))
             .then(|| Proposal::of_single_moves(placement, moves))
     }
@@ -232,7 +236,7 @@ impl<'a> ChangeSearch<'a> {
     fn with_moves(&self, failures: u32) -> Result<Proposal, NoRelocation> {
         let effort = self.baseline.effort;
         let found = budget::shared(effort, || {
-            relocate(self.with_new_vms().0, Some(&self.answers), failures, effort)
+            relocate(self.with_new_vms().0, Some(&self.assessment), failures, effort)
         })?;
         Ok(Proposal::of_single_moves(found.placement, found.moves.ok_or(NoRelocation::NoMoves)?))
     }
@@ -251,7 +255,7 @@ impl<'a> ChangeSearch<'a> {
             let is_off = |host| {
                 self.start
                     .host_index(host)
-                    .is_some_and(|host| !self.answers.cluster.host(HostIndex(host)).in_service)
+                    .is_some_and(|host| !self.assessment.cluster.host(HostIndex(host)).in_service)
             };
             if !down.contains(vm)
                 && self
@@ -274,7 +278,7 @@ impl<'a> ChangeSearch<'a> {
     }
 
     fn vms_on(&self, departure: Departure, is_selected: impl Fn(&Vm) -> bool) -> Vec<String> {
-        let cluster = &self.answers.cluster;
+        let cluster = &self.assessment.cluster;
         let remaining = (0..).map(VmIndex).zip(&cluster.vms).filter(|(_, vm)| {
             let host = self.start.vms[vm.group].current_host(vm.member).unwrap_or_default();
             is_selected(vm) && self.edited.departures.get(host) == Some(&departure)
@@ -288,17 +292,17 @@ impl<'a> ChangeSearch<'a> {
         proposal: Option<Proposal>,
         exact_plan: Option<&Plan>,
     ) -> Result<WhatIf, Problem> {
-        let (unplaced, answers) = self.with_new_vms();
+        let (unplaced, assessment) = self.with_new_vms();
         let lost_vms = [Departure::Retire, Departure::Fail]
             .map(|departure| self.stranded_vms(departure, false))
             .concat();
         let mut plan = match (exact_plan, &proposal) {
             (Some(exact_plan), _) => exact_plan.clone(),
             (_, Some(proposal)) => {
-                let mut moved = placed(unplaced, &answers.cluster, &proposal.placement);
+                let mut moved = placed(unplaced, &assessment.cluster, &proposal.placement);
                 super::preparations::apply(
                     &mut moved,
-                    &self.answers.cluster,
+                    &self.assessment.cluster,
                     &proposal.moves.steps,
                 );
                 moved
@@ -315,7 +319,8 @@ impl<'a> ChangeSearch<'a> {
         let mut result = WhatIf::new(self.baseline, self.request, &plan)?;
         let mut held = Vec::new();
         if let Some(proposal) = proposal.as_ref().filter(|_| !self.request.failed.is_empty())
-            && let Some((banned, vms)) = hold::ban_returns(&self.answers, &proposal.moves, &result)
+            && let Some((banned, vms)) =
+                hold::ban_returns(&self.assessment, &proposal.moves, &result)
         {
             let with_bans = WhatIf::new(self.baseline, self.request, &banned)?;
             if with_bans.is_possible() {
@@ -351,7 +356,7 @@ impl<'a> ChangeSearch<'a> {
     /// The steps of a proposal, or `None` if there are none.
     fn steps(&self, proposal: Proposal) -> Option<Steps> {
         let (mut moves, automatic_count) = (proposal.moves, proposal.automatic_count);
-        let cluster = &self.answers.cluster;
+        let cluster = &self.assessment.cluster;
         let placement = moves.leads_to(cluster);
         // A VM that is down counts as placed if it must share the host of one that runs, but it still needs a start.
         for (unit, from) in cluster.vms.iter().filter_map(|vm| vm.unit.zip(vm.off)) {
@@ -374,11 +379,11 @@ impl<'a> ChangeSearch<'a> {
             .any(|step| cluster.unit(step.unit).home == Some(step.from));
         (!moves.steps.is_empty()).then(|| Steps {
             plan: self.start.clone(),
-            answers: self.answers.clone(),
+            assessment: self.assessment.clone(),
             automatic_count,
             is_by_platform: proposal.is_by_platform,
             concurrency: proposal.concurrency,
-            passages: Passages::new(&self.start, &self.answers, &moves, &proposal.scheduled),
+            passages: Passages::new(&self.start, &self.assessment, &moves, &proposal.scheduled),
             held: Vec::new(),
             follow_other_changes: self.edited.changes_capacity,
             moves_others: moves_others && self.edited.targets.is_empty(),

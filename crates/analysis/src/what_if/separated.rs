@@ -25,7 +25,7 @@ pub(super) fn stop_separated_vms(
     let is_plain_drain = !drained.is_empty()
         && drained.len() == edited.departures.len()
         && edited.targets.is_empty();
-    let before = &baseline.answers.cluster;
+    let before = &baseline.assessment.cluster;
     if !is_plain_drain || before.exclusion_groups.is_empty() {
         return Ok(Vec::new());
     }

@@ -9,7 +9,7 @@ use crate::what_if::{Steps, WhatIf};
 
 /// Returns the moves, with a time filled in for starting each VM that HA would leave down.
 pub fn timed_moves(steps: &Steps) -> Vec<Move> {
-    let times = move_times(&steps.answers.cluster, &migration_times(&steps.plan));
+    let times = move_times(&steps.assessment.cluster, &migration_times(&steps.plan));
     let mut moves = steps.moves.steps.clone();
     for step in &mut moves {
         if [step.time.way, times[step.unit].way] == [MoveMethod::Start; 2] {

@@ -2,7 +2,7 @@
 //!
 //! Sources: Microsoft, "Removing servers in Storage Spaces Direct"; Broadcom KB 428941.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::{Check, CheckState};
 use headroom_model::base::words::counted;
 use headroom_model::model::{CheckKind, Protection, StorageKind};
@@ -10,7 +10,7 @@ use headroom_model::settings::choices::Choice;
 use headroom_solver::survival::storage::Pool;
 
 /// The failed check for the first pool that a change takes below its minimum.
-pub(super) fn violation(before: &Answers, after: &Answers) -> Option<Check> {
+pub(super) fn violation(before: &Assessment, after: &Assessment) -> Option<Check> {
     let old_pools = &before.ground.data.as_ref()?.pools;
     let mut pools = old_pools.iter().zip(&after.ground.data.as_ref()?.pools);
     let (_, pool) = pools.find(|(old, new)| falls_below_minimum(old, new))?;

@@ -112,7 +112,7 @@ fn with_large_vms(seed: u64) -> Plan {
 fn assert_same_moves(analysis: &Analysis, fix: &Action, seed: u64) {
     let change = analysis.overview().unwrap().placement();
     let change = change.unwrap_or_else(|cause| panic!("seed {seed}: {cause:?}"));
-    assert_eq!(change.answers().placement, fix.then.answers.placement, "seed {seed}");
+    assert_eq!(change.assessment().placement, fix.then.assessment.placement, "seed {seed}");
     let targets =
         |moves: &Moves| Vec::from_iter(moves.steps.iter().map(|step| (step.unit, step.to)));
     let layout = Vec::from_iter(fix.fixes().filter(|fix| fix.changes_layout()));

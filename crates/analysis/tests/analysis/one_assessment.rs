@@ -37,10 +37,10 @@ fn split_steps(analysis: &Analysis) -> (u64, u64) {
 }
 
 /// Whether the start order is unknown, and every restart succeeds in the order by name.
-fn fails_only_by_order(answers: &headroom_assess::assess::Answers) -> bool {
-    let (simulator, cluster) = (&answers.simulator, &answers.cluster);
+fn fails_only_by_order(assessment: &headroom_assess::assess::Assessment) -> bool {
+    let (simulator, cluster) = (&assessment.simulator, &assessment.cluster);
     let recovers =
-        |host| simulator.predict(cluster, answers.assumed_placement(), &[host]).succeeds();
+        |host| simulator.predict(cluster, assessment.assumed_placement(), &[host]).succeeds();
     simulator.start_order_assumption().is_some() && cluster.hosts_in_service().all(recovers)
 }
 
@@ -65,7 +65,7 @@ fn overviews_of_ordinary_plans_stay_within_their_step_limits() {
         larger.extend((larger_steps > 0).then(|| (larger_steps, name.clone())));
         let group = match analysis.overview().unwrap().headroom() {
             Some(_) => &mut recovering,
-            None if fails_only_by_order(analysis.overview().unwrap().answers()) => &mut by_order,
+            None if fails_only_by_order(analysis.overview().unwrap().assessment()) => &mut by_order,
             None => &mut others,
         };
         group.push((steps, name));
@@ -112,17 +112,22 @@ fn extras_change_neither_the_summary_nor_the_placement() {
         let plan = varied_plan(seed);
         let analysis = analyze(&plan);
         let overview = analysis.overview().unwrap();
-        let (answers, evidence) = (overview.answers(), overview.capacity_evidence());
-        assert_eq!(answers.summary(), answers.summary_in(evidence.levels), "seed {seed}");
-        let separate = assess_fully(&plan, analysis.effort()).answers.unwrap();
+        let (assessment, evidence) = (overview.assessment(), overview.capacity_evidence());
+        assert_eq!(assessment.summary(), assessment.summary_in(evidence.levels), "seed {seed}");
+        let separate = assess_fully(&plan, analysis.effort()).assessment.unwrap();
         assert_eq!(
-            (answers, evidence.levels, evidence.variants, evidence.best_case),
-            (&separate.answers, &separate.levels[..], &separate.variants[..], &separate.best_case),
+            (assessment, evidence.levels, evidence.variants, evidence.best_case),
+            (
+                &separate.assessment,
+                &separate.levels[..],
+                &separate.variants[..],
+                &separate.best_case
+            ),
             "seed {seed}"
         );
-        let decided_levels = answers.capacity_only().levels.len();
+        let decided_levels = assessment.capacity_only().levels.len();
         assert!(
-            decided_levels <= answers.target() as usize + 1 && evidence.levels.len() > 3,
+            decided_levels <= assessment.target() as usize + 1 && evidence.levels.len() > 3,
             "seed {seed}"
         );
     }
@@ -162,7 +167,7 @@ fn the_brief_count_is_exact_or_a_lower_bound_beyond_the_next_failure() {
         let analysis = analyze(&plan);
         let (brief, exact) =
             (analysis.overview().unwrap().failures(), analysis.overview().unwrap().tolerance());
-        let target = analysis.overview().unwrap().answers().target();
+        let target = analysis.overview().unwrap().assessment().target();
         if brief.count() != exact.count() {
             assert!(brief.is_lower_bound() && brief.count() < exact.count(), "seed {seed}");
             assert!(brief.count() > Some(target), "seed {seed}");
@@ -178,10 +183,10 @@ fn balancing_keeps_the_headroom_and_undoes_no_repair() {
     for seed in seeds(&[], 240) {
         let original = if seed % 2 == 0 { varied_plan(seed) } else { mid_sized_plan(seed, 85) };
         let first = analyze(&original);
-        let Some(answers) = first
+        let Some(assessment) = first
             .overview()
-            .map(|overview| overview.answers())
-            .filter(|answers| answers.is_placement_known())
+            .map(|overview| overview.assessment())
+            .filter(|assessment| assessment.is_placement_known())
         else {
             continue;
         };
@@ -205,7 +210,7 @@ fn balancing_keeps_the_headroom_and_undoes_no_repair() {
             .moves
             .steps
             .iter()
-            .find(|step| answers.placement.host_of(step.unit) == Some(step.to));
+            .find(|step| assessment.placement.host_of(step.unit) == Some(step.to));
         assert_eq!(undone, None, "seed {seed}");
     }
     assert!(repairs > 0 && balanced > 0, "{repairs} repairs, {balanced} balanced");

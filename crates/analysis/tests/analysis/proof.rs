@@ -80,11 +80,11 @@ struct VerifiedProof {
 /// Exports the plan's infeasibility proof and asserts that VeriPB accepts it. Returns `None` if the
 /// plan is not refuted, or only by exhaustive search, which has no exportable proof.
 fn verified_proof(plan: &Plan, name: &str, dir: &TempDir) -> Option<VerifiedProof> {
-    let answers = assess_fully(plan, Effort::THOROUGH).answers?;
-    let Answer::Impossible(refutation) = answers.best_case.planned.clone() else {
+    let assessment = assess_fully(plan, Effort::THOROUGH).assessment?;
+    let Answer::Impossible(refutation) = assessment.best_case.planned.clone() else {
         return None;
     };
-    let cluster = answers.cluster.with_merged_affinity();
+    let cluster = assessment.cluster.with_merged_affinity();
     let formula = Formula::new(&cluster, &refutation.failed);
     let text = formula.text();
     let Some(proof) = derivation(&formula, &refutation.reason) else {
@@ -133,9 +133,9 @@ fn with_larger_hosts(plan: &Plan, failed: &[HostIndex]) -> Option<String> {
         host.memory = Memory::from_kib(host.memory.kib() * 64);
         host.cores *= 64;
     }
-    let answers = assess_fully(&larger, Effort::QUICK).answers?;
-    let is_placed = matches!(answers.best_case.planned, Answer::Placed(_));
-    is_placed.then(|| Formula::new(&answers.cluster.with_merged_affinity(), failed).text())
+    let assessment = assess_fully(&larger, Effort::QUICK).assessment?;
+    let is_placed = matches!(assessment.best_case.planned, Answer::Placed(_));
+    is_placed.then(|| Formula::new(&assessment.cluster.with_merged_affinity(), failed).text())
 }
 
 /// Corrupts the proof by changing its divisors. Returns `None` if it has no division.
@@ -239,13 +239,13 @@ fn formula_of_a_feasible_plan_is_satisfiable() {
     for seed in seeds {
         let mut random = Random::new(seed ^ 0x0b5);
         let plan = Case::with_all_fields(&mut random, false).plan();
-        let Some(answers) = assess_fully(&plan, Effort::THOROUGH).answers else {
+        let Some(assessment) = assess_fully(&plan, Effort::THOROUGH).assessment else {
             continue;
         };
-        if !matches!(answers.best_case.planned, Answer::Placed(_)) {
+        if !matches!(assessment.best_case.planned, Answer::Placed(_)) {
             continue;
         }
-        let cluster = answers.cluster.with_merged_affinity();
+        let cluster = assessment.cluster.with_merged_affinity();
         let units = cluster.failure_units.iter().map(|unit| unit.hosts.clone());
         // Each failure unit alone, and then no failure.
         let failures = units.filter(|_| cluster.failures > 0).chain([Vec::new()]);
@@ -324,8 +324,8 @@ fn small_proof_matches_the_documentation() {
     let vm = VmGroup { count: 3, ..VmGroup::new("vm", Memory::from_gib(6), 1) };
     let plan =
         Plan { hosts: vec![host], vms: vec![vm], ..Plan::empty("Small", PlatformId::KvmPacemaker) };
-    let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
-    let infeasibility = refutation(answers.capacity_only()).unwrap();
+    let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
+    let infeasibility = refutation(assessment.capacity_only()).unwrap();
     assert!(matches!(infeasibility.reason, Reason::Prices(_)), "{infeasibility:?}");
     let export = |kind| exported(&plan, kind, Effort::THOROUGH).unwrap();
     let (formula, proof) = (export("formula"), export("proof"));

@@ -15,7 +15,7 @@ use headroom_model::units::{BitRate, Memory};
 use headroom_output::export::markdown;
 use headroom_text::report::summary::sections;
 
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 
 mod described;
 mod every_check;
@@ -26,7 +26,7 @@ mod ports;
 
 /// The state of check `code`, or `None` if it does not apply to the plan.
 fn state(plan: &Plan, code: &str) -> Option<State> {
-    let findings = readiness(plan, &answers(plan));
+    let findings = readiness(plan, &assessment(plan));
     let finding = findings.into_iter().find(|finding| finding.check.code == code);
     finding.map(|finding| finding.state)
 }
@@ -126,7 +126,7 @@ fn evaluates_hardware_and_host_checks() {
         plan.hosts.iter_mut().for_each(|host| host.reserve = None);
     };
     assert_state("N5", &plan, no_default_reserve, Some(State::NotTold));
-    let outcomes = answers(&plan).answers.migration;
+    let outcomes = assessment(&plan).assessment.migration;
     assert!(outcomes.iter().all(|times| matches!(times.live, Some(Outcome::Converged(_)))));
 }
 

@@ -222,7 +222,8 @@ fn hyper_v_stops_a_low_priority_vm_to_start_another() {
         overview(&plan).contains("stops running VMs of a lower priority, such as v1, to start v0.")
     );
     let analysis = analyze(&plan);
-    let result = analysis.overview().unwrap().answers().failure(&[HostIndex(0)], analysis.effort());
+    let result =
+        analysis.overview().unwrap().assessment().failure(&[HostIndex(0)], analysis.effort());
     assert_eq!(result.down, [VmIndex(1)]);
     assert_eq!(Vec::from_iter(result.expected.restarted()), [(VmIndex(0), HostIndex(1))]);
 }

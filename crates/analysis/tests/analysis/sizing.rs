@@ -42,7 +42,7 @@ fn first_design(plan: &Plan, request: &Request) -> Design {
 fn assert_passes(design: &Design) {
     for plan in &design.clusters {
         let analysis = headroom_analysis::analysis::Analysis::new(plan, Effort::QUICK);
-        let summary = analysis.overview().unwrap().answers().summary();
+        let summary = analysis.overview().unwrap().assessment().summary();
         let is_standalone = summary.status == SummaryStatus::NotApplicable;
         let is_import_gap = |check: &headroom_assess::assess::checks::Check| {
             plan.import_notes.iter().any(|note| note.check == check.kind)

@@ -20,7 +20,7 @@ use super::checks::cpu::vcpus_and_cores;
 use super::checks::{Check, OneMore};
 use super::completion::complete_placement;
 use super::memory_target::exceeded_target;
-use super::{Answers, Basis, TestedPlacement, assess_checks};
+use super::{Assessment, Basis, TestedPlacement, assess_checks};
 use crate::scheduler::filling::Filling;
 use crate::scheduler::search::Search;
 use crate::scheduler::{RestartCheck, RestartState, Simulator};
@@ -104,14 +104,14 @@ fn set_homes(cluster: &mut Cluster, placement: &Placement) {
 
 /// Tests additions to one assessed plan.
 pub(super) struct Addition<'a> {
-    before: &'a Answers,
+    before: &'a Assessment,
     /// The plan with the probe VMs as its last group.
     plan: Plan,
     effort: Effort,
 }
 
 impl<'a> Addition<'a> {
-    pub(super) fn new(plan: &Plan, before: &'a Answers, effort: Effort) -> Addition<'a> {
+    pub(super) fn new(plan: &Plan, before: &'a Assessment, effort: Effort) -> Addition<'a> {
         Addition { before, plan: with_probes(plan, 1), effort: effort.to_decide(plan) }
     }
 
@@ -141,7 +141,7 @@ impl<'a> Addition<'a> {
     }
 
     /// The results for a placement, before any failure is tested.
-    fn untested(&self, extended: Extended, mut placement: Placement) -> Answers {
+    fn untested(&self, extended: Extended, mut placement: Placement) -> Assessment {
         let Extended { mut cluster, simulator, problems } = extended;
         let mut reason = None;
         if placement.0.contains(&None) {
@@ -150,7 +150,7 @@ impl<'a> Addition<'a> {
         set_homes(&mut cluster, &placement);
         let tested =
             TestedPlacement { basis: Basis::Given, placement, reason, audit_violation: None };
-        let mut after = Answers::untested(&self.plan, simulator, cluster, tested, problems);
+        let mut after = Assessment::untested(&self.plan, simulator, cluster, tested, problems);
         after.findings.relocate(&self.plan, &after.cluster);
         after
     }
@@ -197,7 +197,7 @@ impl<'a> Addition<'a> {
         self.exceeded_limit(&after)
     }
 
-    fn test_failures(&self, after: &mut Answers) {
+    fn test_failures(&self, after: &mut Assessment) {
         let added = after.cluster.vms.len() - self.before.cluster.vms.len();
         after.restart = after.simulator.check_additions(&after.cluster, &after.placement, added);
         // If the restart check does not pass, the capacity only decides how the limit is worded.
@@ -227,7 +227,7 @@ impl<'a> Addition<'a> {
     }
 
     /// The results with this many more VMs, if those without a current host are spread evenly again.
-    fn after_spreading(&mut self, count: u32) -> Option<Answers> {
+    fn after_spreading(&mut self, count: u32) -> Option<Assessment> {
         self.plan.vms.last_mut()?.count = count;
         self.with_budget(|addition| assess_checks(&addition.plan, addition.effort).ok())
     }
@@ -274,7 +274,7 @@ impl<'a> Addition<'a> {
         }
     }
 
-    fn exceeded_limit(&self, after: &Answers) -> Option<HeadroomLimit> {
+    fn exceeded_limit(&self, after: &Assessment) -> Option<HeadroomLimit> {
         if let Some(target) = exceeded_target(&self.plan, &after.cluster) {
             return Some(HeadroomLimit::MemoryTarget(target));
         }
@@ -291,7 +291,7 @@ impl<'a> Addition<'a> {
     }
 }
 
-impl Answers {
+impl Assessment {
     /// Whether the cluster recovers, but no VM can be added without another change.
     pub fn is_full(&self) -> bool {
         self.findings.one_more == OneMore::Nowhere

@@ -10,7 +10,7 @@ use headroom_solver::placement::{self, Answer, Headroom};
 use headroom_solver::survival::Verdict;
 
 use super::blocking_rules::{self, BlockingRules};
-use super::{Answers, Basis, soft_affinity};
+use super::{Assessment, Basis, soft_affinity};
 
 /// The solver's best placement, and the headroom by capacity alone. The other checks may allow less.
 #[derive(Debug, Clone, PartialEq)]
@@ -44,14 +44,14 @@ impl BestCase {
     }
 
     /// Continues the short search that the status needed, and finds both bounds of the headroom.
-    pub fn search(plan: &Plan, answers: &Answers, effort: Effort) -> BestCase {
+    pub fn search(plan: &Plan, assessment: &Assessment, effort: Effort) -> BestCase {
         budget::within(budget::verdict_limit(effort), || {
-            let (cluster, mut best) = (&answers.cluster, answers.best_case.clone());
-            if may_find_better_placement(answers) {
+            let (cluster, mut best) = (&assessment.cluster, assessment.best_case.clone());
+            if may_find_better_placement(assessment) {
                 let (planned, violation) =
                     placement::plan_checked(cluster, cluster.failures, effort);
                 let warning = violation.map(|violation| audit::withheld("A placement", &violation));
-                best.warning = warning.filter(|warning| !answers.warnings.contains(warning));
+                best.warning = warning.filter(|warning| !assessment.warnings.contains(warning));
                 if planned != Answer::Undecided {
                     best.planned = soft_affinity::improve_placement(plan, cluster, planned, effort);
                 }
@@ -66,12 +66,12 @@ impl BestCase {
 }
 
 /// Whether a longer search may find a better placement than the current one, or a better proof.
-fn may_find_better_placement(answers: &Answers) -> bool {
-    let is_given = answers.basis == Basis::Given;
-    match &answers.best_case.planned {
-        Answer::Placed(planned) => is_given && planned.placement == answers.placement,
+fn may_find_better_placement(assessment: &Assessment) -> bool {
+    let is_given = assessment.basis == Basis::Given;
+    match &assessment.best_case.planned {
+        Answer::Placed(planned) => is_given && planned.placement == assessment.placement,
         // The full search tries the proofs that name a failure first.
         Answer::Impossible(proof) => matches!(proof.reason, Reason::NoPlacement { .. }),
-        Answer::Undecided => is_given && answers.capacity().0 == Verdict::Fails,
+        Answer::Undecided => is_given && assessment.capacity().0 == Verdict::Fails,
     }
 }

@@ -6,15 +6,15 @@ use headroom_solver::cluster::{Cluster, Placement};
 use headroom_solver::placement::Answer;
 use headroom_solver::survival::{self, PlacementState, QuorumAndStorage, Verdict};
 
-use super::{Answers, Basis, assess};
+use super::{Assessment, Basis, assess};
 
-impl Answers {
+impl Assessment {
     /// Returns the results for the failure of any one site, or `None` if there are fewer than two
     /// sites.
     ///
     /// They describe the tested placement. If Headroom chose that placement and it is not proved to
     /// survive, the plan is assessed again with sites as the failure unit.
-    pub fn by_site(&self, plan: &Plan, effort: Effort) -> Option<Answers> {
+    pub fn by_site(&self, plan: &Plan, effort: Effort) -> Option<Assessment> {
         let tested = self.with_site_failures(plan, effort)?;
         if self.basis == Basis::Given || tested.capacity_only().verdict_on(1) == Verdict::Survives {
             return Some(tested);
@@ -26,7 +26,7 @@ impl Answers {
     }
 
     /// The results of site failures for the tested placement, whether current or proposed.
-    pub fn with_site_failures(&self, plan: &Plan, effort: Effort) -> Option<Answers> {
+    pub fn with_site_failures(&self, plan: &Plan, effort: Effort) -> Option<Assessment> {
         if plan.sites().len() < 2 {
             return None;
         }
@@ -35,15 +35,15 @@ impl Answers {
         let placement: &Placement = &self.placement;
         let mut state = PlacementState::new(&cluster, placement);
         state.homeless_reason.clone_from(&self.homeless_reason);
-        let mut answers = Answers {
+        let mut assessment = Assessment {
             levels: vec![survival::level(&state, 1, effort)],
             ground: QuorumAndStorage::from_cluster(&cluster),
             cluster,
             ..self.clone()
         };
         // The planned placement applies only to the plan's original target.
-        answers.best_case.planned = Answer::Undecided;
-        answers.evaluate_checks(plan, &[], effort);
-        Some(answers)
+        assessment.best_case.planned = Answer::Undecided;
+        assessment.evaluate_checks(plan, &[], effort);
+        Some(assessment)
     }
 }

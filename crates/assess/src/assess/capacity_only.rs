@@ -8,7 +8,7 @@ use headroom_solver::survival::{self, Level, PlacementState, Verdict};
 
 use super::checks::{CheckState, Summary, SummaryStatus};
 use super::variants::Variant;
-use super::{Answers, BestCase, CapacityLevels};
+use super::{Assessment, BestCase, CapacityLevels};
 
 /// Reads an assessment by capacity, quorum and storage alone.
 ///
@@ -17,7 +17,7 @@ use super::{Answers, BestCase, CapacityLevels};
 #[derive(Debug, Clone, Copy)]
 pub struct CapacityOnly<'a> {
     /// The assessment, which has the cluster and the tested placement.
-    pub answers: &'a Answers,
+    pub assessment: &'a Assessment,
     /// The capacity results of the tested placement, by ascending number of failures.
     pub levels: &'a [Level],
     /// The results under other ways to count demand.
@@ -26,11 +26,11 @@ pub struct CapacityOnly<'a> {
     pub best_case: &'a BestCase,
 }
 
-impl Answers {
+impl Assessment {
     /// The capacity results that the status needed. The levels end at the target.
     pub fn capacity_only(&self) -> CapacityOnly<'_> {
         CapacityOnly {
-            answers: self,
+            assessment: self,
             levels: &self.levels,
             variants: &[],
             best_case: &self.best_case,
@@ -65,28 +65,28 @@ impl<'a> CapacityOnly<'a> {
 
     /// The failures that another placement of the same VMs tolerates.
     pub fn tolerated_by(self, placement: &Placement, effort: Effort) -> Option<u32> {
-        let state = PlacementState::new(&self.answers.cluster, placement);
+        let state = PlacementState::new(&self.assessment.cluster, placement);
         // Only levels that survive matter, and neither samples nor counts can show that.
         let effort = Effort { samples: false, counts: false, failures: 0, ..effort };
-        self.answers.tolerated_in(&survival::levels(&state, effort))
+        self.assessment.tolerated_in(&survival::levels(&state, effort))
     }
 
     /// [`CapacityOnly::tolerated`], but below the target if a check of `summary` fails, and zero
     /// without HA.
     pub fn tolerated_given(self, summary: &Summary) -> Option<u32> {
-        let (answers, tolerated) = (self.answers, self.tolerated()?);
-        let lacks_ha = answers.findings.ha.blocker.is_some()
+        let (assessment, tolerated) = (self.assessment, self.tolerated()?);
+        let lacks_ha = assessment.findings.ha.blocker.is_some()
             || summary.state(CheckKind::Ha) == CheckState::Fail;
         Some(match summary.status {
             _ if lacks_ha => 0,
-            SummaryStatus::NotSafe => tolerated.min(answers.target().saturating_sub(1)),
+            SummaryStatus::NotSafe => tolerated.min(assessment.target().saturating_sub(1)),
             _ => tolerated,
         })
     }
 
     /// Whether capacity, quorum and storage all survive the failures of a level.
     pub fn verdict(self, level: &Level) -> Verdict {
-        self.answers.ground.after(level.failures).and(self.capacity_verdict(level))
+        self.assessment.ground.after(level.failures).and(self.capacity_verdict(level))
     }
 
     /// Whether this number of failures is survived. Without a level for it, failure is inferred if
@@ -116,18 +116,18 @@ impl<'a> CapacityOnly<'a> {
     pub fn refuted(self) -> Option<u32> {
         let min_failures = match &self.best_case.planned {
             Answer::Impossible(refutation) if refutation.is_without_failure() => 0,
-            Answer::Impossible(_) => self.answers.target(),
+            Answer::Impossible(_) => self.assessment.target(),
             Answer::Placed(_) | Answer::Undecided => return None,
         };
-        (!self.answers.cluster.violates_start_conditions()).then_some(min_failures)
+        (!self.assessment.cluster.violates_start_conditions()).then_some(min_failures)
     }
 
     /// The summary of all checks. Its headline states the target as a minimum, unless these levels
     /// rule out one failure more.
     pub fn uncounted_summary(self) -> Summary {
-        let (answers, target) = (self.answers, self.answers.target());
-        let may_tolerate_more = (target as usize + 1) < answers.cluster.failure_units.len()
+        let (assessment, target) = (self.assessment, self.assessment.target());
+        let may_tolerate_more = (target as usize + 1) < assessment.cluster.failure_units.len()
             && self.verdict_on(target + 1) != Verdict::Fails;
-        answers.summary_with_count(target, may_tolerate_more)
+        assessment.summary_with_count(target, may_tolerate_more)
     }
 }

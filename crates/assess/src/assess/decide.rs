@@ -16,7 +16,7 @@ use headroom_solver::validate;
 use super::checks::Check;
 use super::proposal::prefer_passing;
 use super::{
-    Answers, Basis, blocking_rules, questioned_hosts, restarts, soft_affinity, tested_placement,
+    Assessment, Basis, blocking_rules, questioned_hosts, restarts, soft_affinity, tested_placement,
 };
 use crate::migration::timeout;
 use crate::scheduler::{CheckedPlacement, Simulator};
@@ -26,7 +26,7 @@ use crate::scheduler::{CheckedPlacement, Simulator};
 /// # Errors
 ///
 /// Returns all problems, errors first, if the plan has errors or no host is in service.
-pub fn assess(plan: &Plan, effort: Effort) -> Result<Answers, Vec<Problem>> {
+pub fn assess(plan: &Plan, effort: Effort) -> Result<Assessment, Vec<Problem>> {
     assess_knowing(plan, effort, &[])
 }
 
@@ -35,7 +35,7 @@ pub fn assess_knowing(
     plan: &Plan,
     effort: Effort,
     checked: &[CheckedPlacement],
-) -> Result<Answers, Vec<Problem>> {
+) -> Result<Assessment, Vec<Problem>> {
     Decision::new(plan, effort, None, checked).run()
 }
 
@@ -45,11 +45,11 @@ pub fn assess_target(
     failures: u32,
     effort: Effort,
     checked: &[CheckedPlacement],
-) -> Result<Answers, Vec<Problem>> {
+) -> Result<Assessment, Vec<Problem>> {
     Decision::new(plan, effort, Some(failures), checked).run()
 }
 
-impl Answers {
+impl Assessment {
     /// Lets a job accept the hosts that may not belong to the cluster, if no check depends on them.
     pub(super) fn test_without_questioned_hosts(&mut self, plan: &Plan, effort: Effort) {
         let without = questioned_hosts::remove(plan).and_then(|plan| assess(&plan, effort).ok());
@@ -58,7 +58,7 @@ impl Answers {
                 && check.can_be_accepted()
                 && !self.summary().state(check.kind).is_acceptable()
         };
-        if without.is_some_and(|answers| answers.summary().concerns().all(is_known)) {
+        if without.is_some_and(|assessment| assessment.summary().concerns().all(is_known)) {
             self.findings.excuse_questioned_hosts();
         }
     }
@@ -92,37 +92,43 @@ impl<'a> Decision<'a> {
         }
     }
 
-    fn run(mut self) -> Result<Answers, Vec<Problem>> {
+    fn run(mut self) -> Result<Assessment, Vec<Problem>> {
         let validated = validate::check(self.plan);
         self.problems = validated.problems;
         let limit = budget::verdict_limit(self.full_effort);
         let Some(cluster) = validated.cluster else {
             return Err(self.problems);
         };
-        let answers = budget::within(limit, || self.answers(cluster));
-        Ok(Answers { warnings: self.problems, ..answers })
+        let assessment = budget::within(limit, || self.assessment(cluster));
+        Ok(Assessment { warnings: self.problems, ..assessment })
     }
 
-    fn answers(&mut self, cluster: Cluster) -> Answers {
+    fn assessment(&mut self, cluster: Cluster) -> Assessment {
         let (plan, simulator) = (self.plan, Simulator::new(self.plan, &cluster));
-        let mut answers = self.test_capacity(simulator, cluster, self.short_effort);
+        let mut assessment = self.test_capacity(simulator, cluster, self.short_effort);
         let is_provisional =
-            answers.best_case.planned == Answer::Undecided && answers.basis != Basis::Given;
-        let is_undecided = is_provisional || answers.capacity().0 == Verdict::Undecided;
+            assessment.best_case.planned == Answer::Undecided && assessment.basis != Basis::Given;
+        let is_undecided = is_provisional || assessment.capacity().0 == Verdict::Undecided;
         if is_undecided && self.short_effort != self.full_effort {
-            answers = self.test_capacity(answers.simulator, answers.cluster, self.full_effort);
+            assessment =
+                self.test_capacity(assessment.simulator, assessment.cluster, self.full_effort);
         }
-        let (cluster, effort) = (&answers.cluster, self.short_effort);
-        answers.best_case.headroom =
-            placement::headroom(cluster, cluster.failures, &answers.best_case.planned, effort);
-        answers.derive_results(plan, &self.checked, effort);
-        answers.test_without_questioned_hosts(plan, self.full_effort);
-        self.problems.extend(timeout::warnings(plan, &answers.migration));
-        answers
+        let (cluster, effort) = (&assessment.cluster, self.short_effort);
+        assessment.best_case.headroom =
+            placement::headroom(cluster, cluster.failures, &assessment.best_case.planned, effort);
+        assessment.derive_results(plan, &self.checked, effort);
+        assessment.test_without_questioned_hosts(plan, self.full_effort);
+        self.problems.extend(timeout::warnings(plan, &assessment.migration));
+        assessment
     }
 
     /// Plans a placement, selects the one to test, and computes its levels.
-    fn test_capacity(&mut self, simulator: Simulator, cluster: Cluster, effort: Effort) -> Answers {
+    fn test_capacity(
+        &mut self,
+        simulator: Simulator,
+        cluster: Cluster,
+        effort: Effort,
+    ) -> Assessment {
         let (planned, violation) = placement::plan_checked(&cluster, cluster.failures, effort);
         self.problems.extend(violation.map(|violation| audit::withheld("A placement", &violation)));
         let planned =
@@ -142,31 +148,31 @@ impl<'a> Decision<'a> {
         self.problems.extend(
             violation.map(|violation| audit::withheld("A completed placement", &violation)),
         );
-        let mut answers =
-            Answers::untested(self.plan, simulator, cluster, tested, self.problems.clone());
-        answers.best_case.planned = planned;
+        let mut assessment =
+            Assessment::untested(self.plan, simulator, cluster, tested, self.problems.clone());
+        assessment.best_case.planned = planned;
 
-        let state = answers.placement_state();
+        let state = assessment.placement_state();
         let mut levels = self.levels(&state, effort);
         // The next attempt may choose another placement, unless the plan specifies it.
         let is_final =
-            answers.basis == Basis::Given || answers.best_case.planned != Answer::Undecided;
+            assessment.basis == Basis::Given || assessment.best_case.planned != Answer::Undecided;
         if is_final && !is_last_attempt && needs_more_effort(&levels) {
             levels = self.levels(&state, self.full_effort);
         }
-        let may_adopt = answers.basis == Basis::Given || is_last_attempt;
+        let may_adopt = assessment.basis == Basis::Given || is_last_attempt;
         let adopts = may_adopt
-            && answers.best_case.planned == Answer::Undecided
+            && assessment.best_case.planned == Answer::Undecided
             && meets_target(&state, &levels);
         drop(state);
         if adopts {
             // The search found no placement, but the tested one meets the target.
-            let placement = answers.placement.clone();
-            answers.best_case.planned =
+            let placement = assessment.placement.clone();
+            assessment.best_case.planned =
                 Answer::Placed(Planned { placement, spares: Vec::new(), by_theorem: false });
         }
-        answers.levels = levels;
-        answers
+        assessment.levels = levels;
+        assessment
     }
 
     fn levels(&self, state: &PlacementState, effort: Effort) -> Vec<Level> {
@@ -195,7 +201,7 @@ fn meets_target(state: &PlacementState, levels: &[Level]) -> bool {
     levels.iter().any(survives) && state.is_legal()
 }
 
-impl Answers {
+impl Assessment {
     /// Derives the checks and the migration times from the placement and its levels.
     fn derive_results(&mut self, plan: &Plan, checked: &[CheckedPlacement], effort: Effort) {
         let (cluster, placement, levels) = (&self.cluster, &self.placement, &self.levels);

@@ -11,7 +11,7 @@ use headroom_solver::placement::Answer;
 use headroom_solver::survival::{self, Level, PlacementState, Verdict};
 
 use super::checks::{Check, Summary, SummaryStatus};
-use super::{Answers, Basis, BestCase};
+use super::{Assessment, Basis, BestCase};
 use crate::scheduler::{AscendingCheck, CheckedPlacement, RestartCheck, RestartState, even_spread};
 
 /// The steps for all numbers of failures beyond the target plus one.
@@ -29,10 +29,10 @@ pub struct FailureCount {
 }
 
 impl FailureCount {
-    /// Counts with the plan's own search budget, whatever the effort of `answers`.
-    pub fn new(plan: &Plan, answers: &Answers) -> FailureCount {
-        let placement = counted_placement(answers);
-        Ascent::new(plan, answers, placement.as_ref()).count(Some(FURTHER_STEPS))
+    /// Counts with the plan's own search budget, whatever the effort of `assessment`.
+    pub fn new(plan: &Plan, assessment: &Assessment) -> FailureCount {
+        let placement = counted_placement(assessment);
+        Ascent::new(plan, assessment, placement.as_ref()).count(Some(FURTHER_STEPS))
     }
 
     /// The most failures with which every check is known to pass. `None` if there are no VMs, or if
@@ -52,7 +52,7 @@ impl FailureCount {
     }
 }
 
-impl Answers {
+impl Assessment {
     /// The summary whose headline states the tolerated failures, as the overview of this plan does.
     pub fn counted_summary(&self, plan: &Plan) -> Summary {
         let summary = self.summary();
@@ -75,10 +75,10 @@ impl Answers {
 }
 
 /// The placement whose failures count. A plan without a current one passes only if its even spread does.
-pub(super) fn counted_placement(answers: &Answers) -> Option<Placement> {
-    match answers.basis {
-        Basis::Planned => even_spread(&answers.cluster),
-        _ => Some(answers.placement.clone()),
+pub(super) fn counted_placement(assessment: &Assessment) -> Option<Placement> {
+    match assessment.basis {
+        Basis::Planned => even_spread(&assessment.cluster),
+        _ => Some(assessment.placement.clone()),
     }
 }
 
@@ -90,7 +90,7 @@ enum End {
 
 /// Checks one placement for ever more failures.
 pub(super) struct Ascent<'a> {
-    answers: &'a Answers,
+    assessment: &'a Assessment,
     /// `None` if an even spread does not fit.
     tested: Option<Tested<'a>>,
 }
@@ -101,25 +101,33 @@ struct Tested<'a> {
     restarts: AscendingCheck<'a>,
     /// The plan and its results for the number of failures that is being checked.
     plan: Plan,
-    retargeted: Answers,
+    retargeted: Assessment,
     effort: Effort,
 }
 
 impl<'a> Ascent<'a> {
-    pub(super) fn new(plan: &Plan, answers: &'a Answers, placement: Option<&'a Placement>) -> Self {
+    pub(super) fn new(
+        plan: &Plan,
+        assessment: &'a Assessment,
+        placement: Option<&'a Placement>,
+    ) -> Self {
         let tested = placement.map(|placement| Tested {
             placement,
-            state: PlacementState::new(&answers.cluster, placement),
-            restarts: AscendingCheck::new(&answers.simulator, &answers.cluster, placement.clone()),
+            state: PlacementState::new(&assessment.cluster, placement),
+            restarts: AscendingCheck::new(
+                &assessment.simulator,
+                &assessment.cluster,
+                placement.clone(),
+            ),
             plan: plan.clone(),
-            retargeted: Answers {
+            retargeted: Assessment {
                 placement: placement.clone(),
-                best_case: BestCase { planned: Answer::Undecided, ..answers.best_case.clone() },
-                ..answers.clone()
+                best_case: BestCase { planned: Answer::Undecided, ..assessment.best_case.clone() },
+                ..assessment.clone()
             },
             effort: Effort::thorough(plan),
         });
-        Ascent { answers, tested }
+        Ascent { assessment, tested }
     }
 
     /// The restart check for this number of failures.
@@ -133,28 +141,28 @@ impl<'a> Ascent<'a> {
 
     /// Counts the failures. `steps` limits those beyond the target plus one.
     pub(super) fn count(&mut self, mut steps: Option<u64>) -> FailureCount {
-        let (answers, summary) = (self.answers, self.answers.summary());
-        let (target, units) = (answers.target(), answers.cluster.failure_units.len() as u32);
+        let (assessment, summary) = (self.assessment, self.assessment.summary());
+        let (target, units) = (assessment.target(), assessment.cluster.failure_units.len() as u32);
         let (mut count, last) = match summary.status {
             SummaryStatus::NotApplicable => (0, 0),
             status if status.recovers() => (target, units),
             _ => (0, target.saturating_sub(1)),
         };
-        let mut end = end_of(answers, &summary);
+        let mut end = end_of(assessment, &summary);
         while count < last
             && let Some(tested) = &mut self.tested
         {
             let steps = steps.as_mut().filter(|_| count > target);
             let limit = budget::verdict_limit(tested.effort);
             if let Err(found) =
-                budget::separate(limit, || tested.check(answers, count + 1, steps)).0
+                budget::separate(limit, || tested.check(assessment, count + 1, steps)).0
             {
                 end = Some(found);
                 break;
             }
             count += 1;
         }
-        let runs = !answers.cluster.vms.is_empty() && answers.runs_without_failure();
+        let runs = !assessment.cluster.vms.is_empty() && assessment.runs_without_failure();
         FailureCount {
             count: (runs || count > 0).then_some(count),
             is_lower_bound: matches!(end, Some(End::Undecided)),
@@ -167,10 +175,10 @@ impl<'a> Ascent<'a> {
 }
 
 /// The end of the count, if a check of this summary does not pass.
-fn end_of(answers: &Answers, summary: &Summary) -> Option<End> {
+fn end_of(assessment: &Assessment, summary: &Summary) -> Option<End> {
     let check = summary.limiting_concern()?;
     let is_search = matches!(check.kind, CheckKind::Capacity | CheckKind::Restart);
-    Some(if is_search && answers.is_over_budget() {
+    Some(if is_search && assessment.is_over_budget() {
         End::Undecided
     } else {
         End::Limit(check.clone())
@@ -181,11 +189,11 @@ impl Tested<'_> {
     /// Runs the checks for a number of failures, the cheapest first. The number below it must have passed.
     fn check(
         &mut self,
-        answers: &Answers,
+        assessment: &Assessment,
         failures: u32,
         mut steps: Option<&mut u64>,
     ) -> Result<(), End> {
-        self.retarget(answers, failures);
+        self.retarget(assessment, failures);
         let survived = Level::survived(&self.state, failures);
         let brief = Effort { steps: BRIEF_PACKING_STEPS, ..self.effort.to_decide(&self.plan) };
         let hardest = Effort { sets: 1, samples: true, ..brief };
@@ -206,7 +214,7 @@ impl Tested<'_> {
         let mut effort = self.effort;
         if let Some(steps) = steps {
             let sets = survival::test_count(&self.state, failures);
-            let cost = sets.saturating_mul(answers.cluster.vms.len() as u64);
+            let cost = sets.saturating_mul(assessment.cluster.vms.len() as u64);
             *steps = steps.checked_sub(cost).ok_or(End::Undecided)?;
             effort = Effort { sets: effort.sets, ..brief };
         }
@@ -219,11 +227,11 @@ impl Tested<'_> {
         self.evaluate(&level, restart)
     }
 
-    fn retarget(&mut self, answers: &Answers, failures: u32) {
+    fn retarget(&mut self, assessment: &Assessment, failures: u32) {
         self.plan.policy.tolerate = Some(failures);
         self.retargeted.cluster.failures = failures;
         self.retargeted.findings =
-            answers.findings.retargeted(&self.plan, &self.retargeted.cluster);
+            assessment.findings.retargeted(&self.plan, &self.retargeted.cluster);
     }
 
     fn evaluate(&mut self, level: &Level, restart: RestartCheck) -> Result<(), End> {
@@ -232,9 +240,9 @@ impl Tested<'_> {
     }
 
     fn summary(&mut self, level: &Level, restart: RestartCheck) -> Summary {
-        let answers = &mut self.retargeted;
-        (answers.levels, answers.restart) = (vec![level.clone()], restart);
-        answers.evaluate_tested_placement(&self.plan, self.effort.to_decide(&self.plan));
-        answers.summary()
+        let assessment = &mut self.retargeted;
+        (assessment.levels, assessment.restart) = (vec![level.clone()], restart);
+        assessment.evaluate_tested_placement(&self.plan, self.effort.to_decide(&self.plan));
+        assessment.summary()
     }
 }

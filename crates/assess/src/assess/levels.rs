@@ -5,7 +5,7 @@ use headroom_model::settings::Effort;
 use headroom_solver::packing::budget;
 use headroom_solver::survival::{self, Level, Verdict, deeper};
 
-use super::Answers;
+use super::Assessment;
 use super::variants::{Variant, variants};
 
 /// The capacity of the tested placement for each number of failures. Read it through
@@ -20,39 +20,39 @@ pub struct CapacityLevels {
 
 impl CapacityLevels {
     /// Continues beyond the target, and counts the failing scenarios within it.
-    pub fn search(plan: &Plan, answers: &Answers, effort: Effort) -> CapacityLevels {
+    pub fn search(plan: &Plan, assessment: &Assessment, effort: Effort) -> CapacityLevels {
         budget::within(budget::verdict_limit(effort), || {
-            let levels = all_levels(answers, effort, effort != effort.to_decide(plan));
-            CapacityLevels::with_variants(plan, answers, levels, effort)
+            let levels = all_levels(assessment, effort, effort != effort.to_decide(plan));
+            CapacityLevels::with_variants(plan, assessment, levels, effort)
         })
     }
 
     /// The level of the target alone.
-    pub fn at_target(plan: &Plan, answers: &Answers, effort: Effort) -> CapacityLevels {
+    pub fn at_target(plan: &Plan, assessment: &Assessment, effort: Effort) -> CapacityLevels {
         budget::within(budget::verdict_limit(effort), || {
-            let target = answers.target();
-            let known = answers.levels.iter().find(|level| level.failures == target).cloned();
+            let target = assessment.target();
+            let known = assessment.levels.iter().find(|level| level.failures == target).cloned();
             let level = known
-                .unwrap_or_else(|| survival::level(&answers.placement_state(), target, effort));
+                .unwrap_or_else(|| survival::level(&assessment.placement_state(), target, effort));
             let brief = effort.at_most(Effort::INTERACTIVE);
-            CapacityLevels::with_variants(plan, answers, vec![level], brief)
+            CapacityLevels::with_variants(plan, assessment, vec![level], brief)
         })
     }
 
     fn with_variants(
         plan: &Plan,
-        answers: &Answers,
+        assessment: &Assessment,
         levels: Vec<Level>,
         effort: Effort,
     ) -> CapacityLevels {
-        let tolerated = answers.tolerated_in(&levels);
-        CapacityLevels { variants: variants(plan, answers, tolerated, effort), levels }
+        let tolerated = assessment.tolerated_in(&levels);
+        CapacityLevels { variants: variants(plan, assessment, tolerated, effort), levels }
     }
 }
 
-fn all_levels(answers: &Answers, effort: Effort, recounts: bool) -> Vec<Level> {
-    let (state, mut levels) = (answers.placement_state(), answers.levels.clone());
-    levels.retain(|level| level.failures <= answers.target());
+fn all_levels(assessment: &Assessment, effort: Effort, recounts: bool) -> Vec<Level> {
+    let (state, mut levels) = (assessment.placement_state(), assessment.levels.clone());
+    levels.retain(|level| level.failures <= assessment.target());
     for level in &mut levels {
         if recounts && level.verdict == Verdict::Fails && !deeper::is_complete(level) {
             let counted = survival::level(&state, level.failures, effort);
@@ -66,11 +66,11 @@ fn all_levels(answers: &Answers, effort: Effort, recounts: bool) -> Vec<Level> {
     levels
 }
 
-impl Answers {
+impl Assessment {
     /// The assessment by which advice is ranked. If the target is survived, it also has the verdict of
     /// the next level.
     #[must_use]
-    pub fn with_next_level(mut self, effort: Effort) -> Answers {
+    pub fn with_next_level(mut self, effort: Effort) -> Assessment {
         let target = self.target();
         let is_survived =
             |level: &Level| level.failures == target && level.verdict == Verdict::Survives;

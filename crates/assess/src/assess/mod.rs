@@ -63,10 +63,10 @@ pub use restarts::downtimes_ignoring_capacity;
 
 /// The checks of a valid plan for its target, with the cluster and the placement that they describe.
 ///
-/// [`Answers::summary`] has the status. Figures that count fewer checks are in
-/// [`Answers::capacity_only`].
+/// [`Assessment::summary`] has the status. Figures that count fewer checks are in
+/// [`Assessment::capacity_only`].
 #[derive(Debug, Clone, PartialEq)]
-pub struct Answers {
+pub struct Assessment {
     /// The warnings about the plan.
     pub warnings: Vec<Problem>,
     /// The solver's integer model of the plan.
@@ -92,7 +92,7 @@ pub struct Answers {
     pub simulator: Simulator,
     /// Whether that scheduler restarts every VM of the tested placement.
     pub restart: RestartCheck,
-    /// The remaining inputs of [`Answers::summary`].
+    /// The remaining inputs of [`Assessment::summary`].
     pub findings: checks::Findings,
 }
 
@@ -115,7 +115,7 @@ pub enum Basis {
 /// # Errors
 ///
 /// Fails as [`assess`] does.
-pub fn assess_checks(plan: &Plan, effort: Effort) -> Result<Answers, Vec<Problem>> {
+pub fn assess_checks(plan: &Plan, effort: Effort) -> Result<Assessment, Vec<Problem>> {
     assess_checks_knowing(plan, effort, &[])
 }
 
@@ -124,7 +124,7 @@ pub fn assess_checks_knowing(
     plan: &Plan,
     effort: Effort,
     checked_placements: &[CheckedPlacement],
-) -> Result<Answers, Vec<Problem>> {
+) -> Result<Assessment, Vec<Problem>> {
     let validate::Checked { cluster, problems, .. } = validate::check(plan);
     let Some(cluster) = cluster else {
         return Err(problems);
@@ -140,9 +140,9 @@ pub fn assess_checks_knowing(
         None => tested_placement(&cluster, &Answer::Undecided),
     };
     let simulator = Simulator::new(plan, &cluster);
-    let mut answers = Answers::untested(plan, simulator, cluster, tested, problems);
-    answers.run_checks(plan, checked_placements, effort);
-    Ok(answers)
+    let mut assessment = Assessment::untested(plan, simulator, cluster, tested, problems);
+    assessment.run_checks(plan, checked_placements, effort);
+    Ok(assessment)
 }
 
 /// The placement to test, and how it was obtained.
@@ -216,7 +216,7 @@ fn applies_without_failure(cluster: &Cluster, refutation: &Refutation) -> bool {
     refutation.failed.is_empty() && !(is_exhaustive && may_depend_on_failure)
 }
 
-impl Answers {
+impl Assessment {
     /// Creates the initial results, before any search has run.
     fn untested(
         plan: &Plan,
@@ -224,8 +224,8 @@ impl Answers {
         cluster: Cluster,
         tested: TestedPlacement,
         warnings: Vec<Problem>,
-    ) -> Answers {
-        Answers {
+    ) -> Assessment {
+        Assessment {
             ground: QuorumAndStorage::from_cluster(&cluster),
             basis: tested.basis,
             placement: tested.placement,
@@ -252,7 +252,7 @@ impl Answers {
     /// The result of [`assess_checks`] for a plan that differs by what [`Cluster::relocate`] can
     /// follow. It reuses the memory of this one.
     #[must_use]
-    pub fn relocated(mut self, plan: &Plan, placement: &Placement, effort: Effort) -> Answers {
+    pub fn relocated(mut self, plan: &Plan, placement: &Placement, effort: Effort) -> Assessment {
         self.cluster.relocate(plan, placement);
         self.placement.clone_from(placement);
         self.ground = QuorumAndStorage::from_cluster(&self.cluster);
@@ -321,7 +321,7 @@ impl Answers {
     }
 
     /// The outcome when these hosts fail simultaneously with the given placement. Other hosts of
-    /// their fault domains stay up, unlike in [`Answers::fail_unit_in`].
+    /// their fault domains stay up, unlike in [`Assessment::fail_unit_in`].
     pub fn fail_in(
         &self,
         placement: &Placement,
@@ -367,7 +367,7 @@ impl Answers {
         )
     }
 
-    /// Like [`Answers::fail_unit_in`], with a `state` that was already prepared for `placement`.
+    /// Like [`Assessment::fail_unit_in`], with a `state` that was already prepared for `placement`.
     fn fail_unit_in_state(
         &self,
         state: &PlacementState,

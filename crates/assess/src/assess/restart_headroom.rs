@@ -16,7 +16,7 @@ use super::addition::{Addition, HeadroomLimit};
 use super::checks::cpu::{average_ratio_limit, vcpus_and_cores, vcpus_by_load};
 use super::checks::tiering::dram_margin;
 use super::memory_target::memory_margin;
-use super::{Answers, BestCase};
+use super::{Assessment, BestCase};
 use crate::scheduler::RestartState;
 
 /// The maximum number of VMs to add.
@@ -53,15 +53,15 @@ pub enum RestartLimit {
 
 impl BestCase {
     /// How many of the VMs that fit by capacity can be added with the restart check and the CPU check still passing.
-    pub fn restart_headroom(&self, plan: &Plan, answers: &Answers) -> RestartHeadroom {
+    pub fn restart_headroom(&self, plan: &Plan, assessment: &Assessment) -> RestartHeadroom {
         let max_vms = self.headroom.at_least;
-        let (vms, limit) = match answers.restart.state {
-            RestartState::Pass => answers.count_additions(plan, max_vms),
+        let (vms, limit) = match assessment.restart.state {
+            RestartState::Pass => assessment.count_additions(plan, max_vms),
             _ => (0, None),
         };
-        let [by_load, by_ratio] = answers.max_by_cpu(plan);
+        let [by_load, by_ratio] = assessment.max_by_cpu(plan);
         let limit = match limit {
-            _ if answers.restart.state != RestartState::Pass => RestartLimit::Restart,
+            _ if assessment.restart.state != RestartState::Pass => RestartLimit::Restart,
             _ if u64::from(vms) == by_load => RestartLimit::CpuLoad,
             _ if u64::from(vms) == by_ratio => RestartLimit::Cpu,
             Some(HeadroomLimit::Check(check) | HeadroomLimit::OverBudget(check))
@@ -75,7 +75,7 @@ impl BestCase {
     }
 }
 
-impl Answers {
+impl Assessment {
     /// How many VMs, up to `max_vms`, can be added one at a time to the host with the most free
     /// memory, and what one more exceeds.
     pub fn count_additions(&self, plan: &Plan, max_vms: u32) -> (u32, Option<HeadroomLimit>) {
@@ -89,7 +89,7 @@ impl Answers {
         addition.limit(vms + 1).or_else(|| addition.limit_when_typed(vms + 1))
     }
 
-    /// The count of [`Answers::count_additions`] alone.
+    /// The count of [`Assessment::count_additions`] alone.
     pub fn additions_up_to(&self, plan: &Plan, max_vms: u32) -> u32 {
         let max = if self.is_full() { 0 } else { self.max_additions(plan) };
         let mut addition = Addition::new(plan, self, Effort::thorough(plan));
@@ -158,8 +158,8 @@ impl Answers {
 }
 
 /// The VMs that fit by the sum of memory after the largest failure, by storage and by the platform's limits.
-fn max_by_capacity(answers: &Answers) -> u32 {
-    let (cluster, best_case) = (&answers.cluster, &answers.best_case.headroom);
+fn max_by_capacity(assessment: &Assessment) -> u32 {
+    let (cluster, best_case) = (&assessment.cluster, &assessment.best_case.headroom);
     if best_case.is_by_disks || best_case.platform_limit.is_some() || best_case.at_most == 0 {
         return best_case.at_most;
     }

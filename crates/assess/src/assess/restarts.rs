@@ -16,7 +16,7 @@ use headroom_solver::survival::{
     ClusterHealth, FailureOutcome, Health, Level, QuorumAndStorage, Verdict, VmOutcome,
 };
 
-use super::Answers;
+use super::Assessment;
 use crate::scheduler::RestartState;
 
 /// The downtime of the VMs of each group. It is unbounded after a host failure that may stop the
@@ -56,9 +56,9 @@ fn are_restarts_proved(cluster: &Cluster, levels: &[Level]) -> bool {
 }
 
 /// The downtime of the VMs of each group, without a restart time for those that stay down or have no host.
-pub(super) fn downtimes(plan: &Plan, answers: &Answers) -> Vec<VmTimes> {
+pub(super) fn downtimes(plan: &Plan, assessment: &Assessment) -> Vec<VmTimes> {
     let (cluster, placement, failures) =
-        (&answers.cluster, &answers.placement, answers.tested_failures());
+        (&assessment.cluster, &assessment.placement, assessment.tested_failures());
     let mut times = downtimes_ignoring_capacity(plan, cluster);
     if failures.ha_blocker().is_some() {
         for times in times.iter_mut().filter(|times| times.unplanned.is_ok()) {
@@ -77,9 +77,9 @@ pub(super) fn downtimes(plan: &Plan, answers: &Answers) -> Vec<VmTimes> {
         let host = vm.unit.and_then(|unit| placement.host_of(unit));
         add_counts(index, 1, u32::from(host.is_none()));
     }
-    let needs_simulation = !are_restarts_proved(cluster, &answers.levels)
-        || answers.restart.state == RestartState::Fail;
-    let (state, predict) = (LazyCell::new(|| answers.placement_state()), failures.predictor());
+    let needs_simulation = !are_restarts_proved(cluster, &assessment.levels)
+        || assessment.restart.state == RestartState::Fail;
+    let (state, predict) = (LazyCell::new(|| assessment.placement_state()), failures.predictor());
     for host in cluster.hosts_in_service().filter(|_| needs_simulation) {
         let mut outcome = FailureOutcome::simulate_in(
             &state,

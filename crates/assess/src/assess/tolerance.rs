@@ -17,7 +17,7 @@ use headroom_solver::survival::{self, Level, Verdict};
 
 use super::checks::{Summary, SummaryStatus};
 use super::failure_count::{Ascent, counted_placement};
-use super::{Answers, Basis, assess_target};
+use super::{Assessment, Basis, assess_target};
 use crate::scheduler::CheckedPlacement;
 
 /// The list ends after this many unconfirmed numbers of failures.
@@ -45,28 +45,28 @@ pub struct Tolerance {
 }
 
 impl Tolerance {
-    /// Counts with the plan's own search budget, whatever the effort of `answers`.
-    pub fn new(plan: &Plan, answers: &Answers) -> Tolerance {
-        Tolerance::reusing(plan, answers, &[])
+    /// Counts with the plan's own search budget, whatever the effort of `assessment`.
+    pub fn new(plan: &Plan, assessment: &Assessment) -> Tolerance {
+        Tolerance::reusing(plan, assessment, &[])
     }
 
     /// The same result, without repeating a sample of failures that `levels` has found survived.
-    /// They must belong to the placement of `answers`, and come from the plan's own search budget.
-    pub fn reusing(plan: &Plan, answers: &Answers, levels: &[Level]) -> Tolerance {
-        let placement = counted_placement(answers);
-        let mut counter = Counter::new(plan, answers, placement.as_ref());
+    /// They must belong to the placement of `assessment`, and come from the plan's own search budget.
+    pub fn reusing(plan: &Plan, assessment: &Assessment, levels: &[Level]) -> Tolerance {
+        let placement = counted_placement(assessment);
+        let mut counter = Counter::new(plan, assessment, placement.as_ref());
         let sample_size = Effort::thorough(plan).sets;
         counter.sampled = levels.iter().find(|level| {
             level.verdict == Verdict::Undecided
                 && level.sets > sample_size
                 && (level.tested, level.survived) == (sample_size, sample_size)
         });
-        if answers.summary().status != SummaryStatus::NotApplicable {
+        if assessment.summary().status != SummaryStatus::NotApplicable {
             counter.run();
         }
         let rows = counter.into_rows();
         let tolerated = rows.iter().take_while(|row| row.summary.status.recovers()).last();
-        let runs = !answers.cluster.vms.is_empty() && answers.runs_without_failure();
+        let runs = !assessment.cluster.vms.is_empty() && assessment.runs_without_failure();
         Tolerance { count: tolerated.map(|row| row.to).or(runs.then_some(0)), rows }
     }
 
@@ -88,15 +88,15 @@ impl Tolerance {
 
     /// The most failures for which a requirement is met. It differs from [`Tolerance::count`] only in
     /// being `None` if a check does not pass even without a failure.
-    pub fn highest_requirement_met(&self, plan: &Plan, answers: &Answers) -> Option<u32> {
-        let passes_now = || answers.summary_with_target(plan, 0).concerns().next().is_none();
+    pub fn highest_requirement_met(&self, plan: &Plan, assessment: &Assessment) -> Option<u32> {
+        let passes_now = || assessment.summary_with_target(plan, 0).concerns().next().is_none();
         self.count.filter(|count| *count > 0 || passes_now())
     }
 }
 
 struct Counter<'a> {
     plan: &'a Plan,
-    answers: &'a Answers,
+    assessment: &'a Assessment,
     ascent: Ascent<'a>,
     /// A level with too many failures to test, whose full sample is survived.
     sampled: Option<&'a Level>,
@@ -104,11 +104,15 @@ struct Counter<'a> {
 }
 
 impl<'a> Counter<'a> {
-    fn new(plan: &'a Plan, answers: &'a Answers, placement: Option<&'a Placement>) -> Counter<'a> {
+    fn new(
+        plan: &'a Plan,
+        assessment: &'a Assessment,
+        placement: Option<&'a Placement>,
+    ) -> Counter<'a> {
         Counter {
             plan,
-            answers,
-            ascent: Ascent::new(plan, answers, placement),
+            assessment,
+            ascent: Ascent::new(plan, assessment, placement),
             sampled: None,
             rows: BTreeMap::new(),
         }
@@ -116,7 +120,7 @@ impl<'a> Counter<'a> {
 
     /// Evaluates the numbers that recover, and then the next ones until one is not safe.
     fn run(&mut self) {
-        let cluster = &self.answers.cluster;
+        let cluster = &self.assessment.cluster;
         if let Some(count @ 1..) = self.ascent.count(None).count() {
             self.bisect(1, count);
         }
@@ -148,10 +152,10 @@ impl<'a> Counter<'a> {
     fn row(&mut self, failures: u32) -> &ToleranceRow {
         self.rows.entry(failures).or_insert_with(|| {
             let effort = Effort::thorough(self.plan);
-            let is_known = failures == self.answers.cluster.failures;
+            let is_known = failures == self.assessment.cluster.failures;
             let checked = (!is_known).then(|| self.ascent.checked(failures)).flatten();
             let (retargeted, _) = budget::separate(budget::verdict_limit(effort), || {
-                self.answers.retargeted(
+                self.assessment.retargeted(
                     self.plan,
                     failures,
                     effort,
@@ -159,12 +163,12 @@ impl<'a> Counter<'a> {
                     self.sampled,
                 )
             });
-            let answers = retargeted.as_ref().unwrap_or(self.answers);
+            let assessment = retargeted.as_ref().unwrap_or(self.assessment);
             ToleranceRow {
                 from: failures,
                 to: failures,
-                summary: answers.summary(),
-                is_over_budget: answers.is_over_budget(),
+                summary: assessment.summary(),
+                is_over_budget: assessment.is_over_budget(),
             }
         })
     }
@@ -185,7 +189,7 @@ impl<'a> Counter<'a> {
     }
 }
 
-impl Answers {
+impl Assessment {
     /// The summary of the same cluster for another number of failures.
     pub fn summary_for(&self, plan: &Plan, failures: u32, effort: Effort) -> Summary {
         self.retargeted(plan, failures, effort, &[], None).as_ref().unwrap_or(self).summary()
@@ -204,7 +208,7 @@ impl Answers {
         effort: Effort,
         checked: &[CheckedPlacement],
         sampled: Option<&Level>,
-    ) -> Option<Answers> {
+    ) -> Option<Assessment> {
         if failures == self.cluster.failures {
             return None;
         }
@@ -214,9 +218,9 @@ impl Answers {
         // The proposed placement depends on the target.
         if self.basis == Basis::Planned
             && failures > 0
-            && let Some(answers) = assess_target(&plan, failures, effort, checked).ok()
+            && let Some(assessment) = assess_target(&plan, failures, effort, checked).ok()
         {
-            return Some(answers);
+            return Some(assessment);
         }
         let mut other = self.clone();
         other.cluster.failures = failures;

@@ -16,7 +16,7 @@ use headroom_solver::cluster::{Cluster, Dimension, Placement};
 use headroom_solver::survival::{Health, PlacementState, QuorumAndStorage, Verdict, level};
 use headroom_solver::validate;
 
-use crate::assess::Answers;
+use crate::assess::Assessment;
 
 /// An alternative way to count demand.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -48,15 +48,15 @@ pub fn may_apply(plan: &Plan) -> bool {
 /// one. `main_result` is the number of failures that capacity, quorum and storage tolerate.
 pub(super) fn variants(
     plan: &Plan,
-    answers: &Answers,
+    assessment: &Assessment,
     main_result: Option<u32>,
     effort: Effort,
 ) -> Vec<Variant> {
-    let failures = answers.cluster.failures.max(1);
+    let failures = assessment.cluster.failures.max(1);
     let assess_variant = |count: MemoryAccounting, modified_plan: Plan, max_released: Memory| {
         let cluster = with_startup_reserve(validate::cluster(&modified_plan)?, max_released);
         let (tolerated, is_refuted) =
-            tolerated_failures(&cluster, &answers.placement, failures, effort);
+            tolerated_failures(&cluster, &assessment.placement, failures, effort);
         Some(match count {
             MemoryAccounting::Within(_) => Variant { count, tolerated, is_refuted },
             // VMs that can restart simultaneously can also restart sequentially, so the main result
@@ -76,7 +76,7 @@ pub(super) fn variants(
     let any_vm_releases = counts_assigned && plan.vms.iter().any(releases_startup_memory);
     // Releasing memory cannot help if the next failure loses quorum or storage.
     let first_unproved = main_result.map_or(0, |max_failures| max_failures + 1);
-    let is_capacity_limited = answers.ground.after(first_unproved).overall() == Health::Kept;
+    let is_capacity_limited = assessment.ground.after(first_unproved).overall() == Health::Kept;
     let with_release = (any_vm_releases && is_capacity_limited).then(|| {
         let (modified_plan, max_released) = with_startup_memory_released(plan);
         assess_variant(MemoryAccounting::GivingBack, modified_plan, max_released)

@@ -181,9 +181,9 @@ fn open(text: &str) -> Plan {
 
 #[track_caller]
 fn summary(plan: &Plan) -> Summary {
-    let assessment = assess_fully(plan, Effort::INTERACTIVE);
-    let answers = assessment.answers.as_ref();
-    answers.unwrap_or_else(|| panic!("{:#?}", assessment.problems)).summary()
+    let outcome = assess_fully(plan, Effort::INTERACTIVE);
+    let assessment = outcome.assessment.as_ref();
+    assessment.unwrap_or_else(|| panic!("{:#?}", outcome.problems)).summary()
 }
 
 #[track_caller]

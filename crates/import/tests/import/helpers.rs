@@ -5,7 +5,7 @@ use headroom_import::{ImportedClusters, Opened, Options, detect_and_open_text, l
 use headroom_model::model::{CheckKind, Plan};
 use headroom_output::import::open_each;
 use test_support::inventories::{plan_lines, sources};
-use test_support::simple::answers;
+use test_support::simple::assessment;
 use test_support::wording;
 
 #[track_caller]
@@ -54,9 +54,9 @@ pub(crate) fn has_problem(opened: &Opened, code: u16) -> bool {
 }
 
 pub(crate) fn status(plan: &Plan) -> SummaryStatus {
-    answers(plan).summary().status
+    assessment(plan).summary().status
 }
 
 pub(crate) fn is_unconfirmed(plan: &Plan, check: CheckKind) -> bool {
-    answers(plan).summary().state(check) == CheckState::Unconfirmed
+    assessment(plan).summary().state(check) == CheckState::Unconfirmed
 }

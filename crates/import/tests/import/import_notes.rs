@@ -35,7 +35,7 @@ pub fn note_results(plan: &Plan, check: CheckKind) -> Vec<NoteResult> {
 }
 
 pub fn summary(plan: &Plan) -> Summary {
-    assess_fully(plan, Effort::INTERACTIVE).answers.unwrap().summary()
+    assess_fully(plan, Effort::INTERACTIVE).assessment.unwrap().summary()
 }
 
 /// Imports the edited RVTools sample. Returns the clusters North and South, and the problems that

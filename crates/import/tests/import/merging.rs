@@ -48,7 +48,7 @@ fn cib(node: (u32, u32), vm: (u32, u32)) -> String {
 }
 
 fn status(plan: &Plan) -> SummaryStatus {
-    assess_fully(plan, Effort::INTERACTIVE).answers.unwrap().summary().status
+    assess_fully(plan, Effort::INTERACTIVE).assessment.unwrap().summary().status
 }
 
 fn clusters_in_preview(files: &[(&str, &str)]) -> usize {

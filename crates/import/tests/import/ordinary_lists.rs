@@ -2,7 +2,7 @@
 
 use headroom_model::base::code;
 use test_support::inventories::plan_lines;
-use test_support::simple::answers;
+use test_support::simple::assessment;
 
 use crate::helpers::open;
 
@@ -87,7 +87,7 @@ fn descriptive_columns_change_nothing() {
     for is_placed in [true, false] {
         let plain = open(&list(("", ""), is_placed)).plan;
         assert_eq!(
-            answers(&plain).summary().status,
+            assessment(&plain).summary().status,
             headroom_assess::assess::checks::SummaryStatus::Safe
         );
         for columns in LISTS {
@@ -95,7 +95,7 @@ fn descriptive_columns_change_nothing() {
             assert_eq!(plan_lines(&opened.plan), plan_lines(&plain), "{columns:?}");
             let harmless = [code::IGNORED_COLUMNS, code::ASSUMED_PLATFORM];
             let asks = opened.problems.iter().any(|problem| !harmless.contains(&problem.code.0));
-            let summary = answers(&opened.plan).summary();
+            let summary = assessment(&opened.plan).summary();
             if asks || summary.status != headroom_assess::assess::checks::SummaryStatus::Safe {
                 changed.push((columns, is_placed, summary.headline, opened.problems));
             }

@@ -144,11 +144,11 @@ fn figures(clusters: &[Opened]) -> Vec<String> {
         hosts.sort();
         vms.sort();
         let analysis = analyze(plan);
-        let answers = analysis
+        let assessment = analysis
             .overview()
             .map(|overview| (overview.status(), overview.headroom().map(|headroom| headroom.vms)));
         let doubts = Vec::from_iter(plan.import_notes.iter().map(|note| note.code));
-        format!("{answers:?} {doubts:?} {hosts:?} {vms:?}")
+        format!("{assessment:?} {doubts:?} {hosts:?} {vms:?}")
     }));
     lines.sort();
     lines

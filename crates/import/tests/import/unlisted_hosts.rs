@@ -48,13 +48,13 @@ fn referenced_hosts_have_no_size_and_block_assessment() {
     assert_eq!(codes(&opened), ["E3423"]);
     let cause = &opened.problems.iter().find(|problem| problem.code.0 == 3423).unwrap().cause;
     wording::check(cause, &["2", "north1", "north2.example.org"]);
-    let assessment = assess_fully(&opened.plan, Effort::INTERACTIVE);
-    assert!(assessment.answers.is_none());
+    let outcome = assess_fully(&opened.plan, Effort::INTERACTIVE);
+    assert!(outcome.assessment.is_none());
     for (place, code, name) in [
         (Place::Host(0, "hosts[].memoryMib"), 1008, "north1"),
         (Place::Host(1, "hosts[].cores"), 1010, "north2.example.org"),
     ] {
-        let mut problems = assessment.problems.iter();
+        let mut problems = outcome.problems.iter();
         let problem = problems.find(|problem| problem.place == place).unwrap();
         assert_eq!(problem.severity, Severity::Error);
         assert_eq!(problem.code.0, code);
@@ -78,7 +78,7 @@ fn one_entered_size_applies_to_all_unlisted_hosts() {
         "{}",
         plan_lines(&entered.plan)
     );
-    assert!(assess_fully(&entered.plan, Effort::INTERACTIVE).answers.is_some());
+    assert!(assess_fully(&entered.plan, Effort::INTERACTIVE).assessment.is_some());
     let invalid = Options::from_form("form=1&cluster=0&host-memory=much&host-cores=48");
     let invalid = open(&sources, &invalid, None).unwrap();
     assert_eq!(codes(&invalid), ["E3601", "E3423"]);
@@ -181,7 +181,7 @@ fn keeps_offline_nodes_with_or_without_size() {
     assert!(text.contains("p4 0 GiB 0 cores 2.5 GHz offline\np5 0 GiB"), "{text}");
     let problem = opened.problems.iter().find(|problem| problem.code.0 == 3426).unwrap();
     wording::check(&problem.cause, &["2", "p4", "p5"]);
-    assert!(assess_fully(&opened.plan, Effort::INTERACTIVE).answers.is_some());
+    assert!(assess_fully(&opened.plan, Effort::INTERACTIVE).assessment.is_some());
     let with_sizes = proxmox_resources(r#","maxcpu":8,"maxmem":34359738368"#);
     let text = plan_lines(&detect_and_open_text(&with_sizes, None).unwrap().plan);
     assert!(text.contains("p4 32 GiB 8 cores 8 threads 2.5 GHz offline"), "{text}");

@@ -48,7 +48,7 @@ pub fn what_if_script_file(result: &WhatIf) -> Option<String> {
     }
     if let Some(steps) = &result.steps {
         for (vm, _) in &steps.held {
-            script.hold(&steps.answers.cluster.vm_name(*vm));
+            script.hold(&steps.assessment.cluster.vm_name(*vm));
         }
     }
     script.notes.extend(result.doubts().iter().map(|doubt| doubt.check.reason()));

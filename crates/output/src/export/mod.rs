@@ -150,19 +150,19 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
         return Some(file("-report.md", "text/markdown;charset=utf-8", text));
     }
     let overview = analysis.overview()?;
-    let answers = overview.answers();
+    let assessment = overview.assessment();
     const CSV: &str = "text/csv;charset=utf-8";
     const TEXT: &str = "text/plain;charset=utf-8";
     Some(match kind {
         "placement" => file("-placement.csv", CSV, placement::proposed(analysis)?),
         "restarts" => {
             // Uses the current placement, as far as it is known.
-            let rows = restarts::table(answers, answers.assumed_placement(), TABLE_EFFORT);
+            let rows = restarts::table(assessment, assessment.assumed_placement(), TABLE_EFFORT);
             file("-restarts.csv", CSV, restarts_csv(&rows))
         }
         "formula" | "proof" => {
             let refutation = proof::refutation(overview.capacity_evidence())?;
-            let merged = answers.cluster.with_merged_affinity();
+            let merged = assessment.cluster.with_merged_affinity();
             let formula = Formula::new(&merged, &refutation.failed);
             // A formula is only useful with a proof that can be checked.
             let proof = proof::derivation(&formula, &refutation.reason)?;
@@ -227,7 +227,7 @@ pub fn explain_missing(analysis: &Analysis, kind: &str) -> String {
     };
     let by_capacity = match kind {
         "formula" | "proof" => overview.capacity_evidence(),
-        _ => overview.answers().capacity_only(),
+        _ => overview.assessment().capacity_only(),
     };
     let explanation =
         match (kind, proof::refutation(by_capacity).map(|explanation| explanation.reason)) {
@@ -256,9 +256,9 @@ pub fn explain_missing(analysis: &Analysis, kind: &str) -> String {
 
 /// Renders every move of the rolling update as CSV, and marks migrations that may time out.
 fn update_schedule_csv(analysis: &Analysis) -> Option<String> {
-    let (answers, update) = (analysis.overview()?.answers(), analysis.rolling_update()?);
-    let cluster = &answers.cluster;
-    let may_time_out = timeout::step_check(analysis.plan(), cluster, &answers.migration);
+    let (assessment, update) = (analysis.overview()?.assessment(), analysis.rolling_update()?);
+    let cluster = &assessment.cluster;
+    let may_time_out = timeout::step_check(analysis.plan(), cluster, &assessment.migration);
     let rows = operations::rows(cluster, &update.schedule).zip(&update.schedule.steps);
     let rows = rows.map(|(mut row, step)| {
         if may_time_out(step) {
@@ -272,20 +272,22 @@ fn update_schedule_csv(analysis: &Analysis) -> Option<String> {
 
 /// Draws a chart that is not in [`TOPIC_CHARTS`].
 fn standalone_chart(kind: &str, overview: Overview) -> Option<Drawing> {
-    let (plan, policy, answers) =
-        (overview.plan(), overview.analysis().policy(), overview.answers());
+    let (plan, policy, assessment) =
+        (overview.plan(), overview.analysis().policy(), overview.assessment());
     match kind {
-        "hosts" => Some(hosts(plan, policy, answers, answers.assumed_placement(), None).drawing),
+        "hosts" => {
+            Some(hosts(plan, policy, assessment, assessment.assumed_placement(), None).drawing)
+        }
 
         "pairs" => {
             let is_small = plan.host_count() <= pairs::MAX_HOSTS;
             let by_capacity = overview.capacity_levels();
             is_small.then(|| pairs::Matrix::new(by_capacity, &|_| true).drawing())
         }
-        "times" => migration::downtime_chart(plan, &answers.migration),
+        "times" => migration::downtime_chart(plan, &assessment.migration),
         _ => {
             let workload = migration::typical_workload(plan);
-            let curves = curves(plan, workload, &answers.migration)?;
+            let curves = curves(plan, workload, &assessment.migration)?;
             Some(migration::drawing(&curves, workload))
         }
     }

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use headroom_analysis::advice::moves::Move;
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::migration::schedule::{MoveKind, QuickReason, ShutdownReason};
 use headroom_assess::migration::timeout::{self, LongestTimes, Overrun};
 use headroom_migration::precopy::{Migration, outcome};
@@ -19,7 +19,7 @@ use crate::export::vm_id::script_id;
 /// Builds the moves of one plan's scripts.
 pub(super) struct MoveBuilder<'a> {
     plan: &'a Plan,
-    answers: &'a Answers,
+    assessment: &'a Assessment,
     environment: Environment,
     /// `None` if the script need not check timeouts.
     longest_times: Option<LongestTimes<'a>>,
@@ -28,19 +28,19 @@ pub(super) struct MoveBuilder<'a> {
 }
 
 impl<'a> MoveBuilder<'a> {
-    pub(super) fn new(plan: &'a Plan, answers: &'a Answers) -> MoveBuilder<'a> {
+    pub(super) fn new(plan: &'a Plan, assessment: &'a Assessment) -> MoveBuilder<'a> {
         MoveBuilder {
             plan,
-            answers,
+            assessment,
             environment: Environment::from_plan(plan),
             longest_times: LongestTimes::new(plan),
-            overruns: timeout::overruns(plan, &answers.migration),
+            overruns: timeout::overruns(plan, &assessment.migration),
         }
     }
 
     /// Builds the move of one VM of a step's unit.
     pub(super) fn build(&mut self, vm: VmIndex, kind: MoveKind, step: &Move) -> ScriptedMove {
-        let (cluster, from, to) = (&self.answers.cluster, step.from, step.to);
+        let (cluster, from, to) = (&self.assessment.cluster, step.from, step.to);
         let member = &cluster.vms[vm];
         let group = &self.plan.vms[member.group];
         let mode = mode(kind);
@@ -49,7 +49,7 @@ impl<'a> MoveBuilder<'a> {
             Method::Paused => self.paused_time(group),
             _ if mode == Mode::StartedAnew => step.time.total,
             _ => kind
-                .total_and_downtime(&self.answers.migration[member.group])
+                .total_and_downtime(&self.assessment.migration[member.group])
                 .map(|(total, _)| total),
         };
         let longest_times = self.longest_times.as_mut().filter(|_| mode == Mode::Live);
@@ -90,7 +90,7 @@ impl<'a> MoveBuilder<'a> {
             (Method::Paused, _) if is_managed || self.paused_time(group).is_none() => {
                 Method::not_converging()
             }
-            (Method::Saved, _) if self.answers.migration[group_index].quick.is_err() => {
+            (Method::Saved, _) if self.assessment.migration[group_index].quick.is_err() => {
                 Method::not_converging()
             }
             // The Pacemaker script reads the timeout from the cluster, where it may have been raised.

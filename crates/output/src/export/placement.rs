@@ -4,7 +4,7 @@ use headroom_analysis::advice::recommendation::Checked;
 use headroom_analysis::analysis::chosen_failure::TABLE_EFFORT;
 use headroom_analysis::analysis::{Analysis, PlacementGoal};
 use headroom_assess::assess::checks::Summary;
-use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::assess::{Assessment, Basis};
 use headroom_model::edit::names::members;
 use headroom_model::model::Plan;
 use headroom_solver::survival::Verdict;
@@ -17,27 +17,27 @@ const HEADERS: [&str; 7] =
 
 /// The proposed placement, or else the current one. `None` if it lacks the capacity for the target.
 pub(super) fn proposed(analysis: &Analysis) -> Option<String> {
-    let (plan, answers) = (analysis.plan(), analysis.overview()?.answers());
-    let has_capacity = |answers: &Answers| answers.capacity().0 == Verdict::Survives;
+    let (plan, assessment) = (analysis.plan(), analysis.overview()?.assessment());
+    let has_capacity = |assessment: &Assessment| assessment.capacity().0 == Verdict::Survives;
     match analysis.overview()?.placement_for(PlacementGoal::Rebalance) {
         Ok(change) => {
             let is_optional = analysis.overview()?.placement().is_err();
             let need = if is_optional { "optional" } else { "required" };
-            has_capacity(change.answers())
-                .then(|| write(plan, change.before(), change.answers(), need))
+            has_capacity(change.assessment())
+                .then(|| write(plan, change.before(), change.assessment(), need))
         }
-        Err(_) => (answers.basis == Basis::Given && has_capacity(answers))
-            .then(|| write(plan, &answers.uncounted_summary(), answers, "")),
+        Err(_) => (assessment.basis == Basis::Given && has_capacity(assessment))
+            .then(|| write(plan, &assessment.uncounted_summary(), assessment, "")),
     }
 }
 
 /// The placement after a change of `plan`.
 pub(super) fn for_change(plan: &Plan, change: &Checked) -> String {
-    write(plan, change.before(), change.answers(), "required")
+    write(plan, change.before(), change.assessment(), "required")
 }
 
 /// `need` is the last cell of each VM that moves.
-fn write(plan: &Plan, before: &Summary, after: &Answers, need: &str) -> String {
+fn write(plan: &Plan, before: &Summary, after: &Assessment, need: &str) -> String {
     let [status_now, status_planned] =
         [before.status, after.uncounted_summary().status].map(|status| status.key());
     let rows = table(after, &after.placement, TABLE_EFFORT);

@@ -20,17 +20,17 @@ use super::move_builder::MoveBuilder;
 
 /// The moves to the proposed placement. Without any, the header gives the reason.
 pub(super) fn for_placement(analysis: &Analysis, goal: PlacementGoal) -> Option<Runbook> {
-    let (answers, purpose) =
-        (analysis.overview()?.answers(), ProposalText::new(analysis, goal)?.text());
+    let (assessment, purpose) =
+        (analysis.overview()?.assessment(), ProposalText::new(analysis, goal)?.text());
     let Ok(change) = analysis.overview()?.placement_for(goal) else {
-        let summary = answers.uncounted_summary();
+        let summary = assessment.uncounted_summary();
         return Some(empty_runbook(
             analysis.plan(),
             [purpose].into_iter().chain(status_lines(&summary, &summary)),
         ));
     };
     let mut runbook = for_advice(change, vec![purpose]);
-    if !answers.is_placement_known() {
+    if !assessment.is_placement_known() {
         runbook.notes.push(UNKNOWN_HOSTS.to_owned());
         if !runbook.tasks.is_empty() {
             let instruction = "Check that each target has capacity for its VM, because the current placement is incomplete.";
@@ -61,19 +61,19 @@ pub(super) fn runbook(change: &Checked, purpose: Vec<String>, automatic_count: u
         change.plan(),
         purpose.into_iter().chain(status_lines(change.before(), change.after())),
     );
-    if let Some(route @ Route { answers, moves, .. }) = change.route() {
+    if let Some(route @ Route { assessment, moves, .. }) = change.route() {
         let mut single = moves.clone();
         single.steps.truncate(moves.steps.len() - automatic_count);
         // A script makes its own moves one at a time.
         single.total = single.steps.iter().filter_map(|step| step.time.total).sum();
-        let preparations = preparation_steps(&answers.cluster, &moves.steps, usize::MAX);
+        let preparations = preparation_steps(&assessment.cluster, &moves.steps, usize::MAX);
         runbook.tasks.extend(preparations.into_iter().map(Task::Manual));
-        runbook.tasks.extend(pacemaker_prerequisite(change, &answers.cluster, &single.steps));
+        runbook.tasks.extend(pacemaker_prerequisite(change, &assessment.cluster, &single.steps));
         runbook.tasks.extend(ordered_tasks(route, single.steps.len()));
-        let mut text = report::moves::moves(&answers.cluster, &Advice::Moves(single));
+        let mut text = report::moves::moves(&assessment.cluster, &Advice::Moves(single));
         // The preparations are steps of their own.
         let prepared = preparation_steps(
-            &answers.cluster,
+            &assessment.cluster,
             &moves.steps[..moves.steps.len() - automatic_count],
             6,
         );
@@ -108,26 +108,26 @@ fn empty_runbook(plan: &Plan, sentences: impl Iterator<Item = String>) -> Runboo
 
 /// The manual step without which Pacemaker would reverse some of these moves.
 fn pacemaker_prerequisite(change: &Checked, cluster: &Cluster, moves: &[Move]) -> Option<Task> {
-    let vms = displaced_again(cluster, moves, change.answers());
+    let vms = displaced_again(cluster, moves, change.assessment());
     let names = list(vms.iter().map(|vm| cluster.vm_name(*vm)), usize::MAX);
     (!vms.is_empty()).then(|| Task::Manual(format!("Pacemaker would move {names} again. Remove the location constraints that prefer another node, or raise resource-stickiness above their scores.")))
 }
 
 /// What is wrong with the placement after all moves, if some of them have no order.
-fn final_violations(Route { answers, moves, .. }: &Route) -> Vec<Violation> {
+fn final_violations(Route { assessment, moves, .. }: &Route) -> Vec<Violation> {
     if moves.stuck.is_empty() {
         return Vec::new();
     }
-    let mut placement = Placement::given(&answers.cluster);
+    let mut placement = Placement::given(&assessment.cluster);
     for step in moves.steps.iter().chain(&moves.stuck) {
         placement.0[step.unit] = Some(step.to);
     }
-    audit::placement(&answers.cluster, &placement)
+    audit::placement(&assessment.cluster, &placement)
 }
 
 /// Whether a rule keeps a VM from its target, so that free capacity would not help.
 fn breaks_rule(route: &Route, violations: &[Violation], step: &Move) -> bool {
-    let cluster = &route.answers.cluster;
+    let cluster = &route.assessment.cluster;
     let vms = cluster.unit(step.unit).vms.iter().map(|vm| &route.plan.vms[cluster.vms[*vm].group]);
     violations.iter().any(|violation| match violation {
         Violation::Forbidden(unit, _) | Violation::Apart(unit) => *unit == step.unit,
@@ -148,9 +148,9 @@ fn numbered_name<'a>(plan: &Plan, vm: &'a str) -> Option<&'a str> {
 /// Converts ordered moves to tasks. Those after the first `single_count` are left to the platform.
 /// Moves without a feasible order become manual steps at the end.
 fn ordered_tasks(route: &Route, single_count: usize) -> Vec<Task> {
-    let Route { plan, answers, moves, passages, .. } = route;
-    let cluster = &answers.cluster;
-    let (mut tasks, mut builder) = (Vec::new(), MoveBuilder::new(plan, answers));
+    let Route { plan, assessment, moves, passages, .. } = route;
+    let cluster = &assessment.cluster;
+    let (mut tasks, mut builder) = (Vec::new(), MoveBuilder::new(plan, assessment));
     let violations = final_violations(route);
     for (position, step) in moves.steps.iter().chain(&moves.stuck).enumerate() {
         for (vm, passage) in passages.vms(step) {

@@ -2,7 +2,7 @@
 
 use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::variants::MemoryAccounting;
-use headroom_assess::assess::{Answers, Basis, BestCase, CapacityLevels, CapacityOnly};
+use headroom_assess::assess::{Assessment, Basis, BestCase, CapacityLevels, CapacityOnly};
 use headroom_assess::scheduler::{Prediction, PredictionKind};
 use headroom_model::settings::Effort;
 use headroom_solver::cluster::{Cluster, FailureUnit, Placement, UnitIndex, VmIndex};
@@ -214,11 +214,12 @@ impl FailoverCapacity {
         best_case: &BestCase,
         options: &Options,
     ) -> FailoverCapacity {
-        let (answers, effort) = (overview.answers(), overview.analysis().effort());
-        let only_target =
-            options.failures.map(|_| CapacityLevels::at_target(overview.plan(), answers, effort));
+        let (assessment, effort) = (overview.assessment(), overview.analysis().effort());
+        let only_target = options
+            .failures
+            .map(|_| CapacityLevels::at_target(overview.plan(), assessment, effort));
         let by_capacity = match &only_target {
-            Some(levels) => answers.capacity_only().with_levels(levels),
+            Some(levels) => assessment.capacity_only().with_levels(levels),
             None => overview.capacity_levels(),
         };
         let mut section =
@@ -238,8 +239,8 @@ impl FailoverCapacity {
         options: &Options,
         effort: Effort,
     ) -> FailoverCapacity {
-        let (answers, cluster) = (by_capacity.answers, &by_capacity.answers.cluster);
-        let (basis, placed_by_headroom) = match answers.basis {
+        let (assessment, cluster) = (by_capacity.assessment, &by_capacity.assessment.cluster);
+        let (basis, placed_by_headroom) = match assessment.basis {
             Basis::Given => ("given", 0),
             Basis::Completed(placed) => ("completed", placed),
             Basis::Planned => ("planned", cluster.units.len() as u32),
@@ -247,9 +248,9 @@ impl FailoverCapacity {
         FailoverCapacity {
             basis,
             placed_by_headroom,
-            placement: vm_hosts(cluster, &answers.placement),
-            homeless_reason: answers.homeless_reason.as_ref().map(|reason| {
-                let unplaced = units_down(cluster, &answers.placement, &[], &[]);
+            placement: vm_hosts(cluster, &assessment.placement),
+            homeless_reason: assessment.homeless_reason.as_ref().map(|reason| {
+                let unplaced = units_down(cluster, &assessment.placement, &[], &[]);
                 Reason::new(cluster, reason, &unplaced)
             }),
             tolerated: by_capacity.tolerated(),
@@ -263,16 +264,16 @@ impl FailoverCapacity {
                         MemoryAccounting::GivingBack => "giving-back",
                     },
                     tolerated: variant.tolerated,
-                    sentence: describe_variant(answers, *variant),
+                    sentence: describe_variant(assessment, *variant),
                 })
                 .collect(),
-            quorum: Quorum::new(answers),
-            data: Data::least_resilient(answers),
-            pools: Data::all_pools(answers),
+            quorum: Quorum::new(assessment),
+            data: Data::least_resilient(assessment),
+            pools: Data::all_pools(assessment),
             restart_plans: options.restart_plans.then(|| {
                 let plans = cluster.hosts_in_service().map(|host| RestartPlan {
                     failed_host: cluster.host_name(host),
-                    then: AfterFailure::new(answers, &FailureUnit::host(host), effort),
+                    then: AfterFailure::new(assessment, &FailureUnit::host(host), effort),
                 });
                 plans.collect()
             }),
@@ -281,7 +282,7 @@ impl FailoverCapacity {
                     Some(DomainRestartPlan {
                         failed_domain: failed.name.clone()?,
                         hosts: host_names(cluster, failed.hosts.iter().copied()),
-                        then: AfterFailure::new(answers, &failed, effort),
+                        then: AfterFailure::new(assessment, &failed, effort),
                     })
                 });
                 plans.collect()
@@ -291,8 +292,8 @@ impl FailoverCapacity {
 }
 
 impl Quorum {
-    fn new(answers: &Answers) -> Quorum {
-        let quorum = &answers.ground.quorum;
+    fn new(assessment: &Assessment) -> Quorum {
+        let quorum = &assessment.ground.quorum;
         let votes = quorum.votes_now();
         Quorum {
             votes,
@@ -301,34 +302,34 @@ impl Quorum {
             survived_one_after_another: quorum.tolerated_sequential(),
             survived_if_witness_elsewhere: quorum.tolerated_with_external_witness(),
             one_survived_without_witness: quorum.survives_one_without_witness(),
-            sentence: headroom_text::report::quorum::sentence(answers),
+            sentence: headroom_text::report::quorum::sentence(assessment),
         }
     }
 }
 
 impl Level {
     fn new(by_capacity: CapacityOnly, level: &survival::Level) -> Level {
-        let answers = by_capacity.answers;
+        let assessment = by_capacity.assessment;
         Level {
             failures: level.failures,
             verdict: verdict_key(by_capacity.verdict(level)),
             room: verdict_key(by_capacity.capacity_verdict(level)),
-            votes: health_key(answers.ground.after(level.failures).votes),
-            data: storage_key(&answers.ground, answers.ground.after(level.failures)),
+            votes: health_key(assessment.ground.after(level.failures).votes),
+            data: storage_key(&assessment.ground, assessment.ground.after(level.failures)),
             sets: Number::count(level.sets),
             tested: Number::count(level.tested),
             survived: Number::count(level.survived),
             failed: Number::count(level.failed),
             breaks_anti_affinity: level.breaks_soft_exclusion,
-            worst: level.worst.as_ref().map(|set| FailingSet::new(answers, set)),
+            worst: level.worst.as_ref().map(|set| FailingSet::new(assessment, set)),
         }
     }
 }
 
 impl FailingSet {
-    fn new(answers: &Answers, set: &survival::FailingSet) -> FailingSet {
-        let cluster = &answers.cluster;
-        let down = down(answers, set);
+    fn new(assessment: &Assessment, set: &survival::FailingSet) -> FailingSet {
+        let cluster = &assessment.cluster;
+        let down = down(assessment, set);
         // Before a failure, all VMs of a unit count. After one, only those that restart do.
         let after_a_failure = !set.hosts.is_empty();
         let left_over = vm_names(cluster, &set.left_over, after_a_failure);
@@ -345,12 +346,12 @@ impl FailingSet {
 
 impl AfterFailure {
     /// Evaluates the failure of one host, fault domain or site.
-    fn new(answers: &Answers, failed: &FailureUnit, effort: Effort) -> AfterFailure {
-        let cluster = &answers.cluster;
+    fn new(assessment: &Assessment, failed: &FailureUnit, effort: Effort) -> AfterFailure {
+        let cluster = &assessment.cluster;
         let name = |vm| cluster.vm_name(vm);
         let vm_host =
             |(vm, host)| Home { vm: cluster.vm_name(vm), host: Some(cluster.host_name(host)) };
-        let result = answers.tested_failures().evaluate_unit(failed, effort);
+        let result = assessment.tested_failures().evaluate_unit(failed, effort);
         let (outcome, verdict) = match result.blocker {
             Some(_) => (&result.expected, result.verdict),
             None => (&result.best_case, result.best_case.overall()),
@@ -366,7 +367,7 @@ impl AfterFailure {
             }),
             verdict: verdict_key(verdict),
             votes: health_key(outcome.standing.votes),
-            data: storage_key(&answers.ground, outcome.standing),
+            data: storage_key(&assessment.ground, outcome.standing),
             restarts: outcome.restarted().map(vm_host).collect(),
             moves: outcome.moved().map(vm_host).collect(),
             shed: outcome.shed_vms().all().map(name).collect(),

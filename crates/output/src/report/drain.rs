@@ -14,7 +14,7 @@
 
 use std::time::Duration;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_migration::precopy::{Migration, outcome};
 use headroom_migration::{Environment, Quick, VmInputs, goodput};
 use headroom_model::model::{Plan, Power};
@@ -45,13 +45,13 @@ pub struct Drains {
 }
 
 /// Estimates the drain of the running VMs from each host in service, by host name.
-pub fn estimate_each(plan: &Plan, answers: &Answers) -> Vec<(String, Drains)> {
-    let cluster = &answers.cluster;
+pub fn estimate_each(plan: &Plan, assessment: &Assessment) -> Vec<(String, Drains)> {
+    let cluster = &assessment.cluster;
     // The running VMs of each host, as `(group index, count)`.
     let mut running: Vec<Vec<(usize, u64)>> = vec![Vec::new(); cluster.hosts.len()];
     for vm in &cluster.vms {
         let is_running = plan.vms.get(vm.group).is_some_and(|group| group.power == Power::Running);
-        let host = vm.unit.and_then(|unit| answers.placement.host_of(unit));
+        let host = vm.unit.and_then(|unit| assessment.placement.host_of(unit));
         let Some(host) = host.filter(|_| is_running) else {
             continue;
         };

@@ -36,7 +36,7 @@ impl UpdateLine {
     pub fn new(before: &Plan, after: Option<&Plan>, update: &Update) -> UpdateLine {
         let label = |plan| {
             Analysis::for_plan(plan).overview().map_or("No answer".to_owned(), |overview| {
-                overview.answers().uncounted_summary().label
+                overview.assessment().uncounted_summary().label
             })
         };
         let status = match after {

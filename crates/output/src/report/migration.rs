@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_migration::precopy::{Remedy, remedy};
 use headroom_migration::ranges::{CacheKey, cache_key};
 use headroom_migration::{Environment, Outage, VmInputs, VmTimes};
@@ -123,14 +123,14 @@ impl Evacuation {
 
 impl Migration {
     /// Builds the complete section.
-    pub fn from_answers(plan: &Plan, answers: &Answers) -> Migration {
-        let hosts = estimate_each(plan, answers).into_iter();
+    pub fn from_assessment(plan: &Plan, assessment: &Assessment) -> Migration {
+        let hosts = estimate_each(plan, assessment).into_iter();
         let hosts = hosts.map(|(host, drains)| HostDrain {
             host,
             live: drains.live.map(Evacuation::new),
             quick: Evacuation::new(drains.quick),
         });
-        Migration { hosts: hosts.collect(), ..Migration::from_times(plan, &answers.migration) }
+        Migration { hosts: hosts.collect(), ..Migration::from_times(plan, &assessment.migration) }
     }
 
     /// Builds `vms` only. `hosts` needs a placement and stays empty; see [`Migration::from_answers`].

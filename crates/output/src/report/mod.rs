@@ -189,40 +189,42 @@ pub fn from_analysis(analysis: &Analysis, options: &Options) -> Report {
 
 /// Builds the result sections.
 fn sections(overview: Overview, options: &Options) -> Sections {
-    let (plan, analysis, answers) = (overview.plan(), overview.analysis(), overview.answers());
+    let (plan, analysis, assessment) =
+        (overview.plan(), overview.analysis(), overview.assessment());
     // The exact count of failures reuses the levels, so they come first.
     let failover_capacity = FailoverCapacity::new(overview, overview.best_case(), options);
     Sections {
         summary: Summary {
             headroom: Some(SummaryHeadroom::new(overview)),
             after_fix: summary::AfterFix::new(overview),
-            ..Summary::with_tolerance(plan, answers, overview.tolerance())
+            ..Summary::with_tolerance(plan, assessment, overview.tolerance())
         },
         failover_capacity,
-        migration: Migration::from_answers(plan, answers),
+        migration: Migration::from_assessment(plan, assessment),
         placement: placement_section(overview),
         checked_moves: options.moves.then(|| CheckedMoves::new(overview)),
-        moves: options.moves.then(|| Moves::new(&answers.cluster, overview.moves_by_capacity())),
+        moves: options.moves.then(|| Moves::new(&assessment.cluster, overview.moves_by_capacity())),
         advice: options.advice.then(|| Advice::new(analysis)),
         readiness: options.advice.then(|| Readiness::new(analysis)),
         rules: options.rules.then(|| Rules::new(overview)),
         patch_night: options.schedule.then(|| PatchNight::new(analysis)).flatten(),
-        outages: options.outage.then(|| Outages::new(plan, answers, analysis.timelines())),
+        outages: options.outage.then(|| Outages::new(plan, assessment, analysis.timelines())),
         year: options.year.then(|| analysis.year()).flatten().map(Year::new),
     }
 }
 
 /// The proposed placement and the best-case headroom.
 fn placement_section(overview: Overview) -> Placement {
-    let (answers, best_case) = (overview.answers(), overview.best_case());
+    let (assessment, best_case) = (overview.assessment(), overview.best_case());
     let mut placement = Placement::new(
         overview.plan(),
         overview.analysis().policy(),
-        &answers.cluster,
+        &assessment.cluster,
         &best_case.planned,
         &best_case.headroom,
     );
-    if answers.restart.state == RestartState::Pass && overview.status() != SummaryStatus::NotSafe {
+    if assessment.restart.state == RestartState::Pass && overview.status() != SummaryStatus::NotSafe
+    {
         placement.headroom.with_restart_check = Some(match overview.headroom() {
             Some(headroom) => headroom.vms.min(best_case.headroom.at_least),
             None => overview.best_case_with_restart_check().vms,

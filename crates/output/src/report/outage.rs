@@ -7,7 +7,7 @@ use std::time::Duration;
 use headroom_analysis::outage::availability::{self, Method, MethodYear, NoEstimate};
 use headroom_analysis::outage::storm::NeverStarts;
 use headroom_analysis::outage::{self, PriorityRecovery, Restarted, Timeline, explain};
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_migration::{Detection, GuestFailover};
 use headroom_model::base::explain::{Explanation, Input};
 use headroom_model::model::Plan;
@@ -239,8 +239,8 @@ pub struct DerivationInput {
 
 impl Outages {
     /// Builds the outage section from the timeline of each host, fault domain or site failure.
-    pub(super) fn new(plan: &Plan, answers: &Answers, timelines: &[Timeline]) -> Outages {
-        let cluster = &answers.cluster;
+    pub(super) fn new(plan: &Plan, assessment: &Assessment, timelines: &[Timeline]) -> Outages {
+        let cluster = &assessment.cluster;
         let detection = Detection::from_plan(plan);
         let guest_failover = GuestFailover::from_plan(plan).total();
         let host_timelines = || timelines.iter().filter(|timeline| timeline.is_host_failure());

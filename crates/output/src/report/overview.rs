@@ -230,7 +230,7 @@ struct OverviewMemory {
 
 impl OverviewMemory {
     fn new(overview: Overview) -> OverviewMemory {
-        let (sum, cluster) = (overview.memory(), &overview.answers().cluster);
+        let (sum, cluster) = (overview.memory(), &overview.assessment().cluster);
         let basis = headroom_model::settings::EffectivePolicy::from_plan(overview.plan())
             .memory_basis
             .value;

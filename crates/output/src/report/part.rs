@@ -58,7 +58,7 @@ fn capacity_part(analysis: &Analysis, options: &Options) -> Part<FailoverCapacit
     Part {
         problems: problems(analysis.problems(), Some(analysis.plan())),
         answer: analysis.overview().map(|overview| {
-            FailoverCapacity::new(overview, &overview.answers().best_case, options)
+            FailoverCapacity::new(overview, &overview.assessment().best_case, options)
         }),
     }
 }
@@ -71,7 +71,7 @@ pub fn migration_times(plan: &Plan, options: &Options) -> Part<Migration> {
         problems: problems(analysis.problems(), Some(analysis.plan())),
         answer: analysis
             .overview()
-            .map(|overview| Migration::from_answers(analysis.plan(), overview.answers())),
+            .map(|overview| Migration::from_assessment(analysis.plan(), overview.assessment())),
     }
 }
 

@@ -245,7 +245,7 @@ pub struct HostToDrain {
 impl PatchNight {
     /// Builds the section for the shortest rolling update that starts from the tested placement.
     pub(super) fn new(analysis: &Analysis) -> Option<PatchNight> {
-        let (plan, cluster) = (analysis.plan(), &analysis.overview()?.answers().cluster);
+        let (plan, cluster) = (analysis.plan(), &analysis.overview()?.assessment().cluster);
         let update = analysis.rolling_update()?;
         let schedule = &update.schedule;
         let Maintenance {

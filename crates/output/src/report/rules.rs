@@ -4,7 +4,7 @@
 
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::rules::{Agreement, RuleComparison, RuleVerdict, target_host_failures};
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::model::Plan;
 use headroom_text::report::blocks::{Row, Table};
 use headroom_text::report::rules::{calculation_tables, headline, why};
@@ -70,22 +70,22 @@ pub struct FigureTable {
 impl Rules {
     /// Evaluates every vendor rule with its documented defaults.
     pub(super) fn new(overview: Overview) -> Rules {
-        let (plan, answers) = (overview.plan(), overview.answers());
+        let (plan, assessment) = (overview.plan(), overview.assessment());
         let comparisons = overview.analysis().vendor_rules();
         Rules {
-            failures: answers.cluster.failures,
-            hosts: target_host_failures(&answers.cluster),
+            failures: assessment.cluster.failures,
+            hosts: target_host_failures(&assessment.cluster),
             headline: headline(overview.capacity_levels(), comparisons),
             rules: comparisons
                 .iter()
-                .map(|comparison| RuleResult::new(plan, answers, comparison))
+                .map(|comparison| RuleResult::new(plan, assessment, comparison))
                 .collect(),
         }
     }
 }
 
 impl RuleResult {
-    fn new(plan: &Plan, answers: &Answers, comparison: &RuleComparison) -> RuleResult {
+    fn new(plan: &Plan, assessment: &Assessment, comparison: &RuleComparison) -> RuleResult {
         let rule = comparison.rule;
         let table = |table: Table| FigureTable {
             caption: table.caption,
@@ -113,8 +113,8 @@ impl RuleResult {
                 Agreement::Undecided => "undecided",
                 Agreement::Silent => "silent",
             },
-            why: Some(why(answers, comparison)).filter(|why| !why.is_empty()),
-            figures: calculation_tables(&answers.cluster, comparison)
+            why: Some(why(assessment, comparison)).filter(|why| !why.is_empty()),
+            figures: calculation_tables(&assessment.cluster, comparison)
                 .into_iter()
                 .map(table)
                 .collect(),

@@ -1,6 +1,6 @@
 //! The JSON form of storage resilience and capacity.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::DiskSpace;
 use headroom_solver::survival::storage;
@@ -40,22 +40,26 @@ pub struct Data {
 
 impl Data {
     /// The least resilient pool that VMs use.
-    pub(super) fn least_resilient(answers: &Answers) -> Option<Data> {
-        let model = answers.ground.data.as_ref()?;
+    pub(super) fn least_resilient(assessment: &Assessment) -> Option<Data> {
+        let model = assessment.ground.data.as_ref()?;
         let pool = model.limiting_pool()?;
-        Some(Data::from_pool(answers, model, pool))
+        Some(Data::from_pool(assessment, model, pool))
     }
 
     /// Converts every pool. The result is empty if the plan specifies no storage type.
-    pub(super) fn all_pools(answers: &Answers) -> Vec<Data> {
-        let Some(model) = &answers.ground.data else {
+    pub(super) fn all_pools(assessment: &Assessment) -> Vec<Data> {
+        let Some(model) = &assessment.ground.data else {
             return Vec::new();
         };
         let pools = model.pools.iter();
-        pools.map(|pool| Data::from_pool(answers, model, pool)).collect()
+        pools.map(|pool| Data::from_pool(assessment, model, pool)).collect()
     }
 
-    fn from_pool(answers: &Answers, model: &storage::StorageModel, pool: &storage::Pool) -> Data {
+    fn from_pool(
+        assessment: &Assessment,
+        model: &storage::StorageModel,
+        pool: &storage::Pool,
+    ) -> Data {
         let gigabytes = |space: DiskSpace| Number::from_fraction(space.bytes(), 1_000_000_000);
         let storage = &pool.storage;
         Data {
@@ -67,8 +71,14 @@ impl Data {
             written_gigabytes: gigabytes(storage.used),
             promised_gigabytes: gigabytes(storage.promised),
             usable_gigabytes: pool.usable(0).map(gigabytes),
-            usable_after_failures_gigabytes: pool.usable(answers.cluster.failures).map(gigabytes),
-            sentence: headroom_text::report::storage::describe_pool(&answers.cluster, model, pool),
+            usable_after_failures_gigabytes: pool
+                .usable(assessment.cluster.failures)
+                .map(gigabytes),
+            sentence: headroom_text::report::storage::describe_pool(
+                &assessment.cluster,
+                model,
+                pool,
+            ),
         }
     }
 }

@@ -3,7 +3,7 @@
 use headroom_analysis::advice::headroom::VerifiedHeadroom;
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::capacity::utilization::Utilization;
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::addition::HeadroomLimit;
 use headroom_assess::assess::checks::{self, CheckState};
 use headroom_assess::assess::tolerance::{Tolerance, ToleranceRow};
@@ -67,8 +67,8 @@ pub struct MemoryUse {
 }
 
 impl MemoryUse {
-    fn new(answers: &Answers) -> MemoryUse {
-        let usage = Utilization::new(&answers.cluster);
+    fn new(assessment: &Assessment) -> MemoryUse {
+        let usage = Utilization::new(&assessment.cluster);
         let mib = |kib: i64| Number::mib(Memory::from_kib(kib.max(0) as u64));
         MemoryUse {
             needed_mib: mib(usage.needed_kib),
@@ -180,7 +180,7 @@ pub struct NewVmsOnHost {
 
 impl ChosenHeadroom {
     fn new(overview: Overview) -> Option<ChosenHeadroom> {
-        let (chosen, cluster) = (overview.chosen_hosts()?, &overview.answers().cluster);
+        let (chosen, cluster) = (overview.chosen_hosts()?, &overview.assessment().cluster);
         let hosts = chosen.hosts().iter();
         Some(ChosenHeadroom {
             vms: chosen.vms(),
@@ -218,7 +218,7 @@ impl SummaryHeadroom {
             memory_mib: Number::mib(size.memory),
             vcpus: size.vcpus,
             limited_by: headroom.and_then(limit_key),
-            disk_space_checked: overview.answers().checks_disk_space(),
+            disk_space_checked: overview.assessment().checks_disk_space(),
             vms_when_settled: overview.headroom_when_settled(),
             on_chosen_hosts: ChosenHeadroom::new(overview),
             memory_full_percent: headroom
@@ -308,41 +308,41 @@ impl FailuresVerdict {
 impl Summary {
     pub(crate) fn with_tolerance(
         plan: &headroom_model::model::Plan,
-        answers: &Answers,
+        assessment: &Assessment,
         tolerance: &Tolerance,
     ) -> Summary {
-        let count = tolerance.count().unwrap_or(answers.target());
+        let count = tolerance.count().unwrap_or(assessment.target());
         Summary {
-            headline: answers.summary_with_count(count, false).headline,
+            headline: assessment.summary_with_count(count, false).headline,
             failures_tolerated: tolerance.count(),
-            highest_requirement_met: tolerance.highest_requirement_met(plan, answers),
+            highest_requirement_met: tolerance.highest_requirement_met(plan, assessment),
             by_failures: tolerance.rows().iter().map(FailuresVerdict::new).collect(),
-            ..Summary::new(answers)
+            ..Summary::new(assessment)
         }
     }
 
     /// The verdict alone. Counting failures needs the plan, so only the target counts here.
-    pub fn new(answers: &Answers) -> Summary {
-        let summary = answers.summary();
+    pub fn new(assessment: &Assessment) -> Summary {
+        let summary = assessment.summary();
         Summary {
             status: summary.status.key(),
             checks: summary.checks.iter().map(SummaryCheck::new).collect(),
-            failures_tolerated: summary.status.recovers().then(|| answers.target()),
+            failures_tolerated: summary.status.recovers().then(|| assessment.target()),
             highest_requirement_met: None,
             by_failures: Vec::new(),
             headroom: None,
-            memory_use: MemoryUse::new(answers),
+            memory_use: MemoryUse::new(assessment),
             after_fix: None,
             headline: summary.headline,
-            memory: MemoryResults::new(answers),
+            memory: MemoryResults::new(assessment),
         }
     }
 }
 
 impl MemoryResults {
-    fn new(answers: &Answers) -> Option<MemoryResults> {
-        let comparison = answers.memory_comparison()?;
-        let selected = answers.capacity().0;
+    fn new(assessment: &Assessment) -> Option<MemoryResults> {
+        let comparison = assessment.memory_comparison()?;
+        let selected = assessment.capacity().0;
         let [selected, other] = [selected, comparison.other].map(|verdict| match verdict {
             Verdict::Survives => CheckState::Pass.key(),
             Verdict::Fails => CheckState::Fail.key(),

@@ -5,7 +5,7 @@ use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::analysis::{PlacementGoal, Unchanged};
 use headroom_assess::assess::checks::Summary;
-use headroom_assess::assess::{Answers, CapacityOnly};
+use headroom_assess::assess::{Assessment, CapacityOnly};
 use headroom_text::report::blocks::{Cell, Table};
 use headroom_text::report::brief::{AdviceName, Brief, spread_cautions, spread_method};
 use headroom_text::report::migration::times::times_with_ranges;
@@ -22,26 +22,26 @@ use super::{load, overview};
 
 /// Adds everything that follows the status.
 pub(super) fn add(outline: &mut Outline, overview: Overview, summary: &Summary) {
-    let answers = overview.answers();
+    let assessment = overview.assessment();
     let brief = Brief::new(overview, AdviceName::Option);
-    checks(outline, answers, summary);
+    checks(outline, assessment, summary);
     outline.blank();
     let beside = brief.clone().beside_choices(overview);
     overview::next_step(outline, overview, &beside);
     overview::comparison(outline, &beside);
-    if !answers.cluster.vms.is_empty() {
+    if !assessment.cluster.vms.is_empty() {
         sections(outline, overview, &brief);
         load::host_load(outline, overview);
     }
 }
 
 /// Adds a row for each check. A plan without VMs shows only the checks that need attention.
-fn checks(outline: &mut Outline, answers: &Answers, summary: &Summary) {
+fn checks(outline: &mut Outline, assessment: &Assessment, summary: &Summary) {
     let table = report::checks_table(summary);
     let (mut rows, mut previous_finding) = (Vec::new(), "");
     for (check, row) in summary.checks.iter().zip(table.rows) {
         let is_acceptable = check.state.is_acceptable();
-        if is_acceptable && answers.cluster.vms.is_empty() {
+        if is_acceptable && assessment.cluster.vms.is_empty() {
             continue;
         }
         // Avoid repeating the headline or the previous row.
@@ -63,7 +63,8 @@ fn checks(outline: &mut Outline, answers: &Answers, summary: &Summary) {
 
 /// Adds the sections on failover capacity, headroom, placement and migration.
 fn sections(outline: &mut Outline, overview: Overview, brief: &Brief) {
-    let (plan, analysis, answers) = (overview.plan(), overview.analysis(), overview.answers());
+    let (plan, analysis, assessment) =
+        (overview.plan(), overview.analysis(), overview.assessment());
     let by_capacity = overview.capacity_evidence();
     outline.heading("Failover capacity");
     tolerance(outline, analysis);
@@ -77,8 +78,8 @@ fn sections(outline: &mut Outline, overview: Overview, brief: &Brief) {
         Some(text.text()),
         brief.headroom.larger.clone().filter(|_| overview.headroom().is_some()),
         overview.headroom().map(|headroom| headroom_evidence(headroom).join(" ")),
-        best_case_sentence(answers, by_capacity.best_case, probe, overview.headroom()),
-        report::headroom(answers, by_capacity.best_case, probe).limit,
+        best_case_sentence(assessment, by_capacity.best_case, probe, overview.headroom()),
+        report::headroom(assessment, by_capacity.best_case, probe).limit,
     ];
     outline.paragraphs(1, sentences.into_iter().flatten());
     outline.blocks(1, &summary::proof_of_limit(overview));
@@ -87,8 +88,8 @@ fn sections(outline: &mut Outline, overview: Overview, brief: &Brief) {
     proposed_placement(outline, overview, by_capacity);
 
     outline.heading("Migration");
-    outline.paragraphs(1, [migration::takeaway(plan, &answers.migration)]);
-    outline.table(1, &times_with_ranges(plan, &answers.migration, usize::MAX));
+    outline.paragraphs(1, [migration::takeaway(plan, &assessment.migration)]);
+    outline.table(1, &times_with_ranges(plan, &assessment.migration, usize::MAX));
 }
 
 /// Adds the count of tolerated failures, and the verdict for each number unless the status line has the only one.
@@ -105,25 +106,25 @@ fn tolerance(outline: &mut Outline, analysis: &Analysis) {
 
 /// Adds the result for each number of failures, with its worst case and proof.
 fn failover_capacity(outline: &mut Outline, by_capacity: CapacityOnly) {
-    let (answers, verdict) = (by_capacity.answers, report::verdict(by_capacity));
-    let cluster = &answers.cluster;
+    let (assessment, verdict) = (by_capacity.assessment, report::verdict(by_capacity));
+    let cluster = &assessment.cluster;
 
     outline.paragraphs(1, verdict.next.iter().chain(&verdict.besides));
     outline.paragraphs(1, &verdict.why);
-    outline.paragraphs(1, [placement::basis(cluster, answers.basis)]);
+    outline.paragraphs(1, [placement::basis(cluster, assessment.basis)]);
     outline.paragraphs(1, ["By capacity, quorum and storage alone:"]);
     // Omit the trivial level at which every host fails, unless the target includes it.
     let is_trivial = |failures: u32| {
-        failures > answers.target() && failures as usize >= cluster.failure_units.len()
+        failures > assessment.target() && failures as usize >= cluster.failure_units.len()
     };
     for level in by_capacity.levels.iter().filter(|level| !is_trivial(level.failures)) {
         let sentence = levels::sentence(by_capacity, level);
         outline.paragraphs(1, [format!("k = {}: {sentence}", level.failures)]);
         let Some(worst) = &level.worst else { continue };
-        let worst_set = levels::worst_set(answers, worst);
+        let worst_set = levels::worst_set(assessment, worst);
         outline.paragraphs(2, [format!("Worst case: {worst_set}.")]);
         if let Some(reason) = &worst.reason {
-            let down = levels::down(answers, worst);
+            let down = levels::down(assessment, worst);
             outline.paragraphs(2, [report::reason(cluster, reason, &worst.hosts, &down)]);
             outline.blocks(2, &restart_proof(cluster, reason, MAX_PROOF_ROWS));
         }
@@ -145,11 +146,11 @@ fn proposed_placement(outline: &mut Outline, overview: Overview, by_capacity: Ca
     }
     outline.blocks(1, &summary::proof_of_no_placement(overview));
     let shown = match overview.placement() {
-        Ok(change) => Some(("Proposed placement", change.answers())),
-        Err(Unchanged::NotNeeded) => Some(("Current placement", overview.answers())),
+        Ok(change) => Some(("Proposed placement", change.assessment())),
+        Err(Unchanged::NotNeeded) => Some(("Current placement", overview.assessment())),
         Err(_) => None,
     };
-    if let Some((caption, Answers { cluster, placement, .. })) = shown {
+    if let Some((caption, Assessment { cluster, placement, .. })) = shown {
         let rows = cluster.unit_indices().filter_map(|unit| {
             Some(vec![cluster.unit_name(unit), cluster.host_name(placement.host_of(unit)?)])
         });

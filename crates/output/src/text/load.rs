@@ -18,20 +18,21 @@ const HIGH_LOAD: u64 = 90;
 
 /// Adds a bar for each host after the worst failure, unless the cluster stops.
 pub(super) fn host_load(outline: &mut Outline, overview: Overview) {
-    let (analysis, answers) = (overview.analysis(), overview.answers());
+    let (analysis, assessment) = (overview.analysis(), overview.assessment());
     let result = overview.worst_failure();
     let outcome = &result.expected;
     if outcome.stops() || outcome.verdict == Verdict::Undecided {
         return;
     }
     let (plan, policy) = (analysis.plan(), analysis.policy());
-    let mut bars = hosts(plan, policy, answers, answers.assumed_placement(), Some(outcome)).bars;
+    let mut bars =
+        hosts(plan, policy, assessment, assessment.assumed_placement(), Some(outcome)).bars;
     bars.retain(|bar| bar.state == BarState::Serving);
     if bars.is_empty() {
         return;
     }
     sort_by_key(&mut bars, |bar| (u64::MAX - load_percent(bar), bar.host));
-    let cluster = &answers.cluster;
+    let cluster = &assessment.cluster;
     let mut caption = match outcome.failed.as_slice() {
         [] => "Memory load with all hosts up".to_owned(),
         failed => format!("Memory load if {}", words::failed_clause(cluster, failed)),

@@ -49,7 +49,7 @@ pub fn outline(
         }
         return outline;
     };
-    let mut selected = sections::selected(analysis, overview.answers(), options, details);
+    let mut selected = sections::selected(analysis, overview.assessment(), options, details);
     if let Some(analysis) = platforms {
         sections::platforms(&mut selected, analysis);
     }

@@ -36,7 +36,7 @@ pub(super) fn status(outline: &mut Outline, summary: &Summary, headline: &str) {
 
 /// Adds the status, and what explains it.
 pub(super) fn verdict(outline: &mut Outline, overview: Overview, brief: &Brief) {
-    status(outline, &overview.answers().uncounted_summary(), &brief.headline.text());
+    status(outline, &overview.assessment().uncounted_summary(), &brief.headline.text());
     let concerns = brief
         .concerns
         .iter()
@@ -47,13 +47,13 @@ pub(super) fn verdict(outline: &mut Outline, overview: Overview, brief: &Brief) 
 
 /// Adds the overview.
 pub(super) fn add(outline: &mut Outline, overview: Overview) {
-    let answers = overview.answers();
+    let assessment = overview.assessment();
     let brief = Brief::new(overview, AdviceName::Option).beside_choices(overview);
     verdict(outline, overview, &brief);
     if overview.placed_plan().is_none() || overview.has_choices() {
         next_step(outline, overview, &brief);
     }
-    if answers.cluster.vms.is_empty() {
+    if assessment.cluster.vms.is_empty() {
         return;
     }
     comparison(outline, &brief);
@@ -101,7 +101,7 @@ pub(super) fn next_step(outline: &mut Outline, overview: Overview, brief: &Brief
         outline.labeled(format!("{}:", step.label).into(), &step.text);
         outline.paragraphs(1, brief.fix_lines());
     }
-    if overview.answers().fits_only_by_consumed_memory() {
+    if overview.assessment().fits_only_by_consumed_memory() {
         outline.paragraphs(
             0,
             ["All VMs fit if only their consumed memory counts. To plan that way, add --memory consumed."],

@@ -1,7 +1,7 @@
 //! The sections that options such as `--advice` and `--restarts` select.
 
 use headroom_analysis::analysis::Analysis;
-use headroom_assess::assess::{Answers, FailureResult};
+use headroom_assess::assess::{Assessment, FailureResult};
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::base::words::list;
 use headroom_text::report::blocks::{Table, TextSection};
@@ -15,13 +15,13 @@ use crate::report::Options;
 /// The sections that `options` select.
 pub(super) fn selected(
     analysis: &Analysis,
-    answers: &Answers,
+    assessment: &Assessment,
     options: &Options,
     details: bool,
 ) -> Outline {
     let mut outline = Outline::new(details);
     if options.restart_plans {
-        restarts(&mut outline, analysis, answers);
+        restarts(&mut outline, analysis, assessment);
     }
     if options.moves
         && let Some(text) = advice::moves_with_status(analysis)
@@ -112,26 +112,26 @@ fn moves(outline: &mut Outline, text: MovesText) {
 }
 
 /// Adds the restarts after each failure, the worst first.
-fn restarts(outline: &mut Outline, analysis: &Analysis, answers: &Answers) {
-    let failures = answers.failures();
+fn restarts(outline: &mut Outline, analysis: &Analysis, assessment: &Assessment) {
+    let failures = assessment.failures();
     let evaluator = failures.evaluator(analysis.effort());
     let evaluate = |unit| evaluator(&unit);
     let mut outcomes: Vec<_> =
-        answers.cluster.single_failures().map(evaluate).enumerate().collect();
+        assessment.cluster.single_failures().map(evaluate).enumerate().collect();
     sort_by_key(&mut outcomes, |(position, result)| (std::cmp::Reverse(result.rank), *position));
     outline.heading("Restarts");
     let visible = outline.visible_count(outcomes.len(), MAX_ROWS);
     for (_, outcome) in &outcomes[..visible] {
-        restarts_after(outline, answers, outcome);
+        restarts_after(outline, assessment, outcome);
     }
     outline.note_omitted(1, outcomes.len() - visible, "failure", "failures");
 }
 
 /// Adds the outcome of one failure, the hosts on which its VMs restart, and the scheduler's
 /// prediction.
-fn restarts_after(outline: &mut Outline, answers: &Answers, result: &FailureResult) {
-    let cluster = &answers.cluster;
-    let text = failure::describe(&answers.failures(), result);
+fn restarts_after(outline: &mut Outline, assessment: &Assessment, result: &FailureResult) {
+    let cluster = &assessment.cluster;
+    let text = failure::describe(&assessment.failures(), result);
     outline.paragraphs(1, [text.sentence]);
     outline.paragraphs(2, text.why.into_iter().chain(text.room_made));
     outline.paragraphs(2, text.not_restarted);
@@ -147,7 +147,7 @@ fn restarts_after(outline: &mut Outline, answers: &Answers, result: &FailureResu
         outline.mark_shortened();
     }
     if let Some(prediction) = &result.predicted
-        && let Some(text) = predicted::predicted(answers, prediction)
+        && let Some(text) = predicted::predicted(assessment, prediction)
     {
         outline.paragraphs(2, [text.sentence]);
         if outline.has_details() {

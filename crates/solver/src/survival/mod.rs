@@ -92,8 +92,8 @@ pub fn extend_levels(
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
 /// # use headroom_assess::assess::assess;
 /// # use headroom::settings::Effort;
-/// let answers = assess(&plan, Effort::THOROUGH).map_err(|_| "the plan has errors")?;
-/// let single_failure_verdict = level(&answers.placement_state(), 1, Effort::THOROUGH);
+/// let assessment = assess(&plan, Effort::THOROUGH).map_err(|_| "the plan has errors")?;
+/// let single_failure_verdict = level(&assessment.placement_state(), 1, Effort::THOROUGH);
 /// assert_eq!((single_failure_verdict.sets, single_failure_verdict.verdict), (3, Verdict::Survives));
 /// # Ok::<(), &str>(())
 /// ```

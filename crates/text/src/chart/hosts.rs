@@ -7,7 +7,7 @@
 //! A *unit* is one VM, or several that are placed together. Units of one *kind* have the same
 //! demand, and a *batch* is a number of units of one kind.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::base::words::vms as counted_vms;
 use headroom_model::model::Plan;
@@ -79,11 +79,11 @@ const SIZE_CLASSES: [(Tone, i64, &str); 4] = [
 pub fn hosts(
     plan: &Plan,
     policy: &EffectivePolicy,
-    answers: &Answers,
+    assessment: &Assessment,
     placement: &Placement,
     outcome: Option<&FailureOutcome>,
 ) -> HostChart {
-    let cluster = &answers.cluster;
+    let cluster = &assessment.cluster;
     let running = batches_by_host(
         cluster,
         cluster

@@ -29,7 +29,7 @@ pub fn empty(failures: u32) -> Row {
 
 /// The widths of the (survived, undecided, failed) segments.
 fn widths(by_capacity: CapacityOnly, level: &Level) -> (f64, f64, f64) {
-    match by_capacity.answers.ground.after(level.failures).overall() {
+    match by_capacity.assessment.ground.after(level.failures).overall() {
         // Capacity does not help without quorum or storage.
         Health::Lost => return (0.0, 0.0, AXIS_LENGTH),
         Health::IfElsewhere if by_capacity.capacity_verdict(level) != Verdict::Fails => {
@@ -66,14 +66,14 @@ pub enum Survived {
 impl Survived {
     /// Classifies a level by capacity, quorum and storage.
     pub fn from_level(by_capacity: CapacityOnly, level: &Level) -> Survived {
-        let quorum = &by_capacity.answers.ground.quorum;
+        let quorum = &by_capacity.assessment.ground.quorum;
         match by_capacity.verdict(level) {
             Verdict::Survives => Survived::All,
             Verdict::Undecided => Survived::Unknown,
             Verdict::Fails if level.failed == level.sets || level.sets == 1 => Survived::None,
             Verdict::Fails if quorum.is_lost_in_every_case(level.failures) => Survived::None,
             // Quorum or storage is unavailable even before any failure.
-            Verdict::Fails if by_capacity.answers.ground.after(0).overall() == Health::Lost => {
+            Verdict::Fails if by_capacity.assessment.ground.after(0).overall() == Health::Lost => {
                 Survived::None
             }
             Verdict::Fails => Survived::Some,

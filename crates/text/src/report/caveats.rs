@@ -7,7 +7,7 @@
 //! [`Health::IfElsewhere`] means that it survives only if the witness or storage is outside the
 //! failed location, which the plan does not specify.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::base::words::are;
 use headroom_solver::cluster::Cluster;
 use headroom_solver::survival::{Cause, ClusterHealth, Health, QuorumAndStorage};
@@ -19,8 +19,8 @@ pub(super) const STORAGE_NOT_CHECKED: &str =
     "Only capacity and quorum were checked, because the plan does not specify a storage type.";
 
 /// The combined state of quorum and storage after the target number of failures.
-pub(super) fn health_at_target(answers: &Answers) -> Health {
-    answers.ground.after(answers.cluster.failures).overall()
+pub(super) fn health_at_target(assessment: &Assessment) -> Health {
+    assessment.ground.after(assessment.cluster.failures).overall()
 }
 
 /// The reason why a cluster cannot run even without a failure.
@@ -33,24 +33,24 @@ pub(super) fn cannot_run_reason(cluster: &Cluster) -> &'static str {
 }
 
 /// The fix for lost quorum or storage.
-pub(super) fn remedy(answers: &Answers) -> String {
-    let failures = answers.cluster.failures;
-    let health = answers.ground.after(failures);
-    let failure_model = FailureModel::from_cluster(&answers.cluster);
+pub(super) fn remedy(assessment: &Assessment) -> String {
+    let failures = assessment.cluster.failures;
+    let health = assessment.ground.after(failures);
+    let failure_model = FailureModel::from_cluster(&assessment.cluster);
     let storage_remedy = || {
-        let storage_model = answers.ground.data.as_ref();
+        let storage_model = assessment.ground.data.as_ref();
         storage_model.map_or(String::new(), |storage_model| {
-            storage::remedy(&answers.cluster, storage_model, failures)
+            storage::remedy(&assessment.cluster, storage_model, failures)
         })
     };
     match health.cause() {
         Some(Cause::Data) => storage_remedy(),
         // A witness alone does not restore storage.
         _ if health.data == Health::Lost => {
-            let quorum_remedy = quorum::remedy(&answers.ground.quorum, failure_model, failures);
+            let quorum_remedy = quorum::remedy(&assessment.ground.quorum, failure_model, failures);
             format!("{quorum_remedy} {}", storage_remedy()).trim().to_owned()
         }
-        _ => quorum::remedy(&answers.ground.quorum, failure_model, failures),
+        _ => quorum::remedy(&assessment.ground.quorum, failure_model, failures),
     }
 }
 

@@ -176,9 +176,9 @@ pub fn restart_hosts_table(current: &Plan, proposed: &Plan) -> Table {
 /// The moves from `current` to `proposed`, in order. Returns `None` unless every VM can reach its
 /// target host.
 pub fn ordered_moves(current: &Plan, proposed: &Plan) -> Option<Vec<MoveRow>> {
-    let Route { answers, moves, .. } = plan_moves(current, proposed)?;
+    let Route { assessment, moves, .. } = plan_moves(current, proposed)?;
     let is_complete = moves.stuck.is_empty();
-    is_complete.then(|| describe_moves(&answers.cluster, &Advice::Moves(moves)).rows)
+    is_complete.then(|| describe_moves(&assessment.cluster, &Advice::Moves(moves)).rows)
 }
 
 /// Every host by name, with its group.

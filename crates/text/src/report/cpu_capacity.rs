@@ -1,7 +1,7 @@
 //! Says that a CPU load meets an assumed clock, or exceeds all hosts in service.
 
 use headroom_analysis::analysis::overview::Overview;
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::Check;
 use headroom_assess::assess::checks::cpu::load_and_capacity;
 use headroom_model::base::words::counted;
@@ -56,7 +56,7 @@ impl CpuShortage {
 
 /// The line of a check. That of the CPU check starts with any shortage.
 pub(super) fn with_shortage(overview: Overview, check: &Check, text: &str) -> String {
-    let cluster = &overview.answers().cluster;
+    let cluster = &overview.assessment().cluster;
     if check.kind != CheckKind::Cpu || cluster.failures == 0 {
         return text.to_owned();
     }
@@ -80,7 +80,7 @@ pub(super) fn has_load(plan: &Plan) -> bool {
 }
 
 /// Names the default clock if it is assumed, and the result depends on it.
-pub(super) fn assumed_clock(plan: &Plan, answers: &Answers) -> Option<String> {
+pub(super) fn assumed_clock(plan: &Plan, assessment: &Assessment) -> Option<String> {
     // An inventory's snapshot is a share of its hosts' capacity, so their clock cancels out.
     let is_share =
         plan.is_imported() && plan.policy.cpu_load.is_some() && plan.cpu_peak().is_none();
@@ -88,7 +88,7 @@ pub(super) fn assumed_clock(plan: &Plan, answers: &Answers) -> Option<String> {
         return None;
     }
     let default = HostGroup::DEFAULT_CLOCK;
-    let hosts = Vec::from_iter(hosts_in_service(plan, &answers.cluster));
+    let hosts = Vec::from_iter(hosts_in_service(plan, &assessment.cluster));
     let scope = match hosts.iter().filter(|host| plan.is_clock_assumed(host)).count() {
         0 => return None,
         all if all == hosts.len() => String::new(),

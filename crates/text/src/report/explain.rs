@@ -6,7 +6,7 @@ use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::outage;
 use headroom_assess::assess::CapacityOnly;
-use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::assess::{Assessment, Basis};
 use headroom_model::base::explain::{DEFAULT, Explanation, Input};
 use headroom_model::model::Plan;
 use headroom_model::settings::EffectivePolicy;
@@ -31,7 +31,7 @@ pub fn for_key(analysis: &Analysis, key: &str) -> Vec<Explanation> {
             plan.hosts.iter().map(explain_host).collect()
         }
         (_, overview) => match key.strip_prefix("vm ").and_then(|index| index.parse().ok()) {
-            Some(group) => explain_downtimes(plan, overview.map(Overview::answers), group),
+            Some(group) => explain_downtimes(plan, overview.map(Overview::assessment), group),
             None => Vec::new(),
         },
     }
@@ -41,16 +41,20 @@ fn explain_capacity(by_capacity: CapacityOnly, policy: &EffectivePolicy) -> Vec<
     let mut explanations = vec![failover_capacity(by_capacity, policy)];
     let worst = by_capacity.levels.iter().find_map(|level| level.worst.as_ref());
     let worst = worst.filter(|worst| !worst.hosts.is_empty());
-    explanations.extend(worst.map(|worst| restart_shortage(by_capacity.answers, worst)));
+    explanations.extend(worst.map(|worst| restart_shortage(by_capacity.assessment, worst)));
     explanations
 }
 
 /// Derives the downtimes of the VMs in a group.
-fn explain_downtimes(plan: &Plan, answers: Option<&Answers>, group: usize) -> Vec<Explanation> {
+fn explain_downtimes(
+    plan: &Plan,
+    assessment: Option<&Assessment>,
+    group: usize,
+) -> Vec<Explanation> {
     let mut explanations = Vec::new();
     explanations.extend(headroom_migration::explain::quick(plan, group));
     explanations.extend(headroom_migration::explain::live(plan, group));
-    let group_times = answers.and_then(|answers| answers.migration.get(group));
+    let group_times = assessment.and_then(|assessment| assessment.migration.get(group));
     if group_times.is_none_or(|times| times.unplanned.is_ok()) {
         explanations.extend(outage::explain::unplanned(plan, group));
     }
@@ -59,27 +63,27 @@ fn explain_downtimes(plan: &Plan, answers: Option<&Answers>, group: usize) -> Ve
 
 /// Derives the number of failures that the cluster tolerates.
 pub fn failover_capacity(by_capacity: CapacityOnly, policy: &EffectivePolicy) -> Explanation {
-    let answers = by_capacity.answers;
+    let assessment = by_capacity.assessment;
     let mut inputs = vec![
         Input::new(
             "hosts in service",
-            answers.cluster.hosts_in_service().count(),
+            assessment.cluster.hosts_in_service().count(),
             "specified in the plan",
         ),
         Input::new(
             "failure model",
-            FailureModel::from_cluster(&answers.cluster).label(),
+            FailureModel::from_cluster(&assessment.cluster).label(),
             policy.failure_order.origin,
         ),
-        Input::new("VMs", answers.cluster.vms.len(), "specified in the plan"),
+        Input::new("VMs", assessment.cluster.vms.len(), "specified in the plan"),
         Input::new(
             "placement",
-            match answers.basis {
+            match assessment.basis {
                 Basis::Given => "current".to_owned(),
                 Basis::Completed(n) => format!("current, with {n} placed by Headroom"),
                 Basis::Planned => "proposed by Headroom".to_owned(),
             },
-            match answers.basis {
+            match assessment.basis {
                 Basis::Given => "specified in the plan",
                 _ => "placement search",
             },
@@ -88,14 +92,14 @@ pub fn failover_capacity(by_capacity: CapacityOnly, policy: &EffectivePolicy) ->
     ];
     inputs.push(Input::new(
         "failures that quorum survives",
-        if answers.ground.quorum.counts_votes() {
-            super::quorum::count_or_none(answers.ground.quorum.tolerated_failures())
+        if assessment.ground.quorum.counts_votes() {
+            super::quorum::count_or_none(assessment.ground.quorum.tolerated_failures())
         } else {
             "no quorum needed".to_owned()
         },
         policy.witness.origin,
     ));
-    inputs.extend(capacity_inputs(&answers.cluster, policy));
+    inputs.extend(capacity_inputs(&assessment.cluster, policy));
     inputs.extend(by_capacity.levels.iter().map(|level| {
         Input::new(
             &format!("k = {}", level.failures),
@@ -111,7 +115,7 @@ pub fn failover_capacity(by_capacity: CapacityOnly, policy: &EffectivePolicy) ->
         title: "Failover by capacity, quorum and storage".to_owned(),
         result: match by_capacity.tolerated() {
             Some(tolerated) => {
-                FailureModel::from_cluster(&answers.cluster).counted(tolerated.into())
+                FailureModel::from_cluster(&assessment.cluster).counted(tolerated.into())
             }
             None => "none, because a VM has no host".to_owned(),
         },
@@ -128,10 +132,10 @@ pub fn failover_capacity(by_capacity: CapacityOnly, policy: &EffectivePolicy) ->
 /// Derives the best-case headroom.
 pub fn more_vms(overview: Overview) -> Explanation {
     let (plan, policy) = (overview.plan(), overview.analysis().policy());
-    let (answers, best_case) = (overview.answers(), overview.best_case());
+    let (assessment, best_case) = (overview.assessment(), overview.best_case());
     let probe = probe(plan, policy);
-    let text = headroom(answers, best_case, probe);
-    let kind = answers.cluster.kind(answers.cluster.probe);
+    let text = headroom(assessment, best_case, probe);
+    let kind = assessment.cluster.kind(assessment.cluster.probe);
     let mut inputs = vec![
         Input::new(
             "VM to add",
@@ -154,7 +158,7 @@ pub fn more_vms(overview: Overview) -> Explanation {
             "counting and capacity bounds",
         ),
     ];
-    inputs.extend(capacity_inputs(&answers.cluster, policy));
+    inputs.extend(capacity_inputs(&assessment.cluster, policy));
     Explanation {
         title: "Best-case headroom".to_owned(),
         result: text.sentence,
@@ -169,8 +173,8 @@ pub fn more_vms(overview: Overview) -> Explanation {
 }
 
 /// Derives the shortfall after the worst failure.
-pub fn restart_shortage(answers: &Answers, worst: &FailingSet) -> Explanation {
-    let cluster = &answers.cluster;
+pub fn restart_shortage(assessment: &Assessment, worst: &FailingSet) -> Explanation {
+    let cluster = &assessment.cluster;
     let mut inputs = vec![
         Input::new(
             "failed hosts",

@@ -111,7 +111,7 @@ impl FleetCluster {
         let mut row = FleetCluster::from_overview(name, analysis, overview);
         if let Some(overview) = overview {
             row.highest_requirement_met =
-                overview.tolerance().highest_requirement_met(plan, overview.answers());
+                overview.tolerance().highest_requirement_met(plan, overview.assessment());
         }
         row
     }
@@ -148,7 +148,7 @@ impl FleetCluster {
         let Some(overview) = overview else {
             return row;
         };
-        let (answers, summary) = (overview.answers(), overview.summary());
+        let (assessment, summary) = (overview.assessment(), overview.summary());
         row.memory_percent = overview.memory().percent().filter(|_| row.vm_count > 0);
         row.after_fix =
             overview.second_plan().filter(|second| !second.gives_up()).and_then(AfterFix::new);
@@ -160,9 +160,9 @@ impl FleetCluster {
         row.survives = overview.failures().count();
         row.summary = Some(summary);
         row.verified_headroom = overview.headroom().map(|verified| (verified.vms, verified.size));
-        let quorum = &answers.ground.quorum;
+        let quorum = &assessment.ground.quorum;
         row.votes = quorum.votes_now().and(quorum.tolerated_failures());
-        row.data = answers.ground.data.as_ref().and_then(StorageModel::tolerated_failures);
+        row.data = assessment.ground.data.as_ref().and_then(StorageModel::tolerated_failures);
         row
     }
 

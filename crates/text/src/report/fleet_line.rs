@@ -31,7 +31,7 @@ impl FleetLine {
         let passing = last.filter(|last| last.status().recovers());
         FleetLine {
             cpu_margin: passing
-                .and_then(|last| SnapshotMargin::new(last.plan(), &last.answers().cluster)),
+                .and_then(|last| SnapshotMargin::new(last.plan(), &last.assessment().cluster)),
             cluster: FleetCluster::from_overview(name, analysis, overview),
             second_plan: second.and_then(figures),
             is_lower_bound: last.is_some_and(|last| last.failures().is_lower_bound()),

@@ -2,7 +2,7 @@
 
 use headroom_analysis::advice::headroom::VerifiedHeadroom;
 use headroom_assess::assess::checks::SummaryStatus;
-use headroom_assess::assess::{Answers, Basis, BestCase};
+use headroom_assess::assess::{Assessment, Basis, BestCase};
 use headroom_model::base::words::{counted, verb, vms};
 use headroom_model::model::{CheckKind, FailureUnit, Plan, ProbeVm};
 use headroom_model::settings::EffectivePolicy;
@@ -125,20 +125,20 @@ pub fn keeping_target(verified: &VerifiedHeadroom) -> String {
 }
 
 /// The best case: how many more VMs of this size fit, with a caveat if quorum or storage misses the target.
-pub fn headroom(answers: &Answers, best_case: &BestCase, probe: ProbeVm) -> HeadroomText {
-    let text = capacity_headroom(answers, best_case, probe);
+pub fn headroom(assessment: &Assessment, best_case: &BestCase, probe: ProbeVm) -> HeadroomText {
+    let text = capacity_headroom(assessment, best_case, probe);
     if let Answer::Impossible(_) = best_case.planned {
         return text;
     }
     HeadroomText {
         // A bare number would mislead if quorum or storage misses the target.
-        number: match health_at_target(answers) {
+        number: match health_at_target(assessment) {
             Health::Kept => text.number,
             Health::IfElsewhere => "?".to_owned(),
             Health::Lost => "–".to_owned(),
         },
         sentence: if best_case.headroom.base_fits && best_case.headroom.at_most > 0 {
-            with_caveat(text.sentence, &answers.cluster, answers.cluster.failures)
+            with_caveat(text.sentence, &assessment.cluster, assessment.cluster.failures)
         } else {
             text.sentence
         },
@@ -147,27 +147,31 @@ pub fn headroom(answers: &Answers, best_case: &BestCase, probe: ProbeVm) -> Head
 }
 
 /// The headroom by capacity alone, without the caveat for quorum and storage.
-fn capacity_headroom(answers: &Answers, best_case: &BestCase, probe: ProbeVm) -> HeadroomText {
+fn capacity_headroom(
+    assessment: &Assessment,
+    best_case: &BestCase,
+    probe: ProbeVm,
+) -> HeadroomText {
     let headroom = &best_case.headroom;
-    let tolerate = answers.cluster.failures;
-    let has_gpus = answers.cluster.dimensions.contains(&Dimension::GpuParts);
+    let tolerate = assessment.cluster.failures;
+    let has_gpus = assessment.cluster.dimensions.contains(&Dimension::GpuParts);
     // The added VMs have no GPU.
     let size = vm_size(probe) + if has_gpus { " without a GPU" } else { "" };
-    let condition = tolerance_condition(FailureModel::from_cluster(&answers.cluster), tolerate);
+    let condition = tolerance_condition(FailureModel::from_cluster(&assessment.cluster), tolerate);
     if let Answer::Impossible(proof) = &best_case.planned {
         return HeadroomText {
             number: "0".to_owned(),
             exact: true,
             sentence: format!("The existing VMs do not fit {condition}."),
-            limit: Some(refutation(&answers.cluster, proof, tolerate)),
+            limit: Some(refutation(&assessment.cluster, proof, tolerate)),
         };
     }
-    let limit_reason = headroom.limit.as_ref().map(|limit| certificate(&answers.cluster, limit));
+    let limit_reason = headroom.limit.as_ref().map(|limit| certificate(&assessment.cluster, limit));
     let no_space = "There is not enough storage for more disks.".to_owned();
     let limit_reason = limit_reason.or(headroom.is_by_disks.then_some(no_space));
     let by_platform = headroom.platform_limit;
     let limit_reason =
-        limit_reason.or(by_platform.map(|limit| platform_limit(&answers.cluster, limit)));
+        limit_reason.or(by_platform.map(|limit| platform_limit(&assessment.cluster, limit)));
     if !headroom.base_fits {
         let max_vms = counted(headroom.at_most.into(), "VM", "VMs");
         return HeadroomText {
@@ -180,7 +184,7 @@ fn capacity_headroom(answers: &Answers, best_case: &BestCase, probe: ProbeVm) ->
         };
     }
     // The number assumes that any VM may move. Fewer may fit in the current placement.
-    let condition = if answers.basis != Basis::Planned && headroom.at_most > 0 {
+    let condition = if assessment.basis != Basis::Planned && headroom.at_most > 0 {
         format!("{condition}, if VMs are rebalanced")
     } else {
         condition
@@ -270,14 +274,14 @@ pub fn headroom_evidence(verified: &VerifiedHeadroom) -> Vec<String> {
 
 /// The best case, if it differs from the verified headroom.
 pub fn best_case_sentence(
-    answers: &Answers,
+    assessment: &Assessment,
     best_case: &BestCase,
     probe: ProbeVm,
     verified: Option<&VerifiedHeadroom>,
 ) -> Option<String> {
     let differs = verified.is_none_or(|verified| verified.vms < best_case.headroom.at_least)
-        && answers.uncounted_summary().status != SummaryStatus::NotApplicable;
+        && assessment.uncounted_summary().status != SummaryStatus::NotApplicable;
     differs.then(|| {
-        format!("Best case, by capacity alone: {}", headroom(answers, best_case, probe).sentence)
+        format!("Best case, by capacity alone: {}", headroom(assessment, best_case, probe).sentence)
     })
 }

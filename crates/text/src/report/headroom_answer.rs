@@ -22,7 +22,7 @@ pub fn headroom_answer(analysis: &Analysis) -> HeadroomText {
         let size = probe(analysis.plan(), analysis.policy());
         return HeadroomText {
             limit: None,
-            ..headroom(overview.answers(), overview.best_case(), size)
+            ..headroom(overview.assessment(), overview.best_case(), size)
         };
     }
     verified_headroom(analysis.overview().and_then(Overview::headroom))
@@ -51,7 +51,7 @@ pub fn ways_to_raise_headroom(analysis: &Analysis) -> Vec<Block> {
     let Some(overview) = analysis.overview() else {
         return Vec::new();
     };
-    let (answers, mut blocks) = (overview.answers(), Vec::new());
+    let (assessment, mut blocks) = (overview.assessment(), Vec::new());
     let counts = |hosts: Vec<(String, u32)>| {
         if has_unnamed_hosts(overview.plan()) {
             String::new()
@@ -61,7 +61,7 @@ pub fn ways_to_raise_headroom(analysis: &Analysis) -> Vec<Block> {
     };
     if let Some(chosen) = overview.chosen_hosts() {
         let hosts =
-            chosen.hosts().iter().map(|(host, vms)| (answers.cluster.host_label(*host), *vms));
+            chosen.hosts().iter().map(|(host, vms)| (assessment.cluster.host_label(*host), *vms));
         blocks.push(Block::Note(format!(
             "If you choose the host of each new VM, you can add {}{}.",
             count(chosen.vms().into()),

@@ -4,12 +4,12 @@
 //! combination of hosts that fail.
 //!
 //! A level's counts cover capacity alone. Sets that are neither `survived` nor `failed` are
-//! undecided or untested. Quorum and storage come from `answers.ground`, where `data` and
+//! undecided or untested. Quorum and storage come from `assessment.ground`, where `data` and
 //! `Cause::Data` mean storage. A number of failures is *refuted* if it is proved that no placement
 //! tolerates it. In a failing set, `left_over` lists the units (VMs placed together) that stay
 //! down, and `reason` is the proof, if there is one.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::CapacityOnly;
 use headroom_assess::assess::checks::words::{any_of, failures_clause, order_suffix, shortfall};
 use headroom_model::base::words::{capitalized, verb, vms};
@@ -46,7 +46,7 @@ pub struct Chip {
 pub fn chip(by_capacity: CapacityOnly, level: &Level) -> Chip {
     let survived = Survived::from_level(by_capacity, level);
     let depends_on_capacity =
-        by_capacity.answers.ground.after(level.failures).overall() == Health::Kept;
+        by_capacity.assessment.ground.after(level.failures).overall() == Health::Kept;
     let show_counts = survived == Survived::Some && depends_on_capacity && level.failures > 0;
     Chip {
         failures: level.failures,
@@ -68,7 +68,7 @@ fn share_with(
     format_share: fn(&Level) -> String,
 ) -> String {
     let capacity = by_capacity.capacity_verdict(level);
-    let health = by_capacity.answers.ground.after(level.failures);
+    let health = by_capacity.assessment.ground.after(level.failures);
     let component = match health.cause() {
         Some(Cause::Data) => "storage",
         _ => "quorum",
@@ -114,20 +114,20 @@ fn lower_bound_prefix(level: &Level) -> &'static str {
 
 /// The result of a level for capacity, quorum and storage.
 pub fn sentence(by_capacity: CapacityOnly, level: &Level) -> String {
-    let answers = by_capacity.answers;
+    let assessment = by_capacity.assessment;
     let capacity = capacity_sentence(by_capacity, level);
-    let health = answers.ground.after(level.failures);
+    let health = assessment.ground.after(level.failures);
     let is_storage = health.cause() == Some(Cause::Data);
-    let clause = failures_clause(&answers.cluster, level.failures);
+    let clause = failures_clause(&assessment.cluster, level.failures);
     match (health.overall(), by_capacity.capacity_verdict(level)) {
         (Health::Kept, _) | (_, Verdict::Fails) => capacity,
         (Health::IfElsewhere, _) => {
-            let caveat = location_caveat(&answers.ground, health, level.failures);
+            let caveat = location_caveat(&assessment.ground, health, level.failures);
             format!("{capacity} {caveat}")
         }
         (Health::Lost, Verdict::Survives) if is_storage => {
-            let storage = answers.ground.data.as_ref();
-            if answers.ground.after(0).data == Health::Lost {
+            let storage = assessment.ground.data.as_ref();
+            if assessment.ground.after(0).data == Health::Lost {
                 return format!(
                     "VMs cannot run, because {}.",
                     unavailability_reason(storage, false)
@@ -142,7 +142,7 @@ pub fn sentence(by_capacity: CapacityOnly, level: &Level) -> String {
             "The cluster has no quorum and cannot run.".to_owned()
         }
         (Health::Lost, Verdict::Survives) => {
-            let votes = vote_shortfall(&answers.ground.quorum, &[], level.failures);
+            let votes = vote_shortfall(&assessment.ground.quorum, &[], level.failures);
             let votes = votes.map_or(String::new(), |votes| format!(" {votes}."));
             format!(
                 "Capacity is sufficient, but the cluster may lose quorum if \
@@ -159,32 +159,32 @@ pub fn sentence(by_capacity: CapacityOnly, level: &Level) -> String {
 }
 
 fn capacity_sentence(by_capacity: CapacityOnly, level: &Level) -> String {
-    let answers = by_capacity.answers;
+    let assessment = by_capacity.assessment;
     if level.failures == 0 {
         return no_failure_sentence(by_capacity, level);
     }
     if let Some(problem) = before_any_failure(level) {
         return format!(
             "No failure is tolerated, because of an existing problem. {}",
-            existing_problem_sentence(answers, problem)
+            existing_problem_sentence(assessment, problem)
         );
     }
-    let failure_model = FailureModel::from_cluster(&answers.cluster);
+    let failure_model = FailureModel::from_cluster(&assessment.cluster);
     match by_capacity.capacity_verdict(level) {
         // The tests decided nothing, but this number of failures is refuted.
         Verdict::Fails if level.verdict == Verdict::Undecided => infeasible_sentence(by_capacity),
-        Verdict::Survives if !answers.cluster.must_restart_any() => NOTHING_RESTARTS.to_owned(),
+        Verdict::Survives if !assessment.cluster.must_restart_any() => NOTHING_RESTARTS.to_owned(),
         Verdict::Survives => {
-            let (cluster, failures) = (&answers.cluster, level.failures);
+            let (cluster, failures) = (&assessment.cluster, level.failures);
             let (any, fail) = (any_of(cluster, failures), verb(failures.into(), "fail"));
             format!("All protected VMs fit if {any} {fail}{}.", order_suffix(cluster, failures))
         }
-        Verdict::Fails => failure_sentence(answers, level),
+        Verdict::Fails => failure_sentence(assessment, level),
         Verdict::Undecided if level.tested > 0 && level.tested < level.sets => {
             format!(
                 "{} {}",
                 undecided_sentence(failure_model, level),
-                upper_bound_sentence(answers, failure_model, level)
+                upper_bound_sentence(assessment, failure_model, level)
             )
         }
         Verdict::Undecided => undecided_sentence(failure_model, level),
@@ -200,15 +200,15 @@ pub(super) fn infeasible_sentence(by_capacity: CapacityOnly) -> String {
         None | Some(0) => "No placement fits all VMs.".to_owned(),
         Some(failures) => format!(
             "No placement tolerates {}.",
-            FailureModel::from_cluster(&by_capacity.answers.cluster).events(failures)
+            FailureModel::from_cluster(&by_capacity.assessment.cluster).events(failures)
         ),
     }
 }
 
 /// States in how many scenarios capacity is insufficient. Lost quorum or storage is stated
 /// separately and not counted.
-pub(super) fn failure_sentence(answers: &Answers, level: &Level) -> String {
-    let clause = failures_clause(&answers.cluster, level.failures);
+pub(super) fn failure_sentence(assessment: &Assessment, level: &Level) -> String {
+    let clause = failures_clause(&assessment.cluster, level.failures);
     let (failed, total) = (count(level.failed), scenario_count(level.sets));
     let undecided = level.sets - level.failed - level.survived;
     if level.failed == level.sets {
@@ -222,7 +222,7 @@ pub(super) fn failure_sentence(answers: &Answers, level: &Level) -> String {
             scenario_count(undecided)
         ),
     };
-    let health = answers.ground.after(level.failures);
+    let health = assessment.ground.after(level.failures);
     match (health.overall(), health.cause()) {
         (Health::Lost, Some(Cause::Data)) => {
             format!("{capacity} Storage may also become unavailable.")
@@ -234,8 +234,12 @@ pub(super) fn failure_sentence(answers: &Answers, level: &Level) -> String {
 
 /// States the proved upper limit for a level that was not tested completely. Empty if there is
 /// none.
-fn upper_bound_sentence(answers: &Answers, failure_model: FailureModel, level: &Level) -> String {
-    let cluster = &answers.cluster;
+fn upper_bound_sentence(
+    assessment: &Assessment,
+    failure_model: FailureModel,
+    level: &Level,
+) -> String {
+    let cluster = &assessment.cluster;
     match first_refuted(cluster, &all_batches(cluster), level.failures) {
         Some((failures, refutation)) => format!(
             "{} tolerates {}. {}",
@@ -276,7 +280,7 @@ fn no_failure_sentence(by_capacity: CapacityOnly, level: &Level) -> String {
         (_, Verdict::Undecided) if by_capacity.refuted() == Some(0) => {
             "No placement fits all VMs.".to_owned()
         }
-        (Some(worst), _) => existing_problem_sentence(by_capacity.answers, worst),
+        (Some(worst), _) => existing_problem_sentence(by_capacity.assessment, worst),
         (None, _) => "The search could not decide whether all VMs fit.".to_owned(),
     }
 }
@@ -288,14 +292,14 @@ pub fn before_any_failure(level: &Level) -> Option<&FailingSet> {
 }
 
 /// Describes a problem that exists before any failure: unplaced VMs, or a host over capacity.
-pub(super) fn existing_problem_sentence(answers: &Answers, worst: &FailingSet) -> String {
-    existing_problem(answers, worst) + "."
+pub(super) fn existing_problem_sentence(assessment: &Assessment, worst: &FailingSet) -> String {
+    existing_problem(assessment, worst) + "."
 }
 
-fn existing_problem(answers: &Answers, worst: &FailingSet) -> String {
-    let cluster = &answers.cluster;
+fn existing_problem(assessment: &Assessment, worst: &FailingSet) -> String {
+    let cluster = &assessment.cluster;
     let is_unplaced =
-        worst.left_over.first().is_none_or(|unit| answers.placement.host_of(*unit).is_none());
+        worst.left_over.first().is_none_or(|unit| assessment.placement.host_of(*unit).is_none());
     match (worst.shortage, is_unplaced) {
         (Some(shortage), false) => format!(
             "{} is over capacity by {}",
@@ -321,17 +325,17 @@ fn existing_problem(answers: &Answers, worst: &FailingSet) -> String {
 }
 
 /// The units that are down after a failure, starting with those that cannot restart.
-pub fn down(answers: &Answers, worst: &FailingSet) -> Vec<UnitIndex> {
-    let (cluster, placement) = (&answers.cluster, &answers.placement);
+pub fn down(assessment: &Assessment, worst: &FailingSet) -> Vec<UnitIndex> {
+    let (cluster, placement) = (&assessment.cluster, &assessment.placement);
     units_down(cluster, placement, &worst.hosts, &worst.left_over)
 }
 
 /// Describes the worst scenario without a final period, such as "h3 + h7, after which db1 (24 GiB)
 /// cannot be placed. The closest fit …".
-pub fn worst_set(answers: &Answers, worst: &FailingSet) -> String {
-    let cluster = &answers.cluster;
+pub fn worst_set(assessment: &Assessment, worst: &FailingSet) -> String {
+    let cluster = &assessment.cluster;
     if worst.hosts.is_empty() {
-        return existing_problem(answers, worst);
+        return existing_problem(assessment, worst);
     }
     let failed = hosts(cluster, &worst.hosts);
     let Some(first) = worst.left_over.first() else {
@@ -363,8 +367,9 @@ pub fn worst_set(answers: &Answers, worst: &FailingSet) -> String {
 pub fn drawing(by_capacity: CapacityOnly) -> Drawing {
     let row = |level: &Level| {
         let worst = level.worst.as_ref().filter(|worst| !worst.hosts.is_empty());
-        let worst = worst
-            .map(|worst| format!("worst: {}", hosts(&by_capacity.answers.cluster, &worst.hosts)));
+        let worst = worst.map(|worst| {
+            format!("worst: {}", hosts(&by_capacity.assessment.cluster, &worst.hosts))
+        });
         let mut row = Row {
             figure: share_with(by_capacity, level, |level| short_share(level, " of ")),
             note: worst.unwrap_or_default(),
@@ -383,7 +388,7 @@ pub fn drawing(by_capacity: CapacityOnly) -> Drawing {
 
 /// The summary for capacity, quorum and storage, ignoring the other checks.
 pub fn takeaway(by_capacity: CapacityOnly) -> String {
-    let failure_model = FailureModel::from_cluster(&by_capacity.answers.cluster);
+    let failure_model = FailureModel::from_cluster(&by_capacity.assessment.cluster);
     let tolerated = by_capacity.tolerated();
     let first_not_survived =
         by_capacity.levels.iter().find(|level| by_capacity.verdict(level) != Verdict::Survives);
@@ -399,7 +404,7 @@ pub fn takeaway(by_capacity: CapacityOnly) -> String {
             tolerance_sentence(failure_model, max_failures),
             sentence(by_capacity, level)
         ),
-        (Some(_), None) if !by_capacity.answers.cluster.must_restart_any() => {
+        (Some(_), None) if !by_capacity.assessment.cluster.must_restart_any() => {
             NOTHING_RESTARTS.to_owned()
         }
         (Some(max_failures), None) => tolerance_sentence(failure_model, max_failures),

@@ -24,7 +24,7 @@ pub mod times;
 
 use headroom_analysis::analysis::migration_answer::MigrationAnswer;
 use headroom_analysis::analysis::{Analysis, FullestDrain};
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::migration::schedule;
 use headroom_migration::ranges::Range;
 use headroom_migration::{Environment, Outcome, VmInputs, VmTimes};
@@ -121,8 +121,8 @@ pub fn typical_workload(plan: &Plan) -> Workload {
 
 /// Describes the drain of the host with the most VM memory.
 pub fn describe_fullest_drain(analysis: &Analysis) -> String {
-    let (Some(Answers { cluster, .. }), Some(FullestDrain { host, drain, ranges, .. })) =
-        (analysis.overview().map(|overview| overview.answers()), analysis.fullest_drain())
+    let (Some(Assessment { cluster, .. }), Some(FullestDrain { host, drain, ranges, .. })) =
+        (analysis.overview().map(|overview| overview.assessment()), analysis.fullest_drain())
     else {
         return "No host runs a VM.".to_owned();
     };

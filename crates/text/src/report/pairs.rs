@@ -5,7 +5,7 @@
 use std::ops::Range;
 
 use headroom_analysis::analysis::chosen_failure::TABLE_EFFORT;
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::CapacityOnly;
 use headroom_assess::assess::checks::words::memory_rounded_up;
 use headroom_model::base::Status;
@@ -57,13 +57,13 @@ impl Matrix {
     /// Computes the matrix for the tested placement. Only rows whose 0-based index satisfies
     /// `includes_row` are filled.
     pub fn new(by_capacity: CapacityOnly, includes_row: &dyn Fn(usize) -> bool) -> Matrix {
-        let answers = by_capacity.answers;
-        let (cluster, state) = (&answers.cluster, answers.placement_state());
+        let assessment = by_capacity.assessment;
+        let (cluster, state) = (&assessment.cluster, assessment.placement_state());
         let mut levels = by_capacity.levels.iter().filter(|level| level.failures > 0);
         if let Some(level) = levels.find(|level| before_any_failure(level).is_some()) {
             return Matrix { already: Some(sentence(by_capacity, level)), ..Matrix::default() };
         }
-        if answers.failures().ha_blocker().is_some() {
+        if assessment.failures().ha_blocker().is_some() {
             return Matrix {
                 already: Some("No failure is survived, because HA is not in effect.".to_owned()),
                 ..Matrix::default()
@@ -73,7 +73,7 @@ impl Matrix {
         let rows = hosts.iter().enumerate().map(|(index, host)| {
             let pairs = hosts.iter().take(index).map(|other| vec![*other, *host]);
             let scenarios = pairs.chain([vec![*host]]).filter(|_| includes_row(index));
-            scenarios.map(|failed| evaluate_failure(answers, &state, failed)).collect()
+            scenarios.map(|failed| evaluate_failure(assessment, &state, failed)).collect()
         });
         let label_and_number = |host: &HostIndex| (cluster.host_label(*host), host.0 + 1);
         Matrix {
@@ -180,11 +180,11 @@ impl PairOutcome {
 /// Evaluates one scenario by checking quorum and storage, then capacity, then the platform's
 /// scheduler.
 fn evaluate_failure(
-    answers: &Answers,
+    assessment: &Assessment,
     state: &PlacementState,
     failed: Vec<HostIndex>,
 ) -> PairOutcome {
-    let health = answers.ground.after_failure_of(&[], &failed);
+    let health = assessment.ground.after_failure_of(&[], &failed);
     if health.overall() == Health::Lost {
         let component = match health.cause() {
             Some(Cause::Data) => "storage",
@@ -199,7 +199,7 @@ fn evaluate_failure(
     let Some(set) = failing_set(state, failed.clone(), TABLE_EFFORT) else {
         // The VMs fit. Simulating the scheduler for every pair would take too long, so it runs only
         // for single hosts and for pairs in the restart check's finding.
-        let failures = answers.failures();
+        let failures = assessment.failures();
         let is_in_finding = failures
             .restart
             .finding
@@ -207,9 +207,10 @@ fn evaluate_failure(
             .any(|finding| failed.iter().all(|host| finding.failed.contains(host)));
         if (failed.len() == 1 || is_in_finding) && !failures.is_proved_safe(&failed) {
             let result =
-                failures.evaluate(answers.fail_in(failures.placement, &failed, TABLE_EFFORT));
-            if let Some(sentence) = effect(&answers.cluster, &result) {
-                let missing = super::failure::unplaced_memory(&answers.cluster, &result.expected);
+                failures.evaluate(assessment.fail_in(failures.placement, &failed, TABLE_EFFORT));
+            if let Some(sentence) = effect(&assessment.cluster, &result) {
+                let missing =
+                    super::failure::unplaced_memory(&assessment.cluster, &result.expected);
                 return PairOutcome { status: tone(&result), missing, sentence };
             }
         }
@@ -219,7 +220,7 @@ fn evaluate_failure(
         };
         return PairOutcome { status, missing: 0, sentence: sentence.to_owned() };
     };
-    let unplaced_vms = vms_of(&answers.cluster, &set.left_over, false);
+    let unplaced_vms = vms_of(&assessment.cluster, &set.left_over, false);
     let (status, certainty) = match set.reason {
         Some(_) => (Status::Broken, "cannot be placed"),
         None => (Status::Unknown, "may not fit (undecided)"),

@@ -2,7 +2,7 @@
 
 use headroom_assess::assess::CapacityOnly;
 use headroom_assess::assess::checks::{CheckState, SummaryStatus};
-use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::assess::{Assessment, Basis};
 use headroom_model::base::Status;
 use headroom_model::base::words::{counted, list};
 use headroom_model::model::CheckKind;
@@ -65,7 +65,7 @@ pub(super) fn goal(cluster: &Cluster, failures: u32) -> String {
 
 /// Describes the solver's placement, by capacity alone. See [`super::proposal`] for the checked one.
 pub fn placement(by_capacity: CapacityOnly) -> PlacementText {
-    let cluster = &by_capacity.answers.cluster;
+    let cluster = &by_capacity.assessment.cluster;
     let target = cluster.failures;
     let goal = if target > 0 && !cluster.must_restart_any() {
         "fits all VMs, none of which needs to restart after a failure".to_owned()
@@ -81,7 +81,7 @@ pub fn placement(by_capacity: CapacityOnly) -> PlacementText {
             let sentence = with_caveat(format!("The proposed placement {goal}."), cluster, target);
             PlacementText {
                 status: status(
-                    by_capacity.answers,
+                    by_capacity.assessment,
                     &planned.placement,
                     shared_domain_note.is_some(),
                 ),
@@ -110,9 +110,9 @@ pub fn placement(by_capacity: CapacityOnly) -> PlacementText {
 }
 
 /// The status of the proposed placement. Checks that no placement can change apply to it as they do to the verdict.
-fn status(answers: &Answers, planned: &Placement, reduces_spread: bool) -> Status {
-    let summary = answers.uncounted_summary();
-    if *planned == answers.placement && summary.status != SummaryStatus::NotApplicable {
+fn status(assessment: &Assessment, planned: &Placement, reduces_spread: bool) -> Status {
+    let summary = assessment.uncounted_summary();
+    if *planned == assessment.placement && summary.status != SummaryStatus::NotApplicable {
         return summary.status.tone();
     }
     let placement_checks = [CheckKind::Capacity, CheckKind::Restart, CheckKind::Rules];
@@ -159,17 +159,17 @@ fn spares_sentence(by_theorem: bool, names: &[String]) -> String {
 
 /// Whether the current placement is incomplete, violates a rule or misses the target.
 fn needs_moves(by_capacity: CapacityOnly) -> bool {
-    let answers = by_capacity.answers;
-    let is_legal = answers.placement_state().is_legal() && answers.cluster.apart.is_empty();
-    let survives = by_capacity.tolerated() >= Some(answers.cluster.failures);
-    !(is_legal && survives && answers.basis == Basis::Given)
+    let assessment = by_capacity.assessment;
+    let is_legal = assessment.placement_state().is_legal() && assessment.cluster.apart.is_empty();
+    let survives = by_capacity.tolerated() >= Some(assessment.cluster.failures);
+    !(is_legal && survives && assessment.basis == Basis::Given)
 }
 
 /// States how many VMs the proposal moves, and whether that is necessary. `None` if the plan has no
 /// current placement.
 fn moves_sentence(by_capacity: CapacityOnly) -> Option<String> {
-    let answers = by_capacity.answers;
-    if answers.basis == Basis::Planned {
+    let assessment = by_capacity.assessment;
+    if assessment.basis == Basis::Planned {
         return None;
     }
     let moves = moves(by_capacity);
@@ -178,13 +178,13 @@ fn moves_sentence(by_capacity: CapacityOnly) -> Option<String> {
     }
     let moved_kib = moves
         .iter()
-        .map(|step| answers.cluster.vms[step.vm].claim.demand[Dimension::Memory])
+        .map(|step| assessment.cluster.vms[step.vm].claim.demand[Dimension::Memory])
         .fold(0, i64::saturating_add);
     let move_count = moves.len() as u64;
     let share = format!(
         "{} of {}",
         count(move_count),
-        counted(answers.cluster.vms.len() as u64, "VM", "VMs"),
+        counted(assessment.cluster.vms.len() as u64, "VM", "VMs"),
     );
     let keeps_spares = matches!(&by_capacity.best_case.planned, Answer::Placed(planned) if !planned.spares.is_empty());
     Some(if needs_moves(by_capacity) {
@@ -202,7 +202,7 @@ fn moves_sentence(by_capacity: CapacityOnly) -> Option<String> {
 /// The VMs that have to move from where they run now to the proposed placement.
 pub fn moves(by_capacity: CapacityOnly) -> Vec<Move> {
     match &by_capacity.best_case.planned {
-        Answer::Placed(planned) => moves_to(&by_capacity.answers.cluster, &planned.placement),
+        Answer::Placed(planned) => moves_to(&by_capacity.assessment.cluster, &planned.placement),
         Answer::Impossible(_) | Answer::Undecided => Vec::new(),
     }
 }
@@ -219,10 +219,10 @@ pub(super) fn moves_to(cluster: &Cluster, placement: &Placement) -> Vec<Move> {
 /// The proposed placement as a table, every VM with the host that it restarts on.
 ///
 /// Restarts are computed for the failure of that host alone.
-pub fn table(answers: &Answers, placement: &Placement, effort: Effort) -> Vec<PlacementRow> {
-    let cluster = &answers.cluster;
+pub fn table(assessment: &Assessment, placement: &Placement, effort: Effort) -> Vec<PlacementRow> {
+    let cluster = &assessment.cluster;
     let mut restarts: Vec<Option<HostIndex>> = vec![None; cluster.vms.len()];
-    let evaluate = answers.failures_of(placement).evaluator(effort);
+    let evaluate = assessment.failures_of(placement).evaluator(effort);
     for host in cluster.hosts_in_service() {
         let result = evaluate(&headroom_solver::cluster::FailureUnit::host(host));
         for (vm, target) in result.expected.restarted() {

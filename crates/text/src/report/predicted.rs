@@ -1,7 +1,7 @@
 //! Sentences and tables for the predicted behavior of the platform's scheduler.
 
 use headroom_assess::assess::checks::{describe_effect, describe_shortfall};
-use headroom_assess::assess::{Answers, RestartHeadroom, RestartLimit};
+use headroom_assess::assess::{Assessment, RestartHeadroom, RestartLimit};
 use headroom_assess::scheduler::{Prediction, PredictionKind, RestartState};
 use headroom_model::base::Status;
 use headroom_model::base::words::{counted, list, verb};
@@ -25,14 +25,14 @@ pub struct PredictedText {
 }
 
 /// Describes the scheduler's response to one failure. `None` if no VM is affected.
-pub fn predicted(answers: &Answers, prediction: &Prediction) -> Option<PredictedText> {
+pub fn predicted(assessment: &Assessment, prediction: &Prediction) -> Option<PredictedText> {
     if prediction.restarts.is_empty()
         && prediction.displaced.is_empty()
         && prediction.rebooted.is_empty()
     {
         return None;
     }
-    let (cluster, effective) = (&answers.cluster, answers.simulator.effective);
+    let (cluster, effective) = (&assessment.cluster, assessment.simulator.effective);
     let subject = match prediction.kind {
         PredictionKind::Simulated => {
             let assumed_suffix = if effective.is_stated { "" } else { " (assumed)" };
@@ -64,7 +64,7 @@ pub fn predicted(answers: &Answers, prediction: &Prediction) -> Option<Predicted
         let names = prediction.rebooted.iter().map(|(vm, _)| super::words::vm_name(cluster, *vm));
         sentence += &format!(" On the surviving hosts, it stops and boots {}.", list(names, 4));
     }
-    if answers.simulator.admits_by_reservation {
+    if assessment.simulator.admits_by_reservation {
         sentence += &format!(" {BY_RESERVATION}");
     }
     Some(PredictedText { status, sentence })
@@ -109,9 +109,9 @@ fn rows<'a>(
 
 /// States how many more VMs fit while the restart and CPU checks still pass. `None` if no VM fits
 /// anyway, or if these checks do not reduce the headroom.
-pub fn headroom(answers: &Answers, headroom: RestartHeadroom) -> Option<String> {
+pub fn headroom(assessment: &Assessment, headroom: RestartHeadroom) -> Option<String> {
     let limit = headroom.limit?;
-    if answers.restart.state != RestartState::Pass {
+    if assessment.restart.state != RestartState::Pass {
         return Some(
             "That covers capacity only. The restart check does not pass even with \
              the existing VMs."

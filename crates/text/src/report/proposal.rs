@@ -6,7 +6,7 @@ use headroom_analysis::advice::recommendation::{Checked, Rejection};
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::analysis::{Analysis, PlacementGoal, Unchanged};
 use headroom_assess::assess::checks::{Success, Summary};
-use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::assess::{Assessment, Basis};
 use headroom_model::base::words::{list, vms};
 use headroom_model::model::{AfterFailure, Plan, PlatformId};
 use headroom_model::settings::choices::Choice;
@@ -41,9 +41,9 @@ impl ProposalText {
     fn for_goal(overview: Overview, goal: PlacementGoal) -> ProposalText {
         match overview.placement_for(goal) {
             Ok(change) => {
-                ProposalText::changed(overview.answers(), change, overview.placement().is_err())
+                ProposalText::changed(overview.assessment(), change, overview.placement().is_err())
             }
-            Err(cause) => ProposalText::unchanged(overview.answers(), cause),
+            Err(cause) => ProposalText::unchanged(overview.assessment(), cause),
         }
     }
 
@@ -52,14 +52,14 @@ impl ProposalText {
         format!("{}. {}", self.title, self.explanation)
     }
 
-    fn changed(answers: &Answers, change: &Checked, is_optional: bool) -> ProposalText {
-        let (cluster, proposed) = (&answers.cluster, change.placement_in(&answers.cluster));
+    fn changed(assessment: &Assessment, change: &Checked, is_optional: bool) -> ProposalText {
+        let (cluster, proposed) = (&assessment.cluster, change.placement_in(&assessment.cluster));
         // An even spread is already assumed, so only its exact hosts can change the status.
-        let is_as_assumed = answers.basis == Basis::Planned
+        let is_as_assumed = assessment.basis == Basis::Planned
             && change.is_even_spread()
             && change.before().status == change.after().status;
         let title = match moves_to(cluster, &proposed).as_slice() {
-            [] if is_as_assumed => spread_title(answers).to_owned(),
+            [] if is_as_assumed => spread_title(assessment).to_owned(),
             [] => "Run the VMs on their proposed hosts".to_owned(),
             [only] => {
                 format!("Move {} to {}", vm_name(cluster, only.vm), cluster.host_label(only.to))
@@ -72,7 +72,7 @@ impl ProposalText {
             is_optional.then(|| "This is optional, and only evens out the load.".to_owned()),
             Some(status_change(change.before(), change.after())),
             balancer.map(str::to_owned),
-            empty_hosts_note(answers, change.answers()),
+            empty_hosts_note(assessment, change.assessment()),
             reduced_spread_note(cluster, &proposed),
         ];
         ProposalText {
@@ -81,18 +81,19 @@ impl ProposalText {
         }
     }
 
-    fn unchanged(answers: &Answers, cause: &Unchanged) -> ProposalText {
-        let summary = answers.uncounted_summary();
+    fn unchanged(assessment: &Assessment, cause: &Unchanged) -> ProposalText {
+        let summary = assessment.uncounted_summary();
         let status = format!("The status stays {}.", summary.label);
-        let is_refuted = matches!(answers.best_case.planned, Answer::Impossible(_));
+        let is_refuted = matches!(assessment.best_case.planned, Answer::Impossible(_));
         let (title, explanation) = match cause {
             Unchanged::NotNeeded if summary.concerns().next().is_none() => {
                 ("No VM needs to move", status)
             }
             Unchanged::NotNeeded => ("Moving VMs does not help", status_change(&summary, &summary)),
             // Moves may still help with fewer failures.
-            Unchanged::Impossible if is_refuted && answers.target() > 1 => {
-                let events = FailureModel::from_cluster(&answers.cluster).events(answers.target());
+            Unchanged::Impossible if is_refuted && assessment.target() > 1 => {
+                let events =
+                    FailureModel::from_cluster(&assessment.cluster).events(assessment.target());
                 return ProposalText {
                     title: format!("No placement tolerates {events}"),
                     explanation: format!("The hosts have too little capacity. {status}"),
@@ -119,8 +120,8 @@ impl ProposalText {
 }
 
 /// The even spread as an instruction, without a period.
-pub(super) fn spread_title(answers: &Answers) -> &'static str {
-    match answers.spread() {
+pub(super) fn spread_title(assessment: &Assessment) -> &'static str {
+    match assessment.spread() {
         Some(headroom_assess::scheduler::Spread::EachSize) => "Spread each size of VM evenly",
         _ => "Spread the VMs evenly",
     }
@@ -193,7 +194,7 @@ pub fn rejection(reason: &Rejection) -> String {
 }
 
 /// Names the hosts that a change empties, and on whose capacity its status relies.
-pub fn empty_hosts_note(before: &Answers, after: &Answers) -> Option<String> {
+pub fn empty_hosts_note(before: &Assessment, after: &Assessment) -> Option<String> {
     let hosts = emptied_hosts(before, after);
     let names = list(hosts.iter().map(|host| after.cluster.host_label(*host)), 6);
     (!hosts.is_empty()).then(|| format!("Keep {names} empty."))
@@ -219,7 +220,7 @@ pub fn moves_with_status(analysis: &Analysis) -> Option<MovesText> {
     Some(MovesText {
         status,
         headline,
-        ..describe_moves(&route.answers.cluster, &Advice::Moves(route.moves.clone()))
+        ..describe_moves(&route.assessment.cluster, &Advice::Moves(route.moves.clone()))
     })
 }
 

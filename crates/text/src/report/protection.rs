@@ -14,7 +14,7 @@ use headroom_analysis::outage::service::{
     Alternative, ServiceAnswer, ServiceDowntime, SiteFailureOutcome,
 };
 use headroom_analysis::outage::storm::NeverStarts;
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::base::Status;
 use headroom_model::base::words::{alternatives, list};
 use headroom_model::model::{Plan, Service, SharedDisk, Takeover};
@@ -88,15 +88,16 @@ fn no_restart_reason(reason: NeverStarts) -> &'static str {
 pub(super) fn site_failure_conditions(
     outcome: &SiteFailureOutcome,
     result: &ServiceAnswer,
-    answers: &Answers,
+    assessment: &Assessment,
 ) -> Option<String> {
     let is_up = !matches!(outcome, SiteFailureOutcome::Down | SiteFailureOutcome::Replica { .. });
     let health = result.needs_third_place.filter(|_| is_up);
-    let location_condition = health.map(|health| location_requirement(&answers.ground, health, 1));
+    let location_condition =
+        health.map(|health| location_requirement(&assessment.ground, health, 1));
     let runs_in_cluster =
         matches!(outcome, SiteFailureOutcome::GoesOn(_) | SiteFailureOutcome::Restarts(_));
     // `ground.data` is the storage model, which is absent if the plan specifies no storage type.
-    let assumes_storage = runs_in_cluster && answers.ground.data.is_none();
+    let assumes_storage = runs_in_cluster && assessment.ground.data.is_none();
     let storage_condition = assumes_storage.then(|| "storage survives".to_owned());
     let conditions: Vec<String> = location_condition.into_iter().chain(storage_condition).collect();
     (!conditions.is_empty()).then(|| conditions.join(" and "))
@@ -194,19 +195,19 @@ pub(super) fn compare_protections(
     plan: &Plan,
     service: &Service,
     result: &ServiceAnswer,
-    answers: &Answers,
+    assessment: &Assessment,
     total_host_cost: Option<f64>,
 ) -> Vec<Block> {
     let costs = |takeover: Takeover, times: &ServiceDowntime| {
         let downtime = Amount::from_hourly_price(service.outage_hour?, &times.year);
         let host_share = total_host_cost.and_then(|host_cost| {
-            protection(plan, answers, host_cost, (service, result), takeover)
+            protection(plan, assessment, host_cost, (service, result), takeover)
         });
         let total = downtime.plus(host_share.unwrap_or_default());
         Some(YearlyCosts { downtime, host_share, total })
     };
     let site_cells = |outcome: &SiteFailureOutcome| {
-        let condition = site_failure_conditions(outcome, result, answers);
+        let condition = site_failure_conditions(outcome, result, assessment);
         [site_failure_cell(outcome, &condition), data_loss_cell(plan, service, outcome, &condition)]
     };
     let current_takeover = result.settings.takeover.value;
@@ -260,7 +261,7 @@ pub(super) fn compare_protections(
         "Only downtime is priced, because the plan has no host price. Spare VMs, \
          licenses, spare hosts and off-site replicas are not counted."
     };
-    let all_simulated = simulates_all_failures(&answers.cluster, answers.cluster.failures);
+    let all_simulated = simulates_all_failures(&assessment.cluster, assessment.cluster.failures);
     let license_note = unsimulated_failures_note(plan, all_simulated).filter(|_| has_host_costs);
     [Block::Table(table), Block::Note(note.to_owned())]
         .into_iter()

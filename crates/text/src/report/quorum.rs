@@ -1,6 +1,6 @@
 //! Text for quorum: the votes, the failures that they tolerate, and the fixes.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::base::words::{are, counted, verb};
 use headroom_model::model::{ControlPlane, QuorumRule, Witness};
 use headroom_model::settings::choices::Choice;
@@ -27,8 +27,8 @@ pub(super) fn after_device_removal(is_odd: bool) -> &'static str {
 }
 
 /// Describes the votes: "The cluster has 5 votes (4 hosts and a disk witness) and needs 3. …"
-pub fn sentence(answers: &Answers) -> String {
-    describe_cluster(&answers.cluster)
+pub fn sentence(assessment: &Assessment) -> String {
+    describe_cluster(&assessment.cluster)
 }
 
 /// Like [`sentence`], for a cluster that has not been assessed.

@@ -1,6 +1,6 @@
 //! The rows of the restart table: where each VM restarts after each failure.
 
-use headroom_assess::assess::{Answers, FailureResult};
+use headroom_assess::assess::{Assessment, FailureResult};
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::settings::Effort;
 use headroom_solver::cluster::{FailureUnit, HostIndex, Placement, VmIndex};
@@ -24,22 +24,22 @@ pub struct RestartRow {
 }
 
 /// The affected VMs for each host in service, and for each fault domain if those fail. VMs are in priority order.
-pub fn table(answers: &Answers, placement: &Placement, effort: Effort) -> Vec<RestartRow> {
-    let scenarios = answers.cluster.single_failures();
-    let evaluate = answers.failures_of(placement).evaluator(effort);
-    let rows =
-        scenarios.flat_map(|failed| scenario_rows(answers, placement, &failed, evaluate(&failed)));
+pub fn table(assessment: &Assessment, placement: &Placement, effort: Effort) -> Vec<RestartRow> {
+    let scenarios = assessment.cluster.single_failures();
+    let evaluate = assessment.failures_of(placement).evaluator(effort);
+    let rows = scenarios
+        .flat_map(|failed| scenario_rows(assessment, placement, &failed, evaluate(&failed)));
     rows.collect()
 }
 
 /// A row for each VM that one failure affects.
 fn scenario_rows(
-    answers: &Answers,
+    assessment: &Assessment,
     placement: &Placement,
     failed: &FailureUnit,
     result: FailureResult,
 ) -> Vec<RestartRow> {
-    let cluster = &answers.cluster;
+    let cluster = &assessment.cluster;
     let name =
         |host: Option<HostIndex>| host.map_or_else(String::new, |host| cluster.host_label(host));
     let failed_name = match failed.name {

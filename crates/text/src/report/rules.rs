@@ -4,7 +4,7 @@
 //! (`largest`), and its intermediate results (`figures`). An `Agreement` names the rule's answer
 //! first and the proved one second, so `NoThoughYes` is too strict and `YesThoughNo` is dangerous.
 //!
-//! `answers.ground` models quorum (`Cause::Votes`) and storage (`Cause::Data`).
+//! `assessment.ground` models quorum (`Cause::Votes`) and storage (`Cause::Data`).
 
 mod matrix;
 
@@ -14,7 +14,7 @@ use headroom_analysis::rules::{
     Agreement, Discrepancy, Rule, RuleComparison, RuleVerdict, UNLIMITED, Value, ValueTable,
     target_host_failures,
 };
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::CapacityOnly;
 use headroom_assess::assess::checks::describe_effect;
 use headroom_assess::assess::checks::words::failed_clause;
@@ -43,11 +43,11 @@ pub const METHOD: [&str; 3] = [
 
 /// The comparison, with each rule's calculation in its row details.
 pub fn rules(by_capacity: CapacityOnly, compared: &[RuleComparison]) -> TextSection {
-    let answers = by_capacity.answers;
-    let chart = matrix::chart(answers, compared).map(Block::Picture);
+    let assessment = by_capacity.assessment;
+    let chart = matrix::chart(assessment, compared).map(Block::Picture);
     let mut blocks: Vec<Block> = chart.into_iter().collect();
-    blocks.push(Block::Table(comparison(answers, compared)));
-    blocks.extend(domains(&answers.cluster).map(Block::Note));
+    blocks.push(Block::Table(comparison(assessment, compared)));
+    blocks.extend(domains(&assessment.cluster).map(Block::Note));
     blocks.push(Block::Details(Details {
         summary: "How the rules are compared".to_owned(),
         blocks: METHOD.map(|note| Block::Note(note.to_owned())).into(),
@@ -80,7 +80,7 @@ pub fn headline(by_capacity: CapacityOnly, compared: &[RuleComparison]) -> Strin
         matching.map(|result| result.rule.name.to_owned()).collect()
     };
     let correct_count = names_with(Agreement::Right).len() as u64;
-    let mut sentences = vec![proved_sentence(by_capacity.answers, first.proved)];
+    let mut sentences = vec![proved_sentence(by_capacity.assessment, first.proved)];
     sentences.push(match (correct_count, first.proved) {
         (0, Verdict::Undecided) => "No rule can be confirmed.".to_owned(),
         (0, _) => "No rule is correct.".to_owned(),
@@ -105,20 +105,20 @@ pub fn headline(by_capacity: CapacityOnly, compared: &[RuleComparison]) -> Strin
 
 /// Warns about a risk other than capacity, which the rules do not check.
 fn uncovered_risk(by_capacity: CapacityOnly) -> Option<&'static str> {
-    let answers = by_capacity.answers;
-    match answers.ground.after(answers.cluster.failures).cause() {
+    let assessment = by_capacity.assessment;
+    match assessment.ground.after(assessment.cluster.failures).cause() {
         Some(Cause::Votes) => Some("The rules check only capacity, but quorum is at risk here."),
         Some(Cause::Data) => Some("The rules check only capacity, but storage is at risk here."),
-        None => (by_capacity.tolerated_given(&answers.uncounted_summary())
+        None => (by_capacity.tolerated_given(&assessment.uncounted_summary())
             < by_capacity.tolerated())
         .then_some("That covers capacity, quorum and storage, but another check fails."),
     }
 }
 
 /// The proved result for the target.
-fn proved_sentence(answers: &Answers, proved: Verdict) -> String {
-    let failures = answers.cluster.failures;
-    let failed_units = FailureModel::from_cluster(&answers.cluster).failures(failures);
+fn proved_sentence(assessment: &Assessment, proved: Verdict) -> String {
+    let failures = assessment.cluster.failures;
+    let failed_units = FailureModel::from_cluster(&assessment.cluster).failures(failures);
     match (proved, failures) {
         (Verdict::Survives, 0) => "Proved for capacity only: every VM has a host.".to_owned(),
         (Verdict::Fails, 0) => "Proved for capacity only: at least one VM has no host.".to_owned(),
@@ -142,9 +142,9 @@ fn proved_sentence(answers: &Answers, proved: Verdict) -> String {
 }
 
 /// A row for each rule. Rules that give no answer come last.
-pub fn comparison(answers: &Answers, compared: &[RuleComparison]) -> Table {
-    let failure_model = FailureModel::from_cluster(&answers.cluster);
-    let caption = match answers.cluster.failures {
+pub fn comparison(assessment: &Assessment, compared: &[RuleComparison]) -> Table {
+    let failure_model = FailureModel::from_cluster(&assessment.cluster);
+    let caption = match assessment.cluster.failures {
         0 => "Vendor rules, without a failure".to_owned(),
         failures => {
             format!("Vendor rules for the failure of any {}", failure_model.failures(failures))
@@ -153,10 +153,10 @@ pub fn comparison(answers: &Answers, compared: &[RuleComparison]) -> Table {
     let (without_answer, with_answer): (Vec<&RuleComparison>, Vec<&RuleComparison>) =
         compared.iter().partition(|result| result.agreement == Agreement::Silent);
     let ordered = with_answer.into_iter().chain(without_answer);
-    Table::new(caption, COLUMNS, ordered.map(|result| row(answers, result)))
+    Table::new(caption, COLUMNS, ordered.map(|result| row(assessment, result)))
 }
 
-fn row(answers: &Answers, compared: &RuleComparison) -> Row {
+fn row(assessment: &Assessment, compared: &RuleComparison) -> Row {
     let max_accepted = match (compared.answer.says, compared.answer.largest) {
         (RuleVerdict::Yes | RuleVerdict::No, Some(max_accepted)) => count(max_accepted.into()),
         _ => "–".to_owned(),
@@ -178,13 +178,13 @@ fn row(answers: &Answers, compared: &RuleComparison) -> Row {
             verdict_label(compared.proved).into(),
             Cell { tone, ..Cell::from(label) },
         ],
-        details: Some(details(answers, compared)),
+        details: Some(details(assessment, compared)),
         ..Row::default()
     }
 }
 
 /// A rule's calculation, assumptions and source.
-fn details(answers: &Answers, compared: &RuleComparison) -> Details {
+fn details(assessment: &Assessment, compared: &RuleComparison) -> Details {
     let rule = compared.rule;
     let summary = match compared.agreement {
         Agreement::Silent => "Why it gives no answer",
@@ -192,11 +192,11 @@ fn details(answers: &Answers, compared: &RuleComparison) -> Details {
         Agreement::YesThoughNo => "What it overlooks",
         Agreement::Right | Agreement::Undecided => "Calculation",
     };
-    let tables = calculation_tables(&answers.cluster, compared);
+    let tables = calculation_tables(&assessment.cluster, compared);
     let guarantee = rule.guarantee.description();
     let sentences = [
         format!("Assumptions: {}", numbered_assumptions(rule)),
-        match domains(&answers.cluster) {
+        match domains(&assessment.cluster) {
             Some(_) => {
                 format!("Under these assumptions, and if hosts fail individually, {guarantee}.")
             }
@@ -204,7 +204,7 @@ fn details(answers: &Answers, compared: &RuleComparison) -> Details {
         },
         format!("Source: {}.", rule.source),
     ];
-    let why = Some(why(answers, compared)).filter(|why| !why.is_empty());
+    let why = Some(why(assessment, compared)).filter(|why| !why.is_empty());
     let blocks = why.into_iter().map(Block::Note);
     Details {
         summary: summary.to_owned(),
@@ -246,15 +246,15 @@ pub fn judgement(agreement: Agreement) -> (&'static str, Option<Status>) {
 }
 
 /// Why a rule is wrong or gives no answer, or an empty string.
-pub fn why(answers: &Answers, compared: &RuleComparison) -> String {
+pub fn why(assessment: &Assessment, compared: &RuleComparison) -> String {
     if let RuleVerdict::NotApplicable(reason) | RuleVerdict::Nothing(reason) = compared.answer.says
     {
         return reason.to_owned();
     }
     // A restart order that leaves a VM down takes precedence over any other discrepancy.
     if let Some(order) = &compared.stranding_order {
-        let problem = describe_effect(&answers.cluster, order, &str::to_owned);
-        let clause = failed_clause(&answers.cluster, &order.failed);
+        let problem = describe_effect(&assessment.cluster, order, &str::to_owned);
+        let clause = failed_clause(&assessment.cluster, &order.failed);
         return format!("A restart plan exists, but if {clause}, some restart orders {problem}.");
     }
     match &compared.why {
@@ -264,21 +264,21 @@ pub fn why(answers: &Answers, compared: &RuleComparison) -> String {
         }
         Some(Discrepancy::Overlooks(set)) => {
             let explanation =
-                format!("The rule overlooks the failure of {}.", worst_set(answers, set));
-            with_accepted_failures(answers, compared, &explanation)
+                format!("The rule overlooks the failure of {}.", worst_set(assessment, set));
+            with_accepted_failures(assessment, compared, &explanation)
         }
         Some(Discrepancy::OverlooksAny(failures, refutation)) => {
             let explanation = format!(
                 "The rule overlooks that no placement survives every failure of {}: {}",
-                FailureModel::from_cluster(&answers.cluster).failures(*failures),
-                refutation_reason(&answers.cluster, refutation)
+                FailureModel::from_cluster(&assessment.cluster).failures(*failures),
+                refutation_reason(&assessment.cluster, refutation)
             );
-            with_accepted_failures(answers, compared, &explanation)
+            with_accepted_failures(assessment, compared, &explanation)
         }
         Some(Discrepancy::Stops(failures, cause)) => {
             let consequence = match cause {
                 Cause::Votes => "the cluster may lose quorum".to_owned(),
-                Cause::Data => unavailability_reason(answers.ground.data.as_ref(), true),
+                Cause::Data => unavailability_reason(assessment.ground.data.as_ref(), true),
             };
             let explanation = match failures {
                 0 => {
@@ -286,14 +286,14 @@ pub fn why(answers: &Answers, compared: &RuleComparison) -> String {
                 }
                 failures => format!(
                     "The rule checks only capacity. After the failure of {}, {consequence}.",
-                    FailureModel::from_cluster(&answers.cluster).failures(*failures)
+                    FailureModel::from_cluster(&assessment.cluster).failures(*failures)
                 ),
             };
-            with_accepted_failures(answers, compared, &explanation)
+            with_accepted_failures(assessment, compared, &explanation)
         }
-        Some(Discrepancy::Restarts(outcome)) => describe_restarts(answers, outcome),
+        Some(Discrepancy::Restarts(outcome)) => describe_restarts(assessment, outcome),
         Some(Discrepancy::DoNotFailTogether(hosts)) => {
-            let names = hosts.iter().map(|host| answers.cluster.host_label(*host));
+            let names = hosts.iter().map(|host| assessment.cluster.host_label(*host));
             format!(
                 "The rule rejects the failure of {}, but these hosts do not fail together.",
                 list(names, 6)
@@ -305,11 +305,11 @@ pub fn why(answers: &Answers, compared: &RuleComparison) -> String {
 
 /// Adds the number of failures that a rule accepts, if it exceeds the target.
 fn with_accepted_failures(
-    answers: &Answers,
+    assessment: &Assessment,
     compared: &RuleComparison,
     explanation: &str,
 ) -> String {
-    let target = target_host_failures(&answers.cluster);
+    let target = target_host_failures(&assessment.cluster);
     match compared.answer.largest.filter(|max_accepted| *max_accepted > target) {
         Some(max_accepted) => format!(
             "{explanation} It accepts the failure of up to {}.",
@@ -320,10 +320,10 @@ fn with_accepted_failures(
 }
 
 /// The restarts after a failure that a rule rejects.
-fn describe_restarts(answers: &Answers, outcome: &FailureOutcome) -> String {
+fn describe_restarts(assessment: &Assessment, outcome: &FailureOutcome) -> String {
     const MAX_LISTED: usize = 4;
-    let cluster = &answers.cluster;
-    let text = failure::failure(cluster, &answers.placement, outcome).sentence;
+    let cluster = &assessment.cluster;
+    let text = failure::failure(cluster, &assessment.placement, outcome).sentence;
     let restart = |(vm, host)| format!("{} on {}", vm_name(cluster, vm), cluster.host_label(host));
     let pairs: Vec<String> = outcome.restarted().map(restart).collect();
     if pairs.is_empty() {

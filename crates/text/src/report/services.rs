@@ -5,7 +5,7 @@ use headroom_analysis::analysis::Analysis;
 use headroom_analysis::outage::service::{
     OPERATOR_RESPONSE, ServiceAnswer, SiteFailureOutcome, hang_detection, load_balancer_detection,
 };
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::base::Status;
 use headroom_model::model::{Plan, Service, SharedDisk, Takeover, VmGroup};
 use headroom_model::settings::service::{groups, restarts_from_copy};
@@ -23,15 +23,15 @@ use crate::report::words::hosts;
 
 /// A row for each service. `None` if the plan has no services.
 pub fn describe_services(analysis: &Analysis) -> Option<Table> {
-    let (plan, answers) = (analysis.plan(), analysis.overview()?.answers());
+    let (plan, assessment) = (analysis.plan(), analysis.overview()?.assessment());
     let has_price = |service: &Service| service.outage_hour.is_some();
     let is_priced = plan.services.iter().any(has_price);
-    let total_host_cost = is_priced.then(|| cluster_cost(plan, answers)).flatten();
+    let total_host_cost = is_priced.then(|| cluster_cost(plan, assessment)).flatten();
     let rows: Vec<Row> = plan
         .services
         .iter()
         .zip(analysis.services())
-        .map(|(service, result)| service_row(plan, service, result, answers, total_host_cost))
+        .map(|(service, result)| service_row(plan, service, result, assessment, total_host_cost))
         .collect();
     let [patched, crashes, host_patched, fails, site_fails] = EVENTS;
     let headers =
@@ -48,7 +48,7 @@ fn service_row(
     plan: &Plan,
     service: &Service,
     result: &ServiceAnswer,
-    answers: &Answers,
+    assessment: &Assessment,
     total_host_cost: Option<f64>,
 ) -> Row {
     let nodes = format!("{}, {} needed", count(result.nodes.into()), count(result.needed.into()));
@@ -60,7 +60,7 @@ fn service_row(
             cells.extend(event_cells);
             let site_cell = site_failure_cell(
                 &result.site,
-                &site_failure_conditions(&result.site, result, answers),
+                &site_failure_conditions(&result.site, result, assessment),
             );
             cells.extend([site_cell, year]);
             cells.extend(downtime_cost_cell(service, &times.year));
@@ -71,9 +71,9 @@ fn service_row(
         }
     }
     let mut blocks: Vec<Block> =
-        notes(plan, service, result, answers).into_iter().map(Block::Note).collect();
+        notes(plan, service, result, assessment).into_iter().map(Block::Note).collect();
     if !result.others.is_empty() {
-        blocks.extend(compare_protections(plan, service, result, answers, total_host_cost));
+        blocks.extend(compare_protections(plan, service, result, assessment, total_host_cost));
     }
     Row {
         cells,
@@ -87,9 +87,9 @@ fn stays_down_note(
     plan: &Plan,
     service: &Service,
     result: &ServiceAnswer,
-    answers: &Answers,
+    assessment: &Assessment,
 ) -> Option<String> {
-    let cluster = &answers.cluster;
+    let cluster = &assessment.cluster;
     // For each VM group, the sorted indices of the members that belong to the service.
     let members = plan.vms.iter().map(|group| service.members(group));
     let members: Vec<Vec<u32>> = members.collect();
@@ -97,7 +97,7 @@ fn stays_down_note(
         let Vm { group, member, .. } = &cluster.vms[*vm];
         members[*group].binary_search(member).is_ok()
     };
-    let levels = answers.capacity_only().levels.iter();
+    let levels = assessment.capacity_only().levels.iter();
     let levels = levels.filter(|level| level.failures <= cluster.failures);
     let mut worst_sets = levels.filter_map(|level| level.worst.as_ref());
     let set = worst_sets.find(|set| {
@@ -119,7 +119,12 @@ fn stays_down_note(
 
 /// The recommended protection, followed by the service's risks and the assumptions behind its
 /// times.
-fn notes(plan: &Plan, service: &Service, result: &ServiceAnswer, answers: &Answers) -> Vec<String> {
+fn notes(
+    plan: &Plan,
+    service: &Service,
+    result: &ServiceAnswer,
+    assessment: &Assessment,
+) -> Vec<String> {
     let takeover = result.settings.takeover.value;
     let mut notes = vec![recommendation(plan, service, result)];
     if result.has_wrong_disk {
@@ -129,7 +134,7 @@ fn notes(plan: &Plan, service: &Service, result: &ServiceAnswer, answers: &Answe
             plan.platform_facts().name
         ));
     }
-    notes.extend(stays_down_note(plan, service, result, answers));
+    notes.extend(stays_down_note(plan, service, result, assessment));
     if let Some(location) = &result.stops_with {
         notes.push(format!(
             "If {location} fails, the service stops until its VMs restart, because too many of \
@@ -143,9 +148,9 @@ fn notes(plan: &Plan, service: &Service, result: &ServiceAnswer, answers: &Answe
         };
         notes.push(format!(
             "The service keeps running if any {} fail{}{}.{placement_caveat}",
-            FailureModel::from_cluster(&answers.cluster).counted(result.goes_on_after.into()),
+            FailureModel::from_cluster(&assessment.cluster).counted(result.goes_on_after.into()),
             if result.goes_on_after == 1 { "s" } else { "" },
-            conditions(service, result, answers)
+            conditions(service, result, assessment)
         ));
     }
     if takeover == Takeover::LoadBalancer {
@@ -154,7 +159,7 @@ fn notes(plan: &Plan, service: &Service, result: &ServiceAnswer, answers: &Answe
             with_range(&load_balancer_detection(plan))
         ));
     }
-    if let Some(condition) = site_failure_conditions(&result.site, result, answers) {
+    if let Some(condition) = site_failure_conditions(&result.site, result, assessment) {
         notes.push(format!("The service survives a site failure only if {condition}."));
     }
     match result.site {
@@ -199,8 +204,8 @@ fn notes(plan: &Plan, service: &Service, result: &ServiceAnswer, answers: &Answe
 
 /// A ", provided that …" clause with the conditions that failover to another guest needs and that
 /// the plan does not confirm. Empty if there are none.
-fn conditions(service: &Service, result: &ServiceAnswer, answers: &Answers) -> String {
-    let without_witness = answers.ground.quorum.without_assumed_witness();
+fn conditions(service: &Service, result: &ServiceAnswer, assessment: &Assessment) -> String {
+    let without_witness = assessment.ground.quorum.without_assumed_witness();
     let needs_assumed_witness = without_witness
         .is_some_and(|quorum| quorum.tolerated_failures() < Some(result.goes_on_after));
     let cluster_witness = needs_assumed_witness.then_some("the cluster has a witness");

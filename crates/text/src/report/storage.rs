@@ -1,7 +1,7 @@
 //! Text for storage: the failures that each pool tolerates, its space, and the fixes.
 //!
 //! A *pool* is either external storage or a set of drives in hosts (its `holders`). Its
-//! *protection* is the number of copies or the parity scheme. `answers.ground.data` is the storage
+//! *protection* is the number of copies or the parity scheme. `assessment.ground.data` is the storage
 //! model, which is `None` if the plan specifies no storage type.
 //!
 //! A pool's `tolerated_failures()` is `None` if it is already unavailable. `usable(n)` is its
@@ -9,7 +9,7 @@
 //! `n` failures with no other host taken down. `Health::IfElsewhere` means that it survives only if
 //! the witness or external storage is in a third location.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::base::words::{capitalized, counted, list, vms};
 use headroom_model::model::{FailureUnit, QuorumRule, StorageKind};
 use headroom_model::settings::choices::Choice;
@@ -25,10 +25,10 @@ use super::quorum::{independent_location, tolerance_by_order, tolerated};
 
 /// Describes the fault tolerance and space of all pools. `None` if the plan specifies no storage
 /// type.
-pub fn sentence(answers: &Answers) -> Option<String> {
-    let model = answers.ground.data.as_ref()?;
+pub fn sentence(assessment: &Assessment) -> Option<String> {
+    let model = assessment.ground.data.as_ref()?;
     let pools = model.pools.iter();
-    let sentences = pools.map(|pool| describe_pool(&answers.cluster, model, pool));
+    let sentences = pools.map(|pool| describe_pool(&assessment.cluster, model, pool));
     Some(sentences.collect::<Vec<_>>().join(" "))
 }
 

@@ -72,11 +72,12 @@ fn notes(sentences: impl IntoIterator<Item = String>) -> Vec<Block> {
 }
 
 fn verdict_blocks(overview: Overview, by_capacity: CapacityOnly) -> Vec<Block> {
-    let (answers, text) = (overview.answers(), verdict(by_capacity));
-    let (basis, summary) = (placement::basis(&answers.cluster, answers.basis), overview.summary());
+    let (assessment, text) = (overview.assessment(), verdict(by_capacity));
+    let (basis, summary) =
+        (placement::basis(&assessment.cluster, assessment.basis), overview.summary());
     let mut blocks = notes([format!("{}: {}", summary.label, summary.headline)]);
     blocks.extend(notes(super::inventory_sentence([overview.plan().inventory_date].into_iter())));
-    if !answers.cluster.vms.is_empty() {
+    if !assessment.cluster.vms.is_empty() {
         let brief = Brief::new(overview, AdviceName::Section).beside_choices(overview);
         blocks.extend(ChoicesText::new(overview).iter().flat_map(ChoicesText::blocks));
         let step = brief.next_step.map(|step| format!("{}: {}", step.label, step.above_advice));
@@ -97,16 +98,14 @@ fn verdict_blocks(overview: Overview, by_capacity: CapacityOnly) -> Vec<Block> {
     blocks.extend(notes(sentences.chain([text.label, basis])));
     let mut worst = by_capacity.levels.iter().filter_map(|level| level.worst.as_ref());
     let reason = worst.next().and_then(|worst| worst.reason.as_ref()).filter(|_| has_proof);
-    blocks.extend(
-        reason.map_or_else(Vec::new, |reason| {
-            restart_proof(&answers.cluster, reason, MAX_PROOF_ROWS)
-        }),
-    );
+    blocks.extend(reason.map_or_else(Vec::new, |reason| {
+        restart_proof(&assessment.cluster, reason, MAX_PROOF_ROWS)
+    }));
     blocks
 }
 
 fn failure_blocks(analysis: &Analysis, by_capacity: CapacityOnly) -> Vec<Block> {
-    let answers = by_capacity.answers;
+    let assessment = by_capacity.assessment;
     let row = |level: &headroom_solver::survival::Level| {
         let survived = Survived::from_level(by_capacity, level);
         let tone = match survived {
@@ -116,7 +115,7 @@ fn failure_blocks(analysis: &Analysis, by_capacity: CapacityOnly) -> Vec<Block> 
             Survived::Unknown => Status::Unknown,
         };
         let worst = level.worst.as_ref().filter(|worst| !worst.hosts.is_empty());
-        let worst = worst.map(|worst| levels::worst_set(answers, worst) + ".");
+        let worst = worst.map(|worst| levels::worst_set(assessment, worst) + ".");
         Row::from(vec![
             count(level.failures.into()).into(),
             Cell::with_status(survived.label(), tone),
@@ -135,25 +134,27 @@ fn failure_blocks(analysis: &Analysis, by_capacity: CapacityOnly) -> Vec<Block> 
         blocks.extend((!tolerance.table.rows.is_empty()).then_some(Block::Table(tolerance.table)));
     }
     blocks.push(Block::Table(table));
-    blocks.extend(notes([quorum::sentence(answers)].into_iter().chain(storage::sentence(answers))));
+    blocks.extend(notes(
+        [quorum::sentence(assessment)].into_iter().chain(storage::sentence(assessment)),
+    ));
     blocks
 }
 
 fn headroom_blocks(overview: Overview) -> Vec<Block> {
-    let (analysis, answers, best_case) =
-        (overview.analysis(), overview.answers(), overview.best_case());
+    let (analysis, assessment, best_case) =
+        (overview.analysis(), overview.assessment(), overview.best_case());
     let (plan, text) = (analysis.plan(), headroom_answer(analysis));
     let probe_size = probe(plan, analysis.policy());
     let verified = overview.headroom();
     let sentences = [
         Some(text.text()),
         verified.map(|headroom| headroom_evidence(headroom).join(" ")),
-        best_case_sentence(answers, best_case, probe_size, verified),
+        best_case_sentence(assessment, best_case, probe_size, verified),
     ];
     let reserve_note = super::hosts::reserve_sentences(plan);
-    let vcpus = super::hosts::vcpus_per_core(plan, &answers.cluster);
+    let vcpus = super::hosts::vcpus_per_core(plan, &assessment.cluster);
     let sentences =
-        sentences.into_iter().flatten().chain(headroom(answers, best_case, probe_size).limit);
+        sentences.into_iter().flatten().chain(headroom(assessment, best_case, probe_size).limit);
     let mut blocks = notes(sentences.chain(reserve_note).chain(vcpus));
     blocks.extend(proof_of_limit(overview));
     blocks
@@ -161,10 +162,10 @@ fn headroom_blocks(overview: Overview) -> Vec<Block> {
 
 /// The proof that no more VMs fit. If the existing VMs do not fit, see [`proof_of_no_placement`].
 pub fn proof_of_limit(overview: Overview) -> Vec<Block> {
-    let (answers, best_case) = (overview.answers(), overview.best_case());
+    let (assessment, best_case) = (overview.assessment(), overview.best_case());
     match (&best_case.planned, &best_case.headroom.limit) {
         (Answer::Placed(_), Some(limit)) => {
-            refutation_proof(&answers.cluster, limit, MAX_PROOF_ROWS)
+            refutation_proof(&assessment.cluster, limit, MAX_PROOF_ROWS)
         }
         _ => Vec::new(),
     }
@@ -172,10 +173,10 @@ pub fn proof_of_limit(overview: Overview) -> Vec<Block> {
 
 /// The proof that no placement meets the target, as tables.
 pub fn proof_of_no_placement(overview: Overview) -> Vec<Block> {
-    let (answers, best_case) = (overview.answers(), overview.best_case());
+    let (assessment, best_case) = (overview.assessment(), overview.best_case());
     match &best_case.planned {
         Answer::Impossible(refutation) => {
-            refutation_proof(&answers.cluster, refutation, MAX_PROOF_ROWS)
+            refutation_proof(&assessment.cluster, refutation, MAX_PROOF_ROWS)
         }
         _ => Vec::new(),
     }
@@ -183,11 +184,11 @@ pub fn proof_of_no_placement(overview: Overview) -> Vec<Block> {
 
 /// A row for each host, with its memory and the effect of its failure.
 fn host_table(overview: Overview) -> Vec<Block> {
-    let (plan, policy, answers) =
-        (overview.plan(), overview.analysis().policy(), overview.answers());
-    let cluster = &answers.cluster;
-    let chart = chart::hosts::hosts(plan, policy, answers, answers.assumed_placement(), None);
-    let failures = answers.failures();
+    let (plan, policy, assessment) =
+        (overview.plan(), overview.analysis().policy(), overview.assessment());
+    let cluster = &assessment.cluster;
+    let chart = chart::hosts::hosts(plan, policy, assessment, assessment.assumed_placement(), None);
+    let failures = assessment.failures();
     let evaluate = failures.evaluator(TABLE_EFFORT);
     let row = |bar: &chart::hosts::HostBar| {
         let (state, failure_effect) = match bar.state {
@@ -231,7 +232,7 @@ fn placement_blocks(overview: Overview) -> Vec<Block> {
 }
 
 fn migration_blocks(overview: Overview) -> Vec<Block> {
-    let (plan, times) = (overview.plan(), &overview.answers().migration);
+    let (plan, times) = (overview.plan(), &overview.assessment().migration);
     // One more row shows whether any is left out. A row can cover several VM groups.
     let mut table = times_with_ranges(plan, times, MAX_ROWS + 1);
     let is_truncated = table.rows.len() > MAX_ROWS;

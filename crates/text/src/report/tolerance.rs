@@ -25,15 +25,15 @@ pub struct ToleranceText {
 impl ToleranceText {
     /// The exact count, with the status for each number. `None` if the plan has errors.
     pub fn new(analysis: &Analysis) -> Option<ToleranceText> {
-        let (answers, tolerance) =
-            (analysis.overview()?.answers(), analysis.overview()?.tolerance());
+        let (assessment, tolerance) =
+            (analysis.overview()?.assessment(), analysis.overview()?.tolerance());
         let (model, count) =
-            (FailureModel::from_cluster(&answers.cluster), tolerance.count().unwrap_or(0));
+            (FailureModel::from_cluster(&assessment.cluster), tolerance.count().unwrap_or(0));
         let is_unconfirmed =
             tolerance.next().is_some_and(|next| next.summary.status == SummaryStatus::Unconfirmed);
         let is_lower_bound = tolerance.next().is_some_and(|next| next.is_over_budget);
         let sentence = sentence(model, count, is_unconfirmed, is_lower_bound);
-        let next = tolerance.next().filter(|next| next.to != answers.target());
+        let next = tolerance.next().filter(|next| next.to != assessment.target());
         Some(ToleranceText {
             count: model.counted(count.into()),
             sentence,

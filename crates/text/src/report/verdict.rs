@@ -3,7 +3,7 @@
 use headroom_assess::assess::CapacityOnly;
 use headroom_assess::assess::checks::{CheckState, Summary, SummaryStatus, WITH_PROPOSED};
 use headroom_assess::assess::variants::{MemoryAccounting, Variant};
-use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::assess::{Assessment, Basis};
 use headroom_model::base::Status;
 use headroom_model::model::CheckKind;
 use headroom_solver::placement::Answer;
@@ -45,11 +45,12 @@ pub struct VerdictText {
 
 /// Describes the verdict on the tested placement. It has a chip for each of the levels.
 pub fn verdict(by_capacity: CapacityOnly) -> VerdictText {
-    let answers = by_capacity.answers;
-    let summary = answers.summary_in(by_capacity.levels);
-    let (capacity, level) = answers.capacity_in(by_capacity.levels);
+    let assessment = by_capacity.assessment;
+    let summary = assessment.summary_in(by_capacity.levels);
+    let (capacity, level) = assessment.capacity_in(by_capacity.levels);
     let is_applicable = summary.status != SummaryStatus::NotApplicable;
-    let variants = by_capacity.variants.iter().map(|variant| describe_variant(answers, *variant));
+    let variants =
+        by_capacity.variants.iter().map(|variant| describe_variant(assessment, *variant));
     VerdictText {
         status: summary.status.tone(),
         headline: summary.headline.clone(),
@@ -58,9 +59,9 @@ pub fn verdict(by_capacity: CapacityOnly) -> VerdictText {
         why: level
             .filter(|_| is_applicable && capacity == Verdict::Fails)
             .and_then(|level| failure_explanation(by_capacity, level)),
-        label: FailureModel::from_cluster(&answers.cluster).label(),
+        label: FailureModel::from_cluster(&assessment.cluster).label(),
         next: next_step(by_capacity, capacity).filter(|_| is_applicable),
-        besides: variants.chain(quorum::lost_witness(&answers.cluster)).collect(),
+        besides: variants.chain(quorum::lost_witness(&assessment.cluster)).collect(),
         chips: by_capacity.levels.iter().map(|level| chip(by_capacity, level)).collect(),
         summary,
     }
@@ -100,9 +101,9 @@ fn detail(summary: &Summary) -> String {
 }
 
 /// The result under another assumption: "Within 80% of each host's memory, any 1 of 12 hosts can fail."
-pub fn describe_variant(answers: &Answers, variant: Variant) -> String {
-    let failure_model = FailureModel::from_cluster(&answers.cluster);
-    let unit_count = answers.cluster.failure_units.len() as u64;
+pub fn describe_variant(assessment: &Assessment, variant: Variant) -> String {
+    let failure_model = FailureModel::from_cluster(&assessment.cluster);
+    let unit_count = assessment.cluster.failure_units.len() as u64;
     let assumption = match variant.count {
         MemoryAccounting::Within(target) => format!("Within {target} of each host's memory"),
         MemoryAccounting::GivingBack => {
@@ -112,7 +113,9 @@ pub fn describe_variant(answers: &Answers, variant: Variant) -> String {
         }
     };
     match (variant.tolerated, variant.is_refuted) {
-        (None, true) => format!("{assumption}, {}.", caveats::cannot_run_reason(&answers.cluster)),
+        (None, true) => {
+            format!("{assumption}, {}.", caveats::cannot_run_reason(&assessment.cluster))
+        }
         (None, false) => format!("{assumption}, it is undecided whether all VMs fit."),
         (Some(0), true) => format!(
             "{assumption}, at least one {} is a single point of failure.",
@@ -134,29 +137,28 @@ pub const WITH_PLANNED: &str = WITH_PROPOSED;
 /// Explains why the level's worst failure is not survived. `None` if there is no proof, or if a
 /// host is overloaded before any failure.
 fn failure_explanation(by_capacity: CapacityOnly, level: &Level) -> Option<String> {
-    let answers = by_capacity.answers;
+    let assessment = by_capacity.assessment;
     let worst = level.worst.as_ref()?;
     let certificate = worst.reason.as_ref()?;
-    let is_host_overloaded = worst
-        .left_over
-        .first()
-        .is_some_and(|unit| worst.hosts.is_empty() && answers.placement.host_of(*unit).is_some());
+    let is_host_overloaded = worst.left_over.first().is_some_and(|unit| {
+        worst.hosts.is_empty() && assessment.placement.host_of(*unit).is_some()
+    });
     if is_host_overloaded {
         return None;
     }
-    let down = down(answers, worst);
-    let explanation = reason(&answers.cluster, certificate, &worst.hosts, &down);
+    let down = down(assessment, worst);
+    let explanation = reason(&assessment.cluster, certificate, &worst.hosts, &down);
     let is_first_failure = by_capacity
         .levels
         .iter()
         .find(|level| level.verdict == Verdict::Fails)
         .is_some_and(|first_failing| first_failing.worst.as_ref() == Some(worst));
     // No placement rule is to blame if quorum or storage is lost.
-    let is_healthy = answers.ground.after(level.failures).overall() == Health::Kept;
-    let blame_note = blame(&answers.blame_for_loss, "the cluster would survive this failure");
+    let is_healthy = assessment.ground.after(level.failures).overall() == Health::Kept;
+    let blame_note = blame(&assessment.blame_for_loss, "the cluster would survive this failure");
     let blame_note = blame_note.filter(|_| is_first_failure && is_healthy);
     let startup_memory_note =
-        dynamic_memory_caveat(&answers.cluster, &answers.placement, &worst.hosts);
+        dynamic_memory_caveat(&assessment.cluster, &assessment.placement, &worst.hosts);
     let sentences = [Some(explanation), blame_note, startup_memory_note.map(str::to_owned)];
     Some(sentences.into_iter().flatten().collect::<Vec<String>>().join(" "))
 }
@@ -164,16 +166,16 @@ fn failure_explanation(by_capacity: CapacityOnly, level: &Level) -> Option<Strin
 /// Suggests a fix for quorum or storage if capacity is sufficient. Otherwise states whether another
 /// placement would meet the target.
 fn next_step(by_capacity: CapacityOnly, capacity: Verdict) -> Option<String> {
-    let answers = by_capacity.answers;
-    let cluster = &answers.cluster;
+    let assessment = by_capacity.assessment;
+    let cluster = &assessment.cluster;
     let target = cluster.failures;
     if capacity == Verdict::Survives {
-        let is_healthy = caveats::health_at_target(answers) == Health::Kept;
-        return (!is_healthy).then(|| remedy(answers)).filter(|remedy| !remedy.is_empty());
+        let is_healthy = caveats::health_at_target(assessment) == Health::Kept;
+        return (!is_healthy).then(|| remedy(assessment)).filter(|remedy| !remedy.is_empty());
     }
     let goal = super::placement::goal(cluster, target);
     match &by_capacity.best_case.planned {
-        Answer::Placed(_) if answers.basis == Basis::Planned => None,
+        Answer::Placed(_) if assessment.basis == Basis::Planned => None,
         Answer::Placed(_) => {
             let suggestion = format!("By capacity, a different placement {goal}. See Placement.");
             Some(with_caveat(suggestion, cluster, target))
@@ -181,7 +183,7 @@ fn next_step(by_capacity: CapacityOnly, capacity: Verdict) -> Option<String> {
         Answer::Impossible(proof) => {
             let explanation = refutation(cluster, proof, target);
             let result_without = format!("there is a placement that {goal}");
-            let is_healthy = answers.ground.after(target).overall() == Health::Kept;
+            let is_healthy = assessment.ground.after(target).overall() == Health::Kept;
             let blame_note = blame(&by_capacity.best_case.blocking_rules, &result_without);
             Some(match blame_note.filter(|_| is_healthy) {
                 Some(blame_note) => format!("{explanation} {blame_note}"),

@@ -185,7 +185,7 @@ pub fn what_if(result: &WhatIf) -> TextSection {
 /// What limits the slowest live migration among the steps.
 pub fn migration_limit(result: &WhatIf) -> Option<String> {
     let steps = result.steps.as_ref()?;
-    let cluster = &steps.answers.cluster;
+    let cluster = &steps.assessment.cluster;
     let live = steps.moves.steps.iter().filter(|step| step.time.way == MoveMethod::Live);
     let vms = live.flat_map(|step| &cluster.unit(step.unit).vms);
     slowest_move(&steps.plan, vms.map(|vm| cluster.vms[*vm].group).collect())
@@ -200,7 +200,7 @@ fn verdict_table(result: &WhatIf) -> Table {
     if let Some(fix) = result.remedy() {
         rows.push(verdict_row(
             "With that change",
-            &fix.then.answers.counted_summary(&fix.then.plan),
+            &fix.then.assessment.counted_summary(&fix.then.plan),
         ));
     }
     Table::new("What the cluster tolerates", ["When", "Status", "Result"], rows)
@@ -214,7 +214,7 @@ fn verdict_row(when: &str, summary: &Summary) -> Vec<String> {
 }
 
 fn step_table(caption: &str, steps: &Steps, moves: &[Move]) -> Table {
-    let cluster = &steps.answers.cluster;
+    let cluster = &steps.assessment.cluster;
     let rows = moves.iter().map(|step| {
         let action = method(&steps.passages, step);
         let from = match step.time.way {

@@ -13,7 +13,7 @@ use headroom_model::units::{DiskSpace, Memory};
 use headroom_text::report::advice::advice;
 use headroom_text::report::{storage, verdict};
 
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 use test_support::sites::{lightly_loaded, sites};
 
 /// The debug output of the advice on a topic, including all tables and notes.
@@ -31,7 +31,7 @@ fn assert_contains_all(text: &str, parts: &[&str]) {
 
 /// The fix that the verdict suggests.
 fn remedy(plan: &Plan) -> String {
-    let results = answers(plan);
+    let results = assessment(plan);
     verdict(results.capacity_only()).next.unwrap_or_default()
 }
 
@@ -83,11 +83,11 @@ fn cluster_without_rebuild_space_is_tight() {
     let mut plan = with_host_storage(lightly_loaded(PlatformId::Proxmox, 4), StorageKind::Ceph);
     let size = (1..20).find(|terabytes| {
         plan.vms[0].disk = Some(DiskSpace::from_gigabytes(terabytes * 1_000));
-        let data = answers(&plan).answers.ground.data.unwrap();
+        let data = assessment(&plan).assessment.ground.data.unwrap();
         data.data_fits(0) && !data.data_fits(1)
     });
     assert!(size.is_some());
-    let results = answers(&plan);
+    let results = assessment(&plan);
     let text = verdict(results.capacity_only());
     assert_eq!(text.status, Status::Tight);
     let storage = text.summary.check(headroom_model::model::CheckKind::Storage).unwrap();
@@ -161,7 +161,7 @@ fn combines_host_purchase_with_storage_fixes() {
     let actions = sufficient_fixes(&plan, 1);
     let expected = ["2", "apart", "witness of data"].map(str::to_owned).to_vec();
     assert!(actions.iter().any(|steps| steps.starts_with(&expected)), "{actions:?}");
-    let results = answers(&plan);
+    let results = assessment(&plan);
     assert_contains_all(
         &verdict(results.capacity_only()).headline,
         &["Disks can become unavailable if 1 fault domain fails."],
@@ -229,7 +229,7 @@ fn hosts_of_different_replica_pairs_share_a_wave() {
         vm.copies_on = vec![format!("h{}", index ^ 1)];
     }
     plan.operations.hosts_at_once = Some(2);
-    let results = answers(&plan);
+    let results = assessment(&plan);
     let update = plan_rolling_update(&plan, &results.cluster, &results.placement, Effort::THOROUGH);
     assert!(update.waves.len() == 3, "{:?}", update.waves.len());
     assert!(update.waves.iter().all(|wave| wave.down.is_empty()));
@@ -243,7 +243,7 @@ fn replication_tolerance_excludes_replicas_on_offline_hosts() {
     plan.vms[0].copies_on = vec!["h4".to_owned()];
     for state in [HostState::InService, HostState::Offline] {
         plan.hosts[4].state = state;
-        let results = answers(&plan);
+        let results = assessment(&plan);
         let checks = format!("{:?}", results.summary());
         for text in [storage::sentence(&results).unwrap(), checks] {
             let has_exception = text.contains("not for VMs that need a replica on h4 (offline)");
@@ -288,7 +288,7 @@ fn pool_quorum_limits_storage_tolerance() {
     );
     plan.storage.protection = Some(Protection::ThreeCopies);
     assert_contains_all(
-        &storage::sentence(&answers(&plan)).unwrap(),
+        &storage::sentence(&assessment(&plan)).unwrap(),
         &["It tolerates 2 host failures. However, the pool's own quorum tolerates \
              1 failure."],
     );
@@ -331,7 +331,7 @@ fn lost_quorum_is_not_reported_as_insufficient_capacity() {
     for host in &mut plan.hosts[1..] {
         host.state = HostState::Offline;
     }
-    let results = answers(&plan);
+    let results = assessment(&plan);
     let secondary_results = verdict(results.capacity_only()).besides.concat();
     for text in [secondary_results, advice_text(&plan, "moves"), advice_text(&plan, "balance")] {
         assert_contains_all(&text.to_lowercase(), &["the cluster has no quorum"]);

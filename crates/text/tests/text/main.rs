@@ -41,16 +41,16 @@ use headroom_text::report::{headroom, placement, probe, quorum, verdict, words};
 use test_support::full::{FullAssessment, assess_fully};
 use test_support::simple::simple_plan;
 
-fn answers(plan: &Plan) -> FullAssessment {
-    assess_fully(plan, Effort::THOROUGH).answers.unwrap()
+fn assessment(plan: &Plan) -> FullAssessment {
+    assess_fully(plan, Effort::THOROUGH).assessment.unwrap()
 }
 
 /// Asserts the verdict's status and its `[headline, detail, why, next]` texts. An empty string
 /// means that the text is absent.
 #[track_caller]
 fn check_verdict(plan: &Plan, status: Status, expected: [&str; 4]) {
-    let answers = answers(plan);
-    let text = verdict(answers.capacity_only());
+    let assessment = assessment(plan);
+    let text = verdict(assessment.capacity_only());
     let [headline, detail, why, next] = expected;
     assert_eq!(text.headline, headline);
     // The reasons of other checks follow, and have their own tests.
@@ -111,8 +111,8 @@ fn lightly_loaded(platform: PlatformId, witness: Option<Witness>, tolerate: u32)
 #[test]
 fn reports_quorum_when_it_tolerates_fewer_failures_than_capacity() {
     let text = |plan: &Plan| {
-        let answers = answers(plan);
-        verdict(answers.capacity_only())
+        let assessment = assessment(plan);
+        verdict(assessment.capacity_only())
     };
     let proxmox = text(&lightly_loaded(PlatformId::Proxmox, None, 1));
     assert_eq!(proxmox.headline, "Any 1 of 4 hosts can fail.");
@@ -134,13 +134,13 @@ fn reports_quorum_when_it_tolerates_fewer_failures_than_capacity() {
 #[test]
 fn dynamic_quorum_reassigns_votes_between_consecutive_failures() {
     let mut plan = lightly_loaded(PlatformId::HyperV2022, Some(Witness::None), 2);
-    assert_eq!(answers(&plan).ground.quorum.tolerated_failures(), Some(1));
+    assert_eq!(assessment(&plan).ground.quorum.tolerated_failures(), Some(1));
     plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
-    let answers = answers(&plan);
-    assert_eq!(answers.ground.quorum.tolerated_failures(), Some(2));
-    assert_eq!(verdict(answers.capacity_only()).status, Status::Ok);
+    let assessment = assessment(&plan);
+    assert_eq!(assessment.ground.quorum.tolerated_failures(), Some(2));
+    assert_eq!(verdict(assessment.capacity_only()).status, Status::Ok);
     assert_eq!(
-        quorum::sentence(&answers),
+        quorum::sentence(&assessment),
         "The cluster has 3 votes (4 hosts) and needs 2. Votes are reassigned \
          after each failure. Quorum tolerates 1 simultaneous or 2 consecutive \
          host failures."
@@ -154,7 +154,7 @@ fn failed_fault_domain_removes_the_votes_of_all_its_hosts() {
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
     // The tolerated numbers of (simultaneous, consecutive) failures.
     let survived = |plan: &Plan| {
-        let quorum = answers(plan).answers.ground.quorum;
+        let quorum = assessment(plan).assessment.ground.quorum;
         let tolerated = quorum.tolerated_simultaneous().zip(quorum.tolerated_sequential());
         tolerated.expect("there is a majority before any failure")
     };
@@ -172,10 +172,10 @@ fn failed_fault_domain_removes_the_votes_of_all_its_hosts() {
 
 #[test]
 fn inconclusive_search_is_reported_as_undecided() {
-    let mut answers = answers(&simple_plan(&[10; 4], &[(6, 0), (6, 1), (6, 2), (6, 3)]));
-    answers.best_case.planned = Answer::Undecided;
+    let mut assessment = assessment(&simple_plan(&[10; 4], &[(6, 0), (6, 1), (6, 2), (6, 3)]));
+    assessment.best_case.planned = Answer::Undecided;
     assert_eq!(
-        verdict(answers.capacity_only()).next.unwrap(),
+        verdict(assessment.capacity_only()).next.unwrap(),
         "The search could not decide whether any placement tolerates 1 host \
          failure."
     );
@@ -216,19 +216,19 @@ fn an_overfull_host_is_named_and_no_placement_helps() {
 fn headline_mentions_the_assumed_even_spread() {
     let mut plan = simple_plan(&[16, 16, 16], &[(6, 0), (6, 1), (6, 2)]);
     plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
-    let answers = answers(&plan);
-    let text = verdict(answers.capacity_only());
+    let assessment = assessment(&plan);
+    let text = verdict(assessment.capacity_only());
     assert_eq!(text.headline, "Any 1 of 3 hosts can fail if the VMs are spread evenly.");
     assert_eq!(text.short_headline.as_deref(), Some("Any 1 of 3 hosts can fail."));
 }
 
 #[test]
 fn failure_text_reports_which_vms_restart() {
-    let answers = answers(&simple_plan(&[16, 16, 16], &[(6, 0), (4, 0), (6, 1), (6, 2)]));
+    let assessment = assessment(&simple_plan(&[16, 16, 16], &[(6, 0), (4, 0), (6, 1), (6, 2)]));
     let check = |failed: &[u32], sentence: &str, why: &str| {
         let failed: Vec<HostIndex> = failed.iter().copied().map(HostIndex).collect();
-        let outcome = answers.fail(&failed, Effort::THOROUGH);
-        let text = failure(&answers.cluster, &answers.placement, &outcome);
+        let outcome = assessment.fail(&failed, Effort::THOROUGH);
+        let text = failure(&assessment.cluster, &assessment.placement, &outcome);
         assert_eq!(text.sentence, sentence);
         assert_eq!(text.why.unwrap_or_default(), why);
     };
@@ -243,17 +243,17 @@ fn failure_text_reports_which_vms_restart() {
 }
 
 fn best_case_text(plan: &Plan, policy: &EffectivePolicy) -> HeadroomText {
-    let answers = answers(plan);
-    headroom(&answers, &answers.best_case, probe(plan, policy))
+    let assessment = assessment(plan);
+    headroom(&assessment, &assessment.best_case, probe(plan, policy))
 }
 
 #[test]
 fn headroom_reports_vm_count_and_limiting_resource() {
     let mut plan = simple_plan(&[16, 16, 16], &[(6, 0), (6, 1), (6, 2)]);
     plan.probe = Some(ProbeVm { memory: Memory::from_gib(4), vcpus: 2 });
-    let answers = answers(&plan);
+    let assessment = assessment(&plan);
     let policy = EffectivePolicy::from_plan(&plan);
-    let text = headroom(&answers, &answers.best_case, probe(&plan, &policy));
+    let text = headroom(&assessment, &assessment.best_case, probe(&plan, &policy));
     assert_eq!(text.number, "3");
     assert_eq!(
         text.sentence,
@@ -283,7 +283,7 @@ fn headroom_mentions_required_rebalancing() {
     // host for the 7 GiB VM to restart on.
     let mut plan = simple_plan(&[12; 3], &[(7, 0), (5, 1)]);
     plan.probe = Some(ProbeVm { memory: Memory::from_gib(6), vcpus: 2 });
-    assert_eq!(answers(&plan).tolerated(), Some(1));
+    assert_eq!(assessment(&plan).tolerated(), Some(1));
     let sentence = |plan: &Plan| best_case_text(plan, &policy).sentence;
     let prefix = "2 more VMs of 6 GiB and 2 vCPUs fit while tolerating 1 host failure";
     assert_eq!(sentence(&plan), format!("{prefix}, if VMs are rebalanced."));
@@ -296,8 +296,8 @@ fn headroom_mentions_required_rebalancing() {
 #[test]
 fn undecided_headroom_reports_both_bounds() {
     let plan = simple_plan(&[16, 16, 16], &[(6, 0), (6, 1), (6, 2)]);
-    let mut answers = answers(&plan);
-    answers.best_case.headroom = Headroom {
+    let mut assessment = assessment(&plan);
+    assessment.best_case.headroom = Headroom {
         at_least: 438,
         at_most: 440,
         limit: None,
@@ -306,7 +306,7 @@ fn undecided_headroom_reports_both_bounds() {
         base_fits: true,
     };
     let policy = EffectivePolicy::from_plan(&plan);
-    let text = headroom(&answers, &answers.best_case, probe(&plan, &policy));
+    let text = headroom(&assessment, &assessment.best_case, probe(&plan, &policy));
     assert_eq!(
         text.sentence,
         "Between 438 and 440 more VMs of 6 GiB and 1 vCPU fit while tolerating 1 \
@@ -321,12 +321,12 @@ fn undecided_headroom_reports_both_bounds() {
 
 #[test]
 fn levels_count_survived_scenarios() {
-    let answers = answers(&simple_plan(&[16, 16, 16], &[(10, 0), (6, 1), (2, 2)]));
-    let actual: Vec<(String, String)> = answers
+    let assessment = assessment(&simple_plan(&[16, 16, 16], &[(10, 0), (6, 1), (2, 2)]));
+    let actual: Vec<(String, String)> = assessment
         .levels
         .iter()
         .map(|level| {
-            (share(answers.capacity_only(), level), sentence(answers.capacity_only(), level))
+            (share(assessment.capacity_only(), level), sentence(assessment.capacity_only(), level))
         })
         .collect();
     let expected = [
@@ -339,7 +339,7 @@ fn levels_count_survived_scenarios() {
         assert_eq!((share.as_str(), sentence.as_str()), expected);
     }
     assert_eq!(
-        takeaway(answers.capacity_only()),
+        takeaway(assessment.capacity_only()),
         "Capacity, quorum and storage tolerate 1 host failure. If 2 hosts fail, \
          there are always VMs that do not fit."
     );
@@ -348,8 +348,8 @@ fn levels_count_survived_scenarios() {
 #[test]
 fn counts_single_points_of_failure() {
     let check = |vms: &[(u64, usize)], expected: &str| {
-        let answers = answers(&simple_plan(&[16, 16, 16], vms));
-        assert_eq!(takeaway(answers.capacity_only()), expected);
+        let assessment = assessment(&simple_plan(&[16, 16, 16], vms));
+        assert_eq!(takeaway(assessment.capacity_only()), expected);
     };
     check(&[(10, 0), (8, 1), (8, 2)], "If 1 host fails, some VMs do not fit in 1 of 3 scenarios.");
     check(&[(10, 0), (10, 1), (10, 2)], "If 1 host fails, there are always VMs that do not fit.");
@@ -357,8 +357,8 @@ fn counts_single_points_of_failure() {
 
 #[test]
 fn proposed_placement_reports_its_moves() {
-    let answers = answers(&simple_plan(&[16, 16, 16], &[(10, 0), (6, 0), (4, 1)]));
-    let text = placement::placement(answers.capacity_only());
+    let assessment = assessment(&simple_plan(&[16, 16, 16], &[(10, 0), (6, 0), (4, 1)]));
+    let text = placement::placement(assessment.capacity_only());
     assert_eq!(text.sentence, "The proposed placement tolerates 1 host failure.");
     assert_eq!(text.spares, None);
     assert_eq!(
@@ -369,18 +369,23 @@ fn proposed_placement_reports_its_moves() {
              (10 GiB)."
         )
     );
-    assert_eq!(placement::moves(answers.capacity_only()).len(), 2);
+    assert_eq!(placement::moves(assessment.capacity_only()).len(), 2);
 }
 
 #[test]
 fn bars_add_up_before_and_after_a_failure() {
     let plan = simple_plan(&[16, 16, 16], &[(6, 0), (4, 0), (6, 1), (6, 2)]);
-    let assessment = assess_fully(&plan, Effort::THOROUGH);
-    let answers = assessment.answers.unwrap();
-    let outcome = answers.fail(&[HostIndex(0)], Effort::THOROUGH);
+    let outcome = assess_fully(&plan, Effort::THOROUGH);
+    let assessment = outcome.assessment.unwrap();
+    let outcome = assessment.fail(&[HostIndex(0)], Effort::THOROUGH);
     for (outcome, expected) in [(None, [10, 6, 6]), (Some(&outcome), [10, 12, 10])] {
-        let chart =
-            hosts(&plan, &EffectivePolicy::from_plan(&plan), &answers, &answers.placement, outcome);
+        let chart = hosts(
+            &plan,
+            &EffectivePolicy::from_plan(&plan),
+            &assessment,
+            &assessment.placement,
+            outcome,
+        );
         // The first row has the axis labels. One row for each host follows.
         let rows = chart.drawing.rows.iter().skip(1);
         for ((bar, row), expected) in chart.bars.iter().zip(rows).zip(expected) {

@@ -5,10 +5,10 @@ use headroom_model::model::{FailureUnit, Plan, PlatformId, StorageKind};
 use headroom_model::settings::Effort;
 use headroom_text::report::moves::{MovesText, moves};
 
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 
 fn moves_text(plan: &Plan) -> MovesText {
-    let results = answers(plan);
+    let results = assessment(plan);
     let (cluster, planned) = (&results.cluster, &results.best_case.planned);
     let advice = fewest_moves(cluster, planned, &results.migration, Effort::THOROUGH);
     moves(cluster, &advice)
@@ -26,7 +26,7 @@ fn headline_mentions_rules_when_moves_only_fix_a_rule() {
     for vm in &mut plan.vms {
         vm.anti_affinity = Some("apart".to_owned());
     }
-    assert_eq!(answers(&plan).tolerated(), Some(1));
+    assert_eq!(assessment(&plan).tolerated(), Some(1));
     assert_eq!(
         moves_text(&plan).headline,
         "After 1 move, all rules are met and all VMs fit after the failure of any 1 host."

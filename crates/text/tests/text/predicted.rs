@@ -5,13 +5,13 @@ use headroom_solver::cluster::HostIndex;
 use headroom_text::report::predicted::predicted;
 use test_support::simple::simple_plan;
 
-use crate::answers;
+use crate::assessment;
 
 fn after_first_host_fails(plan: &Plan) -> String {
-    let answers = answers(plan);
-    let (cluster, placement) = (&answers.cluster, &answers.placement);
-    let prediction = answers.simulator.predict(cluster, placement, &[HostIndex(0)]);
-    predicted(&answers, &prediction).unwrap().sentence
+    let assessment = assessment(plan);
+    let (cluster, placement) = (&assessment.cluster, &assessment.placement);
+    let prediction = assessment.simulator.predict(cluster, placement, &[HostIndex(0)]);
+    predicted(&assessment, &prediction).unwrap().sentence
 }
 
 #[test]

@@ -4,17 +4,18 @@ use headroom_model::model::Plan;
 use headroom_solver::survival::Level;
 use headroom_text::report::{levels, reason};
 
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 
 /// Returns the description of the worst scenario with `failures` failures, and the reason why it is
 /// not survived.
 fn worst_case(plan: &Plan, failures: u32) -> (String, String) {
-    let answers = answers(plan);
-    let level: &Level = &answers.levels[failures as usize];
+    let assessment = assessment(plan);
+    let level: &Level = &assessment.levels[failures as usize];
     let worst = level.worst.as_ref().unwrap();
-    let down = levels::down(&answers, worst);
-    let explanation = reason(&answers.cluster, worst.reason.as_ref().unwrap(), &worst.hosts, &down);
-    (levels::worst_set(&answers, worst), explanation)
+    let down = levels::down(&assessment, worst);
+    let explanation =
+        reason(&assessment.cluster, worst.reason.as_ref().unwrap(), &worst.hosts, &down);
+    (levels::worst_set(&assessment, worst), explanation)
 }
 
 /// Adds a hard anti-affinity rule for the first `members` VMs.
@@ -127,8 +128,8 @@ fn named_vm_matches_the_reported_reason() {
         vm.current_hosts = vec![format!("h{index}")];
         plan.vms.push(vm);
     }
-    let answers = test_support::simple::answers(&plan);
-    let text = headroom_text::report::verdict(answers.capacity_only());
+    let assessment = test_support::simple::assessment(&plan);
+    let text = headroom_text::report::verdict(assessment.capacity_only());
     let (scenario, _) = worst_case(&plan, 1);
     assert!(scenario.contains("The closest fit for v0, "), "{scenario}");
     assert!(scenario.ends_with("is 4 GiB of memory short"), "{scenario}");
@@ -142,8 +143,8 @@ fn affinity_group_takes_a_plural_verb() {
     for vm in &mut plan.vms {
         vm.affinity = Some("together".to_owned());
     }
-    let answers = test_support::simple::answers(&plan);
-    let text = headroom_text::report::verdict(answers.capacity_only());
+    let assessment = test_support::simple::assessment(&plan);
+    let text = headroom_text::report::verdict(assessment.capacity_only());
     let explanation = text.next.unwrap();
     assert!(explanation.contains("v0, v1 and v2 need 72 GiB of memory."), "{explanation}");
 }

@@ -10,7 +10,7 @@ use headroom_model::units::Memory;
 use headroom_output::report::{FailoverCapacity, Options};
 use headroom_text::report::{levels, placement, verdict};
 
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 
 /// The 11 GiB probe VM fits on no host, so the headroom is zero for any target. Three of the four
 /// hosts can fail.
@@ -21,9 +21,9 @@ fn cluster_without_headroom_is_tight_for_any_target() {
     plan.probe = Some(ProbeVm { memory: Memory::from_gib(11), vcpus: 1 });
     for target in [0, 3] {
         plan.policy.tolerate = Some(target);
-        let answers = answers(&plan);
-        assert_eq!(answers.best_case.headroom.at_most, 0);
-        assert_eq!(verdict(answers.capacity_only()).status, Status::Tight, "{target}");
+        let assessment = assessment(&plan);
+        assert_eq!(assessment.best_case.headroom.at_most, 0);
+        assert_eq!(verdict(assessment.capacity_only()).status, Status::Tight, "{target}");
     }
 }
 
@@ -35,7 +35,7 @@ fn cluster_without_protected_vms_is_not_safe() {
     plan.vms[0].highly_available = false;
     plan.policy.quorum = Some(QuorumRule::NotNeeded);
     plan.policy.tolerate = Some(5);
-    let results = answers(&plan);
+    let results = assessment(&plan);
     let text = verdict(results.capacity_only());
     assert_eq!(text.headline, "No VM is protected by HA, so none restarts after a host failure.");
     assert_eq!(text.status, Status::Broken);
@@ -48,7 +48,7 @@ fn cluster_without_protected_vms_is_not_safe() {
     // Quorum needs two of the three votes.
     plan.policy.quorum = Some(QuorumRule::Majority);
     plan.policy.witness = Some(Witness::None);
-    let results = answers(&plan);
+    let results = assessment(&plan);
     assert_eq!(
         results.summary().check(headroom_model::model::CheckKind::Quorum).unwrap().finding,
         "The cluster can lose quorum if 3 hosts fail."
@@ -61,7 +61,7 @@ fn names_vms_that_stay_down_by_policy() {
     let mut plan = simple_plan(&[10, 10], &[(6, 0), (3, 0), (4, 1)]);
     plan.policy.shed = Some(Shed::Low);
     plan.vms[1].priority = Priority::Low;
-    let results = answers(&plan);
+    let results = assessment(&plan);
     let text = verdict(results.capacity_only());
     assert_eq!(text.status, Status::Tight);
     let reason = text.summary.check(CheckKind::Capacity).unwrap().reason();
@@ -79,7 +79,7 @@ fn suggests_only_supported_witness_types() {
         plan.policy.failure_unit = Some(FailureUnit::Site);
         plan.hosts[0].site = Some("A".to_owned());
         plan.hosts[1].site = Some("B".to_owned());
-        let results = answers(&plan);
+        let results = assessment(&plan);
         verdict(results.capacity_only()).next.unwrap()
     };
     assert_eq!(
@@ -100,8 +100,8 @@ fn names_the_unplaced_vm() {
     plan.vms[1].name = "large".to_owned();
     plan.vms[1].current_hosts.clear();
     plan.vms[1].possible_owners = vec!["h0".to_owned()];
-    let answers = answers(&plan);
-    let text = verdict(answers.capacity_only());
+    let assessment = assessment(&plan);
+    let text = verdict(assessment.capacity_only());
     assert!(text.detail.starts_with("large needs 10 GiB"), "{}", text.detail);
 }
 
@@ -111,13 +111,13 @@ fn a_site_failure_without_storage_is_unconfirmed() {
     let mut plan = simple_plan(&[10, 10], &[(2, 0)]);
     plan.platform = PlatformId::Vsphere8;
 
-    let results = answers(&plan);
+    let results = assessment(&plan);
     let text = verdict(results.capacity_only());
     assert_eq!(text.summary.state(CheckKind::Storage), CheckState::Assumed);
     plan.policy.failure_unit = Some(FailureUnit::Site);
     plan.hosts[0].site = Some("A".to_owned());
     plan.hosts[1].site = Some("B".to_owned());
-    let results = answers(&plan);
+    let results = assessment(&plan);
     let text = verdict(results.capacity_only());
     assert_eq!(text.headline, text.summary.check(CheckKind::Storage).unwrap().finding);
     assert_eq!(text.summary.state(CheckKind::Storage), CheckState::Unconfirmed);
@@ -134,7 +134,7 @@ fn a_site_failure_without_storage_is_unconfirmed() {
 fn ha_check_names_unprotected_vms() {
     let mut plan = simple_plan(&[10, 10], &[(2, 0), (3, 1)]);
     plan.vms[1].highly_available = false;
-    let results = answers(&plan);
+    let results = assessment(&plan);
     let text = verdict(results.capacity_only());
     let reason = text.summary.check(CheckKind::Ha).unwrap().reason();
     assert!(reason.contains("will not restart v1"), "{reason}");
@@ -148,7 +148,7 @@ fn level_reports_both_capacity_and_quorum_problems() {
     plan.platform = PlatformId::Proxmox;
     plan.policy.witness = Some(Witness::None);
     plan.vms[0].possible_owners = vec!["h0".to_owned(), "h1".to_owned()];
-    let results = answers(&plan);
+    let results = assessment(&plan);
     let expected = "If 2 hosts fail, some VMs do not fit in 1 of 6 scenarios. The \
      cluster may also lose quorum.";
     let pairs = &results.levels[2];
@@ -168,7 +168,7 @@ fn headline_mentions_consecutive_failure_order() {
     let mut plan = simple_plan(&[10; 3], &[(2, 0)]);
     plan.policy.tolerate = Some(2);
     plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
-    let results = answers(&plan);
+    let results = assessment(&plan);
     assert_eq!(
         verdict(results.capacity_only()).headline,
         "Any 2 of 3 hosts can fail one after another."

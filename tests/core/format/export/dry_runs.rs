@@ -353,7 +353,7 @@ fn a_wave_of_two_nodes_drains_to_the_nodes_that_pacemaker_chooses() {
         plan.operations.hosts_at_once = Some(2);
         let analysis = headroom_analysis::analysis::Analysis::new(&plan, Effort::THOROUGH);
         let (cluster, wave) = (
-            &analysis.overview().unwrap().answers().cluster,
+            &analysis.overview().unwrap().assessment().cluster,
             &analysis.rolling_update().unwrap().waves[0],
         );
         assert!(wave.hosts.len() == 2 && !wave.drain.needs_planned_targets);

@@ -51,8 +51,8 @@ fn import(inventory: &str) -> Plan {
 }
 
 fn restart_check(plan: &Plan) -> RestartState {
-    let answers = test_support::full::assess_fully(plan, Effort::INTERACTIVE).answers;
-    answers.unwrap().restart.state
+    let assessment = test_support::full::assess_fully(plan, Effort::INTERACTIVE).assessment;
+    assessment.unwrap().restart.state
 }
 
 /// Whether `crm_simulate` runs every VM and overcommits no host after each single failure.
@@ -157,8 +157,8 @@ fn run_random_clusters(clusters: u32, mix: Mix) -> Option<Tally> {
         }
         let mut plan = with_resource_ids(random_plan(seed, mix));
         plan.policy.scheduler = Some(strategies[tally.clusters as usize % 4]);
-        let answers = test_support::full::assess_fully(&plan, Effort::INTERACTIVE).answers;
-        if answers.and_then(|answers| answers.tolerated()).unwrap_or(0) == 0 {
+        let assessment = test_support::full::assess_fully(&plan, Effort::INTERACTIVE).assessment;
+        if assessment.and_then(|assessment| assessment.tolerated()).unwrap_or(0) == 0 {
             continue;
         }
         let text = export_text(&plan, EXPORT_KIND);

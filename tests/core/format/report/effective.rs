@@ -60,7 +60,7 @@ fn the_worst_host_is_the_one_whose_vm_the_scheduler_strands() {
     plan.vms[0].workload.boot_seconds = Some(900);
     assert_eq!(full_report(&plan)["answers"]["outages"]["worstHost"], "h2");
     let analysis = Analysis::new(&plan, Effort::THOROUGH);
-    let cluster = &analysis.overview().unwrap().answers().cluster;
+    let cluster = &analysis.overview().unwrap().assessment().cluster;
     let failed = analysis.overview().unwrap().worst_failure().best_case.failed.iter();
     let names: Vec<String> = failed.map(|host| cluster.host_name(*host)).collect();
     assert_eq!(names, ["h2"]);

@@ -9,7 +9,7 @@ use headroom_solver::survival::Health;
 use headroom_solver::validate::check;
 
 use super::{TB, first_pool, storage_plan};
-use test_support::simple::answers;
+use test_support::simple::assessment;
 use test_support::sites::{in_site, sites};
 
 /// Two sites whose hosts have 10 TB each.
@@ -32,11 +32,11 @@ fn a_mirror_in_each_site_takes_four_times_the_space() {
     let mut plan = stretched([3, 3]);
     assert!(!warns(&plan, 1044) && !warns(&plan, 1045));
     assert_eq!(first_pool(&plan).usable(0), Some(DiskSpace::from_gigabytes(15 * TB)));
-    assert_eq!(answers(&plan).tolerated(), Some(1));
+    assert_eq!(assessment(&plan).tolerated(), Some(1));
     plan.vms[0].disk = Some(DiskSpace::from_gigabytes(16 * TB));
     assert!(warns(&plan, 1047));
     plan.vms[0].disk_used = plan.vms[0].disk;
-    assert_eq!(answers(&plan).tolerated(), None);
+    assert_eq!(assessment(&plan).tolerated(), None);
     // The express architecture takes 13.1 % more.
     plan.storage.kind = Some(StorageKind::VsanExpress);
     let usable = first_pool(&plan).usable(0).unwrap();

@@ -8,7 +8,7 @@ use headroom_solver::validate::check;
 use headroom_text::report::verdict;
 
 use super::{TB, first_pool, storage_plan};
-use test_support::simple::answers;
+use test_support::simple::assessment;
 
 /// Hosts with 4 TB each, the last one in maintenance.
 fn with_maintenance(kind: StorageKind, protection: Protection, hosts: usize) -> Plan {
@@ -40,11 +40,11 @@ fn maintenance_stops_the_storage_of_a_host_unless_it_runs_independently() {
 #[test]
 fn no_other_host_may_fail_or_be_patched_without_a_host_to_rebuild_on() {
     let plan = with_maintenance(StorageKind::VsanExpress, Protection::TwoCopies, 3);
-    let answers = answers(&plan);
-    assert_eq!(answers.tolerated(), Some(0));
-    assert!(!answers.ground.is_available_without(&[HostIndex(0)]));
-    assert_eq!(answers.ground.after_host_failure(HostIndex(2)).data, Health::Kept);
-    let advice = verdict(answers.capacity_only()).next.unwrap();
+    let assessment = assessment(&plan);
+    assert_eq!(assessment.tolerated(), Some(0));
+    assert!(!assessment.ground.is_available_without(&[HostIndex(0)]));
+    assert_eq!(assessment.ground.after_host_failure(HostIndex(2)).data, Health::Kept);
+    let advice = verdict(assessment.capacity_only()).next.unwrap();
     assert!(advice.contains("h2"), "{advice}");
 }
 
@@ -53,8 +53,8 @@ fn a_rebuild_needs_space_and_is_named_in_the_verdict() {
     let mut plan = with_maintenance(StorageKind::VsanOriginal, Protection::TwoCopies, 5);
     for state in [HostState::Offline, HostState::Maintenance] {
         plan.hosts[4].state = state;
-        let answers = answers(&plan);
-        let text = crate::survival::explanation(&verdict(answers.capacity_only()));
+        let assessment = assessment(&plan);
+        let text = crate::survival::explanation(&verdict(assessment.capacity_only()));
         assert!(text.contains("h4"), "{text}");
     }
     // The absent host is the largest, but the next failure takes one of the others.

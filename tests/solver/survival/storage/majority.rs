@@ -12,7 +12,7 @@ use headroom_solver::validate::check;
 use headroom_text::report::verdict;
 
 use super::{TB, first_pool, storage_plan};
-use test_support::simple::answers;
+use test_support::simple::assessment;
 use test_support::sites::sites;
 use test_support::wording;
 
@@ -50,9 +50,9 @@ fn witness_breaks_tie_between_two_locations() {
     let mut plan = sites(PlatformId::Vsphere8, &[3, 3]);
     plan.storage.kind = Some(StorageKind::VsanOriginal);
     plan.storage.apart = Some(FailureUnit::FaultDomain);
-    let tolerated = |plan: &Plan| answers(plan).tolerated();
+    let tolerated = |plan: &Plan| assessment(plan).tolerated();
     assert_eq!(first_pool(&plan).survives(&[], 1), Health::IfElsewhere);
-    let result = answers(&plan);
+    let result = assessment(&plan);
     wording::check(
         &crate::survival::explanation(&verdict(result.capacity_only())),
         &["only if", "witness"],
@@ -95,8 +95,8 @@ fn quorum_device_does_not_count_as_ceph_monitor() {
     let mut plan = with_device(2);
     plan.policy.tolerate = Some(1);
     let remedy = |plan: &Plan| {
-        let answers = answers(plan);
-        verdict(answers.capacity_only()).next
+        let assessment = assessment(plan);
+        verdict(assessment.capacity_only()).next
     };
     plan.storage.protection = Some(Protection::TwoCopies);
     wording::record(&remedy(&plan).unwrap());
@@ -120,7 +120,7 @@ fn s2d_ignores_disk_witness() {
         (Some(Witness::FileShare), 1),
     ] {
         plan.policy.witness = witness;
-        assert_eq!(answers(&plan).tolerated(), Some(tolerated), "{witness:?}");
+        assert_eq!(assessment(&plan).tolerated(), Some(tolerated), "{witness:?}");
     }
 }
 
@@ -193,10 +193,10 @@ fn losing_the_witness_costs_the_pool_no_vote() {
     for (hosts, tolerated) in [(2, 0), (3, 1), (4, 1), (5, 2), (6, 2)] {
         let mut plan = storage_plan(kind, Protection::ThreeCopies, hosts, (4, TB));
         plan.policy.witness = Some(Witness::None);
-        assert_eq!(answers(&plan).tolerated(), Some(tolerated), "{hosts}");
+        assert_eq!(assessment(&plan).tolerated(), Some(tolerated), "{hosts}");
         plan.policy.witness = Some(Witness::FileShare);
         plan.policy.witness_place = Some(WitnessPlace::FaultDomain("h1".to_owned()));
-        let with_witness = answers(&plan);
+        let with_witness = assessment(&plan);
         assert_eq!(with_witness.tolerated(), Some(tolerated), "{hosts}");
         let text = headroom_text::report::storage::sentence(&with_witness).unwrap();
         assert!(hosts != 5 || !text.contains("majority"), "{text}");

@@ -19,7 +19,7 @@ use headroom_text::report::verdict;
 
 use super::{TB, storage_model, storage_plan};
 use test_support::oracle::{Random, case_count};
-use test_support::simple::answers;
+use test_support::simple::assessment;
 use test_support::sites::sites;
 use test_support::wording;
 
@@ -78,25 +78,25 @@ fn weakest_pool_in_use_limits_tolerance() {
     plan.platform = PlatformId::Vsphere8;
     plan.policy.tolerate = Some(2);
     plan.pools.push(Pool { protection: Some(Protection::TwoCopies), ..pool("Archive") });
-    assert_eq!(answers(&plan).tolerated(), Some(2));
+    assert_eq!(assessment(&plan).tolerated(), Some(2));
     plan.vms[1].disks = vec![disk("", 40), disk("Archive", 100)];
-    let result = answers(&plan);
+    let result = assessment(&plan);
     assert_eq!(result.tolerated(), Some(1));
     let text = verdict(result.capacity_only());
     wording::check(&crate::survival::explanation(&text), &["2", "1", "Archive"]);
     wording::check(text.next.as_deref().unwrap(), &["Archive", "2"]);
     // A pool that only stopped VMs use does not count.
     plan.vms[1].power = Power::Stopped;
-    assert_eq!(answers(&plan).tolerated(), Some(2));
+    assert_eq!(assessment(&plan).tolerated(), Some(2));
     // Nor does an empty pool, even the first one.
     plan.vms[1].power = Power::Running;
     plan.storage.protection = Some(Protection::TwoCopies);
     plan.pools[0].protection = Some(Protection::ThreeCopies);
-    assert_eq!(answers(&plan).tolerated(), Some(1));
+    assert_eq!(assessment(&plan).tolerated(), Some(1));
     for vm in &mut plan.vms {
         vm.disks = vec![disk("Archive", 100)];
     }
-    assert_eq!(answers(&plan).tolerated(), Some(2));
+    assert_eq!(assessment(&plan).tolerated(), Some(2));
 }
 
 /// A SAN in one of two sites limits a vSAN cluster as soon as a VM has a disk on it.
@@ -110,17 +110,17 @@ fn additional_san_pool_fails_with_its_site() {
     plan.storage.name = Some("vSAN".to_owned());
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
     plan.pools.push(Pool { kind: Some(StorageKind::External), ..pool("SAN") });
-    assert_eq!(answers(&plan).tolerated(), Some(1));
+    assert_eq!(assessment(&plan).tolerated(), Some(1));
     plan.vms[0].disks = vec![disk("vSAN", 40), disk("SAN", 100)];
     let headline = |plan: &Plan| {
-        let answers = answers(plan);
-        crate::survival::explanation(&verdict(answers.capacity_only()))
+        let assessment = assessment(plan);
+        crate::survival::explanation(&verdict(assessment.capacity_only()))
     };
     wording::check(&headline(&plan), &["only if", "SAN"]);
     plan.pools[0].place = Some(WitnessPlace::FaultDomain("site0".to_owned()));
     wording::check(&headline(&plan), &["unavailable", "SAN"]);
     plan.pools[0].place = Some(WitnessPlace::Elsewhere);
-    assert_eq!(answers(&plan).tolerated(), Some(1));
+    assert_eq!(assessment(&plan).tolerated(), Some(1));
 }
 
 /// Each Ceph drive reserves 8 GiB of memory. All hosts have two drives for the first pool, and

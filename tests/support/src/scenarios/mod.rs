@@ -16,10 +16,10 @@ use headroom_solver::placement::{Answer, Refutation};
 use headroom_solver::survival::{FailingSet, Level, Verdict};
 
 /// Renders the problems, followed by the results if the plan has no errors.
-pub fn report(plan: &Plan, assessment: &Outcome) -> String {
-    let mut lines: Vec<String> = assessment.problems.iter().map(problem).collect();
-    match &assessment.answers {
-        Some(answers) => lines.extend(answer_lines(plan, answers)),
+pub fn report(plan: &Plan, outcome: &Outcome) -> String {
+    let mut lines: Vec<String> = outcome.problems.iter().map(problem).collect();
+    match &outcome.assessment {
+        Some(assessment) => lines.extend(answer_lines(plan, assessment)),
         None => lines.push("no answer".to_owned()),
     }
     lines.join("\n") + "\n"
@@ -43,20 +43,20 @@ fn problem(problem: &Problem) -> String {
     format!("{severity} {}: {place}", problem.code)
 }
 
-fn answer_lines(plan: &Plan, answers: &FullAssessment) -> Vec<String> {
-    let cluster = &answers.cluster;
-    let mut lines = vec![match answers.basis {
+fn answer_lines(plan: &Plan, assessment: &FullAssessment) -> Vec<String> {
+    let cluster = &assessment.cluster;
+    let mut lines = vec![match assessment.basis {
         Basis::Given => "basis: given".to_owned(),
         Basis::Completed(units) => format!("basis: given, {units} completed"),
         Basis::Planned => "basis: planned".to_owned(),
     }];
-    lines.extend(answers.levels.iter().map(|result| level(cluster, result)));
+    lines.extend(assessment.levels.iter().map(|result| level(cluster, result)));
     lines.push(format!(
         "best placement for k {}: {}",
         cluster.failures,
-        best_placement(cluster, &answers.best_case.planned)
+        best_placement(cluster, &assessment.best_case.planned)
     ));
-    let headroom = &answers.best_case.headroom;
+    let headroom = &assessment.best_case.headroom;
     lines.push(format!(
         "headroom: {}..{}{}{}",
         headroom.at_least,
@@ -68,9 +68,9 @@ fn answer_lines(plan: &Plan, answers: &FullAssessment) -> Vec<String> {
             .map(|limit| format!("; limit: {}", refutation(cluster, limit)))
             .unwrap_or_default()
     ));
-    lines.extend(storage::lines(answers));
-    lines.extend(quick_migration_lines(plan, answers));
-    lines.extend(operations::lines(plan, answers));
+    lines.extend(storage::lines(assessment));
+    lines.extend(quick_migration_lines(plan, assessment));
+    lines.extend(operations::lines(plan, assessment));
     lines
 }
 
@@ -198,13 +198,13 @@ fn best_placement(cluster: &Cluster, answer: &Answer) -> String {
 }
 
 /// The quick migration downtime of each VM group, if the plan specifies the storage write rate.
-fn quick_migration_lines(plan: &Plan, answers: &FullAssessment) -> Vec<String> {
+fn quick_migration_lines(plan: &Plan, assessment: &FullAssessment) -> Vec<String> {
     if plan.storage.write.is_none() {
         return Vec::new();
     }
     plan.vms
         .iter()
-        .zip(&answers.migration)
+        .zip(&assessment.migration)
         .map(|(group, times)| match &times.quick {
             Ok(quick) => format!("quick {}: {}", group.name, duration(quick.downtime())),
             Err(cause) => format!("quick {}: never. {cause}", group.name),

@@ -18,40 +18,40 @@ use crate::full::FullAssessment;
 
 /// Renders each section only if the plan specifies its main setting: the patch duration for the
 /// rolling update, concurrent VM starts for outages, and the host MTBF for yearly availability.
-pub fn lines(plan: &Plan, answers: &FullAssessment) -> Vec<String> {
+pub fn lines(plan: &Plan, assessment: &FullAssessment) -> Vec<String> {
     let operations = &plan.operations;
     let mut lines = Vec::new();
     if operations.patch_minutes.is_some() {
-        lines.extend(rolling_update_lines(plan, answers));
+        lines.extend(rolling_update_lines(plan, assessment));
     }
     if operations.starts_at_once.is_some() {
-        lines.extend(outage_lines(plan, answers));
+        lines.extend(outage_lines(plan, assessment));
     }
     if operations.host_mtbf_hours.is_some() {
-        lines.extend(availability_lines(plan, answers));
+        lines.extend(availability_lines(plan, assessment));
     }
     lines
 }
 
-fn rolling_update_lines(plan: &Plan, answers: &FullAssessment) -> Vec<String> {
-    let cluster = &answers.cluster;
+fn rolling_update_lines(plan: &Plan, assessment: &FullAssessment) -> Vec<String> {
+    let cluster = &assessment.cluster;
     // If the plan does not limit the hosts per wave, this schedules the parallel option.
     let update = rolling_update(
         plan,
         cluster,
-        &answers.placement,
+        &assessment.placement,
         plan.operations.hosts_at_once,
         &|_, _, _| None,
         Effort::THOROUGH,
     );
-    let update = explain_waves(cluster, &answers.placement, update, Effort::THOROUGH);
+    let update = explain_waves(cluster, &assessment.placement, update, Effort::THOROUGH);
     let schedule = &update.schedule;
     let mut lines = vec![format!(
         "night: {}, {} at once on a host",
         duration(schedule.total),
         schedule.at_once
     )];
-    let placement = &answers.placement;
+    let placement = &assessment.placement;
     let total = time_ranges::update(plan, cluster, placement, &update).total;
     let dominant_input = time_ranges::most_influential_input(plan, cluster, placement, &update);
     lines.push(format!(
@@ -59,13 +59,13 @@ fn rolling_update_lines(plan: &Plan, answers: &FullAssessment) -> Vec<String> {
         between(&total),
         dominant_input.map_or("nothing", UncertainInput::phrase)
     ));
-    lines.extend(update.waves.iter().map(|item| wave(answers, item)));
-    lines.extend(schedule.steps.iter().map(|item| step(answers, item)));
+    lines.extend(update.waves.iter().map(|item| wave(assessment, item)));
+    lines.extend(schedule.steps.iter().map(|item| step(assessment, item)));
     lines
 }
 
-fn wave(answers: &FullAssessment, wave: &Wave) -> String {
-    let cluster = &answers.cluster;
+fn wave(assessment: &FullAssessment, wave: &Wave) -> String {
+    let cluster = &assessment.cluster;
     let status = match &wave.doubt {
         None => "proved".to_owned(),
         Some(WaveObstacle::Ground(Cause::Votes, QuorumOrStorageRisk::Stops)) => {
@@ -88,8 +88,8 @@ fn wave(answers: &FullAssessment, wave: &Wave) -> String {
     format!("wave {hosts}: {tolerates} may fail meanwhile; {status}")
 }
 
-fn step(answers: &FullAssessment, step: &Step) -> String {
-    let cluster = &answers.cluster;
+fn step(assessment: &FullAssessment, step: &Step) -> String {
+    let cluster = &assessment.cluster;
     let kind = match step.way {
         MoveKind::Live => "live".to_owned(),
         MoveKind::Stopped => "stopped".to_owned(),
@@ -108,10 +108,10 @@ fn step(answers: &FullAssessment, step: &Step) -> String {
 }
 
 /// The first, median and last restart time of each priority class, for each failure.
-fn outage_lines(plan: &Plan, answers: &FullAssessment) -> Vec<String> {
+fn outage_lines(plan: &Plan, assessment: &FullAssessment) -> Vec<String> {
     let mut lines = Vec::new();
-    for outage in timelines(plan, answers, Effort::THOROUGH) {
-        let failed = outage.failed_name(&answers.cluster);
+    for outage in timelines(plan, assessment, Effort::THOROUGH) {
+        let failed = outage.failed_name(&assessment.cluster);
         let class = |class: &PriorityRecovery| {
             format!(
                 "loss of {failed}, {:?}: {} VMs, {} / {} / {}",
@@ -131,9 +131,9 @@ fn outage_lines(plan: &Plan, answers: &FullAssessment) -> Vec<String> {
 }
 
 /// The planned and unplanned downtime per year for each availability method.
-fn availability_lines(plan: &Plan, answers: &FullAssessment) -> Vec<String> {
-    let outages = timelines(plan, answers, Effort::THOROUGH);
-    let year = year(plan, answers, &outages);
+fn availability_lines(plan: &Plan, assessment: &FullAssessment) -> Vec<String> {
+    let outages = timelines(plan, assessment, Effort::THOROUGH);
+    let year = year(plan, assessment, &outages);
     let name = |method: Method| format!("{method:?}").to_lowercase();
     let methods = year.methods.iter().map(|(method, answer)| match answer {
         Ok(downtime) => format!(

@@ -1,12 +1,12 @@
 //! Renders storage fault tolerance and capacity, for plans that specify storage.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::units::{DiskSpace, count};
 use headroom_solver::survival::storage::Pool;
 
 /// A line for each pool.
-pub fn lines(answers: &Answers) -> Vec<String> {
-    let pools = answers.ground.data.iter().flat_map(|data| &data.pools);
+pub fn lines(assessment: &Assessment) -> Vec<String> {
+    let pools = assessment.ground.data.iter().flat_map(|data| &data.pools);
     pools.map(pool).collect()
 }
 

@@ -52,8 +52,8 @@ fn check(seed: u64) -> Vec<&'static str> {
     let now = analysis.overview().unwrap();
     let passes = headline.starts_with("Any ") || headline.starts_with("At least ");
     let second = now.second_plan().filter(|_| passes && !now.status().recovers());
-    let answers = second.map_or(now, |second| second.overview()).answers();
-    let cluster = &answers.cluster;
+    let assessment = second.map_or(now, |second| second.overview()).assessment();
+    let cluster = &assessment.cluster;
     let in_state = |state| rows.iter().filter(move |row| row.state == state);
     let host = |row: &BoardRow| row.host.map(|host| HostIndex(host as u32));
     let failed = Vec::from_iter(in_state(RowState::Failed).filter_map(host));
@@ -63,7 +63,7 @@ fn check(seed: u64) -> Vec<&'static str> {
     for row in rows.iter().filter(|row| row.host.is_some()) {
         for vm in row.blocks.iter().filter(|vm| !row.arrivals.contains(vm)) {
             let unit = cluster.vms[*vm].unit.unwrap();
-            assert_eq!(answers.assumed_placement().host_of(unit), host(row), "{context}");
+            assert_eq!(assessment.assumed_placement().host_of(unit), host(row), "{context}");
         }
     }
 
@@ -74,7 +74,7 @@ fn check(seed: u64) -> Vec<&'static str> {
     };
     let has = |words: &str| headline.contains(words);
     let is_short = rows.iter().any(|row| row.is_short);
-    let units = answers.failures().units(&failed).len() as u32;
+    let units = assessment.failures().units(&failed).len() as u32;
     let has_value = |value: &str| rows.iter().any(|row| row.value == value);
     let claims_nothing = failed.is_empty() && rows.iter().all(|row| row.arrivals.is_empty());
     let names_hosts =

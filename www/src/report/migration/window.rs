@@ -48,7 +48,8 @@ pub struct WindowTimes {
 /// Describes the rolling update. `None` if the plan has errors.
 pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
     let text = rolling_update(analysis)?;
-    let (cluster, update) = (&analysis.overview()?.answers().cluster, analysis.rolling_update()?);
+    let (cluster, update) =
+        (&analysis.overview()?.assessment().cluster, analysis.rolling_update()?);
     let maintenance = analysis.maintenance()?;
     let host_label = |host| cluster.host_label(host);
     let total = &maintenance.ranges.total;

@@ -83,11 +83,11 @@ impl Addition {
 fn build_procedure(current: &Plan, result: &WhatIf, fix: Option<&Action>) -> Procedure {
     let stored = fix.and_then(|fix| fix.stored_plan(&result.plan));
     let plan = stored.as_ref().unwrap_or(&result.plan);
-    let answers = fix.map_or(&result.after, |fix| &fix.then.answers);
+    let assessment = fix.map_or(&result.after, |fix| &fix.then.assessment);
     let first_new_vm = result.before.cluster.vms.len() as u32;
-    let new_vms = (first_new_vm..answers.cluster.vms.len() as u32).map(VmIndex);
+    let new_vms = (first_new_vm..assessment.cluster.vms.len() as u32).map(VmIndex);
     let [before, after] = remedy_instructions(result);
-    let created = vec![create_vms_instruction(answers, new_vms.clone())];
+    let created = vec![create_vms_instruction(assessment, new_vms.clone())];
     let steps = [move_instructions(result), before, created, after].concat();
     let has_preferences =
         fix.iter().flat_map(|fix| fix.fixes()).any(|fix| matches!(fix, Fix::InstallPreferences(_)));
@@ -97,14 +97,14 @@ fn build_procedure(current: &Plan, result: &WhatIf, fix: Option<&Action>) -> Pro
         cautions: assumed_placement_note(result)
             .into_iter()
             .chain(conditions.iter().map(FixStep::text))
-            .chain(empty_hosts_note(&result.before, answers))
+            .chain(empty_hosts_note(&result.before, assessment))
             .collect(),
         steps,
         preferences,
         plan: Shared::new(plan.clone()),
         change: ChangeSummary::between(current, plan),
         before: result.before.uncounted_summary(),
-        after: answers.uncounted_summary(),
-        board: board_after(plan, answers, new_vms, Arrival::Added),
+        after: assessment.uncounted_summary(),
+        board: board_after(plan, assessment, new_vms, Arrival::Added),
     }
 }

@@ -1,7 +1,7 @@
 //! The board after a what-if.
 
 use headroom_analysis::capacity::load::Loads;
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::model::Plan;
 use headroom_solver::cluster::VmIndex;
 
@@ -14,11 +14,11 @@ const MAX_HOSTS: usize = 12;
 /// The VMs of each host, of which some are highlighted.
 pub(super) fn board_after(
     plan: &Plan,
-    answers: &Answers,
+    assessment: &Assessment,
     highlighted: impl Iterator<Item = VmIndex>,
     arrival: Arrival,
 ) -> Shared<BoardView> {
-    let (cluster, placement) = (&answers.cluster, answers.assumed_placement());
+    let (cluster, placement) = (&assessment.cluster, assessment.assumed_placement());
     let moves = highlighted
         .filter_map(|vm| Some((vm, placement.host_of(cluster.vms.get(vm.position())?.unit?))));
     let loads = Loads::after_moves(cluster, placement, moves.collect());

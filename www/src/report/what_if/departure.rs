@@ -60,7 +60,8 @@ impl Departure {
     ) -> Departure {
         let hosts = name_list(hosts);
         let moved = result.steps.iter().flat_map(|steps| {
-            let units = steps.moves.steps.iter().map(|step| steps.answers.cluster.unit(step.unit));
+            let units =
+                steps.moves.steps.iter().map(|step| steps.assessment.cluster.unit(step.unit));
             units.flat_map(|unit| unit.vms.iter().copied())
         });
         let reboot_warnings = result.reboot_obstacle.iter().map(|check| {

@@ -3,7 +3,7 @@
 use headroom_analysis::analysis::chosen_failure::evaluate_failure;
 use headroom_analysis::capacity::load::Loads;
 use headroom_analysis::what_if::locations::Location;
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::model::Plan;
 use headroom_solver::cluster::HostIndex;
 
@@ -12,7 +12,7 @@ use crate::report::board_view::{Arrival, BoardView};
 /// Draws the affected VMs in these locations. Each block has the position of its VM.
 pub fn prediction(
     plan: &Plan,
-    before: &Answers,
+    before: &Assessment,
     failed: &[HostIndex],
     locations: Vec<Location>,
 ) -> BoardView {

@@ -3,7 +3,7 @@
 use std::mem::discriminant;
 use std::sync::{Arc, OnceLock};
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::Summary;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::model::{CheckKind, Plan};
@@ -71,9 +71,9 @@ impl Action {
     /// Checks the changes of these parts. It needs at least one.
     pub(super) fn new(baseline: Baseline, parts: Vec<Part>) -> Result<Action, NoFix> {
         parts.first().ok_or(NoFix::NotFound)?;
-        let Assessed { plan, answers, .. } =
+        let Assessed { plan, assessment, .. } =
             Assessed::new(baseline.plan, &part::changes(&parts), baseline.effort)?;
-        let then = PlanEvaluation::new(plan, answers, baseline.effort);
+        let then = PlanEvaluation::new(plan, assessment, baseline.effort);
         let sacrifice = sacrifice::greatest(baseline, &parts);
         Ok(Action { sacrifice, ..Action::from_result(parts, then) })
     }
@@ -122,12 +122,12 @@ impl Action {
 
     /// The changed plan, as the start of further changes.
     pub(super) fn baseline(&self, effort: Effort) -> Baseline<'_> {
-        Baseline::new(&self.then.plan, &self.then.answers, effort)
+        Baseline::new(&self.then.plan, &self.then.assessment, effort)
     }
 
     /// Why the action may not be recommended for the plan from which it starts.
     pub(super) fn rejection(&self, baseline: Baseline) -> Option<Rejection> {
-        baseline.rejection(&self.changes(), &self.then.plan, &self.then.answers)
+        baseline.rejection(&self.changes(), &self.then.plan, &self.then.assessment)
     }
 
     /// The verdict for one failure more than the target, if the action adds the capacity for it.
@@ -194,15 +194,15 @@ impl Action {
     }
 
     /// The hosts that must stay empty after its moves, although they run VMs now or in an even spread.
-    pub fn emptied_hosts(&self, before: &Answers) -> Vec<HostIndex> {
-        if self.moves_vms() { emptied_hosts(before, &self.then.answers) } else { Vec::new() }
+    pub fn emptied_hosts(&self, before: &Assessment) -> Vec<HostIndex> {
+        if self.moves_vms() { emptied_hosts(before, &self.then.assessment) } else { Vec::new() }
     }
 
     /// This action, followed by one that starts from its plan.
     pub(super) fn followed_by(&self, next: Action) -> Action {
         let mut parts = self.parts.clone();
         for part in next.parts {
-            part::append(&mut parts, part, &next.then.answers);
+            part::append(&mut parts, part, &next.then.assessment);
         }
         Action {
             sacrifice: self.sacrifice.max(next.sacrifice),
@@ -223,7 +223,7 @@ impl Action {
     /// Whether the action is only an improvement, which resolves no check, missed target or disk
     /// shortage of `current`.
     pub fn is_optional(&self, current: &PlanEvaluation) -> bool {
-        let target = current.answers.cluster.failures;
+        let target = current.assessment.cluster.failures;
         let frees_space = current.lacks.contains(&Deficiency::DiskSpace)
             && !self.then.lacks.contains(&Deficiency::DiskSpace);
         self.then.concern_counts() >= current.concern_counts()
@@ -244,7 +244,7 @@ impl Action {
         });
         // A load balancer fills an empty host again, so keeping one empty takes continued work.
         let spare =
-            (!self.emptied_hosts(&current.answers).is_empty()).then_some((Cost::Work, false));
+            (!self.emptied_hosts(&current.assessment).is_empty()).then_some((Cost::Work, false));
         fixes
             .chain(spare)
             .chain((self.sacrifice >= Some(Sacrifice::Safeguard)).then_some((Cost::Wish, false)))
@@ -257,9 +257,9 @@ impl Action {
 
     /// Whether the action may be listed: no check fails afterwards, none gets worse, and it does no harm.
     pub(super) fn is_fix_for(&self, baseline: Baseline) -> bool {
-        let is_undecided = |answers: &Answers| answers.capacity().0 == Verdict::Undecided;
+        let is_undecided = |assessment: &Assessment| assessment.capacity().0 == Verdict::Undecided;
         self.then.summary.status != SummaryStatus::NotSafe
-            && (is_undecided(baseline.answers) || !is_undecided(&self.then.answers))
+            && (is_undecided(baseline.assessment) || !is_undecided(&self.then.assessment))
             && self.rejection(baseline).is_none()
     }
 
@@ -312,13 +312,13 @@ impl Action {
 
     /// The headroom after it, counted on first use. `None` unless the cluster then recovers.
     pub fn headroom(&self) -> Option<u32> {
-        let count = || self.then.answers.additions_up_to(&self.then.plan, u32::MAX);
+        let count = || self.then.assessment.additions_up_to(&self.then.plan, u32::MAX);
         self.then.summary.status.recovers().then(|| *self.headroom.get_or_init(count))
     }
 
     /// Whether some host can then take another VM, as far as the totals allow one.
     pub(super) fn leaves_room(&self) -> bool {
-        !self.then.answers.is_full() || self.then.answers.max_additions(&self.then.plan) == 0
+        !self.then.assessment.is_full() || self.then.assessment.max_additions(&self.then.plan) == 0
     }
 
     /// The cost of its most expensive part.
@@ -335,7 +335,11 @@ impl Action {
         };
         let result = |action: &Action| {
             let after = &action.then;
-            (after.answers.capacity_only().tolerated(), after.lacks.len(), after.concern_counts())
+            (
+                after.assessment.capacity_only().tolerated(),
+                after.lacks.len(),
+                after.concern_counts(),
+            )
         };
         self.parts.len() > other.parts.len()
             && other.fixes().all(has_fix)
@@ -361,7 +365,7 @@ impl Action {
     /// The memory that it adds to present hosts in total, and the number of those.
     pub fn upgrade_size(&self) -> Option<(Memory, usize)> {
         let (memory, hosts) = self.fixes().find_map(Fix::added_memory)?;
-        let all = self.then.answers.cluster.hosts_in_service().count();
+        let all = self.then.assessment.cluster.hosts_in_service().count();
         let hosts = hosts.map_or(all, <[String]>::len);
         Some((memory.times(hosts as u64), hosts))
     }

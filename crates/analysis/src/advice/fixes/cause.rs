@@ -26,8 +26,8 @@ use crate::capacity::memory_sum::MemorySum;
 /// Why the baseline needs the memory or the hosts of an action.
 pub(super) fn grounds(baseline: Baseline, action: &Action) -> Grounds {
     let (memory, hosts) = (action.upgrade_size().map(|(total, _)| total), action.purchase_size().1);
-    let Baseline { plan, answers, effort } = baseline;
-    let (cluster, summary) = (&answers.cluster, answers.summary());
+    let Baseline { plan, assessment, effort } = baseline;
+    let (cluster, summary) = (&assessment.cluster, assessment.summary());
     if cluster.failure_units.len() <= cluster.failures as usize {
         return Grounds { causes: vec![Cause::NoSpare], ..Grounds::default() };
     }
@@ -37,7 +37,7 @@ pub(super) fn grounds(baseline: Baseline, action: &Action) -> Grounds {
     let cpu = if is_overloaded && assumes_clock { Cause::CpuAtAssumedClock } else { Cause::Cpu };
     let fails = |check| summary.state(check) == CheckState::Fail;
     let totals = [
-        MemorySum::new(answers).shortfall().map(Cause::Memory),
+        MemorySum::new(assessment).shortfall().map(Cause::Memory),
         (lacks_cores(plan, cluster) || fails(CheckKind::Cpu)).then_some(cpu),
         (memory.is_none() && fails(CheckKind::Quorum)).then_some(Cause::Quorum),
         (memory.is_none() && fails(CheckKind::Storage) && plan.storage_kind().is_on_hosts())
@@ -52,7 +52,7 @@ pub(super) fn grounds(baseline: Baseline, action: &Action) -> Grounds {
         by_sum.is_some_and(|by_sum| by_sum.total().times(2) < total)
     };
     let is_unexplained = causes.is_empty()
-        || answers.oversized_vm().is_some()
+        || assessment.oversized_vm().is_some()
         || memory.is_some_and(is_far_above_sum);
     let vms = is_unexplained.then(|| without_vms(baseline)).flatten();
     let confirmed =
@@ -64,7 +64,7 @@ pub(super) fn grounds(baseline: Baseline, action: &Action) -> Grounds {
         );
     let (cause, remainder) = confirmed.unzip();
     causes.extend(cause);
-    if causes.is_empty() && !passes(plan, answers) {
+    if causes.is_empty() && !passes(plan, assessment) {
         causes.push(Cause::Fragmentation);
     }
     let is_rounded_up = matches!((&causes[..], memory), ([Cause::Memory(shortfall)], Some(total))
@@ -84,12 +84,15 @@ fn without_rules(baseline: Baseline) -> Option<(Cause, Plan)> {
 /// The VMs whose vCPUs no remaining host can run, and the plan in which they have fewer.
 fn with_fewer_vcpus(baseline: Baseline) -> Option<(Cause, Plan)> {
     let wide = WideVms::find(baseline)?;
-    Some((Cause::Vcpus(vm_names(&baseline.answers.cluster, &wide.vms), wide.limit), wide.reduced))
+    Some((
+        Cause::Vcpus(vm_names(&baseline.assessment.cluster, &wide.vms), wide.limit),
+        wide.reduced,
+    ))
 }
 
 /// The largest VMs, and the plan without them.
 fn without_vms(baseline: Baseline) -> Option<(Cause, Plan)> {
-    let (plan, cluster) = (baseline.plan, &baseline.answers.cluster);
+    let (plan, cluster) = (baseline.plan, &baseline.assessment.cluster);
     let (vms, labels) = (largest_vms(cluster)?, vm_labels(plan));
     let removals = vms.iter().rev().map(|vm| Change::RemoveVm { vm: labels[*vm].clone() });
     let relaxed = EditedPlan::new(plan.clone(), &Vec::from_iter(removals)).ok()?.finish();
@@ -107,9 +110,9 @@ fn smaller_purchase(
     if relaxed.vm_count() == 0 || fits && with_free_fix(relaxed, effort).is_some() {
         return Some(Remainder::Nothing);
     }
-    let answers = assess_current(relaxed, effort).ok()?;
-    let current = PlanEvaluation::new(relaxed.clone(), answers, effort);
-    let baseline = Baseline::new(relaxed, &current.answers, effort);
+    let assessment = assess_current(relaxed, effort).ok()?;
+    let current = PlanEvaluation::new(relaxed.clone(), assessment, effort);
+    let baseline = Baseline::new(relaxed, &current.assessment, effort);
     let search = PurchaseSearch {
         trial: Trial { baseline, unapplied: &UnappliedFixes::default() },
         start: &Action::unchanged(&current),

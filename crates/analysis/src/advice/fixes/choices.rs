@@ -4,7 +4,7 @@
 
 use std::sync::OnceLock;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::base::problem::Problem;
 use headroom_model::model::Plan;
@@ -54,16 +54,16 @@ impl Hardware {
     /// `None` if the cluster recovers, or may lack a part of its inventory.
     pub(crate) fn search(
         plan: &Plan,
-        answers: &Answers,
+        assessment: &Assessment,
         recovery: &Recovery,
         effort: Effort,
     ) -> Option<Hardware> {
-        let summary = answers.summary();
+        let summary = assessment.summary();
         if summary.status > SummaryStatus::Unconfirmed || may_lack_inventory(plan, &summary) {
             return None;
         }
         let search = || {
-            let current = PlanEvaluation::new(plan.clone(), answers.clone(), effort);
+            let current = PlanEvaluation::new(plan.clone(), assessment.clone(), effort);
             Hardware::for_plan(plan, current, recovery.action.as_ref(), effort)
         };
         Some(budget::separate(budget::limit(effort), search).0)
@@ -76,7 +76,7 @@ impl Hardware {
         effort: Effort,
     ) -> Hardware {
         let unapplied = UnappliedFixes::default();
-        let baseline = Baseline::new(plan, &current.answers, effort);
+        let baseline = Baseline::new(plan, &current.assessment, effort);
         let trial = Trial { baseline, unapplied: &unapplied };
         // No memory helps the VMs for which their rule leaves no host, but more hosts do.
         let start = trial.start(&current, true);
@@ -96,7 +96,8 @@ impl Hardware {
             Upgrades::default()
         };
         let hosts = [strict.as_ref(), Some(&start)].into_iter().flatten().find_map(|start| {
-            let is_needed = needs_room || leads && !passes(&start.then.plan, &start.then.answers);
+            let is_needed =
+                needs_room || leads && !passes(&start.then.plan, &start.then.assessment);
             Some((start, is_needed.then(|| search(start).hosts())??))
         });
         let Upgrades { with_room, without_room, is_cut_short } = upgrades;
@@ -122,7 +123,7 @@ impl Hardware {
             if let Some((start, action)) = &mut hosts {
                 action.may_need_fewer_hosts = hosts_are_upper_bound
                     && !action.needs_placement()
-                    && passes_totals(&start.then.plan, &start.then.answers);
+                    && passes_totals(&start.then.plan, &start.then.assessment);
             }
             let hosts_lead =
                 hosts_come_first(upgrade.as_ref(), hosts.as_ref().map(|(_, hosts)| hosts));
@@ -167,12 +168,12 @@ impl Hardware {
 
     /// What follows the free fix on the verdict: fewer vCPUs, and the purchases. Empty if something else is the cure.
     pub(crate) fn choices(&self, plan: &Plan, effort: Effort) -> Vec<&Action> {
-        let baseline = Baseline::new(plan, &self.current.answers, effort);
+        let baseline = Baseline::new(plan, &self.current.assessment, effort);
         let mut purchases = self.purchases();
         // The next new VM would break a planned placement, so that is a last resort.
         if purchases.iter().any(|action| !action.needs_placement()) {
             let is_planned = |action: &Action| {
-                !self.current.answers.is_placement_known()
+                !self.current.assessment.is_placement_known()
                     || action.fixes().any(|fix| matches!(fix, Fix::InstallPreferences(_)))
             };
             purchases.retain(|action| {
@@ -189,7 +190,7 @@ impl Hardware {
     pub(crate) fn other_upgrades(&self, plan: &Plan, effort: Effort) -> Vec<&Action> {
         let find_plain = || {
             let unapplied = UnappliedFixes::default();
-            let baseline = Baseline::new(plan, &self.current.answers, effort);
+            let baseline = Baseline::new(plan, &self.current.assessment, effort);
             let trial = Trial { baseline, unapplied: &unapplied };
             let Hardware { is_forced, needs_room, .. } = *self;
             let search = PurchaseSearch { trial, start: &self.start, is_forced, needs_room };

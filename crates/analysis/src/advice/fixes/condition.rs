@@ -91,7 +91,7 @@ impl Action {
             }
         }
         let ties: Vec<_> = self.fixes().filter_map(Fix::tie).collect();
-        let hosts = self.then.answers.cluster.hosts_in_service().count();
+        let hosts = self.then.assessment.cluster.hosts_in_service().count();
         let version = self.fixes().find_map(Fix::version);
         let has_condition = self.fixes().any(Fix::is_condition);
         has_condition.then_some(Condition { assumptions, ties, version, hosts })

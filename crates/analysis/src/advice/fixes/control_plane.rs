@@ -1,14 +1,14 @@
 //! The fixes for a KubeVirt cluster whose control plane can lose its majority.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::model::Plan;
 
 use super::fix::Fix;
 
 /// Whether the cluster has two hosts, and a third vote would let one of them fail.
-pub(super) fn lacks_witness_node(plan: &Plan, answers: &Answers) -> bool {
+pub(super) fn lacks_witness_node(plan: &Plan, assessment: &Assessment) -> bool {
     plan.host_count() == 2
-        && answers.target() == 1
+        && assessment.target() == 1
         && plan.control_plane().is_some_and(|present| present.elsewhere == 0)
 }
 
@@ -22,11 +22,12 @@ pub(super) fn add_witness_node(plan: &mut Plan) -> Option<Fix> {
 }
 
 /// Gives KubeVirt the control-plane nodes of which a majority survives the target failures.
-pub(super) fn enlarge_control_plane(plan: &mut Plan, answers: &Answers) -> Option<Fix> {
+pub(super) fn enlarge_control_plane(plan: &mut Plan, assessment: &Assessment) -> Option<Fix> {
     let present = plan.control_plane()?;
-    let needed = present.enlarged_for(answers.target())?;
+    let needed = present.enlarged_for(assessment.target())?;
     // An assumption is no reason to buy hosts.
-    let lacks_hosts = present.is_assumed && answers.cluster.failure_units.len() < needed as usize;
+    let lacks_hosts =
+        present.is_assumed && assessment.cluster.failure_units.len() < needed as usize;
     (!lacks_hosts).then(|| {
         run_on_hosts(plan, needed);
         Fix::EnlargeControlPlane(needed)

@@ -7,7 +7,7 @@
 
 use std::collections::BTreeSet;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::cpu::{
     MAX_VCPUS_PER_CORE, UNLIMITED_VCPUS_PER_CORE, uses_default_ratio, vcpus_and_cores,
     vcpus_by_load,
@@ -52,7 +52,7 @@ pub(crate) fn may_lack_inventory(plan: &Plan, summary: &Summary) -> bool {
 
 /// Returns the hosts that protected VMs need, and enables HA.
 pub(super) fn restore_ha(draft: &mut Draft, current: &PlanEvaluation) {
-    draft.edit(|plan| restore_hosts(plan, &current.answers.cluster));
+    draft.edit(|plan| restore_hosts(plan, &current.assessment.cluster));
     if current.summary.state(CheckKind::Ha) == CheckState::Fail {
         enable_ha(draft);
     }
@@ -65,9 +65,13 @@ pub(super) fn remove_obstacles(draft: &mut Draft, current: &PlanEvaluation, goal
         draft.edit(add_disk_space);
     }
     if draft.plan().specifies_monitors() {
-        draft.parts.extend(add_monitors(draft.plan(), &current.answers, current.answers.target()));
+        draft.parts.extend(add_monitors(
+            draft.plan(),
+            &current.assessment,
+            current.assessment.target(),
+        ));
     }
-    draft.edit(|plan| enlarge_control_plane(plan, &current.answers));
+    draft.edit(|plan| enlarge_control_plane(plan, &current.assessment));
     if current.summary.state(CheckKind::Ha) == CheckState::Fail {
         draft.edit(|plan| share_disks(plan, goal));
     }
@@ -92,7 +96,7 @@ pub(super) fn for_unconfirmed<'a>(
     accepts_ratio: bool,
 ) -> Draft<'a> {
     let is_unconfirmed = |kind| current.summary.state(kind) == CheckState::Unconfirmed;
-    let (mut draft, answers) = (Draft::new(plan), &current.answers);
+    let (mut draft, assessment) = (Draft::new(plan), &current.assessment);
     if is_unconfirmed(CheckKind::Storage) {
         confirm_storage(&mut draft, current);
     }
@@ -102,7 +106,7 @@ pub(super) fn for_unconfirmed<'a>(
     if is_unconfirmed(CheckKind::Quorum) && plan.policy.two_node == Some(true) {
         draft.edit(|plan| {
             plan.policy.two_node = Some(false);
-            plan.policy.witness = Some(answers.ground.quorum.recommended_witness());
+            plan.policy.witness = Some(assessment.ground.quorum.recommended_witness());
             Some(Fix::ReplaceTwoNode)
         });
     }
@@ -111,19 +115,19 @@ pub(super) fn for_unconfirmed<'a>(
         draft.edit(|plan| share_disks(plan, Goal::All));
     }
     if is_unconfirmed(CheckKind::Restart) {
-        draft.edit(|plan| harden_rules(plan, answers));
+        draft.edit(|plan| harden_rules(plan, assessment));
     }
-    if tiering::check(plan, &answers.cluster).is_some() {
+    if tiering::check(plan, &assessment.cluster).is_some() {
         resolve_notes(&mut draft, &|note| {
             note.limits_to_dram().then_some(Fix::ConfirmActiveMemory)
         });
     }
-    if !answers.deciding_labels().is_empty() {
+    if !assessment.deciding_labels().is_empty() {
         draft.edit(|plan| {
             // Another label could decide once the first is ignored.
             let names = Vec::from_iter(plan.open_labels().into_iter().map(str::to_owned));
             plan.policy.ignored_labels.extend(names);
-            Some(Fix::ConfirmLabels(answers.deciding_labels().to_vec()))
+            Some(Fix::ConfirmLabels(assessment.deciding_labels().to_vec()))
         });
     }
     resolve_notes(&mut draft, &inspection);
@@ -135,19 +139,19 @@ pub(super) fn for_unconfirmed<'a>(
 }
 
 fn confirm_storage(draft: &mut Draft, current: &PlanEvaluation) {
-    let answers = &current.answers;
+    let assessment = &current.assessment;
     draft.edit(|plan| await_rebuild(plan, current));
-    draft.parts.extend(add_monitors(draft.plan(), answers, answers.target()));
+    draft.parts.extend(add_monitors(draft.plan(), assessment, assessment.target()));
     draft.edit(|plan| {
         let volumes = std::mem::take(&mut plan.storage.degraded_volumes);
         (!volumes.is_empty()).then_some(Fix::RepairVolumes(volumes))
     });
     draft.assume(Assumable::Protection, |plan| {
-        plan.storage.protection = Some(decisive_guess(plan, answers)?);
+        plan.storage.protection = Some(decisive_guess(plan, assessment)?);
         plan.storage.protection.map(Fix::ConfirmProtection)
     });
     // `ground.data` is the storage model, which is absent if no storage type is specified.
-    if answers.ground.data.is_none() && answers.cluster.failure_unit == FailureUnit::Site {
+    if assessment.ground.data.is_none() && assessment.cluster.failure_unit == FailureUnit::Site {
         draft.assume(Assumable::StorageKind, |plan| {
             plan.storage.kind = Some(StorageKind::External);
             plan.storage.place = Some(WitnessPlace::Elsewhere);
@@ -169,8 +173,8 @@ pub(super) fn assume_enough_cpu(plan: &mut Plan, cluster: &Cluster) -> Option<Fi
 
 /// Sets a limit of vCPUs per core, if the measured load requires one or the CPU check lacks one.
 fn limit_cpu(plan: &mut Plan, current: &PlanEvaluation, accepts_ratio: bool) -> Option<Fix> {
-    let (vcpus, cores) = vcpus_and_cores(plan, &current.answers.cluster);
-    let max_by_load = vcpus_by_load(plan, &current.answers.cluster);
+    let (vcpus, cores) = vcpus_and_cores(plan, &current.assessment.cluster);
+    let max_by_load = vcpus_by_load(plan, &current.assessment.cluster);
     let policy = &mut plan.policy;
     if let Some(max_vcpus) = max_by_load.filter(|max_vcpus| vcpus > *max_vcpus && cores > 0) {
         // This limit expresses the measured load, so that the search for more capacity can meet it.
@@ -201,11 +205,11 @@ fn limit_cpu(plan: &mut Plan, current: &PlanEvaluation, accepts_ratio: bool) -> 
 }
 
 /// Adds Ceph monitors until a majority survives `target` failures. They go to separate failure units.
-pub(super) fn add_monitors(plan: &Plan, answers: &Answers, target: u32) -> Option<Part> {
-    let cluster = &answers.cluster;
+pub(super) fn add_monitors(plan: &Plan, assessment: &Assessment, target: u32) -> Option<Part> {
+    let cluster = &assessment.cluster;
     let has_ceph = plan.storage_kinds().any(|kind| kind == StorageKind::Ceph);
     let is_needed = if plan.specifies_monitors() {
-        answers.ground.data.as_ref()?.lacks_monitors(&[], target)
+        assessment.ground.data.as_ref()?.lacks_monitors(&[], target)
     } else {
         has_ceph && target > 1
     };
@@ -342,8 +346,8 @@ fn restore_hosts(plan: &mut Plan, cluster: &Cluster) -> Option<Fix> {
 
 /// Records that the absent hosts store no data any more.
 fn await_rebuild(plan: &mut Plan, current: &PlanEvaluation) -> Option<Fix> {
-    let cluster = &current.answers.cluster;
-    let pools = current.answers.ground.data.as_ref()?.pools.iter();
+    let cluster = &current.assessment.cluster;
+    let pools = current.assessment.ground.data.as_ref()?.pools.iter();
     let absent: BTreeSet<_> = inserted(pools.flat_map(|pool| pool.rebuilt_hosts()));
     for host in &absent {
         plan.hosts[cluster.host(*host).group].drives = Some(0);
@@ -390,9 +394,9 @@ fn protect_bound_vms(plan: &mut Plan) -> Option<Fix> {
 }
 
 /// Makes soft rules mandatory if only their unknown scores keep Pacemaker's restarts from being confirmed.
-fn harden_rules(plan: &mut Plan, answers: &Answers) -> Option<Fix> {
+fn harden_rules(plan: &mut Plan, assessment: &Assessment) -> Option<Fix> {
     if !plan.schedulers().contains(&Scheduler::PacemakerDefault)
-        || answers.restart.evidence != Evidence::NotModeled
+        || assessment.restart.evidence != Evidence::NotModeled
         || plan.pacemaker_configuration().is_some()
     {
         return None;

@@ -7,7 +7,7 @@
 
 use std::collections::BTreeMap;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::addition::with_probes;
 use headroom_model::model::{DiskBudget, FailureUnit, Plan};
 use headroom_model::units::{DiskSpace, Percent};
@@ -23,9 +23,13 @@ use super::fix::Fix;
 const MAX_DRIVES: u32 = 24;
 
 /// Steps that may let storage survive these failures. Empty if it already does.
-pub(super) fn storage_survival_steps(plan: &Plan, answers: &Answers, failures: u32) -> Vec<Fix> {
-    let health = answers.ground.after(failures).data;
-    let Some(storage) = answers.ground.data.as_ref() else {
+pub(super) fn storage_survival_steps(
+    plan: &Plan,
+    assessment: &Assessment,
+    failures: u32,
+) -> Vec<Fix> {
+    let health = assessment.ground.after(failures).data;
+    let Some(storage) = assessment.ground.data.as_ref() else {
         return Vec::new();
     };
     let Some(pool) = storage.weakest(failures).filter(|_| health != Health::Kept) else {
@@ -44,7 +48,7 @@ pub(super) fn storage_survival_steps(plan: &Plan, answers: &Answers, failures: u
     if health != Health::Lost {
         return move_witness.into_iter().collect();
     }
-    let unit = answers.cluster.failure_unit;
+    let unit = assessment.cluster.failure_unit;
     let separate_copies = (unit != FailureUnit::Host).then_some(Fix::KeepCopiesApart(unit));
     let stronger = pool.protection_for(failures);
     let stronger = stronger.map(|(protection, _)| Fix::Protect(protection));
@@ -52,9 +56,13 @@ pub(super) fn storage_survival_steps(plan: &Plan, answers: &Answers, failures: u
 }
 
 /// A protection that survives these failures but does not fit today, and the drives that it needs.
-pub(super) fn protection_with_drives(plan: &Plan, answers: &Answers, failures: u32) -> Vec<Fix> {
-    let is_lost = answers.ground.after(failures).data == Health::Lost;
-    let pool = answers.ground.data.as_ref().and_then(|storage| storage.weakest(failures));
+pub(super) fn protection_with_drives(
+    plan: &Plan,
+    assessment: &Assessment,
+    failures: u32,
+) -> Vec<Fix> {
+    let is_lost = assessment.ground.after(failures).data == Health::Lost;
+    let pool = assessment.ground.data.as_ref().and_then(|storage| storage.weakest(failures));
     let pool = pool.filter(|pool| is_lost && !pool.is_external());
     let protection = pool.filter(|pool| pool.protection_for(failures).is_none()).and_then(|pool| {
         pool.protection_on_more_hosts(failures).filter(|new| *new != pool.storage.protection)

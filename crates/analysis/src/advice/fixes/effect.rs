@@ -9,8 +9,8 @@ impl Action {
     /// The VMs that the cluster manager moves, restarts or stops by itself once the action is
     /// applied. `None` if the plan does not allow a prediction.
     pub fn immediate_effect(&self) -> Option<Prediction> {
-        let answers = &self.then.answers;
-        answers.simulator.immediate_effect(&answers.cluster, &answers.placement)
+        let assessment = &self.then.assessment;
+        assessment.simulator.immediate_effect(&assessment.cluster, &assessment.placement)
     }
 
     /// Whether the action lifts a VM's host restriction that comes from a dependency on another

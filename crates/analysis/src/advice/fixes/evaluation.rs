@@ -2,7 +2,7 @@
 
 use std::ops::Deref;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::CheckState;
 use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
@@ -56,37 +56,40 @@ pub enum Deficiency {
 }
 
 impl PlanEvaluation {
-    pub(super) fn new(plan: Plan, answers: Answers, effort: Effort) -> PlanEvaluation {
+    pub(super) fn new(plan: Plan, assessment: Assessment, effort: Effort) -> PlanEvaluation {
         // The advice for a cluster that meets its target looks at one more failure.
-        let answers = answers.with_next_level(effort.to_decide(&plan));
-        let cluster = &answers.cluster;
+        let assessment = assessment.with_next_level(effort.to_decide(&plan));
+        let cluster = &assessment.cluster;
         // A readiness check already reports anti-affinity violations.
         let breaks_rules = cluster.breaks_rules() && !cluster.violates_anti_affinity();
         let deficiencies = [
             breaks_rules.then_some(Deficiency::Rules),
-            (!answers.has_disk_space()).then_some(Deficiency::DiskSpace),
-            patches_too_many(&plan, &answers).then_some(Deficiency::Night),
+            (!assessment.has_disk_space()).then_some(Deficiency::DiskSpace),
+            patches_too_many(&plan, &assessment).then_some(Deficiency::Night),
         ];
-        let lacks =
-            deficiencies.into_iter().flatten().chain(readiness_errors(&plan, &answers)).collect();
-        let summary = answers.uncounted_summary();
-        PlanEvaluation { assessed: Assessed { plan, answers, summary }, lacks }
+        let lacks = deficiencies
+            .into_iter()
+            .flatten()
+            .chain(readiness_errors(&plan, &assessment))
+            .collect();
+        let summary = assessment.uncounted_summary();
+        PlanEvaluation { assessed: Assessed { plan, assessment, summary }, lacks }
     }
 
     /// The first platform limit that the plan exceeds. No recommended action fixes it.
     pub fn limit(&self) -> Option<&Problem> {
-        self.answers.warnings.iter().find(|problem| LIMIT_CODES.contains(&problem.code.0))
+        self.assessment.warnings.iter().find(|problem| LIMIT_CODES.contains(&problem.code.0))
     }
 
     /// Whether the cluster survives any `failures` failures.
     pub fn survives(&self, failures: u32) -> bool {
-        self.answers.capacity_only().verdict_on(failures) == Verdict::Survives
+        self.assessment.capacity_only().verdict_on(failures) == Verdict::Survives
     }
 
     /// Ranks the progress toward surviving `failures`. The rank is 0 if not all VMs fit, and
     /// otherwise 1 plus the number of those failures that are tolerated.
     pub(super) fn survival_rank(&self, failures: u32) -> u32 {
-        let tolerated = self.answers.capacity_only().tolerated();
+        let tolerated = self.assessment.capacity_only().tolerated();
         tolerated.map_or(0, |tolerated| tolerated.min(failures).saturating_add(1))
     }
 
@@ -121,7 +124,7 @@ impl PlanEvaluation {
     /// Whether this plan is closer than `other` to that plan's target: it tolerates more of the
     /// required failures, fewer checks fail or are unconfirmed, or it has fewer deficiencies.
     pub fn improves_on(&self, other: &PlanEvaluation) -> bool {
-        let target = other.answers.cluster.failures;
+        let target = other.assessment.cluster.failures;
         self.survival_rank(target) > other.survival_rank(target)
             || self.concern_counts() < other.concern_counts()
             || self.lacks.len() < other.lacks.len()
@@ -146,8 +149,8 @@ impl PlanEvaluation {
         }
         let has_fewer_deficiencies =
             self.lacks.len() < other.lacks.len() && self.lacks.iter().all(existed_before);
-        let target = other.answers.cluster.failures;
-        let is_decided = other.answers.capacity_only().verdict_on(target) != Verdict::Undecided;
+        let target = other.assessment.cluster.failures;
+        let is_decided = other.assessment.capacity_only().verdict_on(target) != Verdict::Undecided;
         let passes_more = self.concern_counts() < other.concern_counts();
         after > before || after == before && (has_fewer_deficiencies || passes_more) && is_decided
     }
@@ -155,7 +158,7 @@ impl PlanEvaluation {
 
 /// Whether the plan's wave size tolerates fewer failures during a rolling update than the automatic
 /// size does.
-fn patches_too_many(plan: &Plan, answers: &Answers) -> bool {
+fn patches_too_many(plan: &Plan, assessment: &Assessment) -> bool {
     if plan.operations.hosts_at_once.is_none_or(|hosts| hosts < 2) {
         return false;
     }
@@ -163,16 +166,16 @@ fn patches_too_many(plan: &Plan, answers: &Answers) -> bool {
     automatic.operations.hosts_at_once = None;
     let [requested, safe] = [plan, &automatic].map(|plan| {
         let max_hosts = EffectiveOperations::from_plan(plan).hosts_at_once.value;
-        drains::schedule(plan, answers, max_hosts, Effort::INTERACTIVE).tolerates()
+        drains::schedule(plan, assessment, max_hosts, Effort::INTERACTIVE).tolerates()
     });
     requested < safe
 }
 
 /// The failed readiness checks that let a single fault stop VMs. The check for the failure target
 /// is omitted, because the assessment reports it.
-fn readiness_errors(plan: &Plan, answers: &Answers) -> Vec<Deficiency> {
+fn readiness_errors(plan: &Plan, assessment: &Assessment) -> Vec<Deficiency> {
     const FAILOVER_CHECK: &str = "N2";
-    let errors = findings(plan, answers, Severity::Error).into_iter();
+    let errors = findings(plan, assessment, Severity::Error).into_iter();
     let missing = errors
         .filter(|finding| finding.state == State::Missing && finding.check.code != FAILOVER_CHECK);
     let deficiencies = missing.map(|finding| Deficiency::Danger {

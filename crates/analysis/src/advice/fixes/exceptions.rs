@@ -16,12 +16,12 @@ const MAX_PERCENT: u64 = 85;
 
 /// Whether the memory sum suffices, and a rule or a few large VMs are what needs more.
 pub(super) fn force_purchase(baseline: Baseline) -> bool {
-    let (answers, sum) = (baseline.answers, MemorySum::new(baseline.answers));
+    let (assessment, sum) = (baseline.assessment, MemorySum::new(baseline.assessment));
     let is_roomy = sum.percent().is_some_and(|percent| percent <= MAX_PERCENT);
     sum.shortfall().is_none()
-        && (answers.oversized_vm().is_some()
-            || largest_vms(&answers.cluster)
-                .is_some_and(|vms| is_roomy || fits_on_too_few_hosts(&answers.cluster, vms[0]))
+        && (assessment.oversized_vm().is_some()
+            || largest_vms(&assessment.cluster)
+                .is_some_and(|vms| is_roomy || fits_on_too_few_hosts(&assessment.cluster, vms[0]))
             || !blocking_rules(baseline).is_empty())
 }
 
@@ -35,13 +35,13 @@ fn fits_on_too_few_hosts(cluster: &Cluster, vm: VmIndex) -> bool {
 
 /// The rules that no placement can meet after the failures.
 pub(super) fn blocking_rules(baseline: Baseline) -> Vec<VmRule> {
-    let Baseline { plan, answers, .. } = baseline;
-    let mut exhausted = exhausted_rules(plan, &answers.cluster);
+    let Baseline { plan, assessment, .. } = baseline;
+    let mut exhausted = exhausted_rules(plan, &assessment.cluster);
     exhausted.retain(|(_, groups)| groups.iter().any(|group| plan.vms[*group].restarts()));
     let mut rules =
         Vec::from_iter(exhausted.into_iter().map(|(name, _)| VmRule::AntiAffinity(name)));
     if rules.is_empty() {
-        let blame = &answers.best_case.blocking_rules;
+        let blame = &assessment.best_case.blocking_rules;
         rules.extend(blame.rules.iter().take(if blame.together { usize::MAX } else { 1 }).cloned());
     }
     rules

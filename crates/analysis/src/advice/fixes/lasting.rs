@@ -31,7 +31,7 @@ pub(super) fn instead_of_moves(
     by_moves: &Action,
     unapplied: &UnappliedFixes,
 ) -> Option<Action> {
-    let is_typed = baseline.answers.basis == Basis::Planned;
+    let is_typed = baseline.assessment.basis == Basis::Planned;
     // Restart preferences work only in the placement that they were made for.
     let is_preference = |fix: &Fix| matches!(fix, Fix::InstallPreferences(_));
     if !by_moves.moves_vms() || !is_typed && by_moves.fixes().any(is_preference) {
@@ -39,12 +39,12 @@ pub(super) fn instead_of_moves(
     }
     // With current hosts, the search tries modes and priorities before any move.
     let methods: &[Method] =
-        if baseline.answers.is_placement_known() { &[] } else { &Method::SETTINGS };
+        if baseline.assessment.is_placement_known() { &[] } else { &Method::SETTINGS };
     if methods.is_empty() && !restart::can_automate_drs(baseline) {
         return None;
     }
     let needed = if is_typed { 0 } else { much_larger(by_moves.headroom()?) };
-    if by_moves.then.answers.max_additions(&by_moves.then.plan) < needed {
+    if by_moves.then.assessment.max_additions(&by_moves.then.plan) < needed {
         return None;
     }
 
@@ -59,7 +59,7 @@ pub(super) fn instead_of_moves(
             && action.then.summary.status.recovers()
             && action.is_fix_for(baseline)
             && (is_typed
-                || action.then.answers.additions_up_to(&action.then.plan, needed) == needed)
+                || action.then.assessment.additions_up_to(&action.then.plan, needed) == needed)
         {
             return Some(action);
         }

@@ -76,7 +76,7 @@ mod witness;
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::CheckState;
 use headroom_assess::assess::checks::cpu::exceeds_default_ratio;
 use headroom_model::base::sorting::sort_by_key;
@@ -145,29 +145,29 @@ pub fn recommend_with_progress(
     effort: Effort,
     on_progress: &mut dyn FnMut(&RecommendedActions),
 ) -> Option<RecommendedActions> {
-    let (answers, shared) = (assess_current(plan, effort).ok()?, SharedSearches::default());
-    let recovery = Recovery::search(plan, &answers, &shared, effort);
-    let hardware = Hardware::search(plan, &answers, &recovery, effort);
+    let (assessment, shared) = (assess_current(plan, effort).ok()?, SharedSearches::default());
+    let recovery = Recovery::search(plan, &assessment, &shared, effort);
+    let hardware = Hardware::search(plan, &assessment, &recovery, effort);
     let (known, unapplied) = ((&recovery, hardware.as_ref()), UnappliedFixes::default());
-    from_assessment(plan, &answers, &shared, known, &unapplied, effort, on_progress)
+    from_assessment(plan, &assessment, &shared, known, &unapplied, effort, on_progress)
 }
 
 /// Like [`recommend_with_progress`], for a plan that is already assessed.
 pub(crate) fn from_assessment(
     plan: &Plan,
-    answers: &Answers,
+    assessment: &Assessment,
     shared: &SharedSearches,
     (recovery, hardware): (&Recovery, Option<&Hardware>),
     unapplied: &UnappliedFixes,
     effort: Effort,
     on_progress: &mut dyn FnMut(&RecommendedActions),
 ) -> Option<RecommendedActions> {
-    let current = Rc::new(PlanEvaluation::new(plan.clone(), answers.clone(), effort));
+    let current = Rc::new(PlanEvaluation::new(plan.clone(), assessment.clone(), effort));
     let mut released = plan.clone();
     restrictions::release_bound_vms(&mut released, search::Goal::All);
     let mut confirmations =
         Vec::from_iter(direct::for_unconfirmed(&released, &current, false).fixes().cloned());
-    if exceeds_default_ratio(plan, &current.answers.cluster) {
+    if exceeds_default_ratio(plan, &current.assessment.cluster) {
         // The assumed ratio needs a measurement, and not a limit that the cluster would fail.
         let limits = confirmations.iter_mut().filter(|fix| matches!(fix, Fix::LimitCpu(_)));
         limits.for_each(|fix| *fix = Fix::MeasureCpu);
@@ -182,7 +182,7 @@ pub(crate) fn from_assessment(
     let mut progress = |candidates: &ActionCandidates| {
         budget::separate(u64::MAX, || on_progress(&to_result(candidates))).0
     };
-    let baseline = Baseline::new(plan, &current.answers, effort);
+    let baseline = Baseline::new(plan, &current.assessment, effort);
     let mut known = KnownActions {
         second_plan: recovery.action.as_ref(),
         by_moves: recovery.by_moves.as_ref(),
@@ -244,7 +244,7 @@ impl RecommendedActions {
         let position = |action: &Rc<Action>| {
             candidates.iter().take(found.leading).position(|other| Rc::ptr_eq(other, action))
         };
-        let target = current.answers.cluster.failures;
+        let target = current.assessment.cluster.failures;
         let is_settled = current.is_settled();
         let is_useful = |action: &&Rc<Action>| {
             let adds_something = !candidates.iter().any(|other| action.adds_nothing_to(other));

@@ -54,7 +54,7 @@ pub(crate) fn find(
     may_move: &dyn Fn() -> bool,
 ) -> Option<HeadroomGain> {
     let vms = headroom.vms;
-    if !is_gain(vms, baseline.answers.max_additions(baseline.plan)) {
+    if !is_gain(vms, baseline.assessment.max_additions(baseline.plan)) {
         return None;
     }
     let search = || {
@@ -63,12 +63,12 @@ pub(crate) fn find(
         let by_setting = with_drs(baseline, vms, by_setting.flatten());
         // Without current hosts, moves can only be exported from a fix, which a full cluster gets.
         let may_move = by_setting.is_none()
-            && (vms == 0 || baseline.answers.is_placement_known())
+            && (vms == 0 || baseline.assessment.is_placement_known())
             && may_move();
         let found = by_setting.or_else(|| {
             may_move.then(|| gain(baseline, moves(baseline, vms + 1, &[]).ok()?, vms))?
         })?;
-        let limit = found.action.then.answers.limit_beyond(&found.action.then.plan, found.vms);
+        let limit = found.action.then.assessment.limit_beyond(&found.action.then.plan, found.vms);
         let is_lower_bound = matches!(limit, None | Some(HeadroomLimit::OverBudget(_)));
         Some(HeadroomGain { is_lower_bound, ..found })
     };
@@ -85,7 +85,7 @@ pub(crate) fn with_chosen_hosts(baseline: Baseline, vms: u32) -> Option<(Action,
         };
         let action = setting.ok().filter(|action| is_advisable(baseline, action))?;
         let to_beat = vms + vms / MIN_GAIN_DIVISOR;
-        let hosts = ChosenHosts::new(&action.then.plan, &action.then.answers, to_beat)?;
+        let hosts = ChosenHosts::new(&action.then.plan, &action.then.assessment, to_beat)?;
         Some((action, hosts))
     };
     budget::separate(budget::limit(baseline.effort), search).0
@@ -93,7 +93,7 @@ pub(crate) fn with_chosen_hosts(baseline: Baseline, vms: u32) -> Option<(Action,
 
 /// The setting of the least effort after which this many VMs can be added.
 pub(super) fn setting_for(baseline: Baseline, vms: u32) -> Option<Action> {
-    if baseline.answers.max_additions(baseline.plan) < vms {
+    if baseline.assessment.max_additions(baseline.plan) < vms {
         return None;
     }
     let modes = better_modes(baseline).into_iter().map(|mode| restart::set_mode(baseline, mode));
@@ -110,15 +110,15 @@ pub(super) fn make_room(
     may_move: bool,
     unapplied: &UnappliedFixes,
 ) -> Option<Action> {
-    let Baseline { plan, answers, effort } = baseline;
-    if answers.max_additions(plan) == 0 {
+    let Baseline { plan, assessment, effort } = baseline;
+    if assessment.max_additions(plan) == 0 {
         return None;
     }
     let has_room =
-        |action: &Action| is_advisable(baseline, action) && !action.then.answers.is_full();
+        |action: &Action| is_advisable(baseline, action) && !action.then.assessment.is_full();
     let search = || {
         let larger = Assessed::new(&with_probes(plan, 1), &[], effort).ok()?;
-        let larger = Baseline::new(larger.plan(), larger.answers(), effort);
+        let larger = Baseline::new(larger.plan(), larger.assessment(), effort);
         for method in [Method::Mode, Method::Priorities] {
             if let Some(fix) = unapplied.check(method.fix(larger, None))
                 && !raises_new_vm(&fix)
@@ -132,14 +132,14 @@ pub(super) fn make_room(
             return None;
         }
         let action = unapplied.check(moves(baseline, 1, &[])).filter(has_room)?;
-        if action.emptied_hosts(answers).is_empty() {
+        if action.emptied_hosts(assessment).is_empty() {
             return Some(action);
         }
         // The search has counted a host with only the new VM as used. One VM is no reason to empty it.
-        let is_used = |host: &HostIndex| answers.assumed_placement().0.contains(&Some(*host));
-        let used = Vec::from_iter(answers.cluster.hosts_in_service().filter(is_used));
+        let is_used = |host: &HostIndex| assessment.assumed_placement().0.contains(&Some(*host));
+        let used = Vec::from_iter(assessment.cluster.hosts_in_service().filter(is_used));
         let on_used_hosts = unapplied.check(moves(baseline, 1, &used)).filter(has_room);
-        on_used_hosts.filter(|other| other.emptied_hosts(answers).is_empty())
+        on_used_hosts.filter(|other| other.emptied_hosts(assessment).is_empty())
     };
     budget::separate(budget::limit(effort), search).0
 }
@@ -156,7 +156,7 @@ fn is_gain(before: u32, after: u32) -> bool {
 /// Automatic DRS, if it gains on the best other setting. It needs a license, so it comes last.
 fn with_drs(baseline: Baseline, vms: u32, best: Option<HeadroomGain>) -> Option<HeadroomGain> {
     let best_vms = best.as_ref().map_or(vms, |best| best.vms);
-    if is_gain(best_vms, baseline.answers.max_additions(baseline.plan))
+    if is_gain(best_vms, baseline.assessment.max_additions(baseline.plan))
         && let Ok(action) = restart::automate_drs(baseline)
     {
         return gain(baseline, action, best_vms).or(best);
@@ -172,7 +172,7 @@ fn best_setting(baseline: Baseline, vms: u32) -> Option<HeadroomGain> {
     let priorities = largest_sizes(baseline)
         .into_iter()
         .filter_map(|size| restart::raise_from_size(baseline, size).ok());
-    let max_vms = baseline.answers.max_additions(baseline.plan);
+    let max_vms = baseline.assessment.max_additions(baseline.plan);
     let (mut best, mut best_vms) = (None, vms);
     for action in modes.chain(priorities) {
         if let Some(found) = gain(baseline, action, best_vms) {
@@ -189,20 +189,20 @@ fn best_setting(baseline: Baseline, vms: u32) -> Option<HeadroomGain> {
 /// The modes that weigh memory, if the plan's mode does not.
 fn better_modes(baseline: Baseline) -> Vec<Scheduler> {
     let mut modes = baseline.plan.schedulers().to_vec();
-    let ignores_memory = baseline.answers.simulator.effective.scheduler.counts_vms();
+    let ignores_memory = baseline.assessment.simulator.effective.scheduler.counts_vms();
     modes.retain(|mode| ignores_memory && restart::SIZE_AWARE.contains(mode));
     modes
 }
 
 /// The largest memory sizes above that of a new VM, in KiB, if the platform starts VMs by priority.
 pub(super) fn largest_sizes(baseline: Baseline) -> Vec<i64> {
-    let is_ordered = baseline.answers.simulator.orders_by_priority();
+    let is_ordered = baseline.assessment.simulator.orders_by_priority();
     if is_ordered { sizes_above_typical(baseline) } else { Vec::new() }
 }
 
 /// The same sizes, whatever the scheduler does with priorities.
 pub(super) fn sizes_above_typical(baseline: Baseline) -> Vec<i64> {
-    let cluster = &baseline.answers.cluster;
+    let cluster = &baseline.assessment.cluster;
     let probe = cluster.kind(cluster.probe).restart.demand[Dimension::Memory];
     let protected = cluster.vms.iter().filter(|vm| vm.restarts && vm.unit.is_some());
     let sizes: BTreeSet<i64> = inserted(protected.map(|vm| vm.to_restart[Dimension::Memory]));
@@ -212,14 +212,14 @@ pub(super) fn sizes_above_typical(baseline: Baseline) -> Vec<i64> {
 /// The live migrations of existing VMs after which this many new ones fit. The search tries to leave
 /// an existing VM on each of the `used` hosts.
 fn moves(baseline: Baseline, new_vms: u32, used: &[HostIndex]) -> Result<Action, NoFix> {
-    let Baseline { plan, answers, effort } = baseline;
+    let Baseline { plan, assessment, effort } = baseline;
     let effort = Effort { joint_steps: Effort::INTERACTIVE.joint_steps, ..effort };
     let keeps_hosts_used = |cluster: &Cluster, placement: &Placement| {
-        let existing = existing_part(&answers.cluster, cluster, placement);
+        let existing = existing_part(&assessment.cluster, cluster, placement);
         used.iter().all(|host| existing.0.contains(&Some(*host)))
     };
-    let (larger, failures) = (with_probes(plan, new_vms), answers.cluster.failures);
-    let found = relocate_requiring(&larger, Some(answers), failures, effort, &keeps_hosts_used)
+    let (larger, failures) = (with_probes(plan, new_vms), assessment.cluster.failures);
+    let found = relocate_requiring(&larger, Some(assessment), failures, effort, &keeps_hosts_used)
         .map_err(|_| NoFix::NotFound)?;
     if found
         .moves
@@ -229,10 +229,10 @@ fn moves(baseline: Baseline, new_vms: u32, used: &[HostIndex]) -> Result<Action,
     {
         return Err(NoFix::NotFound);
     }
-    let placement = existing_part(&answers.cluster, &found.cluster, &found.placement);
+    let placement = existing_part(&assessment.cluster, &found.cluster, &found.placement);
     let step = Fix::moving(
         plan,
-        Relocation { cluster: answers.cluster.clone(), placement, moves: found.moves },
+        Relocation { cluster: assessment.cluster.clone(), placement, moves: found.moves },
     );
     Action::from_layout(baseline, &[step])
 }
@@ -240,7 +240,7 @@ fn moves(baseline: Baseline, new_vms: u32, used: &[HostIndex]) -> Result<Action,
 fn is_advisable(baseline: Baseline, action: &Action) -> bool {
     !action.changes().is_empty()
         && action.is_fix_for(baseline)
-        && action.then.summary.status >= baseline.answers.summary().status
+        && action.then.summary.status >= baseline.assessment.summary().status
 }
 
 fn gain(baseline: Baseline, action: Action, before: u32) -> Option<HeadroomGain> {

@@ -62,11 +62,11 @@ fn has_new_concern(summary: &Summary, other: &Summary) -> bool {
 fn is_as_good(baseline: Baseline, shorter: &Action, action: &Action) -> bool {
     let (after, full) = (&shorter.then, &action.then);
     // A cluster that recovers already gets advice for its readiness, and for one more failure.
-    let is_optional = baseline.answers.summary().status.recovers();
+    let is_optional = baseline.assessment.summary().status.recovers();
     let counts = |lack: &&Deficiency| is_optional || !matches!(lack, Deficiency::Danger { .. });
-    let failures = baseline.answers.cluster.failures.saturating_add(is_optional.into());
+    let failures = baseline.assessment.cluster.failures.saturating_add(is_optional.into());
     let count =
-        |action: &Action| FailureCount::new(&action.then.plan, &action.then.answers).count();
+        |action: &Action| FailureCount::new(&action.then.plan, &action.then.assessment).count();
     after.summary.status >= full.summary.status
         && !has_new_concern(&after.summary, &full.summary)
         && after.lacks.iter().filter(counts).all(|lack| full.lacks.contains(lack))

@@ -3,7 +3,7 @@
 use std::mem::discriminant;
 use std::sync::Arc;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 
 use super::super::moves::moves_towards;
 use super::super::recommendation::Change;
@@ -70,7 +70,7 @@ pub(super) fn remove(parts: &mut Vec<Part>, position: usize) -> Part {
 }
 
 /// Appends a part, which absorbs an earlier one of its kind. `after` is the result of all parts.
-pub(super) fn append(parts: &mut Vec<Part>, mut part: Part, after: &Answers) {
+pub(super) fn append(parts: &mut Vec<Part>, mut part: Part, after: &Assessment) {
     let merged = (0..parts.len()).rev().find_map(|position| {
         let fix = match (&parts[position].fix, &part.fix) {
             (Fix::SetScheduler(_), Fix::SetScheduler(mode)) => Fix::SetScheduler(*mode),
@@ -100,7 +100,7 @@ pub(super) fn append(parts: &mut Vec<Part>, mut part: Part, after: &Answers) {
 fn merged_moves(
     [first, second]: [&PlacementChange; 2],
     are_adjacent: bool,
-    after: &Answers,
+    after: &Assessment,
 ) -> Option<PlacementChange> {
     let (moves, places) = if are_adjacent
         && first.cluster.apart.is_empty()

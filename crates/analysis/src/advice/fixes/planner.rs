@@ -110,8 +110,8 @@ pub(super) fn free_actions(
     planner.seeks_room = seeks_room;
     // The plan has no real placement, so a passing one changes nothing in the cluster. But a
     // scheduler that ignores memory passes only by chance.
-    if current.answers.spread_concern().is_some() {
-        let mode = current.answers.simulator.effective.scheduler;
+    if current.assessment.spread_concern().is_some() {
+        let mode = current.assessment.simulator.effective.scheduler;
         let first = mode.counts_vms().then_some(Method::Mode);
         for method in first.into_iter().chain([Method::Moves]) {
             if !planner.is_done()
@@ -172,7 +172,7 @@ impl<'a> ActionPlanner<'a> {
 
     fn run(&mut self) {
         // A third host would also give the vote, so both are offered.
-        if control_plane::lacks_witness_node(self.baseline.plan, &self.current.answers) {
+        if control_plane::lacks_witness_node(self.baseline.plan, &self.current.assessment) {
             self.run_after(control_plane::add_witness_node);
         }
         self.run_after(|_| None);
@@ -191,7 +191,7 @@ impl<'a> ActionPlanner<'a> {
             self.confirm(&start);
         }
         if current.summary.status == SummaryStatus::Tight
-            && current.answers.is_full()
+            && current.assessment.is_full()
             && let Some(action) = more_vms::make_room(baseline, true, self.unapplied)
         {
             self.record(action);
@@ -216,7 +216,7 @@ impl<'a> ActionPlanner<'a> {
     /// Starts again with a scheduler that weighs memory, if no fix recovers with the default one of
     /// Proxmox VE or Pacemaker. It passes with many more placements.
     fn switch_mode_first(&mut self, start: &Action) {
-        let mode = match start.then.answers.simulator.effective.scheduler {
+        let mode = match start.then.assessment.simulator.effective.scheduler {
             Scheduler::ProxmoxBasic => Scheduler::ProxmoxStatic,
             Scheduler::PacemakerDefault => Scheduler::PacemakerBalanced,
             _ => return,
@@ -236,7 +236,7 @@ impl<'a> ActionPlanner<'a> {
     fn close_all_gaps(&mut self, start: &Action) {
         let fixes = &self.candidates.fixes;
         let misplaces = |fix: &Rc<Action>| {
-            fix.then.answers.restart.finding.iter().any(|finding| !finding.misplaced.is_empty())
+            fix.then.assessment.restart.finding.iter().any(|finding| !finding.misplaced.is_empty())
         };
         if fixes.iter().any(misplaces)
             && !fixes.iter().any(|fix| fix.then.summary.status.recovers())
@@ -284,7 +284,7 @@ impl<'a> ActionPlanner<'a> {
             return;
         }
         // Optional improvements are searched only for the plan as it is.
-        let is_searched = goal == Goal::All || !start.then.survives(start.then.answers.target());
+        let is_searched = goal == Goal::All || !start.then.survives(start.then.assessment.target());
         if start.is_empty() && is_searched
             || fails_non_restart_check(&start.then)
             || super::witness::supported_witness(&start.then).is_some()
@@ -356,8 +356,10 @@ impl<'a> ActionPlanner<'a> {
         let buys = |fix: &Fix| matches!(fix, Fix::Buy(_) | Fix::AddDrives { month: None, .. });
         let is_open = action.fixes().any(buys)
             && action.then.summary.state(CheckKind::Storage) == CheckState::Unconfirmed;
-        let answers = &action.then.answers;
-        match is_open.then(|| add_monitors(&action.then.plan, answers, answers.target())).flatten()
+        let assessment = &action.then.assessment;
+        match is_open
+            .then(|| add_monitors(&action.then.plan, assessment, assessment.target()))
+            .flatten()
         {
             Some(monitors) => {
                 let next = Action::new(action.baseline(self.effort), vec![monitors]);
@@ -376,7 +378,7 @@ impl<'a> ActionPlanner<'a> {
             return action;
         }
         let mut draft = Draft::new(&action.then.plan);
-        draft.edit(|plan| assume_enough_cpu(plan, &action.then.answers.cluster));
+        draft.edit(|plan| assume_enough_cpu(plan, &action.then.assessment.cluster));
         let condition = Action::new(action.baseline(self.effort), draft.parts);
         self.extended(action, condition)
     }
@@ -384,13 +386,13 @@ impl<'a> ActionPlanner<'a> {
     /// Offers the fixes for restarts that a restriction blocks, with whatever else the plan then needs.
     fn remove_restrictions(&mut self, start: &Action) {
         let mut action = start.clone();
-        if !action.then.answers.placement_passes() && !self.is_done() {
+        if !action.then.assessment.placement_passes() && !self.is_done() {
             let next = restrictions::close_gaps(action.baseline(self.effort), self.goal);
             action = self.extended(action, next);
         }
         // The second plan already lets such VMs stay down, if that is enough.
         let is_open = self.goal == Goal::All && !self.candidates.has_second_plan;
-        if !action.then.answers.placement_passes() && is_open {
+        if !action.then.assessment.placement_passes() && is_open {
             let next = restrictions::leave_down(action.baseline(self.effort));
             action = self.extended(action, next);
         }
@@ -424,7 +426,7 @@ impl<'a> ActionPlanner<'a> {
             // As a limit, the assumed ratio would fail the cluster and call for a purchase.
             if self.goal == Goal::All
                 && draft.fixes().any(|fix| matches!(fix, Fix::LimitCpu(_)))
-                && exceeds_default_ratio(&start.then.plan, &start.then.answers.cluster)
+                && exceeds_default_ratio(&start.then.plan, &start.then.assessment.cluster)
             {
                 continue;
             }
@@ -475,17 +477,19 @@ impl<'a> ActionPlanner<'a> {
     /// Adds the verdict for one more failure, if the action adds the capacity for it. An optional
     /// action also gets the Ceph monitors for that failure.
     fn with_next_failure(&self, mut action: Action) -> Action {
-        let next = self.current.answers.cluster.failures.saturating_add(1);
+        let next = self.current.assessment.cluster.failures.saturating_add(1);
         if !action.then.survives(next)
-            || self.current.answers.capacity_only().verdict_on(next) != Verdict::Fails
+            || self.current.assessment.capacity_only().verdict_on(next) != Verdict::Fails
         {
             return action;
         }
-        let verdict =
-            |action: &Action| action.then.answers.summary_for(&action.then.plan, next, self.effort);
+        let verdict = |action: &Action| {
+            action.then.assessment.summary_for(&action.then.plan, next, self.effort)
+        };
         action.beyond_target = Some(verdict(&action));
         if action.is_optional(self.current) && !tolerates_more(&action) {
-            let parts = Vec::from_iter(add_monitors(&action.then.plan, &action.then.answers, next));
+            let parts =
+                Vec::from_iter(add_monitors(&action.then.plan, &action.then.assessment, next));
             if let Ok(monitors) = Action::new(action.baseline(self.effort), parts) {
                 let mut extended = action.followed_by(monitors);
                 extended.beyond_target = Some(verdict(&extended));
@@ -501,9 +505,9 @@ impl<'a> ActionPlanner<'a> {
     /// or serves growth or a service. Any hardware raises the headroom, so that counts only if it is free.
     /// A witness that only breaks a tie raises no figure.
     fn raises_figure(&self, action: &Action) -> bool {
-        let (Baseline { plan, answers, .. }, current) = (self.baseline, self.current);
+        let (Baseline { plan, assessment, .. }, current) = (self.baseline, self.current);
         let has = |is_kind: fn(&Fix) -> bool| action.fixes().any(is_kind);
-        let is_more = |vms| answers.additions_up_to(plan, vms) < vms;
+        let is_more = |vms| assessment.additions_up_to(plan, vms) < vms;
         let is_tie = |lack: &Deficiency| matches!(lack, Deficiency::Danger { code: TIE_CHECK, .. });
         tolerates_more(action)
             || current.lacks.iter().any(|lack| !is_tie(lack) && !action.then.lacks.contains(lack))
@@ -563,7 +567,7 @@ impl<'a> ActionPlanner<'a> {
             return;
         }
         let score = |evaluation: &PlanEvaluation| {
-            let target = self.current.answers.cluster.failures;
+            let target = self.current.assessment.cluster.failures;
             (std::cmp::Reverse(evaluation.concern_counts()), evaluation.survival_rank(target))
         };
         let candidates = &mut self.candidates;
@@ -586,7 +590,7 @@ fn fails_non_restart_check(evaluation: &PlanEvaluation) -> bool {
 
 fn needs_restart_fix(evaluation: &PlanEvaluation) -> bool {
     let is_unresolved = !evaluation.summary.state(CheckKind::Restart).is_acceptable()
-        || evaluation.answers.spread_concern().is_some();
+        || evaluation.assessment.spread_concern().is_some();
     is_unresolved && !fails_non_restart_check(evaluation)
 }
 
@@ -614,5 +618,5 @@ fn has_capacity(evaluation: &PlanEvaluation) -> bool {
 }
 
 fn is_short_of_cores(action: &Action) -> bool {
-    lacks_cores(&action.then.plan, &action.then.answers.cluster)
+    lacks_cores(&action.then.plan, &action.then.assessment.cluster)
 }

@@ -88,7 +88,7 @@ impl PurchaseSearch<'_> {
 
     /// The upgrades with the free changes that they need.
     pub(super) fn upgrades(self) -> Upgrades {
-        if lacks_cores(&self.start.then.plan, &self.start.then.answers.cluster) {
+        if lacks_cores(&self.start.then.plan, &self.start.then.assessment.cluster) {
             return Upgrades::default();
         }
         let by_hosts = self.is_forced.then(|| self.separately(|| self.on_single_hosts()));
@@ -120,7 +120,7 @@ impl PurchaseSearch<'_> {
     /// The smallest upgrade that needs no setting and no placement.
     pub(super) fn plain_upgrade(self) -> Option<Action> {
         let baseline = self.start.baseline(self.trial.baseline.effort);
-        if lacks_cores(baseline.plan, &baseline.answers.cluster) {
+        if lacks_cores(baseline.plan, &baseline.assessment.cluster) {
             return None;
         }
         self.separately(|| {
@@ -260,9 +260,9 @@ impl PurchaseSearch<'_> {
         let plan = bought.added_to(&self.start.then.plan);
         let effort = self.trial.baseline.effort.to_decide(&plan);
         Assessed::quick(&plan, &[], effort).is_ok_and(|result| {
-            let cluster = &result.answers().cluster;
+            let cluster = &result.assessment().cluster;
             let search = || placement::plan(cluster, cluster.failures, self.trial.baseline.effort);
-            passes_totals(&plan, result.answers()) && matches!(search(), Answer::Placed(_))
+            passes_totals(&plan, result.assessment()) && matches!(search(), Answer::Placed(_))
         })
     }
 }
@@ -276,8 +276,10 @@ pub(super) fn plain_hosts(trial: Trial, start: &Action) -> Option<Action> {
 
 /// Whether the CPU or the disk space allows no further VM, whatever the memory.
 fn is_full_otherwise(action: &Action) -> bool {
-    let (plan, answers) = (&action.then.plan, &action.then.answers);
-    plan.policy.target.is_none() && has_spare_memory(answers) && answers.max_additions(plan) == 0
+    let (plan, assessment) = (&action.then.plan, &action.then.assessment);
+    plan.policy.target.is_none()
+        && has_spare_memory(assessment)
+        && assessment.max_additions(plan) == 0
 }
 
 /// A host of each model, the most common first, and then the one with the most cores. Measured hosts

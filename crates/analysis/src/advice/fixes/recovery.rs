@@ -8,7 +8,7 @@
 
 use std::cmp::Reverse;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::base::problem::Problem;
 use headroom_model::model::Plan;
@@ -42,33 +42,33 @@ impl Recovery {
     /// Searches with a budget of its own. The result is empty for any other status.
     pub(crate) fn search(
         plan: &Plan,
-        answers: &Answers,
+        assessment: &Assessment,
         shared: &SharedSearches,
         effort: Effort,
     ) -> Recovery {
-        Recovery::search_for(plan, answers, shared, effort, true)
+        Recovery::search_for(plan, assessment, shared, effort, true)
     }
 
     /// The same search, which ends with the first action that recovers, whatever its headroom.
     /// No VM may stay down because of its anti-affinity rule.
-    pub(super) fn first(plan: &Plan, answers: &Answers, effort: Effort) -> Recovery {
-        Recovery::search_for(plan, answers, &SharedSearches::default(), effort, false)
+    pub(super) fn first(plan: &Plan, assessment: &Assessment, effort: Effort) -> Recovery {
+        Recovery::search_for(plan, assessment, &SharedSearches::default(), effort, false)
     }
 
     fn search_for(
         plan: &Plan,
-        answers: &Answers,
+        assessment: &Assessment,
         shared: &SharedSearches,
         effort: Effort,
         seeks_best: bool,
     ) -> Recovery {
-        if answers.summary().status > SummaryStatus::Unconfirmed {
+        if assessment.summary().status > SummaryStatus::Unconfirmed {
             return Recovery::default();
         }
         let unapplied = UnappliedFixes::default();
         let search = || {
-            let current = PlanEvaluation::new(plan.clone(), answers.clone(), effort);
-            let baseline = Baseline::new(plan, &current.answers, effort);
+            let current = PlanEvaluation::new(plan.clone(), assessment.clone(), effort);
+            let baseline = Baseline::new(plan, &current.assessment, effort);
             let free = by_free_steps(baseline, &current, shared, &unapplied, seeks_best);
             let found =
                 if free.action.is_some() || direct::may_lack_inventory(plan, &current.summary) {
@@ -126,8 +126,8 @@ fn by_free_steps(
 
 /// Extends a fix after which no VM can be added. It adds moves only to a proposed placement.
 fn with_room(baseline: Baseline, fix: &Action, unapplied: &UnappliedFixes) -> Action {
-    let may_move = fix.moves_vms() && !baseline.answers.is_placement_known();
-    if fix.then.answers.is_full()
+    let may_move = fix.moves_vms() && !baseline.assessment.is_placement_known();
+    if fix.then.assessment.is_full()
         && let Some(next) = more_vms::make_room(fix.baseline(baseline.effort), may_move, unapplied)
     {
         let extended = fix.followed_by(next);
@@ -148,7 +148,7 @@ fn after_concession(
     let mut tried = None;
     for shares_access in [true, false] {
         let mut draft = with_tied_vms_down(baseline, current, shares_access, true);
-        draft.edit(|plan| direct::assume_enough_cpu(plan, &current.answers.cluster));
+        draft.edit(|plan| direct::assume_enough_cpu(plan, &current.assessment.cluster));
         let plan = draft.plan().clone();
         let is_excluded =
             !seeks_best && draft.fixes().any(|fix| matches!(fix, Fix::LeaveDown { .. }));
@@ -173,7 +173,7 @@ pub(super) fn with_tied_vms_down<'a>(
     shares_access: bool,
     accepts_rules: bool,
 ) -> Draft<'a> {
-    let (mut draft, cluster) = (Draft::new(baseline.plan), &current.answers.cluster);
+    let (mut draft, cluster) = (Draft::new(baseline.plan), &current.assessment.cluster);
     if shares_access {
         direct::restore_ha(&mut draft, current);
     } else {

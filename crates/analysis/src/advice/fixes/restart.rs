@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::assess::{Assessment, Basis};
 use headroom_assess::scheduler::{RestartState, supports_preferences};
 use headroom_model::edit::names::vm_labels;
 use headroom_model::model::pacemaker::{CPU_ATTRIBUTE, Configuration};
@@ -75,10 +75,10 @@ impl Method {
         baseline: Baseline,
         shared: Option<&SharedSearches>,
     ) -> Result<Action, NoFix> {
-        let restart = &baseline.answers.restart;
+        let restart = &baseline.assessment.restart;
         // An import note can leave the check open although the simulation succeeds.
         let is_needed =
-            restart.state != RestartState::Pass || baseline.answers.spread_concern().is_some();
+            restart.state != RestartState::Pass || baseline.assessment.spread_concern().is_some();
         // If the scheduler picks a host without the VM's disks, only a rule fixes that reliably.
         let needs_rule =
             restart.finding.as_ref().is_some_and(|finding| !finding.misplaced.is_empty());
@@ -104,23 +104,23 @@ impl Method {
 
 fn passes(action: &Action) -> bool {
     action.then.summary.state(CheckKind::Restart).is_acceptable()
-        && action.then.answers.spread_concern().is_none()
+        && action.then.assessment.spread_concern().is_none()
 }
 
 /// For a plan without current hosts, another scheduler mode together with the placement that is proposed for it.
 fn mode_with_placement(baseline: Baseline) -> Result<Action, NoFix> {
-    let Baseline { plan, answers, effort } = baseline;
-    if answers.basis != Basis::Planned || answers.restart.state == RestartState::Pass {
+    let Baseline { plan, assessment, effort } = baseline;
+    if assessment.basis != Basis::Planned || assessment.restart.state == RestartState::Pass {
         return Err(NoFix::NotFound);
     }
     for mode in offered_modes(plan) {
         let mut changed = plan.clone();
         changed.policy.scheduler = Some(mode);
         let result = Assessed::new(&changed, &[], effort)?;
-        if result.answers().restart.state != RestartState::Pass {
+        if result.assessment().restart.state != RestartState::Pass {
             continue;
         }
-        let moved = Action::from_layout(baseline, &[adoption(plan, result.answers())])?;
+        let moved = Action::from_layout(baseline, &[adoption(plan, result.assessment())])?;
         if passes(&moved) {
             return Ok(moved);
         }
@@ -135,19 +135,19 @@ fn mode_with_placement(baseline: Baseline) -> Result<Action, NoFix> {
 /// For Pacemaker's default strategy, the balanced one together with the priorities that it needs.
 fn mode_with_priorities(baseline: Baseline) -> Result<Action, NoFix> {
     let mode = Scheduler::PacemakerBalanced;
-    let Baseline { plan, answers, effort } = baseline;
-    if answers.simulator.effective.scheduler != Scheduler::PacemakerDefault
-        || answers
+    let Baseline { plan, assessment, effort } = baseline;
+    if assessment.simulator.effective.scheduler != Scheduler::PacemakerDefault
+        || assessment
             .simulator
             .with_scheduler(mode)
-            .passes(&answers.cluster, answers.assumed_placement())
+            .passes(&assessment.cluster, assessment.assumed_placement())
         || !plan.schedulers().contains(&mode)
     {
         return Err(NoFix::NotFound);
     }
     let setting = mode_part(baseline, mode);
     let switched = Assessed::quick(plan, &setting.changes, effort)?;
-    let raised = raise_priorities(Baseline::new(switched.plan(), switched.answers(), effort))?;
+    let raised = raise_priorities(Baseline::new(switched.plan(), switched.assessment(), effort))?;
     // The priorities come first, because the strategy alone would leave a VM down.
     Action::new(baseline, vec![raised, setting])
 }
@@ -166,10 +166,10 @@ fn offered_modes(plan: &Plan) -> Vec<Scheduler> {
 
 /// Switches to the first scheduler mode that passes the restart check and is harmless to apply.
 fn switch_mode(baseline: Baseline) -> Result<Action, NoFix> {
-    let Baseline { plan, answers, .. } = baseline;
+    let Baseline { plan, assessment, .. } = baseline;
     let succeeds = |mode: &Scheduler| {
-        let simulator = answers.simulator.with_scheduler(*mode);
-        simulator.passes(&answers.cluster, answers.assumed_placement())
+        let simulator = assessment.simulator.with_scheduler(*mode);
+        simulator.passes(&assessment.cluster, assessment.assumed_placement())
     };
     for mode in offered_modes(plan).into_iter().filter(succeeds) {
         let action = set_mode(baseline, mode)?;
@@ -183,9 +183,12 @@ fn switch_mode(baseline: Baseline) -> Result<Action, NoFix> {
 /// The dynamic mode of Proxmox VE, on condition that the version has it. With a known version, it
 /// passes only where the static mode does.
 fn newer_mode(baseline: Baseline) -> Result<Action, NoFix> {
-    let (Baseline { plan, answers, .. }, mode) = (baseline, Scheduler::ProxmoxDynamic);
+    let (Baseline { plan, assessment, .. }, mode) = (baseline, Scheduler::ProxmoxDynamic);
     let passes = |mode| {
-        answers.simulator.with_scheduler(mode).passes(&answers.cluster, answers.assumed_placement())
+        assessment
+            .simulator
+            .with_scheduler(mode)
+            .passes(&assessment.cluster, assessment.assumed_placement())
     };
     if !plan.schedulers().contains(&mode)
         || plan.effective_version().is_some()
@@ -218,7 +221,7 @@ fn mode_part(baseline: Baseline, mode: Scheduler) -> Part {
 
 /// Adds the host restrictions and restart preferences that steer each VM to a suitable host.
 fn install_preferences(baseline: Baseline) -> Result<Action, NoFix> {
-    let Baseline { plan, answers, .. } = baseline;
+    let Baseline { plan, assessment, .. } = baseline;
     if !supports_preferences(plan.platform) {
         return Err(NoFix::NotFound);
     }
@@ -226,7 +229,7 @@ fn install_preferences(baseline: Baseline) -> Result<Action, NoFix> {
     if suggested.vm_count() == 0 || !suggested.unresolved.is_empty() {
         return Err(NoFix::NotFound);
     }
-    let mut restricted = record::preferences(plan, &answers.cluster, &suggested);
+    let mut restricted = record::preferences(plan, &assessment.cluster, &suggested);
     let pinned = restricted.split_off(suggested.restrictions.len());
     let mut parts = vec![
         Part::new(Fix::RestrictToDisks(restricted.len()), restricted),
@@ -234,18 +237,18 @@ fn install_preferences(baseline: Baseline) -> Result<Action, NoFix> {
     ];
     parts.retain(|part| !part.changes.is_empty());
     // Preferences work only in the placement that they were made for.
-    if answers.basis == Basis::Planned {
-        parts.splice(..0, Draft::new(plan).with(&[adoption(plan, answers)]).parts);
+    if assessment.basis == Basis::Planned {
+        parts.splice(..0, Draft::new(plan).with(&[adoption(plan, assessment)]).parts);
     }
     Action::new(baseline, parts)
 }
 
 /// Whether the cluster has DRS that is not fully automated, and some placement may have the capacity.
 pub(super) fn can_automate_drs(baseline: Baseline) -> bool {
-    let Baseline { plan, answers, .. } = baseline;
+    let Baseline { plan, assessment, .. } = baseline;
     plan.platform.is_same_product(PlatformId::Vsphere8)
-        && answers.cluster.after_failure != AfterFailure::Rearrange
-        && !matches!(answers.best_case.planned, Answer::Impossible(_))
+        && assessment.cluster.after_failure != AfterFailure::Rearrange
+        && !matches!(assessment.best_case.planned, Answer::Impossible(_))
 }
 
 /// The action that lets DRS rearrange the VMs after a failover.
@@ -261,12 +264,12 @@ pub(super) fn automate_drs(baseline: Baseline) -> Result<Action, NoFix> {
 /// Raises the priority of the VMs that are left down, so that they start while there is still capacity.
 /// After the first rounds, it raises all VMs that are at least as large.
 fn raise_priorities(baseline: Baseline) -> Result<Part, NoFix> {
-    let Baseline { plan, answers, effort } = baseline;
-    if !answers.simulator.gains_from_priorities() {
+    let Baseline { plan, assessment, effort } = baseline;
+    if !assessment.simulator.gains_from_priorities() {
         return Err(NoFix::NotFound);
     }
-    let cluster = &answers.cluster;
-    let mut finding = answers.simulator.check(cluster, answers.assumed_placement()).finding;
+    let cluster = &assessment.cluster;
+    let mut finding = assessment.simulator.check(cluster, assessment.assumed_placement()).finding;
     let mut raised = BTreeSet::new();
     for round in 0..SINGLE_VM_ROUNDS + SIZE_ROUNDS {
         let Some(&stranded) = finding.as_ref().and_then(|finding| finding.stranded.first()) else {
@@ -277,7 +280,8 @@ fn raise_priorities(baseline: Baseline) -> Result<Part, NoFix> {
         let peers = default_priority_from_size(baseline, size).into_iter();
         // In an even spread, any VM of that size may be in its place.
         let is_alike = |vm: &VmIndex| {
-            !answers.is_placement_known() && cluster.vms[*vm].to_restart[Dimension::Memory] == size
+            !assessment.is_placement_known()
+                && cluster.vms[*vm].to_restart[Dimension::Memory] == size
         };
         raised.extend(
             peers.filter(|vm| *vm == stranded || is_alike(vm) || round >= SINGLE_VM_ROUNDS),
@@ -287,10 +291,10 @@ fn raise_priorities(baseline: Baseline) -> Result<Part, NoFix> {
         }
         let (names, changes) = high_priority(plan, &raised);
         let result = Assessed::quick(plan, &changes, effort)?;
-        if result.answers().restart.state == RestartState::Pass {
+        if result.assessment().restart.state == RestartState::Pass {
             return Ok(Part::new(Fix::RaisePriority(names), changes));
         }
-        finding = result.answers().restart.finding.clone();
+        finding = result.assessment().restart.finding.clone();
     }
     Err(NoFix::NotFound)
 }
@@ -307,11 +311,11 @@ pub(super) fn raise_from_size(baseline: Baseline, size: i64) -> Result<Action, N
 pub(super) fn raise_restricted(baseline: Baseline, size: Option<i64>) -> Result<Action, NoFix> {
     let mut vms = default_priority_from_size(baseline, 0);
     vms.retain(|vm| {
-        let group = &baseline.plan.vms[baseline.answers.cluster.vms[*vm].group];
+        let group = &baseline.plan.vms[baseline.assessment.cluster.vms[*vm].group];
         group.anti_affinity.is_some() || !group.rules.is_empty()
     });
     vms.first()
-        .filter(|_| baseline.answers.simulator.gains_from_priorities())
+        .filter(|_| baseline.assessment.simulator.gains_from_priorities())
         .ok_or(NoFix::NotFound)?;
     vms.extend(size.into_iter().flat_map(|size| default_priority_from_size(baseline, size)));
     let (names, changes) = high_priority(baseline.plan, &vms);
@@ -320,7 +324,7 @@ pub(super) fn raise_restricted(baseline: Baseline, size: Option<i64>) -> Result<
 
 /// The protected VMs with at least this much memory that have the default priority.
 fn default_priority_from_size(baseline: Baseline, size: i64) -> BTreeSet<VmIndex> {
-    let vms = (0..).map(VmIndex).zip(&baseline.answers.cluster.vms);
+    let vms = (0..).map(VmIndex).zip(&baseline.assessment.cluster.vms);
     let selected = vms.filter(|(_, vm)| {
         vm.restarts
             && vm.to_restart[Dimension::Memory] >= size
@@ -344,10 +348,10 @@ fn high_priority(plan: &Plan, vms: &BTreeSet<VmIndex>) -> (Vec<String>, Vec<Chan
 /// Moves VMs to a placement that passes the restart check. A plan without a current placement
 /// adopts the proposed one.
 fn move_vms(baseline: Baseline, shared: Option<&SharedSearches>) -> Result<Action, NoFix> {
-    let Baseline { plan, answers, effort } = baseline;
-    let failures = answers.cluster.failures;
-    if answers.basis == Basis::Planned {
-        return Action::from_layout(baseline, &[adoption(plan, answers)]);
+    let Baseline { plan, assessment, effort } = baseline;
+    let failures = assessment.cluster.failures;
+    if assessment.basis == Basis::Planned {
+        return Action::from_layout(baseline, &[adoption(plan, assessment)]);
     }
     let relocation = match shared {
         Some(shared) => shared.relocation(plan, failures, effort),
@@ -358,12 +362,12 @@ fn move_vms(baseline: Baseline, shared: Option<&SharedSearches>) -> Result<Actio
 }
 
 /// The step that adopts the proposed placement of a plan without a current one.
-fn adoption(plan: &Plan, answers: &Answers) -> Fix {
+fn adoption(plan: &Plan, assessment: &Assessment) -> Fix {
     Fix::moving(
         plan,
         Relocation {
-            cluster: answers.cluster.clone(),
-            placement: answers.placement.clone(),
+            cluster: assessment.cluster.clone(),
+            placement: assessment.placement.clone(),
             moves: None,
         },
     )

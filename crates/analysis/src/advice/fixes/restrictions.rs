@@ -94,13 +94,15 @@ pub(super) fn close_all_gaps(baseline: Baseline, goal: Goal) -> Result<Action, N
 /// Provides one missing object if that lets every VM restart, and otherwise all of them if that helps.
 pub(super) fn close_gaps(baseline: Baseline, goal: Goal) -> Result<Action, NoFix> {
     let (groups, all) = (limited_groups(baseline.plan, goal), close_all_gaps(baseline, goal)?);
-    if !all.then.answers.placement_passes() {
-        return (!baseline.answers.access_gaps().is_empty()).then_some(all).ok_or(NoFix::NotFound);
+    if !all.then.assessment.placement_passes() {
+        return (!baseline.assessment.access_gaps().is_empty())
+            .then_some(all)
+            .ok_or(NoFix::NotFound);
     }
     let gaps = AccessGap::find(baseline.plan, groups);
     for gap in gaps.iter().filter(|_| gaps.len() > 1).take(MAX_SINGLE_GAPS) {
         let single = close(baseline, gap.groups())?;
-        if single.then.answers.placement_passes() {
+        if single.then.assessment.placement_passes() {
             return Ok(single);
         }
     }
@@ -110,6 +112,6 @@ pub(super) fn close_gaps(baseline: Baseline, goal: Goal) -> Result<Action, NoFix
 /// Lets the VMs of each rule with one VM per host stay down with their hosts.
 pub(super) fn leave_down(baseline: Baseline) -> Result<Action, NoFix> {
     let mut draft = Draft::new(baseline.plan);
-    draft.edit_vms(|plan| leave_separated_down(plan, baseline.plan, &baseline.answers.cluster));
+    draft.edit_vms(|plan| leave_separated_down(plan, baseline.plan, &baseline.assessment.cluster));
     Action::new(baseline, draft.parts)
 }

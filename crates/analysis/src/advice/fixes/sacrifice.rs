@@ -55,7 +55,7 @@ fn is_any_bound(plan: &Plan, names: &[String]) -> bool {
 
 /// Whether a protection is the first pool's own, or survives the loss of more drives.
 fn is_stronger(before: Baseline, protection: Protection) -> bool {
-    let pool = before.answers.ground.data.as_ref().and_then(|storage| storage.pools.first());
+    let pool = before.assessment.ground.data.as_ref().and_then(|storage| storage.pools.first());
     let current = pool.map_or(protection, |pool| pool.storage.protection);
     current == protection || spare_pieces(protection) > spare_pieces(current)
 }

@@ -11,7 +11,7 @@
 //! steps and moves come first, and are combined only if none is a solution. Settings, readiness
 //! remedies and purchases follow. Dropping rules is the last resort.
 
-use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::assess::{Assessment, Basis};
 use headroom_model::edit::names::single_hosts;
 use headroom_model::model::{FailureUnit, HostState, Plan, RuleKind};
 use headroom_model::settings::Effort;
@@ -70,10 +70,10 @@ pub(super) fn actions(
     unapplied: &UnappliedFixes,
     emit: &mut dyn FnMut(&Action),
 ) {
-    let target = current.answers.cluster.failures;
+    let target = current.assessment.cluster.failures;
     // Aim for an extra failure only if the cluster is proved not to survive it already.
     let fails_with_one_more =
-        current.answers.capacity_only().verdict_on(target.saturating_add(1)) == Verdict::Fails;
+        current.assessment.capacity_only().verdict_on(target.saturating_add(1)) == Verdict::Fails;
     let aims_higher = current.survives(target)
         && fails_with_one_more
         && current.summary.concerns().next().is_none();
@@ -172,7 +172,7 @@ impl StepSearch<'_> {
             return action;
         }
         let baseline = action.baseline(self.effort);
-        let next = if action.then.answers.cluster.disk_shortfall().is_some() {
+        let next = if action.then.assessment.cluster.disk_shortfall().is_some() {
             let mut draft = Draft::new(&action.then.plan);
             draft.edit(add_disk_space);
             Action::new(baseline, draft.parts)
@@ -189,7 +189,7 @@ impl StepSearch<'_> {
 
     fn record_if_better(&mut self, action: Action) {
         let action = self.with_disk_space(action);
-        let target = self.current.answers.cluster.failures;
+        let target = self.current.assessment.cluster.failures;
         let is_better = |failures| action.then.is_better_than(self.current, failures);
         if is_better(self.failures) || is_better(target) {
             self.record(action);
@@ -198,15 +198,15 @@ impl StepSearch<'_> {
 
     /// Tries each quorum, host and storage step alone, without moves or host purchases.
     fn try_single_steps(&mut self) {
-        let answers = &self.current.answers;
+        let assessment = &self.current.assessment;
         let quorum_steps =
             [witness_for_tie, witness_for_sites, supported_witness].map(|find| find(self.current));
         let host_step = return_to_service(self.plan);
-        let storage_steps = storage_survival_steps(self.plan, answers, self.failures);
+        let storage_steps = storage_survival_steps(self.plan, assessment, self.failures);
         for step in quorum_steps.into_iter().flatten().chain(host_step).chain(storage_steps) {
             self.offer(&[step]);
         }
-        self.offer(&protection_with_drives(self.plan, answers, answers.target()));
+        self.offer(&protection_with_drives(self.plan, assessment, assessment.target()));
         if self.current.lacks.contains(&Deficiency::DiskSpace) {
             self.offer(&disk_space_steps(self.plan, None));
         }
@@ -214,8 +214,8 @@ impl StepSearch<'_> {
 
     /// Tries moves that separate service nodes, fix rule violations or survive the failures.
     fn try_moves(&mut self) {
-        let (cluster, effort) = (&self.current.answers.cluster, self.effort);
-        let mut steps = Vec::from_iter(separate_service_nodes(self.plan, &self.current.answers));
+        let (cluster, effort) = (&self.current.assessment.cluster, self.effort);
+        let mut steps = Vec::from_iter(separate_service_nodes(self.plan, &self.current.assessment));
         if !self.current.survives(self.failures) {
             steps.extend(self.moves_for(self.failures));
         }
@@ -245,13 +245,13 @@ impl StepSearch<'_> {
     }
 
     fn baseline(&self) -> Baseline<'_> {
-        Baseline::new(self.plan, &self.current.answers, self.effort)
+        Baseline::new(self.plan, &self.current.assessment, self.effort)
     }
 
     /// Tries steps in combination, because quorum, storage and capacity may all need a fix.
     fn try_combinations(&mut self) {
-        let answers = &self.current.answers;
-        let mut steps = quorum_and_storage_steps(self.plan, answers, self.failures);
+        let assessment = &self.current.assessment;
+        let mut steps = quorum_and_storage_steps(self.plan, assessment, self.failures);
         self.offer_with_moves(&steps);
         if let Some(host_step) = return_to_service(self.plan) {
             steps.push(host_step);
@@ -274,13 +274,13 @@ impl StepSearch<'_> {
 
     /// Tries to drop the rules that block a placement, as a last resort.
     fn try_dropping_rules(&mut self) {
-        let answers = &self.current.answers;
-        for blame in [&answers.blame_for_loss, &answers.best_case.blocking_rules] {
+        let assessment = &self.current.assessment;
+        for blame in [&assessment.blame_for_loss, &assessment.best_case.blocking_rules] {
             let removals: Vec<Fix> = blame.rules.iter().cloned().map(Fix::Lift).collect();
             // Drop the rules one at a time, unless only dropping all of them helps.
             let size = if blame.together { removals.len() } else { 1 };
             for removed in removals.chunks(size.max(1)) {
-                let health_steps = quorum_and_storage_steps(self.plan, answers, self.failures);
+                let health_steps = quorum_and_storage_steps(self.plan, assessment, self.failures);
                 let mut steps: Vec<Fix> =
                     health_steps.into_iter().chain(removed.iter().cloned()).collect();
                 if let Some(action) =
@@ -319,7 +319,7 @@ impl StepSearch<'_> {
     /// of them, and otherwise one for each.
     fn try_service_rules(&mut self) {
         // A rule alone does not separate nodes that already share a host.
-        if self.current.answers.basis == Basis::Given
+        if self.current.assessment.basis == Basis::Given
             && self.current.fails_readiness(SEPARATION_CHECK)
         {
             return;
@@ -357,7 +357,7 @@ impl StepSearch<'_> {
     /// Tries quorum and storage steps, purchases and moves that let any site fail. Applies if a
     /// readiness check requires that, but the plan's target does not.
     fn try_site_tolerance(&mut self) {
-        let (current, effort) = (&self.current.answers, self.effort);
+        let (current, effort) = (&self.current.assessment, self.effort);
         let is_fixed =
             self.actions.iter().any(|action| !action.then.fails_readiness(SITE_FAILURE_CHECK));
         let is_target = current.cluster.failure_unit == FailureUnit::Site;
@@ -366,13 +366,13 @@ impl StepSearch<'_> {
         if !self.current.fails_readiness(SITE_FAILURE_CHECK) || is_fixed || is_target || is_large {
             return;
         }
-        let Some(answers) = current.with_site_failures(self.plan, Effort::INTERACTIVE) else {
+        let Some(assessment) = current.with_site_failures(self.plan, Effort::INTERACTIVE) else {
             return;
         };
         let mut plan = self.plan.clone();
         plan.policy.failure_unit = Some(FailureUnit::Site);
         // From here on, the target is the failure of one site.
-        let mut steps = steps_before_purchase(&plan, &answers, 1, None);
+        let mut steps = steps_before_purchase(&plan, &assessment, 1, None);
         plan = plan_after(&plan, &steps);
         let Some(purchases) = purchases_by_class(&plan, 1, effort) else {
             return;
@@ -406,11 +406,11 @@ impl StepSearch<'_> {
     /// relocating the witness or data copies.
     fn try_purchases(&mut self) {
         self.try_purchase_after(Vec::new(), self.failures);
-        let answers = &self.current.answers;
+        let assessment = &self.current.assessment;
         let returning: Vec<Fix> = return_to_service(self.plan).into_iter().collect();
-        let sites_fail = answers.cluster.failure_unit == FailureUnit::Site;
+        let sites_fail = assessment.cluster.failure_unit == FailureUnit::Site;
         let quorum_step = sites_fail.then(|| witness_for_sites(self.current)).flatten();
-        let health_steps = steps_before_purchase(self.plan, answers, self.failures, quorum_step);
+        let health_steps = steps_before_purchase(self.plan, assessment, self.failures, quorum_step);
         let both = match (returning.is_empty(), health_steps.is_empty()) {
             (false, false) => [&returning[..], &health_steps[..]].concat(),
             _ => Vec::new(),
@@ -424,7 +424,7 @@ impl StepSearch<'_> {
 
     /// Proposes storage or hosts for the month in which growth fills the cluster.
     fn try_growth_purchases(&mut self) {
-        let target = self.current.answers.cluster.failures;
+        let target = self.current.assessment.cluster.failures;
         let rate = self.plan.growth_per_month.filter(|_| self.current.survives(target));
         let forecast = || match self.shared {
             Some(shared) => budget::trial(|| shared.growth(self.plan, self.effort)),
@@ -450,7 +450,7 @@ impl StepSearch<'_> {
         let covers_growth = |action: &Action| {
             let changes = [Change::Grow { months: month }];
             Assessed::quick(&action.then.plan, &changes, self.effort).is_ok_and(|grown| {
-                self.baseline().rejection(&changes, grown.plan(), grown.answers()).is_none()
+                self.baseline().rejection(&changes, grown.plan(), grown.assessment()).is_none()
             })
         };
         let sufficient = candidates
@@ -490,7 +490,7 @@ impl StepSearch<'_> {
         };
         let after = &action.then;
         if !after.survives(failures) {
-            steps.extend(quorum_and_storage_steps(&action.then.plan, &after.answers, failures));
+            steps.extend(quorum_and_storage_steps(&action.then.plan, &after.assessment, failures));
             steps.extend(move_step(&plan_after(self.plan, &steps), failures, self.effort));
         }
         // Without added steps, the evaluation above still applies.
@@ -504,7 +504,7 @@ impl StepSearch<'_> {
     /// A purchase combined with stronger storage protection, for when no number of hosts is enough
     /// with the current protection.
     fn purchase_with_protection(&self, failures: u32) -> Option<Vec<Fix>> {
-        let quorum_and_storage = &self.current.answers.ground;
+        let quorum_and_storage = &self.current.assessment.ground;
         let is_lost = quorum_and_storage.after(failures).data == Health::Lost;
         let storage = quorum_and_storage.data.as_ref().filter(|_| is_lost)?;
         let pool = storage.weakest(failures).filter(|pool| !pool.is_external())?;
@@ -516,26 +516,30 @@ impl StepSearch<'_> {
 }
 
 /// Steps that may let quorum and storage survive these failures without additional hosts.
-pub(super) fn quorum_and_storage_steps(plan: &Plan, answers: &Answers, failures: u32) -> Vec<Fix> {
-    let quorum_step = match answers.ground.after(failures).votes {
+pub(super) fn quorum_and_storage_steps(
+    plan: &Plan,
+    assessment: &Assessment,
+    failures: u32,
+) -> Vec<Fix> {
+    let quorum_step = match assessment.ground.after(failures).votes {
         Health::Kept => None,
-        _ => witness_for_quorum(&answers.ground.quorum),
+        _ => witness_for_quorum(&assessment.ground.quorum),
     };
-    quorum_step.into_iter().chain(storage_survival_steps(plan, answers, failures)).collect()
+    quorum_step.into_iter().chain(storage_survival_steps(plan, assessment, failures)).collect()
 }
 
 /// Like [`quorum_and_storage_steps`], but includes steps that help only with additional hosts. A
 /// given `quorum_step` takes precedence.
 fn steps_before_purchase(
     plan: &Plan,
-    answers: &Answers,
+    assessment: &Assessment,
     failures: u32,
     quorum_step: Option<Fix>,
 ) -> Vec<Fix> {
-    let needs_quorum_fix = answers.ground.after(failures).votes != Health::Kept;
+    let needs_quorum_fix = assessment.ground.after(failures).votes != Health::Kept;
     let quorum_step = quorum_step
-        .or_else(|| witness_for_more_hosts(&answers.ground.quorum).filter(|_| needs_quorum_fix));
-    let storage_steps = storage_survival_steps(plan, answers, failures);
+        .or_else(|| witness_for_more_hosts(&assessment.ground.quorum).filter(|_| needs_quorum_fix));
+    let storage_steps = storage_survival_steps(plan, assessment, failures);
     quorum_step.into_iter().chain(storage_steps).collect()
 }
 
@@ -554,10 +558,10 @@ fn move_step(plan: &Plan, failures: u32, effort: Effort) -> Option<Fix> {
 }
 
 /// The moves after which each service keeps enough nodes, whichever host fails.
-fn separate_service_nodes(plan: &Plan, answers: &Answers) -> Option<Fix> {
-    let placement = spread_nodes(plan, answers)?;
-    let moves = moves_towards(&answers.cluster, &placement, &answers.migration);
-    Some(Fix::moving(plan, Relocation { cluster: answers.cluster.clone(), placement, moves }))
+fn separate_service_nodes(plan: &Plan, assessment: &Assessment) -> Option<Fix> {
+    let placement = spread_nodes(plan, assessment)?;
+    let moves = moves_towards(&assessment.cluster, &placement, &assessment.migration);
+    Some(Fix::moving(plan, Relocation { cluster: assessment.cluster.clone(), placement, moves }))
 }
 
 /// Searches for the [`purchase_options`] that survive these failures.

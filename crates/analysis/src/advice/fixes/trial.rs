@@ -6,7 +6,7 @@
 
 use std::iter::{once, once_with};
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::cpu::lacks_cores;
 use headroom_assess::assess::checks::{CheckState, SummaryStatus};
 use headroom_model::model::{AfterFailure, CheckKind, Plan, Scheduler};
@@ -80,12 +80,12 @@ impl Trial<'_> {
         };
         let mut parts = vec![bought];
         let mut tested = assess(&parts)?;
-        if !passes_totals(&tested.plan, &tested.answers) {
-            parts.extend(free_repairs(Baseline::new(&tested.plan, &tested.answers, effort))?);
-            tested = assess(&parts).filter(|next| passes_totals(&next.plan, &next.answers))?;
+        if !passes_totals(&tested.plan, &tested.assessment) {
+            parts.extend(free_repairs(Baseline::new(&tested.plan, &tested.assessment, effort))?);
+            tested = assess(&parts).filter(|next| passes_totals(&next.plan, &next.assessment))?;
         }
-        let equipped = Baseline::new(&tested.plan, &tested.answers, effort);
-        let next = if passes(equipped.plan, equipped.answers) {
+        let equipped = Baseline::new(&tested.plan, &tested.assessment, effort);
+        let next = if passes(equipped.plan, equipped.assessment) {
             self.unapplied.check(Action::new(baseline, parts))?
         } else {
             let setting = (allowed >= Allowed::Settings).then(|| passing_setting(equipped));
@@ -95,7 +95,7 @@ impl Trial<'_> {
             setting.flatten().or_else(placement)?.preceded_by(baseline, parts)
         };
         let action = start.followed_by(next);
-        passes(&action.then.plan, &action.then.answers).then(|| self.confirmed(action))
+        passes(&action.then.plan, &action.then.assessment).then(|| self.confirmed(action))
     }
 
     /// Adds a setting that gives a purchase much more headroom, or its first VM.
@@ -117,7 +117,7 @@ impl Trial<'_> {
         if action.then.summary.status == SummaryStatus::NotSafe {
             let mut draft = Draft::new(&action.then.plan);
             remove_obstacles(&mut draft, &action.then, Goal::All);
-            if lacks_disk_space(&action.then.answers) {
+            if lacks_disk_space(&action.then.assessment) {
                 let steps = disk_space_steps(draft.plan(), None);
                 draft = draft.with(&steps);
             }
@@ -135,11 +135,11 @@ impl Trial<'_> {
         }
         let parts = unknowns(&action);
         action = self.extended(action, parts);
-        let (answers, mut draft) = (&action.then.answers, Draft::new(&action.then.plan));
-        draft.edit(|plan| assume_enough_cpu(plan, &answers.cluster));
+        let (assessment, mut draft) = (&action.then.assessment, Draft::new(&action.then.plan));
+        draft.edit(|plan| assume_enough_cpu(plan, &assessment.cluster));
         let mut parts = draft.parts;
         if action.then.summary.state(CheckKind::Storage) == CheckState::Unconfirmed {
-            parts.extend(add_monitors(&action.then.plan, answers, answers.target()));
+            parts.extend(add_monitors(&action.then.plan, assessment, assessment.target()));
         }
         self.extended(action, parts)
     }
@@ -167,7 +167,7 @@ fn is_setting(fix: &Fix) -> bool {
 /// The free steps that may let quorum and storage survive. `None` if there are none.
 fn free_repairs(baseline: Baseline) -> Option<Vec<Part>> {
     let mut steps =
-        quorum_and_storage_steps(baseline.plan, baseline.answers, baseline.answers.target());
+        quorum_and_storage_steps(baseline.plan, baseline.assessment, baseline.assessment.target());
     steps.retain(|step| sacrifice::of_fix(baseline, step).is_none());
     (!steps.is_empty()).then(|| Draft::new(baseline.plan).with(&steps).parts)
 }
@@ -184,7 +184,8 @@ fn passing_setting(baseline: Baseline) -> Option<Action> {
     };
     let others = Method::SETTINGS.iter().map(|method| method.fix(baseline, None).ok());
     // Pacemaker's default strategy gains nothing from priorities.
-    let is_default = baseline.answers.simulator.effective.scheduler == Scheduler::PacemakerDefault;
+    let is_default =
+        baseline.assessment.simulator.effective.scheduler == Scheduler::PacemakerDefault;
     let with_mode = once_with(|| {
         let has_rules =
             baseline.plan.vms.iter().any(|vm| vm.anti_affinity.is_some() || !vm.rules.is_empty());
@@ -192,12 +193,12 @@ fn passing_setting(baseline: Baseline) -> Option<Action> {
             .then(|| restart::set_mode(baseline, Scheduler::PacemakerBalanced))?
             .ok()?;
         let mut raised = for_rules(mode.baseline(baseline.effort));
-        let found = raised.find(|fix| passes(&fix.then.plan, &fix.then.answers))?;
+        let found = raised.find(|fix| passes(&fix.then.plan, &fix.then.assessment))?;
         Some(mode.followed_by(found)).filter(|fix| fix.rejection(baseline).is_none())
     });
     let restricted = for_rules(baseline).map(Some).chain(with_mode);
     // A check that ran out of steps names no VM to raise.
-    let is_undecided = baseline.answers.restart.finding.is_none();
+    let is_undecided = baseline.assessment.restart.finding.is_none();
     let sizes = more_vms::largest_sizes(baseline).into_iter().filter(|_| is_undecided);
     let by_size = sizes.map(|size| {
         restart::raise_from_size(baseline, size)
@@ -208,7 +209,7 @@ fn passing_setting(baseline: Baseline) -> Option<Action> {
         others.chain(restricted).chain(by_size).chain(once_with(automate_drs)).flatten();
     // This strategy packs the VMs onto the fewest hosts, which nobody buys hardware for.
     let packs = Fix::SetScheduler(Scheduler::PacemakerMinimal);
-    settings.find(|fix| !fix.includes(&packs) && passes(&fix.then.plan, &fix.then.answers))
+    settings.find(|fix| !fix.includes(&packs) && passes(&fix.then.plan, &fix.then.assessment))
 }
 
 /// The actions that raise the priority of the VMs of rules, alone and with the largest VMs.
@@ -221,21 +222,21 @@ fn for_rules(baseline: Baseline) -> impl Iterator<Item = Action> {
 /// Whether a plan [`passes`] with no change.
 pub(super) fn passes_as_it_is(plan: &Plan, effort: Effort) -> bool {
     let result = Assessed::quick(plan, &[], effort.to_decide(plan));
-    result.is_ok_and(|result| passes(plan, result.answers()))
+    result.is_ok_and(|result| passes(plan, result.assessment()))
 }
 
 /// The free fix with which a plan passes, or `Some(None)` if it needs none. Only a VM that needs its
 /// own host may stay down.
 pub(super) fn with_free_fix(plan: &Plan, effort: Effort) -> Option<Option<Action>> {
-    let answers = assess_current(plan, effort).ok()?;
-    if passes(plan, &answers) {
+    let assessment = assess_current(plan, effort).ok()?;
+    if passes(plan, &assessment) {
         return Some(None);
     }
-    let found = Recovery::first(plan, &answers, effort);
+    let found = Recovery::first(plan, &assessment, effort);
     found
         .action
         .or(found.free_steps)
-        .filter(|fix| passes(&fix.then.plan, &fix.then.answers))
+        .filter(|fix| passes(&fix.then.plan, &fix.then.assessment))
         .map(Some)
 }
 
@@ -247,53 +248,53 @@ pub(super) fn fits_by_sum(cluster: &Cluster) -> bool {
 
 /// Whether one more typical VM fits. While a check is unconfirmed, only the memory sum can show that.
 pub(super) fn leaves_room(action: &Action) -> bool {
-    action.headroom().map_or_else(|| has_spare_memory(&action.then.answers), |vms| vms > 0)
+    action.headroom().map_or_else(|| has_spare_memory(&action.then.assessment), |vms| vms > 0)
 }
 
 /// Whether the memory sum suffices for one more typical VM.
-pub(super) fn has_spare_memory(answers: &Answers) -> bool {
-    let (sum, cluster) = (MemorySum::new(answers), &answers.cluster);
+pub(super) fn has_spare_memory(assessment: &Assessment) -> bool {
+    let (sum, cluster) = (MemorySum::new(assessment), &assessment.cluster);
     let probe = cluster.kind(cluster.probe).running.demand[Dimension::Memory].max(0) as u64;
     sum.needed().kib().saturating_add(probe) <= sum.remaining().kib()
 }
 
 /// Whether a plan needs no more memory or hosts.
-pub(crate) fn passes(plan: &Plan, answers: &Answers) -> bool {
-    restarts_all(answers) && passes_totals(plan, answers)
+pub(crate) fn passes(plan: &Plan, assessment: &Assessment) -> bool {
+    restarts_all(assessment) && passes_totals(plan, assessment)
 }
 
 /// Whether the capacity and restart checks are acceptable.
-fn restarts_all(answers: &Answers) -> bool {
-    let summary = answers.summary();
+fn restarts_all(assessment: &Assessment) -> bool {
+    let summary = assessment.summary();
     [CheckKind::Capacity, CheckKind::Restart].map(|check| summary.state(check).is_acceptable())
         == [true; 2]
 }
 
 /// The checks that do not depend on the placement.
-pub(super) fn passes_totals(plan: &Plan, answers: &Answers) -> bool {
-    let summary = answers.summary();
+pub(super) fn passes_totals(plan: &Plan, assessment: &Assessment) -> bool {
+    let summary = assessment.summary();
     let fails = |check| summary.state(check) == CheckState::Fail;
     let lacks_copies = plan.storage_kind().is_on_hosts()
         && fails(CheckKind::Storage)
-        && !lacks_disk_space(answers);
+        && !lacks_disk_space(assessment);
     !fails(CheckKind::Cpu)
-        && !lacks_cores(plan, &answers.cluster)
-        && answers.cluster.exceeded_limit().is_none()
+        && !lacks_cores(plan, &assessment.cluster)
+        && assessment.cluster.exceeded_limit().is_none()
         && !fails(CheckKind::Quorum)
         && !lacks_copies
 }
 
-pub(crate) fn lacks_disk_space(answers: &Answers) -> bool {
-    let mut pools = answers.ground.data.iter().flat_map(|storage| &storage.pools);
-    answers.cluster.disk_shortfall().is_some()
+pub(crate) fn lacks_disk_space(assessment: &Assessment) -> bool {
+    let mut pools = assessment.ground.data.iter().flat_map(|storage| &storage.pools);
+    assessment.cluster.disk_shortfall().is_some()
         || pools.any(|pool| pool.max_capacity().is_some_and(|space| pool.storage.used > space))
 }
 
 /// Whether more memory or cores can help after these repairs.
 pub(super) fn lacks_hardware(start: &Action) -> bool {
-    let answers = &start.then.answers;
+    let assessment = &start.then.assessment;
     // If the scheduler picks a host without the VM's disks, only a rule fixes that reliably.
-    let is_misplaced = fits_by_sum(&answers.cluster)
-        && answers.restart.finding.iter().any(|finding| !finding.misplaced.is_empty());
-    !restarts_all(answers) && !is_misplaced || lacks_cores(&start.then.plan, &answers.cluster)
+    let is_misplaced = fits_by_sum(&assessment.cluster)
+        && assessment.restart.finding.iter().any(|finding| !finding.misplaced.is_empty());
+    !restarts_all(assessment) && !is_misplaced || lacks_cores(&start.then.plan, &assessment.cluster)
 }

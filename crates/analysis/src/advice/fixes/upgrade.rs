@@ -8,7 +8,7 @@
 
 use std::collections::BTreeMap;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::edit::reserve::derived_reserve;
 use headroom_model::model::{HostGroup, Plan};
@@ -49,8 +49,8 @@ impl Upgrade {
         (self.total(), self.hosts.len())
     }
 
-    fn fix(&self, answers: &Answers) -> Fix {
-        let cluster = &answers.cluster;
+    fn fix(&self, assessment: &Assessment) -> Fix {
+        let cluster = &assessment.cluster;
         if self.hosts.len() == cluster.hosts_in_service().count() {
             return Fix::AddMemory(self.added);
         }
@@ -62,12 +62,12 @@ impl Upgrade {
     /// The upgraded plan, and the part of an action that leads to it.
     pub(super) fn part(&self, baseline: Baseline) -> Result<(Plan, Part), NoFix> {
         let (plan, changes) = self.apply(baseline)?;
-        Ok((plan, Part::new(self.fix(baseline.answers), changes)))
+        Ok((plan, Part::new(self.fix(baseline.assessment), changes)))
     }
 
     /// The upgrade of an action for the baseline.
     pub(super) fn from_fix(baseline: Baseline, fix: &Fix) -> Option<Upgrade> {
-        let ((added, names), cluster) = (fix.added_memory()?, &baseline.answers.cluster);
+        let ((added, names), cluster) = (fix.added_memory()?, &baseline.assessment.cluster);
         let is_named =
             |host: &HostIndex| names.is_none_or(|names| names.contains(&cluster.host_name(*host)));
         Some(Upgrade { added, hosts: cluster.hosts_in_service().filter(is_named).collect() })
@@ -91,7 +91,7 @@ impl Upgrade {
 
     /// The upgraded plan, and the changes that lead to it. They split a group that is upgraded in part.
     fn apply(&self, baseline: Baseline) -> Result<(Plan, Vec<Change>), NoFix> {
-        let (plan, cluster) = (baseline.plan, &baseline.answers.cluster);
+        let (plan, cluster) = (baseline.plan, &baseline.assessment.cluster);
         let group = |host: &HostIndex| cluster.host(*host).group;
         let mut changes = Vec::new();
         for host in cluster.host_indices().filter(|host| self.hosts.contains(host)) {
@@ -130,7 +130,7 @@ pub(super) fn is_same_size(memory: Memory, other: Memory) -> bool {
 /// size, because a failure is assumed to take the largest.
 pub(super) fn by_size(baseline: Baseline) -> Vec<Upgrade> {
     let memory = |host: &HostIndex| installed(baseline, *host);
-    let mut hosts = Vec::from_iter(baseline.answers.cluster.hosts_in_service());
+    let mut hosts = Vec::from_iter(baseline.assessment.cluster.hosts_in_service());
     sort_by_key(&mut hosts, memory);
     let (mut upgrades, mut count) = (Vec::new(), 0);
     for size in hosts.chunk_by(|host, next| is_same_size(memory(host), memory(next))) {
@@ -180,7 +180,7 @@ pub(super) fn least(
 }
 
 fn installed(baseline: Baseline, host: HostIndex) -> Memory {
-    baseline.plan.hosts[baseline.answers.cluster.host(host).group].memory
+    baseline.plan.hosts[baseline.assessment.cluster.host(host).group].memory
 }
 
 fn median_size(baseline: Baseline, hosts: &[HostIndex]) -> Memory {
@@ -208,7 +208,7 @@ fn amounts(baseline: Baseline, hosts: &[HostIndex]) -> Vec<Memory> {
 /// Whether a total is several times the shortfall, although it needs no more than the smallest amount for
 /// each host, and smaller amounts exist.
 pub(super) fn is_rounded_up(baseline: Baseline, total: Memory, shortfall: Memory) -> bool {
-    let hosts = baseline.answers.cluster.hosts_in_service().collect::<Vec<_>>();
+    let hosts = baseline.assessment.cluster.hosts_in_service().collect::<Vec<_>>();
     let smallest = amounts(baseline, &hosts).first().copied();
     smallest.is_some_and(|smallest| {
         smallest > Memory::from_gib(AMOUNTS_GIB[0])
@@ -225,7 +225,7 @@ fn size_gib(baseline: Baseline, host: HostIndex) -> i64 {
 /// largest, which serves a large VM. Fault domains take turns. Among equal hosts, the overloaded
 /// come first, and then those with the most free memory.
 fn host_orders(baseline: Baseline) -> [Vec<HostIndex>; 2] {
-    let cluster = &baseline.answers.cluster;
+    let cluster = &baseline.assessment.cluster;
     let mut free =
         Vec::from_iter(cluster.hosts.iter().map(|host| host.capacity[Dimension::Memory]));
     for unit in cluster.unit_indices() {
@@ -257,12 +257,12 @@ fn neighbors(
     upgrade: &Upgrade,
     may_move: bool,
 ) -> Vec<Upgrade> {
-    let cluster = &baseline.answers.cluster;
+    let cluster = &baseline.assessment.cluster;
     let smaller = amounts.iter().rfind(|added| **added < upgrade.added);
     let mut found =
         Vec::from_iter(smaller.map(|added| Upgrade { added: *added, ..upgrade.clone() }));
     let are_distinct = !may_move
-        && baseline.answers.is_placement_known()
+        && baseline.assessment.is_placement_known()
         && upgrade.hosts.len() <= MAX_DISTINCT_HOSTS;
     let mut classes = Vec::new();
     for host in upgrade.hosts.iter().rev().filter(|_| upgrade.hosts.len() > 1) {

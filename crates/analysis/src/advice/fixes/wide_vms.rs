@@ -23,7 +23,7 @@ pub(super) struct WideVms {
 
 impl WideVms {
     pub(super) fn find(baseline: Baseline) -> Option<WideVms> {
-        let cluster = &baseline.answers.cluster;
+        let cluster = &baseline.assessment.cluster;
         let most_vcpus = |host: &_| cluster.host(*host).most_vcpus;
         let units = cluster.failure_units.iter();
         let mut limits =
@@ -45,7 +45,7 @@ impl WideVms {
 pub(super) fn reduction(trial: Trial, start: &Action) -> Option<Action> {
     let baseline = start.baseline(trial.baseline.effort);
     let wide = WideVms::find(baseline)?;
-    let vms = wide.vms.iter().map(|vm| baseline.answers.cluster.vm_name(*vm)).collect();
+    let vms = wide.vms.iter().map(|vm| baseline.assessment.cluster.vm_name(*vm)).collect();
     let fix = Fix::ReduceVcpus { vms, vcpus: wide.limit };
     let part = Part::new(fix, record::settings(baseline.plan, &wide.reduced));
     Some(trial.finished(trial.passing(start, part, Allowed::Placement)?))

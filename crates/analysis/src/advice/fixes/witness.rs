@@ -22,11 +22,11 @@ pub(super) fn witness_for_sites(evaluation: &PlanEvaluation) -> Option<Fix> {
     let fails_site_check = deficiencies.any(
         |deficiency| matches!(deficiency, Deficiency::Danger { code, .. } if code.starts_with('L')),
     );
-    let quorum = &evaluation.answers.ground.quorum;
+    let quorum = &evaluation.assessment.ground.quorum;
     let kind = quorum.recommended_witness();
     if !fails_site_check {
         None
-    } else if evaluation.answers.cluster.voters.has_witness() {
+    } else if evaluation.assessment.cluster.voters.has_witness() {
         Some(Fix::ThirdPlace)
     } else {
         (kind != Witness::None).then_some(Fix::Witness { kind, is_elsewhere: true })
@@ -54,7 +54,7 @@ pub(super) fn witness_for_more_hosts(quorum: &Quorum) -> Option<Fix> {
 
 /// Like [`witness_for_quorum`], but also proposes a witness that only breaks a tie.
 pub(super) fn witness_for_tie(evaluation: &PlanEvaluation) -> Option<Fix> {
-    let quorum = &evaluation.answers.ground.quorum;
+    let quorum = &evaluation.assessment.ground.quorum;
     let kind = Some(quorum.recommended_witness())
         .filter(|kind| can_tie(evaluation) && *kind != Witness::None);
     witness_for_quorum(quorum).or_else(|| kind.map(|kind| add_witness(quorum, kind)))
@@ -62,9 +62,9 @@ pub(super) fn witness_for_tie(evaluation: &PlanEvaluation) -> Option<Fix> {
 
 /// The platform's own witness, if quorum depends on one that it does not support.
 pub(super) fn supported_witness(evaluation: &PlanEvaluation) -> Option<Fix> {
-    let quorum = &evaluation.answers.ground.quorum;
+    let quorum = &evaluation.assessment.ground.quorum;
     let kind = quorum.recommended_witness();
-    let is_needed = evaluation.answers.findings.has_warning(code::UNSUPPORTED_WITNESS)
+    let is_needed = evaluation.assessment.findings.has_warning(code::UNSUPPORTED_WITNESS)
         && evaluation.summary.state(CheckKind::Quorum) == CheckState::Unconfirmed;
     (is_needed && kind != Witness::None).then(|| add_witness(quorum, kind))
 }

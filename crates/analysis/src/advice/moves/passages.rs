@@ -1,6 +1,6 @@
 //! The method of each VM in a list of moves. Text and scripts read it, and decide nothing again.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::migration::passage::{Passage, passage};
 use headroom_assess::migration::schedule::Step;
 use headroom_model::model::Plan;
@@ -26,16 +26,16 @@ impl Passages {
     /// A VM that has a step among the `scheduled` ones keeps the method of that step.
     pub(crate) fn new(
         plan: &Plan,
-        answers: &Answers,
+        assessment: &Assessment,
         moves: &Moves,
         scheduled: &[Step],
     ) -> Passages {
-        let cluster = &answers.cluster;
+        let cluster = &assessment.cluster;
         let mut by_unit = vec![Vec::new(); cluster.units.len()];
         for &Move { unit, from, to, .. } in moves.steps.iter().chain(&moves.stuck) {
             let mut vms = Vec::new();
             for &vm in &cluster.unit(unit).vms {
-                let mut passage = passage(plan, cluster, &answers.migration, (vm, from, to));
+                let mut passage = passage(plan, cluster, &assessment.migration, (vm, from, to));
                 if let Some(step) = scheduled.iter().find(|step| step.vm == vm && step.to == to) {
                     passage.kind = step.way;
                 }

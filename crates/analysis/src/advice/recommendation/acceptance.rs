@@ -1,6 +1,6 @@
 //! The rule for what Headroom may recommend.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::{Check, CheckState, Summary, SummaryStatus};
 use headroom_assess::assess::memory_target::exceeded_target;
 use headroom_assess::migration::timeout;
@@ -27,10 +27,10 @@ pub enum Rejection {
 
 /// The reason not to recommend the changes that lead from `before` to `plan`, whose assessment is `after`.
 pub(super) fn rejection(
-    before: &Answers,
+    before: &Assessment,
     changes: &[Change],
     plan: &Plan,
-    after: &Answers,
+    after: &Assessment,
 ) -> Option<Rejection> {
     let adds_vms = after.cluster.vms.len() > before.cluster.vms.len();
     let is_too_full = !after.has_disk_space() && (adds_vms || before.has_disk_space())
@@ -70,7 +70,7 @@ pub fn worsened<'a>(before: &Summary, after: &'a Summary) -> Option<&'a Check> {
 }
 
 /// Whether a cluster misses its target by more. New VMs must not add a failing scenario either.
-fn tolerates_less(before: &Answers, after: &Answers, adds_vms: bool) -> bool {
+fn tolerates_less(before: &Assessment, after: &Assessment, adds_vms: bool) -> bool {
     for (old, new) in before.capacity_only().levels.iter().zip(after.capacity_only().levels) {
         if old.failures != new.failures || old.failures > before.cluster.failures {
             break;
@@ -85,7 +85,7 @@ fn tolerates_less(before: &Answers, after: &Answers, adds_vms: bool) -> bool {
 }
 
 /// Whether the cluster manager may interrupt a VM, overcommit a host, or undo a placement as soon as the changes are made.
-fn disturbs_vms(changes: &[Change], plan: &Plan, after: &Answers) -> bool {
+fn disturbs_vms(changes: &[Change], plan: &Plan, after: &Assessment) -> bool {
     let has_unstable_clones = plan
         .pacemaker_configuration()
         .is_some_and(|configuration| configuration.unstable_clones().next().is_some());

@@ -2,7 +2,7 @@
 
 use headroom_assess::assess::checks::Summary;
 use headroom_assess::assess::{
-    Answers, assess, assess_checks, assess_checks_knowing, assess_knowing,
+    Assessment, assess, assess_checks, assess_checks_knowing, assess_knowing,
 };
 use headroom_assess::scheduler::CheckedPlacement;
 use headroom_model::base::code;
@@ -20,7 +20,7 @@ pub struct Assessed {
     /// The plan after the changes.
     pub plan: Plan,
     /// Its assessment.
-    pub answers: Answers,
+    pub assessment: Assessment,
     /// Its verdict.
     pub summary: Summary,
 }
@@ -58,28 +58,28 @@ impl Assessed {
     /// The full verdict for a plan that specifies the placement and the scheduler of this result.
     pub(crate) fn completed(&self, plan: &Plan, effort: Effort) -> Result<Assessed, Problem> {
         Assessed::with(
-            &|plan| assess_knowing(plan, effort, &[self.answers.checked_placement()]),
+            &|plan| assess_knowing(plan, effort, &[self.assessment.checked_placement()]),
             plan,
             &[],
         )
     }
 
     pub(super) fn with(
-        assess: &dyn Fn(&Plan) -> Result<Answers, Vec<Problem>>,
+        assess: &dyn Fn(&Plan) -> Result<Assessment, Vec<Problem>>,
         plan: &Plan,
         changes: &[Change],
     ) -> Result<Assessed, Problem> {
         let plan = EditedPlan::new(plan.clone(), changes)?.finish();
-        let answers = budget::trial(|| assess(&plan)).map_err(first_error)?;
-        Ok(Assessed { summary: answers.summary(), plan, answers })
+        let assessment = budget::trial(|| assess(&plan)).map_err(first_error)?;
+        Ok(Assessed { summary: assessment.summary(), plan, assessment })
     }
 
     pub(crate) fn plan(&self) -> &Plan {
         &self.plan
     }
 
-    pub(crate) fn answers(&self) -> &Answers {
-        &self.answers
+    pub(crate) fn assessment(&self) -> &Assessment {
+        &self.assessment
     }
 
     pub(crate) fn summary(&self) -> &Summary {
@@ -88,7 +88,7 @@ impl Assessed {
 }
 
 /// Assesses the user's own plan with the verdict's budget, so that advice and verdict agree on its status.
-pub(crate) fn assess_current(plan: &Plan, effort: Effort) -> Result<Answers, Vec<Problem>> {
+pub(crate) fn assess_current(plan: &Plan, effort: Effort) -> Result<Assessment, Vec<Problem>> {
     budget::separate(budget::verdict_limit(effort), || assess(plan, effort)).0
 }
 

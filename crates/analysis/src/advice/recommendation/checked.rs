@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Deref;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::Summary;
 use headroom_assess::scheduler::even_spread;
 use headroom_model::base::problem::Problem;
@@ -23,13 +23,13 @@ use crate::advice::relocation::existing_part;
 #[derive(Clone, Copy)]
 pub(crate) struct Baseline<'a> {
     pub(crate) plan: &'a Plan,
-    pub(crate) answers: &'a Answers,
+    pub(crate) assessment: &'a Assessment,
     pub(crate) effort: Effort,
 }
 
 impl<'a> Baseline<'a> {
-    pub(crate) fn new(plan: &'a Plan, answers: &'a Answers, effort: Effort) -> Baseline<'a> {
-        Baseline { plan, answers, effort }
+    pub(crate) fn new(plan: &'a Plan, assessment: &'a Assessment, effort: Effort) -> Baseline<'a> {
+        Baseline { plan, assessment, effort }
     }
 
     /// Applies exactly these changes, and runs all checks. Fails if a change is invalid, or if the
@@ -46,8 +46,8 @@ impl<'a> Baseline<'a> {
 
     fn compare(&self, after: Assessed, changes: Vec<Change>) -> Checked {
         Checked {
-            before: self.answers.summary(),
-            rejection: self.rejection(&changes, &after.plan, &after.answers),
+            before: self.assessment.summary(),
+            rejection: self.rejection(&changes, &after.plan, &after.assessment),
             changes,
             after,
             route: None,
@@ -59,9 +59,9 @@ impl<'a> Baseline<'a> {
         &self,
         changes: &[Change],
         plan: &Plan,
-        after: &Answers,
+        after: &Assessment,
     ) -> Option<Rejection> {
-        rejection(self.answers, changes, plan, after)
+        rejection(self.assessment, changes, plan, after)
     }
 }
 
@@ -72,7 +72,7 @@ pub struct Route {
     /// The plan before the first move.
     pub plan: Plan,
     /// Its assessment, whose cluster the moves refer to.
-    pub answers: Answers,
+    pub assessment: Assessment,
     /// The moves.
     pub moves: Moves,
     /// The method of each moved VM.
@@ -81,13 +81,13 @@ pub struct Route {
 
 impl Route {
     /// A route whose moves are made one at a time.
-    pub(crate) fn new(plan: Plan, answers: Answers, moves: Moves) -> Route {
-        Route { passages: Passages::new(&plan, &answers, &moves, &[]), plan, answers, moves }
+    pub(crate) fn new(plan: Plan, assessment: Assessment, moves: Moves) -> Route {
+        Route { passages: Passages::new(&plan, &assessment, &moves, &[]), plan, assessment, moves }
     }
 
     /// Whether each moved VM ends on the host that it has in `after`. The clusters may differ, so
     /// VMs and hosts are compared by name.
-    fn ends_in(&self, after: &Answers) -> bool {
+    fn ends_in(&self, after: &Assessment) -> bool {
         let (mut placed, mut hosts) = (BTreeSet::new(), BTreeSet::new());
         for (index, vm) in (0..).zip(&after.cluster.vms) {
             if let Some(host) = vm.unit.and_then(|unit| after.placement.host_of(unit)) {
@@ -96,7 +96,7 @@ impl Route {
                 placed.insert(name);
             }
         }
-        let cluster = &self.answers.cluster;
+        let cluster = &self.assessment.cluster;
         let moves = self.moves.steps.iter().chain(&self.moves.stuck);
         let last_targets: BTreeMap<_, _> = inserted(moves.map(|step| (step.unit, step.to)));
         for (unit, host) in last_targets {
@@ -143,8 +143,8 @@ impl Checked {
     }
 
     /// The assessment of the changed plan.
-    pub fn answers(&self) -> &Answers {
-        &self.after.answers
+    pub fn assessment(&self) -> &Assessment {
+        &self.after.assessment
     }
 
     /// The result without the comparison.
@@ -154,12 +154,12 @@ impl Checked {
 
     /// The resulting placement, for the units of the cluster before the change.
     pub fn placement_in(&self, before: &Cluster) -> Placement {
-        existing_part(before, &self.answers().cluster, &self.answers().placement)
+        existing_part(before, &self.assessment().cluster, &self.assessment().placement)
     }
 
     /// Whether the resulting placement is the even spread.
     pub fn is_even_spread(&self) -> bool {
-        even_spread(&self.answers().cluster).as_ref() == Some(&self.answers().placement)
+        even_spread(&self.assessment().cluster).as_ref() == Some(&self.assessment().placement)
     }
 
     /// The moves that carry out the change, if any.
@@ -171,7 +171,7 @@ impl Checked {
     pub(crate) fn with_route(self, route: Option<Route>) -> Checked {
         let route =
             route.filter(|route| !route.moves.steps.is_empty() || !route.moves.stuck.is_empty());
-        if route.as_ref().is_some_and(|route| !route.ends_in(self.answers())) {
+        if route.as_ref().is_some_and(|route| !route.ends_in(self.assessment())) {
             debug_assert!(false, "the moves do not lead to the checked placement");
             return Checked { rejection: Some(Rejection::BlockedMoves), route: None, ..self };
         }

@@ -8,7 +8,7 @@
 
 use std::cell::Cell;
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::Summary;
 use headroom_model::base::problem::Problem;
 use headroom_model::edit::move_member;
@@ -24,7 +24,7 @@ use crate::advice::recommendation::{Assessed, Change};
 /// Assesses the waves of one rolling update, reusing the previous wave's result where possible.
 pub struct WaveVerdicts<'a> {
     plan: &'a Plan,
-    answers: &'a Answers,
+    assessment: &'a Assessment,
     effort: Effort,
     /// Whether nothing in the plan's rules depends on where its VMs run.
     is_relocatable: bool,
@@ -34,11 +34,11 @@ pub struct WaveVerdicts<'a> {
 
 impl<'a> WaveVerdicts<'a> {
     /// Starts without a previous wave.
-    pub fn new(plan: &'a Plan, answers: &'a Answers, effort: Effort) -> WaveVerdicts<'a> {
+    pub fn new(plan: &'a Plan, assessment: &'a Assessment, effort: Effort) -> WaveVerdicts<'a> {
         let is_relocatable = plan.pacemaker.is_none()
-            && answers.cluster.apart.is_empty()
+            && assessment.cluster.apart.is_empty()
             && PlanRules::from_plan(plan).merged_location_affinity().iter().all(Option::is_none);
-        WaveVerdicts { plan, answers, effort, is_relocatable, previous: Cell::new(None) }
+        WaveVerdicts { plan, assessment, effort, is_relocatable, previous: Cell::new(None) }
     }
 
     /// The verdict for this number of failures, while these hosts are off and the VMs are in this placement.
@@ -58,7 +58,7 @@ impl<'a> WaveVerdicts<'a> {
         let result =
             updated.map_or_else(|| self.assess(hosts, placement, failures).map(Box::new), Ok)?;
         let summary = result.summary.clone();
-        self.previous.set((result.answers.placement == *placement).then_some(result));
+        self.previous.set((result.assessment.placement == *placement).then_some(result));
         Ok(summary)
     }
 
@@ -69,12 +69,12 @@ impl<'a> WaveVerdicts<'a> {
         placement: &Placement,
         failures: u32,
     ) -> Result<Assessed, Problem> {
-        let cluster = &self.answers.cluster;
+        let cluster = &self.assessment.cluster;
         // A VM that is shut down stays on its host.
         let unit_hosts = placement
             .0
             .iter()
-            .zip(&self.answers.placement.0)
+            .zip(&self.assessment.placement.0)
             .map(|(during, before)| during.or(*before));
         let mut changes = moves_to(self.plan, cluster, &Placement(unit_hosts.collect()));
         changes
@@ -92,13 +92,13 @@ impl<'a> WaveVerdicts<'a> {
         placement: &Placement,
         failures: u32,
     ) -> Option<Box<Assessed>> {
-        let (plan, cluster) = (&mut result.plan, &result.answers.cluster);
+        let (plan, cluster) = (&mut result.plan, &result.assessment.cluster);
         for host in cluster.host_indices() {
             let group = &mut plan.hosts[cluster.host(host).group];
             group.state = if hosts.contains(&host) {
                 (group.count == 1).then_some(HostState::Offline)?
             } else {
-                self.plan.hosts[self.answers.cluster.host(host).group].state
+                self.plan.hosts[self.assessment.cluster.host(host).group].state
             };
         }
         for (unit, host) in
@@ -109,9 +109,9 @@ impl<'a> WaveVerdicts<'a> {
             }
         }
         plan.policy.tolerate = Some(failures);
-        let (plan, previous) = (&result.plan, result.answers);
-        result.answers = budget::trial(|| previous.relocated(plan, placement, self.effort));
-        result.summary = result.answers.summary();
+        let (plan, previous) = (&result.plan, result.assessment);
+        result.assessment = budget::trial(|| previous.relocated(plan, placement, self.effort));
+        result.summary = result.assessment.summary();
         Some(result)
     }
 }

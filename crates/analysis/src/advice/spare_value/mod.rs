@@ -19,7 +19,7 @@ mod protection;
 
 use std::time::Duration;
 
-use headroom_assess::assess::{Answers, assess};
+use headroom_assess::assess::{Assessment, assess};
 use headroom_model::model::{HostGroup, Plan, PlatformId, Power};
 use headroom_model::settings::costs::{host_watts, outage_hour};
 use headroom_model::settings::ranges::{Case, Range, UncertainInput};
@@ -213,18 +213,18 @@ fn price_level(
     let hosts = purchase.hosts.above.as_ref()?.number;
     let sized = tolerating(&with_hosts(hostless, template, hosts), failures);
     let effort = effort.at_most(Effort::INTERACTIVE);
-    let answers = assess(&sized, effort).ok()?;
-    let downtime = yearly_downtime(&sized, &answers, (hosts, failures), effort)?;
+    let assessment = assess(&sized, effort).ok()?;
+    let downtime = yearly_downtime(&sized, &assessment, (hosts, failures), effort)?;
     // Only Windows licenses depend on the VMs of each host.
     let peak_vms = match plan.costs.standard.or(plan.costs.datacenter) {
-        Some(_) => peak_vm_counts(&answers, failures),
-        None => vec![0; answers.cluster.hosts.len()],
+        Some(_) => peak_vm_counts(&assessment, failures),
+        None => vec![0; assessment.cluster.hosts.len()],
     };
     Some(Level {
         failures,
         hosts,
         is_least: purchase.hosts.is_exact(),
-        plays_all: simulates_all_failures(&answers.cluster, failures),
+        plays_all: simulates_all_failures(&assessment.cluster, failures),
         downtime,
         amounts: Amounts {
             downtime: outage_hour(plan).map(|price| Amount::from_hourly_price(price, &downtime)),
@@ -237,11 +237,11 @@ fn price_level(
 /// The yearly downtime of the average VM, with the best available migration method.
 fn yearly_downtime(
     plan: &Plan,
-    answers: &Answers,
+    assessment: &Assessment,
     (hosts, failures): (u32, u32),
     effort: Effort,
 ) -> Option<Range> {
-    let mut timelines = timelines(plan, answers, effort);
+    let mut timelines = timelines(plan, assessment, effort);
     // Overcommitment is no substitute for a spare host, so VMs without capacity count as down.
     for timeline in timelines
         .iter_mut()
@@ -249,7 +249,7 @@ fn yearly_downtime(
     {
         timeline.left_over.extend(timeline.result.best_case.vms(VmOutcome::FindsNoRoom));
     }
-    let year = year(plan, answers, &timelines);
+    let year = year(plan, assessment, &timelines);
     let year_for = |wanted: Method| -> Option<&MethodYear> {
         let mut methods = year.methods.iter();
         let entry = methods.find(|(method, _)| *method == wanted)?;

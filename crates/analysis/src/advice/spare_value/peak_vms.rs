@@ -9,7 +9,7 @@
 //!
 //! Invariant: each count occurs in the initial placement or after a simulated failure.
 
-use headroom_assess::assess::{Answers, FailureOutcome};
+use headroom_assess::assess::{Assessment, FailureOutcome};
 use headroom_model::base::sorting::sort_by;
 use headroom_model::settings::Effort;
 use headroom_solver::cluster::{Cluster, HostIndex, VmIndex};
@@ -52,8 +52,8 @@ fn failure_sets(cluster: &Cluster, failures: u32) -> Vec<Vec<HostIndex>> {
 
 /// The highest number of running VMs on each host, in normal operation or after up to `failures`
 /// failures.
-pub(super) fn peak_vm_counts(answers: &Answers, failures: u32) -> Vec<u64> {
-    let (cluster, placement) = (&answers.cluster, &answers.placement);
+pub(super) fn peak_vm_counts(assessment: &Assessment, failures: u32) -> Vec<u64> {
+    let (cluster, placement) = (&assessment.cluster, &assessment.placement);
     let home = |vm: VmIndex| cluster.vms[vm].unit.and_then(|unit| placement.host_of(unit));
     let mut before = vec![0_u64; cluster.hosts.len()];
     let vms = (0..cluster.vms.len() as u32).map(VmIndex);
@@ -61,7 +61,7 @@ pub(super) fn peak_vm_counts(answers: &Answers, failures: u32) -> Vec<u64> {
         before[host] += 1;
     }
     let mut peaks = before.clone();
-    let state = answers.placement_state();
+    let state = assessment.placement_state();
     for failed in failure_sets(cluster, failures) {
         let outcome = FailureOutcome::simulate_in(
             &state,

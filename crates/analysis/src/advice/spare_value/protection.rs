@@ -9,7 +9,7 @@
 //! Invariant: every alternative is priced as a share of the current cluster's cost. The cluster is
 //! not sized again.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::model::{Plan, Service, Takeover, VmGroup};
 
 use super::super::host_classes::most_common_host;
@@ -19,10 +19,10 @@ use crate::outage::service::ServiceAnswer;
 
 /// The yearly cost of all hosts in service, with licenses for all VMs that each may run after a
 /// failure. Returns `None` without a host price.
-pub fn cluster_cost(plan: &Plan, answers: &Answers) -> Option<f64> {
+pub fn cluster_cost(plan: &Plan, assessment: &Assessment) -> Option<f64> {
     let template = most_common_host(plan).filter(|template| template.price.is_some())?;
-    let peaks = peak_vm_counts(answers, answers.cluster.failures);
-    let in_service = answers.cluster.hosts_in_service();
+    let peaks = peak_vm_counts(assessment, assessment.cluster.failures);
+    let in_service = assessment.cluster.hosts_in_service();
     let peak_vms: Vec<u64> = in_service.map(|host| peaks[host]).collect();
     fixed_amounts(plan, &template, &peak_vms).fixed_cost()
 }
@@ -31,12 +31,12 @@ pub fn cluster_cost(plan: &Plan, answers: &Answers) -> Option<f64> {
 /// `None` if the plan's VMs have no memory.
 pub fn protection(
     plan: &Plan,
-    answers: &Answers,
+    assessment: &Assessment,
     cluster_cost: f64,
     (service, current): (&Service, &ServiceAnswer),
     takeover: Takeover,
 ) -> Option<f64> {
-    let hosts = answers.cluster.hosts_in_service().count() as u64;
+    let hosts = assessment.cluster.hosts_in_service().count() as u64;
     let memory = |members: &dyn Fn(&VmGroup) -> u64| -> f64 {
         let groups = plan.vms.iter();
         let per_group =
@@ -52,7 +52,7 @@ pub fn protection(
         _ => current.nodes,
     };
     let unneeded_spares = match takeover {
-        Takeover::Nothing => u64::from(answers.cluster.failures).min(hosts),
+        Takeover::Nothing => u64::from(assessment.cluster.failures).min(hosts),
         _ => 0,
     };
     let host_share = (hosts - unneeded_spares) as f64 / hosts.max(1) as f64;

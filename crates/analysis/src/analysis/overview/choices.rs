@@ -13,7 +13,7 @@ const MAX_CHOICES: usize = 3;
 impl<'a> Overview<'a> {
     /// Whether the verdict offers [choices](Self::choices). This does not search for them.
     pub fn has_choices(self) -> bool {
-        let (status, cluster) = (self.status(), &self.answers.cluster);
+        let (status, cluster) = (self.status(), &self.assessment.cluster);
         if status > SummaryStatus::Unconfirmed
             || cluster.vms.is_empty()
             || self.may_lack_inventory()

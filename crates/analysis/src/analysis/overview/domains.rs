@@ -16,7 +16,7 @@ pub struct DomainFailure<'a> {
 impl<'a> DomainFailure<'a> {
     /// Whether a fault domain or a site fails.
     pub fn unit(self) -> FailureUnit {
-        self.overview.answers.cluster.failure_unit
+        self.overview.assessment.cluster.failure_unit
     }
 
     /// The answers for the same plan with that failure as its target.
@@ -35,7 +35,7 @@ impl<'a> Overview<'a> {
     }
 
     fn analyze_domains(self) -> Vec<Analysis<'static>> {
-        let (cluster, mut analyses) = (&self.answers.cluster, Vec::new());
+        let (cluster, mut analyses) = (&self.assessment.cluster, Vec::new());
         if cluster.failure_unit != FailureUnit::Host || cluster.vms.is_empty() {
             return analyses;
         }

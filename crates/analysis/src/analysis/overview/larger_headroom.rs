@@ -36,7 +36,7 @@ impl<'a> LargerHeadroom<'a> {
 
     /// The name of each host that gets VMs, with their number. Empty if the change is enough.
     pub fn hosts(self) -> Vec<(String, u32)> {
-        let cluster = &self.overview.answers.cluster;
+        let cluster = &self.overview.assessment.cluster;
         self.hosts.iter().map(|(host, vms)| (cluster.host_name(*host), *vms)).collect()
     }
 }
@@ -65,7 +65,7 @@ impl<'a> Overview<'a> {
     }
 
     fn setting_with_hosts(self, to_beat: u32) -> Option<&'a (Action, ChosenHosts)> {
-        let baseline = Baseline::new(self.plan(), self.answers, self.analysis.effort);
+        let baseline = Baseline::new(self.plan(), self.assessment, self.analysis.effort);
         let find = || more_vms::with_chosen_hosts(baseline, to_beat);
         self.analysis.results.setting_with_hosts.get_or_init(find).as_ref()
     }
@@ -78,21 +78,21 @@ impl<'a> Overview<'a> {
     /// The headroom and the most that a larger one can be, if that is worth a search.
     fn larger_headroom_limit(self) -> Option<(&'a VerifiedHeadroom, u32)> {
         let headroom = self.headroom().filter(|headroom| headroom.is_far_below_spare())?;
-        let max_vms = self.answers.max_additions(self.plan()).min(headroom.spare_vms());
+        let max_vms = self.assessment.max_additions(self.plan()).min(headroom.spare_vms());
         (!self.is_too_large_to_search(headroom) && is_worth_showing(max_vms, headroom))
             .then_some((headroom, max_vms))
     }
 
     /// Whether the searches would delay the other answers. The advice still runs them.
     fn is_too_large_to_search(self, headroom: &VerifiedHeadroom) -> bool {
-        let (vms, (_, level)) = (self.plan().vm_count(), self.answers.capacity());
+        let (vms, (_, level)) = (self.plan().vm_count(), self.assessment.capacity());
         level.is_some_and(|level| level.sets.saturating_mul(vms) > MAX_SEARCH_SIZE)
             || headroom.is_over_budget && vms > MAX_VMS_OVER_BUDGET
     }
 
     /// A free change that raises the headroom by any amount, for the advice.
     pub fn headroom_gain(self) -> Option<&'a HeadroomGain> {
-        let baseline = Baseline::new(self.plan(), self.answers, Effort::thorough(self.plan()));
+        let baseline = Baseline::new(self.plan(), self.assessment, Effort::thorough(self.plan()));
         let headroom = self.headroom()?;
         let find = || more_vms::find(baseline, headroom, &|| self.chosen_hosts().is_none());
         self.analysis.results.headroom_gain.get_or_init(find).as_ref()
@@ -101,7 +101,7 @@ impl<'a> Overview<'a> {
     /// The hosts on which any higher number of VMs can be added, for the advice.
     pub fn chosen_hosts(self) -> Option<&'a ChosenHosts> {
         let vms = self.headroom()?.vms;
-        let find = || ChosenHosts::new(self.plan(), self.answers, vms);
+        let find = || ChosenHosts::new(self.plan(), self.assessment, vms);
         self.analysis.results.chosen_hosts.get_or_init(find).as_ref()
     }
 }

@@ -20,7 +20,7 @@ pub use second_plan::SecondPlan;
 
 use headroom_assess::assess::checks::{Check, Summary, SummaryStatus};
 use headroom_assess::assess::tolerance::Tolerance;
-use headroom_assess::assess::{Answers, FailureResult};
+use headroom_assess::assess::{Assessment, FailureResult};
 use headroom_model::model::{MemoryBasis, Plan, Scheduler};
 use headroom_model::settings::Effort;
 
@@ -53,7 +53,7 @@ use crate::capacity::memory_sum::MemorySum;
 #[derive(Clone, Copy)]
 pub struct Overview<'a> {
     analysis: &'a Analysis<'a>,
-    answers: &'a Answers,
+    assessment: &'a Assessment,
     is_exact: bool,
 }
 
@@ -87,7 +87,7 @@ impl Analysis<'_> {
     /// The answers that the CLI and the web app show. `None` if the plan has errors, or no host is
     /// in service.
     pub fn overview(&self) -> Option<Overview<'_>> {
-        Some(Overview { analysis: self, answers: self.answers()?, is_exact: false })
+        Some(Overview { analysis: self, assessment: self.assessment()?, is_exact: false })
     }
 }
 
@@ -105,12 +105,12 @@ impl<'a> Overview<'a> {
 
     /// The result of all checks for the plan's target.
     pub fn status(self) -> SummaryStatus {
-        self.answers.summary().status
+        self.assessment.summary().status
     }
 
     /// The number of failures that the cluster should tolerate.
     pub fn target(self) -> u32 {
-        self.answers.target()
+        self.assessment.target()
     }
 
     /// How many hosts can fail while every check passes.
@@ -124,7 +124,7 @@ impl<'a> Overview<'a> {
                 limit: decided.and_then(|row| row.summary.limiting_concern()),
             };
         }
-        let counted = self.analysis.count_failures(self.answers);
+        let counted = self.analysis.count_failures(self.assessment);
         ToleratedFailures {
             count: counted.count(),
             is_lower_bound: counted.is_lower_bound(),
@@ -134,52 +134,52 @@ impl<'a> Overview<'a> {
 
     /// The memory that the VMs need after the target failures, and what remains.
     pub fn memory(self) -> MemorySum {
-        MemorySum::new(self.answers)
+        MemorySum::new(self.assessment)
     }
 
     /// The same for any number of failures.
     pub fn memory_after(self, failures: u32) -> MemorySum {
-        MemorySum::after_failures(self.answers, failures)
+        MemorySum::after_failures(self.assessment, failures)
     }
 
     /// The sum of [`Overview::memory`] by consumed memory, if the plan could count that instead.
     pub fn consumed_memory(self) -> Option<MemorySum> {
-        self.answers.memory_comparison().filter(|both| both.basis == MemoryBasis::Configured)?;
-        MemorySum::by_consumed_memory(self.plan(), self.answers)
+        self.assessment.memory_comparison().filter(|both| both.basis == MemoryBasis::Configured)?;
+        MemorySum::by_consumed_memory(self.plan(), self.assessment)
     }
 
     /// For a plan without hosts for its VMs, the scheduler mode that other even spreads need.
     pub fn mode_for_other_spreads(self) -> Option<Scheduler> {
-        let Answers { simulator, cluster, .. } = self.answers;
+        let Assessment { simulator, cluster, .. } = self.assessment;
         let compute =
-            || self.answers.spread().and_then(|_| simulator.mode_for_other_spreads(cluster));
+            || self.assessment.spread().and_then(|_| simulator.mode_for_other_spreads(cluster));
         *self.analysis.results.mode_for_other_spreads.get_or_init(compute)
     }
 
     /// How many typical VMs can be added, each to the host with the most free memory. `None` unless
     /// the cluster is Safe or Tight.
     pub fn headroom(self) -> Option<&'a VerifiedHeadroom> {
-        let compute = || VerifiedHeadroom::new(self.plan(), self.answers);
+        let compute = || VerifiedHeadroom::new(self.plan(), self.assessment);
         self.analysis.results.headroom.get_or_init(compute).as_ref()
     }
 
     /// The slowest live migration, and the longest outage of a guest that cannot migrate live.
     pub fn migration(self) -> &'a MigrationAnswer {
-        let compute = || MigrationAnswer::new(self.plan(), &self.answers.migration);
+        let compute = || MigrationAnswer::new(self.plan(), &self.assessment.migration);
         self.analysis.results.migration.get_or_init(compute)
     }
 
     /// The result of the worst failure within the target. See [`headroom_assess::assess::Failures::worst`].
     pub fn worst_failure(self) -> &'a FailureResult {
-        let (analysis, failures) = (self.analysis, self.answers.failures());
+        let (analysis, failures) = (self.analysis, self.assessment.failures());
         let effort = analysis.effort.at_most(Effort::QUICK);
         let compute = || failures.evaluate_hosts(&failures.worst(), effort);
         analysis.cached("worst_failure", &analysis.results.worst_failure, compute)
     }
 
     /// The assessment behind the answers, which has the names of hosts and VMs.
-    pub fn answers(self) -> &'a Answers {
-        self.answers
+    pub fn assessment(self) -> &'a Assessment {
+        self.assessment
     }
 
     /// The analysis, for results beyond the overview.
@@ -189,18 +189,18 @@ impl<'a> Overview<'a> {
 
     /// The verdict for each number of failures.
     pub fn tolerance(self) -> &'a Tolerance {
-        self.analysis.count_exactly(self.answers)
+        self.analysis.count_exactly(self.assessment)
     }
 
     /// The checks. If the cluster recovers, the headline states [`Overview::failures`].
     pub fn summary(self) -> Summary {
-        let summary = self.answers.summary();
+        let summary = self.assessment.summary();
         if !summary.status.recovers() {
             return summary;
         }
         let failures = self.failures();
         let count = failures.count.unwrap_or(self.target());
         let is_lower_bound = failures.is_lower_bound && count > self.target() && !self.is_exact;
-        self.answers.summary_with_count(count, is_lower_bound)
+        self.assessment.summary_with_count(count, is_lower_bound)
     }
 }

@@ -49,13 +49,13 @@ impl<'a> Overview<'a> {
         let Some(route) = self.placement().ok().and_then(|change| change.route()) else {
             return Vec::new();
         };
-        let cluster = &route.answers.cluster;
+        let cluster = &route.assessment.cluster;
         route.moves.steps.iter().map(|step| ProposedMove { cluster, step }).collect()
     }
 
     /// The name and the proposed host of each VM whose current host is unknown.
     pub fn proposed_hosts(self) -> Vec<(String, String)> {
-        let (cluster, Ok(change)) = (&self.answers.cluster, self.placement()) else {
+        let (cluster, Ok(change)) = (&self.assessment.cluster, self.placement()) else {
             return Vec::new();
         };
         let (placement, mut hosts) = (change.placement_in(cluster), Vec::new());

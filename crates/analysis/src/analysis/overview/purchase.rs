@@ -60,7 +60,7 @@ impl Needs {
             witness: assumes_quorum && !purchase.then.plan.assumes_two_node(),
             is_upper_bound,
             enough_cpu: purchase.includes(&Fix::MeasureCpu)
-                || exceeds_default_ratio(&purchase.then.plan, &purchase.then.answers.cluster),
+                || exceeds_default_ratio(&purchase.then.plan, &purchase.then.assessment.cluster),
         }
     }
 
@@ -176,9 +176,9 @@ impl<'a> Overview<'a> {
         if !is_needed {
             return None;
         }
-        let repaired = self.free_steps().map(|steps| (&steps.then.plan, &steps.then.answers));
-        let (plan, answers) = repaired.unwrap_or((self.plan(), self.answers));
-        if passes(plan, answers) {
+        let repaired = self.free_steps().map(|steps| (&steps.then.plan, &steps.then.assessment));
+        let (plan, assessment) = repaired.unwrap_or((self.plan(), self.assessment));
+        if passes(plan, assessment) {
             return None;
         }
         self.analysis.results.smallest_purchase.get_or_init(|| self.purchase_figures()).as_ref()
@@ -216,6 +216,6 @@ impl<'a> Overview<'a> {
 
     /// Whether the disks do not fit, which no [`SmallestPurchase`] covers.
     pub fn lacks_disk_space(self) -> bool {
-        lacks_disk_space(self.answers)
+        lacks_disk_space(self.assessment)
     }
 }

@@ -57,7 +57,7 @@ impl<'a> Overview<'a> {
     /// then describes that plan.
     pub fn leading_plan(self) -> Option<SecondPlan<'a>> {
         let second = self.second_plan()?;
-        let leads = self.answers.basis == Basis::Planned
+        let leads = self.assessment.basis == Basis::Planned
             && second.fix.fixes().all(|fix| matches!(fix, Fix::SetScheduler(_) | Fix::Move(_)));
         leads.then_some(second)
     }

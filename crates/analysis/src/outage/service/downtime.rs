@@ -139,7 +139,7 @@ impl<'a> DowntimeModel<'a> {
                 }
             });
         }
-        let quorum_and_storage = &placed.answers.ground;
+        let quorum_and_storage = &placed.assessment.ground;
         let hosts = scenarios.hosts.iter().map(|failure| {
             let nodes = placed.nodes.iter().copied();
             ServiceHost {

@@ -1,6 +1,6 @@
 //! The running VMs of a service, their hosts, and how many of them it can lose.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::migration::schedule::spare_nodes;
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::model::{Plan, Power, RuleKind, Service, Takeover};
@@ -24,7 +24,7 @@ pub(super) struct PlacedService<'a> {
     /// Whether anti-affinity rules separate all its VMs.
     pub(super) has_anti_affinity: bool,
     pub(super) plan: &'a Plan,
-    pub(super) answers: &'a Answers,
+    pub(super) assessment: &'a Assessment,
     pub(super) settings: EffectiveService,
     pub(super) nodes: Vec<Node>,
     /// The number of its VMs, running or not.
@@ -43,13 +43,13 @@ pub(super) struct PlacedService<'a> {
 impl<'a> PlacedService<'a> {
     pub(super) fn new(
         plan: &'a Plan,
-        answers: &'a Answers,
+        assessment: &'a Assessment,
         service: &'a Service,
     ) -> PlacedService<'a> {
         let members: Vec<Vec<u32>> = plan.vms.iter().map(|group| service.members(group)).collect();
         let mut nodes = Vec::new();
-        for (index, vm) in answers.cluster.vms.iter().enumerate() {
-            let host = vm.unit.and_then(|unit| answers.placement.host_of(unit));
+        for (index, vm) in assessment.cluster.vms.iter().enumerate() {
+            let host = vm.unit.and_then(|unit| assessment.placement.host_of(unit));
             let is_member = members[vm.group].binary_search(&vm.member).is_ok();
             let runs = is_member && plan.vms[vm.group].power == Power::Running;
             if let Some(host) = host.filter(|_| runs) {
@@ -68,7 +68,7 @@ impl<'a> PlacedService<'a> {
             has_witness: service.has_witness,
             service,
             plan,
-            answers,
+            assessment,
             settings,
             nodes,
             vm_count: members.iter().map(|members| members.len() as u32).sum(),
@@ -134,7 +134,7 @@ impl<'a> PlacedService<'a> {
     /// lose. `None` also if the service has no spare nodes.
     pub(super) fn single_point_of_failure(&self) -> Option<FailureUnit> {
         let spare = self.spare().filter(|spare| *spare > 0)?;
-        let cluster = &self.answers.cluster;
+        let cluster = &self.assessment.cluster;
         let hosts = cluster.hosts_in_service().map(FailureUnit::host);
         let mut units = hosts.chain(cluster.failure_units.iter().cloned());
         units.find(|unit| self.nodes_on(&unit.hosts) > spare)
@@ -143,21 +143,21 @@ impl<'a> PlacedService<'a> {
     /// The name of that host, fault domain or site.
     pub(super) fn single_point_of_failure_name(&self) -> Option<String> {
         let FailureUnit { name, hosts } = self.single_point_of_failure()?;
-        let host = |host: &HostIndex| self.answers.cluster.host_name(*host);
+        let host = |host: &HostIndex| self.assessment.cluster.host_name(*host);
         name.or_else(|| hosts.first().map(host))
     }
 
     /// The largest number of failures that always leaves enough nodes, as well as quorum and
     /// storage.
     pub(super) fn failures_tolerated(&self) -> u32 {
-        let units = self.answers.cluster.failure_units.iter();
+        let units = self.assessment.cluster.failure_units.iter();
         let mut nodes_per_unit: Vec<u32> = units.map(|unit| self.nodes_on(&unit.hosts)).collect();
         sort_by_key(&mut nodes_per_unit, |vms| std::cmp::Reverse(*vms));
         let mut remaining_spare = self.spare().unwrap_or_default();
         let survived = nodes_per_unit.iter().zip(1..).take_while(|(vms, failures)| {
             let is_enough = remaining_spare >= **vms && **vms > 0;
             remaining_spare = remaining_spare.saturating_sub(**vms);
-            let health = self.answers.ground.after(*failures);
+            let health = self.assessment.ground.after(*failures);
             is_enough && health.and(Verdict::Survives) == Verdict::Survives
         });
         survived.count() as u32

@@ -9,7 +9,7 @@
 
 use std::cmp::Reverse;
 
-use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::assess::{Assessment, Basis};
 use headroom_model::model::Plan;
 use headroom_solver::cluster::{Dimension, FailureUnit, HostIndex, Placement, UnitIndex};
 use headroom_solver::survival::PlacementState;
@@ -18,31 +18,31 @@ use super::nodes::PlacedService;
 
 /// The placement after spreading all services. `None` if no location is crowded, the plan has no
 /// current placement, or a node that must move has no eligible host.
-pub fn spread_nodes(plan: &Plan, answers: &Answers) -> Option<Placement> {
-    if answers.basis != Basis::Given {
+pub fn spread_nodes(plan: &Plan, assessment: &Assessment) -> Option<Placement> {
+    if assessment.basis != Basis::Given {
         return None;
     }
-    let mut answers = answers.clone();
+    let mut assessment = assessment.clone();
     let mut is_moved = false;
     for service in &plan.services {
         loop {
-            let placed = PlacedService::new(plan, &answers, service);
+            let placed = PlacedService::new(plan, &assessment, service);
             let Some(crowded) = placed.single_point_of_failure() else {
                 break;
             };
             let (unit, host) = placed.find_move(&crowded)?;
-            answers.placement.0[unit] = Some(host);
+            assessment.placement.0[unit] = Some(host);
             is_moved = true;
         }
     }
-    is_moved.then_some(answers.placement)
+    is_moved.then_some(assessment.placement)
 }
 
 impl PlacedService<'_> {
     /// Finds a unit in the crowded location, and a destination host that does not become crowded.
     fn find_move(&self, crowded: &FailureUnit) -> Option<(UnitIndex, HostIndex)> {
-        let (cluster, spare) = (&self.answers.cluster, self.spare()?);
-        let state = PlacementState::new(cluster, &self.answers.placement);
+        let (cluster, spare) = (&self.assessment.cluster, self.spare()?);
+        let state = PlacementState::new(cluster, &self.assessment.placement);
         let capacity = &state.before.obeyed;
         let nodes = self.nodes.iter();
         let mut candidates = nodes.filter(|node| crowded.hosts.contains(&node.host));

@@ -342,7 +342,7 @@ fn scheduler(plan: &Plan) -> Result<Option<Scheduler>, Problem> {
         if result.summary().state(CheckKind::Restart).is_acceptable() {
             return Ok(mode);
         }
-        if MemorySum::new(result.answers()).shortfall().is_some() {
+        if MemorySum::new(result.assessment()).shortfall().is_some() {
             break;
         }
     }

@@ -26,7 +26,7 @@ use test_support::wording;
 #[track_caller]
 fn recommend(plan: &Plan, expected_tolerated: u32) -> RecommendedActions {
     let fixes = recommend_actions(plan, Effort::THOROUGH).unwrap();
-    assert_eq!(fixes.now.answers.capacity_only().tolerated(), Some(expected_tolerated));
+    assert_eq!(fixes.now.assessment.capacity_only().tolerated(), Some(expected_tolerated));
     fixes
 }
 
@@ -42,7 +42,7 @@ fn failed_checks(deficiencies: &[Deficiency]) -> Vec<&str> {
 
 /// The number of failures that the plan tolerates once `action` is applied.
 fn tolerated_after(action: &Action) -> Option<u32> {
-    action.then.answers.capacity_only().tolerated()
+    action.then.assessment.capacity_only().tolerated()
 }
 
 #[test]
@@ -334,10 +334,10 @@ fn moving_to_a_replica_host_reverses_replication() {
 /// prediction, and that the most effective actions come first.
 fn check_actions(plan: &Plan) -> Result<(), TestCaseError> {
     let fixes = recommend_actions(plan, EFFORT).unwrap();
-    let target = fixes.now.answers.cluster.failures;
+    let target = fixes.now.assessment.cluster.failures;
     let tolerated_failures = |plan: &Plan| {
-        let answers = assess_fully(plan, Effort::THOROUGH.to_decide(plan)).answers;
-        answers.map(|answers| answers.tolerated().map(|tolerated| tolerated.min(target)))
+        let assessment = assess_fully(plan, Effort::THOROUGH.to_decide(plan)).assessment;
+        assessment.map(|assessment| assessment.tolerated().map(|tolerated| tolerated.min(target)))
     };
     let before = tolerated_failures(plan);
     for action in &fixes.actions {
@@ -350,11 +350,11 @@ fn check_actions(plan: &Plan) -> Result<(), TestCaseError> {
             fixes_of(action)
         );
         let effort = EFFORT.to_decide(&action.then.plan);
-        let reassessed = assess_fully(&action.then.plan, effort).answers.unwrap().answers;
-        prop_assert_eq!(&reassessed.with_next_level(effort), &action.then.answers);
+        let reassessed = assess_fully(&action.then.plan, effort).assessment.unwrap().assessment;
+        prop_assert_eq!(&reassessed.with_next_level(effort), &action.then.assessment);
     }
     // A cluster without running VMs meets any target if it survives the failure of all its hosts.
-    let reachable = fixes.now.answers.target();
+    let reachable = fixes.now.assessment.target();
     let sort_keys = fixes.actions.iter().map(|action| {
         let tolerated = tolerated_after(action).map(|tolerated| tolerated.min(reachable));
         std::cmp::Reverse(tolerated)

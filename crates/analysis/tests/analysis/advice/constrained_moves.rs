@@ -10,14 +10,14 @@ use headroom_text::report::moves::moves as describe_moves;
 
 use crate::advice::EFFORT;
 use test_support::full::FullAssessment;
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 use test_support::wording;
 
 fn moves(plan: &Plan) -> (FullAssessment, Moves) {
-    let answers = answers(plan);
-    let (planned, times) = (&answers.best_case.planned, &answers.migration);
-    match fewest_moves(&answers.cluster, planned, times, Effort::THOROUGH) {
-        Advice::Moves(moves) => (answers, moves),
+    let assessment = assessment(plan);
+    let (planned, times) = (&assessment.best_case.planned, &assessment.migration);
+    match fewest_moves(&assessment.cluster, planned, times, Effort::THOROUGH) {
+        Advice::Moves(moves) => (assessment, moves),
         other => panic!("{other:?}"),
     }
 }
@@ -34,8 +34,8 @@ fn anti_affinity_pairs_stay_in_separate_sites() {
     for (index, pair) in ["x", "x", "z", "z"].into_iter().enumerate() {
         plan.vms[index].anti_affinity = Some(pair.to_owned());
     }
-    let (answers, moves) = moves(&plan);
-    let colocated = placement::joined(&answers.cluster, &moves.leads_to(&answers.cluster));
+    let (assessment, moves) = moves(&plan);
+    let colocated = placement::joined(&assessment.cluster, &moves.leads_to(&assessment.cluster));
     assert!(colocated.is_empty(), "{:?}", moves.steps);
 }
 
@@ -46,9 +46,9 @@ fn drains_maintenance_host_even_if_no_failure_is_tolerated() {
     let _wording = wording::snapshot!();
     let mut plan = simple_plan(&[16; 3], &[(14, 0), (4, 1), (4, 2)]);
     plan.hosts[2].state = HostState::Maintenance;
-    let (answers, moves) = moves(&plan);
+    let (assessment, moves) = moves(&plan);
     assert!(moves.steps.len() == 1 && moves.refuted.is_some());
-    let text = describe_moves(&answers.cluster, &Advice::Moves(moves));
+    let text = describe_moves(&assessment.cluster, &Advice::Moves(moves));
     assert_eq!(text.status, Status::Broken);
     wording::record(&text.headline);
 }

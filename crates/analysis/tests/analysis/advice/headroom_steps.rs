@@ -20,7 +20,7 @@ fn with_vm_on(plan: &Plan, analysis: &Analysis, host: HostIndex) -> Plan {
     let (size, mut plan) = (analysis.overview().unwrap().headroom().unwrap().size, plan.clone());
     let number = 1 + plan.vms.iter().filter(|vm| vm.name.starts_with("new-vm")).count();
     plan.vms.push(VmGroup {
-        current_hosts: vec![analysis.overview().unwrap().answers().cluster.host_name(host)],
+        current_hosts: vec![analysis.overview().unwrap().assessment().cluster.host_name(host)],
         ..VmGroup::new(&format!("new-vm{number}"), size.memory, size.vcpus)
     });
     plan
@@ -29,18 +29,18 @@ fn with_vm_on(plan: &Plan, analysis: &Analysis, host: HostIndex) -> Plan {
 /// The host with the most free memory, by name among equals.
 fn emptiest_host(plan: &Plan) -> HostIndex {
     let analysis = analyze(plan);
-    let answers = analysis.overview().unwrap().answers();
-    let free = answers.placement_state().before.obeyed;
+    let assessment = analysis.overview().unwrap().assessment();
+    let free = assessment.placement_state().before.obeyed;
     let key = |host: &HostIndex| {
-        (-free.on_host(*host)[Dimension::Memory], answers.cluster.host_name(*host))
+        (-free.on_host(*host)[Dimension::Memory], assessment.cluster.host_name(*host))
     };
     free.open_hosts().min_by_key(key).unwrap()
 }
 
 fn passes(plan: &Plan) -> bool {
     let analysis = analyze(plan);
-    let answers = analysis.overview().unwrap().answers();
-    answers.summary().status.recovers() && exceeded_target(plan, &answers.cluster).is_none()
+    let assessment = analysis.overview().unwrap().assessment();
+    assessment.summary().status.recovers() && exceeded_target(plan, &assessment.cluster).is_none()
 }
 
 /// Returns whether the plan has a headroom.
@@ -49,8 +49,8 @@ fn follow_headroom(plan: &Plan, label: &str) -> bool {
     let Some(headroom) = analysis.overview().unwrap().headroom() else {
         return false;
     };
-    let answers = analysis.overview().unwrap().answers();
-    let start = placed(plan, &answers.cluster, answers.assumed_placement());
+    let assessment = analysis.overview().unwrap().assessment();
+    let start = placed(plan, &assessment.cluster, assessment.assumed_placement());
     let mut current = start.clone();
     for step in 1..=headroom.vms + 1 {
         current = with_vm_on(&current, &analysis, emptiest_host(&current));
@@ -62,7 +62,7 @@ fn follow_headroom(plan: &Plan, label: &str) -> bool {
                 typed.vms.push(VmGroup { count: step, ..vm });
                 passes(&typed)
             };
-            let is_typed_in = step >= headroom.vms && answers.basis == Basis::Planned;
+            let is_typed_in = step >= headroom.vms && assessment.basis == Basis::Planned;
             assert_eq!(
                 passes(&current) && (!is_typed_in || passes_typed_in()),
                 step <= headroom.vms,
@@ -166,7 +166,7 @@ fn no_advice_switches_to_a_mode_that_ignores_memory() {
         let analysis = analyze(&plan);
         let gain = analysis.overview().unwrap().headroom_gain().map(|gain| &gain.action);
         assert!(gain.is_none_or(|action| action.only_moves_vms()), "seed {seed}");
-        if analysis.overview().unwrap().answers().summary().status < SummaryStatus::Safe {
+        if analysis.overview().unwrap().assessment().summary().status < SummaryStatus::Safe {
             let fixes = &analysis.next_actions(&mut |_| {}).unwrap().actions;
             assert!(
                 !fixes.iter().flat_map(|action| action.fixes()).any(ignores_memory),

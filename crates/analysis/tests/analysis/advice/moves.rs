@@ -22,14 +22,14 @@ use test_support::full::{FullAssessment, assess_fully};
 use test_support::oracle::{Case, Oracle, Random};
 use test_support::wording;
 
-fn answers(plan: &Plan) -> FullAssessment {
-    assess_fully(plan, Effort::THOROUGH).answers.unwrap()
+fn assessment(plan: &Plan) -> FullAssessment {
+    assess_fully(plan, Effort::THOROUGH).assessment.unwrap()
 }
 
 fn advice(plan: &Plan) -> Advice {
-    let answers = answers(plan);
-    let times = &answers.migration;
-    fewest_moves(&answers.cluster, &answers.best_case.planned, times, Effort::THOROUGH)
+    let assessment = assessment(plan);
+    let times = &assessment.migration;
+    fewest_moves(&assessment.cluster, &assessment.best_case.planned, times, Effort::THOROUGH)
 }
 
 fn moves(plan: &Plan) -> Moves {
@@ -90,7 +90,7 @@ fn moves_keep_soft_affinity_where_they_can() {
             ..PlacementRule::default()
         });
     }
-    let cluster = answers(&plan).answers.cluster;
+    let cluster = assessment(&plan).assessment.cluster;
     let final_placement = moves(&plan).leads_to(&cluster);
     assert_eq!(cluster.soft_affinity.len(), 2);
     assert!(cluster.soft_affinity.iter().all(|rule| rule.is_satisfied(&cluster, &final_placement)));
@@ -191,7 +191,7 @@ fn reports_deadlocked_moves_as_stuck() {
 }
 
 fn moves_text(plan: &Plan) -> MovesText {
-    report::moves::moves(&answers(plan).cluster, &advice(plan))
+    report::moves::moves(&assessment(plan).cluster, &advice(plan))
 }
 
 #[test]
@@ -342,13 +342,13 @@ fn min_move_count(case: &Case, failures: u32, max_moves: usize) -> Option<usize>
 /// moves are stuck.
 fn replay(
     case: &Case,
-    answers: &FullAssessment,
+    assessment: &FullAssessment,
     moves: &Moves,
     failures: u32,
 ) -> Result<(), String> {
     let mut vm_hosts = initial_hosts(case);
     for step in &moves.steps {
-        let unit = answers.cluster.unit(step.unit);
+        let unit = assessment.cluster.unit(step.unit);
         let unit_vms: Vec<usize> = unit.vms.iter().map(|vm| vm.position()).collect();
         if unit_vms.iter().any(|vm| vm_hosts[*vm] != step.from.position()) {
             return Err(format!("{step:?} does not begin where the unit is"));
@@ -385,18 +385,22 @@ fn moves_match_exhaustive_search() {
             case.add_rules(&mut random);
         }
         let plan = case.plan();
-        let answers = answers(&plan);
-        let failures = case.failures.min(answers.cluster.failure_units.len() as u32);
+        let assessment = assessment(&plan);
+        let failures = case.failures.min(assessment.cluster.failure_units.len() as u32);
         let case = case.effective().with_current_affinity();
         // The reference treats the VMs of a split affinity group as independent, but reuniting them
         // takes at least one move.
-        let split_groups = &answers.cluster.apart;
+        let split_groups = &assessment.cluster.apart;
         let allow_for_split_groups =
             |minimum: usize| minimum.max(usize::from(!split_groups.is_empty()));
         let minimum = min_move_count(&case, failures, MAX_MOVES).map(allow_for_split_groups);
-        let times = &answers.migration;
-        let advice =
-            fewest_moves(&answers.cluster, &answers.best_case.planned, times, Effort::THOROUGH);
+        let times = &assessment.migration;
+        let advice = fewest_moves(
+            &assessment.cluster,
+            &assessment.best_case.planned,
+            times,
+            Effort::THOROUGH,
+        );
         match &advice {
             Advice::Safe => {
                 let expected = Some(usize::from(!split_groups.is_empty()));
@@ -421,7 +425,7 @@ fn moves_match_exhaustive_search() {
                         (0, min_move_count(&case, 0, MAX_MOVES).map(allow_for_split_groups))
                     }
                 };
-                let replayed = replay(&case, &answers, moves, failures);
+                let replayed = replay(&case, &assessment, moves, failures);
                 assert_eq!(replayed, Ok(()), "seed {seed}: {advice:?} {case:?}");
                 let lower_bound = minimum.unwrap_or(MAX_MOVES + 1);
                 assert!(
@@ -453,10 +457,10 @@ fn moves_match_exhaustive_search() {
 
 /// Plans the moves that take VM `i` to `hosts[i]`.
 fn moves_to_hosts(plan: &Plan, hosts: &[u32]) -> (FullAssessment, Moves) {
-    let answers = answers(plan);
+    let assessment = assessment(plan);
     let target = Placement(hosts.iter().map(|host| Some(HostIndex(*host))).collect());
-    let moves = moves_towards(&answers.cluster, &target, &answers.migration).unwrap();
-    (answers, moves)
+    let moves = moves_towards(&assessment.cluster, &target, &assessment.migration).unwrap();
+    (assessment, moves)
 }
 
 /// Two 8 GiB VMs swap full hosts. One of them is parked on the third host in between.
@@ -464,13 +468,13 @@ fn moves_to_hosts(plan: &Plan, hosts: &[u32]) -> (FullAssessment, Moves) {
 fn swaps_vms_via_a_third_host() {
     let _wording = wording::snapshot!();
     let plan = plan_with_hosts(&[(8, &[8]), (8, &[8]), (8, &[])]);
-    let (answers, moves) = moves_to_hosts(&plan, &[1, 0]);
+    let (assessment, moves) = moves_to_hosts(&plan, &[1, 0]);
     let steps: Vec<[u32; 3]> =
         moves.steps.iter().map(|step| [step.unit.0, step.from.0, step.to.0]).collect();
     // Each step is [VM, source host, destination host].
     assert_eq!(steps, [[0, 0, 2], [1, 1, 0], [0, 2, 1]]);
     let advice = Advice::Moves(moves);
-    let text = report::moves::moves(&answers.cluster, &advice);
+    let text = report::moves::moves(&assessment.cluster, &advice);
     wording::check(&text.notes.join("\n"), &["v0-0x", "h1x", "h2x"]);
     // The swap is impossible if the third host is too small.
     let (_, moves) = moves_to_hosts(&plan_with_hosts(&[(8, &[8]), (8, &[8]), (7, &[])]), &[1, 0]);
@@ -481,13 +485,13 @@ fn swaps_vms_via_a_third_host() {
 #[test]
 fn swaps_a_large_vm_with_two_small_ones() {
     let plan = plan_with_hosts(&[(8, &[8]), (8, &[4, 4]), (4, &[]), (4, &[])]);
-    let (answers, moves) = moves_to_hosts(&plan, &[1, 0, 0]);
+    let (assessment, moves) = moves_to_hosts(&plan, &[1, 0, 0]);
     // Each small VM moves twice, and the large one once.
     assert_eq!((moves.steps.len(), moves.stuck.len()), (5, 0), "{moves:?}");
     let steps = moves.steps.iter().map(|step| (step.unit, step.to));
     let vm_hosts = [0, 1, 1].map(HostIndex);
-    assert_eq!(audit::moves(&answers.cluster, &vm_hosts, steps), []);
-    assert_eq!(moves.leads_to(&answers.cluster).0, [1, 0, 0].map(|host| Some(HostIndex(host))));
+    assert_eq!(audit::moves(&assessment.cluster, &vm_hosts, steps), []);
+    assert_eq!(moves.leads_to(&assessment.cluster).0, [1, 0, 0].map(|host| Some(HostIndex(host))));
     // One of the small VMs cannot be parked anywhere.
     let plan = plan_with_hosts(&[(8, &[8]), (8, &[4, 4]), (4, &[]), (3, &[])]);
     assert_eq!(moves_to_hosts(&plan, &[1, 0, 0]).1.stuck.len(), 3);

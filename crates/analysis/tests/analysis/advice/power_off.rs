@@ -36,8 +36,8 @@ fn powers_off_as_many_hosts_as_capacity_allows() {
     // The empty host is chosen first, then the last of the equally loaded hosts.
     assert_eq!(result.hosts, ["h4", "h3"]);
     assert!(result.found.is_exact());
-    let PoweredOff { plan: reduced_plan, answers, .. } = result.then.unwrap();
-    assert_eq!(answers.capacity_only().tolerated(), Some(1));
+    let PoweredOff { plan: reduced_plan, assessment, .. } = result.then.unwrap();
+    assert_eq!(assessment.capacity_only().tolerated(), Some(1));
     assert!(check(&reduced_plan).problems.iter().all(|problem| problem.code.0 != 1013));
     // A 16-core host draws 100 W when idle, plus 40% for cooling. At 10 hours a day, that is 0.5
     // MWh per host and year.
@@ -175,7 +175,7 @@ fn a_site_whose_witness_is_needed_is_not_switched_off() {
         plan.policy.witness_place = place;
         let result = hosts_to_power_off(&plan, Effort::THOROUGH).unwrap();
         assert_eq!(result.hosts.contains(&"h0".to_owned()), is_off);
-        assert!(result.then.is_none_or(|off| off.answers.runs_without_failure()));
+        assert!(result.then.is_none_or(|off| off.assessment.runs_without_failure()));
     }
 }
 
@@ -304,11 +304,11 @@ fn applying_the_advice_keeps_rules_and_cpu_types() {
     for seed in test_support::oracle::rotating(100) {
         let before = mixed_cluster(&mut Random::new(seed));
         let result = hosts_to_power_off(&before, Effort::INTERACTIVE).unwrap();
-        let Some(PoweredOff { plan: after, answers, .. }) = &result.then else {
+        let Some(PoweredOff { plan: after, assessment, .. }) = &result.then else {
             continue;
         };
         plans_with_advice += 1;
-        assert!(answers.capacity_only().tolerated() >= Some(result.failures), "seed {seed}");
+        assert!(assessment.capacity_only().tolerated() >= Some(result.failures), "seed {seed}");
         for vm in 0..before.vms.len() {
             let (from, to) = (host_of(&before, vm), host_of(after, vm));
             assert!(!result.hosts.contains(&to.name), "seed {seed}");

@@ -13,7 +13,7 @@ use test_support::oracle::cases;
 use test_support::valid_plans::valid_plan;
 
 fn verdict(plan: &Plan) -> Summary {
-    assess_fully(plan, EFFORT).answers.unwrap().summary()
+    assess_fully(plan, EFFORT).assessment.unwrap().summary()
 }
 
 /// One proposed plan, and the verdict that was promised for it.
@@ -47,7 +47,7 @@ fn collect_promises(analysis: &Analysis) -> Vec<Promise> {
     }
     let overview = analysis.overview().unwrap();
     if let Advice::Moves(moves) = overview.moves_by_capacity() {
-        let cluster = &overview.answers().cluster;
+        let cluster = &overview.assessment().cluster;
         let plan = placed(analysis.plan(), cluster, &moves.leads_to(cluster));
         // These moves promise no status, but must break no check.
         add("moves", &plan, &verdict(&plan));
@@ -109,7 +109,7 @@ fn a_proved_wave_keeps_quorum_and_storage() {
     for seed in cases(96) {
         let plan = valid_plan(seed);
         let analysis = Analysis::new(&plan, EFFORT);
-        let quorum_and_storage = &analysis.overview().unwrap().answers().ground;
+        let quorum_and_storage = &analysis.overview().unwrap().assessment().ground;
         for wave in &analysis.rolling_update().unwrap().waves {
             if let Some(failures) = wave.tolerates {
                 proved_waves += 1;

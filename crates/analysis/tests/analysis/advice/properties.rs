@@ -33,11 +33,11 @@ proptest! {
 
     #[test]
     fn every_valid_plan_gets_advice_on_every_topic(plan in extreme_plans()) {
-        let answers = test_support::full::assess_fully(&plan, EFFORT).answers.unwrap();
+        let assessment = test_support::full::assess_fully(&plan, EFFORT).assessment.unwrap();
         for (topic, _) in topics(&plan) {
             let applies = match topic {
-                "balance" => answers.basis == Basis::Given,
-                "start" => answers.basis != Basis::Planned,
+                "balance" => assessment.basis == Basis::Given,
+                "start" => assessment.basis != Basis::Planned,
                 _ => true,
             };
             prop_assert_eq!(advice(&plan, topic, EFFORT).is_some(), applies, "{:?}", topic);

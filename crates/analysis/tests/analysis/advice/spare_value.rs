@@ -114,13 +114,13 @@ fn each_protection_costs_its_share_of_the_hosts() {
         vms: (0..4).map(|index| format!("v{index}")).collect(),
         ..Service::default()
     });
-    let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
-    let service_results = services(&plan, &answers, Effort::QUICK);
+    let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
+    let service_results = services(&plan, &assessment, Effort::QUICK);
     let takeovers = [Takeover::HostCluster, Takeover::GuestCluster, Takeover::Nothing];
     let costs = takeovers.map(|takeover| {
-        let total_cost = cluster_cost(&plan, &answers).unwrap();
+        let total_cost = cluster_cost(&plan, &assessment).unwrap();
         let service = (&plan.services[0], &service_results[0]);
-        let cost = protection(&plan, &answers, total_cost, service, takeover);
+        let cost = protection(&plan, &assessment, total_cost, service, takeover);
         cost.unwrap().round() as u64
     });
     assert_eq!(costs, [2_667, 3_333, 2_000]);
@@ -139,15 +139,15 @@ fn total_host_cost_matches_the_spare_host_comparison() {
     let mut plan = priced_plan(Some(1_000));
     plan.vms = simple_plan(&[], &[(8, 0); 24]).vms;
     plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
-    let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
-    let total_cost = cluster_cost(&plan, &answers).unwrap();
+    let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
+    let total_cost = cluster_cost(&plan, &assessment).unwrap();
     // Per host and year: hardware, hypervisor, electricity, and Windows (4,000 over five years).
     assert!((total_cost - 4.0 * (2_000.0 + 3_200.0 + 876.0 + 800.0)).abs() < 1e-6, "{total_cost}");
     let comparison = compare_costs(&plan, Effort::THOROUGH).unwrap();
     let level = comparison.levels.iter().find(|level| level.hosts == 4).unwrap();
     assert!((level.amounts.fixed_cost().unwrap() - total_cost).abs() < 1e-6);
     plan.hosts.iter_mut().for_each(|host| host.price = None);
-    assert_eq!(cluster_cost(&plan, &answers), None);
+    assert_eq!(cluster_cost(&plan, &assessment), None);
 }
 
 #[test]
@@ -173,8 +173,8 @@ fn license_cost_is_independent_of_host_order() {
     plan.hosts[1].memory = Memory::from_gib(128);
     plan.hosts[3].memory = Memory::from_gib(32);
     let total_cost = |plan: &Plan| {
-        let answers = assess_fully(plan, Effort::THOROUGH).answers.unwrap();
-        cluster_cost(plan, &answers).unwrap()
+        let assessment = assess_fully(plan, Effort::THOROUGH).assessment.unwrap();
+        cluster_cost(plan, &assessment).unwrap()
     };
     let before = total_cost(&plan);
     plan.hosts.swap(1, 2);

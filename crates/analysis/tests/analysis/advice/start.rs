@@ -92,13 +92,13 @@ proptest! {
         // The number of scenarios that leave a VM down, for zero failed hosts and for one.
         let failed_scenarios = |plan: &Plan| {
             let effort = Effort::THOROUGH.to_decide(plan);
-            let answers = assess_fully(plan, effort).answers.unwrap();
-            [0, 1].map(|failures: usize| answers.levels.get(failures).map_or(u64::MAX, |level| level.failed))
+            let assessment = assess_fully(plan, effort).assessment.unwrap();
+            [0, 1].map(|failures: usize| assessment.levels.get(failures).map_or(u64::MAX, |level| level.failed))
         };
         let before = failed_scenarios(&plan);
         let restart_check = |plan: &Plan| {
-            let answers = assess_fully(plan, Effort::THOROUGH.to_decide(plan)).answers.unwrap();
-            answers.summary().state(CheckKind::Restart)
+            let assessment = assess_fully(plan, Effort::THOROUGH.to_decide(plan)).assessment.unwrap();
+            assessment.summary().state(CheckKind::Restart)
         };
         let restart_check_before = restart_check(&plan);
         for rating in rate_hosts(&plan, Effort::THOROUGH).map_or(Vec::new(), |ratings| ratings.hosts) {

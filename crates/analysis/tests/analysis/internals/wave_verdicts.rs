@@ -12,11 +12,12 @@ fn incremental_update_matches_full_assessment() {
     let (effort, mut updates) = (Effort::INTERACTIVE, 0);
     for seed in test_support::oracle::rotating(400) {
         let plan = valid_plan(seed);
-        let Some(answers) = assess_fully(&plan, effort).answers else {
+        let Some(assessment) = assess_fully(&plan, effort).assessment else {
             continue;
         };
-        let verdicts = WaveVerdicts::new(&plan, &answers, effort);
-        let waves = plan_rolling_update(&plan, &answers.cluster, &answers.placement, effort).waves;
+        let verdicts = WaveVerdicts::new(&plan, &assessment, effort);
+        let waves =
+            plan_rolling_update(&plan, &assessment.cluster, &assessment.placement, effort).waves;
         for (wave, failures) in waves.iter().zip([1, 1, 2].into_iter().cycle()) {
             let Ok(expected) = verdicts.assess(&wave.hosts, &wave.placement, failures) else {
                 continue;
@@ -30,16 +31,16 @@ fn incremental_update_matches_full_assessment() {
             // is detected here.
             let mut cached = verdicts.previous.take();
             if let Some(cached) =
-                cached.as_mut().filter(|cached| cached.answers.placement == wave.placement)
+                cached.as_mut().filter(|cached| cached.assessment.placement == wave.placement)
             {
                 updates += usize::from(cached.plan.name != expected.plan.name);
                 cached.plan.name.push('+');
                 assert_eq!(
-                    cached.answers.capacity_only().levels,
-                    expected.answers.capacity_only().levels,
+                    cached.assessment.capacity_only().levels,
+                    expected.assessment.capacity_only().levels,
                     "seed {seed}"
                 );
-                assert_eq!(cached.answers.restart, expected.answers.restart, "seed {seed}");
+                assert_eq!(cached.assessment.restart, expected.assessment.restart, "seed {seed}");
             }
             verdicts.previous.set(cached);
         }

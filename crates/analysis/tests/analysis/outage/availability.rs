@@ -13,7 +13,7 @@ use headroom_model::model::{Plan, PlatformId, Power, Witness, WitnessPlace};
 use headroom_model::settings::Effort;
 use headroom_model::units::{BitRate, ByteRate};
 
-use super::{answers, assert_seconds};
+use super::{assert_seconds, assessment};
 use test_support::simple::{simple_plan, with_fixed_timings};
 use test_support::sites::sites;
 use test_support::wording;
@@ -59,8 +59,8 @@ fn three_hosts() -> Plan {
 }
 
 fn yearly_downtime(plan: &Plan) -> Year {
-    let answers = answers(plan);
-    year(plan, &answers, &timelines(plan, &answers, Effort::INTERACTIVE))
+    let assessment = assessment(plan);
+    year(plan, &assessment, &timelines(plan, &assessment, Effort::INTERACTIVE))
 }
 
 fn for_method(year: &Year, wanted: Method) -> Result<MethodYear, NoEstimate> {
@@ -202,9 +202,9 @@ fn no_estimate_if_a_fault_domain_failure_stops_the_cluster() {
         let mut plan = sites(PlatformId::HyperV2022, &[2, 2]);
         plan.policy.witness = Some(Witness::FileShare);
         plan.policy.witness_place = Some(place);
-        let answers = answers(&plan);
-        let failures = timelines(&plan, &answers, Effort::INTERACTIVE);
-        let methods = year(&plan, &answers, &failures).methods;
+        let assessment = assessment(&plan);
+        let failures = timelines(&plan, &assessment, Effort::INTERACTIVE);
+        let methods = year(&plan, &assessment, &failures).methods;
         let live = methods.into_iter().find(|(method, _)| *method == Method::Live);
         live.unwrap().1.err()
     };

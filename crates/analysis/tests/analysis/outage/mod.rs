@@ -11,11 +11,11 @@ use headroom_analysis::outage::{Timeline, timelines};
 use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
 
-use test_support::simple::answers;
+use test_support::simple::assessment;
 
 /// The recovery timeline of each failure scenario, starting with the single hosts in order.
 fn failure_timelines(plan: &Plan) -> Vec<Timeline> {
-    timelines(plan, &answers(plan), Effort::INTERACTIVE)
+    timelines(plan, &assessment(plan), Effort::INTERACTIVE)
 }
 
 /// Asserts that `actual` is `expected` seconds, within 0.01% or 0.1 ms, whichever is larger.

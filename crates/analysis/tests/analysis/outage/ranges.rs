@@ -11,7 +11,7 @@ use headroom_model::settings::ranges::Range;
 use headroom_model::units::{BitRate, ByteRate, Memory};
 use proptest::prelude::*;
 
-use super::{answers, assert_seconds, failure_timelines};
+use super::{assert_seconds, assessment, failure_timelines};
 use test_support::extreme_plans::extreme_plans;
 use test_support::simple::{simple_plan, with_fixed_timings};
 use test_support::strategies::clusters;
@@ -149,8 +149,8 @@ fn yearly_downtime_range_matches_worked_example() {
     operations.host_mtbf_hours = Some(8_736);
     operations.repair_hours = Some(24);
     operations.application_seconds = Some(30);
-    let answers = answers(&plan);
-    let year = year(&plan, &answers, &failure_timelines(&plan));
+    let assessment = assessment(&plan);
+    let year = year(&plan, &assessment, &failure_timelines(&plan));
     let check_method = |method: Method, planned: [f64; 3], unplanned: [f64; 3]| {
         let mut methods = year.methods.iter();
         let entry = methods.find(|(other, _)| *other == method).unwrap();
@@ -190,10 +190,10 @@ fn yearly_downtime_range_matches_worked_example() {
     for vm in &mut host_bound_plan.vms {
         vm.host_bound = true;
     }
-    let answers = super::answers(&host_bound_plan);
+    let assessment = super::assessment(&host_bound_plan);
     let host_bound_year = headroom_analysis::outage::availability::year(
         &host_bound_plan,
-        &answers,
+        &assessment,
         &failure_timelines(&host_bound_plan),
     );
     let guests = host_bound_year.methods.iter().find(|(method, _)| *method == Method::Guests);
@@ -220,12 +220,13 @@ fn contains_likely(range: &Range) -> bool {
 fn all_ranges(plan: &Plan) -> Vec<Range> {
     let mut ranges =
         vec![Detection::from_plan(plan).range(), GuestFailover::from_plan(plan).total()];
-    let answers = test_support::full::assess_fully(plan, Effort::INTERACTIVE).answers.unwrap();
-    let failures = timelines(plan, &answers, Effort::INTERACTIVE);
+    let assessment =
+        test_support::full::assess_fully(plan, Effort::INTERACTIVE).assessment.unwrap();
+    let failures = timelines(plan, &assessment, Effort::INTERACTIVE);
     for class in failures.iter().flat_map(|failure| failure.classes()) {
         ranges.extend([class.first, class.median, class.last]);
     }
-    let year = year(plan, &answers, &failures);
+    let year = year(plan, &assessment, &failures);
     let methods = year.methods.iter();
     for method in methods.filter_map(|(_, method)| method.as_ref().ok()) {
         ranges.extend([method.planned, method.unplanned, method.downtime()]);

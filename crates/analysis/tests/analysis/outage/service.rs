@@ -37,8 +37,8 @@ fn service_plan(takeover: Takeover, vm_hosts: [&str; 2]) -> Plan {
 
 #[track_caller]
 fn assess_service(plan: &Plan) -> ServiceAnswer {
-    let answers = assess_fully(plan, Effort::THOROUGH).answers;
-    let results = answers.map(|answers| services(plan, &answers, Effort::THOROUGH));
+    let assessment = assess_fully(plan, Effort::THOROUGH).assessment;
+    let results = assessment.map(|assessment| services(plan, &assessment, Effort::THOROUGH));
     let [result] = results.as_deref().unwrap_or_default() else {
         panic!("expected exactly one service result");
     };

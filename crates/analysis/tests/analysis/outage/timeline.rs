@@ -16,7 +16,7 @@ use headroom_model::units::{ByteRate, Memory, Percent};
 use headroom_solver::cluster::Priority;
 use proptest::prelude::*;
 
-use super::{answers, assert_seconds, failure_timelines};
+use super::{assert_seconds, assessment, failure_timelines};
 use test_support::extreme_plans::extreme_plans;
 use test_support::simple::simple_plan;
 use test_support::strategies::clusters;
@@ -69,9 +69,9 @@ fn nothing_restarts_without_quorum() {
         let failures = failure_timelines(&two_hosts(rule, Witness::None));
         assert!(failures.iter().all(|failure| failure.restarts.is_ok()));
     }
-    let answers = answers(&two_hosts(QuorumRule::Majority, Witness::None));
+    let assessment = assessment(&two_hosts(QuorumRule::Majority, Witness::None));
     let stops = headroom_migration::StaysDown::ClusterStops;
-    assert!(answers.migration.iter().all(|times| times.unplanned == Err(stops)));
+    assert!(assessment.migration.iter().all(|times| times.unplanned == Err(stops)));
 }
 
 /// Four boots demand twice the storage throughput. The I/O half of each boot doubles, so it takes
@@ -165,9 +165,9 @@ fn site_failure_restarts_the_vms_of_all_its_hosts() {
         vm.workload.boot_seconds = Some(60);
     }
     plan.operations.boot_read = Some(Memory::ZERO);
-    let answers = answers(&plan);
-    let failures = timelines(&plan, &answers, Effort::INTERACTIVE);
-    let name = |failure: &Timeline| failure.failed_name(&answers.cluster);
+    let assessment = assessment(&plan);
+    let failures = timelines(&plan, &assessment, Effort::INTERACTIVE);
+    let name = |failure: &Timeline| failure.failed_name(&assessment.cluster);
     let names: Vec<String> = failures.iter().map(name).collect();
     // The four host failures come first, followed by the two site failures.
     assert_eq!(names[4..], ["east", "west"]);
@@ -179,7 +179,7 @@ fn site_failure_restarts_the_vms_of_all_its_hosts() {
     }
     // Yearly downtime counts each host once and ignores the site scenarios.
     let year = |failures: &[Timeline]| {
-        headroom_analysis::outage::availability::year(&plan, &answers, failures)
+        headroom_analysis::outage::availability::year(&plan, &assessment, failures)
     };
     assert_eq!(year(&failures), year(&failures[..4]));
     let text =
@@ -253,20 +253,20 @@ proptest! {
         let mut plan = plan;
         plan.operations.starts_at_once = Some(concurrent_starts);
         plan.operations.storage_read = Some(ByteRate::from_megabytes(megabytes));
-        let answers = answers(&plan);
-        let failures = timelines(&plan, &answers, Effort::INTERACTIVE);
+        let assessment = assessment(&plan);
+        let failures = timelines(&plan, &assessment, Effort::INTERACTIVE);
         for failure in &failures {
             for restart in failure.restarted() {
-                let group = &plan.vms[answers.cluster.vms[restart.vm.position()].group];
+                let group = &plan.vms[assessment.cluster.vms[restart.vm.position()].group];
                 let boot = headroom_migration::VmInputs::from_group(group, plan.platform).boot;
                 let uncontended = failure.detection.total() + std::time::Duration::from_secs(5) + boot;
                 prop_assert!(restart.answers + std::time::Duration::from_millis(1) >= uncontended);
                 prop_assert!(restart.begins < restart.answers);
             }
-            let units = answers.cluster.unit_indices();
+            let units = assessment.cluster.unit_indices();
             let is_failed = |host| failure.failed.hosts.contains(&host);
-            let affected_units = units.filter(|unit| answers.assumed_placement().host_of(*unit).is_some_and(is_failed));
-            let vms: usize = affected_units.map(|unit| answers.cluster.unit(unit).vms.len()).sum();
+            let affected_units = units.filter(|unit| assessment.assumed_placement().host_of(*unit).is_some_and(is_failed));
+            let vms: usize = affected_units.map(|unit| assessment.cluster.unit(unit).vms.len()).sum();
             let accounted = failure.restarted().len() + failure.left_over.len() + failure.not_restarted.len();
             prop_assert_eq!(vms, accounted);
         }
@@ -286,11 +286,11 @@ proptest! {
 
     #[test]
     fn arbitrary_plans_give_consistent_results(plan in extreme_plans()) {
-        let answers = test_support::full::assess_fully(&plan, Effort::INTERACTIVE).answers.unwrap();
-        let failures = timelines(&plan, &answers, Effort::INTERACTIVE);
+        let assessment = test_support::full::assess_fully(&plan, Effort::INTERACTIVE).assessment.unwrap();
+        let failures = timelines(&plan, &assessment, Effort::INTERACTIVE);
         let host_failures = failures.iter().filter(|failure| failure.is_host_failure()).count();
-        prop_assert_eq!(host_failures, answers.cluster.hosts_in_service().count());
-        let year = headroom_analysis::outage::availability::year(&plan, &answers, &failures);
+        prop_assert_eq!(host_failures, assessment.cluster.hosts_in_service().count());
+        let year = headroom_analysis::outage::availability::year(&plan, &assessment, &failures);
         let concurrent_starts = EffectiveOperations::from_plan(&plan).starts_at_once.value;
         for failure in failures.iter().filter(|failure| !failure.restarted().is_empty()) {
             prop_assert!(concurrent_starts > 0 && failure.last() >= failure.detection.total());

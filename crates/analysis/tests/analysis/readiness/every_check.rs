@@ -383,8 +383,10 @@ fn assert_manual_answers_apply(code: &str) {
 fn each_failed_check_points_to_a_plan_field() {
     for (code, failing, ..) in CASES {
         let plan = failing();
-        let findings =
-            headroom_analysis::readiness::readiness(&plan, &test_support::simple::answers(&plan));
+        let findings = headroom_analysis::readiness::readiness(
+            &plan,
+            &test_support::simple::assessment(&plan),
+        );
         let finding = findings.iter().find(|finding| finding.check.code == code);
         assert!(finding.is_some_and(|finding| finding.place.is_some()), "{code}");
     }

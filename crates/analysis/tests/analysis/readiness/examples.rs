@@ -4,7 +4,7 @@ use headroom_analysis::readiness::{State, readiness};
 use headroom_document::document;
 use headroom_model::model::Plan;
 
-use test_support::simple::answers;
+use test_support::simple::assessment;
 
 /// Reads a plan file, given its path from the repository root.
 fn read_plan(path: &str) -> Plan {
@@ -35,7 +35,7 @@ const EXAMPLES: [Example; 10] = [
 fn examples_fail_the_expected_checks() {
     for (name, expected_failed, expected_unanswered) in EXAMPLES {
         let plan = read_plan(&format!("examples/plans/{name}.json"));
-        let findings = readiness(&plan, &answers(&plan));
+        let findings = readiness(&plan, &assessment(&plan));
         let codes = |state: State| -> Vec<&str> {
             let matching = findings.iter().filter(|finding| finding.state == state);
             matching.map(|finding| finding.check.code).collect()

@@ -11,10 +11,10 @@ fn messages(platform: PlatformId, storage: StorageKind) -> (String, Option<Strin
     let mut plan = simple_plan(&[64; 20], &[(8, 0)]);
     plan.platform = platform;
     plan.storage.kind = Some(storage);
-    let assessment = assess_fully(&plan, Effort::INTERACTIVE);
-    let findings = readiness(&plan, &assessment.answers.unwrap());
+    let outcome = assess_fully(&plan, Effort::INTERACTIVE);
+    let findings = readiness(&plan, &outcome.assessment.unwrap());
     let finding = findings.into_iter().find(|finding| finding.check.code == "N1");
-    let warning = assessment.problems.iter().find(|problem| problem.code.0 == 2001);
+    let warning = outcome.problems.iter().find(|problem| problem.code.0 == 2001);
     (finding.unwrap().found, warning.map(ToString::to_string))
 }
 

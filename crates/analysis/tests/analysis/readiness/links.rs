@@ -20,7 +20,7 @@ use headroom_text::report::advice::advice;
 use headroom_text::report::blocks::Block;
 
 use super::{assert_state, state, three_hosts};
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 use test_support::wording;
 
 /// A 20 ms round trip is too slow for a mirror (L6). At 2 ms the check is unanswered, because the
@@ -124,7 +124,7 @@ fn reports_hosts_with_unequal_gpu_partitions() {
     plan.vms[0].gpu_parts = 1;
     // The state and text of H6, which requires equal numbers of GPU partitions.
     let gpu_finding = |plan: &Plan| {
-        let findings = readiness(plan, &answers(plan)).into_iter();
+        let findings = readiness(plan, &assessment(plan)).into_iter();
         let mut matching = findings.filter(|finding| finding.check.code == "H6");
         matching.next().map(|finding| (finding.state, finding.found)).unwrap()
     };
@@ -150,7 +150,7 @@ fn reports_why_vms_are_not_live_migrated() {
     let mut plan = three_hosts();
     plan.vms[1].priority = Priority::Low;
     plan.vms[2].host_bound = true;
-    let findings = readiness(&plan, &answers(&plan));
+    let findings = readiness(&plan, &assessment(&plan));
     // N4: every VM can be live migrated.
     let finding = findings.iter().find(|finding| finding.check.code == "N4").unwrap();
     wording::check(&finding.found, &["v2", "v1"]);
@@ -166,7 +166,7 @@ fn cpu_mismatch_points_to_the_responsible_field() {
         plan.hosts[0].processor = Some("Intel Ice Lake".to_owned());
         plan.hosts[1].processor = Some(second_cpu.to_owned());
         plan.policy.processor_compatibility = Some(compatibility_mode);
-        let findings = readiness(&plan, &answers(&plan));
+        let findings = readiness(&plan, &assessment(&plan));
         // H3: the CPUs are compatible. N4: every VM can be live migrated.
         for code in ["H3", "N4"] {
             let finding = findings.iter().find(|finding| finding.check.code == code).unwrap();

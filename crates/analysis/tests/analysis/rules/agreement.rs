@@ -8,7 +8,7 @@ use headroom_text::report;
 
 use test_support::full::assess_fully;
 use test_support::rules::{all_reserved, evaluate_rule, tolerating};
-use test_support::simple::{answers, simple_plan};
+use test_support::simple::{assessment, simple_plan};
 use test_support::wording;
 
 /// Four 10 GiB hosts with two 6 GiB VMs survive two failures, but not three. Without reservations,
@@ -27,9 +27,11 @@ fn flags_a_wrong_acceptance_beyond_the_target() {
     let reserved = evaluate_rule(&all_reserved(&plan), "vsphere-slots");
     assert_eq!(reserved.max_failures, Some(2));
     assert_eq!(reserved.agreement, Agreement::Right);
-    let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
-    let text =
-        report::rules::rules(answers.capacity_only(), &compare(&plan, answers.capacity_only()));
+    let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
+    let text = report::rules::rules(
+        assessment.capacity_only(),
+        &compare(&plan, assessment.capacity_only()),
+    );
     wording::record(&text.headline);
 }
 
@@ -38,8 +40,8 @@ fn flags_a_wrong_acceptance_beyond_the_target() {
 #[test]
 fn bounds_refute_failure_counts_too_large_to_enumerate() {
     let plan = simple_plan(&[10; 40], &[(6, 0), (6, 1), (6, 2), (6, 3)]);
-    let answers = assess_fully(&plan, Effort::INTERACTIVE).answers.unwrap();
-    let comparisons = compare(&plan, answers.capacity_only());
+    let assessment = assess_fully(&plan, Effort::INTERACTIVE).assessment.unwrap();
+    let comparisons = compare(&plan, assessment.capacity_only());
     let slots = comparisons.iter().find(|comparison| comparison.rule.key == "vsphere-slots");
     let slots = slots.unwrap();
     assert_eq!(slots.answer.largest, Some(39));
@@ -57,7 +59,7 @@ fn comparison_accounts_for_quorum() {
     assert_eq!((result.verdict, result.max_failures), (RuleVerdict::Yes, Some(1)));
     assert_eq!(result.agreement, Agreement::YesThoughNo);
     wording::record(&result.explanation);
-    let assessed = answers(&plan);
+    let assessed = assessment(&plan);
     let text =
         report::rules::rules(assessed.capacity_only(), &compare(&plan, assessed.capacity_only()));
     wording::record(&text.headline);

@@ -149,9 +149,11 @@ fn fault_domain_counts_as_its_number_of_hosts() {
     // Two racks contain all four hosts. Three racks map to more hosts than exist.
     let cluster = |failures| check(&tolerating(&plan, failures)).cluster.unwrap();
     assert_eq!([0, 1, 2, 3].map(|k| target_host_failures(&cluster(k))), [0, 2, 4, 5]);
-    let answers = assess_fully(&plan, Effort::THOROUGH).answers.unwrap();
-    let text =
-        report::rules::rules(answers.capacity_only(), &compare(&plan, answers.capacity_only()));
+    let assessment = assess_fully(&plan, Effort::THOROUGH).assessment.unwrap();
+    let text = report::rules::rules(
+        assessment.capacity_only(),
+        &compare(&plan, assessment.capacity_only()),
+    );
     wording::record_advice(&text);
 }
 

@@ -11,13 +11,13 @@ use test_support::simple::simple_plan;
 
 /// Returns the verdicts of [ProxCenter, PegaProx], and whether one failure is proved survivable.
 fn simulate(plan: &Plan) -> ([RuleVerdict; 2], bool) {
-    let answers = assess_fully(plan, Effort::THOROUGH).answers.unwrap();
-    let comparisons = compare(plan, answers.capacity_only());
+    let assessment = assess_fully(plan, Effort::THOROUGH).assessment.unwrap();
+    let comparisons = compare(plan, assessment.capacity_only());
     let verdicts = ["proxcenter", "pegaprox"].map(|key| {
         let comparison = comparisons.iter().find(|comparison| comparison.rule.key == key);
         comparison.unwrap().answer.says
     });
-    (verdicts, answers.tolerated() >= Some(1))
+    (verdicts, assessment.tolerated() >= Some(1))
 }
 
 fn proxmox_plan(hosts: &[u64], vms: &[(u64, usize)]) -> Plan {

@@ -106,7 +106,7 @@ fn the_saved_plan_keeps_every_input_and_is_safe() {
             let mut unplaced = saved.clone();
             unplaced.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
             for plan in [saved, unplaced] {
-                let summary = headroom::analyze(&plan).overview().unwrap().answers().summary();
+                let summary = headroom::analyze(&plan).overview().unwrap().assessment().summary();
                 assert_eq!(
                     (summary.status, summary.concerns().count()),
                     (SummaryStatus::Safe, 0),

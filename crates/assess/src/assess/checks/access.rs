@@ -5,18 +5,18 @@ use headroom_model::model::{AccessKind, CheckKind};
 use headroom_solver::survival::{Level, Verdict};
 
 use super::{Check, CheckState};
-use crate::assess::Answers;
+use crate::assess::Assessment;
 
 /// The maximum number of objects that a check names.
 const MAX_GAPS: usize = 3;
 
 /// Fails a check if one of its objects causes the failure of the capacity check.
-pub(super) fn apply(answers: &Answers, levels: &[Level], check: Check) -> Check {
-    if answers.access_gaps().is_empty() || answers.capacity_in(levels).0 != Verdict::Fails {
+pub(super) fn apply(assessment: &Assessment, levels: &[Level], check: Check) -> Check {
+    if assessment.access_gaps().is_empty() || assessment.capacity_in(levels).0 != Verdict::Fails {
         return check;
     }
     let kind = check.kind;
-    let gaps = answers.access_gaps().iter().filter(|gap| check_of(gap) == kind);
+    let gaps = assessment.access_gaps().iter().filter(|gap| check_of(gap) == kind);
     let failed = gaps.take(MAX_GAPS).map(|gap| Check::new(kind, CheckState::Fail, gap.reason()));
     // The missing object is the cause, so it precedes any rule that it makes impossible to keep.
     failed.chain([check.clone()]).reduce(Check::worst_of).unwrap_or(check)
@@ -29,7 +29,7 @@ fn check_of(gap: &AccessGap) -> CheckKind {
     }
 }
 
-impl Answers {
+impl Assessment {
     /// The missing objects with which the worst failure would be survived.
     pub fn access_gaps(&self) -> &[AccessGap] {
         &self.findings.access_gaps

@@ -21,7 +21,7 @@ use super::words::{
 };
 use super::{Check, CheckState, LimitingVm, RestartEffect, describe_effect};
 use crate::assess::memory_totals::MemoryTotals;
-use crate::assess::{Answers, Basis};
+use crate::assess::{Assessment, Basis};
 
 /// Whether a problem reports that the VMs exceed a limit of the platform.
 pub(super) fn is_platform_limit(problem: &Problem) -> bool {
@@ -36,31 +36,33 @@ pub(super) fn is_platform_limit(problem: &Problem) -> bool {
 }
 
 /// Combines the capacity verdict with VMs that are already down and with exceeded platform limits.
-pub(super) fn check(answers: &Answers, levels: &[Level]) -> Check {
-    let (verdict, level) = answers.capacity_in(levels);
+pub(super) fn check(assessment: &Assessment, levels: &[Level]) -> Check {
+    let (verdict, level) = assessment.capacity_in(levels);
     let worst = level.and_then(|level| level.worst.as_ref());
     let fit = match (verdict, worst) {
-        (Verdict::Survives, _) => pass(answers),
-        (Verdict::Fails, _) if let Some(check) = &answers.findings.oversized => check.clone(),
-        (Verdict::Fails, Some(worst)) if worst.reason.is_some() => {
-            with_blocking_rule(answers, worst, describe_failure(answers, worst, answers.target()))
-        }
-        (Verdict::Fails, _) => refuted(answers),
-        (Verdict::Undecided, _) => undecided(answers),
+        (Verdict::Survives, _) => pass(assessment),
+        (Verdict::Fails, _) if let Some(check) = &assessment.findings.oversized => check.clone(),
+        (Verdict::Fails, Some(worst)) if worst.reason.is_some() => with_blocking_rule(
+            assessment,
+            worst,
+            describe_failure(assessment, worst, assessment.target()),
+        ),
+        (Verdict::Fails, _) => refuted(assessment),
+        (Verdict::Undecided, _) => undecided(assessment),
     };
-    let fit = match answers.basis {
+    let fit = match assessment.basis {
         Basis::Planned => fit
             .and("The plan has no current placement, so the VMs are assumed to be spread evenly."),
         Basis::Given | Basis::Completed(_) => fit,
     };
-    let fit = memory_assumptions(answers, verdict, worst).into_iter().fold(fit, Check::and);
-    let limit = answers.findings.limits.first();
+    let fit = memory_assumptions(assessment, verdict, worst).into_iter().fold(fit, Check::and);
+    let limit = assessment.findings.limits.first();
     let limit =
         limit.map(|problem| fail("The VMs exceed a limit of the platform.").and(&problem.cause));
-    let tiering = answers.findings.tiering.clone().filter(|_| verdict == Verdict::Survives);
+    let tiering = assessment.findings.tiering.clone().filter(|_| verdict == Verdict::Survives);
     let results =
-        already_down(&answers.cluster).into_iter().chain([fit]).chain(tiering).chain(limit);
-    results.reduce(Check::worst_of).unwrap_or_else(|| undecided(answers))
+        already_down(&assessment.cluster).into_iter().chain([fit]).chain(tiering).chain(limit);
+    results.reduce(Check::worst_of).unwrap_or_else(|| undecided(assessment))
 }
 
 /// The failed result if a running VM needs more memory than any host in service offers.
@@ -87,8 +89,8 @@ pub(super) fn oversized_vm(plan: &Plan, cluster: &Cluster) -> Option<Check> {
 }
 
 /// Names the rule in the finding, if that is what keeps VMs down.
-fn with_blocking_rule(answers: &Answers, worst: &FailingSet, check: Check) -> Check {
-    match describe_blocked_restart(answers, worst) {
+fn with_blocking_rule(assessment: &Assessment, worst: &FailingSet, check: Check) -> Check {
+    match describe_blocked_restart(assessment, worst) {
         Some(finding) if check.effect == Some(RestartEffect::VmsDown) => Check { finding, ..check },
         _ => check,
     }
@@ -96,7 +98,7 @@ fn with_blocking_rule(answers: &Answers, worst: &FailingSet, check: Check) -> Ch
 
 /// The sentences on how memory is counted. There are none if only a restriction blocks the restart.
 fn memory_assumptions<'a>(
-    answers: &'a Answers,
+    assessment: &'a Assessment,
     verdict: Verdict,
     worst: Option<&FailingSet>,
 ) -> Vec<&'a str> {
@@ -105,12 +107,13 @@ fn memory_assumptions<'a>(
         return Vec::new();
     }
     // A conflict fails under either basis, whatever the memory.
-    let comparison = answers.memory_comparison().filter(|_| answers.findings.conflict.is_none());
+    let comparison =
+        assessment.memory_comparison().filter(|_| assessment.findings.conflict.is_none());
     let mut sentences = Vec::from_iter(comparison.map(|comparison| comparison.sentence(verdict)));
-    if answers.simulator.admits_by_startup {
+    if assessment.simulator.admits_by_startup {
         sentences.push("This counts dynamic memory as it is assigned now.");
     }
-    sentences.extend(answers.findings.assumed_reserve.as_deref().filter(|_| fails));
+    sentences.extend(assessment.findings.assumed_reserve.as_deref().filter(|_| fails));
     sentences
 }
 
@@ -119,8 +122,8 @@ fn fail(finding: impl Into<String>) -> Check {
 }
 
 /// The passing result, which names the VMs that the policy allows to stay down.
-fn pass(answers: &Answers) -> Check {
-    let (cluster, target) = (&answers.cluster, answers.target());
+fn pass(assessment: &Assessment) -> Check {
+    let (cluster, target) = (&assessment.cluster, assessment.target());
     let finding = match target {
         0 => "All VMs fit. The target is to survive no failure.".to_owned(),
         _ if !cluster.must_restart_any() => "No VM has to restart.".to_owned(),
@@ -161,15 +164,19 @@ fn already_down(cluster: &Cluster) -> Option<Check> {
 
 /// The failed result for `worst`. A set without hosts means that capacity is short before any
 /// failure. `failures` is the number that was tested.
-pub(super) fn describe_failure(answers: &Answers, worst: &FailingSet, failures: u32) -> Check {
-    let cluster = &answers.cluster;
+pub(super) fn describe_failure(
+    assessment: &Assessment,
+    worst: &FailingSet,
+    failures: u32,
+) -> Check {
+    let cluster = &assessment.cluster;
     let largest = vms_of(cluster, &worst.left_over).into_iter().rev();
     let largest = largest.max_by_key(|vm| cluster.vms[*vm].to_restart[Dimension::Memory]);
     Check {
         vm: largest.map(|vm| {
             LimitingVm::new(cluster, vm, worst.shortage.map(|shortage| shortage.dimension))
         }),
-        ..describe_shortage(answers, worst, TotalShortfall::new(answers, failures).as_ref())
+        ..describe_shortage(assessment, worst, TotalShortfall::new(assessment, failures).as_ref())
     }
 }
 
@@ -182,9 +189,9 @@ struct TotalShortfall {
 
 impl TotalShortfall {
     /// `None` if the total memory is enough, or if no host remains.
-    fn new(answers: &Answers, failures: u32) -> Option<TotalShortfall> {
-        let cluster = &answers.cluster;
-        let totals = MemoryTotals::new(cluster, answers.assumed_placement(), failures);
+    fn new(assessment: &Assessment, failures: u32) -> Option<TotalShortfall> {
+        let cluster = &assessment.cluster;
+        let totals = MemoryTotals::new(cluster, assessment.assumed_placement(), failures);
         let missing_kib = totals.missing_kib().filter(|_| totals.remaining_kib > 0)?;
         let short = format!("{} short of memory", memory_rounded_up(missing_kib));
         let sentence = match (failures, totals.is_any) {
@@ -207,33 +214,35 @@ impl TotalShortfall {
 }
 
 fn describe_shortage(
-    answers: &Answers,
+    assessment: &Assessment,
     worst: &FailingSet,
     total: Option<&TotalShortfall>,
 ) -> Check {
-    let cluster = &answers.cluster;
+    let cluster = &assessment.cluster;
     let further = if cluster.hosts.iter().all(|host| host.in_service) { "" } else { "further " };
     let first_unplaced = worst.left_over.first();
-    let is_placed = first_unplaced.is_some_and(|unit| answers.placement.host_of(*unit).is_some());
+    let is_placed =
+        first_unplaced.is_some_and(|unit| assessment.placement.host_of(*unit).is_some());
     let names = vm_names(cluster, &vms_of(cluster, &worst.left_over));
     let finding = match (worst.hosts.as_slice(), worst.shortage) {
         ([], Some(shortage)) if is_placed => {
             let host = cluster.host_label(shortage.host);
             let excess = shortfall(shortage.dimension, shortage.missing);
-            let is_configured = answers.findings.counts_configured_memory
+            let is_configured = assessment.findings.counts_configured_memory
                 && shortage.dimension == Dimension::Memory;
             let basis = if is_configured { "By configured memory, " } else { "" };
             return fail(format!("{basis}{host} is over capacity before any {further}host fails."))
                 .with_shortage(format!("It is {excess} short."));
         }
-        (_, _) if first_unplaced.is_none() => return refuted(answers),
+        (_, _) if first_unplaced.is_none() => return refuted(assessment),
         ([], _) => format!("{names} cannot be placed even if no {further}host fails."),
         (failed, _) => {
             let clause = failed_clause(cluster, failed);
-            let failures = answers.tested_failures();
+            let failures = assessment.tested_failures();
             // The scheduler matters only if quorum and storage (`ground`) are not lost.
             let keeps_running =
-                answers.ground.after(failures.units(failed).len() as u32).overall() != Health::Lost;
+                assessment.ground.after(failures.units(failed).len() as u32).overall()
+                    != Health::Lost;
             if failures.ha_blocker().is_some() {
                 format!("If {clause}, there is no capacity for {names}.")
             } else if keeps_running && let Some(preemption) = failures.preemption(failed) {
@@ -246,7 +255,7 @@ fn describe_shortage(
                     .with_effect(RestartEffect::VmsDown)
                     .with_shortage(evidence(cluster, worst, total));
             } else if keeps_running
-                && let Some(check) = scheduler_finding(answers, worst, total, &clause, &names)
+                && let Some(check) = scheduler_finding(assessment, worst, total, &clause, &names)
             {
                 return check;
             } else {
@@ -278,17 +287,17 @@ fn missing_memory(worst: &FailingSet) -> i64 {
 ///
 /// `clause` describes the failure, and `names` lists the VMs that do not fit.
 fn scheduler_finding(
-    answers: &Answers,
+    assessment: &Assessment,
     worst: &FailingSet,
     total: Option<&TotalShortfall>,
     clause: &str,
     names: &str,
 ) -> Option<Check> {
-    let (cluster, failures) = (&answers.cluster, answers.tested_failures());
+    let (cluster, failures) = (&assessment.cluster, assessment.tested_failures());
     let predicted = failures.scheduler_matters().then(|| failures.predictor()(&worst.hosts))?;
     if failures.overcommits(&predicted, worst.shortage) {
-        let restarts = describe_restarts(answers, worst, names);
-        let risk = if answers.simulator.admits_below_demand() {
+        let restarts = describe_restarts(assessment, worst, names);
+        let risk = if assessment.simulator.admits_below_demand() {
             "slow down"
         } else {
             "slow down or be killed"
@@ -316,7 +325,7 @@ fn scheduler_finding(
         return None;
     }
     // The scheduler starts some of them. If it is certain to leave VMs down, name those instead.
-    if !answers.simulator.may_move_running_vms() || !predicted.overcommitted.is_empty() {
+    if !assessment.simulator.may_move_running_vms() || !predicted.overcommitted.is_empty() {
         return (failures.is_certain(&predicted) && !predicted.stranded.is_empty()).then(|| {
             let check = fail(format!(
                 "If {clause}, {} cannot restart.",
@@ -331,7 +340,7 @@ fn scheduler_finding(
     // failure or else for the one that the restart check found.
     let shortage_sentence =
         format!("If {clause}, there is no capacity for {names} unless other VMs make way.");
-    let mut predictions = [&predicted].into_iter().chain(&answers.restart.finding);
+    let mut predictions = [&predicted].into_iter().chain(&assessment.restart.finding);
     let check = match predictions.find(|prediction| !prediction.stranded.is_empty()) {
         Some(prediction) => {
             let effect = describe_effect(cluster, prediction, &|stem| verb(1, stem));
@@ -344,9 +353,10 @@ fn scheduler_finding(
 }
 
 /// What HA does if it overcommits memory, as a clause with the conjunction for the next one.
-fn describe_restarts(answers: &Answers, worst: &FailingSet, names: &str) -> String {
-    let (cluster, affected) = (&answers.cluster, answers.tested_failures().vms_on(&worst.hosts));
-    let mut stuck = answers.findings.ha.stuck.clone();
+fn describe_restarts(assessment: &Assessment, worst: &FailingSet, names: &str) -> String {
+    let (cluster, affected) =
+        (&assessment.cluster, assessment.tested_failures().vms_on(&worst.hosts));
+    let mut stuck = assessment.findings.ha.stuck.clone();
     stuck.retain(|vm| affected.contains(vm));
     // A count of VMs by size would read as all that restart.
     let has_name = by_size(cluster, &vms_of(cluster, &worst.left_over)).is_none();
@@ -409,18 +419,18 @@ fn too_few_processors(cluster: &Cluster, worst: &FailingSet) -> Option<u32> {
 }
 
 /// The failed result if no placement at all can survive.
-fn refuted(answers: &Answers) -> Check {
-    let failures = answers.capacity_only().refuted().unwrap_or(answers.target());
-    let clause = failures_clause(&answers.cluster, failures);
+fn refuted(assessment: &Assessment) -> Check {
+    let failures = assessment.capacity_only().refuted().unwrap_or(assessment.target());
+    let clause = failures_clause(&assessment.cluster, failures);
     let refutation = format!("The VMs do not fit if {clause}, whatever their placement.");
-    match TotalShortfall::new(answers, answers.target()) {
+    match TotalShortfall::new(assessment, assessment.target()) {
         Some(total) => fail(total.sentence).and(refutation).with_shortage(String::new()),
         None => fail(refutation),
     }
 }
 
-fn undecided(answers: &Answers) -> Check {
-    let clause = failures_clause(&answers.cluster, answers.target());
+fn undecided(assessment: &Assessment) -> Check {
+    let clause = failures_clause(&assessment.cluster, assessment.target());
     let finding =
         format!("The search ended before it could decide whether all VMs fit if {clause}.");
     Check::new(CheckKind::Capacity, CheckState::Unconfirmed, finding)

@@ -8,11 +8,11 @@ use headroom_model::units::Memory;
 
 use super::check::was_read;
 use super::{Check, CheckState};
-use crate::assess::Answers;
+use crate::assess::Assessment;
 
-pub(super) fn check(answers: &Answers) -> Check {
-    if answers.findings.has_warning(code::NO_FAULT_DOMAINS) && answers.target() > 0 {
-        let units = &answers.cluster.failure_units;
+pub(super) fn check(assessment: &Assessment) -> Check {
+    if assessment.findings.has_warning(code::NO_FAULT_DOMAINS) && assessment.target() > 0 {
+        let units = &assessment.cluster.failure_units;
         let unlocated = units.iter().filter(|unit| unit.name.is_none()).count();
         let hosts = match unlocated {
             _ if unlocated == units.len() => "no host has one".to_owned(),
@@ -24,9 +24,9 @@ pub(super) fn check(answers: &Answers) -> Check {
             .serious();
     }
 
-    let hosts = counted(answers.cluster.hosts.len() as u64, "host", "hosts");
-    let vms = vms(answers.cluster.vms.len() as u64);
-    let notes = &answers.findings.notes;
+    let hosts = counted(assessment.cluster.hosts.len() as u64, "host", "hosts");
+    let vms = vms(assessment.cluster.vms.len() as u64);
+    let notes = &assessment.findings.notes;
     let mut check = if was_read(notes, CheckKind::Inventory) {
         let inventory_notes = || notes.iter().filter(|note| note.check == CheckKind::Inventory);
         let is_resolved = |note: &ImportNote| note.code.is_some() && !note.is_platform_guess();
@@ -43,7 +43,7 @@ pub(super) fn check(answers: &Answers) -> Check {
         let finding = format!("The plan is assumed to be complete, with {hosts} and {vms}.");
         Check::new(CheckKind::Inventory, CheckState::Assumed, finding)
     };
-    if answers.findings.guessed_platform.is_some() {
+    if assessment.findings.guessed_platform.is_some() {
         check.state = CheckState::Assumed;
         check = check.and("The platform is assumed.");
     }
@@ -100,9 +100,9 @@ pub(super) fn guessed_platform(plan: &Plan) -> Option<&'static str> {
 }
 
 /// Whether the plan has no VMs although its export is known to be incomplete.
-pub(super) fn is_missing_all_vms(answers: &Answers) -> bool {
+pub(super) fn is_missing_all_vms(assessment: &Assessment) -> bool {
     let is_incomplete = |note: &ImportNote| {
         note.code == Some(code::INCOMPLETE.into()) && note.result != NoteResult::Read
     };
-    answers.cluster.vms.is_empty() && answers.findings.notes.iter().any(is_incomplete)
+    assessment.cluster.vms.is_empty() && assessment.findings.notes.iter().any(is_incomplete)
 }

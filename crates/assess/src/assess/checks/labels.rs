@@ -15,7 +15,7 @@ use headroom_solver::validate;
 
 use super::words::{failed_clause, failures_clause, vm_name};
 use super::{Check, CheckState};
-use crate::assess::{Answers, Basis, tested_placement};
+use crate::assess::{Assessment, Basis, tested_placement};
 use crate::scheduler::{RestartState, Simulator};
 
 /// The labels with which a cluster would not pass.
@@ -26,15 +26,15 @@ pub(super) struct LabelResult {
     pub(super) check: Option<Check>,
 }
 
-impl Answers {
+impl Assessment {
     /// The names of the open labels that would change the result if they limited where VMs run.
     pub fn deciding_labels(&self) -> &[String] {
         &self.findings.labels.open
     }
 }
 
-pub(super) fn check(plan: &Plan, answers: &Answers, effort: Effort) -> LabelResult {
-    let failure = |names: &[&str]| first_failure(&limited_by(plan, names), answers, effort);
+pub(super) fn check(plan: &Plan, assessment: &Assessment, effort: Effort) -> LabelResult {
+    let failure = |names: &[&str]| first_failure(&limited_by(plan, names), assessment, effort);
     for name in plan.required_labels().filter(|name| is_amount(plan, name)) {
         if let Some(failure) = failure(&[name]) {
             let finding = format!("The hosts have too few “{}”, so {failure}.", excerpt(name));
@@ -61,10 +61,10 @@ pub(super) fn requirement(plan: &Plan) -> Option<String> {
 }
 
 /// Names the required labels in the rules check, and in a capacity check that fails with them.
-pub(super) fn explain(answers: &Answers, check: Check) -> Check {
+pub(super) fn explain(assessment: &Assessment, check: Check) -> Check {
     let applies = check.kind == CheckKind::Rules
         || (check.kind, check.state) == (CheckKind::Capacity, CheckState::Fail);
-    answers.findings.required_labels.iter().filter(|_| applies).fold(check, Check::and)
+    assessment.findings.required_labels.iter().filter(|_| applies).fold(check, Check::and)
 }
 
 fn question(plan: &Plan, names: &[&str], failure: &str) -> Check {
@@ -103,15 +103,15 @@ fn limited_by(plan: &Plan, names: &[&str]) -> Plan {
     limited
 }
 
-/// What goes wrong in the `limited` plan but not in that of `answers`, as a clause.
-fn first_failure(limited: &Plan, answers: &Answers, effort: Effort) -> Option<String> {
+/// What goes wrong in the `limited` plan but not in that of `assessment`, as a clause.
+fn first_failure(limited: &Plan, assessment: &Assessment, effort: Effort) -> Option<String> {
     let cluster = validate::cluster(limited)?;
-    if let Some(misplaced) = misplaced_vm(&cluster).filter(|_| !answers.cluster.breaks_rules()) {
+    if let Some(misplaced) = misplaced_vm(&cluster).filter(|_| !assessment.cluster.breaks_rules()) {
         return Some(misplaced);
     }
-    let passes = answers.capacity().0 == Verdict::Survives;
+    let passes = assessment.capacity().0 == Verdict::Survives;
     let is_unplaced = Placement::given(&cluster).0.iter().all(Option::is_none);
-    let planned = match answers.basis {
+    let planned = match assessment.basis {
         Basis::Given => Answer::Undecided,
         _ => placement::plan(&cluster, cluster.failures, effort.at_most(Effort::QUICK)),
     };
@@ -122,21 +122,22 @@ fn first_failure(limited: &Plan, answers: &Answers, effort: Effort) -> Option<St
     }
     let placement = tested_placement(&cluster, &planned).placement;
     let is_unplaced_now = |placement: &Placement| placement.0.contains(&None);
-    if is_unplaced_now(&placement) && !is_unplaced_now(&answers.placement) {
+    if is_unplaced_now(&placement) && !is_unplaced_now(&assessment.placement) {
         return Some("a VM has no host to run on".to_owned());
     }
     if !passes {
         return None;
     }
     let state = PlacementState::new(&cluster, &placement);
-    let level = survival::level(&state, answers.target(), Effort { counts: false, ..effort });
+    let level = survival::level(&state, assessment.target(), Effort { counts: false, ..effort });
     if let Some(worst) = level.worst.as_ref().filter(|_| level.verdict == Verdict::Fails) {
         let clause =
             |hosts| format!("not all VMs can restart if {}", failed_clause(&cluster, hosts));
         return Some(if worst.hosts.is_empty() { somewhere() } else { clause(&worst.hosts) });
     }
     let restarts = || Simulator::new(limited, &cluster).check(&cluster, &placement).state;
-    let is_simulated = answers.basis == Basis::Given && answers.restart.state == RestartState::Pass;
+    let is_simulated =
+        assessment.basis == Basis::Given && assessment.restart.state == RestartState::Pass;
     (level.verdict != Verdict::Survives || is_simulated && restarts() != RestartState::Pass)
         .then(somewhere)
 }

@@ -8,7 +8,7 @@ use headroom_solver::placement::{self, Answer};
 use headroom_solver::survival::{self, PlacementState, Verdict};
 use headroom_solver::validate;
 
-use crate::assess::{Answers, Basis, tested_placement};
+use crate::assess::{Assessment, Basis, tested_placement};
 
 /// The capacity result under the memory basis that the verdict does not use.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -49,7 +49,11 @@ impl MemoryComparison {
 }
 
 /// The comparison, if the platform overcommits memory and the plan specifies consumed memory.
-pub(super) fn compare(plan: &Plan, answers: &Answers, effort: Effort) -> Option<MemoryComparison> {
+pub(super) fn compare(
+    plan: &Plan,
+    assessment: &Assessment,
+    effort: Effort,
+) -> Option<MemoryComparison> {
     let policy = EffectivePolicy::from_plan(plan);
     let mut counted = plan.vms.iter().filter(|vm| is_counted(&policy, vm));
     if !plan.platform.overcommits_memory() || counted.all(|vm| consumed_memory(vm).is_none()) {
@@ -57,11 +61,15 @@ pub(super) fn compare(plan: &Plan, answers: &Answers, effort: Effort) -> Option<
     }
     let basis = policy.memory_basis.value;
     // No VM consumes more than is configured, so one result often implies the other.
-    let other = match (basis, answers.capacity().0) {
+    let other = match (basis, assessment.capacity().0) {
         (MemoryBasis::Configured, Verdict::Survives) => Verdict::Survives,
         (MemoryBasis::Consumed, Verdict::Fails) => Verdict::Fails,
-        (MemoryBasis::Configured, _) => capacity_by(MemoryBasis::Consumed, plan, answers, effort)?,
-        (MemoryBasis::Consumed, _) => capacity_by(MemoryBasis::Configured, plan, answers, effort)?,
+        (MemoryBasis::Configured, _) => {
+            capacity_by(MemoryBasis::Consumed, plan, assessment, effort)?
+        }
+        (MemoryBasis::Consumed, _) => {
+            capacity_by(MemoryBasis::Configured, plan, assessment, effort)?
+        }
     };
     Some(MemoryComparison { basis, other })
 }
@@ -70,18 +78,18 @@ pub(super) fn compare(plan: &Plan, answers: &Answers, effort: Effort) -> Option<
 fn capacity_by(
     basis: MemoryBasis,
     plan: &Plan,
-    answers: &Answers,
+    assessment: &Assessment,
     effort: Effort,
 ) -> Option<Verdict> {
     let mut plan = plan.clone();
     plan.policy.memory_basis = Some(basis);
-    capacity_of(&plan, answers, effort)
+    capacity_of(&plan, assessment, effort)
 }
 
-/// The capacity verdict of a plan that only counts memory in another way than that of `answers`.
-pub(super) fn capacity_of(plan: &Plan, answers: &Answers, effort: Effort) -> Option<Verdict> {
+/// The capacity verdict of a plan that only counts memory in another way than that of `assessment`.
+pub(super) fn capacity_of(plan: &Plan, assessment: &Assessment, effort: Effort) -> Option<Verdict> {
     let cluster = validate::cluster(plan)?;
-    let planned = match answers.basis {
+    let planned = match assessment.basis {
         Basis::Given => Answer::Undecided,
         _ => placement::plan(&cluster, cluster.failures, effort.at_most(Effort::QUICK)),
     };
@@ -94,10 +102,10 @@ pub(super) fn capacity_of(plan: &Plan, answers: &Answers, effort: Effort) -> Opt
     let placement = tested_placement(&cluster, &planned).placement;
     let state = PlacementState::new(&cluster, &placement);
     let effort = Effort { counts: false, ..effort };
-    Some(survival::level(&state, answers.target(), effort).verdict)
+    Some(survival::level(&state, assessment.target(), effort).verdict)
 }
 
-impl Answers {
+impl Assessment {
     /// Whether the verdict counts configured memory, and the VMs fit only by consumed memory.
     pub fn fits_only_by_consumed_memory(&self) -> bool {
         let fits_by_consumed =

@@ -1,6 +1,6 @@
 //! The verdict as a list of checks, evaluated for the plan's target and the tested placement.
 //!
-//! [`Answers::summary`] is the only source of a cluster's status. It runs no search: whatever needs the
+//! [`Assessment::summary`] is the only source of a cluster's status. It runs no search: whatever needs the
 //! plan or a simulation is computed with the assessment, and kept in [`Findings`].
 
 mod access;
@@ -41,7 +41,7 @@ use headroom_solver::validate;
 
 use super::blocking_rules::BlockingRules;
 use super::memory_target::exceeded_target;
-use super::{Answers, Basis};
+use super::{Assessment, Basis};
 use crate::scheduler::{CheckedPlacement, Evidence, RestartCheck, Spread};
 use summary::Exemption;
 
@@ -62,7 +62,7 @@ pub enum OneMore {
     Nowhere,
 }
 
-/// The inputs of the checks that the rest of [`Answers`] does not contain.
+/// The inputs of the checks that the rest of [`Assessment`] does not contain.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Findings {
     notes: Vec<ImportNote>,
@@ -155,7 +155,7 @@ impl Findings {
     }
 }
 
-impl Answers {
+impl Assessment {
     /// The status, the headline and all checks.
     pub fn summary(&self) -> Summary {
         self.summary_in(&self.levels)
@@ -428,10 +428,12 @@ impl Answers {
 }
 
 /// A check of a plan that gets no status. A standalone host still fails a requirement.
-fn exempt_check(answers: &Answers, kind: CheckKind, exemption: Exemption) -> Check {
+fn exempt_check(assessment: &Assessment, kind: CheckKind, exemption: Exemption) -> Check {
     match (exemption, kind) {
         (Exemption::NoVms, _) => Check::new(kind, CheckState::NotApplicable, "There are no VMs."),
-        (Exemption::Standalone, CheckKind::Capacity) => capacity::check(answers, &answers.levels),
+        (Exemption::Standalone, CheckKind::Capacity) => {
+            capacity::check(assessment, &assessment.levels)
+        }
         (Exemption::Standalone, _) => {
             Check::new(kind, CheckState::NotApplicable, "A standalone host has no failover.")
         }

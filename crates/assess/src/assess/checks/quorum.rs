@@ -10,10 +10,10 @@ use headroom_solver::survival::quorum::Tally;
 
 use super::words::{failure_noun, failures_clause};
 use super::{Check, CheckState};
-use crate::assess::Answers;
+use crate::assess::Assessment;
 
-pub(super) fn check(answers: &Answers, target: u32) -> Check {
-    let (cluster, quorum) = (&answers.cluster, &answers.ground.quorum);
+pub(super) fn check(assessment: &Assessment, target: u32) -> Check {
+    let (cluster, quorum) = (&assessment.cluster, &assessment.ground.quorum);
     let result = |state, finding: String| Check::new(CheckKind::Quorum, state, finding);
     if !quorum.counts_votes() {
         return result(CheckState::NotApplicable, "This cluster needs no quorum.".to_owned());
@@ -50,14 +50,14 @@ pub(super) fn check(answers: &Answers, target: u32) -> Check {
         )
         .and("Enter the location of the witness.")
         .serious(),
-        Health::Kept if answers.findings.has_warning(code::TWO_NODE_WITHOUT_FENCING) => result(
+        Health::Kept if assessment.findings.has_warning(code::TWO_NODE_WITHOUT_FENCING) => result(
             CheckState::Unconfirmed,
             "With two_node, both hosts keep quorum if the network splits, so a VM can start twice."
                 .to_owned(),
         )
         .and("Use a quorum device instead."),
         Health::Kept
-            if answers.findings.has_warning(code::UNSUPPORTED_WITNESS)
+            if assessment.findings.has_warning(code::UNSUPPORTED_WITNESS)
                 && quorum.without_witness().after(target) == Health::Lost =>
         {
             let witness = quorum.voting.witness.word().phrase;
@@ -66,7 +66,9 @@ pub(super) fn check(answers: &Answers, target: u32) -> Check {
             );
             result(CheckState::Unconfirmed, finding).and("Enter a supported witness.").serious()
         }
-        Health::Kept if target > 0 && quorum.is_two_node() && answers.findings.assumes_two_node => {
+        Health::Kept
+            if target > 0 && quorum.is_two_node() && assessment.findings.assumes_two_node =>
+        {
             result(
                 CheckState::Assumed,
                 "Corosync's two_node option is assumed, because pcs sets it for two nodes."

@@ -8,14 +8,18 @@ use headroom_solver::cluster::{Dimension, HostIndex};
 use headroom_solver::survival::Verdict;
 
 use super::memory_basis::capacity_of;
-use crate::assess::Answers;
+use crate::assess::Assessment;
 use crate::assess::memory_totals::MemoryTotals;
 
 /// The sentence that names the default reserve, if the VMs would fit with a smaller one.
-pub(super) fn deciding_default(plan: &Plan, answers: &Answers, effort: Effort) -> Option<String> {
-    let cluster = &answers.cluster;
+pub(super) fn deciding_default(
+    plan: &Plan,
+    assessment: &Assessment,
+    effort: Effort,
+) -> Option<String> {
+    let cluster = &assessment.cluster;
     let group = |host: &HostIndex| &plan.hosts[cluster.host(*host).group];
-    let (mut hosts, missing_kib) = short_hosts(answers)?;
+    let (mut hosts, missing_kib) = short_hosts(assessment)?;
     hosts.retain(|host| group(host).reserve.is_none());
     let largest = hosts.iter().rev().max_by_key(|host| group(host).memory)?;
     let reserve = host_reserve(plan, group(largest)).value;
@@ -26,21 +30,21 @@ pub(super) fn deciding_default(plan: &Plan, answers: &Answers, effort: Effort) -
     for host in &mut unreserved.hosts {
         host.reserve.get_or_insert(Memory::ZERO);
     }
-    (capacity_of(&unreserved, answers, effort)? == Verdict::Survives).then(|| {
+    (capacity_of(&unreserved, assessment, effort)? == Verdict::Survives).then(|| {
         let host = cluster.host_label(*largest);
         format!("This depends on the default host reserve, which is {reserve} on {host}.")
     })
 }
 
 /// The hosts that lack memory after the worst failure, and how much they lack together.
-fn short_hosts(answers: &Answers) -> Option<(Vec<HostIndex>, i64)> {
-    let (Verdict::Fails, level) = answers.capacity() else {
+fn short_hosts(assessment: &Assessment) -> Option<(Vec<HostIndex>, i64)> {
+    let (Verdict::Fails, level) = assessment.capacity() else {
         return None;
     };
-    let totals = MemoryTotals::new(&answers.cluster, &answers.placement, answers.target());
+    let totals = MemoryTotals::new(&assessment.cluster, &assessment.placement, assessment.target());
     if let Some(missing) = totals.missing_kib() {
         let failed = totals.failed();
-        let remaining = answers.cluster.hosts_in_service().filter(|host| !failed.contains(host));
+        let remaining = assessment.cluster.hosts_in_service().filter(|host| !failed.contains(host));
         return Some((remaining.collect(), missing));
     }
     let shortage = level?.worst.as_ref()?.shortage?;

@@ -13,7 +13,7 @@ use headroom_solver::cluster::{Cluster, Dimension, HostIndex};
 use super::words::{by_size, failed_clause, host_names, memory_rounded_up, shortfall, vm_name};
 use super::{Check, CheckState, LimitingVm, RestartEffect};
 use crate::assess::memory_totals::MemoryTotals;
-use crate::assess::{Answers, RestartBlocker};
+use crate::assess::{Assessment, RestartBlocker};
 use crate::scheduler::{Evidence, Prediction, PredictionKind, RestartState, restrictions};
 
 const RESERVATION_NOTE: &str =
@@ -23,8 +23,8 @@ const VERSION_NOTE: &str = "It depends on the version, because pve-ha-manager co
     Choose your version as the platform, or collect the cluster with the current proxmox-ve.sh.";
 
 /// Converts the result of the scheduler simulation to a check.
-pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
-    let (result, simulator) = (&answers.restart, &answers.simulator);
+pub(super) fn check(plan: &Plan, assessment: &Assessment) -> Check {
+    let (result, simulator) = (&assessment.restart, &assessment.simulator);
     let state = match (result.state, result.evidence) {
         (_, Evidence::NothingToRestart) => CheckState::NotApplicable,
         (RestartState::Pass, _) => CheckState::Pass,
@@ -38,7 +38,7 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
         format!("The plan does not specify the order, so {assumption} counts. Import the cluster to check its real order.")
     });
     let check = match (&result.finding, result.evidence) {
-        (Some(prediction), _) => describe_failure(answers, prediction, state).and(order_note),
+        (Some(prediction), _) => describe_failure(assessment, prediction, state).and(order_note),
         (_, Evidence::NothingToRestart) => return new_check("No VM has to restart."),
         // The finding must stay true even if the capacity check, which counts configured memory,
         // fails.
@@ -57,7 +57,7 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
         (_, Evidence::Guarantee) => new_check("Every VM restarts in any order."),
         (_, Evidence::Simulation) if simulator.takes_worst_order() => {
             new_check(&format!("Every VM restarts with {name}, even in the worst start order."))
-                .and(missing_rules_warning(plan, answers))
+                .and(missing_rules_warning(plan, assessment))
         }
         (_, Evidence::PossibleFailure) => {
             new_check(&format!("With {name}, the restarts may depend on the start order."))
@@ -67,7 +67,7 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
         (_, Evidence::Simulation) => {
             new_check(&format!("Every VM restarts in a simulation of {name}."))
                 .and(order_note)
-                .and(missing_rules_warning(plan, answers))
+                .and(missing_rules_warning(plan, assessment))
         }
         (_, Evidence::NotModeled)
             if plan.platform == PlatformId::Proxmox && scheduler != Scheduler::Any =>
@@ -110,11 +110,11 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
 }
 
 /// Makes the restart check agree with the HA and capacity checks, which it does not consider by itself.
-pub(super) fn reconcile(answers: &Answers, checks: &mut [Check]) {
+pub(super) fn reconcile(assessment: &Assessment, checks: &mut [Check]) {
     let capacity = checks.iter().find(|check| check.kind == CheckKind::Capacity);
     let capacity_effect =
         capacity.filter(|check| check.state == CheckState::Fail).and_then(|check| check.effect);
-    let is_ha_off = answers.findings.ha.blocker == Some(RestartBlocker::HaOff);
+    let is_ha_off = assessment.findings.ha.blocker == Some(RestartBlocker::HaOff);
     let new_check = |state, finding| Check::new(CheckKind::Restart, state, finding);
     for check in checks {
         match (check.kind, check.state, capacity_effect) {
@@ -129,7 +129,7 @@ pub(super) fn reconcile(answers: &Answers, checks: &mut [Check]) {
                 )
             }
             (CheckKind::Restart, _, Some(RestartEffect::Overcommitted))
-                if answers.simulator.request_share.is_some() =>
+                if assessment.simulator.request_share.is_some() =>
             {
                 let finding =
                     "Kubernetes admits each VM by its request, which is less than its memory.";
@@ -141,7 +141,7 @@ pub(super) fn reconcile(answers: &Answers, checks: &mut [Check]) {
                 if state == CheckState::Pass
                     || check.effect == Some(RestartEffect::HostOverloaded) =>
             {
-                if check.effect.is_some() && lacks_memory_in_total(answers) {
+                if check.effect.is_some() && lacks_memory_in_total(assessment) {
                     let note = "That amount is the excess of one host, not what the cluster lacks in total.";
                     *check = check.clone().and(note);
                 }
@@ -149,28 +149,36 @@ pub(super) fn reconcile(answers: &Answers, checks: &mut [Check]) {
             }
             // The VMs do not fit, so a scheduler that checks their full size cannot start them all.
             (CheckKind::Restart, CheckState::Unconfirmed, Some(RestartEffect::VmsDown))
-                if answers.simulator.checks_capacity()
-                    && !answers.simulator.admits_below_demand() =>
+                if assessment.simulator.checks_capacity()
+                    && !assessment.simulator.admits_below_demand() =>
             {
                 *check = new_check(CheckState::Fail, "No restart order starts every VM.")
-                    .with_notes(&answers.findings.notes);
+                    .with_notes(&assessment.findings.notes);
             }
             _ => {}
         }
     }
 }
 
-fn lacks_memory_in_total(answers: &Answers) -> bool {
-    let totals = MemoryTotals::new(&answers.cluster, answers.assumed_placement(), answers.target());
+fn lacks_memory_in_total(assessment: &Assessment) -> bool {
+    let totals =
+        MemoryTotals::new(&assessment.cluster, assessment.assumed_placement(), assessment.target());
     let remaining =
-        answers.cluster.hosts_in_service().count().saturating_sub(totals.failed().len());
+        assessment.cluster.hosts_in_service().count().saturating_sub(totals.failed().len());
     totals.missing_kib().is_some() && remaining > 1
 }
 
 /// A warning about guests that reach a node with their disks only because of the present load.
 /// It is empty if there are none.
-fn missing_rules_warning(plan: &Plan, answers: &Answers) -> String {
-    match restrictions::find(plan, &answers.simulator, &answers.cluster, &answers.placement).len() {
+fn missing_rules_warning(plan: &Plan, assessment: &Assessment) -> String {
+    match restrictions::find(
+        plan,
+        &assessment.simulator,
+        &assessment.cluster,
+        &assessment.placement,
+    )
+    .len()
+    {
         0 => String::new(),
         count => format!(
             "No HA rule keeps {} on the nodes that have the disks, so starting another guest can change \
@@ -198,17 +206,17 @@ pub fn impossible_overcommit(plan: &Plan) -> Option<Check> {
 }
 
 /// Builds the check for a prediction that leaves a VM down or overloads a host.
-fn describe_failure(answers: &Answers, prediction: &Prediction, state: CheckState) -> Check {
+fn describe_failure(assessment: &Assessment, prediction: &Prediction, state: CheckState) -> Check {
     // In a sequence of failures, `earlier` has the hosts that failed before the last one.
-    let (cluster, earlier) = (&answers.cluster, &answers.restart.earlier);
+    let (cluster, earlier) = (&assessment.cluster, &assessment.restart.earlier);
     let mut last_failed: Vec<HostIndex> = prediction.failed.clone();
     last_failed.retain(|host| !earlier.contains(host));
     let mut clause = failed_clause(cluster, &last_failed);
     if !earlier.is_empty() {
         clause += &format!(" after {}", host_names(cluster, earlier));
     }
-    let scheduler = answers.simulator.effective.scheduler;
-    let is_certain = answers.restart.evidence == Evidence::SimulatedFailure;
+    let scheduler = assessment.simulator.effective.scheduler;
+    let is_certain = assessment.restart.evidence == Evidence::SimulatedFailure;
     let subject = match (prediction.kind, scheduler) {
         (PredictionKind::StrandingOrder, _) => "some restart orders".to_owned(),
         (_, Scheduler::Any) => "Pacemaker".to_owned(),
@@ -236,15 +244,15 @@ fn describe_failure(answers: &Answers, prediction: &Prediction, state: CheckStat
         .first()
         .or(overcommitted)
         .map(|vm| LimitingVm::new(cluster, *vm, lacking(prediction)));
-    if answers.simulator.needs_manual_shutdowns(cluster) {
+    if assessment.simulator.needs_manual_shutdowns(cluster) {
         check = check.and("This platform does not stop VMs of a lower priority, so someone must shut them down first.");
     }
     // Explain what an uncertain result depends on.
     check.and(match scheduler {
         _ if is_certain || prediction.kind == PredictionKind::StrandingOrder => "",
-        _ if answers.simulator.depends_on_version(
+        _ if assessment.simulator.depends_on_version(
             cluster,
-            &answers.placement,
+            &assessment.placement,
             &prediction.failed,
         ) =>
         {

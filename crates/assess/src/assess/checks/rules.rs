@@ -12,39 +12,39 @@ use super::check::was_read;
 use super::words::{self, failed_clause, max_vcpus, vm_name};
 use super::{Check, CheckState};
 use crate::assess::blocking_rules::{BlockingRules, VmRule};
-use crate::assess::{Answers, Basis, soft_affinity};
+use crate::assess::{Assessment, Basis, soft_affinity};
 
-pub(super) fn check(answers: &Answers, levels: &[Level]) -> Check {
-    answers
+pub(super) fn check(assessment: &Assessment, levels: &[Level]) -> Check {
+    assessment
         .findings
         .labels
         .check
         .iter()
         .cloned()
-        .fold(check_rules(answers, levels), Check::worst_of)
+        .fold(check_rules(assessment, levels), Check::worst_of)
 }
 
-fn check_rules(answers: &Answers, levels: &[Level]) -> Check {
-    let cluster = &answers.cluster;
+fn check_rules(assessment: &Assessment, levels: &[Level]) -> Check {
+    let cluster = &assessment.cluster;
     let result = |state, finding: &str| Check::new(CheckKind::Rules, state, finding);
-    if answers.basis != Basis::Planned && cluster.breaks_rules() {
+    if assessment.basis != Basis::Planned && cluster.breaks_rules() {
         return result(CheckState::Fail, &describe_violation(cluster));
     }
-    if let Some(finding) = describe_blocking_rules(answers, levels) {
+    if let Some(finding) = describe_blocking_rules(assessment, levels) {
         return result(CheckState::Fail, &finding);
     }
     let has_rules = !cluster.exclusion_groups.is_empty()
         || !cluster.soft_affinity.is_empty()
         || cluster.units.iter().any(|unit| unit.vms.len() > 1)
         || cluster.vms.iter().any(|vm| vm.claim.allowed.is_some());
-    if let Some(SoftRule { finding, .. }) = broken_soft_rule(answers, levels) {
-        if answers.findings.may_enforce_affinity && answers.findings.soft_affinity.is_some() {
+    if let Some(SoftRule { finding, .. }) = broken_soft_rule(assessment, levels) {
+        if assessment.findings.may_enforce_affinity && assessment.findings.soft_affinity.is_some() {
             return result(CheckState::Unconfirmed, &finding).and("vSphere HA ignores VM affinity rules in version 6, which is not verified for later versions.");
         }
         result(CheckState::Pass, &finding)
     } else if has_rules {
         result(CheckState::Pass, "No placement rule is violated.")
-    } else if was_read(&answers.findings.notes, CheckKind::Rules) {
+    } else if was_read(&assessment.findings.notes, CheckKind::Rules) {
         result(CheckState::Pass, "The inventory has no placement rules.")
     } else {
         result(CheckState::Assumed, "The plan specifies no placement rules.")
@@ -65,7 +65,7 @@ pub(super) struct SoftRule {
     pub(super) finding: String,
 }
 
-impl Answers {
+impl Assessment {
     /// Whether a soft rule is broken in the tested placement, or after a failure within the target.
     pub fn breaks_soft_rule(&self) -> bool {
         broken_soft_rule(self, &self.levels).is_some()
@@ -81,11 +81,11 @@ impl Answers {
 /// result is stored in the findings.
 pub(super) fn affinity_broken_by_failure(
     plan: &Plan,
-    answers: &Answers,
+    assessment: &Assessment,
     effort: Effort,
 ) -> Option<Vec<String>> {
-    let (cluster, placement) = (&answers.cluster, &answers.placement);
-    soft_affinity::broken_by_failure(plan, cluster, placement, answers.target(), effort)
+    let (cluster, placement) = (&assessment.cluster, &assessment.placement);
+    soft_affinity::broken_by_failure(plan, cluster, placement, assessment.target(), effort)
 }
 
 /// Describes the first hard rule that the current placement violates.
@@ -120,8 +120,8 @@ fn describe_violation(cluster: &Cluster) -> String {
 }
 
 /// Describes a soft rule that is broken in the tested placement.
-fn describe_soft_violation(answers: &Answers) -> Option<String> {
-    let (cluster, placement) = (&answers.cluster, &answers.placement);
+fn describe_soft_violation(assessment: &Assessment) -> Option<String> {
+    let (cluster, placement) = (&assessment.cluster, &assessment.placement);
     let clashes = cluster.clashes(|vm| placement.host_of(vm.unit?));
     if let Some(clash) = clashes.iter().find(|clash| !cluster.is_hard(clash.group)) {
         return Some(describe_clash(cluster, clash));
@@ -136,17 +136,17 @@ fn describe_soft_violation(answers: &Answers) -> Option<String> {
 }
 
 /// The soft rule that is broken in the tested placement, or else after a failure.
-pub(super) fn broken_soft_rule(answers: &Answers, levels: &[Level]) -> Option<SoftRule> {
-    if let Some(finding) = describe_soft_violation(answers) {
+pub(super) fn broken_soft_rule(assessment: &Assessment, levels: &[Level]) -> Option<SoftRule> {
+    if let Some(finding) = describe_soft_violation(assessment) {
         return Some(SoftRule { clause: "a soft rule is broken".to_owned(), finding });
     }
-    let cluster = &answers.cluster;
+    let cluster = &assessment.cluster;
     let breaks = |level: &Level| level.failures <= cluster.failures && level.breaks_soft_exclusion;
     let (rule, crowded) = if levels.iter().any(breaks) {
         ("a soft anti-affinity rule".to_owned(), crowded_vms(cluster))
     } else {
-        let survives = answers.capacity_in(levels).0 == Verdict::Survives;
-        match answers.findings.soft_affinity.as_ref().filter(|_| survives)?.first() {
+        let survives = assessment.capacity_in(levels).0 == Verdict::Survives;
+        match assessment.findings.soft_affinity.as_ref().filter(|_| survives)?.first() {
             Some(rule) => (format!("the soft affinity rule “{}”", excerpt(rule)), None),
             None => ("a soft rule".to_owned(), None),
         }
@@ -193,35 +193,38 @@ fn vm_names<'a>(cluster: &Cluster, vms: impl IntoIterator<Item = &'a VmIndex>) -
 }
 
 /// Names the hard rules without which a failure within the target would be survived.
-fn describe_blocking_rules(answers: &Answers, levels: &[Level]) -> Option<String> {
-    let (Verdict::Fails, Some(level)) = answers.capacity_in(levels) else {
+fn describe_blocking_rules(assessment: &Assessment, levels: &[Level]) -> Option<String> {
+    let (Verdict::Fails, Some(level)) = assessment.capacity_in(levels) else {
         return None;
     };
     let worst = level.worst.as_ref();
-    if let Some(finding) = worst.and_then(|worst| describe_blocked_restart(answers, worst)) {
+    if let Some(finding) = worst.and_then(|worst| describe_blocked_restart(assessment, worst)) {
         return Some(finding);
     }
-    let (failed, blocking) = match &answers.findings.conflict {
+    let (failed, blocking) = match &assessment.findings.conflict {
         Some((failed, blocking)) => (failed, blocking),
-        None => (&worst?.hosts, &answers.blame_for_loss),
+        None => (&worst?.hosts, &assessment.blame_for_loss),
     };
-    let failed = failed_clause(&answers.cluster, failed);
+    let failed = failed_clause(&assessment.cluster, failed);
     Some(format!("If {failed}, a restart is blocked by {}.", rule_names(blocking)?))
 }
 
 /// Names the VMs that stay down in the `worst` failure, if only rules keep them down. The capacity
 /// check has the same finding.
-pub(super) fn describe_blocked_restart(answers: &Answers, worst: &FailingSet) -> Option<String> {
-    let cluster = &answers.cluster;
+pub(super) fn describe_blocked_restart(
+    assessment: &Assessment,
+    worst: &FailingSet,
+) -> Option<String> {
+    let cluster = &assessment.cluster;
     let has_no_host = worst.shortage.is_none() && !worst.left_over.is_empty();
-    if !has_no_host || worst.hosts.is_empty() || answers.findings.conflict.is_some() {
+    if !has_no_host || worst.hosts.is_empty() || assessment.findings.conflict.is_some() {
         return None;
     }
     Some(format!(
         "If {}, {} cannot restart because of {}.",
         failed_clause(cluster, &worst.hosts),
         words::vm_names(cluster, &words::vms_of(cluster, &worst.left_over)),
-        rule_names(&answers.blame_for_loss)?
+        rule_names(&assessment.blame_for_loss)?
     ))
 }
 

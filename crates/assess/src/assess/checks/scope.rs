@@ -6,7 +6,7 @@ use headroom_solver::cluster::HostIndex;
 
 use super::check::from_note;
 use super::{Check, CheckState, Summary, quorum, restart, storage, tiering};
-use crate::assess::Answers;
+use crate::assess::Assessment;
 
 /// Whether a note reports a fault of the VMs that it names. The plan already ties those to their hosts.
 fn is_fault_of_vms(note: &ImportNote) -> bool {
@@ -15,7 +15,7 @@ fn is_fault_of_vms(note: &ImportNote) -> bool {
         && (!note.vms.is_empty() || note.is_about_local_storage())
 }
 
-impl Answers {
+impl Assessment {
     /// The import notes that keep a check from passing, each with its result.
     pub fn open_notes(&self) -> impl Iterator<Item = (&ImportNote, Check)> {
         self.findings.notes.iter().filter_map(|note| Some((note, from_note(note)?)))
@@ -24,10 +24,10 @@ impl Answers {
     /// The checks that fail even if no host does, apart from the faults of single VMs.
     pub fn failed_checks_now(&self, plan: &Plan, effort: Effort) -> Vec<Check> {
         let mut checks = if plan.import_notes.iter().any(is_fault_of_vms) {
-            let (mut plan, mut answers) = (plan.clone(), self.clone());
+            let (mut plan, mut assessment) = (plan.clone(), self.clone());
             plan.import_notes.retain(|note| !is_fault_of_vms(note));
-            answers.findings.notes.retain(|note| !is_fault_of_vms(note));
-            answers.summary_for(&plan, 0, effort).checks
+            assessment.findings.notes.retain(|note| !is_fault_of_vms(note));
+            assessment.summary_for(&plan, 0, effort).checks
         } else {
             self.summary_for(plan, 0, effort).checks
         };
@@ -36,9 +36,11 @@ impl Answers {
     }
 
     /// The summary without the VMs that were already tied to their hosts `before`. `None` if there are none.
-    pub fn summary_without_tied_vms(&self, before: &Answers) -> Option<Summary> {
-        let names = |answers: &Answers| {
-            Vec::from_iter(answers.findings.ha.stuck.iter().map(|vm| answers.cluster.vm_name(*vm)))
+    pub fn summary_without_tied_vms(&self, before: &Assessment) -> Option<Summary> {
+        let names = |assessment: &Assessment| {
+            Vec::from_iter(
+                assessment.findings.ha.stuck.iter().map(|vm| assessment.cluster.vm_name(*vm)),
+            )
         };
         let (tied, known) = (names(self), names(before));
         if self.findings.ha.blocker.is_some()

@@ -11,7 +11,7 @@ use headroom_solver::cluster::Placement;
 use headroom_solver::survival::{self, Level, Verdict};
 
 use super::{Check, CheckState, capacity, restart};
-use crate::assess::{Answers, Basis};
+use crate::assess::{Assessment, Basis};
 use crate::scheduler::{CheckedPlacement, RestartCheck, RestartState, even_spread};
 
 /// An even spread that does not pass a check.
@@ -30,20 +30,23 @@ pub(super) struct FailedSpread {
 /// Tests an even spread. Returns `None` if it passes, or if testing it cannot change the verdict.
 pub(super) fn check(
     plan: &Plan,
-    answers: &Answers,
+    assessment: &Assessment,
     checked: &[CheckedPlacement],
 ) -> Option<FailedSpread> {
-    let (cluster, target) = (&answers.cluster, answers.target());
-    if answers.basis != Basis::Planned || target == 0 || answers.capacity().0 == Verdict::Fails {
+    let (cluster, target) = (&assessment.cluster, assessment.target());
+    if assessment.basis != Basis::Planned
+        || target == 0
+        || assessment.capacity().0 == Verdict::Fails
+    {
         return None;
     }
     let placement = even_spread(cluster);
     let mut results = None;
     let concern = match &placement {
-        Some(spread) if *spread == answers.placement => return None,
+        Some(spread) if *spread == assessment.placement => return None,
         Some(spread) => {
-            let (check, spread_answers) = first_concern(plan, answers, spread, checked)?;
-            results = Some((spread_answers.levels, spread_answers.restart));
+            let (check, spread_assessment) = first_concern(plan, assessment, spread, checked)?;
+            results = Some((spread_assessment.levels, spread_assessment.restart));
             check
         }
         None => Check::new(CheckKind::Capacity, CheckState::Fail, "Some VMs fit on no host."),
@@ -60,7 +63,7 @@ pub(super) fn check(
     Some(FailedSpread {
         placement,
         results,
-        restart: doubted_restart(plan, answers),
+        restart: doubted_restart(plan, assessment),
         check: Check { effect: concern.effect, vm: concern.vm, ..check },
     })
 }
@@ -69,11 +72,12 @@ pub(super) fn check(
 ///
 /// The proposed placement is then only one of many that have the capacity. It fails in every order,
 /// but the next one may not, so it must not decide the status.
-fn doubted_restart(plan: &Plan, answers: &Answers) -> Option<Check> {
-    if answers.restart.state != RestartState::Fail || !answers.simulator.assumes_start_order() {
+fn doubted_restart(plan: &Plan, assessment: &Assessment) -> Option<Check> {
+    if assessment.restart.state != RestartState::Fail || !assessment.simulator.assumes_start_order()
+    {
         return None;
     }
-    let mut doubted = answers.clone();
+    let mut doubted = assessment.clone();
     doubted.restart.state = RestartState::Unconfirmed;
     Some(restart::check(plan, &doubted))
 }
@@ -82,24 +86,27 @@ fn doubted_restart(plan: &Plan, answers: &Answers) -> Option<Check> {
 /// the results for that placement.
 fn first_concern(
     plan: &Plan,
-    answers: &Answers,
+    assessment: &Assessment,
     placement: &Placement,
     checked: &[CheckedPlacement],
-) -> Option<(Check, Answers)> {
+) -> Option<(Check, Assessment)> {
     // The effort is fixed, because longer searches for the tested placement do not repeat this one.
     let effort = Effort { counts: false, ..Effort::thorough(plan).to_decide(plan) };
-    let mut spread_answers = answers.clone();
-    spread_answers.placement.clone_from(placement);
-    spread_answers.levels =
-        vec![survival::level(&spread_answers.placement_state(), spread_answers.target(), effort)];
-    spread_answers.restart = CheckedPlacement::find(checked, placement)
-        .unwrap_or_else(|| answers.simulator.check(&answers.cluster, placement));
+    let mut spread_assessment = assessment.clone();
+    spread_assessment.placement.clone_from(placement);
+    spread_assessment.levels = vec![survival::level(
+        &spread_assessment.placement_state(),
+        spread_assessment.target(),
+        effort,
+    )];
+    spread_assessment.restart = CheckedPlacement::find(checked, placement)
+        .unwrap_or_else(|| assessment.simulator.check(&assessment.cluster, placement));
     let checks = [
-        capacity::check(&spread_answers, &spread_answers.levels),
-        restart::check(plan, &spread_answers),
+        capacity::check(&spread_assessment, &spread_assessment.levels),
+        restart::check(plan, &spread_assessment),
     ];
     checks
         .into_iter()
         .find(|check| !check.state.is_acceptable())
-        .map(|check| (check, spread_answers))
+        .map(|check| (check, spread_assessment))
 }

@@ -3,7 +3,7 @@
 //! Availability comes first, and a failure there ends the check. Otherwise, each pool that VMs
 //! depend on can worsen the result with a pending rebuild or too little space.
 //!
-//! `answers.ground.data` is the storage model, which is `None` without a storage type. A pool has
+//! `assessment.ground.data` is the storage model, which is `None` without a storage type. A pool has
 //! two measures of usage. `written` is known to be in use, so exceeding the capacity always fails.
 //! `used` also counts disks of unknown usage at their full size, so it may be too high.
 
@@ -18,11 +18,11 @@ use headroom_solver::survival::storage::{Pool, StorageModel};
 
 use super::words::{failure_noun, failures_clause, host_names};
 use super::{Check, CheckState};
-use crate::assess::Answers;
+use crate::assess::Assessment;
 
-pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
-    let Some(model) = &answers.ground.data else {
-        if answers.cluster.failure_unit == FailureUnit::Site && answers.target() > 0 {
+pub(super) fn check(plan: &Plan, assessment: &Assessment) -> Check {
+    let Some(model) = &assessment.ground.data else {
+        if assessment.cluster.failure_unit == FailureUnit::Site && assessment.target() > 0 {
             let finding = "The plan specifies no storage, so the disks may fail with a site.";
             return new_check(CheckState::Unconfirmed, finding)
                 .and("Enter the storage type and its location.");
@@ -31,7 +31,7 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
         if protected.peek().is_some() && protected.all(|vm| !vm.copies_on.is_empty()) {
             return new_check(CheckState::Pass, "Every protected VM restarts from a replica.");
         }
-        let storage = match failure_noun(&answers.cluster, 1).as_str() {
+        let storage = match failure_noun(&assessment.cluster, 1).as_str() {
             "host" => "Shared storage".to_owned(),
             noun => format!("Shared storage that survives a {noun} failure"),
         };
@@ -40,31 +40,31 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
             format!("{storage} is assumed, because the plan specifies no storage type."),
         );
     };
-    let availability_check = match availability(answers, answers.target()) {
+    let availability_check = match availability(assessment, assessment.target()) {
         Some(failed) if failed.state == CheckState::Fail => return failed,
         Some(unconfirmed) => unconfirmed,
-        None => describe_available(plan, answers, model),
+        None => describe_available(plan, assessment, model),
     };
     let pools = || model.pools.iter().filter(|pool| pool.storage.is_needed);
-    let rebuilds = pools().filter_map(|pool| rebuild_unconfirmed(answers, pool));
+    let rebuilds = pools().filter_map(|pool| rebuild_unconfirmed(assessment, pool));
     let overfull = pools().filter_map(|pool| overfull_by_assumed_usage(plan, pool));
     let guesses = pools().flat_map(|pool| {
-        [guessed_protection(plan, answers, pool), guessed_monitors(plan, answers, pool)]
+        [guessed_protection(plan, assessment, pool), guessed_monitors(plan, assessment, pool)]
     });
     rebuilds.chain(overfull).chain(guesses.flatten()).fold(availability_check, Check::worst_of)
 }
 
 /// The findings about too little measured space, and about degraded volumes.
-pub(super) fn measured_state(plan: &Plan, answers: &Answers) -> impl Iterator<Item = Check> {
+pub(super) fn measured_state(plan: &Plan, assessment: &Assessment) -> impl Iterator<Item = Check> {
     let mut findings = Vec::new();
-    if let Some(missing) = answers.cluster.disk_shortfall() {
+    if let Some(missing) = assessment.cluster.disk_shortfall() {
         findings.push(new_check(
             CheckState::Fail,
             format!("The shared datastores are {missing} short of space for the disks."),
         ));
     }
     let degraded = &plan.storage.degraded_volumes;
-    if !degraded.is_empty() && answers.target() > 0 {
+    if !degraded.is_empty() && assessment.target() > 0 {
         let names = list(degraded.iter().map(|name| excerpt(name)), 5);
         let finding =
             format!("These volumes are not healthy, and may not survive a host failure: {names}.");
@@ -75,11 +75,11 @@ pub(super) fn measured_state(plan: &Plan, answers: &Answers) -> impl Iterator<It
 
 /// The failed or unconfirmed result for a number of failures. `None` if the disks are certain to
 /// stay available, or if there is no storage model.
-pub(super) fn availability(answers: &Answers, failures: u32) -> Option<Check> {
-    let model = answers.ground.data.as_ref()?;
+pub(super) fn availability(assessment: &Assessment, failures: u32) -> Option<Check> {
+    let model = assessment.ground.data.as_ref()?;
     match model.survives(&[], failures) {
-        Health::Lost => Some(describe_unavailable(answers, model, failures)),
-        Health::IfElsewhere => Some(location_unknown(answers, model, failures)),
+        Health::Lost => Some(describe_unavailable(assessment, model, failures)),
+        Health::IfElsewhere => Some(location_unknown(assessment, model, failures)),
         Health::Kept => None,
     }
 }
@@ -97,8 +97,8 @@ fn pool_phrase(pool: &Pool) -> String {
 }
 
 /// Describes a pool's fault tolerance, as in "Nutanix with two copies tolerates 1 host failure."
-fn describe_tolerance(answers: &Answers, pool: &Pool) -> String {
-    let cluster = &answers.cluster;
+fn describe_tolerance(assessment: &Assessment, pool: &Pool) -> String {
+    let cluster = &assessment.cluster;
     let noun = failure_noun(cluster, 1);
     if pool.is_external() {
         return format!("The external storage can fail with a {noun}.");
@@ -129,7 +129,7 @@ fn describe_tolerance(answers: &Answers, pool: &Pool) -> String {
 
 /// The failed result for storage that is unsupported, too small, or unavailable after `target`
 /// failures.
-fn describe_unavailable(answers: &Answers, model: &StorageModel, target: u32) -> Check {
+fn describe_unavailable(assessment: &Assessment, model: &StorageModel, target: u32) -> Check {
     if let Some(pool) = model.unsupported_pool() {
         let kind = pool.storage.kind.word().label;
         return new_check(CheckState::Fail, format!("This platform does not support {kind}."));
@@ -139,54 +139,54 @@ fn describe_unavailable(answers: &Answers, model: &StorageModel, target: u32) ->
     }
     let is_unavailable_now = model.survives(&[], 0) == Health::Lost;
     let check = if is_unavailable_now {
-        let has_all_hosts = answers.cluster.hosts.iter().all(|host| host.in_service);
+        let has_all_hosts = assessment.cluster.hosts.iter().all(|host| host.in_service);
         let when = if has_all_hosts { " before any host fails" } else { "" };
         new_check(CheckState::Fail, format!("Some disks are unavailable{when}."))
     } else {
-        let clause = failures_clause(&answers.cluster, target);
+        let clause = failures_clause(&assessment.cluster, target);
         new_check(CheckState::Fail, format!("Disks can become unavailable if {clause}."))
     };
     match model.weakest(target) {
-        _ if model.lacks_monitors(&[], target) => check.and(describe_monitors(answers, model)),
+        _ if model.lacks_monitors(&[], target) => check.and(describe_monitors(assessment, model)),
         Some(pool) if is_unavailable_now && pool.is_external() => {
             check.and("All hosts at the location of the external storage are offline.")
         }
         Some(_) if is_unavailable_now => check.and("Too many hosts with a copy are missing."),
         Some(pool) if model.pools.len() > 1 && !pool.storage.name.is_empty() => check
             .and(format!("The limit is {}.", pool_phrase(pool)))
-            .and(describe_tolerance(answers, pool)),
-        Some(pool) => check.and(describe_tolerance(answers, pool)),
+            .and(describe_tolerance(assessment, pool)),
+        Some(pool) => check.and(describe_tolerance(assessment, pool)),
         None => check,
     }
 }
 
-fn describe_monitors(answers: &Answers, model: &StorageModel) -> String {
+fn describe_monitors(assessment: &Assessment, model: &StorageModel) -> String {
     match model.pools.iter().find_map(|pool| pool.storage.monitors.as_deref()) {
         None => "Ceph's monitors need a majority.".to_owned(),
         Some([]) => "No host runs a Ceph monitor. Create three.".to_owned(),
         Some(hosts) => format!(
             "Ceph's monitors need a majority, and run only on {}.",
-            host_names(&answers.cluster, hosts)
+            host_names(&assessment.cluster, hosts)
         ),
     }
 }
 
 /// The unconfirmed result if availability depends on the unspecified location of external storage
 /// or a witness.
-fn location_unknown(answers: &Answers, model: &StorageModel, target: u32) -> Check {
+fn location_unknown(assessment: &Assessment, model: &StorageModel, target: u32) -> Check {
     let subject = match model.weakest(target) {
         Some(pool) if !pool.is_external() => format!("the witness of {}", pool_phrase(pool)),
         Some(pool) => pool_phrase(pool),
         None => "the storage".to_owned(),
     };
-    let noun = failure_noun(&answers.cluster, 1);
+    let noun = failure_noun(&assessment.cluster, 1);
     let finding = format!("Disks stay available only if {subject} is outside every {noun}.");
     new_check(CheckState::Unconfirmed, finding).and("Enter its location.").serious()
 }
 
 /// The result for disks that stay available. It describes the least tolerant pool on the hosts, and
 /// any shortage of space.
-fn describe_available(plan: &Plan, answers: &Answers, model: &StorageModel) -> Check {
+fn describe_available(plan: &Plan, assessment: &Assessment, model: &StorageModel) -> Check {
     let check = match host_pools(model).min_by_key(|pool| pool.tolerated_failures()) {
         Some(pool) if are_replicas_guessed(plan, pool) => new_check(
             CheckState::Assumed,
@@ -196,7 +196,7 @@ fn describe_available(plan: &Plan, answers: &Answers, model: &StorageModel) -> C
             CheckState::Assumed,
             "A storage witness is assumed, because two hosts or sites need one.",
         )
-        .and(describe_tolerance(answers, pool)),
+        .and(describe_tolerance(assessment, pool)),
         Some(pool) if is_protection_guessed(plan, pool) => new_check(
             CheckState::Assumed,
             format!(
@@ -204,8 +204,8 @@ fn describe_available(plan: &Plan, answers: &Answers, model: &StorageModel) -> C
                 pool.storage.protection.word().phrase
             ),
         )
-        .and(describe_tolerance(answers, pool)),
-        Some(pool) => new_check(CheckState::Pass, describe_tolerance(answers, pool)),
+        .and(describe_tolerance(assessment, pool)),
+        Some(pool) => new_check(CheckState::Pass, describe_tolerance(assessment, pool)),
         None if plan.vms.iter().any(VmGroup::has_only_local_disks) => new_check(
             CheckState::Pass,
             "The disks of the protected VMs are on external storage. Local disks fail with their host.",
@@ -219,7 +219,7 @@ fn describe_available(plan: &Plan, answers: &Answers, model: &StorageModel) -> C
     };
     if !model.data_fits(0) {
         check.and("The disks exceed the recommended fill level.")
-    } else if !model.data_fits(answers.target()) {
+    } else if !model.data_fits(assessment.target()) {
         check.and("There is too little free space to rebuild the lost copies.")
     } else {
         check
@@ -275,17 +275,17 @@ fn is_protection_guessed(plan: &Plan, pool: &Pool) -> bool {
 }
 
 /// Returns an unconfirmed check if an imported cluster would miss its target with only two copies.
-fn guessed_protection(plan: &Plan, answers: &Answers, pool: &Pool) -> Option<Check> {
+fn guessed_protection(plan: &Plan, assessment: &Assessment, pool: &Pool) -> Option<Check> {
     if !plan.is_imported()
         || !is_protection_guessed(plan, pool)
         || plan.accepts_assumed_protection()
             && !matches!(plan.pool_index(&pool.storage.name), Some(1..))
-        || pool.survives(&[], answers.target()) != Health::Kept
+        || pool.survives(&[], assessment.target()) != Health::Kept
     {
         return None;
     }
     let weakest = pool.with_protection(Protection::TwoCopies)?;
-    (weakest.survives(&[], answers.target()) == Health::Lost).then(|| {
+    (weakest.survives(&[], assessment.target()) == Health::Lost).then(|| {
         let finding = format!(
             "Disks stay available only with {}, which the inventory does not show.",
             pool.storage.protection.word().phrase
@@ -300,11 +300,11 @@ fn are_monitors_guessed(plan: &Plan, pool: &Pool) -> bool {
 
 /// Returns an unconfirmed check if the target needs more than the three monitors that the Proxmox VE
 /// administration guide recommends.
-fn guessed_monitors(plan: &Plan, answers: &Answers, pool: &Pool) -> Option<Check> {
-    (are_monitors_guessed(plan, pool) && answers.target() > 1).then(|| {
+fn guessed_monitors(plan: &Plan, assessment: &Assessment, pool: &Pool) -> Option<Check> {
+    (are_monitors_guessed(plan, pool) && assessment.target() > 1).then(|| {
         let finding = format!(
             "Ceph needs {} monitors for this target, but three are assumed.",
-            2 * answers.target() + 1
+            2 * assessment.target() + 1
         );
         new_check(CheckState::Unconfirmed, finding)
             .and("Mark the hosts that run a monitor.")
@@ -314,14 +314,14 @@ fn guessed_monitors(plan: &Plan, answers: &Answers, pool: &Pool) -> Option<Check
 
 /// Returns an unconfirmed check if the pool meets the target only after the copies on its absent
 /// hosts have been rebuilt.
-fn rebuild_unconfirmed(answers: &Answers, pool: &Pool) -> Option<Check> {
+fn rebuild_unconfirmed(assessment: &Assessment, pool: &Pool) -> Option<Check> {
     let absent = pool.rebuilt_hosts();
-    let needed = answers.target().saturating_add(absent.len() as u32);
+    let needed = assessment.target().saturating_add(absent.len() as u32);
     // Without a rebuild, absent hosts count as simultaneous failures. An unavailable pool tolerates
     // `None`, which is less than any `Some`.
     let is_certain = pool.with_sequential_failures(false).tolerated_failures() >= Some(needed);
-    (!absent.is_empty() && !is_certain && answers.target() > 0).then(|| {
-        let names = host_names(&answers.cluster, &absent);
+    (!absent.is_empty() && !is_certain && assessment.target() > 0).then(|| {
+        let names = host_names(&assessment.cluster, &absent);
         let finding = format!("Disks stay available only if the copies on {names} are rebuilt.");
         new_check(CheckState::Unconfirmed, finding)
             .and("When the rebuild has finished, set the drives of each absent host to 0.")
@@ -345,7 +345,7 @@ fn does_not_fit(state: CheckState, pool: &Pool, needed: DiskSpace, capacity: Dis
 }
 
 /// The assumed protection of the first pool, if the result depends on it.
-pub fn decisive_guess(plan: &Plan, answers: &Answers) -> Option<Protection> {
-    let pool = answers.ground.data.as_ref()?.pools.first()?;
-    guessed_protection(plan, answers, pool).map(|_| pool.storage.protection)
+pub fn decisive_guess(plan: &Plan, assessment: &Assessment) -> Option<Protection> {
+    let pool = assessment.ground.data.as_ref()?.pools.first()?;
+    guessed_protection(plan, assessment, pool).map(|_| pool.storage.protection)
 }

@@ -31,7 +31,7 @@ pub(super) fn start_by_requests(prediction: &mut Prediction, expected: &FailureO
 impl Failures<'_> {
     /// Whether the scheduler can change the result of a failure with insufficient capacity.
     pub(in crate::assess) fn scheduler_matters(&self) -> bool {
-        let simulator = &self.answers.simulator;
+        let simulator = &self.assessment.simulator;
         simulator.admits_below_demand()
             || !simulator.checks_capacity()
             || simulator.effective.is_stated
@@ -45,7 +45,7 @@ impl Failures<'_> {
         shortage: Option<Shortage>,
     ) -> bool {
         let starts_all = prediction.stranded.is_empty()
-            && (self.answers.simulator.admits_below_demand()
+            && (self.assessment.simulator.admits_below_demand()
                 || !prediction.overcommitted.is_empty());
         shortage.is_some_and(|shortage| shortage.dimension == Dimension::Memory)
             && (starts_all || self.requests_fit(&prediction.failed))
@@ -54,7 +54,7 @@ impl Failures<'_> {
     /// Whether every VM finds a host if only the memory that it requests counts. Like kube-scheduler,
     /// this takes the host with the most free memory.
     fn requests_fit(&self, failed: &[HostIndex]) -> bool {
-        let Some(share) = self.answers.simulator.request_share else { return false };
+        let Some(share) = self.assessment.simulator.request_share else { return false };
         let cluster = self.cluster();
         let mut free =
             FreeCapacity::empty(cluster, cluster.exclusion_is_hard).after_failure_of(failed);
@@ -125,7 +125,7 @@ impl Failures<'_> {
         // Some VM stays down in any case. The prediction matters if it determines which one.
         if best_case.verdict == Verdict::Fails {
             let names_the_vms = is_certain_failure && !prediction.stranded.is_empty();
-            return names_the_vms || self.answers.simulator.may_move_running_vms();
+            return names_the_vms || self.assessment.simulator.may_move_running_vms();
         }
 
         // The policy permits moves and shutdowns that the scheduler may not make by itself.

@@ -18,7 +18,7 @@ use headroom_solver::survival::{
     Cause, ClusterHealth, FailingSet, FailureOutcome, Level, PlacementState, Verdict, VmOutcome,
 };
 
-use super::Answers;
+use super::Assessment;
 use crate::scheduler::{Prediction, PredictionKind, RestartCheck, RestartState};
 
 /// Why no VM restarts, whatever the capacity.
@@ -65,7 +65,7 @@ pub struct FailureResult {
 #[non_exhaustive]
 pub struct Failures<'a> {
     /// The results for the plan.
-    pub answers: &'a Answers,
+    pub assessment: &'a Assessment,
     /// Where the VMs run before the failure.
     pub placement: &'a Placement,
     /// The capacity results for this placement. Empty if the verdict describes another placement.
@@ -74,13 +74,13 @@ pub struct Failures<'a> {
     pub restart: &'a RestartCheck,
 }
 
-impl Answers {
-    /// The failures of [`Answers::assumed_placement`], which the verdict describes.
+impl Assessment {
+    /// The failures of [`Assessment::assumed_placement`], which the verdict describes.
     pub fn failures(&self) -> Failures<'_> {
         self.failures_of(self.assumed_placement())
     }
 
-    /// The failures of [`Answers::placement`], for results that are shown together with it.
+    /// The failures of [`Assessment::placement`], for results that are shown together with it.
     pub fn tested_failures(&self) -> Failures<'_> {
         self.failures_of(&self.placement)
     }
@@ -98,20 +98,20 @@ impl Answers {
 
 impl<'a> Failures<'a> {
     /// Creates an evaluator for any placement. `levels` must be those of the tested placement.
-    fn new(answers: &'a Answers, levels: &'a [Level], placement: &'a Placement) -> Self {
-        let (levels, restart) = match answers.spread_results() {
-            _ if *placement == answers.placement => (levels, &answers.restart),
-            Some((levels, restart)) if placement == answers.assumed_placement() => {
+    fn new(assessment: &'a Assessment, levels: &'a [Level], placement: &'a Placement) -> Self {
+        let (levels, restart) = match assessment.spread_results() {
+            _ if *placement == assessment.placement => (levels, &assessment.restart),
+            Some((levels, restart)) if placement == assessment.assumed_placement() => {
                 (&levels[..], restart)
             }
-            _ => (&[][..], &answers.restart),
+            _ => (&[][..], &assessment.restart),
         };
-        Failures { answers, placement, levels, restart }
+        Failures { assessment, placement, levels, restart }
     }
 
     /// The cluster.
     pub fn cluster(&self) -> &'a Cluster {
-        &self.answers.cluster
+        &self.assessment.cluster
     }
 
     /// Evaluates the failure of these hosts. A fault domain or site fails as a whole if all its
@@ -138,7 +138,8 @@ impl<'a> Failures<'a> {
         let (state, predict) =
             (PlacementState::new(self.cluster(), self.placement), self.predictor());
         move |unit| {
-            let best_case = self.answers.fail_unit_in_state(&state, self.placement, unit, effort);
+            let best_case =
+                self.assessment.fail_unit_in_state(&state, self.placement, unit, effort);
             self.evaluate_with(best_case, &predict)
         }
     }
@@ -180,7 +181,7 @@ impl<'a> Failures<'a> {
             None => (best_case.clone(), false),
         };
         let should_run =
-            |vm: &VmIndex| blocker.is_some() || self.answers.findings.ha.stuck.contains(vm);
+            |vm: &VmIndex| blocker.is_some() || self.assessment.findings.ha.stuck.contains(vm);
         let mut down: Vec<VmIndex> =
             expected.vms(VmOutcome::NotRestarted).filter(should_run).collect();
         let verdict = if down.is_empty() && !best_case.stops() {
@@ -189,7 +190,8 @@ impl<'a> Failures<'a> {
             Verdict::Fails
         };
         down.extend(expected.vms(VmOutcome::FindsNoRoom).chain(expected.vms(VmOutcome::Stops)));
-        let starts_by_requests = is_overcommitted && self.answers.simulator.request_share.is_some();
+        let starts_by_requests =
+            is_overcommitted && self.assessment.simulator.request_share.is_some();
         if let Some(prediction) = predicted.as_mut().filter(|_| starts_by_requests) {
             expected::start_by_requests(prediction, &expected);
         }
@@ -216,7 +218,8 @@ impl<'a> Failures<'a> {
     ) -> Verdict {
         let may_fit = best_case.verdict != Verdict::Fails;
         // The cluster may run in a better placement than the assumed even spread.
-        let is_even_spread = !self.levels.is_empty() && *self.placement != self.answers.placement;
+        let is_even_spread =
+            !self.levels.is_empty() && *self.placement != self.assessment.placement;
         let failed_prediction = predicted.filter(|prediction| !prediction.succeeds());
         match failed_prediction {
             None if may_fit => best_case.overall(),
@@ -228,7 +231,7 @@ impl<'a> Failures<'a> {
 
     /// Why HA restarts nothing after any failure.
     pub fn ha_blocker(&self) -> Option<RestartBlocker> {
-        self.answers.findings.ha.blocker
+        self.assessment.findings.ha.blocker
     }
 
     /// The hosts, fault domains or sites that a failure affects.
@@ -239,7 +242,7 @@ impl<'a> Failures<'a> {
 
     /// Whether these hosts span more failure units than the plan must tolerate.
     pub fn is_beyond_target(&self, hosts: &[HostIndex]) -> bool {
-        self.units(hosts).len() > self.answers.target() as usize
+        self.units(hosts).len() > self.assessment.target() as usize
     }
 
     /// The running VMs of these hosts.
@@ -252,7 +255,7 @@ impl<'a> Failures<'a> {
     /// The failure that the capacity check reports. It has no hosts if capacity is short before any
     /// failure.
     pub fn capacity_finding(&self) -> Option<&'a FailingSet> {
-        self.answers.capacity_in(self.levels).1?.worst.as_ref()
+        self.assessment.capacity_in(self.levels).1?.worst.as_ref()
     }
 
     /// The failure that the restart check reports, if that check describes this placement.
@@ -271,14 +274,14 @@ impl<'a> Failures<'a> {
         domains.retain(|unit| {
             unit.name.is_some() && unit.hosts.iter().all(|host| hosts.contains(host))
         });
-        self.answers.health_after(hosts, &domains)
+        self.assessment.health_after(hosts, &domains)
     }
 
     /// Returns a function that predicts the scheduler's decisions for a set of failed hosts. The
     /// restart check's finding takes precedence, because that check also tries other
     /// interpretations of the plan.
     pub(super) fn predictor(self) -> impl Fn(&[HostIndex]) -> Prediction + 'a {
-        let predict = self.answers.simulator.predictor(self.cluster(), self.placement);
+        let predict = self.assessment.simulator.predictor(self.cluster(), self.placement);
         move |hosts| match self.restart_finding() {
             Some(finding)
                 if self.restart.earlier.is_empty() && is_same_host_set(&finding.failed, hosts) =>
@@ -291,7 +294,7 @@ impl<'a> Failures<'a> {
 
     /// Whether a prediction is for a scheduler that the plan specifies, and depends on nothing unknown.
     pub(super) fn is_certain(&self, prediction: &Prediction) -> bool {
-        self.answers.simulator.effective.is_stated
+        self.assessment.simulator.effective.is_stated
             && prediction.kind == PredictionKind::Simulated
             && !prediction.depends_on_order
             && self.restart.state != RestartState::Unconfirmed

@@ -32,7 +32,7 @@ impl Failures<'_> {
     /// The preemption after a failure that lacks capacity. `None` if no VM is stopped.
     pub(in crate::assess) fn preemption(&self, failed: &[HostIndex]) -> Option<Preemption> {
         let cluster = self.cluster();
-        if !self.answers.simulator.preempts_by_itself() || cluster.sheds() || failed.is_empty() {
+        if !self.assessment.simulator.preempts_by_itself() || cluster.sheds() || failed.is_empty() {
             return None;
         }
         let mut free =

@@ -47,8 +47,8 @@ impl Failures<'_> {
     /// The number of simultaneous failures to rank. It is the target, or fewer if capacity is
     /// already insufficient for those.
     pub fn ranked_size(&self) -> u32 {
-        let level = self.answers.capacity_in(self.levels).1;
-        level.map_or(self.answers.target(), |level| level.failures).max(1)
+        let level = self.assessment.capacity_in(self.levels).1;
+        level.map_or(self.assessment.target(), |level| level.failures).max(1)
     }
 
     /// The most demanding failures, the worst first. Among equals, the one that leaves least memory is first.
@@ -58,7 +58,7 @@ impl Failures<'_> {
 
     /// The hosts of the worst failure within the target. Empty if the target is 0 or capacity is short already.
     pub fn worst(&self) -> Vec<HostIndex> {
-        if self.answers.target() == 0
+        if self.assessment.target() == 0
             || self.capacity_finding().is_some_and(|set| set.hosts.is_empty())
         {
             return Vec::new();
@@ -79,10 +79,10 @@ impl Failures<'_> {
 
     /// Whether the checks prove that the cluster recovers from this failure.
     pub fn is_proved_safe(&self, hosts: &[HostIndex]) -> bool {
-        self.answers.capacity_in(self.levels).0 == Verdict::Survives
+        self.assessment.capacity_in(self.levels).0 == Verdict::Survives
             && self.restart.state == RestartState::Pass
             && self.ha_blocker().is_none()
-            && self.answers.findings.ha.stuck.is_empty()
+            && self.assessment.findings.ha.stuck.is_empty()
             && !self.is_beyond_target(hosts)
             && self.health(hosts).overall() == Health::Kept
     }

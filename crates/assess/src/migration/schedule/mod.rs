@@ -254,8 +254,8 @@ pub struct HostSchedule {
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
 /// # use headroom_assess::assess::assess;
 /// # use headroom::settings::Effort;
-/// let answers = assess(&plan, Effort::THOROUGH).map_err(|_| "the plan has errors")?;
-/// let update = plan_rolling_update(&plan, &answers.cluster, &answers.placement, Effort::THOROUGH);
+/// let assessment = assess(&plan, Effort::THOROUGH).map_err(|_| "the plan has errors")?;
+/// let update = plan_rolling_update(&plan, &assessment.cluster, &assessment.placement, Effort::THOROUGH);
 /// // By default, hosts are patched one at a time.
 /// assert_eq!((update.waves.len(), update.hosts_at_once), (3, 1));
 /// # Ok::<(), &str>(())

@@ -79,8 +79,8 @@ fn verdicts_agree_with_hcheck() {
         let imported = detect_and_open_each(text.as_bytes()).unwrap();
         let mut failed = 0;
         for cluster in imported.clusters {
-            let assessment = assess_fully(&cluster.opened.unwrap().plan, Effort::THOROUGH);
-            let mut levels = assessment.answers.unwrap().levels.into_iter();
+            let outcome = assess_fully(&cluster.opened.unwrap().plan, Effort::THOROUGH);
+            let mut levels = outcome.assessment.unwrap().levels.into_iter();
             let single_failure = levels.find(|level| level.failures == 1).unwrap();
             assert_eq!(
                 single_failure.survived + single_failure.failed,

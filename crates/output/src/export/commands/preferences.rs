@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use headroom_analysis::analysis::Analysis;
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::scheduler::{Preferences, supports_preferences};
 use headroom_model::base::words::counted;
 use headroom_model::model::platform::MoveTool;
@@ -26,12 +26,12 @@ pub(in crate::export) fn unsupported_reason(plan: &Plan) -> Option<&'static str>
 
 /// The script, or `None` if the platform's tool cannot express preferences.
 pub(in crate::export) fn script(analysis: &Analysis) -> Option<String> {
-    let (plan, answers) = (analysis.plan(), analysis.overview()?.answers());
+    let (plan, assessment) = (analysis.plan(), analysis.overview()?.assessment());
     let (mut preferences, schedulers) = analysis.advice().restart_preferences()?;
     let outcome = match analysis.advice().check_preferences(&preferences)?.advise() {
         Ok(change) => status_lines(change.before(), change.after()).to_vec(),
         Err(reason) => {
-            let summary = answers.uncounted_summary();
+            let summary = assessment.uncounted_summary();
             let mut lines = status_lines(&summary, &summary).to_vec();
             if preferences.vm_count() > 0 {
                 lines.push(format!(
@@ -43,14 +43,14 @@ pub(in crate::export) fn script(analysis: &Analysis) -> Option<String> {
             lines
         }
     };
-    let (cluster, dialect) = (&answers.cluster, Dialect(plan.platform_facts().move_tool));
+    let (cluster, dialect) = (&assessment.cluster, Dialect(plan.platform_facts().move_tool));
     let templates = dialect.preference_templates()?;
     let vm_id = |vm: VmIndex| {
         let vm = cluster.vms.get(vm.position())?;
         script_id(plan, vm)
     };
     let (mut steps, mut notes) =
-        (String::new(), header_notes(analysis, answers, &preferences, &schedulers));
+        (String::new(), header_notes(analysis, assessment, &preferences, &schedulers));
     notes.extend(outcome);
     let mut preference_by_vm: BTreeMap<VmIndex, _> =
         preferences.list.iter().map(|preference| (preference.vm, preference)).collect();
@@ -122,11 +122,11 @@ pub(in crate::export) fn script(analysis: &Analysis) -> Option<String> {
 /// The sentences of the header comment, which summarize the preferences and their limitations.
 fn header_notes(
     analysis: &Analysis,
-    answers: &Answers,
+    assessment: &Assessment,
     preferences: &Preferences,
     schedulers: &[Scheduler],
 ) -> Vec<String> {
-    let (plan, cluster) = (analysis.plan(), &answers.cluster);
+    let (plan, cluster) = (analysis.plan(), &assessment.cluster);
     let mut notes = vec![format!("Headroom, plan: {}", report::title(plan))];
     if !preferences.restrictions.is_empty() {
         let vms = counted(preferences.restrictions.len() as u64, "VM", "VMs");
@@ -134,7 +134,7 @@ fn header_notes(
     }
     notes.push(match preferences.list.len() {
         0 if !preferences.restrictions.is_empty() => "Sets no restart hosts.".to_owned(),
-        0 if preferences.unresolved.is_empty() && answers.restart.finding.is_none() => {
+        0 if preferences.unresolved.is_empty() && assessment.restart.finding.is_none() => {
             "No new restart preferences are needed.".to_owned()
         }
         0 => "Headroom found no restart preferences that help.".to_owned(),

@@ -3,7 +3,7 @@
 use headroom_analysis::advice::fixes::grounds::Cause;
 use headroom_analysis::advice::fixes::{Action, Fix, HostPurchase};
 use headroom_analysis::analysis::overview::Overview;
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::base::words::{capitalized, counted, list};
 use headroom_model::settings::EffectivePolicy;
@@ -48,7 +48,7 @@ pub struct ChoiceText {
 }
 
 impl ChoiceText {
-    fn new(action: &Action, before: &Answers) -> ChoiceText {
+    fn new(action: &Action, before: &Assessment) -> ChoiceText {
         let (text, summary) = (FixText::new(action), &action.then.summary);
         let effect = ordered_steps(action).into_iter().find_map(|(source, step)| match source {
             // The other effects reassure, or have a shorter form.
@@ -99,7 +99,7 @@ impl ChoicesText {
             vm_size: probe_vm(plan, &EffectivePolicy::from_plan(plan)).memory.to_string(),
             rows: actions
                 .iter()
-                .map(|action| ChoiceText::new(action, overview.answers()))
+                .map(|action| ChoiceText::new(action, overview.assessment()))
                 .collect(),
             notes,
         })
@@ -178,7 +178,8 @@ fn conditions(actions: &[&Action]) -> Vec<String> {
 
 /// What forces the first purchase, unless the headline shows that, and what to check before buying.
 fn cautions(overview: Overview, actions: &[&Action]) -> Vec<String> {
-    let repaired = overview.free_steps().map_or(overview.answers(), |steps| &steps.then.answers);
+    let repaired =
+        overview.free_steps().map_or(overview.assessment(), |steps| &steps.then.assessment);
     let Some(first) = actions.first().filter(|first| first.buys_hardware()) else {
         return Vec::from_iter(purchase_caution(repaired).filter(|_| actions.is_empty()));
     };
@@ -192,7 +193,8 @@ fn cautions(overview: Overview, actions: &[&Action]) -> Vec<String> {
 fn without_fix(overview: Overview) -> Vec<String> {
     let advice = overview.analysis().next_actions(&mut |_| {});
     let limit = advice.and_then(|advice| advice.now.limit());
-    if let Some(limit) = limit.filter(|_| overview.answers().cluster.exceeded_limit().is_some()) {
+    if let Some(limit) = limit.filter(|_| overview.assessment().cluster.exceeded_limit().is_some())
+    {
         return vec![limit.action.to_string()];
     }
     let mut notes = vec![

@@ -2,7 +2,7 @@
 
 use headroom_analysis::advice::fixes::{Action, Deficiency, Fix, PlacementChange};
 use headroom_analysis::capacity::load::Loads;
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::CheckState;
 use headroom_model::base::words::list;
 use headroom_model::model::CheckKind;
@@ -29,7 +29,7 @@ pub(super) const FEWER_VCPUS: &str =
 
 /// The one or two worst drawbacks of an action that starts from `before`, after the size of its
 /// upgraded hosts. `effect` is a side effect of its steps, which serves if it has no other.
-pub(super) fn line(action: &Action, before: &Answers, effect: Option<String>) -> Option<String> {
+pub(super) fn line(action: &Action, before: &Assessment, effect: Option<String>) -> Option<String> {
     let sentences =
         Vec::from_iter(new_size(action).into_iter().chain(worst(action, before).or(effect)));
     (!sentences.is_empty()).then(|| sentences.join(" "))
@@ -38,7 +38,7 @@ pub(super) fn line(action: &Action, before: &Answers, effect: Option<String>) ->
 /// The memory that upgraded hosts then have, if they are equal.
 fn new_size(action: &Action) -> Option<String> {
     let (added, names) = action.fixes().find_map(Fix::added_memory)?;
-    let cluster = &action.then.answers.cluster;
+    let cluster = &action.then.assessment.cluster;
     let is_upgraded =
         |host: &HostIndex| names.is_none_or(|names| names.contains(&cluster.host_name(*host)));
     let hosts = Vec::from_iter(cluster.hosts_in_service().filter(is_upgraded));
@@ -54,7 +54,7 @@ fn new_size(action: &Action) -> Option<String> {
     })
 }
 
-fn worst(action: &Action, before: &Answers) -> Option<String> {
+fn worst(action: &Action, before: &Assessment) -> Option<String> {
     let copies = action.fixes().any(|fix| matches!(fix, Fix::Protect(_)));
     let license = if action.has_optional_setting() {
         "DRS needs a license. Without DRS, this also passes, but fewer VMs fit."
@@ -88,8 +88,8 @@ pub(super) fn uneven_load(action: &Action, moved: &PlacementChange) -> Option<St
     if action.purchases().next().is_some() {
         return None;
     }
-    let (cluster, moves) = (&action.then.answers.cluster, moved.moves.as_ref()?);
-    let loads = Loads::without_failure(cluster, &action.then.answers.placement);
+    let (cluster, moves) = (&action.then.assessment.cluster, moved.moves.as_ref()?);
+    let loads = Loads::without_failure(cluster, &action.then.assessment.placement);
     let percent = |host: &HostIndex| loads.memory_percent(*host);
     let hosts = Vec::from_iter(cluster.hosts_in_service());
     let is_busy = hosts.iter().any(|host| percent(host) > 50);
@@ -103,7 +103,7 @@ pub(super) fn uneven_load(action: &Action, moved: &PlacementChange) -> Option<St
         |hosts: &[HostIndex]| list(hosts.iter().map(|host| cluster.host_label(*host)), MAX_NAMES);
     let mut parts = Vec::new();
     if !empty.is_empty() {
-        let is_unused = |host| !action.then.answers.placement.0.contains(&Some(host));
+        let is_unused = |host| !action.then.assessment.placement.0.contains(&Some(host));
         let degree = if empty.iter().copied().all(is_unused) { "" } else { "nearly " };
         parts.push(format!("{} {degree}empty", names(&empty)));
     }
@@ -133,7 +133,7 @@ fn placement(action: &Action, moved: Option<&PlacementChange>) -> Option<String>
 }
 
 /// Says whether VMs must stop while a host is switched off for its new memory.
-fn upgrade(action: &Action, before: &Answers) -> Option<String> {
+fn upgrade(action: &Action, before: &Assessment) -> Option<String> {
     action.fixes().find_map(Fix::added_memory)?;
     let text = if before.capacity_only().tolerated() > Some(0) {
         "Drain one host at a time. Only VMs that cannot move elsewhere must stop."

@@ -7,7 +7,7 @@ use headroom_analysis::advice::fixes::grounds::{Cause, Grounds};
 use headroom_analysis::advice::fixes::{Action, Deficiency, Fix};
 use headroom_analysis::advice::transition::AddedHardware;
 use headroom_analysis::capacity::memory_sum::MemorySum;
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::{CheckState, OneMore};
 use headroom_model::base::words::{counted, list};
 use headroom_model::model::{CheckKind, PlatformId};
@@ -28,7 +28,7 @@ pub fn result_label(action: &Action) -> String {
         return "Not known until the inventory is complete".to_owned();
     }
     let after = &action.then;
-    let (label, answers) = (&after.summary.label, &after.answers);
+    let (label, assessment) = (&after.summary.label, &after.assessment);
     let concerns = after.summary.concerns().map(|check| check.kind.word().phrase);
     let concerns = list(concerns, usize::MAX);
     if !concerns.is_empty() {
@@ -37,7 +37,7 @@ pub fn result_label(action: &Action) -> String {
     match action.beyond_target().filter(|summary| summary.status.recovers()) {
         Some(_) => format!(
             "{label}, and tolerates at least {}",
-            counted(u64::from(answers.cluster.failures) + 1, "failure", "failures")
+            counted(u64::from(assessment.cluster.failures) + 1, "failure", "failures")
         ),
         None => label.clone(),
     }
@@ -50,7 +50,8 @@ pub fn headroom_sentence(action: &Action) -> Option<String> {
     }
     let size = probe_vm(&action.then.plan, &EffectivePolicy::from_plan(&action.then.plan)).memory;
     let headroom = action.headroom()?;
-    let is_by_host = headroom == 0 && matches!(action.then.answers.one_more(), OneMore::OnHost(_));
+    let is_by_host =
+        headroom == 0 && matches!(action.then.assessment.one_more(), OneMore::OnHost(_));
     Some(match headroom {
         0 if is_by_host => {
             format!("Another VM of {size} then fits only on a host that you choose.")
@@ -93,7 +94,7 @@ pub fn limitation_notes(advice: &RecommendedActions) -> Vec<String> {
             partial.then.summary.headline
         ));
     } else if !current.summary.status.recovers() {
-        notes.extend(verdict(current.answers.capacity_only()).next);
+        notes.extend(verdict(current.assessment.capacity_only()).next);
     }
     notes.extend(current.lacks.iter().filter_map(|deficiency| match deficiency {
         Deficiency::Danger { remedy, .. } => Some((*remedy).to_owned()),
@@ -124,9 +125,9 @@ const LESS_MEMORY: &str = "Less memory might be enough, but the search for that 
 
 /// If the best fix is a purchase, names what forces it. Otherwise, says if none is needed.
 pub(super) fn purchase_note(advice: &RecommendedActions) -> Option<String> {
-    let mut sentences = purchase_grounds(advice.actions.first()?.grounds(), &advice.now.answers);
+    let mut sentences = purchase_grounds(advice.actions.first()?.grounds(), &advice.now.assessment);
     let mut needed = advice.actions.iter().filter(|action| !action.is_optional(&advice.now));
-    if advice.now.answers.spread_concern().is_some()
+    if advice.now.assessment.spread_concern().is_some()
         && needed
             .next()
             .is_some_and(|action| action.is_free() && action.then.summary.status.recovers())
@@ -141,30 +142,30 @@ pub(super) fn purchase_note(advice: &RecommendedActions) -> Option<String> {
 }
 
 /// The causes of a purchase, and what to look at first.
-pub(in crate::report) fn purchase_grounds(found: &Grounds, answers: &Answers) -> Vec<String> {
+pub(in crate::report) fn purchase_grounds(found: &Grounds, assessment: &Assessment) -> Vec<String> {
     let caution = match found.causes.last() {
-        Some(Cause::Vms(names, _)) if answers.decisive_reserve().is_none() => {
+        Some(Cause::Vms(names, _)) if assessment.decisive_reserve().is_none() => {
             Some(format!("Check whether {names} can be smaller before you buy."))
         }
         Some(Cause::Vcpus(..)) => None,
         Some(Cause::CpuAtAssumedClock) => Some("Enter the real clock before you buy.".to_owned()),
-        cause => cause.and_then(|_| purchase_caution(answers)),
+        cause => cause.and_then(|_| purchase_caution(assessment)),
     };
     grounds::sentences(found).into_iter().chain(caution).collect()
 }
 
 /// What to look at before buying hardware for a cluster that does not recover.
-pub fn purchase_caution(answers: &Answers) -> Option<String> {
+pub fn purchase_caution(assessment: &Assessment) -> Option<String> {
     /// Below this share of memory in use, a shortage comes from single VMs and not from the total.
     const MAX_PERCENT: u64 = 85;
-    if let Some(vm) = answers.oversized_vm() {
+    if let Some(vm) = assessment.oversized_vm() {
         return Some(format!("Check whether {} can be smaller before you buy.", vm.name));
     }
-    if let Some(reserve) = answers.decisive_reserve() {
+    if let Some(reserve) = assessment.decisive_reserve() {
         return Some(format!("{reserve} Enter the real reserve before you buy."));
     }
-    MemorySum::new(answers).percent().filter(|percent| *percent <= MAX_PERCENT)?;
-    let summary = answers.uncounted_summary();
+    MemorySum::new(assessment).percent().filter(|percent| *percent <= MAX_PERCENT)?;
+    let summary = assessment.uncounted_summary();
     let vm = summary.concerns().find_map(|check| check.vm.as_ref()).filter(|vm| {
         vm.is_large && vm.lacks.is_some() && summary.state(CheckKind::Rules) != CheckState::Fail
     })?;
@@ -187,13 +188,13 @@ pub(super) fn fewer_hosts_note<'a>(
 pub(super) fn reservation_note(advice: &RecommendedActions) -> Option<String> {
     let current = &advice.now;
     let needs_spare =
-        advice.actions.iter().any(|action| !action.emptied_hosts(&current.answers).is_empty());
-    let platform = current.answers.cluster.platform();
+        advice.actions.iter().any(|action| !action.emptied_hosts(&current.assessment).is_empty());
+    let platform = current.assessment.cluster.platform();
     let note = if platform == PlatformId::NutanixAhv
         && (needs_spare || current.summary.state(CheckKind::Restart) == CheckState::Unconfirmed)
     {
         "The usual step on Nutanix AHV is to enable HA reservation (Guarantee mode), which keeps memory free for restarts. Headroom does not simulate it."
-    } else if needs_spare && current.answers.simulator.admits_by_reservation {
+    } else if needs_spare && current.assessment.simulator.admits_by_reservation {
         "To keep a host empty on vSphere, make it a dedicated failover host in HA admission control."
     } else {
         return None;

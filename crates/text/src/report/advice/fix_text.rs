@@ -212,7 +212,7 @@ fn word(action: &Action, source: Source) -> FixStep {
     let (instruction, effect) = match source {
         Source::Balancer(instruction) => (instruction.to_owned(), None),
         Source::Fix(fix) => (
-            instruction(fix, &action.then.plan, &action.then.answers),
+            instruction(fix, &action.then.plan, &action.then.assessment),
             side_effects::for_fix(action, fix),
         ),
     };

@@ -202,14 +202,14 @@ fn notes(recommendations: &RecommendedActions) -> Vec<String> {
     if recommendations.actions.iter().all(|action| action.is_optional(current)) {
         let concerns = current.summary.concerns();
         notes.extend(concerns.map(|check| format!("{}: {}", check.label(), check.reason())));
-        if !current.survives(current.answers.cluster.failures) {
-            notes.extend(verdict(current.answers.capacity_only()).next);
+        if !current.survives(current.assessment.cluster.failures) {
+            notes.extend(verdict(current.assessment.capacity_only()).next);
         }
     }
     notes.extend(purchase_note(recommendations));
     notes.extend(fewer_hosts_note(recommendations.actions.iter().map(|action| &**action)));
     notes.extend(reservation_note(recommendations));
-    if current.answers.fits_only_by_consumed_memory() {
+    if current.assessment.fits_only_by_consumed_memory() {
         notes.push(
             "The fixes count configured memory. By consumed memory, all VMs fit already."
                 .to_owned(),
@@ -234,7 +234,7 @@ fn headline_without_fix(recommendations: &RecommendedActions) -> String {
         };
     }
     let exceeds_limit =
-        current.answers.cluster.exceeded_limit().is_some() && current.limit().is_some();
+        current.assessment.cluster.exceeded_limit().is_some() && current.limit().is_some();
     let mut parts = vec![verdict_line(&current.summary)];
     match (&recommendations.partial, current.summary.status) {
         _ if recommendations.may_lack_inventory() => parts.push(COMPLETE_INVENTORY.to_owned()),
@@ -249,7 +249,7 @@ fn headline_without_fix(recommendations: &RecommendedActions) -> String {
         (None, SummaryStatus::NotSafe | SummaryStatus::Unconfirmed) => {
             parts.push("No fix was found.".to_owned())
         }
-        (None, _) if current.answers.cluster.vms.is_empty() => return parts.concat(),
+        (None, _) if current.assessment.cluster.vms.is_empty() => return parts.concat(),
         (None, SummaryStatus::NotApplicable) => return format!("{} {ADD_A_HOST}", parts.concat()),
         (None, _) if current.lacks.is_empty() => {}
         (None, _) => parts.push(format!("Not yet met: {}.", open_issues(current))),
@@ -300,7 +300,7 @@ fn describe_result(action: &Action, has_headroom: bool) -> String {
     if let Some(summary) = action.beyond_target() {
         parts.push(format!(
             "For {}, the status is {}.",
-            counted(u64::from(after.answers.cluster.failures) + 1, "failure", "failures"),
+            counted(u64::from(after.assessment.cluster.failures) + 1, "failure", "failures"),
             summary.label
         ));
     }
@@ -324,7 +324,7 @@ fn row(name: String, evaluation: &PlanEvaluation, result: String) -> Row {
 fn open_issues(evaluation: &PlanEvaluation) -> String {
     let checks = evaluation.summary.concerns();
     let checks = checks.map(|check| format!("{} check", check.label()));
-    let storage = evaluation.answers.ground.data.as_ref();
+    let storage = evaluation.assessment.ground.data.as_ref();
     let disks_fit = storage.is_some_and(|storage| storage.data_fits(0));
     let deficiencies = evaluation.lacks.iter().filter_map(|deficiency| match deficiency {
         // The rules check reports it.
@@ -351,5 +351,5 @@ fn is_free_gain(action: &Action, current: &PlanEvaluation) -> bool {
 /// The instructions for the unconfirmed checks that no action covers.
 pub fn confirmations(advice: &RecommendedActions) -> Vec<String> {
     let open = advice.open_confirmations().into_iter();
-    open.map(|fix| instruction(fix, &advice.now.plan, &advice.now.answers)).collect()
+    open.map(|fix| instruction(fix, &advice.now.plan, &advice.now.assessment)).collect()
 }

@@ -47,7 +47,7 @@ pub fn power_off(
         let remedy = "Specify the storage type under “Shared storage”.".to_owned();
         return TextSection::new(headline, [remedy]);
     }
-    let Some(PoweredOff { plan: changed_plan, answers, summary }) = &power_off.then else {
+    let Some(PoweredOff { plan: changed_plan, assessment, summary }) = &power_off.then else {
         return TextSection::new(
             format!(
                 "No host was found that can be powered off {condition}. {}",
@@ -67,10 +67,10 @@ pub fn power_off(
     if is_storage_unspecified {
         headline = format!("{headline} {STORAGE_NOT_CHECKED}");
     }
-    let is_off = |host: &HostIndex| power_off.hosts.contains(&answers.cluster.host_name(*host));
-    let off_hosts: Vec<HostIndex> = answers.cluster.host_indices().filter(is_off).collect();
+    let is_off = |host: &HostIndex| power_off.hosts.contains(&assessment.cluster.host_name(*host));
+    let off_hosts: Vec<HostIndex> = assessment.cluster.host_indices().filter(is_off).collect();
     if let Some(assumption) =
-        assumed_witness_note(&answers.ground.quorum, &off_hosts, power_off.failures)
+        assumed_witness_note(&assessment.ground.quorum, &off_hosts, power_off.failures)
     {
         headline = format!("{headline} {assumption}");
     }
@@ -101,7 +101,7 @@ pub fn power_off(
     ];
     let notes = notes
         .into_iter()
-        .chain(effects::moves_warning(changed_plan, &answers.migration))
+        .chain(effects::moves_warning(changed_plan, &assessment.migration))
         .chain(scvmm_note(plan, power_off))
         .filter(|note| !note.is_empty());
     TextSection {

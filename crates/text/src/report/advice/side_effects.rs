@@ -46,7 +46,7 @@ pub(super) fn for_action(action: &Action) -> [Option<String>; 2] {
     let Some(effect) = action.immediate_effect() else {
         return [triggers_scheduler(action).then(|| dry_run_instructions(action)), None];
     };
-    let cluster = &action.then.answers.cluster;
+    let cluster = &action.then.assessment.cluster;
     let migrations = effect.displaced.iter().filter_map(|(vm, host)| {
         Some(format!("{} to {}", vm_name(cluster, *vm), cluster.host_label((*host)?)))
     });
@@ -170,11 +170,14 @@ fn failback_warning(plan: &Plan) -> Option<String> {
 fn for_moves(action: &Action, relocation: &PlacementChange) -> Option<String> {
     let (plan, cluster, moves) =
         (&action.then.plan, &relocation.cluster, relocation.moves.as_ref()?);
-    let overruns = timeout::overruns(plan, &action.then.answers.migration);
+    let overruns = timeout::overruns(plan, &action.then.assessment.migration);
     let (mut interrupted, mut may_time_out) = (Vec::new(), Vec::new());
     for step in moves.steps.iter().chain(&moves.stuck) {
-        let mut groups =
-            cluster.unit(step.unit).vms.iter().map(|vm| action.then.answers.cluster.vms[*vm].group);
+        let mut groups = cluster
+            .unit(step.unit)
+            .vms
+            .iter()
+            .map(|vm| action.then.assessment.cluster.vms[*vm].group);
         let names = match step.time.way {
             MoveMethod::Start => continue,
             MoveMethod::Live

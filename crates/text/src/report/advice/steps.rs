@@ -4,7 +4,7 @@
 
 use headroom_analysis::advice::change::{added_raw_space, sites_of_last};
 use headroom_analysis::advice::fixes::{Fix, HostPurchase};
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::words::generated_size;
 use headroom_model::base::words::{alternatives, counted, list, vms};
 use headroom_model::edit::names::{members, vm_labels};
@@ -62,8 +62,8 @@ fn priority_by_size(plan: &Plan, names: &[String]) -> Option<String> {
 }
 
 /// The instruction for a fix, in the terms of the plan that it leads to and that plan's assessment.
-pub fn instruction(fix: &Fix, plan: &Plan, answers: &Answers) -> String {
-    let location_count = answers.ground.quorum.location_count();
+pub fn instruction(fix: &Fix, plan: &Plan, assessment: &Assessment) -> String {
+    let location_count = assessment.ground.quorum.location_count();
     let names = |names: &[String]| list(names.iter().map(|name| label(name)), 3);
     let ratio = |limit: &CpuRatio| significant(limit.thousandths() as f64 / 1000.0);
     let services = |indices: &[usize]| {

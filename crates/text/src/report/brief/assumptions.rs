@@ -4,7 +4,7 @@ use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::sizing::storage_name;
 use headroom_assess::assess::checks::cpu::UNLIMITED_VCPUS_PER_CORE;
 use headroom_assess::assess::checks::{CheckState, StorageGuess, Summary, storage_assumptions};
-use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::assess::{Assessment, Basis};
 use headroom_model::model::{
     Assumable, CheckKind, HostGroup, ImportNote, Plan, StorageKind, Witness, WitnessPlace,
 };
@@ -63,13 +63,13 @@ pub struct Assumptions {
 impl Assumptions {
     /// Collects them for an assessed plan.
     pub fn new(overview: Overview, summary: &Summary) -> Assumptions {
-        let (plan, answers) = (overview.plan(), overview.answers());
+        let (plan, assessment) = (overview.plan(), overview.assessment());
         let mut line = Assumptions::default();
-        line.add_hosts(answers, summary);
+        line.add_hosts(assessment, summary);
         let first = line.items.len();
         line.add_platform(plan, summary);
         line.add_counts(plan);
-        line.add_storage(plan, answers, summary);
+        line.add_storage(plan, assessment, summary);
         line.add_policy(overview, summary);
         line.add_stand_ins(plan);
         if let Some(phrase) = assumed_link(plan) {
@@ -80,11 +80,11 @@ impl Assumptions {
         line.add_memory_in_use(overview);
         line.list_from(first);
         line.add_transport(plan);
-        if let Some(sentence) = assumed_clock(plan, answers) {
+        if let Some(sentence) = assumed_clock(plan, assessment) {
             let value = AssumedValue::Amount(HostGroup::DEFAULT_CLOCK.mhz(), 1);
             line.add_sentence("hosts[].clockMhz", value, sentence);
         }
-        if let Some(sentence) = cpu_snapshot::sentence(plan, &answers.cluster, summary.status) {
+        if let Some(sentence) = cpu_snapshot::sentence(plan, &assessment.cluster, summary.status) {
             line.add_sentence("policy.cpuLoadIsPeak", AssumedValue::Flag(false), sentence);
         }
         if let Some(date) = plan.inventory_date {
@@ -121,10 +121,10 @@ impl Assumptions {
         self.sentences().into_iter().filter(|sentence| sentence != ENTER_HOSTS).collect()
     }
 
-    fn add_hosts(&mut self, answers: &Answers, summary: &Summary) {
+    fn add_hosts(&mut self, assessment: &Assessment, summary: &Summary) {
         const PATH: &str = "vms[].currentHosts";
         // The headline of a cluster that recovers has these hosts.
-        match answers.assumed_hosts() {
+        match assessment.assumed_hosts() {
             Some(phrase) if summary.success().is_none() => {
                 self.add_sentence(
                     PATH,
@@ -133,7 +133,7 @@ impl Assumptions {
                 );
                 self.add_sentence(PATH, AssumedValue::Blank, ENTER_HOSTS.to_owned());
             }
-            None if answers.basis != Basis::Planned => {}
+            None if assessment.basis != Basis::Planned => {}
             _ => self.add(PATH, AssumedValue::Blank, ""),
         }
     }
@@ -161,10 +161,10 @@ impl Assumptions {
         }
     }
 
-    fn add_storage(&mut self, plan: &Plan, answers: &Answers, summary: &Summary) {
+    fn add_storage(&mut self, plan: &Plan, assessment: &Assessment, summary: &Summary) {
         const KIND: &str = "storage.kind";
         const SPACE: &str = "storage.spaceGigabytes";
-        let (kind, has_space) = (plan.storage_kind(), answers.checks_disk_space());
+        let (kind, has_space) = (plan.storage_kind(), assessment.checks_disk_space());
         let is_assumed = summary.state(CheckKind::Storage) == CheckState::Assumed;
         match plan.platform_facts().implied_storage {
             _ if plan.is_assumed(Assumable::StorageKind) => {
@@ -180,7 +180,7 @@ impl Assumptions {
             }
             _ => {}
         }
-        match &answers.ground.data {
+        match &assessment.ground.data {
             Some(model) if is_assumed => {
                 for guess in storage_assumptions(plan, model) {
                     match guess {
@@ -207,24 +207,24 @@ impl Assumptions {
         }
         if !has_space {
             // “Enough shared storage” includes the space.
-            let is_named = is_assumed && answers.ground.data.is_none();
+            let is_named = is_assumed && assessment.ground.data.is_none();
             self.add(SPACE, AssumedValue::Blank, if is_named { "" } else { "enough disk space" });
         }
     }
 
     fn add_policy(&mut self, overview: Overview, summary: &Summary) {
-        let (plan, answers) = (overview.plan(), overview.answers());
+        let (plan, assessment) = (overview.plan(), overview.assessment());
         let is_assumed = |kind| summary.state(kind) == CheckState::Assumed;
         if is_assumed(CheckKind::Quorum) && plan.assumes_two_node() {
             self.add("policy.twoNode", AssumedValue::Flag(true), "Corosync's two_node option");
         } else if is_assumed(CheckKind::Quorum) || count_assumes_witness(overview) {
             self.add_setting(plan, WITNESS, "a witness");
         }
-        let quorum = &answers.ground.quorum;
+        let quorum = &assessment.ground.quorum;
         if quorum.counts_votes() && has_last_man_standing(quorum) {
             self.add_setting(plan, WITNESS, "the quorum device's “lms” algorithm");
         }
-        for (path, phrase) in manager::quorum(plan, answers) {
+        for (path, phrase) in manager::quorum(plan, assessment) {
             self.add_setting(plan, path, &phrase);
         }
         if plan.is_assumed(Assumable::Quorum)
@@ -245,13 +245,13 @@ impl Assumptions {
         if is_assumed(CheckKind::Rules) {
             self.add("rules", AssumedValue::Blank, "no placement rules");
         }
-        let scheduler = answers.simulator.effective;
+        let scheduler = assessment.simulator.effective;
         if !scheduler.is_stated && scheduler.scheduler.counts_vms() && plan.pacemaker.is_none() {
             self.add("policy.scheduler", key(scheduler.scheduler), "the default HA scheduler");
         }
-        if answers.simulator.start_order_assumption().is_some() {
+        if assessment.simulator.start_order_assumption().is_some() {
             // The worst order is a precaution, which only the details mention.
-            let is_worst = answers.simulator.takes_worst_order();
+            let is_worst = assessment.simulator.takes_worst_order();
             let phrase =
                 if is_worst { "" } else { "that VMs restart in one of the simulated orders" };
             self.add("vms[].ids", AssumedValue::Blank, phrase);
@@ -390,7 +390,7 @@ pub fn is_platform_assumed(plan: &Plan) -> bool {
 /// Whether the hosts that can fail, now or after the fix, are fewer without the assumed witness.
 fn count_assumes_witness(overview: Overview) -> bool {
     let shown = overview.passing();
-    let without = shown.answers().ground.quorum.without_assumed_witness();
+    let without = shown.assessment().ground.quorum.without_assumed_witness();
     without.is_some_and(|quorum| {
         shown.failures().count().is_some_and(|count| quorum.after(count) == Health::Lost)
     })

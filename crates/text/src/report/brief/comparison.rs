@@ -32,7 +32,7 @@ pub(super) fn table(now: Overview, second: SecondPlan) -> Option<Table> {
         Some(condition) => format!("After the fix, {}", condition::clause(condition)),
         None => "After the fix".to_owned(),
     };
-    let noun = FailureModel::from_cluster(&now.answers().cluster).noun(2);
+    let noun = FailureModel::from_cluster(&now.assessment().cluster).noun(2);
     let rows = [
         vec![
             format!("{} that can fail", capitalized(noun)),
@@ -45,7 +45,7 @@ pub(super) fn table(now: Overview, second: SecondPlan) -> Option<Table> {
             at_least(headroom.vms, headroom.is_over_budget),
         ],
     ];
-    let is_spread = now.answers().basis == Basis::Planned && second.fix().moves_vms();
+    let is_spread = now.assessment().basis == Basis::Planned && second.fix().moves_vms();
     let caption = if second.gives_up() {
         "Now and under the condition"
     } else {
@@ -61,7 +61,7 @@ fn failure_figure(overview: Overview) -> String {
 
 /// The count of tolerated failures, for a cluster without a second plan.
 pub(super) fn failure_sentence(overview: Overview) -> String {
-    let cluster = &overview.answers().cluster;
+    let cluster = &overview.assessment().cluster;
     let noun = FailureModel::from_cluster(cluster).noun(1);
     match overview.failures().count().unwrap_or(0) {
         0 if overview.status() == SummaryStatus::Unconfirmed => {

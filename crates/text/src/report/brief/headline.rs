@@ -56,7 +56,7 @@ impl Headline {
 
 /// The status in a few words, with the count of failures.
 pub(super) fn short_status(overview: Overview, label: &str) -> String {
-    let model = FailureModel::from_cluster(&overview.answers().cluster);
+    let model = FailureModel::from_cluster(&overview.assessment().cluster);
     match overview.status().recovers().then(|| overview.failures().count()).flatten() {
         Some(count) if model.has_domain_failures() => {
             format!("{label}: {}", model.counted(count.into()))
@@ -120,7 +120,7 @@ pub(super) fn concerns(
 ) -> Vec<(Check, String)> {
     let soft_rule = summary
         .check(CheckKind::Rules)
-        .filter(|_| summary.status.recovers() && overview.answers().breaks_soft_rule_now());
+        .filter(|_| summary.status.recovers() && overview.assessment().breaks_soft_rule_now());
     let headlined = summary.leading_concern().filter(|_| overview.leading_plan().is_none());
     let mut lines: Vec<(Check, String)> = Vec::new();
     for check in summary.concerns().chain(soft_rule) {

@@ -1,6 +1,6 @@
 //! The assumptions about a KVM cluster that KubeVirt or a management server runs.
 
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::base::words::{counted, list};
 use headroom_model::model::{ASSUMED_OTHER_PODS, Assumable, Plan, PlatformId};
 use headroom_model::units::count;
@@ -9,9 +9,12 @@ use headroom_model::units::count;
 type Item = (&'static str, String);
 
 /// What is assumed about quorum.
-pub(super) fn quorum(plan: &Plan, answers: &Answers) -> Vec<Item> {
+pub(super) fn quorum(plan: &Plan, assessment: &Assessment) -> Vec<Item> {
     if plan.is_kubevirt() {
-        return control_plane_hosts(plan, answers).into_iter().chain(other_nodes(plan)).collect();
+        return control_plane_hosts(plan, assessment)
+            .into_iter()
+            .chain(other_nodes(plan))
+            .collect();
     }
     let is_assumed = plan.policy.quorum.is_none() || plan.is_assumed(Assumable::Quorum);
     let phrase = "a cluster manager that keeps running without a quorum of hosts";
@@ -20,8 +23,8 @@ pub(super) fn quorum(plan: &Plan, answers: &Answers) -> Vec<Item> {
 }
 
 /// Names the hosts of KubeVirt's control plane, unless the plan determines them.
-fn control_plane_hosts(plan: &Plan, answers: &Answers) -> Option<Item> {
-    let cluster = &answers.cluster;
+fn control_plane_hosts(plan: &Plan, assessment: &Assessment) -> Option<Item> {
+    let cluster = &assessment.cluster;
     let has_vote = |host: &_| cluster.voters.votes_of(*host) > 0;
     let (nodes, workers): (Vec<_>, Vec<_>) = cluster.host_indices().partition(has_vote);
     let number = counted(nodes.len() as u64, "control-plane node", "control-plane nodes");

@@ -69,7 +69,7 @@ impl FailureLoad {
         let percent = sum.percent()?;
         let obstacle = limit.filter(|_| percent <= 100).map(obstacle);
         Some(FailureLoad {
-            failed: words::failures_clause(&overview.answers().cluster, failures),
+            failed: words::failures_clause(&overview.assessment().cluster, failures),
             percent,
             is_tolerated,
             text: match &obstacle {
@@ -220,7 +220,7 @@ fn capacity_sentence(
     sum: &MemorySum,
     remaining: &str,
 ) -> String {
-    let (plan, cluster, failed) = (overview.plan(), &overview.answers().cluster, sum.failed());
+    let (plan, cluster, failed) = (overview.plan(), &overview.assessment().cluster, sum.failed());
     let (mut reserve, mut hosts) = (Memory::ZERO, 0);
     for host in cluster.hosts_in_service().filter(|host| !failed.contains(host)) {
         let parts = memory_breakdown(plan, policy, &plan.hosts[cluster.host(host).group]);
@@ -274,7 +274,7 @@ fn stopped_vms(plan: &Plan, policy: &EffectivePolicy) -> Option<String> {
 
 /// The sentence on the hosts that the sum omits.
 fn absent_hosts(overview: Overview) -> Option<String> {
-    let (plan, cluster) = (overview.plan(), &overview.answers().cluster);
+    let (plan, cluster) = (overview.plan(), &overview.assessment().cluster);
     let mut clauses = Vec::new();
     for (is_in_maintenance, state) in [(true, "in maintenance"), (false, "offline")] {
         let mut hosts = Vec::from_iter(cluster.host_indices());
@@ -303,8 +303,8 @@ pub(super) fn domain_lines(overview: Overview, follows_fix: bool) -> Vec<(String
 
 fn domain_line(overview: Overview, failure: DomainFailure, follows_fix: bool) -> (String, String) {
     let noun = if failure.unit() == FailureUnit::Site { "site" } else { "rack" };
-    let (answers, sum) = (failure.overview().answers(), failure.overview().memory());
-    let (summary, total) = (answers.uncounted_summary(), answers.cluster.failure_units.len());
+    let (assessment, sum) = (failure.overview().assessment(), failure.overview().memory());
+    let (summary, total) = (assessment.uncounted_summary(), assessment.cluster.failure_units.len());
     let then = if follows_fix { " then" } else { "" };
     let result = match summary.status {
         status if status.recovers() => format!("Any 1 of {total} {noun}s can{then} fail."),
@@ -314,7 +314,7 @@ fn domain_line(overview: Overview, failure: DomainFailure, follows_fix: bool) ->
     let text = match shortfall(&sum) {
         Some(shortfall) => format!(
             "{result} If {}, memory is {shortfall}.",
-            words::failed_clause(&answers.cluster, &sum.failed())
+            words::failed_clause(&assessment.cluster, &sum.failed())
         ),
         // The cause of a cluster that cannot lose a host is already on the screen.
         None if summary.status.recovers() || !overview.status().recovers() => result,

@@ -119,7 +119,7 @@ fn with_caution(text: &FixText, advice: Option<AdviceName>) -> String {
 
 fn other_step(overview: Overview, advice: Option<AdviceName>) -> Option<String> {
     let text = match overview.status() {
-        _ if overview.answers().cluster.vms.is_empty() => {
+        _ if overview.assessment().cluster.vms.is_empty() => {
             "Add VMs to the plan, or assess an inventory that lists them."
         }
         SummaryStatus::NotApplicable => ADD_A_HOST,
@@ -151,8 +151,9 @@ fn partial_steps(overview: Overview, advice: Option<AdviceName>) -> String {
     } else if problems.is_empty() {
         sentences.push("No setting or move was found that confirms the result.".to_owned());
     }
-    sentences
-        .extend(purchase_caution(steps.map_or(overview.answers(), |steps| &steps.then.answers)));
+    sentences.extend(purchase_caution(
+        steps.map_or(overview.assessment(), |steps| &steps.then.assessment),
+    ));
     sentences.extend(advice.map(|advice| format!("See {} for other fixes.", advice.phrase())));
     sentences.join(" ")
 }

@@ -20,11 +20,11 @@ const MAX_NAMED_MOVES: usize = 4;
 
 /// The placement in a few words, without a period.
 pub fn placement_title(overview: Overview) -> String {
-    let answers = overview.answers();
+    let assessment = overview.assessment();
     let title = match overview.second_plan() {
-        Some(second) if !second.fix().moves_vms() => match answers.basis {
-            Basis::Planned => spread_title(answers),
-            _ if answers.placement_passes() || second.gives_up() => "No VM needs to move",
+        Some(second) if !second.fix().moves_vms() => match assessment.basis {
+            Basis::Planned => spread_title(assessment),
+            _ if assessment.placement_passes() || second.gives_up() => "No VM needs to move",
             _ => "With the fix, no VM needs to move",
         },
         _ => return ProposalText::from_overview(overview).title,
@@ -54,7 +54,7 @@ pub(super) fn sentence(overview: Overview, advice: AdviceName) -> String {
     sentences.extend(alternative_moves(overview, advice));
     let has_figures =
         second.is_some() || overview.status().recovers() || overview.failures().count() > Some(0);
-    if overview.answers().basis == Basis::Planned && has_figures {
+    if overview.assessment().basis == Basis::Planned && has_figures {
         let remedy = if overview.plan().is_imported() {
             "Add the host of each VM to check where they really run."
         } else {
@@ -66,7 +66,7 @@ pub(super) fn sentence(overview: Overview, advice: AdviceName) -> String {
 }
 
 fn moves_of_fix(overview: Overview, advice: AdviceName) -> Vec<String> {
-    let is_known = overview.answers().is_placement_known();
+    let is_known = overview.assessment().is_placement_known();
     vec![match overview.moves().as_slice() {
         [] if !is_known && advice == AdviceName::Option => {
             "Add --details to see which sizes of VM go on each host.".to_owned()
@@ -122,7 +122,7 @@ fn move_count(moves: &[ProposedMove]) -> String {
 
 /// The sizes of the VMs on each host in the placement of a fix. Hosts with the same VMs share a row.
 pub fn hosts_by_size(fix: &Action) -> Vec<Vec<Cell>> {
-    let (cluster, placement) = (&fix.then.answers.cluster, &fix.then.answers.placement);
+    let (cluster, placement) = (&fix.then.assessment.cluster, &fix.then.assessment.placement);
     // The protected VMs of each host, and the others.
     let mut sizes = vec![[Vec::new(), Vec::new()]; cluster.hosts.len()];
     for vm in &cluster.vms {

@@ -11,7 +11,7 @@ pub fn spread_method(overview: Overview) -> String {
     let Some((passing, spread)) = passing_spread(overview) else {
         return String::new();
     };
-    let cluster = &passing.answers().cluster;
+    let cluster = &passing.assessment().cluster;
     let mut sizes =
         cluster.hosts_in_service().map(|host| cluster.host(host).capacity[Dimension::Memory]);
     let has_equal_hosts = sizes.next().is_none_or(|first| sizes.all(|size| size == first));
@@ -40,12 +40,12 @@ pub fn spread_cautions(overview: Overview) -> Vec<String> {
 /// The plan or its second plan, if that recovers with an even spread.
 pub(super) fn passing_spread(overview: Overview<'_>) -> Option<(Overview<'_>, Spread)> {
     let passing = overview.passing();
-    Some((passing, passing.answers().spread().filter(|_| passing.status().recovers())?))
+    Some((passing, passing.assessment().spread().filter(|_| passing.status().recovers())?))
 }
 
 /// The [`spread_cautions`] of a plan that passes.
 pub(super) fn cautions(passing: Overview) -> Vec<String> {
-    let cluster = &passing.answers().cluster;
+    let cluster = &passing.assessment().cluster;
     let mut protection = cluster.unit_indices().map(|unit| cluster.kind_of(unit).restarts);
     let is_mixed = protection.next().is_some_and(|first| protection.any(|other| other != first));
     let separately = "For each size, spread the VMs that HA protects first, and then the others.";

@@ -81,5 +81,5 @@ impl Finding {
 /// Describes an overloaded host or an unplaced VM that exists before any failure.
 pub fn existing_problem(failures: &Failures) -> Option<String> {
     let level = failures.levels.first()?;
-    before_any_failure(level).map(|_| sentence(failures.answers.capacity_only(), level))
+    before_any_failure(level).map(|_| sentence(failures.assessment.capacity_only(), level))
 }

@@ -21,15 +21,15 @@ pub fn settings_warning(plan: &Plan) -> Option<&'static str> {
 
 /// Names the VMs whose migration may time out in the rolling update, if there are any.
 pub fn update_warning(analysis: &Analysis) -> Option<String> {
-    let (plan, answers) = (analysis.plan(), analysis.overview()?.answers());
-    let may_time_out = timeout::step_check(plan, &answers.cluster, &answers.migration);
+    let (plan, assessment) = (analysis.plan(), analysis.overview()?.assessment());
+    let may_time_out = timeout::step_check(plan, &assessment.cluster, &assessment.migration);
     let steps = analysis.rolling_update()?.schedule.steps.iter();
     let vms: BTreeSet<_> = inserted(steps.filter(|step| may_time_out(step)).map(|step| step.vm));
     (!vms.is_empty()).then(|| {
         format!(
             "Live migration may time out for {}. {} Before you drain a host, raise the timeout, \
              migrate one VM at a time, or shut down VMs that do not converge.",
-            list(vms.iter().map(|vm| vm_name(&answers.cluster, *vm)), 4),
+            list(vms.iter().map(|vm| vm_name(&assessment.cluster, *vm)), 4),
             timeout::consequence(plan)
         )
     })

@@ -22,7 +22,7 @@ const DIFFERENCE: &str = "A host cluster moves or restarts the whole VM, so the 
 ///
 /// `with_inputs` adds the rates of patches and failures, for an output that has no fields for them.
 pub fn compare_methods(analysis: &Analysis, with_inputs: bool) -> Option<TextSection> {
-    let (answers, year) = (analysis.overview()?.answers(), analysis.year()?);
+    let (assessment, year) = (analysis.overview()?.assessment(), analysis.year()?);
     let headers = ["Method", "Downtime per year", "Caused by hosts", "Availability"];
     let mut blocks = vec![
         Block::Table(Table::new("For an average VM", headers, year.methods.iter().map(row))),
@@ -30,7 +30,7 @@ pub fn compare_methods(analysis: &Analysis, with_inputs: bool) -> Option<TextSec
     ];
     blocks.extend(with_inputs.then(|| Block::Note(inputs(analysis.plan()))));
     Some(TextSection {
-        headline: with_caveats(comparison(year), answers, analysis.timelines()),
+        headline: with_caveats(comparison(year), assessment, analysis.timelines()),
         blocks,
     })
 }

@@ -12,7 +12,7 @@ use std::time::Duration;
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::outage::storm::NeverStarts;
 use headroom_analysis::outage::{PriorityRecovery, Timeline, explain, worst};
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::words::failed_clause;
 use headroom_migration::{Detection, GuestFailover};
 use headroom_model::base::Status;
@@ -42,9 +42,9 @@ use crate::report::words::vm_name;
 
 /// Describes the outage after a host failure, until every VM responds again.
 pub fn describe_outage(analysis: &Analysis) -> Option<TextSection> {
-    let (plan, answers, timelines) =
-        (analysis.plan(), analysis.overview()?.answers(), analysis.timelines());
-    let cluster = &answers.cluster;
+    let (plan, assessment, timelines) =
+        (analysis.plan(), analysis.overview()?.assessment(), analysis.timelines());
+    let cluster = &assessment.cluster;
     let detection = Detection::from_plan(plan);
     let Some(worst) = worst(timelines) else {
         return Some(TextSection::new("No host is in service.".to_owned(), []));
@@ -54,15 +54,15 @@ pub fn describe_outage(analysis: &Analysis) -> Option<TextSection> {
         blocks.push(Block::Picture(recovery_chart(plan, cluster, worst)));
         blocks.push(Block::Table(priority_table(plan, cluster, worst)));
     }
-    blocks.extend(prediction_blocks(answers, worst));
-    blocks.extend(existing_problem_note(answers).map(Block::Note));
-    blocks.extend(third_location_note(answers, timelines).map(Block::Note));
+    blocks.extend(prediction_blocks(assessment, worst));
+    blocks.extend(existing_problem_note(assessment).map(Block::Note));
+    blocks.extend(third_location_note(assessment, timelines).map(Block::Note));
     let (host_failures, domain_failures) =
         timelines.iter().partition(|timeline| timeline.is_host_failure());
     let domain_noun = FailureModel::from_cluster(cluster).noun(1);
     blocks.extend(failure_table(cluster, domain_noun, domain_failures).map(Block::Table));
     blocks.extend(failure_table(cluster, "host", host_failures).map(Block::Table));
-    blocks.extend(worst_site_blocks(analysis, answers));
+    blocks.extend(worst_site_blocks(analysis, assessment));
     blocks.push(Block::Details(derivation(
         "Calculation of the detection time",
         &detection.explain(),
@@ -84,12 +84,12 @@ pub fn describe_outage(analysis: &Analysis) -> Option<TextSection> {
 }
 
 /// Describes the worst site failure, unless sites are already the target.
-fn worst_site_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
+fn worst_site_blocks(analysis: &Analysis, assessment: &Assessment) -> Vec<Block> {
     let plan = analysis.plan();
-    let targets_sites = answers.cluster.failure_unit == FailureUnit::Site;
+    let targets_sites = assessment.cluster.failure_unit == FailureUnit::Site;
     let by_site = analysis.site_timelines().filter(|_| !targets_sites);
-    // From here on, `answers` is the assessment with sites as the failure unit.
-    let Some((answers, timelines)) = by_site else {
+    // From here on, the assessment has sites as the failure unit.
+    let Some((assessment, timelines)) = by_site else {
         return Vec::new();
     };
     let Some(worst) = worst(timelines) else {
@@ -97,27 +97,27 @@ fn worst_site_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
     };
     let storage_caveat = "The plan specifies no storage type. VMs restart only if their storage survives the site failure.";
     let notes = [
-        Some(headline(&answers.cluster, worst)),
-        third_location_note(answers, timelines),
-        answers.ground.data.is_none().then(|| storage_caveat.to_owned()),
+        Some(headline(&assessment.cluster, worst)),
+        third_location_note(assessment, timelines),
+        assessment.ground.data.is_none().then(|| storage_caveat.to_owned()),
     ];
     let table = (!worst.restarted().is_empty())
-        .then(|| Block::Table(priority_table(plan, &answers.cluster, worst)));
+        .then(|| Block::Table(priority_table(plan, &assessment.cluster, worst)));
     let notes = notes.into_iter().flatten().map(Block::Note);
     notes.chain(table).collect()
 }
 
 /// Describes the scheduler's predicted restarts after a failure. Empty if there are none.
-fn prediction_blocks(answers: &Answers, timeline: &Timeline) -> Vec<Block> {
+fn prediction_blocks(assessment: &Assessment, timeline: &Timeline) -> Vec<Block> {
     let Some((prediction, text)) = timeline
         .predicted
         .as_ref()
-        .and_then(|prediction| Some((prediction, predicted::predicted(answers, prediction)?)))
+        .and_then(|prediction| Some((prediction, predicted::predicted(assessment, prediction)?)))
     else {
         return Vec::new();
     };
-    let clause = failed_clause(&answers.cluster, &prediction.failed);
-    let table = predicted::table(&answers.cluster, prediction);
+    let clause = failed_clause(&assessment.cluster, &prediction.failed);
+    let table = predicted::table(&assessment.cluster, prediction);
     vec![
         Block::Note(format!("Suppose that {clause}. {}", text.sentence)),
         Block::details(format!("Each VM if {clause}"), vec![Block::Table(table)]),
@@ -125,9 +125,9 @@ fn prediction_blocks(answers: &Answers, timeline: &Timeline) -> Vec<Block> {
 }
 
 /// Describes a problem that exists before any failure.
-fn existing_problem_note(answers: &Answers) -> Option<String> {
-    let violation = before_any_failure(answers.capacity_only().levels.first()?)?;
-    let description = existing_problem_sentence(answers, violation);
+fn existing_problem_note(assessment: &Assessment) -> Option<String> {
+    let violation = before_any_failure(assessment.capacity_only().levels.first()?)?;
+    let description = existing_problem_sentence(assessment, violation);
     Some(format!(
         "{description} This problem exists before any failure, and is not reflected in these times."
     ))
@@ -135,12 +135,12 @@ fn existing_problem_note(answers: &Answers) -> Option<String> {
 
 /// Names the failures after which VMs restart only if the witness or storage is in a third
 /// location.
-fn third_location_note(answers: &Answers, timelines: &[Timeline]) -> Option<String> {
+fn third_location_note(assessment: &Assessment, timelines: &[Timeline]) -> Option<String> {
     let is_conditional = |timeline: &&Timeline| timeline.standing.overall() == Health::IfElsewhere;
     let conditional: Vec<&Timeline> = timelines.iter().filter(is_conditional).collect();
     let health = conditional.first()?.standing;
-    let names = conditional.iter().map(|timeline| timeline.failed_name(&answers.cluster));
-    let condition = location_requirement(&answers.ground, health, 1);
+    let names = conditional.iter().map(|timeline| timeline.failed_name(&assessment.cluster));
+    let condition = location_requirement(&assessment.ground, health, 1);
     Some(format!(
         "If {}{} fails, VMs restart only if {condition}.",
         if conditional.len() > 1 { "one of " } else { "" },

@@ -82,7 +82,7 @@ pub struct RollingUpdateText {
 
 /// Describes the rolling update in named parts.
 pub fn rolling_update(analysis: &Analysis) -> Option<RollingUpdateText> {
-    let (plan, cluster) = (analysis.plan(), &analysis.overview()?.answers().cluster);
+    let (plan, cluster) = (analysis.plan(), &analysis.overview()?.assessment().cluster);
     let update = analysis.rolling_update()?;
     let maintenance @ Maintenance {
         ranges: update_ranges,
@@ -146,7 +146,7 @@ pub fn rolling_update(analysis: &Analysis) -> Option<RollingUpdateText> {
     let overloads_cpu = cpu_overload.is_some();
     let findings = [
         cpu_overload,
-        window::assumed_placement(analysis.overview()?.answers()),
+        window::assumed_placement(analysis.overview()?.assessment()),
         shutdown_sentence(&update.schedule),
         window::preparations(cluster, update),
         window::single_moves(cluster, update),

@@ -4,7 +4,7 @@ use headroom_analysis::advice::moves::Moves;
 use headroom_analysis::advice::moves::{Move, MoveMethod, MoveTime};
 use headroom_analysis::analysis::{Maintenance, WindowFit};
 use headroom_assess::assess::checks::words::host_names;
-use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::assess::{Assessment, Basis};
 use headroom_assess::migration::schedule::RollingUpdate;
 use headroom_assess::scheduler::even_spread;
 use headroom_model::base::words::{are, counted, list};
@@ -44,9 +44,9 @@ pub fn cpu_overload(plan: &Plan, cluster: &Cluster, update: &RollingUpdate) -> O
 }
 
 /// States that the schedule of a plan without hosts starts from another placement than the even spread.
-pub(super) fn assumed_placement(answers: &Answers) -> Option<String> {
-    let is_proposed = answers.basis == Basis::Planned
-        && even_spread(&answers.cluster).as_ref() != Some(&answers.placement);
+pub(super) fn assumed_placement(assessment: &Assessment) -> Option<String> {
+    let is_proposed = assessment.basis == Basis::Planned
+        && even_spread(&assessment.cluster).as_ref() != Some(&assessment.placement);
     is_proposed.then(|| "This starts from the proposed placement, not an even spread.".to_owned())
 }
 

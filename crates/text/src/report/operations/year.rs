@@ -11,7 +11,7 @@ use headroom_analysis::outage::availability::{
     Method, MethodYear, NoEstimate, YEAR, Year, availability, chance, nines,
 };
 use headroom_analysis::outage::{Timeline, worst};
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::base::words::counted;
 use headroom_model::model::Plan;
 use headroom_model::settings::EffectiveOperations;
@@ -33,11 +33,11 @@ use crate::report::failure::problem;
 /// Describes the planned and unplanned yearly downtime for each method, and the probability of more
 /// failures than the cluster tolerates. `None` if the plan has errors.
 pub fn describe_year(analysis: &Analysis) -> Option<TextSection> {
-    let (plan, answers, timelines) =
-        (analysis.plan(), analysis.overview()?.answers(), analysis.timelines());
+    let (plan, assessment, timelines) =
+        (analysis.plan(), analysis.overview()?.assessment(), analysis.timelines());
     let year = analysis.year()?;
     let mut blocks = Vec::new();
-    let problem = worst(timelines).and_then(|worst| problem(&answers.cluster, &worst.result));
+    let problem = worst(timelines).and_then(|worst| problem(&assessment.cluster, &worst.result));
     blocks.extend(downtime_chart(year, problem.as_deref()).map(Block::Picture));
     blocks.push(Block::Table(method_table(year)));
     blocks.extend(guest_downtime_note(plan, year).map(Block::Note));
@@ -51,13 +51,17 @@ pub fn describe_year(analysis: &Analysis) -> Option<TextSection> {
     let resiliency_warning =
         timelines.first().and_then(|timeline| resiliency_period_warning(&timeline.detection));
     blocks.extend(resiliency_warning.map(Block::Note));
-    Some(TextSection { headline: with_caveats(headline(year), answers, timelines), blocks })
+    Some(TextSection { headline: with_caveats(headline(year), assessment, timelines), blocks })
 }
 
 /// A headline, followed by what goes wrong in the worst failure, and by the condition of the figures.
-pub(super) fn with_caveats(headline: String, answers: &Answers, timelines: &[Timeline]) -> String {
-    let problem = worst(timelines).and_then(|worst| problem(&answers.cluster, &worst.result));
-    let (quorum_and_storage, failures) = (&answers.ground, answers.cluster.failures);
+pub(super) fn with_caveats(
+    headline: String,
+    assessment: &Assessment,
+    timelines: &[Timeline],
+) -> String {
+    let problem = worst(timelines).and_then(|worst| problem(&assessment.cluster, &worst.result));
+    let (quorum_and_storage, failures) = (&assessment.ground, assessment.cluster.failures);
     let health = quorum_and_storage.after(failures);
     let condition = (health.overall() == Health::IfElsewhere)
         .then(|| location_caveat(quorum_and_storage, health, failures));

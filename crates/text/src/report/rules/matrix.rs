@@ -3,7 +3,7 @@
 use headroom_analysis::rules::{
     Agreement, Proof, RuleComparison, accepts_failures, judge_acceptance, target_host_failures,
 };
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_model::base::sorting::sort_by;
 use headroom_model::base::words::counted;
 
@@ -16,11 +16,11 @@ use crate::report::blocks::{self, Row, Table};
 const FIXED_COLUMNS: u32 = 4;
 
 /// Draws a row for the proved result and one for each rule. `None` if no rule gives an answer.
-pub(super) fn chart(answers: &Answers, compared: &[RuleComparison]) -> Option<Drawing> {
+pub(super) fn chart(assessment: &Assessment, compared: &[RuleComparison]) -> Option<Drawing> {
     let has_answer = |result: &&RuleComparison| result.agreement != Agreement::Silent;
     let proof = compared.iter().find(has_answer)?.proof;
-    let target = target_host_failures(&answers.cluster);
-    let failure_counts = column_counts(proof, target, answers.cluster.hosts.len() as u32);
+    let target = target_host_failures(&assessment.cluster);
+    let failure_counts = column_counts(proof, target, assessment.cluster.hosts.len() as u32);
     let labels = failure_counts.iter().map(|failures| match failures {
         0 => "0 failed".to_owned(),
         failures => format!("{failures} failed"),
@@ -121,11 +121,11 @@ fn action(accepts: bool) -> &'static str {
 }
 
 /// The assessment of each rule for several numbers of failed hosts. `None` if no rule gives an answer.
-pub fn by_failures(answers: &Answers, compared: &[RuleComparison]) -> Option<Table> {
+pub fn by_failures(assessment: &Assessment, compared: &[RuleComparison]) -> Option<Table> {
     let has_answer = |result: &&RuleComparison| result.agreement != Agreement::Silent;
     let proof = compared.iter().find(has_answer)?.proof;
-    let target = target_host_failures(&answers.cluster);
-    let failure_counts = column_counts(proof, target, answers.cluster.hosts.len() as u32);
+    let target = target_host_failures(&assessment.cluster);
+    let failure_counts = column_counts(proof, target, assessment.cluster.hosts.len() as u32);
     let row = |name: &str, cell: &dyn Fn(u32) -> blocks::Cell| {
         let cells = failure_counts.iter().map(|failures| cell(*failures));
         Row::from([name.into()].into_iter().chain(cells).collect::<Vec<_>>())

@@ -7,7 +7,7 @@ use headroom_model::units::{CpuRatio, significant};
 
 /// The margins of a calculated number of hosts that these hosts exceed, as a list.
 pub(super) fn exceeded_limits(overview: Overview) -> Option<String> {
-    let exceeded = exceeded_margins(overview.plan(), &overview.answers().cluster);
+    let exceeded = exceeded_margins(overview.plan(), &overview.assessment().cluster);
     let is_cpu = !matches!(exceeded.last()?, Margin::Memory(_));
     let reserve = assumed_reserved_cores(overview.plan()).filter(|_| is_cpu).map(|cores| {
         format!(", if each host keeps {} for its storage", counted(cores.into(), "core", "cores"))

@@ -94,7 +94,7 @@ impl OptionFigures {
             reason: reason(fit, overview),
             headroom_note: LargerSpace::new(fit, passing).map(|larger| larger.note()),
             status: overview.status(),
-            label: overview.answers().uncounted_summary().label,
+            label: overview.assessment().uncounted_summary().label,
             load,
             rows: rows.collect(),
             terms: terms(fit, overview).map(|(label, text)| (label.to_owned(), text)).into(),
@@ -169,7 +169,7 @@ fn hosts(plan: &Plan) -> String {
 
 /// For example, `0 of 3 (1 after the fix)`.
 fn failures(overview: Overview) -> String {
-    let cluster = &overview.answers().cluster;
+    let cluster = &overview.assessment().cluster;
     let model = crate::report::FailureModel::from_cluster(cluster);
     let total = if model.has_domain_failures() {
         model.counted(cluster.failure_units.len() as u64)
@@ -190,7 +190,7 @@ fn memory(load: &FailureLoad) -> String {
 
 /// The ratio and any measured load after the target failures, rounded up as in the CPU check.
 fn cpu(overview: Overview) -> Option<String> {
-    let (plan, cluster) = (overview.plan(), &overview.answers().cluster);
+    let (plan, cluster) = (overview.plan(), &overview.assessment().cluster);
     let (vcpus, cores) = Some(vcpus_and_cores(plan, cluster)).filter(|(_, cores)| *cores > 0)?;
     let tenths = (vcpus * 10).div_ceil(cores);
     let load = load_and_capacity(plan, cluster).map_or(String::new(), |(load, capacity)| {

@@ -15,13 +15,13 @@ const ASSUMED_DRIVES: u32 = 4;
 
 /// The amount by which the disks exceed their measured space, or the capacity of their pools.
 pub(super) fn shortfall(overview: Overview) -> Option<DiskSpace> {
-    let answers = overview.answers();
-    let pools = answers.ground.data.iter().flat_map(|storage| &storage.pools);
+    let assessment = overview.assessment();
+    let pools = assessment.ground.data.iter().flat_map(|storage| &storage.pools);
     // A pool without a host for each copy has no capacity to compare with.
     let pools = pools.filter(|pool| pool.usable(0).is_some_and(|space| space.bytes() > 0));
     let excess = pools.filter_map(|pool| Some(pool.storage.used.minus(pool.max_capacity()?)));
     let excess = excess.reduce(DiskSpace::plus).filter(|space| space.bytes() > 0);
-    answers.cluster.disk_shortfall().max(excess)
+    assessment.cluster.disk_shortfall().max(excess)
 }
 
 /// What to buy, as a sentence.

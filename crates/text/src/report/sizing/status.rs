@@ -47,7 +47,8 @@ fn recovery(overview: Overview) -> String {
 
 /// The missing memory or else the headline, the missing cores, and the missing disk space.
 fn causes(overview: Overview) -> Vec<Option<String>> {
-    let (cluster, summary) = (&overview.answers().cluster, overview.answers().uncounted_summary());
+    let (cluster, summary) =
+        (&overview.assessment().cluster, overview.assessment().uncounted_summary());
     if loses_all_hosts(overview) {
         let failure = failures_clause(cluster, overview.target());
         return vec![Some(format!("If {failure}, no host remains."))];
@@ -82,14 +83,14 @@ fn causes(overview: Overview) -> Vec<Option<String>> {
 }
 
 fn loses_all_hosts(overview: Overview) -> bool {
-    (1..=overview.target() as usize).contains(&overview.answers().cluster.failure_units.len())
+    (1..=overview.target() as usize).contains(&overview.assessment().cluster.failure_units.len())
 }
 
 /// A measured overload counts too, although it leaves the CPU check unconfirmed.
 fn lacks_cpu(overview: Overview) -> bool {
-    let answers = overview.answers();
-    lacks_cores(overview.plan(), &answers.cluster)
-        || answers.uncounted_summary().state(CheckKind::Cpu) == CheckState::Fail
+    let assessment = overview.assessment();
+    lacks_cores(overview.plan(), &assessment.cluster)
+        || assessment.uncounted_summary().state(CheckKind::Cpu) == CheckState::Fail
 }
 
 fn missing_memory(overview: Overview) -> Option<String> {
@@ -129,7 +130,8 @@ fn sufficiency(overview: Overview) -> String {
 
 /// What a cluster lacks, or else what would happen to it.
 fn deficiency(overview: Overview) -> String {
-    let (cluster, summary) = (&overview.answers().cluster, overview.answers().uncounted_summary());
+    let (cluster, summary) =
+        (&overview.assessment().cluster, overview.assessment().uncounted_summary());
     let failure = failures_clause(cluster, overview.target());
     if loses_all_hosts(overview) {
         return format!("has no host left if {failure}");

@@ -28,9 +28,9 @@ const BUILT_IN: &str = "Built in";
 
 /// The label and the text of each term of a column. Every column has the same labels.
 pub(super) fn terms(fit: &Fit, overview: Overview) -> [(&'static str, String); 8] {
-    let (plan, answers) = (fit.plan(), overview.answers());
-    let target = FailureModel::from_cluster(&answers.cluster).events(overview.target());
-    let scheduler = answers.simulator.effective.scheduler.word().label;
+    let (plan, assessment) = (fit.plan(), overview.assessment());
+    let target = FailureModel::from_cluster(&assessment.cluster).events(overview.target());
+    let scheduler = assessment.simulator.effective.scheduler.word().label;
     // Each platform has its own scheduler and the generic one.
     let has_modes = plan.schedulers().len() > 2;
     let margins = capitalized(&margins(plan).join(", "));
@@ -81,7 +81,7 @@ fn margins(plan: &Plan) -> Vec<String> {
 
 /// The type and its protection, with the space that is known or must be bought.
 fn storage(fit: &Fit, overview: Overview) -> String {
-    let (storage, pools) = (&fit.plan().storage, &overview.answers().cluster.storage);
+    let (storage, pools) = (&fit.plan().storage, &overview.assessment().cluster.storage);
     let pool = pools.first().filter(|pool| pool.kind.is_on_hosts());
     let kind = match pool {
         Some(pool) => format!("{}, {}", storage_name(pool.kind), pool.protection.word().phrase),

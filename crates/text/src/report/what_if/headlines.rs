@@ -14,7 +14,7 @@ use headroom_analysis::what_if::step_times::{
 };
 use headroom_analysis::what_if::{Obstacle, WhatIf};
 use headroom_analysis::what_if::{Request, safety};
-use headroom_assess::assess::Answers;
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::words::{failures_clause, memory_rounded_up};
 use headroom_assess::assess::checks::{Summary, SummaryStatus};
 use headroom_model::base::Status;
@@ -525,8 +525,8 @@ fn duration_sentence(result: &WhatIf) -> Option<String> {
 }
 
 /// States the rise in memory use, if it rises.
-fn memory_use_sentence(before: &Answers, after: &Answers) -> Option<String> {
-    let [from, to] = [before, after].map(|answers| MemorySum::new(answers).percent());
+fn memory_use_sentence(before: &Assessment, after: &Assessment) -> Option<String> {
+    let [from, to] = [before, after].map(|assessment| MemorySum::new(assessment).percent());
     let (from, to, target) = (from?, to?, after.cluster.failures);
     let subject = match target {
         0 => "Memory".to_owned(),

@@ -7,7 +7,7 @@ use headroom_analysis::advice::moves::{Move, MoveMethod};
 use headroom_analysis::what_if::prerequisites::Prerequisite;
 use headroom_analysis::what_if::step_times::timed_moves;
 use headroom_analysis::what_if::{NewVmHosts, Steps, WhatIf};
-use headroom_assess::assess::{Answers, Basis};
+use headroom_assess::assess::{Assessment, Basis};
 use headroom_assess::migration::schedule::ShutdownReason;
 use headroom_model::base::words::{capitalized, list, vms};
 use headroom_model::model::VmGroup;
@@ -60,7 +60,7 @@ impl Instruction {
 
     /// The step that moves or starts a VM.
     fn from_move(steps: &Steps, step: &Move) -> Instruction {
-        let cluster = &steps.answers.cluster;
+        let cluster = &steps.assessment.cluster;
         let vm = unit_name(cluster, step.unit);
         let vm = super::sizes::by_size(&steps.plan, std::slice::from_ref(&vm)).unwrap_or(vm);
         let [from, to] = [step.from, step.to].map(|host| cluster.host_label(host));
@@ -84,7 +84,7 @@ impl Instruction {
 
 /// The instruction for each VM of a move that the platform cannot shut down.
 pub(super) fn manual_restarts(steps: &Steps, step: &Move) -> Vec<String> {
-    let cluster = &steps.answers.cluster;
+    let cluster = &steps.assessment.cluster;
     let vms = steps.passages.vms(step).iter().filter(|_| step.time.way != MoveMethod::Start);
     vms.filter(|(_, passage)| passage.needs_manual_shutdown)
         .map(|(vm, _)| manual_restart(&cluster.vm_name(*vm), &cluster.host_label(step.to)))
@@ -258,7 +258,7 @@ pub fn remedy_instructions(result: &WhatIf) -> [Vec<Instruction>; 2] {
     let Some(fix) = result.remedy() else {
         return Default::default();
     };
-    let (cluster, existing) = (&fix.then.answers.cluster, result.before.cluster.vms.len());
+    let (cluster, existing) = (&fix.then.assessment.cluster, result.before.cluster.vms.len());
     let new_vms = (existing as u32..cluster.vms.len() as u32).map(VmIndex);
     let new_vms = Vec::from_iter(new_vms.map(|vm| cluster.vm_name(vm)));
     let (mut before, mut after) = (Vec::new(), Vec::new());
@@ -279,10 +279,10 @@ pub fn remedy_instructions(result: &WhatIf) -> [Vec<Instruction>; 2] {
 
 /// The step that creates the new VMs, with a line for each of their hosts.
 pub fn create_vms_instruction(
-    answers: &Answers,
+    assessment: &Assessment,
     new_vms: impl Iterator<Item = VmIndex>,
 ) -> Instruction {
-    let (cluster, placement) = (&answers.cluster, answers.assumed_placement());
+    let (cluster, placement) = (&assessment.cluster, assessment.assumed_placement());
     let mut by_host: BTreeMap<HostIndex, Vec<String>> = BTreeMap::new();
     for vm in new_vms {
         if let Some(host) = cluster.vms[vm].unit.and_then(|unit| placement.host_of(unit)) {

@@ -180,7 +180,7 @@ fn start(result: &WhatIf) -> Instruction {
 
 /// Explains the single moves of the VMs that the maintenance command would save.
 fn low_priority_note(steps: &Steps) -> Option<String> {
-    let (plan, cluster, mut names) = (&steps.plan, &steps.answers.cluster, Vec::new());
+    let (plan, cluster, mut names) = (&steps.plan, &steps.assessment.cluster, Vec::new());
     for (vm, passage) in steps.moves.steps.iter().flat_map(|step| steps.passages.vms(step)) {
         let member = &cluster.vms[*vm];
         let is_saved =
@@ -199,7 +199,7 @@ fn automatic_moves(result: &WhatIf) -> Vec<ChangeLine> {
     let Some(steps) = &result.steps else {
         return Vec::new();
     };
-    let cluster = &steps.answers.cluster;
+    let cluster = &steps.assessment.cluster;
     let mut routes: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for step in steps.single_and_automatic().1 {
         let (method, host) = (method(&steps.passages, step), cluster.host_label(step.to));

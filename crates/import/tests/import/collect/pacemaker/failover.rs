@@ -62,8 +62,8 @@ fn cib_with_fencing(sizes: [u32; 3], options: &str, constraints: &str) -> String
     cib(sizes, options, &fence, &format!("<constraints>{constraints}</constraints>"))
 }
 
-fn answers(plan: &Plan) -> FullAssessment {
-    assess_fully(plan, Effort::THOROUGH).answers.unwrap()
+fn assessment(plan: &Plan) -> FullAssessment {
+    assess_fully(plan, Effort::THOROUGH).assessment.unwrap()
 }
 
 #[test]
@@ -136,8 +136,8 @@ fn the_outage_includes_timers_and_ordered_vms() {
     let plan = open(&format!(
         "#headroom-inventory 1 pacemaker\n#section cib\n{xml}\n#section corosync\ntoken: 10000\n{nodes}#end\n"
     ));
-    let answers = answers(&plan);
-    let outages = timelines(&plan, &answers, Effort::THOROUGH);
+    let assessment = assessment(&plan);
+    let outages = timelines(&plan, &assessment, Effort::THOROUGH);
     // The token takes 10.65 s, consensus 12.78 s, and powering off is assumed to take 10 s.
     let detection_ms: Vec<u128> =
         outages.iter().map(|outage| outage.detection.total().as_millis()).collect();
@@ -145,7 +145,7 @@ fn the_outage_includes_timers_and_ordered_vms() {
     let [first, second] = outages[2].restarted() else {
         panic!("two VMs must restart");
     };
-    assert_eq!([first.vm, second.vm].map(|vm| answers.cluster.vm_name(vm)), ["a", "b"]);
+    assert_eq!([first.vm, second.vm].map(|vm| assessment.cluster.vm_name(vm)), ["a", "b"]);
     assert!(second.begins > first.begins);
     assert_eq!(outages[1].restarted().len(), 1);
 }

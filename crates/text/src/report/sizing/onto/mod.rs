@@ -91,7 +91,7 @@ impl FitBrief {
         assumed.retain(|sentence| !fit.notes().contains(sentence));
         FitBrief {
             status: overview.status(),
-            label: overview.answers().uncounted_summary().label,
+            label: overview.assessment().uncounted_summary().label,
             headline: if lacks_memory(overview) {
                 brief.memory_text()
             } else {
@@ -126,7 +126,7 @@ impl FitBrief {
 pub fn placement_table(overview: Overview) -> Option<Table> {
     let fix = overview.second_plan()?.fix();
     let caption = format!("Proposed placement on {}", overview.plan().platform_facts().name);
-    (fix.moves_vms() && !overview.answers().is_placement_known())
+    (fix.moves_vms() && !overview.assessment().is_placement_known())
         .then(|| Table::new(caption, ["Hosts", "VMs"], hosts_by_size(fix)))
 }
 
@@ -140,7 +140,7 @@ fn problem_lines(fit: &Fit, overview: Overview, brief: &Brief) -> Vec<Line> {
     let line =
         |check: &Check, text: &String| Line::new(LineKind::Finding, check.label(), text.clone());
     let mut lines: Vec<_> = if lacks_memory(overview) {
-        let summary = overview.answers().uncounted_summary();
+        let summary = overview.assessment().uncounted_summary();
         let is_other =
             |check: &&Check| !matches!(check.kind, CheckKind::Capacity | CheckKind::Restart);
         summary
@@ -195,7 +195,7 @@ fn answer_lines<'a>(
 fn headroom_line(fit: &Fit, overview: Overview, passing: Overview, brief: &Brief) -> String {
     let mut sentences = Vec::from_iter(second_plan_clause(overview).map(|clause| {
         let count = passing.failures().count().unwrap_or(0);
-        let failed = words::any_of(&passing.answers().cluster, count);
+        let failed = words::any_of(&passing.assessment().cluster, count);
         format!("{}, {failed} can fail.", capitalized(&clause))
     }));
     sentences.push(headroom_answer(passing.analysis()).text());

@@ -32,7 +32,7 @@ pub(super) fn purchase(fit: &Fit, overview: Overview) -> Option<String> {
     if let Some(bought) = overview.smallest_purchase() {
         sentences.extend(purchase_grounds(
             bought.grounds(),
-            steps.map_or(overview.answers(), |steps| &steps.then.answers),
+            steps.map_or(overview.assessment(), |steps| &steps.then.assessment),
         ));
     }
     if overview.lacks_disk_space() && overview.second_plan().is_none() {
@@ -108,7 +108,7 @@ fn cpu_condition(purchase: &SmallestPurchase) -> Option<String> {
 
 /// The moves in a running cluster, or the VMs of each host if an even spread does not pass.
 pub(super) fn placement(fit: &Fit, overview: Overview, brief: &Brief) -> Option<String> {
-    let is_known = overview.answers().is_placement_known();
+    let is_known = overview.assessment().is_placement_known();
     let Some(second) = overview.second_plan().filter(|second| second.fix().moves_vms()) else {
         let stays = fit.keeps_running() && is_known;
         return stays.then(|| "The VMs on these hosts stay where they are.".to_owned());
@@ -158,9 +158,9 @@ pub(super) fn setup(fit: &Fit, overview: Overview) -> Option<String> {
 
 /// The witness that the cluster relies on.
 pub fn witness(overview: Overview) -> Option<&'static str> {
-    let (plan, answers) = (overview.plan(), overview.answers());
-    let is_assumed = answers.uncounted_summary().state(CheckKind::Quorum) == CheckState::Assumed;
-    let is_for_storage = answers.cluster.storage.iter().any(|pool| pool.witness.is_some());
+    let (plan, assessment) = (overview.plan(), overview.assessment());
+    let is_assumed = assessment.uncounted_summary().state(CheckKind::Quorum) == CheckState::Assumed;
+    let is_for_storage = assessment.cluster.storage.iter().any(|pool| pool.witness.is_some());
     match plan.policy.witness {
         _ if plan.is_kubevirt() => None,
         Some(Witness::QuorumDevice) => Some("a quorum device (QDevice) as a witness"),
