@@ -28,21 +28,28 @@ pub struct NextStep {
 
 impl NextStep {
     pub(super) fn new(overview: Overview, advice: AdviceName) -> Option<NextStep> {
-        let (label, text) = label_and_text(overview, Some(advice))?;
-        Some(NextStep { label, text, above_advice: label_and_text(overview, None)?.1 })
+        let has_partial_steps = overview.second_plan().is_none()
+            && overview.status() <= SummaryStatus::Unconfirmed
+            && !overview.assessment().cluster.vms.is_empty();
+        // This can take a simulation, so both texts share it.
+        let caution = (has_partial_steps && !overview.may_lack_inventory()).then(|| {
+            let steps = overview.free_steps();
+            purchase_caution(steps.map_or(overview.assessment(), |steps| &steps.then.assessment))
+        });
+        let caution = caution.flatten();
+        let label_and_text = |advice| match overview.second_plan() {
+            Some(second) if is_inspection(second.fix()) => {
+                Some((NEXT_STEP, inspection_step(second.fix(), advice)))
+            }
+            Some(second) => Some(second_plan_step(second, advice)),
+            None if has_partial_steps => {
+                Some((NEXT_STEP, partial_steps(overview, caution.clone(), advice)))
+            }
+            None => Some((NEXT_STEP, other_step(overview)?)),
+        };
+        let (label, text) = label_and_text(Some(advice))?;
+        Some(NextStep { label: label.to_owned(), text, above_advice: label_and_text(None)?.1 })
     }
-}
-
-/// Without `advice`, the text does not refer to it.
-fn label_and_text(overview: Overview, advice: Option<AdviceName>) -> Option<(String, String)> {
-    let (label, text) = match overview.second_plan() {
-        Some(second) if is_inspection(second.fix()) => {
-            (NEXT_STEP, inspection_step(second.fix(), advice))
-        }
-        Some(second) => second_plan_step(second, advice),
-        None => (NEXT_STEP, other_step(overview, advice)?),
-    };
-    Some((label.to_owned(), text))
 }
 
 /// The steps and the conditions of the fix, unless the next step has them all. Tests to run first
@@ -117,15 +124,12 @@ fn with_caution(text: &FixText, advice: Option<AdviceName>) -> String {
     }
 }
 
-fn other_step(overview: Overview, advice: Option<AdviceName>) -> Option<String> {
+fn other_step(overview: Overview) -> Option<String> {
     let text = match overview.status() {
         _ if overview.assessment().cluster.vms.is_empty() => {
             "Add VMs to the plan, or assess an inventory that lists them."
         }
         SummaryStatus::NotApplicable => ADD_A_HOST,
-        SummaryStatus::NotSafe | SummaryStatus::Unconfirmed => {
-            return Some(partial_steps(overview, advice));
-        }
         _ if has_failed_witness(overview.plan()) => {
             "Repair the cluster's witness, which is not online."
         }
@@ -135,7 +139,11 @@ fn other_step(overview: Overview, advice: Option<AdviceName>) -> Option<String> 
 }
 
 /// The steps for a cluster that no free fix or condition makes Safe or Tight.
-fn partial_steps(overview: Overview, advice: Option<AdviceName>) -> String {
+fn partial_steps(
+    overview: Overview,
+    caution: Option<String>,
+    advice: Option<AdviceName>,
+) -> String {
     let (steps, problems) = (overview.free_steps(), overview.fix_problems());
     let mut sentences =
         Vec::from_iter(steps.map(|steps| with_caution(&FixText::new(steps), advice)));
@@ -151,9 +159,7 @@ fn partial_steps(overview: Overview, advice: Option<AdviceName>) -> String {
     } else if problems.is_empty() {
         sentences.push("No setting or move was found that confirms the result.".to_owned());
     }
-    sentences.extend(purchase_caution(
-        steps.map_or(overview.assessment(), |steps| &steps.then.assessment),
-    ));
+    sentences.extend(caution);
     sentences.extend(advice.map(|advice| format!("See {} for other fixes.", advice.phrase())));
     sentences.join(" ")
 }
