@@ -19,10 +19,10 @@ pub const SHARED_TEXT_BYTES: u64 = 32 << 20;
 pub const CELL_BYTES: usize = 4 * 32_767;
 
 /// Maximum size of a plan file or a decompressed link, in bytes.
-pub const DOCUMENT_BYTES: usize = 16 << 20;
+pub(crate) const DOCUMENT_BYTES: usize = 16 << 20;
 
 /// Maximum length of a link, in bytes. Browsers reject longer URLs.
-pub const LINK_BYTES: usize = 4 << 20;
+pub(crate) const LINK_BYTES: usize = 4 << 20;
 
 /// Maximum number of rows in a table, or of nodes and instances in an inventory. This allows for a
 /// whole company, whose clusters are planned separately.

@@ -75,14 +75,14 @@ pub use column_filter::{columns_read, has_size_headers, is_row_of_vcpus, may_be_
 pub use decode::csv;
 pub use decode::sheet::{Row, Sheet};
 pub use decode::text::{DecodedText, decode_text};
-pub use formats::markdown::formats_markdown as formats_described;
+pub use formats::markdown::formats_markdown;
 pub use headers::meaning::Meaning;
 pub use input::{Content, DecodedInput, File, Sources, decode_files, decode_files_with_progress};
 pub use join::{ClusterOrigin, Doubt, Joined, MergedCluster, join};
 pub use open::open_with_progress;
 pub use open::{
     detect_and_open, detect_and_open_each, detect_and_open_text, open, open_decoded, open_each,
-    open_each_decoded, open_each_in_files, open_each_plan, plans_in,
+    open_each_decoded, open_each_in_files, plans_in,
 };
 pub use options::{ClusterSelection, HostsFrom, Options};
 pub use preview::cache::InventoryCache;

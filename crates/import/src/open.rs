@@ -121,14 +121,6 @@ pub fn plans_in(files: &[File]) -> Option<(plans::Kind, String)> {
     }
 }
 
-/// Opens each plan text as a cluster. Duplicate names get a numeric suffix.
-pub fn open_each_plan(texts: &[String]) -> ImportedClusters {
-    let open = |text: &String| {
-        StoredCluster::new(detect_and_open_text(text, None).map(|opened| opened.plan))
-    };
-    from_stored(texts.iter().map(open).collect())
-}
-
 /// Imports each cluster separately. If the input also has plans, each is updated from the cluster that it matches.
 ///
 /// A doubtful update gives the warning E3441 instead, unless [`Options::confirms_update`] is set.

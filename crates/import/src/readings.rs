@@ -22,7 +22,6 @@ pub const READING_FIELD: &str = "read-as-";
 
 /// A meaning for the columns, the sheet or the tables with a name.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Reading {
     /// A header or the name of a sheet. A table that shares its sheet goes by its first header.
     pub name: String,

@@ -6,7 +6,6 @@ use crate::Environment;
 
 /// The strongest evidence behind an estimate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Basis {
     /// A throughput or setup time that was entered, or learned from logs.
     OwnValues,

@@ -232,7 +232,7 @@ fn common_rate(logged: &[LoggedMigration]) -> Option<ByteRate> {
 
 /// Gives each entry the name that its VM has in the plan, by its id or its name in any case. An entry
 /// without either gets a name if exactly one VM has the logged memory size.
-pub fn with_vm_names(plan: &Plan, logged: &[LoggedMigration]) -> Vec<LoggedMigration> {
+pub(crate) fn with_vm_names(plan: &Plan, logged: &[LoggedMigration]) -> Vec<LoggedMigration> {
     let unique_name = |memory: Memory| {
         let has_matching_size = |group: &&VmGroup| {
             let assigned = group.memory.assigned();
@@ -389,7 +389,7 @@ fn find_size(sizes: &[(String, Memory)], vm: &str) -> Option<Memory> {
 }
 
 /// The group of the plan that has a VM of this name.
-pub fn find_vm_group<'a>(plan: &'a Plan, vm: &str) -> Option<&'a VmGroup> {
+pub(crate) fn find_vm_group<'a>(plan: &'a Plan, vm: &str) -> Option<&'a VmGroup> {
     let mut groups = plan.vms.iter();
     groups.find(|group| member_names(group).any(|name| name == vm))
 }

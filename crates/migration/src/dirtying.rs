@@ -39,7 +39,7 @@ impl Writer {
     };
 
     /// A guest with this workload. Its working set is limited to the assigned memory.
-    pub fn from_workload(workload: &EffectiveWorkload, assigned: Memory) -> Writer {
+    pub(crate) fn from_workload(workload: &EffectiveWorkload, assigned: Memory) -> Writer {
         Writer {
             pattern: workload.pattern.value,
             rate: workload.dirty_rate.value,

@@ -35,7 +35,7 @@ pub fn efficiency(mtu: u32) -> Percent {
 }
 
 /// The share of a link's bits that is payload.
-pub fn efficiency_of(network: &EffectiveNetwork) -> Percent {
+pub(crate) fn efficiency_of(network: &EffectiveNetwork) -> Percent {
     Percent::from_hundredths((network_payload_factor(network) * 1e4 + 0.5) as u64)
 }
 

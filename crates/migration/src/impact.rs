@@ -20,7 +20,6 @@ const HARMLESS_PAUSE: Duration = Duration::from_millis(500);
 
 /// What a pause may interrupt.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Impact {
     /// Connections and guest clusters are likely to survive.
     Nothing,

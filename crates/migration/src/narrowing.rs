@@ -26,7 +26,6 @@ const MAX_REMAINING: f64 = 0.98;
 
 /// The input to measure next.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Narrowing {
     /// The input. [`UncertainInput::Share`] is the network throughput.
     pub input: UncertainInput,

@@ -103,7 +103,6 @@ impl MigrationRemedy {
 
 /// The limit of a live migration, and the changes that each save at least a tenth of its time.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Speedups {
     /// What limits the time.
     pub limit: MigrationLimit,

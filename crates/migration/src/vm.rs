@@ -392,7 +392,7 @@ impl Environment {
 
     /// The time that a VM's memory in use and pending disk data need at the line rate of all links,
     /// with the likely compression of memory.
-    pub fn time_at_line_rate(&self, vm: &VmInputs) -> Duration {
+    pub(crate) fn time_at_line_rate(&self, vm: &VmInputs) -> Duration {
         let network = &self.network;
         let memory = vm.in_use.bytes() / network.compression_ratio.value.factor().max(1.0);
         let disks = self.disk_copy(vm, 1).map(|copy| copy.pending().bytes());

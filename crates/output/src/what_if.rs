@@ -56,7 +56,6 @@ fn with_whole_numbers(json: &str) -> Option<Vec<ClusterChange>> {
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "WhatIfResult"))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct WhatIfResult<Plan> {
     pub format: &'static str,
     pub version: u32,
@@ -93,7 +92,6 @@ pub struct WhatIfResult<Plan> {
 /// A VM and its host.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct PlacedVm {
     pub vm: String,
     pub host: String,
@@ -102,7 +100,6 @@ pub struct PlacedVm {
 /// A move or start of VMs that share a host.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct WhatIfStep {
     #[cfg_attr(feature = "schema", schemars(extend("enum" = ["migrate", "move-with-downtime", "start"])))]
     pub action: &'static str,

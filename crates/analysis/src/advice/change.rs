@@ -220,7 +220,7 @@ pub fn tolerating(plan: &Plan, failures: u32) -> Plan {
 }
 
 /// Converts a placement to the `current_hosts` list of each VM group.
-pub fn host_names_by_group(
+pub(crate) fn host_names_by_group(
     plan: &Plan,
     cluster: &Cluster,
     placement: &Placement,
@@ -262,14 +262,6 @@ fn compact_host_names(mut names: Vec<String>) -> Vec<String> {
 /// Whether a host has the name that advice gives to new ones. An existing host may have it too.
 pub fn is_new(host: &HostGroup) -> bool {
     host.name.starts_with(NEW_HOST_PREFIX)
-}
-
-/// How many hosts that match [`is_new`] are in each site, if there are several.
-///
-/// Names can be ambiguous, so advice identifies added hosts by their position at the end of the
-/// plan. This function is for callers that do not know how many were added.
-pub fn sites_of_new(plan: &Plan) -> Vec<(String, u32)> {
-    count_by_site(plan, plan.hosts.iter().filter(|host| is_new(host)))
 }
 
 /// How many of the plan's last `added` hosts are in each site, if there are several.

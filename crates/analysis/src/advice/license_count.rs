@@ -11,7 +11,6 @@ use crate::advice::spare_value::{hypervisor_cores, windows_cores};
 
 /// A number of licenses, in the unit that the platform sells.
 #[derive(Debug, Clone, Copy)]
-#[non_exhaustive]
 pub enum LicenseCount {
     /// Processor sockets.
     Processors(u64),

@@ -15,7 +15,6 @@ use headroom_model::units::{BitRate, Memory};
 const SPEEDS: [u64; 4] = [1, 10, 25, 100];
 
 /// The estimate for one link speed.
-#[non_exhaustive]
 pub struct SpeedEstimate {
     /// The speed of each migration link.
     pub speed: BitRate,

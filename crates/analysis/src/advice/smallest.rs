@@ -50,16 +50,6 @@ impl SmallestHost {
     }
 }
 
-/// Runs the search on its own, without adding a fault domain.
-pub fn smallest_host_like(
-    plan: &Plan,
-    failures: u32,
-    template: &HostGroup,
-    effort: Effort,
-) -> Option<SmallestHost> {
-    smallest_host(plan, failures, template, &Domains::with_new(plan, 0), effort)
-}
-
 /// The least memory with which one additional host like `template` lets the cluster survive any
 /// `failures` failures. Returns `None` if no host can be added.
 pub(super) fn smallest_host(

@@ -83,7 +83,6 @@ fn before_moves(current: &Plan, proposed: &Plan) -> Plan {
 
 /// The hardware that a proposed plan adds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct AddedHardware {
     /// The number of new hosts.
     pub hosts: u64,

@@ -20,7 +20,6 @@ use crate::advice::drains;
 use crate::advice::moves::Moves;
 
 /// The time ranges of a maintenance schedule, and the drain of each host.
-#[non_exhaustive]
 pub struct Maintenance {
     /// The time ranges of the schedule.
     pub ranges: ScheduleRanges,
@@ -92,7 +91,6 @@ impl Maintenance {
 }
 
 /// The drain of the host whose VMs have the most memory.
-#[non_exhaustive]
 pub struct FullestDrain {
     /// The host.
     pub host: HostIndex,

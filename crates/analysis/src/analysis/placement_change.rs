@@ -24,7 +24,6 @@ const MAX_BALANCING_ATTEMPTS: usize = 4;
 
 /// The purpose of a change of placement.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum PlacementGoal {
     /// Pass every check with few moves.
     Fewest,
@@ -34,7 +33,6 @@ pub enum PlacementGoal {
 
 /// Why no change of placement is proposed.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Unchanged {
     /// The checks that depend on the placement pass.
     NotNeeded,

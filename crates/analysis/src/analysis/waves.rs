@@ -16,7 +16,6 @@ use crate::advice::moves::{MoveMethod, Moves};
 
 /// Whether a rolling update fits the plan's maintenance window.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct WindowFit {
     /// The length of the window.
     pub length: Duration,

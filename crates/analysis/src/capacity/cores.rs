@@ -8,7 +8,6 @@ use headroom_solver::cluster::{Cluster, HostIndex};
 
 /// The terms of the vCPU-to-core ratio.
 #[derive(Debug, Clone, Copy)]
-#[non_exhaustive]
 pub struct CoreCounts {
     /// The vCPUs of all counted VMs.
     pub vcpus: u64,

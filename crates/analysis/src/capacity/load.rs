@@ -26,7 +26,6 @@ struct PlacementChanges {
 
 /// The demand on one host.
 #[derive(Debug, Clone, Default)]
-#[non_exhaustive]
 pub struct HostLoad {
     /// The demand of the VMs that already ran on this host.
     pub running: Size,
@@ -48,7 +47,6 @@ impl HostLoad {
 }
 
 /// The demand on all hosts, in exact amounts.
-#[non_exhaustive]
 pub struct Loads<'a> {
     /// The cluster of the hosts.
     pub cluster: &'a Cluster,

@@ -15,7 +15,6 @@ use serde::{Deserialize, Serialize};
 ///
 /// These are totals. A cluster below 100% can still be unsafe, because each VM must fit on one host.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Utilization {
     /// The memory of the protected VMs, including overhead.
     pub needed_kib: i64,

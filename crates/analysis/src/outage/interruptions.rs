@@ -404,7 +404,7 @@ impl VmAverages {
     }
 
     /// The inputs from which an event's frequency is calculated.
-    pub fn explain_frequency(&self, event: Event) -> Vec<Input> {
+    pub(crate) fn explain_frequency(&self, event: Event) -> Vec<Input> {
         let operations = &self.operations;
         let format_frequency = |digits| {
             let frequency = self.frequency(event, &Case::LIKELY);

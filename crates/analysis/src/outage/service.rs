@@ -169,7 +169,10 @@ pub fn services(plan: &Plan, assessment: &Assessment, effort: Effort) -> Vec<Ser
 
 /// Finds redundant services that have too many nodes on one host, fault domain or site. Returns the
 /// index of each service and the name of that location.
-pub fn single_points_of_failure(plan: &Plan, assessment: &Assessment) -> Vec<(usize, String)> {
+pub(crate) fn single_points_of_failure(
+    plan: &Plan,
+    assessment: &Assessment,
+) -> Vec<(usize, String)> {
     let services = plan.services.iter().enumerate();
     let exposed = services.filter_map(|(index, service)| {
         let placed = PlacedService::new(plan, assessment, service);

@@ -67,7 +67,7 @@ impl Warnings {
     }
 
     /// The same without the import notes, for readers who have not seen the import.
-    pub fn without_notes(&self) -> Vec<String> {
+    pub(crate) fn without_notes(&self) -> Vec<String> {
         let incomplete = self.gaps.iter().map(|_| INCOMPLETE_INVENTORY.to_owned());
         incomplete.chain(self.others.iter().cloned()).collect()
     }

@@ -27,7 +27,6 @@ pub enum ColumnHosts<'a> {
 
 /// The plans for one choice of hosts.
 #[derive(Debug, Clone)]
-#[non_exhaustive]
 pub struct Columns {
     /// A column for each platform.
     pub onto: Onto,

@@ -139,7 +139,7 @@ impl Design {
     }
 
     /// Each cluster's plan, with the results of its checks.
-    pub fn assessed_clusters(&self) -> impl Iterator<Item = (&Plan, &Assessment)> {
+    pub(crate) fn assessed_clusters(&self) -> impl Iterator<Item = (&Plan, &Assessment)> {
         self.clusters.iter().zip(&self.assessments)
     }
 

@@ -9,7 +9,6 @@ use crate::advice::spare_value::{hypervisor_cores, windows_cores};
 
 /// What the hosts of an option cost.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Price {
     /// The cores to license, with the platform's minimums.
     pub licensed_cores: u64,
@@ -79,7 +78,7 @@ pub(super) fn cost(
 impl Request {
     /// The request for [`size_onto`](super::size_onto), which takes no prices.
     #[must_use]
-    pub fn without_prices(&self) -> Request {
+    pub(crate) fn without_prices(&self) -> Request {
         let mut request = self.clone();
         request.host_details.iter_mut().for_each(|details| details.price = None);
         request.core_prices.clear();

@@ -35,7 +35,7 @@ impl ClusterSize {
     }
 
     /// Records why the count exceeds every need that was calculated in advance.
-    pub fn set_limit(&mut self, limit: Limit) {
+    pub(crate) fn set_limit(&mut self, limit: Limit) {
         let need = Need::new(Constraint::Placement, self.hosts().into(), limit.reason.clone());
         self.needs.retain(|need| need.constraint != Constraint::Placement);
         self.needs.push(Need { resource: limit.resource, ..need });

@@ -53,7 +53,7 @@ impl Skeleton {
     }
 
     /// The fewest hosts that keep quorum. `None` if the cluster needs no quorum.
-    pub fn hosts_for_quorum(&mut self) -> Option<u32> {
+    pub(crate) fn hosts_for_quorum(&mut self) -> Option<u32> {
         let failures = self.failures;
         let majority = 2 * failures + 1;
         self.with_hosts(failures + 1).filter(|state| state.quorum.counts_votes())?;
@@ -65,7 +65,7 @@ impl Skeleton {
 
     /// The fewest hosts on which the protection is complete and survives the failures, ignoring
     /// disk space.
-    pub fn hosts_for_protection(&mut self) -> Option<u32> {
+    pub(crate) fn hosts_for_protection(&mut self) -> Option<u32> {
         let (failures, disk) = (self.failures, self.plan.vms[0].disk.take());
         let min_hosts = (failures.saturating_add(1)..=MAX_HOSTS_FOR_PROTECTION).find(|&hosts| {
             self.pool(hosts).is_some_and(|pool| {
@@ -77,7 +77,7 @@ impl Skeleton {
     }
 
     /// The fewest hosts whose drives store the disks.
-    pub fn hosts_for_space(&mut self, min_hosts: u32, has_margin: bool) -> Option<u32> {
+    pub(crate) fn hosts_for_space(&mut self, min_hosts: u32, has_margin: bool) -> Option<u32> {
         let failures = self.failures;
         first_passing(min_hosts, MAX_HOSTS as u32, |hosts| {
             self.pool(hosts).is_some_and(|pool| {

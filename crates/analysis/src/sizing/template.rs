@@ -97,7 +97,7 @@ impl Template {
     }
 
     /// The platform and the storage for given hosts, without any margin. `host` stands in for them.
-    pub fn for_given_hosts(
+    pub(crate) fn for_given_hosts(
         workload: &Workload,
         request: &Request,
         platform: &str,
@@ -117,7 +117,7 @@ impl Template {
     }
 
     /// The same option without targets, default CPU limits and recommended minimums.
-    pub fn without_margins(&self, workload: &Workload, request: &Request) -> (Plan, Goal) {
+    pub(crate) fn without_margins(&self, workload: &Workload, request: &Request) -> (Plan, Goal) {
         let (mut plan, source) = (self.plan.clone(), &workload.plan.policy);
         let policy = &mut plan.policy;
         (policy.target, policy.cpu_target) = (None, None);

@@ -155,7 +155,7 @@ impl Trial {
     }
 
     /// Whether a simulation could not cover every failure. More hosts only add failures to simulate.
-    pub fn has_too_many_scenarios(&self) -> bool {
+    pub(crate) fn has_too_many_scenarios(&self) -> bool {
         self.checked.assessment().restart.evidence == Evidence::OverBudget
             && self.checked.plan().schedulers() != [Scheduler::Any]
     }

@@ -28,7 +28,6 @@ use super::totals::counted_space;
 
 /// The sums over the VMs that need capacity, with their growth and without a platform's own VMs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Demand {
     /// Their number.
     pub vms: u64,
@@ -87,13 +86,13 @@ impl Workload {
     }
 
     /// Whether a measured load or a reservation is compared with the clock speed.
-    pub fn needs_clock(&self) -> bool {
+    pub(crate) fn needs_clock(&self) -> bool {
         self.plan.policy.cpu_load.is_some()
             || self.plan.vms.iter().any(|vm| vm.cpu_reservation.mhz() > 0)
     }
 
     /// The clock speed that is assumed for new hosts.
-    pub fn slowest_clock(&self) -> Option<Megahertz> {
+    pub(crate) fn slowest_clock(&self) -> Option<Megahertz> {
         self.first_source.hosts.iter().map(|host| host.clock).filter(|clock| clock.mhz() > 0).min()
     }
 }

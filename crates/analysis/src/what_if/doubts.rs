@@ -12,7 +12,6 @@ use super::restarts::host_indices;
 
 /// A finding that could change the answer to a what-if.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Doubt {
     /// The finding.
     pub check: Check,

@@ -108,7 +108,6 @@ pub struct WhatIf {
 
 /// Where new VMs must run for the checks to pass.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum NewVmHosts {
     /// Each can go to the host with the most free memory. This is also the value without new VMs, or if
     /// no hosts pass.

@@ -30,7 +30,6 @@ const EXPLAINING_STEPS: u64 = 100;
 
 /// What keeps another VM from being added.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum HeadroomLimit {
     /// This check would not pass.
     Check(Check),

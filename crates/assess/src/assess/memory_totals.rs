@@ -13,7 +13,6 @@ use serde::{Deserialize, Serialize};
 
 /// The totals for the failure that leaves the hosts fullest, in KiB.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct MemoryTotals {
     /// What the VMs that restart or keep running need.
     pub needed_kib: i64,

@@ -29,7 +29,6 @@ const MAX_SINGLE_STEPS: u32 = 24;
 
 /// The headroom that keeps the restart check and the CPU check passing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RestartHeadroom {
     /// How many VMs of the probe size were verified. At most [`headroom_solver::placement::Headroom::at_least`].
     pub vms: u32,
@@ -39,7 +38,6 @@ pub struct RestartHeadroom {
 
 /// The constraint that limits a [`RestartHeadroom`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RestartLimit {
     /// The restart check.
     Restart,

@@ -25,7 +25,6 @@ const MAX_UNCONFIRMED: usize = 3;
 
 /// The verdict for consecutive numbers of failures.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ToleranceRow {
     /// The lowest number.
     pub from: u32,

@@ -8,7 +8,6 @@ use headroom_solver::cluster::{Cluster, CpuFit, HostIndex, VmIndex};
 
 /// How a VM gets from one host to another.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Passage {
     /// The method, with its reason if it is not live.
     pub kind: MoveKind,

@@ -30,7 +30,6 @@ const FIELD: &str = "vms[].migrationTimeoutSeconds";
 
 /// A VM group whose live migration may exceed its timeout, even with the network to itself.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Overrun {
     /// The position of the group in the plan.
     pub group: usize,

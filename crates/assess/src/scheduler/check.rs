@@ -24,7 +24,6 @@ const MAX_STEPS_FOR_WORST: u64 = 100_000;
 
 /// Whether the platform's scheduler restarts every VM.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RestartState {
     /// It does, within the plan's memory limit.
     Pass,
@@ -36,7 +35,6 @@ pub enum RestartState {
 
 /// The basis of a [`RestartCheck`], ordered from the best case to the worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Evidence {
     /// No VM has to restart, or no failure has to be tolerated.
     NothingToRestart,
@@ -56,7 +54,6 @@ pub enum Evidence {
 
 /// The result of the restart check.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RestartCheck {
     /// The state of the check.
     pub state: RestartState,

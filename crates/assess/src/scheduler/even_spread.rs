@@ -82,7 +82,6 @@ pub fn even_spread(cluster: &Cluster) -> Option<Placement> {
 
 /// The shortest description that only the [`even_spread`] of a cluster fits, apart from the order of equal hosts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Spread {
     /// Equal VMs on equal hosts.
     Even,

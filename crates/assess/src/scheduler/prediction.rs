@@ -7,7 +7,6 @@ use super::layout::Layout;
 
 /// Where the platform puts each VM after a failure.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Prediction {
     /// The hosts that fail.
     pub failed: Vec<HostIndex>,
@@ -40,7 +39,6 @@ pub struct Prediction {
 
 /// How a [`Prediction`] was made.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum PredictionKind {
     /// By the rule of a known scheduler.
     Simulated,
@@ -52,7 +50,6 @@ pub enum PredictionKind {
 
 /// A host that exceeds the plan's memory limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Overcommit {
     /// The host.
     pub host: HostIndex,
@@ -64,7 +61,6 @@ pub struct Overcommit {
 
 /// The resource shortfall of a VM that stays down, once all others have started.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Stranded {
     /// The resource that it lacks. Memory, if only rules exclude the hosts.
     pub dimension: Dimension,
@@ -109,7 +105,7 @@ impl Prediction {
     }
 
     /// The host to which the scheduler sends a VM, if that host lacks the VM's disks.
-    pub fn wrong_host(&self, vm: VmIndex) -> Option<HostIndex> {
+    pub(crate) fn wrong_host(&self, vm: VmIndex) -> Option<HostIndex> {
         self.misplaced.iter().find(|(other, _)| *other == vm).map(|(_, host)| *host)
     }
 

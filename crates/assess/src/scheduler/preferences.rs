@@ -33,7 +33,6 @@ const MAX_SINGLE_PINS: usize = 4;
 
 /// A restart host for one VM.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Preference {
     /// The VM.
     pub vm: VmIndex,
@@ -45,7 +44,6 @@ pub struct Preference {
 
 /// The restart preferences of a placement.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-#[non_exhaustive]
 pub struct Preferences {
     /// The preferences, in the order of the plan's VMs.
     pub list: Vec<Preference>,

@@ -15,7 +15,6 @@ use super::simulator::Simulator;
 
 /// A rule that limits one VM, and with it its affinity group, to the hosts that have their disks.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Restriction {
     /// The VM.
     pub vm: VmIndex,

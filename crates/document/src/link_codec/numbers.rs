@@ -139,7 +139,7 @@ impl NumberColumnModel {
 
     /// Codes a column in place. For decoding, `values` must have the column's length, and its
     /// content is ignored.
-    pub fn code_column<C: Coder>(
+    pub(crate) fn code_column<C: Coder>(
         &mut self,
         coder: &mut C,
         values: &mut [u64],
@@ -222,7 +222,7 @@ impl NumberColumnModel {
 }
 
 /// The sorted distinct values. Empty if there are more than [`MAX_DICTIONARY_LEN`].
-pub fn build_dictionary(values: &[u64]) -> Vec<u64> {
+pub(crate) fn build_dictionary(values: &[u64]) -> Vec<u64> {
     let mut dictionary = values.to_vec();
     sort_by(&mut dictionary, Ord::cmp);
     dictionary.dedup();

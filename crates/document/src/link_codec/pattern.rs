@@ -32,7 +32,7 @@ pub struct Pattern {
 ///
 /// The width of a number can be ambiguous. For example, `10` gets a width of two if that lets it
 /// share a template with `09`.
-pub fn split_all(texts: &[String], is_known: impl Fn(&str) -> bool) -> Vec<Pattern> {
+pub(crate) fn split_all(texts: &[String], is_known: impl Fn(&str) -> bool) -> Vec<Pattern> {
     let mut patterns: Vec<Pattern> = texts.iter().map(|text| split(text, false)).collect();
     let templates: BTreeSet<String> =
         inserted(patterns.iter().map(|pattern| pattern.template.clone()));
@@ -46,7 +46,7 @@ pub fn split_all(texts: &[String], is_known: impl Fn(&str) -> bool) -> Vec<Patte
 }
 
 /// The number of placeholders in a template.
-pub fn placeholder_count(template: &str) -> usize {
+pub(crate) fn placeholder_count(template: &str) -> usize {
     let mut chars = template.chars();
     let mut count = 0;
     while let Some(c) = chars.next() {

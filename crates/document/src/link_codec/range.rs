@@ -88,10 +88,10 @@ const MIN_PROBABILITY: i32 = 24;
 
 impl BitModel {
     /// The initial model, in which both bit values are equally likely.
-    pub const UNTRAINED: BitModel = BitModel { p_one: 1 << 15, seen: 0 };
+    pub(crate) const UNTRAINED: BitModel = BitModel { p_one: 1 << 15, seen: 0 };
 
     /// Whether the model has observed any bit.
-    pub fn is_trained(self) -> bool {
+    pub(crate) fn is_trained(self) -> bool {
         self.seen > 0
     }
 

@@ -59,18 +59,18 @@ impl TextColumnModel {
     }
 
     /// Limits the total size of the strings that are coded from now on, in bytes.
-    pub fn set_budget(&mut self, budget: usize) {
+    pub(crate) fn set_budget(&mut self, budget: usize) {
         self.budget = budget;
     }
 
     /// Whether the budget has run out, in which case the decoded strings are incomplete.
-    pub fn is_exhausted(&self) -> bool {
+    pub(crate) fn is_exhausted(&self) -> bool {
         self.budget == 0
     }
 
     /// Codes a column in place. Returns each row's dictionary or template index, as a context for
     /// later columns.
-    pub fn code_column<C: Coder>(
+    pub(crate) fn code_column<C: Coder>(
         &mut self,
         coder: &mut C,
         texts: &mut [String],
@@ -235,7 +235,7 @@ impl TextColumnModel {
 }
 
 /// Restricts each context to the given rows.
-pub fn select_rows(contexts: &[Context], rows: &[usize]) -> Vec<Context> {
+pub(crate) fn select_rows(contexts: &[Context], rows: &[usize]) -> Vec<Context> {
     let select = |context: &Context| {
         let symbol = |&row: &usize| context.get(row).copied().unwrap_or(0);
         rows.iter().map(symbol).collect()

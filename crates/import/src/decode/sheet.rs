@@ -53,7 +53,7 @@ impl Sheet {
     }
 
     /// The number of completed cells in the current row.
-    pub fn cells_in_row(&self) -> usize {
+    pub(crate) fn cells_in_row(&self) -> usize {
         self.ends.len() - self.begun as usize
     }
 

@@ -5,7 +5,6 @@
 
 /// How a column or a table is read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Meaning {
     /// The column has the number of machines in each row. Several such columns add up.
     Count,

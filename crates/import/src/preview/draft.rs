@@ -52,19 +52,7 @@ pub struct Draft {
     pub slots: Option<ReportedSlots>,
 }
 
-impl Preview {
-    /// The form controls with all selections and entered text cleared.
-    pub fn cleared_controls(&self) -> Vec<Controls> {
-        let mut groups = self.controls.clone();
-        for input in groups.iter_mut().flat_map(|controls| &mut controls.inputs) {
-            match &mut input.choice {
-                Choice::Check(_, is_checked) | Choice::Either(_, is_checked) => *is_checked = false,
-                Choice::One(_, chosen) | Choice::Text(chosen) => chosen.clear(),
-            }
-        }
-        groups
-    }
-}
+impl Preview {}
 
 /// The maximum number of tables for which a column mapping is offered.
 const MAX_MAPPINGS: usize = 5;

@@ -4,7 +4,7 @@
 
 use std::path::Path;
 
-use headroom_import::formats_described;
+use headroom_import::formats_markdown;
 
 const INTRODUCTION: &str = "\
 # Import formats
@@ -21,7 +21,7 @@ See also [Importing an inventory](import.md) and the [tool-specific rules](impor
 #[test]
 fn every_format_is_described() {
     let path = Path::new(test_support::ROOT).join("docs/reference/import-formats.md");
-    let expected = format!("{INTRODUCTION}\n{}\n", formats_described().trim_end());
+    let expected = format!("{INTRODUCTION}\n{}\n", formats_markdown().trim_end());
     if std::env::var_os("HEADROOM_BLESS").is_some() {
         std::fs::write(&path, &expected).unwrap();
     }

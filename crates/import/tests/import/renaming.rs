@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use headroom::analyze;
-use headroom_import::{Opened, Options, formats_described};
+use headroom_import::{Opened, Options, formats_markdown};
 use headroom_output::import::open_each;
 use proptest::prelude::RngExt as _;
 use proptest::test_runner::{RngAlgorithm, TestRng};
@@ -86,7 +86,7 @@ fn table(line: &str) -> (&'static str, String) {
 
 /// Each table format, with the hosts or the VMs of RVTools if it has none.
 fn table_templates() -> Vec<Vec<String>> {
-    let reference = formats_described();
+    let reference = formats_markdown();
     let lines = Vec::from_iter(reference.lines().filter(|line| line.contains('`')));
     let others = ["| RVTools vHost |", "| RVTools vInfo |"]
         .map(|start| table(lines.iter().find(|line| line.starts_with(start)).unwrap()));

@@ -28,7 +28,6 @@ const MAX_RATIO: f64 = 1.3;
 const MAX_DIFFERENCE: Duration = Duration::from_secs(3);
 
 /// The values that the logs suggest, divided by the result of the replay.
-#[non_exhaustive]
 pub struct CheckedCalibration {
     /// The values to apply.
     pub accepted: Calibration,
@@ -108,7 +107,6 @@ fn percent_of_logs(plan: &Plan, logged: &[LoggedMigration]) -> Option<u64> {
 }
 
 /// A VM whose migration a plan does not reproduce.
-#[non_exhaustive]
 pub struct Mismatch {
     /// The name of the VM.
     pub vm: String,

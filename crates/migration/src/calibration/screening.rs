@@ -16,7 +16,6 @@ const MAX_PLAUSIBLE_SETUP: Duration = Duration::from_secs(60);
 const MIN_PLAUSIBLE_RATE: f64 = 25e6;
 
 /// The logged migrations, with the names that their VMs have in a plan.
-#[non_exhaustive]
 pub struct Screened {
     /// Those to learn from.
     pub usable: Vec<LoggedMigration>,

@@ -18,7 +18,6 @@ use crate::{Environment, VmInputs, tunables};
 
 /// A live migration at one link speed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct LinkResult {
     /// The speed of one link.
     pub speed: BitRate,
@@ -28,7 +27,6 @@ pub struct LinkResult {
 
 /// The slowest of the compared link speeds that meet the requested limits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RequiredLink {
     /// The speed at which the likely times meet the limits.
     pub likely: Option<BitRate>,

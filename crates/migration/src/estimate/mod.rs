@@ -36,7 +36,6 @@ pub struct Estimate {
 
 /// The migration times for one workload.
 #[derive(Debug, Clone, PartialEq)]
-#[non_exhaustive]
 pub struct Scenario {
     /// The VM as a plan would contain it.
     pub vm: VmGroup,

@@ -29,7 +29,7 @@ pub(super) struct StallDetector {
 
 impl StallDetector {
     /// Before the first pass.
-    pub const INITIAL: StallDetector = StallDetector {
+    pub(crate) const INITIAL: StallDetector = StallDetector {
         checkpoint: LoopState {
             pending: f64::INFINITY,
             quota: 0.0,
@@ -43,7 +43,7 @@ impl StallDetector {
     /// Records the state after `passes` passes. Returns whether it equals the checkpoint, to within
     /// a byte.
     #[inline(always)]
-    pub fn detects_cycle(&mut self, state: LoopState, passes: u32) -> bool {
+    pub(crate) fn detects_cycle(&mut self, state: LoopState, passes: u32) -> bool {
         let checkpoint = self.checkpoint;
         if passes.is_power_of_two() {
             self.checkpoint = state;
@@ -56,7 +56,7 @@ impl StallDetector {
 
     /// Records the pending bytes, and returns the most that they can shrink per pass from now on.
     /// That is infinite if the change per pass grew within the last three passes.
-    pub fn max_shrink_per_pass(&mut self, pending: f64) -> f64 {
+    pub(crate) fn max_shrink_per_pass(&mut self, pending: f64) -> f64 {
         let [previous, oldest] = self.recent_changes;
         let latest = (self.previous_pending - pending).abs();
         self.previous_pending = pending;

@@ -66,7 +66,7 @@ impl Throttle {
     }
 
     /// Whether the guest can be throttled further.
-    pub fn can_increase(&self, migration: &Migration) -> bool {
+    pub(crate) fn can_increase(&self, migration: &Migration) -> bool {
         migration.rule.slows_guest && self.percent < MAX_PERCENT
     }
 

@@ -48,7 +48,7 @@ pub fn names(text: &str) -> Vec<String> {
 }
 
 /// Like [`names`], but keeps empty entries, which mark an unknown name at that position.
-pub fn positional_names(text: &str) -> Vec<String> {
+pub(crate) fn positional_names(text: &str) -> Vec<String> {
     if text.trim_matches([',', ';', ' ']).is_empty() {
         return Vec::new();
     }

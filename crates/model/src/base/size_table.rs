@@ -4,7 +4,6 @@
 
 /// The meaning of a column.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Role {
     /// The number of hosts or VMs in the row.
     Count,
@@ -46,7 +45,6 @@ pub fn memory_unit(header: &str) -> Option<&str> {
 
 /// The position of each value in a row.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SizeColumns {
     /// The model or role of the machines.
     pub name: Option<usize>,

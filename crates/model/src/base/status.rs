@@ -26,16 +26,6 @@ impl Status {
         }
     }
 
-    /// The SVG path of the symbol in the round 16 × 16 icon.
-    pub fn icon_path(self) -> &'static str {
-        match self {
-            Status::Ok => "M4 8.5l3 3 5-6",
-            Status::Tight => "M8 4v5M8 11.2v.6",
-            Status::Broken => "M5 5l6 6M11 5l-6 6",
-            Status::Unknown => "M6 6.2a2 2 0 1 1 2.6 1.9c-.5.2-.6.5-.6 1.1M8 11.6v.4",
-        }
-    }
-
     /// The name used in style sheets: `ok`, `tight`, `broken` or `unknown`.
     pub fn key(self) -> &'static str {
         match self {

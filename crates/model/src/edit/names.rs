@@ -9,7 +9,7 @@ use crate::units::excerpt;
 const MAX_COMPARED_CHARS: usize = 64;
 
 /// The names, with `#1`, `#2` and so on after those that occur more than once.
-pub fn unique_labels(names: impl Iterator<Item = String>) -> Vec<String> {
+pub(crate) fn unique_labels(names: impl Iterator<Item = String>) -> Vec<String> {
     let names: Vec<String> = names.collect();
     // For each name, its total occurrences and those labeled so far.
     let mut counts: Lookup<&str, (u32, u32)> = Lookup::default();

@@ -61,7 +61,7 @@ pub fn clear_subjects(plan: &mut Plan) {
 }
 
 /// Removes all references to a VM.
-pub fn forget_vm(plan: &mut Plan, vm: &str) {
+pub(crate) fn forget_vm(plan: &mut Plan, vm: &str) {
     plan.import_notes.retain_mut(|note| !remove_subject(&mut note.vms, vm));
     for service in &mut plan.services {
         service.vms.retain(|name| name != vm);

@@ -26,7 +26,7 @@ impl Plan {
     }
 
     /// Whether a host's reserve is an estimate.
-    pub fn is_reserve_assumed(&self, host: &HostGroup) -> bool {
+    pub(crate) fn is_reserve_assumed(&self, host: &HostGroup) -> bool {
         host.reserve
             .is_some_and(|reserve| self.assumed.contains(Assumable::HostReserve, reserve.kib()))
     }

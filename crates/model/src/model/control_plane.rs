@@ -5,7 +5,6 @@ use super::{Assumable, Plan, QuorumRule};
 
 /// A control plane that runs on the cluster's own hosts, at least in part.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ControlPlane {
     /// The number of hosts that run it, if the cluster has that many.
     pub nodes: u32,
@@ -17,7 +16,7 @@ pub struct ControlPlane {
 
 impl ControlPlane {
     /// The default number of nodes.
-    pub const DEFAULT_NODES: Fact<u32> =
+    pub(crate) const DEFAULT_NODES: Fact<u32> =
         Fact::unverified(3, "assumption: three, as usual for OpenShift and Harvester");
 
     /// The fewest nodes of which a majority survives this many failures.

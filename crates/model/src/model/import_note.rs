@@ -179,7 +179,7 @@ impl ImportNote {
 
     /// Whether the note reports ports, TPM certificates or bind mounts, which a step before a move
     /// deals with.
-    pub fn is_about_removable_device(&self) -> bool {
+    pub(crate) fn is_about_removable_device(&self) -> bool {
         self.code == Some(REMOVABLE_DEVICE)
     }
 

@@ -6,7 +6,6 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 ///
 /// It is not part of a plan's content, so it is neither serialized nor compared.
 #[derive(Debug, Clone, Copy, Default)]
-#[non_exhaustive]
 pub enum HostLabels {
     /// The name in the plan.
     #[default]

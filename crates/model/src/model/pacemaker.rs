@@ -34,7 +34,6 @@ pub fn add_scores(a: i32, b: i32) -> i32 {
 
 /// The resources, constraints and timers of an imported Pacemaker cluster.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Configuration {
     /// The utilization attribute from which the memory of hosts and VMs was read.
     pub memory_attribute: String,
@@ -56,7 +55,6 @@ pub struct Configuration {
 
 /// A Pacemaker node.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Node {
     /// The name of its host.
     pub name: String,
@@ -70,7 +68,6 @@ pub struct Node {
 
 /// The type of a Pacemaker resource.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum ResourceKind {
     /// A primitive that runs a VM of the plan.
     #[default]
@@ -127,7 +124,6 @@ pub struct Resource {
 
 /// A colocation of two Pacemaker resources.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Colocation {
     /// The resource that is placed second.
     pub dependent: String,
@@ -145,7 +141,6 @@ pub struct Colocation {
 
 /// A start order of two Pacemaker resources.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Order {
     /// The resource that starts first.
     pub first: String,

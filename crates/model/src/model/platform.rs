@@ -250,6 +250,8 @@ pub enum OverheadFormula {
     Vsphere65Table,
     /// xapi: shadow pages and video memory of a fully virtualized guest.
     XapiHvm,
+    /// KubeVirt: the launcher pod, page tables and buffers for each vCPU.
+    KubeVirt,
 }
 
 /// The algorithm by which a pre-copy migration iterates over memory.
@@ -514,6 +516,7 @@ impl OverheadFormula {
             }
             OverheadFormula::Vsphere65Table => overhead::vsphere_65(memory, vcpus),
             OverheadFormula::XapiHvm => overhead::xapi_hvm(memory, vcpus),
+            OverheadFormula::KubeVirt => overhead::kubevirt(memory, vcpus),
         }
     }
 }

@@ -349,12 +349,6 @@ impl VmGroup {
         if usable.is_empty() { Cow::Borrowed(&self.storage_hosts) } else { Cow::Owned(usable) }
     }
 
-    /// The name of the VM's affinity group, if that group has this scope.
-    pub fn affinity_group_by(&self, scope: FailureUnit) -> Option<&str> {
-        let name = self.affinity.as_deref();
-        name.filter(|_| self.affinity_by == scope)
-    }
-
     /// The names of its affinity and anti-affinity rules and groups.
     pub fn rule_names(&self) -> impl Iterator<Item = &String> {
         self.anti_affinity.iter().chain(&self.affinity).chain(&self.rules)

@@ -355,7 +355,7 @@ pub fn default_stream_limit(
 }
 
 /// The lowest and highest observed throughput of one connection.
-pub fn observed_stream_range(platform: &Platform, transport: Transport) -> [BitRate; 2] {
+pub(crate) fn observed_stream_range(platform: &Platform, transport: Transport) -> [BitRate; 2] {
     match transport {
         Transport::Tunnel => platform.tunnel.value.ends,
         _ => platform.stream_ends.value,

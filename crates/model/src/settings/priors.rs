@@ -151,7 +151,7 @@ const PATCH: &str = "operations.patchMinutes";
 pub const FRESH_BOOT_MEMORY: Memory = Memory::from_mib(300);
 
 /// The number of [`UncertainInput`] variants.
-pub const INPUT_COUNT: usize = 21;
+pub(crate) const INPUT_COUNT: usize = 21;
 
 /// The priors in the order of [`UncertainInput`], each as `[for a default, for an entered value]`.
 pub static PRIORS: [[Prior; 2]; INPUT_COUNT] = [

@@ -9,7 +9,6 @@ pub const PARALLEL_STREAMS: u32 = 8;
 
 /// A transport as the platform's settings name it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum TransportOption {
     /// TCP without compression. On Proxmox VE, it runs through SSH.
     Tcp,

@@ -275,7 +275,7 @@ impl<T: AsValue> AsValue for Option<T> {
 
 impl<T: AsValue> Setting<T> {
     /// Converts to a [`Value`]. Texts are never computed, so the result is a number, an option or nothing.
-    pub fn into_value(self) -> Setting<Value<'static>> {
+    pub(crate) fn into_value(self) -> Setting<Value<'static>> {
         Setting {
             value: match self.value.value() {
                 Value::Number(amount) => Value::Number(amount),

@@ -39,7 +39,6 @@ const MEMBERSHIPS: [&str; 3] = ["vms[].rules", "vms[].affinity", "vms[].antiAffi
 
 /// What a change applies to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Subject {
     /// The cluster's settings, rules, pools and services.
     Cluster,
@@ -59,7 +58,6 @@ impl Subject {
 
 /// The kinds of changes, in the order in which they are listed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum ChangeKind {
     /// A setting or an entered size has another value, or a rule has lost a VM that still exists.
     Overwritten,
@@ -132,7 +130,6 @@ impl Change {
 
 /// Settings that the same hosts or VMs have kept.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct KeptSettings {
     /// The first few names.
     pub names: String,

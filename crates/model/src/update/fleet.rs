@@ -29,7 +29,6 @@ pub enum Pairing {
 
 /// The effect of an input on one cluster.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ClusterUpdate {
     /// The position of the earlier plan. `None` for a new cluster that has taken over hosts or VMs.
     pub plan: Option<usize>,

@@ -9,7 +9,6 @@ use crate::units::{BitRate, CpuRatio, Memory};
 
 /// A better default than the platform's, which an inventory suggests but does not contain.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Guess {
     /// The speed of the migration link, from the hosts' NICs.
     LinkSpeed(BitRate),

@@ -48,7 +48,6 @@ use omission::Omission;
 
 /// A plan after an update, and what the update did.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Update {
     /// The updated plan.
     pub plan: Plan,

@@ -11,7 +11,6 @@ use crate::model::{CheckKind, Plan};
 /// The extent of an input. A value that is not blank is always stated, unless it is a guess or is
 /// listed as assumed.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Stated {
     /// Whether the input is a plan file or a link, which states every field.
     pub is_whole_plan: bool,

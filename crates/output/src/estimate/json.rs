@@ -19,7 +19,6 @@ use crate::report::ranges::{Band, Help};
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct EstimateReport {
     /// The platform's key.
     pub platform: &'static str,
@@ -70,7 +69,6 @@ struct EstimateRemedy {
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct EstimateWorkload {
     /// The workload's key.
     pub workload: &'static str,
@@ -102,7 +100,6 @@ pub struct EstimateWorkload {
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct EstimateLive {
     /// How it ends.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = ["converged", "slowed", "forced", "postCopy", "doesNotConverge", "unsupported"])))]
@@ -122,7 +119,6 @@ pub struct EstimateLive {
 /// An input that is worth measuring.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct EstimateMeasurement {
     /// The field of `EstimateInput` that takes the value.
     pub input: &'static str,
@@ -135,7 +131,6 @@ pub struct EstimateMeasurement {
 /// A quick migration. The VM is down for all of it.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct EstimateQuick {
     /// How long the VM is down.
     pub downtime: Option<Band>,
@@ -146,7 +141,6 @@ pub struct EstimateQuick {
 /// A failure of the VM's host.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct EstimateHostFailure {
     /// Whether the VM restarts on another host. With local disks and no replica, it does not.
     pub restarts: bool,
@@ -158,7 +152,6 @@ pub struct EstimateHostFailure {
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct EstimateLink {
     /// The speed of one link.
     pub gigabits_per_second: Number,
@@ -172,7 +165,6 @@ pub struct EstimateLink {
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct EstimateRequiredLink {
     /// The speed at which the likely times meet the limits.
     pub gigabits_per_second: Option<Number>,
@@ -191,7 +183,6 @@ pub struct EstimateRequiredLink {
 /// An input of the estimate, worded for people.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct EstimateAssumption {
     /// Its name.
     pub name: &'static str,

@@ -45,7 +45,7 @@ pub struct Drains {
 }
 
 /// Estimates the drain of the running VMs from each host in service, by host name.
-pub fn estimate_each(plan: &Plan, assessment: &Assessment) -> Vec<(String, Drains)> {
+pub(crate) fn estimate_each(plan: &Plan, assessment: &Assessment) -> Vec<(String, Drains)> {
     let cluster = &assessment.cluster;
     // The running VMs of each host, as `(group index, count)`.
     let mut running: Vec<Vec<(usize, u64)>> = vec![Vec::new(); cluster.hosts.len()];
@@ -102,7 +102,7 @@ pub fn estimate(plan: &Plan, environment: &Environment, on_host: &[(usize, u64)]
 
 /// Estimates a drain by live migration, from `(migration, VM count)` pairs. `total_goodput` maps a
 /// number of concurrent migrations to their combined goodput.
-pub fn estimate_live(
+pub(crate) fn estimate_live(
     vms: &[(Migration, u64)],
     total_goodput: impl Fn(u64) -> ByteRate,
     max_concurrent: u32,
@@ -130,7 +130,7 @@ pub fn estimate_live(
 }
 
 /// Estimates a drain by saving and restoring. `None` stands for VMs whose state cannot be saved.
-pub fn estimate_quick(vms: &[(Option<Quick>, u64)], max_concurrent: u32) -> Drain {
+pub(crate) fn estimate_quick(vms: &[(Option<Quick>, u64)], max_concurrent: u32) -> Drain {
     let mut totals = DrainTotals::default();
     for (quick, count) in vms {
         match quick {

@@ -8,15 +8,6 @@ use serde::{Deserialize, Serialize};
 
 use headroom_import::ClusterOpened;
 
-/// The row for an imported cluster. If the import failed, the row contains the error.
-pub fn row_for_cluster(cluster: &ClusterOpened) -> FleetCluster {
-    let name = cluster.cluster.display_label();
-    match &cluster.opened {
-        Ok(opened) => row(&name, &opened.plan),
-        Err(problem) => FleetCluster::unanswered(&name, problem.cause.clone()),
-    }
-}
-
 /// The row for a plan.
 pub fn row(name: &str, plan: &Plan) -> FleetCluster {
     FleetCluster::new(name, &Analysis::for_plan(plan).with_brief_extras())

@@ -134,7 +134,7 @@ impl Migration {
     }
 
     /// Builds `vms` only. `hosts` needs a placement and stays empty; see [`Migration::from_answers`].
-    pub fn from_times(plan: &Plan, times: &[VmTimes]) -> Migration {
+    pub(crate) fn from_times(plan: &Plan, times: &[VmTimes]) -> Migration {
         let environment = Environment::from_plan(plan);
         let mut known: BTreeMap<CacheKey, Bands> = BTreeMap::new();
         let mut bands = |group: &VmGroup| {

@@ -164,7 +164,6 @@ impl MovesProof {
 /// The recommended moves, and the status that they lead to.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct CheckedMoves {
     /// The status after the moves, as in `summary.status`.
     pub status: &'static str,

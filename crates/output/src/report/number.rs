@@ -28,7 +28,7 @@ impl Number {
     }
 
     /// Memory in KiB, shown in MiB.
-    pub fn mib_of_kib(kib: i64) -> Number {
+    pub(crate) fn mib_of_kib(kib: i64) -> Number {
         Number { numerator: kib, denominator: 1024 }
     }
 

@@ -72,7 +72,6 @@ pub struct PatchNight {
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct PatchWindow {
     /// The length of the window.
     pub seconds: Number,
@@ -92,7 +91,6 @@ pub struct PatchWindow {
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct ParallelWaves {
     /// The size of the largest wave.
     pub hosts_at_once: u32,

@@ -56,7 +56,6 @@ pub struct Summary {
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct MemoryUse {
     /// What the protected VMs need, with overhead.
     pub needed_mib: Number,
@@ -82,7 +81,6 @@ impl MemoryUse {
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct AfterFix {
     /// The instructions, with their side effects.
     pub fix: String,
@@ -131,7 +129,6 @@ impl AfterFix {
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct SummaryHeadroom {
     /// 0 if not every check passes now.
     pub vms: u32,
@@ -160,7 +157,6 @@ pub struct SummaryHeadroom {
 /// The VMs that can be added on hosts that are chosen for them.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct ChosenHeadroom {
     /// The total over all hosts.
     pub vms: u32,
@@ -170,7 +166,6 @@ pub struct ChosenHeadroom {
 /// The number of new VMs on one host.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct NewVmsOnHost {
     /// The name of the host.
     pub host: String,
@@ -194,7 +189,6 @@ impl ChosenHeadroom {
 /// The headroom after a free change.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct RaisedHeadroom {
     /// The number of VMs that can then be added.
     pub vms: u32,
@@ -281,7 +275,6 @@ fn keys<T: Choice>() -> Vec<&'static str> {
 /// The verdict for the numbers of failures from `from` to `to`.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct FailuresVerdict {
     /// The lowest number of failures.
     pub from: u32,

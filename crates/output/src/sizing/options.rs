@@ -17,7 +17,6 @@ const DISK_SPACES: [&str; 2] = ["used", "provisioned"];
 #[derive(Debug, Clone, PartialEq, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct SizingOptions {
     /// The host models to compare.
     pub hosts: Vec<SizingHost>,
@@ -74,7 +73,6 @@ pub struct SizingOptions {
 #[derive(Debug, Clone, Copy, PartialEq, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct SizingHost {
     pub memory_mib: u32,
     pub cores: u32,
@@ -89,7 +87,6 @@ pub struct SizingHost {
 #[derive(Debug, Clone, PartialEq, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct SizingTotals {
     pub vms: u32,
     pub vcpus: u32,
@@ -102,7 +99,6 @@ pub struct SizingTotals {
 #[derive(Debug, Clone, PartialEq, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct SizingCorePrice {
     pub platform: String,
     pub price: u32,

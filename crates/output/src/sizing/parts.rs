@@ -13,7 +13,6 @@ use crate::report::{Number, SummaryCheck};
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct SizingSummary {
     #[cfg_attr(feature = "schema", schemars(extend("enum" = headroom_assess::assess::checks::SummaryStatus::ALL.map(headroom_assess::assess::checks::SummaryStatus::key))))]
     pub status: &'static str,
@@ -25,7 +24,6 @@ pub struct SizingSummary {
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct SizingNeed {
     pub constraint: &'static str,
     pub hosts: Number,
@@ -36,7 +34,6 @@ pub struct SizingNeed {
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct SizingLine {
     pub item: &'static str,
     pub memory_mib: Number,
@@ -49,7 +46,6 @@ pub struct SizingLine {
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct SizingStorage {
     pub kind: &'static str,
     pub protection: Option<&'static str>,
@@ -63,7 +59,6 @@ pub struct SizingStorage {
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct SizingSetting {
     pub label: &'static str,
     pub value: String,

@@ -68,7 +68,7 @@ impl<'a> FreeCapacity<'a> {
     }
 
     /// Whether any anti-affinity group is enforced.
-    pub fn obeys_exclusions(&self) -> bool {
+    pub(crate) fn obeys_exclusions(&self) -> bool {
         self.words_per_host > 0
     }
 
@@ -93,7 +93,7 @@ impl<'a> FreeCapacity<'a> {
     /// Whether any member of a location group is placed. If so, the units that one host accepts
     /// depend on the contents of other hosts.
     #[inline(always)]
-    pub fn has_location_members(&self) -> bool {
+    pub(crate) fn has_location_members(&self) -> bool {
         !self.location_members.is_empty()
     }
 
@@ -127,7 +127,7 @@ impl<'a> FreeCapacity<'a> {
     }
 
     /// Closes failed hosts. Their units no longer exclude others from their fault domain or site.
-    pub fn fail_hosts(&mut self, failed: &[HostIndex]) {
+    pub(crate) fn fail_hosts(&mut self, failed: &[HostIndex]) {
         for host in failed {
             self.close(*host);
         }
@@ -163,7 +163,7 @@ impl<'a> FreeCapacity<'a> {
     }
 
     /// Returns a copy that ignores all anti-affinity groups.
-    pub fn without_exclusions(&self) -> FreeCapacity<'a> {
+    pub(crate) fn without_exclusions(&self) -> FreeCapacity<'a> {
         FreeCapacity {
             group_bits: Vec::new(),
             words_per_host: 0,
@@ -211,7 +211,7 @@ impl<'a> FreeCapacity<'a> {
 
     /// The number of units with this claim that `host` can accept, up to `max_count`.
     #[inline]
-    pub fn fit_count(&self, claim: &Claim, host: HostIndex, max_count: u32) -> u32 {
+    pub(crate) fn fit_count(&self, claim: &Claim, host: HostIndex, max_count: u32) -> u32 {
         if !self.accepts(claim, host) {
             return 0;
         }

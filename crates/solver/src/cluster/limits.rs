@@ -20,7 +20,6 @@ use super::{Cluster, FailureUnit};
 
 /// A limit of the platform, with its value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum PlatformLimit {
     /// VMs in a cluster (E2002).
     VmsPerCluster(u32),

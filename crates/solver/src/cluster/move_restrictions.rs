@@ -192,7 +192,7 @@ impl Cluster {
     }
 
     /// Returns a copy in which `units` are restricted to their current fault domain and site.
-    pub fn restricted_to_current_locations(&self, units: &[UnitIndex]) -> Cluster {
+    pub(crate) fn restricted_to_current_locations(&self, units: &[UnitIndex]) -> Cluster {
         let scopes: Vec<LocationOf> = self.shared_scopes().collect();
         let mut cluster = self.clone();
         for unit in units {

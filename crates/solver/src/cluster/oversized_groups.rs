@@ -15,7 +15,7 @@ use super::{Cluster, HostIndex, Kind, KindIndex, UnitIndex, find_or_push};
 impl Cluster {
     /// Returns a copy in which each oversized soft group is split into several, or `None` if there
     /// is no such group.
-    pub fn with_divided_groups(&self) -> Option<Cluster> {
+    pub(crate) fn with_divided_groups(&self) -> Option<Cluster> {
         if self.exclusion_is_hard || self.exclusion_groups.is_empty() {
             return None;
         }

@@ -116,7 +116,7 @@ impl<'a> PlanRules<'a> {
     }
 
     /// The positions in [`PlanRules::all`] of the rules of a VM group.
-    pub fn indices_of(&self, group: usize) -> &[usize] {
+    pub(crate) fn indices_of(&self, group: usize) -> &[usize] {
         self.rules_by_group.get(group).map_or(&[], Vec::as_slice)
     }
 

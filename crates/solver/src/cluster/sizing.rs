@@ -13,7 +13,6 @@
 //! Sources: the platform's facts ([`headroom_model::model::platform`]), each overridden by the plan.
 
 use headroom_model::base::explain::{DEFAULT, Explanation, Input};
-use headroom_model::model::platform::kubevirt_overhead;
 use headroom_model::model::{
     DynamicMemoryCount, HostGroup, MemoryBasis, Plan, Power, VmGroup, VmMemory, VmOverhead,
 };
@@ -132,7 +131,6 @@ pub fn vm_overhead(plan: &Plan, policy: &EffectivePolicy, vm: &VmGroup) -> Memor
 fn overhead_of(plan: &Plan, policy: &EffectivePolicy, memory: Memory, vcpus: u32) -> Memory {
     match policy.vm_overhead.value {
         VmOverhead::Fixed(amount) => amount,
-        VmOverhead::Formula if plan.is_kubevirt() => kubevirt_overhead(memory, vcpus),
         VmOverhead::Formula => plan.platform_facts().vm_overhead.value.for_vm(memory, vcpus),
     }
 }

@@ -121,7 +121,7 @@ impl Voters {
     }
 
     /// The votes of all hosts that [`Voters::voting_hosts`] counts.
-    pub fn host_votes(&self) -> u64 {
+    pub(crate) fn host_votes(&self) -> u64 {
         if self.weights.is_empty() {
             self.voting_hosts()
         } else {

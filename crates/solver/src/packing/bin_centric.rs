@@ -34,7 +34,7 @@ const RESTRICTED_BONUS: f64 = 10.0;
 const ANTI_AFFINITY_BONUS: f64 = 5.0;
 
 /// Packs the batches onto one open host after another, in order of host capacity.
-pub fn fill_hosts(
+pub(crate) fn fill_hosts(
     free: &mut FreeCapacity,
     batches: &[Batch],
     need: Need,

@@ -31,7 +31,6 @@ thread_local! {
 
 /// How much of its budget an analysis took.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Usage {
     /// The steps that its searches took.
     pub steps: u64,

@@ -164,13 +164,6 @@ impl Portfolio {
         pack(&mut trial, &self.weights, &sorted, self.need, rule)
     }
 
-    /// Packs as many units as possible. It uses worst fit if `spread` is set, and otherwise the
-    /// better of best fit and dot product.
-    pub fn best_effort(&self, free: &FreeCapacity, batches: &[Batch], spread: bool) -> Packing {
-        let density = if spread { Density::Spread } else { Density::Tight };
-        self.pack_partially(free, batches, density)
-    }
-
     /// Packs as many units as possible with this density.
     pub(crate) fn pack_partially(
         &self,

@@ -77,7 +77,7 @@ impl Simplex {
     }
 
     /// The dual value of each row.
-    pub fn duals(&self) -> &[f64] {
+    pub(crate) fn duals(&self) -> &[f64] {
         &self.duals
     }
 

@@ -41,21 +41,6 @@ pub struct Headroom {
 }
 
 impl Headroom {
-    /// Combines two results for the same problem, taking the tighter of each bound.
-    pub fn tightened_by(mut self, other: &Headroom) -> Headroom {
-        if !self.base_fits {
-            return self;
-        }
-        self.at_least = self.at_least.max(other.at_least);
-        if other.at_most < self.at_most {
-            self.at_most = other.at_most;
-            self.limit.clone_from(&other.limit);
-            self.is_by_disks = other.is_by_disks;
-            self.platform_limit = other.platform_limit;
-        }
-        self
-    }
-
     /// Caps both bounds at `max_vms`, the number of VMs whose disks fit in storage.
     fn within_storage(self, max_vms: Option<u32>) -> Headroom {
         match max_vms.filter(|max_vms| *max_vms < self.at_most) {

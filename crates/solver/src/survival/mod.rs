@@ -137,7 +137,7 @@ fn analyze_level(state: &PlacementState, failures: u32, effort: Effort, detail: 
 }
 
 /// Whether a bound proves that every set of this many failures is survived, without enumeration.
-pub fn all_survive_by_bounds(state: &PlacementState, failures: u32) -> bool {
+pub(crate) fn all_survive_by_bounds(state: &PlacementState, failures: u32) -> bool {
     let units = &state.cluster.failure_units;
     let is_proved = |conditions: Vec<slack::Condition>| {
         conditions.iter().all(|condition| condition.is_met_by_all(units, failures as usize))

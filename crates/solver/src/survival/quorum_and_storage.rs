@@ -80,11 +80,6 @@ impl QuorumAndStorage {
         }
     }
 
-    /// Whether quorum or storage can stop the cluster.
-    pub fn can_stop_cluster(&self) -> bool {
-        self.quorum.counts_votes() || self.data.is_some()
-    }
-
     /// Applies `check` to the storage. Unspecified storage counts as available.
     fn storage_health(&self, check: impl Fn(&StorageModel) -> Health) -> Health {
         self.data.as_ref().map_or(Health::Kept, check)

@@ -108,7 +108,7 @@ pub(super) fn try_strict_then_relaxed(
 }
 
 /// The units to restart when these hosts fail, in one batch per kind.
-pub fn restarting_batches(state: &PlacementState, failed: &[HostIndex]) -> Vec<Batch> {
+pub(crate) fn restarting_batches(state: &PlacementState, failed: &[HostIndex]) -> Vec<Batch> {
     let batches = failed.iter().flat_map(|host| state.restarting[*host].iter().copied());
     merge_by_kind(batches.collect())
 }

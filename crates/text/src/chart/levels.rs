@@ -65,7 +65,7 @@ pub enum Survived {
 
 impl Survived {
     /// Classifies a level by capacity, quorum and storage.
-    pub fn from_level(by_capacity: CapacityOnly, level: &Level) -> Survived {
+    pub(crate) fn from_level(by_capacity: CapacityOnly, level: &Level) -> Survived {
         let quorum = &by_capacity.assessment.ground.quorum;
         match by_capacity.verdict(level) {
             Verdict::Survives => Survived::All,

@@ -4,12 +4,12 @@ use super::drawing::{Row, Shape, Tone};
 use super::{AXIS_LENGTH, Tick};
 
 /// Height of the area of a plot, in pixels.
-pub const HEIGHT: f64 = 240.0;
+pub(crate) const HEIGHT: f64 = 240.0;
 /// Space for the title above the area.
 const TITLE_HEIGHT: f64 = 24.0;
 
 /// Converts a vertical position, from 0 at the bottom to [`AXIS_LENGTH`] at the top, to pixels from the top of the row.
-pub fn y_pixels(position: f64) -> f64 {
+pub(crate) fn y_pixels(position: f64) -> f64 {
     TITLE_HEIGHT + HEIGHT - position / AXIS_LENGTH * HEIGHT
 }
 

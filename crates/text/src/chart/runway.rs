@@ -27,7 +27,7 @@ pub enum MonthCapacity {
 
 impl MonthCapacity {
     /// The state of one month of the forecast.
-    pub fn for_month(growth: &Growth, month: u32) -> MonthCapacity {
+    pub(crate) fn for_month(growth: &Growth, month: u32) -> MonthCapacity {
         let (last_fitting, first_full) = (&growth.months.below, &growth.months.above);
         let vms = growth.vms_in(month);
         match (last_fitting, first_full) {
@@ -60,7 +60,7 @@ fn last_month_shown(growth: &Growth) -> Option<u32> {
 /// a line.
 ///
 /// Returns `None` if no month is proved to fit.
-pub fn runway(
+pub(crate) fn runway(
     growth: &Growth,
     with_extra_host: Option<&Growth>,
     tooltip: impl Fn(u32, MonthCapacity) -> String,

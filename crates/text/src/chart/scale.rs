@@ -91,7 +91,7 @@ impl Logarithmic {
     }
 
     /// Ticks at round durations, for an axis in seconds.
-    pub fn time_ticks(&self) -> Vec<Tick> {
+    pub(crate) fn time_ticks(&self) -> Vec<Tick> {
         const TIMES: [f64; 11] =
             [0.001, 0.01, 0.1, 1.0, 10.0, 60.0, 600.0, 3600.0, 3.6e4, 3.6e5, 3.6e6];
         TIMES

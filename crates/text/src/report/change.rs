@@ -58,7 +58,6 @@ const DESCRIBED_FIELDS: [&str; 18] = [
 
 /// A readable summary of a proposed change.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ChangeSummary {
     /// For example, `Add one 2 TiB host, move 3 VMs`.
     pub title: String,
@@ -74,7 +73,6 @@ pub struct ChangeSummary {
 
 /// One part of a change.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ChangeLine {
     /// The hosts, VMs or setting that change.
     pub subject: String,

@@ -173,7 +173,7 @@ pub fn more_vms(overview: Overview) -> Explanation {
 }
 
 /// Derives the shortfall after the worst failure.
-pub fn restart_shortage(assessment: &Assessment, worst: &FailingSet) -> Explanation {
+pub(crate) fn restart_shortage(assessment: &Assessment, worst: &FailingSet) -> Explanation {
     let cluster = &assessment.cluster;
     let mut inputs = vec![
         Input::new(

@@ -62,7 +62,7 @@ impl FailureModel {
     }
 
     /// Whether fault domains or sites fail, including any witness or storage in them.
-    pub fn has_domain_failures(self) -> bool {
+    pub(crate) fn has_domain_failures(self) -> bool {
         self.unit != FailureUnit::Host
     }
 
@@ -111,7 +111,7 @@ impl FailureModel {
     }
 
     /// Whether scenarios are counted by the unit that fails first, instead of as sets of units.
-    pub fn counts_first_failures(self, failures: u32) -> bool {
+    pub(crate) fn counts_first_failures(self, failures: u32) -> bool {
         self.is_sequential && !self.rearranges && failures > 1
     }
 

@@ -79,7 +79,6 @@ pub struct FleetCluster {
 
 /// The answers for a cluster after its free fix.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct AfterFix {
     /// The fix, without its last period.
     pub fix: String,
@@ -292,7 +291,7 @@ pub const CSV_HEADERS: [&str; 9] = [
 ];
 
 /// The display headers of the same columns.
-pub const COLUMN_HEADERS: [&str; CSV_HEADERS.len()] = [
+pub(crate) const COLUMN_HEADERS: [&str; CSV_HEADERS.len()] = [
     "Cluster",
     "Verdict",
     "Failures tolerated",

@@ -286,7 +286,7 @@ fn no_failure_sentence(by_capacity: CapacityOnly, level: &Level) -> String {
 }
 
 /// The problem that fails a level before any host fails.
-pub fn before_any_failure(level: &Level) -> Option<&FailingSet> {
+pub(crate) fn before_any_failure(level: &Level) -> Option<&FailingSet> {
     let worst = level.worst.as_ref();
     worst.filter(|worst| worst.hosts.is_empty() && !worst.left_over.is_empty())
 }

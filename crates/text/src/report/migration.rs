@@ -120,7 +120,7 @@ pub fn typical_workload(plan: &Plan) -> Workload {
 }
 
 /// Describes the drain of the host with the most VM memory.
-pub fn describe_fullest_drain(analysis: &Analysis) -> String {
+pub(crate) fn describe_fullest_drain(analysis: &Analysis) -> String {
     let (Some(Assessment { cluster, .. }), Some(FullestDrain { host, drain, ranges, .. })) =
         (analysis.overview().map(|overview| overview.assessment()), analysis.fullest_drain())
     else {
@@ -167,7 +167,7 @@ pub fn drawing(curves: &Curves, workload: Workload) -> Drawing {
 }
 
 /// Summarizes the curves.
-pub fn curves_takeaway(curves: &Curves, workload: Workload) -> String {
+pub(crate) fn curves_takeaway(curves: &Curves, workload: Workload) -> String {
     let workload = workload.profile.word().phrase;
     // The fastest link on which some VM does not converge, with the smallest such VM.
     let fastest_diverging = curves

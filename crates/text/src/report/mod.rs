@@ -81,7 +81,7 @@ pub use headroom_answer::{headroom_advice, headroom_answer, ways_to_raise_headro
 pub use headroom_model::presentation::{blocks, input};
 pub use points::{MAX_PROOF_ROWS, PointTable, point_table, refutation_proof, restart_proof};
 pub use reason::{reason, refutation};
-pub use verdict::{VerdictText, WITH_PLANNED, checks_table, describe_variant, verdict};
+pub use verdict::{VerdictText, checks_table, describe_variant, verdict};
 
 use headroom_model::model::InventoryDate;
 use headroom_model::model::Plan;

@@ -332,7 +332,7 @@ pub(super) fn has_disk_replicas(cluster: &Cluster, unit: UnitIndex) -> bool {
 
 /// Names the units that move through a third host, because their destination has no capacity until
 /// others leave. `None` if there are none.
-pub fn detour_note(cluster: &Cluster, solution: &Moves) -> Option<String> {
+pub(crate) fn detour_note(cluster: &Cluster, solution: &Moves) -> Option<String> {
     let last_step = |unit| solution.steps.iter().rfind(|step| step.unit == unit);
     let is_intermediate = |step: &&Move| last_step(step.unit) != Some(*step);
     let detours = solution.steps.iter().filter(is_intermediate).map(|step| {

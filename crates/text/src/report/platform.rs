@@ -123,7 +123,7 @@ fn memory(facts: &Platform) -> Vec<FactText> {
         fact_text("Default storage", implied_storage(facts), |kind| {
             kind.map_or("not specified", |kind| kind.word().label).to_owned()
         }),
-        fact_text("Overhead per VM", facts.vm_overhead, |formula| overhead(facts, formula)),
+        fact_text("Overhead per VM", facts.vm_overhead, |formula| overhead(formula)),
         fact_text("Memory kept free per host", facts.least_free, |min_free| min_free.to_string()),
     ]
 }
@@ -148,10 +148,10 @@ fn reserve(reserve: HostReserve) -> String {
     }
 }
 
-fn overhead(facts: &Platform, formula: OverheadFormula) -> String {
+fn overhead(formula: OverheadFormula) -> String {
     match formula {
-        _ if facts.is_kubevirt() => "293 MiB, 8 MiB per vCPU and 2 MiB per GiB".to_owned(),
         OverheadFormula::None => unknown(),
+        OverheadFormula::KubeVirt => "293 MiB, 8 MiB per vCPU and 2 MiB per GiB".to_owned(),
         OverheadFormula::FirstGibAndEachFurther { first, further } => {
             format!("{first} for the first GiB, {further} per additional GiB")
         }

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use super::blocks::Table;
 
 /// Why vSphere can restart a VM for which the capacity check finds no host.
-pub const BY_RESERVATION: &str =
+pub(crate) const BY_RESERVATION: &str =
     "vSphere HA admits a VM by its reservation, so a host can exceed its usable memory.";
 
 /// A prediction, formatted for display.

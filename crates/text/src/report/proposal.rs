@@ -19,7 +19,6 @@ use super::words::vm_name;
 
 /// The answer to where the VMs should run.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ProposalText {
     /// The result in a few words, without a period.
     pub title: String,
@@ -34,7 +33,7 @@ impl ProposalText {
     }
 
     /// Describes the fewest moves.
-    pub fn from_overview(overview: Overview) -> ProposalText {
+    pub(crate) fn from_overview(overview: Overview) -> ProposalText {
         ProposalText::for_goal(overview, PlacementGoal::Fewest)
     }
 
@@ -154,7 +153,7 @@ pub(super) fn has_automated_drs(plan: &Plan) -> bool {
 }
 
 /// States the status before and after a change, and the first concern that remains.
-pub fn status_change(before: &Summary, after: &Summary) -> String {
+pub(crate) fn status_change(before: &Summary, after: &Summary) -> String {
     let status = if before.status == after.status {
         format!("The status stays {}.", after.label)
     } else {
@@ -189,7 +188,6 @@ pub fn rejection(reason: &Rejection) -> String {
             "The cluster manager might interrupt VMs or undo the change.".to_owned()
         }
         Rejection::BlockedMoves => "No order was found in which each move fits.".to_owned(),
-        _ => "The change is not recommended.".to_owned(),
     }
 }
 

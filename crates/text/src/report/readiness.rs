@@ -119,7 +119,7 @@ fn unknown_codes_note(plan: &Plan) -> Option<String> {
 }
 
 /// The number of checks in each state, by area.
-pub fn scorecard(findings: &[Finding]) -> Table {
+pub(crate) fn scorecard(findings: &[Finding]) -> Table {
     const SCORECARD_HEADERS: [&str; 5] = ["Area", "Passed", "Failed", "Accepted", "Unanswered"];
     let rows = Level::ALL.into_iter().map(|level| {
         let count_where = |predicate: fn(&State) -> bool| {

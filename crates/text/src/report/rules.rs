@@ -35,7 +35,7 @@ use crate::report::{FailureModel, failure};
 pub const COLUMNS: [&str; 5] = ["Rule", "Answer", "Failures accepted", "Proved", "Assessment"];
 
 /// How the rules are compared.
-pub const METHOD: [&str; 3] = [
+pub(crate) const METHOD: [&str; 3] = [
     "All rules are computed for the same hosts, reserves and VMs, with their documented defaults.",
     "They check capacity and count single hosts. They ignore quorum, anti-affinity and GPU partitions.",
     "Only ProxCenter checks storage (Ceph copies). Only Ganeti reads possible owners, to locate a VM's disks.",
@@ -225,7 +225,7 @@ fn verdict_label(verdict: Verdict) -> &'static str {
 }
 
 /// The label for a rule's answer.
-pub fn answer_text(rule_verdict: RuleVerdict) -> &'static str {
+pub(crate) fn answer_text(rule_verdict: RuleVerdict) -> &'static str {
     match rule_verdict {
         RuleVerdict::Yes => "yes",
         RuleVerdict::No => "no",

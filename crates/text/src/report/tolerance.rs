@@ -10,7 +10,6 @@ use super::blocks::{Cell, Row, Table};
 
 /// The count of tolerated failures, and the verdict for each number.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ToleranceText {
     /// The count with its unit, such as "2 hosts".
     pub count: String,

@@ -1,7 +1,7 @@
 //! The text of the verdict: the summary, followed by its evidence and by secondary results.
 
 use headroom_assess::assess::CapacityOnly;
-use headroom_assess::assess::checks::{CheckState, Summary, SummaryStatus, WITH_PROPOSED};
+use headroom_assess::assess::checks::{CheckState, Summary, SummaryStatus};
 use headroom_assess::assess::variants::{MemoryAccounting, Variant};
 use headroom_assess::assess::{Assessment, Basis};
 use headroom_model::base::Status;
@@ -130,9 +130,6 @@ pub fn describe_variant(assessment: &Assessment, variant: Variant) -> String {
         }
     }
 }
-
-/// The part of a headline that states that the proposed placement was tested.
-pub const WITH_PLANNED: &str = WITH_PROPOSED;
 
 /// Explains why the level's worst failure is not survived. `None` if there is no proof, or if a
 /// host is overloaded before any failure.

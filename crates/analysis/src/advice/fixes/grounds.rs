@@ -8,7 +8,6 @@ use super::host_purchase::HostPurchase;
 
 /// Why a cluster needs hardware.
 #[derive(Debug, Clone, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Grounds {
     /// The causes. Rules or VMs come last.
     pub causes: Vec<Cause>,

@@ -31,7 +31,6 @@ const MAX_RAISED_SIZES: usize = 3;
 
 /// A free change, and the headroom after it.
 #[derive(Debug, Clone)]
-#[non_exhaustive]
 pub struct HeadroomGain {
     /// The change.
     pub action: Action,

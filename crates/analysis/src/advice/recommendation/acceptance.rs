@@ -11,7 +11,6 @@ use super::change::Change;
 
 /// Why a change is not recommended.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Rejection {
     /// This check gets worse.
     Worsens(Check),

@@ -67,7 +67,6 @@ impl<'a> Baseline<'a> {
 
 /// The moves of a change in their order, and the cluster in which they start.
 #[derive(Debug, Clone)]
-#[non_exhaustive]
 pub struct Route {
     /// The plan before the first move.
     pub plan: Plan,

@@ -15,7 +15,6 @@ use crate::advice::fixes::{Action, Fix, HostPurchase};
 
 /// What new hardware needs to be enough.
 #[derive(Debug, Clone, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Needs {
     /// A planned placement.
     pub moves: bool,

@@ -75,18 +75,18 @@ impl<'a> Inputs<'a> {
     }
 
     /// The number of owners that have VMs.
-    pub fn occupied_owners(&self) -> usize {
+    pub(crate) fn occupied_owners(&self) -> usize {
         self.owners.iter().filter(|owner| owner.vm_count() > 0).count()
     }
 
     /// The plan whose platform applies unless the request names one. A bare list of hosts has none.
-    pub fn platform_source(&self) -> &Plan {
+    pub(crate) fn platform_source(&self) -> &Plan {
         let owner = self.owners[0];
         if has_known_product(owner) && !is_typed(owner) { owner } else { &self.sources[0] }
     }
 
     /// Whether the hosts are typed as a size, so that their drives are to be bought.
-    pub fn has_new_hardware(&self) -> bool {
+    pub(crate) fn has_new_hardware(&self) -> bool {
         self.owners.iter().all(|owner| is_typed(owner) && !owner.is_imported())
     }
 }

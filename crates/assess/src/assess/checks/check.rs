@@ -96,7 +96,6 @@ pub(super) struct DetailParts {
 
 /// A VM that finds no host after a failure.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct LimitingVm {
     /// Its name in a sentence.
     pub name: String,
@@ -136,7 +135,6 @@ impl LimitingVm {
 /// The effect on the VMs of a failure within the target, in the order of precedence for the
 /// headline.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum RestartEffect {
     /// HA restarts no VM.
     NoRestarts,
@@ -243,7 +241,7 @@ impl Check {
     }
 
     /// Combines two results of one check. The worse one comes first, and a harmless one is dropped.
-    pub fn worst_of(self, other: Check) -> Check {
+    pub(crate) fn worst_of(self, other: Check) -> Check {
         let (mut worse, better) =
             if other.severity() > self.severity() { (other, self) } else { (self, other) };
         worse.is_overload |= better.is_overload;

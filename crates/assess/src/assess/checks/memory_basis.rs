@@ -12,7 +12,6 @@ use crate::assess::{Assessment, Basis, tested_placement};
 
 /// The capacity result under the memory basis that the verdict does not use.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct MemoryComparison {
     /// The basis that the verdict uses.
     pub basis: MemoryBasis,

@@ -47,7 +47,6 @@ use summary::Exemption;
 
 /// Where one more VM of typical size can be added. A cluster that can take none is Tight.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-#[non_exhaustive]
 pub enum OneMore {
     /// This was not tested, or the test ran out of steps.
     #[default]

@@ -56,7 +56,7 @@ fn measure(plan: &Plan, cluster: &Cluster) -> Option<(Dram, Dram)> {
 }
 
 /// The DRAM in KiB that is left after the target failures, or `None` without tiering.
-pub fn dram_margin(plan: &Plan, cluster: &Cluster) -> Option<i64> {
+pub(crate) fn dram_margin(plan: &Plan, cluster: &Cluster) -> Option<i64> {
     measure(plan, cluster).map(|(total, _)| total.margin_kib())
 }
 

@@ -23,7 +23,6 @@ use crate::scheduler::{Prediction, PredictionKind, RestartCheck, RestartState};
 
 /// Why no VM restarts, whatever the capacity.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RestartBlocker {
     /// HA is disabled, or protects no VM.
     HaOff,
@@ -37,7 +36,6 @@ pub enum RestartBlocker {
 
 /// The result of one failure.
 #[derive(Debug, Clone, PartialEq)]
-#[non_exhaustive]
 pub struct FailureResult {
     /// Whether the cluster recovers. It is undecided if that depends on the restart order, for example.
     pub verdict: Verdict,
@@ -62,7 +60,6 @@ pub struct FailureResult {
 
 /// Evaluates and ranks the failures of one placement.
 #[derive(Debug, Clone, Copy)]
-#[non_exhaustive]
 pub struct Failures<'a> {
     /// The results for the plan.
     pub assessment: &'a Assessment,

@@ -35,7 +35,6 @@ pub struct FailureRank {
 
 /// An entry of [`Failures::ranked`].
 #[derive(Debug, Clone, PartialEq)]
-#[non_exhaustive]
 pub struct RankedFailure {
     /// The hosts that fail, ascending.
     pub hosts: Vec<HostIndex>,

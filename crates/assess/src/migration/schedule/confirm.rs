@@ -11,7 +11,6 @@ use super::{Wave, WaveObstacle};
 
 /// A check that does not pass during a wave.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct WaveConcern {
     /// The check's finding.
     pub finding: String,

@@ -92,7 +92,6 @@ pub type UnitMove = (UnitIndex, HostIndex);
 
 /// How the hosts of a wave are emptied.
 #[derive(Debug, Clone, PartialEq, Default)]
-#[non_exhaustive]
 pub struct WaveDrain {
     /// The moves to make first, in their order.
     pub single_moves: Vec<UnitMove>,

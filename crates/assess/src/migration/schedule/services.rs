@@ -209,7 +209,6 @@ impl ServiceConstraints {
 
 /// A service that stops during a rolling update.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ServiceOutage {
     /// The service's position in the plan.
     pub service: usize,

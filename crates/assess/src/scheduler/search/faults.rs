@@ -65,7 +65,6 @@ impl Faults {
 
 /// A placement that passes, with its restart check.
 #[derive(Clone)]
-#[non_exhaustive]
 pub struct Passing {
     /// The host of each unit.
     pub placement: Placement,

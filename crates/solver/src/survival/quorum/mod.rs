@@ -206,7 +206,7 @@ impl Quorum {
     }
 
     /// Whether the cluster has quorum while these hosts are down.
-    pub fn has_majority_without(&self, down: &[HostIndex]) -> bool {
+    pub(crate) fn has_majority_without(&self, down: &[HostIndex]) -> bool {
         !self.counts_votes()
             || self.is_quorate(self.votes_lost_while_down(down), LostVotes::from_hosts(0))
     }

@@ -178,7 +178,7 @@ impl Voting {
     }
 
     /// The witness's votes after earlier failures.
-    pub fn witness_votes_now(self, already_lost: LostVotes) -> u32 {
+    pub(crate) fn witness_votes_now(self, already_lost: LostVotes) -> u32 {
         match self.rule {
             QuorumRule::NotNeeded => 0,
             QuorumRule::DiskOnly => 1,

@@ -35,7 +35,7 @@ pub struct Scheme {
 
 /// The scheme of a pool on this number of hosts, or `None` if its storage type does not support the
 /// protection.
-pub fn scheme_of(storage: &Storage, hosts: u32) -> Option<Scheme> {
+pub(crate) fn scheme_of(storage: &Storage, hosts: u32) -> Option<Scheme> {
     let holders = storage.holders.iter();
     let drives = holders.map(|holder| holder.drives).min().unwrap_or(0);
     let is_supported = !is_two_rack_s2d(storage)
@@ -88,7 +88,7 @@ fn vsan_four_copies(storage: &Storage) -> Option<Scheme> {
 /// Such a pool has two or four copies, and survives the failure of a whole rack.
 ///
 /// Sources: Microsoft, rack-aware clusters of Azure Local; campus clusters of Windows Server 2025.
-pub fn is_two_rack_s2d(storage: &Storage) -> bool {
+pub(crate) fn is_two_rack_s2d(storage: &Storage) -> bool {
     let domains: BTreeSet<u32> = inserted(storage.holders.iter().map(|holder| holder.domain));
     storage.kind == StorageKind::StorageSpacesDirect
         && storage.is_apart_by_domain

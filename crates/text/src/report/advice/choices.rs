@@ -19,7 +19,6 @@ use super::{condition, drawback};
 
 /// The words for the choices of one cluster.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ChoicesText {
     /// The size of the VMs that [`ChoiceText::headroom`] counts, such as `8 GiB`.
     pub vm_size: String,
@@ -31,7 +30,6 @@ pub struct ChoicesText {
 
 /// The words for one choice.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ChoiceText {
     /// What to do, without a period.
     pub title: String,

@@ -42,7 +42,7 @@ pub(super) fn staying_down(condition: &Condition) -> String {
 
 /// The title of the column with the answers under the condition. Unless the condition is a single
 /// assumption, the title refers to a sentence with its [`cause`] or [`clause`].
-pub fn column_title(condition: &Condition) -> String {
+pub(crate) fn column_title(condition: &Condition) -> String {
     match (condition.gives_up(), condition.assumptions()) {
         (false, []) => capitalized(&clause(condition)),
         _ if condition.version().is_some() => "Under these conditions".to_owned(),

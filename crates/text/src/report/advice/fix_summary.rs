@@ -44,7 +44,7 @@ pub fn result_label(action: &Action) -> String {
 }
 
 /// States the headroom after a fix.
-pub fn headroom_sentence(action: &Action) -> Option<String> {
+pub(crate) fn headroom_sentence(action: &Action) -> Option<String> {
     if action.completes_inventory() {
         return None;
     }
@@ -155,7 +155,7 @@ pub(in crate::report) fn purchase_grounds(found: &Grounds, assessment: &Assessme
 }
 
 /// What to look at before buying hardware for a cluster that does not recover.
-pub fn purchase_caution(assessment: &Assessment) -> Option<String> {
+pub(crate) fn purchase_caution(assessment: &Assessment) -> Option<String> {
     /// Below this share of memory in use, a shortage comes from single VMs and not from the total.
     const MAX_PERCENT: u64 = 85;
     if let Some(vm) = assessment.oversized_vm() {

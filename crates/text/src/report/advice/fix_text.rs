@@ -16,7 +16,6 @@ const MAX_TITLE_LENGTH: usize = 90;
 
 /// The words for a fix.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct FixText {
     /// The steps in a few words, or else the conditions. It has no period.
     pub title: String,
@@ -28,7 +27,6 @@ pub struct FixText {
 
 /// One setting, one set of moves, or one condition.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct FixStep {
     /// A test to run first.
     pub precaution: Option<String>,
@@ -119,12 +117,12 @@ impl FixText {
     }
 
     /// Whether a step has a test to run first.
-    pub fn has_precaution(&self) -> bool {
+    pub(crate) fn has_precaution(&self) -> bool {
         self.steps.iter().any(|step| step.precaution.is_some())
     }
 
     /// Whether a step has a side effect or a test to run first.
-    pub fn has_side_effects(&self) -> bool {
+    pub(crate) fn has_side_effects(&self) -> bool {
         self.has_precaution() || self.steps.iter().any(|step| step.effect.is_some())
     }
 }

@@ -170,26 +170,11 @@ pub fn describe(analysis: &Analysis, topic: &str) -> Option<TextSection> {
     }
 }
 
-/// States when the growing cluster will be full. `None` if the plan has errors or specifies no
-/// growth.
-pub fn runway(plan: &Plan, effort: Effort) -> Option<TextSection> {
-    describe_runway(&Analysis::new(plan, effort))
-}
-
 /// The topic `runway` alone, for callers that must not link the code of the other topics.
 pub fn describe_runway(analysis: &Analysis) -> Option<TextSection> {
     let (plan, forecast) = (analysis.plan(), analysis.advice().growth()?);
     let text = TextSection::new(growth::headline(FailureModel::from_plan(plan), forecast), []);
     add_capacity_caveat(plan, text, forecast.months.below.is_some())
-}
-
-/// Like [`describe_next`], but analyzes the plan first.
-pub fn next_with_progress(
-    plan: &Plan,
-    effort: Effort,
-    progress: &mut dyn FnMut(TextSection),
-) -> Option<TextSection> {
-    describe_next(&Analysis::new(plan, effort), progress)
 }
 
 /// Describes the recommended actions. During the search, `progress` receives the partial list.

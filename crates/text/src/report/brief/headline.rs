@@ -14,7 +14,6 @@ use crate::report::cpu_capacity::with_shortage;
 
 /// The result in one sentence.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Headline {
     /// The count of failures, or else the whole sentence.
     pub result: String,

@@ -18,7 +18,6 @@ use crate::report::FailureModel;
 
 /// The memory use after some hosts have failed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct FailureLoad {
     /// For example, `2 hosts fail`.
     pub failed: String,

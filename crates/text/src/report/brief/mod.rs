@@ -38,7 +38,6 @@ use super::migration;
 
 /// How an output refers to the advice.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum AdviceName {
     /// As the CLI's option.
     Option,
@@ -57,7 +56,6 @@ impl AdviceName {
 
 /// The answers of one plan.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Brief {
     /// The status in a few words, with the count of failures.
     pub short_status: String,

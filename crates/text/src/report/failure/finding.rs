@@ -12,7 +12,6 @@ use crate::report::levels::{before_any_failure, sentence};
 
 /// A short label for the result of one failure, as opposed to the status of the whole plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Finding {
     /// The color of the label.
     pub tone: Status,

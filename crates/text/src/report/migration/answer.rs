@@ -23,7 +23,7 @@ pub fn lines(plan: &Plan, answer: &MigrationAnswer) -> Vec<String> {
 }
 
 /// The same without the time on a faster link.
-pub fn brief_lines(plan: &Plan, answer: &MigrationAnswer) -> Vec<String> {
+pub(crate) fn brief_lines(plan: &Plan, answer: &MigrationAnswer) -> Vec<String> {
     let limit = answer.slowest().and_then(|live| brief_limit(plan, live.speedups()));
     paragraphs(plan, answer, &title(plan, answer), limit)
 }

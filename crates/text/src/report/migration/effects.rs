@@ -12,7 +12,7 @@ use headroom_model::model::Plan;
 use crate::report::words::{named, vm_name};
 
 /// Warns if changing a VM's migration settings restarts the VM.
-pub fn settings_warning(plan: &Plan) -> Option<&'static str> {
+pub(crate) fn settings_warning(plan: &Plan) -> Option<&'static str> {
     timeout::restarts_vm(plan).then_some(
         "Pacemaker restarts a VM when you change its migration_downtime or migrate_options \
          parameter.",

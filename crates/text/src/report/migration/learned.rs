@@ -26,7 +26,6 @@ const TOO_SHORT: &str =
 
 /// What some logs show about a plan.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Learned {
     /// The findings, the learned values and the replay.
     pub text: TextSection,

@@ -10,7 +10,7 @@ use headroom_model::units::BitRate;
 use super::rounded::time;
 
 /// The limit, unless it is the link, and the change that helps most.
-pub fn limit_and_remedy(plan: &Plan, speedups: &Speedups) -> String {
+pub(crate) fn limit_and_remedy(plan: &Plan, speedups: &Speedups) -> String {
     let best = speedups.best().map(|best| remedy(plan, speedups, &best));
     let best = best.or_else(|| unused_smb_limit(plan));
     Vec::from_iter(limit(plan, speedups).into_iter().chain(best)).join(" ")

@@ -62,7 +62,6 @@ pub fn describe_maintenance_window(analysis: &Analysis) -> Option<TextSection> {
 }
 
 /// The parts of [`describe_maintenance_window`].
-#[non_exhaustive]
 pub struct RollingUpdateText {
     /// Whether the update fits the plan's window, if there is one.
     pub window: Option<String>,

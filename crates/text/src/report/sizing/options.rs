@@ -50,7 +50,6 @@ pub fn today_title(has_growth: bool) -> &'static str {
 
 /// One column of the comparison.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct OptionFigures {
     /// The result of all checks.
     pub status: SummaryStatus,

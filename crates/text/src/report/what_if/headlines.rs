@@ -40,7 +40,6 @@ const MAX_NAMES: usize = 3;
 
 /// The answer in one line, and its reason.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Headline {
     /// The color of the answer.
     pub tone: Status,

@@ -25,7 +25,6 @@ use crate::report::words::unit_name;
 
 /// A step for the administrator to perform.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Instruction {
     /// The action, as an imperative sentence without a period.
     pub title: String,

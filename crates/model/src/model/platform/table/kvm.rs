@@ -193,9 +193,8 @@ pub(super) const KUBEVIRT: Platform = Platform {
         HostReserve::BasePlusEachGib { base: Memory::from_gib(6), each_gib: Memory::from_mib(20) },
         "OpenShift's automatic system reserve (kubelet-auto-sizing.yaml) and 360 MiB for KubeVirt, rounded; other pods are not included",
     ),
-    // `OverheadFormula` cannot gain a variant for `kubevirt_overhead`.
     vm_overhead: Fact::verified(
-        OverheadFormula::None,
+        OverheadFormula::KubeVirt,
         "KubeVirt's GetMemoryOverhead, and 35 MB for the console log (serialconsolelog.go)",
     ),
     vms_per_host: pod_limit(

@@ -26,7 +26,6 @@ pub fn title(onto: &Onto) -> String {
 
 /// What a [`Line`] is about.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum LineKind {
     /// Something to do or to accept.
     Step,
@@ -58,7 +57,6 @@ impl Line {
 
 /// The answers for one platform.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct FitBrief {
     /// The result of all checks.
     pub status: SummaryStatus,
