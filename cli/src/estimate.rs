@@ -18,9 +18,7 @@ const AFTER_HELP: &str = "\
 Examples:
   headroom estimate --memory 64GiB --in-use 40GiB --link-speed 10GbE
   headroom estimate --memory 32GiB --platform proxmox-ve --disk 500GB
-  headroom estimate --memory 256GiB --workload busy --max-duration 5min
-
-The earlier spellings --link and --json still work.";
+  headroom estimate --memory 256GiB --workload busy --max-duration 5min";
 
 /// The arguments of `estimate`.
 #[derive(clap::Args)]
@@ -33,7 +31,7 @@ pub struct Arguments {
     #[arg(long, value_name = "SIZE", value_parser = quantity::memory, allow_hyphen_values = true)]
     in_use: Option<Memory>,
     /// The migration links, such as 2.5, 25G or 2x25G (default: 10G)
-    #[arg(long, alias = "link", value_name = "SPEED", value_parser = quantity::links, allow_hyphen_values = true)]
+    #[arg(long, value_name = "SPEED", value_parser = quantity::links, allow_hyphen_values = true)]
     link_speed: Option<(Option<u32>, BitRate)>,
     /// The platform: hyper-v, vmware, proxmox, xcp-ng, xenserver, kvm, kubevirt (or openshift, harvester),
     /// cloudstack, opennebula, openstack, ovirt, nutanix, azure-local or ganeti. A version may follow, as in hyper-v-2025 (default: kvm)

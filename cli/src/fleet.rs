@@ -35,9 +35,6 @@ pub struct Arguments {
     /// The output format; json is that of “assess”, and has no changes
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
-    /// The same as `--format json`, as on the other commands.
-    #[arg(long, hide = true, conflicts_with = "format")]
-    json: bool,
     #[command(flatten)]
     overrides: Overrides,
 }
@@ -53,7 +50,7 @@ enum Format {
 
 /// Lists the clusters.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
-    let is_json = arguments.json || arguments.format == Format::Json;
+    let is_json = arguments.format == Format::Json;
     if is_json && !arguments.before.is_empty() {
         return Err(
             Message::error("JSON has no changes. Remove --before, or use --format csv.").into()

@@ -6,11 +6,8 @@ use crate::answer::Message;
 #[derive(clap::Args)]
 pub struct TextOrJson {
     /// The output format
-    #[arg(long, value_enum, default_value_t = Format::Text, conflicts_with = "json")]
+    #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
-    /// The released spelling of `--format json`.
-    #[arg(long, hide = true)]
-    json: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
@@ -22,7 +19,7 @@ enum Format {
 impl TextOrJson {
     /// Whether JSON is selected.
     pub fn is_json(&self) -> bool {
-        self.json || self.format == Format::Json
+        self.format == Format::Json
     }
 
     /// Fails if `--link` is combined with JSON, which has no place for a link.

@@ -19,9 +19,7 @@ const AFTER_HELP: &str = "\
 Examples:
   headroom learn plan.json migration.log
   headroom learn plan.json migration.log --save plan.json
-  headroom learn plan.json events.csv --vm-memory SQL01=64GiB
-
-The earlier spelling --write still works.";
+  headroom learn plan.json events.csv --vm-memory SQL01=64GiB";
 
 /// The arguments of `learn`.
 #[derive(clap::Args)]
@@ -41,9 +39,6 @@ pub struct Arguments {
     save: Option<PathBuf>,
     #[arg(long, help = save::FORCE_HELP)]
     force: bool,
-    /// The released spelling of `--save -`.
-    #[arg(long, hide = true, conflicts_with = "save")]
-    write: bool,
     /// Show long tables in full, with sources and derivations
     #[arg(long)]
     details: bool,
@@ -90,8 +85,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     outline.text(0, &learned.text);
     outline.mention_details();
     let mut answer = Answer::new(Output::Text(outline));
-    let printed = arguments.write.then_some(Path::new(save::STANDARD_OUTPUT));
-    if let Some(path) = arguments.save.as_deref().or(printed) {
+    if let Some(path) = &arguments.save {
         answer.messages.extend(learned.mismatch.map(Message::warning));
         let inputs = [std::slice::from_ref(&arguments.plan), &arguments.logs].concat();
         answer.save = Request::new(&inputs, arguments.force);

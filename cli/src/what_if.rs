@@ -32,9 +32,7 @@ Examples:
   headroom what-if rvtools.xlsx --add-vms 5,16GiB,4 --require 1
   headroom what-if --hosts 4,256GiB,32 --vms 20,8GiB,2 --add-vms 2,64GiB,8
   headroom what-if cluster.txt --drain node3 --script drain.sh
-  headroom what-if plan.json --retire node1 --add-hosts 1,1TiB,64 --save next.json
-
-The earlier spelling --json still works.";
+  headroom what-if plan.json --retire node1 --add-hosts 1,1TiB,64 --save next.json";
 
 /// The arguments of `what-if`.
 #[derive(clap::Args)]

@@ -49,7 +49,7 @@ const COMMANDS = [
   [0, 'size @/plan-é.json --host 512GB,32 --exclude h* --format json'],
   [0, 'link @/plan-é.json'],
   [0, 'fleet @/fleet.xlsx --format csv --output @/fleet.txt'],
-  [0, 'estimate --memory 64GiB --link 25G --format json'],
+  [0, 'estimate --memory 64GiB --link-speed 25G --format json'],
 ];
 
 function run([program, ...words], options = {}) {

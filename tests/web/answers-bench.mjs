@@ -37,14 +37,14 @@ function cluster(hostCount, vmCount, fill, { platform = 'vsphere-8', pairs = vmC
 }
 
 // Each request is the CLI's arguments, the module's function and its second argument.
-const report = (section) => [['assess', '--json', `--${section}`], 'assess', { [section]: true }];
+const report = (section) => [['assess', '--format=json', `--${section}`], 'assess', { [section]: true }];
 const exported = (kind) => [['export', kind], 'exportFile', kind];
 const sizing = (gib, tolerate) => [
-  ['size', '--json', `--host=${gib}GiB,64`, `--tolerate=${tolerate}`],
+  ['size', '--format=json', `--host=${gib}GiB,64`, `--tolerate=${tolerate}`],
   'size',
   { hosts: [{ memoryMib: gib * 1024, cores: 64 }], tolerate },
 ];
-const assessment = [['assess', '--json'], 'assess', {}];
+const assessment = [['assess', '--format=json'], 'assess', {}];
 const [medium, large] = [cluster(16, 800, 0.7), cluster(96, 8000, 0.7)];
 const proxmox = cluster(32, 2000, 0.75, { platform: 'proxmox-ve', pairs: 40, scheduler: 'proxmox-static' });
 const pacemaker = cluster(16, 1000, 0.7, { platform: 'kvm-pacemaker', pairs: 10 });
@@ -122,7 +122,7 @@ function timeOrdinaryPlans() {
   const files = readdirSync(join(target, 'ordinary')).map((name) => join(target, 'ordinary', name));
   const programs = [cli, ...(process.env.HEADROOM_BASELINE ? [process.env.HEADROOM_BASELINE] : [])];
   print(`${files.length} ordinary plans`, ...programs.map((program) => `${program === cli ? 'Total' : 'Baseline: total'}, median, slowest, s`));
-  for (const flags of [['assess'], ['assess', '--advice'], ['assess', '--json'], ['what-if', '--add-vms=5,16GiB,4'], ['export', 'moves']]) {
+  for (const flags of [['assess'], ['assess', '--advice'], ['assess', '--format=json'], ['what-if', '--add-vms=5,16GiB,4'], ['export', 'moves']]) {
     const times = files.map((file) => programs.map((program) => cpuSeconds(program, ...flags, file)));
     const figures = programs.map((_, index) => {
       const sorted = times.map((pair) => pair[index]).sort((one, other) => one - other);

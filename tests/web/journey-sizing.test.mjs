@@ -32,7 +32,7 @@ async function totals(page) {
 }
 
 /** The results of the CLI's sizing for a plan file. The options are separated by spaces. */
-const sized = (text, options) => JSON.parse(headroom(['size', '-', '--json', ...options.split(' ')], text)).results;
+const sized = (text, options) => JSON.parse(headroom(['size', '-', '--format=json', ...options.split(' ')], text)).results;
 
 /** Its host counts for the plan, by platform. */
 function expected(options) {

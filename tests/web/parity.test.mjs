@@ -71,11 +71,10 @@ function compare(name, args, input, call) {
   return output !== '';
 }
 
-function compareReport(name, plan, sections, failures) {
-  const options = { ...Object.fromEntries(sections.map((section) => [section, true])), failures };
+function compareReport(name, plan, sections) {
+  const options = Object.fromEntries(sections.map((section) => [section, true]));
   const flags = sections.map((section) => SECTIONS[section]);
-  if (failures !== undefined) flags.push(`--failures=${failures}`);
-  return compare(name, ['assess', '--json', ...flags, '-'], JSON.stringify(plan), () => json(core.assess(plan, options)));
+  return compare(name, ['assess', '--format=json', ...flags, '-'], JSON.stringify(plan), () => json(core.assess(plan, options)));
 }
 
 /** The clusters that can be opened, if a text has several. */
@@ -110,12 +109,22 @@ function spread(items, count) {
 }
 
 test('reports are the same with every option', () => {
-  // The CLI has no flag for the effort.
+  // The CLI has no flags for the last two.
   const options = [...Object.keys(SECTIONS), 'failures', 'effort'];
   assert.deepEqual(options.sort(), Object.keys(definitions.ReportOptions.properties).sort());
   for (const [name, plan] of sample([...scenarios, ...generated])) assert.ok(compareReport(name, plan, Object.keys(SECTIONS)), name);
+});
+
+test('the option failures gives the verdict of --tolerate', () => {
   for (const [name, plan] of spread(generated, 6)) {
-    for (const failures of [0, 2, 2 ** 32 - 1]) assert.ok(compareReport(name, plan, ['restartPlans'], failures), name);
+    for (const failures of [0, 2, 2 ** 32 - 1]) {
+      const flags = ['assess', '--format=json', `--tolerate=${failures}`, '-'];
+      const native = JSON.parse(spawnSync(join(built, 'headroom'), flags, { ...captured, input: JSON.stringify(plan) }).stdout).answers;
+      const { summary, failoverCapacity } = core.assess(plan, { failures }).answers;
+      const [level, ...others] = failoverCapacity.levels;
+      const expected = native.failoverCapacity.levels.find((other) => other.failures === level.failures);
+      assert.deepEqual([summary.status, level.verdict, others], [native.summary.status, expected.verdict, []], name);
+    }
   }
 });
 
@@ -150,7 +159,7 @@ test('estimates and sizings are the same', () => {
   const plan = plain([64, 64, 64], [[24, 0], [16, 1], [40, 2]]);
   for (const platform of ['hyper-v-2025', 'vsphere-8', 'xenserver-8', 'proxmox-ve', 'kvm-pacemaker']) {
     for (const memoryMib of [65_536, 2 ** 22 + 1, 2 ** 32 - 1]) {
-      const flags = ['--json', '--platform', platform];
+      const flags = ['--format=json', '--platform', platform];
       const estimated = compare(platform, ['estimate', ...flags, `--memory=${memoryMib}MiB`], '', () =>
         json(core.estimate({ memoryMib, platform })),
       );
@@ -165,7 +174,7 @@ test('estimates and sizings are the same', () => {
 test('VMs on given hosts are the same', () => {
   for (const gib of [32, 128]) {
     const plan = plain([gib, gib, gib], [[24, 0], [16, 1], [28, 2]]);
-    const [text, flags] = [JSON.stringify(plan), ['size', '--json', '--onto=same', '-']];
+    const [text, flags] = [JSON.stringify(plan), ['size', '--format=json', '--onto=same', '-']];
     assert.ok(compare('running', flags, text, () => json(core.sizeOnto([plan], plan))));
     const options = { platforms: ['xcp-ng', 'hyper-v-2025'], drives: 4, driveGigabytes: 2000 };
     flags.push('--platform=xcp-ng', '--platform=hyper-v-2025', '--drives=4,2TB');
@@ -180,7 +189,7 @@ test('what-if results are the same', () => {
   const host = plan.hosts[0].name;
   for (const type of ['drain', 'retire', 'fail']) {
     const changes = [{ type: 'add-vms', count: 2, memoryMib: 4096, vcpus: 2 }, { type, host }];
-    const flags = ['what-if', '--json', '--add-vms=2,4GiB,2', `--${type}=${host}`, '-'];
+    const flags = ['what-if', '--format=json', '--add-vms=2,4GiB,2', `--${type}=${host}`, '-'];
     assert.ok(compare(type, flags, JSON.stringify(plan), () => json(core.whatIf(plan, changes))), type);
   }
 });

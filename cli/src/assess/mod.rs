@@ -64,8 +64,7 @@ Exit status:
      unconfirmed check, but no measured overload and no incomplete inventory.
   2  The arguments or the input are invalid, or the output cannot be written. No file changes.
 
-Each cluster of an inventory is assessed separately, and the highest status applies.
-The earlier spellings --json and --failures still work.";
+Each cluster of an inventory is assessed separately, and the highest status applies.";
 
 const SECTIONS: &str = "Further answers";
 
@@ -81,11 +80,8 @@ pub struct Arguments {
     files: Vec<PathBuf>,
     #[command(flatten)]
     typed: TypedOptions,
-    /// The released spelling of `--format json`.
-    #[arg(long, hide = true)]
-    json: bool,
     /// The output format; overview is a short JSON, junit suits pipelines, and prometheus monitoring
-    #[arg(long, value_enum, default_value_t = Format::Text, conflicts_with = "json")]
+    #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
     /// Show the full result, with long tables, sources and derivations
     #[arg(long)]
@@ -101,9 +97,6 @@ pub struct Arguments {
     save: Option<PathBuf>,
     #[arg(long, help = save::FORCE_HELP)]
     force: bool,
-    /// The released form of `--tolerate`. It lists no other level, and `--save` ignores it.
-    #[arg(long, hide = true, value_name = "K", value_parser = quantity::hosts, conflicts_with = "tolerate")]
-    failures: Option<u32>,
     /// Exit with status 1 unless the cluster is Safe or Tight for K failures
     #[arg(long, value_name = "K", value_parser = quantity::hosts)]
     require: Option<u32>,
@@ -164,20 +157,15 @@ pub enum Format {
 }
 
 impl Arguments {
-    fn format(&self) -> Format {
-        if self.json { Format::Json } else { self.format }
-    }
-
     /// Whether an option needs more than a table row for each cluster.
     fn needs_sections(&self) -> bool {
         let defaults = Options::default();
         self.details || self.platforms || self.options() != defaults
     }
 
-    /// The sections and the number of failures that the options select.
+    /// The sections that the options select.
     fn options(&self) -> Options {
         Options {
-            failures: self.failures,
             restart_plans: self.restarts,
             moves: self.moves,
             advice: self.advice,
@@ -243,14 +231,14 @@ fn assess_single(opened: Opened, arguments: &Arguments, may_print: bool) -> Answ
     {
         assessed.fail_requirement(requirement::no_vms());
     }
-    if arguments.require.is_none() && assessed.reports_hosts_needed(arguments.format()) {
+    if arguments.require.is_none() && assessed.reports_hosts_needed(arguments.format) {
         assessed.status = 0;
     }
-    if arguments.format() == Format::Text && !arguments.needs_sections() {
+    if arguments.format == Format::Text && !arguments.needs_sections() {
         assessed.drop_repeated_platform_warning();
     }
     progress::stage("Preparing the report");
-    let output = match arguments.format() {
+    let output = match arguments.format {
         Format::Json => Output::Json(report::to_json(&assessed.report())),
         Format::Overview => {
             let analysis = &assessed.analysis;

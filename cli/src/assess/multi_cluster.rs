@@ -39,7 +39,7 @@ impl Finished {
     fn new(cluster: &Cluster, opened: Result<Opened, Problem>, arguments: &Arguments) -> Finished {
         let is_table = !arguments.needs_sections();
         let assessed = opened.map(|opened| AssessedPlan::new(opened, arguments, is_table));
-        let output = match (arguments.format(), &assessed) {
+        let output = match (arguments.format, &assessed) {
             (Format::Json, _) => {
                 let report = assessed.as_ref().map(AssessedPlan::report);
                 ClusterOutput::Report(Box::new(ClusterReport::new(cluster, report)))
@@ -95,7 +95,7 @@ pub fn assess_all(mut imported: ImportedClusters, arguments: &Arguments) -> Answ
     let (mut overviews, mut lines) = (Vec::new(), Vec::new());
     let mut sections = Outline::new(arguments.details);
     let (mut status, mut has_vms) = (0, false);
-    let (format, cluster_count) = (arguments.format(), imported.clusters.len());
+    let (format, cluster_count) = (arguments.format, imported.clusters.len());
     let is_table = !arguments.needs_sections();
     let results = in_parallel(imported.clusters, |ClusterOpened { cluster, opened }| {
         (Finished::new(&cluster, opened, arguments), cluster)

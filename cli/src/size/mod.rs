@@ -37,9 +37,7 @@ Examples:
   headroom size rvtools.xlsx --cluster Prod --onto same --platform proxmox --platform hyper-v
   headroom size rvtools.xlsx --cluster Prod --onto quote.csv --require 1
   headroom size plan.json --onto 4,768GiB,48 --onto 6,384GiB,32
-  headroom size --totals \"60,480GiB,120,54TB\" --platform proxmox-ve --host 512GiB,32 --drives \"6,3.84TB\"
-
-The earlier spelling --json still works.";
+  headroom size --totals \"60,480GiB,120,54TB\" --platform proxmox-ve --host 512GiB,32 --drives \"6,3.84TB\"";
 
 /// The arguments of `size`.
 #[derive(clap::Args)]

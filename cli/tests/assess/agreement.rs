@@ -41,7 +41,7 @@ fn a_what_if_counts_the_failures_before_and_after() {
     let text = ask("what-if --add-vms 12,16GiB,2", &plan);
     assert_contains(&text, "Before Safe Any 3 of 5 hosts");
     assert_contains(&text, "After Safe Any 2 of 5 hosts");
-    let result = json(&run("what-if", &["--add-vms", "12,16GiB,2", "--json", "-"], &plan));
+    let result = json(&run("what-if", &["--add-vms", "12,16GiB,2", "--format=json", "-"], &plan));
     assert_contains(result["after"]["headline"].as_str().unwrap(), "Any 2 of 5 hosts");
     let advice = ask("assess --advice --details", &plan);
     assert!(!advice.contains("Safe Any 1 of"), "{advice}");
@@ -310,7 +310,7 @@ fn a_sizing_and_a_what_if_count_consumed_memory_on_request() {
     }
     let hosts = |basis| {
         let result =
-            json(&run("size", &["--host", "96GiB,16", "--json", "--memory", basis, "-"], &plan));
+            json(&run("size", &["--host", "96GiB,16", "--format=json", "--memory", basis, "-"], &plan));
         result["results"][0]["hosts"].as_u64().unwrap()
     };
     assert!(hosts("consumed") < hosts("configured"));

@@ -32,7 +32,7 @@ fn assert_prints(plan: &Value, command: &str, expected: &str) {
 }
 
 fn summary(plan: &Value) -> Value {
-    support::json(&output(plan, "assess --json"))["answers"]["summary"].take()
+    support::json(&output(plan, "assess --format=json"))["answers"]["summary"].take()
 }
 
 #[test]
@@ -113,7 +113,7 @@ fn bare_minimum_never_falls_when_a_vm_is_added() {
             {"name": "small1", "count": 80, "memoryMib": 4096, "vcpus": 1},
             {"name": "large1", "count": large, "memoryMib": 102_400, "vcpus": 1},
         ]);
-        support::json(&output(&plan, "size --json --host 256GiB,48"))["results"][0]["bareMinimumHosts"].as_u64().unwrap()
+        support::json(&output(&plan, "size --format=json --host 256GiB,48"))["results"][0]["bareMinimumHosts"].as_u64().unwrap()
     };
     let counts = [1, 2, 3, 4, 5].map(minimum);
     assert!(counts.is_sorted(), "{counts:?}");

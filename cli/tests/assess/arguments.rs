@@ -17,8 +17,8 @@ fn rejects_invalid_input_with_a_reason() {
     assert_rejected(&["-", "other"], "", &["other"]);
     assert_rejected(&["no/such/file.json"], "", &["no/such/file.json"]);
     assert_rejected(&["--wrong", "-"], "", &["--wrong"]);
-    assert_rejected(&["--failures", "many", "-"], "", &["--failures <K>", "many"]);
-    assert_rejected(&["--failures"], "", &["--failures <K>"]);
+    assert_rejected(&["--tolerate", "many", "-"], "", &["--tolerate <K>", "many"]);
+    assert_rejected(&["--tolerate"], "", &["--tolerate <K>"]);
 }
 
 #[test]
@@ -133,7 +133,6 @@ fn every_command_spells_the_format_alike() {
         let with = |options: &[&str]| run(command, &[arguments, options].concat(), THREE_HOSTS);
         let output = with(&["--format", "json"]);
         assert!(output.status == 0 && json(&output).is_object(), "{command}: {output:?}");
-        assert_eq!(output, with(&["--json"]), "{command}");
     }
 }
 

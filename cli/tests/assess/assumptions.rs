@@ -172,7 +172,7 @@ fn unencrypted_migration_is_a_setting_that_every_output_names() {
     assert_eq!(insecure["version"], 7);
     assert!(screen(&insecure).contains("unencrypted (insecure mode)"), "{}", screen(&insecure));
     assert_eq!(assumed(&insecure)["network.insecure"], true);
-    let report = support::json(&run_assess(&["-", "--json"], &insecure.to_string()));
+    let report = support::json(&run_assess(&["-", "--format=json"], &insecure.to_string()));
     assert_eq!(report["network"]["insecure"]["value"], true);
     assert_eq!(report["network"]["transport"]["value"], "tcp");
 

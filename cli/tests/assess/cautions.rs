@@ -92,7 +92,7 @@ fn a_cpu_shortage_without_a_failure_speaks_against_the_change() {
         &["Do not retire", SHORT, "Do not continue", "into maintenance"],
     );
     assert_in_order(
-        &ask(&format!("{replace} 61GHz --json")),
+        &ask(&format!("{replace} 61GHz --format=json")),
         &["\"answer\": \"unconfirmed\"", SHORT, "Do not continue"],
     );
     assert!(!ask(&format!("{replace} 60GHz")).contains(SHORT));

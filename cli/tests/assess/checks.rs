@@ -46,7 +46,7 @@ fn exit_codes_follow_the_states_of_the_checks() {
         (plan_with_note(CheckKind::Storage, NoteResult::Failed), "not-safe", "storage", 1),
     ];
     for (plan, status, check, accepted_code) in cases {
-        let output = assess(&plan, &["--json", "--require", "1"]);
+        let output = assess(&plan, &["--format=json", "--require", "1"]);
         assert_eq!(json(&output)["answers"]["summary"]["status"], status);
         assert_eq!(output.status, i32::from(status != "safe"), "{}", output.stderr);
         assert_eq!(output.stderr.contains("required: "), status != "safe");
@@ -77,7 +77,7 @@ fn a_junit_case_fails_if_its_check_fails_the_requirement() {
 fn all_outputs_state_the_same_status() {
     for seed in test_support::oracle::quarter(test_support::oracle::rotating(8)) {
         let plan = valid_plan(seed);
-        let summary = json(&assess(&plan, &["--json"]))["answers"]["summary"].take();
+        let summary = json(&assess(&plan, &["--format=json"]))["answers"]["summary"].take();
         let status = summary["status"].as_str().unwrap();
         let label = match status {
             "safe" => "Safe: ",
@@ -121,7 +121,7 @@ fn one_option_switches_to_consumed_memory() {
     }
     let summary = |arguments| json(&assess(&plan, arguments))["answers"]["summary"].take();
     let (configured, consumed) =
-        (summary(&["--json"]), summary(&["--json", "--memory", "consumed"]));
+        (summary(&["--format=json"]), summary(&["--format=json", "--memory", "consumed"]));
     assert_eq!((&configured["status"], &consumed["status"]), (&"not-safe".into(), &"safe".into()));
     for (summary, basis) in [(configured, "configured"), (consumed, "consumed")] {
         let expected =
@@ -143,7 +143,7 @@ fn a_short_link_warns_if_it_changes_the_verdict() {
     assert!(share(&crowded, "--short").stderr.contains("--hide-names"));
     assert_eq!(share(&healthy_plan(), "--short").stderr, "");
     let shared = link::decode(&share(&crowded, "--hide-names").stdout).unwrap();
-    assert_eq!(json(&assess(&shared, &["--json"]))["answers"]["summary"]["status"], "not-safe");
+    assert_eq!(json(&assess(&shared, &["--format=json"]))["answers"]["summary"]["status"], "not-safe");
 }
 
 fn assert_published(name: &str, schema: &serde_json::Value) {
@@ -183,7 +183,7 @@ fn the_reports_of_several_clusters_follow_their_schema() {
     assert_published("clusters", &schema);
     let inventory = "Cluster,Host,Memory (GiB),Cores\nA,a1,64,8\nA,a2,64,8\nB,b1,64,8\n\n\
                      Cluster,VM,Memory (GiB),vCPUs,Host\nA,web,8,2,a1\n";
-    let mut reports = json(&run_assess(&["--json", "-"], inventory));
+    let mut reports = json(&run_assess(&["--format=json", "-"], inventory));
     assert_eq!(schema_violations(&schema, &reports), Vec::<String>::new());
     reports["clusters"][0]["kind"] = "other".into();
     assert_ne!(schema_violations(&schema, &reports), Vec::<String>::new());

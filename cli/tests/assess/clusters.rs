@@ -28,7 +28,7 @@ fn assesses_each_cluster_separately() {
     wording::check(full, &["1"]);
     assert!(!full.contains("e1") && !free.contains("f1"), "VMs stay in their cluster");
 
-    let reports = json(&run_assess(&["--json", "-"], TWO_CLUSTERS));
+    let reports = json(&run_assess(&["--format=json", "-"], TWO_CLUSTERS));
     assert_eq!((&reports["format"], &reports["version"]), (&"headroom-clusters".into(), &1.into()));
     let names = reports["clusters"].as_array().unwrap().iter().map(|entry| &entry["cluster"]);
     assert_eq!(names.collect::<Vec<_>>(), ["Free", "Full"]);
@@ -63,7 +63,7 @@ fn requirement_applies_to_every_cluster() {
     assert_eq!(run_assess(&["--require", "0", "-"], TWO_CLUSTERS).status, 0);
     assert_eq!(run_assess(&["--require", "1", "--cluster", "Free", "-"], TWO_CLUSTERS).status, 0);
     assert_eq!(run_assess(&["--require", "1", "--cluster", "full", "-"], TWO_CLUSTERS).status, 1);
-    let as_json = run_assess(&["--json", "--require", "1", "-"], TWO_CLUSTERS);
+    let as_json = run_assess(&["--format=json", "--require", "1", "-"], TWO_CLUSTERS);
     assert_eq!(
         (as_json.status, json(&as_json)["clusters"][1]["cluster"].clone()),
         (1, "Full".into())
@@ -74,7 +74,7 @@ fn requirement_applies_to_every_cluster() {
 fn selects_cluster_by_name() {
     let _wording = wording::snapshot!();
     let assess_cluster =
-        |name: &str, text: &str| run_assess(&["--json", "--cluster", name, "-"], text);
+        |name: &str, text: &str| run_assess(&["--format=json", "--cluster", name, "-"], text);
     let kiel = assess_cluster("Kiel/Prod", DATACENTERS);
     assert_eq!(kiel.status, 0, "{}", kiel.stderr);
     let report = json(&kiel);
@@ -112,7 +112,7 @@ fn reports_invalid_cluster_and_assesses_the_others() {
     assert!(output.stderr.contains("Elsewhere: error E1001: "), "{}", output.stderr);
     wording::check_line(&output.stderr, &["3", "Elsewhere"]);
     assert!(output.stdout.contains("\nFree       Safe "), "{}", output.stdout);
-    let reports = json(&run_assess(&["--json", "-"], &inventory));
+    let reports = json(&run_assess(&["--format=json", "-"], &inventory));
     assert!(reports["clusters"][0]["report"]["answers"].is_null());
 }
 
@@ -128,7 +128,7 @@ fn standalone_host_tolerates_no_failure() {
     assert_eq!(output.status, 1, "{}", output.stderr);
     assert!(output.stdout.contains("# Standalone host lab: 1 host, 1 VM\n"), "{}", output.stdout);
     wording::check_line(&output.stderr, &["3", "lab"]);
-    let reports = json(&run_assess(&["--json", "-"], text));
+    let reports = json(&run_assess(&["--format=json", "-"], text));
     assert_eq!(reports["clusters"][1]["kind"], "standAloneHost");
     assert_eq!(run_assess(&["--require", "1", "--cluster", "lab", "-"], text).status, 1);
 }

@@ -11,8 +11,8 @@ fn estimate(arguments: &[&str]) -> CliOutput {
 #[test]
 fn accepts_common_unit_spellings() {
     let estimate_with = |memory, link, max_duration| {
-        let values = ["--memory", memory, "--link", link, "--max-duration", max_duration];
-        json(&estimate(&[&values[..], &["--workload", "busy", "--json"]].concat()))
+        let values = ["--memory", memory, "--link-speed", link, "--max-duration", max_duration];
+        json(&estimate(&[&values[..], &["--workload", "busy", "--format=json"]].concat()))
     };
     let expected = estimate_with("64GiB", "25G", "90s");
     assert_eq!(expected["memoryMib"], 65_536);
@@ -41,8 +41,8 @@ fn zero_negative_and_ambiguous_values_are_rejected() {
         ("--memory", "0 GiB", "greater than zero"),
         ("--memory", "-4G", "greater than zero"),
         ("--memory", "64", "64GiB or 64MiB"),
-        ("--link", "1000", "1000 Mbit/s or 1000 Gbit/s"),
-        ("--link", "10GB", "Gbit/s or GB/s"),
+        ("--link-speed", "1000", "1000 Mbit/s or 1000 Gbit/s"),
+        ("--link-speed", "10GB", "Gbit/s or GB/s"),
         ("--links", "0", "greater than zero"),
         ("--dirty-rate", "100 mbps", "Mbit/s or MB/s"),
         ("--disk", "-1TB", "greater than zero"),
@@ -69,14 +69,14 @@ fn zero_negative_and_ambiguous_values_are_rejected() {
 #[test]
 fn the_text_starts_with_the_answer() {
     let _wording = wording::snapshot!();
-    let comparison = estimate(&["--memory", "64GiB", "--link", "10G"]);
+    let comparison = estimate(&["--memory", "64GiB", "--link-speed", "10G"]);
     assert_eq!(estimate(&["--memory", "64GiB", "--link-speed", "10"]).stdout, comparison.stdout);
     let first = comparison.stdout.lines().next().unwrap();
     assert!(first.contains("pauses the VM"));
     assert!(comparison.stdout.lines().count() <= 24 && !comparison.stdout.contains("Quick"));
     wording::check(&comparison.stdout, &["64 GiB", "Host failure"]);
     let arguments =
-        "--memory 32G --link 1G --workload busy --disk 500GB --max-duration 30min --details";
+        "--memory 32G --link-speed 1G --workload busy --disk 500GB --max-duration 30min --details";
     let with_limit = estimate(&arguments.split(' ').collect::<Vec<_>>());
     assert!(with_limit.stdout.lines().next().unwrap().contains("10 Gbit/s"));
     wording::check(&with_limit.stdout, &["500 GB"]);
@@ -85,7 +85,7 @@ fn the_text_starts_with_the_answer() {
 #[test]
 fn entering_the_suggested_measurement_gives_the_predicted_range() {
     let estimate_with = |extra_flags: &str| {
-        let line = format!("--memory 64G --link 25G --workload database-read --json {extra_flags}");
+        let line = format!("--memory 64G --link-speed 25G --workload database-read --format=json {extra_flags}");
         json(&estimate(&line.split_whitespace().collect::<Vec<_>>()))
     };
     let (before, after) = (estimate_with(""), estimate_with("--throughput 11Gbit/s"));
@@ -109,7 +109,7 @@ fn the_effect_follows_the_upper_end_of_the_pause() {
         let output = estimate(&[
             "--memory",
             "96G",
-            "--link",
+            "--link-speed",
             link,
             "--platform",
             "hyper-v-2022",
@@ -127,11 +127,11 @@ fn each_transport_has_its_own_time() {
         json(&estimate(&[
             "--memory",
             "64G",
-            "--link",
+            "--link-speed",
             "100G",
             "--platform",
             "hyper-v-2022",
-            "--json",
+            "--format=json",
             "--transport",
             transport,
         ]))["live"]["total"]["likelySeconds"]
@@ -152,7 +152,7 @@ fn a_capped_migration_converges_on_faster_links_too() {
             "ganeti",
             "--workload",
             "database-read",
-            "--json",
+            "--format=json",
         ]));
         assert!(
             result["linkSpeeds"]

@@ -30,7 +30,7 @@ fn every_name_selects_the_manager() {
     ] {
         let plan: Value = serde_json::from_str(&typed(4, &format!("--platform {name}"))).unwrap();
         assert_eq!([&plan["platformVersion"], &plan["policy"]["manager"]], [version, "kubevirt"]);
-        let estimate = result(&format!("estimate --memory 8GiB --json --platform {name}"), "");
+        let estimate = result(&format!("estimate --memory 8GiB --format=json --platform {name}"), "");
         assert_eq!([&estimate["platform"], &estimate["manager"]], ["kvm-pacemaker", "kubevirt"]);
     }
     let (vsphere, pacemaker) = (typed(4, "--platform vmware"), typed(4, "--platform kvm"));
@@ -44,16 +44,16 @@ fn every_name_selects_the_manager() {
     ] {
         let name = if option.ends_with("harvester") { "Harvester" } else { "KubeVirt" };
         let expected = json!({"key": "kvm-pacemaker", "name": name, "manager": "kubevirt"});
-        assert_eq!(result(&format!("assess - --json {option}"), input)["platform"], expected);
+        assert_eq!(result(&format!("assess - --format=json {option}"), input)["platform"], expected);
         for hosts in ["--host 256GiB,32", "--onto 3,256GiB,32", "--onto same"] {
-            let sized = &result(&format!("size - --json {hosts} {option}"), input)["results"][0];
+            let sized = &result(&format!("size - --format=json {hosts} {option}"), input)["results"][0];
             let plan = sized.get("plan").unwrap_or(&sized["plans"][0]);
             assert_eq!(sized["platform"], expected, "{hosts} {option}");
             assert_eq!(plan["policy"]["manager"], "kubevirt", "{hosts} {option}");
         }
     }
     let both =
-        result("size - --json --host 256GiB,32 --platform kvm --platform kubevirt", &released);
+        result("size - --format=json --host 256GiB,32 --platform kvm --platform kubevirt", &released);
     assert_eq!([0, 1].map(|index| &both["results"][index]["hosts"]), [2, 3]);
     for input in [&released, &pacemaker] {
         let table = cli("assess - --platforms", input).stdout;
@@ -116,13 +116,13 @@ fn sizing_keeps_the_control_plane_and_gives_the_status_of_an_assessment() {
     {
         let entry = nodes.map_or(String::new(), |n| format!("--set policy.controlPlaneNodes={n}"));
         let plan = typed(4, &format!("--platform kubevirt {entry}"));
-        let sized = &result("size - --json --host 256GiB,32 --tolerate 2", &plan)["results"][0];
+        let sized = &result("size - --format=json --host 256GiB,32 --tolerate 2", &plan)["results"][0];
         assert_eq!(sized["hosts"], hosts);
         assert_eq!(sized["plans"][0]["policy"]["controlPlaneNodes"], json!(nodes));
         assert_eq!(sized["summary"]["status"], status);
         let assessed = result("assess - --format overview", &sized["plans"][0].to_string());
         assert_eq!(assessed["now"]["status"], status);
-        let given = result("size - --json --onto 6,256GiB,32 --tolerate 2", &plan);
+        let given = result("size - --format=json --onto 6,256GiB,32 --tolerate 2", &plan);
         assert_eq!(given["results"][0]["plan"]["policy"]["controlPlaneNodes"], json!(nodes));
     }
 }
@@ -162,7 +162,7 @@ fn a_cluster_has_the_pod_limit_of_the_named_product() {
         assert_eq!(now(&dense, "--set policy.vmsPerHost=400")["status"], "safe", "{product}");
     }
     // 410 VMs need 7, 3 and 3 hosts, and one more may fail.
-    let line = "size --totals 410,820GiB,410 --host 2TiB,128 --json --platform kubevirt --platform harvester --platform openshift";
+    let line = "size --totals 410,820GiB,410 --host 2TiB,128 --format=json --platform kubevirt --platform harvester --platform openshift";
     let sized = result(line, "");
     assert_eq!([0, 1, 2].map(|index| &sized["results"][index]["hosts"]), [8, 4, 4]);
 }
@@ -182,7 +182,7 @@ fn every_command_takes_the_other_managers() {
             typed(2, &format!("--platform kvm --set policy.manager={manager}")),
         );
         assert_eq!(typed(2, &option), released);
-        let estimate = result(&format!("estimate --memory 8GiB --json {option}"), "");
+        let estimate = result(&format!("estimate --memory 8GiB --format=json {option}"), "");
         assert_eq!([&estimate["platform"], &estimate["manager"]], ["kvm-pacemaker", manager]);
         for (input, option) in [
             (&*released, ""),
@@ -191,11 +191,11 @@ fn every_command_takes_the_other_managers() {
             (&pacemaker, &option),
             (list, &option),
         ] {
-            let platform = &result(&format!("assess - --json {option}"), input)["platform"];
+            let platform = &result(&format!("assess - --format=json {option}"), input)["platform"];
             assert_eq!([&platform["key"], &platform["manager"]], ["kvm-pacemaker", manager]);
             for hosts in ["--host 256GiB,32", "--onto 3,256GiB,32", "--onto same"] {
                 let sized =
-                    &result(&format!("size - --json {hosts} {option}"), input)["results"][0];
+                    &result(&format!("size - --format=json {hosts} {option}"), input)["results"][0];
                 let plan = sized.get("plan").unwrap_or(&sized["plans"][0]);
                 assert_eq!(plan["policy"]["manager"], manager, "{hosts} {option}");
             }
@@ -242,7 +242,7 @@ fn a_larger_control_plane_is_a_free_fix() {
 fn a_vm_that_does_not_converge_gets_only_kubevirts_remedies() {
     for (platform, has_libvirt) in [("kvm", true), ("kubevirt", false)] {
         let line = format!(
-            "estimate --memory 64GiB --workload busy --link 1 --details --platform {platform}"
+            "estimate --memory 64GiB --workload busy --link-speed 1 --details --platform {platform}"
         );
         let text = cli(&line, "").stdout;
         for remedy in ["Raise the downtime limit", "Compress memory", "Suspend and resume"] {

@@ -62,7 +62,7 @@ fn check(seed: u64) -> &'static str {
     let context = format!("seed {seed}: {}", text.stdout);
 
     let [junit, metrics, overview] = ["junit", "prometheus", "overview"].map(assess);
-    let report = run_assess(&["-", "--require", "1", "--json"], &input);
+    let report = run_assess(&["-", "--require", "1", "--format=json"], &input);
     for output in [&text, &junit, &metrics, &overview, &report] {
         assert_eq!(output.status, i32::from(!passes), "{context}");
     }
@@ -133,7 +133,7 @@ fn a_window_fits_only_if_the_drains_leave_enough_cpu() {
         );
         let options = Vec::from_iter(options.split(' '));
         assert_eq!(run_assess(&options, "").stdout.contains("Do not patch"), !fits);
-        let report = json(&run_assess(&[&options[..], &["--json"]].concat(), ""));
+        let report = json(&run_assess(&[&options[..], &["--format=json"]].concat(), ""));
         let window = &report["answers"]["patchNight"]["window"];
         let fields = ["fits", "fitsRange", "timeFits", "timeFitsRange"].map(|field| &window[field]);
         assert_eq!(fields.map(|field| field.as_bool().unwrap()), [fits, fits, true, true]);

@@ -55,9 +55,9 @@ use test_support::wording;
 
 #[test]
 fn plan_file_and_link_give_the_same_report() {
-    let by_document = run_assess(&["--json", "-"], &document::encode(&plan()));
+    let by_document = run_assess(&["--format=json", "-"], &document::encode(&plan()));
     assert_eq!(by_document.status, 0, "{}", by_document.stderr);
-    let by_link = run_assess(&["--json", "-"], &link::encode(&plan()));
+    let by_link = run_assess(&["--format=json", "-"], &link::encode(&plan()));
     assert_eq!(by_document, by_link);
     let report = json(&by_document);
     let capacity = &report["answers"]["failoverCapacity"];
@@ -72,7 +72,7 @@ fn imports_ganeti_text_format() {
         node1|4096|0|3072|200|200|4|N|uuid-1|4\nnode2|4096|0|4096|200|200|4|N|uuid-1|4\n\n\
         vm1|1024|0|1|running|Y|node1||ext||1\n\n\n\
         |128,1,1024,1,1,1|128,1,1024,1,1,1;32768,8,1048576,16,8,12|plain,drbd,ext|4.0|32.0\n";
-    let output = run_assess(&["--json", "-"], ganeti);
+    let output = run_assess(&["--format=json", "-"], ganeti);
     assert_eq!(output.status, 0, "{}", output.stderr);
     let report = json(&output);
     assert_eq!(report["platform"]["key"], "ganeti");
@@ -114,12 +114,12 @@ fn rules_flag_lists_vendor_rules() {
     let document = document::encode(&plan());
     let text = run_assess(&["--rules", "--details", "-"], &document).stdout;
     wording::check(&text, &["SCVMM", "h1", "h2", "h3"]);
-    let report = json(&run_assess(&["--json", "--rules", "-"], &document));
+    let report = json(&run_assess(&["--format=json", "--rules", "-"], &document));
     let rules = &report["answers"]["rules"]["rules"];
     assert_eq!(rules[0]["key"], "scvmm");
     // The SCVMM rule accounts for the restart order in which the largest VM starts last.
     assert_eq!(rules[0]["judgement"], "right");
-    let default_report = json(&run_assess(&["--json", "-"], &document));
+    let default_report = json(&run_assess(&["--format=json", "-"], &document));
     assert!(default_report["answers"]["rules"].is_null());
 }
 
@@ -137,32 +137,27 @@ fn schedule_outage_and_year_flags_add_their_sections() {
     let document = document::encode(&plan());
     let text = run_assess(&["--schedule", "--outage", "--year", "-"], &document).stdout;
     wording::record(&text);
-    let report = json(&run_assess(&["--json", "--schedule", "--outage", "--year", "-"], &document));
+    let report = json(&run_assess(&["--format=json", "--schedule", "--outage", "--year", "-"], &document));
     let answers = &report["answers"];
     assert_eq!(answers["patchNight"]["hosts"][0]["host"], "h1");
     assert_eq!(answers["outages"]["worstHost"], "h1");
     assert_eq!(answers["year"]["methods"][0]["method"], "alone");
-    let default_report = json(&run_assess(&["--json", "-"], &document));
+    let default_report = json(&run_assess(&["--format=json", "-"], &document));
     assert!(default_report["answers"]["patchNight"].is_null());
 }
 
-#[test]
-fn failures_flag_limits_text_to_one_level() {
-    let _wording = wording::snapshot!();
-    let output = run_assess(&["--failures", "2", "--details", "-"], &document::encode(&plan()));
-    wording::check(&output.stdout, &["k = 2"]);
-    assert!(!output.stdout.contains("k = 0"), "{}", output.stdout);
+/// The result of a report for this number of failures.
+fn level(report: &serde_json::Value, failures: u32) -> &serde_json::Value {
+    let levels = report["answers"]["failoverCapacity"]["levels"].as_array().unwrap();
+    levels.iter().find(|level| level["failures"] == failures).unwrap()
 }
 
 #[test]
-fn failures_flag_limits_json_to_one_level() {
-    let output = run_assess(&["--json", "--failures", "2", "-"], &document::encode(&plan()));
+fn tolerate_flag_sets_the_target() {
+    let output = run_assess(&["--format=json", "--tolerate", "2", "-"], &document::encode(&plan()));
     assert_eq!(output.status, 0, "{}", output.stderr);
     let report = json(&output);
-    let levels = &report["answers"]["failoverCapacity"]["levels"];
-    assert_eq!(levels.as_array().unwrap().len(), 1);
-    assert_eq!(levels[0]["failures"], 2);
-    assert_eq!(levels[0]["verdict"], "fails");
+    assert_eq!(level(&report, 2)["verdict"], "fails");
     assert_eq!(report["answers"]["placement"]["failures"], 2);
     assert_eq!(report["answers"]["placement"]["verdict"], "impossible");
 }
@@ -172,11 +167,10 @@ fn failures_flag_limits_json_to_one_level() {
 fn more_failures_than_hosts_are_not_survived() {
     for failures in ["3", "4", "4294967295"] {
         let text = document::encode(&plan());
-        let output = run_assess(&["--json", "--failures", failures, "-"], &text);
+        let output = run_assess(&["--format=json", "--tolerate", failures, "-"], &text);
         assert!(output.stderr.contains("E1016: "), "{}", output.stderr);
         let report = json(&output);
-        let level = &report["answers"]["failoverCapacity"]["levels"][0];
-        assert_eq!((&level["failures"], &level["verdict"]), (&3.into(), &"fails".into()));
+        assert_eq!(level(&report, 3)["verdict"], "fails");
         assert_eq!(report["answers"]["placement"]["verdict"], "impossible");
     }
 }
@@ -184,9 +178,9 @@ fn more_failures_than_hosts_are_not_survived() {
 #[test]
 fn restarts_flag_lists_restart_plans() {
     let text = document::encode(&plan());
-    let default_report = json(&run_assess(&["--json", "-"], &text));
+    let default_report = json(&run_assess(&["--format=json", "-"], &text));
     assert!(default_report["answers"]["failoverCapacity"]["restartPlans"].is_null());
-    let plans = &json(&run_assess(&["--json", "--restarts", "-"], &text))["answers"]["failoverCapacity"]
+    let plans = &json(&run_assess(&["--format=json", "--restarts", "-"], &text))["answers"]["failoverCapacity"]
         ["restartPlans"];
     // The VMs of h1 need 9 GiB. The 5 GiB free on h2 take b and c (3 + 2 GiB), and the 4 GiB on h3
     // take a.
@@ -223,9 +217,9 @@ fn moves_flag_lists_moves() {
     // Overload h1, which has 9 GiB, with VMs of 4 + 3 + 2 + 4 GiB.
     plan.vms[3].current_hosts = vec!["h1".to_owned()];
     let text = document::encode(&plan);
-    let default_report = json(&run_assess(&["--json", "-"], &text));
+    let default_report = json(&run_assess(&["--format=json", "-"], &text));
     assert!(default_report["answers"]["moves"].is_null());
-    let moves = &json(&run_assess(&["--json", "--moves", "-"], &text))["answers"]["moves"];
+    let moves = &json(&run_assess(&["--format=json", "--moves", "-"], &text))["answers"]["moves"];
     assert_eq!((&moves["verdict"], &moves["movesAtLeast"]), (&"found".into(), &1.into()));
     assert_eq!(moves["steps"][0]["from"], "h1");
     let output = run_assess(&["--moves", "-"], &text);
@@ -239,7 +233,7 @@ fn moves_flag_lists_moves() {
 fn a_plan_with_errors_is_reported_as_json_too() {
     let mut plan = plan();
     plan.hosts.clear();
-    let output = run_assess(&["--json", "-"], &document::encode(&plan));
+    let output = run_assess(&["--format=json", "-"], &document::encode(&plan));
     assert_eq!(output.status, 2);
     assert!(output.stderr.contains("E1001: "), "{}", output.stderr);
     let report = json(&output);
@@ -272,9 +266,8 @@ fn respects_search_budget_of_the_plan() {
         )
     };
     let tested_sets = |budget: &str| {
-        let output = run_assess(&["--json", "--failures", "4", "-"], &plan(budget));
-        let level = &json(&output)["answers"]["failoverCapacity"]["levels"][0];
-        level["tested"].as_u64().unwrap()
+        let output = run_assess(&["--format=json", "--tolerate", "4", "-"], &plan(budget));
+        level(&json(&output), 4)["tested"].as_u64().unwrap()
     };
     let (short_sets, default_sets) = (tested_sets("short"), tested_sets("usual"));
     assert!(short_sets < default_sets, "{short_sets} of {default_sets} sets");

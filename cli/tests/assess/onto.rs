@@ -50,7 +50,7 @@ fn vms_that_do_not_fit_are_a_result_with_a_purchase() {
     );
     let fragment = output.stdout.lines().find(|line| line.starts_with('#')).unwrap();
     assert_eq!(link::decode(fragment), document::decode(&std::fs::read_to_string(&path).unwrap()));
-    let required = size(&files, options, &["--require", "1", "--json"]);
+    let required = size(&files, options, &["--require", "1", "--format=json"]);
     assert_eq!(required.status, 1);
     let assessed = json(&run_assess(&[&path, "--format", "overview"], ""));
     assert_eq!(json(&required)["results"][0]["overview"], assessed);
@@ -76,11 +76,11 @@ fn typed_hosts_are_compared_side_by_side() {
         ],
     );
 
-    let required = size(&files, options, &["--require", "1", "--json"]);
+    let required = size(&files, options, &["--require", "1", "--format=json"]);
     assert_eq!(required.status, 1);
     assert_has(&required.stderr, &["Option 2"]);
     for (position, hosts) in ["2,512GiB,32", "2,256GiB,32"].into_iter().enumerate() {
-        let single = size(&files, "--cluster A --require 1 --json --onto", &[hosts]);
+        let single = size(&files, "--cluster A --require 1 --format=json --onto", &[hosts]);
         assert_eq!(
             (single.status as usize, &json(&single)),
             (position, &json(&required)[position])
@@ -99,7 +99,7 @@ fn the_clock_of_a_quote_does_not_speed_up_the_present_hosts() {
     let loaded = "--cluster A --set policy.cpuLoadMhz=90000 --onto same";
     let quote = size(&files, &format!("{loaded} --onto 3,512GiB,16 --clock 4GHz"), &[]);
     assert_has(&quote.stdout, &["113% of 80", "71% of 128"]);
-    let reports = |more: &str| json(&size(&files, &format!("{loaded} --json{more}"), &[]));
+    let reports = |more: &str| json(&size(&files, &format!("{loaded} --format=json{more}"), &[]));
     assert_eq!(reports(" --onto 3,512GiB,16 --clock 4GHz")[0], reports(""));
     assert_ne!(reports(" --clock 4GHz"), reports(""));
     assert_eq!(
@@ -171,7 +171,7 @@ fn vsan_becomes_storage_of_unknown_capacity() {
         ("--drives=2,1TB", "not-safe"),
         ("--storage=external", "safe"),
     ] {
-        let output = size(&files, "--onto same --platform proxmox-ve --json", &[option]);
+        let output = size(&files, "--onto same --platform proxmox-ve --format=json", &[option]);
         let result = &json(&output)["results"][0];
         assert_eq!(result["overview"]["now"]["status"], status, "{option}");
         assert_eq!(result["rawGigabytesPerHost"].is_number(), option != "--storage=external");

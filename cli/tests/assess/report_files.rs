@@ -54,7 +54,7 @@ fn a_report_has_the_printed_bytes_and_replaces_its_earlier_version() {
         ("what-if plan.json --drain h2", "--remove-vm a"),
         ("what-if plan.json --drain h2 --format json", "--remove-vm a"),
         ("size plan.json --host 64GiB,16 --format json", "--tolerate 2"),
-        ("estimate --memory 8GiB --format json", "--link 25G"),
+        ("estimate --memory 8GiB --format json", "--link-speed 25G"),
         ("compare plan.json plan.json", "--details"),
         ("link plan.json", "--hide-names --force"),
         ("export placement plan.json", "--tolerate 0"),

@@ -66,11 +66,11 @@ fn requirement_sets_exit_status() {
 #[test]
 fn requirement_combines_with_json_and_failures_flags() {
     let text = document::encode(&plan());
-    let output = run_assess(&["--json", "--require", "2", "-"], &text);
+    let output = run_assess(&["--format=json", "--require", "2", "-"], &text);
     assert_eq!(output.status, 1);
     assert_eq!(json(&output)["answers"]["failoverCapacity"]["tolerated"], 0);
     let output =
-        run_assess(&["--failures", "2", "--require", "1", "--accept", "restart", "-"], &text);
+        run_assess(&["--tolerate", "2", "--require", "1", "--accept", "restart", "-"], &text);
     assert_eq!(output.status, 0, "{}", output.stderr);
 }
 
@@ -80,7 +80,7 @@ fn the_highest_requirement_met_agrees_with_the_exit_status() {
     for seed in 0..12 {
         let plan = test_support::clusters::varied_plan(seed);
         let text = headroom_document::document::encode(&plan);
-        let report = crate::support::json(&run_assess(&["--json", "-"], &text));
+        let report = crate::support::json(&run_assess(&["--format=json", "-"], &text));
         let summary = &report["answers"]["summary"];
         let highest = summary["highestRequirementMet"].as_i64().unwrap_or(-1);
         passing += usize::from(highest > 0);
@@ -99,7 +99,7 @@ fn the_highest_requirement_of_a_typed_cluster_agrees_with_the_exit_status() {
         let run = |options: &str| {
             run_assess(&Vec::from_iter(format!("{cluster} {platform} {options}").split(' ')), "")
         };
-        let report = crate::support::json(&run("--json"));
+        let report = crate::support::json(&run("--format=json"));
         let highest = report["answers"]["summary"]["highestRequirementMet"].as_u64().unwrap();
         let statuses = [highest, highest + 1].map(|k| run(&format!("--require {k}")).status);
         assert_eq!(statuses, [0, 1], "{platform}: {highest}");

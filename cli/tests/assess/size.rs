@@ -17,7 +17,7 @@ fn size(arguments: &str) -> crate::support::CliOutput {
 #[test]
 fn clusters_are_merged_unless_some_are_chosen() {
     let report = json(&size(
-        "--json|--host|512 GB,32|--host|1T,64|--platform|vsphere-8|--platform|azure-local",
+        "--format=json|--host|512 GB,32|--host|1T,64|--platform|vsphere-8|--platform|azure-local",
     ));
     assert_eq!((&report["vms"], &report["memoryMib"]), (&50.into(), &(1280 * 1024).into()));
     // Two host models on each of two platforms.
@@ -28,8 +28,8 @@ fn clusters_are_merged_unless_some_are_chosen() {
         (&4.into(), &"memory".into())
     );
     assert_eq!(report["results"][0]["licensedCores"], 128);
-    assert_eq!(json(&size("--json|--host|512G,32|--cluster|B"))["vms"], 10);
-    assert_eq!(json(&size("--json|--host|512G,32|--cluster|B|--cluster|A"))["vms"], 50);
+    assert_eq!(json(&size("--format=json|--host|512G,32|--cluster|B"))["vms"], 10);
+    assert_eq!(json(&size("--format=json|--host|512G,32|--cluster|B|--cluster|A"))["vms"], 50);
 }
 
 #[test]
@@ -45,7 +45,7 @@ fn the_result_opens_as_a_link_or_a_file_and_passes_every_check() {
 
 #[test]
 fn totals_need_no_file_and_options_are_ranked_by_cost() {
-    let arguments = "--json --totals 60,480GiB,120,54TB --platform proxmox-ve-9.2 --core-price 10 --license-years 3 \
+    let arguments = "--format=json --totals 60,480GiB,120,54TB --platform proxmox-ve-9.2 --core-price 10 --license-years 3 \
         --host 512GiB,32 --drives 6,3.84TB --host-price 20000 --host 512GiB,32 --drives 6,7.68TB --host-price 26000";
     let report = json(&run("size", &arguments.split(' ').collect::<Vec<_>>(), ""));
     // Each host costs its price plus 32 cores × 10 × 3 years = 960 for licenses. The model with
@@ -60,7 +60,7 @@ fn totals_need_no_file_and_options_are_ranked_by_cost() {
 
 #[test]
 fn the_javascript_options_mean_the_same_as_the_flags() {
-    let flags = "--json --totals 60,480GiB,120,54TB --cpu-load 90GHz --exclude vm1? --platform proxmox-ve-8 \
+    let flags = "--format=json --totals 60,480GiB,120,54TB --cpu-load 90GHz --exclude vm1? --platform proxmox-ve-8 \
         --host 512GiB,32 --clock 3GHz --drives 6,3.84TB --host-price 9 --storage ceph --protection four-copies \
         --disk-space provisioned --data-reduction 1.5 --memory-target 81 --cpu-target 72 --storage-target 63 \
         --host-reserve 64GiB --vcpus-per-core 2.5 --reserved-cores 3 --min-hosts 6 --core-price proxmox-ve=7 \

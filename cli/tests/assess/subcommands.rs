@@ -111,8 +111,8 @@ fn links_and_files_are_written() {
     let text = document::encode(&plan());
     let stdout = run("link", &["-"], &text).stdout;
     assert_eq!(link::decode(&stdout), Ok(plan()));
-    let from_link = run_assess(&["--json", stdout.trim()], "");
-    assert_eq!(from_link.stdout, run_assess(&["--json", "-"], &text).stdout);
+    let from_link = run_assess(&["--format=json", stdout.trim()], "");
+    assert_eq!(from_link.stdout, run_assess(&["--format=json", "-"], &text).stdout);
     let placement = run("export", &["placement", "-"], &text).stdout;
     assert!(placement.contains("VM,Host now,Host planned"), "{placement}");
     assert_eq!(run("export", &["placement", "-"], TWO_CLUSTERS).status, 2);

@@ -211,7 +211,7 @@ const FRAGMENTED: &str = "Host,Memory (GiB),Cores,Cluster\n\
 fn a_command_repeats_the_file_the_cluster_and_the_options() {
     let mut shell = Shell::new("fleet");
     shell.write("-fleet.csv", FRAGMENTED);
-    let options = "--platform xcp-ng --failures 1 --set 'hosts[].reserveMib=8GiB' --link-speed 25";
+    let options = "--platform xcp-ng --tolerate 1 --set 'hosts[].reserveMib=8GiB' --link-speed 25";
     shell.follow(&format!("headroom assess --advice ./-fleet.csv {options}"));
     let expected = "headroom export moves --fix 1 ./-fleet.csv --cluster \"A 1\" --link-speed 25 \
                     --platform xcp-ng --tolerate 1 --set \"hosts[].reserveMib=8GiB\"";

@@ -29,7 +29,7 @@ impl Headroom {
     /// Assesses an inventory, and saves the report next to it.
     pub fn assess(&self, inventory: &Path) -> TaskResult<Report> {
         let mut command = Command::new(&self.0);
-        command.args(["assess", "--json", "--advice", "--restarts", "--outage"]);
+        command.args(["assess", "--format=json", "--advice", "--restarts", "--outage"]);
         let json = capture_output(command.arg(inventory), "`headroom assess`")?;
         let path = inventory.with_extension("json");
         std::fs::write(&path, &json).map_err(Failure::for_path(&path))?;
@@ -42,7 +42,7 @@ impl Headroom {
     /// The JSON result of a what-if in which a host leaves.
     pub fn what_if(&self, option: &str, host: &str, inventory: &Path) -> TaskResult<Value> {
         let json = capture_output(
-            Command::new(&self.0).args(["what-if", "--json", option, host]).arg(inventory),
+            Command::new(&self.0).args(["what-if", "--format=json", option, host]).arg(inventory),
             "`headroom what-if`",
         )?;
         serde_json::from_str(&json)
