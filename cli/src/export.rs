@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use headroom_analysis::advice::fixes::Action;
 use headroom_analysis::analysis::Analysis;
 use headroom_document::document;
-use headroom_output::export::{Exported, explain_missing, for_fix, from_analysis, kinds};
+use headroom_output::export::{Exported, KINDS, explain_missing, for_fix, from_analysis};
 use headroom_text::report::advice::FixText;
 
 use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
@@ -63,7 +63,7 @@ pub struct Arguments {
     #[command(flatten)]
     input: InputArguments,
     /// The kind of file, from the list below
-    #[arg(hide_possible_values = true, value_parser = clap::builder::PossibleValuesParser::new(kinds().iter().map(|(kind, _)| *kind)))]
+    #[arg(hide_possible_values = true, value_parser = clap::builder::PossibleValuesParser::new(KINDS.iter().map(|(kind, _)| *kind)))]
     kind: String,
     /// Plan files, links or inventories; “-” reads standard input
     #[arg(required_unless_present_any = ["hosts", "vms"], value_name = "FILE")]

@@ -73,8 +73,7 @@ pub fn failover_capacity(
     values::object(&report::CheckedFailoverCapacity::new(&plan, &options))
 }
 
-/// Returns only the `migration` section, with the downtime of each VM. Its `hosts` field is kept for
-/// compatibility; `assess` with the `schedule` option reports drain times in `patchNight`.
+/// Returns only the `migration` section, with the downtime of each VM.
 ///
 /// # Errors
 ///
@@ -264,7 +263,7 @@ pub fn export_file(
     #[wasm_bindgen(unchecked_param_type = "ExportKind")] kind: &JsValue,
 ) -> Result<JsValue, JsValue> {
     let (plan, kind) = (values::plan(plan)?, values::text(kind)?);
-    if !export::kinds().iter().any(|(key, _)| *key == kind) {
+    if !export::KINDS.iter().any(|(key, _)| *key == kind) {
         return Err(values::unknown_kind(&kind));
     }
     match export::from_analysis(&crate::analyze(&plan), &kind) {

@@ -17,7 +17,7 @@ use wasm_bindgen::prelude::*;
 use headroom_import::{Content, File};
 use headroom_model::base::code;
 use headroom_output::estimate::request_from_json;
-use headroom_output::export::kinds;
+use headroom_output::export::KINDS;
 use headroom_output::report::Options;
 
 /// Decodes a plan from an object.
@@ -153,7 +153,7 @@ fn bytes(value: &JsValue) -> Result<Vec<u8>, JsValue> {
 
 /// The error for an unknown export kind.
 pub fn unknown_kind(kind: &str) -> JsValue {
-    let keys: Vec<&str> = kinds().iter().map(|(kind, _)| *kind).collect();
+    let keys: Vec<&str> = KINDS.iter().map(|(kind, _)| *kind).collect();
     conversion_error(
         &format!("The export kind “{}” is unknown.", excerpt(kind)),
         &format!("Use one of: {}.", keys.join(", ")),

@@ -27,7 +27,7 @@ use headroom_model::model::{
     WitnessPlace,
 };
 use headroom_model::settings::Effort;
-use headroom_output::export::{exported, kinds};
+use headroom_output::export::{KINDS, exported};
 use headroom_output::report::{FailoverCapacity, Options};
 use headroom_output::text;
 use headroom_solver::cluster::HostIndex;
@@ -164,7 +164,7 @@ fn all_outputs_agree_on_tolerated_failures() {
     let fully_checked =
         scenarios().into_iter().chain(edge_case_plans(40)).chain(quorum_or_storage_failures());
     let in_all_files = test_support::oracle::quarter(fully_checked)
-        .flat_map(|(name, plan)| inconsistencies(&name, &plan, kinds()));
+        .flat_map(|(name, plan)| inconsistencies(&name, &plan, &KINDS));
     let report_only = test_support::oracle::quarter(edge_case_plans(300).skip(40));
     let in_reports =
         report_only.flat_map(|(name, plan)| inconsistencies(&name, &plan, &[("report", "")]));

@@ -10,24 +10,7 @@ use crate::failure::{Failure, TaskResult};
 const REPORT: &str = include_str!("../../docs/schema/report-v1.schema.json");
 const MODULE: &str = include_str!("../../docs/schema/module-v1.schema.json");
 
-/// Type names of earlier releases, each with its current name.
-const RENAMED: [(&str, &str); 13] = [
-    ("Answers", "Sections"),
-    ("FrontierPoint", "Point"),
-    ("LiveMigration", "Live"),
-    ("MigrationHelp", "Help"),
-    ("MigrationMethod", "Method"),
-    ("MoveStep", "Step"),
-    ("NetworkInForce", "ReportNetwork"),
-    ("OperationsInForce", "ReportOperations"),
-    ("PolicyInForce", "ReportPolicy"),
-    ("QuickMigration", "Quick"),
-    ("RuleFigures", "FigureTable"),
-    ("StorageInForce", "ReportStorage"),
-    ("VmBands", "Bands"),
-];
-
-/// Released types that no schema defines, derived from those that the schemas do define.
+/// Types that no schema defines, derived from those that the schemas do define.
 const DERIVED: &str = r#"
 /** A number; `null` if it is too large to be exact. */
 export type Quantity = number | null;
@@ -60,7 +43,7 @@ pub fn plan_versions() -> impl Iterator<Item = u32> {
     (1..).take_while(|version| plan_schema(*version).is_file())
 }
 
-/// Declarations of everything that the published schemas define, and of the types of earlier releases.
+/// Declarations of everything that the published schemas define.
 pub fn declarations() -> TaskResult<String> {
     let newest = plan_schema(plan_versions().last().unwrap_or(1));
     let plan = std::fs::read_to_string(&newest).map_err(Failure::for_path(&newest))?;
@@ -76,9 +59,6 @@ pub fn declarations() -> TaskResult<String> {
         for (name, definition) in members(&schema["$defs"]) {
             text += &declaration(&names[&definition_uri(schema, name)], definition, &names);
         }
-    }
-    for (old, new) in RENAMED {
-        text += &format!("\n/** @deprecated Use `{new}`. */\nexport type {old} = {new};\n");
     }
     Ok(text + DERIVED)
 }
@@ -231,14 +211,5 @@ mod tests {
         names.sort_unstable();
         names.dedup();
         assert_eq!(names.len(), count);
-    }
-
-    #[test]
-    fn each_former_name_refers_to_an_existing_type() {
-        let text = declarations().unwrap();
-        for (_, new) in RENAMED {
-            let is_declared = |kind| text.contains(&format!("export {kind} {new} "));
-            assert!(is_declared("interface") || is_declared("type"), "{new}");
-        }
     }
 }

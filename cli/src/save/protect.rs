@@ -57,7 +57,7 @@ pub(super) fn check(path: &Path, content: &Content, inputs: &[PathBuf]) -> Resul
 }
 
 fn loss(bytes: Vec<u8>, content: &Content, is_input: bool) -> Option<Loss> {
-    if !is_input && signature(content).is_some_and(|start| bytes.starts_with(start.as_bytes())) {
+    if !is_input && is_version_of(&bytes, content) {
         return None;
     }
     match (classify(bytes), content) {
@@ -73,25 +73,39 @@ fn loss(bytes: Vec<u8>, content: &Content, is_input: bool) -> Option<Loss> {
     }
 }
 
+/// Whether `bytes` are the same kind of output as `content`, from another run.
+fn is_version_of(bytes: &[u8], content: &Content) -> bool {
+    const CSV_COLUMNS: usize = 3;
+    match content {
+        // The other columns of a CSV file depend on the options and on the release.
+        Content::Report(_) | Content::Export(_) if content.text().starts_with('\u{feff}') => {
+            let header = bytes.split(|byte| b"\r\n".contains(byte)).next().unwrap_or_default();
+            let has =
+                |name: &str| header.split(|byte| *byte == b',').any(|old| old == name.as_bytes());
+            let columns = content.text().lines().take(1).flat_map(|line| line.split(','));
+            let count =
+                if matches!(content, Content::Report(_)) { CSV_COLUMNS } else { usize::MAX };
+            columns.take(count).all(has)
+        }
+        _ => signature(content).is_some_and(|start| bytes.starts_with(start.as_bytes())),
+    }
+}
+
 /// The start of a file, if every file that has the same start is a version of it.
 fn signature(content: &Content) -> Option<&str> {
-    const CSV_COLUMNS: usize = 3;
     const MARKDOWN_TITLE: &str = "# Headroom: ";
     let text = content.text();
-    let through = |separator: char, count: usize| {
-        text.match_indices(separator).nth(count - 1).map(|(end, _)| &text[..=end])
-    };
+    let lines =
+        |count: usize| text.match_indices('\n').nth(count - 1).map(|(end, _)| &text[..=end]);
     match content {
         Content::Plans(_) => None,
         Content::Script(_) | Content::Export(_) => text.lines().next(),
         // The first line of JSON or XML is also that of plans and inventories.
         Content::Report(_) if text.starts_with(['{', '[', '<']) => {
-            through('\n', 2).filter(|start| start.contains("\"format\""))
+            lines(2).filter(|start| start.contains("\"format\""))
         }
         Content::Report(_) if text.starts_with(MARKDOWN_TITLE) => Some(MARKDOWN_TITLE),
-        // The later columns of a CSV file depend on the options.
-        Content::Report(_) if text.starts_with('\u{feff}') => through(',', CSV_COLUMNS),
-        Content::Report(_) => through('\n', 1).filter(|line| *line != "\n"),
+        Content::Report(_) => lines(1).filter(|line| *line != "\n"),
     }
 }
 

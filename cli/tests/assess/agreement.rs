@@ -309,8 +309,11 @@ fn a_sizing_and_a_what_if_count_consumed_memory_on_request() {
         assert_eq!([status("configured"), status("consumed")], [1, 0], "{command}");
     }
     let hosts = |basis| {
-        let result =
-            json(&run("size", &["--host", "96GiB,16", "--format=json", "--memory", basis, "-"], &plan));
+        let result = json(&run(
+            "size",
+            &["--host", "96GiB,16", "--format=json", "--memory", basis, "-"],
+            &plan,
+        ));
         result["results"][0]["hosts"].as_u64().unwrap()
     };
     assert!(hosts("consumed") < hosts("configured"));

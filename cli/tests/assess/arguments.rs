@@ -87,7 +87,7 @@ fn the_tables_in_the_help_can_be_assessed() {
 #[test]
 fn the_help_explains_every_export() {
     let help = run("export", &["--help"], "").stdout;
-    for (kind, _) in headroom_output::export::kinds() {
+    for (kind, _) in headroom_output::export::KINDS {
         assert!(help.contains(&format!("\n  {kind}  ")), "{kind}");
     }
 }

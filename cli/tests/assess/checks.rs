@@ -143,7 +143,10 @@ fn a_short_link_warns_if_it_changes_the_verdict() {
     assert!(share(&crowded, "--short").stderr.contains("--hide-names"));
     assert_eq!(share(&healthy_plan(), "--short").stderr, "");
     let shared = link::decode(&share(&crowded, "--hide-names").stdout).unwrap();
-    assert_eq!(json(&assess(&shared, &["--format=json"]))["answers"]["summary"]["status"], "not-safe");
+    assert_eq!(
+        json(&assess(&shared, &["--format=json"]))["answers"]["summary"]["status"],
+        "not-safe"
+    );
 }
 
 fn assert_published(name: &str, schema: &serde_json::Value) {

@@ -85,7 +85,9 @@ fn the_text_starts_with_the_answer() {
 #[test]
 fn entering_the_suggested_measurement_gives_the_predicted_range() {
     let estimate_with = |extra_flags: &str| {
-        let line = format!("--memory 64G --link-speed 25G --workload database-read --format=json {extra_flags}");
+        let line = format!(
+            "--memory 64G --link-speed 25G --workload database-read --format=json {extra_flags}"
+        );
         json(&estimate(&line.split_whitespace().collect::<Vec<_>>()))
     };
     let (before, after) = (estimate_with(""), estimate_with("--throughput 11Gbit/s"));

@@ -30,7 +30,8 @@ fn every_name_selects_the_manager() {
     ] {
         let plan: Value = serde_json::from_str(&typed(4, &format!("--platform {name}"))).unwrap();
         assert_eq!([&plan["platformVersion"], &plan["policy"]["manager"]], [version, "kubevirt"]);
-        let estimate = result(&format!("estimate --memory 8GiB --format=json --platform {name}"), "");
+        let estimate =
+            result(&format!("estimate --memory 8GiB --format=json --platform {name}"), "");
         assert_eq!([&estimate["platform"], &estimate["manager"]], ["kvm-pacemaker", "kubevirt"]);
     }
     let (vsphere, pacemaker) = (typed(4, "--platform vmware"), typed(4, "--platform kvm"));
@@ -44,16 +45,22 @@ fn every_name_selects_the_manager() {
     ] {
         let name = if option.ends_with("harvester") { "Harvester" } else { "KubeVirt" };
         let expected = json!({"key": "kvm-pacemaker", "name": name, "manager": "kubevirt"});
-        assert_eq!(result(&format!("assess - --format=json {option}"), input)["platform"], expected);
+        assert_eq!(
+            result(&format!("assess - --format=json {option}"), input)["platform"],
+            expected
+        );
         for hosts in ["--host 256GiB,32", "--onto 3,256GiB,32", "--onto same"] {
-            let sized = &result(&format!("size - --format=json {hosts} {option}"), input)["results"][0];
+            let sized =
+                &result(&format!("size - --format=json {hosts} {option}"), input)["results"][0];
             let plan = sized.get("plan").unwrap_or(&sized["plans"][0]);
             assert_eq!(sized["platform"], expected, "{hosts} {option}");
             assert_eq!(plan["policy"]["manager"], "kubevirt", "{hosts} {option}");
         }
     }
-    let both =
-        result("size - --format=json --host 256GiB,32 --platform kvm --platform kubevirt", &released);
+    let both = result(
+        "size - --format=json --host 256GiB,32 --platform kvm --platform kubevirt",
+        &released,
+    );
     assert_eq!([0, 1].map(|index| &both["results"][index]["hosts"]), [2, 3]);
     for input in [&released, &pacemaker] {
         let table = cli("assess - --platforms", input).stdout;
@@ -116,7 +123,8 @@ fn sizing_keeps_the_control_plane_and_gives_the_status_of_an_assessment() {
     {
         let entry = nodes.map_or(String::new(), |n| format!("--set policy.controlPlaneNodes={n}"));
         let plan = typed(4, &format!("--platform kubevirt {entry}"));
-        let sized = &result("size - --format=json --host 256GiB,32 --tolerate 2", &plan)["results"][0];
+        let sized =
+            &result("size - --format=json --host 256GiB,32 --tolerate 2", &plan)["results"][0];
         assert_eq!(sized["hosts"], hosts);
         assert_eq!(sized["plans"][0]["policy"]["controlPlaneNodes"], json!(nodes));
         assert_eq!(sized["summary"]["status"], status);

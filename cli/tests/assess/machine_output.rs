@@ -82,7 +82,6 @@ fn check(seed: u64) -> &'static str {
         (&report["answers"]["summary"], &report["answers"]["failoverCapacity"]);
     assert_eq!(cells["Status"], status, "{context}");
     assert_eq!([&summary["status"], &overview["now"]["status"]], [status; 2], "{context}");
-    assert_eq!(["Safe", "Tight"].contains(&cells["Verdict"]), passes, "{context}");
 
     let counts = [
         metric("headroom_failures_survived{"),

@@ -137,7 +137,8 @@ fn schedule_outage_and_year_flags_add_their_sections() {
     let document = document::encode(&plan());
     let text = run_assess(&["--schedule", "--outage", "--year", "-"], &document).stdout;
     wording::record(&text);
-    let report = json(&run_assess(&["--format=json", "--schedule", "--outage", "--year", "-"], &document));
+    let report =
+        json(&run_assess(&["--format=json", "--schedule", "--outage", "--year", "-"], &document));
     let answers = &report["answers"];
     assert_eq!(answers["patchNight"]["hosts"][0]["host"], "h1");
     assert_eq!(answers["outages"]["worstHost"], "h1");

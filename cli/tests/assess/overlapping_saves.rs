@@ -92,8 +92,9 @@ fn overlapping_saves_of_a_fleet_lose_no_change() {
 
 /// Starts a save whose output is too long for a pipe, and returns once it waits for its reader.
 fn blocked_save(directory: &TempDir, options: &str) -> Child {
-    let command =
-        format!("assess saved.json --format=json --restarts --tolerate 2 --save saved.json{options}");
+    let command = format!(
+        "assess saved.json --format=json --restarts --tolerate 2 --save saved.json{options}"
+    );
     let mut child = start(directory.path(), &command);
     child.stdout.as_mut().unwrap().read_exact(&mut [0]).unwrap();
     child

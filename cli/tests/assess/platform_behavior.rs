@@ -20,7 +20,8 @@ fn plan(platform: &str, hosts: u32, gib: u32) -> Value {
 }
 
 fn summary(plan: &Value) -> Value {
-    support::json(&run_assess(&["--format=json", "-"], &plan.to_string()))["answers"]["summary"].take()
+    support::json(&run_assess(&["--format=json", "-"], &plan.to_string()))["answers"]["summary"]
+        .take()
 }
 
 #[test]

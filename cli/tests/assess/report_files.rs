@@ -69,6 +69,22 @@ fn a_report_has_the_printed_bytes_and_replaces_its_earlier_version() {
 }
 
 #[test]
+fn a_csv_file_replaces_its_version_with_further_columns() {
+    let folder = Folder::new();
+    for (command, after, column) in [
+        ("fleet hosts.csv vms.csv --format csv", "Cluster", "Verdict"),
+        ("export schedule plan.json", "Sent", "Away"),
+    ] {
+        let table = folder.run(command).stdout;
+        folder.write("nightly.csv", &table.replacen(after, &format!("{after},{column}"), 1));
+        let output = folder.run(&format!("{command} --output nightly.csv"));
+        assert_eq!(output.status, 0, "{}", output.stderr);
+        assert_eq!(folder.read("nightly.csv"), table);
+        fs::remove_file(folder.0.path().join("nightly.csv")).unwrap();
+    }
+}
+
+#[test]
 fn a_report_replaces_other_data_only_by_force() {
     let folder = Folder::new();
     folder.write("unmapped.txt", "Gerät, Größe\na, 1\n");

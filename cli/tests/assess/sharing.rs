@@ -40,6 +40,7 @@ fn a_link_gives_the_same_answers_with_and_without_contacts() {
     let (whole, shared) = (linked("link --with-contacts").0, linked("link").0);
     assert_eq!(document::decode(&whole), document::decode(PLAN));
     assert!(shared.contains("One rule was not read."));
-    let [whole, shared] = [whole, shared].map(|plan| json(&run_assess(&["-", "--format=json"], &plan)));
+    let [whole, shared] =
+        [whole, shared].map(|plan| json(&run_assess(&["-", "--format=json"], &plan)));
     assert_eq!(whole, shared);
 }

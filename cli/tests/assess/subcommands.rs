@@ -52,7 +52,7 @@ fn fleet_sorts_clusters_by_risk_and_lists_changes() {
     assert!(rows[0].contains(",Why,Changed,"), "{csv}");
     wording::check(rows[1], &["25 GiB"]);
     assert!(rows[2].starts_with("Free,") && rows[2].contains(",,safe,"), "{csv}");
-    wording::check(rows[3], &["Old,,,,,,,,,"]);
+    wording::check(rows[3], &["Old,,,,,,,,"]);
     let current = write_file("fleet-now.csv", TWO_CLUSTERS);
     let compared = run("compare", &[&before, &current], "");
     wording::check_line(&compared.stdout, &["Full", "N+1"]);

@@ -15,7 +15,11 @@ fn plan() -> Value {
 }
 
 fn run_what_if(plan: &Value, options: &str) -> support::CliOutput {
-    run("what-if", &Vec::from_iter(options.split(' ').chain(["--format=json", "-"])), &plan.to_string())
+    run(
+        "what-if",
+        &Vec::from_iter(options.split(' ').chain(["--format=json", "-"])),
+        &plan.to_string(),
+    )
 }
 
 #[test]
@@ -117,7 +121,8 @@ fn rolling_update_is_checked_against_maintenance_window() {
     for (window, fits, needed) in
         [("4h", true, json!(1)), ("90min", false, json!(2)), ("10min", false, Value::Null)]
     {
-        let output = run("assess", &["--window", window, "--format=json", "-"], &plan().to_string());
+        let output =
+            run("assess", &["--window", window, "--format=json", "-"], &plan().to_string());
         let report: Value = serde_json::from_str(&output.stdout).unwrap();
         let actual = &report["answers"]["patchNight"]["window"];
         assert_eq!(

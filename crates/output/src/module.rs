@@ -11,7 +11,7 @@ use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::{Value, json};
 
 use super::estimate::{EstimateInput, EstimateReport};
-use super::export::{Exported, kinds};
+use super::export::{Exported, KINDS};
 use super::report::{
     self, FailoverCapacity, Migration, Opened, OpenedClusters, Options, Part, Placement,
 };
@@ -47,7 +47,7 @@ impl JsonSchema for ExportKind {
     }
 
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
-        let kinds: Vec<&str> = kinds().iter().map(|(kind, _)| *kind).collect();
+        let kinds: Vec<&str> = KINDS.iter().map(|(kind, _)| *kind).collect();
         json_schema!({
             "description": "A kind of file that `exportFile` writes; `docs/reference/export.md` describes each.",
             "type": "string",

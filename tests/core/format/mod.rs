@@ -3,7 +3,6 @@
 
 mod docs;
 mod export;
-mod host_drains;
 mod log_cases;
 mod logs;
 mod module;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use headroom_model::edit::names::members;
 use headroom_model::model::Plan;
-use headroom_output::export::{kinds, plan_file, unsupported};
+use headroom_output::export::{KINDS, plan_file, unsupported};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -130,7 +130,7 @@ pub fn Exports(props: &ExportsProps) -> Html {
     let group = |(index, name): (usize, &'static str)| {
         // Headroom's own moves would contradict those of the proposal.
         let is_offered = |kind: &str| kind != "fewest-moves" || proposed.is_none();
-        let kinds = kinds().iter().filter(|(kind, _)| group_of(kind) == index && is_offered(kind));
+        let kinds = KINDS.iter().filter(|(kind, _)| group_of(kind) == index && is_offered(kind));
         html! {
             <section>
                 <h3>{ name }</h3>
@@ -234,7 +234,7 @@ mod tests {
 
     #[test]
     fn png_is_offered_for_exactly_the_kinds_whose_title_names_the_format() {
-        for (kind, title) in kinds().iter().copied() {
+        for (kind, title) in KINDS {
             assert_eq!(commands(kind) == CHART_COMMANDS, title.contains("PNG"), "{kind}");
         }
     }

@@ -4,7 +4,6 @@
 //! cell that starts with `=`, `+`, `-`, `@`, a tab or a carriage return as a formula, and names in a plan are
 //! untrusted. Such cells get a leading `'`, as do the full-width forms of these characters.
 
-use headroom_text::report::operations;
 use headroom_text::report::placement::PlacementRow;
 use headroom_text::report::restarts::RestartRow;
 
@@ -25,22 +24,6 @@ pub fn restarts_csv(rows: &[RestartRow]) -> String {
     csv(headers, rows.iter().map(|row| [&*row.lost, &row.vm, &row.ran_on, &row.runs_on, row.what]))
 }
 
-/// The steps of a maintenance schedule. The last column repeats `Downtime` under its former name.
-pub(super) fn schedule_csv(rows: impl Iterator<Item = [String; 9]>) -> String {
-    fn with_legacy_column<T>(
-        [wave, vm, from, to, method, starts, ends, downtime, sent]: [T; 9],
-        legacy: T,
-    ) -> [T; 10] {
-        [wave, vm, from, to, method, starts, ends, downtime, sent, legacy]
-    }
-    let rows = rows.map(|row| {
-        let [.., downtime, _] = &row;
-        let legacy = downtime.clone();
-        with_legacy_column(row, legacy)
-    });
-    csv(with_legacy_column(operations::COLUMNS, "Away"), rows)
-}
-
 /// A table as CSV: a byte order mark, a header row and the rows.
 pub fn csv<T: AsRef<str>, const COLUMNS: usize>(
     headers: [&str; COLUMNS],
@@ -59,6 +42,8 @@ pub fn csv_row<'a>(cells: impl IntoIterator<Item = &'a str>) -> String {
     cells.join(",") + "\r\n"
 }
 
+/// Also quotes a cell with `;` or a tab, at which some spreadsheets would start a new cell, and so a formula.
+/// The `csv` crate quotes only for its own separator.
 fn escape_cell(text: &str) -> String {
     let text = &text.replace(|c| is_unprintable(c) && !matches!(c, '\t' | '\r' | '\n'), "\u{fffd}");
     let formula_prefixes = ['=', '+', '-', '@', '\t', '\r', '\n', '＝', '＋', '－', '＠'];

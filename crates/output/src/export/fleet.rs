@@ -3,13 +3,25 @@
 use std::collections::BTreeMap;
 
 use headroom_text::report::blocks::Block;
-use headroom_text::report::fleet::{CSV_HEADERS, Fleet, FleetCluster};
+use headroom_text::report::fleet::{Fleet, FleetCluster};
 use headroom_text::report::inventory_sentence;
 use headroom_text::report::summary::Section;
 
 use super::{csv, markdown};
 
-/// The columns after [`CSV_HEADERS`]: the summary status, the state of each check, and the
+/// The first columns, which the optional column "Changed" follows.
+const HEADERS: [&str; 8] = [
+    "Cluster",
+    "Failures survived",
+    "More VMs",
+    "Votes survive",
+    "Data survive",
+    "Hosts",
+    "VMs",
+    "Why",
+];
+
+/// The last columns: the summary status, the state of each check, and the
 /// numbers. The checks must be in the order of `summary.checks`, which fills them by position.
 const SUMMARY_HEADERS: [&str; 14] = [
     "Status",
@@ -28,13 +40,10 @@ const SUMMARY_HEADERS: [&str; 14] = [
     "Headroom after fix",
 ];
 
-const COLUMNS: usize = CSV_HEADERS.len() + SUMMARY_HEADERS.len();
+const COLUMNS: usize = HEADERS.len() + SUMMARY_HEADERS.len();
 
-// The positions of "Cluster" and "More VMs" in `CSV_HEADERS`.
-const NAME_COLUMN: usize = 0;
-const HEADROOM_COLUMN: usize = 3;
 /// The position of the optional "Changed" column, which [`COLUMNS`] does not count.
-const CHANGED_COLUMN: usize = CSV_HEADERS.len();
+const CHANGED_COLUMN: usize = HEADERS.len();
 
 /// Renders a CSV row for each cluster. If an earlier fleet is passed as `before`, a column lists
 /// the changes, and removed clusters get a row too.
@@ -42,7 +51,7 @@ pub fn fleet_csv(fleet: &Fleet, before: Option<&Fleet>) -> String {
     let Some(before) = before else {
         let rows =
             fleet.clusters.iter().map(|cluster| padded_row::<COLUMNS, _>(cells(cluster, None)));
-        return csv(padded_row(CSV_HEADERS.into_iter().chain(SUMMARY_HEADERS)), rows);
+        return csv(padded_row(HEADERS.into_iter().chain(SUMMARY_HEADERS)), rows);
     };
     let mut changes: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for (name, sentence) in fleet.changes_by_cluster(before) {
@@ -57,10 +66,10 @@ pub fn fleet_csv(fleet: &Fleet, before: Option<&Fleet>) -> String {
     let removed_clusters = changes.into_iter();
     rows.extend(removed_clusters.map(|(name, changed)| {
         let mut row = [const { String::new() }; COLUMNS + 1];
-        (row[NAME_COLUMN], row[CHANGED_COLUMN]) = (name, changed.join(" "));
+        (row[0], row[CHANGED_COLUMN]) = (name, changed.join(" "));
         row
     }));
-    let headers = CSV_HEADERS.into_iter().chain(["Changed"]).chain(SUMMARY_HEADERS);
+    let headers = HEADERS.into_iter().chain(["Changed"]).chain(SUMMARY_HEADERS);
     csv(padded_row(headers), rows.into_iter())
 }
 
@@ -68,16 +77,15 @@ pub fn fleet_csv(fleet: &Fleet, before: Option<&Fleet>) -> String {
 ///
 /// "More VMs" is a number, without the size that the displayed table adds.
 fn cells(cluster: &FleetCluster, changed: Option<String>) -> impl Iterator<Item = String> {
-    let mut texts = cluster.texts();
+    let [name, _, survives, _, votes, data, hosts, vms, why] = cluster.texts();
     let more_vms = cluster.verified_headroom.map_or(0, |(vms, _)| vms);
-    texts[HEADROOM_COLUMN] =
-        if cluster.is_answered() { more_vms.to_string() } else { String::new() };
+    let more_vms = if cluster.is_answered() { more_vms.to_string() } else { String::new() };
     let summary = cluster.summary.iter().flat_map(|summary| {
         let states = summary.checks.iter().map(|check| check.state.key());
         std::iter::once(summary.status.key()).chain(states)
     });
     let numbers = [cluster.verified_headroom.map(|(vms, _)| vms), cluster.highest_requirement_met];
-    texts
+    [name, survives, more_vms, votes, data, hosts, vms, why]
         .into_iter()
         .chain(changed)
         .chain(summary.map(str::to_owned))

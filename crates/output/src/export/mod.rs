@@ -1,6 +1,6 @@
 //! Exports: tables, scripts, reports, proofs and charts as files.
 //!
-//! [`kinds`] lists the kinds, and `docs/reference/export.md` describes them. Every export is text, and the same
+//! [`KINDS`] lists the kinds, and `docs/reference/export.md` describes them. Every export is text, and the same
 //! plan gives the same text everywhere. Names in a plan are untrusted, so each format escapes them.
 
 mod change;
@@ -20,7 +20,6 @@ pub use change::{
     for_fix, moves_between, placement_between, preferences_between, what_if_script,
     what_if_script_file,
 };
-use csv::schedule_csv;
 pub use csv::{csv, csv_row, placement_csv, restarts_csv};
 pub use fleet::{fleet_csv, fleet_markdown};
 pub use headroom_text::report::change::ordered_moves;
@@ -62,12 +61,6 @@ pub struct Exported {
 }
 
 /// Every export kind as `(key, title)`. The title includes the file format.
-pub fn kinds() -> &'static [(&'static str, &'static str)] {
-    &KINDS
-}
-
-/// The first 22 entries of [`kinds`]. The length is part of the public type, so this array must not
-/// grow.
 pub const KINDS: [(&str, &str); 22] = [
     ("report", "Report, Markdown"),
     ("plan", "Plan file, JSON"),
@@ -136,7 +129,7 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
     if kind == "plan" {
         return Some(plan_file(plan));
     }
-    if !kinds().iter().any(|(key, _)| *key == kind) || unsupported(plan, kind).is_some() {
+    if !KINDS.iter().any(|(key, _)| *key == kind) || unsupported(plan, kind).is_some() {
         return None;
     }
     let chart_suffix = format!("-{kind}.svg");
@@ -267,7 +260,7 @@ fn update_schedule_csv(analysis: &Analysis) -> Option<String> {
         }
         row
     });
-    Some(schedule_csv(operations::cluster_stop_rows(cluster, update).chain(rows)))
+    Some(csv(operations::COLUMNS, operations::cluster_stop_rows(cluster, update).chain(rows)))
 }
 
 /// Draws a chart that is not in [`TOPIC_CHARTS`].

@@ -1,15 +1,13 @@
-//! The JSON form of each VM's downtime and each host's drain time.
+//! The JSON form of each VM's downtime.
 
 use std::collections::BTreeMap;
 
-use headroom_assess::assess::Assessment;
 use headroom_migration::precopy::{Remedy, remedy};
 use headroom_migration::ranges::{CacheKey, cache_key};
 use headroom_migration::{Environment, Outage, VmInputs, VmTimes};
 use headroom_model::model::{Plan, VmGroup};
 use serde::Serialize;
 
-use super::drain::{Drain, estimate_each};
 use super::number::Number;
 use super::outcome::Live;
 use super::ranges::Bands;
@@ -21,9 +19,6 @@ use super::ranges::Bands;
 pub struct Migration {
     /// Each VM group of the plan. The times assume one migration at a time.
     pub vms: Vec<VmMigration>,
-    /// The estimated time to empty each host in service. It is rough, and kept for compatibility. Use `patchNight`
-    /// instead.
-    pub hosts: Vec<HostDrain>,
 }
 
 /// The downtime of each VM of a group, for each migration method and for a host failure.
@@ -79,62 +74,9 @@ pub struct Unplanned {
     pub boot_seconds: Number,
 }
 
-/// The estimated time to empty a host. It ignores whether the other hosts have capacity.
-#[derive(Debug, Clone, PartialEq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "camelCase")]
-pub struct HostDrain {
-    /// The host.
-    pub host: String,
-    /// By live migration; `None` if the platform has none.
-    pub live: Option<Evacuation>,
-    /// By saving and restoring.
-    pub quick: Evacuation,
-}
-
-/// The estimate for one migration method. Only running VMs count.
-#[derive(Debug, Clone, PartialEq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "camelCase")]
-pub struct Evacuation {
-    /// Until the last VM that moves runs elsewhere.
-    pub seconds: Number,
-    /// The number of VMs that move.
-    pub moved: Number,
-    /// The number of VMs that cannot use this method, or do not converge while sharing the links.
-    pub stay: Number,
-    /// The longest downtime of a VM that moves.
-    pub longest_downtime_seconds: Number,
-    /// Memory sent, or written to state files.
-    pub sent_mib: Number,
-}
-
-impl Evacuation {
-    fn new(drain: Drain) -> Evacuation {
-        Evacuation {
-            seconds: Number::seconds(drain.time),
-            moved: Number::count(drain.moved),
-            stay: Number::count(drain.stay),
-            longest_downtime_seconds: Number::seconds(drain.longest_downtime),
-            sent_mib: Number::mib(drain.sent),
-        }
-    }
-}
-
 impl Migration {
-    /// Builds the complete section.
-    pub fn from_assessment(plan: &Plan, assessment: &Assessment) -> Migration {
-        let hosts = estimate_each(plan, assessment).into_iter();
-        let hosts = hosts.map(|(host, drains)| HostDrain {
-            host,
-            live: drains.live.map(Evacuation::new),
-            quick: Evacuation::new(drains.quick),
-        });
-        Migration { hosts: hosts.collect(), ..Migration::from_times(plan, &assessment.migration) }
-    }
-
-    /// Builds `vms` only. `hosts` needs a placement and stays empty; see [`Migration::from_answers`].
-    pub(crate) fn from_times(plan: &Plan, times: &[VmTimes]) -> Migration {
+    /// Builds the section from the times of each VM group.
+    pub fn new(plan: &Plan, times: &[VmTimes]) -> Migration {
         let environment = Environment::from_plan(plan);
         let mut known: BTreeMap<CacheKey, Bands> = BTreeMap::new();
         let mut bands = |group: &VmGroup| {
@@ -163,7 +105,6 @@ impl Migration {
                     bands: bands(group),
                 })
                 .collect(),
-            hosts: Vec::new(),
         }
     }
 }

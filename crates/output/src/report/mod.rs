@@ -24,7 +24,6 @@ mod amount;
 mod capacity;
 mod change;
 pub mod clusters;
-pub(crate) mod drain;
 pub mod fleet;
 mod hosts;
 pub mod migration;
@@ -200,7 +199,7 @@ fn sections(overview: Overview, options: &Options) -> Sections {
             ..Summary::with_tolerance(plan, assessment, overview.tolerance())
         },
         failover_capacity,
-        migration: Migration::from_assessment(plan, assessment),
+        migration: Migration::new(plan, &assessment.migration),
         placement: placement_section(overview),
         checked_moves: options.moves.then(|| CheckedMoves::new(overview)),
         moves: options.moves.then(|| Moves::new(&assessment.cluster, overview.moves_by_capacity())),

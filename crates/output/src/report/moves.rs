@@ -28,8 +28,6 @@ pub struct Moves {
     pub total_seconds: Number,
     /// The longest downtime of any VM.
     pub longest_downtime_seconds: Number,
-    /// The former name of `longestDowntimeSeconds`, with the same value.
-    pub longest_blackout_seconds: Number,
     /// The failure that no placement survives.
     pub refutation: Option<Impossible>,
 }
@@ -51,8 +49,6 @@ pub struct Step {
     pub seconds: Option<Number>,
     /// The downtime of a VM.
     pub downtime_seconds: Option<Number>,
-    /// The former name of `downtimeSeconds`, with the same value.
-    pub blackout_seconds: Option<Number>,
 }
 
 /// Why fewer moves are not enough.
@@ -80,7 +76,6 @@ impl Moves {
             proof: None,
             total_seconds: Number::count(0),
             longest_downtime_seconds: Number::count(0),
-            longest_blackout_seconds: Number::count(0),
             refutation: None,
         };
         match advice.clone() {
@@ -115,7 +110,6 @@ impl Moves {
             proof: MovesProof::new(cluster, solution.proof),
             total_seconds: Number::seconds(solution.total),
             longest_downtime_seconds: Number::seconds(solution.longest_downtime),
-            longest_blackout_seconds: Number::seconds(solution.longest_downtime),
             refutation: solution
                 .refuted
                 .as_ref()
@@ -140,7 +134,6 @@ impl Step {
             },
             seconds: step.time.total.map(Number::seconds),
             downtime_seconds: step.time.downtime.map(Number::seconds),
-            blackout_seconds: step.time.downtime.map(Number::seconds),
         }
     }
 }

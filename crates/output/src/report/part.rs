@@ -63,7 +63,7 @@ fn capacity_part(analysis: &Analysis, options: &Options) -> Part<FailoverCapacit
     }
 }
 
-/// The downtime of each VM, and the drain time of each host.
+/// The downtime of each VM.
 pub fn migration_times(plan: &Plan, options: &Options) -> Part<Migration> {
     // Whether a VM restarts depends on where all of them run.
     let analysis = super::analysis(plan, options);
@@ -71,7 +71,7 @@ pub fn migration_times(plan: &Plan, options: &Options) -> Part<Migration> {
         problems: problems(analysis.problems(), Some(analysis.plan())),
         answer: analysis
             .overview()
-            .map(|overview| Migration::from_assessment(analysis.plan(), overview.assessment())),
+            .map(|overview| Migration::new(analysis.plan(), &overview.assessment().migration)),
     }
 }
 

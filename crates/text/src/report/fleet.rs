@@ -204,8 +204,8 @@ impl FleetCluster {
         self.summary.as_ref().map(|summary| summary.status)
     }
 
-    /// The cells of the row, in the order of [`CSV_HEADERS`].
-    pub fn texts(&self) -> [String; CSV_HEADERS.len()] {
+    /// The cells of the row, in the order of [`COLUMN_HEADERS`].
+    pub fn texts(&self) -> [String; COLUMN_HEADERS.len()] {
         let number =
             |number: Option<u32>| number.map_or("–".to_owned(), |value| count(value.into()));
         [
@@ -277,21 +277,8 @@ impl FleetCluster {
     }
 }
 
-/// The CSV headers of the fleet table, which must not change.
-pub const CSV_HEADERS: [&str; 9] = [
-    "Cluster",
-    "Verdict",
-    "Failures survived",
-    "More VMs",
-    "Votes survive",
-    "Data survive",
-    "Hosts",
-    "VMs",
-    "Why",
-];
-
-/// The display headers of the same columns.
-pub(crate) const COLUMN_HEADERS: [&str; CSV_HEADERS.len()] = [
+/// The headers of the fleet table.
+pub(crate) const COLUMN_HEADERS: [&str; 9] = [
     "Cluster",
     "Verdict",
     "Failures tolerated",
@@ -387,8 +374,8 @@ impl Fleet {
         }
     }
 
-    /// The cells of each row, in the order of [`CSV_HEADERS`].
-    pub fn rows(&self) -> impl Iterator<Item = [String; CSV_HEADERS.len()]> {
+    /// The cells of each row, in the order of [`COLUMN_HEADERS`].
+    pub fn rows(&self) -> impl Iterator<Item = [String; COLUMN_HEADERS.len()]> {
         self.clusters.iter().map(FleetCluster::texts)
     }
 

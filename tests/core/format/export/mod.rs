@@ -32,7 +32,7 @@ use headroom_document::document;
 use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
-use headroom_output::export::{Exported, csv_row, exported, kinds, restarts_csv, why_none};
+use headroom_output::export::{Exported, KINDS, csv_row, exported, restarts_csv, why_none};
 use headroom_text::report::restarts::RestartRow;
 use proptest::prelude::*;
 
@@ -105,7 +105,7 @@ proptest! {
         plan in prop_oneof![test_support::extreme_plans::extreme_plans(), strategies::clusters()],
     ) {
         // The frontier is the slowest export, and one chart of a rolling update is enough here.
-        let kinds = kinds().iter().map(|(kind, _)| *kind);
+        let kinds = KINDS.iter().map(|(kind, _)| *kind);
         for kind in kinds.filter(|kind| !["frontier", "drain"].contains(kind)) {
             let file = exported(&plan, kind, Effort::INTERACTIVE);
             if ["plan", "report"].contains(&kind) {
