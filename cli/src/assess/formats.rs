@@ -98,8 +98,7 @@ fn check_suite(cluster: &ClusterResult) -> Option<String> {
 }
 
 fn escape_xml(text: &str) -> String {
-    let text = printable(text).replace('&', "&amp;").replace('<', "&lt;");
-    text.replace('>', "&gt;").replace('"', "&quot;")
+    quick_xml::escape::escape(printable(text)).into_owned()
 }
 
 /// Metrics in the text format of Prometheus.

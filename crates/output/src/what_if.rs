@@ -26,7 +26,6 @@ pub const FORMAT: &str = "headroom-what-if";
 ///
 /// Fails on unknown types or fields, and on missing or negative values.
 pub fn changes(json: &str) -> Result<Vec<Change>, Problem> {
-    let json = json.trim_start_matches('\u{feff}');
     // Only the first attempt's error has a line and column.
     let parsed = serde_json::from_str(json).or_else(|error| with_whole_numbers(json).ok_or(error));
     let changes =

@@ -101,7 +101,7 @@ pub fn decode(text: &str) -> Result<Plan, Problem> {
 
 /// Whether a JSON object has a `format` string, as every plan file does.
 pub fn has_format_field(text: &str) -> bool {
-    let (header, _) = read_header(text.trim_start_matches('\u{feff}'));
+    let (header, _) = read_header(text);
     header.formats.iter().any(|format| matches!(format, HeaderValue::Text(_)))
 }
 

@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use thousands::Separable;
+
 use super::Memory;
 
 /// Formats a number for display, without trailing zeros. Below 1000 it has at most three
@@ -17,10 +19,7 @@ pub fn significant(value: f64) -> String {
         m if m >= 0.9995 => 2,
         _ => 3,
     };
-    let text = fixed(value, decimals);
-    let (sign, text) = text.strip_prefix('-').map_or(("", text.as_str()), |rest| ("-", rest));
-    let (integer, fraction) = text.split_at(text.find('.').unwrap_or(text.len()));
-    format!("{sign}{}{fraction}", group_thousands(integer))
+    fixed(value, decimals).separate_with_commas()
 }
 
 /// Formats a number with at most `decimals` decimals (up to 6), without trailing zeros. Halves
@@ -48,18 +47,7 @@ pub fn fixed(value: f64, decimals: usize) -> String {
 
 /// Formats an integer with thousands separators: `8,000`.
 pub fn count(value: u64) -> String {
-    group_thousands(&value.to_string())
-}
-
-fn group_thousands(digits: &str) -> String {
-    let mut text = String::new();
-    for (position, digit) in digits.chars().enumerate() {
-        if position > 0 && (digits.len() - position).is_multiple_of(3) {
-            text.push(',');
-        }
-        text.push(digit);
-    }
-    text
+    value.separate_with_commas()
 }
 
 /// Formats memory for tables, in GiB with up to three decimals (about one MiB).

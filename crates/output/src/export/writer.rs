@@ -37,15 +37,7 @@ impl Writer {
 
     /// Writes escaped text.
     pub(crate) fn text(&mut self, text: &str) {
-        for character in text.chars() {
-            match character {
-                '<' => self.out += "&lt;",
-                '>' => self.out += "&gt;",
-                '&' => self.out += "&amp;",
-                '"' => self.out += "&quot;",
-                other => self.out.push(other),
-            }
-        }
+        self.out += &quick_xml::escape::escape(text);
     }
 
     pub(crate) fn finish(self) -> String {
@@ -62,7 +54,7 @@ mod tests {
         let mut out = Writer::default();
         let text = "<b>\"&\"</b>'";
         out.element("p", &[("title", text), ("class", "")], text);
-        let escaped = "&lt;b&gt;&quot;&amp;&quot;&lt;/b&gt;'";
+        let escaped = "&lt;b&gt;&quot;&amp;&quot;&lt;/b&gt;&apos;";
         assert_eq!(out.finish(), format!("<p title=\"{escaped}\">{escaped}</p>"));
     }
 }
