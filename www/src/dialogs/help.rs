@@ -37,7 +37,7 @@ const TERMS: [(&str, &str); 10] = [
     ),
     (
         "Headroom",
-        "How many VMs of your most common size you can add while the cluster still meets the target.",
+        "How many VMs of your typical size you can add while the cluster still meets the target.",
     ),
     (
         "Placement",

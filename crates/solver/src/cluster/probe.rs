@@ -1,6 +1,6 @@
 //! The VM sizes in which headroom is counted.
 
-use headroom_model::base::Interner;
+use headroom_model::base::sorting::sort_by_key;
 use headroom_model::model::bounds::{MAX_CPUS, MAX_VM_MEMORY};
 use headroom_model::model::{Plan, ProbeVm};
 use headroom_model::settings::EffectivePolicy;
@@ -8,13 +8,13 @@ use headroom_model::units::Memory;
 
 use crate::cluster::sizing::{is_counted, restart_memory};
 
-/// The VM size in which headroom is counted. It defaults to the most frequent size in the plan.
+/// The VM size in which headroom is counted. It defaults to the typical size in the plan.
 pub fn probe_vm(plan: &Plan, policy: &EffectivePolicy) -> ProbeVm {
     let default_size = ProbeVm { memory: Memory::from_gib(8), vcpus: 2 };
-    plan.probe.or_else(|| most_frequent_size(plan, policy, None)).unwrap_or(default_size)
+    plan.probe.or_else(|| typical_size(plan, policy, None)).unwrap_or(default_size)
 }
 
-/// The second VM size, for headroom in a mix of two sizes. It defaults to the most frequent size
+/// The second VM size, for headroom in a mix of two sizes. It defaults to the typical size
 /// other than the first, or else to twice the first.
 pub fn second_probe_vm(plan: &Plan, policy: &EffectivePolicy) -> ProbeVm {
     let first = probe_vm(plan, policy);
@@ -22,28 +22,36 @@ pub fn second_probe_vm(plan: &Plan, policy: &EffectivePolicy) -> ProbeVm {
         memory: Memory::from_kib(first.memory.kib().saturating_mul(2)).min(MAX_VM_MEMORY),
         vcpus: first.vcpus.saturating_mul(2).min(MAX_CPUS),
     };
-    plan.second_probe.or_else(|| most_frequent_size(plan, policy, Some(first))).unwrap_or(doubled)
+    plan.second_probe.or_else(|| typical_size(plan, policy, Some(first))).unwrap_or(doubled)
 }
 
-/// The most frequent size among the counted VMs, other than `excluded`. Ties go to the largest.
-fn most_frequent_size(
+/// The most frequent size among the counted VMs, other than `excluded`. If several are equally
+/// frequent, it is the size of the median VM, or of the larger of the two middle ones.
+fn typical_size(
     plan: &Plan,
     policy: &EffectivePolicy,
     excluded: Option<ProbeVm>,
 ) -> Option<ProbeVm> {
-    let mut sizes: Interner<(Memory, u32)> = Interner::default();
-    let mut frequency: Vec<u64> = Vec::new();
+    let mut groups = Vec::new();
     for vm in plan.vms.iter().filter(|vm| is_counted(policy, vm)) {
-        let (index, is_new) = sizes.insert_full((restart_memory(policy, vm), vm.vcpus));
-        if is_new {
-            frequency.push(0);
+        let size = ProbeVm { memory: restart_memory(policy, vm), vcpus: vm.vcpus };
+        if Some(size) != excluded {
+            groups.push((size, u64::from(vm.count)));
         }
-        frequency[index] += u64::from(vm.count);
     }
-    let histogram = frequency.iter().zip(&sizes);
-    let candidates = histogram.filter(|(_, size)| {
-        excluded.is_none_or(|excluded| **size != (excluded.memory, excluded.vcpus))
-    });
-    let (_, (memory, vcpus)) = candidates.max()?;
-    Some(ProbeVm { memory: *memory, vcpus: *vcpus })
+    sort_by_key(&mut groups, |(size, _)| (size.memory, size.vcpus));
+    let vms = |groups: &[(ProbeVm, u64)]| groups.iter().map(|(_, count)| count).sum::<u64>();
+    let (middle, mut smaller) = (vms(&groups) / 2, 0);
+    let (mut highest, mut most_frequent, mut median) = (0, None, None);
+    for equal in groups.chunk_by(|a, b| a.0 == b.0) {
+        let (size, count) = (equal[0].0, vms(equal));
+        if count >= highest {
+            (most_frequent, highest) = ((count > highest).then_some(size), count);
+        }
+        if smaller <= middle {
+            median = Some(size);
+        }
+        smaller += count;
+    }
+    most_frequent.or(median)
 }

@@ -142,7 +142,9 @@ pub fn more_vms(overview: Overview) -> Explanation {
             vm_size(probe),
             match plan.probe {
                 Some(_) => "specified in the plan".to_owned(),
-                None => format!("{DEFAULT} (the most frequent size in the plan)"),
+                None => {
+                    format!("{DEFAULT} (the most frequent size in the plan, or else the median)")
+                }
             },
         ),
         Input::new(

@@ -286,15 +286,23 @@ impl Case {
         case
     }
 
-    /// The most common restart size, as GiB and vCPUs, of the running or counted VMs. Ties go to
-    /// the largest.
+    /// The most common restart size, as GiB and vCPUs, of the running or counted VMs. Without
+    /// one, it is the median.
     fn most_common_size(&self) -> (u64, u64) {
         let counted = |vm: &&OracleVm| !vm.stopped || self.count_stopped;
         let size = |vm: &OracleVm| (self.gib_to_restart(vm), vm.vcpus);
-        let sizes: Vec<(u64, u64)> = self.vms.iter().filter(counted).map(size).collect();
+        let mut sizes: Vec<(u64, u64)> = self.vms.iter().filter(counted).map(size).collect();
+        sizes.sort_unstable();
         let frequency = |size: &(u64, u64)| sizes.iter().filter(|other| *other == size).count();
-        let best = sizes.iter().max_by_key(|size| (frequency(size), **size));
-        best.copied().unwrap_or(DEFAULT_PROBE)
+        let is_most_common = |size: &&(u64, u64)| {
+            sizes.iter().all(|other| other == *size || frequency(other) < frequency(size))
+        };
+        sizes
+            .iter()
+            .find(is_most_common)
+            .or(sizes.get(sizes.len() / 2))
+            .copied()
+            .unwrap_or(DEFAULT_PROBE)
     }
 
     /// Converts a raw case to an effective one.
