@@ -34,7 +34,7 @@ pub struct Arguments {
     #[arg(long, value_name = "SPEED", value_parser = quantity::links, allow_hyphen_values = true)]
     link_speed: Option<(Option<u32>, BitRate)>,
     /// The platform: hyper-v, vmware, proxmox, xcp-ng, xenserver, kvm, kubevirt (or openshift, harvester),
-    /// cloudstack, opennebula, openstack, ovirt, nutanix, azure-local or ganeti. A version may follow, as in hyper-v-2025 (default: kvm)
+    /// cloudstack, opennebula, openstack, ovirt, nutanix, azure-local or ganeti. A version may follow, as in hyper-v-2025 (default: hyper-v)
     #[arg(long, value_name = "NAME", value_parser = platform::parser(), hide_possible_values = true)]
     platform: Option<platform::Selected>,
     /// One of idle, general (or typical), file-server, database-read, database-write (or busy) and

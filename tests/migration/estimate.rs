@@ -16,6 +16,7 @@ use serde_json::{Value, json};
 
 fn request(gib: u64, gigabits: u64, workload: WorkloadProfile) -> EstimateRequest {
     let mut request = EstimateRequest::new(Memory::from_gib(gib));
+    request.platform = Some(PlatformId::KvmPacemaker);
     request.link_speed = Some(BitRate::from_gigabits(gigabits));
     request.workload = Some(workload);
     request
@@ -208,6 +209,7 @@ fn invalid_input_is_rejected() {
 #[test]
 fn an_assumed_memory_in_use_does_not_raise_the_low_end() {
     let mut request = EstimateRequest::new(Memory::from_gib(32));
+    request.platform = Some(PlatformId::KvmPacemaker);
     request.link_speed = Some(BitRate::from_gigabits(1));
     let total = estimate(&request).unwrap().main.ranges.live.unwrap().total;
     assert!(total.low < total.likely.mul_f64(0.7), "{total:?}");

@@ -123,7 +123,7 @@ fn fallback(selection: &Selection<'_>) -> PlatformId {
     if has_proxmox_names || ids.any(|id| is_proxmox_id(id)) {
         PlatformId::Proxmox
     } else {
-        PlatformId::HyperV2022
+        PlatformId::ASSUMED
     }
 }
 

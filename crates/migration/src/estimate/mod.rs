@@ -71,7 +71,7 @@ pub struct Scenario {
 /// request.link_speed = Some(BitRate::from_gigabits(10));
 /// let estimate = headroom::estimate(&request)?;
 /// let live = estimate.main.ranges.live.expect("the migration converges");
-/// assert!(live.downtime.likely.as_millis() < 300);
+/// assert!(live.downtime.likely.as_secs() < 1);
 /// println!("{}", headroom::format::estimate::to_text(&estimate));
 /// # Ok::<(), headroom::Problem>(())
 /// ```

@@ -11,8 +11,6 @@ use headroom_model::settings::EffectiveNetwork;
 use headroom_model::settings::transport::TransportOption;
 use headroom_model::units::{BitRate, ByteRate, DiskSpace, Memory};
 
-/// The platform whose model is validated against measurements.
-const DEFAULT_PLATFORM: PlatformId = PlatformId::KvmPacemaker;
 /// The cluster size, on which some failure detection timers depend.
 const HOSTS: u32 = 3;
 const MAX_LINK_SPEED: BitRate = BitRate::from_gigabits(3_200);
@@ -30,7 +28,7 @@ const SATURATION_THRESHOLD: f64 = 0.85;
 pub struct EstimateRequest {
     /// The VM's memory.
     pub memory: Memory,
-    /// The platform. The default is KVM with Pacemaker.
+    /// The platform. The default is [`PlatformId::ASSUMED`].
     pub platform: Option<PlatformId>,
     /// The workload. Without one, an idle, a typical and a busy guest are compared.
     pub workload: Option<WorkloadProfile>,
@@ -150,7 +148,7 @@ impl EstimateRequest {
 
     /// A plan with the platform, the network and three hosts, but without VMs.
     pub fn plan(&self) -> Plan {
-        let mut plan = Plan::empty("", self.platform.unwrap_or(DEFAULT_PLATFORM));
+        let mut plan = Plan::empty("", self.platform.unwrap_or(PlatformId::ASSUMED));
         plan.hosts
             .push(HostGroup { count: HOSTS, ..HostGroup::new("host1", self.memory.times(2), 16) });
         self.applied_to(plan)

@@ -410,6 +410,9 @@ impl Platform {
 }
 
 impl PlatformId {
+    /// The platform of an input that specifies none.
+    pub const ASSUMED: PlatformId = PlatformId::HyperV2022;
+
     /// Whether two platforms are versions of the same product.
     pub fn is_same_product(self, other: PlatformId) -> bool {
         let vsphere = PlatformId::Vsphere6..=PlatformId::Vsphere9;

@@ -18,7 +18,7 @@ use headroom_model::base::code;
 pub(crate) struct EstimateInput {
     /// The VM's memory.
     memory_mib: f64,
-    /// The key of a platform or of one of its versions, or of a cluster manager such as `kubevirt` or `ovirt`. The default is `kvm-pacemaker`.
+    /// The key of a platform or of one of its versions, or of a cluster manager such as `kubevirt` or `ovirt`. The default is `hyper-v-2022`.
     platform: Option<String>,
     /// Without a workload, an idle, a typical and a busy guest are compared.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = ["idle", "general", "file-server", "database-read", "database-write", "cache", null])))]

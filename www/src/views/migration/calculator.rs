@@ -19,13 +19,10 @@ use crate::requests::migration::EstimateVm;
 use crate::shared::{Shared, ShownPlan};
 use crate::state::{Action, Edit, Model, Patch, ViewState};
 
-/// The platform to use if no cluster is open. It supports all three migration methods.
-const DEFAULT_PLATFORM: PlatformId = PlatformId::HyperV2022;
-
 /// Renders the calculator with the inputs in the URL.
 pub fn calculator(page: Page<'_>) -> Html {
     let (model, plan) = (page.model, page.model.assessed_plan());
-    let platform = if model.has_cluster() { model.plan().platform } else { DEFAULT_PLATFORM };
+    let platform = if model.has_cluster() { model.plan().platform } else { PlatformId::ASSUMED };
     // An address with its own inputs gives the same result to everyone.
     let is_in_cluster =
         model.route().needs_cluster || model.has_cluster() && model.view_state.params.is_empty();

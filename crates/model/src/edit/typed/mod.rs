@@ -41,7 +41,7 @@ impl TypedCluster {
     /// Builds the plan. Everything else comes from `base`, or from an empty Hyper-V plan.
     pub fn plan(&self, base: Option<&Plan>) -> Plan {
         let mut plan =
-            base.cloned().unwrap_or_else(|| Plan::empty("My cluster", PlatformId::HyperV2022));
+            base.cloned().unwrap_or_else(|| Plan::empty("My cluster", PlatformId::ASSUMED));
         if let Some(key) = self.platform.filter(|key| *key != plan.platform_key()) {
             conversion::move_to_platform(&mut plan, key);
         }
