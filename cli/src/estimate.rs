@@ -6,7 +6,7 @@ use headroom_migration::estimate::{EstimateRequest, estimate};
 use headroom_model::model::WorkloadProfile;
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::transport::TransportOption;
-use headroom_model::units::{BitRate, ByteRate, DiskSpace, Memory};
+use headroom_model::units::{BitRate, ByteRate, DiskSpace, Memory, Percent, parse_percent};
 use headroom_output::estimate as format;
 
 use crate::answer::{Answer, Message, Output, Refusal, refusal};
@@ -27,9 +27,9 @@ pub struct Arguments {
     /// The VM's memory, such as 64GiB
     #[arg(long, value_name = "SIZE", value_parser = quantity::memory, allow_hyphen_values = true)]
     memory: Memory,
-    /// The memory in use, including the guest's caches
-    #[arg(long, value_name = "SIZE", value_parser = quantity::memory, allow_hyphen_values = true)]
-    in_use: Option<Memory>,
+    /// The memory in use, including the guest's caches, such as 40GiB or 60%
+    #[arg(long, value_name = "SIZE", value_parser = parse_in_use, allow_hyphen_values = true)]
+    in_use: Option<InUse>,
     /// The migration links, such as 2.5, 25G or 2x25G (default: 10G)
     #[arg(long, value_name = "SPEED", value_parser = quantity::links, allow_hyphen_values = true)]
     link_speed: Option<(Option<u32>, BitRate)>,
@@ -91,6 +91,22 @@ pub struct Arguments {
     format: TextOrJson,
 }
 
+/// The memory in use, as it was entered.
+#[derive(Clone, Copy)]
+enum InUse {
+    Amount(Memory),
+    Share(Percent),
+}
+
+fn parse_in_use(text: &str) -> Result<InUse, String> {
+    if !text.contains('%') {
+        return quantity::memory(text).map(InUse::Amount);
+    }
+    let is_possible = |share: &Percent| *share > Percent::default() && *share <= Percent::HUNDRED;
+    let share = parse_percent(text).ok().filter(is_possible);
+    share.map(InUse::Share).ok_or_else(|| "Enter a percentage above 0% and up to 100%.".to_owned())
+}
+
 const TRANSPORTS: [&str; 7] =
     ["tcp", "compression", "smb", "rdma", "tunnel", "insecure", "parallel"];
 
@@ -129,7 +145,10 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         (links, count) => links.or(count),
     };
     request.streams = arguments.streams;
-    request.memory_in_use = arguments.in_use;
+    request.memory_in_use = arguments.in_use.map(|in_use| match in_use {
+        InUse::Amount(amount) => amount,
+        InUse::Share(share) => arguments.memory.share(share),
+    });
     request.dirty_rate = arguments.dirty_rate;
     request.working_set = arguments.working_set;
     request.throughput = arguments.throughput;

@@ -11,7 +11,7 @@ use headroom_model::settings::choices::Choice;
 use headroom_model::settings::transport::TransportOption;
 use headroom_model::units::{
     BitRate, DiskSpace, Memory, excerpt, parse_byte_rate, parse_count, parse_disk_space,
-    parse_links, parse_memory,
+    parse_links, parse_memory, parse_percent,
 };
 use headroom_text::report::migration::link_speeds::gigabits;
 use serde::{Deserialize, Serialize};
@@ -255,6 +255,10 @@ impl ParsedInputs {
             }
             Input::Links => request.links = Some(number()?),
             Input::Streams => request.streams = Some(number()?),
+            Input::InUse if text.contains('%') => {
+                let share = stringify_error(parse_percent(text))?;
+                request.memory_in_use = Some(request.memory.share(share));
+            }
             Input::InUse => request.memory_in_use = Some(memory()?),
             Input::DirtyRate => request.dirty_rate = Some(stringify_error(parse_byte_rate(text))?),
             Input::WorkingSet => request.working_set = Some(memory()?),
@@ -317,6 +321,7 @@ mod tests {
             (Input::Link, "fast", "is not a number"),
             (Input::Links, "99999999999", "exceeds 255"),
             (Input::InUse, "33", "exceeds the VM's memory"),
+            (Input::InUse, "101%", "exceeds the VM's memory"),
             (Input::Storage, "0", "greater than zero"),
             (Input::Throughput, "2000", "exceeds the link speed"),
             (Input::WorkingSet, "33", "exceeds 32 GiB"),

@@ -141,8 +141,8 @@ impl FormProps {
         let text = self.texts.get(input);
         let placeholder = self.assumed_value(input).map(str::to_owned);
         // A typed text or a placeholder may have its own unit.
-        let shows_unit =
-            !text.contains(char::is_alphabetic) && (!text.is_empty() || placeholder.is_none());
+        let shows_unit = !text.contains(|c: char| c.is_alphabetic() || c == '%')
+            && (!text.is_empty() || placeholder.is_none());
         let oninput = self.setter(input, |event: InputEvent| {
             event.target_unchecked_into::<HtmlInputElement>().value()
         });
