@@ -4,7 +4,7 @@
 //! have the device, it limits the VM to those hosts instead.
 
 use headroom_model::base::code;
-use headroom_model::model::{AccessKind, CheckKind, NoteResult, VmGroup};
+use headroom_model::model::{AccessKind, AccessLimits, CheckKind, NoteResult, VmGroup};
 use headroom_model::units::excerpt;
 
 use crate::facts::Issue;
@@ -18,6 +18,8 @@ pub(crate) enum Device {
     Passthrough,
     /// The same, if the platform migrates the VM live with it.
     Migratable,
+    /// A share of a GPU, with which the platform migrates the VM live.
+    MigratableGpu,
     /// A GPU partition without live migration. The capacity check counts the free ones.
     CountedPartition,
     /// An ISO image at a local path, at which other hosts may have a copy.
@@ -55,6 +57,7 @@ pub(crate) enum Restart {
 /// How a VM with a device moves.
 enum Move {
     Unchanged,
+    WithGpuMemory,
     AfterEjecting,
     AfterDisconnecting,
     AfterCopyingCertificates,
@@ -72,6 +75,7 @@ impl Device {
             Device::Fixed => (OwnHost, Unchanged),
             Device::Passthrough => (Unconfirmed(&HOST_DEVICES), ByRestartIfProtected),
             Device::Migratable => (Unconfirmed(&HOST_DEVICES), Unchanged),
+            Device::MigratableGpu => (Unconfirmed(&HOST_DEVICES), WithGpuMemory),
             Device::CountedPartition | Device::Setting => (Anywhere, ByRestart),
             Device::ImageAtPath => (Unconfirmed(&LOCAL_IMAGE), AfterEjecting),
             Device::ImageOnHost => (Unlikely(&LOCAL_IMAGE), AfterEjecting),
@@ -88,12 +92,17 @@ impl Device {
         if migrates_live { Device::Migratable } else { Device::Passthrough }
     }
 
+    pub(crate) fn gpu(migrates_live: bool) -> Device {
+        if migrates_live { Device::MigratableGpu } else { Device::Passthrough }
+    }
+
     /// Records the device in a VM, and returns what the reader reports. An image has the name of its storage.
     #[must_use]
     pub(crate) fn apply(self, vm: &mut VmGroup, name: &str) -> Restart {
         let (restart, movement) = self.effects();
         match movement {
             Move::Unchanged => {}
+            Move::WithGpuMemory => vm.limited_by.add(AccessKind::Device, AccessLimits::VGPU),
             Move::AfterEjecting => vm.limited_by.add(AccessKind::Image, name),
             Move::AfterDisconnecting => vm.limited_by.connected_devices.push(excerpt(name)),
             Move::AfterCopyingCertificates => vm.limited_by.needs_certificates = true,

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use headroom_model::base::code;
 use headroom_model::model::bounds::MAX_HOSTS;
-use headroom_model::model::{AccessKind, Power, member_name};
+use headroom_model::model::{AccessKind, AccessLimits, Power, member_name};
 use headroom_model::units::excerpt;
 
 use crate::cells::mapped_table::{Entry, MappedTable};
@@ -153,7 +153,8 @@ impl Inventory {
     ) {
         let platform = options.platform.or(self.named_platform).or(self.platform);
         let migrates_live = unit(table) == Some(Unit::Slices) && platform.is_some_and(is_vsphere);
-        self.device_columns.extend((!migrates_live).then_some(DEVICE));
+        let device = if migrates_live { AccessLimits::VGPU } else { DEVICE };
+        self.device_columns.extend([device]);
         let index = table.index_of(Column::Gpus).unwrap_or_default();
         let name = column_name(table.header.raw().nth(index).unwrap_or_default(), index);
         let answer = options
@@ -192,10 +193,10 @@ impl Inventory {
                 hosts.iter().any(|host| !fits(host) && (host.count > 0 || !is_counted));
             let record = &mut self.vms[at];
             if is_limited && !fitting.is_empty() {
-                record.vm.limit_access(AccessKind::Device, DEVICE, fitting);
+                record.vm.limit_access(AccessKind::Device, device, fitting);
             }
             if !is_counted {
-                record.add_device(Device::passthrough(migrates_live), DEVICE);
+                record.add_device(Device::gpu(migrates_live), device);
                 let findings =
                     record.findings.iter_mut().filter(|finding| *finding.issue == HOST_DEVICES);
                 findings.for_each(|finding| finding.question.clone_from(&question));

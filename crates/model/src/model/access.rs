@@ -47,6 +47,9 @@ pub enum AccessKind {
 }
 
 impl AccessLimits {
+    /// The entry of `devices` for a share of a GPU that may migrate live with its VM.
+    pub const VGPU: &str = "vGPU";
+
     /// Records an object, unless its name is unknown.
     pub fn add(&mut self, kind: AccessKind, name: &str) {
         let names = match kind {

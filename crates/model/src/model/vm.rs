@@ -301,6 +301,11 @@ impl VmGroup {
         self.host_bound |= !self.highly_available && !self.current_hosts.is_empty();
     }
 
+    /// Whether a live migration must also copy the memory of a GPU, which no plan specifies.
+    pub fn has_virtual_gpu(&self) -> bool {
+        self.gpu_parts > 0 || self.limited_by.devices.iter().any(|name| name == AccessLimits::VGPU)
+    }
+
     /// Whether an attached ISO image is all that keeps the VM on its host.
     pub fn is_held_by_image(&self) -> bool {
         !self.limited_by.images.is_empty()

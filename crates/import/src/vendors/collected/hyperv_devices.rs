@@ -63,7 +63,7 @@ fn apply_partitions(cluster: &mut CollectedCluster, index: usize, partitions: &[
     let by_default = cluster.plan.platform == PlatformId::HyperV2025;
     let is_live = partitions.iter().all(|partition| partition.flag("live").unwrap_or(by_default));
     if cluster.plan.hosts.iter().all(|host| host.gpu_parts.is_none()) {
-        return cluster.add_device(index, Device::passthrough(is_live), PARTITION);
+        return cluster.add_device(index, Device::gpu(is_live), PARTITION);
     }
     cluster.plan.vms[index].gpu_parts = partitions.len() as u32;
     if !is_live {

@@ -280,7 +280,7 @@ fn apply_storage(
     if record.is_true("fixedDevice") {
         cluster.add_device(index, Device::Fixed, "DirectPath I/O");
     } else if record.is_true("pooledDevice") {
-        let device = Device::passthrough(record.is_true("onlyVgpu"));
+        let device = Device::gpu(record.is_true("onlyVgpu"));
         cluster.add_device(index, device, "Dynamic DirectPath I/O");
     }
     for device in record.list("hostDevices") {

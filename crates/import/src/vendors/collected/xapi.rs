@@ -204,7 +204,7 @@ fn apply_devices(
         let allows =
             |name| split_list(record.text("allowed-operations")).any(|other| other == name);
         if with_vgpu.contains(id) {
-            cluster.add_device(index, Device::passthrough(allows("pool_migrate")), "vGPU");
+            cluster.add_device(index, Device::gpu(allows("pool_migrate")), "vGPU");
         }
         for (has_device, name) in
             [(with_usb.contains(id), "USB passthrough"), (with_pci.contains(id), "PCI passthrough")]
