@@ -58,6 +58,8 @@ pub enum NoEstimate {
     ClusterStops,
     /// The host or guest MTBF is zero, so there is no uptime.
     NoTimeBetweenFailures,
+    /// The guests of a guest cluster would all run on the only host.
+    SingleHost,
 }
 
 /// A recurring event that interrupts a VM.
@@ -108,6 +110,7 @@ pub(super) struct VmAverages {
     /// The mean downtime of a live migration, using quick migration for VMs that cannot move live.
     live: Option<Range>,
     has_live: bool,
+    has_single_host: bool,
     /// The mean outage of a VM that restarts after a host failure. `None` if no VM restarts.
     pub restart: Option<Range>,
     /// The reason that no VM restarts after some failure, if there is one.
@@ -187,6 +190,7 @@ impl VmAverages {
             quick: quick.value().filter(|_| all_quick),
             live: live.value().filter(|_| all_live),
             has_live: plan.platform_facts().live_migration.value,
+            has_single_host: answers.cluster.hosts_in_service().count() < 2,
             restart: restart.value(),
             restart_blocker: restart_blocker(timelines.iter()),
             guest_failover: GuestFailover::from_plan(plan),
@@ -200,6 +204,9 @@ impl VmAverages {
         let operations = &self.operations;
         if operations.host_mtbf_hours.value == 0 || operations.guest_mtbf_hours.value == 0 {
             return Err(NoEstimate::NoTimeBetweenFailures);
+        }
+        if method == Method::Guests && self.has_single_host {
+            return Err(NoEstimate::SingleHost);
         }
         Ok([
             vec![self.host_patch(method, boot)?, self.guest_patch(method)],

@@ -178,8 +178,8 @@ pub struct Year {
 pub struct YearByMethod {
     /// `alone` (no cluster), `quick`, `live` or `guestCluster`.
     pub method: &'static str,
-    /// Why the values are `None`: `noLiveMigration`, `nothingRuns`, `someCannotMove`, `neverStarts`, `clusterStops`
-    /// or `noTimeBetweenFailures`.
+    /// Why the values are `None`: `noLiveMigration`, `nothingRuns`, `someCannotMove`, `neverStarts`, `clusterStops`,
+    /// `noTimeBetweenFailures` or `singleHost`.
     pub unknown_because: Option<&'static str>,
     /// The downtime for patches of hosts and guests.
     pub planned_seconds: Option<Number>,
@@ -369,6 +369,7 @@ fn year_by_method((method, result): &(Method, Result<MethodYear, NoEstimate>)) -
             NoEstimate::NeverStarts => "neverStarts",
             NoEstimate::ClusterStops => "clusterStops",
             NoEstimate::NoTimeBetweenFailures => "noTimeBetweenFailures",
+            NoEstimate::SingleHost => "singleHost",
         }),
         planned_seconds: year.map(|year| Number::seconds(year.planned.likely)),
         unplanned_seconds: year.map(|year| Number::seconds(year.unplanned.likely)),

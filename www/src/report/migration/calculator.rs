@@ -5,11 +5,13 @@ use headroom_analysis::advice::link_speeds::{SpeedEstimate, compare_link_speeds}
 use headroom_analysis::analysis::migration_answer::MigrationAnswer;
 use headroom_migration::basis::Basis;
 use headroom_migration::estimate::Scenario;
-use headroom_migration::{Environment, Outcome, VmTimes, goodput};
+use headroom_migration::{Environment, Outcome, StaysDown, VmTimes, goodput};
 use headroom_model::base::Status;
 use headroom_model::model::Plan;
+use headroom_model::settings::EffectivePolicy;
 use headroom_model::settings::choices::Choice;
-use headroom_model::units::{count, significant};
+use headroom_model::units::{Memory, count, significant};
+use headroom_solver::cluster::sizing::memory_breakdown;
 use headroom_text::report::migration::link_speeds::ethernet_label;
 use headroom_text::report::migration::memory_share::MemoryShare;
 use headroom_text::report::migration::{evidence, impact, link_speeds, rounded_time};
@@ -58,12 +60,14 @@ pub fn calculate(
     });
     let (mut estimates, position) = compare_link_speeds(&values.request, values.boot_seconds, base)
         .map_err(|problem| vec![(Input::Link, problem.cause)])?;
-    // Only the assessment shows whether the VM has a host to restart on.
-    if let Some(((plan, times), (_, vm))) = cluster.zip(base)
-        && plan.vms[vm].memory.assigned() == values.request.memory
-        && times[vm].unplanned.is_err()
-    {
-        estimates[position].scenario.times.unplanned = times[vm].unplanned;
+    if let Some(((plan, times), (_, vm))) = cluster.zip(base) {
+        let unplanned = &mut estimates[position].scenario.times.unplanned;
+        if plan.vms[vm].memory.assigned() == values.request.memory {
+            // Only the assessment shows whether the VM has a host to restart on.
+            *unplanned = times[vm].unplanned.and(*unplanned);
+        } else if hosts_large_enough(plan, values.request.memory) < 2 {
+            *unplanned = Err(StaysDown::NoRoom);
+        }
     }
 
     let selected = &estimates[position];
@@ -80,6 +84,14 @@ pub fn calculate(
         plan: selected.plan.clone(),
         vm_position: base.map_or(0, |(_, vm)| vm),
     })
+}
+
+/// The number of hosts that could run a VM of this size if they were empty.
+fn hosts_large_enough(plan: &Plan, memory: Memory) -> u32 {
+    let policy = EffectivePolicy::from_plan(plan);
+    let hosts =
+        plan.hosts.iter().filter(|host| memory_breakdown(plan, &policy, host).usable >= memory);
+    hosts.map(|host| host.count).sum()
 }
 
 fn effect(selected: &SpeedEstimate) -> [String; 2] {
@@ -116,6 +128,9 @@ fn cards(selected: &SpeedEstimate) -> Vec<ResultCard> {
         Ok(_) => {
             let text = "The VM boots on another host. Unsaved work is lost.";
             ResultCard::timed(FAILURE, &selected.scenario.ranges.outage, "down", text)
+        }
+        Err(StaysDown::NoRoom) => {
+            ResultCard::untimed(FAILURE, "Stays down", "No other host can run it.")
         }
         Err(_) if !selected.has_local_disks() => ResultCard::untimed(
             FAILURE,
@@ -257,7 +272,8 @@ fn format_megabytes_per_second(bytes_per_second: u64) -> String {
 #[cfg(test)]
 mod tests {
     use headroom_migration::estimate::{EstimateRequest, estimate};
-    use headroom_model::model::{PlatformId, WorkloadProfile};
+    use headroom_migration::migration_times;
+    use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup, WorkloadProfile};
     use headroom_model::units::Memory;
     use headroom_text::report::migration::rounded_time;
 
@@ -290,6 +306,20 @@ mod tests {
                     );
                 }
             }
+        }
+    }
+
+    #[test]
+    fn a_vm_restarts_only_if_two_hosts_are_large_enough() {
+        let mut plan = Plan::empty("", PlatformId::Vsphere8);
+        plan.hosts.push(HostGroup { count: 2, ..HostGroup::new("esx", Memory::from_gib(192), 16) });
+        plan.hosts.push(HostGroup::new("large", Memory::from_gib(384), 16));
+        plan.vms.push(VmGroup::new("vm", Memory::from_gib(16), 2));
+        let times = migration_times(&plan);
+        for (gib, restarts) in [("128", true), ("192", false), ("768", false)] {
+            let texts = InputTexts::from_params(&[("memory".into(), gib.into())], plan.platform);
+            let cards = calculate(&texts, Some((&plan, &times))).expect("valid inputs").cards;
+            assert_eq!(cards[2].value != "Stays down", restarts, "{gib}");
         }
     }
 

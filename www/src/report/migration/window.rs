@@ -20,6 +20,8 @@ use crate::shared::Shared;
 /// The most hosts that each get a row in the timeline. Larger clusters get a row for each wave.
 const MAX_HOST_ROWS: usize = 24;
 
+const DRAIN: &str = "Host drain";
+
 /// The content of the Patch window tab.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct WindowTimes {
@@ -76,9 +78,13 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
     let slowest = single_drains.max_by_key(|(_, ranges)| ranges.total.likely);
     cards.extend(slowest.and_then(|(drain, ranges)| {
         let host = host_label(*drain.wave.hosts.first()?);
-        let text =
-            format!("Draining {host} alone, with {}.", vms(drain.schedule.steps.len() as u64));
-        Some(ResultCard::timed("Host drain", &ranges.total, "slowest", text))
+        let steps = &drain.schedule.steps;
+        let moved = steps.iter().filter(|step| !matches!(step.way, MoveKind::ShutDown(_))).count();
+        let text = format!("Draining {host} alone, which moves {}.", vms(moved as u64));
+        Some(match moved {
+            0 => ResultCard::untimed(DRAIN, "Not possible", "No VM can move to another host."),
+            _ => ResultCard::timed(DRAIN, &ranges.total, "slowest", text),
+        })
     }));
 
     let (mut notes, mut details) = (Vec::new(), Vec::new());
@@ -170,16 +176,7 @@ fn with_rounded_times(
     for (row, lane) in timeline.rows.iter_mut().rev().zip(lanes.iter().rev()) {
         row.figure = elapsed(lane.start, lane.refilled);
     }
-    let slowest = lanes.iter().rev().max_by_key(|lane| lane.refilled.saturating_sub(lane.start));
-    timeline.caption = slowest.map_or(String::new(), |lane| {
-        format!(
-            "{} takes longest, with {} to drain, {} to patch and {} to refill.",
-            host_label(lane.host),
-            elapsed(lane.start, lane.empty),
-            elapsed(lane.empty, lane.patched),
-            elapsed(lane.patched, lane.refilled)
-        )
-    });
+    timeline.caption = drains::slowest_host(lanes, host_label, rounded_time);
     timeline
 }
 
@@ -216,6 +213,17 @@ mod tests {
         assert!(!window.findings.is_empty() && !window.findings.contains("Patching"));
         let debug_text = format!("{window:?}");
         assert!(!debug_text.contains(" 00 s"), "{debug_text}");
+    }
+
+    #[test]
+    fn a_drain_that_moves_no_vm_has_no_time() {
+        use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup};
+        use headroom_model::units::Memory;
+        let mut plan = Plan::empty("", PlatformId::Vsphere8);
+        plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("esx", Memory::from_gib(128), 16) });
+        plan.vms.push(VmGroup { count: 6, ..VmGroup::new("vm", Memory::from_gib(48), 2) });
+        let window = run_sync(PatchWindow, &plan).expect("a schedule");
+        assert_eq!(window.cards[1].value, "Not possible");
     }
 
     #[test]

@@ -1,10 +1,12 @@
 //! Tables of the drain time of each host, and of the VMs with the longest downtime.
 
 use std::cmp::Reverse;
+use std::time::Duration;
 
 use headroom_assess::migration::schedule::time_ranges::ScheduleRanges;
-use headroom_assess::migration::schedule::{HostSchedule, MoveKind, RollingUpdate, Wave};
+use headroom_assess::migration::schedule::{HostSchedule, Lane, MoveKind, RollingUpdate, Wave};
 use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::words::list;
 use headroom_model::settings::ranges::Range;
 use headroom_model::units::count;
 use headroom_solver::cluster::{Cluster, HostIndex, VmIndex};
@@ -23,6 +25,29 @@ pub const LONGEST_DOWNTIMES: &str = "VMs with the longest downtime in the mainte
 /// Maximum number of VMs that are listed.
 const MAX_VMS: usize = 10;
 
+/// Names the host that takes longest, and omits a drain or refill that moves no VM.
+/// `format` formats a time.
+pub fn slowest_host(
+    lanes: &[Lane],
+    host_label: impl Fn(HostIndex) -> String,
+    format: fn(Duration) -> String,
+) -> String {
+    let slowest = lanes.iter().rev().max_by_key(|lane| lane.refilled.saturating_sub(lane.start));
+    slowest.map_or(String::new(), |lane| {
+        let mut phases = Vec::new();
+        for (start, end, verb) in [
+            (lane.start, lane.empty, "drain"),
+            (lane.empty, lane.patched, "patch"),
+            (lane.patched, lane.refilled, "refill"),
+        ] {
+            if end > start || verb == "patch" {
+                phases.push(format!("{} to {verb}", format(end.saturating_sub(start))));
+            }
+        }
+        format!("{} takes longest, with {}.", host_label(lane.host), list(phases, usize::MAX))
+    })
+}
+
 /// Tabulates the drain of each host while all others are in service. `ranges` is parallel to
 /// `drains`.
 pub(super) fn drain_table(
@@ -40,7 +65,11 @@ pub(super) fn drain_table(
         let name = host.map_or(String::new(), |host: &HostIndex| cluster.host_label(*host));
         Row::from(vec![
             Cell::from(name),
-            time_cell(&ranges.total),
+            if !steps.is_empty() && steps.iter().all(is_shutdown) {
+                Cell::from("no VM can move")
+            } else {
+                time_cell(&ranges.total)
+            },
             Cell::from(count(drain.schedule.at_once.into())),
             Cell::from(count_steps(|method| method == MoveKind::Live)),
             Cell::from(count_steps(|method| matches!(method, MoveKind::Quick(_)))),

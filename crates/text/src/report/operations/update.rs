@@ -30,7 +30,7 @@ use headroom_solver::cluster::{Cluster, VmIndex};
 use super::super::blocks::{Block, Cell, Details, Row, Table, TextSection};
 use super::super::migration::{effects, time_cell, with_range};
 use super::super::reason::refutation_reason;
-use super::drains::{drain_table, longest_downtime_table};
+use super::drains::{drain_table, longest_downtime_table, slowest_host};
 use super::safety::{safety_summary, shortfall, wave_concern};
 use super::steps::{MAX_DRAWN_MOVES, clock, is_shutdown, method_label, span};
 use super::tolerance::{WaveTolerance, wave_tolerances};
@@ -316,31 +316,10 @@ fn timeline_chart(
     ];
     Drawing {
         title: "Maintenance timeline".to_owned(),
-        caption: chart_caption(cluster, schedule),
+        caption: slowest_host(&schedule.lanes, |host| cluster.host_label(host), duration),
         legend: drawing::legend(legend.into_iter().filter(is_used)),
         rows: bars.rows,
     }
-}
-
-/// Names the host that takes longest, with the duration of each phase.
-fn chart_caption(cluster: &Cluster, schedule: &Schedule) -> String {
-    let lane_duration = |lane: &Lane| lane.refilled.saturating_sub(lane.start);
-    // The first lane wins a tie, whereas `max_by_key` would return the last.
-    let mut slowest: Option<&Lane> = None;
-    for lane in &schedule.lanes {
-        if slowest.is_none_or(|slowest| lane_duration(lane) > lane_duration(slowest)) {
-            slowest = Some(lane);
-        }
-    }
-    slowest.map_or(String::new(), |lane| {
-        format!(
-            "{} takes longest, with {} to drain, {} to patch and {} to refill.",
-            cluster.host_label(lane.host),
-            duration(lane.empty.saturating_sub(lane.start)),
-            duration(lane.patched.saturating_sub(lane.empty)),
-            duration(lane.refilled.saturating_sub(lane.patched))
-        )
-    })
 }
 
 /// One bar for each phase of a host's maintenance.
@@ -393,7 +372,11 @@ fn schedule_table(
             Cell::from(clock(lane.empty)),
             Cell::from(clock(lane.patched)),
             Cell::from(clock(lane.refilled)),
-            time_cell(drain_time),
+            if drain_time.likely.is_zero() {
+                Cell::from("no moves")
+            } else {
+                time_cell(drain_time)
+            },
         ];
         Row::from(cells.into_iter().chain(tolerance_cells).collect::<Vec<Cell>>())
     });

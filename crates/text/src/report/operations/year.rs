@@ -258,6 +258,7 @@ pub(super) fn no_result_reason(reason: NoEstimate) -> &'static str {
         NoEstimate::NeverStarts => "VMs cannot restart after a failure",
         NoEstimate::ClusterStops => "a failure within the target costs quorum or storage",
         NoEstimate::NoTimeBetweenFailures => "the time between failures is 0",
+        NoEstimate::SingleHost => "its VMs need at least two hosts",
     }
 }
 
