@@ -12,6 +12,7 @@ use headroom_solver::cluster::sizing::{
     consumed_memory, is_counted, memory_breakdown, vm_overhead,
 };
 use headroom_solver::cluster::{Cluster, Dimension, HostIndex};
+use headroom_solver::survival::{ClusterHealth, Health};
 use serde::{Deserialize, Serialize};
 
 use crate::report::FailureModel;
@@ -31,7 +32,7 @@ pub struct FailureLoad {
     pub sum: MemorySum,
     /// Their difference, such as `120 GiB free`.
     pub margin: String,
-    /// Why it is not tolerated although the memory adds up, as a clause.
+    /// Why it would not be tolerated even with enough memory in total, as a clause.
     pub obstacle: Option<String>,
 }
 
@@ -66,12 +67,17 @@ impl FailureLoad {
     ) -> Option<FailureLoad> {
         let sum = overview.memory_after(failures);
         let percent = sum.percent()?;
-        let obstacle = limit.filter(|_| percent <= 100).map(obstacle);
+        let obstacle = match limit {
+            Some(limit) if percent <= 100 => Some(obstacle(limit)),
+            Some(_) => cluster_stop(overview.answers().ground.after(failures)).map(str::to_owned),
+            None => None,
+        };
         Some(FailureLoad {
             failed: words::failures_clause(&overview.assessment().cluster, failures),
             percent,
             is_tolerated,
             text: match &obstacle {
+                Some(obstacle) if percent > 100 => format!("{percent}% full, and {obstacle}"),
                 Some(obstacle) => format!("{percent}% full, but {obstacle}"),
                 None if is_tolerated || percent > 100 => format!("{percent}% full"),
                 None => format!("{percent}% full, so not safe"),
@@ -86,6 +92,18 @@ impl FailureLoad {
 /// For example, `12 GiB short`.
 fn shortfall(sum: &MemorySum) -> Option<String> {
     Some(format!("{} short", words::memory_rounded_up(sum.shortfall()?.kib() as i64)))
+}
+
+const QUORUM_LOST: &str = "quorum is lost";
+const DATA_LOST: &str = "data becomes unavailable";
+
+/// Why the cluster stops however much memory it has, as a clause.
+fn cluster_stop(health: ClusterHealth) -> Option<&'static str> {
+    match (health.votes, health.data) {
+        (Health::Lost, _) => Some(QUORUM_LOST),
+        (_, Health::Lost) => Some(DATA_LOST),
+        _ => None,
+    }
 }
 
 /// Why a failure is not tolerated although the memory adds up, as a clause.
@@ -104,8 +122,8 @@ fn obstacle(check: &Check) -> String {
             )
         }
         (_, Some(vm)) => format!("{} might find no host to restart on", vm.name),
-        (CheckKind::Quorum, _) if fails => "quorum is lost".to_owned(),
-        (CheckKind::Storage, _) if fails => "data becomes unavailable".to_owned(),
+        (CheckKind::Quorum, _) if fails => QUORUM_LOST.to_owned(),
+        (CheckKind::Storage, _) if fails => DATA_LOST.to_owned(),
         (CheckKind::Cpu, _) => "there is too little CPU".to_owned(),
         _ if fails => format!("the {} check fails", check.kind.word().phrase),
         _ => format!("the {} check is unconfirmed", check.kind.word().phrase),
