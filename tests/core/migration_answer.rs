@@ -98,7 +98,7 @@ fn check_sentences(request: &EstimateRequest) -> bool {
         return false;
     };
     let text = text(&plan(request));
-    assert!(text.contains(&format!("moves in about {},", rounded_time(now))), "{text}");
+    assert!(text.contains(&format!("which takes about {} ", rounded_time(now))), "{text}");
     let limit = answer(&plan(request)).slowest().unwrap().limit();
     let blames_link = matches!(limit, MigrationLimit::Link | MigrationLimit::LinkShare);
     assert_ne!(blames_link, text.contains("slows the copy") || text.contains("than 10%"), "{text}");
@@ -211,18 +211,19 @@ fn the_printed_share_of_memory_explains_a_time_that_beats_the_link() {
     request.memory = Memory::from_gib(512);
     let seconds_on_link = request.memory.bytes() * 8.0 / 25e9;
     let mut plan = plan(&request);
-    for (in_use, opening, share) in [
-        (None, "If db (512 GiB) uses 70% of its memory, it moves", 0.7),
-        (Some(128), "db (512 GiB), which uses 25% of its memory, moves", 0.25),
-        (Some(512), "db (512 GiB), which uses all of its memory, moves", 1.0),
+    for (in_use, condition, share) in [
+        (None, " if the VM uses 70% of its memory.", 0.7),
+        (Some(128), " because the VM uses 25% of its memory.", 0.25),
+        (Some(512), " because the VM uses all of its memory.", 1.0),
     ] {
         plan.vms[0].memory_in_use = in_use.map(Memory::from_gib);
-        assert!(text(&plan).starts_with(opening), "{}", text(&plan));
+        assert!(text(&plan).starts_with("db (512 GiB) is down for about "), "{}", text(&plan));
+        assert!(text(&plan).contains(condition), "{}", text(&plan));
         let ratio =
             answer(&plan).slowest().unwrap().total().as_secs_f64() / (share * seconds_on_link);
-        assert!((1.0..1.25).contains(&ratio), "{opening}: {ratio}");
+        assert!((1.0..1.25).contains(&ratio), "{condition}: {ratio}");
     }
     (plan.vms[0].count, plan.vms[0].memory_in_use) = (2, None);
-    assert!(text(&plan).starts_with("A 512 GiB VM that uses 70% of its memory moves"));
+    assert!(text(&plan).starts_with("A 512 GiB VM is down for about "));
     assert!(to_text(&estimate(&request).unwrap()).contains("uses 70% of its memory"));
 }

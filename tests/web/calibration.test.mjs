@@ -71,7 +71,7 @@ test('calibration learns only what a log shows', async (t) => {
     await apply.click();
     await page.getByText('The cluster now uses the transfer rate from the log.').waitFor();
     await effect.getByText(/takes about (8\d|9\d)\ss|1\.[56]\smin/).waitFor();
-    await effect.getByText('This assumes that the VM uses 92% of its memory.').waitFor();
+    await effect.getByText("This assumes that the platform sends 92% of the VM's memory.").waitFor();
     const measured = await seconds();
     const before = await effect.textContent();
     await page.getByLabel('SMB Direct').check();

@@ -58,7 +58,7 @@ function assertAssessed(column, plan) {
   const text = headroom(['assess', '-'], plan).replace(/\s+/g, ' ');
   const [, status, failures, hosts] = /(Safe|Tight): Any (\d+) of (\d+) hosts/.exec(text);
   const { memory, headroom: more } = JSON.parse(headroom(['assess', '-', '--format', 'overview'], plan)).now;
-  const [, migration] = /moves in about (.+?), and/.exec(text);
+  const [, migration] = /which takes about (.+?) (?:if|because) /.exec(text);
   const [{ memoryMib, cores }] = JSON.parse(plan).hosts;
   assert.equal(column.Hosts, `${hosts} × ${memoryMib / 1024} GiB, ${cores} cores`);
   assert.equal(column['Hosts that can fail'], `${status}: ${failures} of ${hosts}`);

@@ -32,7 +32,7 @@ test('the calculator leads with the effect, and takes the memory in use and the 
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash });
   const effect = page.locator('.migration-effect');
   await effect.getByText('Connections may drop').waitFor();
-  await effect.getByText('This assumes that the VM uses 92% of its memory.').waitFor();
+  await effect.getByText("This assumes that the platform sends 92% of the VM's memory.").waitFor();
   assert.match(await page.locator('.downtime-causes').innerText(), /shortens the copy, but hardly the pause.*500 ms.*Quick migration stops the VM first/s);
   for (const edit of [() => page.getByLabel('Memory in use').fill('20'), () => page.getByLabel('SMB Direct').check()]) {
     const before = await effect.textContent();
@@ -46,7 +46,7 @@ test('the calculator leads with the effect, and takes the memory in use and the 
 test('the migration times of a cluster', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '#/migration' });
   const slowest = partOf(page, 'Times per VM');
-  const longestTotal = () => slowest.getByRole('row').nth(1).getByRole('cell').nth(2).innerText();
+  const longestTotal = () => slowest.getByRole('row').nth(1).getByRole('cell').nth(3).innerText();
 
   await t.test('state the number of links, and follow it', async () => {
     await slowest.getByText('over 2 links of 10 GbE').waitFor();
@@ -56,6 +56,17 @@ test('the migration times of a cluster', async (t) => {
     await slowest.getByText('over 1 link of 1 GbE').waitFor();
     assert.notEqual(await longestTotal(), withTwo);
     assert.ok((await partOf(page, 'Times per VM').getByRole('row').count()) > 3);
+  });
+
+  await t.test('can be tried on another platform, which changes no plan', async () => {
+    const platform = page.getByLabel('Platform', { exact: true });
+    const [own, plan] = [await platform.inputValue(), await page.evaluate(() => storedPlan())];
+    await platform.selectOption('vsphere-8');
+    await page.getByText('vSphere 8 has no quick migration.').waitFor();
+    await page.getByText('The cluster keeps its own platform.').waitFor();
+    await platform.selectOption(own);
+    await page.locator('.time-card').getByRole('heading', { name: 'Quick migration' }).waitFor();
+    assert.equal(await page.evaluate(() => storedPlan()), plan);
   });
 
   await t.test('give the patch window with its timeline and schedule', async () => {
@@ -115,7 +126,7 @@ test('the transport that the overview recommends can be chosen for the cluster',
   // The button shows only while the plan differs from the trial.
   await page.getByRole('button', { name: 'Use for the cluster' }).click();
   await openView(page, 'overview');
-  await card.getByText(`${seconds} s to move db (64 GiB)`).waitFor();
+  await card.getByText(`${seconds} s in total`).waitFor();
   await page.getByRole('link', { name: 'Migration is unencrypted' }).click();
   await page.waitForFunction(() => document.activeElement.id.includes('insecure'));
   assert.deepEqual(problems, []);

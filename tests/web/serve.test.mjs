@@ -41,7 +41,7 @@ test('the development build gives the three answers for the example inventory', 
   await page.locator('.menu input[type=file]').setInputFiles(files);
   await page.getByRole('dialog').getByRole('button', { name: 'Import', exact: true }).click();
   await page.locator('.verdict').getByText(/If hv1 fails, db1 cannot restart/).first().waitFor();
-  await page.locator('[aria-label=Migration]').getByText(/to move/).first().waitFor();
+  await page.locator('[aria-label=Migration]').getByText(/in total/).first().waitFor();
   await page.locator('[aria-label=Placement]').getByText('1 move').first().waitFor();
   assert.deepEqual(problems, []);
 });

@@ -41,7 +41,7 @@ async function readAnswers(page) {
   await page.evaluate(() => document.querySelector('.answer-foot details').setAttribute('open', ''));
   await read(page, '.memory-sum', /^The VMs need \d+\sGiB with overhead\. If the largest host fails.*2 hosts fail.*free\s+3 hosts fail.*short/s);
   await read(page, '.headroom-line', /^You can add \d+ VMs of 4 GiB/);
-  await read(page, '[aria-label=Migration]', /\d+\ss\sto move a 48\sGiB VM.*pause of about \d+\sms.*92% of its memory/s);
+  await read(page, '[aria-label=Migration]', /\d+\sms\sdown\s+\d+\ss\sin total.*live migration of a 48\sGiB VM.*sends 92% of the VM's memory/s);
   await read(page, '[aria-label=Placement]', /\d+–\d+\sVMs per host.*real placement may be less safe/s);
   await read(page, '.migration-line', /quick migration/);
   await read(page, '.verdict-picture .board', /host01.*host04.*48/s);
@@ -93,7 +93,7 @@ test('a phone shows the answers of a saved cluster first, and Migration starts f
   assert.ok(status.y >= 0 && status.y < 56, 'the status stays in view');
 
   const figure = await page.locator('[aria-label=Migration]').textContent();
-  const times = /^Migration(.*) to move.* pause of about (.*? \w+)\./.exec(figure.replaceAll('\u00a0', ' ')).slice(1);
+  const times = /^Migration(.*?) down (.*?) in total/.exec(figure.replaceAll('\u00a0', ' ')).slice(1);
   await openView(page, 'migration');
   await settled(page);
   assert.match(await page.locator('.migration-subject').innerText(), /^96 GiB VM.*25 GbE/);
@@ -169,7 +169,7 @@ test('the CPU peak and one link field edit the plan, and imported names stay out
   await page.getByRole('button', { name: 'Use for the cluster' }).click();
   await page.getByText('over 2 links of 25 GbE').waitFor();
   await settled(page);
-  const [, total] = /Takes about (.*?) in total/.exec(await page.locator('.time-card').first().textContent());
+  const [, total] = / down (.*?) in total/.exec(await page.locator('.time-card').first().textContent());
   assert.ok((await page.locator('#vm-times tbody tr').first().textContent()).includes(total), total);
   await field.blur();
   await field.fill('fast');

@@ -180,7 +180,7 @@ fn unencrypted_migration_is_a_setting_that_every_output_names() {
         .map(|(name, plan)| write_file(name, &plan.to_string()));
     let comparison = run("compare", &[&files[0], &files[1]], "").stdout;
     assert!(
-        comparison.contains("Insecure migration") && comparison.contains("moves in"),
+        comparison.contains("Insecure migration") && comparison.contains("is down for"),
         "{comparison}"
     );
     assert!(!comparison.contains("Import notes"), "{comparison}");

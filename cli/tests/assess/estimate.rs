@@ -49,10 +49,13 @@ fn zero_negative_and_ambiguous_values_are_rejected() {
         ("--max-downtime", "500", "500s or 500ms"),
         ("--max-duration", "soon", "such as"),
         ("--in-use", "9G", "E1090"),
+        ("--in-use", "0%", "above 0% and up to 100%"),
+        ("--in-use", "-5%", "above 0% and up to 100%"),
+        ("--in-use", "101%", "above 0% and up to 100%"),
         ("--working-set", "9G", "E1090"),
         ("--throughput", "2GB/s", "exceeds the link speed"),
         ("--setup", "2h", "E1090"),
-        ("--transport", "smb", "tcp, tunnel, rdma"),
+        ("--transport", "tunnel", "compression, tcp, smb, rdma"),
         ("--workload", "heavy", "database-write"),
         ("--platform", "esx", "vsphere-8"),
     ] {
@@ -69,14 +72,14 @@ fn zero_negative_and_ambiguous_values_are_rejected() {
 #[test]
 fn the_text_starts_with_the_answer() {
     let _wording = wording::snapshot!();
-    let comparison = estimate(&["--memory", "64GiB", "--link-speed", "10G"]);
-    assert_eq!(estimate(&["--memory", "64GiB", "--link-speed", "10"]).stdout, comparison.stdout);
+    let comparison = estimate(&["--memory", "64GiB", "--platform", "kvm", "--link-speed", "10G"]);
+    let respelled = estimate(&["--memory", "64GiB", "--platform", "kvm", "--link-speed", "10"]);
+    assert_eq!(respelled.stdout, comparison.stdout);
     let first = comparison.stdout.lines().next().unwrap();
     assert!(first.contains("pauses the VM"));
     assert!(comparison.stdout.lines().count() <= 24 && !comparison.stdout.contains("Quick"));
     wording::check(&comparison.stdout, &["64 GiB", "Host failure"]);
-    let arguments =
-        "--memory 32G --link-speed 1G --workload busy --disk 500GB --max-duration 30min --details";
+    let arguments = "--memory 32G --platform kvm --link-speed 1G --workload busy --disk 500GB --max-duration 30min --details";
     let with_limit = estimate(&arguments.split(' ').collect::<Vec<_>>());
     assert!(with_limit.stdout.lines().next().unwrap().contains("10 Gbit/s"));
     wording::check(&with_limit.stdout, &["500 GB"]);
@@ -90,7 +93,8 @@ fn entering_the_suggested_measurement_gives_the_predicted_range() {
         );
         json(&estimate(&line.split_whitespace().collect::<Vec<_>>()))
     };
-    let (before, after) = (estimate_with(""), estimate_with("--throughput 11Gbit/s"));
+    let (before, after) =
+        (estimate_with("--platform kvm"), estimate_with("--platform kvm --throughput 11Gbit/s"));
     let suggestion = &before["live"]["measureNext"];
     assert_eq!(suggestion["input"], "throughputMegabytesPerSecond");
     assert!(suggestion["how"].as_str().unwrap().contains("virsh domjobinfo"));

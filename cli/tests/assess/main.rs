@@ -13,6 +13,7 @@ mod clusters;
 mod conversion;
 mod cpu_peak;
 mod doubts;
+mod downtime;
 mod estimate;
 mod first_attempts;
 mod fleet_sequences;

@@ -56,7 +56,7 @@ pub use icon::Icon;
 pub use request::{RequestState, use_progressive_request, use_request};
 pub use retry::{Retry, WorkerError};
 pub use state::{
-    check_class, check_icon, check_state, check_style, icon, pill, status_pill, status_text,
+    check_class, check_icon, check_state, check_style, hero, icon, pill, status_pill, status_text,
 };
 
 /// Returns a callback that ignores its event and sends `message` to `target`.

@@ -33,6 +33,25 @@ pub fn pill(tone: Status, text: &str) -> Html {
     html! { <span class={classes!("pill", tone.key())}>{ icon(tone) }{ text.to_owned() }</span> }
 }
 
+/// A large value with its unit, and optionally a second one of the same size.
+pub fn hero(
+    class: Option<&'static str>,
+    [value, unit]: [&String; 2],
+    second: Option<&[String; 2]>,
+) -> Html {
+    let figure =
+        |value: &String, unit: &String| html! { <>{ value }{ " " }<span>{ unit }</span></> };
+    html! {
+        <p class={classes!("hero", class, second.map(|_| "is-pair"))}>
+            if let Some([second_value, second_unit]) = second {
+                <b>{ figure(value, unit) }</b>{ " " }<b>{ figure(second_value, second_unit) }</b>
+            } else {
+                { figure(value, unit) }
+            }
+        </p>
+    }
+}
+
 /// The status of a plan.
 pub fn status_pill(summary: &Summary) -> Html {
     pill(summary.status.tone(), &summary.label)

@@ -105,10 +105,11 @@ impl Routes<'_> {
         let card = self.web.0.answers.as_ref().and_then(|answers| answers.downtime.as_ref());
         let card = card.expect("running VMs");
         let (figure, share) = (&card.figure, card.memory_share.as_deref().expect("a share"));
-        let (_, pause) = figure.line.trim_end_matches('.').split_once("about ").expect("a pause");
-        let (_, share) = share.trim_end_matches('.').split_once("VM uses ").expect("a share");
-        let times = format!("in about {}, and pauses for {pause}.", figure.value);
-        assert!(self.texts[0].contains(&times) && self.texts[0].contains(share));
+        let [total, _] = figure.second.as_ref().expect("a total time");
+        let (_, share) = share.trim_end_matches('.').split_once("he ").expect("a share");
+        assert!(self.texts[0].contains(&format!("is down for about {} during", figure.value)));
+        assert!(self.texts[0].contains(&format!("which takes about {total} ")));
+        assert!(self.texts[0].contains(share));
     }
 
     /// Compares the moves of the overview, the report, `--moves` and `compare`, and follows them.
@@ -377,7 +378,10 @@ impl Routes<'_> {
                 "{cells:?}"
             );
             let slowest = now.migration().slowest().map(|live| rounded_time(live.total()));
-            assert!(slowest.is_none_or(|time| cells[4].starts_with(&time)), "{cells:?}");
+            assert!(
+                slowest.is_none_or(|time| cells[4].contains(&format!(", {time} in total"))),
+                "{cells:?}"
+            );
         }
     }
 

@@ -21,6 +21,7 @@ pub struct MigrationAnswer {
     immovable_vms: u64,
     diverging_vms: u64,
     throttled_vms: u64,
+    gpu_vms: u64,
 }
 
 /// The guest that a migration time is for.
@@ -37,6 +38,7 @@ pub struct SlowestMigration {
     vm: MovedVm,
     total: Duration,
     pause: Duration,
+    has_gpu: bool,
     speedups: Speedups,
 }
 
@@ -79,8 +81,14 @@ impl MigrationAnswer {
             _ => {}
         }
         match (Mobility::new(&plan.vms[position]).managed_as(plan).kind(times), times.quick) {
-            (MoveKind::Live, _) if self.slowest.is_some() => {}
-            (MoveKind::Live, _) => self.slowest = SlowestMigration::new(plan, position, times),
+            (MoveKind::Live, _) => {
+                if plan.vms[position].has_virtual_gpu() {
+                    self.gpu_vms += count;
+                }
+                if self.slowest.is_none() {
+                    self.slowest = SlowestMigration::new(plan, position, times);
+                }
+            }
             (MoveKind::Quick(reason), Ok(quick)) => {
                 self.offline_vms += count;
                 let downtime = quick.downtime();
@@ -134,6 +142,11 @@ impl MigrationAnswer {
     pub fn throttled_vms(&self) -> u64 {
         self.throttled_vms
     }
+
+    /// The number of VMs that migrate live with a GPU, and whose pause is therefore unknown.
+    pub fn gpu_vms(&self) -> u64 {
+        self.gpu_vms
+    }
 }
 
 impl MovedVm {
@@ -169,6 +182,7 @@ impl SlowestMigration {
             vm: MovedVm::new(plan, position),
             total: live.total,
             pause: live.downtime,
+            has_gpu: plan.vms[position].has_virtual_gpu(),
             speedups: Speedups::new(plan, &plan.vms[position])?,
         })
     }
@@ -183,9 +197,14 @@ impl SlowestMigration {
         self.total
     }
 
-    /// The likely time for which the VM is paused.
+    /// The likely time for which the VM is paused, not counting the copy of a GPU's memory.
     pub fn pause(&self) -> Duration {
         self.pause
+    }
+
+    /// The whole pause. `None` if the VM has a GPU, whose memory adds an unknown time.
+    pub fn downtime(&self) -> Option<Duration> {
+        (!self.has_gpu).then_some(self.pause)
     }
 
     /// What limits the total time.

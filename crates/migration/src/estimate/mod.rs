@@ -24,8 +24,10 @@ pub use request::EstimateRequest;
 #[derive(Debug, Clone, PartialEq)]
 #[non_exhaustive]
 pub struct Estimate {
-    /// The input.
+    /// The input. If it asks for a link speed and specifies none, it has the required one.
     pub request: EstimateRequest,
+    /// Whether the link speed of `request` is that result, and was not entered.
+    pub is_at_required_link: bool,
     /// The evidence behind the live migration times.
     pub basis: Basis,
     /// The result for the requested workload, or else for a typical one.
@@ -81,12 +83,22 @@ pub struct Scenario {
 /// Fails with `E1090` if a value is zero, too large, or contradicts another.
 pub fn estimate(request: &EstimateRequest) -> Result<Estimate, Problem> {
     request.validate()?;
+    let workload = request.workload.unwrap_or_default();
+    let mut main = Scenario::new(request, workload);
+    let required = main.required_link.and_then(|required| required.likely);
+    let required = required.filter(|_| request.link_speed.is_none());
+    let request = &required.map_or(*request, |speed| request.with_link_speed(speed));
+    if required.is_some() {
+        let (links, required_link) = (main.links, main.required_link);
+        main = Scenario { links, required_link, ..Scenario::in_plan(&request.plan(), main.vm) };
+    }
     let scenario = |workload| Scenario::new(request, workload);
     let extremes = [WorkloadProfile::Idle, WorkloadProfile::DatabaseWrite];
     Ok(Estimate {
         request: *request,
         basis: Basis::new(&Environment::from_plan(&request.plan())),
-        main: scenario(request.workload.unwrap_or_default()),
+        is_at_required_link: required.is_some(),
+        main,
         idle_and_busy: request.workload.is_none().then(|| extremes.map(scenario)),
     })
 }

@@ -82,7 +82,7 @@ pub struct EstimateWorkload {
     pub link_speeds: Vec<EstimateLink>,
     /// The link speed that meets the requested limits. `None` if there are no limits.
     pub required_link: Option<EstimateRequiredLink>,
-    /// The memory in use.
+    /// The memory that is sent. By default, Hyper-V and Xen also send memory that is not in use.
     pub memory_in_use_mib: Number,
     /// The rate at which the guest changes memory.
     pub dirty_rate_megabytes_per_second: Number,

@@ -336,7 +336,8 @@ impl OverviewMigration {
 struct OverviewLiveMigration {
     vm: String,
     total_seconds: Number,
-    pause_seconds: Number,
+    /// `None` if the VM has a GPU, whose memory adds an unknown time.
+    pause_seconds: Option<Number>,
     /// What limits the total time, such as `link` or `tunnel`.
     limited_by: &'static str,
     /// Whether that limit is a default.
@@ -360,7 +361,7 @@ impl OverviewLiveMigration {
         OverviewLiveMigration {
             vm: live.vm().name().to_owned(),
             total_seconds: Number::seconds(live.total()),
-            pause_seconds: Number::seconds(live.pause()),
+            pause_seconds: live.downtime().map(Number::seconds),
             limited_by: live.limit().key(),
             is_limit_assumed: live.is_limit_assumed(),
             remedy: live.remedy().map(|remedy| OverviewRemedy {

@@ -82,7 +82,7 @@ fn every_dialog_states_its_purpose_and_can_be_closed() {
 
 #[test]
 fn views_name_their_subject() {
-    check_view("overview", "to move a 24 GiB VM");
+    check_view("overview", "live migration of a 24\u{a0}GiB VM");
     check_view("year", "Host cluster or guest cluster?");
     check_view("failures", "Failures tolerated");
     check_view("checks", "Any 1 of 12 hosts can fail");

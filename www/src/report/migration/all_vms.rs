@@ -8,6 +8,7 @@ use headroom_model::model::{Plan, Power, VmGroup};
 use headroom_model::settings::EffectiveNetwork;
 use headroom_model::units::count;
 use headroom_text::report::blocks::{Cell, Row, Table};
+use headroom_text::report::migration::impact::GPU_DOWNTIME_LABEL;
 use headroom_text::report::migration::link_speeds::ethernet_label;
 use headroom_text::report::migration::{outcome, slowest, takeaway, time_cell};
 use headroom_text::report::words::named;
@@ -40,7 +41,7 @@ pub fn describe(plan: &Plan, times: &[VmTimes]) -> Option<ClusterTimes> {
     let links = format!("{links} of {}", ethernet_label(network.link_speed.value));
 
     let headers =
-        ["VMs", "Count", "Memory", "Live total", "Live downtime", saved_move_name(plan), FAILURE];
+        ["VMs", "Count", "Memory", "Live downtime", "Live total", saved_move_name(plan), FAILURE];
     let caption = format!("The slowest VM of each size, alone over {links}");
     Some(ClusterTimes {
         takeaway: takeaway(plan, times),
@@ -54,7 +55,14 @@ fn merged_rows<'a>(plan: &'a Plan, times: &'a [VmTimes]) -> Vec<MergedRow<'a>> {
     let class = |position: usize| {
         let times = &times[position];
         let live = times.live.as_ref().map(std::mem::discriminant);
-        (plan.vms[position].memory.assigned(), live, times.quick.is_ok(), times.unplanned.err())
+        let vm = &plan.vms[position];
+        (
+            vm.memory.assigned(),
+            vm.has_virtual_gpu(),
+            live,
+            times.quick.is_ok(),
+            times.unplanned.err(),
+        )
     };
     let mut rows: Vec<MergedRow> = Vec::new();
     for position in slowest(times) {
@@ -73,7 +81,7 @@ fn merged_rows<'a>(plan: &'a Plan, times: &'a [VmTimes]) -> Vec<MergedRow<'a>> {
     rows
 }
 
-/// The cells for memory, live total, live downtime, quick migration and host failure.
+/// The cells for memory, live downtime, live total, quick migration and host failure.
 fn cells(group: &VmGroup, times: &VmTimes, ranges: &Downtime) -> Vec<Cell> {
     let impossible = || Cell::from("not possible");
     let (total, downtime) = match (&times.live, ranges.live) {
@@ -93,8 +101,12 @@ fn cells(group: &VmGroup, times: &VmTimes, ranges: &Downtime) -> Vec<Cell> {
     };
     vec![
         Cell::from(rounded_memory(group.memory.assigned())),
+        if group.has_virtual_gpu() && ranges.live.is_some() {
+            Cell::from(GPU_DOWNTIME_LABEL)
+        } else {
+            downtime
+        },
         total,
-        downtime,
         ranges.quick.as_ref().map_or_else(impossible, time_cell),
         match times.unplanned {
             Ok(_) => time_cell(&ranges.outage),

@@ -14,12 +14,15 @@ use headroom_model::units::{Memory, count, significant};
 use headroom_solver::cluster::sizing::memory_breakdown;
 use headroom_text::report::migration::link_speeds::ethernet_label;
 use headroom_text::report::migration::memory_share::MemoryShare;
-use headroom_text::report::migration::{evidence, impact, link_speeds, rounded_time};
+use headroom_text::report::migration::{evidence, impact, link_speeds, range_ends, rounded_time};
 use serde::{Deserialize, Serialize};
 
 use super::bars::{TimeBar, TimeChart};
 use super::inputs::{Input, InputErrors, InputTexts};
-use super::{FAILURE, LIVE, ResultCard, quick_migration_text, rounded_memory, saved_move_name};
+use super::{
+    FAILURE, LIVE, ResultCard, UNKNOWN, quick_migration_text, rounded_memory, saved_move_name,
+    total_figure,
+};
 
 /// Everything that the calculator shows for valid inputs.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -177,10 +180,22 @@ fn live_card(selected: &SpeedEstimate) -> ResultCard {
 
         _ => (None, "The VM keeps running while it is copied.".to_owned()),
     };
-    let text = format!("Takes about {} in total. {explanation}", rounded_time(ranges.total.likely));
+    let card = if selected.scenario.vm.has_virtual_gpu() {
+        ResultCard {
+            unit: "downtime".to_owned(),
+            ..ResultCard::untimed(LIVE, UNKNOWN, explanation)
+        }
+    } else {
+        ResultCard::timed(LIVE, &ranges.downtime, "down", explanation)
+    };
     ResultCard {
         warning: warning.map(|label| (Status::Tight, label.to_owned())),
-        ..ResultCard::timed(LIVE, &ranges.downtime, "down", text)
+        second: total_figure(ranges.total.likely),
+        range: range_ends(&ranges.total).map_or(String::new(), |total| match &*card.range {
+            "" => format!("Likely {total} in total"),
+            downtime => format!("{downtime} down, {total} in total"),
+        }),
+        ..card
     }
 }
 
@@ -238,6 +253,9 @@ fn chart(estimates: &[SpeedEstimate], selected: &SpeedEstimate) -> TimeChart {
         };
         let mut bar = TimeBar::live(format!("Live, {}", ethernet_label(at_speed.speed)), &outcome);
         bar.is_selected = at_speed.speed == selected.speed;
+        if at_speed.scenario.vm.has_virtual_gpu() {
+            UNKNOWN.clone_into(&mut bar.downtime);
+        }
         if bar.note.is_empty() && previous_times == at_speed.live_times() {
             bar.note = format!("No gain: {}", link_speeds::bottleneck(at_speed));
         }
@@ -328,6 +346,7 @@ mod tests {
         let calculation =
             calculate_query(PlatformId::HyperV2022, "memory=64&storage=100&boot=60min");
         assert_eq!(calculation.cards[1].value, "23 min");
+        assert!(calculation.cards[1].text.contains("100 MB/s"));
         assert_eq!(calculation.cards[2].value, "64 min");
     }
 

@@ -7,12 +7,14 @@ pub mod inputs;
 pub mod slowest_vm;
 pub mod window;
 
+use std::time::Duration;
+
 use headroom_migration::ranges::Range;
 use headroom_model::base::Status;
 use headroom_model::model::Plan;
 use headroom_model::units::{Memory, fixed, whole_gib};
-use headroom_text::report::migration::impact::saved_move_name;
-use headroom_text::report::migration::time_cell;
+use headroom_text::report::migration::impact::{saved_move_name, storage_condition};
+use headroom_text::report::migration::{rounded_time, time_cell};
 use serde::{Deserialize, Serialize};
 
 /// A card with one prominent value, its range and an explanation.
@@ -23,6 +25,8 @@ pub struct ResultCard {
     pub value: String,
     /// The words after the time, such as "in total". Empty if the value is not a time.
     pub unit: String,
+    /// Another time and its words, which are as important.
+    pub second: Option<[String; 2]>,
     pub range: String,
     pub text: String,
     pub warning: Option<(Status, String)>,
@@ -58,14 +62,22 @@ impl ResultCard {
 const LIVE: &str = "Live migration";
 const QUICK: &str = "Quick migration";
 const FAILURE: &str = "Host failure";
+/// The downtime of a VM with a GPU.
+const UNKNOWN: &str = "Unknown";
+
+/// The total time of a live migration, as the figure beside its downtime.
+fn total_figure(total: Duration) -> Option<[String; 2]> {
+    Some([rounded_time(total), "in total".to_owned()])
+}
 
 /// Explains a saved-state move, and states if the platform has no quick migration.
 fn quick_migration_text(plan: &Plan) -> String {
+    let storage = storage_condition(plan);
     match saved_move_name(plan) {
-        QUICK => "The VM is saved to disk and restored. Connections drop.".to_owned(),
+        QUICK => format!("The time to save and restore the VM {storage}. Connections drop."),
         _ if plan.is_kubevirt() => "The VM is shut down, and starts on another host.".to_owned(),
         _ => format!(
-            "{} has no quick migration. This is the time to save a VM to disk and restore it.",
+            "{} has no quick migration. This is the time to save and restore a VM {storage}.",
             plan.platform_facts().name
         ),
     }

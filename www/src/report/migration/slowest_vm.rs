@@ -5,12 +5,12 @@ use headroom_migration::ranges::{LiveSampler, MigrationRanges};
 use headroom_migration::{Environment, VmTimes};
 use headroom_model::model::{Plan, Power, VmGroup};
 use headroom_text::report::brief::Figure;
-use headroom_text::report::migration::answer::{exceptions, limit, sized_name, title};
+use headroom_text::report::migration::answer::{disk_phrase, exceptions, limit, sized_name, title};
 use headroom_text::report::migration::memory_share::MemoryShare;
 use headroom_text::report::migration::{range_ends, rounded_time};
 use serde::{Deserialize, Serialize};
 
-use super::QUICK;
+use super::{QUICK, UNKNOWN, total_figure};
 
 /// How long the slowest VM takes to move, and is down.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -22,7 +22,7 @@ pub struct DowntimeAnswer {
     pub memory_share: Option<String>,
     /// The other times, as labels and values.
     pub figures: Vec<[String; 2]>,
-    /// What limits the time.
+    /// The total time, and what limits it.
     pub limit: Option<String>,
     /// The guests that fare worse than the figure.
     pub cautions: Vec<String>,
@@ -47,9 +47,11 @@ impl DowntimeAnswer {
         let position = position(plan, answer)?;
         let (vm, times) = (&plan.vms[position], &all_times[position]);
         let mut figures = Vec::new();
-        if let Some(MigrationRanges { downtime, .. }) = live_ranges(plan, vm) {
+        if let Some(MigrationRanges { downtime, .. }) = live_ranges(plan, vm)
+            && !vm.has_virtual_gpu()
+        {
             let pause = range_ends(&downtime).unwrap_or_else(|| rounded_time(downtime.likely));
-            figures.push(["Likely pause".to_owned(), pause]);
+            figures.push(["Likely downtime".to_owned(), pause]);
         }
         let quick = times.quick.ok().map(|quick| rounded_time(quick.downtime()));
         if let Some(quick) = quick.filter(|_| plan.platform.is_windows() && times.live.is_some()) {
@@ -66,7 +68,9 @@ impl DowntimeAnswer {
             figure: figure(plan, answer),
             memory_share: answer.slowest().map(|_| MemoryShare::new(vm, plan.platform).sentence()),
             figures,
-            limit: limit(plan, answer),
+            limit: answer.slowest().zip(limit(plan, answer)).map(|(live, limit)| {
+                format!("It takes {} in total. {limit}", rounded_time(live.total()))
+            }),
             cautions: exceptions(plan, answer),
         })
     }
@@ -75,11 +79,16 @@ impl DowntimeAnswer {
 fn figure(plan: &Plan, answer: &MigrationAnswer) -> Figure {
     if let Some(live) = answer.slowest() {
         let vm = &plan.vms[live.vm().position()];
-        let disks = if vm.has_only_local_disks() { " with its disks" } else { "" };
-        let unit = format!("to move {}{disks}", sized_name(plan, live.vm()));
-        let pause = rounded_time(live.pause());
-        let line = format!("It keeps running, except for a pause of about {pause}.");
-        return Figure::new(&rounded_time(live.total()), &unit, line);
+        let (name, disks) = (sized_name(plan, live.vm()), disk_phrase(vm));
+        let mut line = format!("For a live migration of {name}{disks}.");
+        let figure = match live.downtime() {
+            Some(downtime) => Figure::new(&rounded_time(downtime), "down", line),
+            None => {
+                line += " The memory of its GPU decides the downtime, and adds to the total.";
+                Figure::new(UNKNOWN, "downtime", line)
+            }
+        };
+        return Figure { second: total_figure(live.total()), ..figure };
     }
     let line = format!("{}.", title(plan, answer));
     match answer.longest_outage() {

@@ -110,7 +110,11 @@ fn Calculator(props: &CalculatorProps) -> Html {
         &[&props.view_state.params[..], &defaults].concat(),
         props.platform,
     );
-    let response = use_request(EstimateVm { texts: texts.clone(), is_in_cluster });
+    // The cluster's settings belong to its own platform.
+    let cluster =
+        props.cluster.as_deref().filter(|plan| plan.platform_key() == texts.get(Input::Platform));
+    let response =
+        use_request(EstimateVm { texts: texts.clone(), is_in_cluster: cluster.is_some() });
     let write = props.writer();
     let on_change = write.reform(Some);
     {
@@ -132,11 +136,17 @@ fn Calculator(props: &CalculatorProps) -> Html {
     };
     let params = texts.params().into_iter().map(|(name, value)| format!("&{name}={value}"));
     let fragment = format!("#/calculator{}", params.collect::<String>());
-    let cluster_transport = props.cluster.as_deref().map(TransportOption::from_plan);
-    let button = props.cluster.as_deref().map(|plan| apply_button(plan, &texts, &props.dispatch));
+    let cluster_transport = cluster.map(TransportOption::from_plan);
+    let network_note = match cluster {
+        Some(plan) => apply_button(plan, &texts, &props.dispatch),
+        None if is_in_cluster => html! {
+            <p class="caption" role="status">{ "This is a trial with default settings. The cluster keeps its own platform." }</p>
+        },
+        None => Html::default(),
+    };
     html! {
         <div class="calc migration-calc">
-            <Form {texts} {assumptions} {errors} {on_change} {is_in_cluster} {cluster_transport} network_note={button.unwrap_or_default()}>
+            <Form {texts} {assumptions} {errors} {on_change} {cluster_transport} {network_note}>
                 if !is_in_cluster { <CopyLink {fragment} /> }
             </Form>
             <div class={classes!("migration-result", response.is_stale.then_some("pending"))} aria-busy={response.is_loading.to_string()}>

@@ -18,8 +18,6 @@ const MEMORY_SIZES: [&str; 6] = ["8", "16", "32", "64", "128", "256"];
 #[derive(Properties, PartialEq)]
 pub struct FormProps {
     pub texts: InputTexts,
-    /// Whether the open cluster determines the platform.
-    pub is_in_cluster: bool,
     /// The transport of the open cluster, which applies until another is chosen.
     pub cluster_transport: Option<TransportOption>,
     /// Says how the link and the transport relate to those of that cluster.
@@ -52,7 +50,7 @@ pub fn Form(props: &FormProps) -> Html {
     let toggle = Callback::from(move |_: MouseEvent| is_editing.set(!is_open || has_error));
     html! {
         <section class="card migration-form" aria-label="Inputs">
-            if !props.is_in_cluster { { props.platform(platform_ref) } }
+            { props.platform(platform_ref) }
             <div>
                 { props.text_field(Input::Memory) }
                 { props.presets(Input::Memory, "Common memory sizes in GiB", &MEMORY_SIZES) }

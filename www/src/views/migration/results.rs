@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::kit::{RequestState, pill};
+use crate::kit::{RequestState, hero, pill};
 use crate::report::migration::ResultCard;
 use crate::report::migration::bars::{TimeBar, TimeChart};
 
@@ -30,7 +30,7 @@ pub fn cards(cards: &[ResultCard], badge: Option<&'static str>) -> Html {
                 if card.unit.is_empty() {
                     <p class="big time-value">{ &card.value }</p>
                 } else {
-                    <p class="hero time-value">{ &card.value }{ " " }<span>{ &card.unit }</span></p>
+                    { hero(Some("time-value"), [&card.value, &card.unit], card.second.as_ref()) }
                 }
                 <p class="caption time-range">{ &card.range }</p>
                 <p class="time-text">{ &card.text }</p>

@@ -153,9 +153,7 @@ fn calculation(shown: Shown<'_>, overview: &Overview, findings: Html) -> Html {
                 if let Some(downtime) = &shown.answers.downtime {
                     <li class="migration-line">
                         <b>{ "Migration. " }</b>
-                        if let Some(limit) = &downtime.limit {
-                            { format!("It takes {} {}. {limit}", downtime.figure.value, downtime.figure.unit) }
-                        }
+                        { downtime.limit.clone() }
                         { for downtime.figures.iter().map(|[label, value]| format!(" {label}: {value}.")) }
                     </li>
                 }

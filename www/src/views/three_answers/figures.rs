@@ -4,6 +4,7 @@ use headroom_text::report::brief::Figure;
 use yew::prelude::*;
 
 use super::shown::{Shown, keep_units};
+use crate::kit::hero;
 use crate::kit::link_field::LinkField;
 use crate::report::migration::slowest_vm::DowntimeAnswer;
 use crate::report::overview::Overview;
@@ -18,7 +19,7 @@ fn card(shown: Shown<'_>, title: &'static str, figure: &Figure, rest: Html) -> H
     html! {
         <section class={classes!("card", "answer-card", shown.age)} aria-label={shown.landmark(title)}>
             <h2>{ title }</h2>
-            <p class="hero">{ &figure.value }{ " " }<span>{ &figure.unit }</span></p>
+            { hero(None, [&figure.value, &figure.unit], figure.second.as_ref()) }
             <p class="soft figure-line">{ keep_units(&figure.line) }</p>
             { rest }
         </section>

@@ -166,6 +166,16 @@ fn no_estimate_if_one_host_failure_stops_the_cluster() {
 }
 
 #[test]
+fn a_guest_cluster_needs_two_hosts() {
+    let mut plan = three_hosts();
+    plan.hosts.truncate(1);
+    plan.vms.truncate(1);
+    let year = yearly_downtime(&plan);
+    assert_eq!(for_method(&year, Method::Guests), Err(NoEstimate::SingleHost));
+    assert!(for_method(&year, Method::Alone).is_ok());
+}
+
+#[test]
 fn reports_why_there_is_no_estimate() {
     let mut plan = three_hosts();
     plan.platform = PlatformId::HyperV2008;

@@ -262,7 +262,7 @@ fn each_device_of_a_host_is_reported() {
         r#""backing":{"vgpu":"grid_a40-8q","migrateSupported":false}"#,
         r#""backing":{"deviceClass":"com.example.accelerator"}"#,
     ]);
-    assert_tied(&blocking, "erp", &["Device 1", "Device 3", "Device 4", "Device 5"]);
+    assert_tied(&blocking, "erp", &["vGPU", "Device 1", "Device 3", "Device 4", "Device 5"]);
     let usb = r#""backing":{"deviceName":"path:1/3","hostname":"localhost"},"connected":true"#;
     assert_tied(&collect(&[usb]), "erp", &[]);
 }

@@ -16,6 +16,7 @@ use headroom_solver::validate::check;
 use super::super::blocks::{Block, Cell, Details, Row, Table, TextSection};
 use super::super::migration::{evidence, outcome as ending, slowest, with_range};
 use crate::report::migration::effects;
+use crate::report::migration::impact::GPU_DOWNTIME_LABEL;
 use crate::report::words::named;
 
 /// The table shows only this many of the slowest VM groups.
@@ -23,10 +24,10 @@ const MAX_GROUPS: usize = 40;
 
 const COLUMNS: [&str; 7] = [
     "VMs",
-    "Memory in use",
+    "Memory sent",
     "Live migration",
-    "Total time",
     "Downtime",
+    "Total time",
     "Quick downtime",
     "Main uncertainty",
 ];
@@ -101,8 +102,11 @@ fn row(plan: &Plan, environment: &Environment, group_index: usize, group: &VmGro
             Cell::from(group.name.as_str()),
             Cell::from(format!("{} of {}", vm.in_use, vm.assigned)),
             outcome_cell,
+            match &ranges {
+                Some(_) if group.has_virtual_gpu() => Cell::from(GPU_DOWNTIME_LABEL),
+                _ => Cell::from(format_range(ranges.as_ref().map(|ranges| &ranges.downtime))),
+            },
             Cell::from(format_range(ranges.as_ref().map(|ranges| &ranges.total))),
-            Cell::from(format_range(ranges.as_ref().map(|ranges| &ranges.downtime))),
             Cell::from(format_range(quick.as_ref())),
             Cell::from(main_uncertainty),
         ],

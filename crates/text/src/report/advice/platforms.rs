@@ -289,7 +289,8 @@ fn longest_migration(answer: &MigrationAnswer) -> String {
     let diverging = answer.diverging_vms();
     match (answer.slowest(), answer.longest_outage()) {
         (Some(live), _) => {
-            let times = format!("{}, pause {}", time(live.total()), time(live.pause()));
+            let downtime = live.downtime().map_or("unknown".to_owned(), time);
+            let times = format!("downtime {downtime}, {} in total", time(live.total()));
             match diverging {
                 0 => times,
                 _ => format!("{times}; no convergence for {}", counted(diverging, "VM", "VMs")),

@@ -9,6 +9,8 @@ pub struct Figure {
     pub value: String,
     /// The words that follow it.
     pub unit: String,
+    /// Another value and unit, which are as important.
+    pub second: Option<[String; 2]>,
     /// The explanation.
     pub line: String,
 }
@@ -16,6 +18,6 @@ pub struct Figure {
 impl Figure {
     /// A figure from its three parts.
     pub fn new(value: &str, unit: &str, line: String) -> Figure {
-        Figure { value: value.to_owned(), unit: unit.to_owned(), line }
+        Figure { value: value.to_owned(), unit: unit.to_owned(), second: None, line }
     }
 }

@@ -12,6 +12,7 @@ use headroom_model::model::{Plan, VmGroup};
 use headroom_model::settings::EffectiveNetwork;
 
 use super::cautions::cautions;
+use super::impact::{GPU_DOWNTIME, storage_condition};
 use super::limit::{brief_limit, limit_and_remedy, links};
 use super::memory_share::MemoryShare;
 use super::rounded::{time, with_range};
@@ -82,7 +83,14 @@ pub(in crate::report) fn slowest_move(plan: &Plan, groups: BTreeSet<usize>) -> O
     let plan = Plan { vms, ..plan.clone() };
     let answer = MigrationAnswer::new(&plan, &migration_times(&plan));
     let (live, limit) = (answer.slowest()?, limit(&plan, &answer)?);
-    Some(format!("{} on its own. {limit}", move_clause(&plan, live.vm(), &time(live.total()))))
+    let (vm, group) = (live.vm(), &plan.vms[live.vm().position()]);
+    Some(format!(
+        "{} moves{} in about {} on its own {}. {limit}",
+        sized_subject(&plan, vm),
+        disk_phrase(group),
+        time(live.total()),
+        MemoryShare::new(group, plan.platform).condition()
+    ))
 }
 
 /// What limits the time of the slowest live migration.
@@ -90,21 +98,26 @@ pub fn limit(plan: &Plan, answer: &MigrationAnswer) -> Option<String> {
     Some(limit_and_remedy(plan, answer.slowest()?.speedups()))
 }
 
+/// The downtime, and then the total time.
 fn live_clause(plan: &Plan, vm: &MovedVm, total: &str, pause: &str) -> String {
-    format!("{}, and pauses for {pause}", move_clause(plan, vm, total))
+    let group = &plan.vms[vm.position()];
+    let (subject, disks) = (sized_subject(plan, vm), disk_phrase(group));
+    let condition = MemoryShare::new(group, plan.platform).condition();
+    if group.has_virtual_gpu() {
+        return format!(
+            "{subject} is down for {GPU_DOWNTIME}. The rest of its live migration{disks} takes \
+             about {total} {condition}"
+        );
+    }
+    format!(
+        "{subject} is down for about {pause} during a live migration{disks}, which takes about \
+         {total} {condition}"
+    )
 }
 
-/// For example, `A 48 GiB VM that uses 70% of its memory moves in about 53 s`.
-fn move_clause(plan: &Plan, vm: &MovedVm, total: &str) -> String {
-    let group = &plan.vms[vm.position()];
-    let (name, share) = (sized_subject(plan, vm), MemoryShare::new(group, plan.platform));
-    let subject = match (real_name(plan, vm), share.phrase()) {
-        (None, phrase) => format!("{name} that uses {phrase}"),
-        (Some(_), phrase) if share.is_assumed() => format!("If {name} uses {phrase}, it"),
-        (Some(_), phrase) => format!("{name}, which uses {phrase},"),
-    };
-    let disks = if group.has_only_local_disks() { " with its disks" } else { "" };
-    format!("{subject} moves{disks} in about {total}")
+/// The words that follow a move which also copies the VM's disks. They start with a space.
+pub fn disk_phrase(vm: &VmGroup) -> &'static str {
+    if vm.has_only_local_disks() { " with its disks" } else { "" }
 }
 
 fn outage_clause(plan: &Plan, outage: &MoveOutage) -> String {
@@ -120,14 +133,24 @@ fn outage_clause(plan: &Plan, outage: &MoveOutage) -> String {
         _ if plan.platform.is_windows() => "moves by quick migration",
         _ => "is suspended to move",
     };
-    format!("{subject} {method}, and is down for about {}", time(outage.downtime()))
+    let storage = match outage.method() {
+        OutageMethod::SavedState => format!(" {}", storage_condition(plan)),
+        _ => String::new(),
+    };
+    format!("{subject} {method}, and is down for about {}{storage}", time(outage.downtime()))
 }
 
 /// The paragraphs on the guests that fare worse than the title states.
 pub fn exceptions(plan: &Plan, answer: &MigrationAnswer) -> Vec<String> {
     let mut paragraphs = vec![outage_sentences(plan, answer)];
-    if answer.slowest().is_some() {
+    if let Some(slowest) = answer.slowest() {
         let mut sentences = cautions(plan);
+        if answer.gpu_vms() > 0 && slowest.downtime().is_some() {
+            sentences.insert(0, format!("A VM with a GPU is down for {GPU_DOWNTIME}."));
+        }
+        if plan.host_count() == 1 {
+            sentences.push("This needs a second host.".to_owned());
+        }
         if answer.throttled_vms() > 0 {
             let vms = vms(answer.throttled_vms());
             sentences

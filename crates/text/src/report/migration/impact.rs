@@ -1,7 +1,9 @@
 //! States what the users of a VM notice when it migrates, for both the CLI and the web app.
 
+use headroom_migration::Environment;
 use headroom_migration::estimate::Scenario;
 use headroom_migration::impact::Impact;
+use headroom_migration::ranges::MigrationRanges;
 use headroom_model::model::Plan;
 
 use super::rounded::time;
@@ -9,22 +11,29 @@ use super::rounded::time;
 const CLIENT_GAP: &str =
     "Clients may see a gap that is a second or more longer, until the network finds the VM.";
 
-/// The total time and the pause, and then what survives.
+/// What takes the place of the downtime of a VM with a GPU.
+pub(super) const GPU_DOWNTIME: &str = "a time that depends on the memory of its GPU";
+
+/// The same in a table.
+pub const GPU_DOWNTIME_LABEL: &str = "depends on the GPU";
+
+/// The downtime and the total time, and then what survives.
 pub fn effect(plan: &Plan, scenario: &Scenario) -> [String; 2] {
-    describe(plan, scenario, false)
+    describe(plan, scenario, "Live migration", false)
 }
 
-/// The same, where the second part has only warnings, and may be empty.
-pub(super) fn brief_effect(plan: &Plan, scenario: &Scenario) -> [String; 2] {
-    describe(plan, scenario, true)
-}
-
-fn describe(plan: &Plan, scenario: &Scenario, is_brief: bool) -> [String; 2] {
+/// The same for a named migration. If `is_brief`, the second part has only warnings, and may be empty.
+pub(super) fn describe(
+    plan: &Plan,
+    scenario: &Scenario,
+    migration: &str,
+    is_brief: bool,
+) -> [String; 2] {
     let Some(live) = scenario.finishing else {
         let lead = if scenario.times.live.is_some() {
-            "Live migration does not converge."
+            format!("{migration} does not converge.")
         } else {
-            "Live migration is not supported."
+            "Live migration is not supported.".to_owned()
         };
         let alternative = scenario.ranges.quick.map(|quick| {
             format!(
@@ -33,8 +42,12 @@ fn describe(plan: &Plan, scenario: &Scenario, is_brief: bool) -> [String; 2] {
                 time(quick.likely)
             )
         });
-        return [lead.to_owned(), alternative.unwrap_or_default()];
+        return [lead, alternative.unwrap_or_default()];
     };
+    if scenario.vm.has_virtual_gpu() {
+        let rest = format!("The rest takes about {}.", time(live.total.likely));
+        return [format!("{migration} pauses the VM for {GPU_DOWNTIME}. {rest}"), String::new()];
+    }
     let longest = time(live.downtime.high.unwrap_or(live.downtime.likely));
     let mut sentences = Vec::new();
     match Impact::new(&live) {
@@ -59,11 +72,18 @@ fn describe(plan: &Plan, scenario: &Scenario, is_brief: bool) -> [String; 2] {
         sentences
             .push("If the VM is busier than assumed, the migration may not finish.".to_owned());
     }
-    let (total, pause) = (time(live.total.likely), time(live.downtime.likely));
-    [
-        format!("Live migration takes about {total}, and pauses the VM for {pause}."),
-        sentences.join(" "),
-    ]
+    [format!("{migration} {}.", live_times(&live)), sentences.join(" ")]
+}
+
+/// The downtime and the total time as the predicate of a sentence.
+pub(super) fn live_times(live: &MigrationRanges) -> String {
+    let (pause, total) = (time(live.downtime.likely), time(live.total.likely));
+    format!("pauses the VM for about {pause}, and takes about {total} in total")
+}
+
+/// The storage speed behind the time of a move by saved state, as its condition.
+pub fn storage_condition(plan: &Plan) -> String {
+    format!("if the storage writes {}", Environment::from_plan(plan).storage.write.value)
 }
 
 /// The name of a move by saved state. Only Microsoft's platforms have a quick migration.

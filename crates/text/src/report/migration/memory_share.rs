@@ -1,15 +1,17 @@
 //! States how much of a VM's memory a live migration copies, so that its time can be checked by hand.
 
+use headroom_model::base::words::capitalized;
 use headroom_model::model::{PlatformId, VmGroup};
 use headroom_model::settings::workload::memory_in_use;
 use headroom_model::units::Memory;
 
-/// The memory in use of a migrating VM.
+/// The memory that a live migration copies.
 #[derive(Debug, Clone, Copy)]
 pub struct MemoryShare {
     in_use: Memory,
     assigned: Memory,
     is_assumed: bool,
+    includes_free_memory: bool,
 }
 
 impl MemoryShare {
@@ -20,6 +22,8 @@ impl MemoryShare {
             in_use: setting.value.min(assigned),
             assigned,
             is_assumed: setting.is_default(),
+            includes_free_memory: setting.is_default()
+                && platform.facts().idle_memory_sent.is_some(),
         }
     }
 
@@ -28,18 +32,28 @@ impl MemoryShare {
         self.is_assumed
     }
 
-    /// For example, `70% of its memory`.
-    pub fn phrase(self) -> String {
-        match (100.0 * self.in_use.bytes() / self.assigned.bytes()).round() as u64 {
-            0 => "under 1% of its memory".to_owned(),
-            100 => "all of its memory".to_owned(),
-            percent => format!("{percent}% of its memory"),
+    /// For example, `the VM uses 70% of its memory`.
+    pub fn clause(self) -> String {
+        let share = match (100.0 * self.in_use.bytes() / self.assigned.bytes()).round() as u64 {
+            0 => "under 1%".to_owned(),
+            100 => "all".to_owned(),
+            percent => format!("{percent}%"),
+        };
+        if self.includes_free_memory {
+            format!("the platform sends {share} of the VM's memory")
+        } else {
+            format!("the VM uses {share} of its memory")
         }
+    }
+
+    /// The share as the condition or the cause of a time.
+    pub(super) fn condition(self) -> String {
+        format!("{} {}", if self.is_assumed { "if" } else { "because" }, self.clause())
     }
 
     /// The share as a sentence of its own.
     pub fn sentence(self) -> String {
-        let lead = if self.is_assumed { "This assumes that the VM uses" } else { "The VM uses" };
-        format!("{lead} {}.", self.phrase())
+        let lead = if self.is_assumed { "This assumes that " } else { "" };
+        capitalized(&format!("{lead}{}.", self.clause()))
     }
 }

@@ -9,6 +9,7 @@ use headroom_model::base::words::list;
 use headroom_model::model::{Plan, VmGroup};
 use headroom_model::units::count;
 
+use super::impact::GPU_DOWNTIME_LABEL;
 use super::rounded::time;
 use super::{outcome, slowest, time_cell};
 use crate::report::blocks::{Cell, Row, Table};
@@ -17,10 +18,10 @@ use crate::report::words::exact_memory;
 const HEADERS: [&str; 8] = [
     "VMs",
     "Count",
-    "Memory in use",
+    "Memory sent",
     "Quick downtime",
-    "Live total",
     "Live downtime",
+    "Live total",
     "Live migration",
     "Host failure downtime",
 ];
@@ -33,7 +34,7 @@ pub fn times_with_ranges(plan: &Plan, times: &[VmTimes], max_rows: usize) -> Tab
     let group_row = |(group, vm, times): (usize, &VmGroup, &VmTimes)| {
         let row = Row {
             explained: format!("vm {group}"),
-            ..Row::from(with_ranges(cells(plan, vm, times), &sampler.downtime(vm), times))
+            ..Row::from(with_ranges(cells(plan, vm, times), vm, &sampler.downtime(vm), times))
         };
         (row, vec![vm.name.clone()], u64::from(vm.count))
     };
@@ -91,8 +92,11 @@ fn cells(plan: &Plan, vm: &VmGroup, times: &VmTimes) -> Vec<Cell> {
             Ok(quick) => Cell::from(time(quick.downtime())),
             Err(_) => Cell::from("not possible"),
         },
+        match live {
+            Some(_) if vm.has_virtual_gpu() => Cell::from(GPU_DOWNTIME_LABEL),
+            _ => optional_cell(live.map(|times| times.downtime)),
+        },
         optional_cell(live.map(|times| times.total)),
-        optional_cell(live.map(|times| times.downtime)),
         match &times.live {
             None => Cell::from("not possible"),
             Some(live @ Outcome::Converged(_)) => Cell::from(outcome(live)),
@@ -109,7 +113,12 @@ fn cells(plan: &Plan, vm: &VmGroup, times: &VmTimes) -> Vec<Cell> {
 }
 
 /// Replaces the point estimates in `cells` with the likely times and their ranges.
-fn with_ranges(mut cells: Vec<Cell>, ranges: &Downtime, times: &VmTimes) -> Vec<Cell> {
+fn with_ranges(
+    mut cells: Vec<Cell>,
+    vm: &VmGroup,
+    ranges: &Downtime,
+    times: &VmTimes,
+) -> Vec<Cell> {
     let mut set_cell = |header: &str, range: Option<&Range>, breakdown: &str| {
         let column = HEADERS.iter().position(|candidate| *candidate == header);
         let cell = column.and_then(|column| cells.get_mut(column));
@@ -124,7 +133,11 @@ fn with_ranges(mut cells: Vec<Cell>, ranges: &Downtime, times: &VmTimes) -> Vec<
     set_cell("Quick downtime", ranges.quick.as_ref().filter(|_| times.quick.is_ok()), "");
     let live = ranges.live.as_ref();
     set_cell("Live total", live.map(|live| &live.total), "");
-    set_cell("Live downtime", live.map(|live| &live.downtime), "");
+    set_cell(
+        "Live downtime",
+        live.filter(|_| !vm.has_virtual_gpu()).map(|live| &live.downtime),
+        "",
+    );
     if let Ok(outage) = &times.unplanned {
         let breakdown = format!(
             "detection {} + start {} + boot {}",

@@ -49,6 +49,11 @@ pub fn assumptions(estimate: &Estimate) -> Vec<Assumption> {
     let name = platform.name;
     let mut inputs = vec![entered_or_assumed("Platform", name, request.platform.is_some())];
     if estimate.main.times.live.is_some() || request.disk.is_some() {
+        let mut link_speed = assumption("Link speed", environment.network.link_speed);
+        if estimate.is_at_required_link {
+            link_speed.origin = "calculated";
+        }
+        inputs.push(link_speed);
         inputs.extend(network_assumptions(&environment));
         let scan = platform.downtime_per_tib.with(estimate.main.inputs.dirty_scan);
         inputs.push(assumption("Dirty page scan", Setting::from(scan).map(time)));
@@ -111,7 +116,6 @@ fn network_assumptions(environment: &Environment) -> Vec<Assumption> {
     let rests_on_one_log = environment.platform.is_kubevirt() && network.setup.is_default();
     let source = if rests_on_one_log { ", from one public log" } else { "" };
     vec![
-        assumption("Link speed", network.link_speed),
         assumption("Links", network.links),
         assumption("Share for migration", network.share),
         assumption("MTU", network.mtu.map(|mtu| format!("{mtu} bytes"))),
@@ -143,10 +147,10 @@ pub(super) fn workload_table(estimate: &Estimate) -> Table {
     };
     let mut rows = vec![
         input(
-            "Memory in use",
+            "Memory sent",
             request.memory_in_use == Some(estimate.main.inputs.in_use),
             &|scenario| match scenario.inputs.in_use {
-                sent if sent == scenario.inputs.min_sent => format!("{sent} (the least sent)"),
+                sent if sent == scenario.inputs.min_sent => format!("{sent} (the minimum)"),
                 in_use => in_use.to_string(),
             },
         ),

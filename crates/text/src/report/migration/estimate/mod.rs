@@ -3,6 +3,7 @@
 mod assumptions;
 mod remedies;
 
+use headroom_migration::Environment;
 use headroom_migration::estimate::{Estimate, Scenario};
 use headroom_migration::impact::{CONNECTION_TIMEOUT, HEARTBEAT_TIMEOUT};
 use headroom_migration::ranges::{MigrationRanges, Range, UncertainInput};
@@ -13,7 +14,7 @@ use headroom_model::settings::choices::Choice;
 use headroom_model::units::BitRate;
 
 use super::answer::assumed_link;
-use super::impact::{brief_effect, effect, saved_move_name};
+use super::impact::{self, saved_move_name};
 use super::memory_share::MemoryShare;
 use super::rounded::{cell, time};
 use super::{evidence, limit, pause};
@@ -24,16 +25,27 @@ pub use assumptions::{Assumption, assumptions};
 /// The answer on one screen. The headline gives the required link speed if a time limit was
 /// requested, and otherwise the effect of the migration.
 pub fn summary(estimate: &Estimate) -> TextSection {
-    answer(estimate, brief_effect(&estimate.request.plan(), &estimate.main))
+    answer(estimate, true)
 }
 
-fn answer(estimate: &Estimate, [times, impact]: [String; 2]) -> TextSection {
+fn answer(estimate: &Estimate, is_brief: bool) -> TextSection {
     let (main, plan) = (&estimate.main, estimate.request.plan());
     let mut sentences = remedies::required_links(estimate);
     sentences.truncate(1);
-    sentences.push(times);
-    sentences
-        .extend(estimate.speedups(main).map(|speedups| limit::limit_and_remedy(&plan, &speedups)));
+    // A question about the link names several speeds, so each time names its own.
+    let speed = EffectiveNetwork::from_plan(&plan).link_speed.value;
+    let migration = match main.required_link {
+        Some(_) => format!("Live migration at {}", limit::links(&plan, speed)),
+        None => "Live migration".to_owned(),
+    };
+    let [times, impact] = impact::describe(&plan, main, &migration, is_brief);
+    if main.required_link.is_none_or(|required| required.likely != Some(speed)) {
+        sentences.push(times);
+    }
+    if main.required_link.is_none() {
+        let speedups = estimate.speedups(main);
+        sentences.extend(speedups.map(|speedups| limit::limit_and_remedy(&plan, &speedups)));
+    }
     sentences.extend((!impact.is_empty()).then_some(impact));
     sentences.extend(remedies::convergence_cause(estimate, main));
     let mut blocks = vec![Block::Table(method_table(estimate))];
@@ -46,8 +58,7 @@ fn answer(estimate: &Estimate, [times, impact]: [String; 2]) -> TextSection {
 
 /// The answer, followed by other workloads, remedies and all assumptions.
 pub fn describe(estimate: &Estimate) -> TextSection {
-    let TextSection { headline, mut blocks } =
-        answer(estimate, effect(&estimate.request.plan(), &estimate.main));
+    let TextSection { headline, mut blocks } = answer(estimate, false);
     blocks.extend(other_remedies(estimate).map(Block::Note));
     blocks.extend(pause_note(estimate).map(Block::Note));
     blocks.extend(remedies::required_links(estimate).into_iter().skip(1).map(Block::Note));
@@ -123,13 +134,17 @@ fn method_table(estimate: &Estimate) -> Table {
         live_cell(main, main.finishing, |live| live.downtime),
         live_cell(main, main.finishing, |live| live.total),
     ]];
-    if let Some(quick) =
-        main.ranges.quick.filter(|_| plan.platform.is_windows() || main.finishing.is_none())
-    {
+    if let Some(quick) = saved_move(estimate) {
         rows.push(vec![Cell::from(saved_move_name(&plan)), cell(&quick), Cell::from("")]);
     }
     rows.push(vec![Cell::from("Host failure"), failure_cell(main), Cell::from("")]);
     Table::new(main_inputs(estimate), ["Event", "Downtime", "Total time"], rows)
+}
+
+/// The time of a move by saved state, if the platform offers that or a live migration is impossible.
+fn saved_move(estimate: &Estimate) -> Option<Range> {
+    let is_windows = estimate.request.plan().platform.is_windows();
+    estimate.main.ranges.quick.filter(|_| is_windows || estimate.main.finishing.is_none())
 }
 
 fn failure_cell(scenario: &Scenario) -> Cell {
@@ -147,10 +162,14 @@ fn main_assumptions(estimate: &Estimate) -> Option<String> {
         phrases.push(format!("{} (--platform)", plan.platform_facts().name));
     }
     phrases.extend(assumed_link(&plan).map(|link| format!("{link} (--link-speed)")));
+    if request.storage.is_none() && saved_move(estimate).is_some() {
+        let rate = Environment::from_plan(&plan).storage.write.value;
+        phrases.push(format!("storage that writes {rate} (--storage-throughput)"));
+    }
     if request.memory_in_use.is_none() && estimate.main.times.live.is_some() {
-        let share = MemoryShare::new(&estimate.main.vm, plan.platform).phrase();
+        let share = MemoryShare::new(&estimate.main.vm, plan.platform).clause();
         let amount = estimate.main.inputs.in_use;
-        phrases.push(format!("a VM that uses {share}, which is {amount} (--in-use)"));
+        phrases.push(format!("that {share}, which is {amount} (--in-use)"));
     }
     (!phrases.is_empty()).then(|| format!("Assumes {}.", list(phrases, usize::MAX)))
 }
@@ -190,7 +209,7 @@ fn times_table(estimate: &Estimate) -> Table {
         row(estimate, name, |scenario| live_cell(scenario, scenario.finishing, range))
     };
     let rows = vec![
-        live("Live migration pause", |live| live.downtime),
+        live("Live migration downtime", |live| live.downtime),
         live("Live migration total", |live| live.total),
         row(estimate, "Host failure downtime", failure_cell),
     ];
@@ -219,7 +238,7 @@ fn link_speed_table(scenario: &Scenario) -> Table {
             if equal.len() == 1 { slowest.to_string() } else { format!("{slowest} to {fastest}") };
         vec![speeds, pause.clone(), total.clone()]
     });
-    Table::new("By link speed", ["Link", "Pause", "Total time"], merged)
+    Table::new("By link speed", ["Link", "Downtime", "Total time"], merged)
 }
 
 fn pause_note(estimate: &Estimate) -> Option<String> {
@@ -231,7 +250,8 @@ fn pause_note(estimate: &Estimate) -> Option<String> {
 /// The changes that help, other than the one in the headline.
 fn other_remedies(estimate: &Estimate) -> Option<String> {
     let (speedups, plan) = (estimate.speedups(&estimate.main)?, estimate.request.plan());
-    let others = speedups.remedies.iter().filter(|remedy| Some(**remedy) != speedups.best());
+    let in_headline = speedups.best().filter(|_| estimate.main.required_link.is_none());
+    let others = speedups.remedies.iter().filter(|remedy| Some(**remedy) != in_headline);
     let sentences: Vec<String> =
         others.map(|remedy| limit::remedy(&plan, &speedups, remedy)).collect();
     (!sentences.is_empty()).then(|| sentences.join(" "))

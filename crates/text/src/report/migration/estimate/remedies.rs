@@ -9,6 +9,7 @@ use headroom_model::units::{duration, significant};
 
 use super::subject;
 use crate::report::blocks::{Block, Table};
+use crate::report::migration::impact::live_times;
 use crate::report::migration::rounded::time;
 use crate::report::migration::{effects, limit};
 
@@ -24,7 +25,7 @@ pub(super) fn required_links(estimate: &Estimate) -> Vec<String> {
     let scenarios = [&estimate.main].into_iter().chain(others);
     let describe = |scenario: &Scenario| {
         let required = scenario.required_link.filter(|_| scenario.times.live.is_some())?;
-        let mut text = required_link(subject(estimate, scenario), &goal, &required);
+        let mut text = required_link(estimate, scenario, &goal, &required);
         if let Some((option, speed)) = estimate.required_transport(scenario) {
             text +=
                 &format!(" {speed} is enough with {}.", limit::transport(&request.plan(), option));
@@ -34,7 +35,13 @@ pub(super) fn required_links(estimate: &Estimate) -> Vec<String> {
     scenarios.filter_map(describe).collect()
 }
 
-fn required_link(guest: &str, goal: &str, required: &RequiredLink) -> String {
+fn required_link(
+    estimate: &Estimate,
+    scenario: &Scenario,
+    goal: &str,
+    required: &RequiredLink,
+) -> String {
+    let guest = subject(estimate, scenario);
     let Some(likely) = required.likely else {
         let mut text = format!("No link speed alone migrates {guest} with {goal}.");
         if let Some((limit, speed)) = required.with_downtime_limit {
@@ -51,8 +58,10 @@ fn required_link(guest: &str, goal: &str, required: &RequiredLink) -> String {
         Some(speed) => format!("The upper end of the range needs {speed}."),
         None => "The upper end of the range exceeds that at every speed.".to_owned(),
     };
-    let guest = capitalized(guest);
-    format!("{guest} needs {likely} to migrate with {goal}. {margin}")
+    let live = scenario.links.iter().find_map(|link| link.live.filter(|_| link.speed == likely));
+    let times = live.map(|live| format!(" At that speed, live migration {}.", live_times(&live)));
+    let (guest, links) = (capitalized(guest), limit::links(&estimate.request.plan(), likely));
+    format!("{guest} needs {links} to migrate with {goal}.{} {margin}", times.unwrap_or_default())
 }
 
 /// Explains a live migration that does not converge by itself.
