@@ -1,6 +1,6 @@
 //! The `learn` command, which updates a plan from logs of live migrations.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use headroom_import::decode_text;
 use headroom_model::base::code;

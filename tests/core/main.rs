@@ -16,6 +16,7 @@ mod learning;
 mod migration_answer;
 #[cfg(unix)]
 mod pacemaker;
+mod placement_freedom;
 mod placement_search;
 mod printed_promise;
 mod printed_screen;

@@ -6,7 +6,7 @@ use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::edit::typed::{Size, TypedCluster};
 use headroom_model::model::{HostGroup, Plan, Scheduler, VmGroup, member_name};
 use headroom_model::units::Memory;
-use headroom_text::report::brief::{AdviceName, Brief, spread_method};
+use headroom_text::report::brief::{AdviceName, Brief};
 use test_support::oracle::{Random, sample};
 
 const PLATFORMS: [&str; 6] =
@@ -135,7 +135,12 @@ fn the_answers_hold_for_every_cluster_that_fits_the_words() {
         let analysis = analyze(&plan);
         let now = analysis.overview().unwrap();
         let brief = Brief::new(now, AdviceName::Option);
-        let words = format!("{} {} {}", brief.headline.text(), brief.placement, spread_method(now));
+        let words = format!(
+            "{} {} {}",
+            brief.headline.text(),
+            brief.placement_text().unwrap_or_default(),
+            brief.placement.method
+        );
         let overview = now.second_plan().map_or(now, |second| second.overview());
         let is_spread = overview.plan().vms.iter().all(|vm| vm.current_hosts.is_empty());
         let Some(headroom) = overview.headroom().filter(|_| is_spread) else { continue };
@@ -208,7 +213,7 @@ fn the_scheduler_setting_is_offered_only_if_another_even_spread_can_fail() {
         let analysis = analyze(&plan);
         let brief = Brief::new(analysis.overview().unwrap(), AdviceName::Option);
         assert!(brief.headline.text().contains("each size of VM is spread evenly"), "{brief:?}");
-        assert_eq!(brief.placement.contains("static"), is_offered, "{}", brief.placement);
+        assert_eq!(brief.placement.text().contains("static"), is_offered, "{:?}", brief.placement);
     }
 }
 

@@ -1,7 +1,6 @@
 //! The entry points, which run all stages to get one plan, or one for each cluster.
 
 use headroom_document::plans;
-use headroom_document::plans::StoredCluster;
 use headroom_model::base::problem::Problem;
 use headroom_model::model::Plan;
 
@@ -11,7 +10,7 @@ use crate::cluster::Cluster;
 use crate::decode::text::decode_text;
 use crate::input::{Content, DecodedInput, File, Sources, decode_files, decode_str};
 use crate::inventory::Inventory;
-use crate::join::{from_stored, join, only_cluster};
+use crate::join::{join, only_cluster};
 use crate::options::Options;
 use crate::progress::Progress;
 use crate::report::Opened;

@@ -230,7 +230,7 @@ pub fn save_proposed(
 
 #[cfg(test)]
 mod tests {
-    use super::{CHART_COMMANDS, commands, kinds};
+    use super::{CHART_COMMANDS, KINDS, commands};
 
     #[test]
     fn png_is_offered_for_exactly_the_kinds_whose_title_names_the_format() {

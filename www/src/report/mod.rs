@@ -24,7 +24,6 @@ pub mod key_figures;
 pub mod migration;
 pub mod overview;
 pub mod placement;
-pub mod placement_answer;
 mod scenarios;
 pub mod second_plan;
 pub mod sizing;

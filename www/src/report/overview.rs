@@ -6,7 +6,6 @@ use headroom_text::report::{HeadroomText, headroom_answer};
 use serde::{Deserialize, Serialize};
 
 use super::WorstFailure;
-use super::placement_answer::PlacementAnswer;
 use super::second_plan::SecondPlan;
 use crate::shared::Shared;
 
@@ -27,7 +26,6 @@ pub struct Overview {
     /// Whether a larger headroom is sought, and whether that search is still to come.
     pub seeks_larger: bool,
     pub awaits_larger: bool,
-    pub placement: PlacementAnswer,
     pub second_plan: Option<Shared<SecondPlan>>,
 }
 
@@ -50,7 +48,6 @@ impl Overview {
             headroom: headroom_answer(analysis),
             seeks_larger,
             awaits_larger: seeks_larger && !with_larger,
-            placement: PlacementAnswer::new(overview),
             second_plan: SecondPlan::new(overview).map(Shared::new),
         })
     }

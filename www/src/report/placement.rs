@@ -16,6 +16,7 @@ use headroom_migration::ranges::{MigrationRanges, RangeSampler};
 use headroom_model::model::Plan;
 use headroom_text::report::advice::moves_with_status;
 use headroom_text::report::blocks::{Cell, Row, Table};
+use headroom_text::report::brief::freedom_sentences;
 use headroom_text::report::change::ChangeSummary;
 use headroom_text::report::migration::time_cell;
 use headroom_text::report::placement;
@@ -91,7 +92,14 @@ impl Recommendation {
             .uncounted_summary();
         Some(Recommendation {
             title: text.title,
-            explanation: text.explanation,
+            explanation: Vec::from_iter(
+                analysis
+                    .overview()
+                    .and_then(freedom_sentences)
+                    .into_iter()
+                    .chain([text.explanation]),
+            )
+            .join(" "),
             moved_plan: change.map(|change| Shared::new(change.plan().clone())),
             change: change
                 .map(|change| ChangeSummary::between(analysis.plan(), change.plan()))

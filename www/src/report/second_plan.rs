@@ -5,7 +5,7 @@ use headroom_assess::assess::Basis;
 use headroom_model::model::Plan;
 use headroom_text::report::advice::{action_title, condition, free_steps_title};
 
-use headroom_text::report::brief::second_plan_label;
+use headroom_text::report::brief::{fix_label, second_plan_label};
 use headroom_text::report::{HeadroomText, headroom_answer};
 use serde::{Deserialize, Serialize};
 
@@ -14,6 +14,8 @@ use crate::shared::Shared;
 /// What leads to a second plan. At least one part is present.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Recovery {
+    /// What to call the steps.
+    pub label: String,
     /// The free steps, without the last period.
     pub fix: Option<String>,
     /// A clause that starts with `if`.
@@ -26,7 +28,11 @@ impl Recovery {
             Some(_) => free_steps_title(second.fix()),
             None => Some(action_title(second.fix())),
         };
-        Recovery { fix, condition: second.condition().map(condition::clause) }
+        Recovery {
+            label: fix_label(second.fix()).to_owned(),
+            fix,
+            condition: second.condition().map(condition::clause),
+        }
     }
 
     /// The condition as a sentence.

@@ -15,6 +15,7 @@ use headroom_output::{export, text};
 use headroom_solver::cluster::HostIndex;
 use headroom_text::report::advice;
 use headroom_text::report::blocks::{Block, TextSection};
+use headroom_text::report::brief::freedom_sentences;
 use headroom_text::report::compare::compare;
 use headroom_text::report::fleet::FleetCluster;
 use headroom_text::report::fleet_line::FleetLine;
@@ -221,11 +222,10 @@ impl Routes<'_> {
         self.what_follows_the_free_fix();
         self.what_the_overview_has();
         let placement = ProposalText::new(&self.analysis, PlacementGoal::Fewest).expect("a text");
-        let line = &self.web.1.placement.figure.line;
+        let answer = self.web.1.brief.placement.text();
         assert!(
-            self.overview().second_plan().is_some()
-                || *line == format!("{}.", placement.title)
-                || placement.title.starts_with("Spread") && line.contains("about equally full")
+            freedom_sentences(self.overview())
+                .is_none_or(|text| answer.contains(&text) || answer.starts_with("Instead"))
         );
         self.assert_proposed(&placement.title, &placement.explanation);
 

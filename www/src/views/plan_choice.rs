@@ -74,7 +74,7 @@ pub fn PlanChoice(props: &PlanChoiceProps) -> Html {
                 <div class="plan-choice">
                     { control }
                     <p>
-                        if let Some(fix) = &recovery.fix { <b>{ "Free fix: " }</b>{ fix }{ ". " } }
+                        if let Some(fix) = &recovery.fix { <b>{ &recovery.label }{ ": " }</b>{ fix }{ ". " } }
                         { for recovery.condition_sentence() }
                     </p>
                 </div>

@@ -56,6 +56,50 @@ pub(crate) fn relocate(
     relocate_requiring(plan, existing, failures, effort, &|_, _| true)
 }
 
+/// Like [`relocate`], with further moves that repair soft rules.
+pub(crate) fn relocate_keeping_rules(
+    plan: &Plan,
+    failures: u32,
+    effort: Effort,
+) -> Result<Relocation, NoRelocation> {
+    let found = relocate(plan, None, failures, effort);
+    let (cluster, start) = match &found {
+        Ok(Relocation { moves: None, .. }) | Err(NoRelocation::Impossible) => return found,
+        Ok(found) => (Cow::Borrowed(&found.cluster), found.placement.clone()),
+        Err(_) => {
+            let Some(cluster) = validate::cluster(&tolerating(plan, failures)) else {
+                return found;
+            };
+            let current = Placement::given(&cluster);
+            (Cow::Owned(cluster), current)
+        }
+    };
+    repair_soft_rules(plan, &cluster, &start, effort).map_or(found, Ok)
+}
+
+/// The moves from the current placement to `start`, and on to one that breaks fewer soft rules.
+fn repair_soft_rules(
+    plan: &Plan,
+    cluster: &Cluster,
+    start: &Placement,
+    effort: Effort,
+) -> Option<Relocation> {
+    let has_rules = !cluster.soft_affinity.is_empty()
+        || !cluster.exclusion_is_hard && !cluster.exclusion_groups.is_empty();
+    (has_rules && !start.0.contains(&None)).then_some(())?;
+    let (simulator, times) =
+        (Simulator::new(plan, cluster), downtimes_ignoring_capacity(plan, cluster));
+    let order = |placement: &Placement| {
+        moves_towards(cluster, placement, &times).filter(|moves| moves.stuck.is_empty())
+    };
+    let is_usable = |placement: &Placement| {
+        order(placement).is_some() && is_stable(&simulator, cluster, placement)
+    };
+    let placement =
+        Search::new(&simulator, cluster, effort).requiring(&is_usable).repair_soft_rules(start)?;
+    Some(Relocation { cluster: cluster.clone(), moves: order(&placement), placement })
+}
+
 /// Like [`relocate`], but the search accepts only placements that meet a further requirement.
 pub(crate) fn relocate_requiring(
     plan: &Plan,

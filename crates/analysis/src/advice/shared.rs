@@ -12,7 +12,7 @@ use headroom_solver::packing::budget;
 
 use super::growth::{Growth, growth};
 use super::hosts::{ClassSearch, search_classes};
-use super::relocation::{NoRelocation, Relocation, relocate};
+use super::relocation::{NoRelocation, Relocation, relocate_keeping_rules};
 
 /// The results so far. All calls must be for the same plan.
 #[derive(Default)]
@@ -31,7 +31,7 @@ impl SharedSearches {
         effort: Effort,
     ) -> Result<Relocation, NoRelocation> {
         self.relocation.get_or_compute((failures, effort), budget::limit(effort) / 2, || {
-            relocate(plan, None, failures, effort)
+            relocate_keeping_rules(plan, failures, effort)
         })
     }
 

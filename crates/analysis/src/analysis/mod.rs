@@ -27,6 +27,7 @@ pub use placement_change::{PlacementGoal, Unchanged};
 pub use waves::WindowFit;
 
 use headroom_assess::assess::failure_count::FailureCount;
+use headroom_assess::assess::freedom::PlacementFreedom;
 use headroom_assess::assess::tolerance::Tolerance;
 use headroom_assess::assess::{
     Assessment, BestCase, CapacityLevels, FailureResult, RestartHeadroom,
@@ -109,6 +110,7 @@ struct Results {
     setting_with_hosts: OnceLock<Option<(Action, ChosenHosts)>>,
     failure_count: OnceLock<FailureCount>,
     mode_for_other_spreads: OnceLock<Option<headroom_model::model::Scheduler>>,
+    placement_freedom: OnceLock<Option<PlacementFreedom>>,
     tolerance: OnceLock<Tolerance>,
     migration: OnceLock<migration_answer::MigrationAnswer>,
     domain_failures: OnceLock<Vec<Analysis<'static>>>,

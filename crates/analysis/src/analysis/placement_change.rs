@@ -34,7 +34,7 @@ pub enum PlacementGoal {
 /// Why no change of placement is proposed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Unchanged {
-    /// The checks that depend on the placement pass.
+    /// The checks that depend on the placement pass, and no move was found that repairs a soft rule.
     NotNeeded,
     /// No placement has the capacity.
     Impossible,
@@ -82,7 +82,15 @@ impl Analysis<'_> {
             }
             (Basis::Planned, Answer::Impossible(_)) => return Err(Unchanged::Impossible),
             (Basis::Planned, Answer::Undecided) => return Err(Unchanged::NotFound),
-            (Basis::Given, _) if assessment.placement_passes() => return Err(Unchanged::NotNeeded),
+            (Basis::Given, _) if assessment.placement_passes() => {
+                let repair = || {
+                    self.results.shared.relocation(plan, assessment.cluster.failures, effort).ok()
+                };
+                let found = assessment.breaks_soft_rule_now().then(repair).flatten();
+                let change =
+                    found.and_then(|found| advise(baseline, &found.placement, found.moves).ok());
+                return change.ok_or(Unchanged::NotNeeded);
+            }
             _ => {}
         }
         let search = |failures| self.results.shared.relocation(plan, failures, effort);

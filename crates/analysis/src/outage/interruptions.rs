@@ -190,7 +190,7 @@ impl VmAverages {
             quick: quick.value().filter(|_| all_quick),
             live: live.value().filter(|_| all_live),
             has_live: plan.platform_facts().live_migration.value,
-            has_single_host: answers.cluster.hosts_in_service().count() < 2,
+            has_single_host: assessment.cluster.hosts_in_service().count() < 2,
             restart: restart.value(),
             restart_blocker: restart_blocker(timelines.iter()),
             guest_failover: GuestFailover::from_plan(plan),

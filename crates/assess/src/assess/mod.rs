@@ -23,6 +23,7 @@ mod decide;
 pub mod exhausted_rules;
 mod failure;
 pub mod failure_count;
+pub mod freedom;
 mod levels;
 pub mod memory_target;
 pub mod memory_totals;

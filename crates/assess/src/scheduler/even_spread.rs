@@ -92,6 +92,15 @@ pub enum Spread {
 }
 
 impl Spread {
+    /// The spread as the condition of a figure.
+    pub fn clause(self) -> &'static str {
+        match self {
+            Spread::Even => "the VMs are spread evenly",
+            Spread::EachSize => "each size of VM is spread evenly",
+            Spread::LargestFirst => "the VMs are spread evenly, with the largest VMs placed first",
+        }
+    }
+
     pub(crate) fn new(cluster: &Cluster) -> Spread {
         let hosts =
             Vec::from_iter(cluster.hosts_in_service().map(|host| cluster.host(host).capacity));

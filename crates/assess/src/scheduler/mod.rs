@@ -8,6 +8,7 @@
 //! is, left down although it must run. A bound *clears* a failure if it proves success without a
 //! simulation.
 
+mod any_placement;
 mod balance_bound;
 pub mod bound;
 pub mod budget;
@@ -37,6 +38,7 @@ pub mod symmetry;
 mod topsis;
 mod xapi;
 
+pub(crate) use any_placement::Totals;
 pub(crate) use check::AscendingCheck;
 pub use check::{CheckedPlacement, Evidence, RestartCheck, RestartState};
 pub(crate) use even_spread::complete_evenly;

@@ -6,8 +6,6 @@ use headroom_model::update::Update;
 use headroom_text::report::fleet::FleetCluster;
 use serde::{Deserialize, Serialize};
 
-use headroom_import::ClusterOpened;
-
 /// The row for a plan.
 pub fn row(name: &str, plan: &Plan) -> FleetCluster {
     FleetCluster::new(name, &Analysis::for_plan(plan).with_brief_extras())

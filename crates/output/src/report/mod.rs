@@ -25,6 +25,7 @@ mod capacity;
 mod change;
 pub mod clusters;
 pub mod fleet;
+mod freedom;
 mod hosts;
 pub mod migration;
 pub mod moves;
@@ -222,6 +223,7 @@ fn placement_section(overview: Overview) -> Placement {
         &best_case.planned,
         &best_case.headroom,
     );
+    placement.freedom = freedom::Freedom::new(overview);
     if assessment.restart.state == RestartState::Pass && overview.status() != SummaryStatus::NotSafe
     {
         placement.headroom.with_restart_check = Some(match overview.headroom() {

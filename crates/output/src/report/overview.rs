@@ -11,9 +11,12 @@ use headroom_analysis::analysis::overview::{DomainFailure, LargerHeadroom, Overv
 use headroom_model::base::problem;
 use headroom_model::settings::choices::Choice;
 use headroom_text::report::advice::{FixStep, FixText, condition};
-use headroom_text::report::brief::{AssumedValue, Assumption, Assumptions, measured_vms};
+use headroom_text::report::brief::{
+    AdviceName, AssumedValue, Assumption, Assumptions, PlacementBrief, measured_vms,
+};
 use serde::Serialize;
 
+use super::freedom::Freedom;
 use super::summary::{NewVmsOnHost, limit_key};
 use super::{CheckedMoves, ClusterChange, Number, Problem, SummaryCheck, problems};
 
@@ -423,6 +426,10 @@ impl OverviewDomainFailure {
 struct OverviewPlacement {
     #[cfg_attr(feature = "schema", schemars(extend("enum" = headroom_assess::assess::checks::SummaryStatus::ALL.map(headroom_assess::assess::checks::SummaryStatus::key))))]
     status: &'static str,
+    #[serde(flatten)]
+    freedom: Freedom,
+    /// The answer in words, as the text has it.
+    answer: String,
     /// In order. Empty if none is needed, none helps, or the current hosts are unknown.
     moves: Vec<super::Step>,
     /// The VMs whose current host is unknown, if their proposed hosts change the status.
@@ -445,6 +452,8 @@ impl OverviewPlacement {
             if status == overview.status() { Vec::new() } else { overview.proposed_hosts() };
         OverviewPlacement {
             status: status.key(),
+            freedom: Freedom::new(overview),
+            answer: PlacementBrief::new(overview, AdviceName::Section).text(),
             moves: CheckedMoves::new(overview).steps,
             proposed_hosts: hosts
                 .into_iter()
@@ -516,6 +525,8 @@ struct OverviewSecondPlan {
     /// The VMs that the condition leaves down with their hosts.
     tied_vms: Vec<String>,
     answers: OverviewAnswers,
+    #[serde(flatten)]
+    freedom: Freedom,
 }
 
 impl OverviewSecondPlan {
@@ -526,6 +537,7 @@ impl OverviewSecondPlan {
             condition: second.condition().map(condition::clause),
             tied_vms: tied.map(str::to_owned).collect(),
             answers: OverviewAnswers::new(second.overview()),
+            freedom: Freedom::new(second.overview()),
         }
     }
 }

@@ -9,6 +9,7 @@ use serde::Serialize;
 
 use super::amount::host_names;
 use super::capacity::{Home, health_key, storage_key, vm_hosts};
+use super::freedom::Freedom;
 use super::number::Number;
 use super::reason::Impossible;
 
@@ -36,6 +37,9 @@ pub struct Placement {
     pub refutation: Option<Impossible>,
     /// How many more VMs fit if all VMs may move.
     pub headroom: Headroom,
+    /// How much the placement matters, by every check.
+    #[serde(flatten)]
+    pub freedom: Freedom,
 }
 
 /// How many more VMs of one size fit while that many hosts can fail.
@@ -95,6 +99,7 @@ impl Placement {
         let quorum_and_storage = QuorumAndStorage::from_cluster(cluster);
         let health = quorum_and_storage.after(cluster.failures);
         let undecided = Placement {
+            freedom: Freedom::default(),
             failures: cluster.failures,
             verdict: "undecided",
             votes: health_key(health.votes),

@@ -7,7 +7,7 @@ use headroom_analysis::analysis::{PlacementGoal, Unchanged};
 use headroom_assess::assess::checks::Summary;
 use headroom_assess::assess::{Assessment, CapacityOnly};
 use headroom_text::report::blocks::{Cell, Table};
-use headroom_text::report::brief::{AdviceName, Brief, spread_cautions, spread_method};
+use headroom_text::report::brief::{AdviceName, Brief, freedom_sentences};
 use headroom_text::report::migration::times::times_with_ranges;
 use headroom_text::report::proposal::ProposalText;
 use headroom_text::report::sizing::onto::placement_table;
@@ -85,7 +85,7 @@ fn sections(outline: &mut Outline, overview: Overview, brief: &Brief) {
     outline.blocks(1, &summary::proof_of_limit(overview));
     outline.paragraphs(1, report::hosts::reserve_sentences(plan));
 
-    proposed_placement(outline, overview, by_capacity);
+    proposed_placement(outline, overview, brief, by_capacity);
 
     outline.heading("Migration");
     outline.paragraphs(1, [migration::takeaway(plan, &assessment.migration)]);
@@ -131,15 +131,26 @@ fn failover_capacity(outline: &mut Outline, by_capacity: CapacityOnly) {
     }
 }
 
-fn proposed_placement(outline: &mut Outline, overview: Overview, by_capacity: CapacityOnly) {
+fn proposed_placement(
+    outline: &mut Outline,
+    overview: Overview,
+    brief: &Brief,
+    by_capacity: CapacityOnly,
+) {
     let analysis = overview.analysis();
     outline.heading("Placement");
     outline
         .paragraphs(1, ProposalText::new(analysis, PlacementGoal::Fewest).map(|text| text.text()));
-    outline.paragraphs(1, [spread_method(overview)]);
-    outline.paragraphs(1, spread_cautions(overview));
+    let answer = &brief.placement;
+    outline.paragraphs(
+        1,
+        freedom_sentences(overview).into_iter().chain(answer.headroom_basis.clone()),
+    );
+    outline.paragraphs(1, [&answer.method]);
     if let Some(counts) = placement_table(overview) {
         outline.table(1, &Table { caption: "VMs per host after the fix".to_owned(), ..counts });
+    } else {
+        outline.paragraphs(1, &answer.hosts);
     }
     if by_capacity.refuted().is_some() {
         outline.paragraphs(1, [placement::placement(by_capacity).sentence]);

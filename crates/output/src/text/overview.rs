@@ -75,6 +75,7 @@ pub(super) fn add(outline: &mut Outline, overview: Overview) {
 /// A row for each paragraph. The first of each answer has its label.
 fn answer_rows(brief: &Brief) -> Vec<Vec<Cell>> {
     let (memory, headroom) = (brief.memory_text(), &brief.headroom);
+    let placement = brief.placement_text();
     let mut answers = vec![
         ("Failures", Vec::from_iter(&brief.failures)),
         ("Memory", vec![&memory]),
@@ -82,7 +83,7 @@ fn answer_rows(brief: &Brief) -> Vec<Vec<Cell>> {
     ];
     answers.extend(brief.domains.iter().map(|(label, text)| (label.as_str(), vec![text])));
     answers.push(("Migration", Vec::from_iter(&brief.migration)));
-    answers.push(("Placement", vec![&brief.placement]));
+    answers.push(("Placement", Vec::from_iter(&placement)));
     let mut rows = Vec::new();
     for (mut label, paragraphs) in answers {
         for text in paragraphs.into_iter().filter(|text| !text.is_empty()) {

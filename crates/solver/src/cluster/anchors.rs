@@ -111,7 +111,7 @@ impl Cluster {
     }
 
     /// Whether any affinity group moves to another fault domain or site when its own fails.
-    pub(crate) fn has_fallbacks(&self) -> bool {
+    pub fn has_fallbacks(&self) -> bool {
         self.allowed_sets.iter().any(|set| set.fallback.is_some())
     }
 }

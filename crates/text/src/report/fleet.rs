@@ -319,7 +319,7 @@ impl Fleet {
             }
             if let (Some(after), Some(reason)) = (&cluster.after_fix, cells.last_mut()) {
                 reason.text += &format!(
-                    " Free fix: {}. The cluster then tolerates {}, and takes {} of {}.",
+                    " Fix: {}. The cluster then tolerates {}, and takes {} of {}.",
                     after.fix,
                     counted(after.survives.into(), "failure", "failures"),
                     counted(after.more_vms.into(), "more VM", "more VMs"),

@@ -6,9 +6,10 @@ use headroom_analysis::advice::recommendation::{Checked, Rejection};
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::analysis::{Analysis, PlacementGoal, Unchanged};
 use headroom_assess::assess::checks::{Success, Summary};
+use headroom_assess::assess::freedom::PlacementFreedom;
 use headroom_assess::assess::{Assessment, Basis};
 use headroom_model::base::words::{list, vms};
-use headroom_model::model::{AfterFailure, Plan, PlatformId};
+use headroom_model::model::{AfterFailure, CheckKind, Plan, PlatformId};
 use headroom_model::settings::choices::Choice;
 use headroom_solver::placement::Answer;
 
@@ -39,9 +40,7 @@ impl ProposalText {
 
     fn for_goal(overview: Overview, goal: PlacementGoal) -> ProposalText {
         match overview.placement_for(goal) {
-            Ok(change) => {
-                ProposalText::changed(overview.assessment(), change, overview.placement().is_err())
-            }
+            Ok(change) => ProposalText::changed(overview, change),
             Err(cause) => ProposalText::unchanged(overview.assessment(), cause),
         }
     }
@@ -51,13 +50,18 @@ impl ProposalText {
         format!("{}. {}", self.title, self.explanation)
     }
 
-    fn changed(assessment: &Assessment, change: &Checked, is_optional: bool) -> ProposalText {
+    fn changed(overview: Overview, change: &Checked) -> ProposalText {
+        let (assessment, is_optional) = (overview.assessment(), overview.placement().is_err());
+        let is_free = overview.placement_freedom() == Some(&PlacementFreedom::Any);
+        let rules =
+            change.before().check(CheckKind::Rules).filter(|_| assessment.breaks_soft_rule_now());
         let (cluster, proposed) = (&assessment.cluster, change.placement_in(&assessment.cluster));
         // An even spread is already assumed, so only its exact hosts can change the status.
         let is_as_assumed = assessment.basis == Basis::Planned
             && change.is_even_spread()
             && change.before().status == change.after().status;
         let title = match moves_to(cluster, &proposed).as_slice() {
+            [] if is_as_assumed && is_free => "Place the VMs as you like".to_owned(),
             [] if is_as_assumed => spread_title(assessment).to_owned(),
             [] => "Run the VMs on their proposed hosts".to_owned(),
             [only] => {
@@ -69,6 +73,7 @@ impl ProposalText {
             balancer_instruction(change.plan()).filter(|_| !is_optional && !is_as_assumed);
         let sentences = [
             is_optional.then(|| "This is optional, and only evens out the load.".to_owned()),
+            rules.map(|check| check.finding.clone()),
             Some(status_change(change.before(), change.after())),
             balancer.map(str::to_owned),
             empty_hosts_note(assessment, change.assessment()),
@@ -85,6 +90,13 @@ impl ProposalText {
         let status = format!("The status stays {}.", summary.label);
         let is_refuted = matches!(assessment.best_case.planned, Answer::Impossible(_));
         let (title, explanation) = match cause {
+            Unchanged::NotNeeded if assessment.breaks_soft_rule_now() => {
+                let finding = summary.check(CheckKind::Rules).map_or("", |check| &check.finding);
+                (
+                    "No safe move was found that repairs the soft rules",
+                    format!("{finding} {status}"),
+                )
+            }
             Unchanged::NotNeeded if summary.concerns().next().is_none() => {
                 ("No VM needs to move", status)
             }
@@ -119,7 +131,7 @@ impl ProposalText {
 }
 
 /// The even spread as an instruction, without a period.
-pub(super) fn spread_title(assessment: &Assessment) -> &'static str {
+fn spread_title(assessment: &Assessment) -> &'static str {
     match assessment.spread() {
         Some(headroom_assess::scheduler::Spread::EachSize) => "Spread each size of VM evenly",
         _ => "Spread the VMs evenly",

@@ -13,7 +13,7 @@ use headroom_solver::placement::Answer;
 use super::advice::ChoicesText;
 use super::advice::FixText;
 use super::blocks::{Block, Cell, Row, Table};
-use super::brief::{AdviceName, Brief};
+use super::brief::{AdviceName, Brief, freedom_sentences};
 use super::proposal::moves_with_status;
 use super::tolerance::ToleranceText;
 use super::{best_case_sentence, headroom_answer, headroom_evidence};
@@ -225,6 +225,7 @@ fn placement_blocks(overview: Overview) -> Vec<Block> {
         return Vec::new();
     };
     let mut blocks = notes([text.headline.clone()]);
+    blocks.extend(notes(freedom_sentences(overview)));
     blocks.extend(text.table());
     blocks.extend(notes(text.notes));
     blocks.extend(proof_of_no_placement(overview));

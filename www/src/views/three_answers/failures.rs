@@ -149,7 +149,7 @@ fn calculation(shown: Shown<'_>, overview: &Overview, findings: Html) -> Html {
                     { for brief.memory.loads.iter().filter_map(obstacle_line) }
                 }
                 <li>{ &overview.failure.basis }</li>
-                <li>{ &overview.placement.method }</li>
+                <li>{ for brief.placement.headroom_basis.iter() }{ " " }{ &brief.placement.method }</li>
                 if let Some(downtime) = &shown.answers.downtime {
                     <li class="migration-line">
                         <b>{ "Migration. " }</b>

@@ -76,11 +76,11 @@ fn migration(shown: Shown<'_>, answer: &DowntimeAnswer) -> Html {
 }
 
 fn placement(shown: Shown<'_>, overview: &Overview) -> Html {
-    let answer = &overview.placement;
+    let answer = &overview.brief.placement;
     let rest = html! {
         <>
             { notes(&answer.notes) }
-            if shown.is_report() { { notes(&answer.lines) } }
+            if shown.is_report() { { notes(&answer.hosts) } }
             { shown.link("placement", "Move VMs") }
         </>
     };

@@ -27,6 +27,9 @@ use super::part::{self, Part};
 use super::placement_change::PlacementChange;
 use super::sacrifice::{self, Sacrifice};
 
+/// The most moves that come before a licensed feature.
+pub(super) const FEW_MOVES: usize = 2;
+
 /// Fixes that belong together, and their assessed result. Its fields are public, so its changes are
 /// checked again before a script is built from them.
 #[derive(Debug, Clone)]
@@ -303,6 +306,21 @@ impl Action {
     /// Whether it changes the placement.
     pub fn moves_vms(&self) -> bool {
         self.placements().next().is_some()
+    }
+
+    /// The number of its moves. It is 0 if the current hosts are unknown.
+    pub fn move_count(&self) -> usize {
+        self.placements().flat_map(|change| &change.moves).map(|moves| moves.steps.len()).sum()
+    }
+
+    /// Whether it has so few moves that no licensed feature comes before it.
+    pub(super) fn has_few_moves(&self) -> bool {
+        (1..=FEW_MOVES).contains(&self.move_count())
+    }
+
+    /// Whether it uses a feature that a license may not include.
+    pub fn needs_license(&self) -> bool {
+        self.includes(&Fix::AutomateDrs)
     }
 
     /// Whether it has no part other than moves.

@@ -40,7 +40,7 @@ pub(super) fn instead_of_moves(
     // With current hosts, the search tries modes and priorities before any move.
     let methods: &[Method] =
         if baseline.assessment.is_placement_known() { &[] } else { &Method::SETTINGS };
-    if methods.is_empty() && !restart::can_automate_drs(baseline) {
+    if methods.is_empty() && (by_moves.has_few_moves() || !restart::can_automate_drs(baseline)) {
         return None;
     }
     let needed = if is_typed { 0 } else { much_larger(by_moves.headroom()?) };

@@ -13,11 +13,13 @@ use headroom_assess::assess::checks::cpu::{exceeds_default_ratio, lacks_cores};
 use headroom_assess::assess::checks::{CheckState, SummaryStatus};
 use headroom_model::model::{CheckKind, Plan, Scheduler};
 use headroom_model::settings::Effort;
+use headroom_solver::packing::budget;
 use headroom_solver::survival::Verdict;
 
 use super::super::recommendation::{Baseline, Rejection};
+use super::super::relocation::relocate_keeping_rules;
 use super::super::shared::SharedSearches;
-use super::action::Action;
+use super::action::{Action, FEW_MOVES};
 use super::direct::{
     add_monitors, assume_enough_cpu, for_unconfirmed, may_lack_inventory, remove_obstacles,
     restore_ha,
@@ -256,6 +258,32 @@ impl<'a> ActionPlanner<'a> {
             })
     }
 
+    /// Whether DRS could supply the capacity after `start`, but so do a few moves.
+    fn takes_few_moves(&self, start: &Action) -> bool {
+        let (plan, assessment) = (&start.then.plan, &start.then.assessment);
+        let search = || match assessment.cluster.failures {
+            failures if start.is_empty() => self.shared.relocation(plan, failures, self.effort),
+            failures => relocate_keeping_rules(plan, failures, self.effort),
+        };
+        !has_capacity(&start.then)
+            && assessment.is_placement_known()
+            && restart::can_automate_drs(start.baseline(self.effort))
+            && budget::trial(search)
+                .is_ok_and(|found| found.moves.is_some_and(|moves| moves.steps.len() <= FEW_MOVES))
+    }
+
+    fn try_automated_drs(&mut self, start: &Action) {
+        if !self.is_done()
+            && !has_capacity(&start.then)
+            && let Some(action) =
+                self.unapplied.check(restart::automate_drs(start.baseline(self.effort)))
+            && has_capacity(&action.then)
+            && !fails_non_restart_check(&action.then)
+        {
+            self.finish(start.followed_by(action));
+        }
+    }
+
     /// Offers an action by itself, and with whatever else its plan needs.
     fn continue_from(&mut self, start: &Action) {
         let (effort, goal) = (self.effort, self.goal);
@@ -263,14 +291,9 @@ impl<'a> ActionPlanner<'a> {
         if !start.is_empty() && !self.is_done() {
             self.record(start.clone());
         }
-        if !self.is_done()
-            && !has_capacity(&start.then)
-            && let Some(action) =
-                self.unapplied.check(restart::automate_drs(start.baseline(effort)))
-            && has_capacity(&action.then)
-            && !fails_non_restart_check(&action.then)
-        {
-            self.finish(start.followed_by(action));
+        let prefers_moves = goal == Goal::Free && !self.is_done() && self.takes_few_moves(start);
+        if !prefers_moves {
+            self.try_automated_drs(start);
         }
         for method in Method::ALL {
             if needs_restart_fix(&start.then)
@@ -279,6 +302,11 @@ impl<'a> ActionPlanner<'a> {
             {
                 self.record(start.followed_by(fix));
             }
+        }
+        let has_few_moves =
+            |fix: &Rc<Action>| fix.has_few_moves() && fix.then.summary.status.recovers();
+        if prefers_moves && !self.candidates.fixes.iter().any(has_few_moves) {
+            self.try_automated_drs(start);
         }
         if self.is_done() {
             return;

@@ -129,6 +129,7 @@ fn with_room(baseline: Baseline, fix: &Action, unapplied: &UnappliedFixes) -> Ac
     let may_move = fix.moves_vms() && !baseline.assessment.is_placement_known();
     if fix.then.assessment.is_full()
         && let Some(next) = more_vms::make_room(fix.baseline(baseline.effort), may_move, unapplied)
+        && !(fix.has_few_moves() && next.needs_license())
     {
         let extended = fix.followed_by(next);
         if extended.is_fix_for(baseline) {

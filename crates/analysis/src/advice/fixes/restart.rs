@@ -19,7 +19,7 @@ use headroom_solver::placement::Answer;
 
 use super::super::recommendation::{Assessed, Change};
 use super::super::recommendation::{Baseline, record};
-use super::super::relocation::{Relocation, relocate};
+use super::super::relocation::{Relocation, relocate_keeping_rules};
 use super::super::shared::SharedSearches;
 use super::action::Action;
 use super::draft::Draft;
@@ -355,7 +355,7 @@ fn move_vms(baseline: Baseline, shared: Option<&SharedSearches>) -> Result<Actio
     }
     let relocation = match shared {
         Some(shared) => shared.relocation(plan, failures, effort),
-        None => relocate(plan, None, failures, effort),
+        None => relocate_keeping_rules(plan, failures, effort),
     };
     let relocation = relocation.map_err(|_| NoFix::NotFound)?;
     Action::from_layout(baseline, &[Fix::moving(plan, relocation)])

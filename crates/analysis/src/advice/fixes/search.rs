@@ -18,6 +18,7 @@ use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
 use headroom_solver::packing::budget;
 use headroom_solver::survival::{Health, Verdict};
+use std::cell::LazyCell;
 
 use super::super::growth::{grown, growth};
 use super::super::host_classes::most_common_host;
@@ -25,7 +26,7 @@ use super::super::hosts::{ClassPurchase, Purchases, purchases_by_class};
 use super::super::moves::moves_towards;
 use super::super::recommendation::Baseline;
 use super::super::recommendation::{Assessed, Change};
-use super::super::relocation::{LARGE_CLUSTER_UNITS, Relocation, relocate};
+use super::super::relocation::{LARGE_CLUSTER_UNITS, Relocation, relocate_keeping_rules};
 use super::super::shared::SharedSearches;
 use super::action::Action;
 use super::disks::{
@@ -223,12 +224,16 @@ impl StepSearch<'_> {
         if cluster.breaks_rules() {
             steps.extend(self.moves_for(cluster.failures).or_else(|| self.moves_for(0)));
         }
-        if cluster.violates_anti_affinity() && !cluster.exclusion_is_hard {
-            let strict = with_hard_anti_affinity(self.plan);
-            steps.extend(
-                move_step(&strict, cluster.failures, effort)
-                    .or_else(|| move_step(&strict, 0, effort)),
-            );
+        if self.current.assessment.breaks_soft_rule_now()
+            && self.current.assessment.is_placement_known()
+        {
+            // A full cluster may need swaps, which only the search with hard rules finds.
+            let strict = LazyCell::new(|| with_hard_anti_affinity(self.plan));
+            let by_hard_rules = |failures| {
+                cluster.violates_anti_affinity().then(|| move_step(&strict, failures, effort))?
+            };
+            let step = self.moves_for(cluster.failures).or_else(|| by_hard_rules(cluster.failures));
+            steps.extend(step.or_else(|| by_hard_rules(0)));
         }
         for step in steps {
             self.offer(&[step]);
@@ -553,7 +558,7 @@ pub(super) fn return_to_service(plan: &Plan) -> Option<Fix> {
 
 /// The moves after which these failures are survived.
 fn move_step(plan: &Plan, failures: u32, effort: Effort) -> Option<Fix> {
-    let relocation = budget::trial(|| relocate(plan, None, failures, effort)).ok()?;
+    let relocation = budget::trial(|| relocate_keeping_rules(plan, failures, effort)).ok()?;
     Some(Fix::moving(plan, relocation))
 }
 

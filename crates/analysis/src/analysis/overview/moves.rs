@@ -1,6 +1,7 @@
 //! The answer to where the VMs should run.
 
 use headroom_assess::assess::checks::SummaryStatus;
+use headroom_assess::assess::freedom::PlacementFreedom;
 use headroom_solver::cluster::{Cluster, VmIndex};
 
 use super::Overview;
@@ -43,6 +44,21 @@ impl<'a> ProposedMove<'a> {
 }
 
 impl<'a> Overview<'a> {
+    /// How freely the VMs can be placed. `None` unless the cluster is Safe or Tight.
+    pub fn placement_freedom(self) -> Option<&'a PlacementFreedom> {
+        let compute = || self.assessment.placement_freedom(self.plan());
+        self.analysis.results.placement_freedom.get_or_init(compute).as_ref()
+    }
+
+    /// The same after the [moves](Self::moves) and with the [proposed hosts](Self::proposed_hosts), and no other change.
+    pub fn freedom_after_moves(self) -> Option<&'a PlacementFreedom> {
+        match self.second_plan() {
+            None => self.placement_freedom(),
+            Some(second) if second.fix().only_moves_vms() => second.overview().placement_freedom(),
+            Some(_) => self.status_after_moves().recovers().then_some(&PlacementFreedom::Tested),
+        }
+    }
+
     /// The fewest moves found, in order. Empty if none is needed, none helps, or the current hosts
     /// are unknown. Moves that are safe only with the other steps of a fix are part of that fix.
     pub fn moves(self) -> Vec<ProposedMove<'a>> {

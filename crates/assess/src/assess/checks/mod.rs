@@ -26,7 +26,7 @@ pub use check::{Check, CheckState, LimitingVm, RestartEffect};
 pub use memory_basis::MemoryComparison;
 pub use restart::{describe_effect, describe_shortfall, impossible_overcommit};
 pub use storage::{StorageGuess, decisive_guess, storage_assumptions};
-pub use summary::{Success, Summary, SummaryStatus, WITH_PROPOSED};
+pub use summary::{Success, Summary, SummaryStatus};
 
 use headroom_model::base::access_gap::AccessGap;
 use headroom_model::base::code;
@@ -95,6 +95,8 @@ pub struct Findings {
     tiering: Option<Check>,
     /// The labels with which the cluster would not pass.
     labels: labels::LabelResult,
+    /// Whether labels may limit where VMs run.
+    pub(super) has_labels: bool,
     /// The sentence about the labels that limit where VMs run.
     required_labels: Option<String>,
     /// The result for a VM that is larger than every host.
@@ -116,6 +118,7 @@ impl Findings {
             notes: inventory::effective_notes(plan),
             guessed_platform: inventory::guessed_platform(plan),
             may_enforce_affinity: rules::may_enforce_affinity(plan),
+            has_labels: plan.required_labels().next().is_some() || !plan.open_labels().is_empty(),
             required_labels: labels::requirement(plan),
             limits: limits.cloned().collect(),
             assumes_two_node: plan.assumes_two_node(),
@@ -198,11 +201,14 @@ impl Assessment {
         if let Some(exemption) = exemption.filter(|_| !inventory::is_missing_all_vms(self)) {
             return Summary::exempt(checks, exemption);
         }
+        let rests_on_placement = self.basis != Basis::Given
+            && checks.iter().all(|check| check.state.is_acceptable())
+            && !self.survives_anywhere(failures);
         let success = Success {
             result: self.success_headline(failures, is_lower_bound),
             protected: self.partial_protection().filter(|_| failures > 0),
-            spread: self.spread(),
-            assumed_hosts: self.assumed_hosts(),
+            spread: self.spread().filter(|_| rests_on_placement),
+            assumed_hosts: self.assumed_hosts().filter(|_| rests_on_placement),
             tight_reason: self.tight_reason(levels),
             platform: self.findings.guessed_platform.map(str::to_owned),
         };

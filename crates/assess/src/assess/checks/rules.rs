@@ -1,5 +1,6 @@
 //! The `rules` check: the placement rules are known, and the hard ones can be kept.
 
+use headroom_model::base::Interner;
 use headroom_model::base::words::list;
 use headroom_model::model::{CheckKind, FailureUnit, Plan, PlatformId};
 use headroom_model::settings::Effort;
@@ -119,26 +120,58 @@ fn describe_violation(cluster: &Cluster) -> String {
     }
 }
 
-/// Describes a soft rule that is broken in the tested placement.
-fn describe_soft_violation(assessment: &Assessment) -> Option<String> {
+/// Describes the soft rules that are broken in the tested placement.
+fn describe_soft_violation(assessment: &Assessment) -> Option<SoftRule> {
+    const MAX_DESCRIBED: usize = 3;
+    const MAX_IN_HEADLINE: usize = 3;
     let (cluster, placement) = (&assessment.cluster, &assessment.placement);
-    let clashes = cluster.clashes(|vm| placement.host_of(vm.unit?));
-    if let Some(clash) = clashes.iter().find(|clash| !cluster.is_hard(clash.group)) {
-        return Some(describe_clash(cluster, clash));
+    let (mut names, mut sentences) = (Interner::default(), Vec::new());
+    let mut add = |name: &str, describe: &dyn Fn() -> String| {
+        if names.insert(format!("“{}”", excerpt(name))) && sentences.len() < MAX_DESCRIBED {
+            sentences.push(describe());
+        }
+    };
+    for clash in cluster
+        .clashes(|vm| placement.host_of(vm.unit?))
+        .iter()
+        .filter(|clash| !cluster.is_hard(clash.group))
+    {
+        add(&cluster.exclusion_groups[clash.group as usize].name, &|| {
+            describe_clash(cluster, clash)
+        });
     }
-    let rule = cluster.soft_affinity.iter().find(|rule| !rule.is_satisfied(cluster, placement))?;
-    Some(format!(
-        "{} do not share {}, which breaks the soft affinity rule “{}”.",
-        vm_names(cluster, &rule.vms),
-        rule.by.word().phrase,
-        excerpt(&rule.name)
-    ))
+    for rule in cluster.soft_affinity.iter().filter(|rule| !rule.is_satisfied(cluster, placement)) {
+        add(&rule.name, &|| {
+            format!(
+                "{} do not share {}, which breaks the soft affinity rule “{}”.",
+                vm_names(cluster, &rule.vms),
+                rule.by.word().phrase,
+                excerpt(&rule.name)
+            )
+        });
+    }
+    let names = Vec::from_iter((&names).into_iter().cloned());
+    if names.len() > MAX_DESCRIBED {
+        sentences.push(format!(
+            "The placement also breaks {}.",
+            list(names[MAX_DESCRIBED..].to_vec(), usize::MAX)
+        ));
+    }
+    let clause = match names.len() {
+        0 => return None,
+        1 => format!("the soft rule {} is broken", names[0]),
+        2..=MAX_IN_HEADLINE => {
+            format!("the soft rules {} are broken", list(names, MAX_IN_HEADLINE))
+        }
+        count => format!("{count} soft rules are broken"),
+    };
+    Some(SoftRule { clause, finding: sentences.join(" ") })
 }
 
 /// The soft rule that is broken in the tested placement, or else after a failure.
 pub(super) fn broken_soft_rule(assessment: &Assessment, levels: &[Level]) -> Option<SoftRule> {
-    if let Some(finding) = describe_soft_violation(assessment) {
-        return Some(SoftRule { clause: "a soft rule is broken".to_owned(), finding });
+    if let Some(broken) = describe_soft_violation(assessment) {
+        return Some(broken);
     }
     let cluster = &assessment.cluster;
     let breaks = |level: &Level| level.failures <= cluster.failures && level.breaks_soft_exclusion;

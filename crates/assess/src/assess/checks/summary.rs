@@ -9,9 +9,6 @@ use serde::{Deserialize, Serialize};
 use super::{Check, CheckState, RestartEffect};
 use crate::scheduler::Spread;
 
-/// The part of a headline that states that the plan has no current placement, if its VMs are equal.
-pub const WITH_PROPOSED: &str = " if the VMs are spread evenly";
-
 /// The overall result for a cluster, ordered from worst to best.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum SummaryStatus {
@@ -94,7 +91,7 @@ pub struct Success {
     pub(super) result: String,
     /// The protected and the running VMs, if HA protects only some.
     pub(super) protected: Option<(usize, usize)>,
-    /// How the VMs are spread, if the plan has no current placement.
+    /// How the VMs are spread, if the plan has no current placement and the result depends on it.
     pub(super) spread: Option<Spread>,
     /// The VMs that have no host in a plan that places the others, as a phrase that follows "with".
     pub(super) assumed_hosts: Option<String>,
@@ -112,14 +109,9 @@ impl Success {
 
     /// The rest of the headline, with its period.
     pub fn ending(&self) -> String {
-        self.ending_with(match self.spread {
-            None => "",
-            Some(Spread::Even) => WITH_PROPOSED,
-            Some(Spread::EachSize) => " if each size of VM is spread evenly",
-            Some(Spread::LargestFirst) => {
-                " if the VMs are spread evenly, with the largest VMs placed first"
-            }
-        })
+        self.ending_with(
+            &self.spread.map(|spread| format!(" if {}", spread.clause())).unwrap_or_default(),
+        )
     }
 
     /// The same with another phrase in place of the even spread. It starts with a space.

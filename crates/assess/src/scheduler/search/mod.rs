@@ -16,6 +16,7 @@ mod anneal;
 mod faults;
 mod neighbors;
 mod run;
+mod soft_rules;
 mod space;
 mod starts;
 mod state;

@@ -46,11 +46,8 @@ pub(super) fn table(now: Overview, second: SecondPlan) -> Option<Table> {
         ],
     ];
     let is_spread = now.assessment().basis == Basis::Planned && second.fix().moves_vms();
-    let caption = if second.gives_up() {
-        "Now and under the condition"
-    } else {
-        "Now and after the free fix"
-    };
+    let caption =
+        if second.gives_up() { "Now and under the condition" } else { "Now and after the fix" };
     Some(Table::new(caption, ["", if is_spread { "Spread evenly" } else { "Now" }, &heading], rows))
 }
 

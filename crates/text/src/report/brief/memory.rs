@@ -69,7 +69,9 @@ impl FailureLoad {
         let percent = sum.percent()?;
         let obstacle = match limit {
             Some(limit) if percent <= 100 => Some(obstacle(limit)),
-            Some(_) => cluster_stop(overview.answers().ground.after(failures)).map(str::to_owned),
+            Some(_) => {
+                cluster_stop(overview.assessment().ground.after(failures)).map(str::to_owned)
+            }
             None => None,
         };
         Some(FailureLoad {

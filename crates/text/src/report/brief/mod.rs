@@ -6,8 +6,10 @@ mod assumptions;
 mod clauses;
 mod comparison;
 mod figure;
+mod freedom;
 mod headline;
 mod headroom;
+mod host_sizes;
 mod manager;
 mod memory;
 mod next_step;
@@ -20,14 +22,16 @@ pub use assumptions::{AssumedValue, Assumption, Assumptions, is_platform_assumed
 pub(super) use comparison::at_least;
 pub use comparison::second_plan_label;
 pub use figure::Figure;
+pub use freedom::freedom_sentences;
 pub use headline::Headline;
 pub(super) use headline::follows_from_capacity;
 pub use headroom::{HeadroomBrief, HeadroomCard};
+pub(crate) use host_sizes::host_sentences;
+pub use host_sizes::hosts_by_size;
 pub use memory::{FailureLoad, MemoryBrief, measured_vms};
 pub(crate) use memory::{drawn_loads, memory_amounts};
-pub use next_step::NextStep;
-pub use placement::{alternative_moves, hosts_by_size, placement_title};
-pub use spread::{spread_cautions, spread_method};
+pub use next_step::{NextStep, fix_label};
+pub use placement::PlacementBrief;
 
 use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::checks::{Check, SummaryStatus};
@@ -79,8 +83,8 @@ pub struct Brief {
     pub domains: Vec<(String, String)>,
     /// The paragraphs on migration times.
     pub migration: Vec<String>,
-    /// The moves that the cluster needs.
-    pub placement: String,
+    /// Where the VMs should run.
+    pub placement: PlacementBrief,
     /// What the answers rest on.
     pub assumptions: Assumptions,
     recovers: bool,
@@ -97,6 +101,13 @@ impl Brief {
         self.memory.text(!self.headline_loads().is_empty())
     }
 
+    /// The paragraph on the placement. `None` if the choices say the same.
+    pub fn placement_text(&self) -> Option<String> {
+        let placement = &self.placement;
+        let sentences = [placement.text()].into_iter().chain(placement.headroom_basis.clone());
+        (!placement.is_in_choices).then(|| Vec::from_iter(sentences).join(" "))
+    }
+
     /// The lines that follow the text of `next_step`.
     pub fn fix_lines(&self) -> Vec<String> {
         self.fix.as_ref().map(FixText::lines).unwrap_or_default()
@@ -111,9 +122,6 @@ impl Brief {
         (self.next_step, self.fix, self.comparison) = (None, None, None);
         self.headroom.line = None;
         self.failures.take_if(|_| overview.target() == 1);
-        if !overview.second_plan().is_some_and(|second| second.fix().moves_vms()) {
-            self.placement.clear();
-        }
         self
     }
 
@@ -143,7 +151,7 @@ impl Brief {
             headroom: HeadroomBrief::new(overview),
             domains: memory::domain_lines(overview.passing(), second.is_some()),
             migration: migration::answer::brief_lines(overview.plan(), overview.migration()),
-            placement: placement::sentence(overview, advice),
+            placement: PlacementBrief::new(overview, advice),
             assumptions: Assumptions::new(overview, &summary),
             recovers: summary.status.recovers(),
         }

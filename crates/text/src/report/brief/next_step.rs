@@ -106,7 +106,7 @@ fn is_acceptance(fix: &Action, text: &FixText) -> bool {
 fn second_plan_step(second: SecondPlan, advice: Option<AdviceName>) -> (&'static str, String) {
     let text = FixText::new(second.fix());
     match second.condition() {
-        _ if !text.steps.is_empty() => ("Free fix", with_caution(&text, advice)),
+        _ if !text.steps.is_empty() => (fix_label(second.fix()), with_caution(&text, advice)),
         _ if is_acceptance(second.fix(), &text) => ("Condition", text.sentences().join(" ")),
         // The title of a column has no space for several conditions.
         Some(condition) if second.gives_up() || condition.assumptions().len() > 1 => {
@@ -114,6 +114,11 @@ fn second_plan_step(second: SecondPlan, advice: Option<AdviceName>) -> (&'static
         }
         _ => (NEXT_STEP, format!("{}.", text.title)),
     }
+}
+
+/// The label of a fix that buys no hardware. One that needs a license is not called free.
+pub fn fix_label(fix: &Action) -> &'static str {
+    if fix.needs_license() { "Fix" } else { "Free fix" }
 }
 
 /// The title, and where to find the test that the overview leaves out of the steps.

@@ -1,107 +1,170 @@
-//! The line on where the VMs should run.
+//! The answer to where the VMs should run: the moves, and how much the placement matters.
 
-use headroom_analysis::advice::fixes::Action;
 use headroom_analysis::advice::moves::MoveMethod;
 use headroom_analysis::analysis::overview::{Overview, ProposedMove};
 use headroom_assess::assess::Basis;
-use headroom_assess::scheduler::Spread;
+use headroom_assess::assess::freedom::PlacementFreedom;
 use headroom_model::base::words::{counted, list};
+use headroom_model::units::count;
+use serde::{Deserialize, Serialize};
 
-use super::{AdviceName, spread};
-use crate::report::blocks::Cell;
-use crate::report::proposal::{ProposalText, balancer_instruction, spread_title};
-use crate::report::words::{size_counts, unit_name};
+use super::host_sizes::host_sentences;
+use super::{AdviceName, Figure, freedom_sentences, spread};
+use crate::report::proposal::{ProposalText, balancer_instruction};
+use crate::report::words::unit_name;
 
 /// The most moves that a fix names itself.
 const MAX_MOVES_IN_FIX: usize = 2;
 
-/// The most moves that the placement line names.
+/// The most moves that the answer names.
 const MAX_NAMED_MOVES: usize = 4;
 
-/// The placement in a few words, without a period.
-pub fn placement_title(overview: Overview) -> String {
-    let assessment = overview.assessment();
-    let title = match overview.second_plan() {
-        Some(second) if !second.fix().moves_vms() => match assessment.basis {
-            Basis::Planned => spread_title(assessment),
-            _ if assessment.placement_passes() || second.gives_up() => "No VM needs to move",
-            _ => "With the fix, no VM needs to move",
-        },
-        _ => return ProposalText::from_overview(overview).title,
-    };
-    title.to_owned()
+/// The most bytes in which the answer lists the VMs of each host.
+const MAX_HOST_LIST: usize = 260;
+
+/// The placement in words.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct PlacementBrief {
+    /// The moves, or else where the VMs may run.
+    pub figure: Figure,
+    /// The sentences that follow the figure's line.
+    pub notes: Vec<String>,
+    /// The VMs of each host, if the answer needs them and has no space for them.
+    pub hosts: Vec<String>,
+    /// What the headroom assumes about the placement, if the headline does not state that.
+    pub headroom_basis: Option<String>,
+    /// The sentences that make an even spread exact. It may be empty.
+    pub method: String,
+    /// Whether the verdict's choices have all that this answer would add.
+    pub(super) is_in_choices: bool,
 }
 
-/// The moves of the fix, those that would replace it, or the placement that the answers assume.
-pub(super) fn sentence(overview: Overview, advice: AdviceName) -> String {
-    let second = overview.second_plan();
-    let mut sentences = match spread::passing_spread(overview) {
-        _ if second.is_some_and(|second| second.fix().moves_vms()) => {
-            moves_of_fix(overview, advice)
-        }
-        Some((passing, spread)) => {
-            // Without a second plan, the headline has the spread.
-            let title = second.map(|_| match spread {
-                Spread::LargestFirst => {
-                    "Spread the VMs evenly, and place the largest ones first.".to_owned()
-                }
-                _ => format!("{}.", placement_title(overview)),
-            });
-            title.into_iter().chain(spread::cautions(passing)).collect()
-        }
-        None => vec![format!("{}.", placement_title(overview))],
-    };
-    sentences.extend(alternative_moves(overview, advice));
-    let has_figures =
-        second.is_some() || overview.status().recovers() || overview.failures().count() > Some(0);
-    if overview.assessment().basis == Basis::Planned && has_figures {
-        let remedy = if overview.plan().is_imported() {
-            "Add the host of each VM to check where they really run."
-        } else {
-            "Import your inventory to check where the VMs really run."
+impl PlacementBrief {
+    /// Words the placement of an overview.
+    pub fn new(overview: Overview, advice: AdviceName) -> PlacementBrief {
+        let (passing, moves) = (overview.passing(), overview.moves());
+        let (freedom, fix) =
+            (passing.placement_freedom(), overview.second_plan().map(|second| second.fix()));
+        let is_known = overview.assessment().is_placement_known();
+        let is_free = freedom == Some(&PlacementFreedom::Any);
+        let moving_fix = fix.filter(|fix| fix.moves_vms());
+        // Moves that pass without the setting of the fix.
+        let alternative = overview.placement().ok().filter(|change| {
+            fix.is_some() && moving_fix.is_none() && change.after().status.recovers()
+        });
+
+        let placed = match alternative {
+            Some(change) if moves.is_empty() => Some((change.plan(), change.assessment())),
+            None if !is_known && freedom == Some(&PlacementFreedom::Tested) => {
+                Some((passing.plan(), passing.assessment()))
+            }
+            _ => None,
         };
-        sentences.push(format!("Your real placement may be less safe. {remedy}"));
+        let mut hosts =
+            placed.map(|(plan, assessment)| host_sentences(plan, assessment)).unwrap_or_default();
+        let mut sentences = Vec::new();
+        if alternative.is_some() {
+            sentences.push(instead_of_fix(overview, &moves, advice));
+        } else if !moves.is_empty() {
+            sentences.push(move_sentence(&moves, moving_fix.is_some() && is_known, advice));
+        } else if placed.is_some() {
+            sentences.push(
+                "Run the VMs as shown, because another placement may not be safe.".to_owned(),
+            );
+        } else if freedom.is_none()
+            || is_known && (moving_fix.is_some() || overview.assessment().breaks_soft_rule_now())
+        {
+            sentences.push(format!("{}.", ProposalText::from_overview(overview).title));
+        } else if is_known && !is_free {
+            sentences.push("No VM needs to move.".to_owned());
+        }
+        if freedom.is_none()
+            && overview.placement().is_ok()
+            && !overview.status_after_moves().recovers()
+        {
+            sentences.push("That alone is not enough.".to_owned());
+        }
+        if hosts.iter().map(String::len).sum::<usize>() <= MAX_HOST_LIST {
+            sentences.append(&mut hosts);
+        } else {
+            let source =
+                if advice == AdviceName::Option { "Add --details" } else { "Open Placement" };
+            sentences.push(format!("{source} to see which sizes of VM go on each host."));
+        }
+        sentences.extend(freedom_sentences(overview).filter(|_| is_free || alternative.is_none()));
+        if !is_free && alternative.is_none() {
+            sentences.extend(spread::spread_cautions(overview));
+            sentences.extend(
+                (overview.assessment().basis == Basis::Planned && freedom.is_some())
+                    .then(|| import_hint(overview)),
+            );
+        }
+
+        let number =
+            moving_fix.filter(|_| moves.is_empty()).map_or(moves.len(), |fix| fix.move_count());
+        let (value, unit) = match freedom {
+            _ if number > 0 => (count(number as u64), if number == 1 { "move" } else { "moves" }),
+            _ if placed.is_some() => ("As shown".to_owned(), "on each host"),
+            Some(PlacementFreedom::Any) => ("Any host".to_owned(), "with room"),
+            Some(PlacementFreedom::Rule(_)) if !is_known => ("1 rule".to_owned(), "to follow"),
+            _ => ("0".to_owned(), "moves"),
+        };
+        let line = sentences.drain(..1.min(sentences.len())).collect();
+        PlacementBrief {
+            figure: Figure::new(&value, unit, line),
+            notes: sentences,
+            hosts,
+            headroom_basis: spread::headroom_basis(overview),
+            method: spread::spread_method(overview),
+            is_in_choices: overview.has_choices()
+                && moving_fix.is_none()
+                && fix.is_some()
+                && alternative.is_none(),
+        }
     }
-    sentences.join(" ")
+
+    /// The whole answer as one paragraph.
+    pub fn text(&self) -> String {
+        let sentences = [&self.figure.line].into_iter().chain(&self.notes);
+        Vec::from_iter(sentences.map(String::as_str)).join(" ")
+    }
 }
 
-fn moves_of_fix(overview: Overview, advice: AdviceName) -> Vec<String> {
-    let is_known = overview.assessment().is_placement_known();
-    vec![match overview.moves().as_slice() {
-        [] if !is_known && advice == AdviceName::Option => {
-            "Add --details to see which sizes of VM go on each host.".to_owned()
-        }
-        [] => format!("{}.", placement_title(overview)),
-        moves if moves.len() <= MAX_MOVES_IN_FIX && is_known => {
+fn import_hint(overview: Overview) -> String {
+    let remedy = if overview.plan().is_imported() {
+        "Add the host of each VM"
+    } else {
+        "Import your inventory"
+    };
+    format!("{remedy} to check where the VMs really run.")
+}
+
+fn move_sentence(moves: &[ProposedMove], is_in_fix: bool, advice: AdviceName) -> String {
+    match named_moves(moves) {
+        _ if is_in_fix && moves.len() <= MAX_MOVES_IN_FIX && advice == AdviceName::Option => {
             "Only the VMs in the fix need to move.".to_owned()
         }
-        moves => match named_moves(moves) {
-            Some(named) if moves.len() == 1 => format!("Move {named}."),
-            Some(named) => format!("In this order, move {named}."),
-            None => format!("See {} for the {} in order.", advice.phrase(), move_count(moves)),
-        },
-    }]
+        Some(named) if moves.len() == 1 => format!("Move {named}."),
+        Some(named) => format!("In this order, move {named}."),
+        None => format!("See {} for the {} in order.", move_source(advice), move_count(moves)),
+    }
 }
 
 /// The moves for a cluster whose license or policy rules out the setting of its fix.
-pub fn alternative_moves(overview: Overview, advice: AdviceName) -> Option<String> {
-    let second = overview.second_plan()?;
-    if second.fix().moves_vms() || !overview.status_after_moves().recovers() {
-        return None;
-    }
-    let moves = overview.moves();
-    let named = named_moves(&moves).filter(|_| balancer_instruction(overview.plan()).is_none());
-    let source = if advice == AdviceName::Option { "--moves" } else { "Placement" };
-    Some(match named {
-        _ if moves.is_empty() => {
-            "Instead of this fix, you can plan which VM runs on which host.".to_owned()
-        }
+fn instead_of_fix(overview: Overview, moves: &[ProposedMove], advice: AdviceName) -> String {
+    match named_moves(moves).filter(|_| balancer_instruction(overview.plan()).is_none()) {
+        _ if moves.is_empty() => "Instead of this fix, you can run the VMs as shown.".to_owned(),
         Some(named) => format!("Instead of this fix, you can move {named}."),
         None => format!(
-            "Instead of this fix, you can make the {} listed under {source}.",
-            move_count(&moves)
+            "Instead of this fix, you can make the {} listed under {}.",
+            move_count(moves),
+            move_source(advice)
         ),
-    })
+    }
+}
+
+fn move_source(advice: AdviceName) -> &'static str {
+    if advice == AdviceName::Option { "--moves" } else { "Placement" }
 }
 
 /// Lists the moves if they are few. One that interrupts a VM needs the full list with its warning.
@@ -118,36 +181,4 @@ fn move_phrase(proposed: &ProposedMove) -> String {
 
 fn move_count(moves: &[ProposedMove]) -> String {
     counted(moves.len() as u64, "move", "moves")
-}
-
-/// The sizes of the VMs on each host in the placement of a fix. Hosts with the same VMs share a row.
-pub fn hosts_by_size(fix: &Action) -> Vec<Vec<Cell>> {
-    let (cluster, placement) = (&fix.then.assessment.cluster, &fix.then.assessment.placement);
-    // The protected VMs of each host, and the others.
-    let mut sizes = vec![[Vec::new(), Vec::new()]; cluster.hosts.len()];
-    for vm in &cluster.vms {
-        if let Some(host) = vm.unit.and_then(|unit| placement.host_of(unit)) {
-            sizes[host][usize::from(!vm.restarts)]
-                .push(fix.then.plan.vms[vm.group].memory.assigned());
-        }
-    }
-    let mut rows: Vec<(Vec<String>, String)> = Vec::new();
-    for host in cluster.hosts_in_service() {
-        let [protected, others] = sizes[host].clone().map(|sizes| size_counts(sizes, usize::MAX));
-        let vms = match sizes[host].each_ref().map(Vec::is_empty) {
-            [_, true] => protected,
-            [true, false] => format!("{others} outside HA"),
-            [false, false] => format!("{protected}; outside HA {others}"),
-        };
-        let label = cluster.host_label(host);
-        match rows.iter_mut().find(|(_, other)| *other == vms) {
-            Some((hosts, _)) => hosts.push(label),
-            None => rows.push((vec![label], vms)),
-        }
-    }
-    let row = |(hosts, vms): (Vec<String>, String)| {
-        let each = if hosts.len() > 1 { "each " } else { "" };
-        vec![Cell::from(hosts.join(", ")), Cell::from(format!("{each}{vms}"))]
-    };
-    rows.into_iter().map(row).collect()
 }

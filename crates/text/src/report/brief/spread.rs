@@ -7,7 +7,7 @@ use headroom_solver::cluster::Dimension;
 use super::clauses::scheduler_clause;
 
 /// The sentences that make the placement exact, if the answers rest on an even spread. It may be empty.
-pub fn spread_method(overview: Overview) -> String {
+pub(super) fn spread_method(overview: Overview) -> String {
     let Some((passing, spread)) = passing_spread(overview) else {
         return String::new();
     };
@@ -32,19 +32,25 @@ pub fn spread_method(overview: Overview) -> String {
     Vec::from_iter(rule.into_iter().chain(ties)).join(" ")
 }
 
-/// What else an even spread must respect for the status to hold.
-pub fn spread_cautions(overview: Overview) -> Vec<String> {
-    passing_spread(overview).map(|(passing, _)| cautions(passing)).unwrap_or_default()
+/// The spread that the headroom starts from, if the headline holds without it.
+pub(super) fn headroom_basis(overview: Overview) -> Option<String> {
+    let (passing, spread) = passing_spread(overview)?;
+    let is_stated = passing.summary().short_headline.is_some();
+    (!is_stated && passing.headroom()?.vms > 0)
+        .then(|| format!("The headroom assumes that {}.", spread.clause()))
 }
 
 /// The plan or its second plan, if that recovers with an even spread.
-pub(super) fn passing_spread(overview: Overview<'_>) -> Option<(Overview<'_>, Spread)> {
+fn passing_spread(overview: Overview<'_>) -> Option<(Overview<'_>, Spread)> {
     let passing = overview.passing();
     Some((passing, passing.assessment().spread().filter(|_| passing.status().recovers())?))
 }
 
-/// The [`spread_cautions`] of a plan that passes.
-pub(super) fn cautions(passing: Overview) -> Vec<String> {
+/// What else an even spread must respect for the status to hold.
+pub(super) fn spread_cautions(overview: Overview) -> Vec<String> {
+    let Some((passing, _)) = passing_spread(overview) else {
+        return Vec::new();
+    };
     let cluster = &passing.assessment().cluster;
     let mut protection = cluster.unit_indices().map(|unit| cluster.kind_of(unit).restarts);
     let is_mixed = protection.next().is_some_and(|first| protection.any(|other| other != first));

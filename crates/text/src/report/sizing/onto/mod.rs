@@ -124,8 +124,13 @@ impl FitBrief {
 pub fn placement_table(overview: Overview) -> Option<Table> {
     let fix = overview.second_plan()?.fix();
     let caption = format!("Proposed placement on {}", overview.plan().platform_facts().name);
-    (fix.moves_vms() && !overview.assessment().is_placement_known())
-        .then(|| Table::new(caption, ["Hosts", "VMs"], hosts_by_size(fix)))
+    (fix.moves_vms() && !overview.assessment().is_placement_known()).then(|| {
+        Table::new(
+            caption,
+            ["Hosts", "VMs"],
+            hosts_by_size(&fix.then.plan, &fix.then.assessment).into_iter().map(Vec::from),
+        )
+    })
 }
 
 /// Whether the memory sum explains the status.

@@ -14,7 +14,7 @@ use headroom_model::units::Memory;
 
 use crate::report::advice::fix_summary::purchase_grounds;
 use crate::report::advice::{FixText, describe_purchase, staying_down};
-use crate::report::brief::{Brief, hosts_by_size};
+use crate::report::brief::{Brief, host_sentences};
 use crate::report::quorum::PURCHASE_NEEDS_WITNESS;
 use crate::report::sizing::margins::exceeded_limits;
 use crate::report::sizing::space;
@@ -114,11 +114,9 @@ pub(super) fn placement(fit: &Fit, overview: Overview, brief: &Brief) -> Option<
         return stays.then(|| "The VMs on these hosts stay where they are.".to_owned());
     };
     if is_known {
-        return Some(brief.placement.clone());
+        return Some(brief.placement.text());
     }
-    let rows = hosts_by_size(second.fix());
-    let sentences = rows.iter().map(|row| format!("{}: {}.", row[0].text, row[1].text));
-    Some(Vec::from_iter(sentences).join(" "))
+    Some(host_sentences(second.overview().plan(), second.overview().assessment()).join(" "))
 }
 
 /// The margins for new hosts that these hosts exceed.
