@@ -62,7 +62,7 @@ fn small_plan(seed: u64) -> Plan {
         8 if platform.is_windows() => {
             let [startup, assigned, maximum] = [32, 16, 64].map(Memory::from_gib);
             plan.vms[1].memory =
-                VmMemory::Dynamic { minimum: Some(assigned), startup, assigned, maximum };
+                VmMemory::Dynamic { minimum: assigned, startup, assigned: Some(assigned), maximum };
         }
         9 => (plan.hosts[0].cores, plan.vms[0].vcpus) = (4, 16),
         10 | 11 if host_count == 4 => {
