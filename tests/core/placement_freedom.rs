@@ -215,7 +215,7 @@ fn no_allowed_placement_strands_the_largest_vm_of_a_larger_cluster() {
     while kinds[0] + kinds[1] < 200 {
         seed += 1;
         let random = &mut Random::new(seed);
-        let (largest, percent) = (pick(random, &[64, 96, 128]), 60 + random.below(32));
+        let (largest, percent) = (pick(random, &[96, 128, 192]), 72 + random.below(22));
         let plan = typed_plan(random, &platforms, largest, percent);
         let Some((Assessment { cluster, .. }, freedom)) = answer(&plan) else { continue };
         let Some(placement) = stranding_placement(&cluster, &freedom) else { continue };
@@ -267,7 +267,9 @@ fn the_headline_has_a_condition_only_if_the_placement_matters() {
     let vms = [vec![128], vec![16; 27]].concat();
     let (_, text, json) = outputs(&plan(PlatformId::HyperV2022, &[256; 4], &vms));
     assert!(
-        text.contains("ive v0 a high restart priority, and keep 130 GiB free on 1 host without it"),
+        text.contains(
+            "ive v0 a high restart priority and keep 130 GiB free on one host without it"
+        ),
         "{text}"
     );
     assert_eq!(

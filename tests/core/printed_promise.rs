@@ -176,7 +176,8 @@ fn printed_words_describe_the_spread() {
             headroom_assess::assess::assess_checks(&plan, headroom_model::settings::Effort::QUICK);
         let assessment = outcome.unwrap();
         let summary = assessment.summary();
-        if !summary.status.recovers() || summary.headline.contains("with the largest") {
+        let words = assessment.spread().unwrap().clause();
+        if !summary.status.recovers() || words.contains("with the largest") {
             continue;
         }
         // Without “with the largest VMs placed first”, only the smallest size may be uneven, and only by one VM.
@@ -187,7 +188,7 @@ fn printed_words_describe_the_spread() {
             let size = (row.memory.assigned(), row.highly_available);
             counts.entry(size).or_insert(hosts)[host.unwrap().0 as usize] += 1;
         }
-        assert!(counts.len() == 1 || summary.headline.contains("each size"), "seed {seed}");
+        assert!(counts.len() == 1 || words.contains("each size"), "seed {seed}");
         for (position, hosts) in counts.values().enumerate() {
             let gap = hosts.iter().max().unwrap() - hosts.iter().min().unwrap();
             assert!(gap <= u32::from(position == 0), "seed {seed}: {counts:?}");
@@ -212,7 +213,8 @@ fn the_scheduler_setting_is_offered_only_if_another_even_spread_can_fail() {
         let plan = typed(platform, &[(3, 256)], &[(small, 10, 2), (3, 48, 8)]);
         let analysis = analyze(&plan);
         let brief = Brief::new(analysis.overview().unwrap(), AdviceName::Option);
-        assert!(brief.headline.text().contains("each size of VM is spread evenly"), "{brief:?}");
+        let words = brief.headline.text() + &brief.placement_text().unwrap();
+        assert!(words.contains("each size of VM is spread evenly"), "{words}");
         assert_eq!(brief.placement.text().contains("static"), is_offered, "{:?}", brief.placement);
     }
 }

@@ -55,7 +55,8 @@ fn hint(text: &str) -> Option<String> {
     let text = text.to_lowercase();
     let words = text.split(|c: char| !c.is_alphanumeric() && !"-_".contains(c));
     let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
-    let text = format!(" {} ", words.join(" "));
+    // The placement answer is about one host, and uses the everyday word.
+    let text = format!(" {} ", words.join(" ")).replace(" any host that has room ", " ");
     let mut phrases = PHRASES.iter();
     let (phrase, replacement) =
         phrases.find(|(phrase, _)| text.contains(&format!(" {phrase} ")))?;

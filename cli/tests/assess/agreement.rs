@@ -172,11 +172,10 @@ fn the_title_of_a_long_fix_names_its_purchase() {
 fn a_headline_names_the_host_that_it_assumes() {
     let input = tables(&[(128, 16); 3], &[(32, 2, 1), (32, 2, 2), (8, 2, 1), (8, 2, 9)]);
     let with_one = input.replace(",h9", ",");
-    let text = ask("assess --platform xcp-ng", &with_one);
-    assert_contains(&text, "hosts can fail with app4 assumed on h3.");
-    let with_two = with_one.replace("app1,32,2,h1", "app1,32,2,");
-    let text = ask("assess --platform xcp-ng", &with_two);
-    assert_contains(&text, "hosts can fail with assumed hosts for 2 VMs.");
+    assert_contains(&ask("assess --platform xcp-ng", &with_one), "Any 2 of 3 hosts can fail.");
+    let fuller = tables(&[(128, 16); 3], &[(70, 2, 1), (60, 2, 2), (32, 2, 1), (24, 2, 9)]);
+    let text = ask("assess --platform xcp-ng", &fuller.replace(",h9", ","));
+    assert_contains(&text, "hosts can fail with app4 assumed on h3");
     assert!(!ask("what-if --platform xcp-ng --drain h1", &with_one).contains("spread evenly"));
 }
 
@@ -227,7 +226,7 @@ fn empty_host_cells_are_unknown_unless_they_look_merged() {
     let ask_with = |vms: &[(u32, u32, u32)]| {
         ask("assess --platform hyper-v-2025", &tables(&[(128, 16); 3], vms).replace(",h0", ","))
     };
-    let text = ask_with(&[(8, 2, 1), (8, 2, 0), (8, 2, 0), (8, 2, 2), (8, 2, 3)]);
+    let text = ask_with(&[(70, 2, 1), (8, 2, 0), (8, 2, 0), (56, 2, 2), (30, 2, 3)]);
     assert_contains(&text, "with assumed hosts for 2 VMs");
     assert!(!ask_with(&[(8, 2, 1), (8, 2, 0), (8, 2, 2), (8, 2, 0)]).contains("assumed hosts"));
     let text = ask_with(&[(100, 2, 1), (90, 2, 2), (90, 2, 3), (8, 2, 0)]);

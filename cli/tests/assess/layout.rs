@@ -109,7 +109,7 @@ fn every_subcommand_fits_the_width() {
             ["", " --disk 2TB --max-duration 1h", " --dirty-rate 110MB/s", " --disk 2TB"]
                 [index % 4];
         let command = format!(
-            "estimate --details --platform {key} --memory {memory}GiB --link {link}{extra_flags}"
+            "estimate --details --platform {key} --memory {memory}GiB --link-speed {link}{extra_flags}"
         );
         run_within_width(&command.split(' ').collect::<Vec<_>>(), 0);
     }

@@ -19,10 +19,7 @@ fn ties_and_the_faster_link_are_details() {
         assert!(!brief.contains(phrase) && details.contains(phrase), "{phrase}: {brief}");
     }
     assert_eq!(brief.matches("evenly").count(), 1, "{brief}");
-    assert!(
-        brief.contains("may be less safe") && brief.contains("Import your inventory"),
-        "{brief}"
-    );
+    assert!(brief.contains("any host that has room") && !brief.contains("Import your"), "{brief}");
 }
 
 #[test]
@@ -38,11 +35,11 @@ fn a_witness_is_named_if_the_count_above_the_target_depends_on_it() {
 }
 
 #[test]
-fn a_proposed_placement_is_listed_in_the_details() {
+fn a_proposed_placement_is_listed() {
     let cluster = "--platform xcp-ng --hosts 4,256GiB,32 --vms 40,8GiB,2 --vms 1,192GiB,8";
     let (brief, details) = (screen(cluster, ""), screen(&format!("{cluster} --details"), ""));
     assert!(brief.contains("placed as proposed") && !brief.contains("export"), "{brief}");
-    assert!(!brief.contains("× 8 GiB") && details.contains("× 8 GiB"), "{details}");
+    assert!(brief.contains("1 × 192 GiB") && details.contains("× 8 GiB"), "{details}");
 }
 
 #[test]
@@ -62,7 +59,7 @@ fn a_soft_rule_is_called_broken_only_if_it_is_broken_now() {
     for (count, hosts, clause) in [
         (2, &["h1", "h2"][..], "but ad1 and ad2 then share a host."),
         (3, &["h1", "h2", "h3"], "but some of ad1, ad2 and ad3 then share a host."),
-        (3, &["h1", "h1"], "but a soft rule is broken. Rules ad1 and ad2 run on h1"),
+        (3, &["h1", "h1"], "but the soft rule “ad” is broken. Rules ad1 and ad2 run on h1"),
     ] {
         let plan = json!({
             "format": "headroom-plan", "version": 1, "platform": "hyper-v-2022",

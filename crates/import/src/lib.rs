@@ -9,7 +9,7 @@
 //! | Module | Job |
 //! |---|---|
 //! | `progress`, `report`, `fingerprint` | Progress, results, errors and hashes. |
-//! | `cluster`, `facts`, `problems`, `host_evidence` | Clusters, and findings about them. |
+//! | `cluster`, `facts`, `devices`, `problems`, `host_evidence` | Clusters, and findings about them. |
 //! | `decode` | Bytes become text, and delimited text becomes sheets of cells. |
 //! | `headers` | Column headers are mapped to fields. |
 //! | `values` | The text of a cell becomes a number, a state or a name. |
@@ -25,9 +25,10 @@
 //! | `pipeline` | The steps from `layout` to `checks` run in order. |
 //! | `assemble` | Records and options become a plan. |
 //! | `join` | The inventory updates the plans that came with it. |
-//! | `open`, `preview`, `column_filter`, `compat` | The entry points. |
+//! | `open`, `preview`, `column_filter` | The entry points. |
 //!
-//! To follow an import, start in `open`. It calls `input`, then `pipeline`, then `assemble`.
+//! To follow an import, start in `open`. It calls `input`, then `pipeline`, then `assemble`. The CLI calls
+//! `decode_files` and then `join` instead, because its inputs may include plans to update.
 //!
 //! A *generic table* matches no tool's export format, and is usually written by hand. The hosts and
 //! the VMs are the two *halves* of a plan, which can be imported separately.

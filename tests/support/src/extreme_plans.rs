@@ -78,8 +78,8 @@ fn bring_into_range<T: HasSettings>(owner: &mut T, random: &mut Random) {
         else {
             continue;
         };
-        let min = field.least.map_or(0, |(min, _)| min);
-        let max = field.most.map_or(u64::MAX, |(max, _)| max);
+        let min = field.min.map_or(0, |(min, _)| min);
+        let max = field.max.map_or(u64::MAX, |(max, _)| max);
         let within = match number.checked_sub(min) {
             Some(above) if random.chance(70) => min + above % (max - min + 1),
             _ => number.clamp(min, max),

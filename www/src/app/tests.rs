@@ -7,6 +7,7 @@ use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup};
 use headroom_model::settings::Effort;
 use headroom_model::units::Memory;
 use headroom_text::report::blocks::{Block, Table, TextSection};
+use test_support::full::assess_fully;
 use yew::prelude::*;
 
 use super::{App, AppProps, first_view};
@@ -199,7 +200,11 @@ fn applying_a_row_gives_the_result_that_it_states() {
             let row_text = row.texts().join(" | ").to_lowercase();
             let summary = assessment.uncounted_summary();
             let verdict = format!("{}: {}", summary.label, summary.headline).to_lowercase();
-            let tolerated = assessment.capacity_only().tolerated().expect("a result");
+            let tolerated = assess_fully(proposed, effort)
+                .assessment
+                .expect("no errors")
+                .tolerated()
+                .expect("a result");
             // A row states the verdict after the change, or the number of tolerated failures.
             let phrases =
                 [verdict, format!("any {tolerated} "), format!("quorum tolerates {tolerated} ")];

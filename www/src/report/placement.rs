@@ -33,6 +33,8 @@ pub struct Recommendation {
     pub title: String,
     /// The reason, and the status afterward.
     pub explanation: String,
+    /// How much the placement matters.
+    pub freedom: Option<String>,
     /// The plan after the fewest moves, if any VM moves.
     pub moved_plan: Option<Shared<Plan>>,
     /// How `moved_plan` differs from the current plan.
@@ -92,14 +94,8 @@ impl Recommendation {
             .uncounted_summary();
         Some(Recommendation {
             title: text.title,
-            explanation: Vec::from_iter(
-                analysis
-                    .overview()
-                    .and_then(freedom_sentences)
-                    .into_iter()
-                    .chain([text.explanation]),
-            )
-            .join(" "),
+            explanation: text.explanation,
+            freedom: analysis.overview().and_then(freedom_sentences),
             moved_plan: change.map(|change| Shared::new(change.plan().clone())),
             change: change
                 .map(|change| ChangeSummary::between(analysis.plan(), change.plan()))

@@ -162,15 +162,14 @@ impl Routes<'_> {
             self.texts[1].contains(&sentence) && moves.contains(&sentence),
             "“{sentence}” is missing"
         );
-        let is_in_headline = title.starts_with("Spread")
-            && self.overview().summary().success().is_some_and(|success| {
-                success.ending().contains("spread evenly")
-                    && self.texts[0].contains(&success.ending())
-            });
+        // The overview names the moves themselves, or says how freely the VMs can be placed.
+        let placement = &self.web.1.brief.placement;
+        let is_answered =
+            self.overview().status().recovers() && self.texts[0].contains(&placement.figure.line);
         assert!(
             self.overview().second_plan().is_some()
                 || self.overview().has_choices()
-                || is_in_headline
+                || is_answered
                 || self.texts[0].contains(title),
             "“{title}” is missing"
         );

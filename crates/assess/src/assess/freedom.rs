@@ -70,7 +70,7 @@ impl Assessment {
     }
 
     /// Whether the capacity and restart checks pass for these failures, wherever the VMs fit.
-    pub(super) fn survives_anywhere(&self, failures: u32) -> bool {
+    pub fn survives_anywhere(&self, failures: u32) -> bool {
         !self.findings.has_labels
             && (failures == 0 || Totals::new(&self.cluster, failures).all_restart(&self.simulator))
     }

@@ -32,7 +32,8 @@ pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem
     plan.edited_hosts = std::mem::take(&mut document.edited_hosts);
     plan.edited_vms = std::mem::take(&mut document.edited_vms);
     plan.read_as = std::mem::take(&mut document.read_as);
-    plan.sizing_options = document.sizing_options.drain(..).map(SizingOption::from).collect();
+    plan.sizing_options =
+        document.sizing_options.drain(..).map(|text| SizingOption::parse(&text)).collect();
     for age in std::mem::take(&mut document.software_ages) {
         if !age.hosts.is_empty() {
             plan.software_ages

@@ -91,7 +91,7 @@ fn reads_openstack_ovirt_and_cloudstack() {
             r#"{"servers":[{"id":"s1","name":"a","status":"ACTIVE","flavor":{"ram":4096,"vcpus":2},"OS-EXT-SRV-ATTR:hypervisor_hostname":"cmp1"},
                 {"id":"s2","name":"b","status":"SHELVED_OFFLOADED","flavor":{"ram":4096,"vcpus":2}}]}"#,
         ],
-        PlatformId::KvmPacemaker,
+        PlatformId::OpenStack,
         "cmp1 64 GiB 16 cores 16 threads 2.5 GHz maintenance
          a 4 GiB 2 vCPU on cmp1
          b 4 GiB 2 vCPU, stopped",
@@ -101,7 +101,7 @@ fn reads_openstack_ovirt_and_cloudstack() {
             r#"{"host":[{"id":"h1","name":"ov1","memory":"68719476736","cpu":{"speed":"2600","topology":{"cores":"8","sockets":"2","threads":"2"}},"status":"up"}]}"#,
             r#"{"vm":[{"id":"v1","name":"a","memory":"4294967296","cpu":{"topology":{"cores":"2","sockets":"2","threads":"1"}},"status":"up","host":{"id":"h1"},"high_availability":{"enabled":"true"}}]}"#,
         ],
-        PlatformId::KvmPacemaker,
+        PlatformId::Ovirt,
         "ov1 64 GiB 16 cores 32 threads 2.6 GHz
          a 4 GiB 4 vCPU on ov1",
     );
@@ -111,7 +111,7 @@ fn reads_openstack_ovirt_and_cloudstack() {
             r#"{"listvirtualmachinesresponse":{"count":2,"virtualmachine":[{"id":"v1","name":"a","state":"Running","cpunumber":2,"memory":4096,"hostname":"kvm1","haenable":false},
                 {"id":"v2","name":"b","state":"Running","cpunumber":2,"memory":4096,"hostname":"kvm1","haenable":true}]}}"#,
         ],
-        PlatformId::KvmPacemaker,
+        PlatformId::CloudStack,
         "kvm1 64 GiB 16 cores 16 threads 2.4 GHz maintenance
          a 4 GiB 2 vCPU on kvm1, not HA
          b 4 GiB 2 vCPU on kvm1",
@@ -127,7 +127,7 @@ fn reads_mixed_kubernetes_list() {
             {"kind":"VirtualMachineInstance","metadata":{"name":"a"},"spec":{"domain":{"cpu":{"cores":2,"sockets":2},"memory":{"guest":"8Gi"}}},"status":{"phase":"Running","nodeName":"k1"}},
             {"kind":"Node","metadata":{"name":"k1"},"spec":{},"status":{"capacity":{"cpu":"16","memory":"67108864Ki"}}},
             {"kind":"Node","metadata":{"name":"k2"},"spec":{"unschedulable":true},"status":{"capacity":{"cpu":"16","memory":"67108864Ki"}}}]}"#],
-        PlatformId::KvmPacemaker,
+        PlatformId::KubeVirt,
         "k1 64 GiB 16 cores 16 threads 2.5 GHz
          k2 64 GiB 16 cores 16 threads 2.5 GHz maintenance
          a 8 GiB 4 vCPU on k1, reserves 0 GiB and 1 GHz
@@ -280,7 +280,7 @@ fn reads_opennebula_json() {
         "TEMPLATE":{"CPU":"1","MEMORY":"8192","VCPU":"4"},"HISTORY_RECORDS":{"HISTORY":{"HOSTNAME":"n2"}}}]}}"#;
     assert_import(
         &[&hosts, vms],
-        PlatformId::KvmPacemaker,
+        PlatformId::KvmOther,
         "n1 64 GiB 16 cores 16 threads 2.5 GHz
          n2 64 GiB 16 cores 16 threads 2.5 GHz maintenance
          web 4 GiB 2 vCPU on n1

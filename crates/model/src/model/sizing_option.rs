@@ -5,7 +5,7 @@
 
 use std::fmt;
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::{Platform, PlatformId, PlatformVersion};
 
@@ -160,8 +160,7 @@ impl SizingInput {
 }
 
 /// The inputs of one option, each with its percent-encoded text.
-#[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
-#[serde(from = "String", into = "String")]
+#[derive(Debug, Clone, PartialEq, Default)]
 pub struct SizingOption {
     /// Sorted by input.
     texts: Vec<(SizingInput, String)>,
@@ -224,15 +223,16 @@ impl fmt::Display for SizingOption {
     }
 }
 
-impl From<String> for SizingOption {
-    fn from(text: String) -> SizingOption {
-        SizingOption::parse(&text)
+/// Messages to web workers use the text form, which takes less code to read.
+impl Serialize for SizingOption {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        self.to_string().serialize(serializer)
     }
 }
 
-impl From<SizingOption> for String {
-    fn from(option: SizingOption) -> String {
-        option.to_string()
+impl<'de> Deserialize<'de> for SizingOption {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<SizingOption, D::Error> {
+        String::deserialize(deserializer).map(|text| SizingOption::parse(&text))
     }
 }
 

@@ -27,13 +27,13 @@ pub struct Field<Owner: 'static> {
     /// The unit of a whole number in sentences. For memory, the unit of a bare number, if it is not GiB.
     pub unit: &'static str,
     /// Its label in the report's list of settings. Empty if it is not listed.
-    pub subject: &'static str,
+    pub report_label: &'static str,
     /// Its section in the settings dialog. Empty if it is not in the dialog.
-    pub part: &'static str,
+    pub section: &'static str,
     /// Whether the web app's main form has an input for it.
     pub is_on_page: bool,
     /// The placeholder of an empty input. Empty if a default is shown or a value is required.
-    pub empty: &'static str,
+    pub placeholder: &'static str,
     /// The text for [`Value::None`], as `[in a form, in a sentence]`. Empty if the setting always
     /// has a value.
     pub none: [&'static str; 2],
@@ -50,9 +50,9 @@ pub struct Field<Owner: 'static> {
     /// The plan file version that introduced it.
     pub since: u32,
     /// The minimum, and the problem code for a lower value.
-    pub least: Option<(u64, u16)>,
+    pub min: Option<(u64, u16)>,
     /// The maximum, and the problem code for a higher value.
-    pub most: Option<(u64, u16)>,
+    pub max: Option<(u64, u16)>,
     /// The value for an empty input, where the model has no `Option`.
     empty_value: Option<u64>,
     /// Checks form input, and returns a message for the user if it is invalid.
@@ -165,10 +165,10 @@ impl<Owner> Field<Owner> {
             help: "",
             kind: accessor.kind,
             unit: "",
-            subject: "",
-            part: "",
+            report_label: "",
+            section: "",
             is_on_page: true,
-            empty: "",
+            placeholder: "",
             none: [""; 2],
             null: "",
             answers: [NO_YES[0].phrase, NO_YES[1].phrase],
@@ -176,8 +176,8 @@ impl<Owner> Field<Owner> {
             is_required: false,
             is_platform_specific: false,
             since: 1,
-            least: None,
-            most: None,
+            min: None,
+            max: None,
             empty_value: None,
             validator: |_, _| None,
             accessor,
@@ -207,13 +207,13 @@ impl<Owner> Field<Owner> {
     }
 
     pub(super) const fn report_label(mut self, report_label: &'static str) -> Self {
-        self.subject = report_label;
+        self.report_label = report_label;
         self
     }
 
     /// Moves the input from the main form to this section of the dialog.
     pub(super) const fn section(mut self, section: &'static str) -> Self {
-        self.part = section;
+        self.section = section;
         self.is_on_page = false;
         self
     }
@@ -225,7 +225,7 @@ impl<Owner> Field<Owner> {
     }
 
     pub(super) const fn placeholder(mut self, placeholder: &'static str) -> Self {
-        self.empty = placeholder;
+        self.placeholder = placeholder;
         self
     }
 
@@ -265,12 +265,12 @@ impl<Owner> Field<Owner> {
     }
 
     pub(super) const fn min(mut self, amount: u64, code: u16) -> Self {
-        self.least = Some((amount, code));
+        self.min = Some((amount, code));
         self
     }
 
     pub(super) const fn max(mut self, amount: u64, code: u16) -> Self {
-        self.most = Some((amount, code));
+        self.max = Some((amount, code));
         self
     }
 
@@ -323,8 +323,8 @@ impl<Owner> Field<Owner> {
         let Some(Value::Number(amount)) = self.entered(owner) else {
             return None;
         };
-        let too_low = self.least.filter(|(min, _)| amount < *min);
-        let too_high = self.most.filter(|(max, _)| amount > *max);
+        let too_low = self.min.filter(|(min, _)| amount < *min);
+        let too_high = self.max.filter(|(max, _)| amount > *max);
         too_low.or(too_high).map(|(_, code)| code)
     }
 }

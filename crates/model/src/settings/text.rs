@@ -14,7 +14,7 @@ impl<Owner> Field<Owner> {
         match value {
             Value::None => self.none[0].to_owned(),
             // A plan file has 0 for a required value that is unknown.
-            Value::Number(0) if self.is_required && !self.empty.is_empty() => String::new(),
+            Value::Number(0) if self.is_required && !self.placeholder.is_empty() => String::new(),
             Value::Number(amount) => self.kind.exact(amount),
             // Input is trimmed, so the displayed text is trimmed too.
             Value::Text(text) => text.trim().to_owned(),
@@ -127,7 +127,7 @@ impl<Owner> Field<Owner> {
     /// The valid range, such as “more than 0 and at most 100%”.
     pub fn range(&self) -> String {
         let phrase = |amount| self.phrase(Value::Number(amount));
-        match (self.least, self.most) {
+        match (self.min, self.max) {
             (None | Some((0, _)), None) => "any amount".to_owned(),
             (None | Some((0, _)), Some((max, _))) => format!("at most {}", phrase(max)),
             (Some((1, _)), None) => "more than 0".to_owned(),

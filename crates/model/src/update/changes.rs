@@ -416,8 +416,8 @@ impl Changes<'_> {
 fn value<T>(field: &Field<T>, owner: &T) -> String {
     match field.entered(owner).map(|value| field.phrase(value)) {
         Some(text) if !text.is_empty() => text,
-        _ if field.empty.is_empty() => "default".to_owned(),
-        _ => field.empty.to_owned(),
+        _ if field.placeholder.is_empty() => "default".to_owned(),
+        _ => field.placeholder.to_owned(),
     }
 }
 

@@ -177,14 +177,14 @@ fn initial_scope(plan: &Plan) -> Option<Scope> {
 fn plan_fields() -> [Vec<&'static Field<Plan>>; 2] {
     let in_dialog = |fields: [&'static [Field<Plan>]; 2]| {
         let fields = fields.into_iter().flatten();
-        fields.filter(|field| !field.part.is_empty()).collect()
+        fields.filter(|field| !field.section.is_empty()).collect()
     };
     [[NETWORK, STORAGE], [OPERATIONS, POLICY]].map(in_dialog)
 }
 
 /// The settings that apply to a VM group.
 fn vm_fields() -> impl Iterator<Item = &'static Field<VmGroup>> {
-    VM.iter().filter(|field| !field.part.is_empty())
+    VM.iter().filter(|field| !field.section.is_empty())
 }
 
 /// Applies the edited values to the plan and to the VM groups at these indices, and returns their
@@ -268,7 +268,7 @@ fn build_fieldsets(
         let place = Place::Field(field.path);
         let validation = problems.iter().find(|problem| problem.place == place);
         let input = input(field, [&settings_only].into_iter(), plan);
-        (field.part, input.with_problem(validation, input_problems))
+        (field.section, input.with_problem(validation, input_problems))
     };
     let vm_input = |field: &'static Field<VmGroup>| {
         let concerns_field = |problem: &&Problem| match problem.place {
@@ -277,7 +277,7 @@ fn build_fieldsets(
         };
         let validation = problems.iter().find(concerns_field);
         let input = input(field, selected_groups(plan, groups), plan);
-        (field.part, input.with_problem(validation, input_problems))
+        (field.section, input.with_problem(validation, input_problems))
     };
     let [migrations, others] = plan_fields().map(|fields| fields.into_iter().map(plan_input));
     let vms = vm_fields().filter(|_| !groups.is_empty()).map(vm_input);

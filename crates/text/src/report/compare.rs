@@ -211,7 +211,7 @@ fn results_table(sides: &[Side; 2], moves: &[Option<MovesText>; 2]) -> Table {
 fn changed_settings(before: &Plan, after: &Plan) -> Vec<Vec<String>> {
     let pairs = settings::settings(before).into_iter().zip(settings::settings(after));
     // Settings from version 3 of the plan file format that the report's list omits.
-    let unlisted = Plan::fields().filter(|field| field.since >= 3 && field.subject.is_empty());
+    let unlisted = Plan::fields().filter(|field| field.since >= 3 && field.report_label.is_empty());
     let unlisted = unlisted.filter_map(|field| {
         let [old, new] = [before, after].map(|plan| field_text(field, plan));
         (old != new).then(|| vec![field.label.to_owned(), old, new])

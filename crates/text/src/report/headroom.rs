@@ -108,6 +108,11 @@ pub fn verified_headroom(verified: Option<&VerifiedHeadroom>) -> HeadroomText {
 /// The target as the object of "survive", such as `one host failure`. `None` if it is no failure.
 pub fn survived_failures(verified: &VerifiedHeadroom) -> Option<String> {
     let (failures, unit) = verified.target();
+    failure_events(failures, unit)
+}
+
+/// For example, `one host failure`. `None` for no failure.
+pub(super) fn failure_events(failures: u32, unit: FailureUnit) -> Option<String> {
     match failures {
         0 => None,
         1 => Some(format!("one {} failure", noun(unit, 1))),

@@ -37,13 +37,13 @@ const LISTED_FIRST: [&str; 15] = [
 /// Every setting of the policy, the network, the storage and the operations, in a fixed order.
 pub fn settings(plan: &Plan) -> Vec<SettingText> {
     let fields = [POLICY, NETWORK, STORAGE, OPERATIONS].concat();
-    let mut fields: Vec<_> = fields.iter().filter(|field| !field.subject.is_empty()).collect();
+    let mut fields: Vec<_> = fields.iter().filter(|field| !field.report_label.is_empty()).collect();
     let rank = |path| LISTED_FIRST.iter().position(|listed| *listed == path);
     sort_by_key(&mut fields, |field| rank(field.path).unwrap_or(LISTED_FIRST.len()));
     let text = |field: &&headroom_model::settings::fields::Field<Plan>| {
         let setting = field.effective(plan, plan);
         SettingText {
-            subject: field.subject,
+            subject: field.report_label,
             value: field.phrase(setting.value),
             origin: setting.origin.to_string(),
         }

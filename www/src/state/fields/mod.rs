@@ -245,7 +245,7 @@ fn labels<T: HasSettings>(path: Path) -> FieldLabels {
         label: field.label,
         help: field.help,
         is_in_main_form: field.is_on_page,
-        placeholder: field.empty,
+        placeholder: field.placeholder,
         choices: field.kind.options(),
     })
 }
@@ -446,7 +446,9 @@ mod tests {
     fn choice_shows_selected_option_and_default_after_reset() {
         // The memory basis applies only on a platform that overcommits memory.
         let mut plan = Plan::empty("", PlatformId::Proxmox);
-        for field in input_paths(POLICY, &[]).into_iter().map(Field::Setting) {
+        // The KVM manager selects a platform, and has no value of its own.
+        let paths = input_paths(POLICY, &[]).into_iter().filter(|path| *path != "policy.manager");
+        for field in paths.map(Field::Setting) {
             let default = field.display_value(&plan);
             // A choice without a default, such as the scheduler, is empty instead.
             let has_default = default.origin.is_some();

@@ -69,7 +69,7 @@ impl ResultContext {
         };
         self.render(
             title,
-            html! { explanation.to_owned() },
+            html! { <>{ for advice.freedom.iter() }{ " " }{ explanation.to_owned() }</> },
             proposal.map(|proposal| ("This placement", &proposal.summary)),
             actions,
         )

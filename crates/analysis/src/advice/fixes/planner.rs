@@ -303,11 +303,6 @@ impl<'a> ActionPlanner<'a> {
                 self.record(start.followed_by(fix));
             }
         }
-        let has_few_moves =
-            |fix: &Rc<Action>| fix.has_few_moves() && fix.then.summary.status.recovers();
-        if prefers_moves && !self.candidates.fixes.iter().any(has_few_moves) {
-            self.try_automated_drs(start);
-        }
         if self.is_done() {
             return;
         }
@@ -339,6 +334,11 @@ impl<'a> ActionPlanner<'a> {
                     }
                 },
             );
+        }
+        let has_few_moves =
+            |fix: &Rc<Action>| fix.has_few_moves() && fix.then.summary.status.recovers();
+        if prefers_moves && !self.candidates.fixes.iter().any(has_few_moves) {
+            self.try_automated_drs(start);
         }
         if goal == Goal::All && self.known_hosts.is_none() {
             self.add_hosts(start);

@@ -396,7 +396,7 @@ fn assert_rejected(change: impl Fn(&mut Value)) {
 #[test]
 fn schema_and_decoder_both_reject_invalid_documents() {
     assert_rejected(|document| document["format"] = "other".into());
-    // Version 10 does not exist, and `witnessPlace` needs version 2.
+    // Version 11 does not exist, and `witnessPlace` needs version 2.
     assert_rejected(|document| document["version"] = 11.into());
     assert_rejected(|document| document["network"] = json!({"insecure": true}));
     assert_rejected(|document| document["assumed"] = json!({"platform": "proxmox-ve"}));

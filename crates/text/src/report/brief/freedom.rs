@@ -3,12 +3,12 @@
 use headroom_analysis::analysis::overview::Overview;
 use headroom_assess::assess::checks::words::{generated_size, vm_names};
 use headroom_assess::assess::freedom::{LargeVmRule, PlacementFreedom};
-use headroom_model::base::words::{capitalized, counted, list};
+use headroom_model::base::words::{capitalized, list};
 use headroom_model::units::count;
 use headroom_solver::cluster::Priority;
 
 use super::second_plan_label;
-use crate::report::FailureModel;
+use crate::report::headroom::failure_events;
 
 /// The most VMs that a rule names.
 const MAX_NAMES: usize = 3;
@@ -44,9 +44,11 @@ fn any_host(passing: Overview) -> String {
         || cluster.vms.iter().any(|vm| vm.claim.allowed.is_some())
         || cluster.units.iter().any(|unit| unit.vms.len() > 1);
     let rules = if has_rules { " and that their rules allow" } else { "" };
-    let events = FailureModel::from_cluster(cluster).events(passing.target());
-    let result =
-        (passing.target() > 0).then(|| format!(" The cluster survives {events} either way."));
+    // The headline's count may exceed the target.
+    let counted =
+        passing.failures().count().filter(|count| passing.assessment().survives_anywhere(*count));
+    let events = failure_events(counted.unwrap_or(passing.target()), cluster.failure_unit);
+    let result = events.map(|events| format!(" The cluster survives {events} either way."));
     format!(
         "the VMs can run on any host that has room for them{rules}.{}",
         result.unwrap_or_default()
@@ -69,7 +71,8 @@ fn rule_steps(passing: Overview, rule: &LargeVmRule) -> String {
             if is_single { subject.as_str() } else { "them" }
         )
     });
-    let hosts = counted(rule.hosts.into(), "host", "hosts");
+    let hosts =
+        if rule.hosts == 1 { "one host".to_owned() } else { format!("{} hosts", rule.hosts) };
     let without = if !is_single {
         "them"
     } else if has_priority {

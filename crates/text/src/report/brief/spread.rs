@@ -1,6 +1,7 @@
 //! States how the VMs of a plan without hosts are spread, so that the answers hold for every such spread.
 
 use headroom_analysis::analysis::overview::Overview;
+use headroom_assess::assess::freedom::PlacementFreedom;
 use headroom_assess::scheduler::Spread;
 use headroom_solver::cluster::Dimension;
 
@@ -32,12 +33,24 @@ pub(super) fn spread_method(overview: Overview) -> String {
     Vec::from_iter(rule.into_iter().chain(ties)).join(" ")
 }
 
-/// The spread that the headroom starts from, if the headline holds without it.
+/// What the answers assume about the spread although any placement passes, beyond the headline.
 pub(super) fn headroom_basis(overview: Overview) -> Option<String> {
     let (passing, spread) = passing_spread(overview)?;
+    (passing.placement_freedom()? == &PlacementFreedom::Any).then_some(())?;
     let is_stated = passing.summary().short_headline.is_some();
-    (!is_stated && passing.headroom()?.vms > 0)
-        .then(|| format!("The headroom assumes that {}.", spread.clause()))
+    (is_stated || passing.headroom()?.vms > 0).then_some(())?;
+    let basis = (!is_stated).then(|| format!("The headroom assumes that {}.", spread.clause()));
+    let sentences = Vec::from_iter(basis.into_iter().chain(protection_caution(passing)));
+    (!sentences.is_empty()).then(|| sentences.join(" "))
+}
+
+fn protection_caution(passing: Overview) -> Option<String> {
+    let cluster = &passing.assessment().cluster;
+    let mut protection = cluster.unit_indices().map(|unit| cluster.kind_of(unit).restarts);
+    let is_mixed = protection.next().is_some_and(|first| protection.any(|other| other != first));
+    is_mixed.then(|| {
+        "For each size, spread the VMs that HA protects first, and then the others.".to_owned()
+    })
 }
 
 /// The plan or its second plan, if that recovers with an even spread.
@@ -51,11 +64,7 @@ pub(super) fn spread_cautions(overview: Overview) -> Vec<String> {
     let Some((passing, _)) = passing_spread(overview) else {
         return Vec::new();
     };
-    let cluster = &passing.assessment().cluster;
-    let mut protection = cluster.unit_indices().map(|unit| cluster.kind_of(unit).restarts);
-    let is_mixed = protection.next().is_some_and(|first| protection.any(|other| other != first));
-    let separately = "For each size, spread the VMs that HA protects first, and then the others.";
-    let mut sentences = Vec::from_iter(is_mixed.then(|| separately.to_owned()));
+    let mut sentences = Vec::from_iter(protection_caution(passing));
     if let Some(mode) = passing.mode_for_other_spreads() {
         sentences.push(format!(
             "With a different even spread, a restart can fail unless {}.",
