@@ -118,16 +118,6 @@ fn parse_arguments() -> Result<(Command, ArgMatches), clap::Error> {
 }
 
 fn main() -> ExitCode {
-    use headroom_solver::packing::budget::{count_steps, count_tally};
-    let ((status, steps), tally) = count_tally(|| count_steps(run));
-    // For tests/support/examples/compare.rs.
-    if std::env::var_os("HEADROOM_STEPS").is_some() {
-        eprintln!("{steps} steps, {tally} tallied");
-    }
-    status
-}
-
-fn run() -> ExitCode {
     let (command, matches) = match parse_arguments() {
         Ok(parsed) => parsed,
         Err(error) => return usage::print(error, parser()),

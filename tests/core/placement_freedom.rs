@@ -268,7 +268,7 @@ fn the_headline_has_a_condition_only_if_the_placement_matters() {
     let (_, text, json) = outputs(&plan(PlatformId::HyperV2022, &[256; 4], &vms));
     assert!(
         text.contains(
-            "ive v0 a high restart priority and keep 130 GiB free on one host without it"
+            "ive v0 a high restart priority and keep 130 GiB free on a host that does not run that VM"
         ),
         "{text}"
     );

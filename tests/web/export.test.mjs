@@ -160,7 +160,7 @@ test('the summary has one page, the details at most four, and the appendices eve
 
   const detailed = await printed(page, 'report');
   assert.ok(detailed.length <= 4, `${detailed.length} pages`);
-  assert.match(inOneLine(detailed), /hosts can fail.* down .* in total .* VMs per host .* Findings .* If hv\d+ fails .* Patching takes about /);
+  assert.match(inOneLine(detailed), /hosts can fail.* down .* in total .* Even spread .* Findings .* If hv\d+ fails .* Patching takes about /);
   assert.doesNotMatch(inOneLine(detailed), /Appendix|Calculating/);
 
   const pages = await printed(page, 'report', includeAppendices);

@@ -41,7 +41,7 @@ async function readOverview(page) {
     failures: table.length > 0 ? table.slice(0, 2) : single(/Any (\d+) of/.exec(headline)?.[1]),
     vms: table.length > 0 ? table.slice(2) : single(/can add (\d+)/.exec(headroom)?.[1]),
     memory: (await page.locator('.failure-loads svg').first().getAttribute('aria-label')).replace(' full', ''),
-    fix: /^Condition:? Accept that (.+?) stays down/.exec(step)?.[1] ?? /^(?:Free fix|Condition):? (?!Run the VMs as)([^.]+)/.exec(step)?.[1] ?? advice[0] ?? 'Nothing needs fixing',
+    fix: /^Condition:? Accept that (.+?) stays down/.exec(step)?.[1] ?? /^(?:Free fix|Fix|Condition):? (?!Run the VMs as)([^.]+)/.exec(step)?.[1] ?? advice[0] ?? 'Nothing needs fixing',
     advice,
     leads,
     cards: await cards(page),

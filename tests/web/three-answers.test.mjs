@@ -42,7 +42,7 @@ async function readAnswers(page) {
   await read(page, '.memory-sum', /^The VMs need \d+\sGiB with overhead\. If the largest host fails.*2 hosts fail.*free\s+3 hosts fail.*short/s);
   await read(page, '.headroom-line', /^You can add \d+ VMs of 4 GiB/);
   await read(page, '[aria-label=Migration]', /\d+\sms\sdown\s+\d+\ss\sin total.*live migration of a 48\sGiB VM.*sends 92% of the VM's memory/s);
-  await read(page, '[aria-label=Placement]', /\d+–\d+\sVMs per host.*real placement may be less safe/s);
+  await read(page, '[aria-label=Placement]', /Any host\s+with room.*can run on any host that has room for them/s);
   await read(page, '.migration-line', /quick migration/);
   await read(page, '.verdict-picture .board', /host01.*host04.*48/s);
   return read(page, '.three-answers', /^(?!.*Calculating)./s);

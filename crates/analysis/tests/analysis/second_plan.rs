@@ -199,8 +199,10 @@ fn an_overloaded_host_does_not_hide_a_missing_network() {
 }
 
 #[test]
-fn drs_is_a_free_fix_on_vsphere_only() {
-    let mut plan = simple_plan(&[64; 3], &[(44, 0), (24, 1), (24, 2)]);
+fn drs_replaces_many_moves_on_vsphere_only() {
+    // The largest VM needs 56 GiB on another host, which takes four moves.
+    let mut plan =
+        simple_plan(&[64; 3], &[vec![(56, 0)], vec![(4, 1); 6], vec![(4, 2); 6]].concat());
     assert!(free_fix(&analyze(&plan)).unwrap().only_moves_vms());
     plan.platform = PlatformId::Vsphere8;
     let analysis = analyze(&plan);

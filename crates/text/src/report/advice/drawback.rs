@@ -4,6 +4,7 @@ use headroom_analysis::advice::fixes::{Action, Deficiency, Fix, PlacementChange}
 use headroom_analysis::capacity::load::Loads;
 use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::CheckState;
+use headroom_assess::assess::freedom::PlacementFreedom;
 use headroom_model::base::words::list;
 use headroom_model::model::CheckKind;
 use headroom_solver::cluster::HostIndex;
@@ -125,7 +126,13 @@ fn placement(action: &Action, moved: Option<&PlacementChange>) -> Option<String>
         _ if has_preferences => {
             "You must set the preferred hosts again whenever you add or move a VM."
         }
-        _ if is_planned => "It works only while each VM stays on the host that was chosen for it.",
+        _ if is_planned => match action.then.assessment.placement_freedom(&action.then.plan) {
+            Some(PlacementFreedom::Any) => return None,
+            Some(PlacementFreedom::Rule(_)) => {
+                "It works only while the placement keeps room for the largest VMs."
+            }
+            _ => "It works only while each VM stays on the host that was chosen for it.",
+        },
         true if action.buys_hardware() => "The hardware is not enough without the moves.",
         _ => return None,
     };

@@ -21,9 +21,8 @@ pub fn freedom_sentences(overview: Overview) -> Option<String> {
     let text = match passing.placement_freedom()? {
         PlacementFreedom::Any => any_host(passing),
         PlacementFreedom::Rule(rule) => {
-            let purpose = if is_known { "to move VMs freely, " } else { "" };
             format!(
-                "{purpose}{}. The smaller VMs can use any of the remaining room.",
+                "any placement works if you {}. The smaller VMs can use any of the remaining room.",
                 rule_steps(passing, rule)
             )
         }
@@ -48,7 +47,7 @@ fn any_host(passing: Overview) -> String {
     let counted =
         passing.failures().count().filter(|count| passing.assessment().survives_anywhere(*count));
     let events = failure_events(counted.unwrap_or(passing.target()), cluster.failure_unit);
-    let result = events.map(|events| format!(" The cluster survives {events} either way."));
+    let result = events.map(|events| format!(" Wherever they run, the cluster survives {events}."));
     format!(
         "the VMs can run on any host that has room for them{rules}.{}",
         result.unwrap_or_default()
@@ -71,16 +70,19 @@ fn rule_steps(passing: Overview, rule: &LargeVmRule) -> String {
             if is_single { subject.as_str() } else { "them" }
         )
     });
-    let hosts =
-        if rule.hosts == 1 { "one host".to_owned() } else { format!("{} hosts", rule.hosts) };
-    let without = if !is_single {
-        "them"
-    } else if has_priority {
-        subject.as_str()
+    let hosts = if rule.hosts == 1 {
+        "a host that does".to_owned()
     } else {
-        "it"
+        format!("{} hosts that do", rule.hosts)
     };
-    let room = format!("keep {} free on {hosts} without {without}", rule.free);
+    let large = if is_single && has_priority {
+        subject.as_str()
+    } else if is_single {
+        "that VM"
+    } else {
+        "any of them"
+    };
+    let room = format!("keep {} free on {hosts} not run {large}", rule.free);
     list(spread.into_iter().chain(priority).chain([room]), usize::MAX)
 }
 

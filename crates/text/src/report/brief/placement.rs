@@ -62,11 +62,24 @@ impl PlacementBrief {
         };
         let mut hosts =
             placed.map(|(plan, assessment)| host_sentences(plan, assessment)).unwrap_or_default();
+        let is_short = hosts.iter().map(String::len).sum::<usize>() <= MAX_HOST_LIST;
+        // An even spread can be followed without the list of hosts.
+        let by_spread =
+            passing.assessment().spread().filter(|_| !is_short && alternative.is_none());
         let mut sentences = Vec::new();
         if alternative.is_some() {
             sentences.push(instead_of_fix(overview, &moves, advice));
         } else if !moves.is_empty() {
-            sentences.push(move_sentence(&moves, moving_fix.is_some() && is_known, advice));
+            sentences.push(move_sentence(
+                &moves,
+                moving_fix.is_some() && is_known && !overview.has_choices(),
+                advice,
+            ));
+        } else if let Some(spread) = by_spread {
+            sentences.push(format!(
+                "Make sure that {}, because another placement may not be safe.",
+                spread.clause()
+            ));
         } else if placed.is_some() {
             sentences.push(
                 "Run the VMs as shown, because another placement may not be safe.".to_owned(),
@@ -84,7 +97,7 @@ impl PlacementBrief {
         {
             sentences.push("That alone is not enough.".to_owned());
         }
-        if hosts.iter().map(String::len).sum::<usize>() <= MAX_HOST_LIST {
+        if is_short {
             sentences.append(&mut hosts);
         } else {
             let source =
@@ -104,6 +117,7 @@ impl PlacementBrief {
             moving_fix.filter(|_| moves.is_empty()).map_or(moves.len(), |fix| fix.move_count());
         let (value, unit) = match freedom {
             _ if number > 0 => (count(number as u64), if number == 1 { "move" } else { "moves" }),
+            _ if by_spread.is_some() => ("Even".to_owned(), "spread"),
             _ if placed.is_some() => ("As shown".to_owned(), "on each host"),
             Some(PlacementFreedom::Any) => ("Any host".to_owned(), "with room"),
             Some(PlacementFreedom::Rule(_)) if !is_known => ("1 rule".to_owned(), "to follow"),
