@@ -30,7 +30,7 @@ use headroom_text::report::platform::product_differences;
 use wasm_bindgen::prelude::*;
 
 use headroom_output::estimate::EstimateReport;
-use headroom_output::{export, import, report};
+use headroom_output::{export, report};
 
 /// Returns the answers that the CLI and the web app show, now and after a free fix.
 ///
@@ -188,7 +188,7 @@ pub fn open_text(
     options: &JsValue,
 ) -> Result<JsValue, JsValue> {
     let options = values::import_options(options)?;
-    let opened = import::decode_files(values::files(text)?)
+    let opened = headroom_import::decode_files(values::files(text)?)
         .and_then(|input| headroom_import::open_decoded(input, &options, None));
     values::object(&report::opened(&opened.map_err(values::error)?))
 }
@@ -211,7 +211,7 @@ pub fn open_clusters(
     options: &JsValue,
 ) -> Result<JsValue, JsValue> {
     let options = values::import_options(options)?;
-    let imported = import::decode_files(values::files(text)?)
+    let imported = headroom_import::decode_files(values::files(text)?)
         .and_then(|input| headroom_import::open_each_decoded(input, &options));
     values::object(&report::opened_clusters(&imported.map_err(values::error)?))
 }
