@@ -54,7 +54,7 @@ test('the table is filtered, searched, sorted, compared with an earlier export a
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
   await page.setViewportSize({ width: 1440, height: 900 });
   assert.equal(await page.locator('.fleet-frame').evaluate((frame) => frame.scrollWidth - frame.clientWidth), 0);
-  assert.match(await download(page, 'Export CSV'), /^South,Not safe,.*South is no longer N\+1.*,not-safe,fail,/m);
+  assert.match(await download(page, 'Export CSV'), /^South,0,.*South is no longer N\+1.*,not-safe,fail,/m);
   assert.match(await download(page, 'Export Markdown'), /VM files \(40 GiB\) is new/);
   const saved = await download(page, 'Save all clusters');
   await button(page, 'Compare South').click();

@@ -99,6 +99,9 @@ impl PlacementBrief {
         }
         if is_short {
             sentences.append(&mut hosts);
+        } else if by_spread.is_some() && advice == AdviceName::Section {
+            // The board beside this answer shows the spread.
+            hosts.clear();
         } else {
             let source =
                 if advice == AdviceName::Option { "Add --details" } else { "Open Placement" };
