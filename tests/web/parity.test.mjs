@@ -120,7 +120,10 @@ test('the option failures gives the verdict of --tolerate', () => {
     for (const failures of [0, 2, 2 ** 32 - 1]) {
       const flags = ['assess', '--format=json', `--tolerate=${failures}`, '-'];
       const native = JSON.parse(spawnSync(join(built, 'headroom'), flags, { ...captured, input: JSON.stringify(plan) }).stdout).answers;
-      const { summary, failoverCapacity } = core.assess(plan, { failures }).answers;
+      const { answers } = core.assess(plan, { failures });
+      assert.equal(answers === null, native === null, name);
+      if (answers === null) continue;
+      const { summary, failoverCapacity } = answers;
       const [level, ...others] = failoverCapacity.levels;
       const expected = native.failoverCapacity.levels.find((other) => other.failures === level.failures);
       assert.deepEqual([summary.status, level.verdict, others], [native.summary.status, expected.verdict, []], name);

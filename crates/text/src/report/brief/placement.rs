@@ -69,6 +69,11 @@ impl PlacementBrief {
         let mut sentences = Vec::new();
         if alternative.is_some() {
             sentences.push(instead_of_fix(overview, &moves, advice));
+        } else if let Some(named) = named_moves(&moves)
+            .filter(|_| moving_fix.is_some() && !moves.is_empty() && advice == AdviceName::Section)
+        {
+            // The fix above this answer has the instruction.
+            sentences.push(format!("The fix moves {named}."));
         } else if !moves.is_empty() {
             sentences.push(move_sentence(
                 &moves,
