@@ -177,7 +177,7 @@ test('the summary has one page, the details at most four, and the appendices eve
     /hv11 in service 14 0 160 GiB 10\.375 GiB 115\.219 of 149\.625 GiB/,
     /17 more VMs of 8 GiB and 2 vCPUs fit while tolerating 1 host failure\./,
     /Spread the VMs evenly The status stays Safe\./,
-    /file01 18 12 GiB 16 s/,
+    /file01 18 12 GiB 700 ms range \S+ ms 16 s/,
     /Drain of hv1\d, by destination/,
   ];
   for (const figure of figures) assert.match(text, figure);

@@ -125,7 +125,8 @@ test('the option failures gives the verdict of --tolerate', () => {
       if (answers === null) continue;
       const { summary, failoverCapacity } = answers;
       const [level, ...others] = failoverCapacity.levels;
-      const expected = native.failoverCapacity.levels.find((other) => other.failures === level.failures);
+      // The CLI lists no level beyond the first that fails.
+      const expected = native.failoverCapacity.levels.find((other) => other.failures === level.failures) ?? native.failoverCapacity.levels.at(-1);
       assert.deepEqual([summary.status, level.verdict, others], [native.summary.status, expected.verdict, []], name);
     }
   }

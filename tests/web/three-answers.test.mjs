@@ -39,7 +39,7 @@ async function openFreshProfile(t, name, url) {
 async function readAnswers(page) {
   await read(page, '.verdict', /^Safe: Any 2 of 4 hosts can fail/);
   await page.evaluate(() => document.querySelector('.answer-foot details').setAttribute('open', ''));
-  await read(page, '.memory-sum', /^The VMs need \d+\sGiB with overhead\. If the largest host fails.*2 hosts fail.*free\s+3 hosts fail.*short/s);
+  await read(page, '.memory-sum', /^The VMs need \d+\sGiB with overhead\. If the largest host fails.*2 hosts fail.*free\s+3 hosts fail\s+Not tolerated/s);
   await read(page, '.headroom-line', /^You can add \d+ VMs of 4 GiB/);
   await read(page, '[aria-label=Migration]', /\d+\sms\sdown\s+\d+\ss\sin total.*live migration of a 48\sGiB VM.*sends 92% of the VM's memory/s);
   await read(page, '[aria-label=Placement]', /Any host\s+with room.*can run on any host that has room for them/s);
