@@ -153,7 +153,7 @@ fn the_advice_also_lists_the_upgrade_that_needs_no_setting() {
     let upgrades = actions.iter().filter(|action| added_memory(action).is_some());
     let add = |gib| Fix::AddMemory(Memory::from_gib(gib));
     assert_eq!(
-        Vec::from_iter(upgrades.map(|action| fixes_of(action))),
+        Vec::from_iter(upgrades.map(fixes_of)),
         [vec![add(128)], vec![add(64), Fix::SetScheduler(Scheduler::ProxmoxStatic)], vec![add(96)]]
     );
 }

@@ -35,8 +35,8 @@ fn pick<T: Copy>(random: &mut Random, options: &[T]) -> T {
 
 /// Adds an imported configuration with fence devices, and with random stickiness, scores and colocations.
 fn add_configuration(random: &mut Random, plan: &mut Plan) {
-    let mut configuration = stored::Configuration::default();
-    configuration.memory_attribute = "memory".to_owned();
+    let mut configuration =
+        stored::Configuration { memory_attribute: "memory".to_owned(), ..Default::default() };
     let attribute_count = pick(random, &[1, 2]);
     let amounts = |memory: Memory, cpus: u32| {
         let utilization =

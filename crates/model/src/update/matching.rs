@@ -279,8 +279,8 @@ impl<'a> Identity<'a> {
                 .filter(|is_same| *is_same || !stated.is_named_after_file),
             has_other_product: stated.has_product
                 && !is_guess
-                && !self.plan.platform.is_same_product(input.plan.platform)
-                && !(self.plan.platform.uses_libvirt() && input.plan.platform.uses_libvirt()),
+                && !(self.plan.platform.is_same_product(input.plan.platform)
+                    || self.plan.platform.uses_libvirt() && input.plan.platform.uses_libvirt()),
         }
     }
 }

@@ -123,7 +123,7 @@ fn memory(facts: &Platform) -> Vec<FactText> {
         fact_text("Default storage", implied_storage(facts), |kind| {
             kind.map_or("not specified", |kind| kind.word().label).to_owned()
         }),
-        fact_text("Overhead per VM", facts.vm_overhead, |formula| overhead(formula)),
+        fact_text("Overhead per VM", facts.vm_overhead, overhead),
         fact_text("Memory kept free per host", facts.least_free, |min_free| min_free.to_string()),
     ]
 }

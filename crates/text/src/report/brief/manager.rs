@@ -32,9 +32,7 @@ fn control_plane_hosts(plan: &Plan, assessment: &Assessment) -> Option<Item> {
     let control_plane = cluster.control_plane?;
     if control_plane.is_assumed {
         let phrase = if nodes.len() < control_plane.nodes as usize {
-            format!(
-                "a control plane on these hosts (set policy.controlPlaneNodes to 0 if it runs elsewhere)"
-            )
+            "a control plane on these hosts (set policy.controlPlaneNodes to 0 if it runs elsewhere)".to_owned()
         } else if workers.is_empty() {
             number
         } else {

@@ -234,11 +234,13 @@ impl ConstraintReader<'_> {
         actions: [&str; 2],
     ) -> Option<()> {
         self.check_limit()?;
-        let mut order = Order::default();
-        order.asymmetrical = is_false(constraint.get("symmetrical"));
-        order.optional = match constraint.get("kind") {
-            "" => score(constraint.get("score")) == Some(0),
-            kind => kind != "Mandatory",
+        let mut order = Order {
+            asymmetrical: is_false(constraint.get("symmetrical")),
+            optional: match constraint.get("kind") {
+                "" => score(constraint.get("score")) == Some(0),
+                kind => kind != "Mandatory",
+            },
+            ..Order::default()
         };
         match actions {
             ["" | "start" | "promote", "" | "start" | "promote"] => {
