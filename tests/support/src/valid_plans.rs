@@ -296,6 +296,7 @@ impl Generator {
         let counts = [DynamicMemoryCount::Startup, DynamicMemoryCount::Maximum];
         let witnesses = [Witness::None, Witness::Disk, Witness::FileShare, Witness::QuorumDevice];
         FailoverPolicy {
+            names_pacemaker: false,
             tolerate: self.maybe(40, &[0, 1, 1, 1, 2]),
             vcpus_per_core: self.maybe(20, &[2, 4].map(CpuRatio::new)),
             memory_reserve: self.maybe_number(&[5]).map(percent),

@@ -16,17 +16,12 @@ use headroom_model::base::sorting::set_of;
 use headroom_model::model::{
     Assumable, ImportNote, Plan, PlanPart, SoftwareAge, VmGroup, member_index,
 };
-use headroom_model::units::BitRate;
-
-/// The connection limit that accompanies note 3450, unless another was entered.
-const INSECURE_STREAM: BitRate = BitRate::from_gigabits(11);
 
 /// Enters what the notes of a file stand for. A field of the file takes precedence.
 pub(super) fn read(plan: &mut Plan) {
     if take(plan, code::INSECURE_MIGRATION) && plan.network.insecure.is_none() {
         // Removing the limit turned the mode off.
         plan.network.insecure = plan.network.stream_limit.map(|_| true);
-        plan.network.stream_limit.take_if(|limit| *limit == INSECURE_STREAM);
     }
     if take(plan, code::ASSUMED_LINK) {
         plan.assume(Assumable::LinkSpeed);

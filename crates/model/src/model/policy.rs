@@ -8,6 +8,8 @@ use crate::units::{CpuRatio, Megahertz, Memory, Percent};
 /// platform's default.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 pub struct FailoverPolicy {
+    /// Whether the plan names Pacemaker, the default, as its KVM manager. Other managers are platforms.
+    pub names_pacemaker: bool,
     /// The number of failures to tolerate.
     pub tolerate: Option<u32>,
     /// Maximum vCPUs per core. Unlimited if neither the plan nor the platform sets it.

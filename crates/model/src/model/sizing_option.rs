@@ -162,7 +162,7 @@ impl SizingInput {
 /// The inputs of one option, each with its percent-encoded text.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct SizingOption {
-    /// Sorted by input.
+    /// In the stored order. New inputs follow the order of [`SizingInput`].
     texts: Vec<(SizingInput, String)>,
 }
 
@@ -179,7 +179,7 @@ impl SizingOption {
             if let Some(input) =
                 SizingInput::from_key(key).filter(|input| option.get(*input).is_none())
             {
-                option.set(input, text.to_owned());
+                option.texts.push((input, text.to_owned()));
             }
         }
         option

@@ -1,7 +1,6 @@
 //! The setting `policy.manager`, which is another way to choose among the platforms that use libvirt.
 //!
-//! Plan files, JSON results and `--set` name those platforms as `kvm-pacemaker` with a manager. A plan
-//! has no field for it.
+//! Plan files, JSON results and `--set` name those platforms as `kvm-pacemaker` with a manager.
 
 use super::choices::ClusterManager;
 use super::fields::{Accessor, set_optional};
@@ -27,7 +26,8 @@ impl ClusterManager {
 pub(super) const ACCESSOR: Accessor<Plan> = Accessor { kind: ClusterManager::KIND, get, set };
 
 fn get(plan: &Plan) -> Option<Value<'_>> {
-    match ClusterManager::from_platform(plan.platform)?.value() {
+    let named = plan.policy.names_pacemaker.then_some(ClusterManager::Pacemaker);
+    match ClusterManager::from_platform(plan.platform).or(named)?.value() {
         Value::Number(index) => Some(Value::Number(index)),
         _ => None,
     }
@@ -38,6 +38,7 @@ fn set(plan: &mut Plan, value: Option<Value<'_>>) -> bool {
     let mut manager: Option<ClusterManager> = None;
     let is_valid = set_optional(&mut manager, value);
     if is_valid && plan.platform.uses_libvirt() {
+        plan.policy.names_pacemaker = manager == Some(ClusterManager::Pacemaker);
         let selected = PLATFORMS.iter().find(|(own, _)| Some(*own) == manager);
         plan.platform = selected.map_or(PlatformId::KvmPacemaker, |(_, platform)| *platform);
         plan.platform_version = plan.effective_version();

@@ -484,7 +484,10 @@ fn settings_in_released_notes_become_fields() {
         written
     };
     let limit = |gigabits: u32| json!({"streamLimitGigabitsPerSecond": gigabits});
-    assert_eq!(rewritten(3450, limit(11)), json!({"version": 7, "network": {"insecure": true}}));
+    assert_eq!(
+        rewritten(3450, limit(11)),
+        json!({"version": 7, "network": {"insecure": true, "streamLimitGigabitsPerSecond": 11}})
+    );
     assert_eq!(
         rewritten(3450, limit(5))["network"],
         json!({"insecure": true, "streamLimitGigabitsPerSecond": 5})
