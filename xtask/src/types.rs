@@ -27,6 +27,9 @@ export type InForce<Value> = Omit<InForceBoolean, "value"> & { value: Value };
 /** The answer to one question, with the plan's problems. */
 export type Part<Answer> = Omit<MigrationAnswer, "answer"> & { answer: Answer | null };
 
+/** The time and the moves that empty a host. No result contains it, and `PatchNight` has these figures. */
+export type Evacuation = Record<"seconds" | "moved" | "stay" | "longestDowntimeSeconds" | "sentMib", Quantity>;
+
 /** The figures of a pre-copy migration that finishes. */
 export type LiveFigures = Omit<Extract<Live, { outcome: "converged" }>, "outcome">;
 "#;
