@@ -44,16 +44,16 @@ pub mod settings {
 /// margin. [`size_onto`](sizing::size_onto) puts the VMs onto given hosts instead.
 pub mod sizing {
     pub use headroom_analysis::sizing::{
-        Constraint, Conversion, Design, Fit, HostDetails, HostModel, Item, Limit, Line, Minimum,
-        Need, Onto, OntoOption, Parameter, Request, Resource, Sizing, SizingOption, StorageDesign,
-        Target, Totals, size, size_onto,
+        Constraint, Conversion, Design, Fit, Grouping, HostDetails, HostModel, Item, Limit, Line,
+        Minimum, Need, Onto, OntoOption, Parameter, Request, Resource, Sizing, SizingOption,
+        SourceCluster, StorageDesign, Target, Totals, size, size_onto,
     };
 }
 
 /// The quantities of a plan.
 pub mod units {
     pub use headroom_model::units::{
-        BitRate, ByteRate, CpuRatio, DiskSpace, Megahertz, Memory, Percent,
+        BitRate, ByteRate, CpuRatio, DiskSpace, Megahertz, Memory, Money, Percent,
     };
 }
 

@@ -29,8 +29,7 @@ pub fn fleet_table(lines: &mut [FleetLine]) -> Outline {
     let snapshot = cpu_snapshot_note(lines);
     let notes = [
         Some("“Full” is the share of memory that the VMs need after the target failures."),
-        has_fixes
-            .then_some("An arrow leads to the figure after the free fix, or under the condition."),
+        has_fixes.then_some("An arrow leads to the figure after the fix, or under the condition."),
         snapshot.as_deref(),
         is_cut.then_some("For the whole text, run “headroom assess” with --cluster NAME."),
     ];

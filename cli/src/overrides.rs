@@ -34,6 +34,9 @@ pub struct Overrides {
     /// The number of hosts that must be able to fail, as in N+K [default: the plan's target, or 1]
     #[arg(long, value_name = "K", value_parser = quantity::hosts)]
     pub tolerate: Option<u32>,
+    /// Survive the loss of one of two rooms; hosts without a site are divided between them
+    #[arg(long, conflicts_with = "tolerate")]
+    pub two_rooms: bool,
     /// The highest CPU load of all hosts of one cluster together, such as 281GHz; it replaces a snapshot
     #[arg(long, value_name = "LOAD", value_parser = quantity::cpu_load)]
     pub cpu_peak: Option<Megahertz>,
@@ -134,6 +137,9 @@ impl Overrides {
             conversion::move_to_platform(plan, key);
         }
         plan.policy.tolerate = self.tolerate.or(plan.policy.tolerate);
+        if self.two_rooms {
+            headroom_model::edit::rooms::survive_one_room(plan);
+        }
         plan.policy.memory_basis = self.memory_basis.or(plan.policy.memory_basis);
     }
 }

@@ -157,7 +157,7 @@ pub fn size_onto(
     #[wasm_bindgen(unchecked_param_type = "PlanDocument | PlanDocument[]")] plans: &JsValue,
     #[wasm_bindgen(unchecked_param_type = "'same' | PlanDocument")] target: &JsValue,
     #[wasm_bindgen(
-        unchecked_optional_param_type = "Omit<SizingOptions, 'hosts' | 'minHosts' | 'corePrice' | 'corePrices' | 'licenseYears'> & Pick<SizingHost, 'clockMhz' | 'drives' | 'driveGigabytes'>"
+        unchecked_optional_param_type = "Omit<SizingOptions, 'hosts' | 'minHosts' | 'corePrice' | 'corePrices' | 'licenseYears'> & Pick<SizingHost, 'clockMhz' | 'drives' | 'driveGigabytes' | 'gpus'>"
     )]
     options: &JsValue,
 ) -> Result<JsValue, JsValue> {

@@ -134,14 +134,18 @@ fn a_purchase_includes_the_setting_that_it_needs_or_that_doubles_its_headroom() 
         rows,
         [
             ("Add 128 GiB of memory to each host", "384 GiB", Some(10)),
-            ("Buy 1 host of 256 GiB and set the HA scheduler to static", "1 host", Some(9)),
+            (
+                "Buy 1 host of 256 GiB and 32 cores, and set the HA scheduler to static",
+                "1 host",
+                Some(9)
+            ),
             ("Add 64 GiB to each host and set the HA scheduler to static", "192 GiB", Some(1)),
         ]
     );
     assert_eq!(
         found.rows[2].drawback.as_deref(),
         Some(
-            "Each host then has 320 GiB. VMs that fit nowhere else must stop while their host is upgraded."
+            "Each host then has 320 GiB, an uneven size that can slow the memory (usual: 384 GiB). Up to 8 VMs must stop while a host is upgraded."
         )
     );
 }
@@ -329,7 +333,7 @@ fn fewer_vcpus_come_before_a_host_that_only_one_vm_needs() {
 fn an_upgrade_says_that_vms_must_stop_while_memory_is_short() {
     let found = text(&typed(PlatformId::Proxmox, (5, 256), &[(144, 8)]));
     let drawback = found.rows[0].drawback.as_ref().unwrap();
-    assert!(drawback.ends_with("must stop while their host is upgraded."), "{found:?}");
+    assert!(drawback.ends_with("Up to 20 VMs must stop while a host is upgraded."), "{found:?}");
 }
 
 #[test]

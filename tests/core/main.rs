@@ -18,6 +18,8 @@ mod migration_answer;
 mod pacemaker;
 mod placement_freedom;
 mod placement_search;
+mod printed_choices;
+mod printed_designs;
 mod printed_promise;
 mod printed_screen;
 mod problems;

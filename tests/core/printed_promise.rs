@@ -32,6 +32,7 @@ fn cluster(seed: u64) -> Plan {
         count: count as u32,
         memory: Memory::from_gib(gib),
         cpus,
+        gpus: 0,
     };
     let (count, gib) = (pick(random, &[2, 3, 3, 4, 4, 5, 6]), pick(random, &[128, 256, 384, 512]));
     let mut hosts = vec![size(count, gib, 48)];
@@ -144,7 +145,9 @@ fn the_answers_hold_for_every_cluster_that_fits_the_words() {
         let overview = now.second_plan().map_or(now, |second| second.overview());
         let is_spread = overview.plan().vms.iter().all(|vm| vm.current_hosts.is_empty());
         let Some(headroom) = overview.headroom().filter(|_| is_spread) else { continue };
-        assert!(words.contains("evenly"), "seed {seed}: {words}");
+        // Only the headroom rests on the spread if the VMs may run anywhere.
+        let needs_no_spread = headroom.vms == 0 && words.contains("any host that has room");
+        assert!(words.contains("evenly") || needs_no_spread, "seed {seed}: {words}");
         let mut plan = overview.plan().clone();
         plan.probe = Some(headroom.size);
         let promised = (overview.status(), overview.failures().count().unwrap(), headroom.vms);
@@ -199,7 +202,8 @@ fn printed_words_describe_the_spread() {
 }
 
 fn typed(platform: &'static str, hosts: &[(u32, u64)], vms: &[(u32, u64, u32)]) -> Plan {
-    let size = |(count, gib, cpus)| Size { row: 0, count, memory: Memory::from_gib(gib), cpus };
+    let size =
+        |(count, gib, cpus)| Size { row: 0, count, memory: Memory::from_gib(gib), cpus, gpus: 0 };
     let hosts = hosts.iter().map(|&(count, gib)| size((count, gib, 48))).collect();
     let vms = vms.iter().copied().map(size).collect();
     TypedCluster { platform: Some(platform), hosts, vms, storage: None }.plan(None)

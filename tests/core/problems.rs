@@ -127,7 +127,8 @@ fn severities_in_source() -> Severities {
 }
 
 /// The codes that only import notes have.
-const NOTE_CODES: [&str; 9] = [
+const NOTE_CODES: [&str; 10] = [
+    "MERGED_DATACENTERS",
     "LOCAL_SNAPSHOT",
     "OLDER_SOFTWARE",
     "UNKNOWN_REACH",

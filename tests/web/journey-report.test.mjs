@@ -65,10 +65,11 @@ test('three clusters are sized together and reported in eight steps', async (t) 
     /Prepared by Operations .* 1 of 4 clusters is not safe/,
     /Lab Safe/,
     /does not name the platform/,
-    /What to buy The recommended fixes add .* North needs a purchase/,
+    /What to buy Buy [\d,]+ GiB of memory for existing hosts\./,
+    /Shopping list .* North Memory upgrade of \d+ GiB for one host 3/,
     /Option 2: 6 hosts for North, South and West/,
     /Not safe: .* The VMs need .* GiB short/,
-    /Advice Choose one of these fixes .* Add \d+ GiB of memory to each host .* Safe .* Buy 1 host .* Steps of the first fix/,
+    /Advice Choose one of these fixes .* Add \d+ GiB of memory to each host .* Safe .* Buy 1 host .* Steps of fix 1/,
     /Option 1 .* Option 2 Proxmox.* Hosts 6 × 128 GiB/,
   ]) assert.match(text, part);
   assert.equal(text.split('storage performance are not sized').length, 2, 'an assumption appears once');
@@ -141,7 +142,7 @@ test('an open cluster', async (t) => {
 
   await t.test('is shared without the names of excluded VMs', async () => {
     await openView(page, 'size');
-    await page.getByText('Margins, drives and licenses').click();
+    await page.getByText('Margins, disks and licenses').click();
     await page.getByLabel('Exclude VMs by name').fill('app-7-x');
     await page.getByText('For 79 VMs').waitFor();
     await page.evaluate(() => { navigator.clipboard.writeText = async (text) => { globalThis.copied = text; }; });

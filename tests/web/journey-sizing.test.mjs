@@ -142,7 +142,7 @@ test('1 TiB hosts are counted for Azure Local and Proxmox VE in five steps, and 
   assert.deepEqual(counts, expected(options));
   // 2,880 GiB need four hosts at 90%, and one more may fail.
   assert.equal(counts['Proxmox VE'], 5);
-  assert.equal(await page.locator('#sizing-count-2').getAttribute('placeholder'), 'Auto: 5');
+  assert.equal(await page.locator('#sizing-count-2').getAttribute('placeholder'), '5');
   assert.match((await columns(page)).at(-1).Reason, /It takes 5 hosts to keep 102\sGiB \(10%\) of each host's memory free\. Without margins, you need 4\./);
   const { y, height } = await page.getByRole('row', { name: /^Hosts that can fail/ }).boundingBox();
   assert.ok(y >= 0 && y + height <= page.viewportSize().height, 'the results are on the screen');
@@ -226,8 +226,13 @@ test('totals, drives and prices give a ranked count with its overheads', async (
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash });
   await choose(page, 'source', 'totals');
   await toggleSettings(page);
-  const typed = { 'Total memory': '1600', 'Total vCPUs': '120', 'Total disk space': '54', 'Drives per host': '6', 'Drive size': '3.84', 'Price per host, option 1': '1000', 'Price per host, option 2': '1000' };
+  const typed = { 'Total memory': '1600', 'Total vCPUs': '120', 'Total disk space': '54', 'Price per host, option 1': '1000', 'Price per host, option 2': '1000' };
   for (const [label, text] of Object.entries(typed)) await field(page, label).fill(text);
+  for (const number of [1, 2]) {
+    await option(page, number).locator('summary').click();
+    await field(option(page, number), 'Drives per host').fill('6');
+    await field(option(page, number), 'Drive size').fill('3.84');
+  }
   assert.deepEqual(Object.values(await totals(page)), [10, 7]);
   assert.deepEqual((await columns(page)).map(({ Cost }) => Cost.replace(' + licenses', '')), ['10,000', '7,000 Cheapest']);
 

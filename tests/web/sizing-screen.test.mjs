@@ -120,7 +120,7 @@ test('the keyboard reaches every input in reading order, and opens both folds', 
   assert.equal(await press('Tab', 'ArrowDown'), 'sizing-failures');
   assert.equal(await press('Tab'), 'sizing-storage');
   assert.equal(await press('Tab', 'Enter', 'Tab', '8', '5'), 'sizing-memorytarget');
-  assert.match(await press('Shift+Tab', 'Enter'), /^Margins, drives and licenses.*85%/);
+  assert.match(await press('Shift+Tab', 'Enter'), /^Margins, disks and licenses.*85%/);
   await calculated(page);
   const stops = [];
   while (stops.length < 9) stops.push(await press('Tab'));
@@ -146,7 +146,7 @@ test('every setting of an address is named on the fold and can be edited, and an
     assert.equal(await input.inputValue(), value, name);
     await (name in choices ? input.selectOption('') : input.fill(''));
   }
-  assert.equal(await page.locator('.sizing-shared summary').innerText(), 'Margins, drives and licenses');
+  assert.equal(await page.locator('.sizing-shared summary').innerText(), 'Margins, disks and licenses');
   assert.match(await field(page, 'Platform').innerText(), /OpenShift/);
 
   const { page: invalid } = await openPage(await launchBrowser(t), served, { hash: '#/size&max=101&failures=x' });

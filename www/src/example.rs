@@ -110,7 +110,8 @@ const STARTER_VMS: [(u32, u64, u32); 3] = [(20, 4, 2), (16, 16, 4), (2, 64, 8)];
 
 /// A plan without the hosts or VMs that it still has from an example. `None` if it is an example.
 pub fn own_part(plan: &Plan) -> Option<Plan> {
-    let size = |(count, gib, cpus)| Size { row: 0, count, memory: Memory::from_gib(gib), cpus };
+    let size =
+        |(count, gib, cpus)| Size { row: 0, count, memory: Memory::from_gib(gib), cpus, gpus: 0 };
     let starter = Plan {
         hosts: host_groups(&STARTER_HOSTS.map(size), &[]),
         vms: vm_groups(&STARTER_VMS.map(size), &[]),

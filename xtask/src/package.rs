@@ -9,7 +9,7 @@ use crate::process::{self, cargo, program};
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// The CLI and the workspace crates that it depends on.
-const PACKAGES: [&str; 11] = [
+const PACKAGES: [&str; 12] = [
     "headroom-model",
     "headroom-document",
     "headroom-import",
@@ -18,6 +18,7 @@ const PACKAGES: [&str; 11] = [
     "headroom-assess",
     "headroom-analysis",
     "headroom-text",
+    "headroom-output",
     "headroom-workbook",
     "headroom",
     "headroom-cli",

@@ -23,10 +23,10 @@ const HEADING: &str = "Hosts and VMs without a file";
 #[derive(clap::Args, Default)]
 pub struct TypedOptions {
     /// Hosts of one size, such as 4,256GiB,32; repeat it for other sizes. Cores count as 2.5 GHz, unless you add --set "hosts[].clockMhz=2GHz"
-    #[arg(long, help_heading = HEADING, value_name = "COUNT,MEMORY,CORES", value_parser = parse_hosts)]
+    #[arg(long, help_heading = HEADING, value_name = "COUNT,MEMORY,CORES[,GPUS]", value_parser = parse_hosts)]
     hosts: Vec<Size>,
     /// VMs of one size, such as 20,8GiB,2; repeat it for other sizes
-    #[arg(long, help_heading = HEADING, value_name = "COUNT,MEMORY,VCPUS", value_parser = parse_vms)]
+    #[arg(long, help_heading = HEADING, value_name = "COUNT,MEMORY,VCPUS[,GPUS]", value_parser = parse_vms)]
     vms: Vec<Size>,
     /// The migration links of a host in Gbit/s, such as 25 or 2x10; it also applies to files
     #[arg(long, help_heading = HEADING, value_name = "SPEED", value_parser = quantity::links)]
@@ -113,7 +113,7 @@ fn assumed_platform(plan: &Plan) -> Problem {
     )
 }
 
-/// Parses `COUNT,MEMORY,CORES`.
+/// Parses `COUNT,MEMORY,CORES[,GPUS]`.
 pub fn parse_hosts(text: &str) -> Result<Size, String> {
     parse_size(text, MemoryOwner::Host, "cores", "4,256GiB,32")
 }
@@ -128,7 +128,8 @@ fn parse_size(
     cpu_noun: &str,
     example: &str,
 ) -> Result<Size, String> {
-    let [count, memory, cpus] = Vec::from_iter(text.split(',').map(str::trim))[..] else {
+    let parts = Vec::from_iter(text.split(',').map(str::trim));
+    let ([count, memory, cpus] | [count, memory, cpus, _]) = parts[..] else {
         return Err(format!("Enter the count, the memory and the {cpu_noun}, such as {example}."));
     };
     let count = parse::integer(count, 1..=parse::max_count(owner))
@@ -138,5 +139,7 @@ fn parse_size(
     let memory = parse::row_memory(memory, owner)?;
     let cpus =
         parse::cpu_count(cpus).map_err(|fix| format!("The {cpu_noun} are invalid. {fix}"))?;
-    Ok(Size { row: 0, count, memory, cpus })
+    let gpus = parse::gpu_count(parts.get(3).unwrap_or(&""))
+        .map_err(|fix| format!("The GPUs are invalid. {fix}"))?;
+    Ok(Size { row: 0, count, memory, cpus, gpus })
 }

@@ -2,6 +2,7 @@
 
 mod onto;
 mod options;
+mod separate;
 mod warnings;
 
 use std::path::PathBuf;
@@ -11,6 +12,7 @@ use headroom_import::{Kind, Opened};
 use headroom_model::base::code;
 use headroom_model::model::Plan;
 use headroom_output::text::Outline;
+use headroom_text::report::sizing::separate::ClusterRow;
 use headroom_text::report::sizing::{
     breakdown_table, explanation, headline, needs_table, parameters_table, table, title,
 };
@@ -36,6 +38,7 @@ Examples:
   headroom size plan.json --host 512GiB,32 --growth 10 --years 3 --save new.json
   headroom size rvtools.xlsx --cluster Prod --onto same --platform proxmox --platform hyper-v
   headroom size rvtools.xlsx --cluster Prod --onto quote.csv --require 1
+  headroom size plan.json --host 512GiB,32 --two-rooms
   headroom size plan.json --onto 4,768GiB,48 --onto 6,384GiB,32
   headroom size --totals \"60,480GiB,120,54TB\" --platform proxmox-ve --host 512GiB,32 --drives \"6,3.84TB\"";
 
@@ -43,10 +46,10 @@ Examples:
 #[derive(clap::Args)]
 #[command(after_help = AFTER_HELP, allow_negative_numbers = true)]
 pub struct Arguments {
-    /// Plans, links or inventories whose VMs are merged; “-” reads standard input
+    /// Plans, links or inventories with the VMs; “-” reads standard input
     #[arg(required_unless_present = "totals", value_name = "FILE")]
     files: Vec<PathBuf>,
-    /// Use only this cluster of an inventory; repeat it to merge several [default: all]
+    /// Use only this cluster of an inventory; repeat it for several [default: all]
     #[arg(long, value_name = "NAME", requires = "files")]
     cluster: Vec<String>,
     /// Check given hosts instead of counting new ones: “same”, a cluster of the input, a file, or a size such as 4,768GiB,48; repeat it to compare several
@@ -162,6 +165,7 @@ fn open_inputs(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
     let overrides = Overrides {
         platform: None,
         tolerate: None,
+        two_rooms: false,
         cpu_peak: None,
         set: arguments.set.clone(),
         memory_basis: arguments.memory.basis(),
@@ -216,6 +220,10 @@ fn build_outline(sizing: &Sizing, links: Option<&Sharing>) -> Outline {
         outline.blank();
     }
     outline.paragraphs(0, [headline(sizing)]);
+    if sizing.separate_clusters > 1 {
+        add_separate_clusters(&mut outline, sizing, links);
+        return outline;
+    }
     outline.table(0, &table(sizing));
     let designs = || sizing.options.iter().flat_map(|option| &option.design);
     let is_common =
@@ -246,4 +254,19 @@ fn build_outline(sizing: &Sizing, links: Option<&Sharing>) -> Outline {
     );
     outline.paragraphs(1, ["To change a setting, see “headroom size --help”."]);
     outline
+}
+
+fn add_separate_clusters(outline: &mut Outline, sizing: &Sizing, links: Option<&Sharing>) {
+    for options in sizing.by_option() {
+        let rows = Vec::from_iter(options.iter().filter_map(ClusterRow::from_option));
+        separate::add(outline, &title(&options[0]), &rows);
+        let plans =
+            options.iter().flat_map(|option| &option.design).flat_map(|design| &design.clusters);
+        for (plan, sharing) in plans.zip(links.into_iter().cycle()) {
+            outline.verbatim(&format!("  {}", sharing.fragment_or_reason(plan)));
+        }
+    }
+    outline.heading("Assumptions");
+    outline.paragraphs(1, &sizing.assumptions);
+    outline.paragraphs(1, [separate::FOOTER]);
 }

@@ -3,12 +3,12 @@
 use std::ops::Range;
 
 use clap::builder::PossibleValuesParser;
-use headroom_analysis::sizing::{HostDetails, HostModel, Request, Totals};
+use headroom_analysis::sizing::{Grouping, HostDetails, HostModel, Request, Totals};
 use headroom_model::model::{PlatformId, Protection};
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::{
-    CpuRatio, DiskSpace, Megahertz, Memory, Percent, Plausible, parse_count, parse_cpu_ratio,
-    parse_percent,
+    CpuRatio, DiskSpace, Megahertz, Memory, Money, Percent, Plausible, parse_count,
+    parse_cpu_ratio, parse_percent,
 };
 
 use crate::answer::Message;
@@ -35,6 +35,19 @@ pub struct Options {
     /// The number of hosts that must be able to fail, as in N+K [default: the plan's target, or 1]
     #[arg(long, help_heading = HOSTS, value_name = "K", value_parser = parse_whole)]
     tolerate: Option<u32>,
+    /// Put half of the hosts in each of two rooms, and survive the loss of one room
+    #[arg(long, help_heading = HOSTS, conflicts_with = "tolerate")]
+    two_rooms: bool,
+    /// The GPUs or GPU partitions of a host; once, or for each --host or --onto
+    #[arg(long, help_heading = HOSTS, value_name = "N", value_parser = parse_whole)]
+    gpus: Vec<u32>,
+
+    /// Keep several clusters separate, with a row for each [default if their datacenters differ]
+    #[arg(long, help_heading = VMS, requires = "files")]
+    separate: bool,
+    /// Merge several clusters into one, even across datacenters
+    #[arg(long, help_heading = VMS, conflicts_with = "separate")]
+    merge: bool,
 
     /// The sums over all VMs, such as "120,960GiB,480,12TB"; instead of files or in addition
     #[arg(long, help_heading = VMS, value_name = "VMS,MEMORY,VCPUS[,DISK]", value_parser = parse_totals)]
@@ -97,11 +110,11 @@ pub struct Options {
     min_hosts: Option<u32>,
 
     /// The price of a host; once, or for each --host or --onto
-    #[arg(long, help_heading = PRICES, value_name = "PRICE", value_parser = parse_price)]
-    host_price: Vec<u32>,
-    /// The yearly price of a licensed core, rounded up to a whole number, for all platforms or for one; repeat it for several
+    #[arg(long, help_heading = PRICES, value_name = "PRICE", value_parser = Money::parse)]
+    host_price: Vec<Money>,
+    /// The yearly price of a licensed core, for all platforms or for one; repeat it for several
     #[arg(long, help_heading = PRICES, value_name = "[PLATFORM=]PRICE", value_parser = parse_core_price)]
-    core_price: Vec<(Option<PlatformId>, u32)>,
+    core_price: Vec<(Option<PlatformId>, Money)>,
     /// The years of licenses in the cost [default: 1]
     #[arg(long, help_heading = PRICES, value_name = "N", requires = "core_price", value_parser = quantity::count)]
     license_years: Option<u32>,
@@ -160,12 +173,15 @@ impl Options {
             details.drive_size = drives.and_then(|(_, size)| size);
             details.clock = for_host(index, hosts, "--clock", &self.clock)?;
             details.price = for_host(index, hosts, "--host-price", &self.host_price)?;
+            details.gpus = for_host(index, hosts, "--gpus", &self.gpus)?;
             request.host_details.push(details);
         }
         for (key, _) in &self.platform {
             request.add_platform(key);
         }
-        request.tolerate = self.tolerate;
+        (request.tolerate, request.two_rooms) = (self.tolerate, self.two_rooms);
+        request.grouping =
+            self.separate.then_some(Grouping::Separate).or(self.merge.then_some(Grouping::Merged));
         request.totals = self.totals.map(|mut totals| {
             totals.cpu_load = self.cpu_load;
             totals
@@ -275,19 +291,9 @@ fn parse_positive_percent(text: &str) -> Result<Percent, &'static str> {
 }
 
 /// Parses `[PLATFORM=]PRICE`.
-fn parse_core_price(text: &str) -> Result<(Option<PlatformId>, u32), String> {
+fn parse_core_price(text: &str) -> Result<(Option<PlatformId>, Money), String> {
     Ok(match text.split_once('=') {
-        Some((key, price)) => (Some(platform::parse(key)?.1), parse_price(price)?),
-        None => (None, parse_price(text)?),
+        Some((key, price)) => (Some(platform::parse(key)?.1), Money::parse(price)?),
+        None => (None, Money::parse(text)?),
     })
-}
-
-/// Parses a price, and rounds it up to a whole number.
-fn parse_price(text: &str) -> Result<u32, String> {
-    match text.split_once('.') {
-        Some((whole, cents)) if cents.len() <= 2 => {
-            Ok(parse_whole(whole)?.saturating_add(parse_whole(cents)?.min(1)))
-        }
-        _ => Ok(parse_whole(text)?),
-    }
 }

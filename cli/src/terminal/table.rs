@@ -18,7 +18,7 @@ const MAX_WORD_WIDTH: usize = 32;
 
 /// Renders a table, indented by `depth` levels. `headers` may be empty. A table that is too wide
 /// becomes a grid with wrapped cells or a list of records, whichever has fewer lines. Without
-/// headers, or with rows that continue the one above, the grid is preferred.
+/// headers, with numbered rows, or with rows that continue the one above, the grid is preferred.
 pub fn render(depth: usize, headers: &[String], rows: &[Vec<Cell>], screen: Screen) -> String {
     let column_count = rows.iter().map(Vec::len).fold(headers.len(), usize::max);
     let available = screen.width.saturating_sub(2 * depth + GAP * column_count.saturating_sub(1));
@@ -33,7 +33,10 @@ pub fn render(depth: usize, headers: &[String], rows: &[Vec<Cell>], screen: Scre
     let records = render_records(depth, headers, rows, screen);
     let grid = shrink_to_fit(&columns, available)
         .map(|widths| render_grid(depth, headers, rows, &widths, screen));
-    let prefers_grid = headers.is_empty() || rows.iter().any(|row| is_continuation(row));
+    let is_numbered =
+        rows.first().and_then(|row| row.first()).is_some_and(|cell| cell.text == "1.");
+    let prefers_grid =
+        headers.is_empty() || is_numbered || rows.iter().any(|row| is_continuation(row));
     grid.filter(|grid| prefers_grid || grid.lines().count() <= records.lines().count())
         .unwrap_or(records)
 }

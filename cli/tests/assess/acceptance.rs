@@ -75,30 +75,35 @@ fn a_standalone_host_fails_even_without_protected_vms() {
 
 #[test]
 fn given_hosts_fail_a_requirement_that_was_not_checked() {
-    let with_gpus = plan("")
-        .replace("\"cores\": 16", "\"cores\": 16, \"gpuParts\": 4")
-        .replace("\"vcpus\": 4", "\"vcpus\": 4, \"gpuParts\": 1");
     let with_sites = plan(r#", "policy": {"failureUnit": "site"}"#);
     let onto = "size --onto 4,512GiB,32";
     assert_eq!(require(onto, "", &plan("")).status, 0);
-    for (input, word) in [(with_gpus, "GPUs"), (with_sites, "site")] {
-        let output = require(onto, "", &input);
-        assert_eq!(output.status, 1, "{word}");
-        assert!(
-            output.stderr.lines().any(|line| line.starts_with("required:") && line.contains(word))
-        );
-        assert_eq!(require(onto, "--accept rules --accept capacity", &input).status, 1, "{word}");
+    let output = require(onto, "", &with_sites);
+    assert_eq!(output.status, 1);
+    assert!(
+        output.stderr.lines().any(|line| line.starts_with("required:") && line.contains("site"))
+    );
+    assert_eq!(require(onto, "--accept rules --accept capacity", &with_sites).status, 1);
 
-        // Neither the status nor the saved plan hides it.
-        for hosts in [["--onto", "4,512GiB,32"], ["--host", "512GiB,32"]] {
-            let size =
-                |options: &[&str]| run("size", &[&["-"], &hosts[..], options].concat(), &input);
-            let text = size(&[]).stdout;
-            assert!(text.contains("Unconfirmed"), "{text}");
-            let output = require("assess", "", &size(&["--save", "-"]).stdout);
-            assert!(output.status == 1 && output.stderr.contains(word), "{output:?}");
-        }
+    // Neither the status nor the saved plan hides it.
+    for hosts in [["--onto", "4,512GiB,32"], ["--host", "512GiB,32"]] {
+        let size =
+            |options: &[&str]| run("size", &[&["-"], &hosts[..], options].concat(), &with_sites);
+        let text = size(&[]).stdout;
+        assert!(text.contains("Unconfirmed"), "{text}");
+        let output = require("assess", "", &size(&["--save", "-"]).stdout);
+        assert!(output.status == 1 && output.stderr.contains("site"), "{output:?}");
     }
+}
+
+#[test]
+fn given_hosts_need_the_gpus_of_the_vms() {
+    let input = plan("")
+        .replace("\"cores\": 16", "\"cores\": 16, \"gpuParts\": 4")
+        .replace("\"vcpus\": 4", "\"vcpus\": 4, \"gpuParts\": 1");
+    let output = require("size --onto 4,512GiB,32", "--accept capacity", &input);
+    assert!(output.status == 1 && output.stdout.contains("GPU partitions short"), "{output:?}");
+    assert_eq!(require("size --onto 4,512GiB,32,16", "", &input).status, 0);
 }
 
 #[test]

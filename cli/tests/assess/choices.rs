@@ -24,7 +24,10 @@ fn each_choice_has_the_status_and_the_headroom_of_its_exported_plan() {
     let screen = run_assess(&SHORT, "").stdout;
     for (number, status, vms) in [("1", "safe", 10), ("2", "safe", 8), ("3", "safe", 1)] {
         let row = screen.lines().find(|line| line.starts_with(&format!("{number}. "))).unwrap();
-        assert!(words(row).ends_with(&format!("Safe {vms}")), "{screen}");
+        assert!(
+            words(row).ends_with(&format!("Safe {vms}, limited by the HA scheduler")),
+            "{screen}"
+        );
         let plan = run("export", &[&["plan", "--fix", number], &SHORT[..]].concat(), "").stdout;
         let after = crate::support::json(&run_assess(&["-", "--format", "overview"], &plan));
         assert_eq!(

@@ -74,7 +74,7 @@ pub struct Cluster {
     pub source: String,
     /// The number of hosts.
     pub hosts: u64,
-    /// The number of VMs, including stopped VMs but not templates.
+    /// The number of VMs, including stopped VMs but not templates or agents.
     pub vms: u64,
     /// A stable hash of the kind, name, datacenter and source.
     pub key: String,

@@ -23,6 +23,7 @@ use crate::layout::host_columns::ListedHosts;
 use crate::options::Options;
 use crate::problems::Problems;
 use crate::readings::{Inquiry, Questions};
+use crate::values::names::is_agent_name;
 use crate::values::states::SpecialState;
 
 /// The index of each VM in an inventory, by each of its names and ids.
@@ -146,6 +147,13 @@ pub(crate) enum VmRole {
     Template,
     /// The secondary of a fault-tolerant VM.
     FtSecondary,
+}
+
+impl VmRecord {
+    /// Whether the VM belongs to its host, such as a storage controller. A plan counts it in the host's reserve.
+    pub(crate) fn is_agent(&self) -> bool {
+        self.special_state == Some(SpecialState::Agent) || is_agent_name(&self.vm.name)
+    }
 }
 
 /// A cluster as its management software, such as vCenter, reports it.

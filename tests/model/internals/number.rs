@@ -1,6 +1,6 @@
 //! Tests of `units::number`.
 
-use headroom_model::units::number::{Decimal, read_decimal};
+use headroom_model::units::{Decimal, read_decimal};
 
 #[track_caller]
 fn check(text: &str, expected: f64) {

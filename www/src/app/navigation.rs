@@ -67,7 +67,7 @@ fn shows_open_plan(model: &Model) -> bool {
 /// is the example.
 fn other_cluster(model: &Model) -> Option<(String, Shared<Plan>)> {
     if !model.has_cluster() {
-        return model.clusters.as_ref()?.plans_by_id().next();
+        return model.clusters.as_ref()?.at_highest_risk();
     }
     model.own_clusters().into_iter().find(|(_, plan)| !is_bare_sizing(plan))
 }

@@ -221,7 +221,7 @@ fn applies(field: Field, plan: &Plan) -> bool {
             plan.platform.is_windows()
         }
         "vms[].processorCompatibility" => plan.policy.processor_compatibility == Some(false),
-        "hosts[].cephMonitor" => has_kind(|kind| kind == StorageKind::Ceph),
+        "hosts[].cephMonitor" | "storage.tieBreaker" => has_kind(|kind| kind == StorageKind::Ceph),
         "vms[].antiAffinityBy" => vm.is_some_and(|vm| vm.anti_affinity.is_some()),
         "vms[].affinityBy" => vm.is_some_and(|vm| vm.affinity.is_some()),
         path if DYNAMIC_MEMORY.contains(&path) => vm.is_some_and(is_dynamic),

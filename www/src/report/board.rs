@@ -6,6 +6,7 @@ use std::cmp::Reverse;
 
 use headroom_assess::assess::checks::words::generated_size;
 use headroom_model::base::sorting::sort_by_key;
+use headroom_model::model::FailureUnit;
 use headroom_model::model::Plan;
 use headroom_model::units::{Memory, count};
 use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement, VmIndex};
@@ -32,6 +33,8 @@ pub struct BoardHost {
     pub label: String,
     pub usable_kib: i64,
     pub is_in_service: bool,
+    /// Its room or site, if the target is the loss of one.
+    pub site: Option<String>,
 }
 
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -171,7 +174,10 @@ pub fn gib(kib: i64) -> u64 {
 }
 
 fn hosts(cluster: &Cluster) -> Vec<BoardHost> {
+    let sites =
+        || cluster.failure_units.iter().filter(|_| cluster.failure_unit == FailureUnit::Site);
     let hosts = cluster.host_indices().map(|host| BoardHost {
+        site: sites().find(|site| site.hosts.contains(&host)).and_then(|site| site.name.clone()),
         label: cluster.host_label(host),
         usable_kib: cluster.host(host).capacity[Dimension::Memory],
         is_in_service: cluster.host(host).in_service,

@@ -16,6 +16,7 @@
 pub mod board;
 pub mod board_view;
 mod deciding_failure;
+pub mod decisions;
 pub mod fixes;
 pub mod grouped;
 mod host_numbers;

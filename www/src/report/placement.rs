@@ -201,6 +201,7 @@ impl MoveList {
             summary: Some(change.after().clone()),
             times: time_ranges::in_sequence(estimates.into_iter().flatten())
                 .as_ref()
+                .filter(|_| moves.longest_downtime().is_some())
                 .map(time_cells),
             table: Shared::new(table),
             notes: notes.collect(),

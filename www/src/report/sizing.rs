@@ -1,17 +1,23 @@
 //! View data for one option of a sizing, on new hosts or on given ones.
 
 use headroom_analysis::analysis::Analysis;
-use headroom_analysis::sizing::{Columns, Sizing};
+use headroom_analysis::sizing::{Columns, Sizing, SourceCluster};
+use headroom_model::base::problem::Problem;
 use headroom_model::model::Plan;
+use headroom_text::report::advice::FixText;
 use headroom_text::report::blocks::Block;
 use headroom_text::report::brief::AdviceName;
+use headroom_text::report::shopping::{Item, fix_items, option_items};
 use headroom_text::report::sizing::onto::{FitBrief, LineKind, placement_table};
 use headroom_text::report::sizing::options::OptionFigures;
+use headroom_text::report::sizing::separate::{self, ClusterRow, Total};
 use headroom_text::report::sizing::{
-    both_counts, breakdown_table, needs_table, parameters_table, reasons, title, today_heading,
+    SET_UP, both_counts, breakdown_table, needs_table, parameters_table, reasons, title,
+    today_heading,
 };
 use serde::{Deserialize, Serialize};
 
+use super::grouped::grouped;
 use crate::shared::Shared;
 
 /// Labels with their texts.
@@ -24,7 +30,7 @@ pub struct SizingAnswer {
     pub subject: String,
     /// The platform, and the model of new hosts.
     pub title: String,
-    /// The figures of its overview. With several clusters, they are those of the first.
+    /// The figures of its overview. For separate clusters they are totals, and otherwise those of the first.
     pub overview: OptionFigures,
     /// For today's hosts, whether they suffice.
     pub heading: Option<String>,
@@ -32,6 +38,10 @@ pub struct SizingAnswer {
     pub purchase: Option<Purchase>,
     /// A plan for each cluster that the hosts form.
     pub clusters: Vec<Shared<Plan>>,
+    /// The table of the clusters that stay separate, and the reason for each status. Empty for one cluster.
+    pub separate: Vec<Block>,
+    /// The result for the one cluster, or for each that stays separate.
+    pub parts: Vec<Part>,
     /// Sentences. A label may repeat.
     pub lines: Labeled,
     /// Further sentences, which are shown on demand.
@@ -49,6 +59,16 @@ pub struct SizingAnswer {
     pub assumptions: Vec<String>,
 }
 
+/// What an option means for one of its clusters.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Part {
+    pub row: ClusterRow,
+    /// The title of the first fix, if the option is not enough.
+    pub fix: Option<String>,
+    /// What to buy, including that fix. Empty unless it was requested.
+    pub items: Vec<Item>,
+}
+
 /// The new hosts.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Purchase {
@@ -59,7 +79,7 @@ pub struct Purchase {
 
 impl SizingAnswer {
     /// Describes the first column. Today's has only its figures. Returns `None` if it has no plan.
-    pub fn new(columns: &Columns, is_today: bool) -> Option<SizingAnswer> {
+    pub fn new(columns: &Columns, is_today: bool, lists_items: bool) -> Option<SizingAnswer> {
         let (onto, fit) = (&columns.onto, columns.first().ok()?);
         let analysis = Analysis::for_plan(fit.plan());
         let overview = analysis.overview()?;
@@ -70,6 +90,8 @@ impl SizingAnswer {
             heading: is_today.then(|| today_heading(fit, overview)),
             purchase: None,
             clusters: Vec::new(),
+            separate: Vec::new(),
+            parts: Vec::new(),
             lines: Vec::new(),
             details: Vec::new(),
             settings: Vec::new(),
@@ -84,12 +106,85 @@ impl SizingAnswer {
         }
         let plans = [fit.plan()].into_iter().chain(&columns.further_clusters);
         answer.clusters = plans.map(named_by_platform).collect();
+        let fix = lists_items.then(|| overview.choices().into_iter().next()).flatten();
+        let mut items = if lists_items { option_items(columns, fit, overview) } else { Vec::new() };
+        items.extend(fix.into_iter().flat_map(|fix| fix_items(fix, overview)));
+        let (source, clusters) =
+            (SourceCluster::new(fit.plan()), (fit, &columns.further_clusters[..]));
+        let row = ClusterRow::from_fit(&source, clusters, columns.price(fit), overview);
+        answer.parts.push(Part { row, fix: fix.map(|fix| FixText::new(fix).title), items });
         answer.placement = placement_table(overview).map(Block::Table);
         answer.add_brief(FitBrief::beside_table(fit, overview, AdviceName::Section));
         if let Some(sizing) = &columns.count {
             answer.add_count(sizing)?;
         }
         Some(answer)
+    }
+
+    /// Describes clusters that stay separate. Returns `None` if none has a result.
+    pub fn separate(
+        results: &[(&Plan, Result<Columns, Problem>)],
+        lists_items: bool,
+    ) -> Option<SizingAnswer> {
+        let (mut answers, mut parts) = (Vec::new(), Vec::new());
+        for (plan, columns) in results {
+            match columns {
+                Ok(columns) => {
+                    let mut answer = SizingAnswer::new(columns, false, lists_items)?;
+                    let mut part = answer.parts.remove(0);
+                    (part.row.name, part.row.datacenter) =
+                        (plan.name.clone(), plan.datacenter.clone());
+                    parts.push(part);
+                    answers.push((plan.name.clone(), answer));
+                }
+                Err(problem) => {
+                    let row = ClusterRow::without_result(&SourceCluster::new(plan), problem);
+                    parts.push(Part { row, fix: None, items: Vec::new() });
+                }
+            }
+        }
+        SizingAnswer::total(&answers, parts)
+    }
+
+    /// Joins the answers of the clusters with these names.
+    fn total(answers: &[(String, SizingAnswer)], parts: Vec<Part>) -> Option<SizingAnswer> {
+        let first = &answers.first()?.1;
+        let rows = Vec::from_iter(parts.iter().map(|part| part.row.clone()));
+        let sentences = |select: &dyn Fn(&SizingAnswer) -> Vec<&String>| {
+            let texts = answers.iter().flat_map(|(name, answer)| {
+                select(answer).into_iter().map(move |text| (name, text))
+            });
+            grouped(texts, answers.len())
+        };
+        let steps = sentences(&|answer| {
+            answer.lines.iter().filter(|(label, _)| label == SET_UP).map(|(_, text)| text).collect()
+        });
+        let figures = Vec::from_iter(answers.iter().map(|(_, answer)| &answer.overview));
+        let table =
+            separate::table(&format!("{}: {}", first.title, Total::new(&rows).result()), &rows);
+        let reasons =
+            separate::reasons(&rows).map(|(name, text)| Block::Note(format!("{name}: {text}")));
+        Some(SizingAnswer {
+            subject: format!("Each of the {} clusters on its own hosts", rows.len()),
+            title: first.title.clone(),
+            overview: separate::total_figures(&rows, &figures)?,
+            heading: None,
+            purchase: first
+                .purchase
+                .as_ref()
+                .map(|_| Purchase { hosts: Total::new(&rows).hosts, both_counts: None }),
+            clusters: answers.iter().flat_map(|(_, answer)| answer.clusters.clone()).collect(),
+            separate: [Block::Table(table)].into_iter().chain(reasons).collect(),
+            parts,
+            lines: steps.into_iter().map(|text| (SET_UP.to_owned(), text)).collect(),
+            details: Vec::new(),
+            settings: Vec::new(),
+            placement: None,
+            tables: Vec::new(),
+            warnings: sentences(&|answer| answer.warnings.iter().collect()),
+            report_warnings: sentences(&|answer| answer.report_warnings.iter().collect()),
+            assumptions: sentences(&|answer| answer.assumptions.iter().collect()),
+        })
     }
 
     fn add_brief(&mut self, brief: FitBrief) {

@@ -4,8 +4,6 @@
 //! [`ImportEarlierExport`]). Each plan is then a separate request ([`RateCluster`],
 //! [`FindNextStep`], [`DescribeCluster`]), so that workers run in parallel.
 
-use headroom_analysis::advice::fixes::Cost;
-use headroom_analysis::advice::transition::AddedHardware;
 use headroom_analysis::analysis::Analysis;
 use headroom_document::plans::{Collection, StoredCluster};
 use headroom_import::{
@@ -21,6 +19,7 @@ use headroom_text::report::blocks::Table;
 use headroom_text::report::brief::Headline;
 use headroom_text::report::fleet::{Fleet, FleetCluster};
 use headroom_text::report::fleet_line::FleetLine;
+use headroom_text::report::shopping::{Item, fix_items};
 use serde::{Deserialize, Serialize};
 
 use super::open::OpenError;
@@ -251,18 +250,25 @@ impl WorkerRequest for DescribeCluster {
 /// The maximum number of fixes that a report lists for each cluster.
 const MAX_FIXES: usize = 3;
 
-/// The first fix that a cluster's overview recommends.
+/// The fixes that a cluster's overview recommends.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct NextStep {
+    /// The best fix and its main alternatives, without their plans.
+    pub fixes: Shared<Fixes>,
+    /// What each of them takes. There is at least one.
+    pub steps: Vec<Step>,
+}
+
+/// What one fix takes.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Step {
     pub title: String,
-    /// Whether it takes a purchase.
-    pub is_purchase: bool,
     /// Whether every check passes afterward, without an assumption.
     pub is_complete: bool,
-    /// The hosts and the installed memory that it adds.
-    pub added: AddedHardware,
-    /// The fix and its main alternatives, without their plans.
-    pub fixes: Shared<Fixes>,
+    /// Whether it is expected to suffice.
+    pub recovers: bool,
+    /// What it buys.
+    pub items: Vec<Item>,
     /// Every move in order, if the fix only summarizes them.
     pub moves: Option<Shared<Table>>,
 }
@@ -280,30 +286,31 @@ impl WorkerRequest for FindNextStep {
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let analysis = cache.analysis();
         let advice = analysis.next_actions(&mut |_| {})?;
-        let (current, action) = (analysis.plan(), advice.actions.first()?);
+        let (current, overview) = (analysis.plan(), analysis.overview()?);
         let mut fixes = Fixes::new(current, advice, MAX_FIXES).with_choices(analysis);
-        let best = fixes.options.first()?.clone();
-        fixes.options.iter_mut().for_each(|option| option.plan = None);
-        let proposed = best.plan.as_deref().unwrap_or(current);
-
-        let moves = best.change.is_unordered.then(|| ordered_moves(current, proposed));
-        let moves = moves.flatten().map(|steps| {
-            let rows =
-                steps.into_iter().map(|row| vec![row.step, row.vm, row.from, row.to, row.downtime]);
-            let caption = format!("Moves in {}, in order", current.name);
-            Shared::new(Table::new(caption, ["Step", "VM", "From", "To", "Downtime"], rows))
+        fixes.options.first().filter(|best| !best.is_optional)?;
+        let has_free_fix =
+            overview.second_plan().is_some_and(|second| second.condition().is_none());
+        let steps = fixes.options.iter_mut().zip(&advice.actions).map(|(fix, action)| {
+            let proposed = fix.plan.take();
+            let moves = proposed.as_deref().filter(|_| fix.change.is_unordered);
+            Step {
+                title: fix.change.title.clone(),
+                is_complete: fix.status.recovers() && (proposed.is_some() || has_free_fix),
+                recovers: fix.status.recovers(),
+                items: fix_items(action, overview),
+                moves: moves.and_then(|proposed| move_table(current, proposed)).map(Shared::new),
+            }
         });
-        let second = analysis.overview()?.second_plan();
-        let has_free_fix = second.is_some_and(|second| second.condition().is_none());
-        (!best.is_optional).then(|| NextStep {
-            title: best.change.title,
-            is_purchase: action.cost() == Some(Cost::Purchase),
-            is_complete: best.status.recovers() && (best.plan.is_some() || has_free_fix),
-            added: AddedHardware::between(current, proposed),
-            fixes: Shared::new(fixes),
-            moves,
-        })
+        Some(NextStep { steps: steps.collect(), fixes: Shared::new(fixes) })
     }
+}
+
+fn move_table(current: &Plan, proposed: &Plan) -> Option<Table> {
+    let steps = ordered_moves(current, proposed)?;
+    let rows = steps.into_iter().map(|row| vec![row.step, row.vm, row.from, row.to, row.downtime]);
+    let caption = format!("Moves in {}, in order", current.name);
+    Some(Table::new(caption, ["Step", "VM", "From", "To", "Downtime"], rows))
 }
 
 /// Assesses the clusters of an earlier export.
@@ -386,8 +393,8 @@ mod tests {
     #[test]
     fn a_cluster_without_enough_memory_needs_a_purchase() {
         let plan = two_cluster_export().members[1].plan.clone().unwrap();
-        let step = run_sync(FindNextStep, &plan).unwrap();
-        assert!(step.is_purchase);
+        let step = run_sync(FindNextStep, &plan).unwrap().steps.remove(0);
+        assert!(!step.items.is_empty());
         assert_eq!(step.title, run_sync(FindFixes, &plan).options[0].change.title);
     }
 }

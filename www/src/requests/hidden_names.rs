@@ -5,6 +5,7 @@ use headroom_document::link::{self, anonymized_with_prefix};
 use headroom_model::model::{Plan, SizingOption};
 
 use crate::percent::{escape, unescape};
+use crate::report::decisions;
 use crate::shared::Shared;
 
 /// The inputs of a view or a report, as names and values.
@@ -14,11 +15,11 @@ pub type Params = Vec<(String, String)>;
 pub type HiddenCluster = (usize, [Shared<Plan>; 2]);
 
 /// The parameters with free text, which affect no figure.
-const FREE_TEXT: [&str; 3] = ["names", "title", "author"];
+const FREE_TEXT: [&str; 4] = ["name", "names", "title", "author"];
 
 /// Removes free text, and replaces the names in each sizing with numbered ones.
 pub fn hide_names(params: &mut Params, clusters: &[HiddenCluster]) {
-    params.retain(|(name, _)| !FREE_TEXT.contains(&name.as_str()));
+    params.retain(|(name, _)| !FREE_TEXT.contains(&name.as_str()) && !decisions::is_key(name));
     for (_, option) in params.iter_mut().filter(|(name, _)| name == "option") {
         *option = hidden_option(&SizingOption::parse(option), clusters).to_string();
     }
@@ -29,6 +30,7 @@ pub fn hide_names(params: &mut Params, clusters: &[HiddenCluster]) {
 fn hidden_option(option: &SizingOption, clusters: &[HiddenCluster]) -> SizingOption {
     let mut inputs =
         Params::from_iter(option.iter().map(|(input, text)| (input.key(), text.to_owned())));
+    inputs.retain(|(name, _)| !FREE_TEXT.contains(&name.as_str()));
     translate_exclusions(&mut inputs, clusters);
     hide_target_names(&mut inputs);
     SizingOption::from_pairs(inputs.iter().map(|(key, text)| (&**key, &**text)))

@@ -1,11 +1,12 @@
 //! The worker request that sizes a cluster on one platform.
 
 use headroom_analysis::sizing::{
-    ColumnHosts, Columns, HostDetails, HostModel, Request, Target, Totals, typed_hosts,
+    ColumnHosts, Columns, Grouping, HostDetails, HostModel, Request, Target, Totals,
+    separate_requests, typed_hosts,
 };
 use headroom_document::link;
 use headroom_model::model::{Plan, PlatformId, Protection, VmGroup};
-use headroom_model::units::{CpuRatio, DiskSpace, Megahertz, Memory, Percent};
+use headroom_model::units::{CpuRatio, DiskSpace, Megahertz, Memory, Money, Percent};
 use serde::{Deserialize, Serialize};
 
 use super::open::OpenError;
@@ -32,6 +33,8 @@ pub enum NumericInput {
     Drives,
     /// The size of each drive.
     DriveSize,
+    /// The GPUs per host.
+    Gpus,
     /// The data reduction.
     Reduction,
     /// The target for storage utilization.
@@ -88,6 +91,12 @@ pub struct SizeCluster {
     pub hosts: Hosts,
     /// The host failures to survive. `None` means the target of the first cluster.
     pub failures: Option<u32>,
+    /// Whether the target is the loss of one of two rooms instead.
+    pub two_rooms: bool,
+    /// Whether each of several clusters gets its own result.
+    pub keeps_separate: bool,
+    /// Whether the result lists what to buy, which may take a search for a fix.
+    pub lists_items: bool,
     /// The key of the storage type. Any other text selects the default.
     pub storage: String,
     /// The data protection.
@@ -127,9 +136,25 @@ impl WorkerRequest for SizeCluster {
                 ColumnHosts::Given(Target::Cluster(&given))
             }
         };
-        let columns =
-            Columns::new(&plans, hosts, &self.core_request()).map_err(OpenError::from_problem)?;
-        SizingAnswer::new(&columns, self.hosts == Hosts::Today).ok_or_else(OpenError::worker_failed)
+        let request = self.core_request();
+        match separate_requests(&plans, &request).map_err(OpenError::from_problem)? {
+            Some(clusters) => {
+                let results = clusters.iter().map(|(plan, request)| {
+                    (*plan, Columns::new(std::slice::from_ref(plan), hosts, request))
+                });
+                let results = Vec::from_iter(results);
+                SizingAnswer::separate(&results, self.lists_items).ok_or_else(|| {
+                    let problem = results.into_iter().find_map(|(_, result)| result.err());
+                    problem.map_or_else(OpenError::worker_failed, OpenError::from_problem)
+                })
+            }
+            None => {
+                let columns =
+                    Columns::new(&plans, hosts, &request).map_err(OpenError::from_problem)?;
+                SizingAnswer::new(&columns, self.hosts == Hosts::Today, self.lists_items)
+                    .ok_or_else(OpenError::worker_failed)
+            }
+        }
     }
 }
 
@@ -171,11 +196,13 @@ impl SizeCluster {
         let percent = |number| self.number(number).map(Percent::from_hundredths);
         let memory = |number| self.number(number).map(Memory::from_kib);
         let space = |number| self.number(number).map(DiskSpace::from_bytes);
+        let price = |number| self.number(number).map(Money::from_cents);
         let mut details = HostDetails::default();
         details.clock = self.number(NumericInput::Clock).map(Megahertz::new);
         (details.drives, details.drive_size) =
             (integer(NumericInput::Drives), space(NumericInput::DriveSize));
-        details.price = integer(NumericInput::HostPrice);
+        (details.price, details.gpus) =
+            (price(NumericInput::HostPrice), integer(NumericInput::Gpus));
         let mut request = Request::default();
         request.host_details.push(details);
         request.add_platform(&self.platform);
@@ -191,7 +218,9 @@ impl SizeCluster {
             Some(totals)
         });
         request.exclude.clone_from(&self.exclude);
-        request.tolerate = self.failures;
+        (request.tolerate, request.two_rooms) = (self.failures, self.two_rooms);
+        request.grouping =
+            Some(if self.keeps_separate { Grouping::Separate } else { Grouping::Merged });
         (request.growth, request.years) = (self.growth, self.years);
         (request.protection, request.count_provisioned) = (self.protection, self.count_provisioned);
         request.data_reduction =
@@ -204,7 +233,7 @@ impl SizeCluster {
         request.host_reserve = memory(NumericInput::HostReserve);
         request.max_utilization = percent(NumericInput::MaxUtilization);
         request.min_hosts = integer(NumericInput::MinHosts);
-        request.core_price = integer(NumericInput::CorePrice);
+        request.core_price = price(NumericInput::CorePrice);
         request.license_years = integer(NumericInput::LicenseYears);
         request
     }
@@ -223,6 +252,9 @@ mod tests {
             platform: platform.facts().key.to_owned(),
             hosts: Hosts::New { memory: Memory::from_gib(256), cores: 32 },
             failures: None,
+            two_rooms: false,
+            keeps_separate: false,
+            lists_items: false,
             storage: String::new(),
             protection: None,
             count_provisioned: None,

@@ -15,6 +15,7 @@ use super::ViewState;
 use super::patch::Patch;
 use super::place::{Id, split_cluster_id};
 use crate::report::ReportAnswers;
+use crate::report::decisions;
 use crate::requests::fleet::{Export, Member, NextStep, Rating};
 use crate::requests::open::OpenError;
 use crate::shared::Shared;
@@ -70,7 +71,7 @@ pub struct FleetState {
     pub baseline: Option<Shared<Baseline>>,
     /// The filter, the search and the order of the table.
     pub table: TableState,
-    /// The title, the author and the sizings of the client report, as names and values.
+    /// The title, the author, the sizings and the decisions of the client report, as names and values.
     pub report_settings: Vec<(String, String)>,
 }
 
@@ -314,6 +315,11 @@ impl FleetState {
         })
     }
 
+    /// The ID and the plan of the cluster at the highest risk.
+    pub fn at_highest_risk(&self) -> Option<(String, Shared<Plan>)> {
+        self.plans_by_id().min_by_key(|(id, _)| self.entry(id).map(table::risk_key))
+    }
+
     /// The index of the cluster with this ID.
     pub(super) fn index_of(&self, id: &str) -> Option<usize> {
         let (fleet, index) = split_cluster_id(id)?;
@@ -328,9 +334,20 @@ impl FleetState {
     /// Sets the current plan of the cluster with this ID. A new plan invalidates the rating and the
     /// advice.
     pub fn update(&mut self, id: &str, plan: &Rc<Plan>) {
+        let Some(old) = self.entry(id).filter(|entry| !entry.has_plan(plan)) else { return };
+        // While the user types, a name may equal that of another cluster.
+        let is_unique = self
+            .entries
+            .iter()
+            .filter(|entry| [&old.name, &plan.name].contains(&&entry.name))
+            .count()
+            == 1;
         let entry = self.index_of(id).and_then(|index| self.entries.get_mut(index));
-        if let Some(entry) = entry.filter(|entry| !entry.has_plan(plan)).map(Rc::make_mut) {
+        if let Some(entry) = entry.map(Rc::make_mut) {
             if !plan.name.trim().is_empty() {
+                if is_unique {
+                    decisions::rename(&mut self.report_settings, &entry.name, &plan.name);
+                }
                 entry.name.clone_from(&plan.name);
             }
             // `is_edited` compares pointers, so share the pointer if the plan equals the imported

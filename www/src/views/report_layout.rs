@@ -21,6 +21,7 @@ pub struct PrintButtonProps {
 /// Prints once the tables have been expanded.
 #[component]
 pub fn PrintButton(props: &PrintButtonProps) -> Html {
+    let disabled = use_context::<Calculating>().is_some_and(|state| *state.0) || props.disabled;
     // Printing runs in an effect, so that it follows the render that expands the tables.
     let clicks = use_state(|| 0_u32);
     use_effect_with(*clicks, |clicks| {
@@ -32,7 +33,22 @@ pub fn PrintButton(props: &PrintButtonProps) -> Html {
         start_printing();
         clicks.set(*clicks + 1);
     });
-    html! { <button type="button" class="primary" disabled={props.disabled} {onclick}>{ "Print or save as PDF" }</button> }
+    html! { <button type="button" class="primary" {disabled} {onclick}>{ "Print or save as PDF" }</button> }
+}
+
+/// Whether a part of the report is still being calculated.
+#[derive(Clone, PartialEq)]
+struct Calculating(UseStateHandle<bool>);
+
+/// Disables the report's [`PrintButton`] while the calling part is being calculated.
+#[hook]
+pub fn use_calculating(is_pending: bool) {
+    let state = use_context::<Calculating>();
+    use_effect_with(is_pending, move |is_pending| {
+        if let Some(state) = state {
+            state.0.set(*is_pending);
+        }
+    });
 }
 
 /// The content of a report.
@@ -55,7 +71,12 @@ pub fn Printable(props: &PrintableProps) -> Html {
             move || drop(listener)
         });
     }
-    html! { <ContextProvider<PrintMode> context={*mode}>{ props.children.clone() }</ContextProvider<PrintMode>> }
+    let calculating = Calculating(use_state_eq(|| false));
+    html! {
+        <ContextProvider<PrintMode> context={*mode}>
+            <ContextProvider<Calculating> context={calculating}>{ props.children.clone() }</ContextProvider<Calculating>>
+        </ContextProvider<PrintMode>>
+    }
 }
 
 /// The title of a report above a line that ends with the date.

@@ -6,6 +6,7 @@
 
 use headroom_model::base::Status;
 use headroom_model::base::words::counted;
+use headroom_model::edit::rooms::{ROOMS, without_rooms};
 use headroom_model::model::{FailureUnit, Plan};
 use yew::prelude::*;
 
@@ -161,13 +162,15 @@ pub(super) fn target_control(page: Page<'_>, answers: &ReportAnswers, has_form: 
     if !options.contains(&current) {
         options.push(current);
     }
-    if options.len() < 2 || has_form && options.iter().all(|(_, unit)| *unit == FailureUnit::Host) {
+    let counts_hosts = options.iter().all(|(_, unit)| *unit == FailureUnit::Host);
+    if options.len() < 2 || has_form && (counts_hosts || without_rooms(plan).is_some()) {
         return Html::default();
     }
     let segment = |(number, unit): (u32, FailureUnit)| {
         let (singular, plural) = match unit {
             FailureUnit::Host => ("host", "hosts"),
             FailureUnit::FaultDomain => ("fault domain", "fault domains"),
+            FailureUnit::Site if plan.sites().into_iter().eq(ROOMS) => ("room", "rooms"),
             FailureUnit::Site => ("site", "sites"),
         };
         let patch = Patch::new(move |plan: &mut Plan| {

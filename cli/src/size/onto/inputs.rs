@@ -115,7 +115,8 @@ fn target(onto: &Path, all: Option<&Selection>, readings: &Readings) -> Result<O
     if is_size && !is_file && all.is_none_or(|all| position(all, &name).is_err()) {
         let size = parse_hosts(&name)
             .map_err(|fix| Message::error(format!("--onto {name} is invalid. {fix}")))?;
-        let plan = typed_hosts(size.count, HostModel { memory: size.memory, cores: size.cpus });
+        let mut plan = typed_hosts(size.count, HostModel { memory: size.memory, cores: size.cpus });
+        plan.hosts[0].gpu_parts = Some(size.gpus).filter(|gpus| *gpus > 0);
         return Ok(Opened { plan, problems: Vec::new(), kind: Kind::Document });
     }
     let Some(all) = all else { return open_file(onto) };

@@ -54,6 +54,8 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let options = choices(&results, &analyses);
     let mut answer = Answer::new(if arguments.format.is_json() {
         Output::Json(to_json(&results, &analyses))
+    } else if results.iter().any(|columns| columns.onto.separate_clusters > 1) {
+        Output::Text(screen::separate_clusters(&results, &analyses, arguments.link.requested())?)
     } else {
         let has_today = count > 1 && matches!(&plans[..], [plan] if plan.host_count() > 0);
         let today = has_today.then(|| Columns::new(&plans, ColumnHosts::Today, &requests[0]));
@@ -78,9 +80,10 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
             answer.messages.push(Message { clusters, ..message });
         }
     }
-    if let (Some(path), [fit]) = (&arguments.save, &fits[..]) {
+    if let Some(path) = &arguments.save {
+        let plans = Vec::from_iter(fits.iter().map(|fit| fit.plan()));
         answer.save = Request::new(&arguments.files, arguments.force);
-        answer.save.add(path, Content::Plans(save::plans::new_clusters(&[fit.plan()])));
+        answer.save.add(path, Content::Plans(save::plans::new_clusters(&plans)));
     }
     Ok(answer)
 }
@@ -101,8 +104,9 @@ fn choices<'a>(
     let mut choices = Vec::new();
     for (columns, analyses) in results.iter().zip(analyses) {
         for (option, analysis) in columns.onto.options.iter().zip(analyses) {
-            let name = match results.len() {
-                1 => option.platform.name.to_owned(),
+            let name = match (&option.cluster, results.len()) {
+                (Some(cluster), _) => format!("{} on {}", cluster.name, option.platform.name),
+                (None, 1) => option.platform.name.to_owned(),
                 _ => format!("Option {}", choices.len() + 1),
             };
             choices.push(Choice { name, columns, option, analysis: analysis.as_ref() });

@@ -4,7 +4,7 @@ use headroom_analysis::analysis::Analysis;
 use headroom_analysis::sizing::Columns;
 use headroom_model::base::words::vms;
 use headroom_model::model::ImportNote;
-use headroom_model::units::count;
+use headroom_output::sizing::onto::separate_rows;
 use headroom_output::text::Outline;
 use headroom_text::report::blocks::Cell;
 use headroom_text::report::brief::AdviceName;
@@ -15,7 +15,9 @@ use headroom_text::report::sizing::options::{
 use headroom_text::report::sizing::today_heading;
 
 use super::Choice;
+use crate::answer::Message;
 use crate::link::Sharing;
+use crate::size::separate;
 
 /// The most options that fit side by side in a terminal.
 const MAX_COLUMNS: usize = 3;
@@ -81,6 +83,37 @@ pub fn outline(today: Option<&Columns>, choices: &[Choice], links: Option<&Shari
     outline.paragraphs(0, notes.any(ImportNote::is_about_new_storage).then_some(STORAGE_HINT));
     outline.paragraphs(0, [FOOTER]);
     outline
+}
+
+/// The text for clusters that stay on their own hosts. They cannot be compared with one merged cluster.
+pub fn separate_clusters(
+    results: &[Columns],
+    analyses: &[Vec<Option<Analysis>>],
+    links: Option<&Sharing>,
+) -> Result<Outline, Message> {
+    let ([columns], [analyses]) = (results, analyses) else {
+        return Err(Message::error(
+            "These clusters stay separate, but other hosts would merge them. Use only “--onto \
+             same”, or add --merge.",
+        ));
+    };
+    let (mut outline, onto) = (Outline::new(true), &columns.onto);
+    onto.warnings.iter().for_each(|warning| outline.labeled("Warning:".into(), warning));
+    let tables = separate_rows(onto, analyses, |fit| columns.price(fit));
+    for (rows, options) in tables.iter().zip(onto.options.chunks(onto.separate_clusters)) {
+        let is_common = options.iter().all(|option| option.key == options[0].key);
+        let platform =
+            if is_common { format!(", {}", options[0].platform.name) } else { String::new() };
+        separate::add(&mut outline, &format!("{}{platform}", onto.title), rows);
+        for (fit, sharing) in
+            options.iter().flat_map(|option| &option.fit).zip(links.into_iter().cycle())
+        {
+            outline.verbatim(&sharing.fragment_or_reason(fit.plan()));
+        }
+    }
+    outline.blank();
+    outline.paragraphs(0, [separate::FOOTER]);
+    Ok(outline)
 }
 
 fn brief(choice: &Choice) -> Option<FitBrief> {
@@ -150,7 +183,7 @@ fn add_table(
 fn cell(figures: Option<&OptionFigures>, shared: &SharedTerms, label: &str) -> Option<Cell> {
     let Some(figures) = figures else { return (label == FAILURES).then(|| "No result".into()) };
     if label == COST {
-        return figures.cost.map(|(cost, _)| (count(cost) + &figures.cost_note).into());
+        return figures.cost.map(|(cost, _)| (cost.to_string() + &figures.cost_note).into());
     }
     if label == REASON {
         return Some(Cell::from(&figures.reason));

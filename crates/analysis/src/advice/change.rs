@@ -63,6 +63,7 @@ pub fn with_hosts(plan: &Plan, template: &HostGroup, count: u32) -> Plan {
             // A host without a fault domain forms one of its own.
             fault_domain: location.fault_domain.filter(|_| !needs_domains),
             site: location.site,
+            votes: None,
             ceph_monitor: None,
             failover_only: false,
             ..template.clone()
@@ -186,6 +187,7 @@ pub fn with_hosts_in(
             count: *count,
             fault_domain: (!is_site).then(|| domain.clone()),
             site,
+            votes: None,
             ceph_monitor: None,
             failover_only: false,
             ..template.clone()
@@ -204,10 +206,15 @@ pub fn with_vms(plan: &Plan, size: ProbeVm, count: u32) -> Plan {
     if count > 0 {
         // The measured CPU load belongs to the existing VMs, and the new ones add to it.
         plan.pin_cpu_load();
-        let disks = mean_disks(&plan);
+        let (disks, gpu_parts) = (mean_disks(&plan), plan.gpus_of_new_vm(size));
         // A plain push would double the allocation of a list that may be very long.
         plan.vms.reserve_exact(1);
-        plan.vms.push(VmGroup { count, disks, ..VmGroup::new("further", size.memory, size.vcpus) });
+        plan.vms.push(VmGroup {
+            count,
+            disks,
+            gpu_parts,
+            ..VmGroup::new("further", size.memory, size.vcpus)
+        });
     }
     plan
 }
@@ -366,6 +373,7 @@ pub(super) fn class_of(group: &HostGroup) -> HostGroup {
         fault_domain: None,
         site: None,
         price: None,
+        votes: None,
         ceph_monitor: None,
         failover_only: false,
         ..group.clone()

@@ -4,8 +4,8 @@
 
 use headroom_assess::assess::Assessment;
 use headroom_assess::migration::schedule::{
-    DrainPlatform, HostSchedule, RollingUpdate, UnitMove, WaveCheck, WaveConcern, parallel_update,
-    platform_update,
+    DrainPlatform, HostSchedule, MoveKind, RollingUpdate, Step, UnitMove, WaveCheck, WaveConcern,
+    parallel_update, platform_update,
 };
 use headroom_model::model::{CheckKind, Plan, VmGroup};
 use headroom_model::settings::{EffectiveOperations, Effort};
@@ -61,6 +61,24 @@ pub(crate) fn drain(
         }
         let concurrency = platform_update(platform, max_hosts, &|_, _, _| None).schedule.at_once;
         platform.drain(hosts, concurrency, &[], check)
+    })
+}
+
+/// The most VMs that must be shut down while one of these hosts is drained, as in a what-if.
+pub(crate) fn most_stopped(
+    plan: &Plan,
+    assessment: &Assessment,
+    hosts: &[HostIndex],
+    effort: Effort,
+) -> u32 {
+    with_platform(plan, assessment, effort, |platform, _| {
+        platform.prefer_live();
+        let stopped = |host: &HostIndex| {
+            let steps = platform.drain(&[*host], 1, &[], &|_, _, _| None).schedule.steps;
+            let stops = |step: &&Step| !step.back && matches!(step.way, MoveKind::ShutDown(_));
+            steps.iter().filter(stops).count() as u32
+        };
+        hosts.iter().map(stopped).max().unwrap_or(0)
     })
 }
 

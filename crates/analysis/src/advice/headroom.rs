@@ -25,6 +25,8 @@ use crate::capacity::memory_sum::MemorySum;
 pub struct VerifiedHeadroom {
     /// The size of each VM.
     pub size: ProbeVm,
+    /// The GPUs of each VM. `None` if no VM of the plan needs one.
+    pub gpus: Option<u32>,
     /// The number of VMs.
     pub vms: u32,
     /// The check that does not pass with one more VM, if one was found.
@@ -52,10 +54,14 @@ pub struct VerifiedHeadroom {
 impl VerifiedHeadroom {
     /// Computes the headroom of a cluster. Returns `None` unless every check currently passes.
     pub fn new(plan: &Plan, assessment: &Assessment) -> Option<VerifiedHeadroom> {
-        if !assessment.summary().status.recovers() {
-            return None;
-        }
-        let (vms, cause) = assessment.count_additions(plan, u32::MAX);
+        let count = || assessment.additions_up_to(plan, u32::MAX);
+        let recovers = assessment.summary().status.recovers();
+        recovers.then(|| VerifiedHeadroom::from_count(plan, assessment, count()))
+    }
+
+    /// Explains a headroom that has been counted.
+    pub(crate) fn from_count(plan: &Plan, assessment: &Assessment, vms: u32) -> VerifiedHeadroom {
+        let cause = assessment.limit_beyond(plan, vms);
         let cluster = &assessment.cluster;
         let (sum, each_kib) = (
             MemorySum::new(assessment),
@@ -73,7 +79,8 @@ impl VerifiedHeadroom {
             |ratio: &CpuRatio| vcpus * 1000 > cores.saturating_mul(ratio.thousandths());
         let exceeds_load =
             |_: &Percent| vcpus_by_load(plan, cluster).is_some_and(|max| vcpus > max);
-        Some(VerifiedHeadroom {
+        VerifiedHeadroom {
+            gpus: plan.needs_gpus().then(|| plan.gpus_of_new_vm(size)),
             cpu_targets: (
                 plan.policy.vcpu_target.filter(exceeds_ratio),
                 plan.policy.cpu_target.filter(exceeds_load),
@@ -109,7 +116,7 @@ impl VerifiedHeadroom {
                 .iter()
                 .any(|note| note.code == Some(code::SHARED_DATASTORE.into())),
             cause,
-        })
+        }
     }
 
     /// The plan's targets for the vCPUs per core and for the CPU load, if one more VM exceeds them.

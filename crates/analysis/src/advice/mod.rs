@@ -41,6 +41,7 @@ pub(crate) mod host_classes;
 pub mod hosts;
 pub mod license_count;
 pub mod link_speeds;
+pub mod meanwhile;
 mod mix;
 pub mod moves;
 pub mod power_off;

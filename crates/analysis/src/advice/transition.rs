@@ -6,9 +6,7 @@ use headroom_assess::assess::assess;
 use headroom_model::edit::names::{members, single_hosts};
 use headroom_model::model::{HostState, Plan};
 use headroom_model::settings::Effort;
-use headroom_model::units::Memory;
 use headroom_solver::cluster::{HostIndex, Placement};
-use serde::{Deserialize, Serialize};
 
 use super::fixes::{Action, Fix};
 use super::recommendation::edit::EditedPlan;
@@ -79,35 +77,4 @@ fn before_moves(current: &Plan, proposed: &Plan) -> Plan {
         }
     }
     start
-}
-
-/// The hardware that a proposed plan adds.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub struct AddedHardware {
-    /// The number of new hosts.
-    pub hosts: u64,
-    /// The increase in installed memory, on new and existing hosts.
-    pub memory: Memory,
-}
-
-impl AddedHardware {
-    /// Compares the hosts of two plans.
-    pub fn between(current: &Plan, proposed: &Plan) -> AddedHardware {
-        let installed_memory = |plan: &Plan| {
-            let groups = plan.hosts.iter().map(|host| host.memory.times(host.count.into()));
-            groups.fold(Memory::ZERO, Memory::plus)
-        };
-        AddedHardware {
-            hosts: proposed.host_count().saturating_sub(current.host_count()),
-            memory: installed_memory(proposed).minus(installed_memory(current)),
-        }
-    }
-
-    /// The sum over several clusters, or `None` if there are none.
-    pub fn total(clusters: impl Iterator<Item = AddedHardware>) -> Option<AddedHardware> {
-        clusters.reduce(|sum, added| AddedHardware {
-            hosts: sum.hosts + added.hosts,
-            memory: sum.memory.plus(added.memory),
-        })
-    }
 }

@@ -3,6 +3,7 @@
 use headroom_model::base::sorting::sort_by;
 use headroom_model::model::Plan;
 use headroom_model::settings::EffectivePolicy;
+use headroom_model::units::Percent;
 use headroom_solver::cluster::sizing::is_counted;
 use headroom_solver::cluster::{Cluster, HostIndex};
 
@@ -35,3 +36,8 @@ impl CoreCounts {
         CoreCounts { vcpus, total_cores, surviving_cores }
     }
 }
+
+/// The share of the CPU capacity that a measured load should use at most after the failures.
+///
+/// Source: kubev2v's migration planner.
+pub const CPU_LOAD_TARGET: Percent = Percent::new(80);

@@ -2,6 +2,7 @@
 
 pub mod cores;
 pub mod load;
+pub mod memory_sizes;
 pub mod memory_sum;
 pub mod stranded;
 pub mod utilization;

@@ -135,12 +135,13 @@ struct SizedCluster<'a> {
 
 impl SizedCluster<'_> {
     fn new(assessed: &Assessed) -> Option<SizedCluster<'_>> {
-        let spares = u64::from(assessed.assessment().target());
+        let hosts = assessed.plan().host_count();
+        let survivors = super::rooms::survivors(assessed.plan(), hosts);
         Some(SizedCluster {
             assessed,
             host: assessed.plan().hosts.first()?,
-            spares,
-            survivors: assessed.plan().host_count() - spares,
+            spares: hosts - survivors,
+            survivors,
             bridge: assessed.plan().vms.iter().find(|vm| vm.name == RESOURCE_BRIDGE),
         })
     }

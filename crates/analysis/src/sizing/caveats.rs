@@ -82,46 +82,25 @@ pub(super) fn warnings(sources: &[Plan], gaps: &[ImportNote], kept_unit: Failure
         let noun = if unit == FailureUnit::Site { "site" } else { "fault domain" };
         format!(
             "The target of surviving a {noun} failure is dropped, because this sizing covers \
-             only host failures. With two {noun}s, each needs at least the hosts of a sizing that \
-             tolerates no failure."
+             only host failures. A sizing can also cover the loss of one of two rooms."
         )
     });
-    let gpus = running_vms(sources, |vm| vm.gpu_parts > 0)
-        .map(|vms| format!("GPUs are not sized, but are needed by {vms}."));
-    Warnings {
-        gaps: (!gaps.is_empty()).then(|| notes.collect()),
-        others: domains.into_iter().chain(gpus).collect(),
-    }
+    Warnings { gaps: (!gaps.is_empty()).then(|| notes.collect()), others: Vec::from_iter(domains) }
 }
 
-/// The notes about what the sources require, but `result` lacks. They leave its status unconfirmed.
+/// The note about a target of the sources that `result` lacks. It leaves the status unconfirmed.
 pub(super) fn unchecked<'a>(
     sources: impl Iterator<Item = &'a Plan>,
     result: &Plan,
-) -> Vec<ImportNote> {
+) -> Option<ImportNote> {
     let unit = |plan: &Plan| plan.policy.failure_unit.unwrap_or(FailureUnit::Host);
-    let gpu_vms = |plan: &Plan| -> u64 {
-        let vms = plan.vms.iter().filter(|vm| vm.power == Power::Running && vm.gpu_parts > 0);
-        vms.map(|vm| u64::from(vm.count)).sum()
-    };
-    let (mut target, mut with_gpu) = (FailureUnit::Host, 0);
-    for source in sources {
-        (target, with_gpu) = (target.max(unit(source)), with_gpu + gpu_vms(source));
-    }
+    let target = sources.map(unit).max().unwrap_or(FailureUnit::Host);
     let noun = if target == FailureUnit::Site { "site" } else { "fault domain" };
-    let notes = [
-        (target > unit(result)).then(|| {
-            let text = format!(
-                "The plan must survive a {noun} failure, but only host failures were checked."
-            );
-            ImportNote::new(CheckKind::Capacity, NoteResult::Unread, text)
-        }),
-        (with_gpu > gpu_vms(result)).then(|| {
-            let text = "Some VMs need GPUs, which were not checked.";
-            ImportNote::new(CheckKind::Rules, NoteResult::Unread, text)
-        }),
-    ];
-    notes.into_iter().flatten().collect()
+    (target > unit(result)).then(|| {
+        let text =
+            format!("The plan must survive a {noun} failure, but only host failures were checked.");
+        ImportNote::new(CheckKind::Capacity, NoteResult::Unread, text)
+    })
 }
 
 /// The note that each row of a list is assumed to be one VM. It stays with those VMs.
@@ -185,8 +164,8 @@ pub(super) fn vm_changes(
         }),
         note_if_any(
             &has_domain_rule,
-            "all hosts in one location",
-            "The new hosts are in one location, so anti-affinity rules separate VMs only by host.",
+            "rules only by host",
+            "Rules for racks or sites are not carried over, so anti-affinity separates VMs only by host.",
         ),
         note_if_any(
             &|plan| plan.import_notes.iter().any(lacks_rules),

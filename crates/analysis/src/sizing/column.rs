@@ -11,7 +11,7 @@ use super::errors::no_vms;
 use super::exclude::{RESOURCE_BRIDGE, is_excluded};
 use super::onto::{Fit, Onto, Target, size_onto, typed_hosts};
 use super::prices::Price;
-use super::request::{HostModel, Request};
+use super::request::{Grouping, HostModel, Request};
 use super::{Sizing, default_effort, size};
 
 /// The hosts of a column.
@@ -59,7 +59,7 @@ impl Columns {
         })
     }
 
-    /// The plan on the first platform.
+    /// The plan on the first platform, or that of the first cluster if several stay separate.
     ///
     /// # Errors
     ///
@@ -74,6 +74,7 @@ impl Columns {
     }
 
     fn counted(plans: &[Plan], model: HostModel, request: &Request) -> Result<Columns, Problem> {
+        let request = &Request { grouping: Some(Grouping::Merged), ..request.clone() };
         let counting = Request { hosts: vec![model], ..request.clone() };
         let count = size(plans, &counting, default_effort(plans))?;
         let design = count.options.first().ok_or_else(no_vms)?.design.as_ref();

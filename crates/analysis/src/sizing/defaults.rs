@@ -5,12 +5,14 @@ use headroom_model::settings::EffectivePolicy;
 use headroom_model::units::{CpuRatio, DiskSpace, Memory, Percent};
 
 use super::exclude::RESOURCE_BRIDGE;
+use super::rooms::has_rooms;
+use crate::capacity::cores::CPU_LOAD_TARGET;
 
 /// A default and its source.
 pub(super) type Sourced<T> = (T, &'static str);
 
 pub(super) const MEMORY_TARGET: Sourced<Percent> = (Percent::new(90), "Microsoft's ODIN sizer");
-pub(super) const CPU_TARGET: Sourced<Percent> = (Percent::new(80), "kubev2v's migration planner");
+pub(super) const CPU_TARGET: Sourced<Percent> = (CPU_LOAD_TARGET, "kubev2v's migration planner");
 pub(super) const VCPUS_PER_CORE: Sourced<CpuRatio> =
     (CpuRatio::new(4), "Microsoft's ODIN sizer and Azure Migrate");
 
@@ -45,6 +47,10 @@ pub(super) fn reserved_cores(plan: &Plan, cores: u32) -> Sourced<u32> {
 pub(super) fn min_hosts(plan: &Plan) -> Option<Sourced<u32>> {
     let has_ha = EffectivePolicy::from_plan(plan).tolerate.value > 0;
     let source = match (plan.storage_kind(), plan.platform) {
+        // Two rooms have a witness anyway.
+        (StorageKind::VsanOriginal | StorageKind::VsanExpress, _) if has_rooms(plan) => {
+            return None;
+        }
         (StorageKind::Nutanix, _) => "Nutanix supports two hosts only on selected models",
         (StorageKind::VsanOriginal | StorageKind::VsanExpress, _) => {
             "vSAN needs a witness appliance with two hosts"

@@ -13,7 +13,7 @@ use headroom_model::base::words::{counted, list};
 use headroom_model::model::{CheckKind, Plan, Protection, Scheduler, StorageKind};
 use headroom_model::settings::Effort;
 use headroom_model::settings::host::host_reserve;
-use headroom_model::units::{CpuRatio, DiskSpace, Percent, excerpt};
+use headroom_model::units::{CpuRatio, DiskSpace, Money, Percent, excerpt};
 use headroom_solver::cluster::Dimension;
 
 use super::breakdown::{Line, breakdown};
@@ -40,6 +40,8 @@ use crate::capacity::memory_sum::MemorySum;
 pub struct Design {
     /// A plan for each cluster, with the VMs spread evenly.
     pub clusters: Vec<Plan>,
+    /// The number of VMs that need capacity.
+    pub vms: u64,
     /// The verdict on those plans. With several clusters, it is the worst one.
     pub summary: Summary,
     /// Whether a check ran out of steps or could not predict the platform. More hosts may then be needed.
@@ -70,7 +72,7 @@ pub struct Design {
     pub licensed_cores: u64,
     /// The price of all hosts and licenses. `None` if the request has no prices, or one is missing
     /// for this option.
-    pub cost: Option<u64>,
+    pub cost: Option<Money>,
     /// The scheduler mode that must be set, if the platform's default needs more hosts.
     pub scheduler: Option<Scheduler>,
     /// Whether quorum or storage relies on a witness outside the hosts.
@@ -139,7 +141,7 @@ impl Design {
     }
 
     /// Each cluster's plan, with the results of its checks.
-    pub(crate) fn assessed_clusters(&self) -> impl Iterator<Item = (&Plan, &Assessment)> {
+    pub fn assessed_clusters(&self) -> impl Iterator<Item = (&Plan, &Assessment)> {
         self.clusters.iter().zip(&self.assessments)
     }
 
@@ -169,7 +171,7 @@ impl Design {
     pub(super) fn new(
         template: Template,
         workload: &Workload,
-        request: &Request,
+        (request, host_price): (&Request, Option<Money>),
         effort: Effort,
     ) -> Result<Design, Problem> {
         // A sizing needs the status, but neither the headroom nor failures beyond the target.
@@ -180,6 +182,7 @@ impl Design {
             super::control_plane::restore(sized, &template.plan, effort)
         });
         let verdicts: Vec<Assessed> = verdicts.collect::<Result<_, _>>()?;
+        verdicts.iter().try_for_each(|cluster| super::vendor_limits::check(cluster.plan()))?;
         sort_by_key(&mut results, |result| Reverse(result.hosts()));
         let hosts = verdicts.iter().map(|cluster| cluster.plan().host_count()).sum();
         let is_undecided = confirmed_hosts(&results).is_none();
@@ -203,6 +206,7 @@ impl Design {
         );
         let without_rules = without_per_host_rules(&template, workload, hosts, effort);
         Ok(Design {
+            vms: workload.demand.vms,
             summary: worst.summary().clone(),
             is_undecided,
             bare_minimum,
@@ -228,12 +232,7 @@ impl Design {
             storage: storage(&template.plan, &verdicts),
             present_san: San::new(Vec::from_iter(workload.sources()).into_iter()).map(San::size),
             licensed_cores,
-            cost: cost(
-                request,
-                template.plan.platform,
-                (hosts, template.plan.hosts.first().and_then(|host| host.price)),
-                licensed_cores,
-            ),
+            cost: cost(request, template.plan.platform, (hosts, host_price), licensed_cores),
             scheduler: all_clusters().find_map(|cluster| cluster.plan().policy.scheduler),
             needs_witness: all_clusters().any(needs_witness),
             parameters: template.parameters,
@@ -306,15 +305,16 @@ fn storage(template: &Plan, clusters: &[Assessed]) -> StorageDesign {
         external: external.map(|space| {
             divide_by(divide_by(space, template.storage.data_reduction), template.storage.fill)
         }),
-        cannot_rebuild: pools
-            .clone()
-            .any(|pool| pool.usable(0).is_some() && pool.usable(1).is_none()),
+        // Two rooms never have a place to rebuild the copies of one.
+        cannot_rebuild: !super::rooms::has_rooms(template)
+            && pools.clone().any(|pool| pool.usable(0).is_some() && pool.usable(1).is_none()),
     }
 }
 
 fn needs_witness(verdict: &Assessed) -> bool {
     let mut pools = verdict.assessment().cluster.storage.iter();
-    pools.any(|pool| pool.witness.is_some())
+    pools.any(|pool| pool.witness.is_some() || pool.has_outside_monitor)
+        || verdict.plan().policy.witness.is_some()
         || verdict.summary().state(CheckKind::Quorum) == CheckState::Assumed
 }
 
@@ -326,7 +326,7 @@ fn vcpu_ratio(verdict: &Assessed) -> CpuRatio {
 /// The share of the surviving hosts' memory that they and the VMs use.
 fn utilization(verdict: &Assessed) -> Percent {
     let (plan, cluster) = (verdict.plan(), &verdict.assessment().cluster);
-    let survivors = plan.host_count().saturating_sub(cluster.failures.into()).max(1);
+    let survivors = super::rooms::survivors(plan, plan.host_count()).max(1);
     plan.hosts.first().map_or(Percent::default(), |host| {
         let reserves = host_reserve(plan, host).value.times(survivors);
         Percent::from_ratio(

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use headroom_model::base::code;
 use headroom_model::base::problem::{Problem, Severity};
-use headroom_model::model::{HostGroup, Plan};
+use headroom_model::model::{HostGroup, Plan, Power};
 use headroom_model::settings::EffectivePolicy;
 use headroom_solver::cluster::sizing::memory_breakdown;
 use headroom_solver::cluster::{Cluster, Dimension};
@@ -16,6 +16,11 @@ use super::errors::{impossible, named_vms, no_vms};
 pub(super) fn single_host(plan: &Plan) -> Result<Cluster, Problem> {
     let host = plan.hosts.first().ok_or_else(no_vms)?;
     check_reserves(plan, host)?;
+    let with_gpu = plan.vms.iter().filter(|vm| vm.gpu_parts > 0 && vm.power == Power::Running);
+    if let Some(vms) = named_vms(with_gpu).filter(|_| host.gpu_parts.unwrap_or(0) == 0) {
+        let cause = format!("The hosts have no GPU, but one is needed by {vms}.");
+        return Err(impossible(cause, "Enter the GPUs of a host, or exclude those VMs."));
+    }
     let checked = validate::check(plan);
     let is_fatal = |problem: &Problem| {
         problem.severity == Severity::Error
@@ -85,7 +90,8 @@ fn check_size(
         Dimension::Vcpus if capacity < host.capacity[dimension] => "Choose a host with more cores.",
         Dimension::Vcpus => "Choose a host with more cores, or allow more vCPUs per core.",
         Dimension::Megahertz => "Choose a host with more cores or a higher clock speed.",
-        Dimension::Vms | Dimension::GpuParts => "Allow more VMs per host.",
+        Dimension::GpuParts => "Choose a host with more GPUs.",
+        Dimension::Vms => "Allow more VMs per host.",
     };
     let subject = if has_affinity { "The largest VM or affinity group" } else { "The largest" };
     let cause = format!(

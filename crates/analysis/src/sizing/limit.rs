@@ -19,6 +19,8 @@ pub enum Resource {
     Memory,
     /// The vCPU-to-core ratio, the measured load, or reserved CPU.
     Cpu,
+    /// GPUs or their partitions.
+    Gpu,
     /// The platform's scheduler needs spare capacity to restart every VM.
     Restart,
     /// Quorum.
@@ -35,9 +37,10 @@ pub enum Resource {
 
 impl Resource {
     /// All resources.
-    pub const ALL: [Resource; 8] = [
+    pub const ALL: [Resource; 9] = [
         Resource::Memory,
         Resource::Cpu,
+        Resource::Gpu,
         Resource::Restart,
         Resource::Quorum,
         Resource::Storage,
@@ -60,6 +63,7 @@ impl Resource {
         match self {
             Resource::Memory => ["memory", "Memory"],
             Resource::Cpu => ["cpu", "CPU"],
+            Resource::Gpu => ["gpu", "GPUs"],
             Resource::Restart => ["restart", "Restart order"],
             Resource::Quorum => ["quorum", "Quorum"],
             Resource::Storage => ["storage", "Storage"],
@@ -197,6 +201,7 @@ fn resource_of(dimension: Dimension) -> Resource {
     match dimension {
         Dimension::Memory => Resource::Memory,
         Dimension::Vcpus | Dimension::Megahertz => Resource::Cpu,
-        Dimension::Vms | Dimension::GpuParts => Resource::PlatformLimit,
+        Dimension::GpuParts => Resource::Gpu,
+        Dimension::Vms => Resource::PlatformLimit,
     }
 }

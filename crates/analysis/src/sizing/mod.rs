@@ -23,8 +23,10 @@ mod prices;
 mod request;
 mod reserve;
 mod restart;
+mod rooms;
 mod san;
 mod search;
+mod separate;
 mod soft_rules;
 mod sources;
 mod split;
@@ -32,6 +34,7 @@ mod storage;
 mod template;
 mod totals;
 mod trial;
+mod vendor_limits;
 mod verify;
 mod workload;
 
@@ -45,7 +48,8 @@ pub use onto::{
     exceeded_margins, size_onto, storage_name, typed_hosts,
 };
 pub use prices::Price;
-pub use request::{HYPERCONVERGED, HostDetails, HostModel, Request, STORAGE_KINDS};
+pub use request::{Grouping, HYPERCONVERGED, HostDetails, HostModel, Request, STORAGE_KINDS};
+pub use separate::{SourceCluster, differing_datacenters, separate_requests};
 pub use template::Parameter;
 pub use totals::Totals;
 pub use workload::Demand;
@@ -77,7 +81,12 @@ pub struct Sizing {
     pub storage: Option<DiskSpace>,
     /// The host failures that each cluster survives.
     pub tolerate: u32,
-    /// One entry for each platform and host model. With prices, the cheapest is first.
+    /// Whether each cluster survives the loss of one of two rooms instead.
+    pub has_two_rooms: bool,
+    /// The number of clusters that stay separate, or 1 if they are merged.
+    pub separate_clusters: usize,
+    /// One entry for each platform and host model. With prices, the cheapest is first. If the clusters stay
+    /// separate, each of those has an entry for every cluster, in the requested order.
     pub options: Vec<SizingOption>,
     /// Why the real need may be higher, such as an incomplete inventory. Show them above the result.
     pub warnings: Vec<String>,
@@ -101,6 +110,29 @@ pub struct SizingOption {
     pub details: HostDetails,
     /// The design, or why there is none.
     pub design: Result<Design, Problem>,
+    /// The cluster that it replaces, if several stay separate.
+    pub cluster: Option<SourceCluster>,
+}
+
+impl Sizing {
+    /// The results of each platform and host model, for all clusters.
+    pub fn by_option(&self) -> impl Iterator<Item = &[SizingOption]> {
+        self.options.chunks(self.separate_clusters.max(1))
+    }
+
+    /// Adds the totals and the sentences of another cluster.
+    fn add(&mut self, other: Sizing) {
+        (self.vms, self.vcpus) = (self.vms + other.vms, self.vcpus + other.vcpus);
+        self.memory = self.memory.plus(other.memory);
+        self.storage = self.storage.into_iter().chain(other.storage).reduce(DiskSpace::plus);
+        self.tolerate = self.tolerate.min(other.tolerate);
+        self.has_two_rooms &= other.has_two_rooms;
+        self.separate_clusters += 1;
+        separate::add_new(&mut self.warnings, other.warnings);
+        separate::add_new(&mut self.report_warnings, other.report_warnings);
+        // The sentences about the VMs of one cluster would not be clear without its name.
+        self.assumptions.retain(|sentence| other.assumptions.contains(sentence));
+    }
 }
 
 impl SizingOption {
@@ -110,7 +142,7 @@ impl SizingOption {
     }
 }
 
-/// Sizes a new cluster for the VMs of these plans. Their hosts are ignored.
+/// Sizes a new cluster for the VMs of these plans, or [one for each](Request::grouping). Their hosts are ignored.
 ///
 /// ```
 /// use headroom::sizing::{HostModel, Request, size};
@@ -146,6 +178,60 @@ pub fn size_with_progress(
     progress: &mut dyn FnMut(usize, usize),
 ) -> Result<Sizing, Problem> {
     check_request(request)?;
+    let mut sizing = match separate_requests(plans, request)? {
+        Some(clusters) => size_each(&clusters, effort, progress)?,
+        None => size_together(plans, request, effort, progress)?,
+    };
+    if let Some(Err(problem)) = sizing.options.first().map(|option| &option.design)
+        && sizing.options.iter().all(|option| option.design.is_err())
+    {
+        return Err(problem.clone());
+    }
+    if sizing.options.iter().all(|option| option.cluster.is_none()) {
+        sort_by_key(&mut sizing.options, |option| {
+            let cost = option.design.as_ref().ok().and_then(|design| design.cost);
+            (cost.is_none(), cost)
+        });
+    }
+    Ok(sizing)
+}
+
+/// Sizes each cluster by itself. One without a running VM needs no hosts.
+fn size_each(
+    clusters: &[(&Plan, Request)],
+    effort: Effort,
+    progress: &mut dyn FnMut(usize, usize),
+) -> Result<Sizing, Problem> {
+    let (mut total, mut options) = (None::<Sizing>, Vec::new());
+    for (done, (plan, request)) in (1..).zip(clusters) {
+        let mut sizing =
+            match size_together(std::slice::from_ref(plan), request, effort, &mut |_, _| {}) {
+                Err(problem) if problem == errors::no_vms() => continue,
+                result => result?,
+            };
+        for option in &mut sizing.options {
+            option.cluster = Some(SourceCluster::new(plan));
+            let designs = option.design.iter_mut().flat_map(|design| &mut design.clusters);
+            designs.for_each(|new| {
+                (new.name, new.datacenter) = (plan.name.clone(), plan.datacenter.clone())
+            });
+        }
+        options.push(std::mem::take(&mut sizing.options));
+        match &mut total {
+            Some(total) => total.add(sizing),
+            None => total = Some(sizing),
+        }
+        progress(done, clusters.len());
+    }
+    Ok(Sizing { options: separate::by_option(options), ..total.ok_or_else(errors::no_vms)? })
+}
+
+fn size_together(
+    plans: &[Plan],
+    request: &Request,
+    effort: Effort,
+    progress: &mut dyn FnMut(usize, usize),
+) -> Result<Sizing, Problem> {
     let workload = workload::extract(plans, request)?;
     let platforms = platforms(request, &workload.plan)?;
     let total = platforms.len() * request.hosts.len();
@@ -157,23 +243,15 @@ pub fn size_with_progress(
             let template = Template::new(&workload, request, key, host, details);
             let design = template.and_then(|template| {
                 budget::within(budget::verdict_limit(effort), || {
-                    Design::new(template, &workload, request, effort)
+                    Design::new(template, &workload, (request, details.price), effort)
                 })
             });
-            options.push(SizingOption { platform, version, host, details, design });
+            options.push(SizingOption { platform, version, host, details, design, cluster: None });
             progress(options.len(), total);
         }
     }
-    if let Some(Err(problem)) = options.first().map(|option| &option.design)
-        && options.iter().all(|option| option.design.is_err())
-    {
-        return Err(problem.clone());
-    }
     let policy = EffectivePolicy::from_plan(&workload.plan);
     let Demand { vms, memory, vcpus, storage, .. } = workload.demand;
-    sort_by_key(&mut options, |option| {
-        option.design.as_ref().ok().and_then(|design| design.cost).unwrap_or(u64::MAX)
-    });
     let prices = price_assumption(request);
     let has_kubevirt = options.iter().any(|option| option.platform == PlatformId::KubeVirt);
     let pods = (has_kubevirt && workload.plan.policy.vms_per_host.is_none()).then(|| {
@@ -187,6 +265,8 @@ pub fn size_with_progress(
         memory,
         vcpus,
         tolerate: policy.tolerate.value,
+        has_two_rooms: rooms::has_rooms(&workload.plan),
+        separate_clusters: 1,
         options,
         storage,
         warnings: workload.warnings.texts(),

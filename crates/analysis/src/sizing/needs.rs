@@ -23,6 +23,7 @@ use super::limit::{Limit, Resource, demand};
 use super::restart::{hosts_for_largest_vm, hosts_for_rules};
 use super::storage::{Skeleton, specified_raw};
 use super::template::Goal;
+use super::{rooms, vendor_limits};
 
 /// A constraint on the number of hosts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -40,6 +41,8 @@ pub enum Constraint {
     CpuLoad,
     /// The VMs' CPU reservations.
     CpuReservations,
+    /// The VMs' GPUs.
+    Gpus,
     /// The space on the hosts' drives.
     DiskSpace,
     /// Quorum.
@@ -74,6 +77,7 @@ impl Constraint {
             Constraint::CpuRatio => ("cpu-ratio", "CPU by ratio", Resource::Cpu),
             Constraint::CpuLoad => ("cpu-load", "CPU by load", Resource::Cpu),
             Constraint::CpuReservations => ("cpu-reservations", "CPU reservations", Resource::Cpu),
+            Constraint::Gpus => ("gpus", "GPUs", Resource::Gpu),
             Constraint::DiskSpace => ("disk-space", "Disk space", Resource::Storage),
             Constraint::Quorum => ("quorum", "Quorum", Resource::Quorum),
             Constraint::Protection => ("protection", "Data protection", Resource::Storage),
@@ -135,18 +139,23 @@ pub(super) fn needs(plan: &Plan, cluster: &Cluster, goal: &Goal) -> Result<Vec<N
         hosts_for_rules(plan, cluster.failures, goal.has_margin)
             .map(|(hosts, reason)| Need::new(Constraint::Rules, hosts, reason)),
     );
+    // These needs count one spare host for each failure.
+    for need in &mut needs {
+        need.hosts = rooms::with_spares(plan, need.hosts.saturating_sub(cluster.failures.into()));
+    }
     let mut skeleton = Skeleton::new(plan);
     if plan.storage_kind().is_on_hosts() {
         needs.extend(storage_needs(plan, &mut skeleton, goal)?);
     }
     let failures = counted(cluster.failures.into(), "host failure", "host failures");
-    let quorum = skeleton.hosts_for_quorum().filter(|hosts| *hosts > 1);
+    let quorum = skeleton.hosts_for_quorum().filter(|hosts| *hosts > 1 && !rooms::has_rooms(plan));
     needs.extend(quorum.map(|hosts| {
         let alternative = quorum_with_witness(plan, hosts).unwrap_or_default();
         let reason = format!("The cluster must keep quorum after {failures}.{alternative}");
         Need::new(Constraint::Quorum, hosts.into(), reason)
     }));
     needs.extend(goal.min_hosts.map(|(hosts, source)| {
+        let hosts = hosts.next_multiple_of(rooms::step(plan));
         Need::new(Constraint::MinHosts, hosts.into(), format!("{source}."))
     }));
     Ok(needs)
@@ -224,6 +233,7 @@ fn needs_from_totals(plan: &Plan, cluster: &Cluster) -> Result<Vec<Need>, Proble
     for (constraint, dimension) in [
         (Constraint::CpuReservations, Dimension::Megahertz),
         (Constraint::VmsPerHost, Dimension::Vms),
+        (Constraint::Gpus, Dimension::GpuParts),
     ] {
         let (total, per_host) = (demand(cluster, dimension), capacity[dimension]);
         if total > per_host as u64 {
@@ -254,8 +264,18 @@ fn storage_needs(plan: &Plan, skeleton: &mut Skeleton, goal: &Goal) -> Result<Ve
         None => format!("{kind} needs at least {min_hosts} hosts."),
     };
     let protection = Need::new(Constraint::Protection, min_hosts.into(), reason);
-    let Some(raw) = specified_raw(plan).filter(|_| used > DiskSpace::default()) else {
+    if used == DiskSpace::default() {
         return Ok(vec![protection]);
+    }
+    let Some(raw) = specified_raw(plan) else {
+        let by_vendor = vendor_limits::max_raw_per_host(plan).and_then(|most| {
+            let hosts =
+                Skeleton::with_raw(plan, most).hosts_for_space(min_hosts, goal.has_margin)?;
+            let reason =
+                format!("The disks need {used}, and {kind} supports at most {most} in a host.");
+            (hosts > min_hosts).then(|| Need::new(Constraint::DiskSpace, hosts.into(), reason))
+        });
+        return Ok(by_vendor.into_iter().chain([protection]).collect());
     };
     let hosts = skeleton.hosts_for_space(min_hosts, goal.has_margin).ok_or_else(|| {
         impossible(
@@ -267,13 +287,15 @@ fn storage_needs(plan: &Plan, skeleton: &mut Skeleton, goal: &Goal) -> Result<Ve
         )
     })?;
     let failures = EffectivePolicy::from_plan(plan).tolerate.value;
-    let shortage_reason = skeleton.pool(hosts - 1).filter(|_| hosts > min_hosts).and_then(|pool| {
+    let fewer = hosts - rooms::step(plan);
+    let shortage_reason = skeleton.pool(fewer).filter(|_| hosts > min_hosts).and_then(|pool| {
         let usable = (0..=failures).filter_map(|failed| pool.usable(failed)).min()?;
+        let (usable, margin) = match pool.usable_with_a_lost_drive().filter(|less| *less < usable) {
+            Some(less) => (less, "and still rebuild a failed drive"),
+            None => (usable, "with the margins"),
+        };
         let [used, usable] = DiskSpace::compared([used, usable]);
-        Some(format!(
-            "The disks need {used}, but {} hosts can store only {usable} with the margins.",
-            hosts - 1
-        ))
+        Some(format!("The disks need {used}, but {fewer} hosts can store only {usable} {margin}."))
     });
     Ok(match shortage_reason {
         Some(reason) => vec![Need::new(Constraint::DiskSpace, hosts.into(), reason), protection],

@@ -4,6 +4,8 @@ use headroom_model::model::platform::LicensedCores;
 use headroom_model::model::{Plan, PlatformId};
 use headroom_model::settings::EffectiveCosts;
 
+use headroom_model::units::Money;
+
 use super::request::Request;
 use crate::advice::spare_value::{hypervisor_cores, windows_cores};
 
@@ -13,7 +15,11 @@ pub struct Price {
     /// The cores to license, with the platform's minimums.
     pub licensed_cores: u64,
     /// The price of the hosts and the licenses, as far as the request has them.
-    pub cost: Option<u64>,
+    pub cost: Option<Money>,
+    /// The price of one host that must be bought.
+    pub per_host: Option<Money>,
+    /// The yearly price of one licensed core.
+    pub per_core: Option<Money>,
     /// Whether the cost omits hosts that must be bought.
     pub omits_hosts: bool,
     /// Whether it omits the licenses.
@@ -23,6 +29,11 @@ pub struct Price {
 }
 
 impl Price {
+    /// The licensed cores of hosts that the user owns, without any price.
+    pub fn of_owned_hosts(plan: &Plan) -> Price {
+        Price::new(plan, &[], &Request::default(), false)
+    }
+
     /// Prices the hosts of some clusters on one platform. `are_new` is false for hosts that the user owns.
     pub(super) fn new(first: &Plan, others: &[Plan], request: &Request, are_new: bool) -> Price {
         let clusters = || [first].into_iter().chain(others);
@@ -35,9 +46,11 @@ impl Price {
             licensed_cores,
             cost: cost(request, first.platform, (bought, host_price), licensed_cores)
                 .filter(|_| has_price),
+            per_host: host_price.filter(|_| are_new),
+            per_core: request.core_price_on(first.platform),
             omits_hosts: are_new && host_price.is_none(),
             omits_licenses: request.core_price_on(first.platform).is_none(),
-            license_years: (request.core_price_on(first.platform) > Some(0))
+            license_years: (request.core_price_on(first.platform) > Some(Money::default()))
                 .then(|| request.license_years.unwrap_or(1)),
         }
     }
@@ -61,18 +74,17 @@ pub(super) fn licensed_cores(plan: &Plan, groups: impl Iterator<Item = (u32, u32
 pub(super) fn cost(
     request: &Request,
     platform: PlatformId,
-    (hosts, host_price): (u64, Option<u32>),
+    (hosts, host_price): (u64, Option<Money>),
     cores: u64,
-) -> Option<u64> {
+) -> Option<Money> {
     let core_price = request.core_price_on(platform);
     let is_host_price_missing =
         host_price.is_none() && request.host_details.iter().any(|details| details.price.is_some());
     let is_core_price_missing = core_price.is_none() && !request.core_prices.is_empty();
     host_price.or(core_price).filter(|_| !is_host_price_missing && !is_core_price_missing)?;
-    let subtotal =
-        |price: Option<u32>, number: u64| number.saturating_mul(price.unwrap_or(0).into());
+    let subtotal = |price: Option<Money>, number: u64| price.unwrap_or_default().times(number);
     let licenses = subtotal(core_price, cores * u64::from(request.license_years.unwrap_or(1)));
-    Some(subtotal(host_price, hosts).saturating_add(licenses))
+    Some([subtotal(host_price, hosts), licenses].into_iter().sum())
 }
 
 impl Request {

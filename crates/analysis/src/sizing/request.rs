@@ -3,7 +3,7 @@
 use headroom_model::base::problem::Problem;
 use headroom_model::model::{PlatformId, PlatformVersion, Protection, StorageKind};
 use headroom_model::settings::choices::Choice;
-use headroom_model::units::{CpuRatio, DiskSpace, Megahertz, Memory, Percent};
+use headroom_model::units::{CpuRatio, DiskSpace, Megahertz, Memory, Money, Percent};
 
 use super::errors::invalid;
 use super::totals::Totals;
@@ -19,6 +19,7 @@ pub const STORAGE_KINDS: &[StorageKind] = &[
     StorageKind::VsanExpress,
     StorageKind::VsanOriginal,
     StorageKind::Nutanix,
+    StorageKind::Longhorn,
 ];
 
 /// The size of a host to buy.
@@ -41,7 +42,18 @@ pub struct HostDetails {
     /// The size of a data drive.
     pub drive_size: Option<DiskSpace>,
     /// The price of a host.
-    pub price: Option<u32>,
+    pub price: Option<Money>,
+    /// The GPUs or GPU partitions of a host.
+    pub gpus: Option<u32>,
+}
+
+/// What becomes of several clusters.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Grouping {
+    /// Each gets a result of its own.
+    Separate,
+    /// Their VMs run in one cluster.
+    Merged,
 }
 
 /// The requirements for the new cluster. Start from [`Request::default`].
@@ -62,6 +74,11 @@ pub struct Request {
     pub replaces_manager: bool,
     /// The host failures to survive. `None` means the first plan's target.
     pub tolerate: Option<u32>,
+    /// Whether the hosts are in two rooms, and must survive the loss of one. It replaces `tolerate`. A first
+    /// plan with that target passes it on.
+    pub two_rooms: bool,
+    /// `None` keeps several clusters separate if their datacenters differ, and merges them otherwise.
+    pub grouping: Option<Grouping>,
     /// The yearly growth in the number of VMs, compounded over `years`.
     pub growth: Percent,
     /// The years of growth.
@@ -99,9 +116,9 @@ pub struct Request {
     /// The share of the storage that may be filled.
     pub storage_target: Option<Percent>,
     /// The yearly price of a licensed core on the platforms that `core_prices` omits.
-    pub core_price: Option<u32>,
+    pub core_price: Option<Money>,
     /// The yearly price of a licensed core, by platform.
-    pub core_prices: Vec<(PlatformId, u32)>,
+    pub core_prices: Vec<(PlatformId, Money)>,
     /// The years of licenses in the cost. `None` means one.
     pub license_years: Option<u32>,
 }
@@ -129,7 +146,7 @@ impl Request {
         self.storage.is_some() || self.is_hyperconverged
     }
 
-    pub(super) fn core_price_on(&self, platform: PlatformId) -> Option<u32> {
+    pub(super) fn core_price_on(&self, platform: PlatformId) -> Option<Money> {
         let price_of =
             |named: PlatformId| self.core_prices.iter().rfind(|(priced, _)| *priced == named);
         // The price for KVM covers each cluster manager that has none of its own.
@@ -157,7 +174,14 @@ pub(super) fn check_request(request: &Request) -> Result<(), Problem> {
 
 /// Checks everything but the host models.
 pub(super) fn check_values(request: &Request) -> Result<(), Problem> {
+    if request.two_rooms && request.tolerate.is_some() {
+        return Err(invalid(
+            "The target is both the loss of a room and a number of host failures.",
+            "Choose one of them.",
+        ));
+    }
     for details in &request.host_details {
+        check_range("number of GPUs", details.gpus, 0, 1_024)?;
         check_range("clock speed", details.clock, Megahertz::new(100), Megahertz::new(100_000))?;
         check_range("number of drives", details.drives, 1, 1_000)?;
         let [min, max] = [1, 1_000_000].map(DiskSpace::from_gigabytes);

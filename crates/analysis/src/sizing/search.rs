@@ -15,6 +15,7 @@ use super::errors::no_vms;
 use super::fit::single_host;
 use super::limit::Limit;
 use super::needs::{Constraint, Need, largest, needs};
+use super::rooms;
 use super::template::Goal;
 use super::trial::{Trial, TrialOutcome};
 
@@ -45,7 +46,9 @@ impl ClusterSize {
 
 /// The maximum number of hosts in one cluster of a plan.
 pub(super) fn max_hosts(plan: &Plan) -> u32 {
-    supported_hosts(plan).value.unwrap_or(u32::MAX).min(MAX_HOSTS as u32)
+    let limits = supported_hosts(plan).value.into_iter().chain(rooms::max_hosts(plan));
+    let most = limits.fold(MAX_HOSTS as u32, u32::min);
+    most - most % rooms::step(plan)
 }
 
 /// Finds the fewest hosts for a plan that has one host of the model. The inner error explains why
@@ -63,10 +66,13 @@ pub(super) fn fewest_hosts(
     }
     let lower_bound = largest_need.hosts as u32;
     // Once each VM has a host of its own, more hosts do not help.
-    let upper_bound = supported.min(lower_bound + cluster.units.len() as u32 + cluster.failures);
+    let step = rooms::step(plan);
+    let upper_bound =
+        supported.min(lower_bound + step * (cluster.units.len() as u32 + cluster.failures));
     // The search narrows from both sides, so the last trial of each kind is the nearest to the result.
     let (mut accepted, mut rejected) = (None, None);
-    first_passing(lower_bound, upper_bound, |hosts| match Trial::new(plan, hosts, goal, effort) {
+    let trial = |steps: u32| Trial::new(plan, steps * step, goal, effort);
+    first_passing(lower_bound / step, upper_bound / step, |steps| match trial(steps) {
         Ok(trial) if trial.outcome == TrialOutcome::Fails => {
             rejected = Some(trial);
             false
@@ -80,7 +86,7 @@ pub(super) fn fewest_hosts(
     let Some(trial) = accepted.transpose()? else {
         return rejected.map(Err).ok_or_else(no_vms);
     };
-    let limit = match lower_bound - 1 {
+    let limit = match lower_bound - step {
         fewer if fewer <= cluster.failures => Limit::minimum(fewer, cluster.failures),
         fewer => largest_need.limit(fewer),
     };
@@ -92,7 +98,8 @@ pub(super) fn fewest_hosts(
         && size.trial.outcome == TrialOutcome::Undecided
         && !size.trial.has_too_many_scenarios()
     {
-        for hosts in size.hosts() + 1..=supported.min(size.hosts() + MAX_HOSTS_TO_CONFIRM) {
+        let most = supported.min(size.hosts() + MAX_HOSTS_TO_CONFIRM);
+        for hosts in (size.hosts() + step..=most).step_by(step as usize) {
             let larger = Trial::new(plan, hosts, goal, effort)?;
             if larger.outcome == TrialOutcome::Passes {
                 let limit = std::mem::replace(&mut size.trial, larger).limit();

@@ -18,6 +18,7 @@ use super::exclude::members;
 use super::fit::single_host;
 use super::limit::{Limit, Resource};
 use super::needs::{Constraint, needs};
+use super::rooms::survivors;
 use super::search::{ClusterSize, fewest_hosts, max_hosts};
 use super::template::Goal;
 use super::totals::counted_space;
@@ -52,7 +53,7 @@ pub(super) fn size_clusters(
     let mut min_clusters = clusters_by_vm_limit.unwrap_or(1);
     for need in needs(plan, &cluster, goal)? {
         let clusters =
-            need.hosts.saturating_sub(failures.into()).div_ceil((host_limit - failures).into());
+            survivors(plan, need.hosts).div_ceil(survivors(plan, host_limit.into()).max(1));
         // Splitting does not reduce a per-cluster need, and cannot yield more clusters than units.
         let is_per_cluster = matches!(
             need.constraint,
@@ -87,6 +88,7 @@ fn no_cluster_error(plan: &Plan, limit: &Limit) -> Problem {
     let action = match limit.resource {
         Resource::Memory => "Choose a host with more memory, or raise the memory target.",
         Resource::Cpu => "Choose a host with more or faster cores, or raise the CPU limits.",
+        Resource::Gpu => "Choose a host with more GPUs.",
         Resource::Storage => "Specify more or larger drives, or another data protection.",
         Resource::Minimum => "Lower the minimum number of hosts.",
         Resource::Rules => "Change that rule, or exclude its VMs.",

@@ -9,7 +9,7 @@
 use headroom_model::base::problem::Problem;
 use headroom_model::base::words::counted;
 use headroom_model::model::bounds::MAX_HOSTS;
-use headroom_model::model::{Plan, Protection, VmGroup};
+use headroom_model::model::{Plan, Protection, VmGroup, Witness};
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::{DiskSpace, Memory};
@@ -19,6 +19,7 @@ use headroom_solver::survival::{Health, QuorumAndStorage};
 use headroom_solver::validate;
 
 use super::errors::impossible;
+use super::rooms;
 use super::totals::counted_space;
 
 /// No protection needs more hosts than this.
@@ -44,7 +45,7 @@ impl Skeleton {
     }
 
     fn with_hosts(&mut self, hosts: u32) -> Option<QuorumAndStorage> {
-        self.plan.hosts.first_mut()?.count = hosts;
+        rooms::set_host_count(&mut self.plan, hosts);
         Some(QuorumAndStorage::from_cluster(&validate::cluster(&self.plan)?))
     }
 
@@ -52,14 +53,33 @@ impl Skeleton {
         self.with_hosts(hosts)?.data?.pools.pop()
     }
 
+    /// The same plan with drives of this size, and the disks of one more VM.
+    pub fn with_raw(full: &Plan, raw: DiskSpace) -> Skeleton {
+        let mut skeleton = Skeleton::new(full);
+        skeleton.plan.storage.raw = Some(raw);
+        skeleton.plan.vms[0].disk = space_with_more_vms(full, 1);
+        skeleton
+    }
+
+    /// The platform's witness, if its cluster counts votes and has one.
+    pub fn recommended_witness(&mut self) -> Option<Witness> {
+        let quorum = self.with_hosts(2)?.quorum;
+        Some(quorum.recommended_witness())
+            .filter(|kind| quorum.counts_votes() && *kind != Witness::None)
+    }
+
+    /// Whether this many hosts keep quorum after the failures.
+    pub fn keeps_quorum(&mut self, hosts: u32) -> bool {
+        self.with_hosts(hosts)
+            .is_some_and(|state| state.quorum.after(self.failures) == Health::Kept)
+    }
+
     /// The fewest hosts that keep quorum. `None` if the cluster needs no quorum.
     pub(crate) fn hosts_for_quorum(&mut self) -> Option<u32> {
         let failures = self.failures;
         let majority = 2 * failures + 1;
         self.with_hosts(failures + 1).filter(|state| state.quorum.counts_votes())?;
-        let keeps_quorum = |hosts| {
-            self.with_hosts(hosts).is_some_and(|state| state.quorum.after(failures) == Health::Kept)
-        };
+        let keeps_quorum = |hosts| self.keeps_quorum(hosts);
         Some(first_passing(failures + 1, majority, keeps_quorum).unwrap_or(majority))
     }
 
@@ -73,13 +93,13 @@ impl Skeleton {
             })
         });
         self.plan.vms[0].disk = disk;
-        min_hosts
+        min_hosts.map(|hosts| hosts.next_multiple_of(rooms::step(&self.plan)))
     }
 
     /// The fewest hosts whose drives store the disks.
     pub(crate) fn hosts_for_space(&mut self, min_hosts: u32, has_margin: bool) -> Option<u32> {
-        let failures = self.failures;
-        first_passing(min_hosts, MAX_HOSTS as u32, |hosts| {
+        let (failures, step) = (self.failures, rooms::step(&self.plan));
+        let fewest = first_passing(min_hosts, MAX_HOSTS as u32, |hosts| {
             self.pool(hosts).is_some_and(|pool| {
                 if has_margin {
                     pool.data_fits(failures)
@@ -87,7 +107,8 @@ impl Skeleton {
                     pool.max_capacity() >= Some(pool.storage.used)
                 }
             })
-        })
+        });
+        fewest.map(|hosts| hosts.next_multiple_of(step))
     }
 }
 
@@ -155,7 +176,11 @@ pub(super) fn choose_protection(plan: &mut Plan, is_requested: bool) -> Result<b
         skeleton.hosts_for_protection().is_some()
     });
     let kind = plan.storage_kind().word().label;
-    let failures = counted(skeleton.failures.into(), "host failure", "host failures");
+    let failures = if rooms::has_rooms(plan) {
+        "the loss of a room".to_owned()
+    } else {
+        counted(skeleton.failures.into(), "host failure", "host failures")
+    };
     match (sufficient, configured.filter(|_| is_requested)) {
         (Some(_), None) => {
             plan.storage.protection = sufficient;

@@ -19,7 +19,7 @@ use headroom_model::settings::choices::Choice;
 use headroom_model::settings::host::host_reserve;
 use headroom_model::settings::pool::EffectivePool;
 use headroom_model::settings::{EffectivePolicy, Origin, Setting};
-use headroom_model::units::{Percent, significant};
+use headroom_model::units::{Money, Percent, significant};
 
 use super::caveats::dropped_settings;
 use super::defaults::{self, Sourced};
@@ -28,9 +28,10 @@ use super::exclude::{RESOURCE_BRIDGE, is_excluded};
 use super::fit::single_host;
 use super::request::{HostDetails, HostModel, Request, STORAGE_KINDS};
 use super::reserve::follow_present;
-use super::storage::{choose_protection, specified_raw};
+use super::storage::{Skeleton, choose_protection, specified_raw};
 use super::totals::counted_space;
 use super::workload::Workload;
+use super::{rooms, vendor_limits};
 
 const REQUESTED: &str = "Your input";
 const FROM_PLAN: &str = "The plan";
@@ -75,20 +76,25 @@ impl Template {
     ) -> Result<Template, Problem> {
         let mut plan = on_platform(&workload.plan, platform);
         let mut host = HostGroup::new("host01", model.memory, model.cores);
-        (host.reserve, host.price) = (request.host_reserve, details.price);
+        (host.reserve, host.price) = (request.host_reserve, details.price.map(Money::rounded));
+        host.gpu_parts = details.gpus;
         plan.hosts = vec![host];
-        plan.costs.core_year = request.core_price_on(plan.platform).or(plan.costs.core_year);
+        plan.costs.core_year =
+            request.core_price_on(plan.platform).map(Money::rounded).or(plan.costs.core_year);
         plan.costs.years_of_use = request.license_years.or(plan.costs.years_of_use);
         let goal = Goal { has_margin: true, min_hosts: None, platform_vm: None };
         let notes = super::soft_rules::replace(&mut plan);
         let mut template = Template { plan, goal, parameters: Vec::new(), notes };
         template.set_storage(request, details, workload)?;
+        template.set_rooms(request)?;
         template.set_disk_space(request);
         template.set_memory(request, workload);
         template.set_cpu(request, details, workload);
         template.set_platform_needs(request);
         // Called only for its errors, such as a VM that does not fit on this host.
         single_host(&template.plan)?;
+        vendor_limits::check(&template.plan)?;
+        template.add_witness()?;
         template.set_protection(request)?;
         template.set_monitors();
         template.notes.extend(super::control_plane::condition(&template.plan));
@@ -110,6 +116,7 @@ impl Template {
         let notes = super::soft_rules::replace(&mut plan);
         let mut template = Template { plan, goal, parameters: Vec::new(), notes };
         template.set_storage(request, details, workload)?;
+        template.set_rooms(request)?;
         template.set_platform_needs(request);
         template.set_protection(request)?;
         template.set_monitors();
@@ -182,15 +189,20 @@ impl Template {
         let wants_drives = request.is_hyperconverged || has_layout;
         // The type to use if the request implies drives but names no type. It is the current one if
         // the platform lists it, or else the first that the platform lists.
-        let distributed = [current_kind]
+        let included =
+            facts.storages.first().copied().filter(|kind| *kind == StorageKind::Longhorn);
+        let distributed = included
             .into_iter()
+            .chain([current_kind])
             .chain(STORAGE_KINDS.iter().copied())
             .find(|kind| facts.storages.contains(kind));
         let requested = request.storage.or(distributed.filter(|_| wants_drives));
         let own =
             distributed.filter(|_| workload.lacks_shared_storage && !current_kind.is_on_hosts());
+        let own = own.or(included);
         let default = match (facts.implied_storage, own) {
             (Some(implied), _) => (implied.value, "Part of the platform"),
+            (None, Some(own)) if included.is_some() => (own, "Part of the platform"),
             (None, Some(own)) => (own, "Assumption: on the hosts, as today"),
             (None, None) => (StorageKind::External, "Assumption"),
         };
@@ -239,6 +251,31 @@ impl Template {
         Ok(())
     }
 
+    fn set_rooms(&mut self, request: &Request) -> Result<(), Problem> {
+        if rooms::has_rooms(&self.plan) {
+            rooms::complete(&mut self.plan, request.protection)?;
+        }
+        Ok(())
+    }
+
+    /// Gives two rooms the witness that lets either keep quorum. Fails if the platform has none.
+    fn add_witness(&mut self) -> Result<(), Problem> {
+        if !rooms::has_rooms(&self.plan) {
+            return Ok(());
+        }
+        self.plan.policy.witness = Skeleton::new(&self.plan).recommended_witness();
+        if Skeleton::new(&self.plan).keeps_quorum(4) {
+            return Ok(());
+        }
+        Err(impossible(
+            format!(
+                "{} cannot span two rooms, because it may lose quorum with either of them.",
+                self.plan.platform_facts().name
+            ),
+            "Size one cluster for a host failure, and buy it for each room.",
+        ))
+    }
+
     /// Specifies Ceph's monitors if the target needs more than the usual three, and adds a note.
     fn set_monitors(&mut self) {
         let failures = u64::from(self.plan.policy.tolerate.unwrap_or(1));
@@ -280,7 +317,11 @@ impl Template {
         match resolve(
             request.count_provisioned,
             plan_storage.count_provisioned,
-            (false, "Assumption: thin provisioning"),
+            if self.plan.counts_provisioned_space() {
+                (true, "Longhorn admits volumes by their provisioned size")
+            } else {
+                (false, "Assumption: thin provisioning")
+            },
         ) {
             (true, source) => self.record("Disk space", "Provisioned", source),
             (false, source) if has_usage => self.record("Disk space", "Used, where known", source),

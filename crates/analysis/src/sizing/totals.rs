@@ -89,8 +89,8 @@ pub(super) fn total_space(
 
 /// The disk space of some VMs as a plan counts it, before data reduction.
 pub(super) fn counted_space(plan: &Plan, vms: &[VmGroup]) -> Option<DiskSpace> {
-    total_space(vms, |vm| match plan.storage.count_provisioned {
-        Some(true) => vm.disk.or(vm.disk_used),
-        _ => vm.disk_used.or(vm.disk),
+    let is_provisioned = plan.counts_provisioned_space();
+    total_space(vms, |vm| {
+        if is_provisioned { vm.disk.or(vm.disk_used) } else { vm.disk_used.or(vm.disk) }
     })
 }

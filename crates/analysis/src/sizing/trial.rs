@@ -53,7 +53,7 @@ impl Trial {
     /// Assesses a host count.
     pub fn new(plan: &Plan, hosts: u32, goal: &Goal, effort: Effort) -> Result<Trial, Problem> {
         let mut plan = plan.clone();
-        plan.hosts.iter_mut().for_each(|group| group.count = hosts);
+        super::rooms::set_host_count(&mut plan, hosts);
         let even = Trial::with_best_scheduler(plan.clone(), goal, effort, None)?;
         let assessment = even.checked.assessment();
         if goal.has_margin || assessment.placement_passes() || even.has_too_many_scenarios() {
@@ -139,6 +139,12 @@ impl Trial {
                     return Some(format!(
                         "Data protection with {protection} is not possible on that many hosts."
                     ));
+                }
+                let with_lost_drive = pool.usable_with_a_lost_drive().filter(|_| goal.has_margin);
+                if assessment.target() > 0
+                    && with_lost_drive.is_some_and(|usable| usable < pool.storage.used)
+                {
+                    return Some("Ceph would have no space to rebuild a failed drive.".to_owned());
                 }
                 (goal.has_margin && !pool.data_fits(assessment.target()))
                     .then(|| format!("The drives would be too full to rebuild {protection}."))

@@ -55,7 +55,7 @@ pub(super) fn verify(
         }
     }
     plan.policy.scheduler = template.plan.policy.scheduler;
-    let larger = Trial::new(&plan, hosts + 1, &template.goal, effort)?;
+    let larger = Trial::new(&plan, hosts + super::rooms::step(&plan), &template.goal, effort)?;
     let enlarged = assess_fully(&larger)?;
     if larger.outcome != TrialOutcome::Passes || exhausted_resource(enlarged.assessment()).is_some()
     {

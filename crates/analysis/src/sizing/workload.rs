@@ -23,6 +23,8 @@ use super::errors::{invalid, named_vms, no_vms, too_many_vms};
 use super::exclude::{exclude, is_platform_vm};
 use super::growth::grow;
 use super::request::{Request, STORAGE_KINDS};
+use super::rooms;
+use super::separate::merge_note;
 use super::sources::{detach, stores_on_hosts, without_host_findings};
 use super::totals::counted_space;
 
@@ -104,6 +106,8 @@ pub(super) fn extract(plans: &[Plan], request: &Request) -> Result<Workload, Pro
     let mut workload = extract_onto(&sources, request, &[])?;
     let unchecked = caveats::unchecked(workload.sources(), &workload.plan);
     workload.gaps.extend(unchecked);
+    workload.gaps.extend(merge_note(plans));
+    workload.warnings.others.extend(merge_note(plans).and_then(|note| note.full_text()));
     Ok(workload)
 }
 
@@ -121,6 +125,9 @@ pub(super) fn extract_onto(
     selection.extend(super::cpu_peak::restore(&mut sources, &peaks, request.cpu_peak)?);
     let mut assumptions = Vec::from_iter(selection.iter().chain(&replaced).cloned());
     let mut plan = base_plan(sources.first().ok_or_else(no_vms)?, request);
+    if rooms::are_wanted(&sources[0], request, hosts) {
+        (plan.policy.failure_unit, plan.policy.tolerate) = (Some(FailureUnit::Site), None);
+    }
     let mut per_host_rules = Vec::new();
     for (number, source) in (1u32..).zip(&sources) {
         let number = (sources.len() > 1).then_some(number);
@@ -139,7 +146,8 @@ pub(super) fn extract_onto(
         }
     }
     let unit = sources[0].policy.failure_unit.filter(|unit| has_locations(hosts, *unit));
-    let mut warnings = caveats::warnings(&sources, &gaps, unit.unwrap_or(FailureUnit::Host));
+    let unit = unit.max(plan.policy.failure_unit).unwrap_or(FailureUnit::Host);
+    let mut warnings = caveats::warnings(&sources, &gaps, unit);
     gaps.extend(caveats::assumed_counts(&sources).cloned());
     let lacks_disk = |vm: &VmGroup| vm.disk.or(vm.disk_used).is_none();
     if counted_space(&plan, &plan.vms).is_some() {
@@ -252,6 +260,7 @@ fn base_plan(source: &Plan, request: &Request) -> Plan {
         space_by_datastore: Vec::new(),
         degraded_volumes: Vec::new(),
         apart: None,
+        tie_breaker: None,
         place: None,
         replication_seconds: None,
         drive_letter_per_vm: None,
@@ -343,7 +352,7 @@ pub(super) fn add_vms(plan: &mut Plan, source: &Plan, number: Option<u32>, hosts
         (new.cpu_reservation, new.memory_reservation) = (vm.cpu_reservation, vm.memory_reservation);
         // Priorities are ordered from `High` down, so this only turns `NoAutoStart` into `Low`.
         (new.power, new.priority) = (vm.power, vm.priority.min(Priority::Low));
-        new.cpu_load = vm.cpu_load;
+        (new.cpu_load, new.gpu_parts) = (vm.cpu_load, vm.gpu_parts);
         (new.restarts_to_move, new.workload) = (vm.restarts_to_move, vm.workload);
         (new.disk, new.disk_used) = (vm.disk, vm.disk_used);
         // The new cluster has one pool, so the listed disks are merged into one.

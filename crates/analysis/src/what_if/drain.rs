@@ -105,6 +105,7 @@ impl ScheduledDrain {
                 if [time.way, own_times[unit].way] == [MoveMethod::Live; 2] {
                     // The schedule's time includes the wait for other VMs.
                     time.total = own_times[unit].total;
+                    time.downtime.take_if(|_| own_times[unit].depends_on_gpu());
                 }
                 steps.push(Move {
                     unit: cluster.vms[*assessment.cluster.unit(unit).vms.first()?].unit?,
@@ -127,11 +128,6 @@ impl ScheduledDrain {
                 0
             }),
             moves: Moves {
-                longest_downtime: steps
-                    .iter()
-                    .filter_map(|step| step.time.downtime)
-                    .max()
-                    .unwrap_or_default(),
                 steps,
                 stuck: Vec::new(),
                 at_least: 0,

@@ -4,7 +4,7 @@ use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
 use headroom_model::edit::Assignment;
 use headroom_model::edit::names::find;
-use headroom_model::model::{HostGroup, HostState, Plan, VmGroup, VmMemory};
+use headroom_model::model::{HostGroup, HostState, Plan, ProbeVm, VmGroup, VmMemory};
 use headroom_model::units::Memory;
 
 use crate::advice::recommendation::Change;
@@ -40,6 +40,10 @@ pub struct Request {
     pub resizes_or_removes: bool,
     /// Each enlarged VM whose memory in use is known, with the added memory, all of which counts as in use.
     pub enlarged: Vec<(String, Memory)>,
+    /// The first VM that gets less memory than it uses, with its use and its new size.
+    pub too_small: Option<(String, [Memory; 2])>,
+    /// The most GPUs that a new VM counts with. `None` if no VM is added.
+    pub new_vm_gpus: Option<u32>,
     /// Warnings about the changes themselves.
     pub warnings: Vec<Problem>,
 }
@@ -75,6 +79,8 @@ impl Request {
                     Change::ResizeHost { .. } | Change::ResizeVm { .. } | Change::RemoveVm { .. }
                 )
             }),
+            too_small: changes.iter().find_map(|change| below_use(plan, change)),
+            new_vm_gpus: changes.iter().filter_map(|change| new_vm_gpus(plan, change)).max(),
             enlarged: changes.iter().filter_map(|change| enlargement(plan, change)).collect(),
             warnings: changes.iter().filter_map(|change| group_warning(plan, change)).collect(),
         }
@@ -119,6 +125,18 @@ fn enlargement(plan: &Plan, change: &Change) -> Option<(String, Memory)> {
     })?;
     let added = Memory::from_mib((*memory_mib).into()).minus(group.memory.assigned());
     (added > Memory::ZERO).then(|| (vm.clone(), added))
+}
+
+fn below_use(plan: &Plan, change: &Change) -> Option<(String, [Memory; 2])> {
+    let Change::ResizeVm { vm, memory_mib, .. } = change else { return None };
+    let size = Memory::from_mib((*memory_mib).into());
+    let used = vm_group(plan, vm)?.memory_in_use.filter(|used| *used > size)?;
+    Some((vm.clone(), [used, size]))
+}
+
+fn new_vm_gpus(plan: &Plan, change: &Change) -> Option<u32> {
+    let Change::AddVms { memory_mib, vcpus, .. } = *change else { return None };
+    Some(plan.gpus_of_new_vm(ProbeVm { memory: Memory::from_mib(memory_mib.into()), vcpus }))
 }
 
 fn group_warning(plan: &Plan, change: &Change) -> Option<Problem> {

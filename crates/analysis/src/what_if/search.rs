@@ -368,8 +368,6 @@ impl<'a> ChangeSearch<'a> {
         if automatic_count.is_none() {
             moves.total = moves.steps.iter().filter_map(|step| step.time.total).sum();
         }
-        moves.longest_downtime =
-            moves.steps.iter().filter_map(|step| step.time.downtime).max().unwrap_or_default();
         // `home` is set only for hosts in service, so no departure forces such a move.
         let moves_others = moves
             .steps

@@ -292,6 +292,7 @@ fn typed_cluster(platform: &'static str, hosts: u32) -> Plan {
         count,
         memory: headroom_model::units::Memory::from_gib(gib),
         cpus,
+        gpus: 0,
     };
     let vms = vec![size(0, 48 * hosts, 8, 2), size(1, hosts * 3 / 8, 128, 16)];
     let hosts = vec![size(0, hosts, 768, 48)];

@@ -68,6 +68,10 @@ pub struct Document {
     /// `2026-12-03T14:05:00Z`. Default: not known.
     #[cfg_attr(feature = "schema", schemars(extend("since10" = true)))]
     pub inventory_date: Option<String>,
+    /// The datacenter that the inventory names. Sizing keeps clusters of different datacenters separate. Default: not
+    /// known.
+    #[cfg_attr(feature = "schema", schemars(extend("since10" = true)))]
+    pub datacenter: Option<String>,
     /// Host groups.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub hosts: Vec<Host>,

@@ -72,6 +72,7 @@ impl Serialize for Document<'_> {
                 Entry::Text(plan.effective_version().map_or("", |version| version.key())),
             ),
             ("inventoryDate", Entry::Text(&date)),
+            ("datacenter", Entry::Text(plan.datacenter.as_deref().unwrap_or_default())),
             ("hosts", Entry::Hosts(plan)),
             ("vms", Entry::Vms(&plan.vms)),
             ("pools", Entry::Pools(&plan.pools)),
@@ -183,6 +184,7 @@ pub(super) fn newest_field(plan: &Plan, notes: &[ImportNote]) -> Option<(&'stati
         .chain(field_versions(notes))
         .chain(plan.software_ages.first().map(|_| ("softwareAges", 8)))
         .chain(plan.inventory_date.map(|_| ("inventoryDate", 10)))
+        .chain(plan.datacenter.as_ref().map(|_| ("datacenter", 10)))
         .chain(plan.effective_version().map(|version| ("platformVersion", version.since())))
         .chain(plan.pacemaker.iter().map(|_| ("pacemaker", 4)));
     // Of equal versions, keep the first field. `max_by_key` would return the last.

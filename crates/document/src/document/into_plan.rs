@@ -31,6 +31,7 @@ pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem
     plan.inventory_date = document.inventory_date.as_deref().map(inventory_date).transpose()?;
     plan.edited_hosts = std::mem::take(&mut document.edited_hosts);
     plan.edited_vms = std::mem::take(&mut document.edited_vms);
+    plan.datacenter = document.datacenter.take().filter(|name| !name.is_empty());
     plan.read_as = std::mem::take(&mut document.read_as);
     plan.sizing_options =
         document.sizing_options.drain(..).map(|text| SizingOption::parse(&text)).collect();

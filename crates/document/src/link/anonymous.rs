@@ -42,6 +42,7 @@ pub fn anonymized_with_prefix(plan: &Plan, vm_prefix: &str) -> Plan {
     let plan = singles.as_ref().unwrap_or(plan);
     let mut result = plan.clone();
     result.name.clear();
+    result.datacenter = None;
     result.read_as.clear();
     result.sizing_options.retain(|option| !option.has_names());
     result.hosts = hosts_for_renaming(plan);

@@ -76,6 +76,7 @@ pub fn without_names(plan: &Plan) -> Plan {
         pools,
         services: Vec::new(),
         pacemaker: None,
+        datacenter: None,
         read_as: Vec::new(),
         sizing_options: Vec::new(),
         ..plan.clone()

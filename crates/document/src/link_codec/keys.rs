@@ -296,4 +296,6 @@ pub const KEYS: &[&str] = &[
     "labels",
     "requiredLabels",
     "ignoredLabels",
+    "tieBreaker",
+    "datacenter",
 ];

@@ -11,8 +11,7 @@ use headroom_model::update::{Guess, Stated};
 
 use crate::assemble::selection::Selection;
 use crate::facts::measured_reserve;
-use crate::values::names::{is_agent_name, is_cluster_service};
-use crate::values::states::SpecialState;
+use crate::values::names::is_cluster_service;
 
 /// Assumption: the default reserve covers cluster service VMs up to this size.
 const MAX_COVERED: Memory = Memory::from_mib(256);
@@ -29,7 +28,7 @@ pub(super) fn move_to_reserves(
 ) {
     let (mut removed, mut memory_by_host) = (BTreeSet::new(), vec![Memory::ZERO; plan.hosts.len()]);
     for (vm, (record, _)) in plan.vms.iter().zip(&selection.vms) {
-        if record.special_state != Some(SpecialState::Agent) && !is_agent_name(&vm.name) {
+        if !record.is_agent() {
             continue;
         }
         if is_cluster_service(&vm.name) && vm.memory.assigned() <= MAX_COVERED {

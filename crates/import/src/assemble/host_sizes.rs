@@ -46,7 +46,7 @@ pub(crate) fn entered(options: &Options) -> Option<Vec<HostGroup>> {
         parse::integer(options.host_count(), 1..=parse::max_count(MemoryOwner::Host)).ok()?;
     let memory = parse::row_memory(&options.host_memory, MemoryOwner::Host).ok()?;
     let cpus = parse::cpu_count(&options.host_cores).ok()?;
-    Some(host_groups(&[Size { row: 0, count, memory, cpus }], &[]))
+    Some(host_groups(&[Size { row: 0, count, memory, cpus, gpus: 0 }], &[]))
 }
 
 /// Returns the number of hosts with unknown memory, and the number with unknown cores.

@@ -75,6 +75,8 @@ pub(crate) fn assemble(
     // Name the plan after its only cluster.
     if let (false, [cluster]) = (inventory.is_ganeti(), selection.named_clusters().as_slice()) {
         plan.name = cluster.label.clone();
+        plan.datacenter =
+            Some(cluster.datacenter.trim().to_owned()).filter(|name| !name.is_empty());
     }
     if !options.name.is_empty() {
         plan.name.clone_from(&options.name);

@@ -395,7 +395,9 @@ impl ClusterFinder {
             }
         }
         for (record, &cluster) in inventory.vms.iter().zip(vm_clusters) {
-            if let (Some(cluster), VmRole::Vm) = (clusters.get_mut(cluster as usize), record.role) {
+            if let (Some(cluster), VmRole::Vm) = (clusters.get_mut(cluster as usize), record.role)
+                && !record.is_agent()
+            {
                 cluster.vms += u64::from(record.vm.count);
             }
         }

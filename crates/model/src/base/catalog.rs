@@ -698,6 +698,9 @@ problems! {
         UNKNOWN_REACH = 3472, [Warning],
             "The disks of merged clusters fit only if the target mounts their datastores. Only an import note records this.",
             "Check that every host mounts them, and mark the import note as resolved.";
+        MERGED_DATACENTERS = 3473, [Warning],
+            "A sizing has merged clusters of different datacenters. Only an import note records this.",
+            "Keep the clusters separate. If all hosts can share their storage and networks, mark the import note as resolved.";
         ASSUMED_HARMLESS = 3479, [Warning],
             "The changes of a fix have assumed that a finding is harmless. Only an import note records this.",
             "Import the cluster again, or apply only the fix's changesToStore.";

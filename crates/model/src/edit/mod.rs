@@ -14,6 +14,7 @@ mod notes;
 pub mod private;
 pub mod references;
 pub mod reserve;
+pub mod rooms;
 pub mod typed;
 mod vms;
 

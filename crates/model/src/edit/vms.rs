@@ -17,6 +17,7 @@ pub fn new_vms(plan: &Plan, pending: &[VmGroup], size: ProbeVm, count: u32) -> V
     VmGroup {
         count,
         disks: mean_disks(plan),
+        gpu_parts: plan.gpus_of_new_vm(size),
         ..VmGroup::new(&fresh_name(used_names, first, count), size.memory, size.vcpus)
     }
 }

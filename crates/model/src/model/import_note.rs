@@ -20,6 +20,7 @@ const HOST_USAGE: u32 = 3481;
 const ASSUMED_COUNTS: u32 = 3485;
 const REMOVABLE_DEVICE: u32 = 3495;
 const NO_FENCING: u32 = 3497;
+const MERGED_DATACENTERS: u32 = 3473;
 
 /// A check of the verdict.
 #[derive(
@@ -174,7 +175,8 @@ impl ImportNote {
 
     /// Whether importing the same cluster again would give the same note.
     pub fn needs_inspection(&self) -> bool {
-        matches!(self.code, Some(NEEDS_INSPECTION | NO_FENCING)) || self.is_about_removable_device()
+        matches!(self.code, Some(NEEDS_INSPECTION | NO_FENCING | MERGED_DATACENTERS))
+            || self.is_about_removable_device()
     }
 
     /// Whether the note reports ports, TPM certificates or bind mounts, which a step before a move

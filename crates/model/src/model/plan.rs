@@ -66,6 +66,8 @@ pub struct Plan {
     pub platform_version: Option<PlatformVersion>,
     /// When the hosts and VMs were exported or collected, if the inventory has a date.
     pub inventory_date: Option<InventoryDate>,
+    /// The datacenter that the inventory names. Sizing keeps clusters of different ones separate.
+    pub datacenter: Option<String>,
     /// The hosts that the user has added or resized since the last import.
     pub edited_hosts: Vec<String>,
     /// The same for VMs.
@@ -117,6 +119,7 @@ impl Plan {
             pacemaker: None,
             platform_version: None,
             inventory_date: None,
+            datacenter: None,
             edited_hosts: Vec::new(),
             edited_vms: Vec::new(),
             host_labels: super::HostLabels::Full,
@@ -185,6 +188,33 @@ impl Plan {
         let implied = self.implied_storage().map(|implied| implied.value);
         let specified = self.specified_kind(self.storage.kind);
         specified.or(implied).unwrap_or_default()
+    }
+
+    /// Whether disks count with their provisioned size. Longhorn on Harvester admits volumes by that size.
+    ///
+    /// Source: Harvester's `overcommit-config`, which has 100% for storage.
+    pub fn counts_provisioned_space(&self) -> bool {
+        self.storage.count_provisioned.unwrap_or(self.storage_kind() == StorageKind::Longhorn)
+    }
+
+    /// Whether some VM needs a GPU.
+    pub fn needs_gpus(&self) -> bool {
+        self.vms.iter().any(|vm| vm.count > 0 && vm.gpu_parts > 0)
+    }
+
+    /// The GPUs that a new VM is assumed to need: as many as most VMs of its size, or else as the VM
+    /// with the fewest.
+    pub fn gpus_of_new_vm(&self, size: ProbeVm) -> u32 {
+        if !self.needs_gpus() {
+            return 0;
+        }
+        let vms = || self.vms.iter().filter(|vm| vm.count > 0);
+        let mut counts = std::collections::BTreeMap::<u32, u64>::new();
+        for vm in vms().filter(|vm| (vm.memory.assigned(), vm.vcpus) == (size.memory, size.vcpus)) {
+            *counts.entry(vm.gpu_parts).or_default() += u64::from(vm.count);
+        }
+        let most_common = counts.into_iter().max_by_key(|(_, count)| *count).map(|(gpus, _)| gpus);
+        most_common.or_else(|| vms().map(|vm| vm.gpu_parts).min()).unwrap_or(0)
     }
 
     /// The effective kind of each pool, in the order of [`Plan::pool_index`].

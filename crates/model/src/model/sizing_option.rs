@@ -28,7 +28,7 @@ pub enum SizingInput {
     Memory,
     /// The cores of a host.
     Cores,
-    /// The host failures to survive, if they differ from the plan's target.
+    /// The host failures to survive, or `room`, if that differs from the plan's target.
     Failures,
     /// The storage type.
     Storage,
@@ -52,6 +52,10 @@ pub enum SizingInput {
     DriveSize,
     /// The names of the VMs to leave out.
     Exclude,
+    /// The GPUs of a host.
+    Gpus,
+    /// Whether several clusters stay separate.
+    Grouping,
     /// The link payload of the hosts from a file.
     HostFile,
     /// The price of a host.
@@ -64,6 +68,8 @@ pub enum SizingInput {
     MemoryTarget,
     /// The minimum number of hosts.
     MinHosts,
+    /// The user's name for the option.
+    Name,
     /// The data protection.
     Protection,
     /// The maximum vCPUs per core.
@@ -91,7 +97,7 @@ pub enum SizingInput {
 }
 
 /// The key of each input but the core prices. Files and shared links contain them.
-const KEYS: [(SizingInput, &str); 37] = [
+const KEYS: [(SizingInput, &str); 40] = [
     (SizingInput::Vms, "vms"),
     (SizingInput::Clusters, "clusters"),
     (SizingInput::Rows, "rows"),
@@ -111,12 +117,15 @@ const KEYS: [(SizingInput, &str); 37] = [
     (SizingInput::Drives, "drives"),
     (SizingInput::DriveSize, "drivesize"),
     (SizingInput::Exclude, "exclude"),
+    (SizingInput::Gpus, "gpus"),
+    (SizingInput::Grouping, "grouping"),
     (SizingInput::HostFile, "hostfile"),
     (SizingInput::HostPrice, "hostprice"),
     (SizingInput::LicenseYears, "licenseyears"),
     (SizingInput::MaxUtilization, "max"),
     (SizingInput::MemoryTarget, "memorytarget"),
     (SizingInput::MinHosts, "minhosts"),
+    (SizingInput::Name, "name"),
     (SizingInput::Protection, "protection"),
     (SizingInput::Ratio, "ratio"),
     (SizingInput::Reduction, "reduction"),
@@ -207,9 +216,10 @@ impl SizingOption {
         self.texts.iter().map(|(input, text)| (*input, text.as_str()))
     }
 
-    /// Whether it excludes VMs by name, or has the hosts of a file.
+    /// Whether it has a name, excludes VMs by name, or has the hosts of a file.
     pub fn has_names(&self) -> bool {
-        self.get(SizingInput::Exclude).or(self.get(SizingInput::HostFile)).is_some()
+        let inputs = [SizingInput::Name, SizingInput::Exclude, SizingInput::HostFile];
+        inputs.into_iter().any(|input| self.get(input).is_some())
     }
 }
 

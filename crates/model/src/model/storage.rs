@@ -55,6 +55,8 @@ pub struct SharedStorage {
     pub space_by_datastore: Vec<String>,
     /// The names of the volumes that lack a part of their redundancy.
     pub degraded_volumes: Vec<String>,
+    /// Whether a Ceph monitor runs outside the hosts, in a location that does not fail with them.
+    pub tie_breaker: Option<bool>,
 }
 
 /// A pool, volume or datastore other than the first. A field that is `None` takes its default.
@@ -143,6 +145,8 @@ pub enum StorageKind {
     Ceph,
     /// The distributed storage of Nutanix.
     Nutanix,
+    /// Longhorn, which Harvester includes.
+    Longhorn,
     /// Local disks that are replicated to other hosts.
     Replicated,
 }

@@ -182,6 +182,7 @@ choices! {
         VsanExpress: "vsan-express", "vSAN ESA", "vSAN ESA";
         Ceph: "ceph", "Ceph", "Ceph";
         Nutanix: "nutanix", "Nutanix", "Nutanix";
+        Longhorn: "longhorn", "Longhorn", "Longhorn", since 10;
         Replicated: "replicated", "Replicated local disks", "replicated local disks";
     }
     Protection {

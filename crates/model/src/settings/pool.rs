@@ -81,6 +81,9 @@ fn default_protection(plan: &Plan, pool: &Pool, kind: StorageKind) -> Fact<Prote
             Protection::ThreeCopies,
             "Proxmox VE administration guide, Ceph pools: size 3, min_size 2",
         ),
+        StorageKind::Longhorn => {
+            Fact::verified(Protection::ThreeCopies, "Harvester, values.yaml: three replicas")
+        }
         StorageKind::Nutanix => Fact::unverified(
             Protection::TwoCopies,
             "assumption: redundancy factor 2, as factor 3 needs five nodes and is optional",

@@ -168,4 +168,8 @@ pub static STORAGE: &[Field<Plan>] = &[
     always!(Plan, storage.degraded_volumes: "storage.degradedVolumes", "Degraded volumes")
         .placeholder("none")
         .since(5),
+    optional!(Plan, storage.tie_breaker: "storage.tieBreaker", "Ceph tie-breaker monitor")
+        .default(|plan, _| specified(plan.storage.tie_breaker.as_ref()))
+        .help("A monitor in a third location, for Ceph in two rooms or sites.")
+        .since(10),
 ];

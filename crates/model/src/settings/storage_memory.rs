@@ -48,7 +48,10 @@ pub fn assumed(kind: StorageKind) -> Option<Fact<Memory>> {
             "assumption: vSAN ESA takes as much as OSA, but at least 32 GiB, and at most a quarter of the host",
         ),
         StorageKind::Nutanix => (32, "assumption: a Nutanix controller VM of 32 GiB on each host"),
-        StorageKind::NotTold | StorageKind::External | StorageKind::Replicated => return None,
+        StorageKind::NotTold
+        | StorageKind::External
+        | StorageKind::Longhorn
+        | StorageKind::Replicated => return None,
     };
     Some(Fact::unverified(Memory::from_gib(gib), source))
 }

@@ -6,7 +6,7 @@ use super::fields::Field;
 use super::ports;
 use super::value::{Kind, Value};
 use crate::base::form_text::{ambiguous_memory_warning, disk_text, disks, names, positional_names};
-use crate::units::{Megahertz, Memory, count, duration, parse_cpu_load};
+use crate::units::{Megahertz, Memory, count, duration, parse_cpu_load, read_decimal};
 
 impl<Owner> Field<Owner> {
     /// Formats a value as form input. An option is represented by its key.
@@ -103,6 +103,9 @@ impl<Owner> Field<Owner> {
             Kind::Clock if self.path.starts_with("policy.") => {
                 parse_cpu_load(text).map(Megahertz::mhz).map_err(|error| error.to_string())
             }
+            Kind::Whole if self.unit == "min" => {
+                parse_minutes(text).map_or_else(|| self.kind.parse(text, self.default_unit()), Ok)
+            }
             kind => kind.parse(text, self.default_unit()),
         }
     }
@@ -138,4 +141,16 @@ impl<Owner> Field<Owner> {
             }
         }
     }
+}
+
+/// Reads a time with a unit, such as `4h`, `1.5 hours` or `90 min`.
+fn parse_minutes(text: &str) -> Option<u64> {
+    let (number, unit) = text.trim().split_at(text.trim().find(char::is_alphabetic)?);
+    let factor = match unit.to_lowercase().as_str() {
+        "h" | "hour" | "hours" => 60.0,
+        "m" | "min" | "minutes" => 1.0,
+        _ => return None,
+    };
+    let minutes = read_decimal(number.trim())?.to_f64() * factor;
+    (minutes <= u32::MAX.into()).then(|| minutes.round() as u64)
 }

@@ -11,7 +11,8 @@ mod disk;
 mod display;
 mod exact;
 mod mark;
-pub mod number;
+pub mod money;
+mod number;
 mod parse;
 mod rate;
 
@@ -22,6 +23,7 @@ pub use disk::DiskSpace;
 pub use display::{count, duration, exact_memory, significant};
 pub use display::{exact_gib, excerpt, fixed, whole_gib, whole_hours};
 pub use mark::{Mark, Plausible, TwoReadings};
+pub use money::Money;
 pub use number::{Decimal, read_decimal};
 pub use parse::parse_links;
 pub use parse::{

@@ -135,6 +135,7 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
     plan.drop_ended_assumptions();
     adapt_imported_space(before, &singles, &mut plan);
     plan.inventory_date = age::updated_date(before, input, stated);
+    plan.datacenter = input.datacenter.clone().or(plan.datacenter);
     plan.edited_hosts.retain(|_| !stated.has_hosts || stated.is_incomplete);
     plan.edited_vms.retain(|_| !stated.has_vms || stated.is_incomplete);
 

@@ -94,7 +94,7 @@ impl Migration {
                     quick: times.quick.ok().map(Quick::new),
                     quick_obstacle: times.quick.err().map(|obstacle| obstacle.to_string()),
                     live: times.live.as_ref().map(|live| {
-                        Live::new(live, || {
+                        Live::new(live, group, || {
                             let migration = environment
                                 .for_vm(plan, group)
                                 .live(&VmInputs::from_group(group, environment.platform.id));

@@ -26,8 +26,8 @@ pub struct Moves {
     pub proof: Option<MovesProof>,
     /// All migrations one after another.
     pub total_seconds: Number,
-    /// The longest downtime of any VM.
-    pub longest_downtime_seconds: Number,
+    /// The longest downtime of any VM. `None` if it depends on the memory of a GPU.
+    pub longest_downtime_seconds: Option<Number>,
     /// The failure that no placement survives.
     pub refutation: Option<Impossible>,
 }
@@ -75,7 +75,7 @@ impl Moves {
             moves_at_least: 0,
             proof: None,
             total_seconds: Number::count(0),
-            longest_downtime_seconds: Number::count(0),
+            longest_downtime_seconds: Some(Number::count(0)),
             refutation: None,
         };
         match advice.clone() {
@@ -109,7 +109,7 @@ impl Moves {
             moves_at_least: solution.at_least,
             proof: MovesProof::new(cluster, solution.proof),
             total_seconds: Number::seconds(solution.total),
-            longest_downtime_seconds: Number::seconds(solution.longest_downtime),
+            longest_downtime_seconds: solution.longest_downtime().map(Number::seconds),
             refutation: solution
                 .refuted
                 .as_ref()

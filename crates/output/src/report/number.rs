@@ -52,6 +52,11 @@ impl Number {
         Number::from_fraction(ratio.thousandths(), 1000)
     }
 
+    /// An amount of money.
+    pub fn money(amount: headroom_model::units::Money) -> Number {
+        Number::from_fraction(amount.cents(), 100)
+    }
+
     /// A share in percent.
     pub fn percent(share: Percent) -> Number {
         Number::from_fraction(share.hundredths(), 100)

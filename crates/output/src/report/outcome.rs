@@ -4,6 +4,7 @@
 
 use headroom_migration::Outcome;
 use headroom_migration::precopy::{Limit, Remedy, Stall, StallReason, Times};
+use headroom_model::model::VmGroup;
 use serde::Serialize;
 
 use super::number::Number;
@@ -17,7 +18,8 @@ pub enum Live {
     /// The remaining memory became small enough without throttling.
     Converged {
         total_seconds: Number,
-        downtime_seconds: Number,
+        /// `None` if the VM has a GPU, whose memory adds an unknown time.
+        downtime_seconds: Option<Number>,
         rounds: u32,
         sent_mib: Number,
         rest_mib: Number,
@@ -25,7 +27,8 @@ pub enum Live {
     /// The remaining memory became small enough because the hypervisor throttled the guest.
     Slowed {
         total_seconds: Number,
-        downtime_seconds: Number,
+        /// `None` if the VM has a GPU, whose memory adds an unknown time.
+        downtime_seconds: Option<Number>,
         rounds: u32,
         sent_mib: Number,
         rest_mib: Number,
@@ -35,7 +38,8 @@ pub enum Live {
     /// The platform ended the copy rounds with memory still to send.
     Forced {
         total_seconds: Number,
-        downtime_seconds: Number,
+        /// `None` if the VM has a GPU, whose memory adds an unknown time.
+        downtime_seconds: Option<Number>,
         rounds: u32,
         sent_mib: Number,
         rest_mib: Number,
@@ -45,7 +49,8 @@ pub enum Live {
     /// Post-copy. The VM moved first, and its memory followed.
     PostCopy {
         total_seconds: Number,
-        downtime_seconds: Number,
+        /// `None` if the VM has a GPU, whose memory adds an unknown time.
+        downtime_seconds: Option<Number>,
         sent_mib: Number,
         /// How long the VM needs both hosts.
         at_risk_seconds: Number,
@@ -91,8 +96,19 @@ pub enum StallCause {
 }
 
 impl Live {
-    /// Converts an outcome. `remedy` is called only if the migration does not converge.
-    pub(super) fn new(outcome: &Outcome, remedy: impl FnOnce() -> Remedy) -> Live {
+    /// Converts the outcome for a VM. `remedy` is called only if the migration does not converge.
+    pub(super) fn new(outcome: &Outcome, vm: &VmGroup, remedy: impl FnOnce() -> Remedy) -> Live {
+        let downtime =
+            |times: &Times| (!vm.has_virtual_gpu()).then(|| Number::seconds(times.downtime));
+        // The total time, the downtime, the MiB sent, and the MiB that remain for the final copy.
+        let common_fields = |times: &Times| {
+            (
+                Number::seconds(times.total),
+                downtime(times),
+                Number::mib(times.sent),
+                Number::mib(times.rest),
+            )
+        };
         match *outcome {
             Outcome::Converged(times) => {
                 let (total_seconds, downtime_seconds, sent_mib, rest_mib) = common_fields(&times);
@@ -128,7 +144,7 @@ impl Live {
             }
             Outcome::PostCopy { times, at_risk } => Live::PostCopy {
                 total_seconds: Number::seconds(times.total),
-                downtime_seconds: Number::seconds(times.downtime),
+                downtime_seconds: downtime(&times),
                 sent_mib: Number::mib(times.sent),
                 at_risk_seconds: Number::seconds(at_risk),
             },
@@ -170,14 +186,4 @@ impl StallCause {
             }
         }
     }
-}
-
-/// Returns `(total seconds, downtime seconds, MiB sent, MiB remaining for the final copy)`.
-fn common_fields(times: &Times) -> (Number, Number, Number, Number) {
-    (
-        Number::seconds(times.total),
-        Number::seconds(times.downtime),
-        Number::mib(times.sent),
-        Number::mib(times.rest),
-    )
 }

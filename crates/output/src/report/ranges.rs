@@ -66,7 +66,9 @@ impl Bands {
             assigned_mib: Number::mib(vm.assigned),
             in_use_mib: Number::mib(vm.in_use),
             live_total: live.map(|live| Band::from_range(live.total)),
-            live_downtime: live.map(|live| Band::from_range(live.downtime)),
+            live_downtime: live
+                .filter(|_| !group.has_virtual_gpu())
+                .map(|live| Band::from_range(live.downtime)),
             quick_downtime: ranges::quick(environment, group).map(Band::from_range),
             matters_most: ranges::most_influential_input(environment, group)
                 .map(UncertainInput::key),

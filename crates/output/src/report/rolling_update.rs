@@ -42,7 +42,7 @@ pub struct PatchNight {
     pub proved: bool,
     /// The failures that are proved to be survived throughout.
     pub tolerated_meanwhile: Option<u32>,
-    /// The longest total downtime of a VM.
+    /// The longest total downtime of a VM, without the time to copy the memory of a GPU.
     pub longest_downtime_seconds: Number,
     pub longest_downtime_band: Band,
     /// Each VM's downtime over all its moves, by position in the plan.
@@ -208,8 +208,8 @@ pub struct NightStep {
     pub start_seconds: Number,
     /// When the step ends.
     pub end_seconds: Number,
-    /// How long the VM is paused or off.
-    pub downtime_seconds: Number,
+    /// How long the VM is paused or off. `None` if that depends on the memory of its GPU.
+    pub downtime_seconds: Option<Number>,
     /// The memory that is transferred or saved.
     pub sent_mib: Number,
 }
@@ -233,7 +233,7 @@ pub struct HostToDrain {
     pub quick: u32,
     /// A number of VMs.
     pub shut_down: u32,
-    /// The longest downtime of a VM.
+    /// The longest downtime of a VM, without the time to copy the memory of a GPU.
     pub longest_downtime_seconds: Number,
     pub longest_downtime_band: Band,
     /// The further failures that are proved to be survived during maintenance.
@@ -398,7 +398,7 @@ fn convert_step(cluster: &Cluster, step: &Step) -> NightStep {
         back: step.back,
         start_seconds: Number::seconds(step.start),
         end_seconds: Number::seconds(step.end),
-        downtime_seconds: Number::seconds(step.downtime),
+        downtime_seconds: (!step.depends_on_gpu(cluster)).then(|| Number::seconds(step.downtime)),
         sent_mib: mib(step.bytes),
     }
 }

@@ -9,10 +9,11 @@ mod parts;
 pub use options::{
     SizingCorePrice, SizingHost, SizingOptions, SizingTotals, onto_request, request,
 };
-pub use parts::{SizingLine, SizingNeed, SizingSetting, SizingStorage, SizingSummary};
+pub use parts::{SizingLine, SizingNeed, SizingSetting, SizingStorage, SizingSummary, SizingTotal};
 
 use headroom_analysis::sizing;
 use headroom_model::settings::choices::Choice;
+use headroom_text::report::sizing::separate::ClusterRow;
 use headroom_text::report::sizing::{explanation, headline, one_fewer};
 use serde::Serialize;
 
@@ -35,8 +36,13 @@ pub struct Sizing<Document> {
     pub memory_mib: Number,
     pub vcpus: Number,
     pub tolerate: u32,
-    /// One entry for each platform and host model. With prices, the cheapest is first.
+    /// Whether the target is the loss of one of two rooms. Each room has half of the hosts.
+    pub two_rooms: bool,
+    /// One entry for each platform and host model. With prices, the cheapest is first. If the clusters stay
+    /// separate, each of those has an entry for every cluster.
     pub results: Vec<SizingResult<Document>>,
+    /// If the clusters stay separate, their sums for each platform and host model.
+    pub totals: Vec<SizingTotal>,
     pub assumptions: Vec<String>,
     /// The disk space of all VMs, before data reduction and protection.
     pub disk_gigabytes: Option<Number>,
@@ -49,6 +55,8 @@ pub struct Sizing<Document> {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "SizingResult"))]
 #[serde(rename_all = "camelCase")]
 pub struct SizingResult<Document> {
+    /// The name of the present cluster, if several stay separate.
+    pub cluster: Option<String>,
     pub platform: Platform,
     pub host_memory_mib: Number,
     pub host_cores: u32,
@@ -71,6 +79,7 @@ pub struct SizingResult<Document> {
     /// The key of the requested version of the platform.
     pub platform_version: Option<&'static str>,
     pub host_clock_mhz: Option<Number>,
+    pub host_gpus: Option<u32>,
     pub host_drives: Option<u32>,
     pub host_drive_gigabytes: Option<Number>,
     /// The verdict on the plans.
@@ -108,6 +117,7 @@ pub fn serializable(sizing: &sizing::Sizing) -> Sizing<impl Serialize> {
         let design = design.as_ref().ok();
         let plans = design.iter().flat_map(|design| &design.clusters);
         SizingResult {
+            cluster: option.cluster.as_ref().map(|cluster| cluster.name.clone()),
             platform: Platform::new(option.platform_facts()),
             host_memory_mib: Number::mib(host.memory),
             host_cores: host.cores,
@@ -123,6 +133,7 @@ pub fn serializable(sizing: &sizing::Sizing) -> Sizing<impl Serialize> {
             needs_witness: design.is_some_and(|design| design.needs_witness),
             platform_version: option.version.map(|version| version.key()),
             host_clock_mhz: option.details.clock.map(|clock| Number::count(clock.mhz())),
+            host_gpus: option.details.gpus,
             host_drives: option.details.drives,
             host_drive_gigabytes: option.details.drive_size.map(parts::gigabytes),
             summary: design.map(|design| parts::summary(&design.verdict())),
@@ -130,7 +141,7 @@ pub fn serializable(sizing: &sizing::Sizing) -> Sizing<impl Serialize> {
             bare_minimum_hosts: design.and_then(|design| Some(design.bare_minimum? as u32)),
             cpu_load_percent: design.and_then(|design| design.cpu_load).map(Number::percent),
             storage: design.map(|design| parts::storage(&design.storage)),
-            cost: design.and_then(|design| design.cost).map(Number::count),
+            cost: design.and_then(|design| design.cost).map(Number::money),
             needs: design.iter().flat_map(|design| &design.needs).map(parts::need).collect(),
             breakdown: design
                 .iter()
@@ -155,7 +166,12 @@ pub fn serializable(sizing: &sizing::Sizing) -> Sizing<impl Serialize> {
         memory_mib: Number::mib(sizing.memory),
         vcpus: Number::count(sizing.vcpus),
         tolerate: sizing.tolerate,
+        two_rooms: sizing.has_two_rooms,
         results: results.collect(),
+        totals: (sizing.by_option())
+            .filter_map(|options| options.iter().map(ClusterRow::from_option).collect())
+            .map(|rows: Vec<ClusterRow>| parts::total(&rows))
+            .collect(),
         assumptions: sizing.assumptions.clone(),
         disk_gigabytes: sizing.storage.map(parts::gigabytes),
         warnings: sizing.warnings.clone(),

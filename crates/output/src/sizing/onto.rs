@@ -2,13 +2,14 @@
 
 use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::{Overview, SmallestPurchase};
-use headroom_analysis::sizing::{Conversion, Fit, Onto, OntoOption};
+use headroom_analysis::sizing::{Conversion, Fit, Onto, OntoOption, Price};
 use headroom_document::document;
 use headroom_text::report::brief::AdviceName;
 use headroom_text::report::sizing::onto::FitBrief;
+use headroom_text::report::sizing::separate::ClusterRow;
 use serde::Serialize;
 
-use super::parts::gigabytes;
+use super::parts::{SizingTotal, gigabytes, total};
 use crate::report::overview::OverviewReport;
 use crate::report::{Number, Platform, Problem, problems};
 
@@ -25,8 +26,10 @@ pub struct OntoReport<Document> {
     title: String,
     /// Why the real need may be higher, such as an incomplete inventory.
     warnings: Vec<String>,
-    /// One entry for each platform.
+    /// One entry for each platform. If the clusters stay separate, each platform has one for every cluster.
     results: Vec<OntoResult<Document>>,
+    /// If the clusters stay separate, their sums for each platform.
+    totals: Vec<SizingTotal>,
 }
 
 /// The result for one platform. Without a plan, `problem` explains why.
@@ -34,6 +37,8 @@ pub struct OntoReport<Document> {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "OntoResult"))]
 #[serde(rename_all = "camelCase")]
 struct OntoResult<Document> {
+    /// The name of the cluster, if several stay separate.
+    cluster: Option<String>,
     platform: Platform,
     /// The answers for `plan`.
     overview: Option<OverviewReport>,
@@ -134,9 +139,34 @@ pub fn from_analyses<'a>(
         format: FORMAT,
         version: 1,
         title: onto.title.clone(),
+        totals: separate_rows(onto, analyses, |fit| Price::of_owned_hosts(fit.plan()))
+            .iter()
+            .map(|rows| total(rows))
+            .collect(),
         warnings: onto.warnings.clone(),
         results: options.map(|(option, analysis)| result(option, analysis.as_ref())).collect(),
     }
+}
+
+/// For each platform, a row for every cluster. Empty unless the clusters stay separate.
+pub fn separate_rows(
+    onto: &Onto,
+    analyses: &[Option<Analysis>],
+    price: impl Fn(&Fit) -> Price,
+) -> Vec<Vec<ClusterRow>> {
+    let rows = onto.options.iter().zip(analyses).filter_map(|(option, analysis)| {
+        let cluster = option.cluster.as_ref()?;
+        Some(match &option.fit {
+            Ok(fit) => ClusterRow::from_fit(
+                cluster,
+                (fit, &[]),
+                price(fit),
+                analysis.as_ref()?.overview()?,
+            ),
+            Err(problem) => ClusterRow::without_result(cluster, problem),
+        })
+    });
+    Vec::from_iter(rows).chunks(onto.separate_clusters).map(<[_]>::to_vec).collect()
 }
 
 fn result<'a>(
@@ -153,6 +183,7 @@ fn result<'a>(
     }
     let problem = option.fit.as_ref().err().map(std::slice::from_ref);
     OntoResult {
+        cluster: option.cluster.as_ref().map(|cluster| cluster.name.clone()),
         platform: match Platform::new(option.platform) {
             // This key also names the version.
             platform @ Platform { manager: None, .. } => Platform { key: option.key, ..platform },

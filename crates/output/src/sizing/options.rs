@@ -1,16 +1,17 @@
 //! The JSON form of a sizing request, which the JavaScript module takes.
 
-use headroom_analysis::sizing::{HostDetails, HostModel, Request, Totals};
+use headroom_analysis::sizing::{Grouping, HostDetails, HostModel, Request, Totals};
 use headroom_document::document;
 use headroom_model::base::problem::{Place, Problem};
 use headroom_model::model::{Platform, PlatformId, Protection};
 use headroom_model::settings::choices::Choice;
-use headroom_model::units::{CpuRatio, DiskSpace, Megahertz, Memory, Percent};
+use headroom_model::units::{CpuRatio, DiskSpace, Megahertz, Memory, Money, Percent};
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
 use headroom_model::base::code;
 
+const GROUPINGS: [&str; 2] = ["separate", "merged"];
 const DISK_SPACES: [&str; 2] = ["used", "provisioned"];
 
 /// What the new cluster must provide.
@@ -25,6 +26,12 @@ pub struct SizingOptions {
     pub platforms: Vec<String>,
     /// Host failures to survive. Default: the target of the first plan.
     pub tolerate: Option<u32>,
+    /// Whether the hosts are in two rooms, and must survive the loss of one. It replaces `tolerate`.
+    #[serde(default)]
+    pub two_rooms: bool,
+    /// What becomes of several plans. Default: `separate` if their datacenters differ, and `merged` otherwise.
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = GROUPINGS)))]
+    pub clusters: Option<String>,
     /// Yearly growth in the number of VMs. It requires `years`.
     pub growth_percent: Option<f64>,
     pub years: Option<u32>,
@@ -62,7 +69,7 @@ pub struct SizingOptions {
     /// The fewest hosts in a cluster. Default: the vendor's recommendation.
     pub min_hosts: Option<u32>,
     /// The yearly price of a licensed core on the platforms that `corePrices` omits.
-    pub core_price: Option<u32>,
+    pub core_price: Option<f64>,
     #[serde(default)]
     pub core_prices: Vec<SizingCorePrice>,
     /// The years of licenses in the cost. Default: 1.
@@ -80,7 +87,9 @@ pub struct SizingHost {
     /// The number of data drives.
     pub drives: Option<u32>,
     pub drive_gigabytes: Option<f64>,
-    pub price: Option<u32>,
+    pub price: Option<f64>,
+    /// The GPUs or GPU partitions of a host.
+    pub gpus: Option<u32>,
 }
 
 /// The sums over a set of VMs.
@@ -101,7 +110,7 @@ pub struct SizingTotals {
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct SizingCorePrice {
     pub platform: String,
-    pub price: u32,
+    pub price: f64,
 }
 
 /// Reads a request from the JSON of [`SizingOptions`].
@@ -119,7 +128,8 @@ pub fn request(json: &str) -> Result<Request, Problem> {
     for host in &options.hosts {
         let mut details = HostDetails::default();
         details.clock = host.clock_mhz.map(|mhz| Megahertz::new(mhz.into()));
-        (details.drives, details.price) = (host.drives, host.price);
+        (details.drives, details.gpus) = (host.drives, host.gpus);
+        details.price = host.price.map(money).transpose()?;
         details.drive_size = disk_space("driveGigabytes", host.drive_gigabytes)?;
         request.hosts.push(HostModel {
             memory: Memory::from_mib(host.memory_mib.into()),
@@ -159,14 +169,17 @@ pub fn request(json: &str) -> Result<Request, Problem> {
     request.vcpus_per_core =
         scaled("vcpusPerCore", options.vcpus_per_core, 1e3)?.map(CpuRatio::from_thousandths);
     (request.reserved_cores, request.min_hosts) = (options.reserved_cores, options.min_hosts);
-    (request.core_price, request.license_years) = (options.core_price, options.license_years);
+    request.core_price = options.core_price.map(money).transpose()?;
+    (request.license_years, request.two_rooms) = (options.license_years, options.two_rooms);
+    request.grouping = parse_keyword("clusters", options.clusters, &GROUPINGS)?
+        .map(|key| if key == "separate" { Grouping::Separate } else { Grouping::Merged });
     for entry in options.core_prices {
-        request.core_prices.push((parse_platform(&entry.platform)?, entry.price));
+        request.core_prices.push((parse_platform(&entry.platform)?, money(entry.price)?));
     }
     Ok(request)
 }
 
-/// Reads a request for given hosts. Its JSON is that of [`SizingOptions`], with the clock and the drives
+/// Reads a request for given hosts. Its JSON is that of [`SizingOptions`], with the clock, the drives and the GPUs
 /// of a [`SizingHost`] in place of `hosts`. An empty text and `null` select the defaults.
 ///
 /// # Errors
@@ -177,7 +190,7 @@ pub fn onto_request(json: &str) -> Result<Request, Problem> {
     let fields: Option<Map<String, Value>> =
         serde_json::from_str(json).map_err(|error| invalid_options(&error.to_string()))?;
     let (mut fields, mut host) = (fields.unwrap_or_default(), json!({"memoryMib": 0, "cores": 0}));
-    for key in ["clockMhz", "drives", "driveGigabytes"] {
+    for key in ["clockMhz", "drives", "driveGigabytes", "gpus"] {
         host[key] = fields.remove(key).unwrap_or_default();
     }
     if fields.insert("hosts".to_owned(), json!([host])).is_some() {
@@ -232,4 +245,8 @@ fn percent(field: &str, value: Option<f64>) -> Result<Option<Percent>, Problem> 
 
 fn disk_space(field: &str, gigabytes: Option<f64>) -> Result<Option<DiskSpace>, Problem> {
     Ok(scaled(field, gigabytes, 1e9)?.map(DiskSpace::from_bytes))
+}
+
+fn money(amount: f64) -> Result<Money, Problem> {
+    Money::from_amount(amount).ok_or_else(|| invalid_options("a price is out of range"))
 }

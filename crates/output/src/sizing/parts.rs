@@ -5,6 +5,7 @@ use headroom_analysis::sizing::{Line, Need, Parameter, StorageDesign};
 use headroom_assess::assess::checks::{Check, Summary};
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::DiskSpace;
+use headroom_text::report::sizing::separate::{ClusterRow, Total};
 use serde::Serialize;
 
 use crate::report::{Number, SummaryCheck};
@@ -115,5 +116,30 @@ pub(super) fn setting(parameter: &Parameter) -> SizingSetting {
         label: parameter.label,
         value: parameter.value.clone(),
         source: parameter.source.clone(),
+    }
+}
+
+/// The sums over clusters that stay separate, for one platform and one choice of hosts.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct SizingTotal {
+    pub clusters: u32,
+    /// The clusters that are `safe` or `tight`.
+    pub passing_clusters: u32,
+    pub hosts: u32,
+    pub licensed_cores: Number,
+    /// `None` unless every cluster has a cost.
+    pub cost: Option<Number>,
+}
+
+pub(super) fn total(rows: &[ClusterRow]) -> SizingTotal {
+    let total = Total::new(rows);
+    SizingTotal {
+        clusters: rows.len() as u32,
+        passing_clusters: total.passing as u32,
+        hosts: total.hosts as u32,
+        licensed_cores: Number::count(total.licensed_cores),
+        cost: total.cost.map(Number::money),
     }
 }

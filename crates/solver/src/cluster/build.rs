@@ -46,6 +46,12 @@ fn host_names(plan: &Plan) -> Interner<String> {
 }
 
 impl Cluster {
+    /// Whether the units that fail are the two rooms between which Headroom divides hosts.
+    pub fn has_rooms(&self) -> bool {
+        let names = self.failure_units.iter().map(|unit| unit.name.as_deref());
+        names.eq(headroom_model::edit::rooms::ROOMS.map(Some))
+    }
+
     /// Expands a plan that validation has found to be in range.
     pub(crate) fn build(plan: &Plan, policy: &EffectivePolicy, rules: &PlanRules) -> Cluster {
         let hosts = expand_hosts(plan, policy);
@@ -343,6 +349,7 @@ impl Builder<'_> {
                     moves_running: vm.power == Power::Running && !vm.restarts_to_move,
                     has_cpu_compatibility: vm.limited_by.processor_compatibility,
                     has_local_image: vm.has_local_image(),
+                    has_virtual_gpu: vm.has_virtual_gpu(),
                     has_copies: !vm.copies_on.is_empty(),
                     priority: vm.priority,
                     unit,
@@ -353,7 +360,8 @@ impl Builder<'_> {
 
     /// Adds the kind of the probe VM.
     fn add_probe(&mut self, probe: ProbeVm) {
-        let vm = VmGroup::new("", probe.memory, probe.vcpus);
+        let gpu_parts = self.plan.gpus_of_new_vm(probe);
+        let vm = VmGroup { gpu_parts, ..VmGroup::new("", probe.memory, probe.vcpus) };
         let kind = self.kind_of(&vm, None);
         self.cluster.probe = self.kind_index(&kind);
     }

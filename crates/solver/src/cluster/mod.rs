@@ -219,6 +219,8 @@ pub struct Vm {
     pub has_cpu_compatibility: bool,
     /// Whether it has an ISO image attached that other hosts may lack.
     pub has_local_image: bool,
+    /// Whether a live migration also copies the memory of a GPU, which makes its pause unknown.
+    pub has_virtual_gpu: bool,
     /// Whether its disks are replicated to specific hosts only. When the VM moves, the replica and
     /// the original swap roles.
     pub has_copies: bool,

@@ -67,6 +67,8 @@ pub struct Storage {
     pub vms: u64,
     /// The hosts of Ceph's monitors, if the plan specifies them.
     pub monitors: Option<Vec<HostIndex>>,
+    /// Whether Ceph has another monitor in a location that does not fail with any host.
+    pub has_outside_monitor: bool,
 }
 
 /// A host that stores data of a pool.
@@ -156,6 +158,8 @@ pub(super) fn storage_pools(plan: &Plan, policy: &EffectivePolicy) -> Vec<Storag
             vms,
             monitors: (kind == StorageKind::Ceph && plan.specifies_monitors())
                 .then(|| monitor_hosts(plan)),
+            has_outside_monitor: kind == StorageKind::Ceph
+                && plan.storage.tie_breaker == Some(true),
         })
     });
     specified_pools.collect()
@@ -217,7 +221,7 @@ fn witness_location(
 fn pool_usages(plan: &Plan, policy: &EffectivePolicy) -> (Vec<PoolUsage>, u64) {
     let mut usages = vec![PoolUsage::default(); 1 + plan.pools.len()];
     let mut vms_with_disks = 0;
-    let counts_provisioned = plan.storage.count_provisioned == Some(true);
+    let counts_provisioned = plan.counts_provisioned_space();
     for group in &plan.vms {
         let count = u64::from(group.count);
         let size = group.disk.or(group.disk_used);
@@ -264,12 +268,14 @@ pub const MIN_DRIVES: u32 = 4;
 ///
 /// In maintenance, a vSAN host contributes no storage (VMware, "Working with Maintenance Mode"), and no I/O reaches
 /// the drives of a paused server (Microsoft, "Taking a Storage Spaces Direct server offline for maintenance"). The
-/// Nutanix controller VM is assumed to be in maintenance with its host. Ceph and replication run independently of
+/// Nutanix controller VM is assumed to be in maintenance with its host. Ceph, Longhorn and replication run independently of
 /// the hypervisor's maintenance mode.
 fn serves_data(kind: StorageKind, state: HostState) -> bool {
     match state {
         HostState::InService => true,
-        HostState::Maintenance => matches!(kind, StorageKind::Ceph | StorageKind::Replicated),
+        HostState::Maintenance => {
+            matches!(kind, StorageKind::Ceph | StorageKind::Longhorn | StorageKind::Replicated)
+        }
         HostState::Offline => false,
     }
 }

@@ -11,6 +11,7 @@ use std::collections::BTreeMap;
 use headroom_analysis::advice::moves::Advice;
 use headroom_analysis::advice::recommendation::Route;
 use headroom_analysis::advice::transition::plan_moves;
+use headroom_analysis::capacity::memory_sizes::nominal;
 use headroom_analysis::readiness::Level;
 use headroom_model::base::sorting::inserted;
 use headroom_model::base::words::{capitalized, counted, list, vms};
@@ -21,7 +22,6 @@ use headroom_model::settings::fields::Field;
 use headroom_model::units::{Memory, count, excerpt};
 use serde::{Deserialize, Serialize};
 
-use crate::report::advice::nominal_memory;
 use crate::report::blocks::Table;
 use crate::report::moves::{MoveRow, moves as describe_moves};
 
@@ -219,7 +219,7 @@ fn build_title(mut actions: Vec<String>) -> String {
 
 /// The memory to order for a host, such as `768 GiB` or `2 TiB`.
 fn order_size(memory: Memory) -> String {
-    let gib = nominal_memory(memory).kib() >> 20;
+    let gib = nominal(memory).kib() >> 20;
     match (gib / 1024, gib % 1024) {
         (tib @ 1.., 0) => format!("{tib} TiB"),
         (tib @ 1.., 512) => format!("{tib}.5 TiB"),
@@ -346,7 +346,7 @@ impl SummaryBuilder<'_> {
             let total = order_size(after.memory);
             let detail = if after.memory > before.memory {
                 let added = after.memory.minus(before.memory);
-                *count_by_addition.entry(nominal_memory(added)).or_default() += 1;
+                *count_by_addition.entry(nominal(added)).or_default() += 1;
                 format!("Add {} of memory, for {total} in total", order_size(added))
             } else {
                 self.add_action("reduce host memory".to_owned());

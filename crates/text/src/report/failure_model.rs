@@ -1,6 +1,7 @@
 //! Phrases for the failure model: what fails, in which order, and what may move afterwards.
 
 use headroom_model::base::words::counted;
+use headroom_model::edit::rooms::ROOMS;
 use headroom_model::model::{FailureUnit, HostGroup, Plan, Shed};
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::units::count;
@@ -24,6 +25,8 @@ pub(super) fn noun(unit: FailureUnit, number: u64) -> &'static str {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct FailureModel {
     unit: FailureUnit,
+    /// Whether the sites are called rooms.
+    has_rooms: bool,
     /// Whether units fail one after another instead of simultaneously.
     is_sequential: bool,
     /// Whether running VMs may be moved to free capacity.
@@ -42,6 +45,7 @@ impl FailureModel {
             } else {
                 FailureUnit::Host
             },
+            has_rooms: cluster.has_rooms(),
             is_sequential: cluster.failure_order == FailureOrder::OneAfterAnother,
             rearranges: cluster.after_failure == AfterFailure::Rearrange,
             sheds: cluster.sheds(),
@@ -55,6 +59,7 @@ impl FailureModel {
         let has_domain = |host: &HostGroup| host.fails_with(unit).is_some();
         FailureModel {
             unit: if plan.hosts.iter().any(has_domain) { unit } else { FailureUnit::Host },
+            has_rooms: unit == FailureUnit::Site && plan.sites().into_iter().eq(ROOMS),
             is_sequential: policy.failure_order.value == FailureOrder::OneAfterAnother,
             rearranges: policy.after_failure.value == AfterFailure::Rearrange,
             sheds: policy.shed.value != Shed::Nothing,
@@ -68,7 +73,11 @@ impl FailureModel {
 
     /// The unit of failure: `host`, `fault domains`.
     pub fn noun(self, number: u64) -> &'static str {
-        noun(self.unit, number)
+        match (self.has_rooms, number) {
+            (true, 1) => "room",
+            (true, _) => "rooms",
+            (false, _) => noun(self.unit, number),
+        }
     }
 
     /// A number of failure units, such as `1 host` or `12 fault domains`.

@@ -54,6 +54,15 @@ pub(super) fn vm_size(probe: ProbeVm) -> String {
     format!("{} and {vcpus}", probe.memory)
 }
 
+/// What follows the size of new VMs in a cluster whose VMs need GPUs. It starts with a space.
+pub(super) fn gpu_suffix(gpus: Option<u32>) -> String {
+    match gpus {
+        None => String::new(),
+        Some(0) => " without a GPU".to_owned(),
+        Some(gpus) => format!(" with {}", Dimension::GpuParts.show(gpus.into())),
+    }
+}
+
 /// A platform limit as a sentence.
 pub(super) fn platform_limit(cluster: &Cluster, limit: PlatformLimit) -> String {
     let platform = cluster.platform().facts().name;
@@ -74,6 +83,7 @@ pub fn verified_headroom(verified: Option<&VerifiedHeadroom>) -> HeadroomText {
     };
     let is_by_cpu = verified.limit.as_ref().is_some_and(|check| check.kind == CheckKind::Cpu);
     let size = if is_by_cpu { vm_size(verified.size) } else { verified.size.memory.to_string() };
+    let size = size + &gpu_suffix(verified.gpus);
     let target = survived_failures(verified);
     let surviving =
         |verb: &str| target.as_ref().map(|target| format!(" and still {verb} {target}"));
@@ -159,9 +169,10 @@ fn capacity_headroom(
 ) -> HeadroomText {
     let headroom = &best_case.headroom;
     let tolerate = assessment.cluster.failures;
-    let has_gpus = assessment.cluster.dimensions.contains(&Dimension::GpuParts);
-    // The added VMs have no GPU.
-    let size = vm_size(probe) + if has_gpus { " without a GPU" } else { "" };
+    let cluster = &assessment.cluster;
+    let gpus = cluster.kind(cluster.probe).running.demand[Dimension::GpuParts] as u32;
+    let size = vm_size(probe)
+        + &gpu_suffix(cluster.dimensions.contains(&Dimension::GpuParts).then_some(gpus));
     let condition = tolerance_condition(FailureModel::from_cluster(&assessment.cluster), tolerate);
     if let Answer::Impossible(proof) = &best_case.planned {
         return HeadroomText {

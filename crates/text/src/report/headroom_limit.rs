@@ -28,6 +28,29 @@ pub(super) fn unexpected_limit(verified: &VerifiedHeadroom) -> Option<String> {
     sentence(verified, &start).filter(|_| !uses_spare_memory(verified))
 }
 
+/// The limit in a few words, such as `limited by CPU`. `None` if the memory sum shows it.
+pub(super) fn short_limit(verified: &VerifiedHeadroom) -> Option<String> {
+    let limit = match verified.cause()? {
+        _ if verified.vms >= verified.spare_vms() => return None,
+        HeadroomLimit::DiskSpace => "disk space",
+        HeadroomLimit::MemoryTarget(_) => "the memory target",
+        HeadroomLimit::OverBudget(_) => return None,
+        HeadroomLimit::Check(check) => match check.vm.as_ref().map(|vm| (vm, vm.lacks)) {
+            _ if check.kind == CheckKind::Cpu => "CPU",
+            Some((_, Some(Dimension::Vcpus | Dimension::Megahertz))) => "CPU",
+            Some((_, Some(Dimension::GpuParts))) => "GPUs",
+            Some((_, Some(Dimension::Vms))) => "VMs per host",
+            _ if uses_spare_memory(verified) || !verified.is_far_below_spare() => return None,
+            Some((vm, lacks)) if vm.is_restricted || lacks.is_none() => "a rule",
+            _ if check.effect == Some(RestartEffect::HostOverloaded) => "the HA scheduler",
+            Some((vm, _)) if vm.is_large => "a large VM",
+            _ if check.kind == CheckKind::Restart => "the HA scheduler",
+            _ => return None,
+        },
+    };
+    Some(format!("limited by {limit}"))
+}
+
 fn uses_spare_memory(verified: &VerifiedHeadroom) -> bool {
     100 * u64::from(verified.vms) >= MIN_USED_PERCENT * u64::from(verified.spare_vms())
 }

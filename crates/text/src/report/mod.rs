@@ -62,6 +62,7 @@ pub mod restarts;
 pub mod rules;
 pub mod services;
 pub mod settings;
+pub mod shopping;
 pub mod sizing;
 pub mod storage;
 mod stranded;

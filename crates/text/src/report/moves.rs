@@ -20,6 +20,7 @@ use headroom_solver::survival::{Health, QuorumAndStorage};
 use super::FailureModel;
 use super::blocks::{Block, Table};
 use super::caveats::with_caveat;
+use super::migration::impact::{GPU_DOWNTIME_LABEL, GPU_DOWNTIME_SENTENCE};
 use super::migration::rounded;
 use super::placement::reduced_spread_note;
 use super::reason::refutation;
@@ -249,15 +250,13 @@ fn duration_sentence(solution: &Moves) -> Option<String> {
         return None;
     }
     let total = rounded::time(solution.total);
-    Some(match solution.steps.len() {
-        1 => format!(
-            "The migration takes {total}, with {} of downtime.",
-            rounded::time(solution.longest_downtime)
+    Some(match (solution.steps.len(), solution.longest_downtime().map(rounded::time)) {
+        (1, Some(downtime)) => format!("The migration takes {total}, with {downtime} of downtime."),
+        (_, Some(downtime)) => format!(
+            "The migrations take {total} in sequence. The longest downtime of a VM is {downtime}."
         ),
-        _ => format!(
-            "The migrations take {total} in sequence. The longest downtime of a VM is {}.",
-            rounded::time(solution.longest_downtime)
-        ),
+        (1, None) => format!("The migration takes {total}. {GPU_DOWNTIME_SENTENCE}"),
+        (_, None) => format!("The migrations take {total} in sequence. {GPU_DOWNTIME_SENTENCE}"),
     })
 }
 
@@ -366,7 +365,11 @@ fn rows(cluster: &Cluster, solution: &Moves) -> Vec<MoveRow> {
         from: cluster.host_label(step.from),
         to: cluster.host_label(step.to),
         time: format_time(step.time.total),
-        downtime: format_time(step.time.downtime),
+        downtime: if step.time.depends_on_gpu() {
+            GPU_DOWNTIME_LABEL.to_owned()
+        } else {
+            format_time(step.time.downtime)
+        },
     };
     solution.steps.iter().enumerate().map(row).collect()
 }

@@ -40,11 +40,20 @@ fn cluster(vms: u32, disk_gb: u64, kind: StorageKind, space_gb: u64) -> Plan {
 }
 
 fn columns(plans: &[Plan], hosts: Option<(u32, u64)>, request: &Request) -> Columns {
+    try_columns(plans, hosts, request).unwrap()
+}
+
+fn try_columns(
+    plans: &[Plan],
+    hosts: Option<(u32, u64)>,
+    request: &Request,
+) -> Result<Columns, String> {
     let typed = hosts.map(|(count, gib)| {
         typed_hosts(count, HostModel { memory: Memory::from_gib(gib), cores: 48 })
     });
     let hosts = typed.as_ref().map(|plan| ColumnHosts::Given(Target::Cluster(plan)));
-    Columns::new(plans, hosts.unwrap_or(ColumnHosts::Today), request).unwrap()
+    Columns::new(plans, hosts.unwrap_or(ColumnHosts::Today), request)
+        .map_err(|problem| problem.cause)
 }
 
 fn result(fit: &Fit) -> (SummaryStatus, Option<u32>) {
@@ -107,7 +116,10 @@ fn an_option_that_is_entered_with_its_advised_space_gets_the_same_answers() {
         request.tolerate = random.chance(20).then_some(2);
         let hosts = Some((3 + random.below(5) as u32, 256 * (1 + random.below(3))));
 
-        let advised = columns(std::slice::from_ref(&plan), hosts, &request);
+        let advised = match try_columns(std::slice::from_ref(&plan), hosts, &request) {
+            Err(cause) if cause.contains("Storage Spaces Direct supports at most") => continue,
+            other => other.unwrap(),
+        };
         let fit = advised.first().unwrap();
         let Some(purchase) = fit.space_purchase() else {
             // These hosts are too few for any amount of space.
@@ -126,7 +138,14 @@ fn an_option_that_is_entered_with_its_advised_space_gets_the_same_answers() {
         assert!(!overview.lacks_disk_space(), "seed {seed}");
         if let Some(larger) = overview.headroom_with_more_space() {
             assert!(result(fit).1 >= Some(1), "seed {seed}");
-            let purchase = fit.space_for(larger.vms).unwrap();
+            let Some(purchase) = fit.space_for(larger.vms) else {
+                assert_eq!(
+                    storage,
+                    StorageKind::StorageSpacesDirect,
+                    "only its hosts have a limit"
+                );
+                continue;
+            };
             assert_eq!(entered(purchase).1, Some(larger.vms), "seed {seed}: {purchase:?}");
             larger_headrooms += 1;
         }

@@ -147,11 +147,11 @@ fn storage_on_the_hosts_becomes_each_platforms_own_unless_one_is_chosen() {
         let option = typed(&plan, 3, model(768, 48), &on(platform));
         assert_eq!((cell(&option, "Storage"), option.status), (storage, SummaryStatus::Safe));
     }
-    // Each of three hosts has a copy of 6 TB and of one more VM, and is at most 85% full.
+    // Each of three hosts has a copy of 6 TB and of one more VM, which fills three of its four drives to 90%.
     plan.vms[0].disk = Some(DiskSpace::from_gigabytes(100));
     let mut request = on(Proxmox);
     let ceph = typed(&plan, 3, model(768, 48), &request);
-    assert_eq!(cell(&ceph, "Storage"), "Ceph, three copies, 7.2 TB raw per host to buy");
+    assert_eq!(cell(&ceph, "Storage"), "Ceph, three copies, 9.1 TB raw per host to buy");
     let (_, existing) = column(&plan, ColumnHosts::Given(Target::Same), &request);
     assert_eq!((ceph.status, existing.status), (SummaryStatus::Safe, SummaryStatus::Unconfirmed));
 

@@ -280,8 +280,22 @@ impl Case {
     pub fn with_probe_vms(&self, count: u32) -> Case {
         let (memory, vcpus) = self.probe.unwrap_or_else(|| self.most_common_size());
         let mut case = self.clone();
+        // They need the GPUs of most VMs of their size, or else of the VM with the fewest.
+        let equal = || {
+            self.vms.iter().filter(|vm| {
+                (
+                    vm.dynamic
+                        .map_or(vm.memory, |dynamic| dynamic.assigned.unwrap_or(dynamic.startup)),
+                    vm.vcpus,
+                ) == (memory, vcpus)
+            })
+        };
+        let usual = equal()
+            .map(|vm| vm.gpus)
+            .max_by_key(|gpus| (equal().filter(|vm| vm.gpus == *gpus).count(), *gpus));
+        let gpus = usual.or(self.vms.iter().map(|vm| vm.gpus).min()).unwrap_or(0);
         for _ in 0..count {
-            case.vms.push(OracleVm::new(memory, vcpus));
+            case.vms.push(OracleVm { gpus, ..OracleVm::new(memory, vcpus) });
         }
         case
     }

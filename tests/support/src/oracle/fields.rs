@@ -77,6 +77,7 @@ pub const IRRELEVANT: &[&str] = &[
     "readAs",
     "sizingOptions",
     "inventoryDate",
+    "datacenter",
     "editedHosts",
     "editedVms",
     "policy.autoBalance",

@@ -10,6 +10,7 @@ use headroom_solver::cluster::HostIndex;
 use headroom_text::chart::Drawing;
 use headroom_text::chart::drawing::Row;
 use headroom_text::report::blocks::Block;
+use headroom_text::report::migration::impact::GPU_DOWNTIME_SENTENCE;
 use headroom_text::report::migration::{effects, rounded_time, time_cell};
 use headroom_text::report::operations::{drains, rolling_update};
 use serde::{Deserialize, Serialize};
@@ -70,9 +71,14 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
         }
         _ => (None, "The sum for one VM, which moves away and back."),
     };
+    let downtime = if update.schedule.depends_on_gpu(cluster) {
+        ResultCard::untimed("VM downtime", "Depends on the GPUs", GPU_DOWNTIME_SENTENCE)
+    } else {
+        ResultCard::timed("VM downtime", &maintenance.ranges.longest(), "longest", cause)
+    };
     cards.push(ResultCard {
         warning: warning.map(|label| (Status::Broken, label.to_owned())),
-        ..ResultCard::timed("VM downtime", &maintenance.ranges.longest(), "longest", cause)
+        ..downtime
     });
     let single_drains = maintenance.drains.iter().zip(&maintenance.drain_ranges).rev();
     let slowest = single_drains.max_by_key(|(_, ranges)| ranges.total.likely);

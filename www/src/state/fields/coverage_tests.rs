@@ -225,8 +225,9 @@ fn every_field_of_a_document_can_be_edited() {
     schema_paths.retain(|field| !field.starts_with("pacemaker."));
     // Only a collector knows the software versions.
     schema_paths.retain(|field| !field.starts_with("softwareAges[]."));
-    // Only an import knows its date.
+    // Only an import knows its date and its datacenter.
     schema_paths.remove("inventoryDate");
+    schema_paths.remove("datacenter");
     // Edits record these themselves.
     schema_paths.retain(|field| !field.starts_with("edited"));
     // An assumption ends with an edit of its field.

@@ -3,6 +3,7 @@
 mod editor;
 mod host_row;
 
+use headroom_model::base::sorting::sort_by_key;
 use headroom_model::base::words::{counted, vms};
 use yew::prelude::*;
 
@@ -76,7 +77,16 @@ pub fn HostBoard(props: &HostBoardProps) -> Html {
             || row.is_short
             || matches!(row.state, RowState::Failed | RowState::Down)
     };
-    let shown = Vec::from_iter(view.rows.iter().enumerate().filter(is_shown));
+    let mut shown = Vec::from_iter(view.rows.iter().enumerate().filter(is_shown));
+    let site = |row: &BoardRow| view.board.hosts[row.host?].site.as_deref();
+    sort_by_key(&mut shown, |(_, row)| (row.host.is_none(), site(row)));
+    let rows =
+        shown.chunk_by(|(_, first), (_, second)| site(first) == site(second)).flat_map(|rows| {
+            let title = site(rows[0].1).map(
+                |name| html! { <b key={format!("site {name}")} class="board-site">{ name }</b> },
+            );
+            title.into_iter().chain(rows.iter().copied().map(&row))
+        });
     let on_fail = props.on_fail.clone();
     let onclick = move |event: MouseEvent| {
         if let Some((on_fail, host)) = on_fail.as_ref().zip(number_at(&event, "data-fail")) {
@@ -95,7 +105,7 @@ pub fn HostBoard(props: &HostBoardProps) -> Html {
             <div {class} {onclick} onkeydown={editor.handler(Editor::on_key)} oninput={editor.handler(Editor::set_count)}
                 onmousedown={editor.handler(Editor::press)} onmouseup={editor.handler(Editor::release)} onmouseleave={editor.handler(Editor::release)}>
                 <>if !props.is_compact { { head(view) } }</>
-                <>{ for shown.iter().copied().map(row) }</>
+                <>{ for rows }</>
             </div>
             if shown.len() < view.rows.len() {
                 <button type="button" class="plain" onclick={move |_| shows_all.set(true)}>{ "Show all hosts" }</button>

@@ -42,7 +42,8 @@ fn save_table(
     Callback::from(move |_| save(file, serialize(&clusters), &dispatch))
 }
 
-fn save((name, media_type): (&str, &str), text: Option<String>, dispatch: &Callback<Action>) {
+/// Saves a file, or reports that it could not.
+pub fn save((name, media_type): (&str, &str), text: Option<String>, dispatch: &Callback<Action>) {
     if !text.is_some_and(|text| files::save(name, media_type, &text)) {
         let notice = Notice::failure("The browser could not save the file.");
         dispatch.emit(Action::Notify(notice));

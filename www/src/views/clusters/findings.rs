@@ -4,18 +4,14 @@
 //! `rating`, which includes the summary `row()`, and later its `advice`, the result of the search
 //! for a fix.
 
-use headroom_analysis::advice::transition::AddedHardware;
 use headroom_assess::assess::checks::{Check, CheckState, SummaryStatus};
-use headroom_model::base::sorting::sort_by_key;
-use headroom_model::base::words::{counted, list, verb, vms};
+use headroom_model::base::words::{counted, list, vms};
 use headroom_model::model::{CheckKind, Plan};
-use headroom_text::report::advice::fix_summary::added_hardware_sentence;
 use headroom_text::report::blocks::{Cell, Table};
 
+use super::chosen::{Choice, Decision, by_risk};
 use crate::report::grouped::grouped;
-use crate::requests::fleet::NextStep;
 use crate::state::FleetState;
-use crate::state::fleet::table::risk_key;
 use crate::state::fleet::{ClusterEntry, FixSearch};
 
 /// The maximum number of clusters that a summary sentence names.
@@ -26,7 +22,7 @@ pub const FIGURE_HEADERS: [&str; 2] = ["Hosts that can fail", "More VMs"];
 
 /// How to read the table of clusters.
 pub const LEGEND: &str = "“Memory” is the share in use after the target failures. An arrow leads \
-                          to the figure after the free fix, or under the condition.";
+                          to the figure after the fix, or under the condition.";
 
 /// The platform, and the numbers of hosts and VMs.
 pub fn size_line(plan: &Plan) -> String {
@@ -38,21 +34,6 @@ pub fn size_line(plan: &Plan) -> String {
 /// Whether every cluster has its status and its next step.
 pub fn is_complete(clusters: &FleetState) -> bool {
     clusters.pending_count() == 0 && clusters.plans_awaiting_advice().is_empty()
-}
-
-/// Every cluster, highest risk first.
-pub fn by_risk(clusters: &FleetState) -> Vec<&ClusterEntry> {
-    let mut entries: Vec<&ClusterEntry> = clusters.entries.iter().map(|entry| &**entry).collect();
-    sort_by_key(&mut entries, |entry| risk_key(entry));
-    entries
-}
-
-/// The recommended fix, if the cluster needs one and one was found.
-pub fn recommended_fix(entry: &ClusterEntry) -> Option<&NextStep> {
-    match &entry.advice {
-        FixSearch::Fix(step) if entry.needs_fix() => Some(step),
-        _ => None,
-    }
 }
 
 /// The next step in a few words. `None` while it is being calculated.
@@ -73,14 +54,15 @@ pub fn next_step(entry: &ClusterEntry) -> Option<String> {
         },
         (_, FixSearch::Pending) => return None,
         (_, FixSearch::NoFix) => "Review the checks".to_owned(),
-        (_, FixSearch::Fix(step)) => step.title.clone(),
+        (_, FixSearch::Fix(step)) => step.steps.first()?.title.clone(),
     })
 }
 
 /// The status, the figures and the next step of each cluster.
 /// Clusters that are still being calculated are omitted.
-pub fn overview_table(clusters: &FleetState) -> Table {
-    let cells_of = |entry: &ClusterEntry| {
+pub fn overview_table(decisions: &[Decision]) -> Table {
+    let cells_of = |decision: &Decision| {
+        let entry = decision.entry;
         let (rating, row) = (entry.rating.as_ref()?, entry.row()?);
         let memory = match (rating.utilization, rating.target) {
             (None, _) => "–".to_owned(),
@@ -92,7 +74,15 @@ pub fn overview_table(clusters: &FleetState) -> Table {
             Some(recovery) => recovery.condition_sentence(),
             None => (!row.is_answered()).then(|| rating.headline.clone()),
         };
-        let step = remark.into_iter().chain([format!("{}.", next_step(entry)?)]);
+        let step = match decision.choice.filter(|_| decision.is_explicit) {
+            Some(choice) => vec![format!("Decision: {}", choice.sentences())],
+            None => remark.into_iter().chain([format!("{}.", next_step(entry)?)]).collect(),
+        };
+        let note = Some(decision.note.trim()).filter(|note| !note.is_empty());
+        let step = step
+            .into_iter()
+            .chain(decision.outdated_sentence())
+            .chain(note.map(|note| format!("Note: {note}")));
         let texts =
             [entry.name.clone(), failures, more_vms, memory, Vec::from_iter(step).join(" ")];
         let mut cells = texts.map(Cell::from).to_vec();
@@ -102,11 +92,7 @@ pub fn overview_table(clusters: &FleetState) -> Table {
     };
     let headers =
         ["Cluster", "Status", FIGURE_HEADERS[0], FIGURE_HEADERS[1], "Memory", "Next step"];
-    Table::new(
-        "Clusters and next steps",
-        headers,
-        by_risk(clusters).into_iter().filter_map(cells_of),
-    )
+    Table::new("Clusters and next steps", headers, decisions.iter().filter_map(cells_of))
 }
 
 fn is_platform_guessed(plan: &Plan) -> bool {
@@ -132,44 +118,36 @@ pub fn check_tables(clusters: &FleetState) -> impl Iterator<Item = Table> {
     tables.filter(|table| !table.rows.is_empty())
 }
 
-/// Sentences on the hardware that the recommended fixes require, and on the clusters that may need
-/// more.
-pub fn purchases(clusters: &FleetState) -> Vec<String> {
-    let entries = by_risk(clusters);
-    let fixes = entries.iter().filter_map(|entry| recommended_fix(entry));
-    let added = AddedHardware::total(fixes.map(|step| step.added));
-    // Lists and counts the matching clusters, or returns `None` if there are none.
-    let names_and_count = |include: fn(&ClusterEntry) -> bool| {
-        let names: Vec<_> =
-            entries.iter().filter(|entry| include(entry)).map(|entry| &entry.name).collect();
-        (!names.is_empty()).then(|| (list(&names, MAX_NAMES), names.len() as u64))
+/// Sentences on the clusters that may need more than the shopping list has. It may be empty.
+pub fn purchase_caveats(decisions: &[Decision]) -> String {
+    let names = |include: fn(&Decision) -> bool| {
+        let names = decisions
+            .iter()
+            .filter(|decision| include(decision))
+            .map(|decision| &decision.entry.name);
+        Some(list(names, MAX_NAMES)).filter(|names| !names.is_empty())
     };
-    let total = added_hardware_sentence(added);
-    let need_purchase =
-        names_and_count(|entry| recommended_fix(entry).is_some_and(|step| step.is_purchase));
-    let purchase_sentence = need_purchase
-        .map(|(names, number)| format!("{names} {} a purchase.", verb(number, "need")));
-    let awaited_sentence = names_and_count(awaits_export).map(|(names, _)| {
-        format!(
-            "A new inventory export must confirm the advice for {names}, so the total may be \
-             higher."
-        )
+    let awaited = names(|decision| {
+        decision.fix().is_some_and(|(_, step)| step.recovers && !step.is_complete)
     });
-    let unresolved = names_and_count(|entry| {
-        let has_fix = recommended_fix(entry).is_some_and(|step| step.is_complete);
-        entry.status().is_none() || entry.needs_fix() && !has_fix && !awaits_export(entry)
+    let unresolved = names(|decision| match decision.choice {
+        Some(Choice::Fix(_, step)) => !step.recovers,
+        Some(Choice::Option(_, part)) => {
+            part.fix.is_none()
+                && part.row.status.is_none_or(|status| status <= SummaryStatus::Unconfirmed)
+        }
+        Some(Choice::NoChange) => false,
+        None => decision.entry.status().is_none() || decision.entry.needs_fix(),
     });
-    let unresolved_sentence = unresolved.map(|(names, _)| {
-        format!("No complete fix is confirmed for {names}, so the total may be higher.")
+    let accepted = names(|decision| {
+        matches!(decision.choice, Some(Choice::NoChange)) && decision.entry.needs_fix()
     });
-    let sentences = [Some(total), purchase_sentence, awaited_sentence, unresolved_sentence];
-    sentences.into_iter().flatten().collect()
-}
-
-/// Whether the recommended fix is expected to suffice, but only a new export can confirm that.
-fn awaits_export(entry: &ClusterEntry) -> bool {
-    let step = recommended_fix(entry).filter(|step| !step.is_complete);
-    step.and_then(|step| step.fixes.options.first()).is_some_and(|fix| fix.status.recovers())
+    let sentences = [
+        awaited.map(|names| format!("A new inventory export must confirm the advice for {names}, so the total may be higher.")),
+        unresolved.map(|names| format!("No complete fix is confirmed for {names}, so the total may be higher.")),
+        accepted.map(|names| format!("Nothing is bought for {names}, where the risk remains.")),
+    ];
+    Vec::from_iter(sentences.into_iter().flatten()).join(" ")
 }
 
 /// The assumptions behind the statuses. One that applies to several clusters is listed once.
@@ -219,14 +197,16 @@ mod tests {
         for entry in clusters.entries.iter_mut().map(Rc::make_mut) {
             let plan = entry.plan.clone().unwrap();
             entry.rating = Some(Shared::new(run_sync(RateCluster, &plan)));
-            let step = run_sync(FindNextStep, &plan);
-            let awaited = step.map(|step| NextStep { is_complete: false, ..step });
+            let mut awaited = run_sync(FindNextStep, &plan);
+            awaited.iter_mut().for_each(|next| next.steps[0].is_complete = false);
             entry.advice = awaited.map_or(FixSearch::NoFix, FixSearch::Fix);
         }
-        let text = purchases(&clusters).join(" ");
+        let caveats =
+            |clusters: &FleetState| purchase_caveats(&super::super::chosen::all(clusters, &[]));
+        let text = caveats(&clusters);
         assert!(text.contains("advice for B") && !text.contains("No complete fix"), "{text}");
 
         Rc::make_mut(&mut clusters.entries[1]).advice = FixSearch::NoFix;
-        assert!(purchases(&clusters).join(" ").contains("No complete fix is confirmed for B"));
+        assert!(caveats(&clusters).contains("No complete fix is confirmed for B"));
     }
 }

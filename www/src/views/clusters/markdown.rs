@@ -5,9 +5,12 @@ use headroom_text::report::blocks::Block;
 use headroom_text::report::inventory_sentence;
 use headroom_text::report::summary::Section;
 
+use headroom_text::report::blocks::Table;
+use headroom_text::report::shopping::HEADERS;
+
+use super::chosen::{self, Decision};
 use super::findings;
 use crate::state::FleetState;
-use crate::state::fleet::ClusterEntry;
 
 /// The text of the file. `None` while clusters are being assessed.
 pub fn render(clusters: &FleetState) -> Option<String> {
@@ -17,14 +20,20 @@ pub fn render(clusters: &FleetState) -> Option<String> {
     let changes = before.into_iter().flat_map(|before| fleet.changes(before));
     let date = inventory_sentence(fleet.clusters.iter().map(|cluster| cluster.inventory_date));
     let summary = [table.headline].into_iter().chain(date).chain(changes).map(Block::Note);
-    let steps = findings::purchases(clusters)
-        .into_iter()
-        .map(Block::Note)
-        .chain([
-            Block::Table(findings::overview_table(clusters)),
-            Block::Note(findings::LEGEND.to_owned()),
-        ])
-        .chain(findings::by_risk(clusters).into_iter().filter_map(fix_details));
+    // The replacement options are calculated only for the client report.
+    let mut decisions = chosen::all(clusters, &[]);
+    decisions.iter_mut().for_each(|decision| decision.outdated = None);
+    let list = chosen::shopping_list(clusters, &decisions);
+    let purchases = format!("{} {}", list.summary(), findings::purchase_caveats(&decisions));
+    let rows = list.cells(|amount| amount.to_string()).into_iter().map(Vec::from);
+    let items =
+        (!list.0.is_empty()).then(|| Block::Table(Table::new("Shopping list", HEADERS, rows)));
+    let steps = [
+        Block::Note(purchases.trim_end().to_owned()),
+        Block::Table(findings::overview_table(&decisions)),
+        Block::Note(findings::LEGEND.to_owned()),
+    ];
+    let steps = steps.into_iter().chain(decisions.iter().filter_map(fix_details)).chain(items);
     let sections = [
         ("Clusters", summary.chain(table.blocks).collect()),
         ("Next steps", steps.collect()),
@@ -34,12 +43,12 @@ pub fn render(clusters: &FleetState) -> Option<String> {
     Some(markdown("clusters", &sections.map(|(title, blocks)| Section { title, blocks })))
 }
 
-/// A collapsible block with the cluster's recommended fix and its VM moves, if it has one.
-fn fix_details(entry: &ClusterEntry) -> Option<Block> {
-    let step = findings::recommended_fix(entry)?;
-    let fixes = &step.fixes;
+/// A collapsible block with the cluster's fix and its VM moves, if it has one.
+fn fix_details(decision: &Decision) -> Option<Block> {
+    let (entry, (rank, step)) = (decision.entry, decision.fix()?);
+    let fixes = &chosen::recommended_fix(entry)?.fixes;
     let moves = step.moves.as_deref().cloned().map(Block::Table);
-    let best = fixes.options.first()?;
+    let best = fixes.options.get(rank)?;
     let lines = best.change.lines.iter().map(|line| format!("{}: {}", line.subject, line.detail));
     let notes = (best.text.lines().into_iter())
         .chain(lines)

@@ -7,9 +7,12 @@
 //! | [`changes`] | The comparison with an earlier export |
 //! | [`notes`] | The import notes that affect a verdict |
 //! | [`report`], [`markdown`], [`findings`] | The client report, the Markdown text, and their shared content |
+//! | [`chosen`], [`decision_form`] | The decision for each cluster and the shopping list, and their inputs |
 //! | [`downloads`] | CSV, Markdown and the fleet file |
 
 mod changes;
+mod chosen;
+mod decision_form;
 mod downloads;
 mod findings;
 mod markdown;

@@ -1,17 +1,19 @@
-//! The client report: the fleet, the overview of each cluster, the replacement options and the assumptions.
+//! The client report: the fleet, the overview of each cluster, the replacement options, the assumptions
+//! and the shopping list.
 
 use headroom_model::base::words::counted;
 use yew::prelude::*;
 
-use super::{findings, summary};
+use super::chosen::{self, Choice, Decision};
+use super::{decision_form, findings, summary};
 use crate::kit::answer::blocks;
 use crate::kit::inputs::{FormErrors, TextInput};
 use crate::kit::table::{DataTable, PrintMode};
-use crate::kit::{Card, patches, sends, status_pill};
+use crate::kit::{Card, sends, status_pill};
 use crate::page::Page;
+use crate::report::decisions;
 use crate::shared::{Shared, ShownPlan};
-use crate::state::fleet::ClusterEntry;
-use crate::state::{Action, FleetAction, FleetState, ViewState};
+use crate::state::{Action, FleetState, ViewState};
 use crate::views::cluster_page::{advice_card, cluster_page};
 use crate::views::fixes::{BestFix, best_fix};
 use crate::views::report_layout::{
@@ -40,8 +42,7 @@ pub fn title(clusters: &FleetState) -> String {
 
 /// The value of a report setting, or an empty string if it is not set.
 fn setting<'a>(clusters: &'a FleetState, name: &str) -> &'a str {
-    let entry = clusters.report_settings.iter().find(|(key, _)| key == name);
-    entry.map_or("", |(_, value)| value)
+    decisions::get(&clusters.report_settings, name)
 }
 
 #[derive(Properties, PartialEq)]
@@ -51,47 +52,33 @@ struct ReportProps {
     dispatch: Callback<Action>,
 }
 
-impl ReportProps {
-    /// Returns a callback that applies `change` to the report's settings, which are name-value
-    /// pairs.
-    fn edit_settings<T: Clone + 'static>(
-        &self,
-        change: impl Fn(&mut Vec<(String, String)>, T) + 'static,
-    ) -> Callback<T> {
-        patches(
-            &self.dispatch.reform(|patch| Action::Fleet(FleetAction::EditReport(patch))),
-            change,
-        )
-    }
-
-    /// Returns a callback that stores a setting. An empty value removes it.
-    fn setter(&self, name: &'static str) -> Callback<String> {
-        self.edit_settings(move |settings, text: String| {
-            settings.retain(|(key, _)| key != name);
-            settings.extend((!text.is_empty()).then(|| (name.to_owned(), text)));
-        })
-    }
-}
-
 #[component]
 fn Report(props: &ReportProps) -> Html {
     let clusters = &props.clusters;
-    let saved = sizing::options_in(&clusters.report_settings);
-    let (options, jobs) =
-        sizing::use_results(sizing::saved_columns(&saved, &props.inventory, false));
+    let mut saved = sizing::options_in(&clusters.report_settings);
+    saved.extend(sizing::options_of_clusters(clusters));
+    let mut options = sizing::saved_columns(&saved, &props.inventory, false);
+    options
+        .iter_mut()
+        .flat_map(|option| &mut option.request)
+        .for_each(|request| request.lists_items = true);
+    let (options, jobs) = sizing::use_results(options);
     let undescribed = clusters.undescribed_plans().len();
     let pending = clusters.pending_count()
         + undescribed
         + clusters.plans_awaiting_advice().len()
         + options.iter().filter(|option| option.is_pending()).count();
+    let decisions = chosen::all(clusters, &options);
     html! {
         <>
             { toolbar(props, pending > 0) }
             if pending > 0 {
                 <p class="state soft" role="status">{ format!("Calculating… {} left", counted(pending as u64, "result", "results")) }</p>
             }
-            if findings::is_complete(clusters) && undescribed == 0 {
-                <ContextProvider<PrintMode> context={PrintMode::Printing}>{ document(props, &options) }</ContextProvider<PrintMode>>
+            // A choice looks outdated until its option has a result.
+            if pending == 0 {
+                { decision_form::table(clusters, &decisions, &options, &props.dispatch) }
+                <ContextProvider<PrintMode> context={PrintMode::Printing}>{ document(props, &options, &decisions) }</ContextProvider<PrintMode>>
             }
             { jobs }
         </>
@@ -99,12 +86,12 @@ fn Report(props: &ReportProps) -> Html {
 }
 
 fn toolbar(props: &ReportProps, is_pending: bool) -> Html {
-    let input = |name, label, placeholder| {
+    let input = |name: &str, label, placeholder| {
         TextInput::new(
             &format!("report-{name}"),
             label,
             setting(&props.clusters, name),
-            props.setter(name),
+            decision_form::setter(&props.dispatch, name.to_owned()),
         )
         .for_text()
         .placeholder(placeholder)
@@ -112,8 +99,10 @@ fn toolbar(props: &ReportProps, is_pending: bool) -> Html {
     };
     let navigate = |view_state| sends(&props.dispatch, Action::Navigate(view_state));
     let has_appendix = !setting(&props.clusters, APPENDIX_KEY).is_empty();
-    let toggle =
-        sends(&props.setter(APPENDIX_KEY), if has_appendix { "" } else { "yes" }.to_owned());
+    let toggle = sends(
+        &decision_form::setter(&props.dispatch, APPENDIX_KEY.to_owned()),
+        if has_appendix { "" } else { "yes" }.to_owned(),
+    );
     html! {
         <div class="report-tools no-print">
             <h1>{ "Client report" }</h1>
@@ -129,7 +118,7 @@ fn toolbar(props: &ReportProps, is_pending: bool) -> Html {
 }
 
 /// Renders the printable part of the report.
-fn document(props: &ReportProps, options: &[Column]) -> Html {
+fn document(props: &ReportProps, options: &[Column], decisions: &[Decision]) -> Html {
     let clusters = &props.clusters;
     let title = Some(setting(clusters, TITLE_KEY).trim()).filter(|title| !title.is_empty());
     let byline = match setting(clusters, AUTHOR_KEY).trim() {
@@ -137,8 +126,11 @@ fn document(props: &ReportProps, options: &[Column]) -> Html {
         author => format!("Prepared by {author}"),
     };
     let plans = || clusters.entries.iter().filter_map(|entry| entry.plan.as_deref());
-    let remove = props.edit_settings(sizing::remove_option);
-    let pages: Html = findings::by_risk(clusters).into_iter().filter_map(cluster_card).collect();
+    let remove = decision_form::edit(&props.dispatch, sizing::remove_option);
+    let removable = sizing::options_in(&clusters.report_settings).len();
+    let pages: Html = decisions.iter().filter_map(cluster_card).collect();
+    let (list, caveats) =
+        (chosen::shopping_list(clusters, decisions), findings::purchase_caveats(decisions));
     let assumptions = html! { <><div class="card">{ bullets(findings::assumptions(clusters)) }</div>{ option_assumptions(options) }</> };
     html! {
         <article class="whole-report client-report">
@@ -146,35 +138,49 @@ fn document(props: &ReportProps, options: &[Column]) -> Html {
                 { letterhead(title.unwrap_or(DEFAULT_TITLE), &format!("{byline} from {}{}", clusters.source_name, inventory_suffix(plans()))) }
                 { age_warning(plans()) }
                 <div><h2>{ summary::title(clusters) }</h2><p>{ summary::reasons(clusters) }</p></div>
-                <DataTable table={Shared::new(findings::overview_table(clusters))} />
+                <DataTable table={Shared::new(findings::overview_table(decisions))} />
                 <p class="caption">{ findings::LEGEND }</p>
                 <section class="purchases">
                     <h2>{ "What to buy" }</h2>
-                    <p>{ findings::purchases(clusters).join(" ") }</p>
+                    <p>{ list.summary() }{ " " }{ &caveats }if !list.0.is_empty() { { " The shopping list is at the end." } }</p>
                     { sizing::option_summary(options) }
                 </section>
             </div>
             { pages }
             if !options.is_empty() {
-                { report_section("Replacement options", option_table(options, &remove)) }
+                { report_section("Replacement options", option_table(options, &remove, removable)) }
             }
             <>{ report_section("Assumptions", assumptions) }</>
             if !setting(clusters, APPENDIX_KEY).is_empty() {
-                { appendices(clusters, options) }
+                { appendices(clusters, options, decisions) }
             }
+            <>{ report_section("Shopping list", decision_form::shopping_list(clusters, &list, &caveats, &props.dispatch)) }</>
         </article>
     }
 }
 
 /// The overview of a rated cluster, with the advice if it is at risk.
-fn cluster_card(entry: &ClusterEntry) -> Option<Html> {
+fn cluster_card(decision: &Decision) -> Option<Html> {
+    let entry = decision.entry;
     let (plan, answers) = (entry.plan.as_ref()?, entry.answers.as_ref()?);
     let summary = &answers.verdict.summary;
-    let advice = match findings::recommended_fix(entry) {
-        Some(step) => advice_card(best_fix(summary.status, &step.fixes)),
+    let choice = decision.choice.filter(|_| decision.is_explicit).map(Choice::sentences);
+    let note = Some(decision.note.trim()).filter(|note| !note.is_empty());
+    let decided = html! {
+        <>
+            if let Some(choice) = &choice { <p class="decision"><b>{ "Decision: " }</b>{ choice }</p> }
+            if let Some(note) = note { <p class="decision"><b>{ "Note: " }</b>{ note }</p> }
+        </>
+    };
+    let advice = match chosen::recommended_fix(entry) {
+        Some(next) => {
+            let chosen = decision.fix().map_or(0, |(rank, _)| rank);
+            advice_card(html! { <>{ decided }{ best_fix(summary.status, &next.fixes, chosen) }</> })
+        }
         None if entry.needs_fix() => advice_card(html! {
-            <ContextProvider<ShownPlan> context={ShownPlan(plan.clone())}><BestFix status={summary.status} /></ContextProvider<ShownPlan>>
+            <>{ decided }<ContextProvider<ShownPlan> context={ShownPlan(plan.clone())}><BestFix status={summary.status} /></ContextProvider<ShownPlan>></>
         }),
+        None if choice.is_some() || note.is_some() => advice_card(decided),
         None => Html::default(),
     };
     Some(html! {
@@ -184,14 +190,15 @@ fn cluster_card(entry: &ClusterEntry) -> Option<Html> {
     })
 }
 
-fn appendices(clusters: &FleetState, options: &[Column]) -> Html {
+fn appendices(clusters: &FleetState, options: &[Column], decisions: &[Decision]) -> Html {
     let checks = findings::check_tables(clusters)
         .map(|table| html! { <DataTable table={Shared::new(table)} /> });
-    let fixes = findings::by_risk(clusters).into_iter().filter_map(findings::recommended_fix);
-    let moves =
-        fixes.filter_map(|step| step.moves.clone()).map(|table| html! { <DataTable {table} /> });
+    let fixes = decisions.iter().filter_map(Decision::fix);
+    let moves = fixes
+        .filter_map(|(_, step)| step.moves.clone())
+        .map(|table| html! { <DataTable {table} /> });
     let calculations = options.iter().filter_map(|option| {
-        let tables = blocks(&option.sizing().filter(|answer| answer.purchase.is_some())?.tables);
+        let tables = blocks(&option.sizing().filter(|answer| !answer.tables.is_empty())?.tables);
         Some(report_section(
             &format!("Appendix: {}", option.name),
             html! { <div class="card">{ tables }</div> },

@@ -111,7 +111,7 @@ fn no_cost_fixes(clusters: &FleetState) -> Option<String> {
         clusters.entries.iter().filter_map(|entry| entry.rating.as_ref()?.recovery.as_ref());
     let no_cost = recoveries.filter(|recovery| recovery.condition.is_none()).count() as u64;
     let clusters = counted(no_cost, "cluster", "clusters");
-    (no_cost > 0).then(|| format!("In all, a free fix is enough for {clusters}."))
+    (no_cost > 0).then(|| format!("In all, {clusters} can be fixed without new hardware."))
 }
 
 /// A sentence that counts the unrated entries by reason, if there are any.

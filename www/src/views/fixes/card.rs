@@ -192,7 +192,7 @@ fn expanded_fix(props: &FixCardProps, remedy: &FixOption) -> Html {
     html! {
         <div class="fix is-best">
             <div class="fix-title">
-                <h3 title={is_stated.then(|| change.title.clone())}>{ if is_stated { "The free fix" } else { &change.title } }</h3>
+                <h3 title={is_stated.then(|| change.title.clone())}>{ if is_stated { "The fix above" } else { &change.title } }</h3>
                 <span class={classes!("pill", remedy.is_free.then_some("ok"))}>{ &remedy.cost }</span>
             </div>
             if is_stated {

@@ -60,7 +60,7 @@ pub fn BestFix(props: &BestFixProps) -> Html {
     html! {
         <div key={search.is_done.to_string()} class={(!search.is_done).then_some("is-awaited")}>
             if let Some(fixes) = fixes {
-                { best(props.status, fixes) }
+                { best(props.status, fixes, 0) }
             } else {
                 { search.status_line() }
             }
@@ -68,16 +68,21 @@ pub fn BestFix(props: &BestFixProps) -> Html {
     }
 }
 
-/// Renders the best fix, its alternatives and the remaining concerns.
-pub fn best(status: SummaryStatus, fixes: &Fixes) -> Html {
+/// Renders the fix at the position `chosen`, its alternatives and the remaining concerns.
+pub fn best(status: SummaryStatus, fixes: &Fixes, chosen: usize) -> Html {
     let is_needed = status <= SummaryStatus::Unconfirmed || fixes.has_gaps;
     if status.recovers() && !is_needed {
         return optional(fixes);
     }
-    if let Some((choices, first)) = fixes.choices.as_ref().zip(fixes.options.first())
+    if let Some((choices, first)) = fixes.choices.as_ref().zip(fixes.options.get(chosen))
         && !choices.rows.is_empty()
     {
-        let label = if choices.rows.len() > 1 { "Steps of the first fix" } else { "Steps" };
+        let label = &match chosen {
+            _ if choices.rows.len().max(chosen + 1) == 1 || chosen >= choices.rows.len() => {
+                "Steps".to_owned()
+            }
+            _ => format!("Steps of fix {}", chosen + 1),
+        };
         return html! {
             <>
                 { choice_table(choices, &|_, _| Html::default()) }
@@ -86,11 +91,14 @@ pub fn best(status: SummaryStatus, fixes: &Fixes) -> Html {
         };
     }
     // Alternatives have only a title, so a partial fix would pass for a complete one.
-    let listed =
-        fixes.options.iter().enumerate().filter(|(rank, fix)| *rank == 0 || fix.status.recovers());
-    let mut titles = Vec::from_iter(listed.map(|(_, fix)| fix.change.title.as_str()));
-    titles.dedup();
-    let alternatives = Vec::from_iter(titles.into_iter().skip(1).take(MAX_EXTRAS));
+    let title = fixes.options.get(chosen).map(|fix| &fix.change.title);
+    let others = fixes
+        .options
+        .iter()
+        .filter(|fix| fix.status.recovers() && Some(&fix.change.title) != title);
+    let mut alternatives = Vec::from_iter(others.map(|fix| fix.change.title.as_str()));
+    alternatives.dedup();
+    alternatives.truncate(MAX_EXTRAS);
     let confirmations = fixes.confirmations.iter().map(|text| format!("Also to confirm: {text}"));
     let notes = fixes.notes.iter().cloned().chain(confirmations);
     html! {
@@ -98,7 +106,7 @@ pub fn best(status: SummaryStatus, fixes: &Fixes) -> Html {
             if is_needed && fixes.options.is_empty() {
                 <p>{ "No complete fix was found." }</p>
             }
-            if let Some(best) = fixes.options.first() {
+            if let Some(best) = fixes.options.get(chosen) {
                 { change_summary(&best.change, if is_needed { &best.cost } else { "Optional" }, fix_steps(&best.text)) }
                 <p>{ "After this change: " }{ &best.result }{ "." }</p>
             }

@@ -3,12 +3,15 @@
 use std::rc::Rc;
 
 use headroom_model::base::words::list;
+use headroom_model::edit::rooms::survives_one_room;
+use headroom_model::model::SizingInput;
 use headroom_text::report::sizing::options::today_title;
 use yew::prelude::*;
 
 use super::inventory::Inventory;
 use super::jobs::{FinishedJob, Job};
-use super::request::SizingInputs;
+use super::numbers::{SPECS, input_id};
+use super::request::{SizingInputs, id};
 use crate::report::sizing::SizingAnswer;
 use crate::requests::size::{Hosts, SizeCluster};
 use crate::state::sizing::host_target;
@@ -16,8 +19,10 @@ use crate::views::start::vm_rows::{self, sample_rows};
 
 /// An option, or the cluster as it is today.
 pub struct Column {
-    /// For example, `Option 2`.
+    /// The user's name, or one such as `Option 2`.
     pub name: String,
+    /// Whether the name is the user's.
+    pub is_named: bool,
     /// The position among the options. `None` for today's cluster.
     pub position: Option<usize>,
     /// The request, or why the inputs are invalid.
@@ -35,6 +40,7 @@ impl Column {
     ) -> Vec<Column> {
         let column = |name, position, request| Column {
             name,
+            is_named: false,
             position,
             request,
             latest: None,
@@ -42,13 +48,15 @@ impl Column {
         };
         let request = |option: &SizingInputs| {
             let (request, errors) = option.request(inventory, 0);
-            let error = errors.first_id().and_then(|id| errors.get(id)).unwrap_or_default();
-            let error = if option.awaits_vms() {
-                "The cluster lists no VMs. Enter them under Sizing."
-            } else {
-                error
+            let error = errors.first_id().and_then(|id| Some((field_name(id), errors.get(id)?)));
+            let error = match error {
+                _ if option.awaits_vms() => {
+                    "The cluster lists no VMs. Enter them under Sizing.".to_owned()
+                }
+                Some((Some(field), message)) => format!("{field}: {message}"),
+                other => other.unwrap_or_default().1.to_owned(),
             };
-            request.ok_or_else(|| error.to_owned())
+            request.ok_or(error)
         };
         let today = today_inputs(options, inventory).filter(|_| has_today).map(|inputs| {
             let request = request(&inputs).map(|same| SizeCluster { hosts: Hosts::Today, ..same });
@@ -56,10 +64,18 @@ impl Column {
                 |request: &SizeCluster| request.growth.hundredths() > 0 && request.years > 0;
             column(today_title(request.as_ref().is_ok_and(grows)).to_owned(), None, request)
         });
-        let options = options.iter().enumerate().map(|(position, option)| {
-            column(format!("Option {}", position + 1), Some(position), request(option))
+        let columns = options.iter().enumerate().map(|(position, option)| {
+            let own = option.get(SizingInput::Name).trim();
+            let is_taken =
+                options[..position].iter().any(|other| other.get(SizingInput::Name).trim() == own);
+            let name = match own {
+                "" => format!("Option {}", position + 1),
+                _ if is_taken => format!("{own} ({})", position + 1),
+                _ => own.to_owned(),
+            };
+            Column { is_named: !own.is_empty(), ..column(name, Some(position), request(option)) }
         });
-        today.into_iter().chain(options).collect()
+        today.into_iter().chain(columns).collect()
     }
 
     /// The latest result, which is outdated while the column [is pending](Column::is_pending).
@@ -94,7 +110,11 @@ impl Column {
         match &self.request {
             Ok(request) if request.vms.is_none() => {
                 let names = list(request.clusters.iter().map(|plan| &plan.name), max_names);
-                if request.clusters.len() > 1 { format!("{names}, merged") } else { names }
+                match request.clusters.len() {
+                    1 => names,
+                    _ if request.keeps_separate => format!("{names}, each by itself"),
+                    _ => format!("{names}, merged"),
+                }
             }
             Ok(request)
                 if request.vms.as_deref().map(vm_rows::from_groups) == Some(sample_rows()) =>
@@ -104,6 +124,21 @@ impl Column {
             _ => "the entered VMs".to_owned(),
         }
     }
+}
+
+/// The label of the text input with this id in the first option. A report shows errors without their inputs.
+fn field_name(input: &str) -> Option<&'static str> {
+    let input = input.strip_suffix("-1").unwrap_or(input);
+    let labels = [
+        (id::COUNT, "Count"),
+        (id::MEMORY, "Memory"),
+        (id::CORES, "Cores"),
+        (id::GROWTH, "Yearly growth"),
+        (id::YEARS, "Years"),
+        (id::CORE_PRICE, "Price per core"),
+    ];
+    let label = labels.into_iter().find(|(id, _)| *id == input).map(|(_, label)| label);
+    label.or_else(|| Some(SPECS.iter().find(|spec| input_id(spec.input) == input)?.label))
 }
 
 /// The inputs for the present hosts, if all options use the VMs of one cluster that has some.
@@ -119,7 +154,7 @@ pub fn today_inputs(options: &[SizingInputs], inventory: &Inventory) -> Option<S
     let is_shared = options.iter().all(|other| plans(other) == [plan.clone()]);
     let mut inputs = options[0].for_today(&plan);
     // Today has the status of the overview, so a target that is tried applies only to the options.
-    if inventory.owner.is_some() && host_target(&plan).is_some()
+    if inventory.owner.is_some() && (host_target(&plan).is_some() || survives_one_room(&plan))
         || options.iter().any(|other| other.failures != inputs.failures)
     {
         inputs.failures.clear();
@@ -157,7 +192,7 @@ pub fn use_results(columns: Vec<Column>) -> (Vec<Column>, Html) {
         let dispatcher = results.dispatcher();
         let on_result = Callback::from(move |job| dispatcher.dispatch((position, job)));
         jobs.push(
-            html! { <Job key={column.name.clone()} request={request.clone()} {on_result} /> },
+            html! { <Job key={position.unwrap_or(usize::MAX)} request={request.clone()} {on_result} /> },
         );
     }
     let settled = use_mut_ref(Vec::new);

@@ -31,7 +31,7 @@ pub fn fold(columns: &[Column]) -> Html {
 
 /// How the hosts of an option were counted, if they were.
 fn calculation((name, answer): &Named<'_>) -> Option<Html> {
-    answer.purchase.as_ref()?;
+    answer.tables.first()?;
     let summary = format!("How the hosts of {name} were counted");
     Some(html! { <Details {summary} content={shared_blocks(&answer.tables)} /> })
 }

@@ -1,15 +1,15 @@
 //! The cells that compare the options, in the sizing and in the reports.
 
 use headroom_model::base::words::capitalized;
-use headroom_model::units::count;
 use headroom_text::report::sizing::options::{
-    COST, CPU, FAILURES, HEADROOM, HOSTS, LABELS, MARGINS, MEMORY, OptionFigures, STORAGE,
-    SharedTerms, TARGET, WORKLOAD,
+    COST, CPU, FAILURES, GPUS, HEADROOM, HOSTS, LABELS, MARGINS, MEMORY, OptionFigures, PRICES,
+    STORAGE, SharedTerms, TARGET, WORKLOAD,
 };
 use yew::prelude::*;
 
 use super::columns::Column;
 use super::comparison::{self, Cells, Named};
+use crate::kit::answer::blocks;
 use crate::report::sizing::SizingAnswer;
 use crate::requests::size::Hosts;
 use crate::views::three_answers::memory_bar;
@@ -44,7 +44,9 @@ impl Rows {
         figures: &'a OptionFigures,
     ) -> Vec<&'a (String, String)> {
         let mut rows = Vec::from_iter(shared.rows(figures));
-        let is_main = |label: &str| MAIN_ROWS.contains(&label) || MAIN_TERMS.contains(&label);
+        let is_main = |label: &str| {
+            label == GPUS || MAIN_ROWS.contains(&label) || MAIN_TERMS.contains(&label)
+        };
         match self {
             Rows::All => {}
             Rows::Main => {
@@ -104,7 +106,8 @@ pub fn table(columns: &[Column], rows: Rows, frame: &dyn Fn(&Column) -> Frame) -
             values.extend(selected.map(|(label, text)| (label.clone(), cell(answer, label, text, scale))));
         } else if column.is_pending() {
             // The rows keep their place while they are calculated.
-            values.extend(rows.labels().iter().map(|label| ((*label).to_owned(), placeholder(column, label))));
+            let labels = rows.labels().iter().filter(|label| ![GPUS, PRICES].contains(label));
+            values.extend(labels.map(|label| ((*label).to_owned(), placeholder(column, label))));
         } else if let Some(refusal) = column.refusal().filter(|_| rows == Rows::Main) {
             values.push((FAILURES.to_owned(), html! { <><p class="sizing-status"><b>{ "No result" }</b></p><p class="sizing-reason">{ refusal }</p></> }));
         }
@@ -125,7 +128,7 @@ fn cost(
     mark: Option<&'static str>,
 ) -> Option<(String, Html)> {
     let figures = column.sizing().map(|answer| &answer.overview);
-    let total = figures.and_then(|figures| Some((count(figures.cost?.0), &figures.cost_note)));
+    let total = figures.and_then(|figures| Some((figures.cost?.0.to_string(), &figures.cost_note)));
     (price.is_some() || total.is_some()).then(|| {
         let pill = mark.map(|mark| html! { <>{ " " }<span class="pill info">{ mark }</span></> });
         let total = total
@@ -135,6 +138,12 @@ fn cost(
             html! { <div class="sizing-cost">{ for price }<p>{ for total }</p></div> },
         )
     })
+}
+
+/// A table for each option whose clusters stay separate.
+pub fn cluster_tables(columns: &[Column]) -> Html {
+    let separate = answers(columns).into_iter().filter(|(_, answer)| !answer.separate.is_empty());
+    separate.map(|(name, answer)| html! { <section class="sizing-separate"><h2>{ name }</h2>{ blocks(&answer.separate) }</section> }).collect()
 }
 
 /// The settings with which hosts were counted, with a column for each such option.

@@ -41,8 +41,6 @@ pub struct Part {
 
 /// Renders the fold. It opens by itself only for an error.
 pub fn fold(title: &'static str, parts: &[Part]) -> Html {
-    let inputs = || parts.iter().flat_map(|part| &part.inputs);
-    let changes = Vec::from_iter(inputs().filter_map(|input| input.change.as_deref()));
     let part = |part: &Part| {
         html! {
             <fieldset>
@@ -51,9 +49,20 @@ pub fn fold(title: &'static str, parts: &[Part]) -> Html {
             </fieldset>
         }
     };
+    let content = parts.iter().filter(|part| !part.inputs.is_empty()).map(part).collect();
+    group(title, &Vec::from_iter(parts.iter().flat_map(|part| &part.inputs)), content)
+}
+
+/// The same for the few inputs of one option.
+pub fn own_fold(title: &'static str, inputs: &[FoldedInput]) -> Html {
+    group(title, &Vec::from_iter(inputs), inputs.iter().map(|input| input.html.clone()).collect())
+}
+
+fn group(title: &'static str, inputs: &[&FoldedInput], content: Html) -> Html {
+    let changes = Vec::from_iter(inputs.iter().filter_map(|input| input.change.as_deref()));
     html! {
-        <Group {title} is_used={inputs().any(|input| input.is_invalid)} note={(!changes.is_empty()).then(|| changes.join(" · "))}>
-            { for parts.iter().filter(|part| !part.inputs.is_empty()).map(part) }
+        <Group {title} is_used={inputs.iter().any(|input| input.is_invalid)} note={(!changes.is_empty()).then(|| changes.join(" · "))}>
+            { content }
         </Group>
     }
 }

@@ -15,7 +15,7 @@ use super::folded::{FoldedInput, Part, fold};
 use super::inventory::Inventory;
 use super::numbers::{SPECS, input_id};
 use super::option_inputs::{OptionInputs, select};
-use super::request::{DEFAULT_STORAGE, SizingInputs, VmSource, id};
+use super::request::{DEFAULT_STORAGE, ROOM, SizingInputs, VmSource, id};
 use super::store;
 use crate::kit::inputs::{FormErrors, TextInput};
 use crate::kit::patches;
@@ -72,7 +72,7 @@ impl<'a> SizingForm<'a> {
             <div class="sizing-inputs" role="group" aria-label="Inputs for all columns">
                 <div class="sizing-shared">
                     { self.source() }{ self.growth() }{ self.target() }{ self.storage() }
-                    { fold("Margins, drives and licenses", &self.folded_parts(core_prices)) }
+                    { fold("Margins, disks and licenses", &self.folded_parts(core_prices)) }
                 </div>
                 { self.vms() }
             </div>
@@ -101,7 +101,10 @@ impl<'a> SizingForm<'a> {
         let inputs = specs.filter(|spec| is_used(spec.number)).map(|spec| {
             let (id, name) = (input_id(spec.input), spec.input);
             let input = TextInput::new(&id, spec.label, self.inputs.get(name), self.setter(name));
-            FoldedInput::text(input.unit(spec.unit()).placeholder(spec.placeholder), &self.errors)
+            let years = self.inputs.default_license_years().to_string();
+            let default =
+                if spec.number == NumericInput::LicenseYears { &years } else { spec.placeholder };
+            FoldedInput::text(input.unit(spec.unit()).placeholder(default), &self.errors)
         });
         inputs.collect()
     }
@@ -192,7 +195,7 @@ impl<'a> SizingForm<'a> {
                 <div class="sizing-vms">
                     if inputs.source == VmSource::Fleet { { self.clusters() } }
                     if inputs.source == VmSource::Rows {
-                        { vm_rows::VMS.table(&inputs.rows, errors, &self.edit(|inputs, rows: Patch<_>| rows.apply(&mut inputs.rows)), self.dispatch) }
+                        { vm_rows::VMS.table(&inputs.rows, vm_rows::has_gpus(&inputs.rows), errors, &self.edit(|inputs, rows: Patch<_>| rows.apply(&mut inputs.rows)), self.dispatch) }
                     }
                     <div class="sizing-totals">{ for totals.into_iter().map(|input| input.html) }<small>{ note }</small></div>
                 </div>
@@ -227,25 +230,22 @@ impl<'a> SizingForm<'a> {
         }
     }
 
-    /// Renders the choice of how many host failures to survive.
+    /// Renders the choice of what to survive.
     fn target(&self) -> Html {
-        let chosen = match self.inputs.failures.as_str() {
-            "" => Some(self.inputs.plan_target(self.inventory)),
-            own => own.parse().ok().filter(|_| self.errors.get(id::FAILURES).is_none()),
+        let value = match self.inputs.failures.as_str() {
+            "" => self.inputs.default_target(self.inventory),
+            _ if self.errors.get(id::FAILURES).is_some() => String::new(),
+            own => own.to_owned(),
         };
         // The address or the open clusters may have a higher target.
-        let targets = (0..=3).chain(chosen.filter(|failures| *failures > 3));
-        let choices = Vec::from_iter(targets.map(|failures: u32| match failures {
+        let targets = (0..=3).chain(value.parse().ok().filter(|failures| *failures > 3));
+        let mut choices = Vec::from_iter(targets.map(|failures: u32| match failures {
             0 => ("0".to_owned(), "No failure".to_owned()),
             _ => (failures.to_string(), counted(failures.into(), "host failure", "host failures")),
         }));
-        let (selected, dispatch) = (self.selected, self.dispatch.clone());
-        let onchange = Callback::from(move |key: String| {
-            if let Ok(failures) = key.parse() {
-                dispatch.emit(store::set_target(selected, failures));
-            }
-        });
-        let value = chosen.map(|failures| failures.to_string()).unwrap_or_default();
+        choices.push((ROOM.to_owned(), "1 of 2 rooms".to_owned()));
+        let selected = self.selected;
+        let onchange = self.dispatch.reform(move |key| store::set_target(selected, key));
         let choices = choices.iter().map(|(key, label)| (key.as_str(), label.as_str()));
         select(id::FAILURES, ("Must survive", "label"), choices, &value, &onchange, &self.errors)
     }
@@ -283,7 +283,7 @@ impl<'a> SizingForm<'a> {
         ];
         let protections =
             Vec::from_iter(Protection::ALL.iter().map(|kind| (kind.word().key, kind.word().label)));
-        let mut drives = self.numbers(&[Drives, DriveSize, Reduction, StorageTarget]);
+        let mut drives = self.numbers(&[Reduction, StorageTarget]);
         drives.push(self.choice(SizingInput::Protection, "Data protection", &protections));
         drives.push(self.choice(
             SizingInput::DiskSpace,
@@ -306,9 +306,9 @@ impl<'a> SizingForm<'a> {
                 inputs: self.numbers(&margins),
             },
             Part {
-                title: "Drives",
-                hint: "If you enter drives or a data protection, the options store the disks on their \
-                       hosts. Without a drive size, each option says how much space to buy.",
+                title: "Disks",
+                hint: "With a data protection, the options store the disks on their hosts. Each option \
+                       has its own drives.",
                 inputs: drives,
             },
             Part {

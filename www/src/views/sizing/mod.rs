@@ -21,11 +21,13 @@ mod results;
 mod store;
 mod vm_sizes;
 
+use headroom_model::model::SizingInput;
 use yew::prelude::*;
 
 use super::Page;
 use crate::kit::{Icon, sends};
-use crate::state::Action;
+use crate::routes::CLIENT_REPORT;
+use crate::state::{Action, ViewState};
 pub use columns::{Column, use_results};
 use figures::Frame;
 use folded::FoldedInput;
@@ -34,8 +36,10 @@ pub use group::Group;
 use host_source::HostSource;
 pub use inventory::Inventory;
 use option_inputs::OptionInputs;
+pub use option_inputs::select;
 pub use option_tables::{
-    option_assumptions, option_summary, option_table, remove_option, replacement, saved_columns,
+    option_assumptions, option_summary, option_table, options_of_clusters, remove_option,
+    replacement, saved_columns,
 };
 use request::{SizingInputs, platform_choices};
 use store::Store;
@@ -49,7 +53,7 @@ pub fn sizing(page: Page<'_>) -> Html {
     let (inventory, store) = (Inventory::new(page.model), Store::of_view(page.model));
     html! {
         <Sizing options={store::shown_options(page.model, &inventory)} {inventory}
-            is_saved={!store.saved(page.model).is_empty()} dispatch={page.dispatch.clone()} />
+            is_for_fleet={store == Store::Fleet} is_saved={!store.saved(page.model).is_empty()} dispatch={page.dispatch.clone()} />
     }
 }
 
@@ -60,6 +64,8 @@ struct SizingProps {
     inventory: Inventory,
     /// Whether the plan or the fleet has saved options.
     is_saved: bool,
+    /// Whether they belong to the fleet, whose report is not in the navigation.
+    is_for_fleet: bool,
     dispatch: Callback<Action>,
 }
 
@@ -112,12 +118,22 @@ fn Sizing(props: &SizingProps) -> Html {
 
 fn actions(props: &SizingProps) -> Html {
     let add = store::step(|options, _| {
-        options.extend(options.last().cloned().filter(|_| options.len() < MAX_OPTIONS));
+        let mut copy = options.last().cloned().filter(|_| options.len() < MAX_OPTIONS);
+        copy.iter_mut().for_each(|copy| copy.set(SizingInput::Name, String::new()));
+        options.extend(copy);
+    });
+    let report = Action::derive(|_| {
+        vec![store::save_shown(), Action::Navigate(ViewState::default().with_view(CLIENT_REPORT))]
     });
     html! {
-        <button type="button" class="primary no-print" disabled={props.options.len() >= MAX_OPTIONS} onclick={sends(&props.dispatch, add)}>
-            { Icon::Add.html() }{ "Add an option" }
-        </button>
+        <div class="inline no-print">
+            if props.is_for_fleet {
+                <button type="button" onclick={sends(&props.dispatch, report)}>{ "Client report" }</button>
+            }
+            <button type="button" class="primary" disabled={props.options.len() >= MAX_OPTIONS} onclick={sends(&props.dispatch, add)}>
+                { Icon::Add.html() }{ "Add an option" }
+            </button>
+        </div>
     }
 }
 
@@ -169,7 +185,7 @@ fn option_header(
                     <button type="button" class="plain no-print" aria-label={format!("Remove {}", column.name)} onclick={sends(&props.dispatch, remove)}>{ "Remove" }</button>
                 }
             </p>
-            { inputs.html(answer.and_then(|answer| Some(answer.purchase.as_ref()?.hosts))) }
+            { inputs.html(answer.filter(|answer| answer.separate.is_empty()).and_then(|answer| Some(answer.purchase.as_ref()?.hosts))) }
             <p class={classes!("soft", "sizing-hosts", is_typed.then_some("print-only"))}>{ figures::hosts(column) }</p>
             <p class="soft print-only">{ for platform.map(|(_, facts)| facts.name) }</p>
             if let Some(onclick) = choose {

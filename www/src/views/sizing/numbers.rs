@@ -4,7 +4,7 @@ use headroom_model::model::SizingInput;
 use headroom_model::model::bounds::MAX_VMS;
 use headroom_model::settings::value::Kind;
 use headroom_model::units::{
-    Megahertz, Memory, Plausible, TwoReadings, count, parse_cpu_load, parse_memory_within,
+    Megahertz, Memory, Money, Plausible, TwoReadings, count, parse_cpu_load, parse_memory_within,
 };
 
 use crate::requests::size::NumericInput;
@@ -47,7 +47,7 @@ pub const CORE_PRICE: NumberSpec = spec(
 
 /// The numbers that apply to all platforms.
 #[rustfmt::skip]
-pub const SPECS: [NumberSpec; 19] = [
+pub const SPECS: [NumberSpec; 20] = [
     spec(NumericInput::TotalVms, SizingInput::TotalVms, ["Number of VMs", ""], Kind::Whole, [1.0, MAX_VMS as f64]),
     spec(NumericInput::TotalVcpus, SizingInput::TotalVcpus, ["Total vCPUs", ""], Kind::Whole, [1.0, 1e7]),
     spec(NumericInput::TotalMemory, SizingInput::TotalMemory, ["Total memory", ""], Kind::Memory, [1.0, 1e8]),
@@ -56,6 +56,7 @@ pub const SPECS: [NumberSpec; 19] = [
     spec(NumericInput::Clock, SizingInput::Clock, ["Clock speed", "Default"], Kind::Clock, [0.1, 100.0]),
     spec(NumericInput::Drives, SizingInput::Drives, ["Drives per host", "Optional"], Kind::Whole, [1.0, 1e3]),
     spec(NumericInput::DriveSize, SizingInput::DriveSize, ["Drive size", "Optional"], Kind::Drive, [0.001, 500.0]),
+    spec(NumericInput::Gpus, SizingInput::Gpus, ["GPUs per host", "None"], Kind::Whole, [0.0, 1024.0]),
     spec(NumericInput::Reduction, SizingInput::Reduction, ["Data reduction", "Default"], Kind::Ratio, [1.0, 100.0]),
     spec(NumericInput::StorageTarget, SizingInput::StorageTarget, ["Storage target", "Default"], Kind::Share, PERCENT_RANGE),
     spec(NumericInput::Ratio, SizingInput::Ratio, ["Maximum vCPUs per core", "Default"], Kind::Ratio, [0.1, 1e3]),
@@ -88,6 +89,9 @@ impl NumberSpec {
 
     /// Parses a text into the smallest unit of its kind, and checks its range.
     pub fn parse(&self, text: &str) -> Result<u64, String> {
+        if matches!(self.number, NumericInput::HostPrice | NumericInput::CorePrice) {
+            return Ok(Money::parse(text)?.cents());
+        }
         let parse_amount = |text: &str| {
             let has_unit = text.contains(|letter: char| letter.is_alphabetic() || letter == '%');
             let unit = if has_unit { "" } else { self.unit() };

@@ -1,15 +1,16 @@
-//! The inputs in an option's column: its hosts, its platform and its host price. Also its core price.
+//! The inputs in an option's column: its hosts, platform, name, drives and host price. Also its core price.
 
 use headroom_model::base::words::counted;
 use headroom_model::model::SizingInput;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use super::folded::FoldedInput;
+use super::folded::{FoldedInput, own_fold};
 use super::host_file::HostFile;
 use super::host_source::HostSource;
 use super::inventory::Inventory;
-use super::request::{SizingInputs, id, platform_choices};
+use super::numbers::SPECS;
+use super::request::{MERGED, SEPARATE, SizingInputs, id, platform_choices};
 use super::store;
 use crate::kit::inputs::{FormErrors, TextInput};
 use crate::requests::size::NumericInput;
@@ -34,7 +35,55 @@ impl OptionInputs<'_> {
                 <HostFile has_file={!self.inputs.get(SizingInput::HostFile).is_empty()} onchange={self.setter(SizingInput::HostFile)} />
             },
         };
-        html! { <>{ self.hosts() }<div>{ details }</div>{ self.platform() }</> }
+        html! { <>{ self.hosts() }<div>{ details }</div>{ self.platform() }<>{ for self.grouping() }</>{ self.extras() }</> }
+    }
+
+    /// The choice of what becomes of several clusters, if there is one.
+    fn grouping(&self) -> Option<Html> {
+        let value = if self.inputs.keeps_separate(self.inventory)? { SEPARATE } else { MERGED };
+        let choices = [(SEPARATE, "Keep the clusters separate"), (MERGED, "Merge them into one")];
+        let onchange = self.setter(SizingInput::Grouping);
+        Some(select(
+            &self.id(id::GROUPING),
+            ("Clusters", "hidden"),
+            choices,
+            value,
+            &onchange,
+            self.errors,
+        ))
+    }
+
+    /// The fold with the name, the drives and the GPUs.
+    fn extras(&self) -> Html {
+        let id = self.id(id::NAME);
+        let name = TextInput::new(
+            &id,
+            "Name",
+            self.inputs.get(SizingInput::Name),
+            self.setter(SizingInput::Name),
+        );
+        let mut inputs =
+            vec![FoldedInput { change: None, ..FoldedInput::text(name.for_text(), self.errors) }];
+        let gpus = self.inputs.default_gpus(self.inventory).map(|gpus| gpus.to_string());
+        let own = [
+            (NumericInput::Drives, id::DRIVES),
+            (NumericInput::DriveSize, id::DRIVE_SIZE),
+            (NumericInput::Gpus, id::GPUS),
+        ];
+        for (number, id) in own.into_iter().filter(|(number, _)| self.inputs.uses(*number)) {
+            let Some(spec) = SPECS.iter().find(|spec| spec.number == number) else { continue };
+            let (id, default) =
+                (self.id(id), gpus.as_deref().filter(|_| number == NumericInput::Gpus));
+            let input = TextInput::new(
+                &id,
+                spec.label,
+                self.inputs.get(spec.input),
+                self.setter(spec.input),
+            );
+            let input = input.unit(spec.unit()).placeholder(default.unwrap_or(spec.placeholder));
+            inputs.push(FoldedInput::text(input, self.errors));
+        }
+        own_fold("Name, drives and GPUs", &inputs)
     }
 
     /// The input for the price of a host, if the option with this name buys hosts.
@@ -134,11 +183,11 @@ impl OptionInputs<'_> {
     }
 
     fn size(&self, counted: Option<u64>) -> Html {
-        let auto = counted.map_or("Auto".to_owned(), |hosts| format!("Auto: {hosts}"));
+        let auto = counted.map_or("Auto".to_owned(), |hosts| hosts.to_string());
         let ids = [id::COUNT, id::MEMORY, id::CORES].map(|id| self.id(id));
         let count = TextInput::new(
             &ids[0],
-            "Count",
+            if self.inputs.is_sized() { "Count (auto)" } else { "Count" },
             self.inputs.get(SizingInput::Count),
             self.setter(SizingInput::Count),
         );
@@ -182,7 +231,7 @@ impl OptionInputs<'_> {
 /// A value that is none of the keys appears as a request to choose.
 pub fn select<'o>(
     id: &str,
-    (label, class): (&'static str, &'static str),
+    (label, class): (&str, &'static str),
     options: impl IntoIterator<Item = (&'o str, &'o str)>,
     value: &str,
     onchange: &Callback<String>,
@@ -201,7 +250,7 @@ pub fn select<'o>(
     });
     html! {
         <div class="entry">
-            <label {class} for={id.to_owned()}>{ label }</label>
+            <label {class} for={id.to_owned()}>{ label.to_owned() }</label>
             <select id={id.to_owned()} {onchange} aria-describedby={errors.message_id(id)}>{ for unknown.into_iter().chain(options.into_iter().map(option)) }</select>
             { errors.message(id) }
         </div>

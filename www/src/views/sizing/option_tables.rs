@@ -1,7 +1,8 @@
 //! The saved options in a report, side by side. They are calculated again for the current VMs.
 
 use headroom_model::base::words::counted;
-use headroom_model::model::SizingOption;
+use headroom_model::model::{SizingInput, SizingOption};
+use headroom_text::report::sizing::separate::Total;
 use yew::prelude::*;
 
 use super::columns::{Column, use_results};
@@ -12,8 +13,8 @@ use super::request::SizingInputs;
 use super::store::{OPTION_KEY, options_in};
 use crate::kit::{Card, placeholder, sends};
 use crate::page::Page;
-use crate::state::{Action, Edit, Patch};
-use crate::views::report_layout::{bullets, report_section};
+use crate::state::{Action, Edit, FleetState, Patch};
+use crate::views::report_layout::{bullets, report_section, use_calculating};
 
 /// The most clusters that the summary of an option names.
 const MAX_NAMES: usize = 3;
@@ -35,6 +36,7 @@ struct ReplacementProps {
 #[component]
 fn Replacement(props: &ReplacementProps) -> Html {
     let (columns, jobs) = use_results(saved_columns(&props.options, &props.inventory, true));
+    use_calculating(columns.iter().any(Column::is_pending));
     let remove = props.dispatch.reform(|position: usize| {
         Action::derive(move |model| {
             let mut saved = model.plan().sizing_options.clone();
@@ -50,7 +52,7 @@ fn Replacement(props: &ReplacementProps) -> Html {
     });
     html! {
         if !columns.is_empty() {
-            { report_section("Replacement options", html! { <>{ option_table(&columns, &remove) }{ option_assumptions(&columns) }{ jobs }</> }) }
+            { report_section("Replacement options", html! { <>{ option_table(&columns, &remove, usize::MAX) }{ option_assumptions(&columns) }{ jobs }</> }) }
         } else {
             { placeholder() }
         }
@@ -72,6 +74,22 @@ pub fn saved_columns(
     let options =
         options.iter().filter_map(|option| SizingInputs::from_saved(option, inventory).pop());
     Column::for_options(&Vec::from_iter(options), inventory, has_today)
+}
+
+/// The options that were saved with single clusters of a fleet, as options of the fleet.
+pub fn options_of_clusters(fleet: &FleetState) -> Vec<SizingOption> {
+    let mut options = Vec::new();
+    for (number, entry) in (1_usize..).zip(&fleet.entries) {
+        let own = entry.plan.iter().flat_map(|plan| &plan.sizing_options);
+        for mut option in
+            own.filter(|option| option.get(SizingInput::Vms) == Some("cluster")).cloned()
+        {
+            option.set(SizingInput::Vms, "fleet".to_owned());
+            option.set(SizingInput::Clusters, number.to_string());
+            options.push(option);
+        }
+    }
+    options
 }
 
 /// A sentence for each option, for the first page of a report.
@@ -96,7 +114,17 @@ fn summary_sentence(option: &Column) -> Option<String> {
     Some(match &answer.purchase {
         Some(purchase) => {
             let hosts = counted(purchase.hosts, "host", "hosts");
-            format!("{name}: {hosts} for {} ({title}).", option.scope(MAX_NAMES))
+            let overview = &answer.overview;
+            let doubt = if overview.status.recovers() {
+                String::new()
+            } else {
+                format!(" {}: {}", overview.label, overview.reason)
+            };
+            format!("{name}: {hosts} for {} ({title}).{doubt}", option.scope(MAX_NAMES))
+        }
+        None if !answer.separate.is_empty() => {
+            let rows = Vec::from_iter(answer.parts.iter().map(|part| part.row.clone()));
+            format!("{name}: {} ({title}). {}.", answer.subject, Total::new(&rows).result())
         }
         None => {
             let (status, reason) = (&answer.overview.label, &answer.overview.reason);
@@ -105,8 +133,9 @@ fn summary_sentence(option: &Column) -> Option<String> {
     })
 }
 
-/// The warnings, the comparison and the reasons. `remove` receives the position of an option.
-pub fn option_table(columns: &[Column], remove: &Callback<usize>) -> Html {
+/// The warnings, the comparison and the reasons. `remove` receives the position of one of the first
+/// `removable` options.
+pub fn option_table(columns: &[Column], remove: &Callback<usize>, removable: usize) -> Html {
     let answers = answers(columns);
     let warnings = comparison::sentences(&answers, |answer| &answer.report_warnings);
     let shared = figures::shared_terms(columns);
@@ -123,19 +152,20 @@ pub fn option_table(columns: &[Column], remove: &Callback<usize>) -> Html {
                     { ". " }{ shared.conditions() }
                 </p>
             }
-            { figures::table(columns, Rows::All, &|column| Frame { header: header(column, remove), ..Frame::default() }) }
+            { figures::table(columns, Rows::All, &|column| Frame { header: header(column, remove, removable), ..Frame::default() }) }
+            <>{ figures::cluster_tables(columns) }</>
             { comparison::lines(&answers) }
             { for columns.iter().filter_map(error) }
         </div>
     }
 }
 
-fn header(column: &Column, remove: &Callback<usize>) -> Html {
+fn header(column: &Column, remove: &Callback<usize>, removable: usize) -> Html {
     html! {
         <>
             <p class="sizing-name">
                 { &column.name }
-                if let Some(position) = column.position {
+                if let Some(position) = column.position.filter(|position| *position < removable) {
                     <button type="button" class="plain" aria-label={format!("Remove {}", column.name)} onclick={sends(remove, position)}>{ "Remove" }</button>
                 }
             </p>

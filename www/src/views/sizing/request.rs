@@ -9,7 +9,8 @@
 
 use std::collections::BTreeMap;
 
-use headroom_analysis::sizing::Request;
+use headroom_analysis::sizing::{Request, differing_datacenters};
+use headroom_model::edit::rooms::survives_one_room;
 use headroom_model::model::bounds::MAX_HOSTS;
 use headroom_model::model::platform::{Platform, canonical_key};
 use headroom_model::model::{Plan, PlatformId, Protection, SizingInput, SizingOption, VmGroup};
@@ -22,10 +23,12 @@ use super::inventory::Inventory;
 use super::numbers::{CORE_PRICE, SPECS, input_id};
 use super::vm_sizes;
 use crate::kit::inputs::{self, FormErrors};
-use crate::percent::{escape, escape_row, unescape, unescape_cells};
+use crate::percent::{escape, unescape};
 use crate::requests::size::{Hosts, NumericInput, SizeCluster};
 use crate::shared::Shared;
 use crate::state::sizing::host_target;
+pub use crate::views::start::ROOM;
+use crate::views::start::row;
 use crate::views::start::vm_rows::{self, MAX_ROWS, Row, TABLE_ID, sample_rows};
 
 /// The ids of the inputs.
@@ -42,9 +45,15 @@ pub mod id {
     pub const YEARS: &str = "sizing-years";
     pub const HOST_PRICE: &str = "sizing-hostprice";
     pub const CORE_PRICE: &str = "sizing-coreprice";
+    pub const GROUPING: &str = "sizing-grouping";
+    pub const NAME: &str = "sizing-name";
+    pub const DRIVES: &str = "sizing-drives";
+    pub const DRIVE_SIZE: &str = "sizing-drivesize";
+    pub const GPUS: &str = "sizing-gpus";
 
     /// The inputs that each option has for itself.
-    pub const OWN: [&str; 7] = [HOSTS, COUNT, MEMORY, CORES, PLATFORMS, HOST_PRICE, CORE_PRICE];
+    pub const OWN: [&str; 10] =
+        [HOSTS, COUNT, MEMORY, CORES, PLATFORMS, HOST_PRICE, CORE_PRICE, DRIVES, DRIVE_SIZE, GPUS];
 
     /// The id of such an input in the option at this position.
     pub fn in_option(id: &str, position: usize) -> String {
@@ -55,6 +64,10 @@ pub mod id {
 /// The key that selects the open cluster's storage on its own platform, and the platform's default
 /// storage elsewhere.
 pub const DEFAULT_STORAGE: &str = "default";
+
+/// The keys for what becomes of several clusters.
+pub const SEPARATE: &str = "separate";
+pub const MERGED: &str = "merged";
 
 /// Whether each option has this input for itself.
 fn is_own(input: SizingInput) -> bool {
@@ -69,6 +82,11 @@ fn is_own(input: SizingInput) -> bool {
             | HostPrice
             | CorePrice(..)
             | TodayCorePrice
+            | Name
+            | Grouping
+            | Drives
+            | DriveSize
+            | Gpus
     )
 }
 
@@ -143,7 +161,7 @@ pub struct SizingInputs {
     pub cores: String,
     /// The key of the platform or its version. Empty if the URL has no known one.
     pub platform: String,
-    /// The host failures to survive. Empty unless they differ from the target of the plans.
+    /// The host failures to survive, or [`ROOM`]. Empty unless that differs from the target of the plans.
     pub failures: String,
     /// `DEFAULT_STORAGE`, or one of `Request::storage_keys`.
     pub storage: String,
@@ -287,9 +305,13 @@ impl SizingInputs {
                 ),
             ),
         }
-        let counts_hosts =
-            inputs.settings(inventory).iter().all(|plan| host_target(plan).is_some());
-        if counts_hosts && inputs.failures.parse() == Ok(inputs.plan_target(inventory)) {
+        let has_same_target = |plan: &Shared<Plan>| match &*inputs.failures {
+            ROOM => survives_one_room(plan),
+            _ => host_target(plan).is_some(),
+        };
+        if inputs.settings(inventory).iter().all(has_same_target)
+            && inputs.failures == inputs.default_target(inventory)
+        {
             inputs.failures.clear();
         }
         platforms.into_iter().map(|key| inputs.clone().with_platform(key)).collect()
@@ -398,8 +420,40 @@ impl SizingInputs {
     }
 
     /// The highest target of the plans, in host failures.
-    pub fn plan_target(&self, inventory: &Inventory) -> u32 {
+    fn plan_target(&self, inventory: &Inventory) -> u32 {
         self.settings(inventory).iter().filter_map(|plan| host_target(plan)).max().unwrap_or(1)
+    }
+
+    /// The key of the target of the plans.
+    pub fn default_target(&self, inventory: &Inventory) -> String {
+        match self.settings(inventory).first() {
+            Some(plan) if survives_one_room(plan) => ROOM.to_owned(),
+            _ => self.plan_target(inventory).to_string(),
+        }
+    }
+
+    /// Whether the clusters stay separate. `None` if there is only one, or the hosts are those of one cluster.
+    pub fn keeps_separate(&self, inventory: &Inventory) -> Option<bool> {
+        let plans = self.plans(inventory);
+        (plans.len() > 1 && (self.is_sized() || self.hosts == HostSource::Same)).then(|| match self
+            .get(SizingInput::Grouping)
+        {
+            "" => differing_datacenters(plans.iter().map(|plan| &**plan)).is_some(),
+            key => key != MERGED,
+        })
+    }
+
+    /// The GPUs of a new host if none are entered: the most that a present one has, if the VMs need any.
+    pub fn default_gpus(&self, inventory: &Inventory) -> Option<u32> {
+        let plans =
+            Vec::from_iter(self.plans(inventory).into_iter().filter(|plan| plan.needs_gpus()));
+        plans.iter().flat_map(|plan| &plan.hosts).filter_map(|host| host.gpu_parts).max()
+    }
+
+    /// The years of licenses if none are entered: those of the growth, if there is any.
+    pub fn default_license_years(&self) -> u32 {
+        let grows = parse_percent(&self.growth).is_ok_and(|growth| growth.hundredths() > 0);
+        inputs::integer(&self.years, 1..=MAX_YEARS).ok().filter(|_| grows).unwrap_or(1)
     }
 
     /// The plans that provide the target and the other settings, also for entered VMs.
@@ -438,6 +492,7 @@ impl SizingInputs {
             }
             NumericInput::TotalDisk | NumericInput::TotalLoad => !self.source.is_inventory(),
             NumericInput::MinHosts => self.is_sized(),
+            NumericInput::Gpus => self.hosts == HostSource::New,
             NumericInput::HostPrice | NumericInput::Clock => {
                 matches!(self.hosts, HostSource::New | HostSource::File)
             }
@@ -483,10 +538,9 @@ impl SizingInputs {
         }
     }
 
-    /// Reads comma-separated rows of the form `count:memory:vcpus`.
+    /// Reads comma-separated rows of the form `count:memory:vcpus`, each with optional GPUs.
     fn read_rows(&mut self, rows: &str) {
-        let row = |row: &str| unescape_cells(row.splitn(3, ':'));
-        self.rows = rows.split(',').map(row).collect();
+        self.rows = rows.split(',').map(row::decode).collect();
         if self.rows.len() > MAX_ROWS {
             self.rows.truncate(MAX_ROWS);
             let message = format!(
@@ -535,7 +589,7 @@ impl SizingInputs {
         if self.source == VmSource::Rows && !self.awaits_vms()
             || self.rows != initial_rows(self.lacks_vms)
         {
-            let rows = self.rows.iter().map(escape_row);
+            let rows = self.rows.iter().map(row::encode);
             let input = if is_in_plan { SizingInput::TypedRows } else { SizingInput::Rows };
             option.set(input, rows.collect::<Vec<_>>().join(","));
         }
@@ -597,8 +651,12 @@ impl SizingInputs {
         let invalid_message = |noun: &str, text: &str| {
             format!("The address has the invalid {noun} “{}”. Select one here.", excerpt(text))
         };
+        let keeps_separate = self.keeps_separate(inventory) == Some(true);
+        let shares_target =
+            clusters.len() > 1 && !keeps_separate && self.default_target(inventory) != ROOM;
         let failures = match self.failures.as_str() {
-            "" => Ok((clusters.len() > 1).then(|| self.plan_target(inventory))),
+            "" => Ok(shares_target.then(|| self.plan_target(inventory))),
+            ROOM => Ok(None),
             own => inputs::integer(own, 0..=MAX_FAILURES).map(Some),
         };
         let failures = errors
@@ -624,13 +682,20 @@ impl SizingInputs {
                 errors.add(&input_id(name), invalid_message("value", self.get(name)));
             }
         }
-        let numbers = self.parse_numbers(errors);
+        let mut numbers = self.parse_numbers(errors);
+        // The first entry for a number counts.
+        let gpus = self.default_gpus(inventory).filter(|_| self.uses(NumericInput::Gpus));
+        numbers.extend(gpus.map(|gpus| (NumericInput::Gpus, gpus.into())));
+        numbers.push((NumericInput::LicenseYears, self.default_license_years().into()));
         Some(SizeCluster {
             vms,
             clusters,
             platform: self.platform.clone(),
             hosts: hosts?,
             failures: failures?,
+            two_rooms: self.failures == ROOM,
+            keeps_separate,
+            lists_items: false,
             storage: self.storage.clone(),
             protection,
             count_provisioned,
@@ -760,7 +825,7 @@ mod tests {
         inputs.hosts = HostSource::Cluster(2);
         inputs.growth = "10%".to_owned();
         inputs.set(SizingInput::Reduction, "1,5:1".to_owned());
-        inputs.rows[1] = ["1,000", "a:b", ""].map(str::to_owned);
+        inputs.rows[1] = ["1,000", "a:b", "", "2"].map(str::to_owned);
         for cluster in [None, Some(Shared::new(example::plan()))] {
             let inventory = Inventory { cluster, ..Inventory::default() };
             assert_eq!(

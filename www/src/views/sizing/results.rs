@@ -1,6 +1,7 @@
 //! The heading of the sizing, and the table with the options side by side.
 
 use headroom_text::report::sizing::host_range;
+use headroom_text::report::sizing::separate::Total;
 use yew::prelude::*;
 
 use super::columns::Column;
@@ -43,6 +44,7 @@ pub fn table(
     html! {
         <>
             { figures::table(columns, Rows::Main, &frame) }
+            <>{ figures::cluster_tables(columns) }</>
             <>{ for warnings.iter().map(|text| html! { <p class="sizing-warning"><b>{ "Warning: " }</b>{ text }</p> }) }</>
         </>
     }
@@ -55,6 +57,12 @@ fn result_line(options: &[Column]) -> Option<String> {
         answers().map(|answer| Some(answer.purchase.as_ref()?.hosts)).collect();
     if let Some(totals) = totals.filter(|totals| !totals.is_empty()) {
         return Some(format!("You need {}", host_range(&totals)));
+    }
+    if let [only] = options
+        && let Some(answer) = only.sizing().filter(|answer| !answer.separate.is_empty())
+    {
+        let rows = Vec::from_iter(answer.parts.iter().map(|part| part.row.clone()));
+        return Some(Total::new(&rows).result());
     }
     let figures = || answers().map(|answer| &answer.overview);
     let best = figures().max_by_key(|figures| figures.status)?;
@@ -71,9 +79,11 @@ fn result_line(options: &[Column]) -> Option<String> {
 fn open_buttons(column: &Column, dispatch: &Callback<Action>) -> Option<(String, Html)> {
     column.position.filter(|_| column.sizing().is_some() || column.is_pending())?;
     let plans = column.sizing().map_or(&[][..], |answer| &answer.clusters);
+    let is_separate = column.sizing().is_some_and(|answer| !answer.separate.is_empty());
     let buttons = (1..).zip(plans).map(|(number, plan)| {
         let label = match plans.len() {
             1 => "Open as a plan".to_owned(),
+            _ if is_separate => format!("Open {}", plan.name),
             _ => format!("Open cluster {number}"),
         };
         let plan = plan.clone();

@@ -92,6 +92,14 @@ pub fn edit(change: impl Fn(&mut Vec<SizingInputs>, &Inventory) + 'static) -> Ac
     })
 }
 
+/// An action that saves the shown options as they are.
+pub fn save_shown() -> Action {
+    Action::derive(|model| {
+        let inventory = Inventory::new(model);
+        save(model, &inventory, shown_options(model, &inventory))
+    })
+}
+
 /// Like [`edit`], but an undo step of its own.
 pub fn step(change: impl Fn(&mut Vec<SizingInputs>, &Inventory) + 'static) -> Action {
     as_step(edit(change))
@@ -115,10 +123,10 @@ pub fn edit_shared(
 
 /// Sets the target of the option at this position, and of those that share its inputs. The cluster
 /// keeps its own.
-pub fn set_target(position: usize, failures: u32) -> Action {
+pub fn set_target(position: usize, key: String) -> Action {
     let edit = edit_shared(position, move |option, inventory| {
-        let is_own = failures != option.plan_target(inventory);
-        option.failures = if is_own { failures.to_string() } else { String::new() };
+        let is_own = key != option.default_target(inventory);
+        option.failures = if is_own { key.clone() } else { String::new() };
     });
     as_step(edit)
 }

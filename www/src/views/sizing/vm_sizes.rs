@@ -7,8 +7,8 @@ use headroom_model::units::Memory;
 
 use crate::views::start::vm_rows::{MAX_ROWS, Row, VMS};
 
-/// A memory size and its vCPUs, with the number of such VMs.
-type Size = ((Memory, u32), u64);
+/// A memory size with its vCPUs and GPUs, and the number of such VMs.
+type Size = ((Memory, u32, u32), u64);
 
 /// A row for each size. If there are too many, similar ones share their average, except the largest.
 pub fn rows(vms: &[VmGroup]) -> Vec<Row> {
@@ -17,7 +17,13 @@ pub fn rows(vms: &[VmGroup]) -> Vec<Row> {
     let per_row = others.len().div_ceil(MAX_ROWS - 1).max(1);
     let row = |sizes: &[Size]| {
         let [count, vcpus, mib] = sums(sizes);
-        VMS.row(count as u32, Memory::from_mib(mib.div_ceil(count)), vcpus.div_ceil(count) as u32)
+        let gpus = sizes.iter().map(|((_, _, gpus), _)| *gpus).max().unwrap_or(0);
+        VMS.row(
+            count as u32,
+            Memory::from_mib(mib.div_ceil(count)),
+            vcpus.div_ceil(count) as u32,
+            gpus,
+        )
     };
     others.chunks(per_row).chain(largest.chunks(1)).map(row).collect()
 }
@@ -32,13 +38,14 @@ pub fn totals(vms: &[VmGroup]) -> [u64; 3] {
 fn sizes(vms: &[VmGroup]) -> Vec<Size> {
     let mut counts = BTreeMap::new();
     for vm in vms.iter().filter(|vm| vm.power == Power::Running && vm.count > 0) {
-        *counts.entry((vm.memory.assigned(), vm.vcpus)).or_default() += u64::from(vm.count);
+        *counts.entry((vm.memory.assigned(), vm.vcpus, vm.gpu_parts)).or_default() +=
+            u64::from(vm.count);
     }
     counts.into_iter().collect()
 }
 
 fn sums(sizes: &[Size]) -> [u64; 3] {
-    sizes.iter().fold([0; 3], |[all, vcpus, mib], &((memory, cpus), count)| {
+    sizes.iter().fold([0; 3], |[all, vcpus, mib], &((memory, cpus, _), count)| {
         let added_mib = memory.times(count).kib().div_ceil(1024);
         [all + count, vcpus.saturating_add(count.saturating_mul(cpus.into())), mib + added_mib]
     })
@@ -54,7 +61,7 @@ mod tests {
         let vms = Vec::from_iter((1..=40).map(|gib| VmGroup::new("vm", Memory::from_gib(gib), 2)));
         let rows = rows(&vms);
         assert!(rows.len() <= MAX_ROWS);
-        assert_eq!(rows.last().unwrap(), &["1", "40", "2"]);
+        assert_eq!(rows.last().unwrap(), &["1", "40", "2", ""]);
         assert_eq!(totals(&parse(&rows, &[], &mut Default::default())), [40, 80, 820]);
     }
 }

@@ -1,5 +1,6 @@
 //! The content of the cluster form, and the plan that it describes.
 
+use headroom_model::edit::rooms::{survive_one_room, without_rooms};
 use headroom_model::edit::typed::TypedCluster;
 use headroom_model::edit::{references, typed};
 use headroom_model::model::{
@@ -21,6 +22,9 @@ pub mod id {
     pub const DRIVES: &str = "quick-drives";
     pub const DRIVE_SIZE: &str = "quick-drive-size";
 }
+
+/// The key of the target that is the loss of one of two rooms.
+pub const ROOM: &str = "room";
 
 const MAX_DRIVES: u32 = 1_000;
 const TERABYTE: DiskSpace = DiskSpace::from_gigabytes(1_000);
@@ -45,6 +49,8 @@ pub struct ClusterDescription {
     pub vms: Vec<Row>,
     /// The failures to survive. `None` for the default.
     pub tolerate: Option<u32>,
+    /// Whether the hosts are divided between two rooms, and must survive the loss of one.
+    pub two_rooms: bool,
 }
 
 impl Default for ClusterDescription {
@@ -53,7 +59,7 @@ impl Default for ClusterDescription {
             platform: None,
             version: None,
             scheduler: None,
-            hosts: vec![["3", "256", "32"].map(str::to_owned)],
+            hosts: vec![["3", "256", "32", ""].map(str::to_owned)],
             link: "10".to_owned(),
             chosen_storage: None,
             // Without drives, the core assumes a reserve that suits the size of each host.
@@ -61,6 +67,7 @@ impl Default for ClusterDescription {
             drive_size: String::new(),
             vms: vm_rows::presets([""; 3]),
             tolerate: None,
+            two_rooms: false,
         }
     }
 }
@@ -79,6 +86,8 @@ impl ClusterDescription {
 
     /// The form for a plan, or `None` if the form could not edit it without losing something.
     pub fn from_plan(plan: &Plan) -> Option<ClusterDescription> {
+        let (whole, joined) = (plan, without_rooms(plan));
+        let plan = joined.as_ref().unwrap_or(whole);
         // The form keeps the placement of VMs that it describes by size.
         let names_hosts = |vm: &VmGroup| {
             let mut vm = vm.clone();
@@ -104,10 +113,13 @@ impl ClusterDescription {
             hosts: plan
                 .hosts
                 .iter()
-                .map(|host| HOSTS.row(host.count, host.memory, host.cores))
+                .map(|host| {
+                    HOSTS.row(host.count, host.memory, host.cores, host.gpu_parts.unwrap_or(0))
+                })
                 .collect(),
             link: link_field::text(plan),
             tolerate: plan.policy.tolerate,
+            two_rooms: joined.is_some(),
             chosen_storage: plan.storage.kind,
             drives: plan.storage.drives.map(|drives| drives.to_string()).unwrap_or_default(),
             drive_size: plan.storage.drive_size.map(terabytes).unwrap_or_default(),
@@ -115,10 +127,10 @@ impl ClusterDescription {
         };
         if vm_rows::are_whole_plan(plan) && !plan.sizing_options.is_empty() {
             let vms = if form.vms.is_empty() { vm_rows::presets([""; 3]) } else { form.vms };
-            let hosts = vec![["", "256", "32"].map(str::to_owned)];
+            let hosts = vec![["", "256", "32", ""].map(str::to_owned)];
             return Some(ClusterDescription { hosts, vms, ..form });
         }
-        (form.plan(Some(plan)).as_ref() == Ok(plan)).then_some(form)
+        (form.plan(Some(whole)).as_ref() == Ok(whole)).then_some(form)
     }
 
     /// The key of the platform or its version.
@@ -132,6 +144,17 @@ impl ClusterDescription {
     pub fn set_platform(&mut self, key: &str) {
         self.version = PlatformVersion::from_key(key);
         self.platform = Platform::from_key(key).map(|facts| facts.id);
+    }
+
+    /// The key of the target, which is a number of hosts or [`ROOM`]. Empty for the default.
+    pub fn target_key(&self) -> String {
+        let hosts = self.tolerate.map(|failures| failures.to_string());
+        if self.two_rooms { ROOM.to_owned() } else { hosts.unwrap_or_default() }
+    }
+
+    /// Selects a target by its key.
+    pub fn set_target(&mut self, key: &str) {
+        (self.tolerate, self.two_rooms) = (key.parse().ok(), key == ROOM);
     }
 
     /// Selects a storage type by its key. The assumed one stays blank.
@@ -170,9 +193,13 @@ impl ClusterDescription {
             vms: VMS.parse(&self.vms, &mut errors),
             storage: self.chosen_storage,
         };
-        let mut plan = cluster.plan(base);
+        let joined = base.and_then(without_rooms);
+        let mut plan = cluster.plan(joined.as_ref().or(base));
         errors.check(link_field::ID, link_field::apply(&mut plan, &self.link));
         plan.policy.tolerate = self.tolerate;
+        if self.two_rooms {
+            survive_one_room(&mut plan);
+        }
         plan.policy.scheduler = self.scheduler.filter(|mode| plan.schedulers().contains(mode));
         if self.has_drives() {
             plan.storage.drives = entered(&self.drives)
@@ -325,7 +352,7 @@ mod tests {
     #[test]
     fn rows_with_the_same_memory_get_distinct_names() {
         let mut description = description_for(PlatformId::Proxmox);
-        description.vms.push(["3", "4", "8"].map(str::to_owned));
+        description.vms.push(["3", "4", "8", ""].map(str::to_owned));
         let plan = description.plan(None).expect("valid inputs");
         let names: Vec<&str> = plan.vms.iter().map(|vm| vm.name.as_str()).collect();
         assert_eq!(names, ["vm-4g-01", "vm-64g-01", "vm-4g-11"]);

@@ -102,7 +102,7 @@ mod tests {
         let views = ["placement", "overview"]
             .map(|view| Action::Navigate(ViewState::default().with_view(view)));
         let model = after([typing(|form| form.vms[1][0] = "0".into())].into_iter().chain(views));
-        assert_eq!(content(&model.form_draft()).vms[1], ["0", "16", "4"]);
+        assert_eq!(content(&model.form_draft()).vms[1], ["0", "16", "4", ""]);
     }
 
     fn host_memory(text: &str) -> impl Iterator<Item = Action> {

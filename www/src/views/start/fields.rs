@@ -8,8 +8,8 @@ use headroom_model::settings::host::host_reserve;
 use headroom_model::units::significant;
 use yew::prelude::*;
 
-use super::description::{ClusterDescription, id};
-use super::vm_rows::{HOSTS, VMS};
+use super::description::{ClusterDescription, ROOM, id};
+use super::vm_rows::{HOSTS, VMS, has_gpus};
 use crate::kit::form::{Dropdown, platform_options};
 use crate::kit::inputs::{FormErrors, TextInput};
 use crate::kit::{link_field, patches};
@@ -27,6 +27,7 @@ pub struct Fields<'a> {
 impl Fields<'_> {
     pub fn render(&self) -> Html {
         let (form, errors) = (self.content, self.errors);
+        let shows_gpus = has_gpus(&form.hosts) || has_gpus(&form.vms);
         html! {
             <>
                 <Dropdown id={id::PLATFORM} label="Platform" value={form.platform_key().unwrap_or_default()} errors={errors.clone()}
@@ -36,11 +37,11 @@ impl Fields<'_> {
                 </Dropdown>
                 <fieldset>
                     <legend class="label">{ "Hosts" }</legend>
-                    { HOSTS.table(&form.hosts, errors, &self.edit(|form, rows: Patch<_>| rows.apply(&mut form.hosts)), self.dispatch) }
+                    { HOSTS.table(&form.hosts, shows_gpus, errors, &self.edit(|form, rows: Patch<_>| rows.apply(&mut form.hosts)), self.dispatch) }
                 </fieldset>
                 <fieldset>
                     <legend class="label">{ "VMs" }</legend>
-                    { VMS.table(&form.vms, errors, &self.edit(|form, rows: Patch<_>| rows.apply(&mut form.vms)), self.dispatch) }
+                    { VMS.table(&form.vms, shows_gpus, errors, &self.edit(|form, rows: Patch<_>| rows.apply(&mut form.vms)), self.dispatch) }
                 </fieldset>
                 { link_field::input(&form.link, self.plan, errors, self.edit(|form, text| form.link = text)) }
                 { for form.storage().map(|kind| self.storage(kind)) }
@@ -85,14 +86,17 @@ impl Fields<'_> {
         if !choices.contains(&selected) {
             choices.push(selected);
         }
-        if choices.len() < 2 || unit.is_some_and(|unit| unit != FailureUnit::Host) {
+        let two_rooms = self.content.two_rooms;
+        if !two_rooms && (choices.len() < 2 || unit.is_some_and(|unit| unit != FailureUnit::Host)) {
             return Html::default();
         }
-        let option = |failures: u32| html! { <option value={failures.to_string()} selected={failures == selected}>{ counted(failures.into(), "host", "hosts") }</option> };
+        let has_sites = self.plan.is_some_and(|plan| !plan.sites().is_empty());
+        let option = |failures: u32| html! { <option value={failures.to_string()} selected={!two_rooms && failures == selected}>{ counted(failures.into(), "host", "hosts") }</option> };
         html! {
-            <Dropdown id={id::TARGET} label="Must survive the failure of" value={selected.to_string()}
-                onchange={self.edit(|form, key: String| form.tolerate = key.parse().ok())}>
-                { for choices.into_iter().map(option) }
+            <Dropdown id={id::TARGET} label="Must survive the failure of" value={if two_rooms { ROOM.to_owned() } else { selected.to_string() }}
+                onchange={self.edit(|form, key: String| form.set_target(&key))}>
+                <>{ for choices.into_iter().map(option) }</>
+                if two_rooms || !has_sites { <option value={ROOM} selected={two_rooms}>{ "1 of 2 rooms" }</option> }
             </Dropdown>
         }
     }

@@ -7,9 +7,10 @@ mod fields;
 mod form;
 mod params;
 mod pasting;
-mod row;
+pub mod row;
 pub(super) mod vm_rows;
 
+pub use description::ROOM;
 use headroom_model::model::{Plan, PlatformId};
 use yew::prelude::*;
 

@@ -4,8 +4,8 @@ use headroom_model::model::{Scheduler, StorageKind};
 use headroom_model::settings::choices::Choice;
 
 use super::description::ClusterDescription;
-use super::vm_rows::{MAX_ROWS, Row};
-use crate::percent::{escape, escape_row, unescape, unescape_cells};
+use super::row::{self, MAX_ROWS};
+use crate::percent::{escape, unescape};
 
 /// Encodes the form as URL parameters.
 pub fn write(form: &ClusterDescription) -> Vec<(String, String)> {
@@ -13,13 +13,13 @@ pub fn write(form: &ClusterDescription) -> Vec<(String, String)> {
     let params = [
         ("platform", form.platform_key().unwrap_or_default().to_owned()),
         ("scheduler", form.scheduler.map_or("", |mode| mode.word().key).to_owned()),
-        ("hostrows", Vec::from_iter(form.hosts.iter().map(escape_row)).join(",")),
+        ("hostrows", Vec::from_iter(form.hosts.iter().map(row::encode)).join(",")),
         ("link", escape(&form.link)),
         ("storage", storage.unwrap_or_default().to_owned()),
         ("drives", escape(&form.drives)),
         ("drivesize", escape(&form.drive_size)),
-        ("tolerate", form.tolerate.map(|failures| failures.to_string()).unwrap_or_default()),
-        ("rows", Vec::from_iter(form.vms.iter().map(escape_row)).join(",")),
+        ("tolerate", form.target_key()),
+        ("rows", Vec::from_iter(form.vms.iter().map(row::encode)).join(",")),
     ];
     params.map(|(name, value)| (name.to_owned(), value)).into()
 }
@@ -35,7 +35,7 @@ pub fn read(params: &[(String, String)]) -> ClusterDescription {
         match name.as_str() {
             "platform" => form.set_platform(value),
             "scheduler" => form.scheduler = Scheduler::of_key(value),
-            "hostrows" => form.hosts = value.split(',').take(MAX_ROWS).map(read_row).collect(),
+            "hostrows" => form.hosts = value.split(',').take(MAX_ROWS).map(row::decode).collect(),
             "link" => form.link = unescape(value),
             // Released addresses have one host size.
             "hosts" => form.hosts[0][0] = unescape(value),
@@ -44,16 +44,12 @@ pub fn read(params: &[(String, String)]) -> ClusterDescription {
             "storage" => form.chosen_storage = StorageKind::of_key(value),
             "drives" => form.drives = unescape(value),
             "drivesize" => form.drive_size = unescape(value),
-            "tolerate" => form.tolerate = value.parse().ok(),
-            "rows" => form.vms = value.split(',').take(MAX_ROWS).map(read_row).collect(),
+            "tolerate" => form.set_target(value),
+            "rows" => form.vms = value.split(',').take(MAX_ROWS).map(row::decode).collect(),
             _ => {}
         }
     }
     form
-}
-
-fn read_row(text: &str) -> Row {
-    unescape_cells(text.split(':'))
 }
 
 #[cfg(test)]
@@ -66,9 +62,9 @@ mod tests {
             platform: Some(headroom_model::model::PlatformId::Proxmox),
             scheduler: Some(Scheduler::ProxmoxStatic),
             chosen_storage: Some(StorageKind::Ceph),
-            hosts: vec![["4 & 5", "256", "1,2"].map(str::to_owned)],
+            hosts: vec![["4 & 5", "256", "1,2", " "].map(str::to_owned)],
             drive_size: "1,92 TB".to_owned(),
-            vms: vec![["", "1,5", "a:ü%"].map(str::to_owned)],
+            vms: vec![["", "1,5", "a:ü%", ""].map(str::to_owned)],
             ..ClusterDescription::default()
         };
         for form in [form, ClusterDescription::default()] {

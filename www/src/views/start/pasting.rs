@@ -35,7 +35,7 @@ pub struct Sizes {
 
 impl Sizes {
     /// Fills the rows from the cursor on, and adds those that are missing. The others stay.
-    pub fn fill(&self, rows: &mut Vec<Row>, new_row: [&str; 3]) {
+    pub fn fill(&self, rows: &mut Vec<Row>, new_row: [&str; 4]) {
         for (row, line) in (self.first_row..).zip(&self.lines) {
             while row >= rows.len() {
                 rows.push(new_row.map(str::to_owned));
@@ -182,10 +182,13 @@ mod tests {
             ((1, 2), "mail;7;12;2\n2019;5;48;6", "1 4 2, 7 12 2, 5 48 6"),
         ] {
             let Some(Pasted::Sizes(sizes)) = read_vms(cursor, text) else { panic!("{text}") };
-            let typed = [["1", "4", "2"], ["2", "16", "4"], ["3", "64", "8"]];
+            let typed = [["1", "4", "2", ""], ["2", "16", "4", ""], ["3", "64", "8", ""]];
             let mut rows = typed.map(|row| row.map(str::to_owned)).to_vec();
-            sizes.fill(&mut rows, ["", "8", "2"]);
-            assert_eq!(Vec::from_iter(rows.iter().map(|row| row.join(" "))).join(", "), expected);
+            sizes.fill(&mut rows, ["", "8", "2", ""]);
+            assert_eq!(
+                Vec::from_iter(rows.iter().map(|row| row[..3].join(" "))).join(", "),
+                expected
+            );
             assert_eq!(sizes.has_labels, text.starts_with("mail"), "{text}");
         }
         for text in ["12", "1,5", "2 x 16", "12\n"] {

@@ -1,7 +1,23 @@
 //! One row in a table of sizes, as it is typed or pasted.
 
+use crate::percent::{escape_row, unescape_cells};
+
 /// The maximum number of rows in a form. For more VM sizes, an import is more practical.
 pub const MAX_ROWS: usize = 12;
 
-/// The texts of a row, which are its count, memory and CPUs.
-pub type Row = [String; 3];
+/// The texts of a row, which are its count, memory, CPUs and GPUs.
+pub type Row = [String; 4];
+
+/// The column of the GPUs. A table shows it if some row has a text there, which may be a space.
+pub const GPUS: usize = 3;
+
+/// The row in an address, without empty GPUs.
+pub fn encode(row: &Row) -> String {
+    let text = escape_row(row);
+    text.strip_suffix(':').unwrap_or(&text).to_owned()
+}
+
+/// Reverses [`encode`].
+pub fn decode(text: &str) -> Row {
+    unescape_cells(text.splitn(GPUS + 1, ':'))
+}

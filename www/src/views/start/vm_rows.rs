@@ -1,15 +1,16 @@
-//! Rows of VM or host sizes, each with a count, memory and CPUs.
+//! Rows of VM or host sizes, each with a count, memory, CPUs and optional GPUs.
 
 use headroom_model::base::form_text::MemoryOwner;
 use headroom_model::base::words::capitalized;
 use headroom_model::edit::typed;
 use headroom_model::edit::typed::Size;
-use headroom_model::edit::typed::parse::{check_total, max_count, row_memory};
+use headroom_model::edit::typed::parse::{check_total, gpu_count, max_count, row_memory};
 use headroom_model::model::{Plan, VmGroup};
 use headroom_model::units::Memory;
 use yew::prelude::*;
 
 use super::pasting::{self, Pasted};
+use super::row::GPUS;
 pub use super::row::{MAX_ROWS, Row};
 use crate::browser::clipboard::pasted_text;
 use crate::browser::dom::focus_soon;
@@ -23,7 +24,7 @@ pub struct SizeTable {
     prefix: &'static str,
     noun: &'static str,
     cpus: &'static str,
-    new_row: [&'static str; 3],
+    new_row: [&'static str; 4],
     owner: MemoryOwner,
 }
 
@@ -31,7 +32,7 @@ pub const VMS: SizeTable = SizeTable {
     prefix: "size",
     noun: "VM",
     cpus: "vCPUs",
-    new_row: ["", "8", "2"],
+    new_row: ["", "8", "2", ""],
     owner: MemoryOwner::Vm,
 };
 
@@ -39,19 +40,19 @@ pub const HOSTS: SizeTable = SizeTable {
     prefix: "host-size",
     noun: "host",
     cpus: "Cores",
-    new_row: ["", "512", "32"],
+    new_row: ["", "512", "32", ""],
     owner: MemoryOwner::Host,
 };
 
 /// A removed row. It keeps its position, by which the others find their settings and hosts.
-const REMOVED: [&str; 3] = ["", " ", " "];
+const REMOVED: [&str; 4] = ["", " ", " ", ""];
 
 /// The id for errors that concern the table as a whole.
 pub const TABLE_ID: &str = "vm-rows";
 
 /// A small, a medium and a large size, with these counts.
 pub fn presets([small, medium, large]: [&str; 3]) -> Vec<Row> {
-    let rows = [[small, "4", "2"], [medium, "16", "4"], [large, "64", "8"]];
+    let rows = [[small, "4", "2", ""], [medium, "16", "4", ""], [large, "64", "8", ""]];
     rows.map(|row| row.map(str::to_owned)).to_vec()
 }
 
@@ -78,7 +79,7 @@ pub fn parse(rows: &[Row], existing: &[VmGroup], errors: &mut FormErrors) -> Vec
 
 /// A row for each VM group.
 pub fn from_groups(vms: &[VmGroup]) -> Vec<Row> {
-    vms.iter().map(|vm| VMS.row(vm.count, vm.memory.assigned(), vm.vcpus)).collect()
+    vms.iter().map(|vm| VMS.row(vm.count, vm.memory.assigned(), vm.vcpus, vm.gpu_parts)).collect()
 }
 
 /// Whether a plan has no hosts, and no more about its VMs than such rows show.
@@ -91,29 +92,37 @@ pub fn are_whole_plan(plan: &Plan) -> bool {
 impl SizeTable {
     /// The ID of an input.
     pub fn id(self, row: usize, column: usize) -> String {
-        format!("{}-{}-{}", self.prefix, row + 1, ["count", "memory", "vcpus"][column])
+        format!("{}-{}-{}", self.prefix, row + 1, ["count", "memory", "vcpus", "gpus"][column])
     }
 
     /// The texts of a row. Memory has a unit only if a bare number would be inexact or ambiguous.
-    pub fn row(self, count: u32, memory: Memory, cpus: u32) -> Row {
+    pub fn row(self, count: u32, memory: Memory, cpus: u32, gpus: u32) -> Row {
         let bare = memory.gib().round().to_string();
         let memory =
             if row_memory(&bare, self.owner) == Ok(memory) { bare } else { memory.exact() };
-        [count.to_string(), memory, cpus.to_string()]
+        [
+            count.to_string(),
+            memory,
+            cpus.to_string(),
+            if gpus > 0 { gpus.to_string() } else { String::new() },
+        ]
     }
 
     /// Parses the rows that have a count.
     pub fn parse(self, rows: &[Row], errors: &mut FormErrors) -> Vec<Size> {
         let mut sizes = Vec::new();
-        for (row, [count, memory, cpus]) in
+        for (row, [count, memory, cpus, gpus]) in
             rows.iter().enumerate().filter(|(_, row)| has_count(row))
         {
             let count =
                 errors.check(&self.id(row, 0), inputs::integer(count, 0..=max_count(self.owner)));
             let memory = errors.check(&self.id(row, 1), row_memory(memory, self.owner));
             let cpus = errors.check(&self.id(row, 2), inputs::cpu_count(cpus));
-            if let (Some(count), Some(memory), Some(cpus)) = (count, memory, cpus) {
-                sizes.push(Size { row, count, memory, cpus });
+            let gpus = if gpus.trim().is_empty() { Ok(0) } else { gpu_count(gpus) };
+            let gpus = errors.check(&self.id(row, GPUS), gpus);
+            if let (Some(count), Some(memory), Some(cpus), Some(gpus)) = (count, memory, cpus, gpus)
+            {
+                sizes.push(Size { row, count, memory, cpus, gpus });
             }
         }
 
@@ -170,26 +179,33 @@ impl SizeTable {
     pub fn table(
         self,
         rows: &[Row],
+        shows_gpus: bool,
         errors: &FormErrors,
         onchange: &Callback<Patch<Vec<Row>>>,
         dispatch: &Callback<Action>,
     ) -> Html {
-        let headers = ["Count", "Memory", self.cpus];
+        let headers = ["Count", "Memory", self.cpus, "GPUs"];
+        let columns = if shows_gpus { headers.len() } else { GPUS };
         let shown = Vec::from_iter((0..rows.len()).filter(|row| rows[*row] != REMOVED));
         let number = |row: usize| shown.partition_point(|other| *other <= row);
         let cell = |row: usize, column: usize| {
-            let (header, unit) = (headers[column], ["", "GiB", ""][column]);
-            let oninput = patches(onchange, move |rows, text| {
+            let (header, unit) = (headers[column], ["", "GiB", "", ""][column]);
+            let oninput = patches(onchange, move |rows, text: String| {
                 if let Some(row) = rows.get_mut(row) {
-                    row[column] = text;
+                    row[column] =
+                        if column == GPUS && text.is_empty() { " ".to_owned() } else { text };
                 }
             });
             let (id, label) = (
                 self.id(row, column),
                 format!("{} size {}: {header}", capitalized(self.noun), number(row)),
             );
-            let input = TextInput::new(&id, &label, &rows[row][column], oninput).unit(unit);
-            let input = input.placeholder(if column == 0 { "0" } else { "" }).in_row(errors);
+            let text =
+                if column == GPUS { rows[row][column].trim_start() } else { &rows[row][column] };
+            let input = TextInput::new(&id, &label, text, oninput).unit(unit);
+            let input = input
+                .placeholder(if [0, GPUS].contains(&column) { "0" } else { "" })
+                .in_row(errors);
             html! { <div onpaste={self.on_paste((row, column), onchange, dispatch)}>{ input }</div> }
         };
         let line = |row: usize| {
@@ -210,10 +226,10 @@ impl SizeTable {
             };
             html! {
                 <div key={row} class="vm-sizes-row">
-                    { cell(row, 0) }<span class="soft" aria-hidden="true">{ "×" }</span>{ cell(row, 1) }{ cell(row, 2) }
+                    { cell(row, 0) }<span class="soft" aria-hidden="true">{ "×" }</span><>{ for (1..columns).map(|column| cell(row, column)) }</>
                     <button type="button" class="quiet" disabled={neighbor.is_none()} onclick={remove}
                         aria-label={format!("Delete {} size {}", self.noun, number(row))}>{ "✕" }</button>
-                    { for (0..headers.len()).map(|column| errors.message(&self.id(row, column))) }
+                    { for (0..columns).map(|column| errors.message(&self.id(row, column))) }
                 </div>
             }
         };
@@ -227,14 +243,25 @@ impl SizeTable {
                 rows.truncate(MAX_ROWS);
             })
         });
-        let [count, memory, vcpus] = headers.map(|header| html! { <small>{ header }</small> });
+        let first = shown.first().copied().unwrap_or(0);
+        let add_gpus = onchange.reform(move |_: MouseEvent| {
+            focus_soon(self.id(first, GPUS));
+            Patch::new(move |rows: &mut Vec<Row>| {
+                rows.iter_mut().skip(first).take(1).for_each(|row| " ".clone_into(&mut row[GPUS]))
+            })
+        });
+        let [count, memory, vcpus, gpus] =
+            headers.map(|header| html! { <small>{ header }</small> });
         html! {
-            <div class="vm-sizes">
-                <div class="vm-sizes-row" aria-hidden="true">{ count }<span />{ memory }{ vcpus }</div>
+            <div class={classes!("vm-sizes", shows_gpus.then_some("has-gpus"))}>
+                <div class="vm-sizes-row" aria-hidden="true">{ count }<span />{ memory }{ vcpus }if shows_gpus { { gpus } }</div>
                 <>{ for shown.iter().copied().map(line) }</>
                 { errors.message(TABLE_ID) }
                 if shown.len() < MAX_ROWS {
                     <button type="button" id={format!("{}-add", self.prefix)} class="plain" onclick={add}>{ Icon::Add.html() }{ format!("Add a {} size", self.noun) }</button>
+                }
+                if !shows_gpus && self.owner == MemoryOwner::Vm {
+                    <button type="button" id="add-gpus" class="plain" onclick={add_gpus}>{ "Add GPUs" }</button>
                 }
             </div>
         }
@@ -245,6 +272,11 @@ impl SizeTable {
 fn free_position(rows: &[Row]) -> usize {
     let removed = rows.iter().position(|row| *row == REMOVED);
     removed.filter(|_| rows.len() >= MAX_ROWS).unwrap_or(rows.len())
+}
+
+/// Whether a table with these rows shows their GPUs.
+pub fn has_gpus(rows: &[Row]) -> bool {
+    rows.iter().any(|row| !row[GPUS].is_empty())
 }
 
 /// Whether a row's count is neither empty nor zero.

@@ -3,6 +3,8 @@
 //! Invariant: their box has its height before they are found, so that nothing moves when they arrive.
 
 use headroom_assess::assess::checks::SummaryStatus;
+use headroom_model::units::count;
+use headroom_text::report::advice::MEANWHILE;
 use headroom_text::report::advice::{ChoiceText, ChoicesText};
 use yew::prelude::*;
 
@@ -67,14 +69,16 @@ pub fn choice_table(text: &ChoicesText, control: &dyn Fn(usize, &ChoiceText) -> 
             Some(0) if row.status == SummaryStatus::Safe => row.headroom_cell(),
             Some(0) => "No more fit".to_owned(),
             Some(1) => "1 more fits".to_owned(),
-            Some(_) => format!("{} more fit", row.headroom_cell()),
+            Some(vms) => format!("{} more fit", count(vms.into())),
         };
+        let (remarks, number) =
+            (row.remarks(), (text.rows.len() > 1).then(|| format!("{}. ", position + 1)));
         html! {
             <tr>
-                <th scope="row">{ keep_units(&row.title) }if let Some(drawback) = &row.drawback { <small>{ drawback }</small> }</th>
+                <th scope="row">{ for number }{ keep_units(&row.title) }if !remarks.is_empty() { <small>{ remarks }</small> }</th>
                 <td data-label="You buy">{ &row.purchase }</td>
                 <td>{ pill(row.status.tone(), &row.result) }</td>
-                <td data-label={format!("VMs of {}", text.vm_size)}>{ headroom }</td>
+                <td data-label={format!("VMs of {}", text.vm_size)}>{ headroom }if let Some(limit) = &row.limit { <small>{ limit }</small> }</td>
                 <td>{ control(position, row) }</td>
             </tr>
         }
@@ -98,6 +102,9 @@ pub fn choice_table(text: &ChoicesText, control: &dyn Fn(usize, &ChoiceText) -> 
                 </table>
             }
             if !text.notes.is_empty() { <p class="soft choices-note">{ text.notes.join(" ") }</p> }
+            if !text.meanwhile.is_empty() {
+                <div class="choices-meanwhile"><h3>{ MEANWHILE }</h3><ul>{ for text.meanwhile.iter().map(|step| html! { <li>{ step }</li> }) }</ul></div>
+            }
         </>
     }
 }

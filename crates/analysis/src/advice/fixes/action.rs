@@ -6,14 +6,16 @@ use std::sync::{Arc, OnceLock};
 use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::Summary;
 use headroom_assess::assess::checks::SummaryStatus;
+use headroom_assess::assess::checks::cpu::load_and_capacity;
 use headroom_model::model::{CheckKind, Plan};
 use headroom_model::settings::Effort;
-use headroom_model::units::Memory;
+use headroom_model::units::{Memory, Percent};
 use headroom_solver::cluster::HostIndex;
 use headroom_solver::survival::Verdict;
 
 use super::super::change::emptied_hosts;
 use super::super::change::split_added;
+use super::super::headroom::VerifiedHeadroom;
 use super::super::recommendation::edit::EditedPlan;
 use super::super::recommendation::record;
 use super::super::recommendation::{Assessed, Baseline, Change, Rejection};
@@ -26,6 +28,7 @@ use super::no_fix::NoFix;
 use super::part::{self, Part};
 use super::placement_change::PlacementChange;
 use super::sacrifice::{self, Sacrifice};
+use crate::capacity::cores::CPU_LOAD_TARGET;
 
 /// The most moves that come before a licensed feature.
 pub(super) const FEW_MOVES: usize = 2;
@@ -332,6 +335,20 @@ impl Action {
     pub fn headroom(&self) -> Option<u32> {
         let count = || self.then.assessment.additions_up_to(&self.then.plan, u32::MAX);
         self.then.summary.status.recovers().then(|| *self.headroom.get_or_init(count))
+    }
+
+    /// The [headroom](Action::headroom) with its limit, which takes one more test.
+    pub fn explained_headroom(&self) -> Option<VerifiedHeadroom> {
+        Some(VerifiedHeadroom::from_count(&self.then.plan, &self.then.assessment, self.headroom()?))
+    }
+
+    /// The percentage of the CPU capacity that the measured load then uses after the failures, if that
+    /// is above the target of a sizing.
+    pub fn high_cpu_load(&self) -> Option<u64> {
+        let (load, capacity) = load_and_capacity(&self.then.plan, &self.then.assessment.cluster)?;
+        let target = self.then.plan.policy.cpu_target.unwrap_or(CPU_LOAD_TARGET);
+        (Percent::from_ratio(load.mhz(), capacity.mhz()) > target)
+            .then(|| load.times(100).mhz().div_ceil(capacity.mhz().max(1)))
     }
 
     /// Whether some host can then take another VM, as far as the totals allow one.

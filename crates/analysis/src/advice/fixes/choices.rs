@@ -90,7 +90,7 @@ impl Hardware {
             PurchaseSearch { trial, start, is_forced, needs_room }
         };
         let is_cause = needs_room || lacks_hardware(strict.as_ref().unwrap_or(&start));
-        let upgrades = if leads && (needs_room || lacks_hardware(&start)) {
+        let mut upgrades = if leads && (needs_room || lacks_hardware(&start)) {
             search(&start).upgrades()
         } else {
             Upgrades::default()
@@ -100,6 +100,10 @@ impl Hardware {
                 needs_room || leads && !passes(&start.then.plan, &start.then.assessment);
             Some((start, is_needed.then(|| search(start).hosts())??))
         });
+        let is_uncured = free_fix.is_none() && hosts.is_none() && upgrades.smallest().is_none();
+        if is_uncured && lacks_hardware(&start) {
+            upgrades = search(&start).large_upgrades();
+        }
         let Upgrades { with_room, without_room, is_cut_short } = upgrades;
         let mut upgrades = [with_room, without_room].into_iter().flatten().map(|mut action| {
             action.is_upper_bound = is_cut_short;

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 use headroom_assess::assess::Assessment;
 use headroom_assess::assess::addition::with_probes;
-use headroom_model::model::{DiskBudget, FailureUnit, Plan};
+use headroom_model::model::{DiskBudget, FailureUnit, Plan, StorageKind};
 use headroom_model::units::{DiskSpace, Percent};
 use headroom_solver::survival::Health;
 use headroom_solver::survival::storage::{Pool, StorageModel};
@@ -52,7 +52,11 @@ pub(super) fn storage_survival_steps(
     let separate_copies = (unit != FailureUnit::Host).then_some(Fix::KeepCopiesApart(unit));
     let stronger = pool.protection_for(failures);
     let stronger = stronger.map(|(protection, _)| Fix::Protect(protection));
-    separate_copies.into_iter().chain(move_witness).chain(stronger).collect()
+    let needs_tie_breaker = pool.storage.kind == StorageKind::Ceph
+        && !pool.storage.has_outside_monitor
+        && pool.storage.places.len() == 2;
+    let witness = move_witness.or(needs_tie_breaker.then_some(Fix::AddTieBreaker));
+    separate_copies.into_iter().chain(witness).chain(stronger).collect()
 }
 
 /// A protection that survives these failures but does not fit today, and the drives that it needs.

@@ -84,6 +84,10 @@ pub enum Fix {
     },
     /// Move the witness to a third location.
     ThirdPlace,
+    /// Give each host one vote.
+    EqualizeVotes,
+    /// Run a Ceph monitor in a third location, on a small machine without VMs or data.
+    AddTieBreaker,
     /// Return the hosts with these names to service.
     Return(Vec<String>),
     /// Move VMs to other hosts.
@@ -355,6 +359,8 @@ impl Fix {
             }
             Fix::Witness { .. }
             | Fix::ThirdPlace
+            | Fix::EqualizeVotes
+            | Fix::AddTieBreaker
             | Fix::DataWitnessElsewhere
             | Fix::Return(_)
             | Fix::HostsVote

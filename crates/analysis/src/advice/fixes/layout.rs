@@ -23,6 +23,8 @@ pub(super) fn changes(fix: &Fix, before: &Plan) -> Vec<Change> {
             plan.policy.witness_place = is_elsewhere.then_some(WitnessPlace::Elsewhere);
         }
         Fix::ThirdPlace => plan.policy.witness_place = Some(WitnessPlace::Elsewhere),
+        Fix::EqualizeVotes => plan.hosts.iter_mut().for_each(|host| host.votes = None),
+        Fix::AddTieBreaker => plan.storage.tie_breaker = Some(true),
         Fix::Return(hosts) => {
             for group in &mut plan.hosts {
                 if hosts.iter().any(|name| group.member(name).is_some()) {

@@ -26,7 +26,8 @@ use super::trial::{
     Allowed, Trial, fits_by_sum, has_spare_memory, lacks_hardware, leaves_room, passes_as_it_is,
     passes_totals, with_free_fix,
 };
-use super::upgrade::{self, Upgrade, is_same_size};
+use super::upgrade::{self, Upgrade};
+use crate::capacity::memory_sizes::is_same_size;
 
 /// The most hosts that are proposed.
 const MAX_HOSTS: u32 = 64;
@@ -103,6 +104,14 @@ impl PurchaseSearch<'_> {
         self.separately(|| self.first_with_room(&candidates, Allowed::Placement))
     }
 
+    /// The upgrades to more than twice the memory, for a cluster that nothing else cures.
+    pub(super) fn large_upgrades(self) -> Upgrades {
+        let candidates = upgrade::beyond_double(self.start.baseline(self.trial.baseline.effort));
+        let search = |allowed| self.separately(|| self.first_with_room(&candidates, allowed));
+        let found = search(Allowed::Settings);
+        if found.smallest().is_some() { found } else { search(Allowed::Placement) }
+    }
+
     /// The same hosts as those of `advised`, brought to the next usual size.
     pub(super) fn usual_upgrade(self, advised: &Action) -> Option<Action> {
         let baseline = self.start.baseline(self.trial.baseline.effort);
@@ -114,7 +123,7 @@ impl PurchaseSearch<'_> {
         let find = || {
             Some(self.trial.with_gainful_setting(self.trial.passing(self.start, part, allowed)?))
         };
-        self.separately(find).filter(|usual| usual.headroom() > advised.headroom())
+        self.separately(find).filter(|usual| usual.headroom() >= advised.headroom())
     }
 
     /// The smallest upgrade that needs no setting and no placement.

@@ -56,5 +56,8 @@ pub(super) fn hosts_come_first(upgrade: Option<&Action>, hosts: Option<&Action>)
         && is_large
         && !hosts.needs_placement()
         && (gives_as_much || is_excessive);
-    faults(hosts) < faults(upgrade) || faults(hosts) == faults(upgrade) && is_simpler
+    let is_at_limit = upgrade.headroom() == Some(0) && hosts.headroom() > Some(0)
+        || upgrade.high_cpu_load().is_some();
+    faults(hosts) < faults(upgrade)
+        || faults(hosts) == faults(upgrade) && (is_simpler || is_at_limit)
 }

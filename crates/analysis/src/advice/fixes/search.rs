@@ -35,8 +35,8 @@ use super::disks::{
 use super::draft::{Draft, plan_after};
 use super::no_fix::UnappliedFixes;
 use super::witness::{
-    can_tie, supported_witness, witness_for_more_hosts, witness_for_quorum, witness_for_sites,
-    witness_for_tie,
+    can_tie, equal_votes, supported_witness, witness_for_more_hosts, witness_for_quorum,
+    witness_for_sites, witness_for_tie,
 };
 use super::{Deficiency, Fix, HostPurchase, PlanEvaluation, setting_change};
 use crate::outage::service::{has_anti_affinity, spread_nodes};
@@ -204,7 +204,9 @@ impl StepSearch<'_> {
             [witness_for_tie, witness_for_sites, supported_witness].map(|find| find(self.current));
         let host_step = return_to_service(self.plan);
         let storage_steps = storage_survival_steps(self.plan, assessment, self.failures);
-        for step in quorum_steps.into_iter().flatten().chain(host_step).chain(storage_steps) {
+        let votes = equal_votes(self.plan, assessment, self.failures);
+        let quorum_steps = votes.into_iter().chain(quorum_steps.into_iter().flatten());
+        for step in quorum_steps.chain(host_step).chain(storage_steps) {
             self.offer(&[step]);
         }
         self.offer(&protection_with_drives(self.plan, assessment, assessment.target()));
@@ -530,6 +532,7 @@ pub(super) fn quorum_and_storage_steps(
         Health::Kept => None,
         _ => witness_for_quorum(&assessment.ground.quorum),
     };
+    let quorum_step = quorum_step.or_else(|| equal_votes(plan, assessment, failures));
     quorum_step.into_iter().chain(storage_survival_steps(plan, assessment, failures)).collect()
 }
 

@@ -20,13 +20,15 @@ use super::super::recommendation::{Baseline, Change, record};
 use super::fix::Fix;
 use super::no_fix::NoFix;
 use super::part::Part;
+use crate::capacity::memory_sizes::{is_same_size, is_usual_size, nominal, usual_sizes};
 
 /// The amounts for one host, in GiB. It is assumed that its memory can grow by an eighth at least,
 /// and be doubled at most.
 const AMOUNTS_GIB: [u64; 12] = [16, 32, 64, 96, 128, 192, 256, 384, 512, 768, 1024, 2048];
 
-/// Hosts whose memory differs by at most this percentage are of one size.
-const SAME_SIZE_PERCENT: u64 = 5;
+/// An upgrade beyond those amounts, which replaces all modules, is assumed to reach at most this many
+/// times the present memory.
+const MAX_FACTOR: u64 = 8;
 
 /// The most hosts that are each tested without their upgrade.
 const MAX_DISTINCT_HOSTS: usize = 8;
@@ -121,14 +123,26 @@ impl Upgrade {
     }
 }
 
-/// Whether two hosts count as equal in memory.
-pub(super) fn is_same_size(memory: Memory, other: Memory) -> bool {
-    memory.max(other).times(100) <= memory.min(other).times(100 + SAME_SIZE_PERCENT)
-}
-
 /// The upgrades that keep equal hosts equal, from the least memory. Each covers all hosts up to some
 /// size, because a failure is assumed to take the largest.
 pub(super) fn by_size(baseline: Baseline) -> Vec<Upgrade> {
+    by_size_with(baseline, amounts)
+}
+
+/// Like [`by_size`], for the usual sizes above twice the present memory.
+pub(super) fn beyond_double(baseline: Baseline) -> Vec<Upgrade> {
+    by_size_with(baseline, |baseline, hosts| {
+        let size = nominal(median_size(baseline, hosts));
+        let larger = usual_sizes().skip_while(|usual| *usual <= size.times(2));
+        let larger = larger.take_while(|usual| *usual <= size.times(MAX_FACTOR));
+        larger.map(|usual| usual.minus(size)).collect()
+    })
+}
+
+fn by_size_with(
+    baseline: Baseline,
+    amounts: fn(Baseline, &[HostIndex]) -> Vec<Memory>,
+) -> Vec<Upgrade> {
     let memory = |host: &HostIndex| installed(baseline, *host);
     let mut hosts = Vec::from_iter(baseline.assessment.cluster.hosts_in_service());
     sort_by_key(&mut hosts, memory);
@@ -187,12 +201,6 @@ fn median_size(baseline: Baseline, hosts: &[HostIndex]) -> Memory {
     let mut sizes = Vec::from_iter(hosts.iter().map(|host| installed(baseline, *host)));
     sort_by_key(&mut sizes, |size| *size);
     sizes.get(sizes.len() / 2).copied().unwrap_or(Memory::ZERO)
-}
-
-/// Whether servers are commonly sold with this memory: a power of two in GiB, or one and a half times that.
-fn is_usual_size(memory: Memory) -> bool {
-    let mut sizes = (0..24).flat_map(|power| [2 << power, 3 << power]).map(Memory::from_gib);
-    sizes.any(|usual| is_same_size(usual, memory))
 }
 
 /// The amounts that suit the median of these hosts.

@@ -1,8 +1,10 @@
 //! Proposes witness changes that preserve quorum.
 
+use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::CheckState;
 use headroom_model::base::code;
-use headroom_model::model::{CheckKind, Witness};
+use headroom_model::model::{CheckKind, Plan, Witness};
+use headroom_solver::survival::Health;
 use headroom_solver::survival::quorum::{Quorum, Remedy};
 
 use super::{Deficiency, Fix, PlanEvaluation};
@@ -31,6 +33,13 @@ pub(super) fn witness_for_sites(evaluation: &PlanEvaluation) -> Option<Fix> {
     } else {
         (kind != Witness::None).then_some(Fix::Witness { kind, is_elsewhere: true })
     }
+}
+
+/// One vote for each host, if they have other numbers and quorum does not survive these failures.
+pub(super) fn equal_votes(plan: &Plan, assessment: &Assessment, failures: u32) -> Option<Fix> {
+    let are_unequal = plan.hosts.iter().any(|host| host.votes.is_some_and(|votes| votes != 1));
+    (are_unequal && assessment.ground.after(failures).votes != Health::Kept)
+        .then_some(Fix::EqualizeVotes)
 }
 
 /// The witness change that lets quorum survive more failures, if any.

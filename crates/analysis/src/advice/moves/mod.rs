@@ -90,11 +90,18 @@ pub struct Moves {
     pub proof: Proof,
     /// The total time of the steps in sequence, excluding those of unknown duration.
     pub total: Duration,
-    /// The longest downtime of any VM.
-    pub longest_downtime: Duration,
     /// The proof that no placement survives the failures to tolerate, if there is one. The moves
     /// then only make the placement legal.
     pub refuted: Option<Refutation>,
+}
+
+impl Moves {
+    /// The longest downtime of any VM. `None` if that depends on the memory of a GPU.
+    pub fn longest_downtime(&self) -> Option<Duration> {
+        let times = || self.steps.iter().map(|step| step.time);
+        let longest = times().filter_map(|time| time.downtime).max().unwrap_or_default();
+        (!times().any(|time| time.depends_on_gpu())).then_some(longest)
+    }
 }
 
 /// One migration, or the start of a unit whose host is offline.
@@ -508,10 +515,8 @@ fn timed_moves(
     let steps = with_times(&solution.steps);
     let add_time =
         |sum: Duration, step: &Move| sum.saturating_add(step.time.total.unwrap_or_default());
-    let downtimes = steps.iter().filter_map(|step| step.time.downtime);
     Moves {
         total: steps.iter().fold(Duration::ZERO, add_time),
-        longest_downtime: downtimes.max().unwrap_or_default(),
         stuck: with_times(&solution.stuck),
         steps,
         at_least,

@@ -68,6 +68,11 @@ impl MoveTime {
         MoveTime { way, total, downtime }
     }
 
+    /// Whether the downtime depends on the memory of a GPU.
+    pub fn depends_on_gpu(&self) -> bool {
+        self.way == MoveMethod::Live && self.total.is_some() && self.downtime.is_none()
+    }
+
     pub(crate) fn followed_by(self, vm: MoveTime) -> MoveTime {
         let method = match (self.way, vm.way) {
             (MoveMethod::Unknown, _) | (_, MoveMethod::Unknown) => MoveMethod::Unknown,
@@ -116,8 +121,10 @@ fn unit_time(
     time_of: fn(&VmTimes) -> MoveTime,
 ) -> MoveTime {
     let vm_time = |vm: &VmIndex| {
-        let group = cluster.vms[*vm].group;
-        times.get(group).map_or(MoveTime::ZERO, time_of)
+        let vm = &cluster.vms[*vm];
+        let time = times.get(vm.group).map_or(MoveTime::ZERO, time_of);
+        let is_known = time.way != MoveMethod::Live || !vm.has_virtual_gpu;
+        MoveTime { downtime: time.downtime.filter(|_| is_known), ..time }
     };
     let vms = cluster.unit(unit).vms.iter().map(vm_time);
     vms.fold(MoveTime::ZERO, MoveTime::followed_by)

@@ -4,9 +4,12 @@
 
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_assess::assess::checks::cpu::lacks_cores;
+use headroom_solver::packing::budget;
 
 use super::Overview;
+use crate::advice::drains;
 use crate::advice::fixes::{Action, Fix};
+use crate::advice::meanwhile::{self, InterimStep};
 
 const MAX_CHOICES: usize = 3;
 
@@ -48,5 +51,26 @@ impl<'a> Overview<'a> {
         }
         choices.truncate(MAX_CHOICES);
         choices
+    }
+
+    /// What helps until the hardware arrives. Empty unless the first choice is a purchase.
+    pub fn meanwhile(self) -> Vec<InterimStep> {
+        if !self.choices().first().is_some_and(|first| first.buys_hardware()) {
+            return Vec::new();
+        }
+        let (steps, effort) = (self.steps_before_purchase(), self.analysis.effort);
+        let search = || meanwhile::steps(self.plan(), self.assessment, steps, effort);
+        budget::separate(budget::limit(effort), search).0
+    }
+
+    /// The most VMs that must be shut down while one host gets the memory of this fix. `None` if it adds
+    /// no memory.
+    pub fn stopped_for_upgrade(self, fix: &Action) -> Option<u32> {
+        let (cluster, effort) = (&self.assessment.cluster, self.analysis.effort);
+        let (_, names) = fix.fixes().find_map(Fix::added_memory)?;
+        let mut hosts = Vec::from_iter(cluster.hosts_in_service());
+        hosts.retain(|host| names.is_none_or(|names| names.contains(&cluster.host_name(*host))));
+        let count = || drains::most_stopped(self.plan(), self.assessment, &hosts, effort);
+        Some(budget::separate(budget::limit(effort), count).0)
     }
 }

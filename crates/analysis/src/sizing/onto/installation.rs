@@ -12,6 +12,7 @@ use headroom_model::base::code;
 use headroom_model::base::problem::Problem;
 use headroom_model::base::words::counted;
 use headroom_model::edit::names::single_hosts;
+use headroom_model::edit::rooms::survive_one_room;
 use headroom_model::model::{
     CheckKind, FailureUnit, HostGroup, ImportNote, NoteResult, Plan, Scheduler, StorageKind,
 };
@@ -39,6 +40,7 @@ use crate::sizing::sources::stores_on_hosts;
 use crate::sizing::template::Template;
 use crate::sizing::trial::keeps_scheduler;
 use crate::sizing::workload::Workload;
+use crate::sizing::{rooms, vendor_limits};
 
 pub(super) fn build(
     inputs: &Inputs,
@@ -54,12 +56,18 @@ pub(super) fn build(
     let Template { mut plan, goal, notes: mut changes, .. } =
         Template::for_given_hosts(workload, &completed, key, model, details)?;
     plan.name.clone_from(&inputs.name);
+    plan.datacenter = inputs.owners[0].datacenter.clone().filter(|_| inputs.owners.len() == 1);
     changes
         .extend(goal.platform_vm.iter().map(|vm| format!("The platform adds the VM {}.", vm.name)));
     plan.vms.extend(goal.platform_vm);
     plan.import_notes = findings(inputs, workload, request);
     set_hosts(&mut plan, inputs);
-    keep_location_target(&mut plan, &workload.first_source, inputs);
+    let has_rooms = rooms::has_rooms(&plan);
+    if has_rooms {
+        survive_one_room(&mut plan);
+    } else {
+        keep_location_target(&mut plan, &workload.first_source, inputs);
+    }
     options::apply(&mut plan, request);
     if inputs.occupied_owners() == 0 {
         changes.extend(follow_present_hosts(&mut plan, workload));
@@ -98,6 +106,7 @@ pub(super) fn build(
     } else {
         None
     };
+    vendor_limits::check(&plan)?;
     add_witness(&mut plan, &cluster)?;
     plan.policy.scheduler = scheduler(&plan)?;
 
@@ -150,7 +159,7 @@ fn dropped_setup(source: &Plan, plan: &Plan) -> Option<String> {
 /// The request, completed with the storage of the owners and the failure target of an empty one.
 fn with_target_settings(inputs: &Inputs, request: &Request, key: &str) -> Request {
     let (mut request, owner) = (request.clone(), inputs.owners[0]);
-    if owner.vm_count() == 0 && owner.policy.failure_unit.is_none() {
+    if owner.vm_count() == 0 && owner.policy.failure_unit.is_none() && !request.two_rooms {
         request.tolerate = request.tolerate.or(owner.policy.tolerate);
     }
     if request.storage.is_some() {
@@ -318,7 +327,9 @@ fn add_storage_finding(plan: &mut Plan, raw: Option<DiskSpace>) {
 /// Adds the platform's witness if quorum survives the failures only with one.
 fn add_witness(plan: &mut Plan, cluster: &Cluster) -> Result<(), Problem> {
     let quorum = Quorum::from_cluster(cluster);
-    if quorum.after(cluster.failures) == Health::Lost {
+    if quorum.after(cluster.failures) == Health::Lost
+        || rooms::has_rooms(plan) && quorum.counts_votes() && plan.policy.witness.is_none()
+    {
         plan.policy.witness = Some(quorum.recommended_witness());
         if Quorum::from_cluster(&validated(plan)?).after(cluster.failures) == Health::Lost {
             plan.policy.witness = None;

@@ -21,7 +21,9 @@ pub use space::SpacePurchase;
 
 use headroom_model::base::problem::{Problem, Severity};
 use headroom_model::edit::typed::{Size, TypedCluster};
-use headroom_model::model::{DiskBudget, Plan, Platform, PlatformId, PlatformVersion, StorageKind};
+use headroom_model::model::{
+    DiskBudget, ImportNote, Plan, Platform, PlatformId, PlatformVersion, StorageKind,
+};
 use headroom_model::settings::Effort;
 use headroom_model::units::DiskSpace;
 use headroom_solver::cluster::Cluster;
@@ -32,6 +34,7 @@ use super::caveats::unchecked;
 use super::errors::no_vms;
 use super::request::{HostModel, Request};
 use super::san::{needed_usable, set_usable, whole_gigabytes};
+use super::separate::{SourceCluster, add_new, by_option, merge_note, separate_requests};
 use super::workload::{self, Demand, Workload};
 use inputs::Inputs;
 
@@ -39,7 +42,7 @@ use inputs::Inputs;
 #[derive(Debug, Clone, Copy, PartialEq)]
 #[non_exhaustive]
 pub enum Target<'a> {
-    /// The hosts of all source plans, as one cluster.
+    /// The hosts of the source plans, as one cluster or [each by itself](Request::grouping).
     Same,
     /// The hosts of this plan, which keep its VMs. It may also be a source.
     Cluster(&'a Plan),
@@ -51,8 +54,10 @@ pub enum Target<'a> {
 pub struct Onto {
     /// The VMs and the hosts, such as "Merged into one cluster of 8 hosts from Ash and Fir".
     pub title: String,
-    /// One entry for each platform.
+    /// One entry for each platform. If the clusters stay separate, each platform has one for every cluster.
     pub options: Vec<OntoOption>,
+    /// The number of clusters that stay separate, or 1.
+    pub separate_clusters: usize,
     /// Why the real need may be higher, such as an incomplete inventory.
     pub warnings: Vec<String>,
     /// The same without the import notes, for a printed report.
@@ -69,8 +74,10 @@ pub struct OntoOption {
     pub key: &'static str,
     /// The plan, or why there is none. VMs that do not fit are no error.
     pub fit: Result<Fit, Problem>,
-    /// The requirements of the inputs that were not checked, such as GPUs. The plan has a note for each.
+    /// The requirements of the inputs that were not checked, such as the loss of a rack. The plan has a note for each.
     pub unchecked: Vec<String>,
+    /// The cluster that it is for, if several stay separate.
+    pub cluster: Option<SourceCluster>,
 }
 
 /// A plan with the VMs on the given hosts. Its overview shows whether they fit.
@@ -139,9 +146,12 @@ impl Fit {
         self.space_purchase
     }
 
-    /// The disk space to buy instead, so that this many more average VMs fit.
+    /// The disk space to buy instead, so that this many more average VMs fit. `None` if a host supports less.
     pub fn space_for(&self, more_vms: u32) -> Option<SpacePurchase> {
-        SpacePurchase::for_more_vms(&self.plan, self.space_purchase, more_vms)
+        let limit = super::vendor_limits::max_raw_per_host(&self.plan);
+        SpacePurchase::for_more_vms(&self.plan, self.space_purchase, more_vms).filter(|purchase| {
+            !matches!((purchase, limit), (SpacePurchase::Drives(raw), Some(limit)) if *raw > limit)
+        })
     }
 
     /// Short names for the ways in which the VMs are treated differently than today.
@@ -194,6 +204,39 @@ impl Fit {
 /// Fails if the request is invalid, if the hosts or their sizes are missing, or if no platform has a plan.
 pub fn size_onto(plans: &[Plan], target: Target, request: &Request) -> Result<Onto, Problem> {
     options::check(request)?;
+    let are_own_hosts = target == Target::Same && plans.iter().all(|plan| plan.host_count() > 0);
+    let clusters = if are_own_hosts { separate_requests(plans, request)? } else { None };
+    let onto = match clusters {
+        Some(clusters) => onto_own_hosts(&clusters)?,
+        None => onto_one_cluster(plans, target, request)?,
+    };
+    if let Some(Err(problem)) = onto.options.first().map(|option| &option.fit)
+        && onto.options.iter().all(|option| option.fit.is_err())
+    {
+        return Err(problem.clone());
+    }
+    Ok(onto)
+}
+
+fn onto_own_hosts(clusters: &[(&Plan, Request)]) -> Result<Onto, Problem> {
+    let (mut options, mut warnings, mut report_warnings) = (Vec::new(), Vec::new(), Vec::new());
+    for (plan, request) in clusters {
+        let mut onto = onto_one_cluster(std::slice::from_ref(plan), Target::Same, request)?;
+        onto.options.iter_mut().for_each(|option| option.cluster = Some(SourceCluster::new(plan)));
+        options.push(onto.options);
+        add_new(&mut warnings, onto.warnings);
+        add_new(&mut report_warnings, onto.report_warnings);
+    }
+    Ok(Onto {
+        title: format!("Each of the {} clusters on its own hosts", clusters.len()),
+        options: by_option(options),
+        separate_clusters: clusters.len(),
+        warnings,
+        report_warnings,
+    })
+}
+
+fn onto_one_cluster(plans: &[Plan], target: Target, request: &Request) -> Result<Onto, Problem> {
     let inputs = Inputs::new(plans, target, request)?;
     let mut workload = workload::extract_onto(&inputs.sources, request, &inputs.hosts)?;
     workload.lacks_shared_storage &= inputs.owners[0].storage_kind() != StorageKind::External;
@@ -202,26 +245,22 @@ pub fn size_onto(plans: &[Plan], target: Target, request: &Request) -> Result<On
             .selection
             .push("The CPU peak includes the VMs that these hosts run today.".to_owned());
     }
+    let merge = merge_note(plans.iter().chain(inputs.owners.iter().copied()));
     let mut options = Vec::new();
     for (platform, version) in platforms(&inputs, request)? {
         let key = version.map_or(platform.facts().key, PlatformVersion::key);
         let limit = budget::limit(Effort::thorough(&workload.plan));
         let (mut fit, _) = budget::separate(limit, || fit(&inputs, &workload, request, key));
         let platform = version.map_or(platform.facts(), PlatformVersion::facts);
-        let notes = fit.as_ref().map_or(Vec::new(), |fit| unchecked(workload.sources(), &fit.plan));
-        let unchecked =
-            notes.iter().filter_map(headroom_model::model::ImportNote::full_text).collect();
+        let note = fit.as_ref().ok().and_then(|fit| unchecked(workload.sources(), &fit.plan));
+        let unchecked = Vec::from_iter(note.as_ref().and_then(ImportNote::full_text));
         if let Ok(fit) = &mut fit {
-            fit.plan.import_notes.extend(notes);
+            fit.plan.import_notes.extend(note.into_iter().chain(merge.clone()));
         }
-        options.push(OntoOption { platform, key, fit, unchecked });
-    }
-    if let Some(Err(problem)) = options.first().map(|option| &option.fit)
-        && options.iter().all(|option| option.fit.is_err())
-    {
-        return Err(problem.clone());
+        options.push(OntoOption { platform, key, fit, unchecked, cluster: None });
     }
     Ok(Onto {
+        separate_clusters: 1,
         title: inputs.title,
         options,
         warnings: workload.warnings.texts(),
@@ -231,7 +270,7 @@ pub fn size_onto(plans: &[Plan], target: Target, request: &Request) -> Result<On
 
 /// A plan with only these hosts, as a [`Target`]. It has no platform of its own.
 pub fn typed_hosts(count: u32, model: HostModel) -> Plan {
-    let hosts = vec![Size { row: 0, count, memory: model.memory, cpus: model.cores }];
+    let hosts = vec![Size { row: 0, count, memory: model.memory, cpus: model.cores, gpus: 0 }];
     let cluster = TypedCluster { platform: None, hosts, vms: Vec::new(), storage: None };
     Plan { name: String::new(), ..cluster.plan(None) }
 }

@@ -1,6 +1,7 @@
 //! The parts of a request that apply to given hosts. No default margin becomes a setting.
 
 use headroom_model::base::problem::Problem;
+use headroom_model::edit::rooms::survive_one_room;
 use headroom_model::model::{HostGroup, Plan};
 
 use crate::sizing::errors::invalid;
@@ -25,7 +26,7 @@ pub(super) fn check(request: &Request) -> Result<(), Problem> {
     check_values(request)
 }
 
-/// The clock and the drives of all hosts.
+/// The clock, the drives and the GPUs of all hosts.
 pub(super) fn details(request: &Request) -> HostDetails {
     request.host_details.first().copied().unwrap_or_default()
 }
@@ -39,6 +40,9 @@ pub(super) fn apply(plan: &mut Plan, request: &Request) {
     plan.sizing_options.clear();
     let (details, demand) = (details(request), demand_policy(&plan.policy, request));
     let has_drives = details.drives.is_some() && plan.storage_kind().is_on_hosts();
+    if request.two_rooms {
+        survive_one_room(plan);
+    }
     let policy = &mut plan.policy;
     if request.tolerate.is_some() {
         // The request counts hosts.
@@ -71,6 +75,7 @@ pub(super) fn apply(plan: &mut Plan, request: &Request) {
     for host in &mut plan.hosts {
         host.reserve = request.host_reserve.or(host.reserve);
         host.clock = details.clock.unwrap_or(host.clock);
+        host.gpu_parts = details.gpus.or(host.gpu_parts);
         if has_drives {
             (host.drives, host.drive_size) = (None, None);
         }

@@ -2,6 +2,7 @@
 //!
 //! Invariant: the plan has exactly the advised space, so its status and headroom hold with that.
 
+use headroom_model::edit::rooms::survives_one_room;
 use headroom_model::model::{HostGroup, Plan};
 use headroom_model::units::DiskSpace;
 
@@ -59,8 +60,14 @@ pub(super) fn raw_per_host(plan: &Plan, more_vms: u32) -> Option<DiskSpace> {
     let count = in_service.map(|host| host.count).sum();
     let host = HostGroup { count, ..HostGroup::new("host", largest.memory, largest.cores) };
     let mut uniform = Plan { hosts: vec![host], ..plan.clone() };
-    (uniform.policy.failure_unit, uniform.policy.witness_place) = (None, None);
-    (uniform.storage.apart, uniform.storage.drive_size) = (None, None);
+    uniform.storage.drive_size = None;
+    if survives_one_room(plan) {
+        // The smaller room must store as much as the other.
+        uniform.hosts[0].count -= count % 2;
+    } else {
+        (uniform.policy.failure_unit, uniform.policy.witness_place) = (None, None);
+        uniform.storage.apart = None;
+    }
     needed_raw(&uniform, more_vms)
 }
 

@@ -359,7 +359,10 @@ fn check_actions(plan: &Plan) -> Result<(), TestCaseError> {
         let tolerated = tolerated_after(action).map(|tolerated| tolerated.min(reachable));
         std::cmp::Reverse(tolerated)
     });
-    prop_assert!(sort_keys.is_sorted());
+    let titles = Vec::from_iter(
+        fixes.actions.iter().map(|action| (fixes_of(action), tolerated_after(action))),
+    );
+    prop_assert!(sort_keys.is_sorted(), "{titles:?}");
     Ok(())
 }
 

@@ -152,8 +152,8 @@ fn one_move_relieves_an_overfull_host() {
     let moves = moves(&plan);
     assert_eq!(moves.steps.len(), 1);
     assert!(moves.are_fewest());
-    assert!(moves.total >= moves.longest_downtime);
-    assert!(moves.longest_downtime > std::time::Duration::ZERO);
+    assert!(Some(moves.total) >= moves.longest_downtime());
+    assert!(moves.longest_downtime() > Some(std::time::Duration::ZERO));
 }
 
 #[test]

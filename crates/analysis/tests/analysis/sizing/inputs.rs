@@ -5,7 +5,7 @@ use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::model::PlatformId::*;
 use headroom_model::model::{FailureUnit, Plan, Power, Protection, StorageKind};
 use headroom_model::settings::Effort;
-use headroom_model::units::{DiskSpace, Megahertz, Memory, Percent};
+use headroom_model::units::{DiskSpace, Megahertz, Memory, Money, Percent};
 
 use super::examples::{with_disks, with_drives};
 use super::{first_design, host_request, workload};
@@ -70,11 +70,12 @@ fn unprotected_vms_get_a_spare_host_and_a_dropped_target_is_stated() {
 fn an_option_without_its_price_is_not_ranked() {
     let mut request = with_drives(host_request(512, 32), 4);
     request.platforms = vec![XcpNg, Vsphere8, Proxmox];
-    request.host_details[0].price = Some(1000);
-    request.core_prices = vec![(Vsphere8, 100), (Proxmox, 0)];
+    request.host_details[0].price = Some(Money::new(1000));
+    request.core_prices = vec![(Vsphere8, Money::new(100)), (Proxmox, Money::new(0))];
     let options = sizing(&workload(Vsphere8, &[(4, 2, 1)]), &request).options.into_iter();
-    let costs: Vec<_> =
-        options.map(|option| (option.platform, option.design.unwrap().cost)).collect();
+    let costs: Vec<_> = options
+        .map(|option| (option.platform, option.design.unwrap().cost.map(Money::rounded)))
+        .collect();
     assert_eq!(costs, [(Proxmox, Some(3000)), (Vsphere8, Some(12_600)), (XcpNg, None)]);
 }
 

@@ -5,7 +5,7 @@ use headroom_assess::assess::checks::SummaryStatus;
 use headroom_document::document;
 use headroom_model::model::PlatformId::*;
 use headroom_model::model::{Plan, VmGroup, VmMemory};
-use headroom_model::units::{CpuRatio, DiskSpace, Megahertz, Memory, Percent};
+use headroom_model::units::{CpuRatio, DiskSpace, Megahertz, Memory, Money, Percent};
 use test_support::oracle::Random;
 
 use super::examples::with_drives;
@@ -46,7 +46,7 @@ pub(super) fn random_case(seed: u64, random: &mut Random) -> (Plan, Request) {
     details.drive_size = details.drive_size.filter(|_| random.chance(70));
     details.drives = details.drives.filter(|_| details.drive_size.is_some());
     (details.clock, details.price) =
-        (Some(Megahertz::new(2000 + random.below(1500))), Some(20_000));
+        (Some(Megahertz::new(2000 + random.below(1500))), Some(Money::new(20_000)));
     request.tolerate = Some(pick(random, &[1, 1, 2]));
     request.vcpus_per_core = Some(CpuRatio::from_thousandths(pick(random, &[2500, 4000, 10_000])));
     request.reserved_cores = Some(random.below(5) as u32);
@@ -56,7 +56,7 @@ pub(super) fn random_case(seed: u64, random: &mut Random) -> (Plan, Request) {
     request.storage_target = Some(Percent::new(70 + random.below(21)));
     request.data_reduction = Some(Percent::new(100 + random.below(100)));
     request.count_provisioned = Some(random.chance(50));
-    (request.core_price, request.license_years) = (Some(50), Some(3));
+    (request.core_price, request.license_years) = (Some(Money::new(50)), Some(3));
     (plan, request)
 }
 
@@ -67,7 +67,7 @@ fn assert_keeps_inputs(saved: &Plan, request: &Request) {
     assert_eq!((host.memory, host.cores), (request.hosts[0].memory, request.hosts[0].cores));
     assert_eq!(
         (Some(host.clock), host.price, host.reserve),
-        (details.clock, details.price, request.host_reserve)
+        (details.clock, details.price.map(Money::rounded), request.host_reserve)
     );
     assert_eq!((policy.tolerate, policy.target), (request.tolerate, request.memory_target));
     assert_eq!(
@@ -80,7 +80,7 @@ fn assert_keeps_inputs(saved: &Plan, request: &Request) {
     );
     assert_eq!(
         (saved.costs.core_year, saved.costs.years_of_use),
-        (request.core_price, request.license_years)
+        (request.core_price.map(Money::rounded), request.license_years)
     );
     if !saved.platform_facts().storages.is_empty() {
         assert_eq!((storage.drives, storage.drive_size), (details.drives, details.drive_size));

@@ -35,11 +35,7 @@ pub fn vcpus_and_cores(plan: &Plan, cluster: &Cluster) -> (u64, u64) {
 }
 
 /// Sums `amount` over the hosts that remain if the target failures hit the largest failure units.
-pub(in crate::assess) fn min_remaining(
-    plan: &Plan,
-    cluster: &Cluster,
-    amount: impl Fn(&HostGroup) -> u64,
-) -> u64 {
+pub fn min_remaining(plan: &Plan, cluster: &Cluster, amount: impl Fn(&HostGroup) -> u64) -> u64 {
     let unit_total = |unit: &FailureUnit| {
         let hosts = unit.hosts.iter().map(|host| &plan.hosts[cluster.host(*host).group]);
         hosts.map(&amount).fold(0, u64::saturating_add)

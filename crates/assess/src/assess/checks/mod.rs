@@ -420,7 +420,12 @@ impl Assessment {
         let clause = if let Some(rule) = rules::broken_soft_rule(self, levels) {
             return Some((rule.clause, rule.finding));
         } else if !self.has_disk_space() {
-            "the storage is too full"
+            let mut pools = self.ground.data.iter().flat_map(|storage| &storage.pools);
+            if pools.any(|pool| pool.data_fits(0) && pool.fills_with_a_lost_drive()) {
+                "Ceph is too full to rebuild a failed drive"
+            } else {
+                "the storage is too full"
+            }
         } else if self.findings.exceeds_target {
             "memory use is above the plan's target"
         } else if self.findings.one_more == OneMore::Nowhere {

@@ -31,7 +31,14 @@ pub(super) fn check(plan: &Plan, assessment: &Assessment) -> Check {
         if protected.peek().is_some() && protected.all(|vm| !vm.copies_on.is_empty()) {
             return new_check(CheckState::Pass, "Every protected VM restarts from a replica.");
         }
-        let storage = match failure_noun(&assessment.cluster, 1).as_str() {
+        let noun = failure_noun(&assessment.cluster, 1);
+        if plan.is_imported() && plan.storage.space.is_some() {
+            let finding = format!(
+                "The export shows shared datastores. They are assumed to survive a {noun} failure."
+            );
+            return new_check(CheckState::Assumed, finding);
+        }
+        let storage = match noun.as_str() {
             "host" => "Shared storage".to_owned(),
             noun => format!("Shared storage that survives a {noun} failure"),
         };
@@ -212,13 +219,19 @@ fn describe_available(plan: &Plan, assessment: &Assessment, model: &StorageModel
         ),
         None => new_check(CheckState::Pass, "The disks are on external storage."),
     };
-    let check = if model.pools.iter().any(|pool| are_monitors_guessed(plan, pool)) {
-        check.and("Three monitors are assumed.")
-    } else {
-        check
+    let check = match model.pools.iter().find(|pool| are_monitors_guessed(plan, pool)) {
+        Some(pool) if pool.storage.has_outside_monitor => {
+            check.and("Two monitors are assumed in each location, beside the tie-breaker.")
+        }
+        Some(_) => check.and("Three monitors are assumed."),
+        None => check,
     };
     if !model.data_fits(0) {
         check.and("The disks exceed the recommended fill level.")
+    } else if assessment.target() > 0 && model.pools.iter().any(Pool::fills_with_a_lost_drive) {
+        check.and(
+            "Ceph would rebuild a failed drive within its host, whose other drives would fill up.",
+        )
     } else if !model.data_fits(assessment.target()) {
         check.and("There is too little free space to rebuild the lost copies.")
     } else {

@@ -25,6 +25,17 @@ pub enum SummaryStatus {
 }
 
 impl SummaryStatus {
+    /// Its name, such as "Not safe". A [`Summary`] has a more specific one for a cluster that is not rated.
+    pub fn label(self) -> &'static str {
+        match self {
+            SummaryStatus::NotSafe => "Not safe",
+            SummaryStatus::Unconfirmed => "Unconfirmed",
+            SummaryStatus::NotApplicable => "Not rated",
+            SummaryStatus::Tight => "Tight",
+            SummaryStatus::Safe => "Safe",
+        }
+    }
+
     /// All statuses, from worst to best.
     pub const ALL: [SummaryStatus; 5] = [
         SummaryStatus::NotSafe,
@@ -148,15 +159,15 @@ impl Summary {
     /// Derives the status from the checks. `success` is the headline if all are acceptable.
     pub(super) fn new(checks: Vec<Check>, success: Success) -> Summary {
         let concern = leading_concern(&checks);
-        let (status, label) = match concern.map(|check| check.state) {
-            Some(CheckState::Fail) => (SummaryStatus::NotSafe, "Not safe"),
-            Some(_) => (SummaryStatus::Unconfirmed, "Unconfirmed"),
-            None if success.tight_reason.is_some() => (SummaryStatus::Tight, "Tight"),
-            None => (SummaryStatus::Safe, "Safe"),
+        let status = match concern.map(|check| check.state) {
+            Some(CheckState::Fail) => SummaryStatus::NotSafe,
+            Some(_) => SummaryStatus::Unconfirmed,
+            None if success.tight_reason.is_some() => SummaryStatus::Tight,
+            None => SummaryStatus::Safe,
         };
         Summary {
             status,
-            label: label.to_owned(),
+            label: status.label().to_owned(),
             headline: match concern {
                 Some(check) => check.finding.clone(),
                 None => success.result.clone() + &success.ending(),

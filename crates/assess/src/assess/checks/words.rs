@@ -13,6 +13,7 @@ pub fn failure_noun(cluster: &Cluster, number: u64) -> String {
     let has_domains = cluster.failure_units.iter().any(|unit| unit.name.is_some());
     let noun = match cluster.failure_unit {
         FailureUnit::FaultDomain if has_domains => "fault domain",
+        FailureUnit::Site if cluster.has_rooms() => "room",
         FailureUnit::Site if has_domains => "site",
         _ => "host",
     };

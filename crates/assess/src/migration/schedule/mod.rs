@@ -419,7 +419,19 @@ impl RollingUpdate {
     }
 }
 
+impl Step {
+    /// Whether its downtime leaves out the copy of a GPU's memory, and so is unknown.
+    pub fn depends_on_gpu(&self, cluster: &Cluster) -> bool {
+        self.way == MoveKind::Live && cluster.vms[self.vm].has_virtual_gpu
+    }
+}
+
 impl Schedule {
+    /// Whether the downtime of some VM [depends on its GPU](Step::depends_on_gpu).
+    pub fn depends_on_gpu(&self, cluster: &Cluster) -> bool {
+        self.steps.iter().any(|step| step.depends_on_gpu(cluster))
+    }
+
     /// The total downtime of each VM, by index. Zero for a VM that is never down.
     pub fn downtime_by_vm(&self, cluster: &Cluster) -> Vec<Duration> {
         let mut downtimes = vec![Duration::ZERO; cluster.vms.len()];

@@ -49,8 +49,8 @@ pub(super) fn newer_platforms() -> Vec<&'static str> {
     written_platforms().filter(|facts| facts.since > 1).map(|facts| facts.key).collect()
 }
 
-/// The keywords of a choice that were added after version 1.
-pub(super) fn newer<T: Choice>() -> Vec<&'static str> {
+/// The keywords of a choice that were added after this version.
+pub(super) fn newer<T: Choice>(version: u32) -> Vec<&'static str> {
     let keywords = T::ALL.iter().map(|option| option.word());
-    keywords.filter(|keyword| keyword.since > 1).map(|keyword| keyword.key).collect()
+    keywords.filter(|keyword| keyword.since > version).map(|keyword| keyword.key).collect()
 }

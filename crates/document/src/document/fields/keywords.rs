@@ -53,7 +53,8 @@ macro_rules! keywords {
                     "description": $description.trim(),
                     "type": "string",
                     "enum": Self::KEYS,
-                    "since2": super::constraints::newer::<model::$choice>(),
+                    "since2": super::constraints::newer::<model::$choice>(1),
+                    "since10": super::constraints::newer::<model::$choice>(9),
                 })
             }
         }

@@ -82,6 +82,10 @@ pub struct Storage {
     #[cfg_attr(feature = "schema", schemars(extend("since7" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub space_by_datastore: Vec<String>,
+    /// Whether a Ceph monitor runs outside the hosts, in a third location. Unless hosts specify their monitors, each
+    /// site is then assumed to have two. Default: no.
+    #[cfg_attr(feature = "schema", schemars(extend("since10" = true)))]
+    pub tie_breaker: Option<bool>,
 }
 
 /// An additional pool, volume or datastore.

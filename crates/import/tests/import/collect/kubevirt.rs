@@ -82,6 +82,7 @@ fn typed_cluster(random: &mut Xorshift) -> Plan {
         count: count as u32,
         memory: Memory::from_gib(gib),
         cpus,
+        gpus: 0,
     };
     let hosts = 2 + random.below(6);
     let typed = TypedCluster {

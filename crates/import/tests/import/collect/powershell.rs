@@ -262,7 +262,9 @@ fn hyper_v_counts_gpu_partitions_and_virtual_sans() {
     };
     for (case, restarts) in [("gpu", false), ("gpu-offline", true)] {
         let plan = open(&links[case]);
-        assert_safe(&plan);
+        // No further VM would get a partition after a failure.
+        let analysis = headroom_analysis::analysis::Analysis::for_plan(&plan);
+        assert_eq!(analysis.overview().unwrap().status().key(), "tight", "{case}");
         let vm = vm(&plan, "vm1");
         assert_eq!((plan.hosts[0].gpu_parts, vm.gpu_parts), (Some(2), 1), "{case}");
         assert_eq!(vm.restarts_to_move, restarts, "{case}");

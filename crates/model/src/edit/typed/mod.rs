@@ -22,6 +22,8 @@ pub struct Size {
     pub memory: Memory,
     /// The cores or vCPUs of each.
     pub cpus: u32,
+    /// The GPUs or GPU partitions of each.
+    pub gpus: u32,
 }
 
 /// A cluster that is described by sizes instead of an inventory.
@@ -114,7 +116,7 @@ pub fn storage_choices(platform: PlatformId) -> Vec<StorageKind> {
 /// Converts the rows to host groups. Each keeps the other settings of the `existing` group at its position.
 pub fn host_groups(sizes: &[Size], existing: &[HostGroup]) -> Vec<HostGroup> {
     let mut groups: Vec<HostGroup> = Vec::new();
-    for &Size { row, count, memory, cpus } in sizes {
+    for &Size { row, count, memory, cpus, gpus } in sizes {
         let mut group =
             existing.get(row).cloned().unwrap_or_else(|| HostGroup::new(FIRST_HOST, memory, cpus));
         // An earlier row may have grown into this row's numbers.
@@ -125,7 +127,8 @@ pub fn host_groups(sizes: &[Size], existing: &[HostGroup]) -> Vec<HostGroup> {
                 count,
             );
         }
-        groups.push(HostGroup { count, memory, cores: cpus, ..group });
+        let gpu_parts = Some(gpus).filter(|gpus| *gpus > 0 || group.gpu_parts == Some(0));
+        groups.push(HostGroup { count, memory, cores: cpus, gpu_parts, ..group });
     }
     groups
 }
@@ -133,7 +136,7 @@ pub fn host_groups(sizes: &[Size], existing: &[HostGroup]) -> Vec<HostGroup> {
 /// Converts the rows to VM groups. Each keeps the other settings of the `existing` group at its position.
 pub fn vm_groups(sizes: &[Size], existing: &[VmGroup]) -> Vec<VmGroup> {
     let mut groups: Vec<VmGroup> = Vec::new();
-    for &Size { row, count, memory, cpus } in sizes {
+    for &Size { row, count, memory, cpus, gpus } in sizes {
         let mut group = existing
             .get(row)
             .cloned()
@@ -145,7 +148,8 @@ pub fn vm_groups(sizes: &[Size], existing: &[VmGroup]) -> Vec<VmGroup> {
         if group.memory.assigned() != memory {
             group.memory_in_use = group.memory_in_use.map(|in_use| in_use.min(memory));
         }
-        groups.push(VmGroup { count, memory: VmMemory::Static(memory), vcpus: cpus, ..group });
+        let memory = VmMemory::Static(memory);
+        groups.push(VmGroup { count, memory, vcpus: cpus, gpu_parts: gpus, ..group });
     }
     groups
 }

@@ -22,6 +22,12 @@ pub fn cpu_count(text: &str) -> Result<u32, String> {
     integer(&(u64::from(sockets?) * u64::from(cores?)).to_string(), 1..=MAX_CPUS)
 }
 
+/// Parses a number of GPUs or GPU partitions. An empty text means none.
+pub fn gpu_count(text: &str) -> Result<u32, String> {
+    const MAX_GPUS: u32 = 1_024;
+    if text.trim().is_empty() { Ok(0) } else { integer(text, 0..=MAX_GPUS) }
+}
+
 /// Parses an amount of memory from 1 MiB to `max`. A number without a unit is in GiB.
 pub fn memory(text: &str, max: Memory) -> Result<Memory, String> {
     owned_memory(text, MemoryOwner::Vm, max)

@@ -12,16 +12,23 @@ use headroom_model::model::StorageKind;
 use super::pool::Pool;
 use crate::cluster::{Holder, HostIndex};
 
+/// Source: Ceph, "Stretch Clusters": two monitors in each data center, and a tie-breaker in a third.
+const MONITORS_PER_SITE: usize = 2;
+
 impl Pool {
     /// Whether Ceph's monitors keep quorum after every number of failures up to `failures`.
     ///
     /// Unless the plan specifies their hosts, this is the best case of one monitor per host, and the
-    /// storage check states the assumption. The cluster's witness is not a monitor.
+    /// storage check states the assumption. With a tie-breaker, it is at most two in each site. The
+    /// cluster's witness is not a monitor.
     pub(super) fn keeps_monitor_quorum(&self, down: &[HostIndex], failures: u32) -> bool {
         if self.storage.kind != StorageKind::Ceph {
             return true;
         }
         let monitors = self.storage.monitors.as_ref();
+        let outside = usize::from(self.storage.has_outside_monitor);
+        let per_unit =
+            if outside > 0 && monitors.is_none() { MONITORS_PER_SITE } else { usize::MAX };
         let mut counts = Vec::new();
         for unit in &self.storage.units {
             let mut running = unit.iter().filter(|host| !down.contains(host)).peekable();
@@ -29,6 +36,7 @@ impl Pool {
                 counts.push(
                     running
                         .filter(|host| monitors.is_none_or(|monitors| monitors.contains(host)))
+                        .take(per_unit)
                         .count(),
                 );
             }
@@ -39,7 +47,11 @@ impl Pool {
             return true;
         };
         let remaining: usize = counts[max_failures.min(failures as usize)..].iter().sum();
-        2 * remaining > monitors.map_or(self.storage.hosts, Vec::len)
+        let without_monitor: usize =
+            self.storage.units.iter().map(|unit| unit.len().saturating_sub(per_unit)).sum();
+        let on_hosts =
+            monitors.map_or(self.storage.hosts.saturating_sub(without_monitor), Vec::len);
+        2 * (remaining + outside) > on_hosts + outside
     }
 
     /// Whether a Storage Spaces Direct pool keeps a majority of its drives after every number of

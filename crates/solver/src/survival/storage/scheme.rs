@@ -45,6 +45,9 @@ pub(crate) fn scheme_of(storage: &Storage, hosts: u32) -> Option<Scheme> {
         let is_express = storage.kind == StorageKind::VsanExpress;
         return Some(if is_express { scheme.with_esa_overhead() } else { scheme });
     }
+    // Nutanix keeps its strips when a node fails.
+    let hosts =
+        if storage.kind == StorageKind::Nutanix { storage.holders.len() as u32 } else { hosts };
     scheme(storage.kind, storage.protection, hosts, drives).filter(|_| is_supported)
 }
 
@@ -109,8 +112,8 @@ pub fn scheme(
         StorageKind::VsanOriginal => vsan(kind, protection, hosts),
         StorageKind::VsanExpress => vsan(kind, protection, hosts).map(Scheme::with_esa_overhead),
         StorageKind::Ceph => ceph(protection),
-        StorageKind::Nutanix => nutanix(protection),
-        StorageKind::Replicated => match protection {
+        StorageKind::Nutanix => nutanix(protection, hosts),
+        StorageKind::Longhorn | StorageKind::Replicated => match protection {
             Protection::TwoCopies => Some(copies(2, 1, 2)),
             Protection::ThreeCopies => Some(copies(3, 2, 3)),
             _ => None,
@@ -224,12 +227,20 @@ fn ceph(protection: Protection) -> Option<Scheme> {
     })
 }
 
-fn nutanix(protection: Protection) -> Option<Scheme> {
+/// A strip of erasure coding leaves one node free for each parity fragment, and has at most four data
+/// fragments.
+///
+/// Source: the table of strip sizes in Nutanix's paper on erasure coding, for AOS 5.
+fn nutanix(protection: Protection, nodes: u32) -> Option<Scheme> {
+    let strip = |fragments: u32, min_nodes: u32| {
+        let data = nodes.saturating_sub(2 * fragments).clamp(2, 4);
+        parity(data, fragments, fragments, min_nodes.max(data + fragments))
+    };
     Some(match protection {
         Protection::TwoCopies => copies(2, 1, 3),
         Protection::ThreeCopies => copies(3, 2, 5),
-        Protection::SingleParity => parity(4, 1, 1, 5),
-        Protection::DualParity => parity(4, 2, 2, 7),
+        Protection::SingleParity => strip(1, 4),
+        Protection::DualParity => strip(2, 6),
         _ => return None,
     })
 }

@@ -25,7 +25,7 @@ use headroom_model::units::{DiskSpace, Percent};
 use super::pool::PoolState;
 use super::scheme::{HOSTS_PER_SITE_MIRROR, is_mirrored_in_two_sites};
 use super::{Pool, Scheme, StorageModel};
-use crate::cluster::{Holder, HostIndex, Location};
+use crate::cluster::{Holder, HostIndex, Location, MIN_DRIVES};
 
 /// The maximum number of drives that Storage Spaces Direct reserves, at one per server.
 const MAX_RESERVE_DRIVES: usize = 4;
@@ -104,9 +104,17 @@ impl Pool {
     }
 
     /// Whether the data fits, and can be rebuilt after each of that many failures that leaves
-    /// enough locations.
+    /// enough locations. A pool that must survive a failure also needs the space to rebuild a drive.
     pub fn data_fits(&self, failures: u32) -> bool {
         self.first_too_small(failures).is_none()
+            && (failures == 0 || !self.fills_with_a_lost_drive())
+    }
+
+    /// Whether the rebuild of one drive would fill the others of its host. A host's only drive is not
+    /// rebuilt, and so fills nothing.
+    pub fn fills_with_a_lost_drive(&self) -> bool {
+        self.usable_with_a_lost_drive().is_some_and(|usable| usable < self.storage.used)
+            && self.storage.holders.iter().all(|holder| holder.drives != 1)
     }
 
     /// The first number of failures, up to `failures`, after which the data does not fit, with the
@@ -141,13 +149,15 @@ impl Pool {
     pub fn usable_with_a_lost_drive(&self) -> Option<DiskSpace> {
         // The percentage to which Ceph fills a drive during a rebuild.
         const BACKFILL_PERCENT: u64 = 90;
-        let holders = &self.storage.holders;
+        let holders =
+            Some(&self.storage.holders).filter(|_| self.storage.kind == StorageKind::Ceph)?;
         let all_holders: Vec<usize> = (0..holders.len()).collect();
         let scheme = self.scheme_of(&all_holders, &[])?;
-        let drives = u64::from(holders.iter().map(|holder| holder.drives).min()?);
-        let must_rebuild_in_host = self.storage.kind == StorageKind::Ceph
-            && holders.len() as u32 == scheme.pieces
-            && drives > 0;
+        // A plan with only a raw capacity has an assumed number of drives.
+        let drives = |holder: &Holder| if holder.drives == 0 { MIN_DRIVES } else { holder.drives };
+        let drives = u64::from(holders.iter().map(drives).min()?);
+        let must_rebuild_in_host = holders.len() as u32 == scheme.pieces
+            && holders.iter().all(|holder| holder.space > DiskSpace::default());
         // Each host stores one piece of all data, so the smallest host is the limit. Its piece must
         // fit on all its drives but one.
         let min_space = holders.iter().map(|holder| holder.space).min()?;

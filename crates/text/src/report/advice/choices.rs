@@ -3,7 +3,6 @@
 use headroom_analysis::advice::fixes::grounds::Cause;
 use headroom_analysis::advice::fixes::{Action, Fix, HostPurchase};
 use headroom_analysis::analysis::overview::Overview;
-use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::base::words::{capitalized, counted, list};
 use headroom_model::settings::EffectivePolicy;
@@ -14,8 +13,11 @@ use serde::{Deserialize, Serialize};
 use super::super::blocks::{Block, Cell, Row, Table};
 use super::fix_summary::{fewer_hosts_note, purchase_caution, purchase_grounds};
 use super::fix_text::{FixText, ordered_steps};
+use super::meanwhile::{MEANWHILE, meanwhile};
 use super::steps::Source;
+use super::titles::{FURTHER_CHANGES, is_complete_phrase};
 use super::{condition, drawback};
+use crate::report::headroom_limit::short_limit;
 
 /// The words for the choices of one cluster.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -26,6 +28,8 @@ pub struct ChoicesText {
     pub rows: Vec<ChoiceText>,
     /// What the results rest on, what forces a purchase, or else what to do without a fix.
     pub notes: Vec<String>,
+    /// What helps until the hardware arrives, if the first choice is a purchase.
+    pub meanwhile: Vec<String>,
 }
 
 /// The words for one choice.
@@ -33,6 +37,8 @@ pub struct ChoicesText {
 pub struct ChoiceText {
     /// What to do, without a period.
     pub title: String,
+    /// The instructions that the title only hints at.
+    pub details: Vec<String>,
     /// Its main drawback, as a sentence or two.
     pub drawback: Option<String>,
     /// What to buy, such as `192 GiB`, `1 host` or `Nothing`.
@@ -43,12 +49,23 @@ pub struct ChoiceText {
     pub result: String,
     /// How many more VMs then fit. `None` while a check is unconfirmed.
     pub headroom: Option<u32>,
+    /// What limits that number, unless it is the memory. For example, `limited by CPU`.
+    pub limit: Option<String>,
 }
 
 impl ChoiceText {
-    fn new(action: &Action, before: &Assessment) -> ChoiceText {
+    /// Words a fix for the cluster of this overview.
+    pub fn new(action: &Action, before: Overview) -> ChoiceText {
         let (text, summary) = (FixText::new(action), &action.then.summary);
-        let effect = ordered_steps(action).into_iter().find_map(|(source, step)| match source {
+        let steps = ordered_steps(action);
+        let is_shortened = text.title.ends_with(FURTHER_CHANGES);
+        let details = steps.iter().filter(|(source, step)| {
+            let is_title = step.instruction.strip_suffix('.') == Some(&text.title);
+            let is_complete = matches!(source, Source::Fix(fix) if is_complete_phrase(fix));
+            !is_title && (is_shortened || !is_complete)
+        });
+        let details = details.map(|(_, step)| step.instruction.clone()).collect();
+        let effect = steps.into_iter().find_map(|(source, step)| match source {
             // The other effects reassure, or have a shorter form.
             Source::Fix(Fix::ShareDisks(_) | Fix::ReplaceTwoNode) => step.effect,
             Source::Fix(fix) if fix.changes_layout() => step.effect,
@@ -62,12 +79,19 @@ impl ChoiceText {
         let hint = if summary.status.recovers() { hint } else { "" };
         ChoiceText {
             title: text.title,
+            details,
             drawback: drawback::line(action, before, effect),
             purchase: purchase(action),
             status: summary.status,
             result: format!("{}{hint}", summary.label),
             headroom: action.headroom(),
+            limit: action.explained_headroom().as_ref().and_then(short_limit),
         }
+    }
+
+    /// The sentences below the title: the details and the drawback. It may be empty.
+    pub fn remarks(&self) -> String {
+        Vec::from_iter(self.details.iter().chain(&self.drawback).cloned()).join(" ")
     }
 
     /// The headroom as a table cell.
@@ -76,7 +100,9 @@ impl ChoiceText {
             None => "Not known".to_owned(),
             // A cluster is Safe only if another VM fits somewhere.
             Some(0) if self.status == SummaryStatus::Safe => "Only if placed by hand".to_owned(),
-            Some(vms) => count(vms.into()),
+            Some(vms) => {
+                Vec::from_iter([count(vms.into())].into_iter().chain(self.limit.clone())).join(", ")
+            }
         }
     }
 }
@@ -95,11 +121,9 @@ impl ChoicesText {
         notes.extend(fewer_hosts_note(actions.iter().copied()));
         Some(ChoicesText {
             vm_size: probe_vm(plan, &EffectivePolicy::from_plan(plan)).memory.to_string(),
-            rows: actions
-                .iter()
-                .map(|action| ChoiceText::new(action, overview.assessment()))
-                .collect(),
+            rows: actions.iter().map(|action| ChoiceText::new(action, overview)).collect(),
             notes,
+            meanwhile: meanwhile(overview),
         })
     }
 
@@ -120,9 +144,8 @@ impl ChoicesText {
     /// The table and the notes, for a report.
     pub fn blocks(&self) -> Vec<Block> {
         let rows = (1..).zip(&self.rows).map(|(number, row)| {
-            let drawback = row.drawback.as_ref().map_or(String::new(), |text| format!(" {text}"));
             Row::from(vec![
-                Cell::from(format!("{number}. {}.{drawback}", row.title)),
+                Cell::from(format!("{number}. {}. {}", row.title, row.remarks()).trim_end()),
                 row.purchase.clone().into(),
                 Cell::with_status(row.result.clone(), row.status.tone()),
                 row.headroom_cell().into(),
@@ -131,7 +154,10 @@ impl ChoicesText {
         let [purchase, result, headroom] = self.headers();
         let table = Table::new(self.heading(), ["Fix", &purchase, &result, &headroom], rows);
         let table = (!self.rows.is_empty()).then_some(Block::Table(table));
-        table.into_iter().chain(self.notes.iter().cloned().map(Block::Note)).collect()
+        let steps = (!self.meanwhile.is_empty())
+            .then(|| format!("{MEANWHILE}: {}", self.meanwhile.join(" ")));
+        let notes = self.notes.iter().cloned().chain(steps);
+        table.into_iter().chain(notes.map(Block::Note)).collect()
     }
 }
 

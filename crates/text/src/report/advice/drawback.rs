@@ -1,16 +1,16 @@
 //! The main drawback of a fix, in one line.
 
 use headroom_analysis::advice::fixes::{Action, Deficiency, Fix, PlacementChange};
+use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::capacity::load::Loads;
-use headroom_assess::assess::Assessment;
+use headroom_analysis::capacity::memory_sizes::{is_usual_size, next_usual_size, nominal};
 use headroom_assess::assess::checks::CheckState;
 use headroom_assess::assess::freedom::PlacementFreedom;
-use headroom_model::base::words::list;
+use headroom_model::base::words::{list, vms};
 use headroom_model::model::CheckKind;
 use headroom_solver::cluster::HostIndex;
 
 use super::condition;
-use super::hosts::nominal;
 
 /// A host is nearly empty up to this percentage of its memory, and nearly full above the other.
 const NEARLY_EMPTY: i64 = 10;
@@ -28,11 +28,17 @@ const TIE_CHECK: &str = "N3";
 pub(super) const FEWER_VCPUS: &str =
     "A VM must be shut down for this. Check first that it does not need those vCPUs.";
 
-/// The one or two worst drawbacks of an action that starts from `before`, after the size of its
-/// upgraded hosts. `effect` is a side effect of its steps, which serves if it has no other.
-pub(super) fn line(action: &Action, before: &Assessment, effect: Option<String>) -> Option<String> {
-    let sentences =
-        Vec::from_iter(new_size(action).into_iter().chain(worst(action, before).or(effect)));
+/// The one or two worst drawbacks of a choice, after what its upgrade means for the hosts. `effect`
+/// is a side effect of its steps, which serves if it has no other.
+pub(super) fn line(action: &Action, before: Overview, effect: Option<String>) -> Option<String> {
+    let load = action.high_cpu_load().filter(|_| action.buys_hardware());
+    let sentences = [
+        new_size(action),
+        before.stopped_for_upgrade(action).map(stopped_vms),
+        load.map(|percent| format!("The CPUs would be {percent}% busy after a failure.")),
+        worst(action).or(effect),
+    ];
+    let sentences = Vec::from_iter(sentences.into_iter().flatten());
     (!sentences.is_empty()).then(|| sentences.join(" "))
 }
 
@@ -48,14 +54,19 @@ fn new_size(action: &Action) -> Option<String> {
     let mut sizes = hosts.iter().map(|host| nominal(memory(host).minus(added)).plus(added));
     let size = sizes.next().filter(|size| sizes.all(|other| other == *size))?;
     let labels = list(hosts.iter().map(|host| cluster.host_label(*host)), MAX_NAMES);
+    let uneven = if is_usual_size(size) {
+        String::new()
+    } else {
+        format!(", an uneven size that can slow the memory (usual: {})", next_usual_size(size))
+    };
     Some(match names {
-        None => format!("Each host then has {size}."),
-        Some([_]) => format!("{labels} then has {size}."),
-        Some(_) => format!("{labels} then have {size} each."),
+        None => format!("Each host then has {size}{uneven}."),
+        Some([_]) => format!("{labels} then has {size}{uneven}."),
+        Some(_) => format!("{labels} then have {size} each{uneven}."),
     })
 }
 
-fn worst(action: &Action, before: &Assessment) -> Option<String> {
+fn worst(action: &Action) -> Option<String> {
     let copies = action.fixes().any(|fix| matches!(fix, Fix::Protect(_)));
     let license = if action.has_optional_setting() {
         "DRS needs a license. Without DRS, this also passes, but fewer VMs fit."
@@ -73,7 +84,6 @@ fn worst(action: &Action, before: &Assessment) -> Option<String> {
             .then(|| "The new protection can need more disk space.".to_owned()),
         moved.and_then(|moved| uneven_load(action, moved)),
         placement(action, moved),
-        upgrade(action, before),
         witness(action),
         action.includes(&Fix::AutomateDrs).then(|| license.to_owned()),
     ];
@@ -139,15 +149,13 @@ fn placement(action: &Action, moved: Option<&PlacementChange>) -> Option<String>
     Some(text.to_owned())
 }
 
-/// Says whether VMs must stop while a host is switched off for its new memory.
-fn upgrade(action: &Action, before: &Assessment) -> Option<String> {
-    action.fixes().find_map(Fix::added_memory)?;
-    let text = if before.capacity_only().tolerated() > Some(0) {
-        "Drain one host at a time. Only VMs that cannot move elsewhere must stop."
-    } else {
-        "VMs that fit nowhere else must stop while their host is upgraded."
-    };
-    Some(text.to_owned())
+/// States how many VMs must stop while a host is switched off for its new memory.
+fn stopped_vms(number: u32) -> String {
+    match number {
+        0 => "No VM must stop if you upgrade one host at a time.".to_owned(),
+        1 => "1 VM must stop while a host is upgraded.".to_owned(),
+        _ => format!("Up to {} must stop while a host is upgraded.", vms(number.into())),
+    }
 }
 
 /// Names the witness that a cluster needs with its new hosts.

@@ -9,6 +9,7 @@ use headroom_model::model::{Plan, VmGroup};
 use headroom_model::units::excerpt;
 
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
+use super::super::migration::impact::GPU_DOWNTIME_LABEL;
 use super::super::migration::{outcome as ending, slowest, with_range};
 use super::migrations::{headline, tone};
 use crate::report::migration::rounded::time;
@@ -84,6 +85,10 @@ fn describe_times(
     };
     let (total, downtime) =
         (previous_time(|ranges| &ranges.total), previous_time(|ranges| &ranges.downtime));
+    if group.has_virtual_gpu() {
+        let name = excerpt(&group.name);
+        return format!("The slowest, {name}, takes {}{total}.", with_range(&after.total));
+    }
     format!(
         "The slowest, {}, takes {}{total}, with {} of downtime{downtime}.",
         excerpt(&group.name),
@@ -104,6 +109,9 @@ fn row(name: String, environment: &Environment, group: &VmGroup) -> Row {
         Cell::from(name),
         outcome_cell,
         Cell::from(format_range(ranges.as_ref().map(|ranges| &ranges.total))),
-        Cell::from(format_range(ranges.as_ref().map(|ranges| &ranges.downtime))),
+        match ranges {
+            Some(_) if group.has_virtual_gpu() => Cell::from(GPU_DOWNTIME_LABEL),
+            _ => Cell::from(format_range(ranges.as_ref().map(|ranges| &ranges.downtime))),
+        },
     ])
 }

@@ -5,7 +5,6 @@ use std::time::Duration;
 use headroom_analysis::advice::RecommendedActions;
 use headroom_analysis::advice::fixes::grounds::{Cause, Grounds};
 use headroom_analysis::advice::fixes::{Action, Deficiency, Fix};
-use headroom_analysis::advice::transition::AddedHardware;
 use headroom_analysis::capacity::memory_sum::MemorySum;
 use headroom_assess::assess::Assessment;
 use headroom_assess::assess::checks::{CheckState, OneMore};
@@ -13,7 +12,6 @@ use headroom_model::base::words::{counted, list};
 use headroom_model::model::{CheckKind, PlatformId};
 use headroom_model::settings::EffectivePolicy;
 use headroom_model::settings::choices::Choice;
-use headroom_model::units::Memory;
 use headroom_solver::cluster::probe_vm;
 
 use super::grounds;
@@ -101,23 +99,6 @@ pub fn limitation_notes(advice: &RecommendedActions) -> Vec<String> {
         _ => None,
     }));
     notes
-}
-
-/// States the hardware that the fixes of a fleet add. `total` is `None` if no cluster has a fix.
-pub fn added_hardware_sentence(total: Option<AddedHardware>) -> String {
-    let Some(AddedHardware { hosts, memory, .. }) = total else {
-        return "No hardware is recommended for today's clusters.".to_owned();
-    };
-    match hosts {
-        0 if memory == Memory::ZERO => {
-            "The recommended fixes add no hosts and no memory.".to_owned()
-        }
-        0 => format!("The recommended fixes add {memory} of memory to existing hosts."),
-        _ => format!(
-            "The recommended fixes add {}. Installed memory grows by {memory} in total.",
-            counted(hosts, "host", "hosts")
-        ),
-    }
 }
 
 /// The sentence for an upgrade that is not known to be the least.

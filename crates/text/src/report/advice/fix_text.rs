@@ -167,7 +167,9 @@ fn order(action: &Action) -> Vec<Source<'_>> {
     let (mut quorum, mut early, mut layout, mut late) = (vec![], vec![], vec![], vec![]);
     for fix in action.fixes().filter(|fix| !fix.edits_only_plan()) {
         let phase = match fix {
-            Fix::Witness { .. } | Fix::ThirdPlace | Fix::HostsVote if layout.is_empty() => {
+            Fix::Witness { .. } | Fix::ThirdPlace | Fix::HostsVote | Fix::EqualizeVotes
+                if layout.is_empty() =>
+            {
                 &mut quorum
             }
             Fix::SetScheduler(_) | Fix::RaisePriority(_) if !uses_pacemaker(&action.then.plan) => {

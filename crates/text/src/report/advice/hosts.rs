@@ -9,6 +9,7 @@
 use headroom_analysis::advice::hosts::ClassPurchase;
 use headroom_analysis::advice::{Bracket, BracketEnd, Mix, Purchases, SmallestHost, Trial};
 use headroom_analysis::analysis::Analysis;
+use headroom_analysis::capacity::memory_sizes::{next_usual_size, nominal};
 use headroom_model::base::words::{are, counted, list};
 use headroom_model::model::{HostGroup, Plan};
 use headroom_model::settings::Effort;
@@ -103,26 +104,6 @@ pub(super) fn host_size(host: &HostGroup) -> String {
     let cores = counted(host.cores.into(), "core", "cores");
     let (memory, gpus) = (nominal(host.memory), gpus_suffix(host));
     format!("{memory} and {cores}{gpus}{}{}", drives_suffix(host), reserve_suffix(host))
-}
-
-/// The next common server memory size: a power of two, or one and a half times that.
-fn common_size(memory: Memory) -> Memory {
-    // 2, 3, 4, 6, 8, 12 GiB and so on.
-    let sizes = (0..24).flat_map(|power| [2 << power, 3 << power]);
-    let mut sizes = sizes.map(Memory::from_gib);
-    sizes.find(|size| *size >= memory).unwrap_or(memory)
-}
-
-/// The size to order for a host. Platforms report a few percent less memory than is installed.
-/// A value up to 4% below a common size becomes that size, so 251 GiB gives 256 GiB. Any other
-/// value is rounded up to whole GiB.
-pub fn nominal(memory: Memory) -> Memory {
-    let common = common_size(memory);
-    if memory.kib() >= common.kib() / 100 * 96 {
-        common
-    } else {
-        Memory::from_kib(memory.kib().next_multiple_of(Memory::from_gib(1).kib()))
-    }
 }
 
 /// The host's data drives, if specified. Classes may differ only in these.
@@ -423,7 +404,8 @@ fn smallest_row(failure_model: FailureModel, host: &SmallestHost) -> Row {
     let (insufficient, sufficient) = (host.steps.below.as_ref(), host.steps.above.as_ref());
     let memory = |bound: &BracketEnd| SmallestHost::memory(bound.number).to_string();
     let cores = counted(host.like.cores.into(), "core", "cores");
-    let to_buy = |bound: &BracketEnd| common_size(SmallestHost::memory(bound.number)).to_string();
+    let to_buy =
+        |bound: &BracketEnd| next_usual_size(SmallestHost::memory(bound.number)).to_string();
     let cells = vec![
         format!("Single host with {cores}{}", reserve_suffix(&host.like)),
         sufficient.map_or("none found".to_owned(), |bound| {

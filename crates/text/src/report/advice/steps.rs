@@ -208,6 +208,12 @@ pub fn instruction(fix: &Fix, plan: &Plan, assessment: &Assessment) -> String {
             "Move the witness to {}, or specify that it is already there.",
             independent_location(location_count)
         ),
+        Fix::EqualizeVotes => "Give each host one quorum vote.".to_owned(),
+        Fix::AddTieBreaker => format!(
+            "Add a Ceph tie-breaker monitor in {}, on a small machine without VMs or data. Run \
+             two monitors in each of the other two.",
+            independent_location(2)
+        ),
         Fix::Return(hosts) => {
             let groups = (plan.hosts.iter())
                 .filter(|group| hosts.iter().any(|name| group.member(name).is_some()));
@@ -254,15 +260,10 @@ pub fn instruction(fix: &Fix, plan: &Plan, assessment: &Assessment) -> String {
                 .to_owned()
         }
         Fix::BuyLater { month, bought: purchases } => format!(
-            "With growth, the cluster misses its target in month {month}. Buy {}{} before then.",
-            list(purchases.iter().map(describe_purchase), 2),
-            sites_clause(plan, purchases)
+            "With growth, the cluster misses its target in month {month}. Buy {} before then.",
+            new_hosts(plan, purchases)
         ),
-        Fix::Buy(purchases) => format!(
-            "Buy {}{}.",
-            list(purchases.iter().map(describe_purchase), 2),
-            sites_clause(plan, purchases)
-        ),
+        Fix::Buy(purchases) => format!("Buy {}.", new_hosts(plan, purchases)),
         Fix::Enlarge { month, pools } => {
             let describe_pool = |(index, size): &(usize, DiskSpace)| {
                 format!("{} to {size}", pool_display_name(plan, *index))
@@ -328,6 +329,11 @@ fn scheduler_instruction(mode: Scheduler) -> String {
         }
         _ => format!("Set the scheduler to {key}."),
     }
+}
+
+/// The hosts that some purchases have added to `plan`, with their sizes and locations.
+pub(super) fn new_hosts(plan: &Plan, purchases: &[HostPurchase]) -> String {
+    list(purchases.iter().map(describe_purchase), 2) + &sites_clause(plan, purchases)
 }
 
 /// A trailing clause that assigns the new hosts to sites, which matters if VMs must share a site.

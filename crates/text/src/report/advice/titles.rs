@@ -1,19 +1,22 @@
 //! The title of a fix that has several steps, or one with a long instruction.
 
 use headroom_analysis::advice::fixes::{Action, Cost, Fix, HostPurchase};
+use headroom_analysis::capacity::memory_sizes::nominal;
 use headroom_model::base::words::{capitalized, counted, list, vms};
 use headroom_model::model::AccessKind;
 use headroom_model::settings::choices::Choice;
 use headroom_model::units::excerpt;
 
-use super::hosts::nominal;
 use super::move_steps::moved_vms;
-use super::steps::Source;
+use super::steps::{Source, new_hosts};
 use crate::report::proposal::has_automated_drs;
 use crate::report::reason::rule;
 
 /// The most phrases in the title of a free fix.
 const MAX_PHRASES: usize = 3;
+
+/// What stands for the phrases that a long title leaves out.
+pub(super) const FURTHER_CHANGES: &str = "make further changes";
 
 /// Joins a phrase for each kind of step, a purchase first. Of many, only the first and the last remain, unless that
 /// could hide a purchase or a risk. Alternatives differ in the last.
@@ -30,6 +33,9 @@ pub(super) fn title<'a>(action: &Action, sources: impl Iterator<Item = Source<'a
                 "add DRS rules".to_owned()
             }
             Source::Balancer(_) => "turn off the balancer".to_owned(),
+            Source::Fix(Fix::Buy(bought)) => {
+                format!("buy {}", new_hosts(&action.then.plan, bought))
+            }
             Source::Fix(fix) => fix_phrase(fix),
         };
         if !phrases.contains(&phrase) {
@@ -38,9 +44,34 @@ pub(super) fn title<'a>(action: &Action, sources: impl Iterator<Item = Source<'a
     }
     if action.is_free() && phrases.len() > MAX_PHRASES {
         phrases.drain(1..phrases.len() - 1);
-        phrases.push("make further changes".to_owned());
+        phrases.push(FURTHER_CHANGES.to_owned());
+    }
+    // A comma separates the next step from the size of a host, which has its own "and".
+    if let [first, _] = &mut phrases[..]
+        && first.contains(" and ")
+    {
+        first.push(',');
     }
     capitalized(&list(phrases, usize::MAX))
+}
+
+/// Whether the phrase of a fix has everything that one needs in order to make it.
+pub(super) fn is_complete_phrase(fix: &Fix) -> bool {
+    match fix {
+        Fix::AddMemoryTo { hosts, .. } => hosts.len() <= 2,
+        Fix::Move(moved) => moved_vms(moved).is_none_or(|vms| vms > 2),
+        _ => matches!(
+            fix,
+            Fix::EnableHa
+                | Fix::AddMemory(_)
+                | Fix::Buy(_)
+                | Fix::SetScheduler(_)
+                | Fix::AutomateDrs
+                | Fix::Protect(_)
+                | Fix::EqualizeVotes
+                | Fix::InstallPreferences(_)
+        ),
+    }
 }
 
 pub(super) fn fix_phrase(fix: &Fix) -> String {
@@ -113,6 +144,8 @@ pub(super) fn fix_phrase(fix: &Fix) -> String {
             "correct the plan"
         }
         Fix::Witness { .. } => "add a witness",
+        Fix::EqualizeVotes => "give each host one vote",
+        Fix::AddTieBreaker => "add a Ceph tie-breaker",
         Fix::ThirdPlace | Fix::DataWitnessElsewhere => "put the witness in another location",
         Fix::Move(moved) => match moved_vms(moved) {
             Some(number) => return format!("move {}", vms(number)),

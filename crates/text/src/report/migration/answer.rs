@@ -12,7 +12,7 @@ use headroom_model::model::{Plan, VmGroup};
 use headroom_model::settings::EffectiveNetwork;
 
 use super::cautions::cautions;
-use super::impact::{GPU_DOWNTIME, storage_condition};
+use super::impact::{GPU_DOWNTIME, GPU_DOWNTIME_SENTENCE, storage_condition};
 use super::limit::{brief_limit, limit_and_remedy, links};
 use super::memory_share::MemoryShare;
 use super::rounded::{time, with_range};
@@ -146,7 +146,7 @@ pub fn exceptions(plan: &Plan, answer: &MigrationAnswer) -> Vec<String> {
     if let Some(slowest) = answer.slowest() {
         let mut sentences = cautions(plan);
         if answer.gpu_vms() > 0 && slowest.downtime().is_some() {
-            sentences.insert(0, format!("A VM with a GPU is down for {GPU_DOWNTIME}."));
+            sentences.insert(0, GPU_DOWNTIME_SENTENCE.to_owned());
         }
         if plan.host_count() == 1 {
             sentences.push("This needs a second host.".to_owned());

@@ -17,6 +17,10 @@ pub(super) const GPU_DOWNTIME: &str = "a time that depends on the memory of its 
 /// The same in a table.
 pub const GPU_DOWNTIME_LABEL: &str = "depends on the GPU";
 
+/// The same as a sentence.
+pub const GPU_DOWNTIME_SENTENCE: &str =
+    "A VM with a GPU is down for a time that depends on the memory of its GPU.";
+
 /// The downtime and the total time, and then what survives.
 pub fn effect(plan: &Plan, scenario: &Scenario) -> [String; 2] {
     describe(plan, scenario, "Live migration", false)

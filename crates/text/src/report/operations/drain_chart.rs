@@ -8,6 +8,7 @@ use headroom_model::base::words::vms;
 use headroom_model::units::duration;
 use headroom_solver::cluster::{Cluster, HostIndex};
 
+use super::super::migration::impact::GPU_DOWNTIME_SENTENCE;
 use super::steps::{MAX_DRAWN_MOVES, is_shutdown, span};
 use crate::chart::Drawing;
 use crate::chart::bars::{Bars, Span};
@@ -49,13 +50,17 @@ pub(super) fn slowest_drain_chart(
             shutdowns.map(|step| step_span(cluster, step, Tone::Bad)).collect();
         bars.lane("Shut down", &vms(shutdowns.len() as u64), shutdowns);
     }
+    let longest = if steps.iter().any(|step| step.depends_on_gpu(cluster)) {
+        GPU_DOWNTIME_SENTENCE.to_owned()
+    } else {
+        format!("The longest downtime is {}.", duration(ranges.longest().likely))
+    };
     Some(Drawing {
         title: format!("Drain of {name}, by destination"),
         caption: format!(
-            "{name} has the slowest drain, {} for {}. The longest downtime is {}.",
+            "{name} has the slowest drain, {} for {}. {longest}",
             duration(ranges.total.likely),
             vms(steps.len() as u64),
-            duration(ranges.longest().likely)
         ),
         rows: bars.rows,
         legend: drawing::legend(legend),

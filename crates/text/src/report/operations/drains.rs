@@ -12,6 +12,7 @@ use headroom_model::units::count;
 use headroom_solver::cluster::{Cluster, HostIndex, VmIndex};
 
 use super::super::blocks::{Cell, Row, Table};
+use super::super::migration::impact::GPU_DOWNTIME_LABEL;
 use super::super::migration::time_cell;
 use super::safety::tolerance_cell;
 use super::steps::{is_shutdown, method_label};
@@ -78,6 +79,8 @@ pub(super) fn drain_table(
             // unknown.
             if steps.iter().any(is_shutdown) {
                 Cell::from("until the host is back")
+            } else if drain.schedule.depends_on_gpu(cluster) {
+                Cell::from(GPU_DOWNTIME_LABEL)
             } else {
                 time_cell(&ranges.longest())
             },
@@ -121,9 +124,10 @@ pub(super) fn longest_downtime_table(
             Some(step) if !cluster_stops || is_shutdown(step) => method_label(cluster, step),
             _ => "the cluster stops",
         };
+        let has_gpu = first_step.is_some_and(|step| step.depends_on_gpu(cluster));
         Row::from(vec![
             Cell::from(cluster.vm_name(VmIndex(vm as u32))),
-            time_cell(range),
+            if has_gpu { Cell::from(GPU_DOWNTIME_LABEL) } else { time_cell(range) },
             Cell::from(method),
         ])
     });

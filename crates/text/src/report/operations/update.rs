@@ -28,6 +28,7 @@ use headroom_model::units::{Memory, count, duration, excerpt};
 use headroom_solver::cluster::{Cluster, VmIndex};
 
 use super::super::blocks::{Block, Cell, Details, Row, Table, TextSection};
+use super::super::migration::impact::GPU_DOWNTIME_LABEL;
 use super::super::migration::{effects, time_cell, with_range};
 use super::super::reason::refutation_reason;
 use super::drains::{drain_table, longest_downtime_table, slowest_host};
@@ -577,7 +578,11 @@ pub fn rows<'a>(
             method_label(cluster, step).to_owned(),
             clock(step.start),
             clock(step.end),
-            duration(step.downtime),
+            if step.depends_on_gpu(cluster) {
+                GPU_DOWNTIME_LABEL.to_owned()
+            } else {
+                duration(step.downtime)
+            },
             Memory::from_bytes_up(step.bytes).to_string(),
         ]
     })

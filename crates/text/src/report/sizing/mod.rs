@@ -7,11 +7,14 @@
 mod margins;
 pub mod onto;
 pub mod options;
+pub mod separate;
+mod setup;
 mod space;
 mod status;
 mod tables;
 mod terms;
 
+pub(super) use setup::witness;
 pub use status::today_heading;
 pub use tables::{breakdown_table, needs_table, parameters_table};
 
@@ -27,6 +30,9 @@ use tables::{NONE, without_empty_columns};
 
 const CANNOT_REBUILD: &str =
     "If a host fails, its data cannot be rebuilt until it returns, unless you add another host.";
+
+/// The label of the steps that a new cluster needs.
+pub const SET_UP: &str = "Set up";
 
 /// The VMs and their total demand, as a noun phrase.
 fn demand_phrase(number: u64, memory: Memory, vcpus: u64, disks: Option<DiskSpace>) -> String {
@@ -46,14 +52,30 @@ pub fn host_range(totals: &[u64]) -> String {
 /// The result, and the bare minimum if there is a single option.
 pub fn headline(sizing: &Sizing) -> String {
     let designs: Vec<&Design> = sizing.options.iter().flat_map(|option| &option.design).collect();
-    let hosts = host_range(&Vec::from_iter(designs.iter().map(|design| design.hosts())));
+    let total = |options: &[SizingOption]| {
+        let hosts = options.iter().flat_map(|option| &option.design).map(Design::hosts);
+        Some(hosts.sum::<u64>()).filter(|hosts| *hosts > 0)
+    };
+    let mut hosts = host_range(&Vec::from_iter(sizing.by_option().filter_map(total)));
+    if sizing.separate_clusters > 1 {
+        hosts += &format!(" in {} separate clusters", sizing.separate_clusters);
+    } else if let [only] = designs[..]
+        && let [cluster] = &only.clusters[..]
+        && sizing.has_two_rooms
+    {
+        hosts += &format!(" ({} in each room)", count(cluster.host_count() / 2));
+    }
     let target = match sizing.tolerate {
+        _ if sizing.has_two_rooms => "to survive the loss of one of two rooms".to_owned(),
         0 => "with no spare host".to_owned(),
         failures => {
             format!("to survive {}", counted(failures.into(), "host failure", "host failures"))
         }
     };
     let note = match designs[..] {
+        _ if sizing.separate_clusters > 1 && designs.len() < sizing.options.len() => {
+            " That leaves out the clusters without a result.".to_owned()
+        }
         [only] if only.is_undecided => " This count is unconfirmed.".to_owned(),
         [only] => {
             let lower_minimum = only.bare_minimum.filter(|min| *min < only.hosts());
@@ -91,19 +113,20 @@ pub fn table(sizing: &Sizing) -> Table {
         cells.extend(match &option.design {
             Ok(design) => [
                 match design.clusters.len() {
+                    1 if sizing.has_two_rooms => format!("{0} + {0}", count(design.hosts() / 2)),
                     1 => count(design.hosts()),
                     clusters => format!("{} in {clusters} clusters", count(design.hosts())),
                 },
                 optional(design.bare_minimum),
                 design.limit_label().to_owned(),
-                design.summary.label.clone(),
+                status_label(design),
                 count(design.licensed_cores),
                 // The cost excludes external storage.
                 match design.cost {
                     Some(cost) if !design.storage.kind.is_on_hosts() => {
-                        format!("{} + SAN", count(cost))
+                        format!("{cost} + SAN")
                     }
-                    cost => optional(cost),
+                    cost => cost.map_or(NONE.to_owned(), |cost| cost.to_string()),
                 },
             ],
             Err(_) => ["none", NONE, NONE, NONE, NONE, NONE].map(str::to_owned),
@@ -120,15 +143,29 @@ pub fn table(sizing: &Sizing) -> Table {
     without_empty_columns(Table::new(caption, headers, sizing.options.iter().map(row)))
 }
 
-/// The host's memory, cores and clock, and its drives unless the storage is external.
+/// The status, with what it depends on.
+pub fn status_label(design: &Design) -> String {
+    let first = design.assessed_clusters().next().filter(|_| design.summary.status.recovers());
+    match first.map(|(plan, assessment)| setup::prerequisites(plan, assessment)) {
+        Some(needs) if !needs.is_empty() => {
+            format!("{} with {}", design.summary.label, list(needs, usize::MAX))
+        }
+        _ => design.summary.label.clone(),
+    }
+}
+
+/// The host's memory, cores, clock and GPUs, and its drives unless the storage is external.
 fn host_description(option: &SizingOption) -> String {
     let details = option.details;
     let clock = details.clock.map_or(String::new(), |clock| format!(" at {clock}"));
     let is_external = option.design.as_ref().is_ok_and(|design| !design.storage.kind.is_on_hosts());
     let drives = details.drives.zip(details.drive_size).filter(|_| !is_external);
     let drives = drives.map_or(String::new(), |(drives, size)| format!(", {drives} × {size}"));
+    let gpus = details
+        .gpus
+        .map_or(String::new(), |gpus| format!(", {}", counted(gpus.into(), "GPU", "GPUs")));
     format!(
-        "{}, {}{clock}{drives}",
+        "{}, {}{clock}{gpus}{drives}",
         option.host.memory,
         counted(option.host.cores.into(), "core", "cores")
     )
@@ -175,7 +212,7 @@ pub fn reasons(design: &Design) -> Vec<(&'static str, String)> {
     lines.extend(large_vm_advice(design).map(|text| ("Large VMs", text)));
     let rebuild = design.storage.cannot_rebuild.then(|| CANNOT_REBUILD.to_owned());
     let setup = cluster_sizes(design).into_iter().chain(rebuild);
-    lines.extend(setup.map(|text| ("Set up", text)));
+    lines.extend(setup.map(|text| (SET_UP, text)));
     lines
 }
 
@@ -191,8 +228,12 @@ fn cluster_sizes(design: &Design) -> Option<String> {
 
 fn requirements(design: &Design) -> impl Iterator<Item = String> {
     let scheduler = design.scheduler.map(|mode| mode.word().phrase);
-    let witness = design.needs_witness.then_some("a witness outside the hosts");
-    scheduler.into_iter().chain(witness).map(|need| format!("The new cluster needs {need}."))
+    let first = design.assessed_clusters().next();
+    let rooms = first.and_then(|(plan, assessment)| setup::rooms(plan, assessment));
+    let witness =
+        (design.needs_witness && rooms.is_none()).then_some("a witness outside the hosts");
+    let needs = scheduler.into_iter().chain(witness);
+    needs.map(|need| format!("The new cluster needs {need}.")).chain(rooms)
 }
 
 /// Advice for a design in which the largest VMs need at least two more hosts than any other

@@ -3,18 +3,21 @@
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::sizing::{Columns, Fit, Price};
 use headroom_assess::assess::checks::SummaryStatus;
-use headroom_assess::assess::checks::cpu::{load_and_capacity, vcpus_and_cores};
-use headroom_model::base::words::counted;
+use headroom_assess::assess::checks::cpu::{load_and_capacity, min_remaining, vcpus_and_cores};
+use headroom_model::base::words::{counted, list};
 use headroom_model::model::Plan;
-use headroom_model::units::count;
+use headroom_model::units::{Money, count};
+use headroom_solver::cluster::Dimension;
 use serde::{Deserialize, Serialize};
 
 use super::onto::{failure_figure, headroom_figure, now_and_then, second_plan_clause};
+use super::setup::{hosts_by_room, prerequisites};
 use super::space::LargerSpace;
 use super::status::reason;
 use super::terms::terms;
 pub use super::terms::{MARGINS, STORAGE, TARGET, WORKLOAD, is_notable};
 use crate::report::brief::{FailureLoad, drawn_loads, memory_amounts};
+use crate::report::headroom_limit::short_limit;
 use crate::report::migration::rounded_time;
 use crate::report::operations::update::shutdown_sentence;
 
@@ -28,19 +31,27 @@ pub const MEMORY: &str = "Memory";
 pub const CPU: &str = "CPU";
 /// The label of the row with the VMs that can be added.
 pub const HEADROOM: &str = "Headroom";
+/// The label of the row with the GPUs. Only VMs with GPUs have it.
+pub const GPUS: &str = "GPUs";
+/// The label of the row with the cores to license.
+pub const LICENSED_CORES: &str = "Licensed cores";
+/// The label of the row with the entered prices, if there are any.
+pub const PRICES: &str = "Prices";
 /// The label of the row with the cost.
 pub const COST: &str = "Cost";
 
 /// The labels of the figures, in their order. The terms and the cost follow them.
-pub const LABELS: [&str; 8] = [
+pub const LABELS: [&str; 10] = [
     HOSTS,
     FAILURES,
     MEMORY,
     CPU,
+    GPUS,
     HEADROOM,
     "Slowest migration",
     "Patching all hosts",
-    "Licensed cores",
+    LICENSED_CORES,
+    PRICES,
 ];
 
 /// The title of the column with the present hosts.
@@ -53,7 +64,7 @@ pub fn today_title(has_growth: bool) -> &'static str {
 pub struct OptionFigures {
     /// The result of all checks.
     pub status: SummaryStatus,
-    /// Its name, such as "Safe".
+    /// Its name with what it depends on, such as "Safe with a quorum device".
     pub label: String,
     /// The sentences that explain it.
     pub reason: String,
@@ -68,7 +79,7 @@ pub struct OptionFigures {
     /// The words that follow the cost: what it omits, and the term of its licenses.
     pub cost_note: String,
     /// The cost, and what it omits. A cost is lower than another only if it omits no more.
-    pub cost: Option<(u64, [bool; 3])>,
+    pub cost: Option<(Money, [bool; 3])>,
 }
 
 impl OptionFigures {
@@ -81,10 +92,12 @@ impl OptionFigures {
             Some(failures(overview)),
             load.as_ref().map(memory),
             cpu(overview),
-            Some(now_and_then(overview, headroom_figure)),
-            overview.migration().slowest().map(|vm| rounded_time(vm.total())),
+            gpus(overview),
+            Some(headroom(overview)),
+            slowest_migration(overview),
             patch_time(overview),
             Some(licensed_cores(plan, others, price)),
+            prices(price),
         ];
         let rows = LABELS.into_iter().zip(texts);
         let rows = rows.filter_map(|(label, text)| Some((label.to_owned(), text?)));
@@ -93,7 +106,7 @@ impl OptionFigures {
             reason: reason(fit, overview),
             headroom_note: LargerSpace::new(fit, passing).map(|larger| larger.note()),
             status: overview.status(),
-            label: overview.assessment().uncounted_summary().label,
+            label: status_label(fit, overview),
             load,
             rows: rows.collect(),
             terms: terms(fit, overview).map(|(label, text)| (label.to_owned(), text)).into(),
@@ -143,10 +156,61 @@ impl<'a> SharedTerms<'a> {
     }
 }
 
+/// The status, with what a new installation needs in order to reach it.
+pub(super) fn status_label(fit: &Fit, overview: Overview) -> String {
+    let label = overview.assessment().uncounted_summary().label;
+    let needs = prerequisites(overview.plan(), overview.assessment());
+    if fit.keeps_running() || !overview.status().recovers() || needs.is_empty() {
+        return label;
+    }
+    format!("{label} with {}", list(needs, usize::MAX))
+}
+
+/// The count. For VMs with GPUs, it has its limit, because that is rarely the memory.
+fn headroom(overview: Overview) -> String {
+    let with_gpus = overview.passing().headroom().filter(|headroom| headroom.gpus > Some(0));
+    let limit = with_gpus.and_then(short_limit);
+    now_and_then(overview, headroom_figure)
+        + &limit.map_or(String::new(), |limit| format!(", {limit}"))
+}
+
+/// The GPUs that the VMs need, and those that remain after the failures.
+fn gpus(overview: Overview) -> Option<String> {
+    let cluster = Some(&overview.assessment().cluster).filter(|_| overview.plan().needs_gpus())?;
+    let needed = cluster
+        .unit_indices()
+        .map(|unit| cluster.kind_of(unit).running.demand[Dimension::GpuParts]);
+    let remaining =
+        min_remaining(overview.plan(), cluster, |host| host.gpu_parts.unwrap_or(0).into());
+    Some(format!(
+        "{} needed, {} left after the failures",
+        count(needed.sum::<i64>() as u64),
+        count(remaining)
+    ))
+}
+
+/// The downtime, and the total time.
+fn slowest_migration(overview: Overview) -> Option<String> {
+    let vm = overview.migration().slowest()?;
+    let total = rounded_time(vm.total());
+    Some(match vm.downtime() {
+        Some(downtime) => format!("{} down, {total} in total", rounded_time(downtime)),
+        None => format!("{total} in total"),
+    })
+}
+
+/// The prices that were entered, so that a reader can check the cost.
+fn prices(price: Price) -> Option<String> {
+    let host = price.per_host.map(|price| format!("{price} per host"));
+    let core = price.per_core.map(|price| format!("{price} per core and year"));
+    Some(Vec::from_iter(host.into_iter().chain(core)).join(", ")).filter(|text| !text.is_empty())
+}
+
 /// The hosts of all clusters. The other figures describe the first.
-fn all_hosts(first: &Plan, others: &[Plan]) -> String {
+pub(super) fn all_hosts(first: &Plan, others: &[Plan]) -> String {
     if others.is_empty() {
-        return hosts(first);
+        return hosts(first)
+            + &hosts_by_room(first).map_or(String::new(), |rooms| format!(" ({rooms})"));
     }
     let total = count(others.iter().chain([first]).map(Plan::host_count).sum());
     format!("{total} in {} clusters. The first has {}.", others.len() + 1, hosts(first))
@@ -167,7 +231,7 @@ fn hosts(plan: &Plan) -> String {
 }
 
 /// For example, `0 of 3 (1 after the fix)`.
-fn failures(overview: Overview) -> String {
+pub(super) fn failures(overview: Overview) -> String {
     let cluster = &overview.assessment().cluster;
     let model = crate::report::FailureModel::from_cluster(cluster);
     let total = if model.has_domain_failures() {

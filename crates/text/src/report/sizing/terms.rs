@@ -11,7 +11,7 @@ use headroom_model::units::{Memory, Percent, significant};
 
 use super::demand_phrase;
 use super::margins::vcpus_per_core;
-use super::onto::witness;
+use super::setup::witness;
 use crate::report::FailureModel;
 
 /// The label of the term with the VMs.
@@ -42,7 +42,7 @@ pub(super) fn terms(fit: &Fit, overview: Overview) -> [(&'static str, String); 8
         (STORAGE, storage(fit, overview)),
         ("Reserve per host", reserve(plan)),
         ("Scheduler", if has_modes { scheduler } else { BUILT_IN }.to_owned()),
-        ("Witness", or_none(witness(overview).unwrap_or_default())),
+        ("Witness", or_none(witness(plan, assessment).unwrap_or_default())),
         ("Other changes", or_none(&fit.treatments().join(", "))),
     ]
 }

@@ -3,6 +3,8 @@
 use headroom_analysis::what_if::WhatIf;
 use headroom_assess::assess::checks::{CheckState, SummaryStatus};
 use headroom_model::model::CheckKind;
+use headroom_model::units::excerpt;
+use headroom_solver::cluster::Dimension;
 
 use super::new_hosts::added_hosts;
 use crate::report::cpu_capacity::{CpuShortage, assumed_clock, has_load};
@@ -27,7 +29,14 @@ pub(super) fn sentences(result: &WhatIf) -> Vec<String> {
     }
     let remaining = cpu_shortage(result).filter(|_| caused_cpu_shortage(result).is_none());
     let shortage = remaining.map(CpuShortage::sentence).or_else(|| shortage_after_failure(result));
-    let sentences = [shortage, witness(result), clock(result), lower_peak(result)];
+    let sentences = [
+        shortage,
+        witness(result),
+        clock(result),
+        lower_peak(result),
+        below_memory_in_use(result),
+        new_gpus(result),
+    ];
     sentences.into_iter().flatten().collect()
 }
 
@@ -63,4 +72,21 @@ fn clock(result: &WhatIf) -> Option<String> {
 fn lower_peak(result: &WhatIf) -> Option<String> {
     let (before, after) = (result.original().cpu_peak()?, result.plan.cpu_peak()?);
     (after < before).then(|| format!("The CPU peak is assumed to fall from {before} to {after}."))
+}
+
+/// Warns about the first VM that gets less memory than it uses.
+fn below_memory_in_use(result: &WhatIf) -> Option<String> {
+    let (vm, [used, size]) = result.request().too_small.as_ref()?;
+    Some(format!("{} uses {used} today, so it may swap or fail with {size}.", excerpt(vm)))
+}
+
+/// States whether new VMs count with a GPU, in a cluster whose VMs need some.
+fn new_gpus(result: &WhatIf) -> Option<String> {
+    Some(match result.request().new_vm_gpus.filter(|_| result.original().needs_gpus())? {
+        0 => "The new VMs are assumed to need no GPU.".to_owned(),
+        gpus => format!(
+            "Like the present VMs, each new one is assumed to need {}.",
+            Dimension::GpuParts.show(gpus.into())
+        ),
+    })
 }

@@ -18,6 +18,7 @@ use super::cautions::caused_cpu_shortage;
 use super::{names, new_hosts};
 use crate::report::advice::{Source, ordered_steps};
 use crate::report::change::ChangeLine;
+use crate::report::migration::impact::GPU_DOWNTIME_SENTENCE;
 use crate::report::migration::rounded_time;
 use crate::report::passages::{manual_restart, method, preparation_clause, preparation_reason};
 use crate::report::quorum::{REMOVE_QUORUM_DEVICE, after_device_removal};
@@ -70,10 +71,11 @@ impl Instruction {
             let time = step.time.total.map(rounded_time);
             return Instruction { time, ..Instruction::new(format!("Start {vm} on {to}"), &note) };
         }
-        let downtime = step.time.downtime.map_or_else(
-            || "The downtime is unknown.".to_owned(),
-            |time| format!("The downtime is about {}.", rounded_time(time)),
-        );
+        let downtime = match step.time.downtime {
+            Some(time) => format!("The downtime is about {}.", rounded_time(time)),
+            None if step.time.depends_on_gpu() => GPU_DOWNTIME_SENTENCE.to_owned(),
+            None => "The downtime is unknown.".to_owned(),
+        };
         let note = [manual_restarts(steps, step), vec![downtime]].concat().join(" ");
         let method = method(&steps.passages, step);
         let title = format!("{method}: {vm} from {from} to {to}");

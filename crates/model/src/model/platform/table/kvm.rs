@@ -183,12 +183,23 @@ const fn pod_limit(pods: u32, source: &'static str) -> Fact<Option<u32>> {
     Fact::unverified(Some(pods - ASSUMED_OTHER_PODS.value), source)
 }
 
-pub(super) const OPENSHIFT_VMS_PER_HOST: Fact<Option<u32>> =
+const OPENSHIFT_VMS_PER_HOST: Fact<Option<u32>> =
     pod_limit(250, "OpenShift's default of 250 pods, less 50 assumed other pods");
-pub(super) const HARVESTER_VMS_PER_HOST: Fact<Option<u32>> =
+const HARVESTER_VMS_PER_HOST: Fact<Option<u32>> =
     pod_limit(200, "the 200 pods of Harvester's installer, less 50 assumed other pods");
 
+/// Harvester has its own storage.
+pub(super) const HARVESTER: Platform = Platform {
+    vms_per_host: HARVESTER_VMS_PER_HOST,
+    storages: &[StorageKind::Longhorn, StorageKind::Ceph],
+    ..KUBEVIRT
+};
+
+pub(super) const OPENSHIFT: Platform =
+    Platform { vms_per_host: OPENSHIFT_VMS_PER_HOST, ..KUBEVIRT };
+
 pub(super) const KUBEVIRT: Platform = Platform {
+    storages: &[StorageKind::Ceph, StorageKind::Longhorn],
     host_reserve: Fact::unverified(
         HostReserve::BasePlusEachGib { base: Memory::from_gib(6), each_gib: Memory::from_mib(20) },
         "OpenShift's automatic system reserve (kubelet-auto-sizing.yaml) and 360 MiB for KubeVirt, rounded; other pods are not included",

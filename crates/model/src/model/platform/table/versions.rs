@@ -64,16 +64,12 @@ pub(in crate::model::platform) static VERSIONS: &[Version] = &[
         facts: named_row(PlatformId::Proxmox, "Proxmox VE 9 (HA 5.1.2 or later)", kvm::PROXMOX),
         counts_unmanaged_guests: Some(true),
     },
-    distribution("openshift", "OpenShift Virtualization", kvm::OPENSHIFT_VMS_PER_HOST),
-    distribution("harvester", "Harvester", kvm::HARVESTER_VMS_PER_HOST),
+    distribution("openshift", "OpenShift Virtualization", kvm::OPENSHIFT),
+    distribution("harvester", "Harvester", kvm::HARVESTER),
 ];
 
-/// A distribution of KubeVirt. They differ only in their limit of pods.
-const fn distribution(
-    key: &'static str,
-    name: &'static str,
-    vms_per_host: Fact<Option<u32>>,
-) -> Version {
-    let facts = named_row(PlatformId::KubeVirt, name, Platform { vms_per_host, ..kvm::KUBEVIRT });
+/// A distribution of KubeVirt. They differ in their limit of pods and in their storage.
+const fn distribution(key: &'static str, name: &'static str, facts: Platform) -> Version {
+    let facts = named_row(PlatformId::KubeVirt, name, facts);
     Version { key, first_release: &[], since: 10, facts, counts_unmanaged_guests: None }
 }

@@ -2,8 +2,9 @@
 
 mod sentences;
 
-pub(super) use sentences::witness;
+pub(super) use sentences::purchase;
 
+use super::SET_UP;
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::sizing::{Fit, Onto};
 use headroom_assess::assess::checks::{Check, SummaryStatus, words};
@@ -186,7 +187,7 @@ fn answer_lines<'a>(
     lines.extend([
         (Placement, "Placement", sentences::placement(fit, overview, brief).filter(|_| recovers)),
         (Finding, "Margin", sentences::margin(overview).filter(|_| recovers)),
-        (Step, "Set up", sentences::setup(fit, overview)),
+        (Step, SET_UP, sentences::setup(fit, overview)),
         (Step, "Disk space", space::line(fit, passing)),
         (Finding, "Migration", sentences::mixed_vendors(overview.plan())),
         (Step, "Conversion", sentences::conversion(fit)),

@@ -3,15 +3,15 @@
 use headroom_analysis::advice::fixes::Fix;
 use headroom_analysis::analysis::overview::{Needs, Overview, SmallestPurchase};
 use headroom_analysis::sizing::{Conversion, Fit, storage_name};
-use headroom_assess::assess::checks::CheckState;
 use headroom_assess::assess::checks::cpu::MAX_VCPUS_PER_CORE;
 use headroom_assess::assess::checks::words::memory_rounded_up;
 use headroom_model::base::words::{capitalized, list, vms};
-use headroom_model::model::{CheckKind, Plan, Witness};
+use headroom_model::model::Plan;
 use headroom_model::settings::choices::Choice;
 use headroom_model::settings::processors::first_vendor_mismatch;
 use headroom_model::units::Memory;
 
+use super::super::setup;
 use crate::report::advice::fix_summary::purchase_grounds;
 use crate::report::advice::{FixText, describe_purchase, staying_down};
 use crate::report::brief::{Brief, host_sentences};
@@ -20,7 +20,7 @@ use crate::report::sizing::margins::exceeded_limits;
 use crate::report::sizing::space;
 
 /// The free steps, and the smallest purchase after them.
-pub(super) fn purchase(fit: &Fit, overview: Overview) -> Option<String> {
+pub(in crate::report::sizing) fn purchase(fit: &Fit, overview: Overview) -> Option<String> {
     let steps = overview.steps_before_purchase();
     let mut sentences = Vec::from_iter(
         overview.smallest_purchase().map(|bought| hardware(bought, steps.is_some())),
@@ -147,26 +147,14 @@ pub(super) fn setup(fit: &Fit, overview: Overview) -> Option<String> {
     let may_grow = overview.smallest_purchase().and_then(SmallestPurchase::hosts).is_some();
     let condition =
         if may_grow { format!(" for {} hosts", plan.host_count()) } else { String::new() };
-    let witness = witness(overview).map(|witness| format!("{witness}{condition}"));
-    let parts = [Some(storage), witness, scheduler];
+    let (assessment, rooms) = (overview.assessment(), setup::rooms(plan, overview.assessment()));
+    let witness = setup::witness(plan, assessment).filter(|_| rooms.is_none());
+    let witness = witness.map(|witness| format!("{witness}{condition}"));
+    let parts = [Some(storage), witness, setup::monitors(plan, assessment), scheduler];
+    let rooms = rooms.map_or(String::new(), |sentences| format!(" {sentences}"));
     let lacks_size = fit.buys_storage() && !kind.is_on_hosts() && fit.disk_space().is_none();
     let purchase = if lacks_size { " You must buy that shared storage." } else { "" };
-    Some(format!("Use {}.{purchase}", list(parts.into_iter().flatten(), usize::MAX)))
-}
-
-/// The witness that the cluster relies on.
-pub fn witness(overview: Overview) -> Option<&'static str> {
-    let (plan, assessment) = (overview.plan(), overview.assessment());
-    let is_assumed = assessment.uncounted_summary().state(CheckKind::Quorum) == CheckState::Assumed;
-    let is_for_storage = assessment.cluster.storage.iter().any(|pool| pool.witness.is_some());
-    match plan.policy.witness {
-        _ if plan.is_kubevirt() => None,
-        Some(Witness::QuorumDevice) => Some("a quorum device (QDevice) as a witness"),
-        None if plan.assumes_two_node() => Some("Corosync's two_node option"),
-        Some(Witness::None) if !is_for_storage => None,
-        None if !is_assumed && !is_for_storage => None,
-        _ => Some("a witness outside the hosts"),
-    }
+    Some(format!("Use {}.{purchase}{rooms}", list(parts.into_iter().flatten(), usize::MAX)))
 }
 
 pub(super) fn mixed_vendors(plan: &Plan) -> Option<String> {

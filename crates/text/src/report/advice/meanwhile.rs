@@ -1,0 +1,104 @@
+//! The steps that help until new hardware arrives, each with its gain.
+
+use headroom_analysis::advice::fixes::Fix;
+use headroom_analysis::advice::meanwhile::{InterimStep, Measure, SmallerVm};
+use headroom_analysis::analysis::overview::Overview;
+use headroom_assess::assess::checks::SummaryStatus;
+use headroom_assess::assess::checks::words::memory_rounded_up;
+use headroom_model::base::words::{list, vms};
+use headroom_model::settings::choices::Choice;
+use headroom_model::units::{Memory, count, excerpt};
+
+use super::fix_text::FixText;
+
+/// The heading of the steps.
+pub const MEANWHILE: &str = "Until the hardware arrives";
+
+/// A paragraph for each step.
+pub fn meanwhile(overview: Overview) -> Vec<String> {
+    overview.meanwhile().iter().map(|step| paragraph(overview, step)).collect()
+}
+
+fn paragraph(overview: Overview, step: &InterimStep) -> String {
+    match &step.measure {
+        Measure::FreeSteps(action) => {
+            let steps = FixText::new(action).steps.into_iter().map(|step| step.instruction);
+            let is_repaired = |kind| action.then.summary.state(kind).is_acceptable();
+            let summary = overview.assessment().uncounted_summary();
+            let repaired =
+                summary.concerns().map(|check| check.kind).filter(|kind| is_repaired(*kind));
+            let repaired = list(repaired.map(|kind| kind.word().phrase), usize::MAX);
+            let enables_ha = action.fixes().any(|fix| {
+                matches!(fix, Fix::EnableHa | Fix::EnableHostMonitoring | Fix::ProtectVms)
+            });
+            let gain = fewer_vms_down(step).unwrap_or_else(|| match repaired.as_str() {
+                _ if enables_ha => "HA then restarts the VMs that fit.".to_owned(),
+                "" => "The purchase needs this too.".to_owned(),
+                _ => format!("That repairs the {repaired} check."),
+            });
+            Vec::from_iter(steps.chain([gain])).join(" ")
+        }
+        Measure::Prioritize => format!(
+            "Give your important VMs a high restart priority, so that they restart first. After a \
+             failure, the memory is enough for all but {} of VMs.",
+            amount(step.before.shortfall.unwrap_or_default())
+        ),
+        Measure::GiveUpLowPriority(number) => format!(
+            "Accept that the {} of low priority may stay down or be stopped after a failure. {}",
+            vms(*number),
+            gain(step)
+        ),
+        Measure::Shrink(smaller) => format!(
+            "Reduce the memory of {}. {} This takes a restart. Check first that the peak use fits, \
+             and that no memory is ballooned or swapped.",
+            list(smaller.iter().map(new_size), usize::MAX),
+            gain(step)
+        ),
+    }
+}
+
+fn new_size(vm: &SmallerVm) -> String {
+    format!(
+        "{} from {} to {} (it uses {})",
+        excerpt(&vm.name),
+        vm.before,
+        vm.after,
+        amount(vm.consumed)
+    )
+}
+
+fn amount(memory: Memory) -> String {
+    memory_rounded_up(memory.kib() as i64)
+}
+
+fn gain(step: &InterimStep) -> String {
+    match (step.after.status, step.before.shortfall, step.after.shortfall) {
+        (SummaryStatus::Safe, ..) => "The cluster is then Safe.".to_owned(),
+        (SummaryStatus::Tight, ..) => "The cluster is then Tight.".to_owned(),
+        (_, Some(before), Some(after)) if after < before => {
+            format!("The shortfall then drops from {} to {}.", amount(before), amount(after))
+        }
+        (_, Some(_), None) => {
+            "The total memory is then enough, but that alone is no fix.".to_owned()
+        }
+        _ => fewer_vms_down(step)
+            .unwrap_or_else(|| "No check fails then, but the result is unconfirmed.".to_owned()),
+    }
+}
+
+fn fewer_vms_down(step: &InterimStep) -> Option<String> {
+    let (before, after) = (step.before.vms_down as u64, step.after.vms_down as u64);
+    (after < before).then(|| match after {
+        0 => {
+            format!("After the worst failure, no VM then stays down, instead of {}.", count(before))
+        }
+        1 => {
+            format!("After the worst failure, 1 VM then stays down, instead of {}.", count(before))
+        }
+        _ => format!(
+            "After the worst failure, {} then stay down, instead of {}.",
+            vms(after),
+            count(before)
+        ),
+    })
+}

@@ -1,0 +1,82 @@
+// From an export of several datacenters to a shopping list.
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+import { accessibilityProblems, appStarted, launchBrowser, openPage, servePage, settled } from './harness.mjs';
+import { inOneLine, pdfPages } from './paper.mjs';
+import { calculated } from './sizing.mjs';
+
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+const upload = (page, name, text) => page.locator('.menu input[type=file]').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+const listed = (page) => page.locator('.shopping-list tbody tr').evaluateAll((rows) => rows.map((row) => [...row.cells].slice(0, 3).map((cell) => cell.textContent).join(' | ')));
+
+/** Clusters of three 128 GiB hosts, each in its own datacenter, with these numbers of 16 GiB VMs. */
+function estate(counts) {
+  const clusters = Object.entries(counts);
+  const hosts = clusters.flatMap(([name]) => [0, 1, 2].map((host) => `DC ${name},${name},${name}-h${host},128,32`));
+  const vms = clusters.flatMap(([name, length]) => Array.from({ length }, (_, at) => `DC ${name},${name},${name}-vm${at},16,2,${name}-h${at % 3}`));
+  return ['Datacenter,Cluster,Host,Memory (GiB),Cores', ...hosts, '', 'Datacenter,Cluster,VM,Memory (GiB),vCPUs,Host', ...vms].join('\n');
+}
+
+async function openEstate(t) {
+  const opened = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
+  await upload(opened.page, 'april.csv', estate({ North: 18, South: 17, West: 6 }));
+  await opened.page.getByRole('heading', { name: '2 of 3 clusters are not safe' }).waitFor();
+  return opened;
+}
+
+test('decisions, notes and prices reach the paper and the CSV, and survive a reload and an update', async (t) => {
+  const { page, problems } = await openEstate(t);
+  await button(page, 'Client report').click();
+  const host = 'Buy 1 host of 128 GiB and 32 cores';
+  await page.getByLabel('Decision for North').selectOption(host);
+  await page.getByLabel('Decision for South').selectOption('No change');
+  await page.getByLabel('Note for North').fill('=Order <b>by</b> May');
+  await page.getByLabel(/^Unit price: Host/).fill('$16,500.50');
+  await page.locator('.shopping-list tfoot').getByText('16,500.50').waitFor();
+  assert.deepEqual(await listed(page), ['North | Host with 128 GiB and 32 cores | 1']);
+  assert.deepEqual(await accessibilityProblems(page), []);
+
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Export the shopping list as CSV').click()]);
+  assert.equal(await readFile(await file.path(), 'utf8'), '\ufeffCluster,Item,Quantity,Unit price,Price\r\nNorth,Host with 128 GiB and 32 cores,1,16500.50,16500.50\r\nTotal,,,,16500.50\r\n');
+  const printed = inOneLine(await pdfPages(page));
+  for (const part of [/Buy 1 new host\. Total: 16,500\.50\. Nothing is bought for South/, /Note: =Order <b>by<\/b> May/, /Host with 128 GiB and 32 cores 1 16,500\.50 16,500\.50 Total 16,500\.50/]) assert.match(printed, part);
+
+  await page.reload();
+  await appStarted(page);
+  await page.locator('.shopping-list tfoot').getByText('16,500.50').waitFor();
+
+  const update = async (name, counts) => {
+    await upload(page, name, estate(counts));
+    await page.getByRole('button', { name: /^Update \d/ }).click();
+    await button(page, 'Client report').click();
+    await page.locator('.client-report').getByText(name).first().waitFor();
+  };
+  await update('may.csv', { North: 19, South: 17, West: 6 });
+  assert.equal(await page.getByLabel('Decision for North').inputValue(), host);
+  await update('june.csv', { North: 26, South: 17, West: 6 });
+  await page.locator('.client-report').getByText(`The earlier choice “${host}” no longer applies.`).waitFor();
+  assert.equal(await page.getByLabel('Note for North').inputValue(), '=Order <b>by</b> May');
+  assert.deepEqual(problems, []);
+});
+
+test('clusters in different datacenters stay separate, and a merge is listed once', async (t) => {
+  const { page, problems } = await openEstate(t);
+  await button(page, 'Size a replacement').click();
+  await page.locator('#sizing-platforms-1').selectOption('proxmox-ve');
+  await page.locator('#sizing-memory-1').fill('512');
+  await page.getByText('You need 9 hosts').waitFor();
+  assert.equal(await page.locator('#sizing-grouping-1').inputValue(), 'separate');
+  assert.match(await page.locator('.sizing-separate table').innerText(), /North\s+DC North\s+18\s+3 × 512 GiB.*Total\s+–\s+41\s+9 hosts/s);
+
+  await page.locator('#sizing-grouping-1').selectOption('merged');
+  await page.locator('.sizing-status').getByText('Unconfirmed').waitFor();
+  await calculated(page);
+  assert.match(await page.locator('.sizing-reason').innerText(), /DC North, DC South and DC West/);
+  await button(page, 'Client report').click();
+  await page.getByLabel('Decision for West').selectOption('Proxmox VE on 512 GiB, 32 cores, merged');
+  await settled(page);
+  await page.locator('.shopping-list').getByText('Buy 3 new hosts.').waitFor();
+  assert.deepEqual(await listed(page), ['North, South and West | Host with 512 GiB and 32 cores | 3']);
+  assert.deepEqual(problems, []);
+});
