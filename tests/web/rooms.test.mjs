@@ -13,7 +13,7 @@ test('typed rooms and GPUs are drawn and counted, and survive a reload', async (
   await page.locator('#size-1-gpus').fill('1');
   await page.locator('#host-size-1-gpus').fill('6');
   // Three hosts have 18 GPUs for the 20 small VMs.
-  await page.locator('.verdict-card').getByText(/2 GPU partitions short/).first().waitFor();
+  await page.locator('.verdict-card').getByText(/because of a lack of GPUs/).first().waitFor();
   assert.match(await verdictOf(page).innerText(), /^Not safe/);
   assert.deepEqual(await page.locator('.verdict-picture .board-site').allTextContents(), ['Room A', 'Room B']);
   await settled(page);

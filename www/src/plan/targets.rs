@@ -2,7 +2,7 @@
 
 use headroom_assess::assess::checks::{Check, CheckState};
 use headroom_model::model::{
-    CheckKind, HostGroup, HostState, NoteResult, Plan, StorageKind, VmGroup, VmMemory,
+    CheckKind, FailureUnit, HostGroup, HostState, NoteResult, Plan, StorageKind, VmGroup, VmMemory,
 };
 use headroom_model::settings::HasSettings;
 use headroom_model::units::Percent;
@@ -40,7 +40,9 @@ pub fn resolution_link(plan: &Plan, check: &Check) -> Option<Link> {
         CheckKind::Quorum if check.is_serious => witness_location_link(),
         CheckKind::Quorum => setting_link("Review two_node", "policy.twoNode"),
         CheckKind::Storage if is_assumed => assumed_storage_link(plan),
-        CheckKind::Storage if check.is_serious => unconfirmed_storage_link(plan),
+        CheckKind::Storage if check.is_serious || lacks_site_storage(plan) => {
+            unconfirmed_storage_link(plan)
+        }
         CheckKind::Storage => disk_usage_link(plan),
         CheckKind::Rules if !is_assumed && !plan.open_labels().is_empty() => {
             ("Review the possible limits", NOTES)
@@ -163,6 +165,12 @@ fn unconfirmed_storage_link(plan: &Plan) -> Link {
         (None, _) if plan.storage_kind() == StorageKind::StorageSpacesDirect => protection_link(),
         (None, _) => witness_location_link(),
     }
+}
+
+/// Whether a site may fail, and the plan does not say what becomes of the storage.
+fn lacks_site_storage(plan: &Plan) -> bool {
+    plan.policy.failure_unit == Some(FailureUnit::Site)
+        && plan.storage_kind() == StorageKind::NotTold
 }
 
 /// Links to the first VM whose disks have a size but no value for the used space.

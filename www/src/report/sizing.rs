@@ -183,7 +183,7 @@ impl SizingAnswer {
             tables: Vec::new(),
             warnings: sentences(&|answer| answer.warnings.iter().collect()),
             report_warnings: sentences(&|answer| answer.report_warnings.iter().collect()),
-            assumptions: sentences(&|answer| answer.assumptions.iter().collect()),
+            assumptions: shared_assumptions(answers),
         })
     }
 
@@ -216,6 +216,23 @@ impl SizingAnswer {
         }
         Some(())
     }
+}
+
+/// The assumptions that all these clusters have. The others would fill pages.
+fn shared_assumptions(answers: &[(String, SizingAnswer)]) -> Vec<String> {
+    let is_shared =
+        |text: &&String| answers.iter().all(|(_, answer)| answer.assumptions.contains(text));
+    let mut shared = Vec::from_iter(
+        answers.iter().take(1).flat_map(|(_, first)| &first.assumptions).filter(is_shared).cloned(),
+    );
+    if answers.iter().any(|(_, answer)| answer.assumptions.len() > shared.len()) {
+        shared.push(
+            "Each cluster has further assumptions, such as its clock speed and its measured CPU load. \
+             A sizing of that cluster alone lists them."
+.to_owned(),
+        );
+    }
+    shared
 }
 
 /// Takes ownership of the labels.

@@ -79,7 +79,7 @@ struct OntoPurchase {
     hosts_are_upper_bound: bool,
     /// The smallest upgrade found with the free changes that it needs, followed by upgrades that leave more room or need fewer.
     upgrades: Vec<OntoUpgrade>,
-    /// Any of `memory`, `cpu`, `no-spare`, `quorum`, `storage`, `rule`, `vm` and `fragmentation`.
+    /// Any of `memory`, `cpu`, `gpu`, `no-spare`, `quorum`, `storage`, `rule`, `vm` and `fragmentation`.
     forced_by: Vec<&'static str>,
 }
 

@@ -212,6 +212,9 @@ pub fn names_subject(columns: &[Column]) -> bool {
 
 fn subject(column: &Column, answer: &SizingAnswer) -> String {
     match column.request.as_ref().map(|request| &request.hosts) {
+        Ok(Hosts::New { .. }) if !answer.separate.is_empty() => {
+            format!("Each of the {} clusters on new hosts", answer.parts.len())
+        }
         Ok(Hosts::New { .. } | Hosts::Typed { .. }) => capitalized(&column.scope(usize::MAX)),
         _ => answer.subject.clone(),
     }

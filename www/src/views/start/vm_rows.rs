@@ -257,12 +257,14 @@ impl SizeTable {
                 <div class="vm-sizes-row" aria-hidden="true">{ count }<span />{ memory }{ vcpus }if shows_gpus { { gpus } }</div>
                 <>{ for shown.iter().copied().map(line) }</>
                 { errors.message(TABLE_ID) }
-                if shown.len() < MAX_ROWS {
-                    <button type="button" id={format!("{}-add", self.prefix)} class="plain" onclick={add}>{ Icon::Add.html() }{ format!("Add a {} size", self.noun) }</button>
-                }
-                if !shows_gpus && self.owner == MemoryOwner::Vm {
-                    <button type="button" id="add-gpus" class="plain" onclick={add_gpus}>{ "Add GPUs" }</button>
-                }
+                <div class="vm-sizes-add">
+                    if shown.len() < MAX_ROWS {
+                        <button type="button" id={format!("{}-add", self.prefix)} class="plain" onclick={add}>{ Icon::Add.html() }{ format!("Add a {} size", self.noun) }</button>
+                    }
+                    if !shows_gpus && self.owner == MemoryOwner::Vm {
+                        <button type="button" class="plain" onclick={add_gpus}>{ "Add GPUs" }</button>
+                    }
+                </div>
             </div>
         }
     }

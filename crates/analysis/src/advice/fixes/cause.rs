@@ -21,6 +21,7 @@ use super::purchase::PurchaseSearch;
 use super::trial::{Trial, fits_by_sum, passes, with_free_fix};
 use super::upgrade;
 use super::wide_vms::WideVms;
+use crate::capacity::gpus::gpus_needed_and_left;
 use crate::capacity::memory_sum::MemorySum;
 
 /// Why the baseline needs the memory or the hosts of an action.
@@ -39,6 +40,9 @@ pub(super) fn grounds(baseline: Baseline, action: &Action) -> Grounds {
     let totals = [
         MemorySum::new(assessment).shortfall().map(Cause::Memory),
         (lacks_cores(plan, cluster) || fails(CheckKind::Cpu)).then_some(cpu),
+        Some(gpus_needed_and_left(plan, cluster))
+            .filter(|(needed, left)| needed > left)
+            .map(|_| Cause::Gpus),
         (memory.is_none() && fails(CheckKind::Quorum)).then_some(Cause::Quorum),
         (memory.is_none() && fails(CheckKind::Storage) && plan.storage_kind().is_on_hosts())
             .then_some(Cause::Storage),

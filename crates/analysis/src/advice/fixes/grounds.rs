@@ -26,6 +26,8 @@ pub enum Cause {
     Cpu,
     /// The measured load needs more cores at their assumed clock.
     CpuAtAssumedClock,
+    /// Too few GPUs remain.
+    Gpus,
     /// The target failures leave no host.
     NoSpare,
     /// Too few votes remain.
@@ -48,6 +50,7 @@ impl Cause {
         match self {
             Cause::Memory(_) => "memory",
             Cause::Cpu | Cause::CpuAtAssumedClock => "cpu",
+            Cause::Gpus => "gpu",
             Cause::NoSpare => "no-spare",
             Cause::Quorum => "quorum",
             Cause::Storage => "storage",

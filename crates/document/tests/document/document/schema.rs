@@ -226,7 +226,8 @@ fn version_2_examples() -> Vec<(&'static str, Value)> {
         };
         documents.push((name, with_field(pointer, field, value)));
     }
-    for kind in StorageKind::ALL.iter().map(|kind| kind.word().key) {
+    for kind in StorageKind::ALL.iter().map(|kind| kind.word()).filter(|kind| kind.since <= 2) {
+        let kind = kind.key;
         documents.push((kind, with_field("/storage", "kind", &json!(kind))));
     }
     for protection in Protection::ALL.iter().map(|choice| choice.word().key) {

@@ -42,6 +42,7 @@ fn phrase(cause: &Cause) -> String {
         }
         Cause::Cpu => "the CPU demand".to_owned(),
         Cause::CpuAtAssumedClock => "the CPU load at an assumed clock".to_owned(),
+        Cause::Gpus => "a lack of GPUs".to_owned(),
         Cause::NoSpare => "the lack of a spare host".to_owned(),
         Cause::Quorum => "quorum".to_owned(),
         Cause::Storage => "the storage on the hosts".to_owned(),

@@ -88,7 +88,7 @@ fn gain(step: &InterimStep) -> String {
 
 fn fewer_vms_down(step: &InterimStep) -> Option<String> {
     let (before, after) = (step.before.vms_down as u64, step.after.vms_down as u64);
-    (after < before).then(|| match after {
+    let sentence = (after < before).then(|| match after {
         0 => {
             format!("After the worst failure, no VM then stays down, instead of {}.", count(before))
         }
@@ -100,5 +100,13 @@ fn fewer_vms_down(step: &InterimStep) -> Option<String> {
             vms(after),
             count(before)
         ),
-    })
+    })?;
+    // Where HA overcommits memory, every VM restarts although the memory is short.
+    let shortfall = step.after.shortfall.filter(|_| after == 0);
+    Some(
+        sentence
+            + &shortfall.map_or(String::new(), |short| {
+                format!(" The memory is still {} short.", amount(short))
+            }),
+    )
 }

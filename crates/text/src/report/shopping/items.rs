@@ -3,6 +3,7 @@
 use headroom_analysis::advice::change::added_raw_space;
 use headroom_analysis::advice::fixes::{Action, Fix};
 use headroom_analysis::analysis::overview::Overview;
+use headroom_analysis::capacity::memory_sizes::nominal;
 use headroom_analysis::sizing::{Columns, Fit, SpacePurchase};
 use headroom_assess::assess::Assessment;
 use headroom_model::base::words::{counted, list};
@@ -29,7 +30,12 @@ pub fn fix_items(action: &Action, before: Overview) -> Vec<Item> {
         }
         match fix {
             Fix::Buy(purchases) => {
-                items.extend(purchases.iter().map(|bought| host(&bought.like, bought.hosts())));
+                items.extend(purchases.iter().map(|bought| {
+                    host(
+                        &HostGroup { memory: nominal(bought.like.memory), ..bought.like.clone() },
+                        bought.hosts(),
+                    )
+                }));
             }
             Fix::AddDiskSpace(added) => items.push(shared_space(*added)),
             Fix::Enlarge { month: None, pools } => {

@@ -1,13 +1,13 @@
 //! The figures by which options are compared. Each comes from the overview of the option's plan.
 
 use headroom_analysis::analysis::overview::Overview;
+use headroom_analysis::capacity::gpus::gpus_needed_and_left;
 use headroom_analysis::sizing::{Columns, Fit, Price};
 use headroom_assess::assess::checks::SummaryStatus;
-use headroom_assess::assess::checks::cpu::{load_and_capacity, min_remaining, vcpus_and_cores};
+use headroom_assess::assess::checks::cpu::{load_and_capacity, vcpus_and_cores};
 use headroom_model::base::words::{counted, list};
 use headroom_model::model::Plan;
 use headroom_model::units::{Money, count};
-use headroom_solver::cluster::Dimension;
 use serde::{Deserialize, Serialize};
 
 use super::onto::{failure_figure, headroom_figure, now_and_then, second_plan_clause};
@@ -177,16 +177,8 @@ fn headroom(overview: Overview) -> String {
 /// The GPUs that the VMs need, and those that remain after the failures.
 fn gpus(overview: Overview) -> Option<String> {
     let cluster = Some(&overview.assessment().cluster).filter(|_| overview.plan().needs_gpus())?;
-    let needed = cluster
-        .unit_indices()
-        .map(|unit| cluster.kind_of(unit).running.demand[Dimension::GpuParts]);
-    let remaining =
-        min_remaining(overview.plan(), cluster, |host| host.gpu_parts.unwrap_or(0).into());
-    Some(format!(
-        "{} needed, {} left after the failures",
-        count(needed.sum::<i64>() as u64),
-        count(remaining)
-    ))
+    let (needed, left) = gpus_needed_and_left(overview.plan(), cluster);
+    Some(format!("{} needed, {} left after the failures", count(needed), count(left)))
 }
 
 /// The downtime, and the total time.

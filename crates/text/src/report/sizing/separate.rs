@@ -4,7 +4,7 @@ use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::sizing::{Fit, Price, SizingOption, SourceCluster};
 use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::base::problem::Problem;
-use headroom_model::base::words::{counted, vms};
+use headroom_model::base::words::{counted, list, vms};
 use headroom_model::model::Plan;
 use headroom_model::units::{Money, count};
 use serde::{Deserialize, Serialize};
@@ -14,6 +14,7 @@ use super::options::{
     FAILURES, HOSTS, LICENSED_CORES, OptionFigures, PRICES, WORKLOAD, all_hosts, failures,
     status_label,
 };
+use super::setup::prerequisites;
 use super::status::reason;
 use super::tables::{NONE, without_empty_columns};
 use crate::report::blocks::{Cell, Row, Table};
@@ -67,6 +68,12 @@ impl ClusterRow {
         let (status, label) = (overview.status(), status_label(fit, overview));
         let needs_reason = status != SummaryStatus::Safe || fit.space_purchase().is_some();
         let reason = needs_reason.then(|| reason(fit, overview));
+        // The label of a cluster that passes already has them.
+        let needs = Some(prerequisites(plan, overview.assessment()))
+            .filter(|needs| {
+                !needs.is_empty() && !fit.keeps_running() && status <= SummaryStatus::Unconfirmed
+            })
+            .map(|needs| format!("It also needs {}.", list(needs, usize::MAX)));
         ClusterRow {
             name: cluster.name.clone(),
             datacenter: cluster.datacenter.clone(),
@@ -79,7 +86,8 @@ impl ClusterRow {
             } else {
                 label
             },
-            reason: Vec::from_iter(reason.into_iter().chain(purchase(fit, overview))).join(" "),
+            reason: Vec::from_iter(reason.into_iter().chain(purchase(fit, overview)).chain(needs))
+                .join(" "),
             licensed_cores: price.licensed_cores,
             cost: price.cost,
         }
@@ -219,7 +227,8 @@ pub fn table(caption: &str, rows: &[ClusterRow]) -> Table {
         count(total.licensed_cores).into(),
         cost(total.cost),
     ]);
-    let headers = ["Cluster", "Datacenter", "VMs", "Hosts", "Result", "Licensed cores", "Cost"];
+    let headers =
+        ["Cluster", "Datacenter", "Running VMs", "Hosts", "Result", "Licensed cores", "Cost"];
     without_empty_columns(Table::new(caption, headers, rows.iter().map(cells).chain([last])))
 }
 
