@@ -80,3 +80,22 @@ test('clusters in different datacenters stay separate, and a merge is listed onc
   assert.deepEqual(await listed(page), ['North, South and West | Host with 512 GiB and 32 cores | 3']);
   assert.deepEqual(problems, []);
 });
+
+test('an option that needs a third host orders no quorum device, and replaces the advice for today', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
+  // Two hosts of 16 cores cannot carry a peak of 60 GHz after a failure.
+  const plan = (name, count) => ({ format: 'headroom-plan', version: 10, name, datacenter: name, platform: 'vsphere-8', policy: { haEnabled: false, cpuLoadMhz: 60_000 }, hosts: [{ name: `${name}1`, count: 2, memoryMib: 131_072, cores: 16, clockMhz: 2500 }], vms: [{ name: `${name}vm1`, count, memoryMib: 16_384, vcpus: 4 }] });
+  const file = (name, count) => ({ name: `${name}.json`, mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(plan(name, count))) });
+  await page.locator('.menu input[type=file]').setInputFiles([file('East', 9), file('West', 10)]);
+  await button(page, 'Size a replacement').click();
+  await page.locator('#sizing-onto-1').selectOption('same');
+  await page.locator('#sizing-platforms-1').selectOption('proxmox-ve');
+  await button(page, 'Client report').click();
+  await button(page, 'Choose Option 1 for its 2 clusters').click();
+  await page.locator('.cluster-page .decision').getByText(/one more step: Buy 1 host of 128 GiB.*Result: Safe/).first().waitFor();
+  assert.deepEqual((await listed(page)).sort(), ['East', 'West'].map((name) => `${name} | Host with 128 GiB and 16 cores | 1`));
+  const report = await page.locator('.client-report').innerText();
+  assert.match(report, /What to do now\s+(East and West|West and East): Enable HA/);
+  assert.doesNotMatch(report, /Choose one of these fixes|How to fix it/);
+  assert.deepEqual(problems, []);
+});

@@ -4,16 +4,16 @@ use headroom_analysis::analysis::Analysis;
 use headroom_analysis::sizing::{Columns, Sizing, SourceCluster};
 use headroom_model::base::problem::Problem;
 use headroom_model::model::Plan;
-use headroom_text::report::advice::FixText;
+use headroom_text::report::advice::ChoiceText;
 use headroom_text::report::blocks::Block;
 use headroom_text::report::brief::AdviceName;
-use headroom_text::report::shopping::{Item, fix_items, option_items};
+use headroom_text::report::shopping::{Item, option_items};
 use headroom_text::report::sizing::onto::{FitBrief, LineKind, placement_table};
 use headroom_text::report::sizing::options::OptionFigures;
 use headroom_text::report::sizing::separate::{self, ClusterRow, Total};
 use headroom_text::report::sizing::{
-    SET_UP, both_counts, breakdown_table, needs_table, parameters_table, reasons, title,
-    today_heading,
+    CONVERSION, SET_UP, both_counts, breakdown_table, needs_table, parameters_table, reasons,
+    title, today_heading,
 };
 use serde::{Deserialize, Serialize};
 
@@ -63,8 +63,8 @@ pub struct SizingAnswer {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Part {
     pub row: ClusterRow,
-    /// The title of the first fix, if the option is not enough.
-    pub fix: Option<String>,
+    /// The first fix, if the option is not enough.
+    pub fix: Option<ChoiceText>,
     /// What to buy, including that fix. Empty unless it was requested.
     pub items: Vec<Item>,
 }
@@ -107,12 +107,12 @@ impl SizingAnswer {
         let plans = [fit.plan()].into_iter().chain(&columns.further_clusters);
         answer.clusters = plans.map(named_by_platform).collect();
         let fix = lists_items.then(|| overview.choices().into_iter().next()).flatten();
-        let mut items = if lists_items { option_items(columns, fit, overview) } else { Vec::new() };
-        items.extend(fix.into_iter().flat_map(|fix| fix_items(fix, overview)));
+        let items =
+            if lists_items { option_items(columns, fit, overview, fix) } else { Vec::new() };
         let (source, clusters) =
             (SourceCluster::new(fit.plan()), (fit, &columns.further_clusters[..]));
         let row = ClusterRow::from_fit(&source, clusters, columns.price(fit), overview);
-        answer.parts.push(Part { row, fix: fix.map(|fix| FixText::new(fix).title), items });
+        answer.parts.push(Part { row, fix: fix.map(|fix| ChoiceText::new(fix, overview)), items });
         answer.placement = placement_table(overview).map(Block::Table);
         answer.add_brief(FitBrief::beside_table(fit, overview, AdviceName::Section));
         if let Some(sizing) = &columns.count {
@@ -156,8 +156,16 @@ impl SizingAnswer {
             });
             grouped(texts, answers.len())
         };
-        let steps = sentences(&|answer| {
-            answer.lines.iter().filter(|(label, _)| label == SET_UP).map(|(_, text)| text).collect()
+        let steps = [SET_UP, CONVERSION].into_iter().flat_map(|step| {
+            let texts = sentences(&|answer| {
+                answer
+                    .lines
+                    .iter()
+                    .filter(|(label, _)| label == step)
+                    .map(|(_, text)| text)
+                    .collect()
+            });
+            texts.into_iter().map(move |text| (step.to_owned(), text))
         });
         let figures = Vec::from_iter(answers.iter().map(|(_, answer)| &answer.overview));
         let table =
@@ -176,7 +184,7 @@ impl SizingAnswer {
             clusters: answers.iter().flat_map(|(_, answer)| answer.clusters.clone()).collect(),
             separate: [Block::Table(table)].into_iter().chain(reasons).collect(),
             parts,
-            lines: steps.into_iter().map(|text| (SET_UP.to_owned(), text)).collect(),
+            lines: steps.collect(),
             details: Vec::new(),
             settings: Vec::new(),
             placement: None,

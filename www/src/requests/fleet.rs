@@ -15,6 +15,7 @@ use headroom_model::update::Stated;
 use headroom_output::export::ordered_moves;
 use headroom_output::report::fleet::row;
 use headroom_text::report::FailureModel;
+use headroom_text::report::advice::meanwhile_titles;
 use headroom_text::report::blocks::Table;
 use headroom_text::report::brief::Headline;
 use headroom_text::report::fleet::{Fleet, FleetCluster};
@@ -257,6 +258,8 @@ pub struct NextStep {
     pub fixes: Shared<Fixes>,
     /// What each of them takes. There is at least one.
     pub steps: Vec<Step>,
+    /// The titles of what to do without new hardware: the free fix, or what helps until the purchase.
+    pub now: Vec<String>,
 }
 
 /// What one fix takes.
@@ -302,7 +305,13 @@ impl WorkerRequest for FindNextStep {
                 moves: moves.and_then(|proposed| move_table(current, proposed)).map(Shared::new),
             }
         });
-        Some(NextStep { steps: steps.collect(), fixes: Shared::new(fixes) })
+        let steps = Vec::from_iter(steps);
+        let now = if fixes.options[0].is_free {
+            vec![steps[0].title.clone()]
+        } else {
+            meanwhile_titles(overview)
+        };
+        Some(NextStep { steps, now, fixes: Shared::new(fixes) })
     }
 }
 

@@ -1,5 +1,6 @@
 //! What each cluster of a client report will do, and the shopping list that follows from it.
 
+use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::base::words::list;
 use headroom_model::units::Money;
@@ -51,14 +52,16 @@ impl Choice<'_> {
         let Choice::Option(column, Part { row, fix, .. }) = self else {
             return format!("{}.", self.key());
         };
-        let fix = fix.as_ref().map_or(String::new(), |fix| format!(" It needs a fix: {fix}."));
-        format!(
-            "{}. {}, with {}. Result: {}.{fix}",
-            column.name,
-            platform(column),
-            row.hardware,
-            row.result
-        )
+        let start = format!("{}. {} on {}.", column.name, platform(column), row.hardware);
+        match fix {
+            Some(fix) => {
+                format!("{start} That takes one more step: {}. Result: {}.", fix.title, fix.result)
+            }
+            None if row.status.is_some_and(SummaryStatus::recovers) => {
+                format!("{start} Result: {}.", row.result)
+            }
+            None => format!("{start} {}: {}", row.result, row.reason),
+        }
     }
 }
 
@@ -206,7 +209,7 @@ pub fn shopping_list(fleet: &FleetState, decisions: &[Decision]) -> ShoppingList
         };
         for mut item in items.iter().cloned() {
             let entered = decisions::get(&fleet.report_settings, &[PRICE, &item.name].concat());
-            if !entered.trim().is_empty() {
+            if !item.is_quoted {
                 item.price = Money::parse(entered).ok();
             }
             rows.push((name.clone(), item));

@@ -131,8 +131,12 @@ pub fn shopping_list(
             <tr key={number}>
                 <th scope="row">{ cluster }</th><td>{ &item.name }</td><td>{ count(item.quantity) }</td>
                 <td>
-                    <div class="no-print">{ input.placeholder(if price.is_empty() { "Optional" } else { &price }).in_row(&errors) }{ errors.message(&id) }</div>
-                    <span class="print-only">{ &price }</span>
+                    if item.is_quoted {
+                        { &price }<small class="no-print">{ "from Sizing" }</small>
+                    } else {
+                        <div class="no-print">{ input.placeholder("Optional").in_row(&errors) }{ errors.message(&id) }</div>
+                        <span class="print-only">{ &price }</span>
+                    }
                 </td>
                 <td>{ show(item.total()) }</td>
             </tr>

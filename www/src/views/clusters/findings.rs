@@ -9,7 +9,7 @@ use headroom_model::base::words::{counted, list, vms};
 use headroom_model::model::{CheckKind, Plan};
 use headroom_text::report::blocks::{Cell, Table};
 
-use super::chosen::{Choice, Decision, by_risk};
+use super::chosen::{Choice, Decision, by_risk, recommended_fix};
 use crate::report::grouped::grouped;
 use crate::state::FleetState;
 use crate::state::fleet::{ClusterEntry, FixSearch};
@@ -116,6 +116,18 @@ pub fn check_tables(clusters: &FleetState) -> impl Iterator<Item = Table> {
         )
     });
     tables.filter(|table| !table.rows.is_empty())
+}
+
+/// The steps that need no new hardware, each with its clusters. A free fix is omitted if another free one was chosen.
+pub fn steps_for_now(decisions: &[Decision]) -> Vec<String> {
+    let steps = decisions.iter().filter_map(|decision| {
+        let next = recommended_fix(decision.entry)?;
+        let is_replaced = next.fixes.options[0].is_free
+            && decision.fix().is_some_and(|(rank, step)| rank > 0 && step.items.is_empty());
+        (!is_replaced).then(|| next.now.iter().map(|step| (&decision.entry.name, step)))
+    });
+    // No step applies to this many clusters, so each has its names.
+    grouped(steps.flatten(), usize::MAX).into_iter().map(|step| step + ".").collect()
 }
 
 /// Sentences on the clusters that may need more than the shopping list has. It may be empty.

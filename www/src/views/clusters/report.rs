@@ -21,6 +21,7 @@ use crate::views::report_layout::{
     report_section,
 };
 use crate::views::sizing::{self, Column, Inventory, option_assumptions, option_table};
+use crate::views::three_answers::meanwhile;
 
 const TITLE_KEY: &str = "title";
 const AUTHOR_KEY: &str = "author";
@@ -128,6 +129,7 @@ fn document(props: &ReportProps, options: &[Column], decisions: &[Decision]) -> 
     let plans = || clusters.entries.iter().filter_map(|entry| entry.plan.as_deref());
     let remove = decision_form::edit(&props.dispatch, sizing::remove_option);
     let removable = sizing::options_in(&clusters.report_settings).len();
+    let steps = findings::steps_for_now(decisions);
     let pages: Html = decisions.iter().filter_map(cluster_card).collect();
     let (list, caveats) =
         (chosen::shopping_list(clusters, decisions), findings::purchase_caveats(decisions));
@@ -140,6 +142,9 @@ fn document(props: &ReportProps, options: &[Column], decisions: &[Decision]) -> 
                 <div><h2>{ summary::title(clusters) }</h2><p>{ summary::reasons(clusters) }</p></div>
                 <DataTable table={Shared::new(findings::overview_table(decisions))} />
                 <p class="caption">{ findings::LEGEND }</p>
+                if !steps.is_empty() {
+                    <section class="purchases"><h2>{ "What to do now" }</h2>{ bullets(steps) }</section>
+                }
                 <section class="purchases">
                     <h2>{ "What to buy" }</h2>
                     <p>{ list.summary() }{ " " }{ &caveats }if !list.0.is_empty() { { " The shopping list is at the end." } }</p>
@@ -173,6 +178,13 @@ fn cluster_card(decision: &Decision) -> Option<Html> {
         </>
     };
     let advice = match chosen::recommended_fix(entry) {
+        // The purchases for today's platform would contradict the decision.
+        Some(next) if decision.fix().is_none() && !next.fixes.options[0].is_free => {
+            let steps = next.fixes.choices.iter().flat_map(|choices| choices.meanwhile.clone());
+            advice_card(
+                html! { <>{ decided }{ meanwhile("What helps today", &Vec::from_iter(steps)) }</> },
+            )
+        }
         Some(next) => {
             let chosen = decision.fix().map_or(0, |(rank, _)| rank);
             advice_card(html! { <>{ decided }{ best_fix(summary.status, &next.fixes, chosen) }</> })

@@ -102,9 +102,16 @@ pub fn choice_table(text: &ChoicesText, control: &dyn Fn(usize, &ChoiceText) -> 
                 </table>
             }
             if !text.notes.is_empty() { <p class="soft choices-note">{ text.notes.join(" ") }</p> }
-            if !text.meanwhile.is_empty() {
-                <div class="choices-meanwhile"><h3>{ MEANWHILE }</h3><ul>{ for text.meanwhile.iter().map(|step| html! { <li>{ step }</li> }) }</ul></div>
-            }
+            { meanwhile(MEANWHILE, &text.meanwhile) }
         </>
+    }
+}
+
+/// The steps that help without new hardware, if there are any.
+pub fn meanwhile(title: &'static str, steps: &[String]) -> Html {
+    html! {
+        if !steps.is_empty() {
+            <div class="choices-meanwhile"><h3>{ title }</h3><ul>{ for steps.iter().map(|step| html! { <li>{ step }</li> }) }</ul></div>
+        }
     }
 }

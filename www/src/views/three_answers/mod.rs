@@ -14,7 +14,7 @@ mod shown;
 
 use yew::prelude::*;
 
-pub use choices::choice_table;
+pub use choices::{choice_table, meanwhile};
 pub use failures::Progress;
 pub use memory::memory_bar;
 pub use shown::Shown;

@@ -19,6 +19,22 @@ pub fn meanwhile(overview: Overview) -> Vec<String> {
     overview.meanwhile().iter().map(|step| paragraph(overview, step)).collect()
 }
 
+/// The same steps in a few words each, without their gains.
+pub fn meanwhile_titles(overview: Overview) -> Vec<String> {
+    let title = |step: &InterimStep| match &step.measure {
+        Measure::FreeSteps(action) => FixText::new(action).title,
+        Measure::Prioritize => "Give the important VMs a high restart priority".to_owned(),
+        Measure::GiveUpLowPriority(_) => "Accept that VMs of low priority may stay down".to_owned(),
+        Measure::Shrink(smaller) => {
+            format!(
+                "Reduce the memory of {}",
+                list(smaller.iter().map(|vm| excerpt(&vm.name)), usize::MAX)
+            )
+        }
+    };
+    overview.meanwhile().iter().map(title).collect()
+}
+
 fn paragraph(overview: Overview, step: &InterimStep) -> String {
     match &step.measure {
         Measure::FreeSteps(action) => {
@@ -102,11 +118,12 @@ fn fewer_vms_down(step: &InterimStep) -> Option<String> {
         ),
     })?;
     // Where HA overcommits memory, every VM restarts although the memory is short.
-    let shortfall = step.after.shortfall.filter(|_| after == 0);
-    Some(
-        sentence
-            + &shortfall.map_or(String::new(), |short| {
+    let remainder =
+        step.after.shortfall.filter(|_| after == 0).map(|short| match step.before.shortfall {
+            Some(before) if before >= short => {
                 format!(" The memory is still {} short.", amount(short))
-            }),
-    )
+            }
+            _ => format!(" Because more VMs then restart, the memory is {} short.", amount(short)),
+        });
+    Some(sentence + &remainder.unwrap_or_default())
 }

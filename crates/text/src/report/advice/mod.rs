@@ -53,7 +53,7 @@ pub(super) use fixes::{status_after, with_status as action_with_status};
 pub use frontier::frontier;
 pub use growth::growth;
 pub use hosts::{describe_needed, hosts, needed};
-pub use meanwhile::{MEANWHILE, meanwhile};
+pub use meanwhile::{MEANWHILE, meanwhile, meanwhile_titles};
 pub use platforms::platforms;
 pub(super) use steps::Source;
 pub(super) use steps::describe_purchase;

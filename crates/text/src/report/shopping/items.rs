@@ -2,13 +2,15 @@
 
 use headroom_analysis::advice::change::added_raw_space;
 use headroom_analysis::advice::fixes::{Action, Fix};
+use headroom_analysis::analysis::Analysis;
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::capacity::memory_sizes::nominal;
-use headroom_analysis::sizing::{Columns, Fit, SpacePurchase};
+use headroom_analysis::sizing::{Columns, Fit, Price, SpacePurchase};
 use headroom_assess::assess::Assessment;
+use headroom_assess::assess::checks::CheckState;
 use headroom_model::base::words::{counted, list};
-use headroom_model::model::{HostGroup, Plan, Witness};
-use headroom_model::units::{DiskSpace, Money};
+use headroom_model::model::{CheckKind, HostGroup, Plan, Witness};
+use headroom_model::units::DiskSpace;
 use headroom_solver::cluster::Dimension;
 
 use super::{Item, ItemKind};
@@ -75,15 +77,22 @@ pub fn fix_items(action: &Action, before: Overview) -> Vec<Item> {
     items
 }
 
-/// What a sizing option buys for the cluster of this overview. It omits any fix that the option needs.
-pub fn option_items(columns: &Columns, fit: &Fit, overview: Overview) -> Vec<Item> {
+/// What a sizing option buys for the cluster of this overview. That includes `fix`, if it needs one.
+pub fn option_items(
+    columns: &Columns,
+    fit: &Fit,
+    overview: Overview,
+    fix: Option<&Action>,
+) -> Vec<Item> {
     let (plan, price) = (fit.plan(), columns.price(fit));
     let clusters = Vec::from_iter([plan].into_iter().chain(&columns.further_clusters));
     let hosts: u64 = clusters.iter().map(|plan| plan.host_count()).sum();
     let buys_hosts = price.omits_hosts || price.per_host.is_some();
+    let enlarged =
+        fix.map(|fix| &fix.then.plan).filter(|after| after.host_count() > plan.host_count());
     let mut items = Vec::new();
     for group in clusters.iter().flat_map(|plan| &plan.hosts).filter(|_| buys_hosts) {
-        add(&mut items, Item { price: price.per_host, ..host(group, group.count.into()) });
+        add(&mut items, host(group, group.count.into()).quoted(price.per_host));
     }
     let own_drives = plan.storage.drives.zip(plan.storage.drive_size);
     let own_drives = own_drives
@@ -98,9 +107,13 @@ pub fn option_items(columns: &Columns, fit: &Fit, overview: Overview) -> Vec<Ite
         (Some(SpacePurchase::Addition { added, .. }), _) => Some(shared_space(added)),
         _ => None,
     });
+    for item in fix.into_iter().flat_map(|fix| fix_items(fix, overview)) {
+        add(&mut items, item);
+    }
     if !fit.keeps_running() {
-        let has_witness =
-            witness(plan, overview.assessment()).is_some() && !plan.assumes_two_node();
+        let has_witness = witness(plan, overview.assessment()).is_some()
+            && !plan.assumes_two_node()
+            && enlarged.is_none_or(needs_witness);
         let witness = has_witness.then(|| witness_item(plan.policy.witness));
         let tie_breaker =
             (plan.storage.tie_breaker == Some(true)).then(|| small_machine(TIE_BREAKER));
@@ -111,17 +124,28 @@ pub fn option_items(columns: &Columns, fit: &Fit, overview: Overview) -> Vec<Ite
                 .map(|one| Item { quantity: clusters.len() as u64, ..one }),
         );
     }
-    items.extend(price.license_years.map(|years| Item {
-        kind: ItemKind::License,
-        name: format!(
-            "License for one core of {}, for {}",
-            plan.platform_facts().name,
-            counted(years.into(), "year", "years")
-        ),
-        quantity: price.licensed_cores,
-        price: price.per_core.map(|yearly: Money| yearly.times(years.into())),
+    items.extend(price.license_years.map(|years| {
+        let term = counted(years.into(), "year", "years");
+        let name = format!("License for one core of {}, for {term}", plan.platform_facts().name);
+        let cores =
+            enlarged.map_or(price, Price::of_owned_hosts).licensed_cores.max(price.licensed_cores);
+        item(ItemKind::License, name, cores)
+            .quoted(price.per_core.map(|yearly| yearly.times(years.into())))
     }));
     items
+}
+
+/// Whether a cluster would lose quorum or its data without its witness.
+fn needs_witness(plan: &Plan) -> bool {
+    let mut plan = plan.clone();
+    plan.policy.witness = Some(Witness::None);
+    let fails = |overview: Overview| {
+        let summary = overview.assessment().uncounted_summary();
+        [CheckKind::Quorum, CheckKind::Storage]
+            .into_iter()
+            .any(|check| summary.state(check) == CheckState::Fail)
+    };
+    Analysis::for_plan(&plan).overview().is_none_or(fails)
 }
 
 /// Adds an item, or its quantity to an equal one.
@@ -133,7 +157,7 @@ fn add(items: &mut Vec<Item>, added: Item) {
 }
 
 fn item(kind: ItemKind, name: String, quantity: u64) -> Item {
-    Item { kind, name, quantity, price: None }
+    Item { kind, name, quantity, price: None, is_quoted: false }
 }
 
 fn host(model: &HostGroup, quantity: u64) -> Item {

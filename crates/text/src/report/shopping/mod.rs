@@ -41,9 +41,15 @@ pub struct Item {
     pub quantity: u64,
     /// The price of one unit, if it was entered.
     pub price: Option<Money>,
+    /// Whether that price is part of a sizing option. The list cannot change it then, so that both agree.
+    pub is_quoted: bool,
 }
 
 impl Item {
+    fn quoted(self, price: Option<Money>) -> Item {
+        Item { price, is_quoted: price.is_some(), ..self }
+    }
+
     /// The price of all units.
     pub fn total(&self) -> Option<Money> {
         self.price.map(|price| price.times(self.quantity))

@@ -33,6 +33,8 @@ const CANNOT_REBUILD: &str =
 
 /// The label of the steps that a new cluster needs.
 pub const SET_UP: &str = "Set up";
+/// The label of the sentence on reinstalling one host at a time.
+pub const CONVERSION: &str = "Conversion";
 
 /// The VMs and their total demand, as a noun phrase.
 fn demand_phrase(number: u64, memory: Memory, vcpus: u64, disks: Option<DiskSpace>) -> String {

@@ -73,7 +73,13 @@ impl ClusterRow {
             .filter(|needs| {
                 !needs.is_empty() && !fit.keeps_running() && status <= SummaryStatus::Unconfirmed
             })
-            .map(|needs| format!("It also needs {}.", list(needs, usize::MAX)));
+            .map(|needs| {
+                format!(
+                    "With {}, it also needs {}.",
+                    counted(plan.host_count(), "host", "hosts"),
+                    list(needs, usize::MAX)
+                )
+            });
         ClusterRow {
             name: cluster.name.clone(),
             datacenter: cluster.datacenter.clone(),

@@ -4,7 +4,7 @@ mod sentences;
 
 pub(super) use sentences::purchase;
 
-use super::SET_UP;
+use super::{CONVERSION, SET_UP};
 use headroom_analysis::analysis::overview::Overview;
 use headroom_analysis::sizing::{Fit, Onto};
 use headroom_assess::assess::checks::{Check, SummaryStatus, words};
@@ -190,7 +190,7 @@ fn answer_lines<'a>(
         (Step, SET_UP, sentences::setup(fit, overview)),
         (Step, "Disk space", space::line(fit, passing)),
         (Finding, "Migration", sentences::mixed_vendors(overview.plan())),
-        (Step, "Conversion", sentences::conversion(fit)),
+        (Step, CONVERSION, sentences::conversion(fit)),
     ]);
     lines
 }
