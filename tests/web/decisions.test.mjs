@@ -92,10 +92,25 @@ test('an option that needs a third host orders no quorum device, and replaces th
   await page.locator('#sizing-platforms-1').selectOption('proxmox-ve');
   await button(page, 'Client report').click();
   await button(page, 'Choose Option 1 for its 2 clusters').click();
-  await page.locator('.cluster-page .decision').getByText(/one more step: Buy 1 host of 128 GiB.*Result: Safe/).first().waitFor();
+  await page.locator('.cluster-page .decision').getByText(/Start with 2 × 128 GiB, 16 cores, and make this change: Buy 1 host of 128 GiB.*Result: Safe/).first().waitFor();
   assert.deepEqual((await listed(page)).sort(), ['East', 'West'].map((name) => `${name} | Host with 128 GiB and 16 cores | 1`));
   const report = await page.locator('.client-report').innerText();
   assert.match(report, /What to do now\s+(East and West|West and East): Enable HA/);
   assert.doesNotMatch(report, /Choose one of these fixes|How to fix it/);
+  assert.deepEqual(problems, []);
+});
+
+test('a single cluster gets a client report, which outlasts a reload', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
+  await page.locator('#host-size-1-count').fill('2');
+  await page.locator('header.top').getByText('Not safe').waitFor();
+  await page.locator('header.top').getByText('Report', { exact: true }).click();
+  await button(page, 'Add a decision and a shopping list').click();
+  await page.getByLabel(/^Unit price/).first().fill('1200');
+  const total = await page.locator('.shopping-list tfoot td').innerText();
+  assert.match(total, /^(1,200|2,400)$/);
+  await page.waitForFunction(() => Object.values(localStorage).some((text) => text.includes('price')));
+  await page.reload();
+  await page.locator('.shopping-list tfoot').getByText(total).waitFor();
   assert.deepEqual(problems, []);
 });

@@ -63,9 +63,9 @@ test('no form loses an edit that arrives before the next render', async (t) => {
       const vms = [10 + pass, 12, 10, 24, 32, 12, 11, 96, 16];
       await page.locator('#host-size-1-count').selectText();
       await session.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
-      // A button follows each table, and each of several rows.
+      // A button follows the hosts, two follow the VMs, and one follows each of several rows.
       const rows = [0, 3, 6].flatMap((first) => [...vms.slice(first, first + 3), '']);
-      await typeSteadily(session, [...hosts, '', ...rows, '', 25].join('\t'));
+      await typeSteadily(session, [...hosts, '', ...rows, '', '', 25].join('\t'));
       await session.send('Emulation.setCPUThrottlingRate', { rate: 1 });
 
       await page.waitForFunction(() => globalThis.storedPlan()?.includes('"linkGigabitsPerSecond":25'));

@@ -65,7 +65,7 @@ function assertAssessed(column, plan) {
   const [percent, remaining] = column.Memory.replaceAll(',', '').match(/\d+/g).map(Number);
   assert.deepEqual([percent, remaining], [memory.fullPercent, Math.round(memory.remainingMib / 1024)]);
   assert.match(column.Headroom, new RegExp(`^(at least )?${more.vms}\\D+${more.memoryMib / 1024} GiB`));
-  assert.equal(column['Slowest migration'], migration);
+  assert.equal(column['Slowest migration'].split(' down, ')[1], `${migration} in total`);
   const schedule = headroom(['assess', '-', '--schedule'], plan).replace(/\s+/g, ' ');
   assert.ok(schedule.includes(column['Patching all hosts']), `${column['Patching all hosts']}: ${schedule}`);
   assert.equal(column['Licensed cores'], String(hosts * cores));

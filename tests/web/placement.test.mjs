@@ -44,7 +44,7 @@ test('an unsafe placement leads with the moves of the first fix, which are previ
   await page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer });
   await verdictOf(page).getByText('Not safe').waitFor();
   await settled(page);
-  assert.match(await page.locator('.choice-box tbody th').first().innerText(), /^Move \S+\sfrom \S+\sto \S+/);
+  assert.match(await page.locator('.choice-box tbody th').first().innerText(), /^1\. Move \S+\sfrom \S+\sto \S+/);
   await openAdvice(page);
   const [, vm, host] = /(v[12])\s+h[12] → (h[12])/.exec(await page.locator('#fixes').innerText());
   const title = `Move ${vm} to ${host}`;

@@ -121,7 +121,7 @@ test('every view and both reports match the overview', async (t) => {
   await page.locator('.menu input[type=file]').setInputFiles(sixClusters());
   await viewOf(page, 'clusters').waitFor();
   const overviews = {};
-  const row = (name) => page.locator('tbody tr').filter({ has: page.getByText(name, { exact: true }) });
+  const row = (name) => page.locator('tbody tr:not(.decisions *, .shopping-list *)').filter({ has: page.getByText(name, { exact: true }) });
 
   for (const [name, expected] of Object.entries(EXPECTED)) {
     await t.test(name, async () => {

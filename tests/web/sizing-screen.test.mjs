@@ -123,8 +123,8 @@ test('the keyboard reaches every input in reading order, and opens both folds', 
   assert.match(await press('Shift+Tab', 'Enter'), /^Margins, disks and licenses.*85%/);
   await calculated(page);
   const stops = [];
-  while (stops.length < 9) stops.push(await press('Tab'));
-  assert.deepEqual(stops.slice(0, 8), ['Remove', ...['onto', 'count', 'memory', 'cores', 'platforms', 'hostprice'].map((name) => `sizing-${name}-1`), 'Open as a plan']);
+  while (stops.length < 10) stops.push(await press('Tab'));
+  assert.deepEqual(stops.slice(0, 9), ['Remove', ...['onto', 'count', 'memory', 'cores', 'platforms'].map((name) => `sizing-${name}-1`), 'Name, drives and GPUs', 'sizing-hostprice-1', 'Open as a plan']);
   await press('Enter');
   await page.getByText(/^Margins: Memory up to 85%/).waitFor();
   assert.deepEqual((await columns(page)).map((column) => column.Target), ['1 host failure', '2 host failures']);
@@ -133,13 +133,14 @@ test('the keyboard reaches every input in reading order, and opens both folds', 
 });
 
 test('every setting of an address is named on the fold and can be edited, and an invalid one opens it', async (t) => {
-  const settings = { memorytarget: '85', max: '95', reserve: '24', ratio: '6', cputarget: '70', reservedcores: '2', clock: '3', minhosts: '4', drives: '6', drivesize: '7.68', reduction: '1.5', storagetarget: '75', licenseyears: '5' };
+  const settings = { memorytarget: '85', max: '95', reserve: '24', ratio: '6', cputarget: '70', reservedcores: '2', clock: '3', minhosts: '4', reduction: '1.5', storagetarget: '75', licenseyears: '5' };
   const choices = { protection: 'three-copies', space: 'provisioned' };
   const address = Object.entries({ ...settings, ...choices }).map((entry) => entry.join('=')).join('&');
   const [context, served] = [await launchBrowser(t), await servePage(t)];
-  const { page, problems } = await openPage(context, served, { hash: `#/size&rows=40:8:2&platforms=proxmox-ve&coreprice-proxmox-ve=12&${address}` });
+  const { page, problems } = await openPage(context, served, { hash: `#/size&rows=40:8:2&platforms=proxmox-ve&coreprice-proxmox-ve=12&drives=6&drivesize=7.68&${address}` });
   await calculated(page);
-  assert.equal((await page.locator('.sizing-shared summary small').innerText()).split(' · ').length, 16);
+  assert.equal((await page.locator('.sizing-shared summary small').innerText()).split(' · ').length, 14);
+  assert.equal(await page.locator('.sizing-option summary small').innerText(), 'Drives per host: 6 · Drive size: 7.68 TB');
   await toggleSettings(page);
   for (const [name, value] of Object.entries({ ...settings, ...choices, 'coreprice-1': '12' })) {
     const input = page.locator(`#sizing-${name}`);

@@ -45,7 +45,8 @@ pub struct Member {
 }
 
 impl Member {
-    fn new(plan: Plan, problems: &[Problem]) -> Member {
+    /// A cluster with its import warnings.
+    pub fn new(plan: Plan, problems: &[Problem]) -> Member {
         Member {
             name: plan.name.clone(),
             plan: Ok(Shared::new(plan)),

@@ -11,6 +11,7 @@ use headroom_model::base::words::counted;
 use yew::prelude::*;
 
 use super::checks::storage_results;
+use super::clusters::open_client_report;
 use super::fixes::{comparison, next_step};
 use super::qr_code::LinkQrCode;
 use super::readiness::readiness;
@@ -172,6 +173,7 @@ fn toolbar(page: Page<'_>, appendices: &[Appendix]) -> Html {
             <div class="inline">
                 <PrintButton />
                 <button type="button" onclick={sends(page.open, Opened::Exports)}>{ "Export files…" }</button>
+                <button type="button" onclick={sends(page.dispatch, open_client_report())}>{ "Add a decision and a shopping list" }</button>
                 { include_checkbox("Include details", has_details, sends(page.dispatch, toggle_details)) }
             </div>
             <sizing::Group title="Appendices" is_used={view_state.param(APPENDIX_PARAM).is_some()}>

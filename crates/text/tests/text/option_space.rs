@@ -249,3 +249,25 @@ fn a_third_copy_is_free_only_if_it_fits_in_the_measured_space() {
         }
     }
 }
+
+#[test]
+fn a_cluster_that_replaces_a_standalone_host_buys_its_shared_storage() {
+    use headroom_model::model::{CheckKind, ImportNote};
+    let mut plan = cluster(10, 100, StorageKind::NotTold, 0);
+    (plan.hosts[0].count, plan.storage) = (1, Default::default());
+    plan.import_notes.push(ImportNote::read(CheckKind::Inventory));
+    let columns = columns(&[plan], Some((3, 256)), &Request::default());
+    let fit = columns.first().unwrap();
+    let items = headroom_text::report::shopping::option_items(
+        &columns,
+        fit,
+        analyze(fit.plan()).overview().unwrap(),
+        None,
+    );
+    // Ten disks of 100 GB, and one more.
+    let names = Vec::from_iter(items.iter().map(|item| (&*item.name, item.quantity)));
+    assert_eq!(
+        names,
+        [("Host with 256 GiB and 48 cores", 3), ("SAN or NAS with 1.1 TB of usable space", 1)]
+    );
+}

@@ -4,7 +4,7 @@ use headroom_assess::assess::checks::SummaryStatus;
 use headroom_model::base::sorting::sort_by_key;
 use headroom_model::base::words::list;
 use headroom_model::units::Money;
-use headroom_text::report::shopping::ShoppingList;
+use headroom_text::report::shopping::{ItemKind, ShoppingList};
 
 use crate::report::decisions::{self, CHOICE, NOTE, PRICE};
 use crate::report::sizing::Part;
@@ -49,13 +49,26 @@ impl Choice<'_> {
 
     /// The sentences for the table of clusters.
     pub fn sentences(self) -> String {
-        let Choice::Option(column, Part { row, fix, .. }) = self else {
+        let Choice::Option(column, Part { row, fix, items }) = self else {
             return format!("{}.", self.key());
         };
         let start = format!("{}. {} on {}.", column.name, platform(column), row.hardware);
         match fix {
             Some(fix) => {
-                format!("{start} That takes one more step: {}. Result: {}.", fix.title, fix.result)
+                let has_witness = items.iter().any(|item| item.kind == ItemKind::Witness);
+                let witness = if has_witness {
+                    ", with the witness or quorum device in the shopping list"
+                } else {
+                    ""
+                };
+                format!(
+                    "{}. {}. Start with {}, and make this change: {}. Result: {}{witness}.",
+                    column.name,
+                    platform(column),
+                    row.hardware,
+                    fix.title,
+                    fix.result
+                )
             }
             None if row.status.is_some_and(SummaryStatus::recovers) => {
                 format!("{start} Result: {}.", row.result)

@@ -2,6 +2,7 @@
 //! and the shopping list.
 
 use headroom_model::base::words::counted;
+use headroom_model::model::Plan;
 use yew::prelude::*;
 
 use super::chosen::{self, Choice, Decision};
@@ -12,8 +13,10 @@ use crate::kit::table::{DataTable, PrintMode};
 use crate::kit::{Card, sends, status_pill};
 use crate::page::Page;
 use crate::report::decisions;
+use crate::requests::fleet::{Export, Member};
+use crate::routes::CLIENT_REPORT;
 use crate::shared::{Shared, ShownPlan};
-use crate::state::{Action, FleetState, ViewState};
+use crate::state::{Action, FleetAction, FleetState, ViewState};
 use crate::views::cluster_page::{advice_card, cluster_page};
 use crate::views::fixes::{BestFix, best_fix};
 use crate::views::report_layout::{
@@ -31,6 +34,27 @@ const DEFAULT_TITLE: &str = "Failover capacity report";
 /// The report with its controls.
 pub fn report(page: Page<'_>, clusters: &FleetState) -> Html {
     html! { <Report clusters={clusters.clone()} inventory={Inventory::new(page.model)} dispatch={page.dispatch.clone()} /> }
+}
+
+/// An action that shows the report with the open cluster. One that is in no fleet is copied into a new one.
+pub fn open() -> Action {
+    Action::derive(|model| {
+        let plan = model.plan();
+        let mut entries = model.clusters.iter().flat_map(|fleet| &fleet.entries);
+        let import = (!entries.any(|entry| entry.plan.as_ref() == Some(plan))).then(|| {
+            let export =
+                Export { members: vec![Member::new(Plan::clone(plan), &[])], ..Export::default() };
+            Action::Fleet(FleetAction::Import(FleetState::new(
+                export,
+                &format!("“{}”", plan.name),
+                None,
+            )))
+        });
+        import
+            .into_iter()
+            .chain([Action::Navigate(ViewState::default().with_view(CLIENT_REPORT))])
+            .collect()
+    })
 }
 
 /// The name of the fleet on printed pages.

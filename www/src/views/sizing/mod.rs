@@ -174,9 +174,10 @@ fn option_header(
     });
     let answer = column.sizing();
     let platform = platform_choices().find(|(key, _)| *key == inputs.inputs.platform);
-    // On the screen, the inputs already show the size of new hosts in one cluster.
+    // On the screen, the inputs already show the size of new hosts in one cluster and one room.
     let is_typed = inputs.inputs.hosts == HostSource::New
-        && answer.is_none_or(|answer| answer.clusters.len() < 2);
+        && answer
+            .is_none_or(|answer| matches!(&answer.clusters[..], [plan] if plan.sites().is_empty()));
     html! {
         <div class="sizing-option" role="group" aria-label={column.name.clone()}>
             <p class="sizing-name">

@@ -28,7 +28,7 @@ pub(super) fn usual_size_comes_first(plan: &Plan, smallest: &Action, usual: &Act
     let sets_priorities =
         |action: &Action| action.fixes().any(|fix| matches!(fix, Fix::RaisePriority(_)));
     usual_total.times(3) <= total.times(4)
-        || is_soon_full
+        || is_soon_full && usual.headroom() > smallest.headroom()
         || sets_priorities(smallest) && !sets_priorities(usual)
         || hosts >= MIN_HOSTS_FOR_USUAL_SIZE
         // Its nodes are appliances, which are sold with a few fixed sizes.

@@ -87,7 +87,10 @@ pub(super) fn build(
     let lacks_storage = if is_on_hosts {
         !has_known_drives(&plan)
     } else {
-        workload.lacks_shared_storage || completed.is_hyperconverged
+        let replaces_standalone = plan.host_count() > 1
+            && inputs.has_new_hardware()
+            && workload.sources().all(has_only_local_storage);
+        workload.lacks_shared_storage || completed.is_hyperconverged || replaces_standalone
     };
     // Without disk sizes, the space is assumed to suffice.
     let may_lack_space =
@@ -126,6 +129,14 @@ pub(super) fn build(
         notes,
         plan,
     })
+}
+
+/// Whether this is an imported standalone host for which the export shows no shared storage.
+fn has_only_local_storage(source: &Plan) -> bool {
+    source.host_count() == 1
+        && source.is_imported()
+        && source.storage_kind() == StorageKind::NotTold
+        && source.storage.space.is_none()
 }
 
 /// Names what an installation does differently than the present clusters, apart from [`vm_changes`].

@@ -121,9 +121,12 @@ fn fewer_vms_down(step: &InterimStep) -> Option<String> {
     let remainder =
         step.after.shortfall.filter(|_| after == 0).map(|short| match step.before.shortfall {
             Some(before) if before >= short => {
-                format!(" The memory is still {} short.", amount(short))
+                format!(" The memory is then overcommitted by {}.", amount(short))
             }
-            _ => format!(" Because more VMs then restart, the memory is {} short.", amount(short)),
+            _ => format!(
+                " Because more VMs then restart, the memory is overcommitted by {}.",
+                amount(short)
+            ),
         });
     Some(sentence + &remainder.unwrap_or_default())
 }

@@ -105,6 +105,11 @@ pub fn option_items(
             Some(item(ItemKind::Storage, name, clusters.len() as u64))
         }
         (Some(SpacePurchase::Addition { added, .. }), _) => Some(shared_space(added)),
+        _ if fit.buys_storage() && !plan.storage_kind().is_on_hosts() => Some(item(
+            ItemKind::Storage,
+            "SAN or NAS, of a size that the inventory does not show".to_owned(),
+            clusters.len() as u64,
+        )),
         _ => None,
     });
     for item in fix.into_iter().flat_map(|fix| fix_items(fix, overview)) {

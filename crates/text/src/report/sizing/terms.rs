@@ -98,6 +98,10 @@ fn storage(fit: &Fit, overview: Overview) -> String {
         (Some(SpacePurchase::Addition { added, .. }), ..) => Some(format!("{added} to add")),
         (_, Some((drives, size)), _) => Some(format!("{drives} × {size} per host")),
         (_, _, Some(raw)) => Some(format!("needs {raw} raw per host")),
+        // A VM's files may take less space on the storage than the inventory lists, so this is no capacity.
+        _ if size.is_some() && storage.usable.is_none() => {
+            size.map(|size| format!("{size} (used by the VMs, plus free)"))
+        }
         _ if size.is_some() => size.map(|size| format!("{size} usable")),
         _ if fit.buys_storage() && pool.is_none() => Some("which must be bought".to_owned()),
         _ => fit
