@@ -143,7 +143,7 @@ fn build(vms: &Plan, request: &Request, hosts: u64, words: &str) -> Plan {
 #[test]
 fn each_design_has_its_status_and_no_host_too_many() {
     let (mut faults, mut kinds) = (Vec::new(), [0; 3]);
-    for seed in seeds(&[], 200) {
+    for seed in seeds(&[619], 200) {
         let (plan, request) = random_case(seed);
         let option = option(&plan, &request).unwrap_or_else(|cause| panic!("seed {seed}: {cause}"));
         let (design, words) = (option.design.as_ref().unwrap(), words(&option));
@@ -172,6 +172,7 @@ fn each_design_has_its_status_and_no_host_too_many() {
         let analysis = analyze(&smaller);
         let passes = analysis.overview().is_some_and(|overview| {
             overview.status() == SummaryStatus::Safe
+                && overview.headroom().is_some_and(|headroom| headroom.vms > 0)
                 && exceeded_margins(&smaller, &overview.assessment().cluster).is_empty()
         });
         // These are the margins for the storage and for the platform's smallest cluster, which no check covers.

@@ -108,6 +108,11 @@ fn a_vm_with_a_gpu_has_no_downtime_figure() {
     assert_contains(&text("assess", line, &other), &format!("A VM with a GPU {unknown}"));
     let details = text("assess", &format!("{line} --details"), &other);
     assert_contains(&details, "depends on the GPU");
+    let schedule = run("export", &words(&format!("schedule {line}")), &slowest).stdout;
+    for row in schedule.lines().skip(1) {
+        assert_eq!(row.contains("depends on the GPU"), row.contains("render"), "{row}");
+    }
+    assert_contains(&schedule, "render");
     let hidden = run("link", &words(&format!("{line} --hide-names")), &slowest).stdout;
     assert_contains(&text("assess", "-", &hidden), unknown);
 }

@@ -62,8 +62,7 @@ pub(super) fn verify(
         return Ok(initial);
     }
     size.trial = larger;
-    let reason =
-        format!("With {hosts} hosts the status would be Tight, because no further VM would fit.");
+    let reason = format!("With {hosts} hosts, there would be no headroom for a further VM.");
     size.set_limit(Limit { hosts, resource, reason, is_proved: true, is_undecided: false });
     Ok(enlarged)
 }

@@ -355,14 +355,23 @@ fn check_actions(plan: &Plan) -> Result<(), TestCaseError> {
     }
     // A cluster without running VMs meets any target if it survives the failure of all its hosts.
     let reachable = fixes.now.assessment.target();
-    let sort_keys = fixes.actions.iter().map(|action| {
-        let tolerated = tolerated_after(action).map(|tolerated| tolerated.min(reachable));
-        std::cmp::Reverse(tolerated)
-    });
-    let titles = Vec::from_iter(
-        fixes.actions.iter().map(|action| (fixes_of(action), tolerated_after(action))),
-    );
-    prop_assert!(sort_keys.is_sorted(), "{titles:?}");
+    let tolerated =
+        |action: &Action| tolerated_after(action).map(|tolerated| tolerated.min(reachable));
+    let open_checks = |action: &Action| {
+        let concerns = || action.then.summary.concerns();
+        (
+            concerns()
+                .filter(|check| check.state == headroom_assess::assess::checks::CheckState::Fail)
+                .count(),
+            concerns().count(),
+        )
+    };
+    // Only a fix that leaves fewer checks open may precede one that tolerates more.
+    for pair in fixes.actions.windows(2) {
+        let is_ordered = tolerated(&pair[0]) >= tolerated(&pair[1])
+            || open_checks(&pair[0]) < open_checks(&pair[1]);
+        prop_assert!(is_ordered, "{:?} before {:?}", fixes_of(&pair[0]), fixes_of(&pair[1]));
+    }
     Ok(())
 }
 

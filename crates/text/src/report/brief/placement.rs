@@ -113,7 +113,11 @@ impl PlacementBrief {
             sentences.push(format!("{source} to see which sizes of VM go on each host."));
         }
         sentences.extend(freedom_sentences(overview).filter(|_| is_free || alternative.is_none()));
-        if !is_free && alternative.is_none() {
+        if !is_free && alternative.is_some() {
+            let spread = passing.assessment().spread();
+            sentences
+                .extend(spread.map(|spread| format!("The fix assumes that {}.", spread.clause())));
+        } else if !is_free {
             sentences.extend(spread::spread_cautions(overview));
             sentences.extend(
                 (overview.assessment().basis == Basis::Planned && freedom.is_some())
