@@ -20,6 +20,9 @@ use serde::{Deserialize, Serialize};
 use super::grouped::grouped;
 use crate::shared::Shared;
 
+/// The label of the sentences on an option with its first fix.
+const AFTER_FIX: &str = "With its fix";
+
 /// Labels with their texts.
 pub type Labeled = Vec<(String, String)>;
 
@@ -112,6 +115,9 @@ impl SizingAnswer {
         let (source, clusters) =
             (SourceCluster::new(fit.plan()), (fit, &columns.further_clusters[..]));
         let row = ClusterRow::from_fit(&source, clusters, columns.price(fit), overview);
+        answer.lines.extend(
+            fix.map(|fix| (AFTER_FIX.to_owned(), after_fix(&ChoiceText::new(fix, overview)))),
+        );
         answer.parts.push(Part { row, fix: fix.map(|fix| ChoiceText::new(fix, overview)), items });
         answer.placement = placement_table(overview).map(Block::Table);
         answer.add_brief(FitBrief::beside_table(fit, overview, AdviceName::Section));
@@ -156,7 +162,7 @@ impl SizingAnswer {
             });
             grouped(texts, answers.len())
         };
-        let steps = [SET_UP, CONVERSION].into_iter().flat_map(|step| {
+        let steps = [AFTER_FIX, SET_UP, CONVERSION].into_iter().flat_map(|step| {
             let texts = sentences(&|answer| {
                 answer
                     .lines
@@ -224,6 +230,15 @@ impl SizingAnswer {
         }
         Some(())
     }
+}
+
+fn after_fix(fix: &ChoiceText) -> String {
+    format!(
+        "{}. {} Room for more VMs: {}. The other figures, and the conversion, are without this change.",
+        fix.title,
+        fix.outcome(),
+        fix.headroom_cell()
+    )
 }
 
 /// The assumptions that all these clusters have. The others would fill pages.

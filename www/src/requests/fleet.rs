@@ -15,9 +15,10 @@ use headroom_model::update::Stated;
 use headroom_output::export::ordered_moves;
 use headroom_output::report::fleet::row;
 use headroom_text::report::FailureModel;
-use headroom_text::report::advice::meanwhile_titles;
+use headroom_text::report::advice::{ChoiceText, meanwhile_titles};
 use headroom_text::report::blocks::Table;
 use headroom_text::report::brief::Headline;
+use headroom_text::report::brief::{AdviceName, PlacementBrief};
 use headroom_text::report::fleet::{Fleet, FleetCluster};
 use headroom_text::report::fleet_line::FleetLine;
 use headroom_text::report::shopping::{Item, fix_items};
@@ -271,6 +272,8 @@ pub struct Step {
     pub is_complete: bool,
     /// Whether it is expected to suffice.
     pub recovers: bool,
+    /// Its words as a choice, with its result.
+    pub choice: ChoiceText,
     /// What it buys.
     pub items: Vec<Item>,
     /// Every move in order, if the fix only summarizes them.
@@ -302,6 +305,7 @@ impl WorkerRequest for FindNextStep {
                 title: fix.change.title.clone(),
                 is_complete: fix.status.recovers() && (proposed.is_some() || has_free_fix),
                 recovers: fix.status.recovers(),
+                choice: ChoiceText::new(action, overview),
                 items: fix_items(action, overview),
                 moves: moves.and_then(|proposed| move_table(current, proposed)).map(Shared::new),
             }
@@ -310,7 +314,12 @@ impl WorkerRequest for FindNextStep {
         let now = if fixes.options[0].is_free {
             vec![steps[0].title.clone()]
         } else {
-            meanwhile_titles(overview)
+            // Moves that relieve a host or repair a rule help even if they are no fix.
+            let has_moves = !overview.moves().is_empty() && overview.second_plan().is_none();
+            let moves =
+                has_moves.then(|| PlacementBrief::new(overview, AdviceName::Section).figure.line);
+            let moves = moves.map(|sentence| sentence.trim_end_matches('.').to_owned());
+            moves.into_iter().chain(meanwhile_titles(overview)).collect()
         };
         Some(NextStep { steps, now, fixes: Shared::new(fixes) })
     }

@@ -10,6 +10,7 @@ use crate::headers::columns::Column::{self, *};
 use crate::headers::header_row::RowKind;
 
 pub(crate) const VMS: &str = "RVTools vInfo";
+pub(crate) const MEMORY: &str = "RVTools vMemory";
 pub(crate) const DATASTORES: &str = "RVTools vDatastore";
 pub(crate) const DISKS: &str = "RVTools vDisk";
 pub(crate) const CD_DRIVES: &str = "RVTools vCD";
@@ -51,7 +52,7 @@ pub(crate) const FORMATS: &[Format] = &[
         ..VSPHERE
     },
     Format {
-        name: "RVTools vMemory",
+        name: MEMORY,
         rows: RowKind::VmFacts,
         required: "vm; size; overhead; consumed",
         reads: &[

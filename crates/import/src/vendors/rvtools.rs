@@ -12,12 +12,13 @@ mod storage;
 use std::collections::BTreeMap;
 
 use headroom_model::model::{CheckKind, ImportNote};
+use headroom_model::units::Memory;
 
 use super::Vendor;
 use crate::cells::cpu_load;
 use crate::cells::mapped_table::MappedTable;
 use crate::facts::Issue;
-use crate::formats::rvtools::{FORMATS, HOST_PERFORMANCE, VCPUS, VM_PERFORMANCE};
+use crate::formats::rvtools::{FORMATS, HOST_PERFORMANCE, MEMORY, VCPUS, VM_PERFORMANCE};
 use crate::headers::columns::Column::*;
 use crate::host_evidence::CpuLoad;
 use crate::inventory::{Inventory, short_name};
@@ -44,10 +45,27 @@ fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     date::apply(inventory, tables);
     read_host_peaks(inventory, tables);
     read_vm_loads(inventory, tables);
+    add_reclaimed_memory(inventory, tables);
     rules::rebuild(inventory, tables);
     storage::apply(inventory, tables);
     network::apply_port_groups(inventory, tables);
     network::guess_link_speed(inventory, tables);
+}
+
+/// Counts ballooned and swapped memory as in use. A VM that lacks memory would otherwise seem to need little.
+fn add_reclaimed_memory(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
+    for table in tables.iter().filter(|table| table.format == MEMORY) {
+        let columns =
+            table.header.indexes_where(|header| matches!(&*header.key, "ballooned" | "swapped"));
+        inventory.edit_vms(table.entries(), |entry, record| {
+            let mib: f64 =
+                columns.iter().filter_map(|column| entry.parse_decimal(entry.cell(*column))).sum();
+            let (reclaimed, size) = (Memory::from_mib(mib as u64), record.vm.memory.assigned());
+            if let Some(used) = record.vm.memory_in_use.as_mut().filter(|used| **used < size) {
+                *used = used.plus(reclaimed).min(size);
+            }
+        });
+    }
 }
 
 /// Gives each VM its CPU load. RVTools has a snapshot in MHz, and Live Optics a peak in GHz.

@@ -19,6 +19,21 @@ fn assert_import(files: &[(&str, &str)], platform: PlatformId, problems: &[&str]
 }
 
 #[test]
+fn ballooned_and_swapped_memory_of_rvtools_counts_as_in_use() {
+    for (ballooned, swapped, in_use) in [(0, 0, 1_500), (1_000, 200, 2_700), (3_000, 0, 4_096)] {
+        let v_memory = format!(
+            "VM,Size MiB,Overhead,Consumed,Swapped,Ballooned,VM ID\nweb,4096,40,1500,{swapped},{ballooned},vm-1\n"
+        );
+        let files = [("a.csv", V_INFO), ("b.csv", V_HOST), ("c.csv", &v_memory)];
+        let plan = open_with_form(&files, MERGE_CLUSTERS).plan;
+        assert_eq!(
+            plan.vms[0].memory_in_use,
+            Some(headroom_model::units::Memory::from_mib(in_use))
+        );
+    }
+}
+
+#[test]
 fn rvtools_sheets_are_joined() {
     let v_cpu = "VM,Powerstate,CPUs,Sockets,Cores p/s,Max,Reservation,Limit,VM ID\n\
          web,poweredOn,2,2,1,4590,500,-1,vm-1\n";

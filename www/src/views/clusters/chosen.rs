@@ -49,25 +49,28 @@ impl Choice<'_> {
 
     /// The sentences for the table of clusters.
     pub fn sentences(self) -> String {
-        let Choice::Option(column, Part { row, fix, items }) = self else {
-            return format!("{}.", self.key());
+        let (column, Part { row, fix, items }) = match self {
+            Choice::Option(column, part) => (column, part),
+            Choice::Fix(_, step) if step.is_complete || step.choice.to_confirm.is_some() => {
+                return format!("{}. {}", step.title, step.choice.outcome());
+            }
+            _ => return format!("{}.", self.key()),
         };
         let start = format!("{}. {} on {}.", column.name, platform(column), row.hardware);
         match fix {
             Some(fix) => {
                 let has_witness = items.iter().any(|item| item.kind == ItemKind::Witness);
                 let witness = if has_witness {
-                    ", with the witness or quorum device in the shopping list"
+                    " It needs the witness or quorum device in the shopping list."
                 } else {
                     ""
                 };
+                let (name, platform) = (&column.name, platform(column));
                 format!(
-                    "{}. {}. Start with {}, and make this change: {}. Result: {}{witness}.",
-                    column.name,
-                    platform(column),
+                    "{name}. {platform}. Start with {}, and make this change: {}. {}{witness}",
                     row.hardware,
                     fix.title,
-                    fix.result
+                    fix.outcome()
                 )
             }
             None if row.status.is_some_and(SummaryStatus::recovers) => {

@@ -140,10 +140,12 @@ pub fn purchase_caveats(decisions: &[Decision]) -> String {
         Some(list(names, MAX_NAMES)).filter(|names| !names.is_empty())
     };
     let awaited = names(|decision| {
-        decision.fix().is_some_and(|(_, step)| step.recovers && !step.is_complete)
+        decision.fix().is_some_and(|(_, step)| {
+            step.recovers && !step.is_complete && step.choice.to_confirm.is_none()
+        })
     });
     let unresolved = names(|decision| match decision.choice {
-        Some(Choice::Fix(_, step)) => !step.recovers,
+        Some(Choice::Fix(_, step)) => !step.recovers && step.choice.to_confirm.is_none(),
         Some(Choice::Option(_, part)) => {
             part.fix.is_none()
                 && part.row.status.is_none_or(|status| status <= SummaryStatus::Unconfirmed)
@@ -154,12 +156,27 @@ pub fn purchase_caveats(decisions: &[Decision]) -> String {
     let accepted = names(|decision| {
         matches!(decision.choice, Some(Choice::NoChange)) && decision.entry.needs_fix()
     });
+    let conditions = decisions.iter().filter_map(|decision| {
+        let fix = match decision.choice? {
+            Choice::Fix(_, step) => Some(&step.choice).filter(|_| !step.items.is_empty()),
+            Choice::Option(_, part) => part.fix.as_ref(),
+            Choice::NoChange => None,
+        };
+        Some(format!(
+            "Before you order for {}, confirm that {}.",
+            decision.entry.name,
+            fix?.to_confirm.as_ref()?
+        ))
+    });
+    let has_option =
+        decisions.iter().any(|decision| matches!(decision.choice, Some(Choice::Option(..))));
     let sentences = [
+        has_option.then(|| "Existing shared storage is reused unless new storage is listed. Licenses are listed only if they have a price.".to_owned()),
         awaited.map(|names| format!("A new inventory export must confirm the advice for {names}, so the total may be higher.")),
         unresolved.map(|names| format!("No complete fix is confirmed for {names}, so the total may be higher.")),
         accepted.map(|names| format!("Nothing is bought for {names}, where the risk remains.")),
     ];
-    Vec::from_iter(sentences.into_iter().flatten()).join(" ")
+    Vec::from_iter(conditions.chain(sentences.into_iter().flatten())).join(" ")
 }
 
 /// The assumptions behind the statuses. One that applies to several clusters is listed once.

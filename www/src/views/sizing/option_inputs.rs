@@ -183,11 +183,11 @@ impl OptionInputs<'_> {
     }
 
     fn size(&self, counted: Option<u64>) -> Html {
-        let auto = counted.map_or("Auto".to_owned(), |hosts| hosts.to_string());
+        let auto = counted.map_or("Auto".to_owned(), |hosts| format!("{hosts} (auto)"));
         let ids = [id::COUNT, id::MEMORY, id::CORES].map(|id| self.id(id));
         let count = TextInput::new(
             &ids[0],
-            if self.inputs.is_sized() { "Count (auto)" } else { "Count" },
+            "Count",
             self.inputs.get(SizingInput::Count),
             self.setter(SizingInput::Count),
         );

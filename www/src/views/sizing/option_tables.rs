@@ -124,11 +124,23 @@ fn summary_sentence(option: &Column) -> Option<String> {
         }
         None if !answer.separate.is_empty() => {
             let rows = Vec::from_iter(answer.parts.iter().map(|part| part.row.clone()));
-            format!("{name}: {} ({title}). {}.", answer.subject, Total::new(&rows).result())
+            let fixed = answer
+                .parts
+                .iter()
+                .filter_map(|part| part.fix.as_ref())
+                .filter(|fix| fix.status.recovers());
+            let fixed = match fixed.count() {
+                0 => String::new(),
+                clusters => format!(" as they are, and {clusters} more with a fix"),
+            };
+            format!("{name}: {} ({title}). {}{fixed}.", answer.subject, Total::new(&rows).result())
         }
         None => {
             let (status, reason) = (&answer.overview.label, &answer.overview.reason);
-            format!("{name}: {} ({title}). {status}: {reason}", answer.subject)
+            let fix = answer.parts.first().and_then(|part| part.fix.as_ref());
+            let fix = fix
+                .map_or(String::new(), |fix| format!(" Its fix: {}. {}", fix.title, fix.outcome()));
+            format!("{name}: {} ({title}). {status}: {reason}{fix}", answer.subject)
         }
     })
 }

@@ -47,6 +47,8 @@ pub struct ChoiceText {
     pub status: SummaryStatus,
     /// The name of that status, with a hint at its condition.
     pub result: String,
+    /// What must be confirmed for that status, as a clause.
+    pub to_confirm: Option<String>,
     /// How many more VMs then fit. `None` while a check is unconfirmed.
     pub headroom: Option<u32>,
     /// What limits that number, unless it is the memory. For example, `limited by CPU`.
@@ -84,6 +86,7 @@ impl ChoiceText {
             purchase: purchase(action),
             status: summary.status,
             result: format!("{}{hint}", summary.label),
+            to_confirm: action.condition().and_then(|found| condition::unknowns(&found)),
             headroom: action.headroom(),
             limit: action.explained_headroom().as_ref().and_then(short_limit),
         }
@@ -92,6 +95,12 @@ impl ChoiceText {
     /// The sentences below the title: the details and the drawback. It may be empty.
     pub fn remarks(&self) -> String {
         Vec::from_iter(self.details.iter().chain(&self.drawback).cloned()).join(" ")
+    }
+
+    /// The result as a sentence or two, with what must be confirmed.
+    pub fn outcome(&self) -> String {
+        let condition = self.to_confirm.as_ref().map(|clause| format!(" Confirm that {clause}."));
+        format!("Result: {}.{}", self.result, condition.unwrap_or_default())
     }
 
     /// The headroom as a table cell.
