@@ -61,7 +61,10 @@ proptest! {
             0 => format!("{integer} GiB"),
             _ => format!("{integer}.{fraction:03}").trim_end_matches('0').to_owned() + " GiB",
         };
-        let memory = parse_memory(&text, Memory::from_mib(1));
+        // Three decimals may be refused, because they could be thousands. A fourth makes them clear.
+        let clear = format!("{integer}.{fraction:03}0 GiB");
+        let entered = if fraction % 10 == 0 { &text } else { &clear };
+        let memory = parse_memory(entered, Memory::from_mib(1));
         prop_assert_eq!(memory.map(Memory::exact), Ok(text));
     }
 

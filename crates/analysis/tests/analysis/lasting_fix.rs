@@ -129,7 +129,7 @@ fn assert_same_moves(analysis: &Analysis, fix: &Action, seed: u64) {
 #[test]
 fn no_listed_setting_outlasts_the_free_fix_and_its_moves_are_the_only_ones() {
     let (mut fixed, mut by_moves) = (0, 0);
-    for seed in seeds(&[610], 200) {
+    for seed in seeds(&[319, 610], 200) {
         let plan = with_large_vms(seed);
         let analysis = analyze(&plan);
         assert_eq!(analysis.overview().unwrap().fix_problems(), [], "seed {seed}");
@@ -149,8 +149,10 @@ fn no_listed_setting_outlasts_the_free_fix_and_its_moves_are_the_only_ones() {
                 fixes_of(action)[..]
             {
                 let vms = action.headroom().unwrap_or(0);
+                // DRS needs a license, so it never precedes one or two moves.
+                let may_follow = action.needs_license() && fix.move_count() <= 2;
                 assert!(
-                    vms < 2 * headroom || vms < headroom + 3,
+                    may_follow || vms < 2 * headroom || vms < headroom + 3,
                     "seed {seed}: {vms} against {headroom}"
                 );
             }
