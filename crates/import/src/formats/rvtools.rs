@@ -60,6 +60,8 @@ pub(crate) const FORMATS: &[Format] = &[
             (Name, "vm"),
             (MemoryReservation, "reservation"),
             (MemoryInUse, "consumed"),
+            (Detail, "ballooned"),
+            (Detail, "swapped"),
             (Power, "powerstate"),
             (Template, "template"),
             (CurrentHost, "host"),
