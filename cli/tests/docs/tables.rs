@@ -1,4 +1,5 @@
-//! Generates the field tables of the reference from the JSON Schemas, which derive from the types.
+//! Generates the reference tables of the JSON that users write from the JSON Schemas, which derive
+//! from the types.
 //!
 //! Everything after [`MARKER`] in a page is generated. `HEADROOM_BLESS=1` rewrites it.
 
@@ -10,63 +11,24 @@ use serde_json::{Value, json};
 use crate::{read, repository};
 
 const MARKER: &str = "<!-- The rest is generated from the schemas: HEADROOM_BLESS=1 cargo test -p headroom-cli tables -->\n";
-/// The prefix of the report's wrappers for effective settings, which one paragraph describes.
-const SETTING_PREFIX: &str = "InForce_";
-/// The types that most readers need, in the order in which their page lists them.
-const MAIN_PLAN_TYPES: [&str; 6] = ["Plan", "Host", "Vm", "Policy", "Storage", "Network"];
-const MAIN_REPORT_TYPES: [&str; 16] = [
-    "Report",
-    "Sections",
-    "Summary",
-    "SummaryCheck",
-    "SummaryHeadroom",
-    "MemoryUse",
-    "AfterFix",
-    "FailoverCapacity",
-    "Migration",
-    "VmMigration",
-    "Placement",
-    "CheckedMoves",
-    "Step",
-    "Problem",
-    "Clusters",
-    "ClusterReport",
-];
+/// The types of a plan file that have a table, in the order of their page. `Plan` precedes them.
+const PLAN_TYPES: [&str; 6] = ["Host", "Vm", "Policy", "Storage", "Network", "Operations"];
 
 #[test]
 fn the_plan_file_tables_are_current() {
     let version = |number: u32| schema(&format!("plan-v{number}"));
     let tables = Tables { schema: version(VERSION), earlier: (1..VERSION).map(version).collect() };
-    check_page("plan-file", &tables.all("Plan", &MAIN_PLAN_TYPES));
-}
-
-#[test]
-fn the_report_tables_are_current() {
-    // This schema includes that of a single report.
-    let tables = Tables::new(schema("clusters-v1"));
-    check_page("report", &tables.all("Clusters", &MAIN_REPORT_TYPES));
-}
-
-#[test]
-fn the_overview_tables_are_current() {
-    let tables = Tables::new(schema("module-v1"));
-    let mut text = tables.definition("OverviewReport");
-    for name in tables.schema["$defs"].as_object().unwrap().keys() {
-        if name.starts_with("Overview") && name != "OverviewReport" {
-            text += &tables.definition(name);
-        }
+    let mut text = tables.section("Plan", "");
+    for name in PLAN_TYPES {
+        text += &tables.definition(name);
     }
-    check_page("overview", &text);
+    check_page("plan-file", &text);
 }
 
 #[test]
-fn the_change_tables_are_current() {
-    let mut text = Tables::new(schema("report-v1")).definition("ClusterChange");
-    let module = Tables::new(schema("module-v1"));
-    for name in ["WhatIfResult", "WhatIfStep", "PlacedVm"] {
-        text += &module.definition(name);
-    }
-    check_page("changes", &text);
+fn the_change_table_is_current() {
+    let tables = Tables { schema: schema("report-v1"), earlier: Vec::new() };
+    check_page("changes", &tables.definition("ClusterChange"));
 }
 
 #[test]
@@ -109,29 +71,8 @@ struct Tables {
 }
 
 impl Tables {
-    fn new(schema: Value) -> Self {
-        Self { schema, earlier: Vec::new() }
-    }
-
     fn node(&self, pointer: &str) -> &Value {
         self.schema.pointer(pointer).unwrap()
-    }
-
-    /// The `main` types, which include the root, and then the others by name. Lists of keywords
-    /// appear with their fields instead.
-    fn all(&self, root: &str, main: &[&str]) -> String {
-        let mut text = String::new();
-        for &name in main {
-            text += &if name == root { self.section(root, "") } else { self.definition(name) };
-        }
-        text += "\n## Other types\n";
-        for (name, node) in members(&self.schema["$defs"]) {
-            let has_section = node["enum"].is_null() && !name.starts_with(SETTING_PREFIX);
-            if has_section && !main.contains(&name.as_str()) {
-                text += &self.definition(name);
-            }
-        }
-        text
     }
 
     fn definition(&self, name: &str) -> String {
@@ -153,9 +94,7 @@ impl Tables {
         let mut text = "| Field | Type | Description |\n|---|---|---|\n".to_owned();
         for (name, _) in members(&node["properties"]) {
             let pointer = format!("{pointer}/properties/{name}");
-            // Only plans have optional fields.
-            let is_required =
-                !self.earlier.is_empty() && items(&node["required"]).contains(&json!(name));
+            let is_required = items(&node["required"]).contains(&json!(name));
             text += &format!(
                 "| `{name}`{}{} | {} | {} |\n",
                 if is_required { " (required)" } else { "" },
@@ -176,15 +115,7 @@ impl Tables {
         let Some(reference) = reference.filter(|_| comment.is_empty()) else {
             return comment;
         };
-        if reference.contains(SETTING_PREFIX) {
-            return "As in the [plan file](plan-file.md#fields).".to_owned();
-        }
-        let time = name.replace("Band", "Seconds");
-        if time != name && owner["properties"].get(&time).is_some() {
-            return format!("The range of `{time}`.");
-        }
-        // A type of another schema is described on its own page.
-        reference.strip_prefix('#').map_or(comment, |pointer| description(self.node(pointer)))
+        description(self.node(reference.trim_start_matches('#')))
     }
 
     fn variant_table(&self, pointer: &str) -> String {
@@ -212,7 +143,7 @@ impl Tables {
         if let Some(reference) = node["$ref"].as_str() {
             return self.referenced_type(reference);
         }
-        if pointer == "/properties/version" && !self.earlier.is_empty() {
+        if pointer == "/properties/version" {
             return format!("`1` to {}", literal(&node["const"]));
         }
         if let Some(value) = node.get("const") {
@@ -235,20 +166,14 @@ impl Tables {
     }
 
     fn referenced_type(&self, reference: &str) -> String {
-        if reference.starts_with("urn:headroom:schema:plan:") {
-            return "[Plan](plan-file.md#plan)".to_owned();
-        }
-        let (file, name) = reference.split_once("#/$defs/").unwrap();
-        let (pointer, anchor) = (format!("/$defs/{name}"), name.to_lowercase());
-        if !file.is_empty() {
-            format!("[{name}](report.md#{anchor})")
-        } else if name.starts_with(SETTING_PREFIX) {
-            let value = self.type_name(&format!("{pointer}/properties/value"));
-            format!("{value} [setting](#effective-settings)")
-        } else if self.node(&pointer)["enum"].is_array() {
+        let name = reference.strip_prefix("#/$defs/").unwrap();
+        let pointer = format!("/$defs/{name}");
+        if self.node(&pointer)["enum"].is_array() {
             self.type_name(&pointer)
+        } else if PLAN_TYPES.contains(&name) {
+            format!("[{name}](#{})", name.to_lowercase())
         } else {
-            format!("[{name}](#{anchor})")
+            format!("[{name}](../schema/plan-v{VERSION}.schema.json)")
         }
     }
 

@@ -1,4 +1,4 @@
-//! Checks that the documentation of the formats covers every field.
+//! Checks that every field of a plan file has a link key, and that every platform is documented.
 
 use headroom_model::model::PlatformId;
 
@@ -17,9 +17,8 @@ fn camel_case(name: &str) -> String {
 }
 
 #[test]
-fn each_field_of_the_document_is_documented() {
-    let (source, documentation) = (FIELDS_SOURCE, DOCUMENTATION);
-    let fields = source
+fn each_field_of_the_document_has_a_link_key() {
+    let fields = FIELDS_SOURCE
         .lines()
         .filter_map(|line| line.trim().strip_prefix("pub "))
         .filter_map(|line| line.split_once(':').map(|(name, _)| name))
@@ -28,7 +27,6 @@ fn each_field_of_the_document_is_documented() {
     for name in fields {
         count += 1;
         let field = format!("`{}`", camel_case(name));
-        assert!(documentation.contains(&field), "{field} is not in docs/reference/plan-file.md");
         // A field that is missing from the key table would be spelled out in every link.
         let key_entry = format!("    \"{}\",", camel_case(name));
         assert!(

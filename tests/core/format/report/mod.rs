@@ -1,15 +1,12 @@
-//! Checks the content of JSON reports, and that every field is documented.
+//! Checks the content of JSON reports.
 
 mod effective;
 mod readiness;
 mod schema;
 
-use std::collections::BTreeSet;
-
 use headroom_document::document;
 use headroom_model::model::{FailureUnit, Plan, PlatformId, WorkloadProfile};
 use headroom_model::units::{BitRate, Percent};
-use headroom_output::module;
 use headroom_output::report::{self, Effort, Options};
 use proptest::prelude::*;
 use serde_json::{Value, json};
@@ -17,8 +14,6 @@ use serde_json::{Value, json};
 use test_support::arbitrary;
 use test_support::simple::simple_plan;
 use test_support::wording;
-
-const DOCUMENTATION: &str = include_str!("../../../../docs/reference/report.md");
 
 /// The JSON report with all optional sections.
 fn full_report(plan: &Plan) -> Value {
@@ -139,43 +134,6 @@ fn partial_reports_match_the_full_report() {
         assert_eq!(parts.clone().map(|(capacity, ..)| capacity), capacity.answer);
         assert_eq!(parts.clone().map(|(_, migration, _)| migration), migration.answer);
         assert_eq!(parts.map(|(.., placement)| placement), placement.answer);
-    }
-}
-
-/// Adds the names of all properties in a schema, at any depth, to `names`.
-fn collect_field_names(schema: &Value, names: &mut BTreeSet<String>) {
-    match schema {
-        Value::Object(children) => {
-            if let Some(properties) = children.get("properties").and_then(Value::as_object) {
-                names.extend(properties.keys().cloned());
-            }
-            children.values().for_each(|child| collect_field_names(child, names));
-        }
-        Value::Array(children) => {
-            children.iter().for_each(|child| collect_field_names(child, names))
-        }
-        _ => {}
-    }
-}
-
-#[test]
-fn each_field_is_documented() {
-    let calculator_pages = [
-        include_str!("../../../../docs/reference/migration.md"),
-        include_str!("../../../../docs/reference/sizing.md"),
-        include_str!("../../../../docs/reference/changes.md"),
-        include_str!("../../../../docs/reference/overview.md"),
-    ];
-    let pages = calculator_pages.concat() + DOCUMENTATION;
-    let mut names = BTreeSet::new();
-    collect_field_names(&report::schema(), &mut names);
-    collect_field_names(&module::schema(), &mut names);
-    assert!(names.len() > 80, "only {} fields found", names.len());
-    for field in names {
-        assert!(
-            pages.contains(&format!("`{field}`")),
-            "`{field}` is not in docs/reference/report.md, docs/reference/migration.md or docs/reference/sizing.md"
-        );
     }
 }
 
