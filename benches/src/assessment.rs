@@ -1,10 +1,10 @@
 //! Times complete assessments of heterogeneous plans.
 
-use headroom_bench::clusters::Demanding;
-use headroom_bench::operations::assess_fully;
 use headroom_model::settings::Effort;
 
+use crate::clusters::Demanding;
 use crate::measure::{milliseconds, timed};
+use crate::operations::assess_fully;
 use crate::table::Table;
 
 /// Prints a row for each demanding plan.

@@ -11,8 +11,6 @@ mod tools;
 
 use std::time::Duration;
 
-use headroom_bench::clusters::{Hardware, cluster};
-use headroom_bench::operations::AssessedPlan;
 use headroom_import::ganeti;
 use headroom_model::model::ProbeVm;
 use headroom_model::settings::Effort;
@@ -21,7 +19,9 @@ use headroom_solver::cluster::Placement;
 use headroom_solver::survival::{self, Level, PlacementState};
 use headroom_solver::{placement, validate};
 
+use crate::clusters::{Hardware, cluster};
 use crate::measure::{milliseconds, timed};
+use crate::operations::AssessedPlan;
 use crate::table::Table;
 use tools::{Request, Tool, hcheck, hspace, is_installed};
 

@@ -1,10 +1,10 @@
 //! Measures the gap between the bounds on headroom, and the time to calculate them.
 
-use headroom_bench::clusters::{Published, plan_by_name};
-use headroom_bench::operations::AssessedPlan;
 use headroom_model::settings::Effort;
 
+use crate::clusters::{Published, plan_by_name};
 use crate::measure::{milliseconds, timed};
+use crate::operations::AssessedPlan;
 use crate::table::Table;
 
 const GENERATED: [&str; 9] = [

@@ -1,25 +1,27 @@
-//! Measures Headroom on this machine: `headroom-bench [scaling] [headroom] [demanding] [packing] [ganeti] [migration] [--full]`.
+//! Measures Headroom on this machine: `headroom-bench [headroom] [demanding] [packing] [ganeti] [--full]`.
 //!
 //! `headroom-bench --document 64x8000-alike` prints the plan of a benchmark cluster. `cargo xtask
 //! validate-migration` runs `headroom-bench hypervisor`.
 
 mod assessment;
+mod clusters;
 mod ganeti;
 mod headroom_bounds;
 #[cfg(unix)]
 mod hypervisor;
 mod measure;
-mod migration;
+mod operations;
 mod packing;
-mod scaling;
+mod random;
 mod table;
 mod verdict;
 
 use std::process::ExitCode;
 
 use clap::{Parser, ValueEnum};
-use headroom_bench::clusters::plan_by_name;
 use headroom_document::document;
+
+use crate::clusters::plan_by_name;
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
@@ -42,19 +44,15 @@ struct Arguments {
 
 #[derive(Clone, Copy, PartialEq, ValueEnum)]
 enum Suite {
-    Scaling,
     Headroom,
     Demanding,
     Packing,
     Ganeti,
-    Migration,
 }
 
 /// Subcommands for the other programs of this repository.
 #[derive(clap::Subcommand)]
 enum Command {
-    /// Run one operation on the plan from standard input
-    AnswerOnce,
     /// Print whether the plan from standard input has a placement, and the seconds that the search took
     Verdict,
     /// Migrate virtual machines of QEMU and compare with the model
@@ -89,7 +87,6 @@ fn run(arguments: &Arguments) -> Result<(), String> {
         return Ok(());
     }
     match &arguments.order {
-        Some(Command::AnswerOnce) => scaling::assess_once(),
         Some(Command::Verdict) => verdict::run()?,
         #[cfg(unix)]
         Some(Command::Hypervisor { links, disks, write }) => {
@@ -109,11 +106,9 @@ fn run(arguments: &Arguments) -> Result<(), String> {
 /// Runs one suite and prints its tables. `full` adds the slow cases.
 fn measure(suite: Suite, full: bool) {
     match suite {
-        Suite::Scaling => scaling::run(),
         Suite::Headroom => headroom_bounds::run(),
         Suite::Demanding => assessment::run(),
         Suite::Packing => packing::run(full),
         Suite::Ganeti => ganeti::run(full),
-        Suite::Migration => migration::run(),
     }
 }

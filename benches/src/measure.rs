@@ -22,7 +22,7 @@ pub fn timed<T>(mut run: impl FnMut() -> T) -> (T, Duration) {
 }
 
 /// The median. For an even count, this is the longer of the two middle values.
-pub fn median(mut times: Vec<Duration>) -> Duration {
+fn median(mut times: Vec<Duration>) -> Duration {
     times.sort();
     times.get(times.len() / 2).copied().unwrap_or_default()
 }

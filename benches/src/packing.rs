@@ -11,10 +11,10 @@ mod vpsolver;
 
 use std::time::{Duration, Instant};
 
-use headroom_bench::random::Random;
 use headroom_model::settings::Effort;
 
 use crate::measure::milliseconds;
+use crate::random::Random;
 use crate::table::Table;
 use classes::Class;
 use search::{BinBounds, pack};

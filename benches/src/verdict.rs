@@ -1,9 +1,9 @@
 //! Times a verdict for `benches/compare/verdicts.py`, which compares it with CP-SAT.
 
-use headroom_bench::operations::answer_label;
 use headroom_document::document;
 use headroom_model::settings::Effort;
-use headroom_solver::{placement, validate};
+use headroom_solver::placement::{self, Answer};
+use headroom_solver::validate;
 
 use crate::measure::timed;
 
@@ -17,7 +17,11 @@ pub fn run() -> Result<(), String> {
         let effort = Effort::thorough(&plan);
         Some(placement::plan(&cluster, cluster.failures, effort))
     });
-    let answer = answer.ok_or("the plan has errors")?;
-    println!("{} {}", answer_label(&answer), time.as_secs_f64());
+    let label = match answer.ok_or("the plan has errors")? {
+        Answer::Placed(_) => "yes",
+        Answer::Impossible(_) => "no",
+        Answer::Undecided => "open",
+    };
+    println!("{label} {}", time.as_secs_f64());
     Ok(())
 }

@@ -1,144 +1,156 @@
-//! Runs the speed and quality benchmarks natively, then in a browser.
+//! Builds what the benchmarks need, and runs them.
 //!
-//! The `headroom-bench` package has both the program and the module for `tests/web/bench.mjs`. They
-//! print measurements but assert nothing, because times depend on the machine.
+//! The scripts in `tests/web/bench` time the product, and `headroom-bench` measures the solver.
+//! They assert no times, because those depend on the machine.
 
-use crate::bindings;
+use std::process::Command;
+
 use crate::failure::TaskResult;
 use crate::process::{self, cargo, program};
 use crate::{dist, js, tools};
 
-const PACKAGE: &str = "headroom-bench";
-const MODULE: &str = "headroom_bench";
-
 /// A benchmark suite.
 #[derive(Debug, Clone, Copy, PartialEq, clap::ValueEnum)]
 pub enum Suite {
-    Scaling,
-    Headroom,
-    Demanding,
-    Packing,
-    Ganeti,
-    Migration,
-    /// Whole answers from the CLI and in a browser, side by side
-    Answers,
-    /// The same operations in a browser, and the web app itself
-    Browser,
-    /// The web app on a slow phone
+    /// The time of every feature in the CLI, the JavaScript module and the web app
+    Features,
+    /// The time of the CLI and of Ganeti's hcheck
+    Hcheck,
+    /// The web app on a slow phone, and while editing a large plan
     Page,
+    /// The gap between the bounds on additional VMs
+    Headroom,
+    /// The time of very large plans with little symmetry
+    Demanding,
+    /// The hosts used on instances from the vector packing literature
+    Packing,
+    /// The counts of Ganeti's hspace and hcheck
+    Ganeti,
 }
 
 /// The suites of the `headroom-bench` binary, with their argument names.
-const NATIVE_SUITES: [(Suite, &str); 6] = [
-    (Suite::Scaling, "scaling"),
+const SOLVER_SUITES: [(Suite, &str); 4] = [
     (Suite::Headroom, "headroom"),
     (Suite::Demanding, "demanding"),
     (Suite::Packing, "packing"),
     (Suite::Ganeti, "ganeti"),
-    (Suite::Migration, "migration"),
 ];
+
+/// A way to use Headroom.
+#[derive(Debug, Clone, Copy, PartialEq, clap::ValueEnum)]
+pub enum Interface {
+    Cli,
+    Js,
+    Web,
+}
 
 /// Options of `cargo xtask bench`.
 #[derive(Debug, Default, PartialEq, clap::Args)]
 pub struct Options {
     /// The suites to run. Default: all
     pub parts: Vec<Suite>,
-    /// Also run the slow cases, which takes hours
+    /// Run every case, which takes hours
     #[arg(long)]
     pub full: bool,
+    /// Time the features only in this interface
+    #[arg(long)]
+    pub interface: Option<Interface>,
+    /// Further options of the features suite, such as --feature=drain
+    #[arg(last = true)]
+    pub filters: Vec<String>,
 }
 
 impl Options {
     fn includes(&self, suite: Suite) -> bool {
         self.parts.is_empty() || self.parts.contains(&suite)
     }
+
+    fn times(&self, interface: Interface) -> bool {
+        self.includes(Suite::Features) && self.interface.is_none_or(|only| only == interface)
+    }
 }
 
 /// Runs the benchmarks.
 pub fn run(options: &Options) -> TaskResult {
-    let selected = NATIVE_SUITES.iter().filter(|(suite, _)| options.includes(*suite));
-    let native: Vec<&str> = selected.map(|(_, name)| *name).collect();
-    if !native.is_empty() {
-        println!("== Native ==");
-        measure_natively(&native, options.full)?;
-    }
-    if options.includes(Suite::Answers) {
-        println!("\n== Answers ==");
+    if options.times(Interface::Cli) || options.includes(Suite::Hcheck) {
         process::run(cargo().args(["build", "--release", "--package", "headroom-cli"]))?;
-        write_ordinary_plans()?;
+    }
+    if options.times(Interface::Js) {
         js::run()?;
-        run_browser_script("answers-bench.mjs")?;
+    }
+    if options.times(Interface::Web) || options.includes(Suite::Page) {
+        dist::run()?;
+    }
+    if options.includes(Suite::Features) {
+        println!("\n== Features ==");
+        time_features(options)?;
+    }
+    if options.includes(Suite::Hcheck) {
+        println!("\n== hcheck ==");
+        process::run(&mut script("bench/hcheck.mjs")?)?;
     }
     if options.includes(Suite::Page) {
         println!("\n== Web app ==");
-        dist::run()?;
         run_browser_script("page-bench.mjs")?;
     }
-    if options.includes(Suite::Browser) {
-        println!("\n== In the browser ==");
-        measure_in_the_browser()?;
+    let selected = SOLVER_SUITES.iter().filter(|(suite, _)| options.includes(*suite));
+    let suites: Vec<&str> = selected.map(|(_, name)| *name).collect();
+    if !suites.is_empty() {
+        println!("\n== Solver ==");
+        let mut cargo = cargo();
+        cargo.args(["run", "--quiet", "--profile", "bench", "--package", "headroom-bench", "--"]);
+        process::run(cargo.args(suites).args(options.full.then_some("--full")))?;
     }
     Ok(())
 }
 
-/// Writes the plans that `answers-bench.mjs` reads from the target folder.
-fn write_ordinary_plans() -> TaskResult {
-    let folder = bindings::target_folder().join("ordinary");
-    // The names depend on the seed, so the plans of an earlier run must go.
-    let _ = std::fs::remove_dir_all(&folder);
-    let seed = std::env::var("HEADROOM_BENCH_SEED").unwrap_or_else(|_| "1".to_owned());
-    let arguments = ["run", "--quiet", "--package", "test-support", "--example", "ordinary", "--"];
-    process::run(cargo().args(arguments).arg(folder).arg(seed))
-}
-
-fn measure_natively(suites: &[&str], full: bool) -> TaskResult {
-    let mut cargo = cargo();
-    cargo.args(["run", "--quiet", "--profile", "bench", "--package", PACKAGE, "--"]);
-    cargo.args(suites);
-    if full {
-        cargo.arg("--full");
-    }
-    process::run(&mut cargo)
-}
-
-fn measure_in_the_browser() -> TaskResult {
-    let module = bindings::Module {
-        package: PACKAGE,
-        target: bindings::CargoTarget::Library(&[]),
-        name: MODULE,
-        goal: bindings::BuildGoal::Size,
-    };
-    // `bench.mjs` loads the module from this folder.
-    let folder = bindings::target_folder().join("bench");
-    module.build()?.write(&folder, MODULE)?;
-    dist::run()?;
-    run_browser_script("bench.mjs")
+fn time_features(options: &Options) -> TaskResult {
+    const SCRIPT: &str = "bench/main.mjs";
+    let mut node =
+        if options.times(Interface::Web) { browser_script(SCRIPT)? } else { script(SCRIPT)? };
+    node.args(options.interface.map(|interface| match interface {
+        Interface::Cli => "--interface=cli",
+        Interface::Js => "--interface=js",
+        Interface::Web => "--interface=web",
+    }));
+    process::run(node.args(options.full.then_some("--full")).args(&options.filters))
 }
 
 /// Runs a script of `tests/web` that needs a browser.
-pub fn run_browser_script(script: &str) -> TaskResult {
+pub fn run_browser_script(name: &str) -> TaskResult {
+    process::run(&mut browser_script(name)?)
+}
+
+fn browser_script(name: &str) -> TaskResult<Command> {
+    let site = std::env::var_os("HEADROOM_DIST").unwrap_or(dist::folder().into());
+    let mut node = script(name)?;
+    node.env("HEADROOM_DIST", site).env("CHROMIUM", tools::require_chromium()?);
+    Ok(node)
+}
+
+fn script(name: &str) -> TaskResult<Command> {
     tools::require_node(true)?;
     tools::require_npm_packages()?;
-    process::run(
-        program("node")
-            .arg(format!("tests/web/{script}"))
-            .env(
-                "HEADROOM_DIST",
-                std::env::var_os("HEADROOM_DIST").unwrap_or(dist::folder().into()),
-            )
-            .env("CHROMIUM", tools::require_chromium()?),
-    )
+    let mut node = program("node");
+    node.arg(format!("tests/web/{name}"));
+    Ok(node)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Options, Suite};
+    use super::{Interface, Options, Suite};
 
     #[test]
     fn runs_all_suites_unless_some_are_named() {
         let mut options = Options::default();
-        assert!(options.includes(Suite::Packing) && options.includes(Suite::Browser));
+        assert!(options.includes(Suite::Packing) && options.times(Interface::Web));
         options.parts.push(Suite::Packing);
-        assert!(options.includes(Suite::Packing) && !options.includes(Suite::Browser));
+        assert!(options.includes(Suite::Packing) && !options.times(Interface::Web));
+    }
+
+    #[test]
+    fn times_only_the_named_interface() {
+        let options = Options { interface: Some(Interface::Cli), ..Options::default() };
+        assert!(options.times(Interface::Cli) && !options.times(Interface::Js));
     }
 }

@@ -233,7 +233,7 @@ fn check_bindgen_versions(lock: &str) -> TaskResult {
     let label = |version: Option<&str>| version.unwrap_or("missing").to_owned();
     Err(Failure::new(format!(
         "Cargo.lock has wasm-bindgen {} but wasm-bindgen-cli-support {}. Set both to the same version in Cargo.toml, \
-         www/Cargo.toml, benches/Cargo.toml and xtask/Cargo.toml, and run `cargo update wasm-bindgen wasm-bindgen-cli-support`.",
+         www/Cargo.toml and xtask/Cargo.toml, and run `cargo update wasm-bindgen wasm-bindgen-cli-support`.",
         label(linked),
         label(tool)
     )))

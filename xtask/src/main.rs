@@ -137,7 +137,11 @@ mod tests {
         check(&["test", "--fast"], Command::Test(fast));
         check(
             &["bench", "packing", "--full"],
-            Command::Bench(bench::Options { parts: vec![bench::Suite::Packing], full: true }),
+            Command::Bench(bench::Options {
+                parts: vec![bench::Suite::Packing],
+                full: true,
+                ..Default::default()
+            }),
         );
     }
 

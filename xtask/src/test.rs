@@ -138,11 +138,10 @@ fn clippy_native() -> TaskResult {
     clippy(&["--workspace", "--all-targets", "--features", "xtask/split,headroom-www/prerender"])
 }
 
-/// Lints the web app, the benchmarks and the JavaScript bindings together, so that the core is
-/// checked once.
+/// Lints the web app and the JavaScript bindings together, so that the core is checked once.
 fn clippy_wasm(features: &str) -> TaskResult {
     tools::require_target(WASM)?;
-    let packages = ["headroom", "headroom-www", "headroom-bench"];
+    let packages = ["headroom", "headroom-www"];
     let mut selection: Vec<&str> = packages.iter().flat_map(|name| ["--package", name]).collect();
     selection.extend(["--lib", "--bin", "page", "--bin", "inventory"]);
     selection.extend(["--features", features, "--target", WASM]);

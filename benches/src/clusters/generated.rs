@@ -1,4 +1,4 @@
-//! Generates clusters with any number of hosts and VMs, for scaling benchmarks.
+//! Generates clusters with any number of hosts and VMs.
 
 use headroom_model::model::{HostGroup, Plan, PlatformId, VmGroup};
 use headroom_model::units::{CpuRatio, Memory};

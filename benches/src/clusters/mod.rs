@@ -9,7 +9,7 @@ pub use generated::{Hardware, cluster};
 pub use published::Published;
 
 use headroom_assess::assess::assess;
-use headroom_model::model::{Plan, Service, Takeover};
+use headroom_model::model::Plan;
 use headroom_model::settings::Effort;
 use headroom_solver::placement;
 use headroom_solver::placement::Answer;
@@ -78,16 +78,9 @@ fn place_vms(plan: &mut Plan) {
     }
 }
 
-/// The name suffix that splits a cluster across two sites.
-const TWO_SITES_SUFFIX: &str = "-in-two-sites";
-
 /// Builds a cluster from its name, which is that of a [`Published`] or [`Demanding`] cluster, or
-/// `HOSTSxVMS-HARDWARE` as in `64x8000-alike`. The suffix `-in-two-sites` splits it across two
-/// sites.
+/// `HOSTSxVMS-HARDWARE` as in `64x8000-alike`.
 pub fn plan_by_name(name: &str) -> Option<Plan> {
-    if let Some(name) = name.strip_suffix(TWO_SITES_SUFFIX) {
-        return plan_by_name(name).map(in_two_sites);
-    }
     if let Some(published) = Published::from_name(name) {
         return Some(published.plan(1));
     }
@@ -100,31 +93,21 @@ pub fn plan_by_name(name: &str) -> Option<Plan> {
     Some(cluster(hosts.parse().ok()?, vms.parse().ok()?, hardware))
 }
 
-/// Alternates the host groups between two sites, and adds ten services of two VMs each.
-pub fn in_two_sites(mut plan: Plan) -> Plan {
-    for (index, host) in plan.hosts.iter_mut().enumerate() {
-        host.site = Some(["north", "south"][index % 2].to_owned());
-    }
-    let vms = plan.vms.iter().take(20).map(|vm| vm.name.clone());
-    let vms: Vec<String> = vms.collect();
-    plan.services = vms
-        .chunks(2)
-        .map(|nodes| Service {
-            name: nodes.concat(),
-            vms: nodes.to_vec(),
-            takeover: Some(Takeover::GuestCluster),
-            ..Service::default()
-        })
-        .collect();
-    plan
-}
-
 #[cfg(test)]
 mod tests {
     use super::{Hardware, plan_by_name};
     use crate::operations::AssessedPlan;
+    use headroom_model::settings::Effort;
+    use headroom_solver::cluster::Placement;
     use headroom_solver::placement::Answer;
-    use headroom_solver::survival::Verdict;
+    use headroom_solver::survival::{self, PlacementState, Verdict};
+
+    /// Checks whether the current placement survives any single failure.
+    fn verdict(assessed: &AssessedPlan) -> Verdict {
+        let cluster = &assessed.assessment.cluster;
+        let placement = Placement::given(cluster);
+        survival::level(&PlacementState::new(cluster, &placement), 1, Effort::INTERACTIVE).verdict
+    }
 
     /// A cluster without failover capacity would make the benchmarks trivial.
     #[test]
@@ -133,12 +116,12 @@ mod tests {
             for hardware in Hardware::ALL {
                 let name = format!("{size}-{}", hardware.name());
                 let assessed = plan_by_name(&name).and_then(AssessedPlan::new).expect("a cluster");
-                assert_eq!(assessed.verdict(), Some(Verdict::Survives), "{name}");
+                assert_eq!(verdict(&assessed), Verdict::Survives, "{name}");
                 assert!(matches!(assessed.best_case.planned, Answer::Placed(_)), "{name}");
             }
         }
         let assessed = plan_by_name("few-large").and_then(AssessedPlan::new).expect("a cluster");
-        assert_eq!(assessed.verdict(), Some(Verdict::Survives));
+        assert_eq!(verdict(&assessed), Verdict::Survives);
     }
 
     #[test]

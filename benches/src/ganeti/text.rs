@@ -79,8 +79,8 @@ fn write(nodes: &[Node], instances: &[String]) -> String {
 
 #[cfg(test)]
 mod tests {
-    use headroom_bench::clusters::plan_by_name;
-    use headroom_bench::operations::AssessedPlan;
+    use crate::clusters::plan_by_name;
+    use crate::operations::AssessedPlan;
     use headroom_import::ganeti;
     use headroom_model::settings::Effort;
     use headroom_solver::survival::{self, Verdict};

@@ -8,9 +8,8 @@
 //!
 //! The seeds are our own, so single instances differ from the published ones.
 
-use headroom_bench::random::Random;
-
 use super::instance::{Instance, MAX_DIMENSIONS, Sizes};
+use crate::random::Random;
 
 /// A class of instances.
 #[derive(Debug, Clone, Copy)]
@@ -254,7 +253,7 @@ fn about_a_tenth(items: usize, random: &mut Random) -> Vec<bool> {
 #[cfg(test)]
 mod tests {
     use super::{Class, MAX_DIMENSIONS, Triplets};
-    use headroom_bench::random::Random;
+    use crate::random::Random;
 
     #[test]
     fn every_item_fits_into_a_bin() {

@@ -3,7 +3,6 @@
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-use headroom_bench::random::Random;
 use headroom_model::model::{Plan, PlatformId, SearchBudget};
 use headroom_model::settings::Effort;
 
@@ -11,6 +10,7 @@ use super::classes::Class;
 use super::instance::Instance;
 use super::search::pack;
 use crate::measure::milliseconds;
+use crate::random::Random;
 use crate::table::Table;
 
 const SCRIPT: &str = include_str!("../../compare/vpsolver.py");
