@@ -2,10 +2,13 @@
 //!
 //! Invariant: a wave that cannot be assessed does not pass.
 
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
 use headroom_assess::assess::Assessment;
 use headroom_assess::migration::schedule::{
     DrainPlatform, HostSchedule, MoveKind, RollingUpdate, Step, UnitMove, WaveCheck, WaveConcern,
-    parallel_update, platform_update,
+    drain_concurrency, parallel_update, platform_update,
 };
 use headroom_model::model::{CheckKind, Plan, VmGroup};
 use headroom_model::settings::{EffectiveOperations, Effort};
@@ -59,8 +62,7 @@ pub(crate) fn drain(
             let update = platform_update(platform, max_hosts, check);
             return platform.drain(hosts, update.schedule.at_once, &update.waves, check);
         }
-        let concurrency = platform_update(platform, max_hosts, &|_, _, _| None).schedule.at_once;
-        platform.drain(hosts, concurrency, &[], check)
+        platform.drain(hosts, drain_concurrency(platform, hosts, max_hosts), &[], check)
     })
 }
 
@@ -93,7 +95,11 @@ fn with_platform<T>(
         Some((plan, assessment)) => (plan, assessment),
         None => (plan, assessment),
     };
-    let make_space = |host| moves_with_others(plan, assessment, host, effort);
+    let searched = RefCell::new(BTreeMap::new());
+    let make_space = |host| {
+        let search = || moves_with_others(plan, assessment, host, effort);
+        searched.borrow_mut().entry(host).or_insert_with(search).clone()
+    };
     let mut platform = DrainPlatform::new(
         plan,
         &assessment.cluster,

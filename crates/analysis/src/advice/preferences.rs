@@ -39,23 +39,23 @@ fn for_modes(baseline: Baseline, modes: &[Scheduler]) -> Option<Preferences> {
     // A preference for one mode may break another mode. The loop terminates because each VM
     // gets at most one preference.
     let mut combined = Preferences::default();
-    loop {
-        let previous_len = combined.list.len();
-        combined.unresolved.clear();
-        for mode in modes {
-            let mut variant = with_preferences(plan, cluster, &combined.list);
-            variant.policy.scheduler = Some(*mode);
-            let pinned = validate::cluster(&variant)?;
-            let preferences = restart_preferences(&variant, &pinned, placement, effort);
-            combined.list.extend(preferences.list);
-            // Restrictions are the same in every mode, and the first search finds them all.
-            if combined.restrictions.is_empty() {
-                combined.restrictions = preferences.restrictions;
-            }
-            combined.unresolved.extend(preferences.unresolved);
+    let (mut unchanged_modes, mut next) = (0, modes.iter().cycle());
+    while unchanged_modes < modes.len() {
+        let mut variant = with_preferences(plan, cluster, &combined.list);
+        variant.policy.scheduler = next.next().copied();
+        let pinned = validate::cluster(&variant)?;
+        let preferences = restart_preferences(&variant, &pinned, placement, effort);
+        // Restrictions are the same in every mode, and the first search finds them all.
+        if combined.restrictions.is_empty() {
+            combined.restrictions = preferences.restrictions;
         }
-        if combined.list.len() == previous_len {
-            break;
+        if preferences.list.is_empty() {
+            unchanged_modes += 1;
+            combined.unresolved.extend(preferences.unresolved);
+        } else {
+            unchanged_modes = 0;
+            combined.unresolved.clear();
+            combined.list.extend(preferences.list);
         }
     }
     sort_by_key(&mut combined.list, |preference| preference.vm);

@@ -19,7 +19,7 @@ use headroom_solver::survival::PlacementState;
 use headroom_solver::validate;
 
 use super::change::tolerating;
-use super::moves::{Advice, Moves, Proof, fewest_moves, moves_towards};
+use super::moves::{Advice, Moves, Proof, Routes, fewest_moves, moves_towards};
 
 /// Clusters with more units get a reduced search, because each step takes longer.
 pub(super) const LARGE_CLUSTER_UNITS: u64 = 1_000;
@@ -89,15 +89,14 @@ fn repair_soft_rules(
     (has_rules && !start.0.contains(&None)).then_some(())?;
     let (simulator, times) =
         (Simulator::new(plan, cluster), downtimes_ignoring_capacity(plan, cluster));
-    let order = |placement: &Placement| {
-        moves_towards(cluster, placement, &times).filter(|moves| moves.stuck.is_empty())
-    };
+    let routes = Routes::new(cluster)?;
     let is_usable = |placement: &Placement| {
-        order(placement).is_some() && is_stable(&simulator, cluster, placement)
+        !routes.is_stuck(placement) && is_stable(&simulator, cluster, placement)
     };
     let placement =
         Search::new(&simulator, cluster, effort).requiring(&is_usable).repair_soft_rules(start)?;
-    Some(Relocation { cluster: cluster.clone(), moves: order(&placement), placement })
+    let moves = routes.to(&placement, &times).filter(|moves| moves.stuck.is_empty())?;
+    Some(Relocation { cluster: cluster.clone(), moves: Some(moves), placement })
 }
 
 /// Like [`relocate`], but the search accepts only placements that meet a further requirement.
@@ -128,13 +127,17 @@ pub(crate) fn relocate_requiring(
     let (start, bound) = by_capacity.unzip();
     let bound =
         bound.flatten().filter(|_| cluster.units.iter().all(|unit| unit.current_host().is_some()));
-    let order = |placement: &Placement| match existing {
-        _ if bound.is_some() && start.as_ref() == Some(placement) => bound.clone(),
-        Some(existing) => moves_of_existing(existing, &cluster, placement),
-        None => moves_towards(&cluster, placement, &times),
+    let routes = Routes::new(existing.map_or(&cluster, |existing| &existing.cluster));
+    let known_moves =
+        |placement: &Placement| bound.as_ref().filter(|_| start.as_ref() == Some(placement));
+    let is_reachable = |placement: &Placement| match (known_moves(placement), &routes, existing) {
+        (Some(moves), ..) => moves.stuck.is_empty(),
+        (None, None, _) => true,
+        (None, Some(routes), None) => !routes.is_stuck(placement),
+        (None, Some(routes), Some(existing)) => {
+            !routes.is_stuck(&existing_part(&existing.cluster, &cluster, placement))
+        }
     };
-    let is_reachable =
-        |placement: &Placement| order(placement).is_none_or(|moves| moves.stuck.is_empty());
     let is_usable = |placement: &Placement| {
         requirement(&cluster, placement)
             && is_reachable(placement)
@@ -155,7 +158,11 @@ pub(crate) fn relocate_requiring(
     };
     let (at_least, proof) =
         bound.as_ref().map_or((1, Proof::NotSafe), |moves| (moves.at_least, moves.proof));
-    let moves = order(&placement).map(|moves| Moves { at_least, proof, ..moves });
+    let moves = known_moves(&placement).cloned().or_else(|| match existing {
+        Some(existing) => moves_of_existing(existing, &cluster, &placement),
+        None => routes?.to(&placement, &times),
+    });
+    let moves = moves.map(|moves| Moves { at_least, proof, ..moves });
     Ok(Relocation { cluster, placement, moves })
 }
 

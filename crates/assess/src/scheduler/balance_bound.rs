@@ -18,7 +18,7 @@ use super::layout::Layout;
 /// The VMs that a failure of up to `max_failed` hosts can displace.
 pub(super) struct BalanceBound<'a> {
     layout: &'a Layout<'a>,
-    max_failed: usize,
+    pub(super) max_failed: usize,
     /// The VMs of each host. `None` if the argument does not cover one of them.
     vms: Vec<Option<&'a [VmIndex]>>,
     /// The maximum number of hosts from which anti-affinity excludes one VM.
@@ -60,6 +60,16 @@ impl<'a> BalanceBound<'a> {
         sum_of_largest(totals.collect(), self.max_failed)
     }
 
+    /// The most hosts that fail, or that anti-affinity closes to one VM.
+    pub(super) fn excluded_hosts(&self) -> usize {
+        self.max_failed + self.max_blocked
+    }
+
+    /// The condition that no failed host has a VM that the argument does not cover.
+    pub(super) fn covered_failures(&self) -> Condition {
+        Condition { costs: self.vms.iter().map(|vms| i64::from(vms.is_none())).collect(), margin: 1 }
+    }
+
     /// The condition for a failure that displaces at most `load`, or `None` if the bound proves
     /// nothing. `needed(host, other)` is the minimum load that `other` has received when `host` is
     /// chosen for the VM that overcommits it.
@@ -68,7 +78,7 @@ impl<'a> BalanceBound<'a> {
         load: i64,
         needed: &dyn Fn(HostIndex, HostIndex) -> i64,
     ) -> Option<Condition> {
-        let (capacity, excluded_hosts) = (&self.layout.hard, self.max_failed + self.max_blocked);
+        let (capacity, excluded_hosts) = (&self.layout.hard, self.excluded_hosts());
         let memory = self.max_displaced(|vm| self.memory(vm));
         let hosts: Vec<HostIndex> = capacity.open_hosts().collect();
         let is_safe = |host: HostIndex| {
@@ -78,13 +88,7 @@ impl<'a> BalanceBound<'a> {
                 exceeds_without_largest(needed_loads, excluded_hosts, load)
             }
         };
-        (hosts.len() > excluded_hosts && hosts.iter().copied().all(is_safe)).then(|| {
-            // The condition holds unless a failed host has a VM that the argument does not cover.
-            Condition {
-                costs: self.vms.iter().map(|vms| i64::from(vms.is_none())).collect(),
-                margin: 1,
-            }
-        })
+        (hosts.len() > excluded_hosts && hosts.iter().copied().all(is_safe)).then(|| self.covered_failures())
     }
 
     /// The bound if the load is the number of VMs. `lead(host, other)` is the most by which the count of `other`

@@ -90,6 +90,8 @@ pub(super) struct CountedRecovery<'a> {
     classes: Vec<Class>,
     /// The VMs whose only candidate is each host.
     pinned: Vec<i64>,
+    /// For each tier, the name's rank and the highest count of each surviving host, with its pinned VMs.
+    rivals: Vec<[Vec<i32>; 2]>,
     /// Whether the starts describe the whole recovery. Otherwise it must also be simulated.
     pub(super) is_complete: bool,
     /// Whether rules may make some order fail even without an overload by the starts.
@@ -106,6 +108,7 @@ impl<'a> CountedRecovery<'a> {
             tiers: Vec::new(),
             classes: Vec::new(),
             pinned: vec![0; layout.cluster.hosts.len()],
+            rivals: Vec::new(),
             is_complete: true,
             is_doubtful: false,
         }
@@ -144,6 +147,13 @@ impl<'a> CountedRecovery<'a> {
             class.starts.sort_unstable_by_key(key);
         }
         sort_by_key(&mut self.classes, |class| key(&class.starts[0]));
+        let of_online = |value: &dyn Fn(HostIndex) -> i64| {
+            Vec::from_iter(self.online.iter().map(|host| value(*host) as i32))
+        };
+        self.rivals = Vec::from_iter(self.tiers.iter().map(|tier| {
+            let ranks = of_online(&|host| simulator.nodes[host].name_rank.into());
+            [ranks, of_online(&|host| tier.max_counts[host] + self.pinned[host])]
+        }));
         let sums = self.sums_of_largest();
         let mut overloads: Vec<Overload> =
             self.online.iter().filter_map(|host| self.overload(*host, &sums)).collect();
@@ -209,7 +219,7 @@ impl<'a> CountedRecovery<'a> {
         let host = competition.host;
         // The next start of each class that can take the position, and so every earlier one.
         let mut next: Vec<Option<usize>> = vec![None; self.classes.len()];
-        let mut arrivals = Vec::new();
+        let mut arrivals = Vec::with_capacity(count);
         for position in (1..=count).rev() {
             let mut best: Option<StartIndex> = None;
             for &index in &competition.classes {
@@ -254,7 +264,16 @@ impl<'a> CountedRecovery<'a> {
         });
         let (all, in_time) = (vms_by_tier[vms_by_tier.len() - 1], vms_by_tier[candidates.tier]);
         let available = (all - count as i64).min(in_time - position as i64);
-        !exceeds_without_largest(deficits, candidates.max_closed, available)
+        if candidates.hosts.is_some() || candidates.max_closed > 0 {
+            return !exceeds_without_largest(deficits, candidates.max_closed, available);
+        }
+        // The same sum for all surviving hosts, in a form that compiles to vector instructions.
+        let ([ranks, counts], own_rank) = (&self.rivals[candidates.tier], nodes[host].name_rank);
+        let deficit = |(rank, count): (&i32, &i32)| {
+            let deficit = reached as i32 + i32::from(*rank < own_rank as i32) - count;
+            if *rank == own_rank as i32 { 0 } else { deficit.max(0) }
+        };
+        i64::from(ranks.iter().zip(counts).map(deficit).fold(0, i32::wrapping_add)) <= available
     }
 
     /// The memory of a start. On a host where it cannot run, it is more than fits.

@@ -111,6 +111,9 @@ pub struct Bounds {
     simulated: Option<Bound>,
     /// See [`Engine::slack_bound`].
     with_slack: Option<Bound>,
+    /// See [`Engine::peak_bound`]. It is found on first use.
+    by_peak: OnceCell<Option<Bound>>,
+    max_failed: usize,
     is_covered_by_guarantee: bool,
     is_unknown_scheduler: bool,
 }
@@ -277,6 +280,11 @@ impl<'a> Engine<'a> {
             && !cib.is_some_and(|cib| cib.may_displace() || cib.is_approximate || is_overfull)
     }
 
+    /// Whether a restarting VM may take the place of a running one.
+    pub(super) fn may_displace(&self) -> bool {
+        self.layout.simulator.checks_capacity() && self.cib.as_ref().is_some_and(Cib::may_displace)
+    }
+
     pub(super) fn is_unknown_scheduler(&self) -> bool {
         matches!(self.models.first(), Some(SchedulerModel::Any))
     }
@@ -308,6 +316,8 @@ impl<'a> Engine<'a> {
             any_order: uses_guarantee.then(|| guarantee::bound(&self.layout, max_failed)).flatten(),
             simulated: self.bound(max_failed),
             with_slack: self.slack_bound(max_failed),
+            by_peak: OnceCell::new(),
+            max_failed,
             is_covered_by_guarantee,
             is_unknown_scheduler,
         }
@@ -321,6 +331,16 @@ impl<'a> Engine<'a> {
             && cib.rule_count() > MAX_EXHAUSTIVE_RULES
             && cib.has_only_simple_sets(layout.hard.open_hosts().count().checked_sub(max_failed)?);
         applies.then(|| guarantee::bound(layout, max_failed))?
+    }
+
+    /// A bound for Proxmox VE's static mode that only saves time. A failure that it clears takes the
+    /// steps of its simulations, so that the budget ends a search at the same point with or without it.
+    pub fn peak_bound(&self, max_failed: usize) -> Option<Bound> {
+        let conditions = self.models.iter().map(|model| match model {
+            SchedulerModel::Proxmox(manager) => manager.peak_condition(&self.layout, max_failed),
+            _ => None,
+        });
+        Some(Bound { max_failed, conditions: conditions.collect::<Option<_>>()? })
     }
 
     /// Whether the bounds, where they hold, also hold with fewer VMs. Those that compare the loads of hosts do not.
@@ -395,6 +415,11 @@ impl<'a> Engine<'a> {
         Some(others.find(|other| !other.succeeds()).unwrap_or(first))
     }
 
+    fn simulation_steps(&self, failed: &[HostIndex]) -> usize {
+        let restarts: usize = failed.iter().map(|host| self.layout.batches[*host].len()).sum();
+        (restarts + 1) * self.layout.cluster.hosts.len()
+    }
+
     /// The outcome in one model. `None` if the budget runs out.
     fn run(
         &self,
@@ -404,8 +429,7 @@ impl<'a> Engine<'a> {
         budget: &mut Budget,
     ) -> Option<Prediction> {
         let layout = &self.layout;
-        let restart_count: usize = failed.iter().map(|host| layout.batches[*host].len()).sum();
-        budget.spend((restart_count + 1) * layout.cluster.hosts.len())?;
+        budget.spend(self.simulation_steps(failed))?;
         let prediction = match model {
             SchedulerModel::Pacemaker(settings) => {
                 return pacemaker::simulate(layout, self.cib_in(order)?, failed, *settings, budget);
@@ -517,8 +541,11 @@ impl<'a> Engine<'a> {
         is_sequence: bool,
         budget: &mut Budget,
     ) -> Judgment {
+        let by_peak = || bounds.by_peak.get_or_init(|| self.peak_bound(bounds.max_failed));
         if bounds.clear(failed) {
             Judgment::proved(budget, self.layout.cluster.hosts.len())
+        } else if by_peak().as_ref().is_some_and(|bound| bound.clears(failed)) {
+            Judgment::proved(budget, self.models.len() * self.simulation_steps(failed))
         } else if bounds.clear_simulations(failed) {
             self.judge_by(&[SchedulerModel::Any], 0, failed, is_sequence, budget)
         } else if bounds.with_slack.as_ref().is_some_and(|bound| bound.clears(failed))

@@ -29,6 +29,9 @@ const MAX_STEPS: u64 = 100_000_000;
 /// If checking each number would take more steps, those far below the limit are sampled.
 const MAX_UNSAMPLED_STEPS: u64 = 4_000_000;
 
+/// The steps for each failure in a capacity test that can only end the count early.
+const BRIEF_STEPS: u64 = 100;
+
 /// A placement, and the hosts that new units get one after another.
 pub struct Filling<'a> {
     simulator: &'a Simulator,
@@ -59,15 +62,16 @@ impl<'a> Filling<'a> {
 
     /// How many new units can be added. The start is assumed to pass.
     pub fn passing_count(&self, effort: Effort) -> usize {
-        let max = self.count_by_restarts();
         let (effort, mut tests) = (Effort { explains: false, ..effort }, TestBudget::new(u64::MAX));
-        let mut survives = |count: usize| {
+        let mut capacity = |count: usize, effort: Effort| {
             let placement = self.placement(count);
             let mut state = PlacementState::new(self.cluster, &placement);
             state.homeless.clear();
             survival::survives_within(&state, self.cluster.target(), effort, &mut tests)
-                == Verdict::Survives
         };
+        let brief = Effort { steps: BRIEF_STEPS, ..effort };
+        let max = self.count_by_restarts(&mut |count| capacity(count, brief) == Verdict::Fails);
+        let mut survives = |count: usize| capacity(count, effort) == Verdict::Survives;
         // The limit is usually at or just below the maximum.
         let (mut failing, mut step) = (max + 1, 1);
         while failing > step && !survives(failing - step) {
@@ -76,8 +80,9 @@ impl<'a> Filling<'a> {
         last_passing(failing.saturating_sub(step), failing, survives)
     }
 
-    /// How many new units keep the restart check passing.
-    fn count_by_restarts(&self) -> usize {
+    /// How many new units keep the restart check passing. The count may end early, at a number that
+    /// lacks the capacity.
+    fn count_by_restarts(&self, lacks_capacity: &mut dyn FnMut(usize) -> bool) -> usize {
         let max = self.additions.len();
         if self.cluster.target() == 0 {
             return max;
@@ -113,7 +118,12 @@ impl<'a> Filling<'a> {
         {
             return passing;
         }
+        // Pacemaker can recover by moving running VMs, for which the capacity check gives no credit.
+        let (may_displace, first) = (state.engine.may_displace(), passing);
         while passing < max {
+            if may_displace && (passing - first).is_power_of_two() && lacks_capacity(passing) {
+                return passing;
+            }
             let count = max.min(passing + step);
             if !state.passes(count) {
                 return last_passing(passing, count, |count| state.passes(count));

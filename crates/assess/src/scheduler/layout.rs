@@ -259,6 +259,12 @@ impl<'a> Layout<'a> {
         }
     }
 
+    /// Whether a VM has trial preferences.
+    #[inline]
+    pub(super) fn is_pinned(&self, vm: VmIndex) -> bool {
+        self.pins.get(vm.position()).is_some_and(|hosts| !hosts.is_empty())
+    }
+
     /// Sets trial preferences for a VM without preferred hosts. `hosts` is its current host
     /// followed by a restart host, or empty to remove them.
     pub(super) fn pin(&mut self, vm: VmIndex, hosts: &'a [HostIndex]) {

@@ -13,6 +13,7 @@
 
 mod bound;
 mod counted;
+mod peak_bound;
 mod rules;
 mod usage;
 
@@ -50,6 +51,8 @@ pub(super) struct Manager {
     /// The HA services of each node. Stopped ones are recovered too, and add to their new node's
     /// load for the rest of that recovery.
     services: Vec<Vec<VmIndex>>,
+    /// For each guest, whether it has no rule and no preference in the plan.
+    has_no_rules: Vec<bool>,
 }
 
 impl Manager {
@@ -69,8 +72,10 @@ impl Manager {
             usage: vec![Usage::default(); hosts],
             rules: Rules::new(layout),
             services: vec![Vec::new(); hosts],
+            has_no_rules: Vec::with_capacity(layout.cluster.vms.len()),
         };
         for (index, vm) in (0..).map(VmIndex).zip(&layout.cluster.vms) {
+            manager.has_no_rules.push(rules::is_unconstrained(layout, index));
             let stopped_on = vm.home.filter(|_| vm.unit.is_none());
             if let Some(host) = layout.host_of(index).or(stopped_on) {
                 manager.add(layout, index, host);
@@ -103,6 +108,12 @@ impl Manager {
         self.usage[host].include(usage);
     }
 
+    /// Whether every online node is a candidate for a guest.
+    #[inline]
+    fn is_unconstrained(&self, layout: &Layout, vm: VmIndex) -> bool {
+        self.has_no_rules[vm] && !layout.is_pinned(vm)
+    }
+
     /// What a guest adds to the load of its node.
     fn usage_of(&self, layout: &Layout, index: VmIndex) -> Usage {
         let vm = &layout.cluster.vms[index];
@@ -119,11 +130,27 @@ impl Manager {
     /// The condition that proves the recovery from a failure of up to `max_failed` hosts. `None` if
     /// no bound applies.
     pub(super) fn condition(&self, layout: &Layout, max_failed: usize) -> Option<Condition> {
+        let balance = self.displaced(layout, max_failed);
+        let guests = |host: HostIndex| i64::from(self.usage[host].guests);
+        match self.score {
+            Score::Guests => balance.by_count(&|host, other| guests(other) - guests(host)),
+            Score::Configured | Score::Measured => bound::by_shares(layout, &self.usage, &balance),
+        }
+    }
+
+    /// The same by [`peak_bound`].
+    pub(super) fn peak_condition(&self, layout: &Layout, max_failed: usize) -> Option<Condition> {
+        (self.score == Score::Configured).then_some(())?;
+        peak_bound::by_peak(layout, &self.usage, &self.displaced(layout, max_failed))
+    }
+
+    fn displaced<'a>(&'a self, layout: &'a Layout<'a>, max_failed: usize) -> BalanceBound<'a> {
         let cluster = layout.cluster;
         // An anti-affinity rule excludes the nodes of its members, and those of their affinity
         // groups.
         let mut excluded_counts = vec![0; cluster.exclusion_groups.len()];
-        for (index, vm) in (0..).map(VmIndex).zip(&cluster.vms) {
+        let all = (0..).map(VmIndex).zip(&cluster.vms);
+        for (index, vm) in all.filter(|(index, _)| !self.has_no_rules[*index]) {
             for rule in &vm.claim.exclusions {
                 excluded_counts[*rule as usize] += self.rules.group(layout, &index).len();
             }
@@ -131,6 +158,9 @@ impl Manager {
         // The most nodes that other guests can exclude for a VM, hence the `- 1` for the VM itself.
         // `None` if its nodes are restricted, or if a rule separates more than hosts.
         let blocked_hosts = |vm: VmIndex| {
+            if self.is_unconstrained(layout, vm) {
+                return Some(0);
+            }
             rules::may_use_any_node(layout, vm).then_some(())?;
             let rules = cluster.vms[vm].claim.exclusions.iter().map(|rule| *rule as usize);
             rules
@@ -140,12 +170,7 @@ impl Manager {
                 })
                 .sum()
         };
-        let balance = BalanceBound::new(layout, max_failed, &self.services, &blocked_hosts);
-        let guests = |host: HostIndex| i64::from(self.usage[host].guests);
-        match self.score {
-            Score::Guests => balance.by_count(&|host, other| guests(other) - guests(host)),
-            Score::Configured | Score::Measured => bound::by_shares(layout, &self.usage, &balance),
-        }
+        BalanceBound::new(layout, max_failed, &self.services, &blocked_hosts)
     }
 
     /// Recovers the services of the failed nodes, one at a time.
@@ -269,7 +294,7 @@ impl<'a> Recovery<'a> {
     /// Recovers one service, and returns the node that it is sent to.
     #[inline]
     fn start(&mut self, index: VmIndex) -> Option<HostIndex> {
-        if !rules::is_unconstrained(self.layout, index) {
+        if !self.manager.is_unconstrained(self.layout, index) {
             return self.start_with_rules(index);
         }
         let vm = &self.layout.cluster.vms[index];

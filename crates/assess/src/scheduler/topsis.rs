@@ -13,10 +13,12 @@
 
 mod equal_nodes;
 
+use equal_nodes::EqualNodes;
+
 /// Memory counts five times as much as CPU.
-const MEAN_WEIGHTS: Pair = [1.0, 5.0];
+pub(super) const MEAN_WEIGHTS: Pair = [1.0, 5.0];
 /// A peak counts twice as much as a mean.
-const PEAK_WEIGHTS: Pair = [2.0, 10.0];
+pub(super) const PEAK_WEIGHTS: Pair = [2.0, 10.0];
 /// A score is computed in full only if it may come this close to the best one.
 const TOLERANCE: f64 = 1e-9;
 
@@ -85,12 +87,12 @@ impl Criteria {
 /// The online nodes during a recovery.
 pub(super) struct Ranking {
     nodes: Vec<Alternative>,
-    has_many_equal_nodes: bool,
+    equal_nodes: Option<EqualNodes>,
 }
 
 impl Ranking {
     pub(super) fn new(nodes: Vec<Alternative>) -> Ranking {
-        Ranking { has_many_equal_nodes: equal_nodes::applies(&nodes), nodes }
+        Ranking { equal_nodes: EqualNodes::new(&nodes), nodes }
     }
 
     /// Adds a VM to the best of the nodes at these positions, and returns its position.
@@ -99,12 +101,14 @@ impl Ranking {
         vm: Pair,
         candidates: impl Iterator<Item = usize> + Clone,
     ) -> Option<usize> {
-        let mut winner = None;
-        if self.has_many_equal_nodes {
-            winner = equal_nodes::clear_winner(&self.nodes, vm, candidates.clone());
-        }
-        let winner = winner.or_else(|| best(&mut self.nodes, vm, candidates))?;
+        let equal_nodes = self.equal_nodes.as_mut();
+        let winner = equal_nodes
+            .and_then(|equal| equal.clear_winner(&self.nodes, vm, candidates.clone()))
+            .or_else(|| best(&mut self.nodes, vm, candidates))?;
         self.nodes[winner].add(vm);
+        if let Some(equal_nodes) = &mut self.equal_nodes {
+            equal_nodes.set_share(winner, self.nodes[winner].share);
+        }
         Some(winner)
     }
 }

@@ -34,6 +34,7 @@ mod towards;
 pub use bounds::Proof;
 pub use times::time_between_hosts;
 pub use times::{MoveMethod, MoveTime, move_times};
+pub(crate) use towards::Routes;
 pub use towards::moves_towards;
 
 use std::collections::BTreeMap;
@@ -481,7 +482,8 @@ impl<'a> HeuristicSearch<'_, 'a> {
     /// the best sequence.
     fn offer(&mut self, mut state: MoveState<'a>, goal: &mut Goal) {
         reduce::reduce(&mut state, goal);
-        let candidate = order_moves(self.start.clone(), &state);
+        let moves = state.moved().into_iter().map(|unit| (unit, state.host_of(unit)));
+        let candidate = order_moves(self.start.clone(), &Vec::from_iter(moves));
         let rank = |sequence: &Sequence| (sequence.stuck.len(), sequence.steps.len());
         if self.best.as_ref().is_none_or(|best| rank(&candidate) < rank(best)) {
             self.best = Some(candidate);

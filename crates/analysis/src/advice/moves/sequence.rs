@@ -6,10 +6,14 @@
 //! Invariant: each step fits when it is made, and each unit makes at most one detour.
 
 use headroom_model::base::sorting::sort_by_key;
-use headroom_solver::cluster::{HostIndex, UnitIndex};
+use headroom_solver::cluster::{HostIndex, Size, UnitIndex};
+use headroom_solver::packing::budget;
 
 use super::destinations::relative_size;
 use super::state::MoveState;
+
+/// Passing over this many waiting moves counts as one step of the budget.
+const MOVES_PER_STEP: u64 = 256;
 
 /// An order of moves.
 pub(super) struct Sequence {
@@ -25,26 +29,40 @@ struct PendingMove {
     to: HostIndex,
     size: i64,
     has_detoured: bool,
+    /// Whether it can be made now.
+    fits: bool,
 }
 
-/// Orders the moves from `state`, in which all units are on their original hosts, to `target`.
-pub(super) fn order_moves(mut state: MoveState, target: &MoveState) -> Sequence {
-    let moved = target.moved().into_iter();
-    let mut waiting: Vec<PendingMove> = moved
-        .map(|unit| PendingMove {
-            unit,
-            to: target.host_of(unit),
-            size: relative_size(&state, unit),
-            has_detoured: false,
-        })
-        .collect();
+/// Whether the moves from `state` can be made without waiting for one another.
+pub(super) fn fit_in_any_order(state: &MoveState, moves: &[(UnitIndex, HostIndex)]) -> bool {
+    let mut arrivals = vec![Size::ZERO; state.cluster.hosts.len()];
+    moves.iter().all(|&(unit, to)| {
+        let claim = &state.cluster.kind_of(unit).running;
+        arrivals[to] += claim.demand;
+        state.cluster.hard_exclusions(claim).is_empty()
+            && state.cluster.is_allowed(claim, to)
+            && arrivals[to].fits(state.placement.before.obeyed.on_host(to))
+    })
+}
+
+/// Orders these moves from `state`, in which all units are on their original hosts. It spends steps
+/// of the budget, but always finishes, so that an empty budget ends only the search that calls it.
+pub(super) fn order_moves(mut state: MoveState, moves: &[(UnitIndex, HostIndex)]) -> Sequence {
+    let mut waiting = Vec::from_iter(moves.iter().map(|&(unit, to)| PendingMove {
+        unit,
+        to,
+        size: relative_size(&state, unit),
+        has_detoured: false,
+        fits: state.can_move(unit, to),
+    }));
     // Small units make detours first.
     sort_by_key(&mut waiting, |pending| (pending.size, pending.unit));
-    let mut steps = Vec::new();
+    let (mut steps, mut passed_over) = (Vec::new(), 0);
     while !waiting.is_empty() {
+        passed_over += waiting.len() as u64;
         if let Some(next) = next_step(&state, &waiting) {
             let PendingMove { unit, to, .. } = waiting.remove(next);
-            state.move_unit(unit, to);
+            make_move(&mut state, &mut waiting, unit, to);
             steps.push((unit, to));
             continue;
         }
@@ -54,19 +72,32 @@ pub(super) fn order_moves(mut state: MoveState, target: &MoveState) -> Sequence 
         };
         for (index, via) in detours {
             let unit = waiting[index].unit;
-            state.move_unit(unit, via);
+            make_move(&mut state, &mut waiting, unit, via);
             steps.push((unit, via));
             waiting[index].has_detoured = true;
         }
     }
+    budget::spend(passed_over / MOVES_PER_STEP);
     sort_by_key(&mut waiting, |pending| pending.unit);
     Sequence { steps, stuck: waiting.iter().map(|pending| (pending.unit, pending.to)).collect() }
+}
+
+/// Moves a unit, and updates the waiting moves that this can affect.
+fn make_move(state: &mut MoveState, waiting: &mut [PendingMove], unit: UnitIndex, to: HostIndex) {
+    let from = state.host_of(unit);
+    let has_rules = !state.cluster.kind_of(unit).running.exclusions.is_empty();
+    state.move_unit(unit, to);
+    for pending in waiting {
+        if has_rules || pending.to == from || pending.to == to || pending.unit == unit {
+            pending.fits = state.can_move(pending.unit, pending.to);
+        }
+    }
 }
 
 /// The index of the next move that fits now. Moves that fix a violation come first, and then larger
 /// units.
 fn next_step(state: &MoveState, waiting: &[PendingMove]) -> Option<usize> {
-    let fits = |index: &usize| state.can_move(waiting[*index].unit, waiting[*index].to);
+    let fits = |index: &usize| waiting[*index].fits;
     if state.is_legal() {
         // Only the size counts, and `waiting` is sorted by it.
         let size = waiting[(0..waiting.len()).rfind(fits)?].size;

@@ -12,14 +12,14 @@ use std::cmp::Reverse;
 use headroom_model::model::{FailureUnit, Plan};
 use headroom_model::settings::ranges::Case;
 use headroom_model::settings::{EffectiveOperations, Effort};
-use headroom_solver::cluster::{Cluster, Placement};
+use headroom_solver::cluster::{Cluster, HostIndex, Placement};
 
 use super::grouping::Grouping;
 use super::move_model::MoveModel;
 use super::services::ServiceConstraints;
 use super::simulate::SimulationInput;
 use super::wave::WavePlanner;
-use super::{DrainPlatform, Limits, RollingUpdate, Wave, WaveCheck, best_schedule, patch_time};
+use super::{DrainPlatform, Limits, RollingUpdate, ShutdownReason, Wave, WaveCheck, best_schedule, patch_time};
 
 /// The update with waves of at most `max_wave_size` hosts, each confirmed by `check`. Without a
 /// maximum, waves have the largest size that is proved as safe as one host at a time.
@@ -49,6 +49,20 @@ pub fn platform_update(
         platform.effort,
         |search| search.run(max_wave_size, Some(platform)),
     )
+}
+
+/// The concurrency of [`platform_update`], for a drain of these hosts. It leaves out any other host
+/// whose VMs fit only after a search for further moves.
+pub fn drain_concurrency(
+    platform: &DrainPlatform,
+    drained: &[HostIndex],
+    max_wave_size: Option<u32>,
+) -> u32 {
+    let DrainPlatform { plan, cluster, placement, effort, .. } = *platform;
+    with_search(plan, cluster, placement, &|_, _, _| None, effort, |search| {
+        search.drained = Some(drained.to_vec());
+        search.run(max_wave_size, Some(platform)).schedule.at_once
+    })
 }
 
 /// A faster update than `serial` that also meets the target throughout, and shuts down no more VMs.
@@ -137,6 +151,8 @@ struct UpdateSearch<'a> {
     grouping: Grouping<'a>,
     moves: &'a MoveModel<'a>,
     check: WaveCheck<'a>,
+    /// The hosts of [`drain_concurrency`].
+    drained: Option<Vec<HostIndex>>,
 }
 
 /// Builds an [`UpdateSearch`] and passes it to `run`. It cannot be returned, because it borrows
@@ -158,7 +174,7 @@ fn with_search<T>(
     let services =
         ServiceConstraints::from_plan(plan, planner, moves, Limits::from_plan(plan).at_once);
     let grouping = Grouping::new(planner, host_planner.as_ref(), &services);
-    run(&mut UpdateSearch { plan, planner, grouping, moves, check })
+    run(&mut UpdateSearch { plan, planner, grouping, moves, check, drained: None })
 }
 
 impl UpdateSearch<'_> {
@@ -183,9 +199,16 @@ impl UpdateSearch<'_> {
         size: Option<u32>,
         platform: Option<&DrainPlatform>,
     ) -> (Vec<Vec<Wave>>, bool) {
+        let is_left_out = |wave: &Wave| match (&self.drained, &wave.hosts[..]) {
+            (Some(drained), [host]) if !drained.contains(host) => {
+                wave.down.iter().any(|(_, reason)| *reason == ShutdownReason::NoRoom)
+            }
+            _ => false,
+        };
         let confirm = |waves: Vec<Wave>| {
             waves
                 .into_iter()
+                .filter(|wave| !is_left_out(wave))
                 .map(|wave| match platform {
                     Some(platform) => platform.confirm(self.planner, wave, self.check),
                     None => self.planner.confirm(wave, self.check),

@@ -70,7 +70,7 @@ fn runs_out_first(layout: &Layout, cib: &Cib, scarce: usize) -> bool {
     let resources = || 0..cib.resources.len();
     (0..Dimension::COUNT).filter(|attribute| *attribute != scarce).all(|attribute| {
         let total: i64 = resources().map(|resource| cib.demand(resource, true)[attribute]).sum();
-        let nodes = layout.hard.open_hosts().map(|host| &cib.capacity[host]);
+        let nodes = layout.hard.open_hosts().map(|host| cib.capacity(host));
         let mut limited_nodes = nodes.filter(|capacity| capacity[attribute] < total).peekable();
         if limited_nodes.peek().is_none() {
             return true;
@@ -105,7 +105,7 @@ struct Residents {
 /// The bound for strategies that check capacity, with one condition for each class of VM. The
 /// module documentation defines the gains.
 fn by_capacity(layout: &Layout, cib: &Cib, scarce: usize) -> Option<Vec<Condition>> {
-    let mut nodes = vec![Residents::default(); cib.capacity.len()];
+    let mut nodes = vec![Residents::default(); cib.node_count()];
     // The largest demand for each combination of possible owners and number of partners.
     let mut victims: BTreeMap<(Option<usize>, usize), i64> = BTreeMap::new();
     for (index, profile) in cib.profiles.iter().enumerate() {
@@ -121,7 +121,7 @@ fn by_capacity(layout: &Layout, cib: &Cib, scarce: usize) -> Option<Vec<Conditio
             *victim = restarting.max(*victim);
         }
     }
-    let is_overdrawn = |host: HostIndex| cib.capacity[host].iter().any(|amount| *amount < 0);
+    let is_overdrawn = |host: HostIndex| cib.capacity(host).iter().any(|amount| *amount < 0);
     (!layout.hard.open_hosts().any(is_overdrawn)).then_some(())?;
     // An unlimited capacity must not overflow the sums. A lower one only makes the conditions stricter.
     let capacity_limit = 4 * nodes.iter().map(|node| node.restarting).sum::<i64>();
@@ -129,7 +129,7 @@ fn by_capacity(layout: &Layout, cib: &Cib, scarce: usize) -> Option<Vec<Conditio
         let (mut costs, mut savings, mut margin) = (vec![0; nodes.len()], Vec::new(), 0_i64);
         for host in layout.hard.open_hosts() {
             let node = nodes[host];
-            let free = cib.capacity[host][scarce].min(capacity_limit) - node.running;
+            let free = cib.capacity(host)[scarce].min(capacity_limit) - node.running;
             let min_gain = (free - node.largest + 1).min(-node.displaceable);
             let gain = if permits(layout, allowed, host) {
                 min_gain.max(free - demand + 1)
@@ -149,7 +149,7 @@ fn by_capacity(layout: &Layout, cib: &Cib, scarce: usize) -> Option<Vec<Conditio
 /// The bound for the default strategy, which balances the number of resources.
 fn by_count(layout: &Layout, cib: &Cib, max_failed: usize) -> Option<Condition> {
     cib.sets.iter().all(|set| set.members.len() == 2).then_some(())?;
-    let hosts = cib.capacity.len();
+    let hosts = cib.node_count();
     let (mut by_host, mut blocked) =
         (vec![Vec::new(); hosts], vec![None; layout.cluster.vms.len()]);
     for resource in &cib.top_level {

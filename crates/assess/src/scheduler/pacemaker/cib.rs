@@ -18,7 +18,7 @@ use std::cmp::Reverse;
 use std::rc::Rc;
 
 use headroom_model::base::Interner;
-use headroom_model::base::sorting::sort_by_key;
+use headroom_model::base::sorting::{set_of, sort_by_key};
 use headroom_model::model::pacemaker::{INFINITY, ResourceKind};
 use headroom_solver::cluster::{Dimension, HostIndex, Size, VmIndex};
 
@@ -47,8 +47,8 @@ pub struct Cib<'a> {
     pub(super) nodes_by_name: Vec<HostIndex>,
     /// The instances of each imported resource. Only clones have any.
     pub(super) instances: Vec<Instances>,
-    /// The capacity of each host by attribute.
-    pub(super) capacity: Vec<Vec<i64>>,
+    /// The capacity by attribute, one host after another.
+    pub(super) capacities: Vec<i64>,
     /// The attributes by which nodes are compared.
     pub(super) compared_attributes: Vec<usize>,
     /// The colocations that are derived from the plan's rules.
@@ -57,8 +57,8 @@ pub struct Cib<'a> {
     pub(in crate::scheduler) is_approximate: bool,
     /// Hosts that may run a VM although they are not among its possible owners.
     pub(super) unrestricted: &'a [HostIndex],
-    /// For each resource, its amounts while it runs and then those for a restart.
-    demands: Vec<i64>,
+    /// For each [slot](Resource::slot), the amounts while running and then those for a restart.
+    demands: Rc<Vec<i64>>,
     pub(super) attribute_count: usize,
     /// Primitives other than VMs whose node has left the cluster since the import.
     relocated: Vec<usize>,
@@ -72,6 +72,8 @@ pub(super) struct Resource {
     pub(super) profile: usize,
     /// Orders the resources as the configuration does.
     rank: u32,
+    /// The position of its demands, which stays when the resources are reordered.
+    slot: u32,
     pub(super) control: Control,
 }
 
@@ -145,15 +147,26 @@ impl<'a> Cib<'a> {
 
     /// Sets `top_level` and `by_profile`.
     fn list_top_level(&mut self) {
+        let mut counts = vec![0; self.profiles.len()];
+        for resource in &self.resources {
+            counts[resource.profile] += 1;
+        }
+        let mut by_profile = Vec::from_iter(counts.into_iter().map(Vec::with_capacity));
         let mut top_level: Vec<usize> = (0..self.resources.len()).collect();
-        top_level.retain(|resource| self.group(*resource).is_none());
-        let mut by_profile = vec![Vec::new(); self.profiles.len()];
+        if self.imported.is_some() {
+            top_level.retain(|resource| self.group(*resource).is_none());
+        }
         for resource in &top_level {
             by_profile[self.resources[*resource].profile].push(*resource);
         }
-        let rank = |resource: &usize| Reverse(self.profile(*resource).priority);
-        if !top_level.iter().is_sorted_by_key(rank) {
-            sort_by_key(&mut top_level, rank);
+        // There are few priorities, so a pass for each is faster than a sort.
+        let priorities = set_of(self.profiles.iter().map(|profile| Reverse(profile.priority)));
+        if priorities.len() > 1 {
+            let unsorted = std::mem::replace(&mut top_level, Vec::with_capacity(self.resources.len()));
+            for Reverse(priority) in priorities {
+                let has_it = |resource: &&usize| self.profile(**resource).priority == priority;
+                top_level.extend(unsorted.iter().filter(has_it));
+            }
         }
         (self.top_level, self.by_profile) = (top_level, Rc::new(by_profile));
     }
@@ -161,21 +174,20 @@ impl<'a> Cib<'a> {
     /// This configuration in another order of all VMs that have a host and were not imported. One that is
     /// derived from a plan only renumbers its resources.
     pub fn reordered(&self, layout: &Layout<'a>, vms: &[VmIndex]) -> Cib<'a> {
-        let mut by_vm = vec![None; layout.cluster.vms.len()];
+        let mut by_vm = vec![usize::MAX; layout.cluster.vms.len()];
         for (index, resource) in self.resources.iter().enumerate() {
             if let Some(vm) = resource.vm {
-                by_vm[vm] = Some(index);
+                by_vm[vm] = index;
             }
         }
-        let old_indices = Vec::from_iter(vms.iter().filter_map(|vm| by_vm[*vm]));
+        let mut old_indices = Vec::from_iter(vms.iter().map(|vm| by_vm[*vm]));
+        old_indices.retain(|index| *index != usize::MAX);
         if self.imported.is_some() || old_indices.len() != self.resources.len() {
             return Cib::in_order(layout, &StartOrder::new(layout.cluster, vms.to_vec()));
         }
-        let (mut new_indices, width) = (vec![0; old_indices.len()], 2 * self.attribute_count);
-        let mut demands = Vec::with_capacity(self.demands.len());
+        let mut new_indices = vec![0; old_indices.len()];
         for (new, old) in old_indices.iter().enumerate() {
             new_indices[*old] = new;
-            demands.extend_from_slice(&self.demands[old * width..][..width]);
         }
         let (mut profiles, sets) = (self.profiles.clone(), renumbered(&self.sets, &new_indices));
         for resource in profiles.iter_mut().filter_map(|profile| profile.sole_resource.as_mut()) {
@@ -202,9 +214,9 @@ impl<'a> Cib<'a> {
             resources,
             profiles,
             sets,
-            demands,
+            demands: Rc::clone(&self.demands),
             nodes_by_name: self.nodes_by_name.clone(),
-            capacity: self.capacity.clone(),
+            capacities: self.capacities.clone(),
             compared_attributes: self.compared_attributes.clone(),
             is_approximate: self.is_approximate,
             attribute_count: self.attribute_count,
@@ -342,10 +354,10 @@ impl<'a> Cib<'a> {
 
     /// Appends the resource of a VM to a configuration that is derived from a plan.
     fn push_vm(&mut self, layout: &Layout, order: &StartOrder, vm: VmIndex, profile: usize) {
-        let rank = order.ranks[vm];
-        self.resources.push(Resource { vm: Some(vm), profile, rank, control: Control::Managed });
-        self.demands.extend(layout.running_demand(vm).0);
-        self.demands.extend(layout.restart_demand(vm).0);
+        let (rank, slot, control) = (order.ranks[vm], self.resources.len() as u32, Control::Managed);
+        self.resources.push(Resource { vm: Some(vm), profile, rank, slot, control });
+        let demands = [layout.running_demand(vm).0, layout.restart_demand(vm).0];
+        Rc::make_mut(&mut self.demands).extend_from_slice(demands.as_flattened());
     }
 
     /// Derives a configuration with one primitive for each HA VM.
@@ -375,7 +387,7 @@ impl<'a> Cib<'a> {
         // Each entry is a priority and the index of its profile.
         let mut previous: Vec<Option<(i32, usize)>> = vec![None; capacity.len()];
         cib.resources.reserve(managed.len());
-        cib.demands.reserve(2 * Dimension::COUNT * managed.len());
+        cib.demands = Rc::new(Vec::with_capacity(2 * Dimension::COUNT * managed.len()));
         for (position, vm) in managed.into_iter().enumerate() {
             let profile = Profile {
                 sole_resource: is_colocated[position].then_some(position),
@@ -394,7 +406,7 @@ impl<'a> Cib<'a> {
             cib.push_vm(layout, order, vm, profile);
         }
         cib.profiles = profiles.into_iter().collect();
-        cib.capacity = capacity.into_iter().map(|size| size.0.to_vec()).collect();
+        cib.capacities = capacity.into_iter().flat_map(|size| size.0).collect();
         let is_compared = |index: &usize| match Dimension::ALL[*index] {
             Dimension::Memory => true,
             dimension @ (Dimension::Vcpus | Dimension::GpuParts) => {
@@ -416,7 +428,7 @@ impl<'a> Cib<'a> {
         let cluster = layout.cluster;
         let mut cib = Cib {
             imported: Some(imported),
-            capacity: imported.capacity.clone(),
+            capacities: imported.capacity.concat(),
             attribute_count: imported.attribute_count(),
             compared_attributes: (0..imported.attribute_count()).collect(),
             ..Cib::default()
@@ -503,8 +515,9 @@ impl<'a> Cib<'a> {
     fn add(&mut self, vm: Option<VmIndex>, profile: Profile<'a>, control: Control, demand: &[i64]) {
         let position = self.resources.len();
         self.profiles.push(Profile { sole_resource: Some(position), ..profile });
-        self.resources.push(Resource { vm, profile: position, rank: position as u32, control });
-        self.demands.extend(demand.iter().chain(demand));
+        let rank = position as u32;
+        self.resources.push(Resource { vm, profile: position, rank, slot: rank, control });
+        Rc::make_mut(&mut self.demands).extend(demand.iter().chain(demand));
     }
 
     /// Moves the primitives that must share a node with a VM that the placement has moved.
@@ -646,8 +659,18 @@ impl<'a> Cib<'a> {
 
     /// The demand of a resource by attribute, either to restart or while it runs.
     pub(super) fn demand(&self, resource: usize, is_restart: bool) -> &[i64] {
-        let start = (2 * resource + usize::from(is_restart)) * self.attribute_count;
+        let slot = self.resources[resource].slot as usize;
+        let start = (2 * slot + usize::from(is_restart)) * self.attribute_count;
         &self.demands[start..start + self.attribute_count]
+    }
+
+    /// The capacity of a host by attribute.
+    pub(super) fn capacity(&self, host: HostIndex) -> &[i64] {
+        &self.capacities[host.position() * self.attribute_count..][..self.attribute_count]
+    }
+
+    pub(super) fn node_count(&self) -> usize {
+        self.nodes_by_name.len()
     }
 
     /// The number of colocation constraints whose direction the plan does not specify.

@@ -30,7 +30,7 @@ impl Cib<'_> {
         counted.is_complete = !self.is_approximate
             && self.may_all_stay(layout)
             && self.sets.iter().all(|set| set.has_closed_form(counted.online.len()));
-        let min_closed = if is_sequence { self.capacity.len() } else { 0 };
+        let min_closed = if is_sequence { self.node_count() } else { 0 };
         for (index, profile) in self.profiles.iter().enumerate() {
             if profile.home.is_some_and(|home| state.is_open(home)) {
                 continue;
@@ -70,7 +70,7 @@ impl Cib<'_> {
     }
 
     fn tiers(&self, priorities: &[i64]) -> Vec<Tier> {
-        let (mut tiers, mut counts) = (Vec::new(), vec![0; self.capacity.len()]);
+        let (mut tiers, mut counts) = (Vec::new(), vec![0; self.node_count()]);
         for tier in 0..priorities.len() {
             let min_counts = counts.clone();
             for (profile, resources) in self.profiles.iter().zip(self.by_profile.iter()) {

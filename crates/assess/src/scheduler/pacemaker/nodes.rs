@@ -181,6 +181,15 @@ impl Transition<'_> {
 
     /// All nodes, from the best to those that are down.
     pub(super) fn sorted_nodes(&self) -> Vec<HostIndex> {
+        if self.settings.strategy != Strategy::Balanced || self.cib.compared_attributes.len() == 1 {
+            // This order is transitive, and nodes of one size are already in it.
+            let mut nodes = self.cib.nodes_by_name.clone();
+            let down = Vec::from_iter(nodes.extract_if(.., |host| !self.host_state.is_open(*host)));
+            if [&nodes, &down].iter().all(|part| part.is_sorted_by(|a, b| self.compare(*a, *b, None).is_le())) {
+                nodes.extend(down);
+                return nodes;
+            }
+        }
         let mut nodes = self.cib.nodes_by_name.clone();
         self.merge_sort(&mut nodes, &mut Vec::with_capacity(self.counts.len()));
         nodes

@@ -10,6 +10,7 @@
 
 use std::cmp::Ordering;
 
+use headroom_model::base::sorting::sort_by;
 use headroom_model::model::pacemaker::INFINITY;
 use headroom_solver::cluster::{HostIndex, Size};
 
@@ -26,9 +27,14 @@ struct SortKeys {
     values: Vec<i64>,
     /// The offset of each key in `values`, followed by the total length.
     starts: Vec<usize>,
-    /// The first two values of each key in one number, which decides most comparisons.
+    /// The first two values of each key, negated, and then its profile in the lowest [`PROFILE_BITS`].
+    /// This one number decides most comparisons.
     prefixes: Vec<i128>,
 }
+
+const PROFILE_BITS: u32 = 20;
+/// The bits of a key's second value, which are a node's weight and a score.
+const SCORE_BITS: u32 = 50;
 
 impl SortKeys {
     fn new(sorted_nodes: &[HostIndex], profiles: usize) -> SortKeys {
@@ -58,12 +64,13 @@ impl SortKeys {
         self.values.push(0);
         self.starts.push(self.values.len());
         let (first, second) = (self.values[start], self.values[start + 1]);
-        self.prefixes.push((i128::from(first) << 64) + i128::from(second));
+        let prefix = (i128::from(first) << SCORE_BITS) + i128::from(second);
+        self.prefixes.push((-prefix << PROFILE_BITS) + self.prefixes.len() as i128);
     }
 
     #[inline]
     fn compare(&self, a: usize, b: usize) -> Ordering {
-        self.prefixes[a].cmp(&self.prefixes[b]).then_with(|| self.get(a).cmp(self.get(b)))
+        self.get(a).cmp(self.get(b))
     }
 
     fn get(&self, profile: usize) -> &[i64] {
@@ -74,24 +81,37 @@ impl SortKeys {
 impl Transition<'_> {
     /// Assigns every resource in Pacemaker's order.
     pub(super) fn assign_all(&mut self) -> Option<()> {
-        let cib = self.cib;
         if self.settings.strategy == Strategy::Default {
             return self.assign_by_count();
         }
-        let keys = self.sort_keys()?;
-        let mut sorted: Vec<usize> = (0..cib.profiles.len()).collect();
-        sorted.sort_unstable_by(|a, b| keys.compare(*b, *a));
-        let mut resources: Vec<usize> = Vec::new();
-        for tied in sorted.chunk_by(|a, b| keys.compare(*a, *b).is_eq()) {
-            if self.keep_in_place(tied).is_some() {
+        let mut keys = self.sort_keys()?;
+        let mut prefixes = std::mem::take(&mut keys.prefixes);
+        prefixes.sort_unstable();
+        let (mut profiles, mut resources) = (Vec::new(), Vec::new());
+        for alike in prefixes.chunk_by(|a, b| a >> PROFILE_BITS == b >> PROFILE_BITS) {
+            profiles.clear();
+            profiles.extend(alike.iter().map(|prefix| *prefix as usize % (1 << PROFILE_BITS)));
+            if self.keep_in_place(&profiles).is_some() {
                 continue;
             }
-            cib.list_resources(tied, &mut resources);
-            let home = |resource: &usize| cib.shortcuts.unconstrained.get(*resource);
-            for neighbors in resources.chunk_by(|a, b| home(a) == home(b)) {
-                if self.keep_unconstrained(neighbors).is_none() {
-                    self.assign_each(neighbors)?;
+            sort_by(&mut profiles, |a, b| keys.compare(*b, *a));
+            for tied in profiles.chunk_by(|a, b| keys.compare(*a, *b).is_eq()) {
+                if tied.len() == profiles.len() || self.keep_in_place(tied).is_none() {
+                    self.assign_tied(tied, &mut resources)?;
                 }
+            }
+        }
+        Some(())
+    }
+
+    /// Assigns the resources of profiles with equal keys. `resources` is a scratch buffer.
+    fn assign_tied(&mut self, profiles: &[usize], resources: &mut Vec<usize>) -> Option<()> {
+        let cib = self.cib;
+        cib.list_resources(profiles, resources);
+        let home = |resource: &usize| cib.shortcuts.unconstrained.get(*resource);
+        for neighbors in resources.chunk_by(|a, b| home(a) == home(b)) {
+            if self.keep_unconstrained(neighbors).is_none() {
+                self.assign_each(neighbors)?;
             }
         }
         Some(())
@@ -181,6 +201,8 @@ impl Transition<'_> {
             count += cib.by_profile[*index].len() as u32;
         }
         self.fits(&total.0, home).then_some(())?;
+        // Many nodes follow one another here, so building the ranking again is faster than updating it.
+        self.ranking = None;
         self.consume(&total.0, home, count);
         for resource in profiles.iter().filter_map(|index| cib.profiles[*index].sole_resource) {
             self.progress[resource] = AssignmentState::Assigned;

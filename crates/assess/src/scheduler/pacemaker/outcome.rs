@@ -6,6 +6,9 @@ use super::cib::{Cib, Instances};
 use crate::scheduler::layout::Layout;
 use crate::scheduler::prediction::Prediction;
 
+/// The number of resources that usually leave their node.
+const USUAL_SEQUENCE: usize = 128;
+
 /// The result of a transition, by resource.
 pub(super) struct TransitionOutcome {
     /// The node of each primitive. `None` if it does not run.
@@ -24,7 +27,7 @@ impl TransitionOutcome {
         TransitionOutcome {
             hosts,
             instances: vec![Instances::default(); cib.instances.len()],
-            sequence: Vec::with_capacity(cib.resources.len()),
+            sequence: Vec::with_capacity(cib.resources.len().min(USUAL_SEQUENCE)),
             starts: Vec::new(),
         }
     }

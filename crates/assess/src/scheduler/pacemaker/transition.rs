@@ -107,7 +107,7 @@ impl<'a> Transition<'a> {
     ) -> Option<TransitionOutcome> {
         budget.spend(cib.resources.len())?;
         let host_state = layout.hard.after_failure_of(failed);
-        let mut online = Vec::with_capacity(cib.capacity.len());
+        let mut online = Vec::with_capacity(cib.node_count());
         online.extend(host_state.open_hosts());
         let mut transition = Transition {
             layout,
@@ -117,8 +117,8 @@ impl<'a> Transition<'a> {
             budget,
             host_state,
             online,
-            free: cib.capacity.concat(),
-            counts: vec![0; cib.capacity.len()],
+            free: cib.capacities.clone(),
+            counts: vec![0; cib.node_count()],
             ranking: None,
             scored: ScoreTable { resources: &cib.resources, by_profile: Vec::new() },
             progress: vec![AssignmentState::Waiting; cib.resources.len()],

@@ -36,7 +36,7 @@ impl Manager {
         counted.tiers.push(Tier { min_counts: counts.clone(), max_counts: counts });
         let rivals = Rivals::new(layout, &waiting);
         for &vm in &waiting {
-            if rules::is_unconstrained(layout, vm) {
+            if self.is_unconstrained(layout, vm) {
                 let start = Start { vm, followers: Vec::new(), memory: memory(layout, vm) };
                 counted.add(start, Candidates::default());
                 continue;

@@ -1,8 +1,8 @@
 //! Finds the best of many nodes of one size without scoring each.
 //!
 //! Each cost of such a node grows with its share, so the lowest and the highest share give the best
-//! and the worst cost, and bound the norm. A mean cost is concave in the share, so its chord is a
-//! lower bound. This estimates a node's distance to the best costs without a division or a root.
+//! and the worst cost, and bound the norm. A mean cost is concave in the share, so its slope at the
+//! highest share gives a lower bound. This estimates a node's distance to the best costs without a division or a root.
 //!
 //! Let `d` be that distance, and `D` the one between the best and the worst costs. The distance to
 //! the worst costs is between `D - d` and `D`. A node therefore beats every node that is farther
@@ -17,32 +17,95 @@ const MIN_NODES: usize = 6;
 /// A lead in distance that is far above the rounding errors of the full scores.
 const MIN_LEAD: f64 = 1e-11;
 
-pub(super) fn applies(nodes: &[Alternative]) -> bool {
-    nodes.len() >= MIN_NODES && nodes.iter().all(|node| node.size == nodes[0].size)
+/// Minimums are taken in this many independent lanes, which the processor computes side by side.
+const LANES: usize = 4;
+/// The share of the entries that fill up the last lanes. It is never the best.
+const PADDING: f64 = 1e100;
+
+/// The shares of nodes of one size, with their statistics.
+pub(super) struct EqualNodes {
+    /// The CPU shares and the memory shares.
+    shares: [Vec<f64>; 2],
+    squares: Pair,
+    lowest: Pair,
+    highest: Pair,
+    per_size: Pair,
+    per_node: f64,
+    /// The estimated squared distance of each node, for the last VM.
+    distances: Vec<f64>,
 }
 
-/// The best candidate, or `None` if another is too close to tell.
-pub(super) fn clear_winner(
-    nodes: &[Alternative],
-    vm: Pair,
-    candidates: impl Iterator<Item = usize>,
-) -> Option<usize> {
-    let estimate = Estimate::new(nodes, vm);
-    let (mut winner, mut nearest, mut second) = (0, f64::INFINITY, f64::INFINITY);
-    for index in candidates {
-        let node = &nodes[index];
-        let distance = estimate.squared_distance(node.share);
-        if distance == nearest && node.used == nodes[winner].used {
-            winner = if node.name_rank < nodes[winner].name_rank { index } else { winner };
-            continue;
-        }
-        winner = std::hint::select_unpredictable(distance < nearest, index, winner);
-        second = fast_min(second, fast_max(nearest, distance));
-        nearest = fast_min(nearest, distance);
+impl EqualNodes {
+    /// Returns `None` unless there are many nodes, and all have the same size.
+    pub(super) fn new(nodes: &[Alternative]) -> Option<EqualNodes> {
+        let size = nodes.get(MIN_NODES - 1)?.size;
+        nodes.iter().all(|node| node.size == size).then_some(())?;
+        let of = |resource: usize| nodes.iter().map(move |node| node.share[resource]);
+        let length = nodes.len().next_multiple_of(LANES);
+        let padded = |resource| of(resource).chain(std::iter::repeat(PADDING)).take(length);
+        Some(EqualNodes {
+            shares: [0, 1].map(|resource| padded(resource).collect()),
+            squares: pair_from_fn(|resource| of(resource).map(|share| share * share).sum()),
+            lowest: pair_from_fn(|resource| of(resource).fold(f64::INFINITY, fast_min)),
+            highest: pair_from_fn(|resource| of(resource).fold(0.0, fast_max)),
+            per_size: size.map(f64::recip),
+            per_node: 1.0 / nodes.len() as f64,
+            distances: vec![0.0; length],
+        })
     }
-    let at_most = nearest.sqrt() * estimate.max_error;
-    let span = estimate.squared_distance(estimate.highest).sqrt();
-    (second.sqrt() * (1.0 - at_most / span) > at_most + MIN_LEAD).then_some(winner)
+
+    /// Raises the shares of a node.
+    pub(super) fn set_share(&mut self, position: usize, share: Pair) {
+        for (resource, after) in share.into_iter().enumerate() {
+            let before = std::mem::replace(&mut self.shares[resource][position], after);
+            self.squares[resource] += after * after - before * before;
+            self.highest[resource] = fast_max(self.highest[resource], after);
+            self.lowest[resource] = minimum(&self.shares[resource]);
+        }
+    }
+
+    /// The best candidate, or `None` if another is too close to tell.
+    pub(super) fn clear_winner(
+        &mut self,
+        nodes: &[Alternative],
+        vm: Pair,
+        candidates: impl Iterator<Item = usize>,
+    ) -> Option<usize> {
+        let (estimate, [cpu, memory]) = (Estimate::new(self, vm), &self.shares);
+        let shares = cpu.iter().zip(memory).map(|(cpu, memory)| [*cpu, *memory]);
+        if candidates.size_hint().0 == nodes.len() {
+            for (distance, share) in self.distances.iter_mut().zip(shares) {
+                *distance = estimate.squared_distance(share);
+            }
+        } else {
+            self.distances.fill(f64::INFINITY);
+            for index in candidates {
+                self.distances[index] = estimate.squared_distance(nodes[index].share);
+            }
+        }
+        let nearest = Some(minimum(&self.distances)).filter(|nearest| nearest.is_finite())?;
+        let mut winner = self.distances.iter().position(|distance| *distance == nearest)?;
+        let cutoff = estimate.cutoff(nodes.get(winner)?.share)?;
+        if self.distances.iter().filter(|distance| **distance <= cutoff).count() == 1 {
+            return Some(winner);
+        }
+        for (index, node) in nodes.iter().enumerate() {
+            if self.distances[index] <= cutoff {
+                (node.used == nodes[winner].used).then_some(())?;
+                winner = if node.name_rank < nodes[winner].name_rank { index } else { winner };
+            }
+        }
+        Some(winner)
+    }
+}
+
+#[inline(always)]
+fn minimum(values: &[f64]) -> f64 {
+    let mut lanes = [f64::INFINITY; LANES];
+    for chunk in values.as_chunks::<LANES>().0 {
+        lanes = std::array::from_fn(|lane| fast_min(chunk[lane], lanes[lane]));
+    }
+    fast_min(fast_min(lanes[0], lanes[2]), fast_min(lanes[1], lanes[3]))
 }
 
 /// A lower bound on the distances to the best costs, for one VM.
@@ -54,49 +117,71 @@ struct Estimate {
     /// The weighted cost of a unit of share.
     mean_slope: Pair,
     peak_slope: Pair,
-    /// A true distance is at most this multiple of its estimate.
-    max_error: f64,
+    /// A true squared distance to the best mean costs is at most this multiple of its estimate.
+    mean_error: f64,
+    /// The same for the peak costs.
+    peak_error: f64,
 }
 
 impl Estimate {
-    fn new(nodes: &[Alternative], vm: Pair) -> Estimate {
-        let (mut squares, mut lowest, mut highest) = ([0.0; 2], [f64::INFINITY; 2], [0.0; 2]);
-        for Alternative { share, .. } in nodes {
-            squares =
-                pair_from_fn(|resource| squares[resource] + share[resource] * share[resource]);
-            lowest = pair_from_fn(|resource| fast_min(lowest[resource], share[resource]));
-            highest = pair_from_fn(|resource| fast_max(highest[resource], share[resource]));
+    #[inline(always)]
+    fn new(nodes: &EqualNodes, vm: Pair) -> Estimate {
+        let EqualNodes { squares, lowest, highest, per_size, per_node, .. } = *nodes;
+        let added = pair_from_fn(|resource| vm[resource] * per_size[resource]);
+        let [best_square, worst_square] = [lowest, highest].map(|share| {
+            pair_from_fn(|resource| {
+                let growth = added[resource] * (2.0 * share[resource] + added[resource]);
+                (squares[resource] + growth) * per_node
+            })
+        });
+        let best_peak =
+            pair_from_fn(|resource| fast_max(highest[resource], lowest[resource] + added[resource]));
+        let peak_scale =
+            pair_from_fn(|resource| 1.0 / (1.0 + highest[resource] + added[resource]));
+        // The slope and the norm each miss by at most the ratio of the means.
+        let mean_error = pair_from_fn(|resource| worst_square[resource] / best_square[resource]);
+        let peak_error = pair_from_fn(|resource| 1.0 + added[resource]);
+        Estimate {
+            lowest,
+            highest,
+            peak_threshold: pair_from_fn(|resource| best_peak[resource] - added[resource]),
+            mean_slope: pair_from_fn(|resource| {
+                let worst_mean = worst_square[resource].sqrt();
+                MEAN_WEIGHTS[resource] * added[resource] * per_node
+                    / (worst_mean + worst_square[resource])
+            }),
+            peak_slope: pair_from_fn(|resource| PEAK_WEIGHTS[resource] * peak_scale[resource]),
+            mean_error: fast_max(mean_error[0], mean_error[1]).powi(2),
+            peak_error: fast_max(peak_error[0], peak_error[1]).powi(2),
         }
-        let per_node = 1.0 / nodes.len() as f64;
-        let [mut peak_threshold, mut mean_slope, mut peak_slope] = [[0.0; 2]; 3];
-        let mut max_error = 1.0;
-        for resource in 0..2 {
-            let added = vm[resource] / nodes[0].size[resource];
-            let (low, high) = (lowest[resource], highest[resource]);
-            let mean = |share: f64| {
-                ((squares[resource] + added * (2.0 * share + added)) * per_node).sqrt()
-            };
-            let (best_mean, worst_mean) = (mean(low), mean(high));
-            let (best_peak, worst_peak) = (fast_max(high, low + added), high + added);
-            let chord = 2.0 * added * per_node / (best_mean + worst_mean);
-            peak_threshold[resource] = best_peak - added;
-            mean_slope[resource] = MEAN_WEIGHTS[resource] * chord / (1.0 + worst_mean);
-            peak_slope[resource] = PEAK_WEIGHTS[resource] / (1.0 + worst_peak);
-            // The chord and the norm each miss by at most the ratio of the means.
-            max_error = fast_max(max_error, (worst_mean * worst_mean) / (best_mean * best_mean));
-            max_error = fast_max(max_error, (1.0 + worst_peak) / (1.0 + best_peak));
-        }
-        Estimate { lowest, highest, peak_threshold, mean_slope, peak_slope, max_error }
+    }
+
+    /// The squared distances to the best mean costs and to the best peak costs.
+    #[inline(always)]
+    fn terms(&self, share: Pair) -> [f64; 2] {
+        let means = pair_from_fn(|resource| {
+            self.mean_slope[resource] * (share[resource] - self.lowest[resource])
+        });
+        let peaks = pair_from_fn(|resource| {
+            let excess = fast_max(0.0, share[resource] - self.peak_threshold[resource]);
+            self.peak_slope[resource] * excess
+        });
+        [means, peaks].map(|[cpu, memory]| cpu * cpu + memory * memory)
     }
 
     #[inline(always)]
     fn squared_distance(&self, share: Pair) -> f64 {
-        let [cpu, memory] = pair_from_fn(|resource| {
-            let mean = self.mean_slope[resource] * (share[resource] - self.lowest[resource]);
-            let excess = fast_max(0.0, share[resource] - self.peak_threshold[resource]);
-            let peak = self.peak_slope[resource] * excess;
-            mean * mean + peak * peak
-        });
-        cpu + memory
+        let [mean, peak] = self.terms(share);
+        mean + peak
+    }
+
+    /// The squared distance beyond which every node loses to one with this share.
+    #[inline(always)]
+    fn cutoff(&self, share: Pair) -> Option<f64> {
+        let [mean, peak] = self.terms(share);
+        let at_most = (mean * self.mean_error + peak * self.peak_error).sqrt();
+        let span = self.squared_distance(self.highest).sqrt();
+        let cutoff = (at_most + MIN_LEAD) * span / (span - at_most);
+        (at_most < span).then_some(cutoff * cutoff)
     }
 }
